@@ -6,7 +6,7 @@ import type { History } from '../src/model/history.js'
 import { isSuccess, type Outcome } from '../src/model/outcome.js'
 import type { Plan } from '../src/model/plan.js'
 import type { Statement } from '../src/model/statement.js'
-import { supportsOf } from '../src/runner/requirements.js'
+import { createCapabilityChecker } from '../src/runner/requirements.js'
 import { duckdbGrammar } from '../src/targets/duckdb/grammar.js'
 import { execute } from '../src/trial/trial.js'
 import { benchmark, count } from './parts/arguments.js'
@@ -32,7 +32,7 @@ const seen = new Set<string>()
 const opened = await openBoth('duckdb', { reference: 'none' })
 try {
   const { subject, profile } = opened.sides
-  const supports = supportsOf(profile)
+  const supports = createCapabilityChecker(profile)
   const context = { supports: supports.has, maxSteps: 80 }
   const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }
   for (const workload of supports.divide(WORKLOADS).able) {

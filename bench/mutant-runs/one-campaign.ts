@@ -6,7 +6,7 @@ import type { Oracle } from '../../src/model/verdict.js'
 import type { Workload, WorkloadContext } from '../../src/model/workload.js'
 import type { EventBody } from '../../src/report/events.js'
 import { runCampaign } from '../../src/runner/campaign.js'
-import { supportsOf } from '../../src/runner/requirements.js'
+import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import type { Sides } from '../../src/trial/trial.js'
 import { INVESTIGATION } from '../sides.js'
 
@@ -46,7 +46,7 @@ export interface CampaignResult {
 
 /** What a campaign against these sides has to know before it generates anything. */
 export function contextOf({ profile, subject }: Sides): WorkloadContext {
-  const { has: supports } = supportsOf(profile)
+  const { has: supports } = createCapabilityChecker(profile)
   return { supports, maxSteps: STEPS_MAX, nodeActions: subject.control?.actions }
 }
 

@@ -14,11 +14,11 @@ import {
   wholeReads,
   writesIn,
 } from '../../src/building-blocks.js'
-import { rightRows, wrongRow } from './contents.js'
-import { wrongOrder, wrongTotal } from './counters.js'
-import { wrongAnswer } from './own-answers.js'
-import { wrongRead } from './reads-meanwhile.js'
-import { wrong } from './wrong.js'
+import { checkConcurrentReads } from './concurrent-reads.js'
+import { checkFinalRows, computeExpectedRows } from './contents.js'
+import { checkCounterOrders, checkCounterTotals } from './counters.js'
+import { buildWriteMismatch } from './write-mismatch.js'
+import { checkWriteResponse } from './write-responses.js'
 
 export const acknowledgedWrites = defineOracle({
   name: 'acknowledged-writes',
@@ -33,26 +33,28 @@ export const acknowledgedWrites = defineOracle({
     const asked = askedIn(events).filter(({ outcomes }) => outcomes.at(-1)?.kind === 'rows')
     const reads = (what: string) => asked.filter(({ about }) => about === what)
     if (!writes.some(({ end }) => end === 'done'))
-      return unproved('the endpoint has acknowledged no write')
-    if (reads('all rows').length === 0) return unproved('nobody could read the rows afterwards')
-    const [whole, right] = [wholeReads(asked), rightRows(writes)]
+      return inconclusiveVerdict('the endpoint has acknowledged no write')
+    if (reads('all rows').length === 0)
+      return inconclusiveVerdict('nobody could read the rows afterwards')
+    const [whole, right] = [wholeReads(asked), computeExpectedRows(writes)]
     // Check the final contents first, because they say the most about the cause.
     const found =
-      firstOf(whole, (read) => wrongRow(read, right)) ??
-      wrongTotal(writes, reads('all counters')) ??
-      firstOf(writes, wrongAnswer) ??
-      wrongOrder(writes) ??
-      firstOf(reads('own rows'), wrongOwnRows) ??
-      wrongRead(reads('sums by session'), writes, rulesOf(concurrent, profile))
+      firstOf(whole, (read) => checkFinalRows(read, right)) ??
+      checkCounterTotals(writes, reads('all counters')) ??
+      firstOf(writes, checkWriteResponse) ??
+      checkCounterOrders(writes) ??
+      firstOf(reads('own rows'), checkReadYourWrites) ??
+      checkConcurrentReads(reads('sums by session'), writes, rulesOf(concurrent, profile))
     const isOld =
       found?.mismatch === 'stale-read' && concurrent && mayLeaderBeOld(concurrent, profile)
-    if (found && !isOld) return verdictOf([found], withoutAnswer(writes))
-    if (whole.length === 0) return unproved('the endpoint sends fewer rows than it counts')
-    return verdictOf([], withoutAnswer(writes))
+    if (found && !isOld) return verdictOf([found], noteUnansweredWrites(writes))
+    if (whole.length === 0)
+      return inconclusiveVerdict('the endpoint sends fewer rows than it counts')
+    return verdictOf([], noteUnansweredWrites(writes))
   },
 })
 
-function unproved(because: string) {
+function inconclusiveVerdict(because: string) {
   return { kind: 'inconclusive', because, ignored: [] } as const
 }
 
@@ -60,12 +62,16 @@ function hasWrites(events: readonly ClientEvent[]): boolean {
   return events.some((event) => event.kind === 'note' && event.note.kind === 'writes')
 }
 
-function wrongOwnRows({ session, row = [], outcomes }: AskedStatement): Mismatch | undefined {
+function checkReadYourWrites({
+  session,
+  row = [],
+  outcomes,
+}: AskedStatement): Mismatch | undefined {
   const last = outcomes.at(-1)
   const said = last?.kind === 'rows' ? (last.rows[0] ?? []) : []
   if (describeRow(said) === describeRow(row)) return undefined
   const summary = `a session does not see what it has written: ${session}`
-  return wrong(
+  return buildWriteMismatch(
     'stale-read',
     { code: 'own-write-invisible', summary },
     { right: describeRow(row), found: describeRow(said) },
@@ -82,7 +88,7 @@ function rulesOf(concurrent: Concurrent | undefined, { reads, followers }: Profi
   }
 }
 
-function withoutAnswer(writes: readonly AnsweredWrite[]): readonly Ignored[] {
+function noteUnansweredWrites(writes: readonly AnsweredWrite[]): readonly Ignored[] {
   return writes.some(({ end }) => end === 'unknown')
     ? [{ what: 'whether writes without an answer are there', because: 'either is right' }]
     : []

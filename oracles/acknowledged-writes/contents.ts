@@ -5,13 +5,13 @@ import {
   type Mismatch,
   type Row,
 } from '../../src/building-blocks.js'
-import { wrong } from './wrong.js'
+import { buildWriteMismatch } from './write-mismatch.js'
 
 /**
  * A row's allowed values after all writes: one, or several after an unanswered write. Null means
  * that the row is absent.
  */
-interface RightRow {
+interface ExpectedRow {
   readonly values: readonly (string | null)[]
   /** The last write that changed the row or tried to. */
   readonly by: AnsweredWrite
@@ -25,14 +25,14 @@ interface RejectedChange {
   readonly added: number | null
 }
 
-export type RightRows = ReadonlyMap<string, RightRow>
+export type ExpectedRows = ReadonlyMap<string, ExpectedRow>
 
 /**
  * Replays all writes to compute the expected rows. Only one session writes each row, so the order
  * between sessions does not matter.
  */
-export function rightRows(writes: readonly AnsweredWrite[]): RightRows {
-  const rows = new Map<string, RightRow>()
+export function computeExpectedRows(writes: readonly AnsweredWrite[]): ExpectedRows {
+  const rows = new Map<string, ExpectedRow>()
   for (const by of writes) {
     const { expected, end } = by
     if (expected.kind === 'violates')
@@ -53,9 +53,9 @@ export function rightRows(writes: readonly AnsweredWrite[]): RightRows {
   return rows
 }
 
-export function wrongRow(
+export function checkFinalRows(
   { session, outcomes }: AskedStatement,
-  right: RightRows,
+  right: ExpectedRows,
 ): Mismatch | undefined {
   const last = outcomes.at(-1)
   if (last?.kind !== 'rows') return undefined
@@ -63,24 +63,24 @@ export function wrongRow(
   for (const row of last.rows) {
     const [key, value = null] = row
     const own = right.get(key ?? '')
-    if (!own) return strayRow(session, row)
+    if (!own) return describeStrayRow(session, row)
     if (found.has(key ?? '')) {
       const summary = `a write is there twice: one of ${own.by.session}, as ${session} reads it`
       const sides = { right: `${key} once`, found: `${key} more than once`, write: own.by }
-      return wrong('double-commit', { code: 'duplicate-write', summary }, sides)
+      return buildWriteMismatch('double-commit', { code: 'duplicate-write', summary }, sides)
     }
     found.set(key ?? '', value)
   }
   for (const [key, own] of right) {
     const value = found.get(key) ?? null
-    if (!own.values.includes(value)) return wrongValue({ key, value, session }, own)
+    if (!own.values.includes(value)) return describeWrongValue({ key, value, session }, own)
   }
   return undefined
 }
 
-function strayRow(session: string, row: Row): Mismatch {
+function describeStrayRow(session: string, row: Row): Mismatch {
   const summary = `a row is there that nobody has written: ${row[0]}, as ${session} reads it`
-  return wrong(
+  return buildWriteMismatch(
     'stray-commit',
     { code: 'unwritten-value', summary },
     { right: 'no such row', found: describeRow(row) },
@@ -94,7 +94,7 @@ interface FoundValue {
 }
 
 /** The rejected write that explains a wrong value if the server executed it anyway. */
-function findRejectedCause(value: string | null, row: RightRow): AnsweredWrite | undefined {
+function findRejectedCause(value: string | null, row: ExpectedRow): AnsweredWrite | undefined {
   if (value === null) return row.rejected.find(({ added }) => added === null)?.by
   const reachable = new Set(row.values.filter((one) => one !== null).map(Number))
   for (const { added, by } of row.rejected) {
@@ -104,7 +104,7 @@ function findRejectedCause(value: string | null, row: RightRow): AnsweredWrite |
   return undefined
 }
 
-function wrongValue({ key, value, session }: FoundValue, row: RightRow): Mismatch {
+function describeWrongValue({ key, value, session }: FoundValue, row: ExpectedRow): Mismatch {
   const { values } = row
   const by = findRejectedCause(value, row) ?? row.by
   const [right = null] = values
@@ -118,7 +118,7 @@ function wrongValue({ key, value, session }: FoundValue, row: RightRow): Mismatc
         : (['lost-commit', 'lost-write', 'an acknowledged write is lost'] as const)
   const text = (one: string | null) => (one === null ? `no row ${key}` : `${key} | ${one}`)
   const summary = `${what}: one of ${by.session}, as ${session} reads it`
-  return wrong(
+  return buildWriteMismatch(
     kind,
     { code, summary },
     {

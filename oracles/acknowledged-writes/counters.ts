@@ -1,5 +1,5 @@
 import type { AnsweredWrite, AskedStatement, Mismatch } from '../../src/building-blocks.js'
-import { wrong } from './wrong.js'
+import { buildWriteMismatch } from './write-mismatch.js'
 
 /** A write that incremented a counter, and the value that it returned. */
 interface Count {
@@ -8,7 +8,7 @@ interface Count {
 }
 
 /** Groups the writes that were or may have been applied by their counter. */
-function byCounter(
+function groupByCounter(
   writes: readonly AnsweredWrite[],
 ): ReadonlyMap<string, readonly AnsweredWrite[]> {
   const counters = new Map<string, AnsweredWrite[]>()
@@ -25,26 +25,29 @@ function byCounter(
  * Checks the order of writes. All sessions increment the same counters and get back the new value,
  * which reveals that order.
  */
-export function wrongOrder(writes: readonly AnsweredWrite[]): Mismatch | undefined {
-  for (const [counter, own] of byCounter(writes)) {
-    const found = wrongOrderOf(counter, own)
+export function checkCounterOrders(writes: readonly AnsweredWrite[]): Mismatch | undefined {
+  for (const [counter, own] of groupByCounter(writes)) {
+    const found = checkCounterOrder(counter, own)
     if (found) return found
   }
   return undefined
 }
 
-export function wrongTotal(
+export function checkCounterTotals(
   writes: readonly AnsweredWrite[],
   reads: readonly AskedStatement[],
 ): Mismatch | undefined {
-  for (const [counter, own] of byCounter(writes)) {
-    const found = wrongTotalOf(counter, own, reads)
+  for (const [counter, own] of groupByCounter(writes)) {
+    const found = checkCounterTotal(counter, own, reads)
     if (found) return found
   }
   return undefined
 }
 
-function wrongOrderOf(counter: string, writes: readonly AnsweredWrite[]): Mismatch | undefined {
+function checkCounterOrder(
+  counter: string,
+  writes: readonly AnsweredWrite[],
+): Mismatch | undefined {
   const counts = writes
     .flatMap((write): readonly Count[] => {
       const number = numberIn(write)
@@ -57,7 +60,7 @@ function wrongOrderOf(counter: string, writes: readonly AnsweredWrite[]): Mismat
     const next = counts[at - 1]
     if (next?.number === one.number) {
       const summary = `two writes add to counter ${counter} and are given the same number: ${one.write.session} and ${next.write.session}`
-      return wrong(
+      return buildWriteMismatch(
         'value',
         { code: 'duplicate-counter-value', summary },
         {
@@ -68,7 +71,7 @@ function wrongOrderOf(counter: string, writes: readonly AnsweredWrite[]): Mismat
     }
     if (earliest && earliest.write.request.completedNs < one.write.request.invokedNs) {
       const summary = `a later write to counter ${counter} is given an earlier number: ${one.write.session} after ${earliest.write.session}`
-      return wrong(
+      return buildWriteMismatch(
         'order',
         { code: 'real-time-order', summary },
         {
@@ -89,7 +92,7 @@ function numberIn({ outcome, end }: AnsweredWrite): number | undefined {
 }
 
 /** A counter's final value must include every acknowledged write, and may include the unanswered ones. */
-function wrongTotalOf(
+function checkCounterTotal(
   counter: string,
   writes: readonly AnsweredWrite[],
   reads: readonly AskedStatement[],
@@ -106,7 +109,7 @@ function wrongTotalOf(
         ? (['lost-commit', 'lost-write', 'an acknowledged write is lost'] as const)
         : (['double-commit', 'duplicate-write', 'a write is done twice'] as const)
     const summary = `${what}: one to counter ${counter}, as ${session} reads it`
-    return wrong(
+    return buildWriteMismatch(
       kind,
       { code, summary },
       {

@@ -35,7 +35,7 @@ const POSSIBLE_MAX = 8
  * Returns a predicate for the states in which a read that ended at `completedNs` could show these
  * sums. Returns undefined if too many writes are unanswered to tell.
  */
-export function mayShow(
+export function buildStateMatcher(
   { possible }: SessionStates,
   { count, total }: Sums,
   completedNs: bigint,
@@ -51,11 +51,11 @@ export function mayShow(
   return (state) => reach({ count: count - state.count, total: total - state.total }, 0)
 }
 
-export function sumsText({ count, total }: Sums): string {
+export function formatSums({ count, total }: Sums): string {
   return count === 0 ? 'no rows' : `${count} rows, sum ${total}`
 }
 
-export function statesOf(writes: readonly AnsweredWrite[]): {
+export function buildSessionStates(writes: readonly AnsweredWrite[]): {
   readonly bySession: ReadonlyMap<string, SessionStates>
   readonly owners: ReadonlyMap<string, string>
 } {

@@ -7,7 +7,11 @@ import {
   type Mismatch,
   verdictOf,
 } from '../../src/building-blocks.js'
-import { type PlaceChange, placeChanges, possibleEnds } from './places.js'
+import {
+  type DatabaseChange,
+  listDatabaseChanges,
+  listPossibleFinalStates,
+} from './database-changes.js'
 
 /** The label of the query with which clients list all sessions' databases. */
 const LIST = 'places'
@@ -26,8 +30,11 @@ export const catalogConvergence = defineOracle({
   judge: ({ concurrent }) => {
     const events = concurrent?.clients.flat() ?? []
     const lists = listsIn(events)
-    const changes = placeChanges(events)
-    const found = goneAtOnce(events) ?? unexplained(lists, changes) ?? apart(lists)
+    const changes = listDatabaseChanges(events)
+    const found =
+      findMissingAfterAttach(events) ??
+      findUnexplainedListing(lists, changes) ??
+      findDivergentLists(lists)
     return verdictOf(found ? [found] : [])
   },
 })
@@ -46,11 +53,11 @@ function listOf({ session, outcomes }: AskedStatement): readonly [string, Set<st
 }
 
 /** Detects the endpoint reporting a database as missing after it acknowledged attaching it. */
-function goneAtOnce(events: readonly ClientEvent[]): Mismatch | undefined {
+function findMissingAfterAttach(events: readonly ClientEvent[]): Mismatch | undefined {
   const there = new Map<string, boolean>()
   for (const event of events) {
     if (event.kind !== 'statement') continue
-    const [change] = placeChanges([event])
+    const [change] = listDatabaseChanges([event])
     if (change) there.set(change.name, change.makes && change.end === 'done')
     const last = event.outcomes.at(-1)
     const { sql } = event.statement
@@ -58,7 +65,7 @@ function goneAtOnce(events: readonly ClientEvent[]): Mismatch | undefined {
     const name = /\$\{(?:db|schema):\w+\}/.exec(sql)?.[0]
     if (name === undefined || there.get(name) !== true) continue
     const summary = `an acknowledged database is not there: ${event.session} at ${sql}`
-    return wrong(
+    return buildMismatch(
       'state',
       { code: 'database-missing', summary },
       { reference: `${name} is there`, subject: last.message },
@@ -68,12 +75,15 @@ function goneAtOnce(events: readonly ClientEvent[]): Mismatch | undefined {
 }
 
 /** Detects a node that lists a database that should not exist, or omits one that should. */
-function unexplained(lists: Lists, changes: readonly PlaceChange[]): Mismatch | undefined {
+function findUnexplainedListing(
+  lists: Lists,
+  changes: readonly DatabaseChange[],
+): Mismatch | undefined {
   const byName = changesByName(changes)
   for (const [session, list] of lists) {
     for (const name of new Set([...list, ...byName.keys()])) {
       const own = byName.get(name) ?? []
-      if (possibleEnds(own).has(list.has(name))) continue
+      if (listPossibleFinalStates(own).has(list.has(name))) continue
       const [what, right, said] = list.has(name)
         ? ['a database is there that must not be', 'not listed', 'listed']
         : ['an acknowledged database is not there', 'listed', 'not listed']
@@ -81,7 +91,7 @@ function unexplained(lists: Lists, changes: readonly PlaceChange[]): Mismatch | 
       const by = last ? `, last ${last.makes ? 'made' : 'dropped'} by ${last.session}` : ''
       const summary = `${what}: ${name} in the list of ${session}${by}`
       const code = list.has(name) ? 'database-unexpected' : 'database-missing'
-      return wrong(
+      return buildMismatch(
         'state',
         { code, summary },
         { reference: `${name} ${right}`, subject: `${name} ${said}` },
@@ -91,8 +101,8 @@ function unexplained(lists: Lists, changes: readonly PlaceChange[]): Mismatch | 
   return undefined
 }
 
-function changesByName(changes: readonly PlaceChange[]): ReadonlyMap<string, PlaceChange[]> {
-  const byName = new Map<string, PlaceChange[]>()
+function changesByName(changes: readonly DatabaseChange[]): ReadonlyMap<string, DatabaseChange[]> {
+  const byName = new Map<string, DatabaseChange[]>()
   for (const change of changes) {
     const own = byName.get(change.name)
     if (own) own.push(change)
@@ -102,7 +112,7 @@ function changesByName(changes: readonly PlaceChange[]): ReadonlyMap<string, Pla
 }
 
 /** Detects two nodes that still list different databases at the end. */
-function apart(lists: Lists): Mismatch | undefined {
+function findDivergentLists(lists: Lists): Mismatch | undefined {
   const [first, ...others] = [...lists]
   if (!first) return undefined
   for (const other of others) {
@@ -110,7 +120,7 @@ function apart(lists: Lists): Mismatch | undefined {
     if (only.every(({ length }) => length === 0)) continue
     const [left, right] = only.map((names) => names.slice(0, SHOWN_MAX).join(', ') || 'no more')
     const summary = `nodes list different databases: those of ${first[0]} and ${other[0]}`
-    return wrong(
+    return buildMismatch(
       'nodes',
       { code: 'database-lists-diverge', summary },
       {
@@ -126,7 +136,7 @@ function without(names: ReadonlySet<string>, others: ReadonlySet<string>): reado
   return [...names].filter((name) => !others.has(name))
 }
 
-function wrong(
+function buildMismatch(
   mismatch: Mismatch['mismatch'],
   described: Described,
   sides: Pick<Mismatch, 'reference' | 'subject'>,

@@ -6,13 +6,13 @@ import {
   type Step,
   statement,
 } from '../../src/building-blocks.js'
-import { type CatalogSoFar, checkpointsOf, UNKNOWN } from './catalogs.js'
-import { asksByItself, ORACLE, wantsNoRows } from './in-plan.js'
+import { type CatalogState, checkpointsOf, UNKNOWN } from './catalogs.js'
+import { expectsNoRows, hasEmbeddedCheck, ORACLE } from './in-plan.js'
 import { invariantsOf, lakeTableOf } from './inlined.js'
 import type { Invariant } from './invariant.js'
-import { OF_CATALOG } from './invariants/all.js'
-import { queryOf } from './query.js'
-import { showsQuery } from './version-contents.js'
+import { CATALOG_INVARIANTS } from './invariants/all.js'
+import { buildInvariantQuery } from './query.js'
+import { buildVersionContentsQuery } from './version-contents.js'
 import { BY_ID } from './violation-messages.js'
 import type { InvariantViolation } from './violations.js'
 
@@ -20,7 +20,7 @@ export type InvariantFailure =
   | { readonly kind: 'violation'; readonly violation: InvariantViolation }
   | { readonly kind: 'missing'; readonly record: CheckRecord }
 
-interface Placed {
+interface PlacedQuery {
   readonly after: number
   readonly session: string
   readonly sql: string
@@ -31,29 +31,33 @@ interface Placed {
  * violating rows. The most promising plan comes first.
  */
 export function askInPlan({ plan, subject }: Evidence, shown: InvariantFailure): readonly Plan[] {
-  if (asksByItself(plan)) return []
+  if (hasEmbeddedCheck(plan)) return []
   const records = (subject.checks ?? []).filter(({ check }) => check.oracle === ORACLE)
   const ways =
-    shown.kind === 'missing' ? [[ofMissing(shown.record)]] : questionsOf(plan, records, shown)
+    shown.kind === 'missing'
+      ? [[buildMissingTableQuery(shown.record)]]
+      : buildViolationQueries(plan, records, shown)
   return ways.flatMap((placed) => {
     const last = placed.at(-1)
-    return last ? [withQuestions(plan, placed, last.after)] : []
+    return last ? [insertQueries(plan, placed, last.after)] : []
   })
 }
 
-function ofMissing({ check: { after, session, statement: asked } }: CheckRecord): Placed {
+function buildMissingTableQuery({
+  check: { after, session, statement: asked },
+}: CheckRecord): PlacedQuery {
   const says = ['every table of the catalog is there: this is answered, whatever it answers']
   return { after, session, sql: questionText({ oracle: ORACLE, rule: 'tables' }, says, asked.sql) }
 }
 
-function questionsOf(
+function buildViolationQueries(
   plan: Plan,
   records: readonly CheckRecord[],
   { violation }: Extract<InvariantFailure, { kind: 'violation' }>,
-): readonly (readonly Placed[])[] {
+): readonly (readonly PlacedQuery[])[] {
   const { invariant: rule, after, session } = violation
   const catalog = catalogAt(plan, violation)
-  if (!wantsNoRows(of(rule))) return versionsTwice(records, violation, catalog)
+  if (!expectsNoRows(of(rule))) return buildVersionQueries(records, violation, catalog)
   // Removing a commit can make a plan violate the rule by itself from that point on, so also try
   // the earlier unchecked commits.
   const checked = records.findLast(({ check }) => check.after < after)?.check.after ?? -1
@@ -62,7 +66,7 @@ function questionsOf(
   )
   return [{ after, session, catalog }, ...earlier].flatMap((place) =>
     ruleQueries(violation, place.catalog).map((sql) => [
-      { ...place, sql: questionText(of(rule), says(rule), sql) },
+      { ...place, sql: questionText(of(rule), describeRule(rule), sql) },
     ]),
   )
 }
@@ -71,9 +75,9 @@ function of(rule: string) {
   return { oracle: ORACLE, rule }
 }
 
-function says(rule: string): readonly string[] {
+function describeRule(rule: string): readonly string[] {
   const { says: holds = 'the catalog is sound', why = '' } = BY_ID.get(rule) ?? {}
-  const expected = wantsNoRows(of(rule))
+  const expected = expectsNoRows(of(rule))
     ? 'a sound catalog gives no rows here'
     : 'what two answers say of one version is the same'
   return [`${holds}: ${expected}`, ...(why === '' ? [] : [`else ${why}`])]
@@ -82,17 +86,19 @@ function says(rule: string): readonly string[] {
 /** Returns the queries that check one invariant, over progressively more inlined tables. */
 function ruleQueries(
   { invariant: rule, detail }: InvariantViolation,
-  catalog: CatalogSoFar,
+  catalog: CatalogState,
 ): readonly string[] {
   const isAsked = ({ id }: Invariant) => id === rule
-  const plain = OF_CATALOG.filter(isAsked)
+  const plain = CATALOG_INVARIANTS.filter(isAsked)
   const inlined = inlinedFor(catalog, detail).map((some) =>
     some.flatMap(invariantsOf).filter(isAsked),
   )
-  return [plain, ...inlined].filter(({ length }) => length > 0).map((one) => queryOf(one, catalog))
+  return [plain, ...inlined]
+    .filter(({ length }) => length > 0)
+    .map((one) => buildInvariantQuery(one, catalog))
 }
 
-function catalogAt(plan: Plan, { after, about }: InvariantViolation): CatalogSoFar {
+function catalogAt(plan: Plan, { after, about }: InvariantViolation): CatalogState {
   const { between, atEnd } = checkpointsOf(plan)
   const here = between.filter((one) => one.after === after).map(({ catalog }) => catalog)
   const found = [...here, ...atEnd].find(({ prefix }) => prefix === about)
@@ -103,11 +109,11 @@ function catalogAt(plan: Plan, { after, about }: InvariantViolation): CatalogSoF
  * Queries a version twice: at the step where it was first read, and where a later read differed.
  * Covers progressively more inlined tables.
  */
-function versionsTwice(
+function buildVersionQueries(
   records: readonly CheckRecord[],
   { invariant: rule, about, snapshot, after, session, detail }: InvariantViolation,
-  catalog: CatalogSoFar,
-): readonly (readonly Placed[])[] {
+  catalog: CatalogState,
+): readonly (readonly PlacedQuery[])[] {
   const asked = records.filter(({ check }) => check.label === 'versions' && check.about === about)
   const first = asked.find(
     ({ outcome }) => outcome?.kind === 'rows' && outcome.rows.some(([, of]) => of === snapshot),
@@ -116,19 +122,23 @@ function versionsTwice(
   const places = [first.check, { after, session }]
   return inlinedFor(catalog, detail).map((inlined) => {
     const version = { kind: 'version', snapshot } as const
-    const sql = questionText(of(rule), says(rule), showsQuery({ ...catalog, inlined }, version))
+    const sql = questionText(
+      of(rule),
+      describeRule(rule),
+      buildVersionContentsQuery({ ...catalog, inlined }, version),
+    )
     return places.map((place) => ({ after: place.after, session: place.session, sql }))
   })
 }
 
-function inlinedFor({ inlined }: CatalogSoFar, detail: string): readonly CatalogSoFar['inlined'][] {
+function inlinedFor({ inlined }: CatalogState, detail: string): readonly CatalogState['inlined'][] {
   const [, table] = /\btable (\d+)/.exec(detail) ?? []
   const ofTable = inlined.filter((name) => lakeTableOf(name) === table)
   const lists = [[], ofTable, inlined]
   return lists.filter(({ length }, at) => at === 0 || length > (lists[at - 1]?.length ?? 0))
 }
 
-function withQuestions(plan: Plan, placed: readonly Placed[], last: number): Plan {
+function insertQueries(plan: Plan, placed: readonly PlacedQuery[], last: number): Plan {
   const asked = placed.map(({ after, session, sql }) => ({
     after,
     step: { kind: 'statement', session, statement: statement(sql) } satisfies Step,

@@ -10,8 +10,13 @@ import {
 import { askInPlan, type InvariantFailure } from './ask-in-plan.js'
 import { checkpointsOf } from './catalogs.js'
 import { checksOf } from './checks.js'
-import { asksByItself, ORACLE, questionAt, recordsOf } from './in-plan.js'
-import { BY_ID, broken, tableMissing, unsoundOnBoth } from './violation-messages.js'
+import { hasEmbeddedCheck, ORACLE, questionAt, recordsOf } from './in-plan.js'
+import {
+  BY_ID,
+  buildMissingTableMismatch,
+  buildSharedViolationVerdict,
+  buildViolationMismatch,
+} from './violation-messages.js'
 import { type CheckResults, type InvariantViolation, readChecks } from './violations.js'
 
 export const catalogInvariants = defineOracle({
@@ -21,7 +26,7 @@ export const catalogInvariants = defineOracle({
   judgesSubjectAlone: true,
   checks: checksOf,
   askInPlan: (evidence) => {
-    const shown = shownBy(evidence, sidesOf(evidence))
+    const shown = findSubjectFailure(evidence, sidesOf(evidence))
     return shown ? askInPlan(evidence, shown) : []
   },
   appliesTo: ({ plan, reference, subject }) =>
@@ -44,18 +49,19 @@ function sidesOf({ plan, reference, subject }: Evidence): CheckResultsOfSides {
 function judgeCatalogs(evidence: Evidence): Verdict {
   const sides = sidesOf(evidence)
   const { subject } = sides
-  const ignored = distinctIgnored(leftOut(evidence, subject))
-  const shown = shownBy(evidence, sides)
-  const apart = shown && partedBefore(evidence, shown)
+  const ignored = distinctIgnored(listIgnoredChecks(evidence, subject))
+  const shown = findSubjectFailure(evidence, sides)
+  const apart = shown && findEarlierDivergence(evidence, shown)
   if (apart !== undefined) {
     const because = `step ${apart + 1} failed on the subject alone, and an unsound catalog may follow from that`
     return { kind: 'inconclusive', because, ignored }
   }
-  if (shown?.kind === 'violation') return broken(evidence, ownOf(evidence, sides), ignored)
-  if (shown?.kind === 'missing') return tableMissing(evidence, shown.record, ignored)
-  const both = hard(subject)
-  const unexplained = both.find((one) => byClient(one) === undefined)
-  if (unexplained) return unsoundOnBoth(evidence, unexplained, ignored)
+  if (shown?.kind === 'violation')
+    return buildViolationMismatch(evidence, listSubjectOnlyViolations(evidence, sides), ignored)
+  if (shown?.kind === 'missing') return buildMissingTableMismatch(evidence, shown.record, ignored)
+  const both = listHardViolations(subject)
+  const unexplained = both.find((one) => knownClientCause(one) === undefined)
+  if (unexplained) return buildSharedViolationVerdict(evidence, unexplained, ignored)
   const [silent] = subject.unanswered
   if (subject.answered > 0 || !silent) {
     return agree(distinctIgnored([...ignored, ...both.map(ignoredOnBoth)]))
@@ -64,12 +70,12 @@ function judgeCatalogs(evidence: Evidence): Verdict {
   return { kind: 'inconclusive', because, ignored }
 }
 
-function byClient({ invariant }: InvariantViolation): string | undefined {
+function knownClientCause({ invariant }: InvariantViolation): string | undefined {
   return BY_ID.get(invariant)?.clientBreaks
 }
 
 function ignoredOnBoth(one: InvariantViolation): Ignored {
-  const because = `the client itself breaks it: ${byClient(one)}`
+  const because = `the client itself breaks it: ${knownClientCause(one)}`
   return { what: `${one.invariant}, which does not hold`, because }
 }
 
@@ -77,28 +83,35 @@ function ignoredOnBoth(one: InvariantViolation): Ignored {
  * Returns the first invariant that only the subject violates, or else a table that only the subject
  * lacks.
  */
-function shownBy(evidence: Evidence, sides: CheckResultsOfSides): InvariantFailure | undefined {
-  const [violation] = ownOf(evidence, sides)
+function findSubjectFailure(
+  evidence: Evidence,
+  sides: CheckResultsOfSides,
+): InvariantFailure | undefined {
+  const [violation] = listSubjectOnlyViolations(evidence, sides)
   if (violation) return { kind: 'violation', violation }
-  const record = missingOnSubject(evidence)
+  const record = findTableMissingOnSubject(evidence)
   return record && { kind: 'missing', record }
 }
 
-function ownOf(
+function listSubjectOnlyViolations(
   { plan }: Evidence,
   { reference, subject }: CheckResultsOfSides,
 ): readonly InvariantViolation[] {
-  const known = new Set(hard(reference).map(keyOf))
-  const asked = hard(reference).filter(({ after }) => questionAt(plan, after) !== undefined)
+  const known = new Set(listHardViolations(reference).map(keyOf))
+  const asked = listHardViolations(reference).filter(
+    ({ after }) => questionAt(plan, after) !== undefined,
+  )
   // If the reference also fails a check embedded in the plan, the plan's own statements are the cause.
   const unsound = new Set(asked.map(({ after }) => after))
-  const found = hard(subject).filter((one) => !known.has(keyOf(one)) && !unsound.has(one.after))
+  const found = listHardViolations(subject).filter(
+    (one) => !known.has(keyOf(one)) && !unsound.has(one.after),
+  )
   // Without results from the reference, violations that the client is known to cause are not
   // evidence against the subject.
-  return reference.answered > 0 ? found : found.filter((one) => byClient(one) === undefined)
+  return reference.answered > 0 ? found : found.filter((one) => knownClientCause(one) === undefined)
 }
 
-function hard({ violations }: CheckResults): readonly InvariantViolation[] {
+function listHardViolations({ violations }: CheckResults): readonly InvariantViolation[] {
   return violations.filter(({ invariant }) => BY_ID.get(invariant)?.severity !== 'soft')
 }
 
@@ -110,20 +123,24 @@ function keyOf({ invariant, snapshot, detail, about }: InvariantViolation): stri
  * Returns the first check that succeeds on the reference but fails on the subject because a table
  * does not exist.
  */
-function missingOnSubject({ plan, reference, subject }: Evidence): CheckRecord | undefined {
+function findTableMissingOnSubject({
+  plan,
+  reference,
+  subject,
+}: Evidence): CheckRecord | undefined {
   const answered = new Set(
     recordsOf(plan, reference).flatMap((record) =>
-      record.outcome?.kind === 'rows' ? [placeOf(record)] : [],
+      record.outcome?.kind === 'rows' ? [checkKeyOf(record)] : [],
     ),
   )
   return recordsOf(plan, subject).find((record) => {
     const { outcome } = record
     const isMissing = outcome?.kind === 'error' && outcome.errorClass === 'catalog'
-    return isMissing && answered.has(placeOf(record))
+    return isMissing && answered.has(checkKeyOf(record))
   })
 }
 
-function placeOf({ check: { oracle, after, about, label } }: CheckRecord): string {
+function checkKeyOf({ check: { oracle, after, about, label } }: CheckRecord): string {
   return JSON.stringify([oracle, after, about, label])
 }
 
@@ -131,12 +148,12 @@ function placeOf({ check: { oracle, after, about, label } }: CheckRecord): strin
  * Returns an earlier step that failed only on the subject. It leaves the client's change
  * incomplete, which may explain the violation.
  */
-function partedBefore(
+function findEarlierDivergence(
   { plan, reference, subject }: Evidence,
   shown: InvariantFailure,
 ): number | undefined {
   const { after } = shown.kind === 'violation' ? shown.violation : shown.record.check
-  const last = asksByItself(plan) ? after - 1 : after
+  const last = hasEmbeddedCheck(plan) ? after - 1 : after
   const found = subject.records.find(({ stepIndex, outcomes }) => {
     const other = reference.records[stepIndex]
     return other && hasFailed(outcomes) && other.outcomes.length > 0 && !hasFailed(other.outcomes)
@@ -152,8 +169,8 @@ function hasFailed(outcomes: Evidence['subject']['records'][number]['outcomes'])
  * Lists the checks that were skipped or unanswered, and the violations that are reported without
  * being findings.
  */
-function leftOut({ plan, subject }: Evidence, judged: CheckResults): readonly Ignored[] {
-  if (asksByItself(plan)) return [BY_ITSELF]
+function listIgnoredChecks({ plan, subject }: Evidence, judged: CheckResults): readonly Ignored[] {
+  if (hasEmbeddedCheck(plan)) return [BY_ITSELF]
   const { between, atEnd } = checkpointsOf(plan)
   const sent = (subject.checks ?? []).filter(({ check }) => check.oracle === ORACLE)
   const asked = new Set(sent.map(({ check }) => check.after))
@@ -165,7 +182,7 @@ function leftOut({ plan, subject }: Evidence, judged: CheckResults): readonly Ig
       what: `the check "${record.check.label}" of a catalog`,
       because,
     })),
-    ...softOnes(judged),
+    ...listSoftViolations(judged),
   ]
 }
 
@@ -182,7 +199,7 @@ const EXPIRED: Ignored = {
   because: 'snapshots may have expired',
 }
 
-function softOnes({ violations }: CheckResults): readonly Ignored[] {
+function listSoftViolations({ violations }: CheckResults): readonly Ignored[] {
   return violations.flatMap(({ invariant }) => {
     const known = BY_ID.get(invariant)
     if (known?.severity !== 'soft') return []

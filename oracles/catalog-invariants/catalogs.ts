@@ -1,7 +1,7 @@
 import type { DuckLakeVersion, Plan, Statement, Step } from '../../src/building-blocks.js'
 import { type MetadataStatement, metadataStatements, type QualifiedTable } from './statements.js'
 
-export interface CatalogSoFar {
+export interface CatalogState {
   /** The qualifier of the catalog's table names, including the final dot. */
   readonly prefix: string
   /** The DuckLake specification version, as far as the plan reveals it. */
@@ -11,23 +11,23 @@ export interface CatalogSoFar {
   readonly hasExpired: boolean
 }
 
-export const UNKNOWN: Omit<CatalogSoFar, 'prefix'> = { spec: '1.0', inlined: [], hasExpired: false }
+export const UNKNOWN: Omit<CatalogState, 'prefix'> = { spec: '1.0', inlined: [], hasExpired: false }
 
 /** A step after which a catalog is in a new committed state. */
 export interface CatalogCheckpoint {
   readonly after: number
   readonly session: string
-  readonly catalog: CatalogSoFar
+  readonly catalog: CatalogState
   /** The metadata tables written since the previous checkpoint, without the `ducklake_` prefix. */
   readonly written: ReadonlySet<string>
 }
 
 interface CatalogCheckpoints {
   readonly between: readonly CatalogCheckpoint[]
-  readonly atEnd: readonly CatalogSoFar[]
+  readonly atEnd: readonly CatalogState[]
 }
 
-interface Open {
+interface SessionTransaction {
   isTransaction: boolean
   /** A statement in the transaction is expected to fail, so none of it can commit. */
   isDoomed: boolean
@@ -49,7 +49,7 @@ export function checkpointsOf(plan: Plan): CatalogCheckpoints {
   // Assume expired snapshots if the plan may hide the DELETE: it lacks the SQL of concurrent
   // clients, and a DuckLake client only calls a function.
   const mayHave = plan.clients !== undefined || plan.steps.some(asksToExpire)
-  const hasExpired = (catalog: CatalogSoFar) => catalog.hasExpired || mayHave
+  const hasExpired = (catalog: CatalogState) => catalog.hasExpired || mayHave
   const atEnd = walk.catalogs().map((one) => ({ ...one, hasExpired: hasExpired(one) }))
   return { between: walk.between, atEnd }
 }
@@ -65,12 +65,12 @@ function asksToExpire(step: Step): boolean {
 /** Makes one pass over a plan, tracking its sessions and catalogs. */
 class Walk {
   readonly between: CatalogCheckpoint[] = []
-  private readonly sessions = new Map<string, Open>()
-  private readonly byPrefix = new Map<string, CatalogSoFar>()
+  private readonly sessions = new Map<string, SessionTransaction>()
+  private readonly byPrefix = new Map<string, CatalogState>()
   /** The tables that the current step changed or tried to change, by catalog. */
   private ended = new Map<string, Set<string>>()
 
-  catalogs(): readonly CatalogSoFar[] {
+  catalogs(): readonly CatalogState[] {
     return [...this.byPrefix.values()]
   }
 
@@ -88,7 +88,7 @@ class Walk {
     this.ended = new Map()
     const all = metadataStatements(step.statement.sql)
     for (const one of all) this.statement(one, open, step.statement)
-    if (open.isTransaction && dooms(step.statement)) open.isDoomed = true
+    if (open.isTransaction && abortsTransaction(step.statement)) open.isDoomed = true
     const written = all.filter(({ target }) => target !== undefined).length
     if (!open.isTransaction) this.finish(open, written > 1, succeeds(step.statement))
     for (const [prefix, written] of this.ended) {
@@ -97,7 +97,7 @@ class Walk {
     }
   }
 
-  private statement(one: MetadataStatement, open: Open, sent: Statement): void {
+  private statement(one: MetadataStatement, open: SessionTransaction, sent: Statement): void {
     for (const { prefix, table } of one.tables) {
       if (table === 'ducklake_snapshot' && !this.byPrefix.has(prefix))
         this.byPrefix.set(prefix, { ...UNKNOWN, prefix })
@@ -112,7 +112,7 @@ class Walk {
     }
   }
 
-  private finish(open: Open, isMarked: boolean, isKept: boolean): void {
+  private finish(open: SessionTransaction, isMarked: boolean, isKept: boolean): void {
     for (const one of open.changes) {
       if (isMarked && one.target) this.note(one.target)
       if (isKept && !open.isDoomed) this.keep(one)
@@ -151,7 +151,7 @@ class Walk {
 /** Expected outcomes that do not abort a DuckDB transaction. Clients rely on this to probe for tables. */
 const HARMLESS = new Set(['ok', 'catalog', 'binder', 'parser'])
 
-function dooms({ expect = 'ok' }: Statement): boolean {
+function abortsTransaction({ expect = 'ok' }: Statement): boolean {
   return !HARMLESS.has(expect)
 }
 

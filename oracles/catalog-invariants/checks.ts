@@ -6,14 +6,14 @@ import {
   type SessionSpec,
   statement,
 } from '../../src/building-blocks.js'
-import { type CatalogCheckpoint, type CatalogSoFar, checkpointsOf } from './catalogs.js'
-import { asksByItself, ORACLE } from './in-plan.js'
+import { type CatalogCheckpoint, type CatalogState, checkpointsOf } from './catalogs.js'
+import { hasEmbeddedCheck, ORACLE } from './in-plan.js'
 import { invariantsOf } from './inlined.js'
 import type { Invariant } from './invariant.js'
-import { OF_CATALOG } from './invariants/all.js'
-import { queryOf } from './query.js'
+import { CATALOG_INVARIANTS } from './invariants/all.js'
+import { buildInvariantQuery } from './query.js'
 import { relationsOf } from './relations.js'
-import { type QueriedVersions, showsQuery } from './version-contents.js'
+import { buildVersionContentsQuery, type QueriedVersions } from './version-contents.js'
 
 /**
  * Builds the checks for a plan. A checkpoint's invariants share one statement, so that they see a
@@ -21,17 +21,17 @@ import { type QueriedVersions, showsQuery } from './version-contents.js'
  * those tables may not exist after a failure.
  */
 export function checksOf(plan: Plan, checkpointsMax: number): readonly Check[] {
-  if (asksByItself(plan)) return []
+  if (hasEmbeddedCheck(plan)) return []
   const { between, atEnd } = checkpointsOf(plan)
-  const asked = spread(between, checkpointsMax)
+  const asked = pickEvenlySpaced(between, checkpointsMax)
   return [
-    ...asked.flatMap((checkpoint, n) => atCheckpoint(checkpoint, n)),
-    ...atEnd.flatMap((catalog) => atTheEnd(plan, catalog)),
+    ...asked.flatMap((checkpoint, n) => buildCheckpointChecks(checkpoint, n)),
+    ...atEnd.flatMap((catalog) => buildFinalChecks(plan, catalog)),
   ]
 }
 
 /** Picks at most `most` evenly spaced checkpoints, each with the tables written since the previous pick. */
-export function spread(
+export function pickEvenlySpaced(
   all: readonly CatalogCheckpoint[],
   most: number,
 ): readonly CatalogCheckpoint[] {
@@ -52,24 +52,24 @@ export function spread(
   return chosen
 }
 
-function atCheckpoint(
+function buildCheckpointChecks(
   { after, session, catalog, written }: CatalogCheckpoint,
   n: number,
 ): readonly Check[] {
-  const asked = affectedBy(suited(OF_CATALOG, catalog), written, catalog.spec)
+  const asked = selectAffected(selectApplicable(CATALOG_INVARIANTS, catalog), written, catalog.spec)
   const inlined = catalog.inlined.filter((name) => written.has(name.slice('ducklake_'.length)))
-  return checksIn(
+  return buildChecks(
     { ...catalog },
     { after, session },
     { asked, inlined, moment: { kind: 'checkpoint', n } },
   )
 }
 
-function atTheEnd({ sessions, steps }: Plan, catalog: CatalogSoFar): readonly Check[] {
-  const asked = suited(OF_CATALOG, catalog)
+function buildFinalChecks({ sessions, steps }: Plan, catalog: CatalogState): readonly Check[] {
+  const asked = selectApplicable(CATALOG_INVARIANTS, catalog)
   const what = { asked, inlined: catalog.inlined, moment: { kind: 'end' } as const }
   return onePerNode(sessions).flatMap(({ name: session }, index) => {
-    const checks = checksIn(catalog, { after: steps.length, session }, what)
+    const checks = buildChecks(catalog, { after: steps.length, session }, what)
     return index === 0 ? checks : checks.map((check) => ({ ...check, isRepeat: true as const }))
   })
 }
@@ -87,7 +87,7 @@ function onePerNode(sessions: readonly SessionSpec[]): readonly SessionSpec[] {
   })
 }
 
-function suited(invariants: readonly Invariant[], { hasExpired, spec }: CatalogSoFar) {
+function selectApplicable(invariants: readonly Invariant[], { hasExpired, spec }: CatalogState) {
   return invariants.filter(
     ({ onlyUnexpired, since = '1.0' }) => !(onlyUnexpired && hasExpired) && since <= spec,
   )
@@ -95,24 +95,24 @@ function suited(invariants: readonly Invariant[], { hasExpired, spec }: CatalogS
 
 interface Asked {
   readonly asked: readonly Invariant[]
-  readonly inlined: CatalogSoFar['inlined']
+  readonly inlined: CatalogState['inlined']
   readonly moment: QueriedVersions
 }
 
-function checksIn(
-  catalog: CatalogSoFar,
+function buildChecks(
+  catalog: CatalogState,
   where: Pick<Check, 'after' | 'session'>,
   { asked, inlined, moment }: Asked,
 ): readonly Check[] {
   const { prefix } = catalog
   const common = { oracle: ORACLE, about: prefix, ...where }
   const texts = [
-    { label: 'catalog', sql: asked.length > 0 ? queryOf(asked, catalog) : undefined },
-    ...chunksOf(inlined, INLINED_AT_ONCE).map((tables, n) => ({
+    { label: 'catalog', sql: asked.length > 0 ? buildInvariantQuery(asked, catalog) : undefined },
+    ...chunksOf(inlined, INLINED_PER_QUERY).map((tables, n) => ({
       label: n === 0 ? 'inlined' : `inlined ${n + 1}`,
-      sql: queryOf(tables.flatMap(invariantsOf), catalog),
+      sql: buildInvariantQuery(tables.flatMap(invariantsOf), catalog),
     })),
-    { label: 'versions', sql: showsQuery(catalog, moment) },
+    { label: 'versions', sql: buildVersionContentsQuery(catalog, moment) },
   ]
   return texts.flatMap(({ label, sql }) =>
     sql === undefined ? [] : [{ ...common, label, statement: statement(sql) }],
@@ -123,7 +123,7 @@ function checksIn(
  * Inlined tables per query. Every column change adds one, and DuckDB plans 40 of them in 1 s but
  * 320 in 45 s.
  */
-const INLINED_AT_ONCE = 12
+const INLINED_PER_QUERY = 12
 
 function chunksOf<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
   const count = Math.ceil(all.length / size)
@@ -134,7 +134,7 @@ function chunksOf<T>(all: readonly T[], size: number): readonly (readonly T[])[]
  * Selects the invariants that writes to these tables could violate. Only those are checked between
  * steps, because planning a check costs more than executing it.
  */
-function affectedBy(
+function selectAffected(
   invariants: readonly Invariant[],
   written: ReadonlySet<string>,
   spec: DuckLakeVersion,

@@ -11,7 +11,7 @@ import {
 export const ORACLE = 'catalog-invariants'
 
 /** Rules that compare a result with an earlier one, so a single result cannot show a violation. */
-const BETWEEN_ANSWERS: ReadonlySet<string> = new Set(['B1', 'B2'])
+const CROSS_RESULT_RULES: ReadonlySet<string> = new Set(['B1', 'B2'])
 
 /** Returns this oracle's check embedded at a step, or undefined for any other step. */
 export function questionAt({ steps }: Plan, stepIndex: number): Question | undefined {
@@ -20,12 +20,12 @@ export function questionAt({ steps }: Plan, stepIndex: number): Question | undef
 }
 
 /** Whether a plan has a check embedded as a step. If so, no other checks are sent. */
-export function asksByItself({ steps }: Plan): boolean {
+export function hasEmbeddedCheck({ steps }: Plan): boolean {
   return steps.some((step) => questionOf(step) !== undefined)
 }
 
-export function wantsNoRows({ rule }: Question): boolean {
-  return !BETWEEN_ANSWERS.has(rule)
+export function expectsNoRows({ rule }: Question): boolean {
+  return !CROSS_RESULT_RULES.has(rule)
 }
 
 function questionOf(
@@ -42,7 +42,7 @@ export function recordsOf(plan: Plan, history: History): readonly CheckRecord[] 
     const found = questionOf(step)
     if (!found) return []
     const { question, statement } = found
-    const label = wantsNoRows(question) ? 'catalog' : 'versions'
+    const label = expectsNoRows(question) ? 'catalog' : 'versions'
     const check = { oracle: ORACLE, label, about: '', after, session: step.session, statement }
     return [{ check, outcome: history.records[after]?.outcomes.at(-1) }]
   })

@@ -16,10 +16,10 @@ export function lakeTableOf(name: string): string {
 
 export function invariantsOf(table: string): readonly Invariant[] {
   const all = holdsDeletes(table) ? INLINED_DELETES : INLINED_ROWS
-  return all.map((one) => ({ ...one, sql: named(one.sql, table) }))
+  return all.map((one) => ({ ...one, sql: substituteTableName(one.sql, table) }))
 }
 
 /** Replaces `{T}` with a table's name and `{t}` with the id of its lake table. */
-export function named(sql: string, table: string): string {
+export function substituteTableName(sql: string, table: string): string {
   return sql.replaceAll('{T}', table).replaceAll('{t}', lakeTableOf(table))
 }

@@ -118,7 +118,7 @@ const VIEW_COLUMN_TAGS = versions('view column tag', 'view_column_tag', {
 })
 
 /** Builds the WITH clause for the relations that a query uses. Empty if it uses none. */
-export function withRelations(text: string, spec: DuckLakeVersion): string {
+export function buildWithClause(text: string, spec: DuckLakeVersion): string {
   const used = relationsOf(spec).filter(({ name }) => new RegExp(`\\b${name}\\b`).test(text))
   if (used.length === 0) return ''
   return `WITH ${used.map(({ name, columns, sql }) => `${name}(${columns}) AS (${sql})`).join(',\n')}\n`

@@ -1,5 +1,5 @@
-import type { CatalogSoFar } from './catalogs.js'
-import { holdsDeletes, named } from './inlined.js'
+import type { CatalogState } from './catalogs.js'
+import { holdsDeletes, substituteTableName } from './inlined.js'
 import { ROWS } from './invariants/inlined.js'
 
 /** How many of the newest versions are queried at a checkpoint. */
@@ -22,7 +22,10 @@ const live = (alias: string) =>
  * count and name of each of its tables. The row count is `?` if a data file holds rows of several
  * versions, because only the file itself says which rows are older.
  */
-export function showsQuery({ prefix, inlined }: CatalogSoFar, moment: QueriedVersions): string {
+export function buildVersionContentsQuery(
+  { prefix, inlined }: CatalogState,
+  moment: QueriedVersions,
+): string {
   const rows = inlined.filter((table) => !holdsDeletes(table))
   const deletes = inlined.filter(holdsDeletes)
   const parts = [
@@ -31,7 +34,7 @@ export function showsQuery({ prefix, inlined }: CatalogSoFar, moment: QueriedVer
     ...(rows.length > 0 ? [rowsOf(rows)] : []),
     ...(deletes.length > 0 ? [deletesOf(deletes)] : []),
   ]
-  const sql = `WITH a(v) AS (SELECT s.snapshot_id FROM {M}ducklake_snapshot s ${chosen(moment)}),
+  const sql = `WITH a(v) AS (SELECT s.snapshot_id FROM {M}ducklake_snapshot s ${buildVersionFilter(moment)}),
 parts(v, table_id, n, partial) AS (${parts.join('\nUNION ALL ')}),
 sums(v, table_id, n, partial) AS (SELECT v, table_id, CAST(SUM(n) AS BIGINT), SUM(partial) FROM parts GROUP BY v, table_id)
 SELECT 'counters' AS invariant, s.snapshot_id AS snapshot,
@@ -43,7 +46,7 @@ FROM a JOIN {M}ducklake_table t ON ${live('t')} LEFT JOIN sums s ON s.v = a.v AN
   return sql.replaceAll('{M}', prefix)
 }
 
-function chosen(moment: QueriedVersions): string {
+function buildVersionFilter(moment: QueriedVersions): string {
   if (moment.kind === 'version') return `WHERE s.snapshot_id = ${moment.snapshot}`
   // Subtracts the remainder first, because DuckDB's `/` divides integers as floats.
   const gap = `(n.newest - mod(n.newest, ${AT_END_MAX})) / ${AT_END_MAX} + 1`
@@ -84,5 +87,5 @@ JOIN {M}ducklake_data_file f ON f.data_file_id = d.f AND ${live('f')} GROUP BY a
 }
 
 function unionOf(sql: string, tables: readonly string[]): string {
-  return tables.map((table) => named(sql, table)).join('\nUNION ALL ')
+  return tables.map((table) => substituteTableName(sql, table)).join('\nUNION ALL ')
 }

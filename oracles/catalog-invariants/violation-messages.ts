@@ -15,7 +15,7 @@ import type { InvariantViolation } from './violations.js'
  * Rules that a single catalog state cannot violate, because they compare the results of the same
  * query over time.
  */
-export const BEHAVIOUR: readonly Omit<Invariant, 'sql'>[] = [
+export const BEHAVIOR: readonly Omit<Invariant, 'sql'>[] = [
   {
     id: 'B1',
     severity: 'hard',
@@ -32,13 +32,13 @@ export const BEHAVIOUR: readonly Omit<Invariant, 'sql'>[] = [
 
 /** All invariants by id, including those that are not queries. */
 export const BY_ID: ReadonlyMap<string, Omit<Invariant, 'sql'>> = new Map(
-  [...INVARIANTS, ...BEHAVIOUR].map((one) => [one.id, one]),
+  [...INVARIANTS, ...BEHAVIOR].map((one) => [one.id, one]),
 )
 
 /** The maximum number of violating rows shown in a finding. */
 const SHOWN_MAX = 10
 
-export function broken(
+export function buildViolationMismatch(
   { plan }: Evidence,
   violations: readonly InvariantViolation[],
   ignored: readonly Ignored[],
@@ -50,7 +50,7 @@ export function broken(
   const rows = [...new Set(alike.map(rowText))]
   const { says = 'a sound catalog', why = 'nobody knows' } = BY_ID.get(invariant) ?? {}
   const more = rows.length > SHOWN_MAX ? [`and ${rows.length - SHOWN_MAX} rows more`] : []
-  const detail = `${says}; seen ${placeText(plan, first)}`
+  const detail = `${says}; seen ${describePosition(plan, first)}`
   return {
     kind: 'mismatch',
     mismatch: 'invariant',
@@ -64,7 +64,7 @@ export function broken(
   }
 }
 
-export function tableMissing(
+export function buildMissingTableMismatch(
   { plan }: Evidence,
   { check, outcome }: CheckRecord,
   ignored: readonly Ignored[],
@@ -74,8 +74,8 @@ export function tableMissing(
     mismatch: 'invariant',
     stepIndex: stepOf(plan, check.after),
     code: 'catalog-table-missing',
-    facts: { detail: placeText(plan, check) },
-    summary: `a table of the catalog is missing: seen ${placeText(plan, check)}`,
+    facts: { detail: describePosition(plan, check) },
+    summary: `a table of the catalog is missing: seen ${describePosition(plan, check)}`,
     reference: 'every table of the catalog is there',
     subject: outcome?.kind === 'error' ? outcome.message : 'no answer',
     ignored,
@@ -83,12 +83,12 @@ export function tableMissing(
 }
 
 /** A violation on both sides comes from the plan and says nothing about the subject. */
-export function unsoundOnBoth(
+export function buildSharedViolationVerdict(
   { plan }: Evidence,
   first: InvariantViolation,
   ignored: readonly Ignored[],
 ): Inconclusive {
-  const where = placeText(plan, first)
+  const where = describePosition(plan, first)
   const because = `the plan itself makes an unsound catalog: ${first.invariant} does not hold on either side, seen ${where}: ${rowText(first)}`
   return { kind: 'inconclusive', because, ignored }
 }
@@ -102,7 +102,7 @@ function stepOf(plan: Plan, after: number): number | undefined {
   return questionAt(plan, after) === undefined ? undefined : after
 }
 
-function placeText(
+function describePosition(
   plan: Plan,
   { after, session }: { readonly after: number; readonly session: string },
 ): string {

@@ -25,17 +25,17 @@ export interface CheckResults {
 export function readChecks(checks: readonly CheckRecord[]): CheckResults {
   const records = checks.filter(({ check }) => check.oracle === 'catalog-invariants')
   const direct = records.flatMap((record) =>
-    record.check.label === 'versions' ? [] : listed(record),
+    record.check.label === 'versions' ? [] : readViolations(record),
   )
-  const violations = [...direct, ...changedVersions(records)]
+  const violations = [...direct, ...findChangedVersions(records)]
   return {
     violations: violations.sort((a, b) => a.after - b.after),
-    unanswered: records.flatMap((record) => unanswered(record) ?? []),
+    unanswered: records.flatMap((record) => toUnansweredCheck(record) ?? []),
     answered: records.filter(({ outcome }) => outcome?.kind === 'rows').length,
   }
 }
 
-function listed({ check, outcome }: CheckRecord): readonly InvariantViolation[] {
+function readViolations({ check, outcome }: CheckRecord): readonly InvariantViolation[] {
   if (outcome?.kind !== 'rows') return []
   const { about, after, session } = check
   return outcome.rows.map(([invariant, snapshot, detail]) => ({
@@ -48,16 +48,16 @@ function listed({ check, outcome }: CheckRecord): readonly InvariantViolation[] 
   }))
 }
 
-function unanswered(record: CheckRecord): UnansweredCheck | undefined {
+function toUnansweredCheck(record: CheckRecord): UnansweredCheck | undefined {
   const { outcome } = record
   if (outcome?.kind === 'rows') return undefined
   return {
     record,
-    because: outcome ? silence(outcome) : 'its session was closed or in a transaction',
+    because: outcome ? explainMissingRows(outcome) : 'its session was closed or in a transaction',
   }
 }
 
-function silence(outcome: Outcome): string {
+function explainMissingRows(outcome: Outcome): string {
   switch (outcome.kind) {
     case 'error':
       return `it was refused with an error of class ${outcome.errorClass}`
@@ -83,7 +83,7 @@ interface Version {
  * A version's contents must never change until it expires. Each result, from any node, is compared
  * with the first.
  */
-function changedVersions(records: readonly CheckRecord[]): readonly InvariantViolation[] {
+function findChangedVersions(records: readonly CheckRecord[]): readonly InvariantViolation[] {
   const first = new Map<string, Version>()
   return records.flatMap((record) => {
     const at = record.check
@@ -93,7 +93,7 @@ function changedVersions(records: readonly CheckRecord[]): readonly InvariantVio
       if (!before) first.set(key, now)
       if (!before) return []
       const where = { snapshot, about: at.about, after: at.after, session: at.session }
-      return differences(before, now).map((found) => ({ ...found, ...where }))
+      return diffVersions(before, now).map((found) => ({ ...found, ...where }))
     })
   })
 }
@@ -115,7 +115,7 @@ function versionsIn({ check, outcome }: CheckRecord): ReadonlyMap<string, Versio
 
 type VersionDifference = Pick<InvariantViolation, 'invariant' | 'detail'>
 
-function differences(before: Version, now: Version): readonly VersionDifference[] {
+function diffVersions(before: Version, now: Version): readonly VersionDifference[] {
   const ids = new Set([...before.tables.keys(), ...now.tables.keys()])
   const tables = [...ids].flatMap((id) => tableDifference(id, before, now))
   if (before.counters === now.counters) return tables

@@ -19,8 +19,13 @@ import {
   type Verdict,
 } from '../../src/building-blocks.js'
 import { differential } from '../differential/differential.js'
-import { firstDivergence } from './prefix.js'
-import { faultAsMismatch, type MismatchWording, staleAsMismatch, whyNoOrder } from './words.js'
+import {
+  explainMissingOrder,
+  faultAsMismatch,
+  type MismatchWording,
+  staleAsMismatch,
+} from './messages.js'
+import { findFirstDivergence } from './prefix.js'
 
 export const commitOrder = defineOracle({
   name: 'commit-order',
@@ -43,17 +48,17 @@ type Run = Evidence & { readonly concurrent: Concurrent }
  */
 function judgeRun(run: Run, profile: Profile): Verdict {
   const attempts = run.concurrent.clients.flatMap(attemptsOf)
-  const ignored = [...leftOut(run.concurrent), ...(isDoneAgain(run) ? [] : [NOT_DONE_AGAIN])]
+  const ignored = [...leftOut(run.concurrent), ...(wasReplayed(run) ? [] : [NOT_REPLAYED])]
   const orders = run.concurrent.clients.flatMap(ordersIn)
   const newest = newestOrder(orders)
   const others = orders.filter((order) => order !== newest)
   const wrong =
-    brokenPromise([newest], attempts) ??
-    stale(run, attempts, profile) ??
-    brokenPromise(others, attempts)
+    findOrderViolation([newest], attempts) ??
+    findStaleRead(run, attempts, profile) ??
+    findOrderViolation(others, attempts)
   if (wrong) return { kind: 'mismatch', stepIndex: undefined, ignored, ...wrong }
   const [fault] = faultsOf(newest, attempts)
-  const because = fault && whyNoOrder(fault)
+  const because = fault && explainMissingOrder(fault)
   if (because !== undefined) return { kind: 'inconclusive', because, ignored }
   return divergence(run, attempts, profile) ?? agree(ignored)
 }
@@ -63,7 +68,7 @@ function leftOut({ leftOut }: Concurrent): readonly Ignored[] {
 }
 
 /** An undefined order means that no node could report one. */
-function brokenPromise(
+function findOrderViolation(
   orders: readonly (TellsOrder | undefined)[],
   attempts: readonly Attempt[],
 ): MismatchWording | undefined {
@@ -75,7 +80,7 @@ function brokenPromise(
 }
 
 /** Sessions on nodes with local reads may lag. All others must see every acknowledged commit. */
-function stale({ concurrent }: Run, attempts: readonly Attempt[], profile: Profile) {
+function findStaleRead({ concurrent }: Run, attempts: readonly Attempt[], profile: Profile) {
   if (mayLeaderBeOld(concurrent, profile)) return undefined
   const mayLag = new Set(
     concurrent.plan.sessions
@@ -86,34 +91,34 @@ function stale({ concurrent }: Run, attempts: readonly Attempt[], profile: Profi
   return found[0] && staleAsMismatch(found[0], found.length)
 }
 
-const NOT_DONE_AGAIN: Ignored = {
+const NOT_REPLAYED: Ignored = {
   what: 'whether the order gives the same when it is done again',
   because: 'there is no reference to do it on',
 }
 
-function isDoneAgain({ reference }: Run): boolean {
+function wasReplayed({ reference }: Run): boolean {
   return reference.records.some(({ outcomes }) => outcomes.length > 0)
 }
 
 /** Finds the first step at which the run differs from its serial replay, and the first commit that can explain it. */
 function divergence(run: Run, attempts: readonly Attempt[], profile: Profile): Verdict | undefined {
-  if (!isDoneAgain(run)) return undefined
+  if (!wasReplayed(run)) return undefined
   const verdict = differential.judge(run, profile)
   if (verdict.kind !== 'mismatch') return verdict.kind === 'inconclusive' ? verdict : undefined
   const { stepIndex = 0 } = verdict
   const shown = run.concurrent.positions[stepIndex]
-  const begun = firstDivergence(run, closingOf(run), profile)
+  const begun = findFirstDivergence(run, findFinalReadsStart(run), profile)
   const at = Math.min(shown ?? Number.POSITIVE_INFINITY, begun ?? Number.POSITIVE_INFINITY)
-  return Number.isFinite(at) ? named(verdict, at, attempts) : verdict
+  return Number.isFinite(at) ? attachDivergence(verdict, at, attempts) : verdict
 }
 
 /** Returns the first step of the final reads, which see the newest state. */
-function closingOf({ concurrent: { positions } }: Run): number {
+function findFinalReadsStart({ concurrent: { positions } }: Run): number {
   const last = positions.reduce<number>((most, position = -1) => Math.max(most, position), -1)
   return positions.indexOf(last)
 }
 
-function named(mismatch: Mismatch, at: number, attempts: readonly Attempt[]): Mismatch {
+function attachDivergence(mismatch: Mismatch, at: number, attempts: readonly Attempt[]): Mismatch {
   const writer = attempts.find(({ write, end }) => write?.position === at && end !== 'failed')
   const who = writer && `${writer.what} ${writer.write?.key} by ${writer.session}`
   const summary = `at snapshot ${at}${who ? ` (${who})` : ''} it parts from its serial replay: ${mismatch.summary}`

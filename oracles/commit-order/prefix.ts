@@ -19,18 +19,18 @@ const ENDS = 'end_snapshot'
  * Each row records the snapshots that created and ended it. Returns the earliest snapshot with such
  * an event that only one side has.
  */
-export function firstDivergence(
+export function findFirstDivergence(
   evidence: Evidence,
   from: number,
   { types }: Profile,
 ): number | undefined {
-  const pairs = readsBehind(evidence, from).map((pair) => readable(pair, types))
+  const pairs = listReadsFrom(evidence, from).map((pair) => readable(pair, types))
   const files = new Map(pairs.flatMap(({ reference }) => [...beginOfFiles(reference)]))
   const found = pairs.flatMap((pair) => divergencesOf(pair, files))
   return found.length === 0 ? undefined : found.reduce((a, b) => Math.min(a, b))
 }
 
-function readsBehind({ reference, subject }: Evidence, from: number): readonly Pair[] {
+function listReadsFrom({ reference, subject }: Evidence, from: number): readonly Pair[] {
   return subject.records.slice(from).flatMap(({ stepIndex, outcomes }) => {
     const [left, right] = [reference.records[stepIndex]?.outcomes.at(-1), outcomes.at(-1)]
     return left?.kind === 'rows' && right?.kind === 'rows'
@@ -52,13 +52,16 @@ function readable({ reference, subject }: Pair, types: Profile['types']): Pair {
  * snapshot.
  */
 function beginOfFiles(result: Rows): ReadonlyMap<string, number> {
-  const [file, begin] = ['data_file_id', 'begin_snapshot'].map((name) => placeOf(result, name))
-  const isFiles = placeOf(result, 'footer_size') >= 0 && placeOf(result, 'delete_count') < 0
+  const [file, begin] = ['data_file_id', 'begin_snapshot'].map((name) =>
+    columnIndexOf(result, name),
+  )
+  const isFiles =
+    columnIndexOf(result, 'footer_size') >= 0 && columnIndexOf(result, 'delete_count') < 0
   if (!isFiles || file === undefined || begin === undefined) return new Map()
   return new Map(result.rows.map((row) => [row[file] ?? '', Number(row[begin])]))
 }
 
-function placeOf({ columns }: Rows, name: string): number {
+function columnIndexOf({ columns }: Rows, name: string): number {
   return columns.findIndex((column) => column.name === name)
 }
 
@@ -66,7 +69,7 @@ function divergencesOf(
   { reference, subject }: Pair,
   files: ReadonlyMap<string, number>,
 ): readonly number[] {
-  const places = placesOf(reference)
+  const places = findColumnIndices(reference)
   const counts = new Map<string, CountAtStep>()
   for (const [rows, sign] of [
     [reference.rows, 1],
@@ -88,15 +91,19 @@ interface CountAtStep {
   readonly at: number
 }
 
-interface Places {
+interface ColumnIndices {
   readonly begin: number
   readonly end: number
   readonly file: number
 }
 
-function placesOf(result: Rows): Places {
-  const begins = BEGINS.map((name) => placeOf(result, name)).find((place) => place >= 0) ?? -1
-  return { begin: begins, end: placeOf(result, ENDS), file: placeOf(result, 'data_file_id') }
+function findColumnIndices(result: Rows): ColumnIndices {
+  const begins = BEGINS.map((name) => columnIndexOf(result, name)).find((place) => place >= 0) ?? -1
+  return {
+    begin: begins,
+    end: columnIndexOf(result, ENDS),
+    file: columnIndexOf(result, 'data_file_id'),
+  }
 }
 
 interface Event {
@@ -106,7 +113,7 @@ interface Event {
 
 function eventsOf(
   row: Row,
-  { begin, end, file }: Places,
+  { begin, end, file }: ColumnIndices,
   files: ReadonlyMap<string, number>,
 ): readonly Event[] {
   const ended = end < 0 ? null : (row[end] ?? null)

@@ -37,7 +37,7 @@ export interface LatestRead {
 }
 
 /** A COMMIT that was acknowledged although its transaction had failed. */
-export interface HollowCommit {
+export interface FalselyAcknowledgedCommit {
   readonly stepIndex: number
   readonly because: Failure
   readonly tag: string | undefined
@@ -50,7 +50,7 @@ export interface FailedProbe {
   readonly isTransactionAlive: boolean
 }
 
-export type RefusedCopy = FailedStep
+export type RejectedCopy = FailedStep
 
 /** A COMMIT that was acknowledged with a warning that it may be lost. */
 export interface CommitAtRisk {
@@ -63,8 +63,8 @@ export interface CommitProtocolTrace {
   /** Successful inserts into ducklake_snapshot whose snapshot id is neither a literal nor a parameter. */
   readonly skippedCount: number
   readonly reads: readonly LatestRead[]
-  readonly hollow: readonly HollowCommit[]
+  readonly hollow: readonly FalselyAcknowledgedCommit[]
   readonly atRisk: readonly CommitAtRisk[]
   readonly probes: readonly FailedProbe[]
-  readonly copies: readonly RefusedCopy[]
+  readonly copies: readonly RejectedCopy[]
 }

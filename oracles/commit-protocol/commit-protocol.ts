@@ -12,10 +12,10 @@ import {
   type Verdict,
 } from '../../src/building-blocks.js'
 import type { CommitProtocolTrace } from './attempts.js'
-import { habitsOf } from './habits.js'
-import { racesOf } from './races.js'
+import { checkClientAssumptions } from './client-assumptions.js'
+import { checkRaces } from './races.js'
 import { readHistory } from './read-history.js'
-import { readsOf, sessionReadsOf } from './reads.js'
+import { checkSessionReads, checkSnapshotReads } from './reads.js'
 
 export const commitProtocol = defineOracle({
   name: 'commit-protocol',
@@ -23,7 +23,7 @@ export const commitProtocol = defineOracle({
     'What a DuckLake client needs to commit: of racing commits one wins, the loser is told so in its words, nothing uncommitted shows.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
-  appliesTo: (evidence, profile) => !isSilent(protocolOf(evidence, profile)),
+  appliesTo: (evidence, profile) => !isEmptyTrace(protocolOf(evidence, profile)),
   judge: (evidence, profile) => judgeProtocol(evidence, profile),
 })
 
@@ -35,9 +35,9 @@ function judgeProtocol(evidence: Evidence, profile: Profile): Verdict {
   const protocol = protocolOf(evidence, profile)
   const { concurrent } = evidence
   const [first] = inOrder([
-    ...racesOf(protocol.attempts),
-    ...(concurrent ? sessionReadsOf(protocol) : readsOf(protocol, profile)),
-    ...habitsOf(protocol, profile),
+    ...checkRaces(protocol.attempts),
+    ...(concurrent ? checkSessionReads(protocol) : checkSnapshotReads(protocol, profile)),
+    ...checkClientAssumptions(protocol, profile),
   ])
   const found = first && concurrent ? { ...first, stepIndex: undefined } : first
   return withRisks(found ?? agreeIfChecked(protocol), protocol)
@@ -65,11 +65,11 @@ function protocolOf(
   profile: Profile,
 ): CommitProtocolTrace {
   if (!concurrent) return readHistory(plan, subject, profile)
-  const ran = asAnswered(concurrent, subject)
+  const ran = orderByResponse(concurrent, subject)
   return readHistory(ran.plan, ran.history, profile)
 }
 
-function isSilent({ attempts, reads, hollow, probes, copies }: CommitProtocolTrace): boolean {
+function isEmptyTrace({ attempts, reads, hollow, probes, copies }: CommitProtocolTrace): boolean {
   return [attempts, reads, hollow, probes, copies].every((said) => said.length === 0)
 }
 
@@ -81,7 +81,7 @@ function inOrder(found: readonly Mismatch[]): readonly Mismatch[] {
  * Flattens the clients' statements in response order. Between two clients, that order says only who
  * got a response first.
  */
-function asAnswered(
+function orderByResponse(
   { plan, clients }: Concurrent,
   { target }: History,
 ): { readonly plan: Plan; readonly history: History } {

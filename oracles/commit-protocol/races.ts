@@ -6,15 +6,17 @@ import {
 } from '../../src/building-blocks.js'
 import type { CommitAttempt, FailedStep } from './attempts.js'
 
-export function racesOf(attempts: readonly CommitAttempt[]): readonly Mismatch[] {
-  return rivals(attempts).flatMap((group) => [
-    ...severalWinners(group),
-    ...noWinner(group),
-    ...group.flatMap((attempt) => (isLostRace(attempt, group) ? errorOf(attempt) : [])),
+export function checkRaces(attempts: readonly CommitAttempt[]): readonly Mismatch[] {
+  return groupBySnapshot(attempts).flatMap((group) => [
+    ...findMultipleWinners(group),
+    ...findRaceWithoutWinner(group),
+    ...group.flatMap((attempt) => (isLostRace(attempt, group) ? checkLostRaceError(attempt) : [])),
   ])
 }
 
-function rivals(attempts: readonly CommitAttempt[]): readonly (readonly CommitAttempt[])[] {
+function groupBySnapshot(
+  attempts: readonly CommitAttempt[],
+): readonly (readonly CommitAttempt[])[] {
   const groups = new Map<string, CommitAttempt[]>()
   for (const attempt of attempts) {
     const key = `${attempt.catalog} ${attempt.id}`
@@ -23,7 +25,7 @@ function rivals(attempts: readonly CommitAttempt[]): readonly (readonly CommitAt
   return [...groups.values()]
 }
 
-function severalWinners(group: readonly CommitAttempt[]): readonly Mismatch[] {
+function findMultipleWinners(group: readonly CommitAttempt[]): readonly Mismatch[] {
   const [first, second] = group.filter(({ end }) => end.kind === 'committed')
   if (!first || !second) return []
   return [
@@ -36,18 +38,18 @@ function severalWinners(group: readonly CommitAttempt[]): readonly Mismatch[] {
         `two commits of snapshot ${first.id} were acknowledged: both DuckLake clients believe that they have committed, ` +
         'and the changes of one are lost or stand under the snapshot of the other',
       reference: 'one COMMIT succeeds, the other fails with 23505 or 40001',
-      subject: [first, second].map(told).join('\n'),
+      subject: [first, second].map(describeWinner).join('\n'),
       ignored: [],
     },
   ]
 }
 
-function told({ session, end }: CommitAttempt): string {
+function describeWinner({ session, end }: CommitAttempt): string {
   return `session ${session}, step ${end.stepIndex + 1}: COMMIT succeeds`
 }
 
 /** Detects a race in which every attempt was rejected as if a different one had won. */
-function noWinner(group: readonly CommitAttempt[]): readonly Mismatch[] {
+function findRaceWithoutWinner(group: readonly CommitAttempt[]): readonly Mismatch[] {
   const refused = group.filter(isRefusedInRace)
   const last = refused.at(-1)
   const isRace =
@@ -76,7 +78,7 @@ function isRefused(attempt: CommitAttempt): attempt is RefusedAttempt {
 }
 
 function isRefusedInRace(attempt: CommitAttempt): attempt is RefusedAttempt {
-  return isRefused(attempt) && (hasWord(attempt.end) || isRaceState(attempt.end))
+  return isRefused(attempt) && (hasRetryWord(attempt.end) || isRaceState(attempt.end))
 }
 
 function isLostRace(
@@ -99,7 +101,7 @@ function rivalsOf(
   )
 }
 
-function hasWord({ failure }: FailedStep): boolean {
+function hasRetryWord({ failure }: FailedStep): boolean {
   const text = failure.message.toLowerCase()
   return RETRY_WORDS.some((word) => text.includes(word))
 }
@@ -118,7 +120,7 @@ function isRaceState({ failure }: FailedStep): boolean {
  * Checks the error of a lost race. The DuckLake client looks for certain words in the message, and
  * all other clients look at the SQLSTATE.
  */
-function errorOf({ id, beganAt, end }: RefusedAttempt): readonly Mismatch[] {
+function checkLostRaceError({ id, beganAt, end }: RefusedAttempt): readonly Mismatch[] {
   const common = {
     kind: 'mismatch',
     mismatch: 'error-class',
@@ -129,7 +131,7 @@ function errorOf({ id, beganAt, end }: RefusedAttempt): readonly Mismatch[] {
   if (LOST_TO_ALTER.test(end.failure.message)) return []
   // The endpoint failed to end an earlier transaction, so this attempt never entered the race.
   if (beganAt === end.stepIndex && /transaction is aborted/i.test(end.failure.message)) return []
-  if (!hasWord(end)) {
+  if (!hasRetryWord(end)) {
     const summary =
       `the error of the lost race for snapshot ${id} has none of the words for which a DuckLake client retries: ` +
       'it does not retry, its user gets the error and the commit is lost'

@@ -21,22 +21,22 @@ import type {
 } from './attempts.js'
 import {
   claimOf,
+  findResetCatalog,
   insertsSnapshot,
   isCatalogCopy,
   isProbe,
-  latestAskedOf,
-  renewedCatalog,
+  parseLatestSnapshotQuery,
   type SnapshotIdClaim,
 } from './statements.js'
 
-interface Open {
+interface OpenTransaction {
   readonly beganAt: number
   readonly isRepeatable: boolean
   readonly claims: readonly SnapshotIdClaim[]
   readonly failed: FailedStep | undefined
 }
 
-interface Said {
+interface StatementResult {
   readonly session: string
   readonly stepIndex: number
   readonly sql: string
@@ -59,10 +59,15 @@ export function readHistory(plan: Plan, history: History, profile: Profile): Com
 }
 
 /** After an error of these classes DuckDB keeps the transaction open. */
-const COMPILER: ReadonlySet<string> = new Set(['parser', 'binder', 'catalog', 'not-implemented'])
+const COMPILE_ERRORS: ReadonlySet<string> = new Set([
+  'parser',
+  'binder',
+  'catalog',
+  'not-implemented',
+])
 
 class Reader {
-  private readonly open = new Map<string, Open>()
+  private readonly open = new Map<string, OpenTransaction>()
   private readonly attempts: CommitAttempt[] = []
   private readonly reads: LatestRead[] = []
   private readonly hollow: CommitProtocolTrace['hollow'][number][] = []
@@ -75,7 +80,7 @@ class Reader {
    * Set if the endpoint reports "no transaction" right after BEGIN. Its transaction status is then
    * unreliable.
    */
-  private isStatusUntold = false
+  private isStatusUnreliable = false
   private skippedCount = 0
 
   constructor(private readonly profile: Profile) {}
@@ -89,7 +94,7 @@ class Reader {
     if (isOne) this.begin(session, stepIndex, true)
     const [first] = record.outcomes
     if (texts.length === 1 && statementKind(statement.sql) === 'BEGIN' && first?.kind === 'done')
-      this.isStatusUntold ||= status === 'I'
+      this.isStatusUnreliable ||= status === 'I'
     for (const [at, outcome] of record.outcomes.entries()) {
       const sql = texts[at]?.text ?? statement.sql
       this.said({ session, stepIndex, sql, statement, outcome, status, warning })
@@ -109,7 +114,7 @@ class Reader {
     return { attempts, reads, hollow, atRisk, probes, copies, skippedCount }
   }
 
-  private said(said: Said): void {
+  private said(said: StatementResult): void {
     const { session, stepIndex, outcome } = said
     const kind = statementKind(said.sql)
     if (outcome.kind === 'unknown') this.lost(said)
@@ -121,7 +126,7 @@ class Reader {
     } else this.work(said)
   }
 
-  private isRepeatable({ sql }: Said): boolean {
+  private isRepeatable({ sql }: StatementResult): boolean {
     return (
       this.profile.statusAfterError === 'duckdb' || /\b(?:repeatable|serializable)\b/i.test(sql)
     )
@@ -131,7 +136,7 @@ class Reader {
     this.open.set(session, { beganAt, isRepeatable, claims: [], failed: undefined })
   }
 
-  private commit({ session, stepIndex, outcome, status, warning }: Said): void {
+  private commit({ session, stepIndex, outcome, status, warning }: StatementResult): void {
     const transaction = this.open.get(session)
     if (!transaction) return
     if (outcome.kind === 'error') {
@@ -143,7 +148,8 @@ class Reader {
     const because = transaction.failed?.failure
     // Without a status, only a DuckDB error is known to abort a transaction. The server may also
     // raise its own errors.
-    const isGuess = this.isStatusUntold && /^(?:internal|other)$/.test(because?.errorClass ?? '')
+    const isGuess =
+      this.isStatusUnreliable && /^(?:internal|other)$/.test(because?.errorClass ?? '')
     if (isGuess && tag !== 'ROLLBACK') {
       this.end(session, { kind: 'unknown', stepIndex })
       return
@@ -179,7 +185,7 @@ class Reader {
     for (const claim of claims) this.attempts.push({ ...claim, session, beganAt, end })
   }
 
-  private lost(said: Said): void {
+  private lost(said: StatementResult): void {
     const { session, stepIndex, sql, statement } = said
     const claim = this.claimIn(sql, statement)
     if (claim && !this.open.has(session)) this.begin(session, stepIndex, true)
@@ -187,7 +193,7 @@ class Reader {
     this.end(session, { kind: 'unknown', stepIndex })
   }
 
-  private work(said: Said): void {
+  private work(said: StatementResult): void {
     const { session, stepIndex, sql, statement, outcome, status } = said
     const claim = this.claimIn(sql, statement)
     if (!claim && outcome.kind !== 'error' && insertsSnapshot(sql)) this.skippedCount += 1
@@ -197,30 +203,32 @@ class Reader {
     // If the transaction survives a failed INSERT, its COMMIT does not commit that snapshot.
     if (outcome.kind !== 'error' || this.open.get(session)?.failed) this.remember(session, claim)
     if (claim && !isOpen) this.end(session, this.endOf(session, stepIndex))
-    const catalog = latestAskedOf(sql)
+    const catalog = parseLatestSnapshotQuery(sql)
     const isRead = outcome.kind === 'rows' && !statement.wire?.describeOnly
     if (catalog !== undefined && isRead) this.read(said, catalog)
-    const renewed = outcome.kind === 'done' ? renewedCatalog(sql) : undefined
+    const renewed = outcome.kind === 'done' ? findResetCatalog(sql) : undefined
     if (renewed !== undefined) this.renewals.set(renewed, (this.renewals.get(renewed) ?? 0) + 1)
     if (status === undefined) this.leave(session, stepIndex)
   }
 
   private failed(
-    { session, stepIndex, sql, statement, status }: Said,
+    { session, stepIndex, sql, statement, status }: StatementResult,
     failure: FailedStep['failure'],
   ) {
     const transaction = this.open.get(session)
     if (isCatalogCopy(statement)) this.copies.push({ stepIndex, failure })
     if (!transaction) return
-    const isAlive = this.isStatusUntold ? COMPILER.has(failure.errorClass) : status === 'T'
-    if (isProbe(sql) && !transaction.failed && !this.isStatusUntold && status !== undefined)
+    const isAlive = this.isStatusUnreliable
+      ? COMPILE_ERRORS.has(failure.errorClass)
+      : status === 'T'
+    if (isProbe(sql) && !transaction.failed && !this.isStatusUnreliable && status !== undefined)
       this.probes.push({ stepIndex, failure, isTransactionAlive: isAlive })
     // An error after which the transaction stays open, such as a compile error in DuckDB, does not end the attempt.
     if (isAlive || transaction.failed) return
     this.open.set(session, { ...transaction, failed: { stepIndex, failure } })
   }
 
-  private read({ session, stepIndex, outcome }: Said, catalog: string): void {
+  private read({ session, stepIndex, outcome }: StatementResult, catalog: string): void {
     if (outcome.kind !== 'rows') return
     const transaction = this.open.get(session)
     this.reads.push({

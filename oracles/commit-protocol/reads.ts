@@ -1,29 +1,37 @@
 import type { Described, Mismatch, Profile } from '../../src/building-blocks.js'
 import type { CommitAttempt, CommitProtocolTrace, LatestRead } from './attempts.js'
 
-export function readsOf(protocol: CommitProtocolTrace, profile: Profile): readonly Mismatch[] {
+export function checkSnapshotReads(
+  protocol: CommitProtocolTrace,
+  profile: Profile,
+): readonly Mismatch[] {
   const { reads, attempts } = protocol
   return reads.flatMap((read, at) => {
     const found =
-      inSession(read, reads.slice(0, at)) ??
-      uncommitted(read, attempts) ??
-      (profile.reads === 'linearizable' ? missed(read, attempts) : undefined)
+      checkWithinSession(read, reads.slice(0, at)) ??
+      checkCommittedRead(read, attempts) ??
+      (profile.reads === 'linearizable' ? checkFreshRead(read, attempts) : undefined)
     return found ? [found] : []
   })
 }
 
-export function sessionReadsOf({ reads }: CommitProtocolTrace): readonly Mismatch[] {
-  return reads.flatMap((read, at) => inSession(read, reads.slice(0, at)) ?? [])
+export function checkSessionReads({ reads }: CommitProtocolTrace): readonly Mismatch[] {
+  return reads.flatMap((read, at) => checkWithinSession(read, reads.slice(0, at)) ?? [])
 }
 
-function inSession(read: LatestRead, earlier: readonly LatestRead[]): Mismatch | undefined {
+function checkWithinSession(
+  read: LatestRead,
+  earlier: readonly LatestRead[],
+): Mismatch | undefined {
   const before = earlier.filter(
     ({ catalog, session }) => catalog === read.catalog && session === read.session,
   )
-  return notOneRow(read) ?? moved(read, before) ?? wentBack(read, before)
+  return (
+    checkSingleRow(read) ?? checkRepeatableRead(read, before) ?? checkMonotonicRead(read, before)
+  )
 }
 
-function notOneRow(read: LatestRead): Mismatch | undefined {
+function checkSingleRow(read: LatestRead): Mismatch | undefined {
   if (read.rowCount === 1) return undefined
   const summary =
     read.rowCount === 0
@@ -38,7 +46,10 @@ function notOneRow(read: LatestRead): Mismatch | undefined {
 }
 
 /** Within a transaction, the newest snapshot must not change until the transaction itself creates one. */
-function moved(read: LatestRead, before: readonly LatestRead[]): Mismatch | undefined {
+function checkRepeatableRead(
+  read: LatestRead,
+  before: readonly LatestRead[],
+): Mismatch | undefined {
   const first = before.find(({ beganAt }) => beganAt === read.beganAt)
   const isBound = read.isRepeatable && !read.isOwn && first?.isOwn === false
   const [due, got] = [first?.id, read.id]
@@ -55,7 +66,7 @@ function moved(read: LatestRead, before: readonly LatestRead[]): Mismatch | unde
 }
 
 /** A session must not see a snapshot older than one it has already seen. */
-function wentBack(read: LatestRead, before: readonly LatestRead[]): Mismatch | undefined {
+function checkMonotonicRead(read: LatestRead, before: readonly LatestRead[]): Mismatch | undefined {
   const seen = before.filter(({ isOwn }) => !isOwn)
   const newest = greatest(seen.map(({ id }) => id))
   if (newest === undefined || read.id === undefined || read.id >= newest) return undefined
@@ -71,7 +82,10 @@ function wentBack(read: LatestRead, before: readonly LatestRead[]): Mismatch | u
 }
 
 /** No session may see a snapshot that exists only in another session's uncommitted transaction. */
-function uncommitted(read: LatestRead, attempts: readonly CommitAttempt[]): Mismatch | undefined {
+function checkCommittedRead(
+  read: LatestRead,
+  attempts: readonly CommitAttempt[],
+): Mismatch | undefined {
   if (read.isOwn) return undefined
   const claims = attempts.filter(({ catalog, id }) => catalog === read.catalog && id === read.id)
   const begun = claims.filter(({ beganAt }) => beganAt < read.stepIndex)
@@ -90,7 +104,10 @@ function uncommitted(read: LatestRead, attempts: readonly CommitAttempt[]): Mism
 }
 
 /** With linearizable reads, a transaction must see every commit that was acknowledged before it began. */
-function missed(read: LatestRead, attempts: readonly CommitAttempt[]): Mismatch | undefined {
+function checkFreshRead(
+  read: LatestRead,
+  attempts: readonly CommitAttempt[],
+): Mismatch | undefined {
   const acknowledged = attempts.filter(
     ({ catalog, end }) =>
       catalog === read.catalog && end.kind === 'committed' && end.stepIndex < read.beganAt,

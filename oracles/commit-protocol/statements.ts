@@ -36,7 +36,7 @@ export function insertsSnapshot(sql: string): boolean {
   return CLAIM.test(sql)
 }
 
-export function latestAskedOf(sql: string): string | undefined {
+export function parseLatestSnapshotQuery(sql: string): string | undefined {
   return LATEST.exec(sql)?.[1]
 }
 
@@ -44,7 +44,7 @@ export function latestAskedOf(sql: string): string | undefined {
  * Returns the catalog whose snapshot table the statement creates, drops or deletes from, after
  * which ids may be reused.
  */
-export function renewedCatalog(sql: string): string | undefined {
+export function findResetCatalog(sql: string): string | undefined {
   return (MAKES.exec(sql) ?? DELETES.exec(sql))?.[1]
 }
 

@@ -20,7 +20,7 @@ const IS_SYNTAX =
  * Replaces integer and string literals with columns of the relation `one_row`. Returns undefined if
  * there are none.
  */
-export function columnsForConstants(texts: readonly string[]): Replaced | undefined {
+export function replaceConstantsWithColumns(texts: readonly string[]): Replaced | undefined {
   const constants: string[] = []
   const both = texts.map((text) => {
     let [typed, named, end] = ['', '', 0]

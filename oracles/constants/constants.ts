@@ -1,7 +1,7 @@
-import { contradictionOracle } from '../contradictions/contradiction-oracle.js'
-import { isStar, isUnsure, type QueryParts } from '../contradictions/query-parts.js'
-import { anyRow, type Rule, unlessFitting } from '../contradictions/rule.js'
-import { columnsForConstants } from './columns-for-constants.js'
+import { defineContradictionOracle } from '../contradictions/contradiction-oracle.js'
+import { isStar, mayBeNondeterministic, type QueryParts } from '../contradictions/query-parts.js'
+import { buildViolationQuery, failOnAnyRow, type Rule } from '../contradictions/rule.js'
+import { replaceConstantsWithColumns } from './columns-for-constants.js'
 
 /** Functions that describe how an expression is written or stored rather than its value. */
 const ABOUT_EXPRESSION = /\b(?:alias|typeof|pg_typeof|get_type|vector_type|stats)\s*\(/i
@@ -17,33 +17,39 @@ const columns: Rule = {
     const { ctes, from, condition, groupBy } = query
     const items = query.items.filter((item) => !ABOUT_EXPRESSION.test(item))
     if (groupBy !== undefined || items.some(isStar)) return undefined
-    if (isUnsure(ctes, from, condition, ...items)) return undefined
-    return questionAbout({ ...query, items })
+    if (mayBeNondeterministic(ctes, from, condition, ...items)) return undefined
+    return buildConstantsCheck({ ...query, items })
   },
-  wrongIn: anyRow('constant-folding', 'a query has other rows when its constants are columns'),
+  wrongIn: failOnAnyRow(
+    'constant-folding',
+    'a query has other rows when its constants are columns',
+  ),
 }
 
-function questionAbout({ ctes, items, from, condition }: QueryParts): string | undefined {
+function buildConstantsCheck({ ctes, items, from, condition }: QueryParts): string | undefined {
   const list = items.map((item, at) => `${item} AS x${at}`).join(', ') || 'true AS x'
-  const replaced = columnsForConstants([list, ...(condition === undefined ? [] : [condition])])
+  const replaced = replaceConstantsWithColumns([
+    list,
+    ...(condition === undefined ? [] : [condition]),
+  ])
   if (!replaced) return undefined
   const { withConstants, withColumns, constants } = replaced
   const names = constants.map((_, at) => `c${at}`).join(', ')
   const oneRow = `(VALUES (${constants.join(', ')})) AS one_row(${names})`
   const values = [
-    `${summed(withConstants, from)} AS with_constants`,
-    `${summed(withColumns, `${from}, ${oneRow}`)} AS with_columns`,
+    `${buildChecksumQuery(withConstants, from)} AS with_constants`,
+    `${buildChecksumQuery(withColumns, `${from}, ${oneRow}`)} AS with_columns`,
   ]
-  return unlessFitting(ctes, values, 'with_constants <> with_columns')
+  return buildViolationQuery(ctes, values, 'with_constants <> with_columns')
 }
 
-function summed([list, condition]: readonly string[], from: string): string {
+function buildChecksumQuery([list, condition]: readonly string[], from: string): string {
   const where = condition === undefined ? '' : ` WHERE ${condition}`
   const rows = `(SELECT ${list} FROM ${from}${where}) AS q`
   return `(SELECT 'rows: ' || count(*) || ', hashes: ' || coalesce(sum(hash(q::VARCHAR)), 0) FROM ${rows})`
 }
 
-export const constants = contradictionOracle({
+export const constants = defineContradictionOracle({
   name: 'constants',
   summary: 'Without a reference: a query has the same rows when its constants are columns.',
   rules: [columns],

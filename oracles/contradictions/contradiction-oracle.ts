@@ -20,11 +20,11 @@ import {
   verdictOf,
   volatileCall,
 } from '../../src/building-blocks.js'
-import { queryParts } from './query-parts.js'
+import { splitQuery } from './query-parts.js'
 import type { AskedQuery, Contradiction, Rule } from './rule.js'
 
 /** Without a reference, at most this many evenly spaced queries of a case are checked. */
-const ASKED_MAX = 200
+const CHECKED_QUERIES_MAX = 200
 
 export interface ContradictionOracle {
   readonly name: string
@@ -38,7 +38,7 @@ export interface ContradictionOracle {
  * Defines an oracle that reruns a plan's queries in equivalent forms and compares the results. It
  * needs no reference, so it also finds bugs in DuckDB itself.
  */
-export function contradictionOracle(options: ContradictionOracle): Oracle {
+export function defineContradictionOracle(options: ContradictionOracle): Oracle {
   const { name, summary, rules, besideReference = () => [] } = options
   const wrong = (plan: Plan, history: History) => wrongIn(options, plan, history)
   return defineOracle({
@@ -49,17 +49,17 @@ export function contradictionOracle(options: ContradictionOracle): Oracle {
     checksFollowPlan: true,
     asksSubjectFirst: true,
     checks: (plan, _, isAlone) => {
-      if (asksByItself(name, plan)) return []
+      if (hasEmbeddedCheck(name, plan)) return []
       return isAlone ? checksOf(name, rules, plan) : besideReference(plan)
     },
     askInPlan: ({ plan, subject }) => {
       const shown = wrong(plan, subject)[0]?.check
-      return shown && !asksByItself(name, plan) ? plansThatAsk(plan, shown) : []
+      return shown && !hasEmbeddedCheck(name, plan) ? buildPlansWithCheck(plan, shown) : []
     },
     appliesTo: ({ plan, subject }) =>
       answersOf(name, plan, subject).some(
         ({ answers }) =>
-          answers.some(({ kind }) => kind === 'rows') || crashIn(answers) !== undefined,
+          answers.some(({ kind }) => kind === 'rows') || findCrash(answers) !== undefined,
       ),
     judge: (evidence) => judge(evidence, wrong),
   })
@@ -71,7 +71,7 @@ function checksOf(oracle: string, rules: readonly Rule[], { steps }: Plan): read
     const asked = queryOf(step)
     return asked ? [{ after, ...asked }] : []
   })
-  return spaced(asked, ASKED_MAX).flatMap(({ after, session, query }) =>
+  return sampleEvenly(asked, CHECKED_QUERIES_MAX).flatMap(({ after, session, query }) =>
     rules.flatMap((rule) => {
       const question = rule.question(query)
       return question ? [checkOf({ oracle, rule, query, after, session, question })] : []
@@ -111,10 +111,10 @@ export function queryOf(
   if (volatileCall(only.text) !== undefined || /\bnextval\b/i.test(only.text)) return undefined
   const { rows, columns = [] } = sent.compare ?? {}
   const isDetermined = rows !== 'none' && columns.length === 0
-  return { session, query: { sql: only.text, parts: queryParts(only.text), isDetermined } }
+  return { session, query: { sql: only.text, parts: splitQuery(only.text), isDetermined } }
 }
 
-export function spaced<T>(all: readonly T[], most: number): readonly T[] {
+export function sampleEvenly<T>(all: readonly T[], most: number): readonly T[] {
   const step = Math.max(1, all.length / most)
   return all.filter((_, at) => Math.floor(at / step) !== Math.floor((at - 1) / step))
 }
@@ -123,7 +123,10 @@ export function spaced<T>(all: readonly T[], most: number): readonly T[] {
  * Returns two plans: one with the check in place of its query, and one with the check after it, in
  * case it needs the query.
  */
-function plansThatAsk(plan: Plan, { session, statement: asked, after }: Check): readonly Plan[] {
+function buildPlansWithCheck(
+  plan: Plan,
+  { session, statement: asked, after }: Check,
+): readonly Plan[] {
   const question: Step = { kind: 'statement', session, statement: asked }
   const before = plan.steps.slice(0, after)
   const whole = { ...plan, steps: [...plan.steps.slice(0, after + 1), question] }
@@ -160,13 +163,13 @@ function wrongIn(
   return answersOf(name, plan, history).flatMap((answered) => {
     const { check, answers } = answered
     const rule = rules.find((one) => one.name === check.label)
-    const found = crashIn(answers) ?? rule?.wrongIn(answers, check.statement.sql)
+    const found = findCrash(answers) ?? rule?.wrongIn(answers, check.statement.sql)
     return found ? [{ ...answered, ...found }] : []
   })
 }
 
 /** A check is an ordinary query, so it must not crash the process. */
-function crashIn(answers: readonly Outcome[]): (Contradiction & { isCrash: true }) | undefined {
+function findCrash(answers: readonly Outcome[]): (Contradiction & { isCrash: true }) | undefined {
   const last = answers.at(-1)
   const hasEnded = last?.kind === 'unknown' && last.reason === 'crash'
   // If the process had already died, it never received this check.
@@ -224,7 +227,7 @@ function answersOf(oracle: string, { steps }: Plan, history: History): readonly 
  * Whether a plan has one of this oracle's checks as a step. Such a plan demonstrates one bug and
  * gets no further checks.
  */
-function asksByItself(oracle: string, { steps }: Plan): boolean {
+function hasEmbeddedCheck(oracle: string, { steps }: Plan): boolean {
   return steps.some(
     (step) => step.kind === 'statement' && questionIn(step.statement.sql)?.oracle === oracle,
   )

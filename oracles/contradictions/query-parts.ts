@@ -16,15 +16,15 @@ const ENDS = new Set([...CLAUSES, 'FETCH'])
 /** A query with one of these keywords is not a single SELECT with one filter. */
 const COMBINES = new Set(['UNION', 'EXCEPT', 'INTERSECT', 'SAMPLE', 'PIVOT', 'UNPIVOT'])
 /** With one of these keywords, the same engine may return two different results that are both correct. */
-const UNSURE = new Set([
+const NONDETERMINISTIC = new Set([
   ...['LIMIT', 'FETCH', 'SAMPLE', 'TABLESAMPLE', 'ASOF', 'POSITIONAL', 'OVER', 'DISTINCT', 'ROWID'],
   ...['FIRST', 'LAST', 'ANY_VALUE', 'ARBITRARY', 'MODE', 'LIST', 'ARRAY_AGG', 'STRING_AGG'],
   ...['ARG_MIN', 'ARG_MAX', 'MIN_BY', 'MAX_BY', 'AVG', 'STDDEV', 'VARIANCE', 'UNNEST'],
 ])
 
 /** Splits a query into its parts. Returns undefined unless it is a single SELECT with a FROM clause. */
-export function queryParts(sql: string): QueryParts | undefined {
-  const outer = outside(significantTokens(sql))
+export function splitQuery(sql: string): QueryParts | undefined {
+  const outer = listTopLevelTokens(significantTokens(sql))
   const at = (word: string) => outer.find((token) => wordOf(token) === word)
   const [select, from] = [at('SELECT'), at('FROM')]
   if (!select || !from || select.start > from.start) return undefined
@@ -51,12 +51,13 @@ export function queryParts(sql: string): QueryParts | undefined {
  * Whether a query with these fragments may have more than one correct result, or the fragments
  * contain comments or parameters.
  */
-export function isUnsure(...texts: readonly (string | undefined)[]): boolean {
+export function mayBeNondeterministic(...texts: readonly (string | undefined)[]): boolean {
   const text = texts.join(' ')
   return (
     /--|\/\*/.test(text) ||
     significantTokens(text).some(
-      (token) => token.kind === 'parameter' || UNSURE.has(wordOf(token)) || token.text === '?',
+      (token) =>
+        token.kind === 'parameter' || NONDETERMINISTIC.has(wordOf(token)) || token.text === '?',
     )
   )
 }
@@ -85,7 +86,7 @@ function textUpTo(sql: string, first: Token, next: Token | undefined): string {
     .trim()
 }
 
-function outside(tokens: readonly Token[]): readonly Token[] {
+function listTopLevelTokens(tokens: readonly Token[]): readonly Token[] {
   let depth = 0
   return tokens.filter(({ kind, text }) => {
     if (kind !== 'operator') return depth === 0

@@ -28,18 +28,22 @@ export interface Contradiction extends Described {
 }
 
 /** Returns the three conditions (true, false, NULL) that partition all rows or groups. */
-export function partsBy(condition: string): readonly string[] {
+export function partitionConditions(condition: string): readonly string[] {
   return [`(${condition})`, `NOT (${condition})`, `(${condition}) IS NULL`]
 }
 
 /** Builds a query that computes `values` and returns a row only if the condition `wrong` holds. */
-export function unlessFitting(ctes: string, values: readonly string[], wrong: string): string {
+export function buildViolationQuery(
+  ctes: string,
+  values: readonly string[],
+  wrong: string,
+): string {
   const answers = `SELECT ${values.join(',\n  ')}`
   return `${ctes}${ctes === '' ? '' : ' '}SELECT * FROM (${answers}) AS counts WHERE ${wrong}`
 }
 
 /** For checks that return a row only if something is wrong. */
-export function anyRow(code: MismatchCode, summary: string): Rule['wrongIn'] {
+export function failOnAnyRow(code: MismatchCode, summary: string): Rule['wrongIn'] {
   return (answers) => {
     const last = answers.at(-1)
     const row = last?.kind === 'rows' ? last.rows.at(-1) : undefined

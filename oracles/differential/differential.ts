@@ -64,8 +64,8 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
       affected.add(evidence, stepIndex, cause ?? stepIndex)
     if (affected.isEverything) break
   }
-  const habit = oneSqlstate(evidence)
-  if (habit) mismatches.push(addPostgresRule(habit, evidence, profile))
+  const sharedSqlstate = oneSqlstate(evidence)
+  if (sharedSqlstate) mismatches.push(addPostgresRule(sharedSqlstate, evidence, profile))
   const told = distinctIgnored(ignored)
   return mismatches.length === 0 && undecided
     ? { ...undecided, ignored: told }
@@ -131,9 +131,9 @@ function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRules): V
       ignored: [],
     }
   }
-  const asked = askedByAnother(evidence, stepIndex)
+  const asked = ignoreOracleQuery(evidence, stepIndex)
   if (asked) return agree([asked])
-  const race = cutByCancel(evidence, stepIndex) ?? raceWithCancel(evidence, stepIndex)
+  const race = findTruncationByCancel(evidence, stepIndex) ?? findCancelRace(evidence, stepIndex)
   if (race) return race
   const ignored: Ignored[] = []
   // An endpoint that sends an error and then closes the connection has lost the session, so compare
@@ -146,7 +146,7 @@ function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRules): V
     if (compared.kind === 'different')
       return { kind: 'mismatch', ...compared.difference, stepIndex, ignored }
   }
-  const missing = missingAnswers(reference, subject)
+  const missing = findMissingResults(reference, subject)
   if (missing) return { ...missing, stepIndex, ignored }
   const answers = Math.max(reference.outcomes.length, subject.outcomes.length)
   for (let answer = 0; answer < answers; answer += 1) {
@@ -156,8 +156,9 @@ function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRules): V
     if (last?.kind === 'error' && last.isUnread)
       return { kind: 'inconclusive', because: last.message, stepIndex, ignored }
     const comparison = comparisonAt(evidence, { stepIndex, answer, answers }, profile)
-    ignored.push(...leftOut(comparison, left))
-    if (isUndetermined(evidence, stepIndex, answer)) return agree([notRepeated(comparison)])
+    ignored.push(...listIgnoredParts(comparison, left))
+    if (isUndetermined(evidence, stepIndex, answer))
+      return agree([ignoreNondeterministic(comparison)])
     // A client waits for ReadyForQuery even if the preceding result is complete.
     const due = left ?? (right && isTimeout(right) ? reference.outcomes.at(-1) : undefined)
     const compared = compareOutcomes(due, right, { ...rules, comparison })
@@ -207,7 +208,7 @@ function isAbortedFirst(
  * Detects a server that returns too few results for a multi-statement query. The results then
  * cannot be matched to their statements.
  */
-function missingAnswers({ outcomes: right }: StepRecord, subject: StepRecord) {
+function findMissingResults({ outcomes: right }: StepRecord, subject: StepRecord) {
   const { outcomes } = subject
   const isDone =
     hasSucceeded(subject) && right.every(({ kind }) => kind === 'rows' || kind === 'done')
@@ -223,7 +224,7 @@ function missingAnswers({ outcomes: right }: StepRecord, subject: StepRecord) {
 }
 
 /** Leaves another oracle's check query to that oracle, so that the same difference is not reported twice. */
-function askedByAnother({ plan }: Evidence, stepIndex: number): Ignored | undefined {
+function ignoreOracleQuery({ plan }: Evidence, stepIndex: number): Ignored | undefined {
   const question = questionIn(statementAt(plan, stepIndex)?.sql ?? '')
   if (!question) return undefined
   const because = `the oracle ${question.oracle} judges it`
@@ -234,7 +235,10 @@ function askedByAnother({ plan }: Evidence, stepIndex: number): Ignored | undefi
  * A canceled query must end with an error. If it ends normally without its row, the client takes
  * the result as complete.
  */
-function cutByCancel({ plan, ...sides }: Evidence, stepIndex: number): Verdict | undefined {
+function findTruncationByCancel(
+  { plan, ...sides }: Evidence,
+  stepIndex: number,
+): Verdict | undefined {
   const sent = statementAt(plan, stepIndex)
   if (sent?.wire?.cancelAfterMs === undefined) return undefined
   const [reference, subject] = [
@@ -264,7 +268,7 @@ const CANCEL_ARRIVES_MS = 250
  * A statement may finish before its cancel request arrives. Both outcomes are correct, but later
  * steps may then differ.
  */
-function raceWithCancel({ plan, ...sides }: Evidence, stepIndex: number): Verdict | undefined {
+function findCancelRace({ plan, ...sides }: Evidence, stepIndex: number): Verdict | undefined {
   const afterMs = statementAt(plan, stepIndex)?.wire?.cancelAfterMs
   const records = [sides.reference.records[stepIndex], sides.subject.records[stepIndex]]
   const ended = records.find((record) => record && hasSucceeded(record))
@@ -299,20 +303,23 @@ function isUndetermined({ unrepeated }: Evidence, stepIndex: number, answer: num
   )
 }
 
-function notRepeated({ because }: Determined): Ignored {
+function ignoreNondeterministic({ because }: Determined): Ignored {
   return { what: 'the answer to a statement', because }
 }
 
-function leftOut(comparison: Determined, outcome: Outcome | undefined): readonly Ignored[] {
+function listIgnoredParts(
+  comparison: Determined,
+  outcome: Outcome | undefined,
+): readonly Ignored[] {
   if (outcome?.kind !== 'rows') return []
   const ignored = comparison.ignored ?? []
-  const what = LEFT_OUT[comparison.rows]
+  const what = IGNORED_PARTS[comparison.rows]
   if (what === undefined) return ignored
   if (comparison.rows === 'bag' && outcome.rows.length < 2) return ignored
   return [{ what, because: comparison.because }, ...ignored]
 }
 
-const LEFT_OUT: Readonly<Record<Determined['rows'], string | undefined>> = {
+const IGNORED_PARTS: Readonly<Record<Determined['rows'], string | undefined>> = {
   ordered: undefined,
   ties: undefined,
   bag: 'row order',

@@ -42,19 +42,30 @@ export const failover = defineOracle({
     const writes = writesIn(events)
     const failed = faults.find(({ outcome }) => !isSuccess(outcome))
     if (failed?.action === 'repair')
-      return verdictOf([wrong('no-recovery', failed, inWords(failed.outcome))])
-    if (failed) return nothing(`${named(failed)}: ${inWords(failed.outcome)}`)
+      return verdictOf([
+        buildFailoverMismatch('no-recovery', failed, describeFaultOutcome(failed.outcome)),
+      ])
+    if (failed)
+      return inconclusiveVerdict(
+        `${describeFault(failed)}: ${describeFaultOutcome(failed.outcome)}`,
+      )
     for (const episode of episodesOf(faults)) {
       const [last] = episode.slice(-1) as [FaultEvent]
       const awake = episode.find((fault) => ignoresPause(fault, last, writes))
-      if (awake) return nothing(`${named(awake)}: the node kept acknowledging writes`)
-      const idle = episode.map((fault) => whyIdle(fault, writes))
+      if (awake)
+        return inconclusiveVerdict(`${describeFault(awake)}: the node kept acknowledging writes`)
+      const idle = episode.map((fault) => explainIdleClients(fault, writes))
       const [because] = idle
-      if (because !== undefined && !idle.includes(undefined)) return nothing(because)
-      const silent = silentAfter(episode, writes)
-      if (silent) return verdictOf([wrong('no-takeover', silent, 'only when the fault was undone')])
+      if (because !== undefined && !idle.includes(undefined)) return inconclusiveVerdict(because)
+      const silent = findFaultWithoutTakeover(episode, writes)
+      if (silent)
+        return verdictOf([
+          buildFailoverMismatch('no-takeover', silent, 'only when the fault was undone'),
+        ])
       if (!writes.some((one) => one.isAcknowledged && one.invokedNs > last.completedNs))
-        return verdictOf([wrong('writes-not-resumed', last, 'no write is acknowledged')])
+        return verdictOf([
+          buildFailoverMismatch('writes-not-resumed', last, 'no write is acknowledged'),
+        ])
     }
     return agree()
   },
@@ -71,7 +82,7 @@ function episodesOf(faults: readonly FaultEvent[]): readonly (readonly FaultEven
 }
 
 /** Returns the fault after which no other node took over until the repair. */
-function silentAfter(episode: readonly FaultEvent[], writes: readonly Write[]) {
+function findFaultWithoutTakeover(episode: readonly FaultEvent[], writes: readonly Write[]) {
   const undone = episode.find(({ action }) => action === 'repair')
   const faults = episode.filter((fault) => fault !== undone)
   const [last] = faults.slice(-1)
@@ -95,22 +106,22 @@ function ignoresPause(fault: FaultEvent, repair: FaultEvent, writes: readonly Wr
 }
 
 /** Explains why a fault tested nothing. Returns undefined if clients were writing. */
-function whyIdle(fault: FaultEvent, writes: readonly Write[]): string | undefined {
+function explainIdleClients(fault: FaultEvent, writes: readonly Write[]): string | undefined {
   const { invokedNs, completedNs } = fault
   const isBefore = (one: Write) =>
     one.isAcknowledged && one.completedNs < invokedNs && one.completedNs > invokedNs - BEFORE_NS
   const isUnderWay = (one: Write) => one.invokedNs < completedNs && one.completedNs > invokedNs
   if (!writes.some(isBefore))
-    return `no write was acknowledged in the second before ${named(fault)}`
-  return writes.some(isUnderWay) ? undefined : `no write was under way at ${named(fault)}`
+    return `no write was acknowledged in the second before ${describeFault(fault)}`
+  return writes.some(isUnderWay) ? undefined : `no write was under way at ${describeFault(fault)}`
 }
 
 /** A fault's error comes from a shell command, so it has no class or SQLSTATE. */
-function inWords(outcome: Outcome): string {
+function describeFaultOutcome(outcome: Outcome): string {
   return outcome.kind === 'error' ? outcome.message : describeOutcome(outcome)
 }
 
-function named({ action, node }: FaultEvent): string {
+function describeFault({ action, node }: FaultEvent): string {
   return node === undefined ? action : `${action} ${node}`
 }
 
@@ -120,22 +131,26 @@ const SUMMARIES = {
   'writes-not-resumed': 'clients cannot write any more',
 } as const
 
-function wrong(code: keyof typeof SUMMARIES, fault: FaultEvent, subject: string): Mismatch {
-  const summary = `${SUMMARIES[code]} after ${named(fault)}`
+function buildFailoverMismatch(
+  code: keyof typeof SUMMARIES,
+  fault: FaultEvent,
+  subject: string,
+): Mismatch {
+  const summary = `${SUMMARIES[code]} after ${describeFault(fault)}`
   const sides = { reference: 'clients can write again', subject }
   return {
     kind: 'mismatch',
     mismatch: 'stall',
     stepIndex: undefined,
     code,
-    facts: { name: named(fault) },
+    facts: { name: describeFault(fault) },
     summary,
     ...sides,
     ignored: [],
   }
 }
 
-function nothing(because: string) {
+function inconclusiveVerdict(because: string) {
   return { kind: 'inconclusive', because, ignored: [] } as const
 }
 

@@ -9,7 +9,7 @@ import {
   statementKind,
   statementsOf,
 } from '../../src/building-blocks.js'
-import { spaced } from '../contradictions/contradiction-oracle.js'
+import { sampleEvenly } from '../contradictions/contradiction-oracle.js'
 import { type Declaration, readDeclarations } from './declarations.js'
 import { defineIntegrityOracle } from './integrity-oracle.js'
 
@@ -45,7 +45,7 @@ function listChecks(plan: Plan): readonly Check[] {
     return readDeclarations(statementKind(sql), sql).flatMap((declared): readonly Check[] => {
       if (declared.kind === 'check' || declared.kind === 'not-null') return []
       const pattern = findValuePattern(declared, statements)
-      const values = spaced(
+      const values = sampleEvenly(
         constants.filter((text) => pattern.test(text)),
         VALUES_MAX,
       )

@@ -11,8 +11,8 @@ import {
   type Step,
   verdictOf,
 } from '../../src/building-blocks.js'
-import { spaced } from '../contradictions/contradiction-oracle.js'
-import { anyRow } from '../contradictions/rule.js'
+import { sampleEvenly } from '../contradictions/contradiction-oracle.js'
+import { failOnAnyRow } from '../contradictions/rule.js'
 
 /** With a reference, only plans that have this feature get the extra queries. */
 const FEATURE = 'integrity-checks'
@@ -38,7 +38,7 @@ export function defineIntegrityOracle(definition: Definition): Oracle {
   const { name, summary, code, describe, listChecks, isValid = () => true } = definition
   const findFailures = (evidence: Evidence) =>
     listResults(name, evidence).flatMap(({ check, outcome }) => {
-      const found = anyRow(code, describe(check.label))([outcome], check.statement.sql)
+      const found = failOnAnyRow(code, describe(check.label))([outcome], check.statement.sql)
       return found && isValid(check, evidence) ? [{ check, ...found }] : []
     })
   return defineOracle({
@@ -51,7 +51,7 @@ export function defineIntegrityOracle(definition: Definition): Oracle {
     checks: (plan, _, isAlone) => {
       const isWanted = !plan.clients && (isAlone || plan.features.includes(FEATURE))
       return isWanted && listInPlan(name, plan).length === 0
-        ? spaced(listChecks(plan), CHECKS_MAX)
+        ? sampleEvenly(listChecks(plan), CHECKS_MAX)
         : []
     },
     askInPlan: (evidence) => {

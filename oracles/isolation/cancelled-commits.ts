@@ -5,7 +5,7 @@ import {
   warningOfLoss,
 } from '../../src/building-blocks.js'
 
-export const READS_OF_CANCELLED: Ignored = {
+export const READS_OF_CANCELED: Ignored = {
   what: 'reads of a commit that goldeneye cancelled',
   because:
     'cancelling the wait for a standby makes a commit visible without acknowledging it, so a failover may discard it',
@@ -16,7 +16,7 @@ export const READS_OF_CANCELLED: Ignored = {
  * also write are excluded, because their own acknowledgment promises that everything they read is
  * durable.
  */
-export function findReadersOfCancelled(
+export function findReadersOfCanceled(
   transactions: readonly Transaction[],
 ): ReadonlySet<Transaction> {
   const values = new Set(

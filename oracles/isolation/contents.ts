@@ -3,7 +3,7 @@ import type { Row, Transaction, TransactionStep } from '../../src/building-block
 export const NONE = -1
 
 /** Anomalies that the values prove regardless of transaction order, most severe first. */
-const WRONG = [
+const VALUE_ANOMALIES = [
   'rolled-back',
   'lost-update',
   'vanished',
@@ -13,8 +13,8 @@ const WRONG = [
   'wrong-sum',
 ] as const
 
-export interface WrongValue {
-  readonly what: (typeof WRONG)[number]
+export interface ValueAnomaly {
+  readonly what: (typeof VALUE_ANOMALIES)[number]
   /** The indices of the transactions involved. */
   readonly by: readonly number[]
   /** The name of the key, such as `accounts 3`, or of the table. */
@@ -59,7 +59,7 @@ export class Contents {
   /** Indexed by key id: the last transaction that used the key, and the value that it saw. */
   private readonly viewers: number[] = []
   private readonly views: number[] = []
-  private readonly found = new Map<WrongValue['what'], WrongValue>()
+  private readonly found = new Map<ValueAnomaly['what'], ValueAnomaly>()
 
   constructor(private readonly transactions: readonly Transaction[]) {
     this.eachStep((step, by) => {
@@ -85,8 +85,8 @@ export class Contents {
     })
   }
 
-  get gravest(): WrongValue | undefined {
-    const what = WRONG.find((one) => this.found.has(one))
+  get gravest(): ValueAnomaly | undefined {
+    const what = VALUE_ANOMALIES.find((one) => this.found.has(one))
     return what && this.found.get(what)
   }
 
@@ -215,7 +215,7 @@ export class Contents {
   }
 
   /** Keeps one example of each anomaly, with the transactions that wrote and read the value. */
-  private report(what: WrongValue['what'], key: number | string, by: number, value = NONE): void {
+  private report(what: ValueAnomaly['what'], key: number | string, by: number, value = NONE): void {
     if (this.found.has(what)) return
     const writer = this.writers[value]
     const all = writer === undefined || writer === by ? [by] : [writer, by]

@@ -31,12 +31,15 @@ export class Dependencies {
  * Selects transactions: `isThere` for those included at all, and `reads` for those whose reads
  * create rw dependencies.
  */
-export interface Part {
+export interface TransactionFilter {
   readonly isThere: (by: number) => boolean
   readonly reads: (by: number) => boolean
 }
 
-export function dependenciesIn(contents: Contents, { isThere, reads }: Part): Dependencies {
+export function buildDependencies(
+  contents: Contents,
+  { isThere, reads }: TransactionFilter,
+): Dependencies {
   const { writers, next, readers, read, unseen } = contents
   const all = new Dependencies()
   for (let value = 0; value < next.length; value += 1) {

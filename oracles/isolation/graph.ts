@@ -88,24 +88,24 @@ export class Graph {
   way(
     from: number,
     isEnd: (vertex: number) => boolean,
-    { most = Infinity, isUsed = () => true }: WayLimits = {},
+    { most = Infinity, isUsed = () => true }: PathLimits = {},
   ): readonly number[] | undefined {
     this.searches += 1
-    let places = [from]
-    for (let length = 1; length < most && places.length > 0; length += 1) {
+    let frontier = [from]
+    for (let length = 1; length < most && frontier.length > 0; length += 1) {
       const further: number[] = []
-      for (const place of places) {
+      for (const place of frontier) {
         for (let each = at(this.first, place); each < at(this.first, place + 1); each += 1) {
           const arc = at(this.arcs, each)
           const end = this.ends[arc] ?? 0
           if (at(this.reached, end) === this.searches || !isUsed(end)) continue
           this.reached[end] = this.searches
           this.cameBy[end] = arc
-          if (isEnd(end)) return this.wayTo(end, length)
+          if (isEnd(end)) return this.tracePath(end, length)
           further.push(end)
         }
       }
-      places = further
+      frontier = further
     }
     return undefined
   }
@@ -125,7 +125,7 @@ export class Graph {
     return least
   }
 
-  private wayTo(end: number, length: number): readonly number[] {
+  private tracePath(end: number, length: number): readonly number[] {
     const way: number[] = []
     for (let place = end; way.length < length; place = this.starts[way[0] ?? 0] ?? 0)
       way.unshift(at(this.cameBy, place))
@@ -133,7 +133,7 @@ export class Graph {
   }
 }
 
-interface WayLimits {
+interface PathLimits {
   readonly most?: number
   readonly isUsed?: (vertex: number) => boolean
 }

@@ -6,11 +6,11 @@ import {
   type Transaction,
   transactionsIn,
 } from '../../src/building-blocks.js'
-import { findReadersOfCancelled, READS_OF_CANCELLED } from './cancelled-commits.js'
+import { findReadersOfCanceled, READS_OF_CANCELED } from './cancelled-commits.js'
 import { Contents } from './contents.js'
 import { findDataLoss } from './durability.js'
-import { mismatchFor } from './words.js'
-import { type Sight, wrongOrder } from './wrong-order.js'
+import { buildAnomalyMismatch } from './messages.js'
+import { findOrderAnomaly, type Visibility } from './wrong-order.js'
 
 export const isolation = defineOracle({
   name: 'isolation',
@@ -22,40 +22,40 @@ export const isolation = defineOracle({
     const events = concurrent?.clients.flat() ?? []
     const transactions = transactionsIn(events)
     const hasNodeFault = events.some((event) => event.kind === 'fault' && event.node !== undefined)
-    const excused = findReadersOfCancelled(hasNodeFault ? transactions : [])
+    const excused = findReadersOfCanceled(hasNodeFault ? transactions : [])
     // Keep BEGIN and COMMIT, because they order the session's other transactions.
     for (const reader of excused) reader.steps.splice(1, reader.steps.length - 2)
     if (!transactions.some(({ end }) => end === 'committed'))
       return { kind: 'inconclusive', because: 'no transaction was committed', ignored: [] }
     const apart = concurrent?.plan.sessions.filter(({ node }) => node === 'reader') ?? []
     const names = new Set(apart.map(({ name }) => name))
-    const sight = sightOf(transactions, names, profile)
+    const sight = deriveVisibility(transactions, names, profile)
     // A read on a node that may lag is not evidence of data loss.
     const current = transactions.filter((one) => !(sight.mayLag && sight.isApart(one)))
     const loss = hasNodeFault ? findDataLoss(current) : undefined
     const verdict = loss ?? judgeTransactions(transactions, sight) ?? agree()
-    return excused.size > 0 ? { ...verdict, ignored: [READS_OF_CANCELLED] } : verdict
+    return excused.size > 0 ? { ...verdict, ignored: [READS_OF_CANCELED] } : verdict
   },
 })
 
-export function judgeTransactions(transactions: readonly Transaction[], sight: Sight) {
+export function judgeTransactions(transactions: readonly Transaction[], sight: Visibility) {
   const contents = new Contents(transactions)
   const of = (by: readonly number[]) => by.flatMap((one) => transactions[one] ?? [])
   const value = contents.gravest
-  if (value) return mismatchFor(value.what, [value.name], of(value.by))
-  const order = wrongOrder(transactions, contents, sight)
-  return order && mismatchFor(order.what, order.names, of(order.by))
+  if (value) return buildAnomalyMismatch(value.what, [value.name], of(value.by))
+  const order = findOrderAnomaly(transactions, contents, sight)
+  return order && buildAnomalyMismatch(order.what, order.names, of(order.by))
 }
 
 function hasTransactions(events: readonly ClientEvent[]): boolean {
   return events.some((event) => event.kind === 'note' && event.note.kind === 'transacts')
 }
 
-function sightOf(
+function deriveVisibility(
   transactions: readonly Transaction[],
   readers: ReadonlySet<string>,
   { reads, followers, sql }: Profile,
-): Sight {
+): Visibility {
   const mayLag = reads === 'local'
   const areApart = mayLag || followers === 'read-only'
   const isApart = ({ session }: Transaction) => areApart && readers.has(session)

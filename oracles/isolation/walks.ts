@@ -2,7 +2,7 @@ import { type Dependencies, MISSES } from './dependencies.js'
 import { Graph } from './graph.js'
 
 /** A path of dependency indices. Each dependency leads from a transaction to one that must come after it. */
-export type Way = readonly number[]
+export type DependencyPath = readonly number[]
 
 /** When each transaction began and ended, by index. An unknown end is Infinity. */
 export interface Times {
@@ -20,9 +20,9 @@ interface Rules {
  * Paths that no transaction order can explain: a cycle, or a path to a transaction that ended
  * before the first one began.
  */
-export interface WrongWays {
-  readonly circle?: Way | undefined
-  readonly toPast?: Way | undefined
+export interface ImpossiblePaths {
+  readonly circle?: DependencyPath | undefined
+  readonly toPast?: DependencyPath | undefined
 }
 
 /**
@@ -31,7 +31,11 @@ export interface WrongWays {
  * dependencies (Fekete et al., Making Snapshot Isolation Serializable). Each transaction therefore
  * has two vertices: one entered by rw dependencies, and one by all others.
  */
-export function wrongWays(all: Dependencies, times: Times, rules: Rules): WrongWays {
+export function findImpossiblePaths(
+  all: Dependencies,
+  times: Times,
+  rules: Rules,
+): ImpossiblePaths {
   // A dependency has at most two arcs. Preallocate, because growing the arrays would dominate the run time.
   const most = 2 * all.kinds.length
   const [starts, ends] = [new Int32Array(most), new Int32Array(most)]
@@ -54,15 +58,15 @@ export function wrongWays(all: Dependencies, times: Times, rules: Rules): WrongW
   }
   const graph = new Graph(2 * times.began.length, starts.subarray(0, count), ends)
   const { of, order, count: components } = graph.components()
-  const dependenciesOf = (way: Way | undefined) => way?.map((arc) => because[arc] ?? 0)
-  if (components < graph.size) return { circle: dependenciesOf(shortestCircle(graph, of)) }
-  return { toPast: dependenciesOf(wayToPast(graph, order, times)) }
+  const dependenciesOf = (way: DependencyPath | undefined) => way?.map((arc) => because[arc] ?? 0)
+  if (components < graph.size) return { circle: dependenciesOf(findShortestCycle(graph, of)) }
+  return { toPast: dependenciesOf(findPathToPast(graph, order, times)) }
 }
 
-function shortestCircle(graph: Graph, components: Int32Array): Way | undefined {
+function findShortestCycle(graph: Graph, components: Int32Array): DependencyPath | undefined {
   const sizes = new Map<number, number>()
   for (const one of components) sizes.set(one, (sizes.get(one) ?? 0) + 1)
-  let shortest: Way | undefined
+  let shortest: DependencyPath | undefined
   for (const [vertex, component] of components.entries()) {
     if (sizes.get(component) === 1) continue
     const most = shortest?.length ?? Infinity
@@ -77,7 +81,11 @@ function shortestCircle(graph: Graph, components: Int32Array): Way | undefined {
  * cycles with several such real-time edges: transactions are time intervals, so one of those edges
  * would form a cycle by itself.
  */
-function wayToPast(graph: Graph, order: Int32Array, { began, ended }: Times): Way | undefined {
+function findPathToPast(
+  graph: Graph,
+  order: Int32Array,
+  { began, ended }: Times,
+): DependencyPath | undefined {
   const endOf = (vertex: number) => ended[vertex >> 1] ?? Infinity
   const least = graph.leastAhead(
     order,

@@ -2,16 +2,16 @@ import type { Transaction } from '../../src/building-blocks.js'
 import { type Contents, NONE } from './contents.js'
 import {
   addSessions,
+  buildDependencies,
   type Dependencies,
-  dependenciesIn,
   FOLLOWS,
   MISSES,
   OVERWRITES,
   READS,
 } from './dependencies.js'
-import { type Times, type Way, wrongWays } from './walks.js'
+import { type DependencyPath, findImpossiblePaths, type Times } from './walks.js'
 
-export interface WrongOrder {
+export interface OrderAnomaly {
   readonly what:
     | 'lost'
     | 'stale'
@@ -26,7 +26,7 @@ export interface WrongOrder {
 }
 
 /** The visibility guarantees between an endpoint's transactions. */
-export interface Sight {
+export interface Visibility {
   /**
    * Whether a transaction ran on a node that may show commits in a different order than the leader,
    * as PostgreSQL standbys do.
@@ -40,25 +40,25 @@ export interface Sight {
 const ALL = OVERWRITES | READS | FOLLOWS | MISSES
 
 /** Finds an anomaly that no transaction order explains: first on the leader, then on the other nodes. */
-export function wrongOrder(
+export function findOrderAnomaly(
   transactions: readonly Transaction[],
   contents: Contents,
-  { isApart, mayLag, isSerializable }: Sight,
-): WrongOrder | undefined {
+  { isApart, mayLag, isSerializable }: Visibility,
+): OrderAnomaly | undefined {
   const apart = transactions.map(isApart)
   const isThere = (by: number) => !apart[by]
-  const own = dependenciesIn(contents, { isThere, reads: isThere })
+  const own = buildDependencies(contents, { isThere, reads: isThere })
   const times = { began: transactions.map(beganAt), ended: transactions.map(endedAt) }
-  const found = wrongIn(own, times, { contents, isSerializable })
+  const found = findAnomalyInGraph(own, times, { contents, isSerializable })
   if (found || !apart.includes(true)) return found
   // The leader's rw dependencies say nothing about the order in which another node shows commits.
-  const others = dependenciesIn(contents, { isThere: () => true, reads: (by) => !isThere(by) })
+  const others = buildDependencies(contents, { isThere: () => true, reads: (by) => !isThere(by) })
   addSessions(others, transactions, (by) => !isThere(by))
   const timesApart = {
     began: times.began.map((at, by) => (apart[by] && mayLag ? 0 : at)),
     ended: times.ended.map((at, by) => (apart[by] ? Infinity : at)),
   }
-  return wrongIn(others, timesApart, { contents, isSerializable: false })
+  return findAnomalyInGraph(others, timesApart, { contents, isSerializable: false })
 }
 
 function beganAt({ beganAt }: Transaction): number {
@@ -78,26 +78,34 @@ interface Judged {
  * Real time is checked by snapshot isolation rules at every level, because a serial order need not
  * match real time.
  */
-function wrongIn(all: Dependencies, times: Times, judged: Judged): WrongOrder | undefined {
+function findAnomalyInGraph(
+  all: Dependencies,
+  times: Times,
+  judged: Judged,
+): OrderAnomaly | undefined {
   const waysOf = (kinds: number, isSerializable = false) =>
-    wrongWays(all, times, { kinds, isSerializable })
+    findImpossiblePaths(all, times, { kinds, isSerializable })
   const { circle, toPast } = waysOf(ALL)
-  if (toPast) return told(all, toPast, judged, whatIsMissed(all, toPast, judged))
+  if (toPast) return describeAnomaly(all, toPast, judged, classifyMissedWrite(all, toPast, judged))
   if (circle) {
     // Cycles with fewer dependency types are more severe: report G0 before G1c.
-    const gravest = waysOf(OVERWRITES).circle ?? waysOf(OVERWRITES | READS).circle ?? circle
-    return told(all, gravest, judged, whatIsWrong(all, gravest))
+    const mostSevere = waysOf(OVERWRITES).circle ?? waysOf(OVERWRITES | READS).circle ?? circle
+    return describeAnomaly(all, mostSevere, judged, classifyCycle(all, mostSevere))
   }
   const skew = judged.isSerializable ? waysOf(ALL, true).circle : undefined
-  return skew && told(all, skew, judged, 'not-serializable')
+  return skew && describeAnomaly(all, skew, judged, 'not-serializable')
 }
 
-function whatIsMissed({ kinds, values }: Dependencies, way: Way, { contents }: Judged) {
+function classifyMissedWrite(
+  { kinds, values }: Dependencies,
+  way: DependencyPath,
+  { contents }: Judged,
+) {
   const missed = way.filter((one) => kinds[one] === MISSES).map((one) => values[one] ?? NONE)
   return missed.every((value) => contents.isSeen[value]) ? 'stale' : 'lost'
 }
 
-function whatIsWrong({ kinds }: Dependencies, way: Way): WrongOrder['what'] {
+function classifyCycle({ kinds }: Dependencies, way: DependencyPath): OrderAnomaly['what'] {
   const has = (kind: number) => way.filter((one) => kinds[one] === kind).length
   if (has(FOLLOWS) > 0) return 'back-in-time'
   if (has(MISSES) === 1) return 'read-in-part'
@@ -105,12 +113,12 @@ function whatIsWrong({ kinds }: Dependencies, way: Way): WrongOrder['what'] {
   return has(READS) > 0 ? 'read-in-circles' : 'overwritten-in-circles'
 }
 
-function told(
+function describeAnomaly(
   { from, to, values }: Dependencies,
-  way: Way,
+  way: DependencyPath,
   { contents }: Judged,
-  what: WrongOrder['what'],
-): WrongOrder {
+  what: OrderAnomaly['what'],
+): OrderAnomaly {
   const by = new Set(way.flatMap((one) => [from[one] ?? NONE, to[one] ?? NONE]))
   const keys = new Set(way.map((one) => contents.keys[values[one] ?? NONE] ?? NONE))
   const names = [...keys].flatMap((key) => contents.names[key] ?? [])

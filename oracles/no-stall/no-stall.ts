@@ -34,7 +34,7 @@ export const noStall = defineOracle({
     const phases = concurrent && phasesOf(concurrent)
     if (!phases) return verdictOf([])
     const { storm, calm } = phases
-    const silentNs = silentFrom(concurrent)
+    const silentNs = findLastResponseNs(concurrent)
     const unanswered = storm.find(
       ({ outcome, invokedNs }) => outcome?.kind === 'unknown' && invokedNs > silentNs,
     )
@@ -42,8 +42,8 @@ export const noStall = defineOracle({
       const because = `the endpoint answers nobody any more: ${unanswered.outcome.detail}`
       return { kind: 'inconclusive', because, ignored: [] }
     }
-    const alone = aloneTimes(calm)
-    const stalls = stallsIn(storm, alone)
+    const alone = measureUncontended(calm)
+    const stalls = findStalls(storm, alone)
     const lost = storm.find(hasLostConnection)
     const before = stalls.filter(
       ({ wait }) => lost === undefined || wait.completedNs <= lost.completedNs,
@@ -70,7 +70,7 @@ function phasesOf({ clients, ownLoads = [] }: Concurrent): Phases | undefined {
   return storm && sizeOf(storm) > FEW && connects ? { storm, calm } : undefined
 }
 
-function silentFrom({ clients }: Concurrent): bigint {
+function findLastResponseNs({ clients }: Concurrent): bigint {
   const answered = clients
     .flatMap((events) => waitsOf(events))
     .filter(({ outcome }) => outcome?.kind !== 'unknown')
@@ -78,12 +78,12 @@ function silentFrom({ clients }: Concurrent): bigint {
 }
 
 /** How long each kind of statement takes without contention, in milliseconds. */
-interface AloneTimes {
+interface UncontendedTimes {
   readonly usual: ReadonlyMap<string, number>
   readonly longest: ReadonlyMap<string, number>
 }
 
-function aloneTimes(calm: readonly ClientWait[]): AloneTimes {
+function measureUncontended(calm: readonly ClientWait[]): UncontendedTimes {
   const whats = [...new Set(calm.map(({ what }) => what))]
   const timesOf = (what: string) =>
     calm
@@ -100,10 +100,10 @@ function aloneTimes(calm: readonly ClientWait[]): AloneTimes {
  * Measures the other sessions' requests that were in progress when a wait began. A connection
  * attempt waits only for other connection attempts, not for statements.
  */
-function workBefore(
+function measureWorkAhead(
   { session, what, invokedNs, completedNs }: ClientWait,
   all: readonly ClientWait[],
-  { usual }: AloneTimes,
+  { usual }: UncontendedTimes,
 ): { readonly count: number; readonly workMs: number } {
   const before = all.filter(
     (one) =>
@@ -117,13 +117,13 @@ function workBefore(
   return { count: before.length, workMs }
 }
 
-type Stall = ReturnType<typeof workBefore> & { readonly wait: ClientWait }
+type Stall = ReturnType<typeof measureWorkAhead> & { readonly wait: ClientWait }
 
 /** Lists the stalls, longest first. */
-function stallsIn(storm: readonly ClientWait[], alone: AloneTimes): readonly Stall[] {
+function findStalls(storm: readonly ClientWait[], alone: UncontendedTimes): readonly Stall[] {
   return storm
     .filter(({ ms, outcome }) => ms >= STALL_MS_MIN && mayBeStall(outcome))
-    .map((wait) => ({ wait, ...workBefore(wait, storm, alone) }))
+    .map((wait) => ({ wait, ...measureWorkAhead(wait, storm, alone) }))
     .filter(({ wait, workMs }) => {
       const aloneMs = alone.longest.get(wait.what) ?? 0
       return wait.ms > STALL_MS_MIN + SLOWER_MAX * (aloneMs + workMs)
@@ -131,7 +131,10 @@ function stallsIn(storm: readonly ClientWait[], alone: AloneTimes): readonly Sta
     .sort((a, b) => b.wait.ms - a.wait.ms)
 }
 
-function mismatchOf([worst, ...others]: readonly Stall[], alone: AloneTimes): readonly Mismatch[] {
+function mismatchOf(
+  [worst, ...others]: readonly Stall[],
+  alone: UncontendedTimes,
+): readonly Mismatch[] {
   if (!worst) return []
   const { wait, count, workMs } = worst
   const aloneMs = alone.longest.get(wait.what)

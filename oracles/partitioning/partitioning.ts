@@ -1,9 +1,9 @@
 import type { Check, Plan, Step } from '../../src/building-blocks.js'
 import {
   checkOf,
-  contradictionOracle,
+  defineContradictionOracle,
   queryOf,
-  spaced,
+  sampleEvenly,
 } from '../contradictions/contradiction-oracle.js'
 import { aggregate, distinct, having, where } from './rules.js'
 
@@ -16,7 +16,7 @@ const ORACLE = 'partitioning'
 const CHECKED_MIN = 6
 const STEPS_PER_CHECK = 40
 
-export const partitioning = contradictionOracle({
+export const partitioning = defineContradictionOracle({
   name: ORACLE,
   summary:
     'The rows for which the condition of a query is true, false and NULL are all of its rows, and a filter keeps as many as the condition is true for. Without a reference the same for groups, aggregates and different rows.',
@@ -31,14 +31,14 @@ export const partitioning = contradictionOracle({
 function filtersOf({ steps }: Plan): readonly Check[] {
   const most = Math.max(CHECKED_MIN, steps.length / STEPS_PER_CHECK)
   // Parsing every query of a long file would take longer than the checks themselves.
-  const read = spaced(steps.filter(mayHaveFilter), Math.max(100, most * 4))
+  const read = sampleEvenly(steps.filter(mayHaveFilter), Math.max(100, most * 4))
   const questions = new Map<string, Check>()
   for (const { session, query } of read.flatMap((step) => queryOf(step) ?? [])) {
     const question = where.question(query)
     const asked = { oracle: ORACLE, rule: where, query, after: steps.length, session }
     if (question) questions.set(question, checkOf({ ...asked, question }))
   }
-  return spaced([...questions.values()], most)
+  return sampleEvenly([...questions.values()], most)
 }
 
 function mayHaveFilter(step: Step): boolean {

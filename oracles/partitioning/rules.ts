@@ -1,5 +1,10 @@
-import { isStar, isUnsure } from '../contradictions/query-parts.js'
-import { anyRow, partsBy, type Rule, unlessFitting } from '../contradictions/rule.js'
+import { isStar, mayBeNondeterministic } from '../contradictions/query-parts.js'
+import {
+  buildViolationQuery,
+  failOnAnyRow,
+  partitionConditions,
+  type Rule,
+} from '../contradictions/rule.js'
 
 export const where: Rule = {
   name: 'where',
@@ -10,7 +15,7 @@ export const where: Rule = {
   question: ({ parts: query }) => {
     if (!query) return undefined
     const { ctes, from, condition } = query
-    if (condition === undefined || isUnsure(ctes, from, condition)) return undefined
+    if (condition === undefined || mayBeNondeterministic(ctes, from, condition)) return undefined
     const rows = (filter: string) => `(SELECT count(*) FROM ${from}${filter})`
     const values = [
       `${rows('')} AS every_row`,
@@ -20,7 +25,7 @@ export const where: Rule = {
       `(SELECT count(CASE WHEN ${condition} THEN 1 END) FROM ${from}) AS found_true`,
     ]
     const wrong = 'every_row <> true_rows + false_rows + null_rows OR true_rows <> found_true'
-    return unlessFitting(ctes, values, wrong)
+    return buildViolationQuery(ctes, values, wrong)
   },
   wrongIn: (answers) => {
     const last = answers.at(-1)
@@ -52,7 +57,7 @@ export const having: Rule = {
     'the condition of HAVING is true, false or NULL for each group, so these parts are all groups;',
     'and HAVING keeps as many as its condition is true for. This gives a row where that is not so.',
   ],
-  wrongIn: anyRow(
+  wrongIn: failOnAnyRow(
     'having-partition',
     'the groups that HAVING keeps and leaves out are not all groups',
   ),
@@ -62,10 +67,11 @@ export const having: Rule = {
     if (groupBy === undefined || NO_KEYS.test(groupBy)) return undefined
     // If the query has no HAVING, derive one from its WHERE condition.
     const kept = own ?? (condition && `bool_or(${condition})`)
-    if (kept === undefined || isUnsure(ctes, from, condition, groupBy, kept)) return undefined
+    if (kept === undefined || mayBeNondeterministic(ctes, from, condition, groupBy, kept))
+      return undefined
     const rows = own !== undefined && condition ? `${from} WHERE ${condition}` : from
     const groups = (by: string) => `(SELECT count(*) FROM (SELECT 1 FROM ${rows} GROUP BY ${by}))`
-    const [whenTrue, whenFalse, whenNull] = partsBy(kept).map((one) =>
+    const [whenTrue, whenFalse, whenNull] = partitionConditions(kept).map((one) =>
       groups(`${groupBy} HAVING ${one}`),
     )
     const found = `(SELECT count(CASE WHEN kept THEN 1 END) FROM (SELECT (${kept}) AS kept FROM ${rows} GROUP BY ${groupBy}))`
@@ -78,7 +84,7 @@ export const having: Rule = {
     ]
     const wrong =
       'every_group <> true_groups + false_groups + null_groups OR true_groups <> found_true'
-    return unlessFitting(ctes, values, wrong)
+    return buildViolationQuery(ctes, values, wrong)
   },
 }
 
@@ -88,24 +94,29 @@ export const distinct: Rule = {
     'a condition is true, false or NULL for each row, so the different rows of these parts',
     'are the different rows of the whole. This gives a row where their numbers differ.',
   ],
-  wrongIn: anyRow('distinct-partition', 'the different rows of a query are not those of its parts'),
+  wrongIn: failOnAnyRow(
+    'distinct-partition',
+    'the different rows of a query are not those of its parts',
+  ),
   question: ({ parts: query }) => {
     if (!query) return undefined
     const { ctes, items, from, condition, groupBy } = query
     if (condition === undefined || groupBy !== undefined || items.some(isStar)) return undefined
-    if (isUnsure(ctes, from, condition, ...items)) return undefined
+    if (mayBeNondeterministic(ctes, from, condition, ...items)) return undefined
     const list = items.join(', ')
-    const parts = partsBy(condition).map((one) => `SELECT ${list} FROM ${from} WHERE ${one}`)
+    const parts = partitionConditions(condition).map(
+      (one) => `SELECT ${list} FROM ${from} WHERE ${one}`,
+    )
     const values = [
       `(SELECT count(DISTINCT row(${list})) FROM ${from}) AS different_rows`,
       `(SELECT count(*) FROM (${parts.join(' UNION ')})) AS in_parts`,
     ]
-    return unlessFitting(ctes, values, 'different_rows <> in_parts')
+    return buildViolationQuery(ctes, values, 'different_rows <> in_parts')
   },
 }
 
 /** Maps each aggregate to the one that combines its partial results. */
-const TOGETHER: ReadonlyMap<string, string> = new Map([
+const COMBINING_AGGREGATES: ReadonlyMap<string, string> = new Map([
   ['count', 'sum'],
   ...['sum', 'min', 'max', 'bool_and', 'bool_or', 'bit_and', 'bit_or', 'bit_xor'].map(
     (name) => [name, name] as const,
@@ -123,14 +134,17 @@ export const aggregate: Rule = {
   question: ({ parts: query }) => {
     if (!query) return undefined
     const { ctes, items, from, condition } = query
-    if (condition === undefined || isUnsure(ctes, from, condition, ...items)) return undefined
+    if (condition === undefined || mayBeNondeterministic(ctes, from, condition, ...items))
+      return undefined
     const calls = items
       .filter((item) => !isStar(item))
       .flatMap(callsOf)
       .slice(0, CALLS_MAX)
     if (calls.length === 0) return undefined
     const list = calls.map(({ call }, at) => `${call} AS v${at}`).join(', ')
-    const parts = partsBy(condition).map((one) => `SELECT ${list} FROM ${from} WHERE ${one}`)
+    const parts = partitionConditions(condition).map(
+      (one) => `SELECT ${list} FROM ${from} WHERE ${one}`,
+    )
     const both = calls.map(({ together }, at) => `${together}(v${at}) AS v${at}`).join(', ')
     // Skip floats, whose last digits depend on the order of additions.
     const wrong = calls.map(
@@ -140,7 +154,7 @@ export const aggregate: Rule = {
   (SELECT ${both} FROM (${parts.join('\n    UNION ALL ')}) AS each_part) AS parts
 WHERE ${wrong.join('\n  OR ')}`
   },
-  wrongIn: anyRow('aggregate-partition', 'an aggregate of all rows is not that of its parts'),
+  wrongIn: failOnAnyRow('aggregate-partition', 'an aggregate of all rows is not that of its parts'),
 }
 
 interface Call {
@@ -151,7 +165,7 @@ interface Call {
 /** Uses an aggregate item as it is, and wraps any other expression in max, min and count. */
 function callsOf(item: string): readonly Call[] {
   const [, name = ''] = /^(\w+)\(.*\)$/s.exec(item) ?? []
-  const together = TOGETHER.get(name.toLowerCase())
+  const together = COMBINING_AGGREGATES.get(name.toLowerCase())
   if (together) return [{ call: item, together }]
   return [
     { call: `max(${item})`, together: 'max' },

@@ -30,7 +30,7 @@ function judge({ plan, subject }: Evidence): Verdict {
   const ignored: Ignored[] = []
   const mismatches = subject.records.flatMap((record) =>
     (record.reports ?? []).flatMap((report): readonly Mismatch[] => {
-      const because = whyNone(report, record, texts)
+      const because = explainIgnoredReport(report, record, texts)
       if (because === undefined) return [mismatchOf(report, record)]
       ignored.push({ what: `a line of the server's log`, because })
       return []
@@ -57,7 +57,7 @@ function mismatchOf({ name, text }: ServerReport, { stepIndex }: StepRecord): Mi
  * Explains why a log line that looks like a report should be ignored. Returns undefined for a real
  * report.
  */
-function whyNone(
+function explainIgnoredReport(
   { line }: ServerReport,
   { outcomes }: StepRecord,
   texts: readonly string[],

@@ -16,7 +16,7 @@ const NEW = 'new session'
  * Maps the labels of queries that expect a clean session to the mismatch to report if state has
  * leaked in.
  */
-const BARE: ReadonlyMap<string, Described> = new Map([
+const CLEAN_SESSION_CHECKS: ReadonlyMap<string, Described> = new Map([
   [NEW, { code: 'session-state-inherited', summary: 'a new session has what another has set' }],
   [
     'discarded session',
@@ -41,21 +41,21 @@ export const sessionIsolation = defineOracle({
     const asked = askedIn(events)
     const own = new Set(asked.flatMap(({ row }) => row ?? []))
     const [first] = [
-      ...asked.flatMap((one) => leakInto(one, own)),
-      ...events.flatMap((event) => madeByAnother(event)),
+      ...asked.flatMap((one) => checkSessionState(one, own)),
+      ...events.flatMap((event) => findForeignObject(event)),
     ]
     return verdictOf(first ? [first] : [])
   },
 })
 
-function leakInto(
+function checkSessionState(
   { about, row, session, outcomes }: AskedStatement,
   own: ReadonlySet<string | null>,
 ): readonly Mismatch[] {
   const last = outcomes.at(-1)
   if (last?.kind !== 'rows') return []
   const said = last.rows[0] ?? []
-  const wrong = BARE.get(about)
+  const wrong = CLEAN_SESSION_CHECKS.get(about)
   if (wrong !== undefined) {
     const leaked = said.find((cell) => own.has(cell))
     if (leaked === undefined) return []
@@ -72,7 +72,7 @@ function leakInto(
  * Each session uses unique names, so an "already exists" error means that state leaked in from
  * another session.
  */
-function madeByAnother(event: ClientEvent): readonly Mismatch[] {
+function findForeignObject(event: ClientEvent): readonly Mismatch[] {
   if (event.kind !== 'statement') return []
   const failure = failureIn(event)
   if (!failure || !/already exists/i.test(failure)) return []

@@ -1,5 +1,5 @@
 import { determinedBy, type Rows, splitStatements } from '../../src/building-blocks.js'
-import { contradictionOracle } from '../contradictions/contradiction-oracle.js'
+import { defineContradictionOracle } from '../contradictions/contradiction-oracle.js'
 import type { Contradiction, Rule } from '../contradictions/rule.js'
 import { compareRowsOf } from '../wire/same-rows.js'
 
@@ -18,13 +18,13 @@ const PATHS = {
   index_scan_max_count: '0',
 }
 
-export const settings = contradictionOracle({
+export const settings = defineContradictionOracle({
   name: 'settings',
   summary:
     'Without a reference: a query has the same rows with its optimizers off, and with other threads, joins and orders of rows inside.',
   rules: [
-    underSettings('optimizers', 'PRAGMA disable_optimizer', 'PRAGMA enable_optimizer'),
-    underSettings(
+    defineSettingsRule('optimizers', 'PRAGMA disable_optimizer', 'PRAGMA enable_optimizer'),
+    defineSettingsRule(
       'paths',
       Object.entries(PATHS)
         .map(([name, value]) => `SET ${name} = ${value}`)
@@ -36,7 +36,7 @@ export const settings = contradictionOracle({
   ],
 })
 
-function underSettings(name: string, set: string, reset: string): Rule {
+function defineSettingsRule(name: string, set: string, reset: string): Rule {
   return {
     name,
     afterError: reset,

@@ -24,7 +24,7 @@ export function cellReaders(left: Rows, right: Rows, at: number): CellReaders {
   if (type?.kind !== 'pg') return [asIs, asIs]
   const readers = [valueIn({ ...type, format: one }), valueIn({ ...type, format: other })] as const
   return isKnown(left, at, readers[0]) && isKnown(right, at, readers[1])
-    ? [spoken(readers[0]), spoken(readers[1])]
+    ? [withRawFallback(readers[0]), withRawFallback(readers[1])]
     : undefined
 }
 
@@ -52,7 +52,7 @@ function valueIn(type: DeclaredType): ValueReader {
   }
 }
 
-function spoken(read: ValueReader): CellReader {
+function withRawFallback(read: ValueReader): CellReader {
   return (cell) => read(cell) ?? cell
 }
 

@@ -2,7 +2,7 @@ import { type Column, type DeclaredType, typeName } from '../../src/building-blo
 import { type FirstDifference, firstDifference } from './first-difference.js'
 
 /** Compares column names and types, ignoring whether cells are text or binary. */
-export function partedColumns(
+export function diffColumns(
   left: readonly Column[],
   right: readonly Column[],
 ): FirstDifference | undefined {

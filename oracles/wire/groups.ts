@@ -32,7 +32,7 @@ export function groupsOf(evidence: Evidence): readonly DeliveryGroup[] {
     if (name !== undefined && sent) names.set(name, [...(names.get(name) ?? []), sent])
   }
   return [...names.values()].flatMap((all) => {
-    const first = all.find(answersWhole) ?? all[0]
+    const first = all.find(returnsFullResult) ?? all[0]
     return first ? [{ first, others: all.filter((sent) => sent !== first) }] : []
   })
 }
@@ -54,6 +54,6 @@ export function sentAt(
   return { stepIndex, statement, record, node, form, label }
 }
 
-function answersWhole({ statement: { delivery, wire } }: DeliveredStatement): boolean {
+function returnsFullResult({ statement: { delivery, wire } }: DeliveredStatement): boolean {
   return delivery !== 'copy' && !wire?.abandon && !wire?.describeOnly
 }

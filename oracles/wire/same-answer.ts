@@ -7,7 +7,7 @@ import {
   type Rows,
   splitStatements,
 } from '../../src/building-blocks.js'
-import { partedColumns } from './columns.js'
+import { diffColumns } from './columns.js'
 import {
   ALIKE,
   type AnswerComparison,
@@ -28,7 +28,7 @@ export function compareSent(
   other: DeliveredStatement,
 ): AnswerComparison {
   const [left, right] = [first.record.outcomes, other.record.outcomes]
-  const reason = nothingToSay(first, other)
+  const reason = explainInconclusive(first, other)
   if (reason) return { ignored: [{ what: 'an answer', because: reason }] }
   const ignored: Ignored[] = []
   for (let index = 0; index < Math.max(left.length, right.length); index += 1) {
@@ -36,11 +36,14 @@ export function compareSent(
     ignored.push(...compared.ignored)
     if (compared.firstDifference) return { firstDifference: compared.firstDifference, ignored }
   }
-  const isUnmet = hasNotMetError(left.at(-1), right.at(-1), other)
-  return { firstDifference: isUnmet ? undefined : partedStatus(first, other), ignored }
+  const isUnmet = stoppedBeforeError(left.at(-1), right.at(-1), other)
+  return { firstDifference: isUnmet ? undefined : diffStatus(first, other), ignored }
 }
 
-function nothingToSay(first: DeliveredStatement, other: DeliveredStatement): string | undefined {
+function explainInconclusive(
+  first: DeliveredStatement,
+  other: DeliveredStatement,
+): string | undefined {
   const all = [...first.record.outcomes, ...other.record.outcomes]
   return all.some((outcome) => outcome.kind === 'unknown' && outcome.reason === 'timeout')
     ? 'a statement took too long'
@@ -65,12 +68,12 @@ function compareOne(
   pair: DeliveryPair,
 ): AnswerComparison {
   if (left?.kind === 'rows' && right?.kind === 'rows') return compareRows(left, right, pair)
-  if (left?.kind === 'error' && right?.kind === 'error') return only(partedErrors(left, right))
+  if (left?.kind === 'error' && right?.kind === 'error') return only(diffErrors(left, right))
   if (left?.kind === 'done' && right?.kind === 'done') {
-    return only(partedTag(left, right, pair) ?? partedCount(left.affected, right.affected))
+    return only(diffTags(left, right, pair) ?? diffCounts(left.affected, right.affected))
   }
   const isDescribed = isDescription(pair) && right?.kind !== 'error'
-  if (left?.kind === right?.kind || isDescribed || hasNotMetError(left, right, pair.other))
+  if (left?.kind === right?.kind || isDescribed || stoppedBeforeError(left, right, pair.other))
     return ALIKE
   const isLost = left?.kind === 'unknown' || right?.kind === 'unknown'
   const summary = isLost ? 'one way lost the connection' : 'one way succeeds, another does not'
@@ -83,7 +86,7 @@ function compareOne(
 }
 
 /** A statement that was only described, or abandoned after its first page, may not reach the error of a full execution. */
-function hasNotMetError(
+function stoppedBeforeError(
   left: Outcome | undefined,
   right: Outcome | undefined,
   other: DeliveredStatement,
@@ -99,7 +102,7 @@ function isDescription({ first, other }: DeliveryPair): boolean {
 function compareRows(left: Rows, right: Rows, pair: DeliveryPair): AnswerComparison {
   const sent = [pair.first.statement, pair.other.statement]
   const isCopy = sent.some(({ delivery }) => delivery === 'copy')
-  const columns = isCopy ? undefined : partedColumns(left.columns, right.columns)
+  const columns = isCopy ? undefined : diffColumns(left.columns, right.columns)
   if (columns || isDescription(pair)) return only(columns)
   const [one, another] = [pageOf(pair.first), pageOf(pair.other)]
   if (one !== undefined) return ALIKE
@@ -108,8 +111,8 @@ function compareRows(left: Rows, right: Rows, pair: DeliveryPair): AnswerCompari
     pageRows: another,
   })
   if (compared.firstDifference || isCopy) return compared
-  const counts = another ? undefined : partedCount(left.count, right.count)
-  return { firstDifference: partedTag(left, right, pair) ?? counts, ignored: compared.ignored }
+  const counts = another ? undefined : diffCounts(left.count, right.count)
+  return { firstDifference: diffTags(left, right, pair) ?? counts, ignored: compared.ignored }
 }
 
 /** Returns the page size if only the first page was fetched. */
@@ -134,7 +137,7 @@ function rulesOf(pair: DeliveryPair, rows: Rows): Omit<DeliveryRowRules, 'pageRo
   return { rows: kinds.every((kind) => kind === 'ordered') ? 'ordered' : 'bag', columns }
 }
 
-function partedErrors(left: Failure, right: Failure): FirstDifference | undefined {
+function diffErrors(left: Failure, right: Failure): FirstDifference | undefined {
   const hasBoth = left.sqlstate !== undefined && right.sqlstate !== undefined
   const isSame = hasBoth ? left.sqlstate === right.sqlstate : left.errorClass === right.errorClass
   if (isSame) return undefined
@@ -148,13 +151,13 @@ interface Tagged {
   readonly tag?: string
 }
 
-function partedTag(left: Tagged, right: Tagged, pair: DeliveryPair): FirstDifference | undefined {
+function diffTags(left: Tagged, right: Tagged, pair: DeliveryPair): FirstDifference | undefined {
   if (left.tag === undefined || right.tag === undefined || left.tag === right.tag) return undefined
   if (isDescription(pair)) return undefined
   return firstDifference('tag', 'the command tag differs', [left.tag, right.tag])
 }
 
-function partedCount(
+function diffCounts(
   left: number | undefined,
   right: number | undefined,
 ): FirstDifference | undefined {
@@ -163,7 +166,7 @@ function partedCount(
   return firstDifference('affected-rows', summary, [`${left} rows`, `${right} rows`])
 }
 
-function partedStatus(
+function diffStatus(
   first: DeliveredStatement,
   other: DeliveredStatement,
 ): FirstDifference | undefined {

@@ -31,7 +31,7 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
     inexact.has(at) ? INEXACT : cellReaders(left, right, at),
   )
   const ignored = [
-    ...whatIsSkipped(left.columns, readers),
+    ...listSkippedColumns(left.columns, readers),
     ...(inexact.size > 0 ? [INEXACT_COLUMNS] : []),
   ]
   const [all, other] = [texts(left.rows, readers, 0), texts(right.rows, readers, 1)]
@@ -71,7 +71,10 @@ const INEXACT_COLUMNS: Ignored = {
   because: 'their values are not determined',
 }
 
-function whatIsSkipped(columns: readonly Column[], readers: readonly CellReaders[]): Ignored[] {
+function listSkippedColumns(
+  columns: readonly Column[],
+  readers: readonly CellReaders[],
+): Ignored[] {
   return columns.flatMap(({ type }, at): Ignored[] =>
     readers[at] === undefined
       ? [

@@ -13,7 +13,7 @@ import { compareSent } from './same-answer.js'
  * undefined if they must agree. Reduction or a rerun may have removed a write before one of them.
  * The reference's results reveal that. Without them, the writes before each step are compared.
  */
-export function whyUnlike(
+export function explainAllowedDifference(
   evidence: Evidence,
   pair: readonly [DeliveredStatement, DeliveredStatement],
 ): string | undefined {
@@ -23,12 +23,15 @@ export function whyUnlike(
       compareSent(left, right).firstDifference &&
       'the reference answers these two differently as well'
     )
-  const [first, other] = pair.map((one) => writesBefore(evidence, one).join('\n'))
+  const [first, other] = pair.map((one) => listWritesBefore(evidence, one).join('\n'))
   return first === other ? undefined : 'they follow different writes'
 }
 
 /** Lists the writes committed before a step, and those of its session's open transaction. */
-function writesBefore({ plan, subject }: Evidence, sent: DeliveredStatement): readonly string[] {
+function listWritesBefore(
+  { plan, subject }: Evidence,
+  sent: DeliveredStatement,
+): readonly string[] {
   const committed: string[] = []
   const open = new Map<string, string[]>()
   for (const [at, step] of plan.steps.slice(0, sent.stepIndex).entries()) {

@@ -13,7 +13,7 @@ import {
 import { CODES, type FirstDifference } from './first-difference.js'
 import { type DeliveredStatement, type DeliveryGroup, groupsOf } from './groups.js'
 import { compareSent, isRefused } from './same-answer.js'
-import { whyUnlike } from './same-state.js'
+import { explainAllowedDifference } from './same-state.js'
 
 export const wire = defineOracle({
   name: 'wire',
@@ -33,7 +33,7 @@ function judgeWire(evidence: Evidence, profile: Profile): Verdict {
   const mismatches: Mismatch[] = []
   for (const group of groupsOf(evidence)) {
     for (const other of group.others) {
-      const left = leftOut(group, other, profile)
+      const left = explainSkippedPair(group, other, profile)
       const verdict = left ? agree([left]) : judgePair(evidence, group, other)
       ignored.push(...verdict.ignored)
       if (verdict.kind === 'mismatch') mismatches.push(verdict)
@@ -44,7 +44,7 @@ function judgeWire(evidence: Evidence, profile: Profile): Verdict {
 }
 
 /** Explains why the results of two protocol modes are not compared. Returns undefined if they are. */
-function leftOut(
+function explainSkippedPair(
   { first, others }: DeliveryGroup,
   other: DeliveredStatement,
   { reads }: Profile,
@@ -82,7 +82,7 @@ function firstViolation({ subject }: Evidence): Mismatch | undefined {
     if (violation?.kind !== 'violation') continue
     const { what, hex } = violation
     const reference = 'a message that keeps to the protocol'
-    return broken({
+    return buildProtocolMismatch({
       code: 'protocol-violation',
       facts: { detail: what, postgresRule: 'message-flow' },
       stepIndex,
@@ -102,7 +102,7 @@ function firstWithoutSqlstate({ subject }: Evidence): Mismatch | undefined {
     const summary = 'an error of the endpoint has no SQLSTATE, by which clients tell errors apart'
     const subject = describeOutcome(failure)
     const reference = 'an error with five characters of SQLSTATE'
-    return broken({
+    return buildProtocolMismatch({
       code: 'sqlstate-missing',
       facts: { postgresRule: 'sqlstate' },
       stepIndex,
@@ -114,7 +114,7 @@ function firstWithoutSqlstate({ subject }: Evidence): Mismatch | undefined {
   return undefined
 }
 
-function broken(what: Omit<Mismatch, 'kind' | 'mismatch' | 'ignored'>): Mismatch {
+function buildProtocolMismatch(what: Omit<Mismatch, 'kind' | 'mismatch' | 'ignored'>): Mismatch {
   return { kind: 'mismatch', mismatch: 'protocol', ...what, ignored: [] }
 }
 
@@ -125,7 +125,7 @@ function judgePair(
 ): Verdict {
   const { firstDifference, ignored } = compareSent(first, other)
   if (!firstDifference) return agree(ignored)
-  const because = whyUnlike(evidence, [first, other])
+  const because = explainAllowedDifference(evidence, [first, other])
   if (because) {
     const pair = `steps ${first.stepIndex + 1} and ${other.stepIndex + 1}`
     return agree([...ignored, { what: `${pair}, said to be one statement`, because }])

@@ -13,7 +13,7 @@ export const BLOB_SHOWN_MAX = 1_500
 export const BLOB_TEXT_BYTES_MAX = 16 * 1024 * 1024
 
 const CHECKSUM_BYTES = 6
-const SHOWN_IN_NAME = 12
+const NAME_PREFIX_LENGTH = 12
 
 export function isBlob(word: string): boolean {
   return /^ge\d+:/.test(word.trimStart())
@@ -21,8 +21,8 @@ export function isBlob(word: string): boolean {
 
 /** Abbreviates a blob for use as its name in reports and messages. */
 export function blobName(word: string): string {
-  const { version, payload } = partsOf(word)
-  return `ge${version}:${payload.slice(0, SHOWN_IN_NAME)}${payload.length > SHOWN_IN_NAME ? '…' : ''}`
+  const { version, payload } = splitBlob(word)
+  return `ge${version}:${payload.slice(0, NAME_PREFIX_LENGTH)}${payload.length > NAME_PREFIX_LENGTH ? '…' : ''}`
 }
 
 /** Encodes a case as one argument: `ge1:`, then base64url of a checksum and the compressed case file. */
@@ -44,22 +44,26 @@ export function decodeBlob(word: string): Case {
 }
 
 export function decodeText(word: string): string {
-  const { version, payload } = partsOf(word)
+  const { version, payload } = splitBlob(word)
   const name = blobName(word)
-  if (version !== '1') throw new UsageError(`${name} was made by a newer goldeneye`, UPDATE)
+  if (version !== '1') throw new UsageError(`${name} was made by a newer goldeneye`, UPDATE_HINT)
   const foreign = /[^\w-]/.exec(payload)?.[0]
-  if (foreign !== undefined) throw damaged(`${name} holds ${JSON.stringify(foreign)}`)
+  if (foreign !== undefined) throw damagedBlobError(`${name} holds ${JSON.stringify(foreign)}`)
   const bytes = Buffer.from(payload, 'base64url')
   const text = inflate(bytes.subarray(CHECKSUM_BYTES), name)
-  if (bytes.toString('base64url') !== payload) throw damaged(`${name} is damaged at its end`)
+  if (bytes.toString('base64url') !== payload)
+    throw damagedBlobError(`${name} is damaged at its end`)
   if (checksumOf(text).equals(bytes.subarray(0, CHECKSUM_BYTES))) return text
-  throw damaged(`${name} is damaged: its checksum is another one`)
+  throw damagedBlobError(`${name} is damaged: its checksum is another one`)
 }
 
-function partsOf(word: string): { readonly version: string; readonly payload: string } {
+function splitBlob(word: string): { readonly version: string; readonly payload: string } {
   const found = /^ge(\d+):([\s\S]*)$/.exec(word.replaceAll(/\s+/g, ''))
   if (found) return { version: found[1] ?? '', payload: found[2] ?? '' }
-  throw new UsageError(`${JSON.stringify(word.slice(0, SHOWN_IN_NAME))} is no blob`, WHOLE)
+  throw new UsageError(
+    `${JSON.stringify(word.slice(0, NAME_PREFIX_LENGTH))} is no blob`,
+    COPY_WHOLE_HINT,
+  )
 }
 
 /** The result of zlib with the `info` option, which is missing from its type declarations. */
@@ -72,13 +76,13 @@ function inflate(bytes: Buffer, name: string): string {
   try {
     const options = { maxOutputLength: BLOB_TEXT_BYTES_MAX, info: true }
     const { buffer, engine } = inflateRawSync(bytes, options) as unknown as Inflated
-    if (engine.bytesWritten < bytes.length) throw damaged(`${name} goes on behind its end`)
+    if (engine.bytesWritten < bytes.length) throw damagedBlobError(`${name} goes on behind its end`)
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(buffer)
   } catch (error) {
     if (error instanceof UsageError) throw error
     const code = error instanceof Error && 'code' in error ? error.code : undefined
-    if (code === 'Z_BUF_ERROR') throw damaged(`${name} is cut: its end is missing`)
-    if (code !== 'ERR_BUFFER_TOO_LARGE') throw damaged(`${name} is damaged`)
+    if (code === 'Z_BUF_ERROR') throw damagedBlobError(`${name} is cut: its end is missing`)
+    if (code !== 'ERR_BUFFER_TOO_LARGE') throw damagedBlobError(`${name} is damaged`)
     throw new UsageError(
       `${name} holds more than ${BLOB_TEXT_BYTES_MAX / 1024 / 1024} MB of text, and no case does`,
       'ask whoever made it for the case file',
@@ -86,13 +90,13 @@ function inflate(bytes: Buffer, name: string): string {
   }
 }
 
-function damaged(what: string): UsageError {
-  return new UsageError(what, WHOLE)
+function damagedBlobError(what: string): UsageError {
+  return new UsageError(what, COPY_WHOLE_HINT)
 }
 
 function checksumOf(text: string): Buffer {
   return createHash('sha256').update(text).digest().subarray(0, CHECKSUM_BYTES)
 }
 
-const UPDATE = `update goldeneye; this one reads ${BLOB_PREFIX}…`
-const WHOLE = `copy it whole, from ${BLOB_PREFIX} to its last character, or give the case file`
+const UPDATE_HINT = `update goldeneye; this one reads ${BLOB_PREFIX}…`
+const COPY_WHOLE_HINT = `copy it whole, from ${BLOB_PREFIX} to its last character, or give the case file`

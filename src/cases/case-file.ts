@@ -19,9 +19,9 @@ import {
   readName,
   TITLE,
 } from './directives.js'
-import { isKnownSoFar, missingOf } from './known-header.js'
+import { declaresKnown, findMissingKnownField } from './known-header.js'
 import { LineCounter } from './line-counter.js'
-import { printWords } from './one-line-text.js'
+import { printSqlOnOneLine } from './one-line-text.js'
 import { type Place, PlanBuilder } from './plan-builder.js'
 import { printDelivery } from './wire-form.js'
 
@@ -47,7 +47,7 @@ export function printCase({ header, plan }: Case): string {
   const lines = [TITLE, ...printHeader(header, plan.features)]
   if (isDeclared) lines.push(...plan.sessions.flatMap(printSession))
   let current = isDeclared ? plan.sessions.at(-1)?.name : undefined
-  const clients = clientLines(plan)
+  const clients = printClientLines(plan)
   for (const [index, step] of plan.steps.entries()) {
     lines.push(...(clients.get(index) ?? []))
     if (step.kind !== 'statement') {
@@ -78,7 +78,7 @@ function assertPrintable(plan: Plan): void {
 }
 
 /** The `@client` lines, keyed by the index of the next step. Clients with the same index run concurrently. */
-function clientLines({ clients = [] }: Plan): ReadonlyMap<number, readonly string[]> {
+function printClientLines({ clients = [] }: Plan): ReadonlyMap<number, readonly string[]> {
   const lines = new Map<number, string[]>()
   for (const { session, program, args, at } of clients) {
     const line = `-- @client ${printClient({ session, program, args })}`
@@ -121,7 +121,7 @@ function printStatement(statement: Statement): readonly string[] {
     ...(spelling?.length ? [`-- @spelling ${spelling.join(' ')}`] : []),
     ...(same === undefined ? [] : [`-- @same ${same}`]),
     ...(params.length === 0 ? [] : [`-- @params ${printParams(params)}`]),
-    ...(postgres === undefined ? [] : [`-- @postgres ${printWords(postgres)}`]),
+    ...(postgres === undefined ? [] : [`-- @postgres ${printSqlOnOneLine(postgres)}`]),
     ...(data.directive === undefined ? [] : [`-- @data ${data.directive}`]),
     ...(waits ? ['-- @waits'] : []),
     ...(expect === undefined ? [] : [`-- @expect ${expect}`]),
@@ -202,7 +202,7 @@ class CaseReader {
     const { features = [], ...header } = this.header
     const { sessions, steps, clients } = this.plan
     const plan = { sessions, steps, ...(clients.length > 0 && { clients }), features }
-    return { header: this.wholeHeader(header), plan }
+    return { header: this.completeHeader(header), plan }
   }
 
   lines(): readonly number[] {
@@ -218,7 +218,11 @@ class CaseReader {
     const title = /^--[ \t]*goldeneye case[ \t]*(\S*)[ \t]*$/.exec(token.text)
     if (title) {
       if (title[1] !== '1')
-        this.plan.fail(this.placeAt(token.start), `case format ${title[1]} is not known`, NEWER)
+        this.plan.fail(
+          this.placeAt(token.start),
+          `case format ${title[1]} is not known`,
+          NEWER_FORMAT_HINT,
+        )
       this.plan.isTitled = true
       return
     }
@@ -234,9 +238,9 @@ class CaseReader {
     this.header = { ...this.header, ...line, ...(known && { known }) }
   }
 
-  private wholeHeader({ known = {}, ...rest }: Omit<HeaderLine, 'features'>): CaseHeader {
-    if (!isKnownSoFar(known)) return rest
-    const missing = missingOf(known)
+  private completeHeader({ known = {}, ...rest }: Omit<HeaderLine, 'features'>): CaseHeader {
+    if (!declaresKnown(known)) return rest
+    const missing = findMissingKnownField(known)
     if (missing) {
       const message = `a known difference with ${missing.what}`
       this.plan.fail(this.placeAt(this.knownAt), message, `Write ${missing.write}.`)
@@ -254,6 +258,7 @@ class CaseReader {
   }
 }
 
-const NEWER = 'This goldeneye reads `-- goldeneye case 1`; a newer one may have written the file.'
+const NEWER_FORMAT_HINT =
+  'This goldeneye reads `-- goldeneye case 1`; a newer one may have written the file.'
 const HEADER_HINT =
   'Write `-- finding: GE-7f3a9c21   oracle: state   kind: type` or `-- from: name seed=42 index=7`.'

@@ -2,7 +2,7 @@ import { UsageError } from '../model/errors.js'
 import type { CopyData } from '../model/statement.js'
 import { knownCopyFromStdin } from '../sql/copy-from-stdin.js'
 import { isSignificant, tokenAt } from '../sql/lexer.js'
-import { copyPieces } from '../wire/client/copy-pieces.js'
+import { splitCopyData } from '../wire/client/copy-pieces.js'
 import { printJson, readOneLine } from './one-line-text.js'
 
 /**
@@ -10,7 +10,7 @@ import { printJson, readOneLine } from './one-line-text.js'
  * if that line is missing.
  */
 export function readCopyLines(text: string, at: number) {
-  if (!hasLinesBehind(text, at)) return undefined
+  if (!hasLinesAfter(text, at)) return undefined
   const lineEnd = text.indexOf('\n', at)
   const closing = /^\\\.\r?$/gm
   closing.lastIndex = lineEnd + 1
@@ -20,19 +20,19 @@ export function readCopyLines(text: string, at: number) {
 }
 
 /** Whether the statement that ends at `at` is followed by a line break, with at most a comment in between. */
-export function hasLinesBehind(text: string, at: number): boolean {
+export function hasLinesAfter(text: string, at: number): boolean {
   const lineEnd = text.indexOf('\n', at)
   return lineEnd >= 0 && isBlank(text.slice(at, lineEnd))
 }
 
 /** Whether each line of the data is one row, so that the data can be split at line breaks. */
-export function isCutAtLines(sql: string): boolean {
+export function hasOneRowPerLine(sql: string): boolean {
   const copy = knownCopyFromStdin(sql)
   return copy?.format === 'text' && copy.header === 'no'
 }
 
 /** Returns the offset of the last line feed that is not escaped with a backslash. */
-export function endOfRows(text: string): number {
+export function findLastRowEnd(text: string): number {
   let end = text.lastIndexOf('\n')
   while (
     end > 0 &&
@@ -43,7 +43,7 @@ export function endOfRows(text: string): number {
 }
 
 /** The error for COPY data without a `\.` line. Reading on would send rows as SQL, or SQL as rows. */
-export function endlessData(place: string): UsageError {
+export function unterminatedCopyError(place: string): UsageError {
   return new UsageError(
     `${place}: the data of a COPY has no end.`,
     'It ends with a line that has only `\\.` in it; the file may have been cut off.',
@@ -75,10 +75,10 @@ export function printCopyLines(data: CopyData): string | undefined {
  * Quotes CSV rows that consist of `\.`. Before PostgreSQL 18, such a row ends the data unless it is
  * quoted.
  */
-export function withQuotedEnds(sql: string, data: CopyData): CopyData {
+export function quoteEndMarkers(sql: string, data: CopyData): CopyData {
   if (!('text' in data) || !/^\\\.\r?$/m.test(data.text)) return data
   const copy = knownCopyFromStdin(sql)
-  const pieces = copy?.format === 'csv' ? copyPieces(data, copy) : undefined
+  const pieces = copy?.format === 'csv' ? splitCopyData(data, copy) : undefined
   if (!copy || !pieces) return data
   const { quote } = copy
   const isEnd = ([field, ...others]: readonly string[]) => field === '\\.' && others.length === 0

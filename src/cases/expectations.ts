@@ -14,12 +14,12 @@ export function withExpectations(plan: Plan, answers: readonly (string | undefin
   return mapStatements(plan, (one, index) => {
     // A statement with a cancel request may end before the request arrives, so its result is not predictable.
     if (one.expect !== undefined || one.wire?.cancelAfterMs !== undefined) return undefined
-    const expect = expectationIn(answers[index] ?? '')
+    const expect = parseExpectation(answers[index] ?? '')
     return expect && { ...one, expect }
   })
 }
 
-function expectationIn(answer: string): Statement['expect'] {
+function parseExpectation(answer: string): Statement['expect'] {
   if (ALL_DONE.test(answer)) return 'ok'
   const errorClass = ENDS_IN_ERROR.exec(answer)?.[1]
   return ERROR_CLASSES.find((known) => known === errorClass)

@@ -1,5 +1,5 @@
 import type { Step } from '../model/plan.js'
-import { isOrdinary } from '../model/secret.js'
+import { isOrdinaryWord } from '../model/secret.js'
 import type { Parameter, Statement } from '../model/statement.js'
 import { tokenize } from '../sql/lexer.js'
 import { placeholderText } from '../sql/placeholders.js'
@@ -11,19 +11,19 @@ export function secretVariable(name: string): string {
   return `GOLDENEYE_SECRET_${name.toUpperCase()}`
 }
 
-export function howToGive(name: string): string {
+export function missingSecretHint(name: string): string {
   return `export ${secretVariable(name)}=... with its value, or take the statements that use it out`
 }
 
 /** The secrets found in input files, by placeholder name. They are kept only in this process. */
-const held = new Map<string, string>()
+const fileSecrets = new Map<string, string>()
 
-export function secretOfFile(name: string): string | undefined {
-  return held.get(name)
+export function getFileSecret(name: string): string | undefined {
+  return fileSecrets.get(name)
 }
 
-export function secretsOfFiles(): readonly string[] {
-  return [...held.values()]
+export function listFileSecrets(): readonly string[] {
+  return [...fileSecrets.values()]
 }
 
 /** Replaces every occurrence of a secret with a placeholder such as `${secret:password}`. */
@@ -32,19 +32,19 @@ export function withoutFileSecrets(
   environment: Environment = {},
 ): readonly Step[] {
   const found = steps.map((step) =>
-    inTexts(step, (sql) => withPlaceholders(sql, environment), unchanged),
+    mapStepTexts(step, (sql) => withPlaceholders(sql, environment), unchanged),
   )
-  if (held.size === 0) return found
+  if (fileSecrets.size === 0) return found
   return found.map((step) =>
-    inTexts(step, (sql) => inStrings(sql, withoutSecretValues), withoutSecretValues),
+    mapStepTexts(step, (sql) => mapStringLiterals(sql, withoutSecretValues), withoutSecretValues),
   )
 }
 
 /** Replaces the secrets of all files in a non-SQL text, except those that look like ordinary words. */
 export function withoutSecretValues(text: string): string {
-  return [...held]
-    .filter(([, value]) => !isOrdinary(value))
-    .reduce((left, [name, value]) => left.replaceAll(value, textFor(name)), text)
+  return [...fileSecrets]
+    .filter(([, value]) => !isOrdinaryWord(value))
+    .reduce((left, [name, value]) => left.replaceAll(value, secretPlaceholder(name)), text)
 }
 
 /** Matches a single INSERT. It is not scanned, because its values are not secrets and may be numerous. */
@@ -56,11 +56,11 @@ export function withPlaceholders(sql: string, environment: Environment = {}): st
   return replaceSecrets(sql, (secret) => {
     const { text, quotes, isData } = secret
     if (isData) return text
-    return `${quotes[0]}${textFor(nameFor(secret, environment))}${quotes[1]}`
+    return `${quotes[0]}${secretPlaceholder(registerSecret(secret, environment))}${quotes[1]}`
   })
 }
 
-function textFor(name: string): string {
+function secretPlaceholder(name: string): string {
   return placeholderText({ kind: 'secret', name })
 }
 
@@ -68,14 +68,14 @@ function textFor(name: string): string {
  * Registers a secret under a name that no other secret in a file or the environment uses:
  * `password`, `password_2`, ...
  */
-function nameFor({ option, text }: WrittenSecret, environment: Environment): string {
-  const known = [...held].find(([, value]) => value === text)
+function registerSecret({ option, text }: WrittenSecret, environment: Environment): string {
+  const known = [...fileSecrets].find(([, value]) => value === text)
   if (known) return known[0]
   const stem = /[a-z][a-z0-9_]*/.exec(option.toLowerCase().replaceAll('-', '_'))?.[0] ?? 'secret'
   for (let count = 1; ; count += 1) {
     const name = count === 1 ? stem : `${stem}_${count}`
-    if (held.has(name) || (environment[secretVariable(name)] ?? text) !== text) continue
-    held.set(name, text)
+    if (fileSecrets.has(name) || (environment[secretVariable(name)] ?? text) !== text) continue
+    fileSecrets.set(name, text)
     return name
   }
 }
@@ -85,7 +85,11 @@ function unchanged(text: string): string {
 }
 
 /** Maps the SQL texts and parameter values of a statement step. Other steps are returned unchanged. */
-function inTexts(step: Step, ofSql: (sql: string) => string, ofValue: (text: string) => string) {
+function mapStepTexts(
+  step: Step,
+  ofSql: (sql: string) => string,
+  ofValue: (text: string) => string,
+) {
   if (step.kind !== 'statement') return step
   const { sql, postgres, params } = step.statement
   const ofParameter = (one: Parameter) =>
@@ -100,7 +104,7 @@ function inTexts(step: Step, ofSql: (sql: string) => string, ofValue: (text: str
 }
 
 /** Maps only string literals and comments, so that identifiers stay valid. */
-function inStrings(sql: string, change: (text: string) => string): string {
+function mapStringLiterals(sql: string, change: (text: string) => string): string {
   if (change(sql) === sql) return sql
   return tokenize(sql)
     .map(({ kind, text }) =>

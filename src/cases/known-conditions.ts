@@ -13,7 +13,9 @@ function readCondition(word: string): KnownCondition | undefined {
   const [, about, names, comparison, version = ''] = CONDITION.exec(word) ?? []
   if (about === 'profile' || about === 'oracle') return { about, names: names?.split(',') ?? [] }
   const known = VERSION_COMPARISONS.find((one) => one === comparison)
-  return known && numbersOf(version) ? { about: 'version', comparison: known, version } : undefined
+  return known && parseVersionNumbers(version)
+    ? { about: 'version', comparison: known, version }
+    : undefined
 }
 
 export function printConditions(conditions: readonly KnownCondition[]): string {
@@ -35,14 +37,16 @@ export interface RunProperties {
  * Explains the first condition of a known difference that this run does not meet. Undefined if it
  * meets all.
  */
-export function whyNotHere(
+export function explainUnmetConditions(
   conditions: readonly KnownCondition[],
-  place: RunProperties,
+  run: RunProperties,
 ): string | undefined {
-  return conditions.map((condition) => whyNot(condition, place)).find((why) => why !== undefined)
+  return conditions
+    .map((condition) => explainUnmetCondition(condition, run))
+    .find((why) => why !== undefined)
 }
 
-function whyNot(condition: KnownCondition, { subject, oracles }: RunProperties) {
+function explainUnmetCondition(condition: KnownCondition, { subject, oracles }: RunProperties) {
   const written = printCondition(condition)
   switch (condition.about) {
     case 'profile':
@@ -72,7 +76,7 @@ const HOLDS = {
 
 /** `0.9` comes before `0.31`, and `1` equals `1.0`. Text around the first number is ignored. */
 export function compareVersions(one: string, other: string): number | undefined {
-  const [left, right] = [numbersOf(one), numbersOf(other)]
+  const [left, right] = [parseVersionNumbers(one), parseVersionNumbers(other)]
   if (!left || !right) return undefined
   const length = Math.max(left.length, right.length)
   for (let at = 0; at < length; at += 1) {
@@ -82,7 +86,7 @@ export function compareVersions(one: string, other: string): number | undefined 
   return 0
 }
 
-function numbersOf(version: string): readonly number[] | undefined {
+function parseVersionNumbers(version: string): readonly number[] | undefined {
   const found = /\d+(?:\.\d+)*/.exec(version)
   return found?.[0].split('.').map(Number)
 }

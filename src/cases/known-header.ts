@@ -70,8 +70,8 @@ const READERS: Readonly<Record<LineName, (text: string) => unknown>> = {
   also: (text) => (LIST_OF_TEXTS.test(text) ? JSON.parse(text) : undefined),
 }
 
-const WAY = String.raw`"[\w ]+: [\w ]+(?: \((?:${VALUE_FORMATS.join('|')})\))?"`
-const LIST_OF_TEXTS = new RegExp(String.raw`^\[${WAY}(?:, ?${WAY})*\]$`)
+const SYMPTOM_PATTERN = String.raw`"[\w ]+: [\w ]+(?: \((?:${VALUE_FORMATS.join('|')})\))?"`
+const LIST_OF_TEXTS = new RegExp(String.raw`^\[${SYMPTOM_PATTERN}(?:, ?${SYMPTOM_PATTERN})*\]$`)
 
 function readWords(text: string): string | undefined {
   const words = readOneLine(text)
@@ -84,17 +84,17 @@ export function isDay(text: string): boolean {
   return !Number.isNaN(day.getTime()) && day.toISOString().startsWith(text)
 }
 
-export function missingOf(
-  so: PartialKnown,
+export function findMissingKnownField(
+  partial: PartialKnown,
 ): { readonly what: string; readonly write: string } | undefined {
-  if (so.issue === undefined) return { what: 'no issue', write: HINTS.known }
-  if (so.reason === undefined) return { what: 'no reason', write: HINTS.reason }
-  if (so.match === undefined) return { what: 'nothing that it covers', write: HINTS.match }
+  if (partial.issue === undefined) return { what: 'no issue', write: HINTS.known }
+  if (partial.reason === undefined) return { what: 'no reason', write: HINTS.reason }
+  if (partial.match === undefined) return { what: 'nothing that it covers', write: HINTS.match }
   return undefined
 }
 
 /** An `owner` line without an issue or a match may be an ordinary comment. */
-export function isKnownSoFar({ issue, match }: PartialKnown): boolean {
+export function declaresKnown({ issue, match }: PartialKnown): boolean {
   return issue !== undefined || match !== undefined
 }
 

@@ -4,7 +4,7 @@ export function printOneLine(text: string): string {
 }
 
 /** Writes a statement on one line: unchanged if it only contains printable ASCII, else as a JSON string. */
-export function printWords(text: string): string {
+export function printSqlOnOneLine(text: string): string {
   if (/^[!#-~]([ -~]*[!-~])?$/.test(text)) return text
   return printJson(text)
 }

@@ -21,7 +21,7 @@ import {
 import { readOneLine } from './one-line-text.js'
 import { readDelivery } from './wire-form.js'
 
-export type Manner = Partial<Omit<Statement, 'sql'>>
+export type StatementOptions = Partial<Omit<Statement, 'sql'>>
 
 export interface Place {
   readonly file: string
@@ -47,7 +47,7 @@ export class PlanBuilder {
   places: Place[] = []
   readonly clients: ClientSpec[] = []
   private current: string | undefined
-  private pending: Manner = {}
+  private pending: StatementOptions = {}
   /** The position of the last directive that still needs a statement. */
   private pendingAt: Place | undefined
   /** Set by `-- @data none`: the lines after the next COPY FROM STDIN are statements. */
@@ -70,12 +70,12 @@ export class PlanBuilder {
   }
 
   end(): void {
-    this.nothingPending('the end of the file')
+    this.assertNothingPending('the end of the file')
     for (const [session, place] of this.onlyCancelled)
       this.fail(place, `there is no session ${session} to cancel`, CANCEL_HINT)
   }
 
-  push(sql: string, place: Place, manner: Manner = {}): void {
+  push(sql: string, place: Place, manner: StatementOptions = {}): void {
     this.places.push(place)
     const statement = { sql, params: [], delivery: 'simple', ...this.pending, ...manner } as const
     this.steps.push({ kind: 'statement', session: this.session(), statement })
@@ -174,7 +174,7 @@ export class PlanBuilder {
   }
 
   private switchTo(session: string): void {
-    this.nothingPending('@session')
+    this.assertNothingPending('@session')
     this.declare(session)
     this.current = session
   }
@@ -195,7 +195,7 @@ export class PlanBuilder {
   }
 
   private sessionStep(kind: 'open' | 'close' | 'cancel', session: string, place: Place): void {
-    this.nothingPending(`@${kind}`)
+    this.assertNothingPending(`@${kind}`)
     this.declare(session)
     this.places.push(place)
     this.steps.push({ kind, session })
@@ -208,7 +208,7 @@ export class PlanBuilder {
   }
 
   private client(client: ClientLine): void {
-    this.nothingPending('@client')
+    this.assertNothingPending('@client')
     this.declare(client.session)
     this.clients.push({ ...client, at: this.steps.length })
   }
@@ -219,7 +219,7 @@ export class PlanBuilder {
     return this.current
   }
 
-  private addToNext(place: Place, manner: Manner): void {
+  private addToNext(place: Place, manner: StatementOptions): void {
     this.pending = { ...this.pending, ...manner }
     this.pendingAt = place
   }
@@ -229,7 +229,7 @@ export class PlanBuilder {
     this.addToNext(place, data === 'none' ? {} : { copyData: data })
   }
 
-  private nothingPending(where: string): void {
+  private assertNothingPending(where: string): void {
     if (!this.pendingAt) return
     const message = `this directive has no statement before ${where}`
     this.fail(this.pendingAt, message, 'Put it right before the statement that it is about.')

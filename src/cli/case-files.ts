@@ -4,7 +4,7 @@ import { isBlob } from '../cases/blob.js'
 import { explainCompanion, type FolderEntry, scanFolder } from '../cases/import/folder.js'
 import { isStandardInput } from '../cases/import/format.js'
 import { isFolder, isZip, listFiles } from '../files/file-tree.js'
-import { whyUnreadable } from '../files/read-bytes.js'
+import { describeReadError } from '../files/read-bytes.js'
 import { UsageError } from '../model/errors.js'
 
 const FINDING_ID = /^GE-[0-9a-f]{8}$/
@@ -17,10 +17,10 @@ export function isFindingId(word: string): boolean {
  * Resolves arguments (files, folders, finding ids, blobs) to case files. Throws UsageError if one
  * has no case.
  */
-export function caseFiles(names: readonly string[], reports: string): readonly string[] {
+export function resolveCaseFiles(names: readonly string[], reports: string): readonly string[] {
   return names.flatMap((name) => {
     if (isFindingId(name)) return [caseOfFinding(name, reports)]
-    if (looksLikeFolder(name) && !existsSync(name)) throw noFolder(name)
+    if (looksLikeFolder(name) && !existsSync(name)) throw noFolderError(name)
     return isFolder(name) ? casesIn(name) : [name]
   })
 }
@@ -36,9 +36,9 @@ export async function findInputs(names: readonly string[], reports: string) {
       isBlob(name) || isFindingId(name) || isStandardInput(name) ? undefined : listFiles(name)
     const isOneFile = !files || (files.length === 1 && isZip(name))
     const entries: readonly FolderEntry[] = isOneFile
-      ? caseFiles([name], reports).map((path) => ({ path }))
+      ? resolveCaseFiles([name], reports).map((path) => ({ path }))
       : await scanFolder(name, files)
-    if (entries.every(({ skipReason }) => skipReason)) throw noCase(name, entries)
+    if (entries.every(({ skipReason }) => skipReason)) throw noCaseError(name, entries)
     found.push(entries)
   }
   const all = found.flat()
@@ -48,7 +48,7 @@ export async function findInputs(names: readonly string[], reports: string) {
   }
 }
 
-function noCase(folder: string, skipped: readonly FolderEntry[] = []): UsageError {
+function noCaseError(folder: string, skipped: readonly FolderEntry[] = []): UsageError {
   const isAlembic = skipped.some(({ path }) => /\bversions[\\/].*\.py$/.test(path))
   return new UsageError(
     `${folder} holds no case (.case.sql, .sql, .jsonl, .test)`,
@@ -66,12 +66,15 @@ export function looksLikeFolder(name: string): boolean {
   return /[/\\]$/.test(name) || (extname(name) === '' && /^(?!-$|GE-)[^:]+$/.test(name))
 }
 
-function noFolder(name: string): UsageError {
+function noFolderError(name: string): UsageError {
   try {
     statSync(name)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
-      return new UsageError(`${name}: ${whyUnreadable(error)}`, 'name a folder that can be read')
+      return new UsageError(
+        `${name}: ${describeReadError(error)}`,
+        'name a folder that can be read',
+      )
   }
   return new UsageError(
     `there is no folder ${name}`,
@@ -98,7 +101,7 @@ export function caseOfFinding(id: string, reports: string): string {
 export function casesIn(folder: string): readonly string[] {
   const files = anyCasesIn(folder)
   if (files.length > 0) return files
-  throw noCase(folder)
+  throw noCaseError(folder)
 }
 
 /** Corpus commands rewrite and delete files, so they search only for these. */
@@ -113,7 +116,7 @@ export function anyCasesIn(folder: string): readonly string[] {
 }
 
 /** Splits a `file:line: message` error into the line number and a reason that includes the hint. */
-export function brokenFile(file: string, { message, hint }: UsageError) {
+export function describeBrokenFile(file: string, { message, hint }: UsageError) {
   const rest = message.startsWith(`${file}:`) ? message.slice(file.length + 1) : message
   const [, line, text = rest] = /^(?:(\d+): *)?(.*)$/s.exec(rest) ?? []
   const because = `${text.trim().replace(/\.$/, '')}: ${hint.replace(/\.$/, '')}`

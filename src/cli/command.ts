@@ -1,8 +1,8 @@
 import { Command, CommanderError } from 'commander'
 import { UsageError } from '../model/errors.js'
-import { addVerbs } from './commands/commands.js'
+import { addSubcommands } from './commands/commands.js'
 import { withAnonymiseValue } from './commands/flags.js'
-import { EXIT, explain } from './exit.js'
+import { EXIT, reportCommandError } from './exit.js'
 import { guard } from './output/guard.js'
 import { version } from './surroundings.js'
 
@@ -21,22 +21,26 @@ Exit codes
 /** Runs the command line, prints an error as one sentence, and sets the exit code of this process. */
 export async function command(argv: readonly string[]): Promise<void> {
   guardOutput()
-  process.on('beforeExit', endStuck)
+  process.on('beforeExit', exitOnStall)
   const top = program()
   try {
     process.exitCode = await main(top, argv)
   } catch (error) {
-    const meant = await meantRun(error, argv)
-    process.exitCode = explain(meant, (text) => process.stderr.write(text), nameIn(top, argv))
+    const meant = await suggestRunCommand(error, argv)
+    process.exitCode = reportCommandError(
+      meant,
+      (text) => process.stderr.write(text),
+      findCommandName(top, argv),
+    )
   } finally {
-    process.off('beforeExit', endStuck)
+    process.off('beforeExit', exitOnStall)
   }
 }
 
 /** The full name of the subcommand that the arguments start with, such as `goldeneye corpus add`. */
-function nameIn(top: Command, [word, ...others]: readonly string[]): string {
+function findCommandName(top: Command, [word, ...others]: readonly string[]): string {
   const inner = top.commands.find((command) => command.name() === word)
-  return inner ? `${top.name()} ${nameIn(inner, others)}` : top.name()
+  return inner ? `${top.name()} ${findCommandName(inner, others)}` : top.name()
 }
 
 /**
@@ -50,24 +54,24 @@ function guardOutput(): void {
       if (error.code !== 'EPIPE') throw error
     })
   }
-  process.on('uncaughtException', endByBug)
+  process.on('uncaughtException', exitOnInternalError)
 }
 
-function endByBug(error: Error): never {
-  process.exit(explain(error, (text) => process.stderr.write(text)))
+function exitOnInternalError(error: Error): never {
+  process.exit(reportCommandError(error, (text) => process.stderr.write(text)))
 }
 
 /**
  * Called if the event loop empties while the command is still pending. Node would otherwise exit
  * silently.
  */
-function endStuck(): never {
-  return endByBug(new Error('the command waits for something that cannot come any more'))
+function exitOnStall(): never {
+  return exitOnInternalError(new Error('the command waits for something that cannot come any more'))
 }
 
 async function main(top: Command, argv: readonly string[]): Promise<number> {
   let exitCode: number = EXIT.agree
-  addVerbs(top, (code) => {
+  addSubcommands(top, (code) => {
     exitCode = code
   })
   // Import an executable config file before the command reads its settings.
@@ -103,7 +107,10 @@ function program(): Command {
  * If the unknown command is a workload name or a URL, returns an error that suggests the matching
  * `run` command.
  */
-export async function meantRun(error: unknown, [word = '']: readonly string[]): Promise<unknown> {
+export async function suggestRunCommand(
+  error: unknown,
+  [word = '']: readonly string[],
+): Promise<unknown> {
   if (!(error instanceof CommanderError) || error.code !== 'commander.unknownCommand') return error
   const message = error.message.replace(/^error: /, '').replace(/\s*\(Did you mean.*$/s, '')
   if (/^postgres(?:ql)?:\/\//.test(word))

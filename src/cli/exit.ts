@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 import { CommanderError } from 'commander'
 import { TargetLost, UsageError } from '../model/errors.js'
-import { isNoRoom } from '../model/not-written.js'
+import { isOutOfSpace } from '../model/write-errors.js'
 import { createMasker } from '../report/mask.js'
 
 export const EXIT = {
@@ -28,7 +28,7 @@ export class StoppedBySignal extends Error {
  * Prints the error in one sentence with a next step, and returns the exit code. `command` is a name
  * such as `goldeneye run`.
  */
-export function explain(
+export function reportCommandError(
   error: unknown,
   print: (text: string) => void,
   command = 'goldeneye',
@@ -38,19 +38,24 @@ export function explain(
   const write = (text: string) => print(mask(text))
   if (error instanceof CommanderError && error.exitCode === 0) return EXIT.agree // --help or --version.
   if (error instanceof StoppedBySignal) return error.exitCode
-  const mistake = error instanceof CommanderError ? mistakeOf(error, command) : error
+  const mistake = error instanceof CommanderError ? toUsageError(error, command) : error
   if (mistake instanceof UsageError) {
-    write(twoLines(mistake.message, mistake.hint))
+    write(formatErrorWithHint(mistake.message, mistake.hint))
     return EXIT.usage
   }
   if (mistake instanceof TargetLost) {
-    write(twoLines(mistake.message, 'look why it ended, start it again, and run this once more'))
+    write(
+      formatErrorWithHint(
+        mistake.message,
+        'look why it ended, start it again, and run this once more',
+      ),
+    )
     return EXIT.inconclusive
   }
-  if (isNoRoom(mistake)) {
+  if (isOutOfSpace(mistake)) {
     const where = mistake.path ?? `temporary files in ${tmpdir()}`
     write(
-      twoLines(
+      formatErrorWithHint(
         `the disk is full: there is no room for ${where}`,
         'make room there, or set TMPDIR and --out to folders that have some',
       ),
@@ -62,13 +67,13 @@ export function explain(
   return EXIT.ourBug
 }
 
-function twoLines(message: string, hint: string): string {
-  const sentence = withoutStop(message.replace(/\s*\n\s*/g, ' '))
-  return `goldeneye: ${sentence}\n  next: ${withoutStop(hint)}\n`
+function formatErrorWithHint(message: string, hint: string): string {
+  const sentence = stripTrailingPeriod(message.replace(/\s*\n\s*/g, ' '))
+  return `goldeneye: ${sentence}\n  next: ${stripTrailingPeriod(hint)}\n`
 }
 
 /** Removes a trailing period, but not an ellipsis. */
-function withoutStop(text: string): string {
+function stripTrailingPeriod(text: string): string {
   return text.replace(/(?<!\.)\.$/, '')
 }
 
@@ -78,7 +83,7 @@ const SUGGESTION = /\s*\(Did you mean (?:one of )?(.+?)\?\)\s*$/s
  * Converts a commander error, such as `error: unknown option '--sed'\n(Did you mean --seed?)`, to a
  * UsageError.
  */
-function mistakeOf({ message, code }: CommanderError, command: string): UsageError {
+function toUsageError({ message, code }: CommanderError, command: string): UsageError {
   if (code === 'commander.help')
     return new UsageError(
       'this command needs one more word',

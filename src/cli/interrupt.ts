@@ -13,8 +13,8 @@ export class Interrupt {
   private readonly controller = new AbortController()
   exitCode: number | undefined
 
-  private readonly onInterrupt = () => this.came(EXIT.interrupted)
-  private readonly onTerminate = () => this.came(EXIT.terminated)
+  private readonly onInterrupt = () => this.handleSignal(EXIT.interrupted)
+  private readonly onTerminate = () => this.handleSignal(EXIT.terminated)
 
   /** `how` tells the user what the first signal does. */
   constructor(private readonly how = 'stopping after the cases that are running') {
@@ -45,7 +45,7 @@ export class Interrupt {
     process.off('SIGTERM', this.onTerminate)
   }
 
-  private came(exitCode: number): void {
+  private handleSignal(exitCode: number): void {
     if (this.exitCode !== undefined) process.exit(exitCode)
     this.exitCode = exitCode
     const after = 'npx --no-install goldeneye clean then removes what is left on an endpoint'

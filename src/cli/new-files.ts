@@ -1,7 +1,7 @@
 import { existsSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { UsageError } from '../model/errors.js'
-import { writeOrRefuse } from '../model/not-written.js'
+import { writeOrThrowUsageError } from '../model/write-errors.js'
 
 export interface NewFile {
   readonly path: string
@@ -14,7 +14,7 @@ export interface NewFile {
  */
 export function refuseToOverwrite(files: readonly NewFile[], isForced?: boolean): void {
   for (const { path, flag } of files) {
-    refuseWithoutFolder(path, flag)
+    requireParentFolder(path, flag)
     if (isForced || !existsSync(path)) continue
     throw new UsageError(
       `${path} exists, and nothing is overwritten`,
@@ -23,7 +23,7 @@ export function refuseToOverwrite(files: readonly NewFile[], isForced?: boolean)
   }
 }
 
-function refuseWithoutFolder(path: string, flag: string): void {
+function requireParentFolder(path: string, flag: string): void {
   const folder = dirname(path)
   if (existsSync(folder) && statSync(folder).isDirectory()) return
   throw new UsageError(
@@ -36,7 +36,7 @@ function refuseWithoutFolder(path: string, flag: string): void {
  * Returns the path if it is unused, and otherwise the first unused one of `small-2.case.sql`,
  * `small-3.case.sql`, ...
  */
-export function freeName(path: string): string {
+export function findUnusedPath(path: string): string {
   const [, stem, extension] = /^(.[^.]*)(.*)$/s.exec(basename(path)) ?? []
   for (let number = 1; ; number += 1) {
     const name = number === 1 ? path : join(dirname(path), `${stem}-${number}${extension}`)
@@ -45,7 +45,7 @@ export function freeName(path: string): string {
 }
 
 export function writeNewFile({ path, flag }: NewFile, text: string, isForced: boolean): void {
-  writeOrRefuse(path, `name another file with ${flag}`, () =>
+  writeOrThrowUsageError(path, `name another file with ${flag}`, () =>
     writeFileSync(path, text, { flag: isForced ? 'w' : 'wx' }),
   )
 }

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import * as z from 'zod'
-import { howToGive } from '../cases/file-secrets.js'
+import { missingSecretHint } from '../cases/file-secrets.js'
 import { caseName, isFolder, loadCase } from '../cases/import/load.js'
 import { findMigrations } from '../cases/import/migrations/layout.js'
 import { givenSecret } from '../config/secret.js'
@@ -11,9 +11,9 @@ import { UsageError } from '../model/errors.js'
 import type { Step } from '../model/plan.js'
 import { EVENTS_FILE } from '../report/event-log.js'
 import { readRun } from '../report/render.js'
-import { missingSecret } from '../runner/asks-of-endpoint.js'
-import { anyCasesIn, caseFiles, isFindingId } from './case-files.js'
-import { anonymisedLoad, checkAnonymise } from './commands/export/anonymised.js'
+import { findMissingSecret } from '../runner/required-capabilities.js'
+import { anyCasesIn, isFindingId, resolveCaseFiles } from './case-files.js'
+import { anonymiseLoadedCase, checkAnonymise } from './commands/export/anonymised.js'
 import type { GivenFlags } from './commands/flags.js'
 
 /** The record of the finding in `<run>/findings/GE-.../case.sql`; undefined for any other file. */
@@ -69,7 +69,7 @@ const manifest = z.object({ targetFlags: z.array(z.string()).default([]) })
  * Defaults the targets to those of the run that reported these findings, because they may not
  * reproduce elsewhere.
  */
-export function onTargetsOf<T extends TargetFlags>(files: readonly string[], flags: T): T {
+export function withOriginalTargets<T extends TargetFlags>(files: readonly string[], flags: T): T {
   const isNamed = [flags.subject, flags.reference, process.env.GOLDENEYE_SUBJECT].some(Boolean)
   if (isNamed) return flags
   const all = files.map(flagsOfRun).filter((one) => one !== undefined)
@@ -108,16 +108,16 @@ export function flagsOfTargets(words: readonly string[]): TargetFlags {
  * Loads the case that an argument names, anonymized if --anonymise is given. Opens no target.
  * Throws UsageError.
  */
-export async function oneCase(word: string, asked: GivenFlags) {
+export async function loadSingleCase(word: string, asked: GivenFlags) {
   checkAnonymise(asked.anonymise)
   const isMigrations = isFolder(word) && (await findMigrations(word, listFiles(word) ?? []))
-  const file = isMigrations ? word : oneFile(word, reportsFolder(asked))
+  const file = isMigrations ? word : resolveSingleFile(word, reportsFolder(asked))
   // Use the targets of the run that found it, unless the user names others.
-  const flags = onTargetsOf([file], asked)
+  const flags = withOriginalTargets([file], asked)
   const { config, ...specs } = resolveSides(flags)
   const { timeoutMs } = resolveSearch({ timeout: flags.timeout, seed: '0' }, config)
   const loaded = await loadCase(file, { ...flags, environment: process.env })
-  const other = anonymisedLoad(loaded, flags.anonymise)
+  const other = anonymiseLoadedCase(loaded, flags.anonymise)
   return { file, name: caseName(file), loaded: other, flags, specs, timeoutMs }
 }
 
@@ -125,24 +125,24 @@ export async function oneCase(word: string, asked: GivenFlags) {
  * Resolves an argument to a single case file. Throws UsageError for a folder that does not contain
  * exactly one case.
  */
-export function oneFile(word: string, reports: string): string {
-  const [file, ...others] = isFolder(word) ? anyCasesIn(word) : caseFiles([word], reports)
+export function resolveSingleFile(word: string, reports: string): string {
+  const [file, ...others] = isFolder(word) ? anyCasesIn(word) : resolveCaseFiles([word], reports)
   if (file !== undefined && others.length === 0) return file
   const count = file === undefined ? '' : ` with ${others.length + 1} cases`
   throw new UsageError(`${word} is a folder${count}`, 'this command takes one case: name its file')
 }
 
-export function refuseWithoutSecret(
+export function requireSecrets(
   name: string,
   steps: readonly Step[],
   lines?: readonly number[],
 ): void {
   const plan = { sessions: [], steps, features: [] }
-  const secret = missingSecret(plan, (one) => givenSecret(one) !== undefined)
+  const secret = findMissingSecret(plan, (one) => givenSecret(one) !== undefined)
   if (!secret) return
   const line = lines?.[secret.stepIndex]
   throw new UsageError(
     `${name}${line === undefined ? '' : `:${line}`}: the secret ${secret.name} is not set`,
-    howToGive(secret.name),
+    missingSecretHint(secret.name),
   )
 }

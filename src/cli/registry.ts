@@ -22,7 +22,7 @@ import { settings } from '../../oracles/settings/settings.js'
 import { state } from '../../oracles/state/state.js'
 import { tableModel } from '../../oracles/table-model/table-model.js'
 import { wire } from '../../oracles/wire/wire.js'
-import { attachStormConcurrent } from '../../workloads/attach-storm/at-once/at-once.js'
+import { attachStormConcurrent } from '../../workloads/attach-storm/at-once/concurrent-storm.js'
 import { attachStorm } from '../../workloads/attach-storm/attach-storm.js'
 import { deliveries } from '../../workloads/deliveries/deliveries.js'
 import { drivers } from '../../workloads/drivers/drivers.js'
@@ -42,7 +42,7 @@ import { writeBursts } from '../../workloads/write-bursts/write-bursts.js'
 import { additions } from '../config/find-config.js'
 import type { ClientPrograms } from '../execute/clients.js'
 import { UsageError } from '../model/errors.js'
-import { unknownName } from '../model/nearest.js'
+import { unknownNameError } from '../model/nearest.js'
 import type { Oracle } from '../model/verdict.js'
 import type { Workload } from '../model/workload.js'
 import type { TrialSettings } from '../trial/trial.js'
@@ -100,11 +100,11 @@ export const PROGRAMS: ClientPrograms = programsOf(WORKLOADS)
 
 /** The built-in workloads plus those in the user's config file. Throws UsageError on a duplicate name. */
 export function allWorkloads(): readonly Workload[] {
-  return together(WORKLOADS, additions().workloads, 'workload')
+  return concatUniqueNames(WORKLOADS, additions().workloads, 'workload')
 }
 
 export function allOracles(): readonly Oracle[] {
-  return together(ORACLES, additions().oracles, 'oracle')
+  return concatUniqueNames(ORACLES, additions().oracles, 'oracle')
 }
 
 export function trialSettings(timeoutMs: number, signal?: AbortSignal): TrialSettings {
@@ -116,7 +116,7 @@ function programsOf(workloads: readonly Workload[]): ClientPrograms {
   return new Map(all.flatMap(({ programs = [] }) => programs.map((one) => [one.name, one])))
 }
 
-function together<T extends { readonly name: string }>(
+function concatUniqueNames<T extends { readonly name: string }>(
   ours: readonly T[],
   theirs: readonly T[],
   noun: string,
@@ -139,6 +139,6 @@ export function pick<T extends { readonly name: string }>(
   if (names.length === 0) return all
   const unknown = names.find((name) => !all.some((one) => one.name === name))
   const known = all.map(({ name }) => name)
-  if (unknown !== undefined) throw unknownName(`there is no ${noun}`, unknown, known)
+  if (unknown !== undefined) throw unknownNameError(`there is no ${noun}`, unknown, known)
   return all.filter(({ name }) => names.includes(name))
 }

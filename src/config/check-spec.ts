@@ -1,5 +1,5 @@
 import { parseMutants } from '../faults/stack.js'
-import { unknownName } from '../model/nearest.js'
+import { unknownNameError } from '../model/nearest.js'
 import { PROFILES } from '../targets/profile/named.js'
 import { isProfilePath, readProfileFile } from '../targets/profile/profile-file.js'
 import { postgresMutantNamed, urlMutantNamed } from './mutant.js'
@@ -32,5 +32,5 @@ function checkProfile(name: string): void {
     return
   }
   const known = PROFILES.map((profile) => profile.name)
-  if (!known.includes(name)) throw unknownName('there is no profile', name, known)
+  if (!known.includes(name)) throw unknownNameError('there is no profile', name, known)
 }

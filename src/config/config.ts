@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import * as z from 'zod'
-import { parseEditedJson, whyNoJson } from '../files/json.js'
-import { whyUnreadable } from '../files/read-bytes.js'
+import { describeJsonError, parseEditedJson } from '../files/json.js'
+import { describeReadError } from '../files/read-bytes.js'
 import { readTextFile } from '../files/read-text.js'
 import { UsageError } from '../model/errors.js'
-import { nearest } from '../model/nearest.js'
+import { findNearestWord } from '../model/nearest.js'
 import type { Oracle } from '../model/verdict.js'
 import type { Workload } from '../model/workload.js'
 import { faultsSchema } from './faults.js'
@@ -117,27 +117,27 @@ export function loadConfig(path: string | undefined): Config {
   const content = settings ? '' : readConfig(file, path !== undefined)
   if (content === undefined) return configSchema.parse({})
   const parsed = configSchema.safeParse(settings ?? parseJson(content, file))
-  if (parsed.success) return path === undefined ? seenFromHere(parsed.data, file) : parsed.data
+  if (parsed.success) return path === undefined ? rebasePaths(parsed.data, file) : parsed.data
   const { issues } = parsed.error
-  const close = issues.flatMap((issue) => meantBy(issue) ?? [])[0]
+  const close = issues.flatMap((issue) => suggestKey(issue) ?? [])[0]
   throw new UsageError(
-    `${file} is no valid config: ${issues.map(inWords).join('; ')}`,
+    `${file} is no valid config: ${issues.map(formatIssue).join('; ')}`,
     close ? `did you mean ${close}?` : 'mend the file, or name another one with --config',
   )
 }
 
-function meantBy(issue: z.core.$ZodIssue): string | undefined {
+function suggestKey(issue: z.core.$ZodIssue): string | undefined {
   if (issue.code !== 'unrecognized_keys') return undefined
   const { path, keys } = issue
   const known = path.length === 0 ? configSchema.shape : path[2] === 'faults' && faultsSchema.shape
-  return nearest(keys[0] ?? '', Object.keys(known || {}))
+  return findNearestWord(keys[0] ?? '', Object.keys(known || {}))
 }
 
 /**
  * Rebases the paths of a config file in a parent folder, including the default reports folder, on
  * the working directory.
  */
-function seenFromHere(config: Config, file: string): Config {
+function rebasePaths(config: Config, file: string): Config {
   const folder = relative('.', dirname(file))
   if (folder === '') return config
   const from = (path: string | undefined) =>
@@ -156,7 +156,7 @@ function seenFromHere(config: Config, file: string): Config {
  * Formats an issue such as `targets.prod.url: must begin with postgres://`. It omits the value,
  * which may be a secret.
  */
-function inWords({ path, message }: z.core.$ZodIssue): string {
+function formatIssue({ path, message }: z.core.$ZodIssue): string {
   return path.length === 0 ? message : `${path.join('.')}: ${message}`
 }
 
@@ -167,7 +167,7 @@ function readConfig(file: string, asked: boolean): string | undefined {
     if (error instanceof UsageError) throw error
     if ((error as NodeJS.ErrnoException).code === 'ENOENT' && !asked) return undefined
     throw new UsageError(
-      `the config file ${file} cannot be read: ${whyUnreadable(error)}`,
+      `the config file ${file} cannot be read: ${describeReadError(error)}`,
       'name another one with --config',
     )
   }
@@ -178,7 +178,7 @@ function parseJson(content: string, file: string): unknown {
     return parseEditedJson(content)
   } catch (error) {
     throw new UsageError(
-      `${file} ${whyNoJson(error)}`,
+      `${file} ${describeJsonError(error)}`,
       'mend the file, or name another one with --config',
     )
   }

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { type FaultAction, type NodeAction, UNDONE_BY } from '../model/node-control.js'
-import { commandFor } from '../targets/postgres-protocol/command-control.js'
+import { expandNodeCommand } from '../targets/postgres-protocol/command-control.js'
 
 const command = z.string().trim().min(1).optional()
 
@@ -44,7 +44,7 @@ export const faultsSchema = z
       // One command on the leader may stop replication for all nodes.
       if (key.endsWith('-replication')) continue
       const texts = Object.entries(faults.nodes).map((node) =>
-        commandFor(faults[key] ?? '', ...node),
+        expandNodeCommand(faults[key] ?? '', ...node),
       )
       if (new Set(texts).size < texts.length)
         wrong(key, 'is the same for several nodes: write {node} where the name belongs')

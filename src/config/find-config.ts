@@ -3,7 +3,7 @@ import { dirname, extname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { customWorkload } from '../generate/custom-workload.js'
 import { defineOracle } from '../judge/define.js'
-import { historyWithValues, withValues } from '../judge/rows/read-values.js'
+import { decodeEvidenceValues, decodeHistoryValues } from '../judge/rows/read-values.js'
 import { UsageError } from '../model/errors.js'
 import type { Evidence, History } from '../model/history.js'
 import type { Oracle, Verdict } from '../model/verdict.js'
@@ -149,7 +149,7 @@ const VERDICTS = ['agree', 'mismatch', 'inconclusive']
 function customOracle(oracle: Oracle): Oracle {
   const [read, readHistory] = oracle.readsBytes
     ? [(one: Evidence) => one, (one: History) => one]
-    : [withValues, historyWithValues]
+    : [decodeEvidenceValues, decodeHistoryValues]
   return defineOracle({
     ...oracle,
     summary: oracle.summary ?? '',
@@ -171,18 +171,20 @@ function customOracle(oracle: Oracle): Oracle {
 export function loadError(error: unknown, path: string): string {
   const message = error instanceof Error ? error.message : String(error)
   const [said = ''] = message.replace(/^ParseError: /, '').split('\n')
-  const place = placeIn(error instanceof Error ? `${error.stack}` : '')
+  const place = findStackLocation(error instanceof Error ? `${error.stack}` : '')
   if (!place) return said.trim()
   return `${said.trim()} (${relative(dirname(path), place.file)}, line ${place.line})`
 }
 
-const PLACE =
+const STACK_LOCATION =
   /(?:^|[\s(])(?<file>(?:file:\/\/)?(?:\/|[A-Z]:[\\/])[^()]*?):(?<line>\d+)(?::\d+)?\)?$/
 
 /** Returns the first location in a stack trace, unless it is in Node.js or a package. */
-function placeIn(stack: string): { readonly file: string; readonly line: string } | undefined {
-  const named = stack.split('\n').find((line) => PLACE.test(line) || /\bnode:/.test(line))
-  const { file, line } = PLACE.exec(named ?? '')?.groups ?? {}
+function findStackLocation(
+  stack: string,
+): { readonly file: string; readonly line: string } | undefined {
+  const named = stack.split('\n').find((line) => STACK_LOCATION.test(line) || /\bnode:/.test(line))
+  const { file, line } = STACK_LOCATION.exec(named ?? '')?.groups ?? {}
   if (!file || !line || file.includes('node_modules')) return undefined
   return { file: file.startsWith('file:') ? fileURLToPath(file) : file, line }
 }

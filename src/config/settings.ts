@@ -3,7 +3,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSeed } from '../generate/seed.js'
 import { UsageError } from '../model/errors.js'
-import { nearest } from '../model/nearest.js'
+import { findNearestWord } from '../model/nearest.js'
 import { DUCKLAKE_VERSIONS, type DuckLakeVersion } from '../model/workload.js'
 import { EVENTS_FILE } from '../report/event-log.js'
 import type { NodeCommands } from '../targets/postgres-protocol/command-control.js'
@@ -13,7 +13,7 @@ import { parseCount, parseDuration } from './duration.js'
 import { configFromEnvironment } from './find-config.js'
 import { parseShard } from './shard.js'
 import {
-  isOfOthers,
+  isExternalServer,
   lakeCatalogText,
   lakeSpec,
   parseTargetSpec,
@@ -99,7 +99,7 @@ export function reportsFolder(flags: { readonly out?: string; readonly config?: 
  * Resolves --baseline to a run folder. It may name the run or a folder of runs. Undefined if it
  * names a target.
  */
-export function earlierRun(flags: TargetFlags): string | undefined {
+export function findBaselineRun(flags: TargetFlags): string | undefined {
   const named = flagOr(flags.baseline, 'baseline')
   if (named === undefined) return undefined
   return [named, join(reportsFolder(flags), named)]
@@ -138,7 +138,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
   const configured = config.targets[subjectText]
   const { wait, restart: command, log, faults } = configured?.kind === 'pg' ? configured : {}
   const refined = withPostgresDir(withFlags(subject, flags), flags)
-  const baselineText = earlierRun(flags) ? undefined : flagOr(flags.baseline, 'baseline')
+  const baselineText = findBaselineRun(flags) ? undefined : flagOr(flags.baseline, 'baseline')
   const baseline = baselineText && withPostgresDir(resolve(baselineText, '--baseline'), flags)
   const all = [reference, refined, ...(baseline ? [baseline] : [])]
   all.forEach(checkSpec)
@@ -151,7 +151,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
       '--mutant may change statements on their way, which is not safe with --unprotected',
       'Leave one of them out.',
     )
-  if (unprotected !== undefined && isOfOthers(endpointOf(reference)))
+  if (unprotected !== undefined && isExternalServer(endpointOf(reference)))
     throw new UsageError(
       '--unprotected is for the subject, and the reference is a server, too',
       'Leave it out, or use standalone DuckDB as the reference.',
@@ -196,7 +196,7 @@ function readReferenceCrashes({
 }
 
 function checkScratch({ scratch }: TargetFlags, subject: TargetSpec): string | undefined {
-  if (scratch === undefined || isOfOthers(endpointOf(subject))) return scratch
+  if (scratch === undefined || isExternalServer(endpointOf(subject))) return scratch
   throw new UsageError(
     `--scratch is for a server that you run, and goldeneye starts ${subject.name} itself`,
     'remove it, or give --subject a URL',
@@ -270,7 +270,14 @@ function specOrSuggestion(text: string, flag: string, names: readonly string[]):
   try {
     return parseTargetSpec(text, flag)
   } catch (error) {
-    const close = nearest(text, ['duckdb', 'lab', 'postgres', 'ducklake', 'quack', ...names])
+    const close = findNearestWord(text, [
+      'duckdb',
+      'lab',
+      'postgres',
+      'ducklake',
+      'quack',
+      ...names,
+    ])
     if (!(error instanceof UsageError) || !close || close === text) throw error
     throw new UsageError(error.message, `did you mean ${close}? Otherwise ${error.hint}`)
   }
@@ -374,10 +381,10 @@ export function resolveSearch(flags: SearchFlags, config: Config) {
     shard: shard === undefined ? undefined : parseShard(shard, seed),
     durationMs: durationMs ?? (cases === undefined ? DEFAULT_DURATION_MS : undefined),
     // The workload or the seed decides those that are undefined.
-    writers: counted(flags.writers, '--writers', { min: 1, max: WRITERS_MAX }),
-    commits: counted(flags.commits, '--commits', { min: 1, max: COMMITS_MAX }),
-    sessions: counted(flags.sessions, '--sessions', SESSIONS),
-    workers: counted(flagOr(flags.workers, 'workers', config.workers), '--workers', {
+    writers: parseOptionalCount(flags.writers, '--writers', { min: 1, max: WRITERS_MAX }),
+    commits: parseOptionalCount(flags.commits, '--commits', { min: 1, max: COMMITS_MAX }),
+    sessions: parseOptionalCount(flags.sessions, '--sessions', SESSIONS),
+    workers: parseOptionalCount(flagOr(flags.workers, 'workers', config.workers), '--workers', {
       min: 1,
       max: WORKERS_MAX,
     }),
@@ -424,7 +431,7 @@ const COMMITS_MAX = 1_000_000
 const WORKERS_MAX = 64
 const SESSIONS = { min: 2, max: 500 }
 
-function counted(
+function parseOptionalCount(
   text: string | undefined,
   flag: string,
   range: { readonly min: number; readonly max: number },

@@ -26,7 +26,8 @@ export function readSettings(text: string, flag: string, of: TargetSettings) {
     const setting = Object.hasOwn(of.settings, key) ? of.settings[key] : undefined
     if (setting === undefined)
       throw new UsageError(`${flag}: "${key}" is no setting of ${of.target}`, takes(of))
-    const problem = given[key] === undefined ? wrongWith(setting, value) : 'is given twice'
+    const problem =
+      given[key] === undefined ? explainInvalidValue(setting, value) : 'is given twice'
     if (problem !== undefined) {
       const typed = value === undefined || value === '' ? key : `${key}=${value}`
       throw new UsageError(`${flag} ${of.target}: ${typed} ${problem}`, takes(of))
@@ -46,7 +47,10 @@ export function splitOnce(text: string, separator: string): [string, string | un
   return at === -1 ? [text, undefined] : [text.slice(0, at), text.slice(at + 1)]
 }
 
-function wrongWith({ takes: form }: Setting, value: string | undefined): string | undefined {
+function explainInvalidValue(
+  { takes: form }: Setting,
+  value: string | undefined,
+): string | undefined {
   if (value === undefined || value === '') return 'has no value'
   const max = /^1\.\.(\d+)$/.exec(form)?.[1]
   if (max !== undefined) {

@@ -213,7 +213,7 @@ function quackSpec(address: string, flag: string): QuackSpec {
 }
 
 /** Whether the target is an external server, which others run and may also use. */
-export function isOfOthers({ kind }: TargetSpec): boolean {
+export function isExternalServer({ kind }: TargetSpec): boolean {
   return kind === 'pg' || kind === 'quack'
 }
 

@@ -13,9 +13,9 @@ export type TimedReply = Pick<StepRecord, 'invokedNs' | 'completedNs'> & Reply
  * How long a statement gets to reach the lock that it will wait for. A slower statement still gets
  * its response.
  */
-const COMES_TO_WAIT_MS = 20
+const REACH_LOCK_MS = 20
 
-export function waitersBehind({ steps }: Plan, index: number): readonly number[] {
+export function listWaitersAfter({ steps }: Plan, index: number): readonly number[] {
   const busy = new Set([steps[index]?.session])
   const waiters: number[] = []
   for (let at = index + 1; isWaiting(steps[at], busy); at += 1) {
@@ -46,7 +46,7 @@ export class BlockedWriters {
       // earlier step throws.
       sent.reply.catch(() => undefined)
       this.sent.set(index, sent)
-      await answeredOr(COMES_TO_WAIT_MS, sent.reply)
+      await waitForReplyOrTimeout(REACH_LOCK_MS, sent.reply)
     }
   }
 
@@ -59,7 +59,7 @@ export class BlockedWriters {
   }
 }
 
-async function answeredOr(ms: number, reply: Promise<unknown>): Promise<void> {
+async function waitForReplyOrTimeout(ms: number, reply: Promise<unknown>): Promise<void> {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<void>((resolve) => {
     timer = setTimeout(resolve, ms)

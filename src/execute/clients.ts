@@ -5,7 +5,7 @@ import { isSuccess, type Outcome, type Reply, type Rows } from '../model/outcome
 import type { ClientSpec } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
 import type { ProcessUsage } from '../model/target.js'
-import { isUntoldAfter } from '../sql/untold-transaction.js'
+import { isInUnreportedTransaction } from '../sql/unreported-transaction.js'
 import type { NodeFaults } from './node-faults.js'
 import type { Silence } from './silence.js'
 import { WriteProgress } from './write-progress.js'
@@ -47,7 +47,9 @@ export async function runClients(
     failed: new AbortController(),
     progress: new WriteProgress(specs.length, place),
   }
-  const running = started.map(({ session, client }) => new Running(session, around).run(client))
+  const running = started.map(({ session, client }) =>
+    new ClientRunner(session, around).run(client),
+  )
   await Promise.allSettled(running) // Let every client finish before the first failure is thrown.
   await Promise.all(running)
   return events
@@ -62,9 +64,9 @@ function start({ session, program, args }: ClientSpec, { programs, share }: Clie
   )
 }
 
-const NOTHING_SAID: Reply = { outcomes: [], status: undefined }
+const EMPTY_REPLY: Reply = { outcomes: [], status: undefined }
 
-interface Around {
+interface ClientGroupContext {
   readonly place: ClientEnvironment
   readonly events: ClientEvent[]
   readonly progress: WriteProgress
@@ -72,21 +74,21 @@ interface Around {
   readonly failed: AbortController
 }
 
-class Running {
+class ClientRunner {
   private isUntold = false
 
   constructor(
     private readonly session: string,
-    private readonly around: Around,
+    private readonly around: ClientGroupContext,
   ) {}
 
   async run(client: Client): Promise<void> {
     const { place, failed } = this.around
     try {
-      for (let next = client.next(NOTHING_SAID); !next.done; ) {
+      for (let next = client.next(EMPTY_REPLY); !next.done; ) {
         if (place.signal?.aborted) throw new Interrupted()
         if (failed.signal.aborted || place.silence?.isTooLong) return
-        next = client.next(await this.obey(next.value))
+        next = client.next(await this.handleRequest(next.value))
       }
     } catch (error) {
       failed.abort()
@@ -97,7 +99,7 @@ class Running {
     }
   }
 
-  private async obey(request: Request): Promise<Reply> {
+  private async handleRequest(request: Request): Promise<Reply> {
     const { place, events, progress } = this.around
     const { session } = this
     if (request.kind === 'reopen' || request.kind === 'close') this.isUntold = false
@@ -106,15 +108,15 @@ class Running {
         return this.send(request.statement)
       case 'wait':
         await this.wait(request.ms)
-        return NOTHING_SAID
+        return EMPTY_REPLY
       case 'reopen':
         await place.reopen(session)
-        return NOTHING_SAID
+        return EMPTY_REPLY
       case 'open':
         return this.open()
       case 'close':
         await place.close(session)
-        return NOTHING_SAID
+        return EMPTY_REPLY
       case 'usage':
         return usageReply(place.usage?.())
       case 'nodes':
@@ -135,7 +137,7 @@ class Running {
         return { outcomes: [await progress.until(request)], status: undefined }
       case 'note':
         events.push({ kind: 'note', session, atNs: place.nowNs(), note: request.note })
-        return NOTHING_SAID
+        return EMPTY_REPLY
       default:
         return unreachable(request)
     }
@@ -177,11 +179,11 @@ class Running {
     progress.sends(session, statement)
     const reply = await place.send(session, statement)
     progress.answered(session, statement, reply)
-    this.heard(reply.outcomes.at(-1))
+    this.trackResponsiveness(reply.outcomes.at(-1))
     const completedNs = place.nowNs()
     const times = { invokedNs, completedNs }
     events.push({ kind: 'statement', session, node, statement, ...times, ...reply })
-    this.isUntold = isUntoldAfter(this.isUntold, statement.sql, reply)
+    this.isUntold = isInUnreportedTransaction(this.isUntold, statement.sql, reply)
     return this.isUntold ? { ...reply, status: 'T' } : reply
   }
 
@@ -193,7 +195,7 @@ class Running {
     const outcome = await place.open(session, () => {
       connectedNs = place.nowNs()
     })
-    this.heard(outcome, true)
+    this.trackResponsiveness(outcome, true)
     const completedNs = connectedNs ?? place.nowNs()
     events.push({ kind: 'connection', session, invokedNs, completedNs, outcome })
     return { outcomes: [outcome], status: outcome.kind === 'done' ? 'I' : undefined }
@@ -203,7 +205,7 @@ class Running {
    * Feeds the unresponsiveness detector. After a node fault it is bypassed, because the fault
    * schedule decides how long to wait.
    */
-  private heard(outcome: Outcome | undefined, isLogin = false): void {
+  private trackResponsiveness(outcome: Outcome | undefined, isLogin = false): void {
     const { silence, faults } = this.around.place
     silence?.see(faults.hasAnyOfNode ? undefined : outcome, isLogin)
   }

@@ -36,14 +36,18 @@ export class DialectSession {
 
   async send(one: Statement, how: PostgresEmulation & { readonly limits: Limits }): Promise<Reply> {
     const plainly = (part: Statement) => this.session.send(part, how.limits)
-    const andFail = async (part: Statement) => this.failed(await plainly(part), plainly)
+    const andFail = async (part: Statement) => this.abortAfterError(await plainly(part), plainly)
     const send = how.everyErrorFailsTransaction ? andFail : plainly
-    const reply = await this.inManner(one, how, { send, plainly })
+    const reply = await this.sendEmulated(one, how, { send, plainly })
     this.status = reply.status
     return reply
   }
 
-  private inManner(one: Statement, how: PostgresEmulation, { send, plainly }: StatementSenders) {
+  private sendEmulated(
+    one: Statement,
+    how: PostgresEmulation,
+    { send, plainly }: StatementSenders,
+  ) {
     const isIdle = this.status === 'I'
     if (how.batchesAreTransactions && isIdle && isBatch(one))
       return sendAsOneTransaction(one, { send, plainly })
@@ -55,7 +59,7 @@ export class DialectSession {
    * Aborts the transaction after an error that DuckDB would survive. The reply still has the
    * original error.
    */
-  private async failed(reply: Reply, send: StatementSender): Promise<Reply> {
+  private async abortAfterError(reply: Reply, send: StatementSender): Promise<Reply> {
     const last = reply.outcomes.at(-1)
     // The guard withholds a statement from both sides, so the subject saw no error.
     const isSeen = last?.kind === 'error' && last.errorClass !== 'not-sent'

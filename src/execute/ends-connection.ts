@@ -9,7 +9,7 @@ import { isRead, statementKind } from '../sql/statement-kind.js'
  */
 export function endsConnection({ steps }: Plan, records: readonly StepRecord[]): boolean {
   const last = records.at(-1)
-  const unknown = last && lostIn(last)
+  const unknown = last && findLostOutcome(last)
   const step = last && steps[last.stepIndex]
   if (!unknown || step?.kind !== 'statement') return false
   if (step.statement.wire?.cancelAfterMs !== undefined) return false
@@ -28,7 +28,7 @@ function hasInternalError({ outcomes }: StepRecord): boolean {
   return outcomes.some((one) => one.kind === 'error' && one.errorClass === 'internal')
 }
 
-export function lostIn({ outcomes }: Pick<StepRecord, 'outcomes'>): Unknown | undefined {
+export function findLostOutcome({ outcomes }: Pick<StepRecord, 'outcomes'>): Unknown | undefined {
   const last = outcomes.at(-1)
   if (last?.kind !== 'unknown' || last.reason === 'timeout') return undefined
   return last.isTooLarge ? undefined : last // goldeneye itself closes the connection on an oversized result.
@@ -39,7 +39,7 @@ export function lostIn({ outcomes }: Pick<StepRecord, 'outcomes'>): Unknown | un
  * of its response may still arrive.
  */
 export function isLostRead(step: Step, reply: Reply): boolean {
-  const lost = lostIn(reply)
+  const lost = findLostOutcome(reply)
   const isLost = lost
     ? lost.reason === 'connection-lost' && lost.isSent !== false
     : reply.outcomes.at(-1)?.kind === 'violation'

@@ -1,15 +1,15 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../model/after-answer.js'
 import type { Check } from '../model/check.js'
 import type { ClientEvent, ClientGroup, OwnLoad } from '../model/client.js'
 import { Interrupted, unreachable } from '../model/errors.js'
 import type { History, StepRecord } from '../model/history.js'
+import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../model/liveness-check.js'
 import type { Reply } from '../model/outcome.js'
 import { aloneIn, type Plan, type Step } from '../model/plan.js'
 import type { Limits, Scope, Session, Target } from '../model/target.js'
 import { applySpelling } from '../sql/spelling.js'
 import { type AllowedRowsFinder, findAllowedRows } from './allowed-rows.js'
-import { BlockedWriters, waitersBehind } from './blocked-writers.js'
+import { BlockedWriters, listWaitersAfter } from './blocked-writers.js'
 import { Checks } from './checks.js'
 import { type ClientEnvironment, type ClientPrograms, runClients } from './clients.js'
 import type { PostgresEmulation } from './dialect-session.js'
@@ -117,7 +117,10 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
   const { target } = sessions
   const checks = new Checks(execution.checks ?? [], execution)
   const losses = new Losses(execution.onLost)
-  await sessions.openAll(connectingIn(plan, execution.programs), execution.opensInOrder)
+  await sessions.openAll(
+    listSelfConnectingSessions(plan, execution.programs),
+    execution.opensInOrder,
+  )
   const records: StepRecord[] = []
   const groups = new ClientGroups(plan, { sessions, losses }, execution)
   const send = async (index: number) =>
@@ -126,8 +129,8 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
   const ahead = new BlockedWriters(send, execution.nowNs)
   for (const [stepIndex, step] of plan.steps.entries()) {
     await groups.run(stepIndex)
-    await lookOn(records, sessions, execution)
-    if (target.writersWait) await ahead.start(waitersBehind(plan, stepIndex))
+    await notifyBetweenSteps(records, sessions, execution)
+    if (target.writersWait) await ahead.start(listWaitersAfter(plan, stepIndex))
     const reply = await ahead.answer(stepIndex)
     if (step.kind === 'statement') sessions.answered(step.session, step.statement, reply)
     const allowed = await findAllowedRows(step, reply, {
@@ -151,7 +154,7 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
   }
   await groups.run(plan.steps.length)
   await checks.ask(plan.steps.length, sessions)
-  await lookOn(records, sessions, execution)
+  await notifyBetweenSteps(records, sessions, execution)
   await readLastReports(records, target)
   return {
     records,
@@ -175,7 +178,7 @@ async function readLastReports(records: StepRecord[], { log }: Target): Promise<
 }
 
 /** Runs between steps: notifies the observer, and throws if the run was interrupted. */
-async function lookOn(
+async function notifyBetweenSteps(
   records: readonly StepRecord[],
   open: OpenSessions,
   { watch, scope, limits }: Execution,
@@ -187,16 +190,16 @@ async function lookOn(
 async function executeStep(step: Step | undefined, sessions: OpenSessions, execution: Execution) {
   switch (step?.kind) {
     case undefined:
-      return NOTHING_SAID
+      return EMPTY_REPLY
     case 'open':
       await sessions.open(step.session)
-      return NOTHING_SAID
+      return EMPTY_REPLY
     case 'close':
       await sessions.close(step.session)
-      return NOTHING_SAID
+      return EMPTY_REPLY
     case 'cancel':
       await sessions.get(step.session)?.session.cancel()
-      return NOTHING_SAID
+      return EMPTY_REPLY
     case 'statement': {
       if (step.statement.sql === LIVENESS_CHECK) await pause(LIVENESS_PAUSE_MS)
       const session = sessions.get(step.session)
@@ -213,7 +216,7 @@ function isCut({ outcomes }: Reply, { signal }: Limits): boolean {
   return isLate && signal?.aborted === true
 }
 
-const NOTHING_SAID: Reply = { outcomes: [], status: undefined }
+const EMPTY_REPLY: Reply = { outcomes: [], status: undefined }
 
 /**
  * A reduced plan may use a session that it has closed. Both sides then get this reply without
@@ -240,7 +243,10 @@ class Losses {
   }
 }
 
-function connectingIn({ clients = [] }: Plan, programs?: ClientPrograms): ReadonlySet<string> {
+function listSelfConnectingSessions(
+  { clients = [] }: Plan,
+  programs?: ClientPrograms,
+): ReadonlySet<string> {
   const connecting = clients.filter(({ program }) => programs?.get(program)?.connects)
   return new Set(connecting.map(({ session }) => session))
 }
@@ -265,7 +271,7 @@ class ClientGroups {
     const { execution } = this
     const { sessions, losses } = this.around
     const { programs = new Map(), nowNs, limits, watch } = execution
-    const connecting = connectingIn(this.plan, programs)
+    const connecting = listSelfConnectingSessions(this.plan, programs)
     const faults = new NodeFaults(sessions.target.control)
     const environment: ClientEnvironment = {
       programs,

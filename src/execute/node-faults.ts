@@ -7,7 +7,7 @@ import { failure } from './write-progress.js'
 const HEALTHY_WITHIN_MS = 180_000
 /** How long an interrupted run waits for a repaired node before it warns about it. */
 const UP_WITHIN_MS = 5_000
-const LOOK_EVERY_MS = 200
+const POLL_INTERVAL_MS = 200
 
 const NODE_COLUMNS: Rows['columns'] = [
   { name: 'node', type: { kind: 'duckdb', name: 'VARCHAR' } },
@@ -88,7 +88,7 @@ export class NodeFaults {
       }
       const late = `the cluster is not healthy after ${HEALTHY_WITHIN_MS / 1000} s: ${reason}`
       if (performance.now() > untilMs) return failure([late, ...failed].join('; '))
-      await pause(LOOK_EVERY_MS)
+      await pause(POLL_INTERVAL_MS)
     }
   }
 }
@@ -96,5 +96,5 @@ export class NodeFaults {
 async function waitUntilUp(control: NodeControl, node: string): Promise<void> {
   const untilMs = performance.now() + UP_WITHIN_MS
   while ((await control.isUp?.(node)) === false && performance.now() < untilMs)
-    await pause(LOOK_EVERY_MS)
+    await pause(POLL_INTERVAL_MS)
 }

@@ -142,10 +142,10 @@ const SETTINGS_MAX = 200
 export class SessionState {
   private readonly done = new Map<string, Statement>()
   private isOpen = false
-  private hasMore = false
+  private hasUnrestorableState = false
 
   get isReplaceable(): boolean {
-    return !this.isOpen && !this.hasMore
+    return !this.isOpen && !this.hasUnrestorableState
   }
 
   get settings(): readonly Statement[] {
@@ -158,7 +158,7 @@ export class SessionState {
       const kind = statementKind(text)
       if (SETTINGS.test(kind)) this.set(text, statement, reply)
       else if (kind === 'BEGIN') this.isOpen = true
-      else if (leavesSessionState(text)) this.hasMore = true
+      else if (leavesSessionState(text)) this.hasUnrestorableState = true
       if (kind === 'COMMIT' || kind === 'ROLLBACK') this.isOpen = false
     }
   }
@@ -166,9 +166,9 @@ export class SessionState {
   private set(text: string, statement: Statement, { outcomes }: Reply): void {
     if (LOCAL.test(text) || !outcomes.every(isSuccess)) return
     // A rollback may undo the setting.
-    if (this.isOpen || this.done.size >= SETTINGS_MAX) this.hasMore = true
+    if (this.isOpen || this.done.size >= SETTINGS_MAX) this.hasUnrestorableState = true
     // A function or subquery may return a different value the second time.
-    if (text.includes('(')) this.hasMore = true
+    if (text.includes('(')) this.hasUnrestorableState = true
     this.done.delete(text)
     this.done.set(text, { ...statement, sql: text })
   }

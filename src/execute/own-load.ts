@@ -4,7 +4,7 @@ const INTERVAL_MS = 10
 /** A timer can be this late on any machine, so shorter delays are not recorded as pauses. */
 const USUAL_MS = 2
 /** Memory is sampled only every so many ticks, because reading it takes time. */
-const LOOKS_EVERY = 20
+const MEMORY_SAMPLE_TICKS = 20
 
 /** Measures how busy this process is. The caller must call `stop`. */
 export class OwnLoadMeter {
@@ -19,7 +19,7 @@ export class OwnLoadMeter {
 
   stop(): OwnLoad {
     clearTimeout(this.timer)
-    this.look()
+    this.sampleMemory()
     return { pauses: this.pauses, memoryBytesMax: this.memoryBytesMax }
   }
 
@@ -30,12 +30,12 @@ export class OwnLoadMeter {
       const ms = Number(endedNs - startedNs) / 1e6 - INTERVAL_MS
       if (ms > USUAL_MS) this.pauses.push({ endedNs, ms })
       this.count += 1
-      if (this.count % LOOKS_EVERY === 0) this.look()
+      if (this.count % MEMORY_SAMPLE_TICKS === 0) this.sampleMemory()
       this.next()
     }, INTERVAL_MS)
   }
 
-  private look(): void {
+  private sampleMemory(): void {
     this.memoryBytesMax = Math.max(this.memoryBytesMax, process.memoryUsage.rss())
   }
 }

@@ -18,7 +18,7 @@ const WRITES_WITHIN_MS = 120_000
  * After this many responses per client without an acknowledged write, assume that the endpoint
  * accepts no writes. One DuckLake commit takes about fifty.
  */
-const ANSWERS_IN_VAIN_MAX = 200
+const RESPONSES_WITHOUT_WRITE_MAX = 200
 
 /**
  * How long an endpoint with all nodes up may reject every write. It may still hold the locks of a
@@ -80,7 +80,7 @@ export class WriteProgress {
       this.answers = 0
       this.acknowledgedNs = this.around.nowNs()
       this.count('acknowledged')
-    } else if (this.answers > ANSWERS_IN_VAIN_MAX * this.clients && !this.mayRecover)
+    } else if (this.answers > RESPONSES_WITHOUT_WRITE_MAX * this.clients && !this.mayRecover)
       for (const { end } of this.waiting) end(failure('the endpoint acknowledges no write'))
   }
 

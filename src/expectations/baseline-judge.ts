@@ -5,8 +5,8 @@ import type { EventBody } from '../report/events.js'
 import type { CaseJudge } from '../runner/case-judge.js'
 import type { SupportedTrials } from '../runner/refusals/supported-trials.js'
 import type { KnownDifferences } from '../triage/accepted/known-differences.js'
-import { knownMatched } from '../triage/accepted/known-events.js'
-import { differencesIn } from '../triage/differences.js'
+import { buildKnownMatchedEvent } from '../triage/accepted/known-events.js'
+import { listCaseDifferences } from '../triage/differences.js'
 import { isCutShort } from '../trial/cut-short.js'
 import { PatientTarget } from '../trial/patient-target.js'
 import type { Trial } from '../trial/trial.js'
@@ -100,9 +100,13 @@ export class BaselineJudge implements CaseJudge {
   private dropKnown(id: CaseId, verdict: CaseVerdict): CaseVerdict {
     const { known, sides } = this.context
     if (!known || known.isEmpty || !verdict.changes.some(isRegression)) return verdict
-    const { all, blockedAt = Infinity } = differencesIn(verdict.run.trial, sides.profile, known)
+    const { all, blockedAt = Infinity } = listCaseDifferences(
+      verdict.run.trial,
+      sides.profile,
+      known,
+    )
     for (const { known: match, key } of all)
-      if (match) this.emit(knownMatched({ ...key, known: match, isReduced: false }, id))
+      if (match) this.emit(buildKnownMatchedEvent({ ...key, known: match, isReduced: false }, id))
     const isKnown = (change: Change): boolean => {
       const step = Math.min(
         change.result?.stepIndex ?? parseStepIndex(change) ?? Infinity,

@@ -1,4 +1,4 @@
-import { aroundChange, clipLine } from '../model/clip.js'
+import { clipLine, excerptFirstDifference } from '../model/clip.js'
 import { shortHash } from '../model/short-hash.js'
 import {
   type CheckFailure,
@@ -90,7 +90,7 @@ export function describeFailure({
 }: Pick<CheckFailure, 'title' | 'expected' | 'actual'>): string {
   const isLong = Math.max(expected.length, actual.length) > VALUE_LENGTH_MAX
   const { left, right } = isLong
-    ? aroundChange(expected, actual, VALUE_LENGTH_MAX)
+    ? excerptFirstDifference(expected, actual, VALUE_LENGTH_MAX)
     : { left: expected, right: actual }
   const text = `${clipLine(title, TITLE_LENGTH_MAX)}: expected ${left}, got ${right}`
   return hideScopeNames(text).replaceAll('\n', ' / ')

@@ -1,6 +1,6 @@
-import { isOfRows } from '../model/gravity.js'
 import type { Plan } from '../model/plan.js'
-import { hasUnrepeated } from '../triage/attribution/reference-stability.js'
+import { isDataMismatch } from '../model/severity.js'
+import { hasNondeterministicResults } from '../triage/attribution/reference-stability.js'
 import type { CheckResults } from './checks/check-result.js'
 import { type Expectations, recordExpectations } from './expectation.js'
 import {
@@ -28,11 +28,11 @@ export class CaseRecorder {
   /** Adds a finished run. Wrong rows are recorded only if the reference is deterministic. */
   async add(raw: CheckedRun): Promise<void> {
     const hasWrongRows = [...raw.results.values()].some(
-      ({ failure }) => failure && isOfRows(failure.kind),
+      ({ failure }) => failure && isDataMismatch(failure.kind),
     )
     const isDoubted = hasWrongRows && !this.isDeterministic
     const run = isDoubted ? await dropNondeterministic(raw, this.context) : raw
-    if (isDoubted) this.isDeterministic = !hasUnrepeated(run.trial.evidence)
+    if (isDoubted) this.isDeterministic = !hasNondeterministicResults(run.trial.evidence)
     this.results.push(run.results)
   }
 

@@ -1,10 +1,10 @@
 import type { Evidence } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
-import { caseFinished } from '../runner/events/case-events.js'
+import { buildCaseFinishedEvent } from '../runner/events/case-events.js'
 import { Refusals } from '../runner/refusals/refusals.js'
 import { type SupportedTrial, SupportedTrials } from '../runner/refusals/supported-trials.js'
-import { restOfCase } from '../triage/rest-of-case.js'
+import { buildRestOfCase } from '../triage/rest-of-case.js'
 import { untilReached } from '../trial/until-reached.js'
 import { describeCheckedCase } from './case-event.js'
 import { formatCheckId } from './checks/check-result.js'
@@ -97,7 +97,7 @@ async function startCase(
     parts.push({ name, id, plan, recorder, previous: part === 0 ? source.previous : undefined })
     const elapsedMs = context.nowMs() - startedMs
     emit(
-      caseFinished(id, run.trial, {
+      buildCaseFinishedEvent(id, run.trial, {
         elapsedMs,
         newFeatures: [],
         mayFail: true,
@@ -126,5 +126,5 @@ export function getExecutedPlan({ concurrent, plan }: Evidence): Plan {
 /** If a known bug kills the session, the steps after it become another case so that they are checked too. */
 function findContinuation(evidence: Evidence): Plan | undefined {
   const at = evidence.subject.records.slice(0, -1).findIndex(endsSession)
-  return at < 0 ? undefined : restOfCase(evidence, at)?.plan
+  return at < 0 ? undefined : buildRestOfCase(evidence, at)?.plan
 }

@@ -1,5 +1,5 @@
 import type { EventBody } from '../report/events.js'
-import { caseFinished } from '../runner/events/case-events.js'
+import { buildCaseFinishedEvent } from '../runner/events/case-events.js'
 import { describeCheckedCase } from './case-event.js'
 import type { CaseVerdict } from './check-case.js'
 import { formatCheckId } from './checks/check-result.js'
@@ -27,13 +27,18 @@ export class RegressionLog {
   add(
     recorded: RecordedCase,
     verdict: CaseVerdict,
-    details: Partial<Parameters<typeof caseFinished>[2]> & { readonly elapsedMs: number },
+    details: Partial<Parameters<typeof buildCaseFinishedEvent>[2]> & { readonly elapsedMs: number },
   ): void {
     const { id, plan } = recorded
     const hashed = { plan, profile: this.context.sides.profile }
     this.emit(describeCheckedCase(recorded, verdict))
     this.emit(
-      caseFinished(id, verdict.run.trial, { newFeatures: [], mayFail: true, hashed, ...details }),
+      buildCaseFinishedEvent(id, verdict.run.trial, {
+        newFeatures: [],
+        mayFail: true,
+        hashed,
+        ...details,
+      }),
     )
     this.groups.add(recorded, verdict)
     const regressed = new Set(verdict.changes.filter(isRegression).map(formatCheckId))

@@ -1,5 +1,5 @@
 import type { Plan } from '../model/plan.js'
-import { judgedAsRepeated } from '../triage/attribution/reference-stability.js'
+import { judgeDeterministicResults } from '../triage/attribution/reference-stability.js'
 import type { Investigation } from '../triage/investigate/investigate.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
@@ -45,6 +45,8 @@ export async function dropNondeterministic(
   if (concurrent || unrepeated) return run
   const { sides, oracles, settings, signal } = context
   const options = { settings, oracles, perturbed: await context.perturbed() }
-  const trial = await untilReached(sides, signal, () => judgedAsRepeated(run.trial, sides, options))
+  const trial = await untilReached(sides, signal, () =>
+    judgeDeterministicResults(run.trial, sides, options),
+  )
   return { trial, results: checkTrial(trial, sides.profile) }
 }

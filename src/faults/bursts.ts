@@ -1,7 +1,14 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { WireMessage } from '../wire/server/frame-reader.js'
-import { completed, formOf, isError, isRow, ready, tagOf } from '../wire/server/messages.js'
-import { type Interceptor, ofRequests, type ProxyMutant, pass } from './proxy/fault.js'
+import {
+  completed,
+  isError,
+  isRow,
+  ready,
+  responseShapeKey,
+  tagOf,
+} from '../wire/server/messages.js'
+import { type Interceptor, type ProxyMutant, pass, requestMutant } from './proxy/fault.js'
 import { type ClientRequest, onlyStatement, type ProxiedConnection } from './proxy/requests.js'
 import { CHANGES_ROWS } from './shapes.js'
 
@@ -21,26 +28,26 @@ const WRONG_EVERY = 7
 
 /** Mutants that affect small concurrent writes. */
 export const BURSTS = {
-  'group-half-committed': ofWrites(
+  'group-half-committed': writeMutant(
     'of the writes that come together only the first half is there, and all are acknowledged',
     () => {
-      const together = groups()
-      return async (asked, talk) => {
-        const { group, at } = await together()
-        return doneOrUndone(asked, talk, () => at > 0 && at >= group.size / 2)
+      const joinGroup = createGrouper()
+      return async (request, connection) => {
+        const { group, at } = await joinGroup()
+        return executeAndMaybeUndo(request, connection, () => at > 0 && at >= group.size / 2)
       }
     },
   ),
-  'count-of-another-write': ofMixedAnswers(
+  'count-of-another-write': mixedResponseMutant(
     "a write is now and then answered with the count of another session's write",
     (_, answer) => (countIn(answer) === undefined || answer.some(isRow) ? undefined : 'no rows'),
     (right, other) => withCount(right, countIn(other) ?? ''),
   ),
-  'returning-of-another-write': ofMixedAnswers(
+  'returning-of-another-write': mixedResponseMutant(
     "RETURNING now and then gives the rows of another session's write",
     ({ frames }, answer) => {
       const row = answer.find(isRow)
-      return row && `${frames.map(formOf).join(' ')} ${row.body.readInt16BE(0)}`
+      return row && `${frames.map(responseShapeKey).join(' ')} ${row.body.readInt16BE(0)}`
     },
     (right, other) => {
       const rows = other.filter(isRow)
@@ -51,14 +58,14 @@ export const BURSTS = {
       return withCount(mixed, String(rows.length))
     },
   ),
-  'refused-write-undoes-others': ofWrites(
+  'refused-write-undoes-others': writeMutant(
     'a write that is refused undoes those that came together with it and are acknowledged',
     () => {
-      const together = groups()
-      return async (asked, talk) => {
-        const { group } = await together()
+      const joinGroup = createGrouper()
+      return async (request, connection) => {
+        const { group } = await joinGroup()
         const answer = group.last.then(async () => {
-          const frames = await doneOrUndone(asked, talk, () => group.isRefused)
+          const frames = await executeAndMaybeUndo(request, connection, () => group.isRefused)
           group.isRefused ||= frames.some(isError)
           return frames
         })
@@ -67,16 +74,16 @@ export const BURSTS = {
       }
     },
   ),
-  'write-lost': ofWrites(
+  'write-lost': writeMutant(
     'a write outside of a transaction is now and then acknowledged and lost',
-    () => (asked, talk) => doneOrUndone(asked, talk, () => true),
+    () => (request, connection) => executeAndMaybeUndo(request, connection, () => true),
     WRONG_EVERY,
   ),
-  'write-done-twice': ofWrites(
+  'write-done-twice': writeMutant(
     'a write outside of a transaction is now and then done twice',
-    () => async (asked, talk) => {
-      const answer = await pass(asked, talk)
-      if (!answer.some(isError)) await pass(asked, talk)
+    () => async (request, connection) => {
+      const answer = await pass(request, connection)
+      if (!answer.some(isError)) await pass(request, connection)
       return answer
     },
     WRONG_EVERY,
@@ -84,37 +91,37 @@ export const BURSTS = {
 }
 
 /** Defines a mutant that affects single writes outside a transaction: one in `every` per session. */
-function ofWrites(summary: string, fault: () => Interceptor, every = 1): ProxyMutant {
-  return ofRequests(summary, () => {
+function writeMutant(summary: string, fault: () => Interceptor, every = 1): ProxyMutant {
+  return requestMutant(summary, () => {
     const answer = fault()
     return () => {
       let count = 0
-      return (asked, talk) => {
-        const isWrite = talk.status === 'I' && CHANGES_ROWS.test(onlyStatement(asked) ?? '')
+      return (request, connection) => {
+        const isWrite = connection.status === 'I' && CHANGES_ROWS.test(onlyStatement(request) ?? '')
         if (isWrite) count += 1
-        return (isWrite && count % every === 0 ? answer : pass)(asked, talk)
+        return (isWrite && count % every === 0 ? answer : pass)(request, connection)
       }
     }
   })
 }
 
 /** Returns the server's real response, but rolls the write back if `isUndone` returns true. */
-async function doneOrUndone(
+async function executeAndMaybeUndo(
   { frames }: ClientRequest,
-  talk: ProxiedConnection,
+  connection: ProxiedConnection,
   isUndone: () => boolean,
 ): Promise<readonly WireMessage[]> {
-  await talk.ask('BEGIN')
-  const answer = await talk.exchange(frames)
-  await talk.ask(answer.some(isError) || isUndone() ? 'ROLLBACK' : 'COMMIT')
-  return [...answer.slice(0, -1), ready(talk.status)]
+  await connection.ask('BEGIN')
+  const answer = await connection.exchange(frames)
+  await connection.ask(answer.some(isError) || isUndone() ? 'ROLLBACK' : 'COMMIT')
+  return [...answer.slice(0, -1), ready(connection.status)]
 }
 
 /**
  * Returns a function that adds a write to the open group, or opens one. It resolves with the
  * write's index once the group closes.
  */
-function groups(): () => Promise<{ readonly group: Group; readonly at: number }> {
+function createGrouper(): () => Promise<{ readonly group: Group; readonly at: number }> {
   let open: Group | undefined
   return async () => {
     const group = open ?? {
@@ -137,23 +144,23 @@ function groups(): () => Promise<{ readonly group: Group; readonly at: number }>
  * Defines a mutant that mixes each response with the last response of the same shape sent to
  * another session.
  */
-function ofMixedAnswers(
+function mixedResponseMutant(
   summary: string,
-  formOfAnswer: (asked: ClientRequest, answer: readonly WireMessage[]) => string | undefined,
+  formOfAnswer: (request: ClientRequest, answer: readonly WireMessage[]) => string | undefined,
   mix: (right: readonly WireMessage[], other: readonly WireMessage[]) => readonly WireMessage[],
 ): ProxyMutant {
-  return ofWrites(summary, () => {
+  return writeMutant(summary, () => {
     const answers = new Map<
       string,
       { readonly by: ProxiedConnection; readonly answer: readonly WireMessage[] }
     >()
-    return async (asked, talk) => {
-      const answer = await pass(asked, talk)
-      const form = formOfAnswer(asked, answer)
+    return async (request, connection) => {
+      const answer = await pass(request, connection)
+      const form = formOfAnswer(request, answer)
       if (form === undefined) return answer
       const other = answers.get(form)
-      answers.set(form, { by: talk, answer })
-      return other && other.by !== talk ? mix(answer, other.answer) : answer
+      answers.set(form, { by: connection, answer })
+      return other && other.by !== connection ? mix(answer, other.answer) : answer
     }
   })
 }

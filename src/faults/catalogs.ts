@@ -1,15 +1,15 @@
-import { placedTokens } from '../sql/placed-tokens.js'
 import { statementKind } from '../sql/statement-kind.js'
+import { tokenizeWithDepth } from '../sql/token-depth.js'
 import { rowsOfValues } from '../sql/values-rows.js'
 import type { WireMessage } from '../wire/server/frame-reader.js'
-import { formOf, ready, sqlstateOf } from '../wire/server/messages.js'
-import { type ClusterMutant, ofFollower } from './cluster-fault.js'
+import { ready, responseShapeKey, sqlstateOf } from '../wire/server/messages.js'
+import { type ClusterMutant, followerMutant } from './cluster-fault.js'
 import { withoutKeys } from './endpoints.js'
-import { ofLost } from './proxy/answers.js'
-import { type Interceptor, ofRequests, type ProxyMutant, pass } from './proxy/fault.js'
-import { onlyStatement, verbOf } from './proxy/requests.js'
-import { ofResults } from './proxy/results.js'
-import { ofStatements, rewriting, rewritten, type SqlRewrite } from './proxy/rewriting.js'
+import { lostStatementMutant } from './proxy/fake-responses.js'
+import { type Interceptor, type ProxyMutant, pass, requestMutant } from './proxy/fault.js'
+import { onlyStatement, transactionCommandOf } from './proxy/requests.js'
+import { resultMutant } from './proxy/results.js'
+import { rewriteMessages, rewriteMutant, rewriting, type SqlRewrite } from './proxy/rewriting.js'
 import { createdTable, insertedTable, isLatestSnapshot, updatedTable } from './shapes.js'
 import { topLevelParts } from './values.js'
 
@@ -18,17 +18,17 @@ const LONG_BATCH = 8
 
 /** Mutants that corrupt DuckLake's catalog data. */
 export const CATALOGS = {
-  'snapshot-key-not-held': ofStatements(
+  'snapshot-key-not-held': rewriteMutant(
     'the keys of snapshots and their changes are not held: two commits get one snapshot id',
     (sql) =>
       /^ducklake_snapshot(?:_changes)?$/.test(createdTable(sql) ?? '') ? withoutKeys(sql) : sql,
   ),
-  'changes-row-lost': ofLost(
+  'changes-row-lost': lostStatementMutant(
     'the changes row of a long batch is acknowledged and lost',
     (sql, { status }, before) =>
       status === 'T' && before > LONG_BATCH && insertedTable(sql) === 'ducklake_snapshot_changes',
   ),
-  'delete-file-lost': ofLost(
+  'delete-file-lost': lostStatementMutant(
     'the row of a delete file is acknowledged and lost',
     (sql, { status }) => status === 'T' && insertedTable(sql) === 'ducklake_delete_file',
   ),
@@ -44,7 +44,7 @@ export const CATALOGS = {
       )
     },
   },
-  'statistics-update-lost': ofStatements(
+  'statistics-update-lost': rewriteMutant(
     'the UPDATE of table statistics is acknowledged and lost',
     // The row is found and counted, but each column is set to its old value.
     (sql) =>
@@ -52,44 +52,47 @@ export const CATALOGS = {
         ? sql.replace(/\b(\w+)\s*=\s*\d+(?=\s*,|\s+where\b)/gi, '$1=$1')
         : sql,
   ),
-  'values-update-first-row': ofStatements(
+  'values-update-first-row': rewriteMutant(
     'UPDATE ... FROM (VALUES ...) applies the first of its rows only',
     updatingFirstRow,
   ),
-  'inlined-nan-as-null': ofStatements(
+  'inlined-nan-as-null': rewriteMutant(
     'NaN and infinity in inlined rows are stored as NULL',
     (sql) =>
       insertedTable(sql)?.startsWith('ducklake_inlined_data_')
         ? sql.replace(/cast\s*\(\s*'[+-]?(?:nan|inf|infinity)'\s+as\s+\w+\s*\)/gi, 'NULL')
         : sql,
   ),
-  'end-lost-on-follower': ofFollower('one follower loses the UPDATE that ends rows at a snapshot', {
-    statements: /\bupdate\b[\s\S]*\bset\s+end_snapshot\s*=/i,
-    every: 1,
-    times: 0,
-  }),
-  'probe-fails-transaction': ofRequests(
-    'the probe of a missing table fails its transaction',
-    () => () => async (asked, talk) => {
-      const answer = await pass(asked, talk)
-      const isProbe = answer.some((one) => MISSING.test(sqlstateOf(one) ?? ''))
-      if (!isProbe || talk.status !== 'T') return answer
-      await talk.ask("SELECT error('failed')")
-      return [...answer.slice(0, -1), ready(talk.status)]
+  'end-lost-on-follower': followerMutant(
+    'one follower loses the UPDATE that ends rows at a snapshot',
+    {
+      statements: /\bupdate\b[\s\S]*\bset\s+end_snapshot\s*=/i,
+      every: 1,
+      times: 0,
     },
   ),
-  'number-compared-as-text': ofStatements(
+  'probe-fails-transaction': requestMutant(
+    'the probe of a missing table fails its transaction',
+    () => () => async (asked, connection) => {
+      const answer = await pass(asked, connection)
+      const isProbe = answer.some((one) => MISSING.test(sqlstateOf(one) ?? ''))
+      if (!isProbe || connection.status !== 'T') return answer
+      await connection.ask("SELECT error('failed')")
+      return [...answer.slice(0, -1), ready(connection.status)]
+    },
+  ),
+  'number-compared-as-text': rewriteMutant(
     "a quoted number is compared with a BIGINT column as text, so that '9' > '10'",
     (sql) =>
       /^\s*select\b[\s\S]*\bducklake_/i.test(sql)
         ? sql.replace(QUOTED_NUMBER, "CAST($1 AS VARCHAR) $2 '$3'")
         : sql,
   ),
-  'time-travel-strict': ofStatements(
+  'time-travel-strict': rewriteMutant(
     'time travel to the moment of a snapshot gives the one before it',
     (sql) => sql.replace(/(\bsnapshot_time\b"?(?:::timestamptz)?\s*)<=(?=\s*')/gi, '$1<'),
   ),
-  'tag-list-short': ofTexts(
+  'tag-list-short': textMutant(
     'the list of a correlated sub-query lacks its last element',
     /\(\s*select\s+list\s*\(/i,
     // The client's subqueries collect lists of structs, so only those lose their last element.
@@ -98,24 +101,24 @@ export const CATALOGS = {
         ? `[${topLevelParts(text.slice(1, -1)).slice(0, -1).join(', ')}]`
         : text,
   ),
-  'changes-list-short': ofTexts(
+  'changes-list-short': textMutant(
     'the changes since a snapshot lack the last one',
     /string_agg\s*\(\s*changes_made\b/i,
     // A quoted name in an entry may contain commas.
     (text) => (text.match(/(?:"(?:[^"]|"")*"|[^,"])+/g) ?? []).slice(0, -1).join(','),
     /^changes$/,
   ),
-  'snapshot-moves': ofRequests(
+  'snapshot-moves': requestMutant(
     'a transaction that has only read sees what others commit meanwhile',
     () => snapshotMoves,
   ),
-  'uncommitted-snapshot-seen': ofRequests(
+  'uncommitted-snapshot-seen': requestMutant(
     'the newest snapshot may be one that another client has not committed',
-    uncommittedSeen,
+    exposeUncommittedSnapshots,
   ),
-  'older-snapshot-served': ofRequests(
+  'older-snapshot-served': requestMutant(
     'a follower gives an older snapshot once after it has given a newer one',
-    ({ isStandby }) => olderServed(isStandby),
+    ({ isStandby }) => serveOlderSnapshot(isStandby),
   ),
 } satisfies Readonly<Record<string, ProxyMutant | ClusterMutant>>
 
@@ -126,7 +129,7 @@ const QUOTED_NUMBER = /("\w+"|\b[a-z]\w*)\s*(<=|>=|<>|<|>|=)\s*'(\d+)'/gi
 
 function updatingFirstRow(sql: string): string {
   if (updatedTable(sql) === undefined) return sql
-  const tokens = placedTokens(sql)
+  const tokens = tokenizeWithDepth(sql)
   const values = tokens.findIndex(({ word }) => word === 'VALUES')
   const [first, ...others] = values < 0 ? [] : rowsOfValues(tokens, values)
   const last = others.at(-1)
@@ -134,13 +137,13 @@ function updatingFirstRow(sql: string): string {
 }
 
 /** Defines a mutant that changes the text of matching columns in the results of matching queries. */
-function ofTexts(
+function textMutant(
   summary: string,
   query: RegExp,
   change: (text: string) => string,
   column = /^/,
 ): ProxyMutant {
-  return ofResults(summary, (result) => {
+  return resultMutant(summary, (result) => {
     const { sql, columns = [], rows } = result
     if (!query.test(sql)) return result
     const isChanged = columns.map(({ name }) => column.test(name))
@@ -153,35 +156,35 @@ function ofTexts(
 /** Begins a new transaction before each read, until the client writes. */
 function snapshotMoves(): Interceptor {
   let begun: string | undefined
-  return async (asked, talk) => {
+  return async (asked, connection) => {
     const isRead = asked.statements.every(({ sql }) => statementKind(sql) === 'SELECT')
-    if (verbOf(asked) === 'BEGIN') begun = onlyStatement(asked)
+    if (transactionCommandOf(asked) === 'BEGIN') begun = onlyStatement(asked)
     else if (!isRead) begun = undefined
-    else if (begun !== undefined && talk.status === 'T') {
-      await talk.ask('COMMIT')
-      await talk.ask(begun)
+    else if (begun !== undefined && connection.status === 'T') {
+      await connection.ask('COMMIT')
+      await connection.ask(begun)
     }
-    return pass(asked, talk)
+    return pass(asked, connection)
   }
 }
 
 /** Makes other sessions' uncommitted rows visible in the snapshot table. */
-function uncommittedSeen(): () => Interceptor {
+function exposeUncommittedSnapshots(): () => Interceptor {
   const written = new Map<Interceptor, { readonly table: string; readonly row: string }>()
   return () => {
-    const self: Interceptor = async (asked, talk) => {
+    const self: Interceptor = async (asked, connection) => {
       const withOthers: SqlRewrite = (sql) => {
         const others = [...written].filter(([session]) => session !== self)
         const { table, row } = others.find(([, one]) => sql.includes(one.table))?.[1] ?? {}
         if (!table || !isLatestSnapshot(sql)) return sql
         return sql.replaceAll(table, `(FROM ${table} UNION ALL VALUES ${row})`)
       }
-      const answer = await talk.exchange(rewritten(asked.frames, withOthers))
+      const answer = await connection.exchange(rewriteMessages(asked.frames, withOthers))
       for (const { sql } of asked.statements) {
         const [, table, row] = SNAPSHOT.exec(sql) ?? []
         if (table && row) written.set(self, { table, row })
       }
-      if (talk.status !== 'T') written.delete(self)
+      if (connection.status !== 'T') written.delete(self)
       return answer
     }
     return self
@@ -194,22 +197,23 @@ const SNAPSHOT = /^\s*insert\s+into\s+(\S*ducklake_snapshot"?)\s+values\s*(\(.*\
 const COPIED = /^\s*copy\s*\(([\s\S]*)\)\s*to\s+stdout\b/i
 
 /** After a standby has returned a newer snapshot, the next request gets the older one again. */
-function olderServed(isStandby: () => boolean): () => Interceptor {
+function serveOlderSnapshot(isStandby: () => boolean): () => Interceptor {
   const answers = new Map<
     string,
     { readonly last: readonly WireMessage[]; readonly older?: readonly WireMessage[] }
   >()
-  return () => async (asked, talk) => {
+  return () => async (asked, connection) => {
     const only = onlyStatement(asked) ?? ''
     const sql = COPIED.exec(only)?.[1] ?? only
-    if (!isStandby() || talk.status !== 'I' || !isLatestSnapshot(sql)) return pass(asked, talk)
-    const question = [sql, ...asked.frames.map(formOf)].join(' ')
+    if (!isStandby() || connection.status !== 'I' || !isLatestSnapshot(sql))
+      return pass(asked, connection)
+    const question = [sql, ...asked.frames.map(responseShapeKey)].join(' ')
     const known = answers.get(question)
     if (known?.older) {
       answers.set(question, { last: known.last })
       return known.older
     }
-    const last = await pass(asked, talk)
+    const last = await pass(asked, connection)
     const isNewer = known && rowsIn(known.last) !== rowsIn(last)
     answers.set(question, isNewer ? { last, older: known.last } : { last })
     return last

@@ -38,13 +38,13 @@ export interface ClusterMutant {
   readonly cluster: ClusterFault
 }
 
-export function ofCluster(summary: string, cluster: ClusterFault): ClusterMutant {
+export function clusterMutant(summary: string, cluster: ClusterFault): ClusterMutant {
   return { summary, cluster }
 }
 
-export function ofFollower(
+export function followerMutant(
   summary: string,
   wrong: Omit<Extract<ClusterFault, { kind: 'executes' }>, 'kind' | 'node'>,
 ): ClusterMutant {
-  return ofCluster(summary, { kind: 'executes', node: 'follower', ...wrong })
+  return clusterMutant(summary, { kind: 'executes', node: 'follower', ...wrong })
 }

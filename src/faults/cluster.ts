@@ -1,34 +1,35 @@
 import { insertedRows } from '../sql/values-rows.js'
 import { readFrontendMessage } from '../wire/server/frontend-message.js'
 import { isError, ready } from '../wire/server/messages.js'
-import { ofRepeated } from './commits.js'
-import { successOf } from './proxy/answers.js'
-import { ofRequests, pass } from './proxy/fault.js'
-import { onlyStatement, verbOf } from './proxy/requests.js'
-import { ofPlaces } from './sessions.js'
+import { reexecutionMutant } from './commits.js'
+import { fakeSuccess } from './proxy/fake-responses.js'
+import { pass, requestMutant } from './proxy/fault.js'
+import { onlyStatement, transactionCommandOf } from './proxy/requests.js'
+import { searchPathLeakMutant } from './sessions.js'
 
 export const TRANSACTIONS = {
-  'half-applied-statement': ofRequests(
+  'half-applied-statement': requestMutant(
     'an INSERT that fails leaves the rows before the failing one',
-    () => () => async (asked, talk) => {
-      const { status } = talk
-      const answer = await pass(asked, talk)
+    () => () => async (request, connection) => {
+      const { status } = connection
+      const answer = await pass(request, connection)
       if (status !== 'I' || !answer.some(isError)) return answer
-      for (const sql of singleRows(onlyStatement(asked) ?? ''))
-        if ((await talk.ask(sql)).some(isError)) break
+      for (const sql of splitInsert(onlyStatement(request) ?? ''))
+        if ((await connection.ask(sql)).some(isError)) break
       return answer
     },
   ),
-  'commented-begin-ignored': ofRequests(
+  'commented-begin-ignored': requestMutant(
     'a BEGIN behind a comment is acknowledged and does nothing',
-    () => () => async (asked, talk) => {
-      const message = asked.frames[0] && readFrontendMessage(asked.frames[0])
+    () => () => async (request, connection) => {
+      const message = request.frames[0] && readFrontendMessage(request.frames[0])
       const isCommented = message && 'sql' in message && /^\s*(?:--|\/\*)/.test(message.sql)
-      if (!isCommented || verbOf(asked) !== 'BEGIN') return pass(asked, talk)
-      return [...successOf(asked, []), ready(talk.status)]
+      if (!isCommented || transactionCommandOf(request) !== 'BEGIN')
+        return pass(request, connection)
+      return [...fakeSuccess(request, []), ready(connection.status)]
     },
   ),
-  'aborted-commit-keeps': ofRepeated(
+  'aborted-commit-keeps': reexecutionMutant(
     'COMMIT of an aborted transaction keeps its rows',
     () => true,
     (verb, _, before) => verb === 'COMMIT' && before === 'E',
@@ -39,22 +40,22 @@ const TEMPORARY = /^\s*create\s+temp(?:orary)?\s+table\b/i
 
 /** Mutants that leak per-session state: the default database and temporary tables. */
 export const ATTACHED = {
-  'alias-leaks': ofPlaces(
+  'alias-leaks': searchPathLeakMutant(
     "USE in one session now and then changes another session's default catalog",
     (count) => count % 2 === 0,
     /^\s*use\b/i,
   ),
-  'temporary-tables-stay': ofRequests(
+  'temporary-tables-stay': requestMutant(
     'a new session finds the temporary tables of an earlier one',
     () => {
       const left = new Set<string>()
       return () => {
         let made = [...left]
-        return async (asked, talk) => {
-          for (const sql of made) await talk.ask(sql)
+        return async (request, connection) => {
+          for (const sql of made) await connection.ask(sql)
           made = []
-          for (const { sql } of asked.statements) if (TEMPORARY.test(sql)) left.add(sql)
-          return pass(asked, talk)
+          for (const { sql } of request.statements) if (TEMPORARY.test(sql)) left.add(sql)
+          return pass(request, connection)
         }
       }
     },
@@ -62,7 +63,7 @@ export const ATTACHED = {
 }
 
 /** Splits an INSERT ... VALUES into one INSERT per row. Returns an empty list for other statements. */
-function singleRows(sql: string): readonly string[] {
+function splitInsert(sql: string): readonly string[] {
   const rows = insertedRows(sql)
   const [first, last] = [rows[0], rows.at(-1)]
   if (!first || !last) return []

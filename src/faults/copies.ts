@@ -1,7 +1,7 @@
 import { COPY_ESCAPES, copyBytes } from '../sql/copy-data.js'
 import { type CopyFromStdin, knownCopyFromStdin } from '../sql/copy-from-stdin.js'
 import { pgTypeOf } from '../types/sql-types.js'
-import { type CopyPieces, copyPieces } from '../wire/client/copy-pieces.js'
+import { type CopyPieces, splitCopyData } from '../wire/client/copy-pieces.js'
 import type { WireMessage } from '../wire/server/frame-reader.js'
 import {
   columnsOf,
@@ -11,11 +11,11 @@ import {
   isError,
   tagOf,
 } from '../wire/server/messages.js'
-import { type Interceptor, ofAnswers, type ProxyMutant } from './proxy/fault.js'
+import { type Interceptor, type ProxyMutant, responseMutant } from './proxy/fault.js'
 import type { ClientRequest } from './proxy/requests.js'
 
 export const COPIES = {
-  'copy-out-unescaped': ofAnswers(
+  'copy-out-unescaped': responseMutant(
     'COPY TO STDOUT escapes neither tabs nor line ends nor backslashes',
     (answer) =>
       answer.map((one) => {
@@ -25,19 +25,20 @@ export const COPIES = {
         return { ...one, body: Buffer.from(plain, 'latin1') }
       }),
   ),
-  'copy-out-without-data': ofAnswers('COPY TO STDOUT is acknowledged and sends nothing', (answer) =>
-    answer.filter(({ type }) => !'Hdc'.includes(type)),
+  'copy-out-without-data': responseMutant(
+    'COPY TO STDOUT is acknowledged and sends nothing',
+    (answer) => answer.filter(({ type }) => !'Hdc'.includes(type)),
   ),
-  'copy-in-last-row-lost': ofCopiedRows(
+  'copy-in-last-row-lost': copyRowsMutant(
     'COPY FROM STDIN does not store the last row',
     // The first line of a CSV may be a header.
     (rows, { header }) => (rows.length > (header === 'no' ? 0 : 1) ? rows.slice(0, -1) : rows),
   ),
-  'copy-in-null-is-n': ofCopiedFields(
+  'copy-in-null-is-n': copyFieldsMutant(
     String.raw`COPY FROM STDIN in text stores \N as the letter N`,
     (field, { format }) => (format === 'text' && field === '\\N' ? 'N' : field),
   ),
-  'copy-in-binary-null-is-zero': ofCopiedFields(
+  'copy-in-binary-null-is-zero': copyFieldsMutant(
     'COPY FROM STDIN in binary stores a NULL number as 0',
     (field, { format }, column) => {
       const isNumber = column && NUMBERS.has(pgTypeOf(column.oid)?.kind ?? '')
@@ -48,7 +49,7 @@ export const COPIES = {
       return zero.toString('hex')
     },
   ),
-  'copy-in-empty-is-null': ofCopiedFields(
+  'copy-in-empty-is-null': copyFieldsMutant(
     'COPY FROM STDIN stores an empty text as NULL',
     (field, { format, quote, nullText }) => {
       if (format === 'binary') return field === '00000000' ? BINARY_NULL : field
@@ -57,24 +58,24 @@ export const COPIES = {
   ),
   'copy-in-keeps-rows-before-error': {
     summary: 'a COPY FROM STDIN that fails leaves the rows before the failing one',
-    fault: () => () => async (asked, talk) => {
-      const { status } = talk
-      const answer = await talk.exchange(asked.frames)
-      const { rows = [], join, sql } = copiedIn(asked) ?? {}
+    fault: () => () => async (request, connection) => {
+      const { status } = connection
+      const answer = await connection.exchange(request.frames)
+      const { rows = [], join, sql } = parseCopyRequest(request) ?? {}
       if (!join || !sql || status !== 'I' || !answer.some(isError)) return answer
       for (const row of rows) {
-        await talk.ask(sql)
+        await connection.ask(sql)
         const data = { type: 'd', body: copyBytes(join([row])) }
-        if ((await talk.exchange([data, frame('c')])).some(isError)) break
+        if ((await connection.exchange([data, frame('c')])).some(isError)) break
       }
       return answer
     },
   },
   'copy-in-splits-letters': {
     summary: 'COPY FROM STDIN breaks a letter whose bytes come in two messages',
-    fault: () => () => (asked, talk) =>
-      talk.exchange(
-        asked.frames.map((one) =>
+    fault: () => () => (request, connection) =>
+      connection.exchange(
+        request.frames.map((one) =>
           one.type === 'd' ? { ...one, body: Buffer.from(one.body.toString()) } : one,
         ),
       ),
@@ -96,16 +97,16 @@ interface CopiedRows extends CopyPieces {
  * Parses the rows that a client sends for a COPY. Undefined if they are malformed, which the server
  * then rejects.
  */
-function copiedIn({ frames, statements }: ClientRequest): CopiedRows | undefined {
+function parseCopyRequest({ frames, statements }: ClientRequest): CopiedRows | undefined {
   const [{ sql } = { sql: '' }] = statements
   const copy = frames.some(({ type }) => type === 'c') ? knownCopyFromStdin(sql) : undefined
   const data = frames.filter(({ type }) => type === 'd').map(({ body }) => body)
-  const pieces = copy && copyPieces({ hex: Buffer.concat(data).toString('hex') }, copy)
+  const pieces = copy && splitCopyData({ hex: Buffer.concat(data).toString('hex') }, copy)
   return pieces && { ...pieces, sql, copy }
 }
 
 /** Defines a mutant that changes the rows that a COPY stores. The command tag still counts lost rows. */
-function ofCopiedRows(
+function copyRowsMutant(
   summary: string,
   change: (
     rows: CopyPieces['rows'],
@@ -115,18 +116,21 @@ function ofCopiedRows(
 ): ProxyMutant {
   const fault = (): Interceptor => {
     let columns: readonly DescribedColumn[] = []
-    return async (asked, talk) => {
-      const copied = copiedIn(asked)
-      const copy = copied ? undefined : knownCopyFromStdin(asked.statements.at(-1)?.sql ?? '')
+    return async (request, connection) => {
+      const copied = parseCopyRequest(request)
+      const copy = copied ? undefined : knownCopyFromStdin(request.statements.at(-1)?.sql ?? '')
       if (copy) {
         const names = copy.columns.join() || '*'
-        const described = await talk.ask(`SELECT ${names} FROM ${copy.table} LIMIT 0`)
+        const described = await connection.ask(`SELECT ${names} FROM ${copy.table} LIMIT 0`)
         columns = described.filter(({ type }) => type === 'T').flatMap(columnsOf)
       }
-      if (!copied) return talk.exchange(asked.frames)
+      if (!copied) return connection.exchange(request.frames)
       const rows = change(copied.rows, copied.copy, columns)
       const data: WireMessage = { type: 'd', body: copyBytes(copied.join(rows)) }
-      const answer = await talk.exchange([data, ...asked.frames.filter(({ type }) => type !== 'd')])
+      const answer = await connection.exchange([
+        data,
+        ...request.frames.filter(({ type }) => type !== 'd'),
+      ])
       const lost = copied.rows.length - rows.length
       return answer.map((one) => {
         const [, count] = /^COPY (\d+)$/.exec(tagOf(one) ?? '') ?? []
@@ -137,11 +141,11 @@ function ofCopiedRows(
   return { summary, fault: () => fault }
 }
 
-function ofCopiedFields(
+function copyFieldsMutant(
   summary: string,
   change: (field: string, copy: CopyFromStdin, column: DescribedColumn | undefined) => string,
 ): ProxyMutant {
-  return ofCopiedRows(summary, (rows, copy, columns) =>
+  return copyRowsMutant(summary, (rows, copy, columns) =>
     rows.map((row) => row.map((field, at) => change(field, copy, columns[at]))),
   )
 }

@@ -1,14 +1,14 @@
 import { statementKind } from '../sql/statement-kind.js'
 import { errorWith, isError, ready } from '../wire/server/messages.js'
-import { ofCommits } from './commits.js'
-import { ofErrors } from './messages.js'
-import { ofLost, successOf } from './proxy/answers.js'
-import { ofRequests, pass } from './proxy/fault.js'
-import { verbOf } from './proxy/requests.js'
-import { ofStatements, rewritten } from './proxy/rewriting.js'
+import { commitMutant } from './commits.js'
+import { errorMutant } from './messages.js'
+import { fakeSuccess, lostStatementMutant } from './proxy/fake-responses.js'
+import { pass, requestMutant } from './proxy/fault.js'
+import { transactionCommandOf } from './proxy/requests.js'
+import { rewriteMessages, rewriteMutant } from './proxy/rewriting.js'
 
 /** Error messages of a localized PostgreSQL server: the text is translated, but the SQLSTATE is unchanged. */
-const WORDS: readonly (readonly [sqlstate: RegExp, message: string])[] = [
+const LOCALIZED_MESSAGES: readonly (readonly [sqlstate: RegExp, message: string])[] = [
   [/^23505$/, 'doppelter Schlüsselwert verletzt Eindeutigkeits-Bedingung'],
   [/^40/, 'konnte den Zugriff nicht serialisieren'],
   [/^25P02$/, 'die aktuelle Transaktion wurde abgebrochen'],
@@ -24,53 +24,61 @@ const NO_COPY = 'goldeneye_copy_is_refused'
  * endpoint or cannot use it.
  */
 export const ENDPOINTS = {
-  'no-copy': ofRequests('the endpoint refuses every COPY', () => () => async (asked, talk) => {
-    const refused = (sql: string) => (/^\s*copy\b/i.test(sql) ? `COPY ${NO_COPY} TO STDOUT` : sql)
-    const answer = await talk.exchange(rewritten(asked.frames, refused))
-    return answer.map((one) =>
-      isError(one) && one.body.includes(NO_COPY)
-        ? errorWith(one, { sqlstate: '0A000', message: 'COPY is not supported' })
-        : one,
-    )
-  }),
-  'no-primary-keys': ofStatements(
+  'no-copy': requestMutant(
+    'the endpoint refuses every COPY',
+    () => () => async (request, connection) => {
+      const refused = (sql: string) => (/^\s*copy\b/i.test(sql) ? `COPY ${NO_COPY} TO STDOUT` : sql)
+      const answer = await connection.exchange(rewriteMessages(request.frames, refused))
+      return answer.map((one) =>
+        isError(one) && one.body.includes(NO_COPY)
+          ? errorWith(one, { sqlstate: '0A000', message: 'COPY is not supported' })
+          : one,
+      )
+    },
+  ),
+  'no-primary-keys': rewriteMutant(
     'the endpoint accepts primary keys and holds none of them',
     withoutKeys,
   ),
-  'errors-renamed': ofErrors(
+  'errors-renamed': errorMutant(
     "the texts of all errors are in other words; SQLSTATEs stay PostgreSQL's",
     (error, sqlstate) =>
-      errorWith(error, { message: WORDS.find(([state]) => state.test(sqlstate))?.[1] ?? '' }),
+      errorWith(error, {
+        message: LOCALIZED_MESSAGES.find(([state]) => state.test(sqlstate))?.[1] ?? '',
+      }),
   ),
-  'closes-at-commit': ofCommits(
+  'closes-at-commit': commitMutant(
     'the connection is closed during every second commit, which is done or not',
     2,
-    async (asked, talk) => {
+    async (request, connection) => {
       // Commit only if the transaction had an even number of statements.
-      await (talk.done.length % 2 === 0 ? pass(asked, talk) : talk.ask('ROLLBACK'))
-      return talk.hangUp()
+      await (connection.done.length % 2 === 0
+        ? pass(request, connection)
+        : connection.ask('ROLLBACK'))
+      return connection.hangUp()
     },
   ),
   // Servers that ignore statements. These test that goldeneye leaves the user's data alone even on
   // such a server.
-  'search-path-ignored': ofLost(
+  'search-path-ignored': lostStatementMutant(
     'SET search_path and SET schema are acknowledged and have no effect',
     (sql) => /^\s*set\s+(?:(?:session|local|global)\s+)?(?:search_path|schema)\b/i.test(sql),
   ),
-  'use-ignored': ofLost(
+  'use-ignored': lostStatementMutant(
     'USE is acknowledged and has no effect',
     (sql) => statementKind(sql) === 'USE',
   ),
-  'create-schema-ignored': ofLost(
+  'create-schema-ignored': lostStatementMutant(
     'CREATE SCHEMA is acknowledged and makes nothing',
     (sql) => statementKind(sql) === 'CREATE SCHEMA',
   ),
-  'rollback-ignored': ofRequests(
+  'rollback-ignored': requestMutant(
     'ROLLBACK is acknowledged and commits',
-    () => () => async (asked, talk) => {
-      if (talk.status !== 'T' || verbOf(asked) !== 'ROLLBACK') return pass(asked, talk)
-      await talk.ask('COMMIT')
-      return [...successOf(asked, []), ready('I')]
+    () => () => async (request, connection) => {
+      if (connection.status !== 'T' || transactionCommandOf(request) !== 'ROLLBACK')
+        return pass(request, connection)
+      await connection.ask('COMMIT')
+      return [...fakeSuccess(request, []), ready('I')]
     },
   ),
 }

@@ -15,18 +15,19 @@ import {
   sqlstateOf,
   statusOf,
 } from '../wire/server/messages.js'
-import { type Interceptor, ofAnswers, ofRequests, type ProxyMutant } from './proxy/fault.js'
-import { ofColumns, ofResults, ofTags, withCells } from './proxy/results.js'
+import { type Interceptor, type ProxyMutant, requestMutant, responseMutant } from './proxy/fault.js'
+import { columnMutant, resultMutant, tagMutant, withCells } from './proxy/results.js'
 import { CHANGED } from './writes.js'
 
 const NAME_BYTES_MAX = 63
 
 /** Mutants that corrupt protocol messages and states. */
 export const MESSAGES = {
-  'status-always-idle': ofAnswers('the status byte says idle inside every transaction', (answer) =>
-    withStatus(answer, () => 'I'),
+  'status-always-idle': responseMutant(
+    'the status byte says idle inside every transaction',
+    (answer) => withStatus(answer, () => 'I'),
   ),
-  'status-after-bind-error': ofAnswers(
+  'status-after-bind-error': responseMutant(
     'after an error in Bind or Execute the status byte says idle inside a transaction',
     (answer, { isSimple }) =>
       !isSimple && answer.some(isError) ? withStatus(answer, () => 'I') : answer,
@@ -35,8 +36,8 @@ export const MESSAGES = {
     summary: 'the status byte says failed after an error that leaves the transaction alive',
     fault: () => () => {
       let isFailed = false
-      return async (asked, talk) => {
-        const answer = await talk.exchange(asked.frames)
+      return async (request, connection) => {
+        const answer = await connection.exchange(request.frames)
         // Class 42 covers syntax, name and type errors.
         isFailed ||= answer.some((one) => sqlstateOf(one)?.startsWith('42'))
         return withStatus(answer, (status) => {
@@ -46,58 +47,60 @@ export const MESSAGES = {
       }
     },
   },
-  'aborted-commit-says-commit': ofTags(
+  'aborted-commit-says-commit': tagMutant(
     'the tag of a COMMIT that rolled back is COMMIT',
     (tag, { sql }) => (tag === 'ROLLBACK' && statementKind(sql) === 'COMMIT' ? 'COMMIT' : tag),
   ),
-  'tag-count-off': ofTags('the tag of a SELECT counts one row more than came', (tag, { rows }) =>
-    rows.length > 0 ? tag.replace(/^SELECT \d+$/, `SELECT ${rows.length + 1}`) : tag,
+  'tag-count-off': tagMutant(
+    'the tag of a SELECT counts one row more than came',
+    (tag, { rows }) =>
+      rows.length > 0 ? tag.replace(/^SELECT \d+$/, `SELECT ${rows.length + 1}`) : tag,
   ),
-  'returning-not-counted': ofTags(
+  'returning-not-counted': tagMutant(
     'the tag of a statement with RETURNING says that no row was changed',
     (tag, { columns, rows }) => (columns || rows.length > 0 ? tag.replace(CHANGED, '$1 0') : tag),
   ),
-  'batch-goes-on-after-error': ofRequests(
+  'batch-goes-on-after-error': requestMutant(
     'the statements behind a failed one in a simple query are executed',
-    () => () => async (asked, talk) => {
+    () => () => async (request, connection) => {
       const before: WireMessage[] = []
-      let answer = await talk.exchange(asked.frames)
-      let left = asked.isSimple ? asked.statements : []
+      let answer = await connection.exchange(request.frames)
+      let left = request.isSimple ? request.statements : []
       for (;;) {
         const done = countBeforeError(answer, 'CI')
         left = left.slice(done + 1)
         if (left.length === 0) return [...before, ...answer]
         before.push(...answer.slice(0, -1))
-        answer = await talk.ask(left.map(({ sql }) => sql).join(';\n'))
+        answer = await connection.ask(left.map(({ sql }) => sql).join(';\n'))
       }
     },
   ),
-  'error-skips-nothing': ofRequests(
+  'error-skips-nothing': requestMutant(
     'what comes between an error and the Sync is executed',
-    () => () => async (asked, talk) => {
+    () => () => async (request, connection) => {
       const before: WireMessage[] = []
-      let frames = asked.isSimple ? [] : asked.frames
-      let answer = await talk.exchange(asked.frames)
+      let frames = request.isSimple ? [] : request.frames
+      let answer = await connection.exchange(request.frames)
       for (;;) {
         frames = frames.slice(countBeforeError(answer, '123nTCsI') + 1)
         if (frames.every(({ type }) => type === 'S')) return [...before, ...answer]
         before.push(...answer.slice(0, -1))
-        answer = await talk.exchange(frames)
+        answer = await connection.exchange(frames)
       }
     },
   ),
-  'date-told-as-timestamp': ofColumns(
+  'date-told-as-timestamp': columnMutant(
     'Describe tells a DATE column as a timestamp',
     (column, isDescribed) =>
       isDescribed && column.oid === OID.date ? { ...column, oid: OID.timestamp, size: 8 } : column,
   ),
-  'cancel-hits-next-statement': ofRequests(
+  'cancel-hits-next-statement': requestMutant(
     'a cancel of an idle session fails its next statement',
-    () => () => async (asked, talk) => {
-      if (asked.statements.length === 0 || !talk.wasCancelledIdle())
-        return talk.exchange(asked.frames)
+    () => () => async (request, connection) => {
+      if (request.statements.length === 0 || !connection.wasCancelledIdle())
+        return connection.exchange(request.frames)
       // Cause a real error in the client's transaction, as a canceled statement would.
-      const answer = await talk.ask("SELECT CAST('x' AS INTEGER)")
+      const answer = await connection.ask("SELECT CAST('x' AS INTEGER)")
       const cancelled = { sqlstate: '57014', message: 'canceling statement due to user request' }
       return answer.flatMap((one) => {
         if (one.type === 'Z') return [one]
@@ -105,7 +108,7 @@ export const MESSAGES = {
       })
     },
   ),
-  'utf16-length': ofAnswers(
+  'utf16-length': responseMutant(
     'the length of a text cell counts UTF-16 units and not bytes',
     (answer) => {
       let columns: readonly DescribedColumn[] = []
@@ -118,23 +121,26 @@ export const MESSAGES = {
       })
     },
   ),
-  'precision-not-described': ofColumns(
+  'precision-not-described': columnMutant(
     'Describe tells a DECIMAL column without its precision',
     (column, isDescribed) => (isDescribed ? { ...column, modifier: -1 } : column),
   ),
-  'modifier-zero': ofColumns(
+  'modifier-zero': columnMutant(
     'the type modifier of a column without one is 0, and not -1',
     (column) => ({ ...column, modifier: column.modifier === -1 ? 0 : column.modifier }),
   ),
-  'names-cut': ofColumns('the name of a column ends after 63 bytes', (column) => ({
+  'names-cut': columnMutant('the name of a column ends after 63 bytes', (column) => ({
     ...column,
     name: Buffer.from(column.name).toString('utf8', 0, NAME_BYTES_MAX),
   })),
-  'names-in-small-letters': ofColumns('the names of columns come in small letters', (column) => ({
-    ...column,
-    name: column.name.toLowerCase(),
-  })),
-  'backslash-n-as-null': ofResults(String.raw`the text \N is sent as NULL`, (result) =>
+  'names-in-small-letters': columnMutant(
+    'the names of columns come in small letters',
+    (column) => ({
+      ...column,
+      name: column.name.toLowerCase(),
+    }),
+  ),
+  'backslash-n-as-null': resultMutant(String.raw`the text \N is sent as NULL`, (result) =>
     withCells(result, (cell) => (cell.toString() === String.raw`\N` ? null : cell)),
   ),
   'binary-unasked': {
@@ -143,33 +149,33 @@ export const MESSAGES = {
   },
   'binary-told-as-text': {
     summary: 'results come in binary, and their description says text',
-    fault: () => () => async (asked, talk) =>
-      (await inBinary(asked, talk)).map((one) =>
+    fault: () => () => async (request, connection) =>
+      (await inBinary(request, connection)).map((one) =>
         one.type === 'T'
           ? rowDescription(columnsOf(one).map((column) => ({ ...column, format: 0 })))
           : one,
       ),
   },
-  'cancelled-as-complete': ofRequests(
+  'cancelled-as-complete': requestMutant(
     'a cancelled query ends as if it were complete, with the rows that it has so far',
-    () => () => async (asked, talk) => {
-      const answer = await talk.exchange(asked.frames)
+    () => () => async (request, connection) => {
+      const answer = await connection.exchange(request.frames)
       const end = answer.findIndex((one) => sqlstateOf(one) === '57014')
       if (end < 0) return answer
       const rows = answer.filter(({ type }) => type === 'D').length
       if (answer.some(({ type }) => type === 'T'))
         return answer.with(end, completed(`SELECT ${rows}`))
       // Some servers describe a result only once it is ready.
-      const empty = await talk.ask(
-        `SELECT * FROM (${asked.statements[0]?.sql}) AS cancelled LIMIT 0`,
+      const empty = await connection.ask(
+        `SELECT * FROM (${request.statements[0]?.sql}) AS cancelled LIMIT 0`,
       )
       return empty.some(({ type }) => type === 'T') ? empty : answer
     },
   ),
-  'one-sqlstate': ofErrors('every error has the SQLSTATE P0001', (error) =>
+  'one-sqlstate': errorMutant('every error has the SQLSTATE P0001', (error) =>
     errorWith(error, { sqlstate: 'P0001' }),
   ),
-  'errors-as-not-supported': ofErrors(
+  'errors-as-not-supported': errorMutant(
     'every error has the SQLSTATE 0A000, which stands for a missing feature',
     (error) => errorWith(error, { sqlstate: '0A000' }),
   ),
@@ -190,19 +196,19 @@ function countBeforeError(answer: readonly WireMessage[], types: string): number
   return end < 0 ? Infinity : answer.slice(0, end).filter(({ type }) => types.includes(type)).length
 }
 
-export function ofErrors(
+export function errorMutant(
   summary: string,
   change: (error: WireMessage, sqlstate: string) => WireMessage,
 ): ProxyMutant {
-  return ofAnswers(summary, (answer) =>
+  return responseMutant(summary, (answer) =>
     answer.map((one) => (isError(one) ? change(one, sqlstateOf(one) ?? '') : one)),
   )
 }
 
 /** Requests binary results from the server whenever the client asks for text. */
-const inBinary: Interceptor = (asked, talk) =>
-  talk.exchange(
-    asked.frames.map((one) => {
+const inBinary: Interceptor = (request, connection) =>
+  connection.exchange(
+    request.frames.map((one) => {
       const message = readFrontendMessage(one)
       if (message.kind !== 'bind' || message.resultFormats.includes(1)) return one
       return bindWith({ ...message, resultFormats: [1] })

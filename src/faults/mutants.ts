@@ -12,7 +12,7 @@ import { PREPARED } from './prepared.js'
 import type { Fault, ProxyMutant } from './proxy/fault.js'
 import { QUERIES } from './queries.js'
 import { RECOVERY, REPLICATION } from './replication.js'
-import { AT_TIMES, CHOSEN_ROWS, LARGE_ANSWERS } from './results.js'
+import { CHOSEN_ROWS, INTERMITTENT, LARGE_ANSWERS } from './results.js'
 import { SESSIONS } from './sessions.js'
 import { STORAGE } from './storage.js'
 import { VALUES } from './values.js'
@@ -32,7 +32,7 @@ const AREAS = {
   isolation: ISOLATION,
   catalog: { ...COMMITS, ...CATALOGS },
   endpoint: ENDPOINTS,
-  intermittent: AT_TIMES,
+  intermittent: INTERMITTENT,
 }
 
 export type MutantArea = keyof typeof AREAS

@@ -11,26 +11,31 @@ import {
   type Row,
   rowDescription,
 } from '../wire/server/messages.js'
-import { ofLost } from './proxy/answers.js'
-import { type Interceptor, ofRequests, type ProxyMutant } from './proxy/fault.js'
-import { ofResults, ofResultsInTurn, type StatementResult, withRows } from './proxy/results.js'
+import { lostStatementMutant } from './proxy/fake-responses.js'
+import { type Interceptor, type ProxyMutant, requestMutant } from './proxy/fault.js'
+import {
+  resultMutant,
+  type StatementResult,
+  statefulResultMutant,
+  withRows,
+} from './proxy/results.js'
 
 export const PREPARED = {
-  'pipelined-execute-lost': ofRequests(
+  'pipelined-execute-lost': requestMutant(
     'of several statements before one Sync only the first is executed',
-    () => () => (asked, talk) => {
+    () => () => (asked, connection) => {
       const executed = asked.frames.findIndex(({ type }) => type === 'E')
       const again = asked.frames.findIndex(({ type }, at) => type === 'B' && at > executed)
       const isLost = ({ type }: WireMessage, at: number) =>
         type === 'E' && executed >= 0 && again >= 0 && at > again
-      return talk.exchange(asked.frames.filter((one, at) => !isLost(one, at)))
+      return connection.exchange(asked.frames.filter((one, at) => !isLost(one, at)))
     },
   ),
-  'portal-page-complete': ofResults(
+  'portal-page-complete': resultMutant(
     'a portal ends with its first page, and says that it is complete',
     (result) => ({ ...result, tag: result.tag ?? `SELECT ${result.rows.length}` }),
   ),
-  'portal-page-repeats': ofResultsInTurn(
+  'portal-page-repeats': statefulResultMutant(
     'the second page of a portal begins with the last row of the first',
     () => () => {
       const held = new WeakMap<object, Row>()
@@ -46,20 +51,20 @@ export const PREPARED = {
       }
     },
   ),
-  'describe-executes': ofRequests(
+  'describe-executes': requestMutant(
     'Describe of a statement with RETURNING executes it',
-    () => () => async (asked, talk) => {
+    () => () => async (asked, connection) => {
       for (const what of asked.described) {
         const { sql = '' } = what && 'statement' in what ? what.statement : (what ?? {})
         const isChange = /^\s*(?:insert|update|delete|merge)\b[\s\S]*\breturning\b/i.test(sql)
-        if (isChange) await talk.ask(sql.replace(/\$\d+/g, 'NULL'))
+        if (isChange) await connection.ask(sql.replace(/\$\d+/g, 'NULL'))
       }
-      return talk.exchange(asked.frames)
+      return connection.exchange(asked.frames)
     },
   ),
   'described-unasked': {
     summary: 'Execute also gives a description of the rows, which drivers ask for only at first',
-    fault: () => () => (asked, talk) => {
+    fault: () => () => (asked, connection) => {
       const isAsked = asked.frames.some(({ type }) => type === 'D')
       const frames = asked.frames.flatMap((one) => {
         const message = readFrontendMessage(one)
@@ -69,18 +74,18 @@ export const PREPARED = {
         )
         return [describe, one]
       })
-      return talk.exchange(frames)
+      return connection.exchange(frames)
     },
   },
-  'stale-plan-after-ddl': ofRequests(
+  'stale-plan-after-ddl': requestMutant(
     'a prepared statement goes without the columns that its table has got since',
     () => columnsAsPrepared,
   ),
-  'prepared-names-leak': ofRequests(
+  'prepared-names-leak': requestMutant(
     'sessions of one node overwrite the named statements of each other',
     sharedNames,
   ),
-  'prepared-keeps-first-answer': ofResultsInTurn(
+  'prepared-keeps-first-answer': statefulResultMutant(
     'a named statement that is executed again gives its first answer',
     () => () => {
       const answers = new WeakMap<object, Map<string, StatementResult>>()
@@ -97,29 +102,33 @@ export const PREPARED = {
       }
     },
   ),
-  'explain-executes': ofRequests(
+  'explain-executes': requestMutant(
     'EXPLAIN of a change makes it',
-    () => () => async (asked, talk) => {
+    () => () => async (asked, connection) => {
       for (const { sql } of asked.statements) {
         const [, change] =
           /^\s*explain\s+((?:insert|update|delete|merge)\b[\s\S]*)$/i.exec(sql) ?? []
-        if (change !== undefined) await talk.ask(change)
+        if (change !== undefined) await connection.ask(change)
       }
-      return talk.exchange(asked.frames)
+      return connection.exchange(asked.frames)
     },
   ),
-  'deallocate-ignored': ofLost(
+  'deallocate-ignored': lostStatementMutant(
     'DEALLOCATE is acknowledged, and the statement can still be executed',
     (sql) => statementKind(sql) === 'DEALLOCATE',
   ),
-  'variables-lost': ofLost(
+  'variables-lost': lostStatementMutant(
     'SET VARIABLE is acknowledged, and the variable stays as it was',
     (sql) => /^\s*set\s+variable\b/i.test(sql),
   ),
-  'parameters-trimmed': ofParameters('parameters lose the spaces around them', (bytes, format) =>
-    format === 0 ? Buffer.from(bytes.toString('latin1').replace(/^ +| +$/g, ''), 'latin1') : bytes,
+  'parameters-trimmed': parameterMutant(
+    'parameters lose the spaces around them',
+    (bytes, format) =>
+      format === 0
+        ? Buffer.from(bytes.toString('latin1').replace(/^ +| +$/g, ''), 'latin1')
+        : bytes,
   ),
-  'int8-parameter-reversed': ofParameters(
+  'int8-parameter-reversed': parameterMutant(
     'a binary int8 parameter is read from its last byte to its first',
     (bytes, format, oid) =>
       format === 1 && oid === OID.int8 ? Buffer.from(bytes).reverse() : bytes,
@@ -127,7 +136,7 @@ export const PREPARED = {
 } satisfies Readonly<Record<string, ProxyMutant>>
 
 /** Defines a mutant that changes bound parameters. `oid` is the type that the client declared, or 0. */
-function ofParameters(
+function parameterMutant(
   summary: string,
   change: (bytes: Buffer, format: number, oid: number) => Buffer,
 ): ProxyMutant {
@@ -144,7 +153,8 @@ function ofParameters(
       })
       return bindWith({ ...message, parameters })
     }
-    const intercept: Interceptor = (asked, talk) => talk.exchange(asked.frames.map(changed))
+    const intercept: Interceptor = (asked, connection) =>
+      connection.exchange(asked.frames.map(changed))
     return intercept
   }
   return { summary, fault: () => fault }
@@ -153,15 +163,15 @@ function ofParameters(
 /** Truncates results to the number of columns that the named statement had when it was prepared. */
 function columnsAsPrepared(): Interceptor {
   const counts = new Map<string, number>()
-  return async (asked, talk) => {
+  return async (asked, connection) => {
     for (const one of asked.frames) {
       const message = readFrontendMessage(one)
       if (message.kind !== 'parse' || message.name === '' || message.sql.includes('$')) continue
-      const answer = await talk.ask(`SELECT * FROM (${message.sql}) LIMIT 0`)
+      const answer = await connection.ask(`SELECT * FROM (${message.sql}) LIMIT 0`)
       const columns = answer.find(({ type }) => type === 'T')
       counts.set(message.name, columns ? columnsOf(columns).length : Infinity)
     }
-    const answer = await talk.exchange(asked.frames)
+    const answer = await connection.exchange(asked.frames)
     const name = asked.statements[0]?.portal?.statement.name ?? ''
     const count = counts.get(name) ?? Infinity
     return answer.map((one) => {
@@ -179,7 +189,7 @@ function sharedNames(): () => Interceptor {
   const last = new Map<string, WireMessage>()
   return () => {
     const prepared = new Map<string, WireMessage>()
-    return async (asked, talk) => {
+    return async (asked, connection) => {
       for (const one of asked.frames) {
         const message = readFrontendMessage(one)
         if (message.kind === 'parse' && message.name !== '') {
@@ -191,10 +201,10 @@ function sharedNames(): () => Interceptor {
         const other = last.get(name)
         if (!other || other === prepared.get(name)) continue
         const close = frame('C', (writer) => writer.uint8('S'.charCodeAt(0)).cstring(name))
-        await talk.exchange([close, other, frame('S')])
+        await connection.exchange([close, other, frame('S')])
         prepared.set(name, other)
       }
-      return talk.exchange(asked.frames)
+      return connection.exchange(asked.frames)
     }
   }
 }

@@ -1,5 +1,5 @@
 import type { ProxyMutant } from './proxy/fault.js'
-import { BRACKETS, ofStatements, replacing, rewriting, upTo } from './proxy/rewriting.js'
+import { BRACKETS, replacing, rewriteMutant, rewriting, upTo } from './proxy/rewriting.js'
 
 /** Matches the rest of a clause, up to the query's next clause. */
 const CLAUSE = upTo('GROUP|HAVING|WINDOW|QUALIFY|ORDER|LIMIT|OFFSET|FETCH|UNION|EXCEPT|INTERSECT')
@@ -11,7 +11,7 @@ const keepingDuplicates = replacing('SELECT DISTINCT\\b(?! ON)', 'SELECT')
  * rewrite is wrong for the original.
  */
 export const QUERIES = {
-  'nulls-order-swapped': ofStatements(
+  'nulls-order-swapped': rewriteMutant(
     'ORDER BY puts NULLs at the other end',
     replacing(`ORDER BY(${upTo('LIMIT|OFFSET|FETCH|FOR|ROWS|RANGE|GROUPS')})`, (_, keys) => {
       const withPlace = keys.replace(new RegExp(`(?:[^(),]|${BRACKETS})+`, 'g'), (key) =>
@@ -20,133 +20,133 @@ export const QUERIES = {
       return `ORDER BY${withPlace}`
     }),
   ),
-  'not-keeps-unknown': ofStatements(
+  'not-keeps-unknown': rewriteMutant(
     'a filter with NOT keeps the rows for which its condition is NULL',
     replacing(`NOT\\s*(${BRACKETS})`, 'NOT coalesce($1, false)'),
   ),
-  'left-join-loses-rows': ofStatements(
+  'left-join-loses-rows': rewriteMutant(
     'a LEFT JOIN loses the rows without a match',
     replacing('LEFT (?:OUTER )?JOIN', 'INNER JOIN'),
   ),
-  'full-join-loses-rows': ofStatements(
+  'full-join-loses-rows': rewriteMutant(
     'a FULL JOIN loses the rows of its right side without a match',
     replacing('FULL (?:OUTER )?JOIN', 'LEFT JOIN'),
   ),
-  'semi-join-repeats-rows': ofStatements(
+  'semi-join-repeats-rows': rewriteMutant(
     'a SEMI JOIN gives a row for each of its matches',
     replacing('SEMI JOIN', 'INNER JOIN'),
   ),
-  'union-keeps-duplicates': ofStatements(
+  'union-keeps-duplicates': rewriteMutant(
     'UNION keeps duplicates',
     replacing('UNION\\b(?! ALL| BY|\\()', 'UNION ALL'),
   ),
-  'except-keeps-duplicates': ofStatements(
+  'except-keeps-duplicates': rewriteMutant(
     'EXCEPT removes one row for each row of its right side, and keeps duplicates',
     replacing('EXCEPT\\b(?! ALL|\\s*\\()', 'EXCEPT ALL'),
   ),
-  'distinct-keeps-duplicates': ofStatements('SELECT DISTINCT keeps duplicates', keepingDuplicates),
-  'distinct-ignored-in-aggregate': ofStatements(
+  'distinct-keeps-duplicates': rewriteMutant('SELECT DISTINCT keeps duplicates', keepingDuplicates),
+  'distinct-ignored-in-aggregate': rewriteMutant(
     'an aggregate with DISTINCT counts equal values more than once',
     replacing('\\(DISTINCT\\b', '('),
   ),
-  'like-ignores-case': ofStatements(
+  'like-ignores-case': rewriteMutant(
     'LIKE does not tell upper case from lower case',
     replacing('LIKE\\b', 'ILIKE'),
   ),
-  'like-ignores-escape': ofStatements(
+  'like-ignores-escape': rewriteMutant(
     'LIKE has no escape character',
     replacing("ESCAPE '\\d+'", ''),
   ),
-  'distinct-from-as-unequal': ofStatements(
+  'distinct-from-as-unequal': rewriteMutant(
     'IS DISTINCT FROM gives NULL for a NULL',
     replacing('IS (NOT )?DISTINCT FROM', (_, not) => (not ? '=' : '<>')),
   ),
-  'frame-one-row-longer': ofStatements(
+  'frame-one-row-longer': rewriteMutant(
     'a window frame begins one row too early',
     replacing('(\\d+)(?= PRECEDING)', (rows) => `${Number(rows) + 1}`),
   ),
-  'frame-without-following': ofStatements(
+  'frame-without-following': rewriteMutant(
     'a window frame ends at its row, and not behind it',
     replacing('\\d+(?= FOLLOWING)', '0'),
   ),
-  'ignore-nulls-ignored': ofStatements(
+  'ignore-nulls-ignored': rewriteMutant(
     'a window function with IGNORE NULLS gives NULLs, too',
     replacing('IGNORE NULLS', ''),
   ),
-  'star-keeps-excluded': ofStatements(
+  'star-keeps-excluded': rewriteMutant(
     '* EXCLUDE leaves no column out',
     replacing(`EXCLUDE\\s*${BRACKETS}`, ''),
   ),
-  'star-replaces-nothing': ofStatements(
+  'star-replaces-nothing': rewriteMutant(
     '* REPLACE gives the columns as they are',
     replacing(`REPLACE\\s*${BRACKETS}(?=\\s*FROM)`, ''),
   ),
-  'aggregate-filter-ignored': ofStatements(
+  'aggregate-filter-ignored': rewriteMutant(
     'an aggregate ignores its FILTER',
     replacing(`FILTER\\s*${BRACKETS}`, ''),
   ),
-  'having-ignored': ofStatements('HAVING keeps every group', replacing(`HAVING${CLAUSE}`, '')),
-  'qualify-ignored': ofStatements('QUALIFY keeps every row', replacing(`QUALIFY${CLAUSE}`, '')),
-  'rollup-as-cube': ofStatements(
+  'having-ignored': rewriteMutant('HAVING keeps every group', replacing(`HAVING${CLAUSE}`, '')),
+  'qualify-ignored': rewriteMutant('QUALIFY keeps every row', replacing(`QUALIFY${CLAUSE}`, '')),
+  'rollup-as-cube': rewriteMutant(
     'ROLLUP gives the groups of a CUBE',
     replacing('ROLLUP\\b', 'CUBE'),
   ),
-  'offset-one-too-many': ofStatements(
+  'offset-one-too-many': rewriteMutant(
     'OFFSET leaves out one row more',
     replacing('OFFSET (\\d+)', (_, rows) => `OFFSET ${Number(rows) + 1}`),
   ),
-  'nulls-last-ignored': ofStatements(
+  'nulls-last-ignored': rewriteMutant(
     'ORDER BY ... NULLS LAST puts NULLs first',
     replacing('NULLS LAST', 'NULLS FIRST'),
   ),
-  'right-join-loses-rows': ofStatements(
+  'right-join-loses-rows': rewriteMutant(
     'a RIGHT JOIN loses the rows without a match',
     replacing('RIGHT (?:OUTER )?JOIN', 'INNER JOIN'),
   ),
-  'union-all-loses-duplicates': ofStatements(
+  'union-all-loses-duplicates': rewriteMutant(
     'UNION ALL removes duplicates',
     replacing('UNION ALL\\b(?! BY)', 'UNION'),
   ),
-  'descending-ignored': ofStatements(
+  'descending-ignored': rewriteMutant(
     'ORDER BY ... DESC sorts in ascending order',
     replacing('DESC\\b', 'ASC'),
   ),
-  'partition-ignored': ofStatements(
+  'partition-ignored': rewriteMutant(
     'a window function sees the rows of all partitions',
     replacing(`PARTITION BY${upTo('ORDER|ROWS|RANGE|GROUPS')}`, ''),
   ),
-  'greater-includes-equal': ofStatements(
+  'greater-includes-equal': rewriteMutant(
     'a > b is true for equal values',
     replacing('(?<![-=<>])>(?![=>])', '>='),
   ),
-  'null-test-as-comparison': ofStatements('IS NULL gives NULL for a NULL', (sql) =>
+  'null-test-as-comparison': rewriteMutant('IS NULL gives NULL for a NULL', (sql) =>
     /^\s*COMMENT\b/i.test(sql) ? sql : replacing('IS NULL', '= NULL')(sql),
   ),
-  'integer-division-keeps-fraction': ofStatements(
+  'integer-division-keeps-fraction': rewriteMutant(
     'the operator // divides without rounding',
     replacing('//', '/'),
   ),
-  'similar-to-as-like': ofStatements(
+  'similar-to-as-like': rewriteMutant(
     'SIMILAR TO reads its pattern as LIKE does',
     replacing('SIMILAR TO', 'LIKE'),
   ),
-  'limit-one-too-few': ofStatements(
+  'limit-one-too-few': rewriteMutant(
     'LIMIT gives one row less',
     replacing('LIMIT ([1-9]\\d*)', (_, rows) => `LIMIT ${Number(rows) - 1}`),
   ),
-  'count-includes-null': ofStatements(
+  'count-includes-null': rewriteMutant(
     'count(a) counts the rows whose a is NULL',
     replacing(`count(?!\\s*\\(\\s*(?:[*)]|DISTINCT\\b))\\s*${BRACKETS}`, 'count(*)'),
   ),
-  'exists-is-true': ofStatements(
+  'exists-is-true': rewriteMutant(
     'EXISTS is true for a subquery without rows',
     replacing(`EXISTS\\s*${BRACKETS}`, 'true'),
   ),
-  'filter-includes-equal': ofStatements(
+  'filter-includes-equal': rewriteMutant(
     'a < b is true for equal values in WHERE, and nowhere else',
     replacing(`WHERE${CLAUSE}`, (clause) => clause.replace(/(?<!<)<(?![=>@<-])/g, '<=')),
   ),
-  'constant-includes-equal': ofStatements(
+  'constant-includes-equal': rewriteMutant(
     'a > b is true for equal values where b is a constant',
     replacing("(?<![-=<>])>(?=\\s*\\(?\\s*['\\d])", '>='),
   ),

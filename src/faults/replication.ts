@@ -1,4 +1,4 @@
-import { ofCluster, ofFollower } from './cluster-fault.js'
+import { clusterMutant, followerMutant } from './cluster-fault.js'
 import { CHANGES_ROWS } from './shapes.js'
 
 /**
@@ -6,15 +6,18 @@ import { CHANGES_ROWS } from './shapes.js'
  * of a workload.
  */
 export const REPLICATION = {
-  'entry-skipped': ofFollower('one follower skips an entry of the log now and then', {
+  'entry-skipped': followerMutant('one follower skips an entry of the log now and then', {
     ...{ statements: CHANGES_ROWS, every: 17, times: 0 },
   }),
-  'entry-applied-twice': ofFollower('a follower applies an entry of the log twice now and then', {
-    statements: /^\s*(?:insert|update)\b/i,
-    every: 11,
-    times: 2,
-  }),
-  'stale-own-read': ofCluster(
+  'entry-applied-twice': followerMutant(
+    'a follower applies an entry of the log twice now and then',
+    {
+      statements: /^\s*(?:insert|update)\b/i,
+      every: 11,
+      times: 2,
+    },
+  ),
+  'stale-own-read': clusterMutant(
     "a follower answers a read without waiting for the session's own write",
     { kind: 'reads-early', node: 'follower' },
   ),
@@ -22,45 +25,48 @@ export const REPLICATION = {
 
 /** Mutants that only take effect after a node has failed. */
 export const RECOVERY = {
-  'writes-lost-with-leader': ofCluster(
+  'writes-lost-with-leader': clusterMutant(
     'a write is acknowledged before the followers have it, and lost when the leader is killed',
     { kind: 'ends', writes: 'lost' },
   ),
-  'last-writes-repeated': ofCluster(
+  'last-writes-repeated': clusterMutant(
     'when a node is killed, the last UPDATEs of its clients are done again',
     { kind: 'ends', writes: 'repeated' },
   ),
-  'restart-loses-changes': ofCluster('a node that starts again lacks the last changes of the log', {
-    ...{ kind: 'starts', where: 'anywhere', statements: CHANGES_ROWS, last: 200, times: 0 },
-  }),
-  'restart-repeats-changes': ofCluster(
+  'restart-loses-changes': clusterMutant(
+    'a node that starts again lacks the last changes of the log',
+    {
+      ...{ kind: 'starts', where: 'anywhere', statements: CHANGES_ROWS, last: 200, times: 0 },
+    },
+  ),
+  'restart-repeats-changes': clusterMutant(
     'a node that starts again executes the last changes of the log twice',
     { kind: 'starts', where: 'anywhere', statements: CHANGES_ROWS, last: 200, times: 2 },
   ),
-  'restart-keeps-rolled-back': ofCluster(
+  'restart-keeps-rolled-back': clusterMutant(
     'a node that starts again keeps a part of the transactions that were rolled back',
     { kind: 'starts', where: 'anywhere', statements: /^\s*begin\b/i, last: 50, times: 0 },
   ),
-  'rebuilt-node-incomplete': ofCluster(
+  'rebuilt-node-incomplete': clusterMutant(
     'a node whose files were deleted is rebuilt without the last changes',
     { kind: 'starts', where: 'wiped', statements: CHANGES_ROWS, last: 50, times: 0 },
   ),
-  'log-end-lost': ofCluster('after a majority of the nodes was down, the log lacks its end', {
+  'log-end-lost': clusterMutant('after a majority of the nodes was down, the log lacks its end', {
     ...{ kind: 'starts', where: 'no-majority', statements: CHANGES_ROWS, last: 50, times: 0 },
   }),
-  'next-leader-reads-early': ofCluster(
+  'next-leader-reads-early': clusterMutant(
     'after a change of leader, the new one answers a read before it has every acknowledged write',
     { kind: 'reads-early', node: 'next-leader' },
   ),
-  'next-leader-skips-entry': ofCluster(
+  'next-leader-skips-entry': clusterMutant(
     'after a change of leader, the new one skips an entry of the log now and then',
     { kind: 'executes', node: 'next-leader', statements: CHANGES_ROWS, every: 5, times: 0 },
   ),
-  'returned-node-reads-early': ofCluster(
+  'returned-node-reads-early': clusterMutant(
     'a node that was paused or down answers a read before it has every acknowledged write',
     { kind: 'reads-early', node: 'returned' },
   ),
-  'returned-node-skips-entry': ofCluster(
+  'returned-node-skips-entry': clusterMutant(
     'a node that was paused or down skips some of what the others write',
     { kind: 'executes', node: 'returned', statements: CHANGES_ROWS, every: 5, times: 0 },
   ),

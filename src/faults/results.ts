@@ -1,18 +1,23 @@
 import { type PgKind, pgTypeOf } from '../types/sql-types.js'
 import type { Cell, Row } from '../wire/server/messages.js'
 import type { ProxyMutant } from './proxy/fault.js'
-import { ofResults, ofResultsInTurn, type StatementResult, withRows } from './proxy/results.js'
-import { ofValues } from './values.js'
+import {
+  resultMutant,
+  type StatementResult,
+  statefulResultMutant,
+  withRows,
+} from './proxy/results.js'
+import { valueMutant } from './values.js'
 
 /** Mutants that pick the wrong row among duplicates, ties or group members. */
 export const CHOSEN_ROWS = {
-  'duplicate-row-lost': ofResults('one of two equal rows of a result is lost', (result) => {
+  'duplicate-row-lost': resultMutant('one of two equal rows of a result is lost', (result) => {
     const texts = result.rows.map((row) => JSON.stringify(row))
     const lost = texts.findIndex((text, at) => text === texts[at - 1])
     return lost < 0 ? result : withRows(result, result.rows.toSpliced(lost, 1))
   }),
   // Simulates a sort that keeps only its key. Applies only to queries that sort by their first column alone.
-  'limit-row-from-another-tie': ofResults(
+  'limit-row-from-another-tie': resultMutant(
     'behind the sort key, the last row of a LIMIT has the columns of its first row',
     (result) => {
       const { sql, columns, rows } = result
@@ -22,7 +27,7 @@ export const CHOSEN_ROWS = {
       return { ...result, rows: rows.with(-1, [last[0] ?? null, ...first.slice(1)]) }
     },
   ),
-  'any-value-of-another-group': ofResults(
+  'any-value-of-another-group': resultMutant(
     'any_value() returns a value of the next group',
     (result) => {
       const { sql, columns = [], rows } = result
@@ -45,14 +50,14 @@ export const LARGE_ANSWERS = {
 /** Simulates a full buffer: later rows are lost, and the tag counts only the rows sent. */
 function answerCutAt(rowsMax: number, shown: string): ProxyMutant {
   const summary = `an answer ends after ${shown} rows, and says that it is complete`
-  return ofResults(summary, (result) =>
+  return resultMutant(summary, (result) =>
     result.rows.length > rowsMax ? withRows(result, result.rows.slice(0, rowsMax)) : result,
   )
 }
 
 /** Simulates a full buffer: a text cell is truncated at the last whole character that fits. */
 function cellCutAt(bytesMax: number, shown: string): ProxyMutant {
-  return ofValues(`a text cell ends after ${shown} bytes`, ['text'], {
+  return valueMutant(`a text cell ends after ${shown} bytes`, ['text'], {
     text: (text) => {
       const bytes = Buffer.from(text)
       let end = Math.min(bytesMax, bytes.length)
@@ -67,8 +72,8 @@ const WHOLE_NUMBERS: ReadonlySet<PgKind | undefined> = new Set(['int2', 'int4', 
 const WRONG_EVERY = 50
 
 /** Mutants with intermittently wrong results, like those of stale caches and races. */
-export const AT_TIMES = {
-  'value-wrong-at-times': atTimes(
+export const INTERMITTENT = {
+  'value-wrong-at-times': intermittentMutant(
     'one answer in fifty has a number with another last digit',
     () =>
       ({ columns = [], rows, ...rest }) => {
@@ -83,16 +88,16 @@ export const AT_TIMES = {
         return { ...rest, columns, rows: rows.with(row, (rows[row] as Row).with(at, wrong)) }
       },
   ),
-  'row-lost-at-times': atTimes(
+  'row-lost-at-times': intermittentMutant(
     'one answer in fifty lacks its last row',
     () => (right) =>
       right.rows.length === 0 ? undefined : withRows(right, right.rows.slice(0, -1)),
   ),
-  'stale-at-times': atTimes(
+  'stale-at-times': intermittentMutant(
     'one new answer in fifty is still the one that the same text got before',
     staleAnswers,
   ),
-  'tag-wrong-at-times': atTimes(
+  'tag-wrong-at-times': intermittentMutant(
     'one answer in fifty has the command tag of another kind of statement',
     () => (right) => {
       const tag = right.tag?.replace(/^(INSERT 0|UPDATE|SELECT|DELETE)(?= )/, (verb) =>
@@ -110,18 +115,18 @@ type WrongAnswer = (right: StatementResult) => StatementResult | undefined
  * Catalog queries stay correct. goldeneye uses them to decide what to create and drop, and must not
  * touch anything else.
  */
-const ABOUT_NAMES = /\b(?:duckdb_|pg_|information_schema|current_|pragma_|version\b)/i
+const CATALOG_QUERY = /\b(?:duckdb_|pg_|information_schema|current_|pragma_|version\b)/i
 
 /**
  * Picks the wrong results pseudo-randomly. With a counter, a reduced case would seem to need every
  * statement that advances it.
  */
-function atTimes(summary: string, fault: () => WrongAnswer): ProxyMutant {
-  return ofResultsInTurn(summary, () => {
+function intermittentMutant(summary: string, fault: () => WrongAnswer): ProxyMutant {
+  return statefulResultMutant(summary, () => {
     const wrong = fault()
     let random = 1
     return () => (right) => {
-      const answer = ABOUT_NAMES.test(right.sql) ? undefined : wrong(right)
+      const answer = CATALOG_QUERY.test(right.sql) ? undefined : wrong(right)
       if (!answer) return right
       random = (random * 48_271) % 2_147_483_647 // Park-Miller generator, so that runs are repeatable.
       return random % WRONG_EVERY === 0 ? answer : right
@@ -138,10 +143,10 @@ function staleAnswers(): WrongAnswer {
   return (right) => {
     const { sql, columns, rows, portal, tag } = right
     if (!columns || tag === undefined || rows.length > ROWS_MAX) return undefined
-    const asked = JSON.stringify([sql, portal?.parameters, columns])
-    const before = answers.get(asked)
-    answers.delete(asked)
-    answers.set(asked, right)
+    const cacheKey = JSON.stringify([sql, portal?.parameters, columns])
+    const before = answers.get(cacheKey)
+    answers.delete(cacheKey)
+    answers.set(cacheKey, right)
     const [oldest] = answers.keys()
     if (answers.size > ANSWERS_MAX) answers.delete(oldest as string)
     const isOther = before && JSON.stringify(before.rows) !== JSON.stringify(rows)

@@ -3,44 +3,44 @@ import { devNull } from 'node:os'
 import { setTimeout as pause } from 'node:timers/promises'
 import { statementKind } from '../sql/statement-kind.js'
 import { ready } from '../wire/server/messages.js'
-import { type ClusterMutant, ofFollower } from './cluster-fault.js'
-import { ofLost, successOf } from './proxy/answers.js'
-import { type Interceptor, ofRequests, type ProxyMutant, pass } from './proxy/fault.js'
+import { type ClusterMutant, followerMutant } from './cluster-fault.js'
+import { fakeSuccess, lostStatementMutant } from './proxy/fake-responses.js'
+import { type Interceptor, type ProxyMutant, pass, requestMutant } from './proxy/fault.js'
 import type { ClientRequest } from './proxy/requests.js'
 
 const LOCK_MS = 2_000
-const LOOK_MS = 5
+const POLL_MS = 5
 const MEMORY_BYTES = 4 * 2 ** 20
 
 const MAKES = /^(?:ATTACH|CREATE SCHEMA)$/
 const DROPS = /^(?:DETACH|DROP SCHEMA)$/
 
 /** Memory leaked for disconnected clients. */
-const kept: Buffer[] = []
+const leaked: Buffer[] = []
 
 /** Mutants that only take effect with many concurrent sessions. */
 export const SESSIONS = {
   // Every third request, because a session checks its default schema a few statements after setting it.
-  'place-leaks': ofPlaces(
+  'place-leaks': searchPathLeakMutant(
     "USE or SET search_path in one session now and then moves another session's, too",
     (count) => count % 3 === 0,
   ),
-  'place-survives': ofPlaces(
+  'place-survives': searchPathLeakMutant(
     'a new session begins with the search path or default database of an earlier one',
     (count) => count === 1,
   ),
-  'place-survives-discard': ofLost(
+  'place-survives-discard': lostStatementMutant(
     'DISCARD ALL keeps the search path, the default database and the settings of a session',
     (sql) => statementKind(sql) === 'DISCARD',
   ),
-  'attach-polls-lock': ofRequests(
+  'attach-polls-lock': requestMutant(
     'an ATTACH or CREATE SCHEMA that meets another one looks again after two seconds',
     () => {
       const running = new Running()
-      return () => async (asked, talk) => {
-        if (!has(asked, MAKES)) return pass(asked, talk)
+      return () => async (request, connection) => {
+        if (!has(request, MAKES)) return pass(request, connection)
         while (running.count > 0) await pause(LOCK_MS)
-        return running.during(() => pass(asked, talk))
+        return running.during(() => pass(request, connection))
       }
     },
   ),
@@ -49,27 +49,27 @@ export const SESSIONS = {
     fault: () => {
       const running = new Running()
       return async () => {
-        while (running.count > 0) await pause(LOOK_MS)
-        return (asked, talk) => running.during(() => pass(asked, talk))
+        while (running.count > 0) await pause(POLL_MS)
+        return (request, connection) => running.during(() => pass(request, connection))
       }
     },
   },
-  'attach-lost': ofLostBeside(
+  'attach-lost': concurrentLossMutant(
     'of two ATTACH or CREATE SCHEMA at the same time one is acknowledged and lost',
     MAKES,
   ),
-  'detach-lost': ofLostBeside(
+  'detach-lost': concurrentLossMutant(
     'of two DETACH or DROP SCHEMA at the same time one is acknowledged and not done',
     DROPS,
   ),
-  'attach-lost-on-follower': ofFollower('one follower leaves out every third ATTACH', {
+  'attach-lost-on-follower': followerMutant('one follower leaves out every third ATTACH', {
     ...{ statements: /^\s*attach\b/i, every: 3, times: 0 },
   }),
   'session-stays': {
     summary: 'the session of a client that has left is not ended',
-    fault: () => () => (asked, talk) => {
-      talk.outlivesClient = true
-      return pass(asked, talk)
+    fault: () => () => (request, connection) => {
+      connection.outlivesClient = true
+      return pass(request, connection)
     },
   },
   'file-stays-open': {
@@ -82,7 +82,7 @@ export const SESSIONS = {
   'memory-stays': {
     summary: 'four megabytes of memory stay in use for each client that has left',
     fault: () => () => {
-      kept.push(Buffer.alloc(MEMORY_BYTES, 1)) // Filled, because the OS allocates pages lazily.
+      leaked.push(Buffer.alloc(MEMORY_BYTES, 1)) // Filled, because the OS allocates pages lazily.
       return pass
     },
   },
@@ -110,24 +110,25 @@ function has({ statements }: ClientRequest, kinds: RegExp): boolean {
  * Defines a mutant that replays one session's last USE or SET search_path in other sessions, before
  * the requests that `isDue` selects.
  */
-export function ofPlaces(
+export function searchPathLeakMutant(
   summary: string,
   isDue: (count: number) => boolean,
   moves = /^\s*(?:use\b|set\s+(?:search_path|schema)\b)/i,
 ): ProxyMutant {
-  return ofRequests(summary, () => {
-    let place: { readonly by: Interceptor; readonly sql: string } | undefined
+  return requestMutant(summary, () => {
+    let lastChange: { readonly by: Interceptor; readonly sql: string } | undefined
     return () => {
       let count = 0
-      const self: Interceptor = async (asked, talk) => {
+      const self: Interceptor = async (request, connection) => {
         count += 1
-        const isVictim = place && place.by !== self && talk.status === 'I' && isDue(count)
+        const isVictim =
+          lastChange && lastChange.by !== self && connection.status === 'I' && isDue(count)
         // COPY data also counts as a request, but no statement may interrupt it.
-        if (place && isVictim && !asked.frames.some(({ type }) => 'dcf'.includes(type)))
-          await talk.ask(place.sql)
-        const answer = await pass(asked, talk)
-        const sql = asked.statements.findLast((one) => moves.test(one.sql))?.sql
-        if (sql !== undefined) place = { by: self, sql }
+        if (lastChange && isVictim && !request.frames.some(({ type }) => 'dcf'.includes(type)))
+          await connection.ask(lastChange.sql)
+        const answer = await pass(request, connection)
+        const sql = request.statements.findLast((one) => moves.test(one.sql))?.sql
+        if (sql !== undefined) lastChange = { by: self, sql }
         return answer
       }
       return self
@@ -136,13 +137,13 @@ export function ofPlaces(
 }
 
 /** Defines a mutant that loses a statement of these kinds if another one is in progress. */
-function ofLostBeside(summary: string, kinds: RegExp): ProxyMutant {
-  return ofRequests(summary, () => {
+function concurrentLossMutant(summary: string, kinds: RegExp): ProxyMutant {
+  return requestMutant(summary, () => {
     const running = new Running()
-    return () => async (asked, talk) => {
-      if (!has(asked, kinds)) return pass(asked, talk)
-      if (running.count > 0) return [...successOf(asked, []), ready(talk.status)]
-      return running.during(() => pass(asked, talk))
+    return () => async (request, connection) => {
+      if (!has(request, kinds)) return pass(request, connection)
+      if (running.count > 0) return [...fakeSuccess(request, []), ready(connection.status)]
+      return running.during(() => pass(request, connection))
     }
   })
 }

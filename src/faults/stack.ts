@@ -1,5 +1,5 @@
 import { UsageError } from '../model/errors.js'
-import { unknownName } from '../model/nearest.js'
+import { unknownNameError } from '../model/nearest.js'
 import { clusterFault, MUTANTS, type MutantName } from './mutants.js'
 
 /** One mutant, or several joined by `+`. The first is closest to the client. */
@@ -29,5 +29,10 @@ export function findMutant(name: string): MutantName {
   const names = MUTANTS.map((mutant) => mutant.name)
   const found = names.find((known) => known === name)
   if (found) return found
-  throw unknownName('there is no mutant', name, names, 'npx --no-install goldeneye list mutants')
+  throw unknownNameError(
+    'there is no mutant',
+    name,
+    names,
+    'npx --no-install goldeneye list mutants',
+  )
 }

@@ -10,9 +10,9 @@ import {
   dataRow,
   isRow,
 } from '../wire/server/messages.js'
-import { ofRequests, type ProxyMutant, pass } from './proxy/fault.js'
+import { type ProxyMutant, pass, requestMutant } from './proxy/fault.js'
 import { onlyStatement } from './proxy/requests.js'
-import { ofColumns, ofResults, withCells } from './proxy/results.js'
+import { columnMutant, resultMutant, withCells } from './proxy/results.js'
 
 /** How a mutant changes a value in each format. An omitted format stays correct. */
 interface ValueChange {
@@ -25,10 +25,10 @@ const TIMESTAMPS: readonly PgKind[] = ['timestamp', 'timestamptz']
 
 /** Mutants that corrupt individual values on the wire. */
 export const VALUES = {
-  'blob-as-raw-text': ofValues('a BLOB is sent as its raw bytes in text format', ['bytea'], {
+  'blob-as-raw-text': valueMutant('a BLOB is sent as its raw bytes in text format', ['bytea'], {
     text: (text) => Buffer.from(text.slice(2), 'hex'),
   }),
-  'microseconds-dropped': ofValues(
+  'microseconds-dropped': valueMutant(
     'timestamps and times lose their microseconds on the wire',
     ['time', 'timetz', ...TIMESTAMPS],
     {
@@ -43,67 +43,71 @@ export const VALUES = {
       },
     },
   ),
-  'array-null-unquoted': ofArrays("the string 'NULL' in an array is sent without quotes", (text) =>
-    text.replace(/(?<=[{,])"(null)"(?=[,}])/gi, '$1'),
+  'array-null-unquoted': arrayMutant(
+    "the string 'NULL' in an array is sent without quotes",
+    (text) => text.replace(/(?<=[{,])"(null)"(?=[,}])/gi, '$1'),
   ),
-  'plus-inf': ofValues('the text of an infinite FLOAT or DOUBLE is +Inf or -Inf', FLOATS, {
+  'plus-inf': valueMutant('the text of an infinite FLOAT or DOUBLE is +Inf or -Inf', FLOATS, {
     text: (text) => text.replace(/^(-?)Infinity$/, (_, sign) => `${sign || '+'}Inf`),
   }),
-  'negative-zero-lost': ofValues('-0.0 is sent as 0', FLOATS, {
+  'negative-zero-lost': valueMutant('-0.0 is sent as 0', FLOATS, {
     text: (text) => (text === '-0' ? '0' : text),
     binary: (bytes) => (/^80*$/.test(bytes.toString('hex')) ? Buffer.alloc(bytes.length) : bytes),
   }),
-  'nan-as-null': ofValues('NaN is sent as NULL', FLOATS, {
+  'nan-as-null': valueMutant('NaN is sent as NULL', FLOATS, {
     text: (text) => (text === 'NaN' ? null : text),
   }),
-  'double-fifteen-digits': ofValues(
+  'double-fifteen-digits': valueMutant(
     'the text of a DOUBLE has fifteen digits and not seventeen',
     ['float8'],
     { text: (text) => (Number(text) ? String(Number(Number(text).toPrecision(15))) : text) },
   ),
-  'hugeint-as-double': ofIntegers(
+  'hugeint-as-double': integerMutant(
     'HUGEINT and UHUGEINT go through a double and lose their last digits',
     (value) => BigInt(Number(value)),
   ),
-  'ubigint-as-bigint': ofIntegers('a UBIGINT from 2^63 on is sent as a negative number', (value) =>
-    value >= 0n && value < 1n << 64n ? BigInt.asIntN(64, value) : value,
+  'ubigint-as-bigint': integerMutant(
+    'a UBIGINT from 2^63 on is sent as a negative number',
+    (value) => (value >= 0n && value < 1n << 64n ? BigInt.asIntN(64, value) : value),
   ),
-  'numeric-text-in-binary': ofValues(
+  'numeric-text-in-binary': valueMutant(
     'a numeric column in binary format holds the bytes of its text',
     ['numeric'],
     {
       binary: (bytes) => Buffer.from(numericText(bytes.toString('latin1'), 0, bytes.length) ?? ''),
     },
   ),
-  'numeric-weight-wrong': ofValues(
+  'numeric-weight-wrong': valueMutant(
     'in a binary numeric the digits behind the point count as digits before it',
     ['numeric'],
     {
       // The header starts with the number of digit groups, followed by the weight of the first group.
       binary: (bytes) =>
-        withPart(bytes, (wrong) => wrong.writeInt16BE(Math.max(bytes.readInt16BE() - 1, 0), 2)),
+        patchCopy(bytes, (wrong) => wrong.writeInt16BE(Math.max(bytes.readInt16BE() - 1, 0), 2)),
     },
   ),
-  'zero-timestamp-empty': ofValues(
+  'zero-timestamp-empty': valueMutant(
     'the text of the timestamp 0001-01-01 00:00:00 is empty',
     TIMESTAMPS,
     { text: (text) => text.replace(/^0001-01-01 00:00:00(?:\+00)?$/, '') },
   ),
   // PostgreSQL has no such type, so it is sent as text.
-  'timestamp-ns-truncated': ofValues('a TIMESTAMP_NS loses its last three digits', ['text'], {
+  'timestamp-ns-truncated': valueMutant('a TIMESTAMP_NS loses its last three digits', ['text'], {
     text: (text) => text.replace(/^(\d+-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6})\d{3}(?=$| )/, '$1'),
   }),
-  'interval-month-as-days': ofValues(
+  'interval-month-as-days': valueMutant(
     'the months of an INTERVAL are sent as 30 days each',
     ['interval'],
     { text: monthsAsDays },
   ),
-  'timetz-sign-kept': ofValues(
+  'timetz-sign-kept': valueMutant(
     'the offset of a TIMETZ has the wrong sign in binary format',
     ['timetz'],
-    { binary: (bytes) => withPart(bytes, (wrong) => wrong.writeInt32BE(-bytes.readInt32BE(8), 8)) },
+    {
+      binary: (bytes) => patchCopy(bytes, (wrong) => wrong.writeInt32BE(-bytes.readInt32BE(8), 8)),
+    },
   ),
-  'bc-year-off': ofValues(
+  'bc-year-off': valueMutant(
     'the text of a date before Christ is one year off, as there is no year 0',
     ['date', ...TIMESTAMPS],
     {
@@ -111,7 +115,7 @@ export const VALUES = {
         text.replace(/^\d+(?=-.* BC$)/, (year) => String(Number(year) - 1).padStart(4, '0')),
     },
   ),
-  'date-infinity-as-date': ofValues(
+  'date-infinity-as-date': valueMutant(
     'the text of an infinite DATE is the date that its number would be',
     ['date'],
     {
@@ -119,65 +123,67 @@ export const VALUES = {
         text.replace('-infinity', '5877642-06-24 BC').replace('infinity', '5881580-07-11'),
     },
   ),
-  'time-24-wraps': ofValues('the time 24:00:00 is sent as 00:00:00', ['time'], {
+  'time-24-wraps': valueMutant('the time 24:00:00 is sent as 00:00:00', ['time'], {
     text: (text) => text.replace('24:00:00', '00:00:00'),
   }),
-  'blob-cut-at-nul': ofValues('a BLOB ends at its first zero byte', ['bytea'], {
+  'blob-cut-at-nul': valueMutant('a BLOB ends at its first zero byte', ['bytea'], {
     text: (text) => text.replace(/^(\\x(?:..)*?)00.*$/, '$1'),
     binary: (bytes) => (bytes.includes(0) ? bytes.subarray(0, bytes.indexOf(0)) : bytes),
   }),
-  'varchar-cut-at-nul': ofValues('a VARCHAR ends at its first NUL character', ['text'], {
+  'varchar-cut-at-nul': valueMutant('a VARCHAR ends at its first NUL character', ['text'], {
     text: (text) => text.replace(/\0[\s\S]*$/, ''),
   }),
-  'empty-text-as-null': ofValues('an empty VARCHAR is sent as NULL', ['text'], {
+  'empty-text-as-null': valueMutant('an empty VARCHAR is sent as NULL', ['text'], {
     text: (text) => text || null,
   }),
-  'json-reserialised': ofValues(
+  'json-reserialised': valueMutant(
     'JSON is parsed and printed again: keys, spaces and long numbers change',
     ['json'],
     { text: (text) => JSON.stringify(JSON.parse(text)) },
   ),
-  'uuid-sign-bit': ofValues('the highest bit of a UUID is the wrong one', ['uuid'], {
+  'uuid-sign-bit': valueMutant('the highest bit of a UUID is the wrong one', ['uuid'], {
     text: (text) => (Number.parseInt(text.slice(0, 1), 16) ^ 8).toString(16) + text.slice(1),
   }),
   // The protocol does not carry the labels, so query the server for them.
-  'enum-as-ordinal': ofRequests(
+  'enum-as-ordinal': requestMutant(
     'an ENUM is sent as the number of its label',
-    () => () => async (asked, talk) => {
-      const sql = onlyStatement(asked) ?? ''
+    () => () => async (request, connection) => {
+      const sql = onlyStatement(request) ?? ''
       const isRead = statementKind(sql) === 'SELECT'
-      const columns = isRead ? (await talk.ask(`DESCRIBE ${sql}`)).filter(isRow).map(cellsOf) : []
+      const columns = isRead
+        ? (await connection.ask(`DESCRIBE ${sql}`)).filter(isRow).map(cellsOf)
+        : []
       const types = columns.map(([, type]) => parseDuckType(type?.toString() ?? 'VARCHAR'))
       const ordinal = (cell: Cell, at: number) => {
         const type = types[at]
         if (!cell || type?.id !== 'ENUM') return cell
         return Buffer.from(String(type.labels.indexOf(cell.toString())))
       }
-      const answer = await pass(asked, talk)
+      const answer = await pass(request, connection)
       return answer.map((one) => (isRow(one) ? dataRow(cellsOf(one).map(ordinal)) : one))
     },
   ),
-  'bit-zeros-lost': ofValues('the text of a BIT string lacks its leading zeros', ['varbit'], {
+  'bit-zeros-lost': valueMutant('the text of a BIT string lacks its leading zeros', ['varbit'], {
     text: (text) => text.replace(/^0+(?=.)/, ''),
   }),
-  'list-nulls-dropped': ofArrays('a LIST is sent without its NULL elements', (text) =>
+  'list-nulls-dropped': arrayMutant('a LIST is sent without its NULL elements', (text) =>
     pgArrayText((parseArrayText(text) ?? []).filter((item) => item !== null)),
   ),
-  'empty-list-as-null': ofArrays('an empty LIST is sent as NULL', (text) =>
+  'empty-list-as-null': arrayMutant('an empty LIST is sent as NULL', (text) =>
     text === '{}' ? null : text,
   ),
   // Without names, the order is all that identifies a field.
-  'struct-fields-reversed': ofValues(
+  'struct-fields-reversed': valueMutant(
     'the fields of a STRUCT come in another order than its type says',
     ['text'],
     { text: (text) => withEntries(text, /^'(?:[^'\\]|\\.|'')*': /, (all) => all.toReversed()) },
   ),
-  'map-entries-sorted': ofValues(
+  'map-entries-sorted': valueMutant(
     'the entries of a MAP are sorted by the text of their keys',
     ['text'],
     { text: (text) => withEntries(text, /^[^']*=|^'(?:[^'\\]|\\.)*'=/, (all) => all.toSorted()) },
   ),
-  'boolean-array-bit-packed': ofResults(
+  'boolean-array-bit-packed': resultMutant(
     'in binary format the elements of a BOOLEAN array are eight bits of a byte',
     (result) =>
       withCells(result, (cell, { oid, format }) => {
@@ -186,51 +192,59 @@ export const VALUES = {
       }),
   ),
   // Servers that forward DuckDB's own text format under PostgreSQL's OIDs.
-  'list-in-brackets': ofArrays(
+  'list-in-brackets': arrayMutant(
     'a LIST of scalars is sent as [1, 2], and its OID says that it is an array',
     (text) => inBrackets(parseArrayText(text) ?? []),
   ),
-  'timestamp-with-t': ofValues(
+  'timestamp-with-t': valueMutant(
     'the text of a timestamp has a T between date and time',
     TIMESTAMPS,
     { text: (text) => text.replace(/^(\d+-\d\d-\d\d) /, '$1T') },
   ),
-  'boolean-as-word': ofValues('the text of a BOOLEAN is true or false, and not t or f', ['bool'], {
-    text: (text) => (text === 't' ? 'true' : 'false'),
-  }),
-  'decimal-zeros-lost': ofValues('the text of a DECIMAL lacks the zeros at its end', ['numeric'], {
-    text: (text) => text.replace(/\.0+$|(?<=\..*)0+$/, ''),
-  }),
-  'infinity-as-inf': ofValues('the text of an infinite FLOAT or DOUBLE is inf or -inf', FLOATS, {
+  'boolean-as-word': valueMutant(
+    'the text of a BOOLEAN is true or false, and not t or f',
+    ['bool'],
+    {
+      text: (text) => (text === 't' ? 'true' : 'false'),
+    },
+  ),
+  'decimal-zeros-lost': valueMutant(
+    'the text of a DECIMAL lacks the zeros at its end',
+    ['numeric'],
+    {
+      text: (text) => text.replace(/\.0+$|(?<=\..*)0+$/, ''),
+    },
+  ),
+  'infinity-as-inf': valueMutant('the text of an infinite FLOAT or DOUBLE is inf or -inf', FLOATS, {
     text: (text) => text.replace('Infinity', 'inf'),
   }),
-  'interval-with-months': ofValues(
+  'interval-with-months': valueMutant(
     'the text of an INTERVAL has months, and not mons',
     ['interval'],
     { text: (text) => text.replace(/\bmon(s?)\b/, 'month$1') },
   ),
   // Servers that give every column the same type.
-  'every-oid-zero': ofColumns('the OID of every column is 0', describedAs(0)),
-  'every-oid-int8': ofColumns('the OID of every column is that of int8', describedAs(20)),
-  'every-oid-text': ofColumns('the OID of every column is that of text', describedAs(25)),
+  'every-oid-zero': columnMutant('the OID of every column is 0', describedAs(0)),
+  'every-oid-int8': columnMutant('the OID of every column is that of int8', describedAs(20)),
+  'every-oid-text': columnMutant('the OID of every column is that of text', describedAs(25)),
 }
 
 /**
  * Defines a mutant that changes values of the given types. In text format, it also changes array
  * elements.
  */
-export function ofValues(
+export function valueMutant(
   summary: string,
   kinds: readonly PgKind[],
   { text, binary }: ValueChange,
 ): ProxyMutant {
-  return ofResults(summary, (result) =>
+  return resultMutant(summary, (result) =>
     withCells(result, (cell, { oid, format }) => {
       const type = pgTypeOf(oid)
       if (!type || !kinds.includes(type.kind)) return cell
       // Strings have the same bytes in both formats.
       const isText = format === 0 || ['text', 'json'].includes(type.kind)
-      if (type.isArray) return format === 0 && text ? elementsChanged(cell, text) : cell
+      if (type.isArray) return format === 0 && text ? mapElements(cell, text) : cell
       if (isText && text) return bytesOf(text(cell.toString()))
       return format === 1 && binary ? binary(cell) : cell
     }),
@@ -242,7 +256,7 @@ function bytesOf(text: string | Buffer | null): Cell {
 }
 
 /** Applies `change` to each array element. An unparsable array is left unchanged. */
-function elementsChanged(cell: Buffer, change: NonNullable<ValueChange['text']>): Buffer {
+function mapElements(cell: Buffer, change: NonNullable<ValueChange['text']>): Buffer {
   const changed = (element: ArrayElement): ArrayElement => {
     if (element === null) return null
     return typeof element === 'string'
@@ -254,8 +268,8 @@ function elementsChanged(cell: Buffer, change: NonNullable<ValueChange['text']>)
 }
 
 /** Defines a mutant that changes whole arrays in text format. */
-function ofArrays(summary: string, change: (text: string) => string | null): ProxyMutant {
-  return ofResults(summary, (result) =>
+function arrayMutant(summary: string, change: (text: string) => string | null): ProxyMutant {
+  return resultMutant(summary, (result) =>
     withCells(result, (cell, { oid, format }) =>
       format === 0 && pgTypeOf(oid)?.isArray ? bytesOf(change(cell.toString())) : cell,
     ),
@@ -278,7 +292,7 @@ function bitPacked(array: Buffer): Buffer {
   for (let at = first; at < end; at += 4 + Math.max(array.readInt32BE(at), 0))
     values.push(array.readInt32BE(at) === 1 ? at + 4 : -1)
   const bits = values.map((at, bit) => (at >= 0 && array[at] === 1 ? 1 << (bit % 8) : 0))
-  return withPart(array, (packed) => {
+  return patchCopy(array, (packed) => {
     for (const [index, at] of values.entries()) {
       const byte = bits.slice(8 * index, 8 * index + 8).reduce((one, other) => one | other, 0)
       if (at >= 0) packed[at] = byte
@@ -287,15 +301,15 @@ function bitPacked(array: Buffer): Buffer {
 }
 
 /** Copies the bytes and applies `write` to the copy. */
-function withPart(bytes: Buffer, write: (copy: Buffer) => unknown): Buffer {
+function patchCopy(bytes: Buffer, write: (copy: Buffer) => unknown): Buffer {
   const copy = Buffer.from(bytes)
   write(copy)
   return copy
 }
 
 /** Defines a mutant for integers that are sent as numeric because PostgreSQL has no integer type for them. */
-function ofIntegers(summary: string, change: (value: bigint) => bigint): ProxyMutant {
-  return ofValues(summary, ['numeric'], {
+function integerMutant(summary: string, change: (value: bigint) => bigint): ProxyMutant {
+  return valueMutant(summary, ['numeric'], {
     text: (text) => (/^-?\d+$/.test(text) ? String(change(BigInt(text))) : text),
   })
 }

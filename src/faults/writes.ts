@@ -1,14 +1,14 @@
-import { tagFor } from './proxy/answers.js'
-import { type Interceptor, ofRequests } from './proxy/fault.js'
-import { ofResults, ofResultsInTurn } from './proxy/results.js'
+import { fakeTag } from './proxy/fake-responses.js'
+import { type Interceptor, requestMutant } from './proxy/fault.js'
+import { resultMutant, statefulResultMutant } from './proxy/results.js'
 import {
   BRACKETS,
   inKind,
-  ofStatements,
   replacing,
-  rewritten,
+  rewriteMessages,
+  rewriteMutant,
   upTo,
-  withoutTexts,
+  withMaskedLiterals,
 } from './proxy/rewriting.js'
 
 const TO_RETURNING = upTo('RETURNING')
@@ -19,38 +19,38 @@ const SOME = `(?:[^()]|${BRACKETS})*?`
 
 /** Mutants that apply writes incorrectly or report wrong row counts. */
 export const WRITES = {
-  'default-as-null': ofStatements(
+  'default-as-null': rewriteMutant(
     'DEFAULT in the values of an INSERT is NULL',
     replacing('(?<=[(,]\\s*)DEFAULT\\b', 'NULL'),
   ),
-  'replace-keeps-old-row': ofStatements(
+  'replace-keeps-old-row': rewriteMutant(
     'INSERT OR REPLACE keeps a row whose key is there already',
     replacing('OR REPLACE INTO', 'OR IGNORE INTO'),
   ),
-  'merge-deletes-nothing': ofStatements(
+  'merge-deletes-nothing': rewriteMutant(
     'MERGE leaves the rows that it should delete',
     replacing('THEN DELETE', 'THEN DO NOTHING'),
   ),
-  'conflict-changes-nothing': ofStatements(
+  'conflict-changes-nothing': rewriteMutant(
     'ON CONFLICT DO UPDATE leaves the row as it is',
     replacing(`DO UPDATE${TO_RETURNING}`, 'DO NOTHING'),
   ),
-  'merge-branches-reversed': ofStatements(
+  'merge-branches-reversed': rewriteMutant(
     'MERGE tries the branches for matched rows from the last to the first',
-    withoutTexts((sql) => {
+    withMaskedLiterals((sql) => {
       const branches = sql.match(BRANCH) ?? []
       return sql.replace(BRANCH, () => branches.pop() ?? '')
     }),
   ),
-  'merge-inserts-nothing': ofStatements(
+  'merge-inserts-nothing': rewriteMutant(
     'MERGE does not insert the rows that are not matched',
     replacing(`THEN INSERT\\b${TO_BRANCH}`, 'THEN DO NOTHING'),
   ),
-  'merge-condition-ignored': ofStatements(
+  'merge-condition-ignored': rewriteMutant(
     'WHEN MATCHED AND ... applies to every matched row',
     replacing(`WHEN MATCHED AND\\b${upTo('THEN')}`, 'WHEN MATCHED AND true'),
   ),
-  'update-applied-twice': ofStatements(
+  'update-applied-twice': rewriteMutant(
     'an UPDATE adds twice what it should add',
     inKind(
       'UPDATE',
@@ -59,11 +59,11 @@ export const WRITES = {
       }),
     ),
   ),
-  'update-default-keeps-value': ofStatements(
+  'update-default-keeps-value': rewriteMutant(
     'an UPDATE to DEFAULT leaves the value as it is',
     inKind('UPDATE', replacing('(\\w+|"\\d+") = DEFAULT\\b', '$1 = $1')),
   ),
-  'update-sets-first-column': ofStatements(
+  'update-sets-first-column': rewriteMutant(
     'an UPDATE of several columns changes only the first',
     // Keep assignments with parameters, because the client binds values for them.
     inKind(
@@ -74,11 +74,11 @@ export const WRITES = {
       ),
     ),
   ),
-  'delete-using-ignores-condition': ofStatements(
+  'delete-using-ignores-condition': rewriteMutant(
     'DELETE ... USING holds only the first of its conditions',
     inKind('DELETE', replacing(`(USING ${SOME})\\bAND\\b${TO_RETURNING}`, '$1')),
   ),
-  'returning-shows-old-row': ofStatements(
+  'returning-shows-old-row': rewriteMutant(
     'RETURNING shows a counter as it was before the UPDATE',
     inKind(
       'UPDATE',
@@ -88,15 +88,15 @@ export const WRITES = {
       ),
     ),
   ),
-  'conflict-counts-all-rows': ofResults(
+  'conflict-counts-all-rows': resultMutant(
     'INSERT ... ON CONFLICT counts the rows that it has left out, too',
     (result) => {
       const { sql, tag = '', columns, rows } = result
       const isCounted = /\bon\s+conflict\b.*\bnothing\b/is.test(sql) && CHANGED.test(tag)
-      return isCounted && !columns && rows.length === 0 ? { ...result, tag: tagFor(sql) } : result
+      return isCounted && !columns && rows.length === 0 ? { ...result, tag: fakeTag(sql) } : result
     },
   ),
-  'count-of-earlier-write': ofResultsInTurn(
+  'count-of-earlier-write': statefulResultMutant(
     'a write is answered with the count of the write before it',
     () => () => {
       let before: string | undefined
@@ -109,15 +109,15 @@ export const WRITES = {
       }
     },
   ),
-  'default-drawn-twice': ofStatements(
+  'default-drawn-twice': rewriteMutant(
     'a default takes two numbers from its sequence for each row',
     replacing('INCREMENT (\\d+)', (_, number) => `INCREMENT ${2 * Number(number)}`),
   ),
-  'generated-column-not-updated': ofRequests(
+  'generated-column-not-updated': requestMutant(
     'a generated column keeps its value when an UPDATE changes its row',
     () => generatedOnce,
   ),
-  'insert-loses-last-row': ofStatements(
+  'insert-loses-last-row': rewriteMutant(
     'an INSERT of several rows leaves out the last one',
     // Keep a row with parameters, because the client binds values for them.
     inKind(
@@ -128,33 +128,33 @@ export const WRITES = {
       ),
     ),
   ),
-  'conflict-nothing-fails': ofStatements(
+  'conflict-nothing-fails': rewriteMutant(
     'ON CONFLICT DO NOTHING fails where a key is there already',
     replacing('ON CONFLICT DO NOTHING', ''),
   ),
-  'conflict-condition-ignored': ofStatements(
+  'conflict-condition-ignored': rewriteMutant(
     'ON CONFLICT DO UPDATE ... WHERE changes every row',
     replacing(`(DO UPDATE SET ${SOME})\\bWHERE\\b${TO_RETURNING}`, '$1'),
   ),
-  'excluded-is-old-row': ofStatements(
+  'excluded-is-old-row': rewriteMutant(
     'in ON CONFLICT DO UPDATE, excluded is the row that is there already',
     inKind(
       'INSERT',
-      withoutTexts((sql) => {
+      withMaskedLiterals((sql) => {
         const [, table = ''] = /\bINTO\s+(?:[\w"]+\.)*([\w"]+)/i.exec(sql) ?? []
         return sql.replace(/\bEXCLUDED(?=\.)/gi, table)
       }),
     ),
   ),
-  'check-not-held': ofStatements(
+  'check-not-held': rewriteMutant(
     'CHECK constraints are accepted and not held',
     replacing(`(?:CONSTRAINT \\w+ )?CHECK\\s*${BRACKETS}`, ''),
   ),
-  'unique-not-held': ofStatements(
+  'unique-not-held': rewriteMutant(
     'UNIQUE constraints are accepted and not held',
     replacing('UNIQUE\\b(?!\\s*\\()', ''),
   ),
-  'foreign-key-not-held': ofStatements(
+  'foreign-key-not-held': rewriteMutant(
     'foreign keys are accepted and not held',
     replacing(`REFERENCES [^(]*${BRACKETS}`, ''),
   ),
@@ -175,8 +175,8 @@ const GENERATED = new RegExp(
 /** Replaces a generated column with a regular one that is computed only once, on insert. */
 function generatedOnce(): Interceptor {
   const updates: { readonly table: string; readonly sql: string }[] = []
-  return async (asked, talk) => {
-    for (const { sql } of asked.statements) {
+  return async (request, connection) => {
+    for (const { sql } of request.statements) {
       const table = CREATED.exec(sql)?.[1]
       for (const [, column, , formula] of table ? sql.matchAll(GENERATED) : [])
         updates.push({
@@ -185,10 +185,10 @@ function generatedOnce(): Interceptor {
         })
     }
     const asOrdinary = (sql: string) => (CREATED.test(sql) ? sql.replace(GENERATED, '$1$2') : sql)
-    const answer = await talk.exchange(rewritten(asked.frames, asOrdinary))
-    const inserted = asked.statements.map(({ sql }) => INSERTED.exec(sql)?.[1])
+    const answer = await connection.exchange(rewriteMessages(request.frames, asOrdinary))
+    const inserted = request.statements.map(({ sql }) => INSERTED.exec(sql)?.[1])
     for (const { table, sql } of updates)
-      if (inserted.includes(table) && talk.status !== 'E') await talk.ask(sql)
+      if (inserted.includes(table) && connection.status !== 'E') await connection.ask(sql)
     return answer
   }
 }

@@ -23,17 +23,17 @@ export function decodeText(bytes: Uint8Array, name: string, options: DecodeOptio
 
 /** Selects the encoding for streaming a file, given its first uncompressed bytes. Throws UsageError. */
 export function encodingOf(first: Uint8Array, { encoding }: DecodeOptions = {}): string {
-  return encoding ? labelOf(encoding) : (utf16Of(first) ?? 'utf-8')
+  return encoding ? labelOf(encoding) : (detectUtf16(first) ?? 'utf-8')
 }
 
 function decodeMarked(bytes: Uint8Array, name: string, { next }: DecodeOptions): string {
-  const utf16 = utf16Of(bytes)
+  const utf16 = detectUtf16(bytes)
   const text = utf16 === undefined ? tryDecode(bytes, 'utf-8') : tryDecode(bytes, utf16)
   if (text !== undefined) return text
   const declared =
     utf16 === undefined ? declaredEncoding(new TextDecoder('latin1').decode(bytes)) : undefined
   if (declared !== undefined) return decodeAs(bytes, declared, name)
-  const place = utf16 === undefined ? `${name}:${firstBrokenLine(bytes)}` : name
+  const place = utf16 === undefined ? `${name}:${findFirstInvalidLine(bytes)}` : name
   const also = utf16 === undefined ? '' : ', and its UTF-16 is damaged'
   throw new UsageError(`${place}: this is not UTF-8 text${also}.`, next ?? 'Save it as UTF-8.')
 }
@@ -49,7 +49,7 @@ const SAMPLE_BYTES = 2000
  * Detects UTF-16. In SQL or JSON, almost every second byte is then zero, while UTF-8 has hardly any
  * zero bytes.
  */
-function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   if (begins(bytes, [0xff, 0xfe])) return 'utf-16le'
   if (begins(bytes, [0xfe, 0xff])) return 'utf-16be'
   const zeros = [0, 0]
@@ -133,7 +133,7 @@ const LINE_FEED = 0x0a
  * Returns the 1-based number of the first line that is not valid UTF-8. Splitting is safe because
  * no multibyte character contains the line feed byte.
  */
-export function firstBrokenLine(bytes: Uint8Array): number {
+export function findFirstInvalidLine(bytes: Uint8Array): number {
   let line = 1
   for (let start = 0; start < bytes.length; line += 1) {
     const found = bytes.indexOf(LINE_FEED, start)

@@ -1,7 +1,7 @@
 import { platform } from 'node:os'
 import { UsageError } from '../model/errors.js'
-import { parseEditedJson, whyNoJson } from './json.js'
-import { whyUnreadable } from './read-bytes.js'
+import { describeJsonError, parseEditedJson } from './json.js'
+import { describeReadError } from './read-bytes.js'
 import { readTextFile } from './read-text.js'
 
 /** A kind of JSON file that goldeneye writes. Its first entry is `"goldeneye": "<kind> <format>"`. */
@@ -15,11 +15,11 @@ export interface GoldeneyeFile {
 /** Reads such a file. Throws UsageError if it is of a different kind or has a newer format. */
 export function readGoldeneyeJson(path: string, file: GoldeneyeFile): unknown {
   const json = parseJson(readText(path, file), path, file)
-  const said = (json as { readonly goldeneye?: unknown } | null)?.goldeneye
-  const [, kind, format] = /^(\w+) (\d+)$/.exec(typeof said === 'string' ? said : '') ?? []
+  const marker = (json as { readonly goldeneye?: unknown } | null)?.goldeneye
+  const [, kind, format] = /^(\w+) (\d+)$/.exec(typeof marker === 'string' ? marker : '') ?? []
   if (kind !== file.kind) {
     const begins = `it begins with "goldeneye": "${file.kind} ${file.format}"`
-    throw refusedFile(`${path} is no ${file.kind} of goldeneye: ${begins}`, file)
+    throw unusableFileError(`${path} is no ${file.kind} of goldeneye: ${begins}`, file)
   }
   if (Number(format) <= file.format) return json
   throw new UsageError(
@@ -41,7 +41,7 @@ export function printByLine(value: unknown, depth: number, indent = ''): string 
 }
 
 /** Formats a schema validation issue, prefixed by its property path if it has one. */
-export function issueInWords(issue: {
+export function formatSchemaIssue(issue: {
   readonly path: readonly PropertyKey[]
   readonly message: string
 }): string {
@@ -49,7 +49,7 @@ export function issueInWords(issue: {
 }
 
 /** Builds the error for an unusable file, with a hint on how to create a valid one. */
-export function refusedFile(message: string, { writtenBy }: GoldeneyeFile): UsageError {
+export function unusableFileError(message: string, { writtenBy }: GoldeneyeFile): UsageError {
   return new UsageError(message, `write one with ${writtenBy}`)
 }
 
@@ -60,21 +60,24 @@ function readText(path: string, file: GoldeneyeFile): string {
     if (error instanceof UsageError) throw error
     const code = (error as NodeJS.ErrnoException).code
     if (code !== 'ENOENT')
-      throw refusedFile(`the ${file.kind} ${path} cannot be read: ${whyUnreadable(error)}`, file)
+      throw unusableFileError(
+        `the ${file.kind} ${path} cannot be read: ${describeReadError(error)}`,
+        file,
+      )
     const missing = `there is no ${file.kind} file ${path}`
     if (path.includes('\\') && platform() !== 'win32')
       throw new UsageError(missing, `write the path with /: ${path.replaceAll('\\', '/')}`)
-    throw refusedFile(missing, file)
+    throw unusableFileError(missing, file)
   }
 }
 
 function parseJson(text: string, path: string, file: GoldeneyeFile): unknown {
-  if (text.trim() === '') throw refusedFile(`${path} is empty`, file)
+  if (text.trim() === '') throw unusableFileError(`${path} is empty`, file)
   try {
     return parseEditedJson(text)
   } catch (error) {
     throw new UsageError(
-      `${path} ${whyNoJson(error)}`,
+      `${path} ${describeJsonError(error)}`,
       `mend the file, or write one with ${file.writtenBy}`,
     )
   }

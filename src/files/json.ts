@@ -6,7 +6,7 @@ import { NESTING_MAX } from '../model/limits.js'
  * walks the value.
  */
 export function parseJson(text: string): unknown {
-  refuseDeep(text)
+  rejectDeepNesting(text)
   return JSON.parse(text)
 }
 
@@ -15,7 +15,7 @@ export function parseJson(text: string): unknown {
  * error has a `lineNumber`.
  */
 export function parseEditedJson(text: string): unknown {
-  refuseDeep(text)
+  rejectDeepNesting(text)
   try {
     return JSON.parse(text)
   } catch {
@@ -24,22 +24,22 @@ export function parseEditedJson(text: string): unknown {
 }
 
 /** Describes why parsing failed and where, without quoting the text. */
-export function whyNoJson(error: unknown): string {
-  if (error instanceof NestedDeep) return `is nested more than ${NESTING_MAX} levels deep`
+export function describeJsonError(error: unknown): string {
+  if (error instanceof NestingTooDeep) return `is nested more than ${NESTING_MAX} levels deep`
   const { lineNumber: line } = error as { readonly lineNumber?: number }
   return `is no JSON${line ? ` (line ${line})` : ''}`
 }
 
-class NestedDeep extends Error {}
+class NestingTooDeep extends Error {}
 
-function refuseDeep(text: string): void {
+function rejectDeepNesting(text: string): void {
   const sign = /[[{\]}"]/g
   let depth = 0
   for (let found = sign.exec(text); found; found = sign.exec(text)) {
     const [one] = found
     if (one === '"') sign.lastIndex = endOfString(text, found.index)
     else depth += one === '[' || one === '{' ? 1 : -1
-    if (depth > NESTING_MAX) throw new NestedDeep()
+    if (depth > NESTING_MAX) throw new NestingTooDeep()
   }
 }
 

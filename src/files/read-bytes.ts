@@ -15,8 +15,8 @@ import { UsageError } from '../model/errors.js'
  */
 export function readBytes(path: string, bytesMax: number): Buffer {
   const facts = statSync(path)
-  refuseEndless(path, facts)
-  refuseLong(path, facts.size, bytesMax)
+  rejectSpecialFile(path, facts)
+  rejectTooLarge(path, facts.size, bytesMax)
   return facts.isFile() && facts.size > 0 ? readFileSync(path) : readUpTo(path, bytesMax)
 }
 
@@ -32,7 +32,7 @@ export async function collectBytes(
     const part = Buffer.from(chunk)
     parts.push(part)
     length += part.length
-    refuseLong(name, length, bytesMax)
+    rejectTooLarge(name, length, bytesMax)
   }
   return Buffer.concat(parts)
 }
@@ -47,7 +47,7 @@ const WORDS: Readonly<Record<string, string>> = {
   ENAMETOOLONG: 'this name is too long',
 }
 
-export function whyUnreadable(error: unknown): string {
+export function describeReadError(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown'
   return WORDS[code] ?? `this file cannot be read (${code})`
 }
@@ -56,18 +56,18 @@ export function whyUnreadable(error: unknown): string {
  * The paths that a shell passes for `<(...)` and standard input. They are allowed even though they
  * are pipes or devices.
  */
-const OF_SHELL = /^\/(?:dev\/(?:stdin|null|fd\/\d+)|proc\/self\/fd\/\d+)$/
+const SHELL_PIPE_PATH = /^\/(?:dev\/(?:stdin|null|fd\/\d+)|proc\/self\/fd\/\d+)$/
 
-function refuseEndless(path: string, facts: Stats): void {
+function rejectSpecialFile(path: string, facts: Stats): void {
   const kind = facts.isFIFO() ? 'named pipe' : facts.isSocket() ? 'socket' : 'device'
-  if (facts.isFile() || facts.isDirectory() || OF_SHELL.test(path)) return
+  if (facts.isFile() || facts.isDirectory() || SHELL_PIPE_PATH.test(path)) return
   throw new UsageError(
     `${path}: this is a ${kind}, and no file.`,
     'Name a file, or write what it gives into one.',
   )
 }
 
-function refuseLong(name: string, bytes: number, bytesMax: number): void {
+function rejectTooLarge(name: string, bytes: number, bytesMax: number): void {
   if (bytes <= bytesMax) return
   const inMegabytes = (count: number) => Math.ceil(count / 1024 / 1024)
   throw new UsageError(
@@ -89,7 +89,7 @@ function readUpTo(path: string, bytesMax: number): Buffer {
       if (count === 0) return Buffer.concat(parts)
       parts.push(part.subarray(0, count))
       length += count
-      refuseLong(path, length, bytesMax)
+      rejectTooLarge(path, length, bytesMax)
     }
   } finally {
     closeSync(file)

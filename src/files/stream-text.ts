@@ -3,9 +3,14 @@ import { PassThrough } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGunzip } from 'node:zlib'
 import { UsageError } from '../model/errors.js'
-import { limitText, TEXT_LENGTH_MAX } from '../model/limits.js'
-import { countOf } from './count-of.js'
-import { type DecodeOptions, encodingOf, firstBrokenLine, withUnixLineEnds } from './decode-text.js'
+import { formatLimit, TEXT_LENGTH_MAX } from '../model/limits.js'
+import { countSubstring } from './count-substring.js'
+import {
+  type DecodeOptions,
+  encodingOf,
+  findFirstInvalidLine,
+  withUnixLineEnds,
+} from './decode-text.js'
 import { readFirstBytes } from './read-bytes.js'
 import {
   createZstdDecoder,
@@ -49,18 +54,20 @@ export async function* streamText(
     decoder ??= new TextDecoder(encodingOf(chunk, options), { fatal: true })
     const decoded = decode(decoder, chunk, () => ({
       path,
-      linesBefore: linesBefore + countOf('\n', parts.join('')),
+      linesBefore: linesBefore + countSubstring('\n', parts.join('')),
     }))
     parts.push(decoded)
     length += decoded.length
     if (length < pieceLength || !decoded.includes('\n')) {
       if (length > TEXT_LENGTH_MAX)
-        throw tooLong(`${path}:${linesBefore + countOf('\n', parts.join('')) + 1}`)
+        throw recordTooLongError(
+          `${path}:${linesBefore + countSubstring('\n', parts.join('')) + 1}`,
+        )
       continue
     }
     const text = parts.join('')
     const piece = cut(text, text.lastIndexOf('\n') + 1)
-    linesBefore += countOf('\n', piece)
+    linesBefore += countSubstring('\n', piece)
     yield { text: piece, bytesRead: source.bytesRead() }
   }
   const rest = parts.join('')
@@ -68,9 +75,9 @@ export async function* streamText(
 }
 
 /** Builds the error for a line or record that exceeds the streaming limit. */
-export function tooLong(place: string): UsageError {
+export function recordTooLongError(place: string): UsageError {
   return new UsageError(
-    `${place}: what begins here is longer than ${limitText(TEXT_LENGTH_MAX)} characters, which is the limit for one statement of a large file.`,
+    `${place}: what begins here is longer than ${formatLimit(TEXT_LENGTH_MAX)} characters, which is the limit for one statement of a large file.`,
     'Take it out, or replay it from a file of its own.',
   )
 }
@@ -86,7 +93,7 @@ function decode(
     const { path, linesBefore } = where()
     // The chunk may begin in the middle of a character.
     const start = chunk.findIndex((byte) => (byte & 0xc0) !== 0x80)
-    const line = linesBefore + firstBrokenLine(chunk.subarray(Math.max(0, Math.min(3, start))))
+    const line = linesBefore + findFirstInvalidLine(chunk.subarray(Math.max(0, Math.min(3, start))))
     throw new UsageError(
       `${path}:${line}: this is not ${decoder.encoding} text.`,
       'Save it as UTF-8, or name its encoding: --encoding windows-1252',

@@ -2,7 +2,7 @@ import { gunzipSync } from 'node:zlib'
 import AdmZip from 'adm-zip'
 import { Decompress } from 'fzstd'
 import { UsageError } from '../model/errors.js'
-import { limitText, TEXT_LENGTH_MAX } from '../model/limits.js'
+import { formatLimit, TEXT_LENGTH_MAX } from '../model/limits.js'
 
 const SIGNATURES = [
   ['gzip', /^1f8b/],
@@ -104,7 +104,7 @@ export function unzip(bytes: Uint8Array, name: string): ReadonlyMap<string, Uint
     const archive = new AdmZip(Buffer.from(bytes))
     if (archive.getEntryCount() > ZIP_ENTRIES_MAX)
       throw new UsageError(
-        `${name}: this ZIP archive has more than ${limitText(ZIP_ENTRIES_MAX)} files, which is the limit.`,
+        `${name}: this ZIP archive has more than ${formatLimit(ZIP_ENTRIES_MAX)} files, which is the limit.`,
         'Unpack it, and name the folder.',
       )
     const entries = archive
@@ -136,7 +136,7 @@ function unzipOnlyFile(bytes: Uint8Array, name: string): Uint8Array {
 
 function tooLarge(name: string, packing: Packing): UsageError {
   return new UsageError(
-    `${name}: this ${packing} file holds more than ${limitText(TEXT_LENGTH_MAX)} characters, which is the limit.`,
+    `${name}: this ${packing} file holds more than ${formatLimit(TEXT_LENGTH_MAX)} characters, which is the limit.`,
     'Unpack it first. The replay command reads scripts and logs of any size from a file.',
   )
 }

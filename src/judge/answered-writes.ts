@@ -32,13 +32,14 @@ export function writesIn(events: readonly ClientEvent[]): readonly AnsweredWrite
  * SQLSTATEs that leave a write's outcome unknown: a lost connection, a shutdown, a cancellation or
  * an internal error.
  */
-const UNSURE = /^(?:08|57P0|57014|40003|XX)/
+const AMBIGUOUS_SQLSTATE = /^(?:08|57P0|57014|40003|XX)/
 
 export function endOfWrite(outcome: Outcome | undefined, reply?: Reply): AnsweredWrite['end'] {
   if (isSuccess(outcome)) return reply && warningOfLoss(reply) ? 'unknown' : 'done'
   if (outcome?.kind !== 'error')
     return outcome?.kind === 'unknown' && outcome.isSent === false ? 'refused' : 'unknown'
-  const isUnsure = outcome.errorClass === 'internal' || UNSURE.test(outcome.sqlstate ?? '')
+  const isUnsure =
+    outcome.errorClass === 'internal' || AMBIGUOUS_SQLSTATE.test(outcome.sqlstate ?? '')
   return isUnsure ? 'unknown' : 'refused'
 }
 

@@ -2,7 +2,13 @@ import { type Done, type Failure, isDiskFull, type Outcome, type Rows } from '..
 import type { Ignored } from '../model/verdict.js'
 import { errorName } from '../sql/duckdb-error.js'
 import { type Described, type Difference, describeOutcome } from './describe.js'
-import { classesOf, isRefusal, isRefusalOfGood, isSentAsRefusal, sameClass } from './error-class.js'
+import {
+  classesOf,
+  hasUnsupportedSqlstate,
+  isUnsupportedError,
+  isUnsupportedValidSql,
+  sameClass,
+} from './error-class.js'
 import { compareRows, type RowRules } from './rows/compare-rows.js'
 import { sameTag } from './tags.js'
 
@@ -28,13 +34,18 @@ export function compareOutcomes(
   if (violation) {
     const summary = `the endpoint broke the protocol: ${violation.what}`
     const facts = { detail: violation.what, name: violation.unanswered }
-    return different('protocol', { code: 'protocol-violation', facts, summary }, reference, subject)
+    return buildDifferentVerdict(
+      'protocol',
+      { code: 'protocol-violation', facts, summary },
+      reference,
+      subject,
+    )
   }
   if (reference?.kind === 'unknown' || subject?.kind === 'unknown') {
-    return unknowns(reference, subject)
+    return compareUnknownOutcomes(reference, subject)
   }
   const kept = [reference, subject].find(isNotSent)
-  if (kept) return notSent(kept, { reference, subject })
+  if (kept) return compareUnsent(kept, { reference, subject })
   if (isInternal(reference) && !isInternal(subject)) {
     const because = `the reference itself fails with an internal error: ${describeOutcome(reference)}`
     return { kind: 'undecided', because }
@@ -44,8 +55,9 @@ export function compareOutcomes(
     const because = `the disk of the ${side} is full, make room there: ${describeOutcome(outcome)}`
     return { kind: 'undecided', because }
   }
-  if (reference?.kind === 'error' && subject?.kind === 'error') return errors(reference, subject)
-  if (subject?.kind === 'error' && isRefusalOfGood(subject)) {
+  if (reference?.kind === 'error' && subject?.kind === 'error')
+    return compareErrors(reference, subject)
+  if (subject?.kind === 'error' && isUnsupportedValidSql(subject)) {
     return {
       kind: 'undecided',
       because: `the subject does not support it: ${describeOutcome(subject)}`,
@@ -54,20 +66,28 @@ export function compareOutcomes(
   if (reference?.kind === 'rows' && subject?.kind === 'rows') {
     const { difference, ignored } = compareRows(reference, subject, rules)
     if (difference) return { kind: 'different', difference, ignored }
-    return tags(reference, subject) ?? { kind: 'same', ignored }
+    return compareTags(reference, subject) ?? { kind: 'same', ignored }
   }
   if (reference?.kind === 'done' && subject?.kind === 'done') {
-    return affected(reference, subject, rules) ?? tags(reference, subject) ?? SAME
+    return compareAffectedRows(reference, subject, rules) ?? compareTags(reference, subject) ?? SAME
   }
   if (reference?.kind === subject?.kind) return SAME
   if (reference?.kind === 'error' && ONLY_WARNS.test(reference.message)) {
     const because = 'PostgreSQL warns where DuckDB fails, and clients rely on that'
     return { kind: 'ignored', what: 'a BEGIN or an end without its transaction', because }
   }
-  return different('outcome', wrongOutcome(reference, subject), reference, subject)
+  return buildDifferentVerdict(
+    'outcome',
+    describeWrongOutcome(reference, subject),
+    reference,
+    subject,
+  )
 }
 
-function wrongOutcome(reference: Outcome | undefined, subject: Outcome | undefined): Described {
+function describeWrongOutcome(
+  reference: Outcome | undefined,
+  subject: Outcome | undefined,
+): Described {
   if (reference?.kind === 'done' && subject?.kind === 'rows')
     return {
       code: 'unexpected-result-set',
@@ -88,7 +108,10 @@ const ONLY_WARNS = /no transaction is active|cannot start a transaction within a
  * A crash is a difference, and so is a timeout of the subject alone. A timeout of the reference is
  * inconclusive.
  */
-function unknowns(reference: Outcome | undefined, subject: Outcome | undefined): OutcomeVerdict {
+function compareUnknownOutcomes(
+  reference: Outcome | undefined,
+  subject: Outcome | undefined,
+): OutcomeVerdict {
   if (reference?.kind === 'unknown' && reference.reason === 'crash' && reference.isSent === false)
     return { kind: 'undecided', because: `there is no answer any more: ${reference.detail}` }
   if (subject?.kind === 'unknown' && subject.isInvalidated && subject.isSent === false)
@@ -104,12 +127,12 @@ function unknowns(reference: Outcome | undefined, subject: Outcome | undefined):
       ? 'the answer of the subject does not end, and that of the reference does'
       : 'the reference answers, and the subject does not'
     const code = isLarge ? 'endless-response' : 'no-response'
-    return different('hang', { code, summary }, reference, subject)
+    return buildDifferentVerdict('hang', { code, summary }, reference, subject)
   }
   if (isLate) {
     return { kind: 'undecided', because: 'a statement took too long and may have happened or not' }
   }
-  return different('crash', describeCrash(reference, subject), reference, subject)
+  return buildDifferentVerdict('crash', describeCrash(reference, subject), reference, subject)
 }
 
 /**
@@ -150,7 +173,7 @@ function isNotSent(outcome: Outcome | undefined): outcome is Failure {
 }
 
 /** A statement that neither side executed cannot affect later steps. The run counts it as not executed. */
-function notSent(
+function compareUnsent(
   kept: Failure,
   { reference, subject }: Readonly<Record<'reference' | 'subject', Outcome | undefined>>,
 ): OutcomeVerdict {
@@ -162,21 +185,31 @@ function notSent(
   }
 }
 
-function errors(reference: Failure, subject: Failure): OutcomeVerdict {
+function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
   const same = sameClass(reference, subject)
   if (same !== false && subject.lacksSqlstate) {
     const summary = 'an error of the endpoint has no SQLSTATE, by which clients tell errors apart'
-    return different('protocol', { code: 'sqlstate-missing', summary }, reference, subject)
+    return buildDifferentVerdict(
+      'protocol',
+      { code: 'sqlstate-missing', summary },
+      reference,
+      subject,
+    )
   }
-  if (same && saysInternal(subject)) {
+  if (same && hasFalseInternalSqlstate(subject)) {
     const summary = `SQLSTATE ${subject.sqlstate}, by which clients tell errors apart, says that this is an internal error`
-    return different('error-class', { code: 'sqlstate-internal', summary }, reference, subject)
+    return buildDifferentVerdict(
+      'error-class',
+      { code: 'sqlstate-internal', summary },
+      reference,
+      subject,
+    )
   }
   if (same) return SAME
   const facts = { expected: reference.errorClass }
   if (same === undefined && isInternal(subject) && !isNamedAlike(reference, subject)) {
     const summary = `${reference.errorClass} became an internal error of the endpoint`
-    return different(
+    return buildDifferentVerdict(
       'error-class',
       { code: 'unexpected-internal-error', facts, summary },
       reference,
@@ -190,27 +223,46 @@ function errors(reference: Failure, subject: Failure): OutcomeVerdict {
       because: `the endpoint's SQLSTATE ${subject.sqlstate ?? '(none)'} has no DuckDB class`,
     }
   }
-  if (isRefusal(subject)) {
+  if (isUnsupportedError(subject)) {
     return { kind: 'undecided', because: `the subject does not support it: ${subject.message}` }
   }
-  if (isSentAsRefusal(subject)) {
+  if (hasUnsupportedSqlstate(subject)) {
     const summary = `SQLSTATE 0A000 says that a feature is not supported, and the text of the error does not: ${reference.errorClass} error`
-    return different('error-class', { code: 'sqlstate-unsupported', summary }, reference, subject)
+    return buildDifferentVerdict(
+      'error-class',
+      { code: 'sqlstate-unsupported', summary },
+      reference,
+      subject,
+    )
   }
   const summary = `${reference.errorClass} became ${classesOf(subject).join(' or ')}`
-  return different('error-class', { code: 'wrong-error-class', facts, summary }, reference, subject)
+  return buildDifferentVerdict(
+    'error-class',
+    { code: 'wrong-error-class', facts, summary },
+    reference,
+    subject,
+  )
 }
 
 /** Compares the affected-row counts, unless the count depends on a volatile function. */
-function affected(reference: Done, subject: Done, rules: RowRules): OutcomeVerdict | undefined {
+function compareAffectedRows(
+  reference: Done,
+  subject: Done,
+  rules: RowRules,
+): OutcomeVerdict | undefined {
   const [left, right] = [reference.affected, subject.affected]
   const isKnown = left !== undefined && right !== undefined && rules.comparison.rows !== 'columns'
   if (!isKnown || left === right) return undefined
   const summary = `${describeOutcome(reference)} became ${right}`
-  return different('affected-rows', { code: 'wrong-affected-rows', summary }, reference, subject)
+  return buildDifferentVerdict(
+    'affected-rows',
+    { code: 'wrong-affected-rows', summary },
+    reference,
+    subject,
+  )
 }
 
-function tags(reference: Done | Rows, subject: Done | Rows): OutcomeVerdict | undefined {
+function compareTags(reference: Done | Rows, subject: Done | Rows): OutcomeVerdict | undefined {
   if (sameTag(reference.tag, subject.tag)) return undefined
   const [left, right] = [reference.tag ?? '', subject.tag ?? '']
   const summary = `the command tag ${left} became ${right}`
@@ -244,11 +296,11 @@ function isNamedAlike(reference: Failure, subject: Failure): boolean {
 }
 
 /** Whether the SQLSTATE claims an internal error although the message shows a different kind. */
-function saysInternal(failure: Failure): boolean {
+function hasFalseInternalSqlstate(failure: Failure): boolean {
   return failure.sqlstate?.startsWith('XX') === true && !isInternal(failure)
 }
 
-function different(
+function buildDifferentVerdict(
   mismatch: Difference['mismatch'],
   described: Described,
   reference: Outcome | undefined,

@@ -13,7 +13,7 @@ export function defineOracle(oracle: Oracle): Oracle {
     try {
       return oracle.judge(evidence, profile)
     } catch (error) {
-      return { kind: 'inconclusive', because: failureOf(oracle, error), ignored: [] }
+      return { kind: 'inconclusive', because: describeOracleFailure(oracle, error), ignored: [] }
     }
   }
   const appliesTo = (evidence: Evidence, profile: Profile): boolean => {
@@ -32,14 +32,14 @@ export function defineOracle(oracle: Oracle): Oracle {
     try {
       return (await oracle.predict?.(plan, history, evaluate)) ?? []
     } catch (error) {
-      const because = failureOf(oracle, error)
+      const because = describeOracleFailure(oracle, error)
       return [{ kind: 'unpredicted', stepIndex: 0, isWrite: true, because }]
     }
   }
   return { ...oracle, judge, appliesTo, predict }
 }
 
-function failureOf({ name }: Oracle, error: unknown): string {
+function describeOracleFailure({ name }: Oracle, error: unknown): string {
   return `the oracle ${name} failed: ${error instanceof Error ? error.message : String(error)}`
 }
 

@@ -1,4 +1,4 @@
-import { aroundChange, clip, firstLine } from '../model/clip.js'
+import { clip, excerptFirstDifference, firstLine } from '../model/clip.js'
 import { unreachable } from '../model/errors.js'
 import type { Anomaly, MismatchFacts } from '../model/mismatch-code.js'
 import type { Column, DeclaredType, Outcome, Row } from '../model/outcome.js'
@@ -43,7 +43,7 @@ export function describeChange(
   const changed = [...one.keys()].filter((at) => one[at] !== other[at])
   // Name a cell that is compared with a tolerance only if no other cell differs.
   const at = changed.find((index) => !tolerant.has(index)) ?? changed[0] ?? 0
-  const change = aroundChange(one[at] ?? 'NULL', other[at] ?? 'NULL', CELL_SHOWN_MAX)
+  const change = excerptFirstDifference(one[at] ?? 'NULL', other[at] ?? 'NULL', CELL_SHOWN_MAX)
   const name = clip(columns[at]?.name ?? String(at + 1), NAME_LENGTH_MAX)
   const far = change.same > CELL_SHOWN_MAX && `at character ${change.same + 1}`
   const where = [one.length > 1 && `in column ${name}`, far].filter(Boolean).join(' ')

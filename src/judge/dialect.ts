@@ -16,16 +16,16 @@ const POSTGRES_FORMS = /^(?:local|names|transaction|session characteristics|role
  * Names the PostgreSQL feature whose absence made DuckDB reject a statement. Clients use these
  * features to manage their connection rather than data.
  */
-export function postgresFeature(sql: string, refusal: Failure): string | undefined {
+export function findPostgresFeature(sql: string, failure: Failure): string | undefined {
   const kind = statementKind(sql)
   const words = significantTokens(sql).map(({ text }) => text)
   if (kind === 'SET' || kind === 'RESET') {
-    const setting = UNKNOWN_SETTING.exec(refusal.message)?.[1]
+    const setting = UNKNOWN_SETTING.exec(failure.message)?.[1]
     if (setting !== undefined) return `the setting ${setting}`
     const form = POSTGRES_FORMS.exec(words.slice(1, 3).join(' '))?.[0]
     return form && `${kind} ${form.toUpperCase()}`
   }
-  if (refusal.errorClass !== 'parser') return undefined
+  if (failure.errorClass !== 'parser') return undefined
   if (kind === 'ROLLBACK' && words.some((word) => /^to$/i.test(word))) return 'ROLLBACK TO'
   return POSTGRES_STATEMENTS.has(kind) ? kind : undefined
 }
@@ -41,9 +41,9 @@ const SHOWN_SETTINGS =
 const NAME_ERRORS: ReadonlySet<string> = new Set(['catalog', 'binder', 'parser', 'not-implemented'])
 
 /** Whether DuckDB rejected a query because it reads a part of PostgreSQL's catalog that DuckDB lacks. */
-export function asksPostgresCatalog(sql: string, refusal: Failure): boolean {
+export function readsPostgresCatalog(sql: string, failure: Failure): boolean {
   const kind = statementKind(sql)
-  if ((kind !== 'SELECT' && kind !== 'SHOW') || !NAME_ERRORS.has(refusal.errorClass)) return false
+  if ((kind !== 'SELECT' && kind !== 'SHOW') || !NAME_ERRORS.has(failure.errorClass)) return false
   const names = kind === 'SHOW' ? SHOWN_SETTINGS : POSTGRES_CATALOG
   return significantTokens(sql).some(({ kind: of, text }) => of === 'word' && names.test(text))
 }

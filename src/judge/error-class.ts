@@ -1,6 +1,6 @@
 import type { ErrorClass } from '../model/error-class.js'
 import type { Failure } from '../model/outcome.js'
-import { classOfPassedOnError } from '../sql/duckdb-error.js'
+import { classifyForwardedError } from '../sql/duckdb-error.js'
 
 /**
  * Looked up by the full SQLSTATE, then by its first two characters. Servers disagree on binder
@@ -31,7 +31,7 @@ export function classesOf(failure: Failure): readonly ErrorClass[] {
   if (sqlstate === undefined) return errorClass === 'other' ? [] : [errorClass]
   const known = CLASSES_BY_SQLSTATE[sqlstate] ?? CLASSES_BY_SQLSTATE[sqlstate.slice(0, 2)]
   if (known) return known
-  const prefix = classOfPassedOnError(message)
+  const prefix = classifyForwardedError(message)
   return prefix === 'other' ? [] : [prefix]
 }
 
@@ -55,25 +55,26 @@ const UNSUPPORTED = new RegExp(
 )
 
 /** Phrases that PostgreSQL uses instead of "not supported" in some 0A000 errors. */
-const NOT_DONE = /\b(?:cannot|can't|must not|not allowed|not permitted|not possible|disabled)\b/i
+const NOT_ALLOWED = /\b(?:cannot|can't|must not|not allowed|not permitted|not possible|disabled)\b/i
 
 /** Whether both the SQLSTATE and the message say that the endpoint lacks a feature. */
-export function isRefusal(failure: Failure): boolean {
-  return isSentAsRefusal(failure) && UNSUPPORTED.test(failure.message)
+export function isUnsupportedError(failure: Failure): boolean {
+  return hasUnsupportedSqlstate(failure) && UNSUPPORTED.test(failure.message)
 }
 
 /**
  * A looser check for statements that succeed on the reference. Only a missing feature can explain
  * their error, so more phrases count.
  */
-export function isRefusalOfGood(failure: Failure): boolean {
-  const isOther = classOfPassedOnError(failure.message) !== 'other'
+export function isUnsupportedValidSql(failure: Failure): boolean {
+  const isOther = classifyForwardedError(failure.message) !== 'other'
   return (
-    isRefusal(failure) || (isSentAsRefusal(failure) && !isOther && NOT_DONE.test(failure.message))
+    isUnsupportedError(failure) ||
+    (hasUnsupportedSqlstate(failure) && !isOther && NOT_ALLOWED.test(failure.message))
   )
 }
 
 /** Whether the SQLSTATE says "feature not supported", regardless of the message. */
-export function isSentAsRefusal({ sqlstate }: Failure): boolean {
+export function hasUnsupportedSqlstate({ sqlstate }: Failure): boolean {
   return sqlstate === FEATURE_NOT_SUPPORTED
 }

@@ -30,8 +30,8 @@ function judge({ subject }: Evidence): Verdict {
       stepIndex,
       code: 'internal-error',
       // The message is part of the finding's id, so that each DuckDB bug gets its own id.
-      facts: { detail: saidBy(failure) },
-      summary: `an internal error, ${saidBy(failure)}`,
+      facts: { detail: extractErrorDetail(failure) },
+      summary: `an internal error, ${extractErrorDetail(failure)}`,
       reference: 'any other answer',
       subject: describeOutcome(failure),
       ignored: [],
@@ -60,7 +60,7 @@ function messageOf(outcome: Outcome): string {
   return outcome.kind === 'unknown' && outcome.isInvalidated ? outcome.detail : ''
 }
 
-function saidBy(failure: Outcome): string {
+function extractErrorDetail(failure: Outcome): string {
   const message = messageOf(failure)
   const [, text = ''] = message.split(INTERNAL.test(message) ? INTERNAL : FATAL)
   return (text.split('\n', 1)[0] ?? '').trim()

@@ -28,6 +28,6 @@ export function questionIn(sql: string): Question | undefined {
 }
 
 /** Removes the comments of `questionText`, so that the statement is compared like any other. */
-export function withoutHeader(sql: string): string {
+export function stripOracleHeader(sql: string): string {
   return questionIn(sql) ? sql.replace(/^(?:--.*\n)+/, '') : sql
 }

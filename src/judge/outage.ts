@@ -34,8 +34,8 @@ export function outageIn(
   nodeCount: number,
   steps: readonly StepRecord[] = [],
 ): Mismatch | undefined {
-  const all = requestsIn(events)
-  const invalidated = invalidationIn(all)
+  const all = listRequests(events)
+  const invalidated = findInvalidation(all)
   if (invalidated || hasNodeFault(events)) return invalidated
   const ofSteps = steps.map((step) => ({ ...step, outcome: step.outcomes.at(-1) }))
   const lastNs = latestOf([...all, ...ofSteps].filter(isAnswered).map((one) => one.completedNs))
@@ -43,14 +43,14 @@ export function outageIn(
   // before the case started.
   const sinceNs = all.find(isUnanswered)?.completedNs ?? (nodeCount === 1 && lastNs)
   const down = sinceNs && all.find((one) => isDown(one) && one.completedNs > sinceNs)
-  if (down) return outage('crash', { code: 'outage-exit', summary: ENDS }, down, all)
+  if (down) return buildOutageMismatch('crash', { code: 'outage-exit', summary: ENDS }, down, all)
   const silent = all.filter((one) => one.completedNs > lastNs)
   const login = silent.find((one) => isLogin(one) && one.invokedNs > lastNs)
   if (!login || !silent.some(isUnanswered)) return undefined
   // A proxy in front of a dead server accepts connections and then closes them.
   return silent.some(({ outcome }) => outcome?.kind === 'unknown' && outcome.reason === 'timeout')
-    ? outage('hang', { code: 'outage-freeze', summary: FREEZES }, login, all)
-    : outage('crash', { code: 'outage-disconnect', summary: CLOSES_ALL }, login, all)
+    ? buildOutageMismatch('hang', { code: 'outage-freeze', summary: FREEZES }, login, all)
+    : buildOutageMismatch('crash', { code: 'outage-disconnect', summary: CLOSES_ALL }, login, all)
 }
 
 export function hasNodeFault(events: readonly ClientEvent[]): boolean {
@@ -63,7 +63,7 @@ export function isOutage(mismatch: AnyMismatch): boolean {
 }
 
 /** Lists the clients' requests, except those that goldeneye itself aborted. */
-function requestsIn(events: readonly ClientEvent[]): readonly Request[] {
+function listRequests(events: readonly ClientEvent[]): readonly Request[] {
   const cutsNs = events.flatMap((event) => (event.kind === 'fault' ? event.invokedNs : []))
   return events.flatMap((event): readonly Request[] => {
     if (event.kind !== 'statement' && event.kind !== 'connection') return []
@@ -84,7 +84,7 @@ function requestsIn(events: readonly ClientEvent[]): readonly Request[] {
  * Finds the statement that invalidated the database. The other clients only learn that it was
  * invalidated earlier.
  */
-function invalidationIn(all: readonly Request[]): Mismatch | undefined {
+function findInvalidation(all: readonly Request[]): Mismatch | undefined {
   const cause = all.find(
     ({ outcome }) =>
       outcome?.kind === 'unknown' && outcome.isInvalidated && outcome.isSent !== false,
@@ -93,7 +93,12 @@ function invalidationIn(all: readonly Request[]): Mismatch | undefined {
   const summary = `${INVALIDATES}: ${error}`
   return (
     cause &&
-    outage('crash', { code: 'outage-invalidated', facts: { detail: error }, summary }, cause, all)
+    buildOutageMismatch(
+      'crash',
+      { code: 'outage-invalidated', facts: { detail: error }, summary },
+      cause,
+      all,
+    )
   )
 }
 
@@ -123,7 +128,7 @@ function detailOf({ outcome }: Request): string {
  * Builds the mismatch. It lists each session's last statement before `proof` if that went
  * unanswered, because one of them is the likely cause.
  */
-function outage(
+function buildOutageMismatch(
   mismatch: 'crash' | 'hang',
   described: Described,
   proof: Request,

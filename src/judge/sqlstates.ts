@@ -3,7 +3,7 @@ import type { Evidence } from '../model/history.js'
 import type { Failure } from '../model/outcome.js'
 import type { Mismatch } from '../model/verdict.js'
 import { describeOutcome } from './describe.js'
-import { isRefusal } from './error-class.js'
+import { isUnsupportedError } from './error-class.js'
 
 /** Groups of errors that every client handles differently. Within a group, servers disagree on SQLSTATEs. */
 const GROUPS: Readonly<Partial<Record<ErrorClass, string>>> = {
@@ -17,7 +17,7 @@ const GROUPS: Readonly<Partial<Record<ErrorClass, string>>> = {
 }
 
 /** SQLSTATEs about the transaction or the session, with which any statement can fail. */
-const OF_SESSION = /^(?:08|25|40|57)/
+const SESSION_SQLSTATE = /^(?:08|25|40|57)/
 
 interface Failed {
   readonly stepIndex: number
@@ -28,9 +28,9 @@ interface Failed {
 /** Detects one SQLSTATE being used for errors from different groups, which no single error can reveal. */
 export function oneSqlstate(evidence: Evidence): Mismatch | undefined {
   const first = new Map<string, Failed>()
-  for (const failed of failuresOfBoth(evidence)) {
+  for (const failed of listSharedFailures(evidence)) {
     const { sqlstate = '' } = failed.subject
-    if (sqlstate === '' || OF_SESSION.test(sqlstate)) continue
+    if (sqlstate === '' || SESSION_SQLSTATE.test(sqlstate)) continue
     const before = first.get(sqlstate)
     if (before && groupOf(before) !== groupOf(failed)) return mismatchOf(before, failed)
     if (!before) first.set(sqlstate, failed)
@@ -42,11 +42,11 @@ function groupOf({ reference }: Failed): string | undefined {
   return GROUPS[reference.errorClass]
 }
 
-function failuresOfBoth({ reference, subject }: Evidence): readonly Failed[] {
+function listSharedFailures({ reference, subject }: Evidence): readonly Failed[] {
   return reference.records.flatMap(({ stepIndex, outcomes }, at) =>
     outcomes.flatMap((ours, answer) => {
       const theirs = subject.records[at]?.outcomes[answer]
-      if (ours.kind !== 'error' || theirs?.kind !== 'error' || isRefusal(theirs)) return []
+      if (ours.kind !== 'error' || theirs?.kind !== 'error' || isUnsupportedError(theirs)) return []
       return GROUPS[ours.errorClass] ? [{ stepIndex, reference: ours, subject: theirs }] : []
     }),
   )

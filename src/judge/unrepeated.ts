@@ -38,7 +38,7 @@ export function comparisonAt(
     return { rows: 'columns', because: 'the profile says that the search path may change' }
   const determined = determinedBy({ ...step.statement, sql: own }, outcome, unstable, allowed)
   const left = unrepeated?.answers.find((one) => isAt(one, place))
-  return left ? without(determined, left, outcome) : determined
+  return left ? relaxComparison(determined, left, outcome) : determined
 }
 
 const READS_SEARCH_PATH = /\b(?:current_schema|(?:in_)?search_path)\b/i
@@ -49,7 +49,7 @@ const NOT_REPEATED = 'the reference itself answers otherwise when it runs the sa
  * Relaxes a comparison to exclude nondeterministic parts. `none` means that not even the
  * statement's success is deterministic.
  */
-function without(
+function relaxComparison(
   determined: Determined,
   { columns, beyond }: UnrepeatedAnswer,
   outcome: Outcome | undefined,
@@ -62,15 +62,20 @@ function without(
     ...(determined.columns ?? []).filter(({ index }) => !columns.includes(index)),
     ...columns.map((index) => ({ index, rule: 'any' as const })),
   ]
-  const rest = rowsWithout(determined, columns)
-  const rows = beyond === undefined ? rest.rows : weaker(rest.rows, LEFT[beyond])
+  const rest = dropUnstableSortKeys(determined, columns)
+  const rows = beyond === undefined ? rest.rows : weaker(rest.rows, REMAINING_COMPARISON[beyond])
   const because = rows === determined.rows ? determined.because : NOT_REPEATED
   const ignored = [...(determined.ignored ?? []), ...spared]
   return { ...rest, rows, because, columns: rules, ignored }
 }
 
 /** The comparison that remains possible after each kind of variation. */
-const LEFT = { order: 'bag', contents: 'count', number: 'columns', success: 'none' } as const
+const REMAINING_COMPARISON = {
+  order: 'bag',
+  contents: 'count',
+  number: 'columns',
+  success: 'none',
+} as const
 
 /** From strictest to weakest. */
 const STRICTNESS = ['ordered', 'ties', 'bag', 'count', 'columns', 'none'] as const
@@ -80,7 +85,7 @@ function weaker(one: Determined['rows'], other: Determined['rows']): Determined[
 }
 
 /** If a sort key is nondeterministic, the order is determined only by the keys before it. */
-function rowsWithout(determined: Determined, columns: readonly number[]): Determined {
+function dropUnstableSortKeys(determined: Determined, columns: readonly number[]): Determined {
   const { ties } = determined
   if (determined.rows !== 'ties' || !ties) return determined
   const first = ties.keys.findIndex((key) => columns.includes(key))
@@ -95,7 +100,7 @@ function isAt(one: UnrepeatedAnswer, { stepIndex, answer }: Omit<AnswerPlace, 'a
 }
 
 /** Compares two runs of a plan on the reference and returns the parts that differ between them. */
-export function unrepeatedIn(
+export function findNondeterministicResults(
   plan: Plan,
   runs: { readonly first: History; readonly again: History },
   profile: Profile,
@@ -108,10 +113,17 @@ export function unrepeatedIn(
       const place = { stepIndex, answer, answers: count }
       if (status !== other?.status) return [{ ...place, columns: [], beyond: 'success' as const }]
       const comparison = comparisonAt({ plan, reference: first }, place, profile)
-      return changeOf(outcomes[answer], other?.outcomes[answer], { place, comparison, profile })
+      return findVariation(outcomes[answer], other?.outcomes[answer], {
+        place,
+        comparison,
+        profile,
+      })
     }).flat()
   })
-  return { answers: answers.map(({ answers: _, ...one }) => one), objects: movedObjects(runs) }
+  return {
+    answers: answers.map(({ answers: _, ...one }) => one),
+    objects: findChangedObjects(runs),
+  }
 }
 
 interface ChangeSearch {
@@ -121,7 +133,7 @@ interface ChangeSearch {
 }
 
 /** Finds the least that must be excluded for the two results to match. */
-function changeOf(
+function findVariation(
   left: Outcome | undefined,
   right: Outcome | undefined,
   { place, comparison, profile }: ChangeSearch,
@@ -130,16 +142,22 @@ function changeOf(
     compareOutcomes(left, right, { comparison: as, profile }).kind === 'different'
   if (!differs(comparison)) return []
   const columns =
-    left?.kind === 'rows' && right?.kind === 'rows' ? movedColumns(left, right, comparison) : []
+    left?.kind === 'rows' && right?.kind === 'rows'
+      ? findChangedColumns(left, right, comparison)
+      : []
   const changes = [undefined, 'order', 'contents', 'number'] as const
   const least = changes.findIndex(
-    (beyond) => !differs(without(comparison, { ...place, columns, beyond }, left)),
+    (beyond) => !differs(relaxComparison(comparison, { ...place, columns, beyond }, left)),
   )
   return [{ ...place, columns, beyond: least < 0 ? 'success' : changes[least] }]
 }
 
 /** Returns the columns whose values differ, ignoring order. Columns that already have a rule are skipped. */
-function movedColumns(left: Rows, right: Rows, { columns = [] }: Determined): readonly number[] {
+function findChangedColumns(
+  left: Rows,
+  right: Rows,
+  { columns = [] }: Determined,
+): readonly number[] {
   const ruled = new Set(columns.map(({ index }) => index))
   const valuesOf = ({ rows }: Rows, index: number) =>
     JSON.stringify(rows.map((row) => row[index] ?? null).sort())
@@ -148,7 +166,13 @@ function movedColumns(left: Rows, right: Rows, { columns = [] }: Determined): re
   )
 }
 
-function movedObjects({ first, again }: { first: History; again: History }): readonly string[] {
+function findChangedObjects({
+  first,
+  again,
+}: {
+  first: History
+  again: History
+}): readonly string[] {
   const [left, right] = [first, again].map(({ state }) =>
     state.flatMap((report) => (report.kind === 'state' ? [report.objects] : [])).at(0),
   )
@@ -157,7 +181,7 @@ function movedObjects({ first, again }: { first: History; again: History }): rea
   return [...names].filter((name) => left.get(name) !== right.get(name))
 }
 
-export function unrepeatedInAny(all: readonly Unrepeated[]): Unrepeated {
+export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
   const answers = new Map<string, UnrepeatedAnswer>()
   for (const one of all.flatMap((each) => each.answers)) {
     const key = `${one.stepIndex} ${one.answer}`
@@ -173,5 +197,8 @@ export function unrepeatedInAny(all: readonly Unrepeated[]): Unrepeated {
 
 function wider(one: UnrepeatedAnswer['beyond'], other: UnrepeatedAnswer['beyond']) {
   if (one === undefined || other === undefined) return one ?? other
-  return weaker(LEFT[one], LEFT[other]) === LEFT[one] ? one : other
+  return weaker(REMAINING_COMPARISON[one], REMAINING_COMPARISON[other]) ===
+    REMAINING_COMPARISON[one]
+    ? one
+    : other
 }

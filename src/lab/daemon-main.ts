@@ -4,12 +4,12 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import {
-  descriptionIn,
+  type DaemonStartResult,
   type LabAction,
   type LabFile,
   type LabState,
   type LabUpOptions,
-  type StartAnswer,
+  labFilePath,
 } from './daemon.js'
 import { type Lab, startLab } from './lab.js'
 
@@ -18,15 +18,15 @@ type Options = LabUpOptions & { readonly directory: string }
 
 process.once('message', (options: Options) => {
   run(options).then(
-    (state) => process.send?.({ state } satisfies StartAnswer),
+    (state) => process.send?.({ state } satisfies DaemonStartResult),
     (error: Error) =>
-      process.send?.({ error: error.message } satisfies StartAnswer, () => process.exit(1)),
+      process.send?.({ error: error.message } satisfies DaemonStartResult, () => process.exit(1)),
   )
 })
 
 async function run(options: Options): Promise<LabState> {
   const lab = await startLab({ ...options, mutations: new Set(options.mutants ?? []) })
-  const description = descriptionIn(options.directory)
+  const description = labFilePath(options.directory)
   const down = async () => {
     await lab.close()
     rmSync(description, { force: true })

@@ -48,7 +48,7 @@ export interface LabFile {
 }
 
 /** The supervisor's startup result, sent to its parent. */
-export type StartAnswer = { readonly state: LabState } | { readonly error: string }
+export type DaemonStartResult = { readonly state: LabState } | { readonly error: string }
 
 /**
  * Starts a lab that outlives this process. Throws UsageError if startup fails or a lab is already
@@ -69,8 +69,8 @@ export async function labUp(options: LabUpOptions = {}): Promise<LabState> {
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   })
   child.send({ ...options, directory })
-  const answer = await new Promise<StartAnswer>((answered) => {
-    child.once('message', (message) => answered(message as StartAnswer))
+  const answer = await new Promise<DaemonStartResult>((answered) => {
+    child.once('message', (message) => answered(message as DaemonStartResult))
     child.once('exit', () => answered({ error: 'its supervisor ended' }))
   })
   if (child.connected) child.disconnect()
@@ -94,7 +94,7 @@ function makeFolder(directory: string): void {
 /** Stops every node and the supervisor, and keeps the data. Throws UsageError if no lab is running there. */
 export async function labDown(directory?: string): Promise<void> {
   await call('down', '', directory)
-  rmSync(descriptionIn(directory), { force: true })
+  rmSync(labFilePath(directory), { force: true })
 }
 
 export function labStatus(directory?: string): Promise<LabState> {
@@ -110,7 +110,7 @@ function failed(what: string, why: string): UsageError {
   return new UsageError(`${what}: ${why}`, 'npx --no-install goldeneye lab status shows the nodes')
 }
 
-export function descriptionIn(directory: string | undefined): string {
+export function labFilePath(directory: string | undefined): string {
   return join(resolve(directory ?? LAB_DIRECTORY), DESCRIPTION)
 }
 
@@ -127,7 +127,7 @@ async function call(
   node: string,
   directory: string | undefined,
 ): Promise<LabState> {
-  const path = descriptionIn(directory)
+  const path = labFilePath(directory)
   const noLab = (what: string) =>
     new UsageError(
       `no lab is up (there is no ${what} that answers)`,

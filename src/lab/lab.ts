@@ -3,11 +3,11 @@ import { join, resolve } from 'node:path'
 import type { ClusterFault, FaultyNode } from '../faults/cluster-fault.js'
 import { clusterFault, type Mutations, NO_MUTATIONS } from '../faults/mutants.js'
 import { freePorts } from '../targets/processes/free-ports.js'
-import { type OwnFolder, ownFolder } from '../targets/processes/own-folder.js'
-import { Delivery } from './delivery.js'
+import { createManagedFolder, type ManagedFolder } from '../targets/processes/managed-folder.js'
 import type { Entry } from './entry.js'
 import { Log } from './log.js'
 import { type LabOfNodes, NodeProcess } from './node-process.js'
+import { Replicator } from './replicator.js'
 import type { Snapshot } from './snapshot.js'
 import { entriesAtStart, repeatedAtEnd } from './wrong-entries.js'
 
@@ -53,7 +53,8 @@ export interface NodeReport {
 
 /** Starts a cluster. If fewer than a majority of the nodes start, stops them all and throws. */
 export async function startLab(options: LabOptions = {}): Promise<Lab> {
-  const temporary = options.directory === undefined ? ownFolder('goldeneye-lab-') : undefined
+  const temporary =
+    options.directory === undefined ? createManagedFolder('goldeneye-lab-') : undefined
   const directory = temporary?.path ?? resolve(options.directory ?? '')
   mkdirSync(directory, { recursive: true })
   const ports = await freePorts(options.nodes ?? NODES)
@@ -72,24 +73,24 @@ export class Lab implements LabOfNodes {
   readonly endpoints: readonly LabEndpoint[]
   private readonly nodes: readonly NodeProcess[]
   private readonly history: Log
-  private readonly delivery: Delivery
+  private readonly replicator: Replicator
   private leading: NodeProcess | undefined
   private term = 0
   private mutations: Mutations
   private isClosing = false
   /** The nodes that were stopped on purpose. */
-  private readonly ended_ = new Set<NodeProcess>()
+  private readonly stoppedOnPurpose = new Set<NodeProcess>()
 
   constructor(
     private readonly options: LabOptions & { readonly directory: string },
     ports: readonly number[],
-    private readonly temporary: OwnFolder | undefined,
+    private readonly temporary: ManagedFolder | undefined,
   ) {
     this.mutations = options.mutations ?? NO_MUTATIONS
     this.endpoints = ports.map((port, at) => ({ name: `n${at + 1}`, host: '127.0.0.1', port }))
     this.nodes = this.endpoints.map(({ name }) => new NodeProcess(name, this))
     this.history = new Log(options.directory)
-    this.delivery = new Delivery({
+    this.replicator = new Replicator({
       nodes: this.nodes,
       log: this.history,
       fault: () => this.fault,
@@ -116,7 +117,7 @@ export class Lab implements LabOfNodes {
   /** The nodes that crashed or failed to start, with the reason if known. */
   died(): readonly Pick<NodeReport, 'name' | 'reason'>[] {
     return this.nodes
-      .filter((node) => node.processId === undefined && !this.ended_.has(node))
+      .filter((node) => node.processId === undefined && !this.stoppedOnPurpose.has(node))
       .map(({ name, failure: reason }) => ({ name, reason }))
   }
 
@@ -130,8 +131,8 @@ export class Lab implements LabOfNodes {
    */
   async kill(name: string, signal?: 'SIGTERM'): Promise<void> {
     const node = this.node(name)
-    this.ended_.add(node)
-    if (node === this.leading) await this.delivery.leaveAlone(node)
+    this.stoppedOnPurpose.add(node)
+    if (node === this.leading) await this.replicator.leaveAlone(node)
     await node.kill(signal)
   }
 
@@ -207,7 +208,7 @@ export class Lab implements LabOfNodes {
       from.tell('refuse', entry.session)
       return
     }
-    this.delivery.send(entry, from)
+    this.replicator.send(entry, from)
   }
 
   hasMajority(): boolean {
@@ -215,7 +216,7 @@ export class Lab implements LabOfNodes {
   }
 
   async confirm(from: NodeProcess): Promise<boolean> {
-    await this.delivery.reached(from)
+    await this.replicator.reached(from)
     return this.hasMajority()
   }
 
@@ -239,10 +240,10 @@ export class Lab implements LabOfNodes {
 
   private hasFault(kind: ClusterFault['kind'], node: NodeProcess): boolean {
     const { fault } = this
-    return fault?.kind === kind && 'node' in fault && this.is(fault.node, node)
+    return fault?.kind === kind && 'node' in fault && this.matchesRole(fault.node, node)
   }
 
-  private is(which: FaultyNode, node: NodeProcess): boolean {
+  private matchesRole(which: FaultyNode, node: NodeProcess): boolean {
     const { nodes, leading, term } = this
     if (which === 'follower') return node === nodes.findLast((one) => one !== leading)
     return which === 'returned' ? node.hasFailed : node === leading && term > 1
@@ -257,7 +258,7 @@ export class Lab implements LabOfNodes {
   private async start(node: NodeProcess): Promise<void> {
     const { options, endpoints, history, fault } = this
     const { snapshotEvery = SNAPSHOT_EVERY, library, copies } = options
-    this.ended_.delete(node)
+    this.stoppedOnPurpose.delete(node)
     if (!this.hasMajority()) history.entries = entriesAtStart(fault, 'no-majority', history.entries)
     const directory = join(options.directory, node.name)
     const entries = existsSync(directory)

@@ -12,7 +12,7 @@ import type { SavedSession } from './snapshot.js'
 import { interruptionOf } from './statement/interruption.js'
 
 /** DuckDB's CHECKPOINT fails while another connection reads. */
-const NEEDS_QUIET = /^\s*(force\s+checkpoint|checkpoint|vacuum)\b/i
+const NEEDS_EXCLUSIVE = /^\s*(force\s+checkpoint|checkpoint|vacuum)\b/i
 /** A snapshot cannot record how such a database was attached. */
 const NOT_SAVED = /^\s*attach\b[\s\S]*\b(?:hidden|encryption_key)\b/i
 /** How long the reads-early mutants delay a write. */
@@ -45,7 +45,7 @@ export interface MachineSession {
 }
 
 /** A client that waits for a statement submitted to the log. */
-interface Waiting {
+interface WaitingClient {
   readonly resolve: (answer: EngineResult | Description) => void
   readonly reject: (error: EngineError) => void
 }
@@ -61,7 +61,7 @@ export class Machine {
   /** The index of the last entry that was started. */
   index: number
   private running: { readonly id: string; readonly engine: EngineSession } | undefined
-  private readonly clients = new Map<string, Waiting>()
+  private readonly clients = new Map<string, WaitingClient>()
   /** Indexes of statements that were interrupted before this node reached them. */
   private readonly interrupted = new Set<number>()
   private isUnsaved = false
@@ -132,9 +132,9 @@ export class Machine {
   }
 
   /** Closes the sessions whose ids start with the prefix. */
-  async close(names: string): Promise<void> {
+  async close(idPrefix: string): Promise<void> {
     for (const [id, { engine }] of this.sessions) {
-      if (!id.startsWith(names)) continue
+      if (!id.startsWith(idPrefix)) continue
       this.sessions.delete(id)
       if (engine.status() !== 'I') await attempt(engine, 'ROLLBACK')
       await engine.close()
@@ -173,14 +173,14 @@ export class Machine {
     try {
       // Reject a skipped entry as if it was never logged, so that its client retries.
       if (times === 0) client?.reject(NO_MAJORITY)
-      else if (client) client.resolve(await this.answered(session, entry))
-      else for (let left = times; left > 0; left -= 1) await this.once(session, entry)
+      else if (client) client.resolve(await this.executeForClient(session, entry))
+      else for (let left = times; left > 0; left -= 1) await this.executeOnce(session, entry)
       if (leaves === 'setting') session.settings.push(sql)
       session.hasTemporary ||= leaves === 'temporary'
       this.isUnsaved ||= NOT_SAVED.test(sql)
     } catch (error) {
       if (!(error instanceof EngineError)) throw error
-      if (client && error.errorClass === 'interrupt') this.tellInterrupted(id, sql)
+      if (client && error.errorClass === 'interrupt') this.logAbort(id, sql)
       else client?.reject(error)
     } finally {
       this.running = undefined
@@ -191,18 +191,23 @@ export class Machine {
    * Executes an entry for a local client. The reads-early mutants return a write's result before
    * applying it.
    */
-  private async answered(session: MachineSession, entry: Execute): Promise<EngineResult> {
+  private async executeForClient(session: MachineSession, entry: Execute): Promise<EngineResult> {
     const { engine } = session
     const isEarly = this.options.readsEarly() && engine.status() === 'I'
-    if (!isEarly || !CHANGES_ROWS.test(entry.sql)) return this.once(session, entry)
+    if (!isEarly || !CHANGES_ROWS.test(entry.sql)) return this.executeOnce(session, entry)
     await engine.execute('BEGIN', [])
-    const result = await this.once(session, entry).finally(() => engine.execute('ROLLBACK', []))
-    const later = () => this.once(session, entry).then(() => undefined, ignoreEngineError)
+    const result = await this.executeOnce(session, entry).finally(() =>
+      engine.execute('ROLLBACK', []),
+    )
+    const later = () => this.executeOnce(session, entry).then(() => undefined, ignoreEngineError)
     this.done = this.done.then(() => pause(STALE_MS)).then(later)
     return result
   }
 
-  private once({ engine }: MachineSession, { sql, parameters }: Execute): Promise<EngineResult> {
+  private executeOnce(
+    { engine }: MachineSession,
+    { sql, parameters }: Execute,
+  ): Promise<EngineResult> {
     const file = attachedFile(sql)
     // DuckDB creates the file but not its folder.
     if (file) mkdirSync(dirname(file.path), { recursive: true })
@@ -210,14 +215,14 @@ export class Machine {
     const [, finishedCase] = /^DROP SCHEMA "(goldeneye_\w+)" CASCADE$/.exec(sql) ?? []
     if (finishedCase) rmSync(finishedCase, { recursive: true, force: true })
     const run = () => engine.execute(sql, parameters)
-    return NEEDS_QUIET.test(sql) ? this.options.gate.exclusively(run) : run()
+    return NEEDS_EXCLUSIVE.test(sql) ? this.options.gate.exclusively(run) : run()
   }
 
   /**
    * Logs an abort entry. The client gets its error only when that entry executes, so all nodes
    * agree on the transaction's state.
    */
-  private tellInterrupted(session: string, sql: string): void {
+  private logAbort(session: string, sql: string): void {
     const undoes = interruptionOf(sql) !== 'always'
     this.options.log({ kind: 'abort', session, index: this.index, undoes })
   }

@@ -3,11 +3,11 @@ import { readNullVectors } from '../targets/duckdb/node-api-fixes.js'
 import { Channel } from '../targets/processes/channel.js'
 import type { LabCalls, NodeDuties, NodeStart } from './calls.js'
 import type { Entry } from './entry.js'
-import { type ClosedNode, type PresentDuties, startNode } from './node.js'
+import { type CurrentDuties, type StartingNode, startNode } from './node.js'
 
 // The entry point of a node process.
-const duties: PresentDuties = { leads: false, readsEarly: false, mutants: new Set() }
-let node: Promise<ClosedNode>
+const duties: CurrentDuties = { leads: false, readsEarly: false, mutants: new Set() }
+let node: Promise<StartingNode>
 
 const lab: Channel<LabCalls> = new Channel(process, {
   start: async (start: NodeStart) => {

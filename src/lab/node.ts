@@ -12,14 +12,14 @@ import { ClusterSession } from './session.js'
 import { SnapshotTaker } from './snapshot.js'
 
 /** A node's current role and mutants, which may change at any time. */
-export interface PresentDuties {
+export interface CurrentDuties {
   leads: boolean
   readsEarly: boolean
   readonly mutants: Set<MutantName>
 }
 
 /** A node that executes the log but does not accept clients yet. */
-export interface ClosedNode {
+export interface StartingNode {
   readonly machine: Machine
   /** Starts accepting clients once all entries received so far have been executed. */
   readonly open: () => Promise<void>
@@ -28,8 +28,8 @@ export interface ClosedNode {
 export async function startNode(
   start: NodeStart,
   lab: Channel<LabCalls>,
-  duties: PresentDuties,
-): Promise<ClosedNode> {
+  duties: CurrentDuties,
+): Promise<StartingNode> {
   const { name, directory, snapshots, snapshot, snapshotEvery, copies } = start
   const [scratch, files] = [join(directory, 'scratch'), join(directory, 'files')]
   for (const old of [scratch, files]) rmSync(old, { recursive: true, force: true })

@@ -19,7 +19,7 @@ export function readLevelStatement(
   const [first = '', ...rest] = words.filter((word) => !/^(session|local|;)$/i.test(word))
   const verb = first.toUpperCase()
   if (rest.slice(0, 3).join('').replaceAll('"', '') !== READ_LEVEL_SETTING) return undefined
-  if (verb === 'SHOW') return { level: present, result: shown(present) }
+  if (verb === 'SHOW') return { level: present, result: showResult(present) }
   if (verb === 'RESET') return { level: 'local', result: done('RESET') }
   if (verb !== 'SET') return undefined
   return { level: toReadLevel(rest[4] ?? ''), result: done('SET') }
@@ -36,7 +36,7 @@ export function toReadLevel(text: string): ReadLevel {
   )
 }
 
-function shown(level: ReadLevel): EngineResult {
+function showResult(level: ReadLevel): EngineResult {
   const columns = [{ name: READ_LEVEL_SETTING, type: 'VARCHAR' }]
   return { columns, rows: [[level]], verb: 'SHOW', affected: undefined }
 }

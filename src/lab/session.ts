@@ -12,7 +12,7 @@ import { type Machine, type MachineSession, NO_MAJORITY } from './machine.js'
 import type { ReadGate } from './read-gate.js'
 import { type ReadLevel, readLevelStatement } from './read-level.js'
 import { bindVolatile } from './statement/bind-volatile.js'
-import { handlingOf } from './statement/classify.js'
+import { classifyHandling } from './statement/classify.js'
 import { interruptionOf } from './statement/interruption.js'
 
 /** How long a statement waits for a majority. This is long enough for a node to restart. */
@@ -75,7 +75,7 @@ export class ClusterSession implements EngineSession {
       this.level = level.level
       return level.result
     }
-    const handling = handlingOf(sql)
+    const handling = classifyHandling(sql)
     if (handling.kind === 'refuse') throw notReplicated(handling.because)
     // Reads in a transaction are logged, because a failed read must abort the transaction on every node.
     if (handling.kind === 'read' && this.status() === 'I')
@@ -132,10 +132,10 @@ export class ClusterSession implements EngineSession {
     const { machine, gate } = this.host
     const { interrupt } = this
     const interruption = interruptionOf(sql)
-    const isDrawn =
+    const mayUseSequence =
       interruption === 'without-sequences' && (await gate.read(() => machine.hasSequences()))
     // By now the statement may have finished, and the client may be waiting for the next one.
-    if (interruption !== 'never' && !isDrawn && this.interrupt === interrupt)
+    if (interruption !== 'never' && !mayUseSequence && this.interrupt === interrupt)
       machine.interrupt(this.id)
   }
 

@@ -101,8 +101,11 @@ export class SnapshotTaker {
     }))
   }
 
-  private async save({ name, path, isReadOnly }: SavedDatabase, place: string): Promise<void> {
-    if (path === undefined) await this.copy(name, { place, isSaved: false })
+  private async save(
+    { name, path, isReadOnly }: SavedDatabase,
+    snapshotFolder: string,
+  ): Promise<void> {
+    if (path === undefined) await this.copy(name, { place: snapshotFolder, isSaved: false })
     else if (!isReadOnly) await this.run(`CHECKPOINT ${quoteIdentifier(name)}`)
   }
 

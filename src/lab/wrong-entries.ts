@@ -9,7 +9,7 @@ export function entriesAtStart(
 ): Entry[] {
   if (fault?.kind !== 'starts' || fault.where !== where) return entries
   const { statements, last, times } = fault
-  const wrong = new Set(executing(entries, statements).slice(-last))
+  const wrong = new Set(filterExecutes(entries, statements).slice(-last))
   return entries.map((entry) =>
     wrong.has(entry as Execute) ? { ...(entry as Execute), times } : entry,
   )
@@ -31,12 +31,12 @@ export function repeatedAtEnd(
   entries: readonly Entry[],
 ): readonly Entry[] {
   if (fault?.kind !== 'ends' || fault.writes !== 'repeated') return []
-  return executing(entries, /^\s*update\b/i)
+  return filterExecutes(entries, /^\s*update\b/i)
     .filter(({ session }) => session.startsWith(`${node}.`))
     .slice(-REPEATED_COUNT)
 }
 
-function executing(entries: readonly Entry[], statements: RegExp): readonly Execute[] {
+function filterExecutes(entries: readonly Entry[], statements: RegExp): readonly Execute[] {
   return entries.filter(
     (entry): entry is Execute => entry.kind === 'execute' && statements.test(entry.sql),
   )

@@ -27,7 +27,7 @@ export function firstLine(text: string): string {
 }
 
 /** Slices a text by UTF-16 offsets, and drops half of a surrogate pair at either end. */
-export function partOf(text: string, from: number, to: number): string {
+export function sliceWholeCharacters(text: string, from: number, to: number): string {
   return text.slice(from, to).replaceAll(/^[\udc00-\udfff]|[\ud800-\udbff]$/g, '')
 }
 
@@ -37,11 +37,15 @@ const BEFORE_CHANGE = 10
  * Returns up to `max` characters of each text, starting shortly before their first difference.
  * `same` is the length of the common prefix.
  */
-export function aroundChange(left: string, right: string, max: number) {
+export function excerptFirstDifference(left: string, right: string, max: number) {
   let at = 0
   while (at < left.length && left[at] === right[at]) at += 1
   const from = Math.max(0, at - BEFORE_CHANGE)
   const part = (text: string) =>
-    `${from > 0 ? '…' : ''}${partOf(text, from, from + max)}${text.length > from + max ? '…' : ''}`
-  return { same: Array.from(partOf(left, 0, at)).length, left: part(left), right: part(right) }
+    `${from > 0 ? '…' : ''}${sliceWholeCharacters(text, from, from + max)}${text.length > from + max ? '…' : ''}`
+  return {
+    same: Array.from(sliceWholeCharacters(left, 0, at)).length,
+    left: part(left),
+    right: part(right),
+  }
 }

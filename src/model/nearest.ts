@@ -4,7 +4,7 @@ import { UsageError } from './errors.js'
  * Finds the closest known word for a "did you mean" hint. Undefined if more than a third of the
  * word would have to change.
  */
-export function nearest(word: string, known: readonly string[]): string | undefined {
+export function findNearestWord(word: string, known: readonly string[]): string | undefined {
   const scored = known
     .map((candidate) => ({ candidate, distance: distance(word, candidate) }))
     .sort((a, b) => a.distance - b.distance)
@@ -13,13 +13,13 @@ export function nearest(word: string, known: readonly string[]): string | undefi
 }
 
 /** Builds the error for an unknown name. `what` starts the message, as in `there is no mutant`. */
-export function unknownName(
+export function unknownNameError(
   what: string,
   name: string,
   known: readonly string[],
   otherwise = `there are ${known.join(', ')}`,
 ): UsageError {
-  const close = nearest(name, known)
+  const close = findNearestWord(name, known)
   return new UsageError(`${what} "${name}"`, close ? `did you mean ${close}?` : otherwise)
 }
 

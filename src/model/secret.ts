@@ -4,17 +4,17 @@ export const MASK = '***'
 const ORDINARY_LENGTH_MAX = 15
 
 /** Whether a secret could be an ordinary word: masking each `postgres` would make a report unreadable. */
-export function isOrdinary(secret: string): boolean {
+export function isOrdinaryWord(secret: string): boolean {
   if (secret.length > ORDINARY_LENGTH_MAX) return false
   return secret.length < 4 || /^(?:\p{L}+(?:[_-]\p{L}+)*|\d+)$/u.test(secret)
 }
 
 /** A regular expression for a literal text that is not part of a longer word. */
-export function wholeWord(text: string): string {
-  return `(?<![\\p{L}\\p{N}_])${literally(text)}(?![\\p{L}\\p{N}_])`
+export function wholeWordPattern(text: string): string {
+  return `(?<![\\p{L}\\p{N}_])${escapeForRegExp(text)}(?![\\p{L}\\p{N}_])`
 }
 
-export function literally(text: string): string {
+export function escapeForRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&')
 }
 
@@ -22,15 +22,15 @@ export function literally(text: string): string {
  * Masks a secret that a program may have echoed in `message`. It stays if it is an ordinary word
  * that also occurs in the other texts sent to that program (`sentTexts`).
  */
-export function withoutSecret(
+export function maskEchoedSecret(
   message: string,
   secret: string | undefined,
-  said: readonly string[],
+  sentTexts: readonly string[],
 ): string {
   if (!secret || !message.includes(secret)) return message
-  if (!isOrdinary(secret)) return message.replaceAll(secret, MASK)
-  const word = new RegExp(wholeWord(secret), 'gu')
-  return said.some((text) => text.search(word) >= 0) ? message : message.replace(word, MASK)
+  if (!isOrdinaryWord(secret)) return message.replaceAll(secret, MASK)
+  const word = new RegExp(wholeWordPattern(secret), 'gu')
+  return sentTexts.some((text) => text.search(word) >= 0) ? message : message.replace(word, MASK)
 }
 
 /** Matches the password in a URL, unless it is a `${...}` placeholder. */

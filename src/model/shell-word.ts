@@ -1,5 +1,5 @@
 /** Quotes one word of a command line if necessary: for PowerShell on Windows, and for a POSIX shell elsewhere. */
-export function shellWord(word: string): string {
+export function quoteShellWord(word: string): string {
   return process.platform === 'win32' ? quoteForPowerShell(word) : quoteForPosix(word)
 }
 

@@ -15,17 +15,17 @@ export function formatOf(step: Step | undefined): ValueFormat | undefined {
 }
 
 /** A symptom, and the value format in which it appears. */
-export interface Way {
+export interface ValueSymptom {
   readonly shows: string
   readonly format?: ValueFormat
 }
 
 /** Example: `DATE: a value became no value (binary)`. */
-export function wayText({ shows, format }: Way): string {
+export function formatValueSymptom({ shows, format }: ValueSymptom): string {
   return format ? `${shows} (${format})` : shows
 }
 
-export function readWay(text: string): Way {
+export function parseValueSymptom(text: string): ValueSymptom {
   const format = VALUE_FORMATS.find((one) => text.endsWith(` (${one})`))
   return { shows: format ? text.slice(0, text.lastIndexOf(' (')) : text, format }
 }

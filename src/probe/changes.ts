@@ -1,5 +1,5 @@
+import { describeMissingCapabilities } from '../model/missing-capabilities.js'
 import { CAPABILITIES } from '../model/profile.js'
-import { withoutCapabilities } from '../model/without-capability.js'
 import { plural } from '../report/numbers.js'
 import { visible } from '../report/visible.js'
 import { oneLine, type ProfileFile } from '../targets/profile/profile-file.js'
@@ -38,7 +38,9 @@ function profileFacts(file: ProfileFile): Facts {
   return new Map([
     ...single.map(([name, value]) => [name, JSON.stringify(value)] as const),
     ...CAPABILITIES.map((name) => {
-      const value = capabilities.includes(name) ? 'yes' : `no: ${withoutCapabilities([name])}`
+      const value = capabilities.includes(name)
+        ? 'yes'
+        : `no: ${describeMissingCapabilities([name])}`
       return [`capabilities.${name}`, value] as const
     }),
     ...Object.entries(types).map(([name, entry]) => [`types.${name}`, oneLine(entry)] as const),
@@ -71,7 +73,7 @@ function isWorse({ before = 'not asked', after = 'not asked' }: ProbeChange): bo
 }
 
 /** With `since`, such as the name of the older file, the last line counts the changes. */
-export function changesText(changes: readonly ProbeChange[], since?: string): string {
+export function formatProbeChanges(changes: readonly ProbeChange[], since?: string): string {
   const indented = (indent: string, texts: readonly (string | undefined)[]) =>
     texts.flatMap((text) => (text ? `${indent}${visible(text)}` : []))
   const lines = changes.flatMap(({ what, before, after, isWorse, details = [] }) => [

@@ -1,14 +1,14 @@
 import { clip } from '../model/clip.js'
-import { type Paint, painter, type TextColour } from '../report/console/paint.js'
-import { framed } from '../report/html/frame.js'
+import { createPainter, type Paint, type TextColour } from '../report/console/paint.js'
+import { renderPage } from '../report/html/frame.js'
 import {
-  bothAnswers,
   card,
   command,
   fact,
+  renderBothResults,
   section,
-  seen,
   tableSection,
+  visibleHtml,
 } from '../report/html/parts.js'
 import { type Html, type HtmlFragment, html } from '../report/html/template.js'
 import type { ReportTable } from '../report/tables.js'
@@ -53,7 +53,7 @@ const TEXT_LENGTH_MAX = 4000
  * conclusion come last.
  */
 export function probeText(document: ProbeDocument, color: boolean): string {
-  const paint = painter(color)
+  const paint = createPainter(color)
   const { endpoint, reference, date } = document.header
   const lists = document.lists.filter(({ rows }) => rows.length > 0)
   const lines = [
@@ -100,18 +100,18 @@ export function probePage(document: ProbeDocument, tool: string): string {
   const { header, about, settings, findings, lists, verdict } = document
   const { endpoint, reference, date } = header
   const facts = [
-    fact('endpoint', seen(`${endpoint.name} ${endpoint.version}`)),
-    fact('reference', seen(`DuckDB ${reference}`)),
-    fact('profile', seen(endpoint.profile)),
+    fact('endpoint', visibleHtml(`${endpoint.name} ${endpoint.version}`)),
+    fact('reference', visibleHtml(`DuckDB ${reference}`)),
+    fact('profile', visibleHtml(endpoint.profile)),
     settings.length > 0 && fact('settings', settings.join(', ')),
   ]
-  return framed({
-    title: html`${seen(endpoint.name)}: ${about}`,
+  return renderPage({
+    title: html`${visibleHtml(endpoint.name)}: ${about}`,
     tool,
     about,
     date,
     verdict,
-    conclusion: seen(document.conclusion),
+    conclusion: visibleHtml(document.conclusion),
     below: html`<p class="soft">Every answer is compared with that of standalone DuckDB.</p>`,
     content: html`<dl class="facts">${facts}</dl>
 ${section('Results', card(document.table.html))}
@@ -126,12 +126,12 @@ function article(finding: ProbeFinding): Html {
   return html`<article class="finding ${tone}">
 <p class="chips"><span class="chip tone">${mark}</span>
 ${details.map((text) => html`<span class="chip">${text}</span>\n`)}</p>
-<h3>${seen(title)}</h3>
+<h3>${visibleHtml(title)}</h3>
 ${facts.map(
   ([name, text]) =>
     text !== undefined &&
-    html`<p class="small"><span class="soft">${name}</span> ${seen(text, TEXT_LENGTH_MAX)}</p>\n`,
-)}${hasBoth && bothAnswers(reference, subject)}
+    html`<p class="small"><span class="soft">${name}</span> ${visibleHtml(text, TEXT_LENGTH_MAX)}</p>\n`,
+)}${hasBoth && renderBothResults(reference, subject)}
 ${run !== undefined && html`<h4>Run it</h4>\n${command(clip(run, TEXT_LENGTH_MAX))}`}
 </article>
 `

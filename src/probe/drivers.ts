@@ -2,20 +2,26 @@ import { describeOutcome } from '../judge/describe.js'
 import { clipLine } from '../model/clip.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import { mismatchesIn, type Oracle } from '../model/verdict.js'
-import { seen, table } from '../report/html/parts.js'
+import { table, visibleHtml } from '../report/html/parts.js'
 import { html } from '../report/html/template.js'
 import { plural } from '../report/numbers.js'
 import { visible } from '../report/visible.js'
 import { type Sides, type TrialSettings, tryPlan } from '../trial/trial.js'
 import { type ProbeDocument, probeVerdict } from './document.js'
-import { asRead, type Habits, isUnsent, objection, versionObjection } from './driver-habits.js'
+import {
+  asSeenByDriver,
+  type DriverTraits,
+  findDriverFailure,
+  findVersionFailure,
+  isUnsent,
+} from './driver-traits.js'
 import type { ProbeReportHeader } from './report.js'
 
 /** A driver's recorded statements. */
 export interface RecordedDriver {
   readonly name: string
   readonly plan: Plan
-  readonly habits: Habits
+  readonly habits: DriverTraits
 }
 
 export interface DriverResult {
@@ -49,7 +55,7 @@ export async function probeDrivers(
   const results: DriverResult[] = []
   for (const driver of drivers) {
     const fails = versionFailure(driver, probe.sides)
-    results.push({ driver: driver.name, ...(fails ? { fails } : await tried(driver, probe)) })
+    results.push({ driver: driver.name, ...(fails ? { fails } : await probeDriver(driver, probe)) })
     probe.onDriver(driver.name, results.length)
   }
   return results
@@ -68,13 +74,13 @@ function versionFailure({ habits: { versionMin } }: RecordedDriver, { subject }:
 
 const START_UP = 'the start-up'
 
-async function tried(
+async function probeDriver(
   { plan, habits }: RecordedDriver,
   { sides, oracle, settings }: DriversProbe,
 ): Promise<Omit<DriverResult, 'driver'>> {
   const { evidence } = await tryPlan(plan, sides, [], settings)
   const [right, answers] = [evidence.reference.records, evidence.subject.records]
-  const records = answers.map((one) => asRead(one, right, habits))
+  const records = answers.map((one) => asSeenByDriver(one, right, habits))
   const read = { ...evidence, subject: { ...evidence.subject, records } }
   const mismatches = mismatchesIn(oracle.judge(read, sides.profile))
   let unsent: Pick<DriverResult, 'unsent'> = {}
@@ -83,8 +89,8 @@ async function tried(
     if (!answer || !expected) break
     if (isUnsent(answer)) unsent = { unsent: statement, ...unsent }
     const mismatch = mismatches.find(({ stepIndex }) => stepIndex === at)
-    const version = statement === habits.asksVersion ? versionObjection(answer) : undefined
-    const because = mismatch?.summary ?? version ?? objection(answer, expected, habits)
+    const version = statement === habits.asksVersion ? findVersionFailure(answer) : undefined
+    const because = mismatch?.summary ?? version ?? findDriverFailure(answer, expected, habits)
     if (because === undefined) continue
     const own = mismatch?.reference ?? describeOutcome(expected.outcomes.at(-1))
     const reference = postgres === undefined ? own : 'PostgreSQL answers it'
@@ -118,7 +124,7 @@ export function driversDocument(report: DriversReport): ProbeDocument {
         heads: ['driver', 'answer'],
         rows: drivers.map((one) => [
           one.driver,
-          html`<span class="tone ${one.fails ? 'fail' : 'ok'}">${seen(shown(one))}</span>`,
+          html`<span class="tone ${one.fails ? 'fail' : 'ok'}">${visibleHtml(shown(one))}</span>`,
         ]),
       }),
     },

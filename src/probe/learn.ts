@@ -6,8 +6,8 @@ import { typeKey } from '../types/duck-type.js'
 import { probeRow } from './matrix-row.js'
 import { type MatrixCell, type MatrixRow, stateOf } from './report.js'
 import { ProbeSession } from './session.js'
+import { TRANSFER_METHODS } from './transfer-methods.js'
 import { PROBED_TYPES, type ProbedType } from './values/types.js'
-import { WAYS } from './ways.js'
 
 /**
  * The precision losses that a profile may declare, smallest first. A value that fits none of them
@@ -90,8 +90,8 @@ function isWrong({ cells }: MatrixRow): boolean {
 
 function entryOf(row: MatrixRow, lossy: Loss | undefined): TypeEntry {
   if (row.missing !== undefined) return { missing: true }
-  const refused = named(row.cells, 'refused')
-  const wrong = named(row.cells, 'wrong')
+  const refused = listMethodsInState(row.cells, 'refused')
+  const wrong = listMethodsInState(row.cells, 'wrong')
   const some = row.cells.filter((cell) => stateOf(cell) !== 'refused').map((cell) => cell.refused)
   const refusedValues = Math.max(0, ...some)
   return {
@@ -109,9 +109,9 @@ function entryOf(row: MatrixRow, lossy: Loss | undefined): TypeEntry {
  * Lists the transfer methods in this state. If all protocol modes of a group are, it names only the
  * group, as in `result binary`.
  */
-function named(cells: readonly MatrixCell[], state: 'refused' | 'wrong'): string[] {
+function listMethodsInState(cells: readonly MatrixCell[], state: 'refused' | 'wrong'): string[] {
   const isSo = (way: string) => cells.some((cell) => cell.way === way && stateOf(cell) === state)
-  const asked = WAYS.filter((way) =>
+  const asked = TRANSFER_METHODS.filter((way) =>
     cells.some((cell) => cell.way === way.name && cell.notApplicable === undefined),
   )
   const groups = new Map<string, string[]>()

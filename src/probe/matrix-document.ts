@@ -1,6 +1,6 @@
 import { clip } from '../model/clip.js'
 import type { Paint, TextColour } from '../report/console/paint.js'
-import { seen } from '../report/html/parts.js'
+import { visibleHtml } from '../report/html/parts.js'
 import { type Html, html } from '../report/html/template.js'
 import { formatCount, plural } from '../report/numbers.js'
 import { visible } from '../report/visible.js'
@@ -14,7 +14,7 @@ import {
   totalsOf,
   type WrongValueExample,
 } from './report.js'
-import { WAYS } from './ways.js'
+import { TRANSFER_METHODS } from './transfer-methods.js'
 
 /** One symbol per state, so that no meaning depends on color alone. */
 export const SIGNS: Readonly<Record<CellState, string>> = {
@@ -56,7 +56,11 @@ export function matrixDocument(report: MatrixReport): ProbeDocument {
     table: { lines: (paint) => tableLines(there, paint), html: tableHtml(there) },
     findings: wrongValues(report).map(findingOf),
     lists: [
-      { title: 'Refused', heads: ['type', 'on', 'in its words'], rows: rows.flatMap(refusals) },
+      {
+        title: 'Refused',
+        heads: ['type', 'on', 'in its words'],
+        rows: rows.flatMap(listRejections),
+      },
       { title: 'Lossy as declared', heads: ['what'], rows: losses(rows) },
       { title: 'Not there', heads: ['type', 'in its words'], rows: missing },
       { title: 'No values are known of', heads: ['type'], rows: unprobed.map((type) => [type]) },
@@ -103,7 +107,7 @@ function tableLines(rows: readonly MatrixRow[], paint: Paint): readonly string[]
   const heads = [
     `${indent}result            parameter`,
     `${indent}text    binary    text    binary`,
-    line('type', 'oid', WAYS.map(letterOf)),
+    line('type', 'oid', TRANSFER_METHODS.map(letterOf)),
   ]
   const sign = (state: CellState) => paint(TONES[state], SIGNS[state])
   const legend = STATES.map((state) => `${sign(state)} ${LEGEND[state]}`)
@@ -121,7 +125,7 @@ function tableLines(rows: readonly MatrixRow[], paint: Paint): readonly string[]
   ]
 }
 
-function letterOf({ delivery }: (typeof WAYS)[number]): string {
+function letterOf({ delivery }: (typeof TRANSFER_METHODS)[number]): string {
   return delivery === 'prepared' ? 'n' : (delivery[0] as string)
 }
 
@@ -136,10 +140,10 @@ function tableHtml(rows: readonly MatrixRow[]): Html {
 <tr><th colspan="2"></th><th colspan="3">text</th><th colspan="3">binary</th><th colspan="3">text</th>
 <th colspan="3">binary</th></tr>
 <tr><th scope="col">type</th><th class="n" scope="col">OID</th>
-${WAYS.map((way) => html`<th class="sign" scope="col">${letterOf(way)}</th>`)}</tr></thead>
+${TRANSFER_METHODS.map((way) => html`<th class="sign" scope="col">${letterOf(way)}</th>`)}</tr></thead>
 <tbody>
 ${rows.map(
-  ({ type, oid, cells }) => html`<tr><th scope="row" class="type">${seen(type)}</th>
+  ({ type, oid, cells }) => html`<tr><th scope="row" class="type">${visibleHtml(type)}</th>
 <td class="n">${oid ?? ''}</td>${cells.map(cellHtml)}</tr>\n`,
 )}</tbody></table></div>`
 }
@@ -179,13 +183,13 @@ export function wrongValues({ rows }: Pick<MatrixReport, 'rows'>): readonly Wron
 
 function findingOf(wrong: WrongValue): ProbeFinding {
   const { type, ways, count, reference, subject, hex, statement } = wrong
-  const details = [wayList(ways), plural(count, 'wrong value')]
+  const details = [formatMethods(ways), plural(count, 'wrong value')]
   const facts = [['bytes', hex]] as const
   const answers = { reference, subject, run: statement }
   return { tone: 'fail', mark: '✗', title: type, details, facts, ...answers }
 }
 
-function refusals({ type, cells }: MatrixRow): readonly (readonly string[])[] {
+function listRejections({ type, cells }: MatrixRow): readonly (readonly string[])[] {
   const waysOf = new Map<string, string[]>()
   for (const cell of cells) {
     if (cell.refused === 0) continue
@@ -194,7 +198,7 @@ function refusals({ type, cells }: MatrixRow): readonly (readonly string[])[] {
     const text = count + (cell.message ?? '')
     waysOf.set(text, [...(waysOf.get(text) ?? []), cell.way])
   }
-  return [...waysOf].map(([text, ways]) => [type, wayList(ways), text])
+  return [...waysOf].map(([text, ways]) => [type, formatMethods(ways), text])
 }
 
 function losses(rows: readonly MatrixRow[]): readonly (readonly string[])[] {
@@ -207,7 +211,7 @@ function losses(rows: readonly MatrixRow[]): readonly (readonly string[])[] {
 }
 
 /** Merges transfer method names with a common prefix: `result binary extended, named`. */
-function wayList(ways: readonly string[]): string {
+function formatMethods(ways: readonly string[]): string {
   const byKind = new Map<string, string[]>()
   for (const way of ways) {
     const at = way.lastIndexOf(' ')

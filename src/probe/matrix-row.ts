@@ -7,6 +7,15 @@ import { pgBinaryParameter } from '../values/postgres/to-pg-binary.js'
 import type { MatrixCell, MatrixRow, WrongValueExample } from './report.js'
 import { outcomeText, type ProbeSession } from './session.js'
 import {
+  type ProbeExpression,
+  printProbeQuery,
+  queryValues,
+  SIMPLE,
+  TRANSFER_METHODS,
+  type TransferMethod,
+  type ValueAnswer,
+} from './transfer-methods.js'
+import {
   arrayText,
   literal,
   type ProbeValue,
@@ -15,15 +24,6 @@ import {
   typeSql,
 } from './values/literal.js'
 import type { ProbedType } from './values/types.js'
-import {
-  answersOf,
-  type ProbeExpression,
-  printedQuestion,
-  SIMPLE,
-  type TransferMethod,
-  type ValueAnswer,
-  WAYS,
-} from './ways.js'
 
 export interface MatrixSessions {
   readonly reference: ProbeSession
@@ -44,21 +44,21 @@ export async function probeRow(
   const { type } = probed
   const spelling = await spellingOf(probed, sides)
   if ('missing' in spelling) return { type: type.name, ...spelling, cells: [] }
-  const cells = WAYS.map((way): CellInWork => {
-    const notApplicable = reasonAgainst(way, probed, spelling.dialect, sides.profile)
+  const cells = TRANSFER_METHODS.map((way): MutableCell => {
+    const notApplicable = explainNotApplicable(way, probed, spelling.dialect, sides.profile)
     return { way: way.name, notApplicable, same: 0, lossy: 0, wrong: 0, refused: 0, examples: [] }
   })
   for (const batch of batches(values)) {
     if (signal?.aborted) break
     const samples = await samplesOf(sides.reference, type, batch)
-    for (const [at, way] of WAYS.entries())
-      await probeBatch(cells[at] as CellInWork, samples, { way, type, spelling, sides })
+    for (const [at, way] of TRANSFER_METHODS.entries())
+      await probeBatch(cells[at] as MutableCell, samples, { way, type, spelling, sides })
   }
   const { oid, modifier } = spelling.type?.kind === 'pg' ? spelling.type : {}
   return { type: type.name, oid, modifier, text: spelling.cell, cells }
 }
 
-type CellInWork = { -readonly [Name in keyof MatrixCell]: MatrixCell[Name] }
+type MutableCell = { -readonly [Name in keyof MatrixCell]: MatrixCell[Name] }
 
 function* batches<T>(values: Iterable<T>): Generator<readonly T[]> {
   let batch: T[] = []
@@ -70,7 +70,7 @@ function* batches<T>(values: Iterable<T>): Generator<readonly T[]> {
   if (batch.length > 0) yield batch
 }
 
-function reasonAgainst(
+function explainNotApplicable(
   way: TransferMethod,
   { type, edges }: ProbedType,
   dialect: SqlDialect,
@@ -113,7 +113,7 @@ async function spellingOf(
   for (const dialect of dialects) {
     if (dialect === 'postgres' && typeSql(type, dialect) === undefined) continue
     for (const value of [edges[0] ?? null, null]) {
-      const [answer] = await answersOf(subject, SIMPLE, [{ sql: literal(value, type, dialect) }])
+      const [answer] = await queryValues(subject, SIMPLE, [{ sql: literal(value, type, dialect) }])
       if (answer?.kind === 'value')
         return { dialect, type: answer.column.type, cell: answer.cells[0] }
       if (answer?.kind !== 'error') return { dialect }
@@ -130,7 +130,7 @@ async function samplesOf(reference: ProbeSession, type: DuckType, values: readon
   const text = 'CAST(v AS VARCHAR)'
   const items = values.map((value) => ({ sql: literal(value, type, 'duckdb') }))
   const more = name === undefined ? [] : [text, `TRY_CAST(${text} AS ${name})`]
-  const answers = await answersOf(reference, SIMPLE, items, more)
+  const answers = await queryValues(reference, SIMPLE, items, more)
   return answers.flatMap((answer, at) => {
     if (answer.kind !== 'value') return []
     const [cell = null, text, read = null] = answer.cells
@@ -157,7 +157,7 @@ interface AskedBatch {
  * be too.
  */
 async function probeBatch(
-  cell: CellInWork,
+  cell: MutableCell,
   samples: readonly Sample[],
   batch: AskedBatch,
 ): Promise<void> {
@@ -169,7 +169,7 @@ async function probeBatch(
     return item ? [{ item, expected }] : []
   })
   const items = asked.map(({ item }) => item)
-  const answers = await answersOf(batch.sides.subject, batch.way, items)
+  const answers = await queryValues(batch.sides.subject, batch.way, items)
   for (const [at, { item, expected }] of asked.entries())
     count(cell, item, judge(expected, answers[at] as ValueAnswer, batch))
 }
@@ -243,13 +243,13 @@ function oidsOf(type: DeclaredType | undefined): readonly number[] {
 /** How many wrong values a cell keeps, preferring short statements. The rest are only counted. */
 const EXAMPLES_MAX = 3
 
-function count(cell: CellInWork, item: ProbeExpression, judgement: Judgement): void {
+function count(cell: MutableCell, item: ProbeExpression, judgement: Judgement): void {
   cell[judgement.kind] += 1
   if (judgement.kind === 'lossy') cell.loss ??= { because: judgement.because }
   if (judgement.kind === 'refused') cell.message ??= judgement.message
   if (judgement.kind !== 'wrong') return
   const { kind: _, ...answers } = judgement
-  cell.examples = [...cell.examples, { statement: printedQuestion(item), ...answers }]
+  cell.examples = [...cell.examples, { statement: printProbeQuery(item), ...answers }]
     .sort((one, other) => one.statement.length - other.statement.length)
     .slice(0, EXAMPLES_MAX)
 }

@@ -19,13 +19,13 @@ import { sweep } from './sweep.js'
 /** Tries each protocol mode simplification on all statements together, then on as many as possible. */
 export async function simplifyDelivery(search: Search): Promise<void> {
   await simplifyNodes(search)
-  for (const { change } of PLAINER) {
+  for (const { change } of SIMPLIFICATIONS) {
     const { plan } = search
-    const indices = changedBy(plan, change)
-    if (indices.length === 0 || (await search.attempt(changed(plan, indices, change)))) continue
+    const indices = listChangedSteps(plan, change)
+    if (indices.length === 0 || (await search.attempt(applyChange(plan, indices, change)))) continue
     await sweep(search, indices, (kept) => {
       const others = indices.filter((index) => !kept.includes(index))
-      return changed(plan, others, change)
+      return applyChange(plan, others, change)
     })
   }
 }
@@ -40,54 +40,54 @@ export async function simplifyBetween(search: Search): Promise<void> {
     const { plan } = search
     const [before, own, after] = [-1, 0, 1].map((by) => statementAt(plan, index + by)?.delivery)
     if (own !== 'simple' || !before || !after || before === own || after === own) continue
-    await search.attempt(changed(plan, [index], () => plainStatement('SELECT 0')))
+    await search.attempt(applyChange(plan, [index], () => plainStatement('SELECT 0')))
   }
 }
 
-export function* plainerPlans(plan: Plan) {
+export function* listSimplerModePlans(plan: Plan) {
   for (const { name, node } of plan.sessions) {
     if (node !== 'any')
-      yield { what: `with session ${name} on any node`, plan: anywhere(plan, name) }
+      yield { what: `with session ${name} on any node`, plan: moveToAnyNode(plan, name) }
   }
-  for (const { what, change } of PLAINER) {
-    for (const index of changedBy(plan, change)) {
-      yield { what: `with step ${index + 1} ${what}`, plan: changed(plan, [index], change) }
+  for (const { what, change } of SIMPLIFICATIONS) {
+    for (const index of listChangedSteps(plan, change)) {
+      yield { what: `with step ${index + 1} ${what}`, plan: applyChange(plan, [index], change) }
     }
   }
 }
 
 type Change = (statement: Statement, session?: SessionSpec) => Statement
 
-const PLAINER: readonly { readonly what: string; readonly change: Change }[] = [
-  { what: "without PostgreSQL's words", change: inOneDialect },
-  { what: 'in its turn', change: inTurn },
-  { what: 'as a simple query with literals', change: inlined },
-  { what: 'without parameters', change: inWords },
+const SIMPLIFICATIONS: readonly { readonly what: string; readonly change: Change }[] = [
+  { what: "without PostgreSQL's words", change: dropPostgresVariant },
+  { what: 'in its turn', change: dropWaits },
+  { what: 'as a simple query with literals', change: toSimpleWithLiterals },
+  { what: 'without parameters', change: inlineParameters },
   { what: 'as a simple query', change: asSimple },
-  { what: 'apart from its other ways', change: unnamed },
+  { what: 'apart from its other ways', change: dropSameLabel },
   { what: 'in the plainest wire form', change: (statement) => withWire(statement, {}) },
   { what: 'as an extended query', change: asExtended },
-  { what: 'with its portal read to the end', change: without('abandon') },
-  { what: 'without pages', change: without('fetchRows') },
-  { what: 'with the usual messages', change: without('messages') },
-  { what: 'with one format', change: without('formats') },
-  { what: 'with one format of parameters', change: without('bound') },
-  { what: 'with typed parameters', change: without('declared') },
-  { what: 'with results as text', change: without('results') },
-  { what: 'with parameters as text', change: without('parameters') },
-  { what: 'with one Sync', change: without('sync') },
-  { what: 'executed', change: without('describeOnly') },
-  { what: 'without a cancel', change: without('cancelAfterMs') },
+  { what: 'with its portal read to the end', change: dropWireOption('abandon') },
+  { what: 'without pages', change: dropWireOption('fetchRows') },
+  { what: 'with the usual messages', change: dropWireOption('messages') },
+  { what: 'with one format', change: dropWireOption('formats') },
+  { what: 'with one format of parameters', change: dropWireOption('bound') },
+  { what: 'with typed parameters', change: dropWireOption('declared') },
+  { what: 'with results as text', change: dropWireOption('results') },
+  { what: 'with parameters as text', change: dropWireOption('parameters') },
+  { what: 'with one Sync', change: dropWireOption('sync') },
+  { what: 'executed', change: dropWireOption('describeOnly') },
+  { what: 'without a cancel', change: dropWireOption('cancelAfterMs') },
 ]
 
 async function simplifyNodes(search: Search): Promise<void> {
   const { plan } = search
   const chosen = plan.sessions.filter(({ node }) => node !== 'any').map(({ name }) => name)
-  if (chosen.length === 0 || (await search.attempt(anywhere(plan, ...chosen)))) return
-  for (const name of chosen) await search.attempt(anywhere(search.plan, name))
+  if (chosen.length === 0 || (await search.attempt(moveToAnyNode(plan, ...chosen)))) return
+  for (const name of chosen) await search.attempt(moveToAnyNode(search.plan, name))
 }
 
-function anywhere(plan: Plan, ...names: readonly string[]): Plan {
+function moveToAnyNode(plan: Plan, ...names: readonly string[]): Plan {
   const sessions = plan.sessions.map(
     (session): SessionSpec =>
       names.includes(session.name) ? { ...session, node: 'any' } : session,
@@ -95,7 +95,7 @@ function anywhere(plan: Plan, ...names: readonly string[]): Plan {
   return { ...plan, sessions }
 }
 
-function changedBy({ sessions, steps }: Plan, change: Change): readonly number[] {
+function listChangedSteps({ sessions, steps }: Plan, change: Change): readonly number[] {
   return [...steps.entries()].flatMap(([index, step]) => {
     if (step.kind !== 'statement') return []
     const { statement } = step
@@ -107,24 +107,24 @@ function changedBy({ sessions, steps }: Plan, change: Change): readonly number[]
   })
 }
 
-function changed(plan: Plan, indices: readonly number[], change: Change): Plan {
+function applyChange(plan: Plan, indices: readonly number[], change: Change): Plan {
   const chosen = new Set(indices)
   return mapStatements(plan, (one, index) => chosen.has(index) && change(one))
 }
 
 function asSimple(statement: Statement): Statement {
-  return statement.params.length > 0 ? statement : delivered(statement, 'simple')
+  return statement.params.length > 0 ? statement : withDelivery(statement, 'simple')
 }
 
 /** An extended query cannot contain several statements. */
 function asExtended(statement: Statement): Statement {
   const { delivery, sql } = statement
   if (delivery === 'simple' || splitStatements(sql).length > 1) return statement
-  return delivered(statement, 'extended')
+  return withDelivery(statement, 'extended')
 }
 
 /** Changes a statement's protocol mode, keeping the wire options that apply to the new mode. */
-function delivered(statement: Statement, delivery: Delivery): Statement {
+function withDelivery(statement: Statement, delivery: Delivery): Statement {
   const { sync, cancelAfterMs, ...extended } = statement.wire ?? {}
   const { results, parameters } = extended
   const isExtended = delivery === 'extended' || delivery === 'prepared'
@@ -142,21 +142,21 @@ function delivered(statement: Statement, delivery: Delivery): Statement {
  * Removes the PostgreSQL variant, because only a statement with a single text can be shortened.
  * Keeps it if the session emulates a driver.
  */
-function inOneDialect(statement: Statement, session?: SessionSpec): Statement {
+function dropPostgresVariant(statement: Statement, session?: SessionSpec): Statement {
   const { postgres: _, ...one } = statement
   return session?.driver ? statement : one
 }
 
-function inTurn({ waits, ...statement }: Statement): Statement {
+function dropWaits({ waits, ...statement }: Statement): Statement {
   return statement
 }
 
-function unnamed({ same, ...statement }: Statement): Statement {
+function dropSameLabel({ same, ...statement }: Statement): Statement {
   return statement
 }
 
 /** Removes one wire option. Without `fetchRows` there is no page after which a portal could be abandoned. */
-function without(part: keyof WireForm): (statement: Statement) => Statement {
+function dropWireOption(part: keyof WireForm): (statement: Statement) => Statement {
   return (statement) => {
     const wire = { ...statement.wire, [part]: undefined }
     return withWire(statement, part === 'fetchRows' ? { ...wire, abandon: undefined } : wire)
@@ -172,28 +172,30 @@ function withWire({ wire: _, ...statement }: Statement, wire: WireForm): Stateme
  * Converts a statement to a simple query with literals, which every endpoint supports. Returns it
  * unchanged if that is impossible.
  */
-export function inPlainestWay(statement: Statement): Statement {
+export function toSimpleQuery(statement: Statement): Statement {
   const { params, postgres, wire } = statement
   const isOther =
     wire?.describeOnly || wire?.abandon || (postgres !== undefined && params.length > 0)
-  return isOther ? statement : delivered(inWords(statement), 'simple')
+  return isOther ? statement : withDelivery(inlineParameters(statement), 'simple')
 }
 
 /** Splits a step into one simple query per statement. */
 export function asSimpleQueries(step: Step): readonly Step[] {
   if (step.kind !== 'statement') return []
-  const simple = inPlainestWay(step.statement)
+  const simple = toSimpleQuery(step.statement)
   const texts = splitStatements(simple.sql)
   if (simple.delivery !== 'simple' || texts.length < 2 || simple.postgres !== undefined)
     return [{ ...step, statement: simple }]
-  return texts.map(({ text }) => ({ ...step, statement: { ...unnamed(simple), sql: text } }))
+  return texts.map(({ text }) => ({ ...step, statement: { ...dropSameLabel(simple), sql: text } }))
 }
 
-function inlined(statement: Statement): Statement {
-  return statement.params.length === 0 ? statement : delivered(inWords(statement), 'simple')
+function toSimpleWithLiterals(statement: Statement): Statement {
+  return statement.params.length === 0
+    ? statement
+    : withDelivery(inlineParameters(statement), 'simple')
 }
 
-function inWords(statement: Statement): Statement {
+function inlineParameters(statement: Statement): Statement {
   if (statement.params.length === 0) return statement
-  return without('parameters')({ ...statement, sql: withLiterals(statement), params: [] })
+  return dropWireOption('parameters')({ ...statement, sql: withLiterals(statement), params: [] })
 }

@@ -3,7 +3,7 @@ import { type Plan, statementAt } from '../model/plan.js'
 import { splitStatements } from '../sql/split.js'
 import { simplifyBetween, simplifyDelivery } from './delivery.js'
 import { INSIDE_PHASES } from './inside/inside.js'
-import { lastAttempts, plansOf } from './removals.js'
+import { listFinalCandidates, plansOf } from './removals.js'
 import { type ReduceOptions, Search, type StillFails } from './search.js'
 import { smallestSlice } from './slice.js'
 import { reduceSpelling } from './spelling.js'
@@ -63,7 +63,7 @@ const PHASES: readonly Phase[] = [
   { run: reduceActions },
   { run: sweepSteps },
   { run: reduceSpelling, isInside: true },
-  { run: fewerStatements, isInside: true },
+  { run: reduceMultiStatements, isInside: true },
   { run: simplifySchedule },
   { run: simplifyDelivery, isInside: true },
   { run: simplifyBetween, isInside: true },
@@ -84,7 +84,7 @@ export async function reduceCase(
   const search = new Search(original, stillFails, options)
   await reduceAll(search, options)
   const { executions, recalled, runs, isStopped } = search
-  const mattered = isStopped ? [] : whatMattered(search, options)
+  const mattered = isStopped ? [] : listFailedRemovals(search, options)
   return { case: search.case, executions, recalled, runs, minimal: !isStopped, mattered }
 }
 
@@ -109,7 +109,7 @@ async function reduceAll(search: Search, options: ReduceOptions): Promise<void> 
  */
 async function removeOne(search: Search, options: ReduceOptions): Promise<void> {
   const { case: before } = search
-  while ((await search.first(plansOf(lastAttempts(before.plan, options)))) !== undefined) {
+  while ((await search.first(plansOf(listFinalCandidates(before.plan, options)))) !== undefined) {
     if (!options.isSound || (await options.isSound(search.case))) return
     search.returnTo(before)
   }
@@ -123,9 +123,9 @@ async function runPhase({ run }: Phase, search: Search, options: PhaseOptions): 
   if (!(await options.isSound(search.case))) search.returnTo(before)
 }
 
-function whatMattered(search: Search, options: ReduceOptions): readonly FailedRemoval[] {
+function listFailedRemovals(search: Search, options: ReduceOptions): readonly FailedRemoval[] {
   const failed = new Map<string, FailedRemoval>()
-  for (const { what, plan } of lastAttempts(search.plan, options)) {
+  for (const { what, plan } of listFinalCandidates(search.plan, options)) {
     const answer = search.answerTo(plan)
     if (!answer || answer.fails) continue
     const instead = answer.instead ?? 'it does not show'
@@ -138,7 +138,7 @@ function whatMattered(search: Search, options: ReduceOptions): readonly FailedRe
  * Removes statements from multi-statement queries. A query that creates thirty tables rarely needs
  * them all.
  */
-async function fewerStatements(search: Search): Promise<void> {
+async function reduceMultiStatements(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const { plan } = search
     const all = splitStatements(statementAt(plan, index)?.sql ?? '').map(({ text }) => text)

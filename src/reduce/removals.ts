@@ -1,7 +1,7 @@
 import { clipLine } from '../model/clip.js'
 import type { Plan, Step } from '../model/plan.js'
 import type { Grammar } from '../sql/peg/grammar.js'
-import { plainerPlans } from './delivery.js'
+import { listSimplerModePlans } from './delivery.js'
 import { insideRemovals } from './inside/inside.js'
 
 const TEXT_SHOWN_MAX = 100
@@ -10,14 +10,14 @@ const TEXT_SHOWN_MAX = 100
  * Yields the candidates that prove minimality: each single removal, each merge of two sessions, and
  * each simpler protocol mode.
  */
-export function* lastAttempts(
+export function* listFinalCandidates(
   plan: Plan,
   { grammar, onlySteps }: { readonly grammar?: Grammar; onlySteps?: boolean },
 ) {
   yield* stepRemovals(plan)
-  yield* fewerSessions(plan)
+  yield* listSessionMerges(plan)
   if (onlySteps) return
-  yield* plainerPlans(plan)
+  yield* listSimplerModePlans(plan)
   yield* insideOf(plan, grammar)
 }
 
@@ -38,7 +38,7 @@ function* stepRemovals(plan: Plan) {
   }
 }
 
-export function* fewerSessions(plan: Plan) {
+export function* listSessionMerges(plan: Plan) {
   const names = plan.sessions.map(({ name }) => name)
   for (const [index, name] of [...names.entries()].toReversed()) {
     for (const into of names.slice(0, index)) {

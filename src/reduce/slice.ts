@@ -8,7 +8,7 @@ import { statementKind } from '../sql/statement-kind.js'
 import { withSql } from './with-text.js'
 
 /** What the lexer finds in a step. No parser is needed, so this works for any SQL dialect. */
-interface Reading {
+interface StepInfo {
   readonly step: Step
   readonly kind: string
   readonly names: ReadonlySet<string>
@@ -30,8 +30,8 @@ export function* dependencySlices(
   const last = readings.at(-1)
   if (!last) return
   const created = createdBy(readings)
-  const names = closure(readings, namesOfInterest(readings, created))
-  const isRelevant = (reading: Reading) => [...reading.names].some((name) => names.has(name))
+  const names = addDependencies(readings, namesOfInterest(readings, created))
+  const isRelevant = (reading: StepInfo) => [...reading.names].some((name) => names.has(name))
   for (const [hasQueries, hasTransactions] of GUESSES) {
     if (keepsQueries && !hasQueries) continue
     for (const ofSession of [last.step.session, undefined]) {
@@ -71,14 +71,16 @@ export function* statementSlices(
   if (!batches.some((batch) => createdBy(batch).size > 1)) return
   const readings = batches.flat()
   const created = createdBy(readings)
-  const used = ({ names }: Pick<Reading, 'names'>) => [...names].filter((one) => created.has(one))
+  const used = ({ names }: Pick<StepInfo, 'names'>) => [...names].filter((one) => created.has(one))
   const sought = about
     ? new Set(used({ names: new Set(about.toLowerCase().split(/\W+/)) }))
     : namesOfInterest(steps.map(read), created)
   if (sought.size === 0) return
-  const names = closure(readings, sought, (one) => (isSelect(one) ? undefined : used(one)[0]))
+  const names = addDependencies(readings, sought, (one) =>
+    isSelect(one) ? undefined : used(one)[0],
+  )
   const ofLast = new Set(about ? [] : batches.at(-1)?.map(textOf))
-  const isNeeded = (one: Reading) => used(one).every((name) => names.has(name))
+  const isNeeded = (one: StepInfo) => used(one).every((name) => names.has(name))
   const needed = readings.filter(isNeeded)
   const writes = needed.filter((one) => !isSelect(one) || ofLast.has(textOf(one)))
   const plain = writes.filter((one) => !isTransaction(one))
@@ -97,7 +99,7 @@ function statementsIn(step: Step): readonly Step[] {
  * Removes the same statements from the PostgreSQL variant. If that has a different number of
  * statements, the step is kept whole, so that both sides still do the same.
  */
-function withOnly(kept: ReadonlySet<Reading>, step: Step, batch: readonly Reading[]): Step[] {
+function withOnly(kept: ReadonlySet<StepInfo>, step: Step, batch: readonly StepInfo[]): Step[] {
   const isKept = batch.map((one) => kept.has(one))
   if (!isKept.includes(false)) return [step]
   if (!isKept.includes(true) || step.kind !== 'statement') return []
@@ -109,9 +111,9 @@ function withOnly(kept: ReadonlySet<Reading>, step: Step, batch: readonly Readin
   return [{ ...step, statement: { ...shorter, ...second } }]
 }
 
-function withoutEmptyTransactions(readings: readonly Reading[]): readonly Reading[] {
+function withoutEmptyTransactions(readings: readonly StepInfo[]): readonly StepInfo[] {
   const kept = new Set(readings)
-  const previous = new Map<string, Reading>()
+  const previous = new Map<string, StepInfo>()
   for (const one of readings) {
     const before = previous.get(one.step.session)
     if (before?.kind === 'BEGIN' && ['COMMIT', 'ROLLBACK'].includes(one.kind))
@@ -121,13 +123,13 @@ function withoutEmptyTransactions(readings: readonly Reading[]): readonly Readin
   return [...kept]
 }
 
-function createdBy(readings: readonly Reading[]): ReadonlySet<string> {
+function createdBy(readings: readonly StepInfo[]): ReadonlySet<string> {
   return new Set(readings.flatMap(({ defines }) => defines ?? []))
 }
 
 const textsIn = (sql: string) => splitStatements(sql).map(({ text }) => text)
-const isSelect = ({ kind }: Reading) => kind === 'SELECT'
-const textOf = ({ step }: Reading) => (step.kind === 'statement' ? step.statement.sql : '')
+const isSelect = ({ kind }: StepInfo) => kind === 'SELECT'
+const textOf = ({ step }: StepInfo) => (step.kind === 'statement' ? step.statement.sql : '')
 
 /**
  * Whether each guess keeps queries (which rarely affect later results) and transaction control
@@ -139,7 +141,7 @@ const GUESSES = [
   [true, true],
 ] as const
 
-function isQuery({ kind, step }: Reading, last: Reading): boolean {
+function isQuery({ kind, step }: StepInfo, last: StepInfo): boolean {
   return kind === 'SELECT' && !isSameStatement(step, last.step)
 }
 
@@ -155,7 +157,7 @@ function isSameStatement(one: Step, other: Step): boolean {
 }
 
 /** Steps that open or close a session count too, because they end a transaction. */
-function isTransaction({ kind, step }: Reading): boolean {
+function isTransaction({ kind, step }: StepInfo): boolean {
   return step.kind !== 'statement' || TRANSACTION_KINDS.has(kind)
 }
 
@@ -163,7 +165,7 @@ function isTransaction({ kind, step }: Reading): boolean {
  * Returns the created objects that the last step uses. If it uses none, like a COMMIT, returns
  * those that its session used last.
  */
-function namesOfInterest(readings: readonly Reading[], created: ReadonlySet<string>) {
+function namesOfInterest(readings: readonly StepInfo[], created: ReadonlySet<string>) {
   const session = readings.at(-1)?.step.session
   const ofSession = readings.filter(({ step }) => step.session === session)
   const used = ofSession.findLast(({ names }) => [...names].some((name) => created.has(name)))
@@ -171,10 +173,10 @@ function namesOfInterest(readings: readonly Reading[], created: ReadonlySet<stri
 }
 
 /** Adds every name that the definitions of these names use, such as a view's tables or a table's sequence. */
-function closure(
-  readings: readonly Reading[],
+function addDependencies(
+  readings: readonly StepInfo[],
   seed: ReadonlySet<string>,
-  targetOf = (one: Reading) => one.defines,
+  targetOf = (one: StepInfo) => one.defines,
 ): ReadonlySet<string> {
   const names = new Set(seed)
   const created = createdBy(readings)
@@ -188,7 +190,7 @@ function closure(
   return names
 }
 
-function read(step: Step): Reading {
+function read(step: Step): StepInfo {
   if (step.kind !== 'statement') return { step, kind: '', names: new Set(), defines: undefined }
   const tokens = significantTokens(step.statement.sql)
   const named = tokens.filter(

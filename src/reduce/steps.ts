@@ -1,6 +1,6 @@
 import type { Plan, Step } from '../model/plan.js'
 import { statementKind } from '../sql/statement-kind.js'
-import { fewerSessions, plansOf } from './removals.js'
+import { listSessionMerges, plansOf } from './removals.js'
 import type { ReduceOptions, Search } from './search.js'
 import { dependencySlices, smallestSlice, statementSlices } from './slice.js'
 import { sweep } from './sweep.js'
@@ -12,7 +12,7 @@ export async function reduceSessions(search: Search): Promise<void> {
     return { ...plan, steps: plan.steps.filter((step) => names.has(step.session)) }
   })
   for (let again = true; again; ) {
-    again = (await search.first(plansOf(fewerSessions(search.plan)))) !== undefined
+    again = (await search.first(plansOf(listSessionMerges(search.plan)))) !== undefined
   }
 }
 
@@ -131,19 +131,19 @@ function kindOf(step: Step): string {
 export async function simplifySchedule(search: Search): Promise<void> {
   for (let again = true; again && !search.isStopped; ) {
     const { plan } = search
-    const before = switchesIn(plan.steps)
+    const before = countSessionSwitches(plan.steps)
     if (before < plan.sessions.length) return
-    again = (await search.first(plainer(plan, before))) !== undefined
+    again = (await search.first(listSimplerSchedules(plan, before))) !== undefined
   }
 }
 
-function* plainer(plan: Plan, before: number): Generator<Plan> {
-  for (const steps of orders(plan)) {
-    if (switchesIn(steps) < before) yield { ...plan, steps }
+function* listSimplerSchedules(plan: Plan, before: number): Generator<Plan> {
+  for (const steps of listReorderings(plan)) {
+    if (countSessionSwitches(steps) < before) yield { ...plan, steps }
   }
 }
 
-function* orders({ sessions, steps }: Plan): Generator<readonly Step[]> {
+function* listReorderings({ sessions, steps }: Plan): Generator<readonly Step[]> {
   const names = sessions.map(({ name }) => name)
   for (const order of [names, names.toReversed()]) {
     yield order.flatMap((name) => steps.filter((step) => step.session === name))
@@ -170,6 +170,6 @@ function blocksOf(steps: readonly Step[]): readonly (readonly Step[])[] {
   return blocks
 }
 
-function switchesIn(steps: readonly Step[]): number {
+function countSessionSwitches(steps: readonly Step[]): number {
   return Math.max(0, blocksOf(steps).length - 1)
 }

@@ -7,7 +7,7 @@ import type { Plan, Step } from '../model/plan.js'
 export function tidy(plan: Plan): Plan | undefined {
   const kept = sensibleSteps(plan.steps)
   if (!kept) return undefined
-  const steps = withoutLonelyNames(kept)
+  const steps = dropUnpairedLabels(kept)
   const used = new Set(steps.map((step) => step.session))
   return { ...plan, steps, sessions: plan.sessions.filter(({ name }) => used.has(name)) }
 }
@@ -27,7 +27,7 @@ function sensibleSteps(steps: readonly Step[]): readonly Step[] | undefined {
   return kept
 }
 
-function withoutLonelyNames(steps: readonly Step[]): readonly Step[] {
+function dropUnpairedLabels(steps: readonly Step[]): readonly Step[] {
   const counts = new Map<string, number>()
   for (const step of steps) {
     const name = sameName(step)

@@ -1,8 +1,8 @@
 import { isCounted } from './findings.js'
+import { describeSevereDuplicates, kindText, locateFinding, repeatPerFile } from './format.js'
 import { headlineOf } from './headline/headline.js'
 import type { RunSummary } from './summary.js'
-import { graverTexts, inEachFile, kindText, placeOf } from './words.js'
-import { answerLines, statementsOf } from './writers/finding-text.js'
+import { formatBothResults, statementsOf } from './writers/finding-text.js'
 
 export interface Annotation {
   readonly level: 'error' | 'warning'
@@ -15,18 +15,18 @@ export interface Annotation {
 }
 
 /** Lists what fails a run: counted findings, and files that cannot be run. */
-export function problemsOf(summary: RunSummary, folder: string): readonly Annotation[] {
+export function listProblems(summary: RunSummary, folder: string): readonly Annotation[] {
   return [
-    ...inEachFile(summary)
+    ...repeatPerFile(summary)
       .filter(isCounted)
       .map((finding) => ({
-        ...{ level: 'error' as const, ...placeOf(finding, summary, folder) },
+        ...{ level: 'error' as const, ...locateFinding(finding, summary, folder) },
         title: `${finding.id} ${kindText(finding.mismatch)}`,
         text: [
           headlineOf(finding),
-          ...graverTexts(summary.findings, [finding]),
+          ...describeSevereDuplicates(summary.findings, [finding]),
           ...statementsOf(finding),
-          ...answerLines(finding, summary),
+          ...formatBothResults(finding, summary),
         ].join('\n'),
       })),
     ...summary.notRun
@@ -42,31 +42,31 @@ export function problemsOf(summary: RunSummary, folder: string): readonly Annota
 const SHOWN_MAX = 10
 
 /** The workflow commands that create these annotations. If there are more than GitHub shows, the last one says so. */
-export function annotations(all: readonly Annotation[]): readonly string[] {
+export function formatAnnotations(all: readonly Annotation[]): readonly string[] {
   return (['error', 'warning'] as const).flatMap((level) => {
     const ofLevel = all.filter((one) => one.level === level)
-    if (ofLevel.length <= SHOWN_MAX) return ofLevel.map(command)
+    if (ofLevel.length <= SHOWN_MAX) return ofLevel.map(formatCommand)
     const shown = ofLevel.slice(0, SHOWN_MAX - 1)
     const rest = ofLevel.length - shown.length
-    return [...shown.map(command), `::${level}::and ${rest} more, see the report`]
+    return [...shown.map(formatCommand), `::${level}::and ${rest} more, see the report`]
   })
 }
 
-function command({ level, file, line, title, text }: Annotation): string {
+function formatCommand({ level, file, line, title, text }: Annotation): string {
   const properties = [
-    `file=${property(file)}`,
+    `file=${escapeProperty(file)}`,
     ...(line === undefined ? [] : [`line=${line}`]),
-    `title=${property(title)}`,
+    `title=${escapeProperty(title)}`,
   ]
-  return `::${level} ${properties.join(',')}::${data(text)}`
+  return `::${level} ${properties.join(',')}::${escapeData(text)}`
 }
 
 /** Escapes line breaks, which end the command, percent signs, which begin an escape, and `##[`, which begins a command anywhere. */
-function data(text: string): string {
+function escapeData(text: string): string {
   const whole = text.replaceAll('##[', '# #[').replaceAll('%', '%25')
   return whole.replaceAll('\r', '%0D').replaceAll('\n', '%0A')
 }
 
-function property(text: string): string {
-  return data(text).replaceAll(':', '%3A').replaceAll(',', '%2C')
+function escapeProperty(text: string): string {
+  return escapeData(text).replaceAll(':', '%3A').replaceAll(',', '%2C')
 }

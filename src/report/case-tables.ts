@@ -12,27 +12,30 @@ export type OracleSummary = CaseTables['oracles'][number]
 export type WorkloadSummary = CaseTables['workloads'][number]
 
 /** The workload name for the smoke checks that start a run of all workloads. */
-export const QUESTIONS = 'questions'
+export const SMOKE_CHECK_WORKLOAD = 'questions'
 
 /** The workload name for capability probes that got no valid response. */
-export const EARLY_WORKLOAD = 'probe'
+export const PROBE_WORKLOAD = 'probe'
 
 /** Smoke checks and probes are the same in every run, so they do not count as cases. */
-export function isQuestion(workload: string): boolean {
-  return workload === QUESTIONS || workload === EARLY_WORKLOAD
+export function isSmokeCheck(workload: string): boolean {
+  return workload === SMOKE_CHECK_WORKLOAD || workload === PROBE_WORKLOAD
 }
 
-export function questionsIn(workloads: readonly WorkloadSummary[]): number {
-  return sum(workloads, ({ workload, cases }) => (isQuestion(workload) ? cases : 0))
+export function countSmokeChecks(workloads: readonly WorkloadSummary[]): number {
+  return sum(workloads, ({ workload, cases }) => (isSmokeCheck(workload) ? cases : 0))
 }
 
-export type CaseTables = Readonly<ReturnType<typeof caseTables>>
+export type CaseTables = Readonly<ReturnType<typeof buildCaseTables>>
 
 /**
  * Aggregates the finished cases. `waited` holds client wait times, which are all that is known of
  * an unfinished case.
  */
-export function caseTables(cases: readonly CaseFinished[], waited: readonly WaitedGroup[] = []) {
+export function buildCaseTables(
+  cases: readonly CaseFinished[],
+  waited: readonly WaitedGroup[] = [],
+) {
   const isOf = (group: WaitedGroup) => (one: CaseFinished) =>
     one.workload === group.workload && one.index === group.index
   const cut = waited.filter((group) => !cases.some(isOf(group)))
@@ -46,12 +49,12 @@ export function caseTables(cases: readonly CaseFinished[], waited: readonly Wait
       oracles: countVerdicts(group),
     })),
     oracles: countVerdicts(cases),
-    ignored: addUp(cases.flatMap((event) => event.ignored)),
-    skipped: addUp(cases.flatMap((event) => event.skipped)),
+    ignored: mergeReasons(cases.flatMap((event) => event.ignored)),
+    skipped: mergeReasons(cases.flatMap((event) => event.skipped)),
     /** Statements that were sent as a simple query although the plan specified a different protocol mode. */
-    simplified: addUp(cases.flatMap((event) => event.simplified)),
-    failures: addUp(cases.flatMap((event) => event.failures)),
-    clients: addUp([...cases.flatMap((event) => event.clients), ...cut.flatMap(countWaits)]),
+    simplified: mergeReasons(cases.flatMap((event) => event.simplified)),
+    failures: mergeReasons(cases.flatMap((event) => event.failures)),
+    clients: mergeReasons([...cases.flatMap((event) => event.clients), ...cut.flatMap(countWaits)]),
     loads: [...cases, ...cut].flatMap(({ workload, index, load }) =>
       load ? [{ ...load, workload, index }] : [],
     ),
@@ -59,7 +62,7 @@ export function caseTables(cases: readonly CaseFinished[], waited: readonly Wait
 }
 
 /** Merges equal reasons and adds their counts; the most frequent comes first. */
-export function addUp(
+export function mergeReasons(
   reasons: readonly CountedReason[],
   alike = (because: string) => because,
 ): readonly CountedReason[] {
@@ -104,7 +107,7 @@ function countVerdicts(cases: readonly CaseFinished[]) {
       inconclusive: count('inconclusive'),
       /** Cases that contained nothing for this oracle to judge. */
       notJudged: idle.filter((name) => name === oracle).length,
-      because: addUp(group.flatMap((verdict) => reasonOf(verdict))),
+      because: mergeReasons(group.flatMap((verdict) => reasonOf(verdict))),
     }
   })
 }

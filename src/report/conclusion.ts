@@ -1,13 +1,18 @@
 import { clip } from '../model/clip.js'
 import { UsageError } from '../model/errors.js'
 import type { FaultState } from '../model/node-control.js'
-import { type CaseTables, isQuestion, questionsIn } from './case-tables.js'
+import { type CaseTables, countSmokeChecks, isSmokeCheck } from './case-tables.js'
 import { formatCheckCounts, formatCheckVerdict, suggestNextStep } from './checks/check-format.js'
 import { type CheckSummary, hasFailed } from './checks/check-summary.js'
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
 import type { TextColour } from './console/paint.js'
 import type { Claim, CountedReason, EventOf } from './events.js'
-import { elsewhereText, type FindingSummary, isCounted, withCause } from './findings.js'
+import {
+  describeExternalBlame,
+  type FindingSummary,
+  isCounted,
+  listFailingWithDuplicates,
+} from './findings.js'
 import type { InputSummary } from './input/input-summary.js'
 import { type KnownSummary, seenKnown } from './known.js'
 import { formatCount, percent, plural } from './numbers.js'
@@ -18,7 +23,7 @@ import { visible } from './visible.js'
 /** The result of a run. It is never "passed": a search that finds nothing does not prove that there is nothing. */
 export type RunVerdict = 'agree' | 'findings' | 'inconclusive' | 'our-bug' | 'usage' | 'interrupted'
 
-export const LOOKS: Readonly<
+export const VERDICT_STYLES: Readonly<
   Record<RunVerdict, { readonly tone: TextColour; readonly glyph: string }>
 > = {
   agree: { tone: 'ok', glyph: '=' },
@@ -83,7 +88,7 @@ export function conclude(
   evidence: ConclusionFacts,
   finish: Pick<EventOf<'run-finished'>, 'exitCode' | 'reason'> | undefined,
 ) {
-  const { exitCode, reason } = finish ?? unfinished(evidence)
+  const { exitCode, reason } = finish ?? concludeUnfinished(evidence)
   const verdict = verdictOf(exitCode)
   const isPlain = verdict === 'agree' || verdict === 'findings'
   const prefix = isPlain ? '' : `${verdict === 'our-bug' ? 'a bug in goldeneye' : verdict}: `
@@ -92,7 +97,7 @@ export function conclude(
   const isAboutChecks = checks && (checks.mode !== 'baseline' || hasFailed(checks))
   const conclusion = isAboutChecks
     ? `${prefix}${reason}; ${formatCheckCounts(checks)}`
-    : `${prefix}${why}${countSentence(evidence)}`
+    : `${prefix}${why}${formatTotals(evidence)}`
   // `next`: what to do about findings, or if the run proves nothing.
   return { verdict, exitCode, reason, conclusion, next: nextStep(evidence, verdict) }
 }
@@ -110,7 +115,7 @@ function nextStep(evidence: ConclusionFacts, verdict: RunVerdict): string | unde
  * cannot be marked.
  */
 function howToAccept(findings: readonly FindingSummary[]): string | undefined {
-  const all = withCause(findings).filter(({ status }) => status !== 'unconfirmed')
+  const all = listFailingWithDuplicates(findings).filter(({ status }) => status !== 'unconfirmed')
   const ids = all.map(({ id }) => id)
   if (ids.length === 0) return undefined
   const what = ids.length === 1 ? 'it' : 'them'
@@ -118,7 +123,7 @@ function howToAccept(findings: readonly FindingSummary[]): string | undefined {
   return `mend ${what}, or accept ${what} until then: ${command}`
 }
 
-function unfinished(evidence: ConclusionFacts) {
+function concludeUnfinished(evidence: ConclusionFacts) {
   const { exitCode } = exitCodeOf(evidence, { kind: 'budget' })
   const open = evidence.open.length + evidence.unfollowed.length
   const what = open === 1 ? 'a mismatch' : plural(open, 'mismatch', 'mismatches')
@@ -199,7 +204,7 @@ function hasOnlyTransactionControl({ input }: ConclusionFacts): boolean {
 
 function whyNothingJudged(evidence: ConclusionFacts) {
   const { totals, workloads, oracles, notRun, failures, skipped, incidents = [] } = evidence
-  if (workloads.every(({ workload }) => isQuestion(workload))) {
+  if (workloads.every(({ workload }) => isSmokeCheck(workload))) {
     const next =
       notRun.length > 0
         ? 'see below what was left out and why, or name another workload'
@@ -236,7 +241,7 @@ function whyNothingJudged(evidence: ConclusionFacts) {
       'see below why the others failed or were skipped; the input must create the tables that it uses'
     return { reason: 'only statements that begin or end a transaction were compared', next }
   }
-  const unconnected = whyHardlyConnected(evidence)
+  const unconnected = explainRejectedConnections(evidence)
   if (unconnected) return unconnected
   if (oracles.length === 0) {
     const next = 'see below which were left out and why, or name others with --oracle'
@@ -274,7 +279,7 @@ export function failedText(failed: number, statements: number): string {
 /** If the endpoint rejects a larger fraction of the connections, concurrency has not been tested. */
 const REFUSED_SHARE_MAX = 0.9
 
-function whyHardlyConnected({ clients }: ConclusionFacts) {
+function explainRejectedConnections({ clients }: ConclusionFacts) {
   const connections = clients.filter(({ what }) => what === 'connections')
   const count = (all: readonly CountedReason[]) => all.reduce((sum, one) => sum + one.count, 0)
   const refused = connections.filter(({ because }) => because !== 'opened')
@@ -294,7 +299,7 @@ function failureText({ because, count }: CountedReason): string {
 }
 
 function whyAgree({ findings, oracles, known }: ConclusionFacts): string {
-  const [elsewhere] = findings.flatMap((one) => elsewhereText(one) ?? [])
+  const [elsewhere] = findings.flatMap((one) => describeExternalBlame(one) ?? [])
   if (elsewhere) return `all that differs is ${elsewhere}`
   if (findings.length > 0) return 'no mismatch was seen a second time'
   const seen = seenKnown(known).length
@@ -307,9 +312,9 @@ function inconclusiveCount(oracles: CaseTables['oracles']): number {
   return oracles.reduce((total, oracle) => total + oracle.inconclusive, 0)
 }
 
-function countSentence(evidence: ConclusionFacts): string {
+function formatTotals(evidence: ConclusionFacts): string {
   const { totals, workloads, findings, oracles } = evidence
-  const questions = questionsIn(workloads)
+  const questions = countSmokeChecks(workloads)
   const causes = findings.filter(({ cause }) => cause === undefined)
   const blamed = (blame: string) => causes.filter((one) => one.blame === blame).length
   const [versions, before] = [blamed('version'), blamed('baseline')]

@@ -11,7 +11,7 @@ import {
 } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { assert, UsageError } from '../model/errors.js'
-import { whyNotWritten, writeOrRefuse } from '../model/not-written.js'
+import { describeWriteError, writeOrThrowUsageError } from '../model/write-errors.js'
 import { EVENT_VERSION, type EventBody, eventSchema, type RunEvent } from './events.js'
 import { type Masker, maskDeep } from './mask.js'
 
@@ -57,7 +57,7 @@ export class EventLog {
     const file = join(folder, EVENTS_FILE)
     const lines = events.map((event) => `${JSON.stringify(event)}\n`)
     const next = 'make the folder writable, and try again'
-    const descriptor = writeOrRefuse(`the event log in ${folder}`, next, () => {
+    const descriptor = writeOrThrowUsageError(`the event log in ${folder}`, next, () => {
       const draft = openSync(`${file}.tmp`, 'w')
       writeFileSync(draft, lines.join(''))
       fsyncSync(draft)
@@ -80,20 +80,20 @@ export class EventLog {
     const t = Math.max(0, Math.round(this.options.now() - this.startedAtMs))
     const event = { v: EVENT_VERSION, seq: this.#seq, t, ...body }
     const line = JSON.stringify(maskDeep(event, this.options.mask))
-    const isPrecious =
+    const mustSync =
       body.type.startsWith('finding-') || body.type === 'run-finished' || 'fault' in body
-    this.#write(`${line}\n`, isPrecious)
+    this.#write(`${line}\n`, mustSync)
     this.#seq += 1
     const written = eventSchema.parse(JSON.parse(line))
     for (const listener of this.#listeners) listener(written)
     return written
   }
 
-  #write(line: string, precious: boolean): void {
+  #write(line: string, shouldSync: boolean): void {
     const next = `make room there; what was found so far: npx --no-install goldeneye report ${this.folder}`
-    writeOrRefuse(`the event log in ${this.folder}`, next, () => {
+    writeOrThrowUsageError(`the event log in ${this.folder}`, next, () => {
       appendFileSync(this.descriptor, line)
-      if (precious) fsyncSync(this.descriptor)
+      if (shouldSync) fsyncSync(this.descriptor)
     })
   }
 
@@ -124,7 +124,7 @@ function openInNewFolder(out: string, folder: string): number {
   } catch (error) {
     if (made !== undefined) rmSync(made, { recursive: true, force: true })
     throw new UsageError(
-      `the report folder ${folder} cannot be written: ${whyNotWritten(error)}`,
+      `the report folder ${folder} cannot be written: ${describeWriteError(error)}`,
       'name another one with --out',
     )
   }

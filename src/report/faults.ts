@@ -8,11 +8,11 @@ import type { ReportTable } from './tables.js'
 import { visible } from './visible.js'
 
 /** A case's injected faults, the write availability during them, and the lost writes. */
-export type CaseFaults = ReturnType<typeof casesWithFaults>[number]
+export type CaseFaults = ReturnType<typeof listCaseFaults>[number]
 export type Fault = CaseFaults['faults'][number]
 
 /** Joins the fault and finish events of each case. If a case was rerun, its last run counts. */
-export function casesWithFaults(
+export function listCaseFaults(
   caused: readonly EventOf<'faults-caused'>[],
   finished: readonly EventOf<'case-finished'>[],
 ) {
@@ -25,7 +25,7 @@ export function casesWithFaults(
   })
 }
 
-const DONE = wordTable({
+const PAST_TENSE = wordTable({
   ...{ kill: 'killed', drain: 'stopped', wipe: 'wiped', start: 'started', upgrade: 'upgraded' },
   ...{ pause: 'paused', continue: 'continued', isolate: 'isolated', reconnect: 'reconnected' },
   ...{ 'stop-replication': 'cut off from replication', 'start-replication': 'replicating again' },
@@ -33,19 +33,19 @@ const DONE = wordTable({
 })
 
 /** Examples: `n1 killed`, `connections cut`, `kill of n1 failed`. */
-export function faultText({
+export function formatFault({
   action,
   node,
   because,
 }: Pick<Fault, 'action' | 'node' | 'because'>): string {
-  const done = DONE[action] ?? action
+  const done = PAST_TENSE[action] ?? action
   if (because !== undefined)
     return visible(`${action}${node === undefined ? '' : ` of ${node}`} failed`)
   return visible(node === undefined ? done : `${node} ${done}`)
 }
 
 /** Whether the fault was injected successfully and disrupts a node until it is undone. */
-export function isHarm({ action, node, because }: Fault): boolean {
+export function disruptsNode({ action, node, because }: Fault): boolean {
   const isUndone = action === 'upgrade' || Object.hasOwn(UNDONE_BY, action)
   return node !== undefined && because === undefined && isUndone
 }
@@ -54,10 +54,10 @@ export function isHarm({ action, node, because }: Fault): boolean {
  * Lists the known leadership periods. After a fault on the leader, the leader is unknown until a
  * client checks again.
  */
-export function leadersOf({ leaders, faults, elapsedMs }: CaseFaults) {
+export function listLeaderPeriods({ leaders, faults, elapsedMs }: CaseFaults) {
   return leaders.map(({ node, atMs: fromMs }, at) => {
     const harm = faults.find(
-      (fault) => fault.node === node && fault.atMs >= fromMs && isHarm(fault),
+      (fault) => fault.node === node && fault.atMs >= fromMs && disruptsNode(fault),
     )
     const ends = [harm, leaders[at + 1]].map((one) => one?.atMs ?? elapsedMs)
     return { node, fromMs, toMs: Math.min(...ends) }
@@ -65,17 +65,17 @@ export function leadersOf({ leaders, faults, elapsedMs }: CaseFaults) {
 }
 
 /** Example: `failover #0: n1 (leader) killed after 203 writes, nobody could write for 400 ms, 1 204 writes acknowledged, none lost`. */
-export function faultsText(one: CaseFaults): string {
+export function formatCaseFaults(one: CaseFaults): string {
   const { workload, index, faults, sessions, lostWrites } = one
   const writes = sessions.flatMap((session) => session.writes)
   const isAcknowledged = ({ end }: (typeof writes)[number]) => end === 'acknowledged'
   const acknowledged = sum(writes.filter(isAcknowledged), ({ count }) => count)
-  const caused = `${visible(workload)} #${index}: ${harmText(one)}`
+  const caused = `${visible(workload)} #${index}: ${formatDisruptions(one)}`
   if (acknowledged === 0) return `${caused}, which shows nothing: no write was ever acknowledged`
   const lost = lostWrites?.count === 0 ? 'none' : formatCount(lostWrites?.count ?? 0)
   return [
     `${caused} after ${plural(faults[0]?.acknowledged ?? 0, 'write')}`,
-    silenceText(faults),
+    formatWriteOutage(faults),
     `${plural(acknowledged, 'write')} acknowledged`,
     lostWrites ? `${lost} lost` : 'losses unknown: the data was not read afterwards',
   ].join(', ')
@@ -85,28 +85,30 @@ export function faultsText(one: CaseFaults): string {
  * Example: `n1 (leader) killed, n2, n3 paused`. Cut connections are omitted if nodes had faults, as
  * they only unblock clients.
  */
-function harmText(one: CaseFaults): string {
+function formatDisruptions(one: CaseFaults): string {
   const { faults } = one
-  const leaders = leadersOf(one)
-  const nodes = faults.filter((fault) => isHarm({ ...fault, because: undefined }))
+  const leaders = listLeaderPeriods(one)
+  const nodes = faults.filter((fault) => disruptsNode({ ...fault, because: undefined }))
   const harm = nodes.length > 0 ? nodes : faults.filter(({ action }) => action !== 'repair')
-  return [...groupBy(harm, (fault) => (isHarm(fault) ? fault.action : faultText(fault))).values()]
+  return [
+    ...groupBy(harm, (fault) => (disruptsNode(fault) ? fault.action : formatFault(fault))).values(),
+  ]
     .map((same) => {
       const [first] = same as [Fault]
       const times = same.length > 1 ? ` ${same.length} times` : ''
-      if (!isHarm(first)) return `${faultText(first)}${times}`
+      if (!disruptsNode(first)) return `${formatFault(first)}${times}`
       const names = same.map(({ node, atMs }) => {
         const isLeader = leaders.some(
           (then) => then.node === node && then.fromMs <= atMs && atMs <= then.toMs,
         )
         return isLeader ? `${node} (leader)` : node
       })
-      return faultText({ action: first.action, node: names.join(', ') })
+      return formatFault({ action: first.action, node: names.join(', ') })
     })
     .join(', ')
 }
 
-function silenceText(faults: readonly Fault[]): string {
+function formatWriteOutage(faults: readonly Fault[]): string {
   const times = faults.map(({ silence }) => silence.ms ?? Number.POSITIVE_INFINITY)
   const longest = Math.max(...times)
   return Number.isFinite(longest)
@@ -115,7 +117,7 @@ function silenceText(faults: readonly Fault[]): string {
 }
 
 /** Example: `12 acknowledged writes are lost: the first is row 7 of s3 at 12 s, the last row 9 of s1 at 14 s`. */
-export function lostText({ lostWrites }: CaseFaults): string | undefined {
+export function formatLostWrites({ lostWrites }: CaseFaults): string | undefined {
   const { count = 0, first, last } = lostWrites ?? {}
   if (!first || !last) return undefined
   const named = ({ what, session, atMs }: typeof first) =>
@@ -127,14 +129,14 @@ export function lostText({ lostWrites }: CaseFaults): string | undefined {
 export function faultTable(one: CaseFaults): ReportTable {
   const rows = one.faults.map((fault) => [
     formatDuration(fault.atMs),
-    faultText(fault) + (fault.because === undefined ? '' : `: ${fault.because}`),
+    formatFault(fault) + (fault.because === undefined ? '' : `: ${fault.because}`),
     fault.silence.ms === undefined ? 'the rest' : formatDuration(fault.silence.ms),
     formatCount(fault.acknowledged),
     formatDuration(fault.ms),
   ])
   const heads = ['at', 'fault', 'nobody could write for', 'writes before', 'took']
   return {
-    title: faultsText(one),
+    title: formatCaseFaults(one),
     heads,
     rows,
     numbers: heads.filter((head) => head !== 'fault'),

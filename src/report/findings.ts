@@ -1,7 +1,7 @@
 import { parseReplacement, parseValueSymptom } from '../compat/symptoms.js'
-import { gravityIn } from '../model/gravity.js'
-import { type Way, wayText } from '../model/value-format.js'
-import { isOfOneValue, type StatementForm } from '../sql/one-value.js'
+import { severityRankForOracle } from '../model/severity.js'
+import { formatValueSymptom, type ValueSymptom } from '../model/value-format.js'
+import { isSingleValueSelect, type StatementForm } from '../sql/one-value.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { type EventOf, type FactsOf, factsOf, type RunEvent } from './events.js'
@@ -44,20 +44,25 @@ export const NOT_TRIAGED = 'not reduced yet'
  * Labels, by `blame`, for findings that do not fail a run because another engine or endpoint has
  * them too.
  */
-const ELSEWHERE: Readonly<Record<string, string>> = {
+const EXTERNAL_BLAME_LABELS: Readonly<Record<string, string>> = {
   version: 'a difference between versions of DuckDB',
   baseline: 'also in the baseline',
   upstream: 'an upstream bug',
 }
 
-export function elsewhereText({ blame = '' }: Pick<FindingSummary, 'blame'>): string | undefined {
-  return ELSEWHERE[blame]
+export function describeExternalBlame({
+  blame = '',
+}: Pick<FindingSummary, 'blame'>): string | undefined {
+  return EXTERNAL_BLAME_LABELS[blame]
 }
 
 /** Why a finding does not make a run fail. */
-export function uncountedText(finding: FindingSummary): string {
+export function explainUncountedFinding(finding: FindingSummary): string {
   const { cause } = finding
-  return elsewhereText(finding) ?? (cause ? `probably a duplicate of ${cause}` : 'not seen again')
+  return (
+    describeExternalBlame(finding) ??
+    (cause ? `probably a duplicate of ${cause}` : 'not seen again')
+  )
 }
 
 /** Whether a finding makes a run fail. */
@@ -66,11 +71,13 @@ export function isCounted(
 ): boolean {
   const { status, observed, cause } = finding
   const isSure = status !== 'unconfirmed' || observed !== undefined
-  return isSure && cause === undefined && elsewhereText(finding) === undefined
+  return isSure && cause === undefined && describeExternalBlame(finding) === undefined
 }
 
 /** Returns the findings that fail a run, and their duplicates. */
-export function withCause(findings: readonly FindingSummary[]): readonly FindingSummary[] {
+export function listFailingWithDuplicates(
+  findings: readonly FindingSummary[],
+): readonly FindingSummary[] {
   const causes = new Set(findings.filter(isCounted).map(({ id }) => id))
   return findings.filter(({ id, cause }) => causes.has(cause ?? id))
 }
@@ -80,7 +87,7 @@ export function withCause(findings: readonly FindingSummary[]): readonly Finding
  * duplicates, since any of them may lead the group there, and the result digests, since an id
  * depends on how far the case was reduced.
  */
-export function otherNames(
+export function listAliases(
   { id }: FindingSummary,
   all: readonly FindingSummary[],
 ): readonly string[] {
@@ -92,13 +99,13 @@ export function otherNames(
 
 /** Joins the events of each finding by its provisional name, then groups findings with the same fingerprint. */
 export function groupFindings(events: readonly RunEvent[]) {
-  const stories = storiesOf(events)
+  const eventGroups = groupEventsByFinding(events)
   const byId = new Map<string, FindingSummary>()
-  for (const story of stories) {
-    const next = summaryOf(story)
-    if (next) byId.set(next.id, represent(byId.get(next.id), next))
+  for (const group of eventGroups) {
+    const next = summaryOf(group)
+    if (next) byId.set(next.id, mergeOccurrences(byId.get(next.id), next))
   }
-  const open = stories.filter((story) => !story.closed).flatMap((story) => story.opened ?? [])
+  const open = eventGroups.filter((group) => !group.closed).flatMap((group) => group.opened ?? [])
   for (const event of events) {
     const finding = event.type === 'finding-seen' ? byId.get(event.id) : undefined
     if (event.type !== 'finding-seen' || !finding) continue
@@ -106,7 +113,7 @@ export function groupFindings(events: readonly RunEvent[]) {
     const isSeen = finding.seen.some((one) => one.workload === workload && one.index === index)
     const seen = isSeen ? finding.seen : [...finding.seen, { workload, index }]
     byId.set(event.id, {
-      ...withWay(finding, event),
+      ...addSymptom(finding, event),
       seen,
       ...(sql && { statements: [...(finding.statements ?? []), { workload, index, sql }] }),
       answers: [...new Set(finding.answers.concat(answers))],
@@ -118,27 +125,27 @@ export function groupFindings(events: readonly RunEvent[]) {
     if (!first || !sighting || status === 'unconfirmed') continue
     const step = steps[mismatch.stepIndex ?? -1]
     const at = step?.driver ? undefined : kindOfText(step?.text)
-    byId.set(first.id, withWay(first, { shows: waysOf(sighting), at }))
+    byId.set(first.id, addSymptom(first, { shows: formatFindingSymptom(sighting), at }))
   }
   // A group is as severe as its most severe member. Among equals, reduced findings come first.
   const isWaiting = ({ observed }: FindingSummary) => Number(observed === NOT_TRIAGED)
-  const gravest = [...byId.values()].toSorted(
+  const bySeverity = [...byId.values()].toSorted(
     (one, other) =>
-      findingGravity(one) - findingGravity(other) || isWaiting(one) - isWaiting(other),
+      findingSeverity(one) - findingSeverity(other) || isWaiting(one) - isWaiting(other),
   )
-  const all = [...new Set(gravest.flatMap((one) => [byId.get(one.cause ?? '') ?? one, one]))]
+  const all = [...new Set(bySeverity.flatMap((one) => [byId.get(one.cause ?? '') ?? one, one]))]
   // Findings that fail the run come first, in order of severity.
   const findings = [...all.filter(isCounted), ...all.filter((one) => !isCounted(one))]
   return { groups: groupsOf(findings), findings, open }
 }
 
-function withWay(
+function addSymptom(
   finding: FindingSummary,
   { shows, at }: Pick<EventOf<'finding-seen'>, 'shows' | 'at'>,
 ): FindingSummary {
   if (shows === undefined) return finding
   const { sighting, seenAt } = finding
-  const isNew = at && sighting && shows === waysOf(sighting) && !seenAt.includes(at)
+  const isNew = at && sighting && shows === formatFindingSymptom(sighting) && !seenAt.includes(at)
   return { ...finding, shows: [...finding.shows, shows], seenAt: isNew ? [...seenAt, at] : seenAt }
 }
 
@@ -151,14 +158,14 @@ export function kindOfText(sql = ''): string | undefined {
  * Formats a symptom. For a single-value query, it prepends the type unless the symptom names it:
  * `DATE: unknown timeout where rows was right`.
  */
-export function waysOf(seen: StatementForm & Way): string {
+export function formatFindingSymptom(seen: StatementForm & ValueSymptom): string {
   const isNamed =
-    parseValueSymptom(seen.shows) || parseReplacement(seen.shows) || !isOfOneValue(seen)
-  return `${isNamed ? '' : `${seen.types.join()}: `}${wayText(seen)}`
+    parseValueSymptom(seen.shows) || parseReplacement(seen.shows) || !isSingleValueSelect(seen)
+  return `${isNamed ? '' : `${seen.types.join()}: `}${formatValueSymptom(seen)}`
 }
 
-export function findingGravity({ oracle, mismatch }: FindingSummary): number {
-  return gravityIn(oracle, mismatch.mismatch)
+export function findingSeverity({ oracle, mismatch }: FindingSummary): number {
+  return severityRankForOracle(oracle, mismatch.mismatch)
 }
 
 function uniqueCases(all: readonly Occurrence[]): readonly Occurrence[] {
@@ -172,18 +179,18 @@ interface FindingEvents {
   closed?: EventOf<'finding-closed'>
 }
 
-function storiesOf(events: readonly RunEvent[]): readonly FindingEvents[] {
-  const stories = new Map<string, FindingEvents>()
+function groupEventsByFinding(events: readonly RunEvent[]): readonly FindingEvents[] {
+  const eventGroups = new Map<string, FindingEvents>()
   for (const event of events) {
     if (!('finding' in event)) continue
-    const story = stories.get(event.finding) ?? {}
-    stories.set(event.finding, story)
-    if (event.type === 'finding-opened') story.opened = event
-    if (event.type === 'finding-confirmed') story.confirmed = event
-    if (event.type === 'finding-reduced') story.reduced = event
-    if (event.type === 'finding-closed') story.closed = event
+    const group = eventGroups.get(event.finding) ?? {}
+    eventGroups.set(event.finding, group)
+    if (event.type === 'finding-opened') group.opened = event
+    if (event.type === 'finding-confirmed') group.confirmed = event
+    if (event.type === 'finding-reduced') group.reduced = event
+    if (event.type === 'finding-closed') group.closed = event
   }
-  return [...stories.values()]
+  return [...eventGroups.values()]
 }
 
 function summaryOf(events: FindingEvents): FindingSummary | undefined {
@@ -212,21 +219,24 @@ function withoutName<T extends FindingEvent>(event: EventOf<T>): Omit<FactsOf<T>
   return facts
 }
 
-const TRUST = { confirmed: 3, flaky: 2, unconfirmed: 0 } as const
+const CONFIDENCE = { confirmed: 3, flaky: 2, unconfirmed: 0 } as const
 
-function trustIn(finding: FindingSummary): number {
-  return finding.observed === undefined ? TRUST[finding.status] : 1
+function confidenceOf(finding: FindingSummary): number {
+  return finding.observed === undefined ? CONFIDENCE[finding.status] : 1
 }
 
 /** Chooses between two cases with the same fingerprint: the better confirmed one, then the one with an ordinary value, then the smaller, then the older. */
-function represent(older: FindingSummary | undefined, newer: FindingSummary): FindingSummary {
+function mergeOccurrences(
+  older: FindingSummary | undefined,
+  newer: FindingSummary,
+): FindingSummary {
   if (!older) return newer
   // A case that fails the run must not be hidden by one with the same id that does not.
   const counts = (one: FindingSummary) => Number(isCounted({ ...one, cause: undefined }))
   const isOrdinary = (one: FindingSummary) => Number(one.sighting?.edge === undefined)
   const trust =
     counts(newer) - counts(older) ||
-    trustIn(newer) - trustIn(older) ||
+    confidenceOf(newer) - confidenceOf(older) ||
     isOrdinary(newer) - isOrdinary(older)
   const better = trust > 0 || (trust === 0 && newer.case.length < older.case.length)
   return {

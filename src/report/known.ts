@@ -7,7 +7,7 @@ export type KnownSummary = EventOf<'known-listed'>['known'][number] & {
   readonly shows: readonly string[]
 }
 
-export function knownSummaries(events: readonly RunEvent[]): readonly KnownSummary[] {
+export function summarizeKnown(events: readonly RunEvent[]): readonly KnownSummary[] {
   const matched = events.flatMap((event) => (event.type === 'known-matched' ? event : []))
   const listed = events.flatMap((event) => (event.type === 'known-listed' ? event.known : []))
   // Each process of a resumed or sharded run logs the list again.
@@ -65,14 +65,14 @@ export interface KnownUse {
  * Counts how often each known difference occurred in the latest `runsMax` runs to which it applied.
  * Pass the newest log first.
  */
-export function knownUse(
+export function countKnownUse(
   logs: Iterable<readonly RunEvent[]>,
   runsMax: number,
 ): ReadonlyMap<string, KnownUse> {
   const uses = new Map<string, KnownUse>()
   for (const events of logs) {
     const matched = events.flatMap((event) => (event.type === 'known-matched' ? event : []))
-    for (const name of countingIn(events)) {
+    for (const name of listApplicable(events)) {
       const before = uses.get(name) ?? { counted: 0, seen: 0, shows: [] }
       const sightings = matched.filter((event) => event.name === name)
       const isLatest = before.counted < runsMax
@@ -86,7 +86,7 @@ export function knownUse(
   return uses
 }
 
-function countingIn(events: readonly RunEvent[]): readonly string[] {
+function listApplicable(events: readonly RunEvent[]): readonly string[] {
   const listed = events.flatMap((event) => (event.type === 'known-listed' ? event.known : []))
   return listed.filter(({ notHere }) => notHere === undefined).map(({ name }) => name)
 }

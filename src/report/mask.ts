@@ -1,5 +1,11 @@
-import { secretsOfFiles } from '../cases/file-secrets.js'
-import { isOrdinary, literally, MASK, replacePasswords, wholeWord } from '../model/secret.js'
+import { listFileSecrets } from '../cases/file-secrets.js'
+import {
+  escapeForRegExp,
+  isOrdinaryWord,
+  MASK,
+  replacePasswords,
+  wholeWordPattern,
+} from '../model/secret.js'
 
 export type Masker = (text: string) => string
 
@@ -7,14 +13,16 @@ export type Masker = (text: string) => string
  * The context of a password, such as `PASSWORD 'x'` or `password: x`. A password that is an
  * ordinary word is masked only there.
  */
-const BEFORE = String.raw`(?<=\bpass(?:word|wd|phrase)?\b[\s:='"(]{1,4})`
+const PASSWORD_CONTEXT = String.raw`(?<=\bpass(?:word|wd|phrase)?\b[\s:='"(]{1,4})`
 
 /** Masks the given secrets, those of all files that were read, and the passwords in URLs and connection strings. */
 export function createMasker(secrets: readonly string[]): Masker {
-  const given = [...new Set([...secrets, ...secretsOfFiles()].filter(Boolean))]
-  const forms = given.filter((secret) => !isOrdinary(secret)).flatMap(formsOf)
-  const words = given.filter(isOrdinary).map((word) => BEFORE + wholeWord(word))
-  const byValue = anyOf(forms.sort((a, b) => b.length - a.length).map(literally), 'g')
+  const given = [...new Set([...secrets, ...listFileSecrets()].filter(Boolean))]
+  const forms = given.filter((secret) => !isOrdinaryWord(secret)).flatMap(formsOf)
+  const words = given
+    .filter(isOrdinaryWord)
+    .map((word) => PASSWORD_CONTEXT + wholeWordPattern(word))
+  const byValue = anyOf(forms.sort((a, b) => b.length - a.length).map(escapeForRegExp), 'g')
   const inPlace = anyOf(words, 'giu')
   return (text) =>
     replacePasswords(
@@ -34,7 +42,7 @@ function anyOf(patterns: readonly string[], flags: string): RegExp | undefined {
  * Keys whose values goldeneye defines. They are not masked, or a password equal to one would make
  * the log unparsable.
  */
-const OUR_WORDS = /^(?:type|kind|role|verdict|status|id|seed)$/
+const UNMASKED_KEYS = /^(?:type|kind|role|verdict|status|id|seed)$/
 
 /** Masks every string in a value that will be written as JSON; a bigint becomes decimal text. */
 export function maskDeep(value: unknown, mask: Masker): unknown {
@@ -45,7 +53,7 @@ export function maskDeep(value: unknown, mask: Masker): unknown {
   return Object.fromEntries(
     Object.entries(value).map(([key, item]) => [
       key,
-      OUR_WORDS.test(key) && typeof item === 'string' ? item : maskDeep(item, mask),
+      UNMASKED_KEYS.test(key) && typeof item === 'string' ? item : maskDeep(item, mask),
     ]),
   )
 }

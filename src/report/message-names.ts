@@ -31,7 +31,7 @@ export function withMessageNames(text: string): string {
 }
 
 /** Frontend message names, by the letters of a `-- @delivery` line. */
-const OF_CLIENT: Readonly<Record<string, string>> = {
+const FRONTEND_NAMES: Readonly<Record<string, string>> = {
   P: 'Parse',
   B: 'Bind',
   D: 'Describe',
@@ -41,5 +41,5 @@ const OF_CLIENT: Readonly<Record<string, string>> = {
 }
 
 export function clientMessages(letters: string): string {
-  return [...letters].map((letter) => OF_CLIENT[letter] ?? letter).join(', ')
+  return [...letters].map((letter) => FRONTEND_NAMES[letter] ?? letter).join(', ')
 }

@@ -18,7 +18,7 @@ const WORKERS_MAX = 8
 const USED_MIN = 0.5
 
 /** Suggests more workers for a run that mostly waited for the endpoint. Undefined if they would not help. */
-export function moreWorkersText(
+export function suggestMoreWorkers(
   run: Pick<RunSummary, 'busy' | 'idle' | 'shareableMs' | 'elapsedMs' | 'started'>,
 ): string | undefined {
   const { busy, idle = 1, shareableMs, elapsedMs, started } = run

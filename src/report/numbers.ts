@@ -38,6 +38,6 @@ function pad(number: number): string {
 }
 
 /** Rounds to one decimal. That is enough for milliseconds and pixels, and keeps logs and pages small. */
-export function inTenths(value: number): number {
+export function roundToTenths(value: number): number {
   return Math.round(value * 10) / 10
 }

@@ -1,28 +1,22 @@
 import { clip } from '../model/clip.js'
-import { readWay } from '../model/value-format.js'
+import { parseValueSymptom } from '../model/value-format.js'
 import { WITHOUT_PROFILE } from '../model/without-profile.js'
-import { addUp, type OracleSummary, sum } from './case-tables.js'
+import { mergeReasons, type OracleSummary, sum } from './case-tables.js'
 import { listCheckRemarks } from './checks/check-format.js'
 import { failedText, isUnreadable } from './conclusion.js'
 import type { TextColour } from './console/paint.js'
 import type { CountedReason } from './events.js'
-import { faultsText } from './faults.js'
+import { formatCaseFaults } from './faults.js'
 import type { FindingSummary } from './findings.js'
-import { formatFailure, formatGroups, formatInputTotals } from './input/input-summary.js'
-import { expiredText, knownText, seenKnown, unseenText } from './known.js'
-import { moreWorkersText } from './more-workers.js'
-import { formatCount, formatDuration, plural } from './numbers.js'
-import { onBoth } from './on-both.js'
-import type { RunSummary } from './summary.js'
-import { oneLine, visible } from './visible.js'
 import {
   changeText,
   clientLines,
-  graverTexts,
+  describeSevereDuplicates,
+  formatFixedCase,
+  formatOccurrence,
+  formatRequiredParts,
+  formatUntriaged,
   groupText,
-  leftOpenTexts,
-  matteredTexts,
-  mendedText,
   notRunText,
   otherFilesText,
   reasonText,
@@ -30,8 +24,14 @@ import {
   statusText,
   stepText,
   versionsText,
-  whereText,
-} from './words.js'
+} from './format.js'
+import { formatFailure, formatGroups, formatInputTotals } from './input/input-summary.js'
+import { expiredText, knownText, seenKnown, unseenText } from './known.js'
+import { suggestMoreWorkers } from './more-workers.js'
+import { formatCount, formatDuration, plural } from './numbers.js'
+import { onBoth } from './on-both.js'
+import type { RunSummary } from './summary.js'
+import { oneLine, visible } from './visible.js'
 
 export interface Remarks {
   readonly title: string
@@ -52,14 +52,14 @@ type Row = readonly [
 ]
 
 /** On a typical terminal, a reason of this length takes two lines. */
-const DOUBTS_ON_TERMINAL = { reasonsMax: 5, lengthMax: 180 }
-const DOUBTS_ON_PAGE = { reasonsMax: 100, lengthMax: 400 }
+const REASONS_ON_TERMINAL = { reasonsMax: 5, lengthMax: 180 }
+const REASONS_ON_PAGE = { reasonsMax: 100, lengthMax: 400 }
 const NAMES_ON_TERMINAL = 12
 const PLACES_ON_TERMINAL = 3
 const PLACES_ON_PAGE = 200
 
 /** Lists the caveats that a reader should know before trusting the conclusion, most important first. */
-export function remarksOf(
+export function listRemarks(
   summary: RunSummary,
   place: 'terminal' | 'page' = 'page',
 ): readonly Remarks[] {
@@ -69,10 +69,10 @@ export function remarksOf(
   const hasInput = input.groups.length > 0
   const bothSides = onBoth(summary, ' on both sides')
   const isUnchecked = summary.ignored.some(({ what }) => what === WITHOUT_PROFILE.what)
-  return filled([
+  return dropEmpty([
     ['Workloads that did not run', [describeIdleWorkloads(summary)], '! ', 'info'],
     // Report files show every finding in full.
-    ['Graver', isShort ? graverTexts(summary.findings) : [], '! ', 'fail'],
+    ['Graver', isShort ? describeSevereDuplicates(summary.findings) : [], '! ', 'fail'],
     ['Other files', summary.findings.map((one) => otherFilesText(one, summary)), '! ', 'fail'],
     ...listCheckRemarks(summary.checks).map(({ title, lines, mark }): Row => [title, lines, mark]),
     [
@@ -88,28 +88,28 @@ export function remarksOf(
     ],
     ['Versions', [versionsText(summary)], ''],
     // Report files have a table for each case with faults.
-    ['Faults', isShort ? summary.faults.map(faultsText) : [], ''],
+    ['Faults', isShort ? summary.faults.map(formatCaseFaults) : [], ''],
     ['Lost', summary.lost.map((one) => lostText(one, summary)), '! ', 'info'],
     [
       'Mismatches that were not followed up',
-      leftOpenTexts(summary),
+      formatUntriaged(summary),
       summary.checks ? undefined : '! ',
       'info',
     ],
     ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(notRunText), '! ', 'info'],
     ['Incidents', summary.incidents.map(incidentText), '! '],
     ['Left out', notRun.filter((one) => one.isLeftOut).map(notRunText), 'left out: '],
-    ['Hardly executed', hardlyExecuted(summary), '! ', 'info'],
+    ['Hardly executed', describeMostlyFailing(summary), '! ', 'info'],
     [
       'Inconclusive',
-      doubtLines(summary.oracles, isShort ? DOUBTS_ON_TERMINAL : DOUBTS_ON_PAGE),
+      formatInconclusiveReasons(summary.oracles, isShort ? REASONS_ON_TERMINAL : REASONS_ON_PAGE),
       summary.checks ? undefined : 'inconclusive: ',
       'info',
     ],
     ['Known differences', seenKnown(known).map(knownText), 'known: '],
     ['Expired', [expiredText(known)], '! ', 'info'],
     ['Not seen', [unseenText(known)]],
-    ['Mended', summary.mended.map(mendedText), '', 'ok'],
+    ['Mended', summary.mended.map(formatFixedCase), '', 'ok'],
     [`Failed${bothSides}`, formatGroups(input, 'failed', placesMax)],
     ['Failed as expected', formatGroups(input, 'failed-as-expected', placesMax)],
     [
@@ -129,14 +129,14 @@ export function remarksOf(
       isUnchecked ? [`${WITHOUT_PROFILE.what}: ${WITHOUT_PROFILE.because}`] : [],
       'not checked: ',
     ],
-    ['More cases at once', [moreWorkersText(summary)], '', 'soft'],
+    ['More cases at once', [suggestMoreWorkers(summary)], '', 'soft'],
     ['Changes', summary.changes.map(changeText)],
     ['Ignored by the oracles', summary.ignored.map(reasonText)],
     ['Clients at once', clientLines(summary)],
   ])
 }
 
-function filled(rows: readonly Row[]): readonly Remarks[] {
+function dropEmpty(rows: readonly Row[]): readonly Remarks[] {
   return rows.flatMap(([title, all, mark, tone]) => {
     const lines = all.filter((line) => line !== undefined)
     return lines.length > 0 ? [{ title, lines, mark, tone }] : []
@@ -159,7 +159,7 @@ function describeIdleWorkloads(summary: RunSummary): string | undefined {
  * Warns about workloads in which more than half of the statements fail on both sides, since
  * agreement then proves little.
  */
-function hardlyExecuted(summary: RunSummary): readonly string[] {
+function describeMostlyFailing(summary: RunSummary): readonly string[] {
   // A generated case creates its own tables, so its failures come from statements skipped after a finding.
   const isCut = summary.findings.length > 0 && !summary.started.config.files
   const needed = isCut
@@ -206,18 +206,18 @@ function incidentText({ t, kind, target, detail, times }: RunSummary['incidents'
 
 const MATTERED_MAX = 20
 const CASES_MAX = 10
-const WAYS_MAX = 100
+const SYMPTOMS_MAX = 100
 
 export function findingRemarks(
   finding: FindingSummary,
   { started, groups }: RunSummary,
 ): readonly Remarks[] {
   const { id, oracle, attribution, signature, openedMs } = finding
-  const where = finding.seen.slice(0, CASES_MAX).map(whereText).join(', ')
+  const where = finding.seen.slice(0, CASES_MAX).map(formatOccurrence).join(', ')
   const group = groups.find(({ members }) => members.includes(id))
-  return filled([
-    ['What mattered', matteredTexts(finding, MATTERED_MAX)],
-    ['How far it reaches', reachLines(finding)],
+  return dropEmpty([
+    ['What mattered', formatRequiredParts(finding, MATTERED_MAX)],
+    ['How far it reaches', listScope(finding)],
     ['Occurrences', listOccurrences(finding)],
     [
       'Ignored by the oracle',
@@ -245,40 +245,40 @@ const OCCURRENCE_LENGTH_MAX = 300
 function listOccurrences({ statements = [] }: FindingSummary): readonly string[] {
   const lines = statements
     .slice(0, OCCURRENCES_MAX)
-    .map((one) => `${whereText(one)}: ${clip(oneLine(one.sql), OCCURRENCE_LENGTH_MAX)}`)
+    .map((one) => `${formatOccurrence(one)}: ${clip(oneLine(one.sql), OCCURRENCE_LENGTH_MAX)}`)
   const rest = statements.length - lines.length
   return rest > 0 ? [...lines, `and ${formatCount(rest)} more, all in report.json`] : lines
 }
 
 /** Lists the types and statements that a headline shortens to `and 24 others`. */
-function reachLines({ shows, seenAt }: FindingSummary): readonly string[] {
+function listScope({ shows, seenAt }: FindingSummary): readonly string[] {
   const all = new Set(shows)
   // A symptom in the text format implies the same one in the other formats.
   const ways = [...all]
-    .filter((one) => one === readWay(one).shows || !all.has(readWay(one).shows))
+    .filter((one) => one === parseValueSymptom(one).shows || !all.has(parseValueSymptom(one).shows))
     .sort()
   const at = seenAt.length > 1 ? [`in some statements: ${seenAt.join(', ')}`] : []
-  const rest = ways.length > WAYS_MAX ? ['and more, all in report.json'] : []
-  return ways.length > 1 ? [...at, ...ways.slice(0, WAYS_MAX), ...rest] : at
+  const rest = ways.length > SYMPTOMS_MAX ? ['and more, all in report.json'] : []
+  return ways.length > 1 ? [...at, ...ways.slice(0, SYMPTOMS_MAX), ...rest] : at
 }
 
 /** Why oracles were inconclusive, the most frequent reason first. Reasons that differ only in numbers are counted together. */
-function doubtsOf(oracles: readonly OracleSummary[]): readonly CountedReason[] {
+function listInconclusiveReasons(oracles: readonly OracleSummary[]): readonly CountedReason[] {
   const all = oracles.flatMap(({ because }) => because)
-  return addUp(all, (because) => because.replaceAll(/\d+/g, '#'))
+  return mergeReasons(all, (because) => because.replaceAll(/\d+/g, '#'))
 }
 
-export interface DoubtsShown {
+export interface ReasonLimits {
   readonly reasonsMax: number
   readonly lengthMax: number
 }
 
 /** One line for each reason, such as `12 × catalog-invariants: I6 is broken on both sides`. */
-export function doubtLines(
+export function formatInconclusiveReasons(
   oracles: readonly OracleSummary[],
-  { reasonsMax, lengthMax }: DoubtsShown,
+  { reasonsMax, lengthMax }: ReasonLimits,
 ): readonly string[] {
-  const all = doubtsOf(oracles)
+  const all = listInconclusiveReasons(oracles)
   const lines = all.slice(0, reasonsMax).map(({ what, because, count }) => {
     const text = visible(`${what}: ${because}`.replaceAll(/\s+/g, ' '))
     return `${formatCount(count)} × ${clip(text, lengthMax)}`

@@ -1,12 +1,12 @@
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
-import { writeOrRefuse } from '../model/not-written.js'
+import { writeOrThrowUsageError } from '../model/write-errors.js'
 import { EVENTS_FILE } from './event-log.js'
 import { type FindingSummary, isCounted } from './findings.js'
-import { reportPage } from './html/page.js'
+import { replayLines } from './format.js'
+import { renderReportPage } from './html/page.js'
 import { readEvents } from './read-events.js'
 import { type RunSummary, summarize } from './summary.js'
-import { replayLines } from './words.js'
 import { codeQuality } from './writers/codequality.js'
 import { junitXml } from './writers/junit.js'
 import { findingMarkdown, summaryMarkdown } from './writers/markdown.js'
@@ -16,15 +16,15 @@ export const FILE_REPORTERS = ['json', 'html', 'junit', 'markdown', 'codequality
 
 export type FileReporter = (typeof FILE_REPORTERS)[number]
 
-const FILES: Readonly<Record<FileReporter, Fold>> = {
+const FILES: Readonly<Record<FileReporter, ReportFile>> = {
   json: { file: 'report.json', text: (summary, folder) => jsonText(reportJson(summary, folder)) },
-  html: { file: 'index.html', text: reportPage },
+  html: { file: 'index.html', text: renderReportPage },
   junit: { file: 'junit.xml', text: junitXml },
   markdown: { file: 'summary.md', text: summaryMarkdown },
   codequality: { file: 'codequality.json', text: codeQuality },
 }
 
-interface Fold {
+interface ReportFile {
   readonly file: string
   readonly text: (summary: RunSummary, folder: string) => string
 }
@@ -40,21 +40,21 @@ export function renderRun(
 ): RunSummary {
   const summary = readRun(folder)
   const shown = shownPath(folder)
-  writeOrRefuse(`the report in ${folder}`, makeRoom(folder), () => {
-    writeWhole(join(folder, 'run.json'), jsonText(runJson(summary)))
+  writeOrThrowUsageError(`the report in ${folder}`, freeSpaceHint(folder), () => {
+    writeFileAtomically(join(folder, 'run.json'), jsonText(runJson(summary)))
     for (const finding of summary.findings) writeFinding(finding, summary, folder)
     for (const { file, text } of reporters.map((name) => FILES[name]))
-      writeWhole(join(folder, file), text(summary, shown))
+      writeFileAtomically(join(folder, file), text(summary, shown))
   })
   return summary
 }
 
 export function rememberRun(folder: string, summary: RunSummary): void {
-  writeOrRefuse(`the report in ${dirname(folder)}`, makeRoom(folder), () => {
+  writeOrThrowUsageError(`the report in ${dirname(folder)}`, freeSpaceHint(folder), () => {
     const { started, exitCode: exit, findings } = summary
     const last = { run: started.run, exit, findings: findings.map(({ id }) => id) }
-    writeWhole(join(dirname(folder), '.last-run.json'), jsonText(last))
-    pointTo(join(dirname(folder), 'latest'), basename(folder))
+    writeFileAtomically(join(dirname(folder), '.last-run.json'), jsonText(last))
+    updateSymlink(join(dirname(folder), 'latest'), basename(folder))
   })
 }
 
@@ -66,17 +66,20 @@ export function shownPath(folder: string): string {
 
 function writeFinding(finding: FindingSummary, summary: RunSummary, folder: string): void {
   const directory = join(folder, 'findings', finding.id)
-  writeWhole(join(directory, 'finding.md'), findingMarkdown(finding, summary, shownPath(folder)))
-  writeWhole(join(directory, 'case.sql'), finding.case)
-  writeWhole(join(directory, 'original.case.sql'), finding.originalCase)
-  if (finding.test !== undefined) writeWhole(join(directory, 'repro.test'), finding.test)
+  writeFileAtomically(
+    join(directory, 'finding.md'),
+    findingMarkdown(finding, summary, shownPath(folder)),
+  )
+  writeFileAtomically(join(directory, 'case.sql'), finding.case)
+  writeFileAtomically(join(directory, 'original.case.sql'), finding.originalCase)
+  if (finding.test !== undefined) writeFileAtomically(join(directory, 'repro.test'), finding.test)
   const { mismatch, oracle, status, attribution, seen, steps } = finding
   const record = { schema: 'goldeneye.mismatch/1', id: finding.id, oracle, status }
   const rest = { attribution: attribution ?? null, mismatch, steps, seen }
-  writeWhole(join(directory, 'mismatch.json'), jsonText({ ...record, ...rest }))
+  writeFileAtomically(join(directory, 'mismatch.json'), jsonText({ ...record, ...rest }))
 }
 
-function makeRoom(folder: string): string {
+function freeSpaceHint(folder: string): string {
   return `make room there, then: npx --no-install goldeneye report ${folder}`
 }
 
@@ -87,7 +90,7 @@ function runJson({ started, elapsedMs, finished, exitCode, reason, ...summary }:
 }
 
 /** Writes a file atomically, and creates its folder if needed. */
-export function writeWhole(file: string, text: string): void {
+export function writeFileAtomically(file: string, text: string): void {
   mkdirSync(dirname(file), { recursive: true })
   const draft = `${file}.${process.pid}.tmp`
   try {
@@ -99,7 +102,7 @@ export function writeWhole(file: string, text: string): void {
   }
 }
 
-function pointTo(link: string, target: string): void {
+function updateSymlink(link: string, target: string): void {
   const draft = `${link}.${process.pid}.tmp`
   try {
     symlinkSync(target, draft)

@@ -1,4 +1,4 @@
-import { isQuestion } from './case-tables.js'
+import { isSmokeCheck } from './case-tables.js'
 import { mergeClaims } from './claims.js'
 import { type Claim, type EventOf, factsOf } from './events.js'
 import type { CaseFaults } from './faults.js'
@@ -18,7 +18,7 @@ export function listClaims(evidence: RunEvidence): readonly Claim[] {
 }
 
 function claimCases({ finished, notRun }: RunEvidence): readonly Claim[] {
-  const cases = finished.filter(({ workload }) => !isQuestion(workload))
+  const cases = finished.filter(({ workload }) => !isSmokeCheck(workload))
   if (cases.length === 0) return []
   const judged = cases.filter(({ verdicts }) =>
     verdicts.some(({ verdict }) => verdict !== 'inconclusive'),

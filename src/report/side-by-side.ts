@@ -8,7 +8,7 @@ export const CELL_SEPARATOR = ' | '
 
 export type ValueLine = ValueSide['lines'][number]
 
-export type ValueSide = ReturnType<typeof side>
+export type ValueSide = ReturnType<typeof buildSide>
 
 /**
  * Marks the lines that only one side has or that moved, and the differing cells in them. For a long
@@ -17,14 +17,14 @@ export type ValueSide = ReturnType<typeof side>
 export function sideBySide(reference: string, subject: string) {
   const left = reference.split('\n')
   const right = subject.split('\n')
-  const [marksLeft, marksRight] = differences(left, right)
+  const [marksLeft, marksRight] = markDifferences(left, right)
   return {
-    reference: side(
+    reference: buildSide(
       left,
       marksLeft,
       right.filter((_, index) => marksRight[index]),
     ),
-    subject: side(
+    subject: buildSide(
       right,
       marksRight,
       left.filter((_, index) => marksLeft[index]),
@@ -34,8 +34,11 @@ export function sideBySide(reference: string, subject: string) {
 
 type Marks = readonly boolean[]
 
-function differences(left: readonly string[], right: readonly string[]): readonly [Marks, Marks] {
-  const asBags = [lacking(left, right), lacking(right, left)] as const
+function markDifferences(
+  left: readonly string[],
+  right: readonly string[],
+): readonly [Marks, Marks] {
+  const asBags = [markUnpaired(left, right), markUnpaired(right, left)] as const
   if (asBags.flat().some(Boolean)) return asBags
   return [
     left.map((line, index) => line !== right[index]),
@@ -44,7 +47,7 @@ function differences(left: readonly string[], right: readonly string[]): readonl
 }
 
 /** For each line, whether `others` has no equal line left to pair it with. */
-function lacking(lines: readonly string[], others: readonly string[]): Marks {
+function markUnpaired(lines: readonly string[], others: readonly string[]): Marks {
   const left = new Map<string, number>()
   for (const line of others) left.set(line, (left.get(line) ?? 0) + 1)
   return lines.map((line) => {
@@ -58,7 +61,7 @@ function lacking(lines: readonly string[], others: readonly string[]): Marks {
  * Builds one side. Its n-th differing line is compared with the n-th line of `opposite`, the other
  * side's differing lines.
  */
-function side(texts: readonly string[], marks: Marks, opposite: readonly string[]) {
+function buildSide(texts: readonly string[], marks: Marks, opposite: readonly string[]) {
   let differing = 0
   const lines = texts.map((text, index) => {
     if (!marks[index]) return { text, differs: false, cells: [{ text, differs: false }] }

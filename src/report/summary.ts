@@ -1,13 +1,13 @@
 import { UsageError } from '../model/errors.js'
 import { groupBy } from '../model/group-by.js'
-import { caseTables } from './case-tables.js'
+import { buildCaseTables } from './case-tables.js'
 import { listCheckClaims, summarizeChecks } from './checks/check-summary.js'
 import { conclude } from './conclusion.js'
 import { type EventOf, type EventType, factsOf, type RunEvent } from './events.js'
-import { casesWithFaults } from './faults.js'
+import { listCaseFaults } from './faults.js'
 import { groupFindings } from './findings.js'
 import { summarizeInput } from './input/input-summary.js'
-import { knownSummaries } from './known.js'
+import { summarizeKnown } from './known.js'
 import { listClaims } from './run-claims.js'
 import { listUnrepaired } from './unrepaired.js'
 import { largestGroups } from './waited.js'
@@ -16,41 +16,43 @@ export type RunSummary = Readonly<ReturnType<typeof summarize>>
 
 /** Summarizes an event log. Throws UsageError if it has no `run-started` event. */
 export function summarize(events: readonly RunEvent[]) {
-  const started = of(events, 'run-started')[0]
+  const started = eventsOfType(events, 'run-started')[0]
   if (!started)
     throw new UsageError(
       'the event log has no beginning: it holds no run-started event',
       'the run ended before it started; run again',
     )
-  const finish = of(events, 'run-finished').at(-1)
-  const waited = largestGroups(of(events, 'clients-waited'))
-  const finished = of(events, 'case-finished')
-  const notRun = unrepeated(of(events, 'case-not-run'))
+  const finish = eventsOfType(events, 'run-finished').at(-1)
+  const waited = largestGroups(eventsOfType(events, 'clients-waited'))
+  const finished = eventsOfType(events, 'case-finished')
+  const notRun = deduplicate(eventsOfType(events, 'case-not-run'))
   const checks = summarizeChecks(events)
-  const tables = caseTables(finished, waited)
-  const faults = casesWithFaults(of(events, 'faults-caused'), finished)
+  const tables = buildCaseTables(finished, waited)
+  const faults = listCaseFaults(eventsOfType(events, 'faults-caused'), finished)
   const parts = {
     checks,
     claims: checks
       ? listCheckClaims(checks, tables.totals)
-      : listClaims({ stated: of(events, 'claim'), finished, notRun, faults }),
+      : listClaims({ stated: eventsOfType(events, 'claim'), finished, notRun, faults }),
     ...tables,
-    input: summarizeInput(of(events, 'input-accounted')),
+    input: summarizeInput(eventsOfType(events, 'input-accounted')),
     waited,
     faults,
     ...groupFindings(events),
     /** Mismatches that did not become a finding and whose case did not finish. */
-    unfollowed: unfollowed(events),
+    unfollowed: listUntriaged(events),
     notRun,
     /** Cases that now agree although they had a mismatch when they were recorded. */
-    mended: of(events, 'case-finished').filter((event) => event.mended !== undefined),
-    incidents: counted(of(events, 'incident').filter(({ fault }) => !fault)),
-    unrepaired: listUnrepaired(of(events, 'incident').flatMap(({ fault }) => fault ?? [])),
-    changes: of(events, 'version-change'),
-    lost: of(events, 'target-lost'),
-    known: knownSummaries(events),
-    canary: canaryOf(of(events, 'canary')),
-    coverage: of(events, 'coverage').at(-1),
+    mended: eventsOfType(events, 'case-finished').filter((event) => event.mended !== undefined),
+    incidents: countIncidents(eventsOfType(events, 'incident').filter(({ fault }) => !fault)),
+    unrepaired: listUnrepaired(
+      eventsOfType(events, 'incident').flatMap(({ fault }) => fault ?? []),
+    ),
+    changes: eventsOfType(events, 'version-change'),
+    lost: eventsOfType(events, 'target-lost'),
+    known: summarizeKnown(events),
+    canary: canaryOf(eventsOfType(events, 'canary')),
+    coverage: eventsOfType(events, 'coverage').at(-1),
     reference: targetIn(events, 'reference'),
   }
   return {
@@ -64,7 +66,7 @@ export function summarize(events: readonly RunEvent[]) {
     busy: finish?.busy,
     idle: finish?.idle,
     /** The total duration of the cases that may run concurrently. */
-    shareableMs: of(events, 'case-finished').reduce(
+    shareableMs: eventsOfType(events, 'case-finished').reduce(
       (sum, { alone, elapsedMs }) => (alone ? sum : sum + elapsedMs),
       0,
     ),
@@ -72,19 +74,19 @@ export function summarize(events: readonly RunEvent[]) {
 }
 
 /** Removes duplicate events, which each process of a resumed or sharded run logs again. */
-function unrepeated<T extends RunEvent>(events: readonly T[]): readonly T[] {
-  return alike(events).map((same) => same.at(-1) as T)
+function deduplicate<T extends RunEvent>(events: readonly T[]): readonly T[] {
+  return groupIdentical(events).map((same) => same.at(-1) as T)
 }
 
 /** Merges identical incidents, and counts how often a process died or was restarted. */
-function counted(all: readonly EventOf<'incident'>[]) {
-  return alike(all).map((same) => {
+function countIncidents(all: readonly EventOf<'incident'>[]) {
+  return groupIdentical(all).map((same) => {
     const one = same.at(-1) as EventOf<'incident'>
     return { ...one, ...(one.kind !== 'other' && same.length > 1 && { times: same.length }) }
   })
 }
 
-function alike<T extends RunEvent>(events: readonly T[]): readonly (readonly T[])[] {
+function groupIdentical<T extends RunEvent>(events: readonly T[]): readonly (readonly T[])[] {
   return [...groupBy(events, (event) => JSON.stringify(factsOf(event))).values()]
 }
 
@@ -92,7 +94,7 @@ function canaryOf(all: readonly EventOf<'canary'>[]): boolean | undefined {
   return all.length === 0 ? undefined : all.every(({ caught }) => caught)
 }
 
-function unfollowed(events: readonly RunEvent[]): readonly EventOf<'mismatch-seen'>[] {
+function listUntriaged(events: readonly RunEvent[]): readonly EventOf<'mismatch-seen'>[] {
   const ends = events.filter(
     (event) =>
       event.type === 'case-finished' ||
@@ -102,13 +104,16 @@ function unfollowed(events: readonly RunEvent[]): readonly EventOf<'mismatch-see
   )
   const isFollowed = ({ workload, index, seq }: EventOf<'mismatch-seen'>) =>
     ends.some((end) => end.seq > seq && end.workload === workload && end.index === index)
-  return of(events, 'mismatch-seen').filter((event) => !isFollowed(event))
+  return eventsOfType(events, 'mismatch-seen').filter((event) => !isFollowed(event))
 }
 
-export function of<T extends EventType>(events: readonly RunEvent[], type: T): EventOf<T>[] {
+export function eventsOfType<T extends EventType>(
+  events: readonly RunEvent[],
+  type: T,
+): EventOf<T>[] {
   return events.filter((event): event is EventOf<T> => event.type === type)
 }
 
 function targetIn(events: readonly RunEvent[], role: 'reference' | 'subject') {
-  return of(events, 'target-described').findLast((event) => event.role === role)?.facts
+  return eventsOfType(events, 'target-described').findLast((event) => event.role === role)?.facts
 }

@@ -40,7 +40,7 @@ export function workloadTable(summary: RunSummary): ReportTable {
 }
 
 /** Builds the table of a finding's attribution runs. Undefined if there were none. */
-export function voteTable({ votes }: FindingSummary): ReportTable | undefined {
+export function attributionTable({ votes }: FindingSummary): ReportTable | undefined {
   if (votes.length === 0) return undefined
   return {
     title: 'Votes: does the smallest case, run again, agree with the first right answer?',

@@ -1,18 +1,18 @@
 import type { Plan } from '../model/plan.js'
 import type { Workload } from '../model/workload.js'
-import { QUESTIONS } from '../report/case-tables.js'
+import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import {
   type Budget,
-  numberedQuestions,
+  type CaseSelection,
+  numberSmokeChecks,
   Schedule,
   type ScheduledCase,
-  type Share,
 } from './schedule.js'
 import { MAIN_WORKLOADS, type TimeShares, type Track } from './time-shares.js'
 
-type SmokeCheck = ReturnType<typeof numberedQuestions>[number]
+type SmokeCheck = ReturnType<typeof numberSmokeChecks>[number]
 
-interface AgendaOptions extends Share {
+interface AgendaOptions extends CaseSelection {
   readonly workloads: readonly Workload[]
   readonly questions?: readonly Plan[]
   readonly seed: bigint
@@ -20,7 +20,7 @@ interface AgendaOptions extends Share {
 }
 
 export function trackOf(workload: string): Track {
-  if (workload === QUESTIONS) return 'smoke'
+  if (workload === SMOKE_CHECK_WORKLOAD) return 'smoke'
   return MAIN_WORKLOADS.includes(workload) ? 'main' : 'other'
 }
 
@@ -42,9 +42,9 @@ export class Agenda {
   ) {
     const { workloads, questions = [], seed, budget, shard, finished } = options
     const isMain = ({ name }: Workload) => shares !== undefined && trackOf(name) === 'main'
-    const schedule = (includes: Share['includes']) =>
+    const schedule = (includes: CaseSelection['includes']) =>
       new Schedule(workloads, seed, budget.cases, { shard, finished, includes })
-    this.smokeChecks = numberedQuestions(questions, seed, options)
+    this.smokeChecks = numberSmokeChecks(questions, seed, options)
     this.smokeCheckCount = this.smokeChecks.length
     this.schedules = { main: schedule(isMain), other: schedule((one) => !isMain(one)) }
     this.opening = [...this.schedules.main.take(workloads.filter(isMain).length)]

@@ -7,34 +7,34 @@ import { TargetLost } from '../model/errors.js'
 import type { CaseId, Plan } from '../model/plan.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import type { Workload, WorkloadContext } from '../model/workload.js'
-import { EARLY_WORKLOAD, QUESTIONS } from '../report/case-tables.js'
+import { PROBE_WORKLOAD, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
-import type { Patience } from '../targets/until-back.js'
+import type { RetryPolicy } from '../targets/retry-until-back.js'
 import { KnownDifferences } from '../triage/accepted/known-differences.js'
-import { skippedAsKnown } from '../triage/accepted/known-events.js'
+import { describeKnownSkips } from '../triage/accepted/known-events.js'
 import { Findings } from '../triage/findings.js'
 import { FindingsLog } from '../triage/findings-log.js'
 import type { Investigation } from '../triage/investigate/investigate.js'
 import type { OwnLosses } from '../triage/own-losses.js'
-import { type CaseInParts, inParts } from '../triage/rest-of-case.js'
+import { type CaseInParts, runCaseInParts } from '../triage/rest-of-case.js'
 import { unanswered } from '../triage/unanswered.js'
 import { type CutShort, isCutShort } from '../trial/cut-short.js'
 import { PatientTarget } from '../trial/patient-target.js'
 import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import { Agenda, trackOf } from './agenda.js'
-import { type endsAsIn, withoutHiddenState } from './as-in-baseline.js'
+import { type createBaselineStateMatcher, dropMaskedStateMismatch } from './baseline-state.js'
 import type { CaseJudge } from './case-judge.js'
 import { CaseRemarks } from './case-remarks.js'
-import { type CaseRun, mustRunAlone, runAtOnce } from './cases-at-once.js'
-import { caseFinished } from './events/case-events.js'
+import { type CaseRun, mustRunAlone, runCasesConcurrently } from './concurrent-cases.js'
+import { buildCaseFinishedEvent } from './events/case-events.js'
 import { hashesOf } from './events/hashes.js'
 import { WaitRecorder } from './events/wait-recorder.js'
 import type { Learned } from './guidance/learned.js'
 import type { Refusals } from './refusals/refusals.js'
 import { type SupportedTrial, SupportedTrials } from './refusals/supported-trials.js'
+import { type RunProgress, SEEN_BEFORE, withEarlierMismatch } from './run-progress.js'
 import { type Budget, caseKey, type ScheduledCase, type Shard } from './schedule.js'
-import { asSeenIn, type RunSoFar, SEEN_BEFORE } from './so-far.js'
 import { TimeShares } from './time-shares.js'
 
 export interface CampaignSettings extends Investigation {
@@ -48,7 +48,7 @@ export interface CampaignSettings extends Investigation {
   readonly leftMs?: number
   readonly shard?: Shard
   /** When resuming, the progress of the run's earlier process. */
-  readonly before?: RunSoFar
+  readonly before?: RunProgress
   /** Smoke checks: small fixed cases that expose the most common server bugs. */
   readonly questions?: readonly Plan[]
   /** Accepted differences, which are not reported as findings. If absent, every difference is a finding. */
@@ -57,7 +57,7 @@ export interface CampaignSettings extends Investigation {
    * Checks whether a case ended in the same state as in the baseline. Set if the baseline is an
    * earlier run.
    */
-  readonly endsAsBefore?: ReturnType<typeof endsAsIn>
+  readonly endsAsBefore?: ReturnType<typeof createBaselineStateMatcher>
   /**
    * The features that the subject rejects, learned during the run and then skipped. If absent,
    * every rejection is a finding.
@@ -69,7 +69,7 @@ export interface CampaignSettings extends Investigation {
   /** One pair of sides per worker. By default, cases run one at a time. */
   readonly lanes?: readonly Sides[]
   readonly pause: (ms: number) => Promise<void>
-  readonly restart?: Patience['restart']
+  readonly restart?: RetryPolicy['restart']
   /**
    * Milliseconds that the subject may be unreachable before it counts as lost. Default: the same as
    * for the reference.
@@ -102,10 +102,10 @@ const PARTS_MAX = 8
 const TURN_SHARE = 0.05
 
 /** The statement timeout for smoke checks. The reference runs each of them in a few milliseconds. */
-const QUESTION_MS_MAX = 10_000
+const SMOKE_CHECK_TIMEOUT_MS = 10_000
 
 /** The batch size per worker. A worker that finishes early can then start on the next case. */
-const TAKEN_PER_LANE = 4
+const CASES_PER_WORKER = 4
 
 const TIME_IS_UP: CampaignEnd = { kind: 'budget', reason: 'the time is used up' }
 
@@ -116,7 +116,7 @@ export async function runCampaign(
   emit: (event: EventBody) => void,
 ): Promise<CampaignEnd> {
   const gone = new AbortController()
-  const waitedFor = (
+  const withRetries = (
     target: Sides['subject'],
     { restart, awayMsMax }: Pick<CampaignSettings, 'restart' | 'awayMsMax'>,
   ) => {
@@ -126,8 +126,8 @@ export async function runCampaign(
     const onGone = () => gone.abort()
     return new PatientTarget(target, { ...options, signal, restart, awayMsMax, onAway, onGone })
   }
-  const reference = waitedFor(sides.reference, {})
-  const subject = waitedFor(sides.subject, options)
+  const reference = withRetries(sides.reference, {})
+  const subject = withRetries(sides.subject, options)
   const { signal } = options.settings
   // An investigation stops when the run's time is over or a target is lost.
   const stop = AbortSignal.any([options.signal, gone.signal, ...(signal ? [signal] : [])])
@@ -160,7 +160,7 @@ class Campaign {
   private readonly findings: Findings
   private readonly caseJudge: CaseJudge | undefined
   private readonly trials: SupportedTrials
-  private readonly questionTrials: SupportedTrials
+  private readonly smokeCheckTrials: SupportedTrials
   private current: CaseId = { workload: '', seed: '', index: 0 }
   /** The latest case that injected a node fault. */
   private faulted: CaseId | undefined
@@ -200,7 +200,7 @@ class Campaign {
         untilReached: (act) => untilReached(sides, stop, act),
       })
     this.trials = trialsWithin(settings.timeoutMs)
-    this.questionTrials = trialsWithin(Math.min(settings.timeoutMs, QUESTION_MS_MAX))
+    this.smokeCheckTrials = trialsWithin(Math.min(settings.timeoutMs, SMOKE_CHECK_TIMEOUT_MS))
     this.caseJudge = options.createJudge?.(sides, { ...options, signal: stop })
     if (!this.caseJudge) own?.listen((lost) => this.findings.lost(lost))
   }
@@ -212,14 +212,14 @@ class Campaign {
     } catch (error) {
       if (!isCutShort(error)) throw error
       this.cut = error
-      end = this.endOf(error)
+      end = this.toCampaignEnd(error)
     } finally {
       await this.caseJudge?.finish()
       await this.findings.end(this.cut, this.options.budget.maxFindings)
     }
     if (end === TIME_IS_UP) this.reportSkippedChecks()
     const frozen = end === TIME_IS_UP && this.frozen
-    if (frozen) return this.endOf(frozen)
+    if (frozen) return this.toCampaignEnd(frozen)
     return end ?? { kind: 'budget', reason: 'every case was run' }
   }
 
@@ -228,17 +228,17 @@ class Campaign {
    * ignores the cleanup.
    */
   private get frozen(): TargetLost | undefined {
-    const isMeant = this.faulted === this.current
-    return this.options.end?.aborted && !isMeant ? this.sides.subject.frozen : undefined
+    const isFaultInjected = this.faulted === this.current
+    return this.options.end?.aborted && !isFaultInjected ? this.sides.subject.frozen : undefined
   }
 
   private async work(): Promise<CampaignEnd | undefined> {
     for (const [index, lost] of (this.options.own?.early ?? []).entries())
-      await this.runEarly(index, lost)
+      await this.reportEarlyCrash(index, lost)
     for (;;) {
       if (this.findings.waitingCount === 0 && this.left.size === 0) this.log.settled()
       const end = this.reasonToStop()
-      if (end) return this.afterTime(end)
+      if (end) return this.triageDuringGracePeriod(end)
       if (this.isTriageDue) await this.triage()
       // Once every case has run, triage gets the rest of the time.
       else if (!(await this.test()) && !(await this.findings.next())) return undefined
@@ -253,7 +253,7 @@ class Campaign {
     if (!next) return false
     const { id } = next
     if ('plan' in next)
-      await this.runCase({ id, ...this.known.withoutKnownReads(next.plan) }, this.questionTrials)
+      await this.runCase({ id, ...this.known.withoutKnownReads(next.plan) }, this.smokeCheckTrials)
     else await this.runCases([this.plan(next), ...this.takeAlong(id.workload)])
     this.shares?.charge(trackOf(id.workload), nowMs() - startedMs)
     return true
@@ -286,7 +286,7 @@ class Campaign {
    * Continues triage during the grace period while the run has no finding. The verdict depends on
    * it, because a waiting mismatch may turn out to be known.
    */
-  private async afterTime(end: CampaignEnd): Promise<CampaignEnd> {
+  private async triageDuringGracePeriod(end: CampaignEnd): Promise<CampaignEnd> {
     const { findings, options } = this
     const isUndecided = () => findings.count === 0 && findings.waitingCount > 0
     while (end === TIME_IS_UP && isUndecided() && !options.stop.aborted) await findings.next()
@@ -298,7 +298,13 @@ class Campaign {
     const index = smokeChecks[0]?.id.index
     if (index === undefined) return
     const because = `${smokeChecks.length} of ${smokeCheckCount} smoke checks did not fit into --duration`
-    this.emit({ type: 'case-not-run', workload: QUESTIONS, index, because, isLeftOut: true })
+    this.emit({
+      type: 'case-not-run',
+      workload: SMOKE_CHECK_WORKLOAD,
+      index,
+      because,
+      isLeftOut: true,
+    })
   }
 
   /** Takes cases for the other workers. A workload's first case shows what an unknown server rejects, so it runs alone. */
@@ -306,7 +312,7 @@ class Campaign {
     const { lanes = [], refusals } = this.options
     if (this.caseJudge) return []
     if (lanes.length < 2 || (refusals !== undefined && !this.tried.has(workload))) return []
-    const most = lanes.length * TAKEN_PER_LANE - 1
+    const most = lanes.length * CASES_PER_WORKER - 1
     return this.agenda.takeAlong(workload, most).map((one) => this.plan(one))
   }
 
@@ -318,20 +324,20 @@ class Campaign {
   /** Runs the cases and reports them in order, until the campaign has to stop. */
   private async runCases(cases: PlannedCase[]): Promise<void> {
     const ran = new Map<PlannedCase, CaseRun>()
-    if (cases.length > 1) await this.runTogether(cases, ran)
+    if (cases.length > 1) await this.runBatch(cases, ran)
     for (let next = cases[0]; next && (ran.has(next) || !this.reasonToStop()); next = cases[0]) {
       await this.runCase(next, this.trials, ran.get(next))
       cases.shift()
     }
   }
 
-  private async runTogether(cases: PlannedCase[], ran: Map<PlannedCase, CaseRun>): Promise<void> {
+  private async runBatch(cases: PlannedCase[], ran: Map<PlannedCase, CaseRun>): Promise<void> {
     const { lanes = [], stop, nowMs, oracles, refusals, grammar } = this.options
     const settings = { ...this.options.settings, onStep: this.findings.settings.onStep }
     const workload = cases[0]?.id.workload ?? ''
     const turnEndMs = nowMs() + TURN_SHARE * this.durationMs
     let isDifferent = false
-    await runAtOnce([...cases], {
+    await runCasesConcurrently([...cases], {
       ...{ lanes, oracles, refusals, grammar, settings, nowMs },
       signal: stop,
       more: () => {
@@ -397,17 +403,17 @@ class Campaign {
     )
     const consider = async ({ trial, hung }: SupportedTrial) => {
       for (const one of hung) await this.findings.consider(one, id)
-      return this.findings.consider(isAsBefore ? withoutHiddenState(trial) : trial, id)
+      return this.findings.consider(isAsBefore ? dropMaskedStateMismatch(trial) : trial, id)
     }
     const parts = [first]
     const seen = await consider(first)
     const startedMs = this.options.nowMs()
-    const mayGoOn = () =>
+    const mayContinue = () =>
       parts.length < PARTS_MAX &&
       this.options.nowMs() - startedMs <= TURN_SHARE * this.durationMs &&
       !this.reasonToStop()
-    const whole = await inParts(seen, async (rest) => {
-      if (!mayGoOn()) return undefined
+    const whole = await runCaseInParts(seen, async (rest) => {
+      if (!mayContinue()) return undefined
       const part = await this.trials.run(rest)
       parts.push(part)
       return consider(part)
@@ -418,29 +424,34 @@ class Campaign {
   private report(planned: PlannedCase, { elapsedMs, part }: CaseRun, judged: JudgedCase): void {
     const { trial, parts, done } = judged
     this.tried.add(planned.id.workload)
-    this.recall(planned.id, trial)
+    this.reportEarlierMismatches(planned.id, trial)
     this.options.learned?.see(planned.id.workload, part.trial.evidence)
     const newFeatures = this.remarks.tell(planned.id, part)
-    const skipped = [...skippedAsKnown(planned.notSent), ...parts.flatMap(({ refused }) => refused)]
+    const skipped = [
+      ...describeKnownSkips(planned.notSent),
+      ...parts.flatMap(({ refused }) => refused),
+    ]
     const simplified = parts.flatMap((one) => one.simplified)
     const alone = mustRunAlone(planned.plan)
     const hashed = { plan: planned.plan, profile: this.sides.profile }
     const more = { elapsedMs, alone, newFeatures, skipped, simplified, done, hashed }
-    this.emit(caseFinished(planned.id, trial, more))
+    this.emit(buildCaseFinishedEvent(planned.id, trial, more))
   }
 
   /** Reports the mismatches that this case had before the run was resumed, even if it passes now. */
-  private recall(id: CaseId, trial: Trial): void {
+  private reportEarlierMismatches(id: CaseId, trial: Trial): void {
     const left = this.left.get(caseKey(id)) ?? []
     this.left.delete(caseKey(id))
     if (mismatchOf(trial)) return
-    for (const again of left.flatMap((seen) => asSeenIn(trial, seen, this.options.oracles) ?? []))
+    for (const again of left.flatMap(
+      (seen) => withEarlierMismatch(trial, seen, this.options.oracles) ?? [],
+    ))
       this.findings.reportAsSeen(again, id, SEEN_BEFORE)
   }
 
   /** Reports a statement that crashed the subject before the first case as a separate case. */
-  private async runEarly(index: number, lost: LostConnection): Promise<void> {
-    const id = { workload: EARLY_WORKLOAD, seed: this.options.seed.toString(), index }
+  private async reportEarlyCrash(index: number, lost: LostConnection): Promise<void> {
+    const id = { workload: PROBE_WORKLOAD, seed: this.options.seed.toString(), index }
     this.findings.begin(id)
     this.findings.lost(lost)
     const startedMs = this.options.nowMs()
@@ -452,14 +463,14 @@ class Campaign {
     const trial = { evidence, verdicts: [{ oracle: unanswered, verdict }] }
     await this.findings.consider(trial, id)
     const elapsedMs = this.options.nowMs() - startedMs
-    this.emit(caseFinished(id, trial, { elapsedMs, newFeatures: [] }))
+    this.emit(buildCaseFinishedEvent(id, trial, { elapsedMs, newFeatures: [] }))
   }
 
   private get durationMs(): number {
     return this.options.budget.durationMs ?? Number.POSITIVE_INFINITY
   }
 
-  private endOf(error: CutShort): CampaignEnd {
+  private toCampaignEnd(error: CutShort): CampaignEnd {
     if (this.options.signal.aborted) return { kind: 'interrupted' }
     return error instanceof TargetLost
       ? { kind: 'lost', target: error.target, reason: error.reason }

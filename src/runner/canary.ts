@@ -11,17 +11,17 @@ import type { Oracle } from '../model/verdict.js'
  * oracle reports it. If none does, the run proves nothing. Returns undefined if the evidence has
  * nothing to corrupt that these oracles judge.
  */
-export function canaryCaught(
+export function isCanaryCaught(
   evidence: Evidence,
   oracles: readonly Oracle[],
   profile: Profile,
 ): boolean | undefined {
   const corrupted = corrupt(evidence)
-  const isAsked = evidence.subject.checks !== undefined
-  if (!corrupted || (!isAsked && oracles.every(({ checks }) => checks))) return undefined
-  const able = oracles.filter((oracle) => oracle.appliesTo?.(corrupted, profile) ?? true)
-  const isCaught = able.some((oracle) => oracle.judge(corrupted, profile).kind === 'mismatch')
-  return isCaught || able.some(({ mayMissCanary }) => !mayMissCanary) ? isCaught : undefined
+  const hasChecks = evidence.subject.checks !== undefined
+  if (!corrupted || (!hasChecks && oracles.every(({ checks }) => checks))) return undefined
+  const applicable = oracles.filter((oracle) => oracle.appliesTo?.(corrupted, profile) ?? true)
+  const isCaught = applicable.some((oracle) => oracle.judge(corrupted, profile).kind === 'mismatch')
+  return isCaught || applicable.some(({ mayMissCanary }) => !mayMissCanary) ? isCaught : undefined
 }
 
 /**
@@ -31,7 +31,7 @@ export function canaryCaught(
  */
 function corrupt(evidence: Evidence): Evidence | undefined {
   const full = evidence.subject.records.filter(({ outcomes }) => outcomes.some(hasRows))
-  const shared = stepsOfSharedNames(evidence.plan)
+  const shared = findMultiModeSteps(evidence.plan)
   const at = (full.find(({ stepIndex }) => shared.has(stepIndex)) ?? full[0])?.stepIndex ?? -1
   const record = evidence.subject.records[at]
   if (!record) return undefined
@@ -40,13 +40,13 @@ function corrupt(evidence: Evidence): Evidence | undefined {
   )
   const changed: StepRecord = { ...record, outcomes }
   const records = evidence.subject.records.with(at, changed)
-  const state = evidence.subject.state.map(withOneObjectMore)
-  const checks = evidence.subject.checks?.map(withOneRowMore)
+  const state = evidence.subject.state.map(addCanaryObject)
+  const checks = evidence.subject.checks?.map(addCanaryRow)
   return { ...evidence, subject: { ...evidence.subject, records, state, checks } }
 }
 
 /** A check returns one row per violation, so an extra row is an extra violation. */
-function withOneRowMore(record: CheckRecord): CheckRecord {
+function addCanaryRow(record: CheckRecord): CheckRecord {
   const { outcome } = record
   if (outcome?.kind !== 'rows') return record
   const canary = outcome.columns.map(() => 'canary')
@@ -54,7 +54,7 @@ function withOneRowMore(record: CheckRecord): CheckRecord {
 }
 
 /** Finds the steps whose statement was also sent in another protocol mode. */
-function stepsOfSharedNames({ steps }: Plan): ReadonlySet<number> {
+function findMultiModeSteps({ steps }: Plan): ReadonlySet<number> {
   const byName = new Map<string, number[]>()
   for (const [index, step] of steps.entries()) {
     const name = step.kind === 'statement' ? step.statement.same : undefined
@@ -63,7 +63,7 @@ function stepsOfSharedNames({ steps }: Plan): ReadonlySet<number> {
   return new Set([...byName.values()].filter(({ length }) => length > 1).flat())
 }
 
-function withOneObjectMore(report: StateReport | StateUnavailable) {
+function addCanaryObject(report: StateReport | StateUnavailable) {
   if (report.kind !== 'state') return report
   return { ...report, objects: new Map([...report.objects, ['table:canary', 'sings']]) }
 }

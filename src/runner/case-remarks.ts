@@ -3,12 +3,12 @@ import type { CaseId } from '../model/plan.js'
 import type { Oracle } from '../model/verdict.js'
 import type { EventBody } from '../report/events.js'
 import { skeleton } from '../sql/skeleton.js'
-import { stepText } from '../triage/steps-shown.js'
+import { formatStepText } from '../triage/steps-shown.js'
 import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
-import { canaryCaught } from './canary.js'
-import { lossIncidents } from './events/indeterminate-events.js'
+import { isCanaryCaught } from './canary.js'
+import { listLossIncidents } from './events/indeterminate-events.js'
 import type { SupportedTrial } from './refusals/supported-trials.js'
-import { brokenExpectation } from './vacuous-agreement.js'
+import { findBrokenExpectation } from './vacuous-agreement.js'
 
 const STATEMENT_SHOWN_MAX = 200
 
@@ -37,36 +37,38 @@ export class CaseRemarks {
   tell(id: CaseId, { trial, refused }: SupportedTrial): readonly string[] {
     const newFeatures = trial.evidence.plan.features.filter((one) => !this.features.has(one))
     for (const feature of newFeatures) this.features.add(feature)
-    this.tellLosses(id, trial)
-    if (refused.length === 0) this.tellMistake(id, trial)
+    this.reportLosses(id, trial)
+    if (refused.length === 0) this.reportWorkloadMistake(id, trial)
     this.sendCanary(id, trial)
     return newFeatures
   }
 
-  private tellLosses(id: CaseId, trial: Trial): void {
+  private reportLosses(id: CaseId, trial: Trial): void {
     const where = `${id.workload} #${id.index}`
-    for (const incident of lossIncidents(trial, this.sides, where)) this.emit(incident)
+    for (const incident of listLossIncidents(trial, this.sides, where)) this.emit(incident)
   }
 
   /**
    * Reports a statement in a user's workload that is expected to succeed but fails on both sides,
    * once per skeleton.
    */
-  private tellMistake({ workload, index }: CaseId, trial: Trial): void {
-    const broken = this.options.ownWorkloads?.has(workload) ? brokenExpectation(trial) : undefined
+  private reportWorkloadMistake({ workload, index }: CaseId, trial: Trial): void {
+    const broken = this.options.ownWorkloads?.has(workload)
+      ? findBrokenExpectation(trial)
+      : undefined
     const step = trial.evidence.plan.steps[broken?.stepIndex ?? -1]
     if (!broken || step?.kind !== 'statement') return
     const key = skeleton(step.statement.sql)
     if (this.mistakes.has(key)) return
     this.mistakes.add(key)
-    const because = `${broken.because}; it was sent ${clipLine(stepText(step), STATEMENT_SHOWN_MAX)}`
+    const because = `${broken.because}; it was sent ${clipLine(formatStepText(step), STATEMENT_SHOWN_MAX)}`
     this.emit({ type: 'case-not-run', workload, index, because, isLeftOut: false })
   }
 
   /** Sends one canary in each run: in the first case that agrees and has a row that can be removed. */
   private sendCanary(id: CaseId, trial: Trial): void {
     if (this.canarySent || mismatchOf(trial)) return
-    const caught = canaryCaught(trial.evidence, this.options.oracles, this.sides.profile)
+    const caught = isCanaryCaught(trial.evidence, this.options.oracles, this.sides.profile)
     if (caught === undefined) return
     this.canarySent = true
     this.emit({ type: 'canary', workload: id.workload, index: id.index, caught })

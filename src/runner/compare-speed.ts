@@ -34,7 +34,9 @@ export async function compareSpeed(
   sides: Sides,
   settings: TrialSettings,
 ): Promise<readonly SpeedChange[]> {
-  const cut = new Set([reference, subject].flatMap(({ records }) => records.flatMap(withoutAnswer)))
+  const cut = new Set(
+    [reference, subject].flatMap(({ records }) => records.flatMap(stepIndexIfUnanswered)),
+  )
   const kept = [...whole.steps.keys()].filter((index) => !cut.has(index))
   const plan = { ...whole, steps: kept.map((index) => whole.steps[index] as Step) }
   const times = { reference: [] as StepTimes[], subject: [] as StepTimes[] }
@@ -42,19 +44,19 @@ export async function compareSpeed(
     // Alternate the order, because the side that runs first may see different machine conditions.
     const order =
       run % 2 === 0 ? (['reference', 'subject'] as const) : (['subject', 'reference'] as const)
-    for (const side of order) times[side].push(await timesOf(plan, sides[side], settings))
+    for (const side of order) times[side].push(await measureSteps(plan, sides[side], settings))
   }
-  return speedChanges(times.reference, times.subject).map((change) => ({
+  return findSpeedChanges(times.reference, times.subject).map((change) => ({
     ...change,
     stepIndex: kept[change.stepIndex] ?? change.stepIndex,
   }))
 }
 
-function withoutAnswer({ stepIndex, outcomes }: StepRecord): readonly number[] {
+function stepIndexIfUnanswered({ stepIndex, outcomes }: StepRecord): readonly number[] {
   return outcomes.some(({ kind }) => kind === 'unknown') ? [stepIndex] : []
 }
 
-async function timesOf(
+async function measureSteps(
   plan: Plan,
   target: Target,
   { timeoutMs, signal, nowNs, nextScope }: TrialSettings,
@@ -70,7 +72,7 @@ function elapsedMs({ invokedNs, completedNs, outcomes }: StepRecord): number {
   return Number(completedNs - invokedNs) / 1e6
 }
 
-export function speedChanges(
+export function findSpeedChanges(
   reference: readonly StepTimes[],
   subject: readonly StepTimes[],
 ): readonly SpeedChange[] {
@@ -84,10 +86,10 @@ export function speedChanges(
     const [referenceMs, subjectMs] = [medianOf(left), medianOf(right)]
     const [fast, slow] = referenceMs < subjectMs ? [left, right] : [right, left]
     const isApart = (slow[0] ?? 0) > (fast.at(-1) ?? 0)
-    const isMuch =
+    const isSignificant =
       medianOf(slow) >= FACTOR_MIN * medianOf(fast) &&
       medianOf(slow) - medianOf(fast) >= DIFFERENCE_MS_MIN
-    return isApart && isMuch ? [{ stepIndex, referenceMs, subjectMs }] : []
+    return isApart && isSignificant ? [{ stepIndex, referenceMs, subjectMs }] : []
   })
 }
 

@@ -8,20 +8,20 @@ import { placeholdersIn } from '../sql/placeholders.js'
  */
 export function exclusiveReason({ steps }: Plan): string | undefined {
   for (const step of steps) {
-    const why = whyAloneStep(step)
+    const why = exclusiveReasonOfStep(step)
     if (why !== undefined) return why
   }
   return undefined
 }
 
-function whyAloneStep(step: Step): string | undefined {
+function exclusiveReasonOfStep(step: Step): string | undefined {
   if (step.kind === 'cancel') return 'it cancels'
   if (step.kind !== 'statement') return undefined
   const { sql, wire } = step.statement
   if (wire?.cancelAfterMs !== undefined) return 'it cancels'
   const named = placeholdersIn(sql).find(({ kind }) => kind === 'db' || kind === 'dir')
   if (named) return 'it attaches databases'
-  return whyAloneText(significantTokens(sql))
+  return exclusiveReasonOfTokens(significantTokens(sql))
 }
 
 /** First words of statements that use shared objects or settings. */
@@ -43,7 +43,7 @@ const OWN_SETTINGS = new Set(['SEARCH_PATH', 'SCHEMA', 'TIMEZONE', 'VARIABLE'])
 
 const SHARED_NAME = /^(?:duckdb_\w+|pragma_\w+|information_schema|pg_\w+|sqlite_master)$/i
 
-function whyAloneText(tokens: readonly Token[]): string | undefined {
+function exclusiveReasonOfTokens(tokens: readonly Token[]): string | undefined {
   for (const [at, token] of tokens.entries()) {
     const word = wordOf(token)
     const isFirst = at === 0 || tokens[at - 1]?.text === ';'

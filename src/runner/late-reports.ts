@@ -5,19 +5,19 @@ import type { EventBody } from '../report/events.js'
  * Reports the problems that the server logged after the last case. Their cause is unknown, so the
  * run cannot count as a pass.
  */
-export async function tellLateReports(
+export async function emitLateServerReports(
   { log }: Pick<Target, 'log'>,
   emit: (event: EventBody) => void,
 ): Promise<void> {
   for (const { name, text } of (await log?.read(true)) ?? []) {
-    const said = { reference: 'nothing in the log', subject: text, ignored: [] }
+    const sideTexts = { reference: 'nothing in the log', subject: text, ignored: [] }
     const mismatch = {
       kind: 'mismatch',
       mismatch: 'server-report',
       code: 'server-report',
       facts: { variant: name },
       summary: name,
-      ...said,
+      ...sideTexts,
     } as const
     const where = { workload: 'after the last case', index: 0 }
     emit({ type: 'mismatch-seen', ...where, oracle: 'server-log', mismatch })

@@ -26,13 +26,13 @@ function shardOf(config: EventOf<'run-started'>['config']): Shard | undefined {
 }
 
 /** Merges the shards' events in time order, as if they came from one run, and lists the missing shards. */
-export function mergedLog(logs: readonly Log[]) {
+export function mergeShardLogs(logs: readonly Log[]) {
   const parts = logs
     .map((log) => ({ log, started: startOf(log), shard: shardOf(startOf(log).config) }))
     .sort((one, other) => (one.shard?.part ?? 0) - (other.shard?.part ?? 0))
   const [first, ...others] = parts
   if (!first) throw new UsageError('there are no runs to merge', 'name the folders of the shards')
-  for (const { started } of others) refuseOther(first.started, started)
+  for (const { started } of others) requireSameRun(first.started, started)
   const duplicates = new Duplicates()
   for (const event of parts.flatMap(({ log }) => log)) duplicates.learn(event)
   const names = new Map<string, string>()
@@ -55,10 +55,14 @@ export function mergedLog(logs: readonly Log[]) {
       return isFirst ? [event] : []
     })
   const { shard: _, ...config } = first.started.config
-  return { started: { ...first.started, config }, events: merged, missing: missingIn(parts) }
+  return {
+    started: { ...first.started, config },
+    events: merged,
+    missing: findMissingShards(parts),
+  }
 }
 
-function refuseOther(first: EventOf<'run-started'>, other: EventOf<'run-started'>): void {
+function requireSameRun(first: EventOf<'run-started'>, other: EventOf<'run-started'>): void {
   for (const [what, get] of Object.entries(IN_COMMON)) {
     const [one, two] = [get(first), get(other)]
     if (one === two) continue
@@ -70,7 +74,7 @@ function refuseOther(first: EventOf<'run-started'>, other: EventOf<'run-started'
 }
 
 /** Lists the shards, or unsharded runs, that did not finish. */
-function missingIn(
+function findMissingShards(
   parts: readonly {
     readonly log: Log
     readonly started: EventOf<'run-started'>

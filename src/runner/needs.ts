@@ -6,22 +6,27 @@ import type { Sides } from '../trial/trial.js'
 /** The lowercase names of a target's loaded extensions. Undefined if the query for them fails. */
 type LoadedExtensions = ReadonlySet<string> | undefined
 
-const ASK_TIMEOUT_MS = 30_000
-const ASK = 'SELECT lower(extension_name) FROM duckdb_extensions() WHERE loaded'
+const QUERY_TIMEOUT_MS = 30_000
+const LOADED_EXTENSIONS_QUERY = 'SELECT lower(extension_name) FROM duckdb_extensions() WHERE loaded'
 
 /** Reads the loaded extensions of both sides, each in a separate scope. Throws TargetLost. */
 async function extensionsOf(
   { reference, subject }: Sides,
   nextScope: () => Scope,
 ): Promise<readonly LoadedExtensions[]> {
-  return [await ask(reference, nextScope()), await ask(subject, nextScope())]
+  return [
+    await queryLoadedExtensions(reference, nextScope()),
+    await queryLoadedExtensions(subject, nextScope()),
+  ]
 }
 
-async function ask(target: Target, scope: Scope): Promise<LoadedExtensions> {
+async function queryLoadedExtensions(target: Target, scope: Scope): Promise<LoadedExtensions> {
   await target.reset(scope)
   try {
     const session = await target.open('any', scope)
-    const { outcomes } = await session.send(statement(ASK), { timeoutMs: ASK_TIMEOUT_MS })
+    const { outcomes } = await session.send(statement(LOADED_EXTENSIONS_QUERY), {
+      timeoutMs: QUERY_TIMEOUT_MS,
+    })
     await session.close()
     const [outcome] = outcomes
     return outcome?.kind === 'rows' ? new Set(outcome.rows.map(([name]) => name ?? '')) : undefined
@@ -34,20 +39,20 @@ async function ask(target: Target, scope: Scope): Promise<LoadedExtensions> {
  * Returns a function that explains why a file cannot run on these sides, or returns undefined if it
  * can. The sides are queried once, and only if a file needs an extension. Throws TargetLost.
  */
-export async function needsOf(
+export async function createNeedsChecker(
   files: readonly (FileNeeds | undefined)[],
   sides: Sides,
   nextScope: () => Scope,
 ): Promise<(needs: FileNeeds | undefined) => string | undefined> {
   const isAsked = files.some((needs) => needs !== undefined && needs.extensions.length > 0)
   const has = isAsked ? await extensionsOf(sides, nextScope) : []
-  return (needs) => needs && unmetNeed(needs, has, sides)
+  return (needs) => needs && findUnmetNeed(needs, has, sides)
 }
 
 /**
  * Why a file cannot run on these sides, or undefined. A side that cannot be queried is assumed to have every extension.
  */
-export function unmetNeed(
+export function findUnmetNeed(
   { extensions, files, lake }: FileNeeds,
   has: readonly LoadedExtensions[],
   { profile }: Pick<Sides, 'profile'>,

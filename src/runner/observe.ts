@@ -118,9 +118,9 @@ class Explainer {
    * planning the statement would have failed the same way, so that error is returned as the
    * statement's reply.
    */
-  private async before(one: Statement, at: Moment): Promise<Reply | undefined> {
+  private async before(one: Statement, at: ExplainContext): Promise<Reply | undefined> {
     const texts = this.newTexts(one)
-    if (texts.length !== 1 || isSeveral(one) || at.status === 'E') return undefined
+    if (texts.length !== 1 || isBatch(one) || at.status === 'E') return undefined
     const reply = await this.explain(texts[0] as string, one, at)
     return reply.status === at.status ? undefined : reply
   }
@@ -129,16 +129,20 @@ class Explainer {
    * Explains the statements of a batch after it has run, because later statements may need objects
    * that earlier ones create.
    */
-  private async after(one: Statement, at: Moment): Promise<void> {
-    if (!isSeveral(one) || at.status !== 'I') return
+  private async after(one: Statement, at: ExplainContext): Promise<void> {
+    if (!isBatch(one) || at.status !== 'I') return
     for (const text of this.newTexts(one)) await this.explain(text, one, at)
   }
 
   private newTexts(one: Statement): readonly string[] {
-    return explainable(one).filter((text) => !this.asked.has(text))
+    return listExplainableTexts(one).filter((text) => !this.asked.has(text))
   }
 
-  private async explain(text: string, one: Statement, { session, limits }: Moment): Promise<Reply> {
+  private async explain(
+    text: string,
+    one: Statement,
+    { session, limits }: ExplainContext,
+  ): Promise<Reply> {
     const startedNs = this.nowNs()
     this.asked.add(text)
     const params = parametersOf(text, one.params)
@@ -153,17 +157,17 @@ class Explainer {
   }
 }
 
-interface Moment {
+interface ExplainContext {
   readonly session: Session
   readonly limits: Limits
   readonly status: Reply['status']
 }
 
-function isSeveral({ sql }: Statement): boolean {
+function isBatch({ sql }: Statement): boolean {
   return splitStatements(sql).length > 1
 }
 
-function explainable({ sql, wire }: Statement): readonly string[] {
+function listExplainableTexts({ sql, wire }: Statement): readonly string[] {
   if (wire?.describeOnly) return []
   const texts = splitStatements(sql).map(({ text }) => text)
   return texts.filter(

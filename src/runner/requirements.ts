@@ -13,7 +13,7 @@ export interface MissingCapabilities {
   readonly missing: readonly Capability[]
 }
 
-export function supportsOf(profile: Profile) {
+export function createCapabilityChecker(profile: Profile) {
   const has = (capability: Capability): boolean => profile.capabilities.has(capability)
   const missingFor = ({ requires = [] }: CapabilityRequirements) =>
     requires.filter((capability) => !has(capability))

@@ -1,6 +1,6 @@
 import type { CaseId, Plan } from '../model/plan.js'
 import type { Workload } from '../model/workload.js'
-import { QUESTIONS } from '../report/case-tables.js'
+import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 
 /** The limits of a campaign. It ends at the first one that is reached; `cases` or `durationMs` must be set. */
 export interface Budget {
@@ -21,7 +21,7 @@ export interface Shard {
 }
 
 /** Which cases of a campaign this process runs. */
-export interface Share {
+export interface CaseSelection {
   readonly shard?: Shard
   /** The `caseKey` of each case that finished before the run was resumed. */
   readonly finished?: ReadonlySet<string>
@@ -37,8 +37,8 @@ export function caseKey({ workload, index }: Pick<CaseId, 'workload' | 'index'>)
  * `place` is the workload's index. The offset rotates the workloads across shards, so that no shard
  * gets only slow ones.
  */
-function isInShare(
-  { shard: { part, of } = { part: 1, of: 1 }, finished }: Share,
+function isSelectedCase(
+  { shard: { part, of } = { part: 1, of: 1 }, finished }: CaseSelection,
   id: Pick<CaseId, 'workload' | 'index'>,
   place = 0,
 ): boolean {
@@ -46,10 +46,13 @@ function isInShare(
 }
 
 /** Numbers the smoke checks as cases, and returns those that this process runs. */
-export function numberedQuestions(questions: readonly Plan[], seed: bigint, share: Share) {
+export function numberSmokeChecks(questions: readonly Plan[], seed: bigint, share: CaseSelection) {
   return questions
-    .map((plan, index) => ({ id: { workload: QUESTIONS, seed: seed.toString(), index }, plan }))
-    .filter(({ id }) => isInShare(share, id))
+    .map((plan, index) => ({
+      id: { workload: SMOKE_CHECK_WORKLOAD, seed: seed.toString(), index },
+      plan,
+    }))
+    .filter(({ id }) => isSelectedCase(share, id))
 }
 
 /**
@@ -64,7 +67,7 @@ export class Schedule {
     private readonly workloads: readonly Workload[],
     private readonly seed: bigint,
     private readonly casesMax = Number.POSITIVE_INFINITY,
-    private readonly share: Share = {},
+    private readonly share: CaseSelection = {},
   ) {
     const repeated = workloads.filter(({ isShownOnce }) => !isShownOnce)
     this.again = repeated.length > 0 ? repeated : workloads
@@ -80,7 +83,8 @@ export class Schedule {
       if (!next) break
       this.position += 1
       if (!includes(next.workload)) continue
-      if (isInShare(this.share, next.id, this.workloads.indexOf(next.workload))) taken.push(next)
+      if (isSelectedCase(this.share, next.id, this.workloads.indexOf(next.workload)))
+        taken.push(next)
     }
     return taken
   }

@@ -16,7 +16,7 @@ export interface VacuousAgreement {
  * `expect`. Without this check, a case whose tables cannot be created would always pass and test
  * nothing.
  */
-export function vacuousAgreement(
+export function findVacuousAgreement(
   { evidence }: Trial,
   { profile }: Pick<Sides, 'profile'>,
 ): VacuousAgreement | undefined {
@@ -25,10 +25,10 @@ export function vacuousAgreement(
     if (step.kind !== 'statement') continue
     const records = { reference: reference.records[stepIndex], subject: subject.records[stepIndex] }
     const because =
-      unanswered(records) ??
+      describeMissingResponse(records) ??
       (isAbsent(reference.target)
         ? undefined
-        : unexpected(step.statement, records.reference, profile))
+        : describeUnmetExpectation(step.statement, records.reference, profile))
     if (because !== undefined) return { stepIndex, because }
   }
   return undefined
@@ -39,7 +39,7 @@ export function vacuousAgreement(
  * in the case or workload, which then tests less than it claims. Undefined for concurrent clients,
  * whose statements may conflict.
  */
-export function brokenExpectation({ evidence }: Trial): VacuousAgreement | undefined {
+export function findBrokenExpectation({ evidence }: Trial): VacuousAgreement | undefined {
   const { plan, reference, subject, concurrent } = evidence
   if (concurrent) return undefined
   for (const [stepIndex, step] of plan.steps.entries()) {
@@ -58,7 +58,9 @@ export function brokenExpectation({ evidence }: Trial): VacuousAgreement | undef
   return undefined
 }
 
-function unanswered(records: Readonly<Record<'reference' | 'subject', StepRecord | undefined>>) {
+function describeMissingResponse(
+  records: Readonly<Record<'reference' | 'subject', StepRecord | undefined>>,
+) {
   for (const side of ['reference', 'subject'] as const) {
     const unknown = records[side]?.outcomes.find(({ kind }) => kind === 'unknown')
     if (unknown) return `the ${side} does not answer: ${describeOutcome(unknown)}`
@@ -66,7 +68,7 @@ function unanswered(records: Readonly<Record<'reference' | 'subject', StepRecord
   return undefined
 }
 
-function unexpected(
+function describeUnmetExpectation(
   { expect }: Statement,
   record: StepRecord | undefined,
   { statusAfterError }: Sides['profile'],

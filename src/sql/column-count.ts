@@ -7,7 +7,7 @@ const END_LIST = /^(?:from|where|group|having|order|limit|union|except|intersect
  * Returns the length of the longest SELECT list, VALUES row or table definition in the text. A `*`
  * counts as one column.
  */
-export function columnCount(sql: string): number {
+export function countWidestColumnList(sql: string): number {
   /**
    * The column counts of the enclosing bracket levels. Undefined for a level whose commas do not
    * separate columns.

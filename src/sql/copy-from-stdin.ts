@@ -58,14 +58,14 @@ export function knownCopyFromStdin(sql: string): CopyFromStdin | undefined {
 }
 
 export function isCopyFromStdin(sql: string): boolean {
-  return /^\s*(?:copy\b|--|\/\*)/i.test(sql) && sourceAt(significantTokens(sql)) > 0
+  return /^\s*(?:copy\b|--|\/\*)/i.test(sql) && findFromStdin(significantTokens(sql)) > 0
 }
 
 /** Undefined for any other statement. Throws CopyOptionError. */
 export function parseCopyFromStdin(sql: string): CopyFromStdin | undefined {
   if (!isCopyFromStdin(sql)) return undefined
   const tokens = significantTokens(sql)
-  const from = sourceAt(tokens)
+  const from = findFromStdin(tokens)
   const open = tokens.findIndex(({ text }, at) => text === '(' && at < from)
   const target = tokens.slice(1, open < 0 ? from : open)
   const columns = open < 0 ? [] : tokens.slice(open + 1, from - 1)
@@ -78,7 +78,7 @@ export function parseCopyFromStdin(sql: string): CopyFromStdin | undefined {
 }
 
 /** Returns the index of FROM in `COPY ... FROM STDIN`, or -1 for any other statement. */
-function sourceAt(tokens: readonly Token[]): number {
+function findFromStdin(tokens: readonly Token[]): number {
   if (!/^copy$/i.test(tokens[0]?.text ?? '')) return -1
   return tokens.findIndex(
     ({ kind, text }, at) =>
@@ -93,7 +93,8 @@ function readOptions(tokens: readonly Token[]): ReadonlyMap<string, readonly Tok
   if (words.some(({ kind, text }) => kind === 'word' && /^where$/i.test(text)))
     throw new CopyOptionError('COPY with WHERE is not supported', '0A000')
   if (words.length === 0) return new Map()
-  const options = words[0]?.text === '(' ? inBrackets(words.slice(1, -1)) : inOldSyntax(words)
+  const options =
+    words[0]?.text === '(' ? parseOptionList(words.slice(1, -1)) : parseLegacyOptions(words)
   const given = new Map<string, readonly Token[]>()
   for (const [name, value] of options) {
     if (given.has(name))
@@ -104,7 +105,7 @@ function readOptions(tokens: readonly Token[]): ReadonlyMap<string, readonly Tok
 }
 
 /** `(FORMAT csv, FORCE_NULL (a, b))` */
-function inBrackets(tokens: readonly Token[]): readonly Option[] {
+function parseOptionList(tokens: readonly Token[]): readonly Option[] {
   return splitAtCommas(tokens).map(([name, ...value]) => [nameOf(name), value])
 }
 
@@ -113,7 +114,7 @@ function nameOf(token: Token | undefined): string {
 }
 
 /** Parses the syntax from before PostgreSQL 9.0: `CSV HEADER DELIMITER AS ';' FORCE NOT NULL a, b`. */
-function inOldSyntax(tokens: readonly Token[]): readonly Option[] {
+function parseLegacyOptions(tokens: readonly Token[]): readonly Option[] {
   const words = tokens.map(({ kind, text }) => (kind === 'word' ? text.toLowerCase() : ''))
   const options: Option[] = []
   for (let at = 0; at < tokens.length; ) {

@@ -45,7 +45,7 @@ export function classOfDuckDBError(message: string): ErrorClass {
  * Classifies a DuckDB error to which a server may have added a prefix, as in `execution failed:
  * Binder Error: ...`.
  */
-export function classOfPassedOnError(message: string): ErrorClass {
+export function classifyForwardedError(message: string): ErrorClass {
   const errorClass = classOfDuckDBError(message)
   if (errorClass !== 'other') return errorClass
   const at = /: [A-Z][A-Za-z ]+? Error: /.exec(message)?.index

@@ -6,14 +6,14 @@ export interface StatementForm {
 }
 
 /** Whether a statement only selects one value, or a list of it, and computes nothing except a negation. */
-export function isOfOneValue({ skeleton, types, uses = [] }: StatementForm): boolean {
+export function isSingleValueSelect({ skeleton, types, uses = [] }: StatementForm): boolean {
   const [, value] =
     /^SELECT (?:(?:\*|(?!INTEGER )\w+|list\(\w+\)) FROM \(VALUES )?(.*)$/s.exec(skeleton) ?? []
-  const isPlain = types.length === 1 && uses.every((use) => OF_LITERALS.includes(use))
+  const isPlain = types.length === 1 && uses.every((use) => LITERAL_OPERATORS.includes(use))
   return isPlain && value !== undefined && !COMPUTES.test(value)
 }
 
-const OF_LITERALS = ['-', 'list', 'union_value', ':=']
+const LITERAL_OPERATORS = ['-', 'list', 'union_value', ':=']
 
 const COMPUTES =
   /;|\), \(|\b(?:SELECT|FROM|JOIN|UNION ALL|WHERE|HAVING|BY|LIMIT|OFFSET|DISTINCT|CASE|IS|IN|BETWEEN|I?LIKE|NOT|AND|OR)\b/

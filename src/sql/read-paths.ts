@@ -1,8 +1,8 @@
 import { identifierName } from './identifiers.js'
 import type { Token } from './lexer.js'
-import { placedTokens, type TokenWithDepth } from './placed-tokens.js'
 import { splitStatements } from './split.js'
 import { stringValue } from './string-value.js'
+import { type TokenWithDepth, tokenizeWithDepth } from './token-depth.js'
 
 /** A path that a SQL text reads, and the position of its literal in the text. */
 export interface ReadPath {
@@ -29,19 +29,19 @@ const ENDS_TABLES = new Set([
 export function readPaths(sql: string): readonly ReadPath[] {
   if (!MAY_HAVE_PATH.test(sql)) return []
   return splitStatements(sql).flatMap(({ text, start }) => {
-    const tokens = placedTokens(text)
+    const tokens = tokenizeWithDepth(text)
     return tokens.flatMap(({ token }, at) => {
       const isName = token.kind === 'quoted-identifier'
       if (!isName && token.kind !== 'string') return []
       const path = isName ? identifierName(token.text) : stringValue(token.text)
-      const kind = path.includes('${') ? undefined : readsAt(tokens, at, path)
+      const kind = path.includes('${') ? undefined : classifyRead(tokens, at, path)
       const from = start + token.start
       return kind ? [{ path, start: from, end: from + token.text.length, kind }] : []
     })
   })
 }
 
-function readsAt(tokens: readonly TokenWithDepth[], at: number, path: string) {
+function classifyRead(tokens: readonly TokenWithDepth[], at: number, path: string) {
   const verb = tokens[0]?.word
   const before = tokens[at - 1]?.word ?? ''
   if (verb === 'IMPORT' || (verb === 'PRAGMA' && tokens[1]?.word === 'IMPORT_DATABASE'))
@@ -53,7 +53,9 @@ function readsAt(tokens: readonly TokenWithDepth[], at: number, path: string) {
   if (verb === 'COPY' && before === 'FROM') return 'data'
   const isTable = BEFORE_TABLE.has(before) || (before === ',' && isAmongTables(tokens, at))
   if (isTable && DATA_FILE.test(path)) return 'data'
-  return /^[([,]$/.test(before) && READS_FILES.test(callAround(tokens, at)) ? 'data' : undefined
+  return /^[([,]$/.test(before) && READS_FILES.test(findEnclosingCall(tokens, at))
+    ? 'data'
+    : undefined
 }
 
 function pathOfAttach(tokens: readonly TokenWithDepth[]): number {
@@ -79,7 +81,7 @@ function isAmongTables(tokens: readonly TokenWithDepth[], at: number): boolean {
  * Returns the uppercase name of the function call that encloses a token, or an empty string outside
  * a call.
  */
-export function callAround(tokens: readonly TokenWithDepth[], at: number): string {
+export function findEnclosingCall(tokens: readonly TokenWithDepth[], at: number): string {
   const depth = (tokens[at]?.depth ?? 0) - 1
   const open = tokens.findLastIndex(
     ({ word, depth: outside }, index) => index < at && word === '(' && outside === depth,

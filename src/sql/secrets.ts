@@ -19,11 +19,11 @@ export interface WrittenSecret {
  * Statements that define credentials. Every string in them is a secret, unless its option is in
  * ORDINARY_OPTION.
  */
-const OF_CREDENTIALS = /^(?:CREATE|ALTER) (?:USER|ROLE|GROUP|SECRET|SERVER|SUBSCRIPTION)$/
+const CREDENTIAL_STATEMENT = /^(?:CREATE|ALTER) (?:USER|ROLE|GROUP|SECRET|SERVER|SUBSCRIPTION)$/
 const ORDINARY_OPTION =
   /^(?:type|provider|scope|region|endpoint|url_style|use_ssl|host|hostaddr|port|database|dbname|user|until|connection|server|version|chain|refresh|profile|verify_ssl|url_compatibility_mode)$/i
 /** Statements with options that may be secret, as in `SET s3_secret_access_key = '...'`. */
-const OF_SETTINGS = /^(?:SET|ATTACH|PRAGMA|CALL|ALTER SYSTEM|ALTER DATABASE)$/
+const SETTING_STATEMENT = /^(?:SET|ATTACH|PRAGMA|CALL|ALTER SYSTEM|ALTER DATABASE)$/
 const SECRET_OPTION =
   /(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|key|key_id|connection_string)$/i
 /** In ATTACH, these options only name a secret that CREATE SECRET defined. */
@@ -36,7 +36,7 @@ const SECRET_KEY = /^(?:(?:proxy[-_])?authorization|footer_key_value)$/i
 /** This pragma's arguments are a key's name and the key itself. */
 const PARQUET_KEY = /^PRAGMA\s+add_parquet_key\b/i
 /** Statements whose strings are table data. */
-const OF_DATA = /^(?:INSERT|UPDATE|DELETE|MERGE)$/
+const DATA_STATEMENT = /^(?:INSERT|UPDATE|DELETE|MERGE)$/
 /**
  * A key in the parameters of a URL or connection string, such as `?motherduck_token=...` or
  * `;AccountKey=...`.
@@ -67,7 +67,7 @@ export function replaceSecrets(sql: string, replace: (secret: WrittenSecret) => 
     statements.at(-1)?.push(token)
     if (token.text === ';') statements.push([])
   }
-  return statements.flatMap((tokens) => replaced(tokens, replace)).join('')
+  return statements.flatMap((tokens) => replaceInStatement(tokens, replace)).join('')
 }
 
 /** Replaces the secrets in a SQL text with `***`. */
@@ -79,12 +79,12 @@ const NOT_PART = { isPart: false, isData: false } as const
 
 type Replace = (secret: WrittenSecret) => string
 
-function replaced(tokens: readonly Token[], replace: Replace): readonly string[] {
+function replaceInStatement(tokens: readonly Token[], replace: Replace): readonly string[] {
   const significant = tokens.filter(isSignificant)
   const head = significant.slice(0, HEAD_TOKENS)
   const sql = head.map(({ text }) => text).join(' ')
   const kind = statementKind(sql)
-  const isSecret = secretsOf(kind, sql)
+  const isSecret = chooseSecretDetector(kind, sql)
   const options = new Map<Token, string>()
   for (const [at, token] of significant.entries())
     if (isSecret(significant, at)) options.set(token, optionBefore(significant, at))
@@ -92,18 +92,21 @@ function replaced(tokens: readonly Token[], replace: Replace): readonly string[]
     const option = options.get(token)
     if (option === undefined) return textOf(token, kind, replace)
     const { text, quotes } = unquoted(token)
-    return isGiven(text) ? replace({ ...NOT_PART, option, text, quotes }) : token.text
+    return isRealSecret(text) ? replace({ ...NOT_PART, option, text, quotes }) : token.text
   })
 }
 
 /** Returns the predicate that detects secrets in this kind of statement. */
-function secretsOf(kind: string, sql: string): (tokens: readonly Token[], at: number) => boolean {
-  if (OF_CREDENTIALS.test(kind) || PARQUET_KEY.test(sql)) return isCredential
+function chooseSecretDetector(
+  kind: string,
+  sql: string,
+): (tokens: readonly Token[], at: number) => boolean {
+  if (CREDENTIAL_STATEMENT.test(kind) || PARQUET_KEY.test(sql)) return isCredential
   if (kind === 'ATTACH')
     return (tokens, at) =>
       isSecretValue(tokens, at) && !NAME_OF_SECRET.test(optionBefore(tokens, at))
   // In other statements, `password` is an application column and its values are data.
-  return OF_SETTINGS.test(kind) ? isSecretValue : isNamedSecret
+  return SETTING_STATEMENT.test(kind) ? isSecretValue : isNamedSecret
 }
 
 /**
@@ -125,9 +128,9 @@ function textOf({ kind, text }: Token, statement: string, replace: Replace): str
   const body = /^(\$\w*\$)([\s\S]*)\1$/.exec(text)
   if (body) return `${body[1]}${replaceSecrets(body[2] ?? '', replace)}${body[1]}`
   if (!/[=@]|authorization:/i.test(text)) return text
-  const isData = OF_DATA.test(statement)
+  const isData = DATA_STATEMENT.test(statement)
   const part = (option: string, value: string) =>
-    isGiven(value)
+    isRealSecret(value)
       ? replace({ option, text: value, quotes: ['', ''], isPart: true, isData })
       : value
   return replacePasswords(text, part)
@@ -139,7 +142,7 @@ function textOf({ kind, text }: Token, statement: string, replace: Replace): str
 }
 
 /** Whether a value is a real secret: not empty, not a placeholder, and not already masked. */
-function isGiven(text: string): boolean {
+function isRealSecret(text: string): boolean {
   return text !== '' && text !== MASK && !/^\$\{[^{}]*\}$/.test(text)
 }
 

@@ -6,8 +6,8 @@ import { statementKind } from './statement-kind.js'
  */
 const WITHOUT_STATE =
   /^(?:SELECT|SHOW|DESCRIBE|SUMMARIZE|INSERT|UPDATE|DELETE|COMMIT|ROLLBACK|(?:CREATE|DROP|ALTER) (?:TABLE|VIEW|SCHEMA|INDEX|SEQUENCE|TYPE|MACRO))$/
-const OF_SESSION = /\b(?:temp|temporary|setseed|set_config)\b/i
+const SESSION_STATE_WORD = /\b(?:temp|temporary|setseed|set_config)\b/i
 
 export function leavesSessionState(sql: string): boolean {
-  return !WITHOUT_STATE.test(statementKind(sql)) || OF_SESSION.test(sql)
+  return !WITHOUT_STATE.test(statementKind(sql)) || SESSION_STATE_WORD.test(sql)
 }

@@ -2,14 +2,14 @@ import { cachedByText } from './cached-by-text.js'
 import { identifierName } from './identifiers.js'
 import { isKeyword } from './keywords.js'
 import { significantTokens, type Token } from './lexer.js'
-import { plainTokens } from './plain-tokens.js'
+import { normalizeTokens } from './normalize-tokens.js'
 
 /**
  * Reduces a statement to its shape, without names or values. `insert into t values (1, 'x'), (2,
  * 'y')` has the skeleton `INSERT INTO i1 VALUES (INTEGER, VARCHAR)`.
  */
 export const skeleton = cachedByText((sql): string => {
-  const tokens = plainTokens(significantTokens(sql), maskOf)
+  const tokens = normalizeTokens(significantTokens(sql), maskOf)
   const names = new Map<string, string>()
   const words = tokens.map((token, index) => {
     const mask = maskOf(tokens, index)

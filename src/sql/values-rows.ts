@@ -1,4 +1,4 @@
-import { placedTokens, type TokenWithDepth } from './placed-tokens.js'
+import { type TokenWithDepth, tokenizeWithDepth } from './token-depth.js'
 
 export function rowsOfValues(
   tokens: readonly TokenWithDepth[],
@@ -19,7 +19,7 @@ export function rowsOfValues(
 
 /** Returns the text ranges of the rows in an INSERT ... VALUES. Empty for any other statement. */
 export function insertedRows(sql: string): ReturnType<typeof rowsOfValues> {
-  const tokens = /\binsert\b/i.test(sql) ? placedTokens(sql) : []
+  const tokens = /\binsert\b/i.test(sql) ? tokenizeWithDepth(sql) : []
   const values = tokens.findIndex(({ word, depth }) => word === 'VALUES' && depth === 0)
   return tokens[0]?.word === 'INSERT' && values > 0 ? rowsOfValues(tokens, values) : []
 }

@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { Outcome, Reply } from '../model/outcome.js'
-import { isOrdinary, wholeWord } from '../model/secret.js'
+import { isOrdinaryWord, wholeWordPattern } from '../model/secret.js'
 import {
   bindPlaceholders,
   type Placeholder,
@@ -67,7 +67,7 @@ export interface BinderOptions {
  * Truncated text may keep this many characters of a secret, because such a short match can be a
  * coincidence.
  */
-const SHOWN_OF_SECRET_MAX = 2
+const SECRET_FRAGMENT_MAX = 2
 
 const MACRO = /\b(?:macro|function|(?:from|import)\s+database)\b/i
 
@@ -141,7 +141,7 @@ export class Binder {
   /** Redacts a message, which may quote a truncated statement: `LINE 1: ...TOKEN 'abc...`. */
   private redactMessage(text: string): string {
     const whole = this.redact(text)
-    return this.secrets.reduce((left, secret) => withoutCutSecret(left, secret), whole)
+    return this.secrets.reduce((left, secret) => removeSecretFragments(left, secret), whole)
   }
 
   /** Does the same as `redactOutcome` for a whole reply, including its notices. */
@@ -188,7 +188,7 @@ export class Binder {
       clean = clean.replaceAll(hexOf(said), hexOf(placeholder))
     const begun = this.secrets.flatMap((secret) =>
       Array.from(secret, (_, i) => hexOf(secret.slice(0, i + 1)))
-        .slice(SHOWN_OF_SECRET_MAX)
+        .slice(SECRET_FRAGMENT_MAX)
         .filter((part) => clean.endsWith(part)),
     )
     return clean.slice(0, clean.length - Math.max(0, ...begun.map(({ length }) => length)))
@@ -199,7 +199,9 @@ export class Binder {
     // An endpoint may echo a literal's value instead of its source text.
     const text = placeholderText(placeholder)
     const forms =
-      placeholder.kind === 'secret' ? formsOf(replacement, text) : [[replacement, text] as const]
+      placeholder.kind === 'secret'
+        ? listSecretForms(replacement, text)
+        : [[replacement, text] as const]
     if (placeholder.kind === 'secret') this.secrets.push(...forms.map(([form]) => form))
     const all = [...this.bound, ...forms]
     this.bound = new Map(all.sort(([a], [b]) => b.length - a.length))
@@ -232,16 +234,24 @@ function hexOf(text: string): string {
 }
 
 /** The forms in which a secret can appear (as written, unquoted, decoded, hex), each with its replacement. */
-function formsOf(secret: string, placeholder: string): readonly (readonly [string, string])[] {
+function listSecretForms(
+  secret: string,
+  placeholder: string,
+): readonly (readonly [string, string])[] {
   const values = [`'${secret}'`, `E'${secret}'`].map(stringValue)
-  const forms = new Set([secret, secret.replaceAll(/^'+|'+$/g, ''), ...values, decoded(secret)])
+  const forms = new Set([
+    secret,
+    secret.replaceAll(/^'+|'+$/g, ''),
+    ...values,
+    decodeUrlText(secret),
+  ])
   const texts = [...forms].filter(Boolean).map((form) => [form, placeholder] as const)
-  if (isOrdinary(secret)) return texts
+  if (isOrdinaryWord(secret)) return texts
   return [...texts, ...texts.map(([form]) => [hexOf(form), hexOf(placeholder)] as const)]
 }
 
 /** Decodes a percent-encoded password. */
-function decoded(text: string): string {
+function decodeUrlText(text: string): string {
   try {
     return decodeURIComponent(text)
   } catch {
@@ -251,34 +261,34 @@ function decoded(text: string): string {
 
 /** A numeric or very short secret is replaced only if it appears as a whole word. */
 function replaceSecret(text: string, secret: string, placeholder: string): string {
-  if (!isOrdinary(secret)) return text.replaceAll(secret, placeholder)
+  if (!isOrdinaryWord(secret)) return text.replaceAll(secret, placeholder)
   // A cell that equals such a secret is ordinary data.
   if (text === secret && !/\p{L}{2}/u.test(secret)) return text
-  return text.replaceAll(new RegExp(wholeWord(secret), 'gu'), () => placeholder)
+  return text.replaceAll(new RegExp(wholeWordPattern(secret), 'gu'), () => placeholder)
 }
 
 /** Removes the fragments of a secret that remain when a message truncates the statement it quotes. */
-function withoutCutSecret(message: string, secret: string): string {
-  if (isOrdinary(secret) || !message.includes(CUT)) return message
-  const parts = message.split(CUT)
+function removeSecretFragments(message: string, secret: string): string {
+  if (isOrdinaryWord(secret) || !message.includes(ELLIPSIS)) return message
+  const parts = message.split(ELLIPSIS)
   const clean = parts.map((part, at) => {
     const [isAfter, isBefore] = [at > 0, at < parts.length - 1]
-    if (isAfter && isBefore && part.length > SHOWN_OF_SECRET_MAX && secret.includes(part)) return ''
-    const begun = isAfter ? overlap(secret, part) : 0
-    const ended = isBefore ? overlap(part, secret) : 0
+    if (isAfter && isBefore && part.length > SECRET_FRAGMENT_MAX && secret.includes(part)) return ''
+    const begun = isAfter ? overlapLength(secret, part) : 0
+    const ended = isBefore ? overlapLength(part, secret) : 0
     return part.slice(begun, part.length - ended)
   })
-  return clean.join(CUT)
+  return clean.join(ELLIPSIS)
 }
 
-const CUT = '...'
+const ELLIPSIS = '...'
 
 /**
  * The length of the longest suffix of `left` that is a prefix of `right`, or 0 if it is short
  * enough to be a coincidence.
  */
-function overlap(left: string, right: string): number {
-  for (let length = Math.min(left.length, right.length); length > SHOWN_OF_SECRET_MAX; length -= 1)
+function overlapLength(left: string, right: string): number {
+  for (let length = Math.min(left.length, right.length); length > SECRET_FRAGMENT_MAX; length -= 1)
     if (right.startsWith(left.slice(-length))) return length
   return 0
 }

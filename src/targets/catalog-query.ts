@@ -17,7 +17,7 @@ export interface CatalogEntry {
 const SEPARATOR = '\u001f'
 
 /** A SQL condition that selects the catalog rows of a scope's schemas and databases. */
-function inScope(schema: string): string {
+function scopeCondition(schema: string): string {
   const prefix = quoteString(`${schema}_`)
   return `(schema_name = ${quoteString(schema)} OR starts_with(schema_name, ${prefix}) OR starts_with(database_name, ${prefix}))`
 }
@@ -30,7 +30,7 @@ function inScope(schema: string): string {
  * of the time that DuckDB needs to plan the aggregation.
  */
 export function catalogQuery(schema: string): string {
-  const where = `WHERE ${inScope(schema)}`
+  const where = `WHERE ${scopeCondition(schema)}`
   return `SELECT 'database', database_name, '', database_name, 'readonly=' || readonly::VARCHAR
 FROM duckdb_databases() WHERE starts_with(database_name, ${quoteString(`${schema}_`)})
 UNION ALL
@@ -79,7 +79,7 @@ export function macroQuery(schema: string): string {
 UNION ALL
 SELECT 'macro', database_name, schema_name, function_name,
   concat(parameters::VARCHAR, chr(31), concat_ws(' ', function_type, parameters::VARCHAR, macro_definition))
-FROM duckdb_functions() WHERE ${inScope(schema)}
+FROM duckdb_functions() WHERE ${scopeCondition(schema)}
   AND NOT internal AND function_type IN ('macro', 'table_macro')`
 }
 
@@ -87,7 +87,7 @@ export function catalogEntries(rows: readonly Row[]): readonly CatalogEntry[] {
   const entries: CatalogEntry[] = []
   const inParts = new Map<string, CatalogEntry[]>()
   for (const entry of rows.map(catalogEntry)) {
-    if (!(entry.kind in TOGETHER)) entries.push(entry)
+    if (!(entry.kind in MERGERS)) entries.push(entry)
     else {
       const key = JSON.stringify([entry.kind, entry.database, entry.schema, entry.name])
       const parts = inParts.get(key)
@@ -95,7 +95,7 @@ export function catalogEntries(rows: readonly Row[]): readonly CatalogEntry[] {
       else inParts.set(key, [entry])
     }
   }
-  return [...entries, ...[...inParts.values()].map(together)]
+  return [...entries, ...[...inParts.values()].map(mergeEntries)]
 }
 
 function catalogEntry([kind, database, schema, name, definition]: Row): CatalogEntry {
@@ -111,7 +111,7 @@ function catalogEntry([kind, database, schema, name, definition]: Row): CatalogE
 type Definition = Pick<CatalogEntry, 'definition' | 'columns'>
 
 /** For each object kind that has several rows: how to merge the sorted definitions into one. */
-const TOGETHER: Readonly<Record<string, (parts: readonly string[]) => Definition>> = {
+const MERGERS: Readonly<Record<string, (parts: readonly string[]) => Definition>> = {
   columns: (parts) => {
     const columns = parts.map((part) => {
       const [, name = '', type = '', ...more] = part.split(SEPARATOR)
@@ -125,8 +125,8 @@ const TOGETHER: Readonly<Record<string, (parts: readonly string[]) => Definition
   }),
 }
 
-function together(parts: readonly CatalogEntry[]): CatalogEntry {
+function mergeEntries(parts: readonly CatalogEntry[]): CatalogEntry {
   const [first] = parts as readonly [CatalogEntry]
   const sorted = parts.map(({ definition }) => definition).sort()
-  return { ...first, ...TOGETHER[first.kind]?.(sorted) }
+  return { ...first, ...MERGERS[first.kind]?.(sorted) }
 }

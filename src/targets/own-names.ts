@@ -37,7 +37,7 @@ export function scopeName({ madeMs, run, count }: ScopeParts): string {
  * Gives a scope a distinct name, for a server that the run's other side may also reach over a
  * different protocol.
  */
-export function besideOthers<S extends { readonly schema: string }>(scope: S): S {
+export function toAlternateScope<S extends { readonly schema: string }>(scope: S): S {
   return { ...scope, schema: scope.schema.replace(/_c(?=\d+$)/, '_q') }
 }
 
@@ -46,7 +46,7 @@ const CURRENT = /^(goldeneye_([0-9a-z]{5})_([0-9a-f]{6})_[cq]\d+)(?:_.+)?$/
 const WITHOUT_TIME = /^(goldeneye_(?:[0-9a-f]{6}_c|probe_|script_)\d+)(?:_.+)?$/
 
 /** Parses a name. Returns undefined if goldeneye would not generate it, even if it has the prefix. */
-export function readOwnName(name: string): OwnName | undefined {
+export function parseOwnName(name: string): OwnName | undefined {
   const [, scope, made, run] = CURRENT.exec(name) ?? []
   if (scope !== undefined && made !== undefined) {
     return { scope, madeMs: Number.parseInt(made, 36) * MINUTE_MS, run }

@@ -47,10 +47,12 @@ export async function readState(
   const all = catalogEntries(asTexts(catalog)).filter(
     ({ database }) => !database.startsWith('__ducklake_metadata_'),
   )
-  const stored = new Map(all.flatMap((one) => (one.columns ? [[placeOf(one), one.columns]] : [])))
+  const stored = new Map(
+    all.flatMap((one) => (one.columns ? [[qualifiedKey(one), one.columns]] : [])),
+  )
   const tables = all
     .filter((entry) => entry.kind === 'table')
-    .map((entry) => ({ ...entry, columns: stored.get(placeOf(entry)) ?? [] }))
+    .map((entry) => ({ ...entry, columns: stored.get(qualifiedKey(entry)) ?? [] }))
   const entries = withoutViewColumns(all, tables)
   if (tables.length === 0) return report(node, schema, entries, [])
   const contents = await readContents(schema, tables, run)
@@ -93,11 +95,11 @@ function withoutViewColumns(
   entries: readonly CatalogEntry[],
   tables: readonly CatalogEntry[],
 ): readonly CatalogEntry[] {
-  const places = new Set(tables.map(placeOf))
-  return entries.filter((entry) => entry.kind !== 'columns' || places.has(placeOf(entry)))
+  const tableKeys = new Set(tables.map(qualifiedKey))
+  return entries.filter((entry) => entry.kind !== 'columns' || tableKeys.has(qualifiedKey(entry)))
 }
 
-function placeOf({ database, schema, name }: CatalogEntry): string {
+function qualifiedKey({ database, schema, name }: CatalogEntry): string {
   return JSON.stringify([database, schema, name])
 }
 
@@ -135,11 +137,11 @@ function objectKey(scope: string, { kind, database, schema, name }: CatalogEntry
 }
 
 function unavailable(node: string, what: string, outcome: Outcome): StateUnavailable {
-  const why = whyOf(outcome)
+  const why = describeFailure(outcome)
   return { node, kind: 'unavailable', reason: `${what}: ${why.split('\n')[0]}`, outcome }
 }
 
-function whyOf(outcome: Outcome): string {
+function describeFailure(outcome: Outcome): string {
   if (outcome.kind === 'error') return outcome.message
   if (outcome.kind === 'violation') return outcome.what
   return outcome.kind === 'unknown' ? outcome.detail : 'no result set came'

@@ -1,4 +1,4 @@
-import { readOwnName } from './own-names.js'
+import { parseOwnName } from './own-names.js'
 import type { RunState } from './processes/run-marks.js'
 
 /**
@@ -28,11 +28,11 @@ export interface CleaningRules {
  * Drops the leftovers of runs that ended on this machine. For runs elsewhere, only the user knows
  * whether they have ended.
  */
-export function fateOf(
+export function decideCleanup(
   name: string,
   { nowMs, olderThanMs, runNamed }: CleaningRules,
 ): CleanupDecision {
-  const own = readOwnName(name)
+  const own = parseOwnName(name)
   if (!own) return { goes: false, ageMs: undefined, because: 'goldeneye makes no such name' }
   const ageMs = own.madeMs === undefined ? undefined : Math.max(0, nowMs - own.madeMs)
   const run = own.run === undefined ? undefined : runNamed(own.run)

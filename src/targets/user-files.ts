@@ -3,12 +3,12 @@ import { chmod, copyFile, mkdir, readdir, rename, rm, stat, utimes } from 'node:
 import { basename, dirname, join, parse, relative, resolve } from 'node:path'
 import { homeDirectory } from '../files/home-directory.js'
 import { UsageError } from '../model/errors.js'
-import { whyNotWritten } from '../model/not-written.js'
+import { describeWriteError } from '../model/write-errors.js'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
 import type { ReadPath } from '../sql/read-paths.js'
 
 /** The folder for copies of the user's files, inside a run's directory. */
-export function copiesIn(directory: string): string {
+export function copiesFolder(directory: string): string {
   return resolve(directory, 'copies')
 }
 
@@ -25,12 +25,12 @@ export async function withCopies(
   let from = 0
   for (const { path, start, end, kind } of paths) {
     const original = resolve(path.replace(/^~(?=\/)/, homeDirectory()))
-    const files = await matching(kind === 'folder' ? join(original, '*') : original)
+    const files = await expandGlob(kind === 'folder' ? join(original, '*') : original)
     if (files.length === 0) continue
-    const logs = kind === 'database' ? await matching(`${original}.wal`) : []
-    for (const file of [...files, ...logs]) await keepCopy(file, copyOf(file, folder))
+    const logs = kind === 'database' ? await expandGlob(`${original}.wal`) : []
+    for (const file of [...files, ...logs]) await ensureCopy(file, copyPathOf(file, folder))
     const quote = sql[start] === '"' ? quoteIdentifier : quoteString
-    text += sql.slice(from, start) + quote(copyOf(original, folder))
+    text += sql.slice(from, start) + quote(copyPathOf(original, folder))
     from = end
   }
   return text + sql.slice(from)
@@ -40,19 +40,19 @@ export async function withCopies(
  * Mirrors the whole absolute path under the folder, so that the original path can be recovered from
  * the copy's.
  */
-function copyOf(path: string, folder: string): string {
+function copyPathOf(path: string, folder: string): string {
   return join(folder, relative(parse(path).root, path))
 }
 
 const PATTERN = /[*?[]/
 
 /** Lists the files that match a path, which may be a DuckDB glob pattern. */
-async function matching(path: string): Promise<readonly string[]> {
+async function expandGlob(path: string): Promise<readonly string[]> {
   const { root } = parse(path)
   let found: readonly string[] = [root]
   for (const part of relative(root, path).split(/[/\\]/)) {
     const next = found.map((folder) =>
-      PATTERN.test(part) ? within(folder, part) : [join(folder, part)],
+      PATTERN.test(part) ? listMatches(folder, part) : [join(folder, part)],
     )
     found = (await Promise.all(next)).flat()
   }
@@ -67,7 +67,7 @@ async function matching(path: string): Promise<readonly string[]> {
   return found.filter((_, at) => isFile[at])
 }
 
-async function within(folder: string, pattern: string): Promise<readonly string[]> {
+async function listMatches(folder: string, pattern: string): Promise<readonly string[]> {
   const isDeep = pattern === '**'
   const names = await readdir(folder, { recursive: isDeep }).catch(() => [])
   if (isDeep) return [folder, ...names.map((name) => join(folder, name))]
@@ -79,7 +79,7 @@ async function within(folder: string, pattern: string): Promise<readonly string[
 /** Copies in progress. Both sides of a run may request the same copy concurrently. */
 const copying = new Map<string, Promise<void>>()
 
-async function keepCopy(file: string, copy: string): Promise<void> {
+async function ensureCopy(file: string, copy: string): Promise<void> {
   const running = copying.get(copy) ?? refresh(file, copy).finally(() => copying.delete(copy))
   copying.set(copy, running)
   await running
@@ -93,18 +93,18 @@ async function refresh(file: string, copy: string): Promise<void> {
   const [original, present] = await Promise.all([stat(file), stat(copy).catch(() => undefined)])
   const isSame = present?.size === original.size && Math.abs(present.mtimeMs - original.mtimeMs) < 1
   if (isSame) return
-  const making = join(dirname(copy), `.${basename(copy)}.${process.pid}`)
+  const temporaryPath = join(dirname(copy), `.${basename(copy)}.${process.pid}`)
   try {
     await mkdir(dirname(copy), { recursive: true })
     // Clone the file if the file system supports it, which takes no extra space.
-    await copyFile(file, making, constants.COPYFILE_FICLONE)
-    await chmod(making, 0o444)
-    await utimes(making, original.atimeMs / 1000, original.mtimeMs / 1000)
-    await rename(making, copy)
+    await copyFile(file, temporaryPath, constants.COPYFILE_FICLONE)
+    await chmod(temporaryPath, 0o444)
+    await utimes(temporaryPath, original.atimeMs / 1000, original.mtimeMs / 1000)
+    await rename(temporaryPath, copy)
   } catch (error) {
-    await rm(making, { force: true })
+    await rm(temporaryPath, { force: true })
     throw new UsageError(
-      `${file} cannot be copied to ${dirname(copy)}, where DuckDB would read it: ${whyNotWritten(error)}`,
+      `${file} cannot be copied to ${dirname(copy)}, where DuckDB would read it: ${describeWriteError(error)}`,
       'set TMPDIR to a folder that has room for the files that your statements read',
     )
   }

@@ -1,20 +1,20 @@
 import { ANY_STATEMENT } from '../cases/known-match-line.js'
 import { constantFault } from '../compat/symptoms.js'
 import { isOutage } from '../judge/outage.js'
-import { gravityOf } from '../model/gravity.js'
 import type { Evidence } from '../model/history.js'
 import type { KnownMatch } from '../model/known.js'
 import type { Profile } from '../model/profile.js'
+import { severityRank } from '../model/severity.js'
 import { type Mismatch, mismatchesIn, type Oracle, type Verdict } from '../model/verdict.js'
 import { judgeSubject } from '../trial/shared-mismatches.js'
 import type { Trial } from '../trial/trial.js'
 import { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
-import { answersId } from './identity/answers-id.js'
+import { computeResultsId } from './identity/answers-id.js'
 import {
   type DifferenceKey,
   differenceKeyOf,
-  isOfReporting,
+  isReportingDifference,
   symptomOf,
 } from './identity/difference-key.js'
 import { rememberEvidence } from './identity/seen-in.js'
@@ -22,9 +22,9 @@ import {
   hasConsequences,
   maskDifference,
   maskRepeats,
-  withoutName,
+  removeSameLabel,
 } from './masks/mask-difference.js'
-import { isSureAtOnce } from './unanswered.js'
+import { isConclusiveWithoutRerun } from './unanswered.js'
 
 /** A single mismatch of a trial, with the results that show it. */
 export interface CaseDifference {
@@ -55,14 +55,14 @@ export interface CaseDifferences {
  * share its cause with another difference, so it is checked last and counts only if none of the
  * others can have changed the state.
  */
-export function differencesIn(
+export function listCaseDifferences(
   trial: Trial,
   profile: Profile,
   known = new KnownDifferences([]),
 ): CaseDifferences {
   const found: CaseDifference[] = []
   let blockedAt: number | undefined
-  const verdicts = trial.verdicts.toSorted((one, other) => turnOf(one) - turnOf(other))
+  const verdicts = trial.verdicts.toSorted((one, other) => rankVerdict(one) - rankVerdict(other))
   for (const { oracle, verdict } of verdicts) {
     if (blockedAt !== undefined && oracle.judgesSubjectAlone) continue
     const search = new Search(oracle, { profile, known, all: found, asRun: trial.evidence })
@@ -71,31 +71,34 @@ export function differencesIn(
   // An oracle that does not use the reference may report a mere consequence of an earlier difference.
   const mayFollow = ({ oracle, mismatch }: CaseDifference) =>
     oracle.judgesSubjectAlone &&
-    !isSureAtOnce(mismatch) &&
+    !isConclusiveWithoutRerun(mismatch) &&
     (mismatch.stepIndex ?? 0) > (blockedAt ?? Infinity)
   const all = found.filter((one) => !mayFollow(one))
   if (!all.some(({ mismatch }) => isOutage(mismatch))) return { all, blockedAt }
   // After an outage every statement is lost and every client stalls. Keep one such difference,
   // preferably the server's own report, which explains the most.
   const cause = all.find(({ key }) => key.kind === 'server-report') ?? all[0]
-  const isOwn = (one: CaseDifference) => gravityOf(one.key.kind) !== gravityOf('crash')
+  const isOwn = (one: CaseDifference) => severityRank(one.key.kind) !== severityRank('crash')
   return { all: all.filter((one) => one === cause || isOwn(one)), blockedAt: undefined }
 }
 
 /** Orders outages first, so that nothing masks them, then step mismatches, then end-state mismatches. */
-function turnOf({ verdict }: Trial['verdicts'][number]): number {
+function rankVerdict({ verdict }: Trial['verdicts'][number]): number {
   if (verdict.kind !== 'mismatch' || isOutage(verdict)) return 0
   return verdict.stepIndex === undefined ? 2 : 1
 }
 
-function leavesState(one: CaseDifference): boolean {
+function leavesStateIntact(one: CaseDifference): boolean {
   return (
-    one.known !== undefined || isOfReporting(one.key) || isSurvived(one) || isOutage(one.mismatch)
+    one.known !== undefined ||
+    isReportingDifference(one.key) ||
+    hasReconnected(one) ||
+    isOutage(one.mismatch)
   )
 }
 
 /** Whether the query lost only its connection, and the session continued on a new one. */
-export function isSurvived({ evidence, mismatch }: CaseDifference): boolean {
+export function hasReconnected({ evidence, mismatch }: CaseDifference): boolean {
   return evidence.subject.records[mismatch.stepIndex ?? -1]?.isReopened === true
 }
 
@@ -132,7 +135,7 @@ class Search {
     for (let next = verdict; ; next = this.judge(evidence)) {
       const [mismatch] = mismatchesIn(next)
       if (!mismatch || (end !== undefined && (mismatch.stepIndex ?? end) >= end)) return undefined
-      const elsewhere = this.seenByOthers(evidence, mismatch)
+      const elsewhere = this.dropAlreadyReported(evidence, mismatch)
       if (elsewhere) {
         evidence = elsewhere
         continue
@@ -141,7 +144,7 @@ class Search {
       const found = this.differenceOf(mismatch, evidence)
       const isOfState = mismatch.stepIndex === undefined
       const { all } = this.options
-      if (!isOfState || found.known || all.every(leavesState)) all.push(found)
+      if (!isOfState || found.known || all.every(leavesStateIntact)) all.push(found)
       if (isOfState) return undefined
       const without = this.without(found, next)
       if (!without) return mismatch.stepIndex
@@ -169,7 +172,7 @@ class Search {
       this.used.add(once)
       return { ...found, known, match: known.known.match }
     }
-    const sameAnswers = accepted.withAnswers(answersId(asRun, mismatch))
+    const sameAnswers = accepted.withAnswers(computeResultsId(asRun, mismatch))
     if (sameAnswers) return { ...found, known: sameAnswers, match: undefined }
     return { ...found, known: undefined, match: { oracle, kinds: [kind], skeleton, shows } }
   }
@@ -185,9 +188,12 @@ class Search {
     const mask = { oracle: this.oracle, mismatch, match, profile }
     // A known difference for one statement must not mask other statements.
     const isNarrow = known !== undefined && match?.skeleton !== ANY_STATEMENT
-    const isHabit = times >= REPEATS_MAX && isOfReporting(key) && !isNarrow
-    const masks = maskDifference(isHabit ? maskRepeats(evidence, verdict, mask) : evidence, mask)
-    return masks.find((one) => !isSame(this.judge(one), mismatch))
+    const isSystematic = times >= REPEATS_MAX && isReportingDifference(key) && !isNarrow
+    const masks = maskDifference(
+      isSystematic ? maskRepeats(evidence, verdict, mask) : evidence,
+      mask,
+    )
+    return masks.find((one) => !isSameVerdict(this.judge(one), mismatch))
   }
 
   /**
@@ -208,17 +214,20 @@ class Search {
    * or a wrong type. Returns the evidence without those comparisons, or undefined if the mismatch
    * is new.
    */
-  private seenByOthers(evidence: Evidence, mismatch: Mismatch): Evidence | undefined {
+  private dropAlreadyReported(evidence: Evidence, mismatch: Mismatch): Evidence | undefined {
     if (!this.oracle.judgesSubjectAlone) return undefined
     const steps = this.before
       .filter((one) => [mismatch.mismatch, 'protocol', 'type'].includes(one.key.kind))
       .flatMap((one) => one.mismatch.stepIndex ?? [])
-    const without = { ...evidence, plan: steps.reduce(withoutName, evidence.plan) }
-    return isSame(this.judge(without), mismatch) ? undefined : without
+    const without = { ...evidence, plan: steps.reduce(removeSameLabel, evidence.plan) }
+    return isSameVerdict(this.judge(without), mismatch) ? undefined : without
   }
 }
 
-export function isSame(verdict: Verdict, { mismatch, stepIndex, summary }: Mismatch): boolean {
+export function isSameVerdict(
+  verdict: Verdict,
+  { mismatch, stepIndex, summary }: Mismatch,
+): boolean {
   return (
     verdict.kind === 'mismatch' &&
     verdict.mismatch === mismatch &&

@@ -2,9 +2,9 @@ import { parseCase } from '../cases/case-file.js'
 import type { Plan } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
 import type { EventBody } from '../report/events.js'
-import { elsewhereText } from '../report/findings.js'
-import { featuresOfCase, tellingIn } from './identity/case-features.js'
-import { type DifferenceKey, isOfAnyStatement, symptomOf } from './identity/difference-key.js'
+import { describeExternalBlame } from '../report/findings.js'
+import { featuresOfCase, listDistinctiveFeatures } from './identity/case-features.js'
+import { type DifferenceKey, isSystematicMismatch, symptomOf } from './identity/difference-key.js'
 
 /** The facts by which a finding is grouped. */
 export interface GroupMember {
@@ -43,7 +43,8 @@ export class Duplicates {
     const original = this.minimal.find((one) => {
       if (one.key.kind !== key.kind || one.elsewhere !== elsewhere) return false
       // Every case has all features of `SELECT 1`, so those alone say nothing.
-      const isGeneric = isOfAnyStatement(key) || tellingIn(new Set(one.needs)).length === 0
+      const isGeneric =
+        isSystematicMismatch(key) || listDistinctiveFeatures(new Set(one.needs)).length === 0
       if (isGeneric && symptomOf(one.key) !== symptomOf(key)) return false
       return one.needs.every((feature) => features.has(feature))
     })
@@ -62,7 +63,7 @@ export class Duplicates {
     const { header, plan } = parseCase(event.case, id)
     const kind = mismatch.mismatch as MismatchKind
     const key = { ...sighting, oracle: header.oracle ?? '', kind }
-    const member = { id, key, plan, isMinimal, elsewhere: elsewhereText(event) }
+    const member = { id, key, plan, isMinimal, elsewhere: describeExternalBlame(event) }
     this.add(member)
     return member
   }
@@ -78,6 +79,6 @@ export class Duplicates {
 /** Lists the features of a minimal case. Features that only produce rows count if there are no others. */
 export function listNeededFeatures(plan: Plan): readonly string[] {
   const all = featuresOfCase(plan)
-  const distinctive = tellingIn(all)
+  const distinctive = listDistinctiveFeatures(all)
   return distinctive.length > 0 ? distinctive : [...all]
 }

@@ -7,7 +7,7 @@ import { isAbsent } from '../targets/absent.js'
 import { differenceKeyOf } from './identity/difference-key.js'
 import type { Finding } from './investigate/finding.js'
 import { referenceAnswers } from './reference-answers.js'
-import { stepsShown } from './steps-shown.js'
+import { describeStepsForReport } from './steps-shown.js'
 
 const MATTERED_MAX = 40
 
@@ -20,7 +20,7 @@ export interface FindingOccurrence extends Occurrence {
   readonly cause?: string
 }
 
-export function findingEvents(
+export function buildFindingEvents(
   conclusion: Finding,
   finding: string,
   where: FindingOccurrence,
@@ -56,12 +56,12 @@ export function findingEvents(
       ...(conclusion.observed !== undefined && { observed: conclusion.observed }),
       case: printCase(conclusion.case),
       originalCase: printCase(conclusion.original),
-      test: testOf(conclusion),
-      ...withRows(conclusion),
-      sighting: where.types && toldSighting(conclusion, where.types),
+      test: exportFindingTest(conclusion),
+      ...describeMismatchWithRows(conclusion),
+      sighting: where.types && buildMatchKeyFields(conclusion, where.types),
       ...(where.answers !== undefined && { answers: where.answers }),
       signature: conclusion.signature,
-      steps: stepsShown(conclusion.trial.evidence),
+      steps: describeStepsForReport(conclusion.trial.evidence),
       ...(attribution && {
         attribution: attribution.sentence,
         blame: attribution.blame,
@@ -74,7 +74,7 @@ export function findingEvents(
 }
 
 /** An end state holds only digests, so report the rows that the wrong write left instead. */
-function withRows({ mismatch, write, trial, oracle }: Finding) {
+function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
   const judge = trial.verdicts.find((one) => one.oracle.name === oracle)?.oracle
   const asJudged = {
     mismatch,
@@ -88,7 +88,7 @@ function withRows({ mismatch, write, trial, oracle }: Finding) {
 }
 
 /** The properties by which a known difference would match this finding, except for its oracle and kind. */
-function toldSighting({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
+function buildMatchKeyFields({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
   const sighting = differenceKeyOf(oracle, mismatch, { evidence, types: readAs })
   const { skeleton, types, shows, format, limit, fault, change, uses, edge } = sighting
@@ -99,7 +99,7 @@ function toldSighting({ oracle, mismatch, trial }: Finding, readAs: Profile['typ
  * Exports the reduced case for DuckDB's own test runner, expecting the reference's results. Returns
  * undefined if there is no reference.
  */
-function testOf(conclusion: Finding): string | undefined {
+function exportFindingTest(conclusion: Finding): string | undefined {
   const { evidence } = conclusion.trial
   if (isAbsent(evidence.reference.target)) return undefined
   const { header } = conclusion.case

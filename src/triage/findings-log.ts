@@ -3,17 +3,17 @@ import { clip, clipLine } from '../model/clip.js'
 import type { Evidence } from '../model/history.js'
 import { type CaseId, type Step, statementAt } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
-import { kindOfText, waysOf } from '../report/findings.js'
+import { formatFindingSymptom, kindOfText } from '../report/findings.js'
 import type { Sides } from '../trial/trial.js'
-import { type KnownOccurrence, knownMatched } from './accepted/known-events.js'
+import { buildKnownMatchedEvent, type KnownOccurrence } from './accepted/known-events.js'
 import type { CaseDifference } from './differences.js'
-import { findingEvents } from './finding-events.js'
+import { buildFindingEvents } from './finding-events.js'
 import type { FindingsRecord, SeenDifference } from './findings.js'
-import { answersId } from './identity/answers-id.js'
-import { isOfAnyStatement } from './identity/difference-key.js'
-import { asBlamed } from './identity/signature.js'
+import { computeResultsId } from './identity/answers-id.js'
+import { isSystematicMismatch } from './identity/difference-key.js'
+import { moveToBlamedStep } from './identity/signature.js'
 import type { Finding } from './investigate/finding.js'
-import { lostStatement } from './loss.js'
+import { getLostSql } from './loss.js'
 import type { WaitingDifference } from './queue.js'
 
 const STATEMENT_SHOWN_MAX = 300
@@ -38,7 +38,7 @@ interface FindingsLogOptions {
 export class FindingsLog implements FindingsRecord {
   private opened: number
   /** Whether a mismatch has been logged since the last checkpoint and may still need triage. */
-  private isOpen = false
+  private hasUntriaged = false
   private readonly listed = new Set<string>()
 
   constructor(
@@ -55,31 +55,31 @@ export class FindingsLog implements FindingsRecord {
     { workload, index }: CaseId,
   ): void {
     const seen = { workload, index, oracle: oracle.name, mismatch }
-    this.isOpen = true
+    this.hasUntriaged = true
     this.emit({ type: 'mismatch-seen', ...seen, ...(text !== '' && { statement: text }) })
   }
 
   /** Writes a checkpoint. Call this once every logged mismatch has been triaged. */
   settled(): void {
-    if (this.isOpen) this.emit({ type: 'checkpoint' })
-    this.isOpen = false
+    if (this.hasUntriaged) this.emit({ type: 'checkpoint' })
+    this.hasUntriaged = false
   }
 
   accepted(known: KnownOccurrence, from: CaseId): void {
     if (this.isFirst(`${known.known.name} ${known.shows}`, from))
-      this.emit(knownMatched(known, from))
+      this.emit(buildKnownMatchedEvent(known, from))
   }
 
   finding(finding: Finding, cause: string, { trial, difference, from }: WaitingDifference): void {
     this.opened += 1
     const { workload, index } = from
     const { nameOf = (count: number) => `F${count}`, lineOf, withholding } = this.options
-    const answers = answersId(trial.evidence, difference.mismatch)
+    const answers = computeResultsId(trial.evidence, difference.mismatch)
     const { plan } = trial.evidence
-    const step = plan.steps[asBlamed(difference.mismatch, plan).stepIndex ?? -1]
+    const step = plan.steps[moveToBlamedStep(difference.mismatch, plan).stepIndex ?? -1]
     const line = step && lineOf?.(step)
     const where = { workload, index, line, types: this.sides.profile.types, answers, cause }
-    const events = findingEvents(finding, nameOf(this.opened), where)
+    const events = buildFindingEvents(finding, nameOf(this.opened), where)
     for (const event of withholding?.finding(events, finding.trial.evidence) ?? events)
       this.emit(event)
     // Log the original mismatch too, because reduction may change its type, for example from DATE
@@ -96,11 +96,13 @@ export class FindingsLog implements FindingsRecord {
     const { workload, index } = from
     const { key, mismatch } = difference
     // A systematic mismatch can be recognized again without its results.
-    const answers = isOfAnyStatement(key) ? undefined : answersId(trial.evidence, mismatch)
+    const answers = isSystematicMismatch(key)
+      ? undefined
+      : computeResultsId(trial.evidence, mismatch)
     const { sql, postgres } = statementAt(difference.evidence.plan, mismatch.stepIndex) ?? {}
     // If a statement has a PostgreSQL variant, only the profile knows which text was sent to the subject.
-    const at = postgres === undefined && !isMisspelt(difference) ? kindOfText(sql) : undefined
-    const how = isConsequence ? {} : { shows: waysOf(key), at }
+    const at = postgres === undefined && !isUnparsable(difference) ? kindOfText(sql) : undefined
+    const how = isConsequence ? {} : { shows: formatFindingSymptom(key), at }
     const statement = sql && !this.options.withholding ? clip(sql, STATEMENT_LOGGED_MAX) : undefined
     if (this.isFirst(JSON.stringify([id, how, answers]), from))
       this.emit({ type: 'finding-seen', id, workload, index, ...how, answers, statement })
@@ -118,7 +120,7 @@ export class FindingsLog implements FindingsRecord {
   cut(cut: LostConnection): void {
     const { invokedNs = 0n, completedNs = 0n } = cut.records.at(-1) ?? {}
     const seconds = Math.round(Number(completedNs - invokedNs) / 1e9)
-    const text = clipLine(lostStatement(cut), STATEMENT_SHOWN_MAX)
+    const text = clipLine(getLostSql(cut), STATEMENT_SHOWN_MAX)
     if (seconds === 0) return
     const detail = `when the run was ended, it had not answered for ${seconds} s: ${text}`
     this.emit({ type: 'incident', kind: 'other', target: this.target, detail })
@@ -137,7 +139,7 @@ export class FindingsLog implements FindingsRecord {
 }
 
 /** Whether the statement does not parse. Its first word, such as `SELEC`, is then not a statement kind. */
-function isMisspelt({ evidence, mismatch }: CaseDifference): boolean {
+function isUnparsable({ evidence, mismatch }: CaseDifference): boolean {
   const answer = evidence.reference.records[mismatch.stepIndex ?? -1]?.outcomes.at(-1)
   return answer?.kind === 'error' && answer.errorClass === 'parser'
 }

@@ -1,28 +1,28 @@
 import type { LostConnection } from '../execute/execute.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
-import { wayText } from '../model/value-format.js'
+import { formatValueSymptom } from '../model/value-format.js'
 import type { RunEvent } from '../report/events.js'
-import { elsewhereText, isCounted, NOT_TRIAGED } from '../report/findings.js'
+import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
 import type { CutShort } from '../trial/cut-short.js'
 import { mismatchOf, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownOccurrence } from './accepted/known-events.js'
-import { judgedAsRepeated } from './attribution/reference-stability.js'
-import { type CaseDifference, type CaseDifferences, differencesIn } from './differences.js'
+import { judgeDeterministicResults } from './attribution/reference-stability.js'
+import { locateDelayedCrash } from './delayed-crash.js'
+import { type CaseDifference, type CaseDifferences, listCaseDifferences } from './differences.js'
 import { Duplicates } from './duplicates.js'
-import { endsAfterAnswer } from './ends-after-answer.js'
-import { answersId } from './identity/answers-id.js'
-import { type DifferenceKey, isOfAnyStatement } from './identity/difference-key.js'
-import { culprit } from './identity/signature.js'
-import { type Finding, findingOf, keyOfFinding } from './investigate/finding.js'
+import { computeResultsId } from './identity/answers-id.js'
+import { type DifferenceKey, isSystematicMismatch } from './identity/difference-key.js'
+import { getCulpritSql } from './identity/signature.js'
+import { buildFinding, type Finding, keyOfFinding } from './investigate/finding.js'
 import type { Investigation, InvestigationResult } from './investigate/investigate.js'
-import { type Cause, Investigator, type InvestigatorPlace } from './investigator.js'
-import { firstLate, lateAnswers } from './late-answers.js'
-import { isOwnStatement, Losses } from './losses.js'
-import { tellsStatus } from './masks/mask-difference.js'
+import { type Cause, Investigator, type InvestigatorContext } from './investigator.js'
+import { confirmLaggingResponses, findFirstLagging } from './lagging-responses.js'
+import { isInternalStatement, Losses } from './losses.js'
+import { reportsTransactions } from './masks/mask-difference.js'
 import { Queue, type WaitingDifference } from './queue.js'
 import { Repeats, symptomKey } from './repeats.js'
 import type { JudgedPart } from './rest-of-case.js'
@@ -85,26 +85,26 @@ export class Findings {
   private readonly repeats = new Repeats()
   /** Maps each symptom to the id of the finding that was reported for it without triage. */
   private readonly untriaged = new Map<string, string>()
-  private readonly stale: InvestigatorPlace['stale'] = new Map()
+  private readonly stale: InvestigatorContext['stale'] = new Map()
   /** The steps after whose response the server exited. */
-  private readonly endings = new Set<Step | undefined>()
+  private readonly crashingSteps = new Set<Step | undefined>()
   /** The group ids of the findings that fail the run. */
   private readonly ids: Set<string>
-  private readonly byAnswers: ReadonlyMap<string, string>
+  private readonly byResultsId: ReadonlyMap<string, string>
   private readonly losses: Losses
   readonly upstream: UpstreamFindings
   private spentMs = 0
   private lateId: string | undefined
   /** Whether the subject has ever reported an open transaction. */
-  private isStatusTold = false
+  private hasReportedTransaction = false
 
   constructor(
     private readonly sides: LearningSides,
     private readonly options: FindingsOptions,
     private readonly record: FindingsRecord,
   ) {
-    const writeDown = record.seen.bind(record)
-    this.losses = new Losses(sides, options.oracles, options.known, writeDown)
+    const recordSeen = record.seen.bind(record)
+    this.losses = new Losses(sides, options.oracles, options.known, recordSeen)
     this.upstream = new UpstreamFindings(sides, options, record)
     const onStep = this.losses.answered.bind(this.losses)
     this.settings = { ...options.settings, onStep, onLost: (lost) => this.lost(lost) }
@@ -115,7 +115,7 @@ export class Findings {
       if (member) this.repeats.addReduced(member)
     }
     this.ids = new Set(closed.filter(isCounted).map(({ id }) => id))
-    this.byAnswers = new Map(
+    this.byResultsId = new Map(
       before.flatMap((event) => {
         const isSeen = event.type === 'finding-closed' || event.type === 'finding-seen'
         return isSeen && event.answers ? [[event.answers, event.id]] : []
@@ -151,10 +151,10 @@ export class Findings {
    * would list a mismatch seen after the end of its case as untriaged.
    */
   async consider(asRun: Trial, from: CaseId, isFurther = false): Promise<JudgedPart> {
-    this.isStatusTold ||= tellsStatus(asRun.evidence.subject)
+    this.hasReportedTransaction ||= reportsTransactions(asRun.evidence.subject)
     this.losses.reached(asRun.evidence.subject)
     this.upstream.consider(asRun, from)
-    const trial = await this.withoutUnrepeated(asRun)
+    const trial = await this.excludeNondeterministic(asRun)
     const { all, blockedAt } = this.differencesIn(trial)
     const lateFrom = await this.lateFrom(all, trial, from)
     const isRight = ({ mismatch: { stepIndex } }: CaseDifference) =>
@@ -176,20 +176,23 @@ export class Findings {
     from: CaseId,
   ): Promise<number | undefined> {
     const isNew = (one: CaseDifference) => this.repeats.find(one) === undefined
-    const late = firstLate(all.filter(isNew), trial, this.sides)
+    const late = findFirstLagging(all.filter(isNew), trial, this.sides)
     const step = late?.mismatch.stepIndex
     if (!late || step === undefined) return undefined
     if (this.lateId !== undefined) {
       this.record.again(this.lateId, { difference: late, trial, from })
       return step
     }
-    const mismatch = await lateAnswers(trial, step, { sides: this.sides, settings: this.settings })
+    const mismatch = await confirmLaggingResponses(trial, step, {
+      sides: this.sides,
+      settings: this.settings,
+    })
     if (!mismatch) return undefined
     const difference = { ...late, mismatch }
-    this.record.seen(difference, textOf(difference), from)
+    this.record.seen(difference, mismatchSqlOf(difference), from)
     const found = { trial, oracle: late.oracle, mismatch }
     const runs = { seen: 1, of: 1, instead: [] }
-    const finding = findingOf(found, { from: this.originOf(from), sides: this.sides, runs })
+    const finding = buildFinding(found, { from: this.originOf(from), sides: this.sides, runs })
     this.lateId = finding.id
     this.ids.add(finding.id)
     this.record.finding(finding, finding.id, { difference, others: all, trial, from })
@@ -208,23 +211,28 @@ export class Findings {
   }
 
   private differencesIn(trial: Trial): CaseDifferences {
-    return differencesIn(trial, this.sides.profile, this.options.known)
+    return listCaseDifferences(trial, this.sides.profile, this.options.known)
   }
 
   /**
    * Excludes nondeterministic reference results from a trial. This costs reruns, so it is done only
    * if the trial has a new difference that depends on the reference's values.
    */
-  private async withoutUnrepeated(trial: Trial): Promise<Trial> {
+  private async excludeNondeterministic(trial: Trial): Promise<Trial> {
     const { evidence } = trial
     const isNew = (one: CaseDifference) =>
-      !one.known && !isOfAnyStatement(one.key) && !this.queue.has(one) && !this.repeats.find(one)
+      !one.known &&
+      !isSystematicMismatch(one.key) &&
+      !this.queue.has(one) &&
+      !this.repeats.find(one)
     if (evidence.unrepeated || evidence.concurrent || isAbsent(this.sides.reference.facts))
       return trial
     if (!mismatchOf(trial) || !this.differencesIn(trial).all.some(isNew)) return trial
     const { signal, settings, oracles, perturbed } = this.options
     const variants = { settings, oracles, perturbed: await perturbed() }
-    return untilReached(this.sides, signal, () => judgedAsRepeated(trial, this.sides, variants))
+    return untilReached(this.sides, signal, () =>
+      judgeDeterministicResults(trial, this.sides, variants),
+    )
   }
 
   /** Called for any statement that the subject never answered, including goldeneye's internal ones. */
@@ -236,14 +244,14 @@ export class Findings {
     const { difference, from } = waiting
     const { known, key, oracle, mismatch } = difference
     if (known) {
-      this.record.accepted(occurrenceOf(known, key, false), from)
+      this.record.accepted(buildKnownOccurrence(known, key, false), from)
       return
     }
-    const answers = answersId(waiting.trial.evidence, mismatch) ?? ''
-    const cause = this.repeats.find(difference) ?? this.byAnswers.get(answers)
+    const answers = computeResultsId(waiting.trial.evidence, mismatch) ?? ''
+    const cause = this.repeats.find(difference) ?? this.byResultsId.get(answers)
     if (cause !== undefined) this.record.again(cause, waiting)
     else if (this.queue.add(waiting) && !isFurther && !this.losses.isWritten(difference))
-      this.record.seen({ oracle, mismatch }, textOf(difference), from)
+      this.record.seen({ oracle, mismatch }, mismatchSqlOf(difference), from)
   }
 
   /** Triages the most severe mismatch; returns false if none waits. `limitMs` caps its reduction. Throws TargetLost and Interrupted. */
@@ -267,7 +275,9 @@ export class Findings {
 
   private async triage(waiting: WaitingDifference, limitMs: number): Promise<Cause | undefined> {
     try {
-      const cause = await this.losses.during(waiting, () => this.lookInto(waiting, limitMs))
+      const cause = await this.losses.during(waiting, () =>
+        this.investigateDifference(waiting, limitMs),
+      )
       const found = this.repeats.find(waiting.difference)
       for (const one of waiting.alike ?? []) if (found) this.record.again(found, one)
       for (const lost of await this.losses.beyond([], this.settings)) this.add(lost)
@@ -307,8 +317,8 @@ export class Findings {
         this.record.nothing(`${difference.mismatch.summary}; no time was left to repeat it`, from)
       // A connection lost during one of goldeneye's internal statements may only mean that someone
       // restarted the server.
-      else if (isOwnStatement(waiting) || this.count >= countMax) {
-        if (!listed.has(symptom)) this.record.seen(difference, textOf(difference), from)
+      else if (isInternalStatement(waiting) || this.count >= countMax) {
+        if (!listed.has(symptom)) this.record.seen(difference, mismatchSqlOf(difference), from)
         listed.add(symptom)
       } else {
         const reported = this.reportUnreduced(waiting, NOT_TRIAGED)
@@ -325,7 +335,7 @@ export class Findings {
   ): void {
     for (const one of [waiting, ...(waiting.alike ?? [])])
       if (typeof cause === 'string') this.record.again(cause, { ...one, isConsequence })
-      else this.record.accepted(occurrenceOf(cause, one.difference.key, true), one.from)
+      else this.record.accepted(buildKnownOccurrence(cause, one.difference.key, true), one.from)
   }
 
   reportAsSeen(trial: Trial, from: CaseId, observed: string): void {
@@ -350,11 +360,14 @@ export class Findings {
    * that step, not the one that found the server gone.
    */
   blockedEarlier({ trial, blockedAt }: JudgedPart): JudgedPart {
-    const at = trial.evidence.plan.steps.findIndex((step) => this.endings.has(step))
+    const at = trial.evidence.plan.steps.findIndex((step) => this.crashingSteps.has(step))
     return { trial, blockedAt: at >= 0 && blockedAt !== undefined ? at : blockedAt }
   }
 
-  private async lookInto(seen: WaitingDifference, limitMs: number): Promise<Cause | undefined> {
+  private async investigateDifference(
+    seen: WaitingDifference,
+    limitMs: number,
+  ): Promise<Cause | undefined> {
     const { sides, options } = this
     const { from } = seen
     // Name the case, because others may have run since.
@@ -362,12 +375,20 @@ export class Findings {
     const tell = (phase: string) => options.tell?.(`${name}${phase}`)
     const investigation = { ...this.limitInvestigation(seen, limitMs), tell }
     const where = { sides, known: options.known, investigation }
-    const ended = await untilReached(sides, options.signal, () => endsAfterAnswer(seen, where))
-    if (!ended) return new Investigator(seen, this.placeOf(seen, limitMs), investigation).run()
-    this.endings.add(ended.trial.evidence.plan.steps.at(-2))
+    const ended = await untilReached(sides, options.signal, () => locateDelayedCrash(seen, where))
+    if (!ended)
+      return new Investigator(
+        seen,
+        this.buildInvestigatorContext(seen, limitMs),
+        investigation,
+      ).run()
+    this.crashingSteps.add(ended.trial.evidence.plan.steps.at(-2))
     const cause = ended.difference.known ?? this.repeats.find(ended.difference)
     if (cause) this.again(cause, ended)
-    return cause ?? new Investigator(ended, this.placeOf(ended, limitMs), investigation).run()
+    return (
+      cause ??
+      new Investigator(ended, this.buildInvestigatorContext(ended, limitMs), investigation).run()
+    )
   }
 
   private limitInvestigation({ difference }: WaitingDifference, limitMs: number): Investigation {
@@ -387,7 +408,10 @@ export class Findings {
     }
   }
 
-  private placeOf(waiting: WaitingDifference, limitMs: number): InvestigatorPlace {
+  private buildInvestigatorContext(
+    waiting: WaitingDifference,
+    limitMs: number,
+  ): InvestigatorContext {
     const { sides, options, stale } = this
     const { from } = waiting
     return {
@@ -430,20 +454,20 @@ export class Findings {
     if (conclusion.kind === 'doubtful') return void this.record.nothing(conclusion.because, from)
     const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
     if (often) return void this.reportUnrepeatable(waiting, often)
-    const smallest = keyOfFinding(conclusion, this.sides)
-    const known = this.options.known.ofFinding(conclusion, smallest)
+    const reducedKey = keyOfFinding(conclusion, this.sides)
+    const known = this.options.known.ofFinding(conclusion, reducedKey)
     this.options.known.learn(difference.key, known)
     if (known) {
-      this.record.accepted(occurrenceOf(known, smallest, true), from)
+      this.record.accepted(buildKnownOccurrence(known, reducedKey, true), from)
       return known
     }
     // An unconfirmed finding says nothing about similar mismatches, so they are not counted as its repeats.
     if (conclusion.status === 'unconfirmed' && conclusion.observed === undefined)
       return void this.record.finding(conclusion, conclusion.id, waiting)
     const { id, attribution, reduction, case: reduced } = conclusion
-    const elsewhere = elsewhereText({ blame: attribution?.blame })
+    const elsewhere = describeExternalBlame({ blame: attribution?.blame })
     const isMinimal = reduction?.minimal === true
-    const member = { id, key: smallest, plan: reduced.plan, isMinimal, elsewhere }
+    const member = { id, key: reducedKey, plan: reduced.plan, isMinimal, elsewhere }
     const group = this.duplicates.add(member)
     this.repeats.addMismatch(id, difference)
     this.repeats.addReduced(member)
@@ -462,7 +486,7 @@ export class Findings {
    * does report them may have further status bugs, so its status is still compared.
    */
   private learn({ key }: CaseDifference, id: string): void {
-    if (key.kind !== 'status' || this.isStatusTold) return
+    if (key.kind !== 'status' || this.hasReportedTransaction) return
     // Queued status mismatches could not be reproduced once the status is no longer compared.
     for (const { difference } of this.queue.all)
       if (difference.key.kind === 'status') this.repeats.addMismatch(id, difference)
@@ -470,7 +494,7 @@ export class Findings {
   }
 }
 
-function occurrenceOf(
+function buildKnownOccurrence(
   known: KnownOccurrence['known'],
   { oracle, kind, shows }: DifferenceKey,
   isReduced: boolean,
@@ -478,13 +502,13 @@ function occurrenceOf(
   // One cause or wrong write has many symptoms. Report them as one, so that `known check` does not
   // call the known difference too broad.
   const { cause, after, format } = known.known.match
-  const plain = known.known.also?.includes(wayText({ shows, format }))
+  const plain = known.known.also?.includes(formatValueSymptom({ shows, format }))
     ? 'other types'
     : `${kind}: ${shows}`
   const way = cause ?? (after === undefined ? plain : 'wrong rows')
   return { known, oracle, kind, shows: way, isReduced }
 }
 
-function textOf({ mismatch, evidence }: CaseDifference): string {
-  return culprit(mismatch, evidence.plan)
+function mismatchSqlOf({ mismatch, evidence }: CaseDifference): string {
+  return getCulpritSql(mismatch, evidence.plan)
 }

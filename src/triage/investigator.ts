@@ -1,57 +1,57 @@
-import { gravityOf, isOfRows } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
+import { isDataMismatch, severityRank } from '../model/severity.js'
 import { unlessCutShort } from '../trial/cut-short.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
-import { triedOnBaseline } from './attribution/baseline.js'
-import { imitatedFault } from './attribution/diagnosis.js'
-import { type CaseDifference, differencesIn } from './differences.js'
+import { tryOnBaseline } from './attribution/baseline.js'
+import { findSimulatedBug } from './attribution/diagnosis.js'
+import { type CaseDifference, listCaseDifferences } from './differences.js'
 import { WriteKind } from './identity/write-kind.js'
 import { type Finding, keyOfFinding } from './investigate/finding.js'
 import {
   type Investigation,
   type InvestigationResult,
   investigate,
-  repeating,
+  withReferenceReruns,
   withShortTimeout,
 } from './investigate/investigate.js'
-import { interleaved, oneAfterAnother, type Replay } from './investigate/lockstep.js'
-import { literalsOf, wayOf } from './investigate/repro-templates.js'
+import { type Replay, replayInterleaved, replaySerially } from './investigate/lockstep.js'
+import { buildLiteralsPlan, symptomSignatureOf } from './investigate/repro-templates.js'
 import {
-  asStale,
-  STALENESSES,
-  type Staleness,
-  staleAnswer,
-  workedAround,
+  labelAsStale,
+  probeStaleResult,
+  STALE_RESULT_BUGS,
+  type StaleResultBug,
+  tryWorkaround,
 } from './investigate/stale-answers.js'
-import { upToMismatch } from './investigate/up-to-mismatch.js'
-import { orWrongCheck } from './investigate/wrong-check.js'
-import { isStillWrong, withWrite, wrongWriteOf } from './investigate/wrong-write.js'
-import { isolated } from './isolate.js'
+import { truncateAtMismatch } from './investigate/up-to-mismatch.js'
+import { blameCheckQueryIfWrong } from './investigate/wrong-check.js'
+import { attachWrongWrite, findWrongWriteOfKind, isStillWrong } from './investigate/wrong-write.js'
+import { isolateDifference } from './isolate.js'
 import type { WaitingDifference } from './queue.js'
 import { mayFollowWrite } from './symptoms.js'
-import { isSureAtOnce } from './unanswered.js'
+import { isConclusiveWithoutRerun } from './unanswered.js'
 
 /**
  * Reduction budget multiplier for cases that may match a known difference. They match only once
  * fully reduced, and a slow machine must not turn one into a new finding.
  */
-const PATIENCE_FOR_KNOWN = 5
+const KNOWN_BUDGET_FACTOR = 5
 
 /** What explains a mismatch: the id of a finding, or a known difference. */
 export type Cause = string | KnownCase
 
 /** What an investigator needs from the run. */
-export interface InvestigatorPlace {
+export interface InvestigatorContext {
   readonly sides: Sides
   readonly known: KnownDifferences
   /**
    * The stale-result probes that have run, each with its finding or known difference. Undefined if
    * the probe passed.
    */
-  readonly stale: Map<Staleness, Cause | undefined>
+  readonly stale: Map<StaleResultBug, Cause | undefined>
   /** The case that the finding records as its origin. */
   readonly origin: CaseId | undefined
   /** Queues the differences of a rerun. */
@@ -77,35 +77,35 @@ export class Investigator {
 
   constructor(
     private readonly waiting: WaitingDifference,
-    private readonly place: InvestigatorPlace,
+    private readonly context: InvestigatorContext,
     investigation: Investigation,
   ) {
     const isExplained = (one: CaseDifference) =>
-      (place.known.find(one.key) ?? place.explaining(one)) !== undefined
-    const all = repeating({ ...investigation, isExplained }, waiting.trial)
+      (context.known.find(one.key) ?? context.explaining(one)) !== undefined
+    const all = withReferenceReruns({ ...investigation, isExplained }, waiting.trial)
     this.investigation = withShortTimeout(this.found, all)
   }
 
   async run(): Promise<Cause | undefined> {
-    const { place, found } = this
-    if (found.trial.evidence.concurrent) return this.ofClients()
+    const { context: place, found } = this
+    if (found.trial.evidence.concurrent) return this.triageConcurrent()
     const known =
-      (await this.reached(() => this.findKnownLiteral())) ??
-      (await this.reached(() => this.findKnownDiagnosis()))
+      (await this.retryUntilReachable(() => this.findKnownLiteral())) ??
+      (await this.retryUntilReachable(() => this.findKnownDiagnosis()))
     if (known) {
       place.again(known)
       return known
     }
-    for (const one of STALENESSES) {
-      const stale = await this.reached(() => this.staleCause(one))
+    for (const one of STALE_RESULT_BUGS) {
+      const stale = await this.retryUntilReachable(() => this.findStaleCause(one))
       if (stale) return stale
     }
-    return (await this.findKnownWrite()) ?? this.concluded()
+    return (await this.findKnownWrite()) ?? this.investigateAndRecord()
   }
 
-  private async concluded(): Promise<Cause | undefined> {
-    const result = await this.reached(() => this.investigated())
-    const cause = this.place.conclude(result)
+  private async investigateAndRecord(): Promise<Cause | undefined> {
+    const result = await this.retryUntilReachable(() => this.reduceAndAttribute())
+    const cause = this.context.conclude(result)
     if (typeof cause === 'string' && result.kind === 'finding')
       await unlessCutShort(() => this.rerunWithoutWrite(result))
     return cause
@@ -115,22 +115,25 @@ export class Investigator {
   private async rerunWithoutWrite({ write, reduction, case: reduced }: Finding): Promise<void> {
     if (!write) return
     const kind = new WriteKind(reduced.plan, write.stepIndex, reduction?.minimal === true)
-    await this.place.consider(await this.tried(kind.leftOutOf(this.waiting.trial.evidence.plan)))
+    await this.context.consider(
+      await this.runPlan(kind.leftOutOf(this.waiting.trial.evidence.plan)),
+    )
   }
 
   /** Concurrent clients cannot be reduced, but a serial replay of their statements can. Its mismatches join the queue. */
-  private async ofClients(): Promise<Cause | undefined> {
-    const { place, found } = this
+  private async triageConcurrent(): Promise<Cause | undefined> {
+    const { context: place, found } = this
     const kind = found.mismatch.mismatch
-    const serial = await this.shownBy(oneAfterAnother)
+    const serial = await this.tryReplay(replaySerially)
     const cause = serial && (place.explaining(serial) ?? (await place.lookInto(serial)))
     const isReduced = serial?.key.kind === kind
     if (cause && (isReduced || typeof cause !== 'string')) {
       place.again(cause)
       return cause
     }
-    const own = await this.concluded()
-    if (!serial && isOfRows(kind) && typeof own === 'string') await this.shownBy(interleaved)
+    const own = await this.investigateAndRecord()
+    if (!serial && isDataMismatch(kind) && typeof own === 'string')
+      await this.tryReplay(replayInterleaved)
     return own
   }
 
@@ -138,9 +141,9 @@ export class Investigator {
    * Runs a replay and queues its differences, provided that its mismatch has a known cause or
    * reproduces twice.
    */
-  private async shownBy(order: typeof interleaved): Promise<CaseDifference | undefined> {
-    const { place, found, investigation } = this
-    const replay = () => this.reached(() => order(found, { ...place, investigation }))
+  private async tryReplay(order: typeof replayInterleaved): Promise<CaseDifference | undefined> {
+    const { context: place, found, investigation } = this
+    const replay = () => this.retryUntilReachable(() => order(found, { ...place, investigation }))
     const first = await replay()
     if (!first) return undefined
     if (!place.explaining(first.difference) && kindAndStep(first) !== kindAndStep(await replay()))
@@ -149,8 +152,8 @@ export class Investigator {
     return first.difference
   }
 
-  private accepting(finding: Finding): KnownCase | undefined {
-    return this.place.known.ofFinding(finding, keyOfFinding(finding, this.place.sides))
+  private findKnownForFinding(finding: Finding): KnownCase | undefined {
+    return this.context.known.ofFinding(finding, keyOfFinding(finding, this.context.sides))
   }
 
   private get found() {
@@ -160,15 +163,15 @@ export class Investigator {
 
   /** Selects the wrong value as a literal, and returns the known difference that covers that query. */
   private async findKnownLiteral(): Promise<KnownCase | undefined> {
-    const { known, sides } = this.place
+    const { known, sides } = this.context
     const { found } = this
     if (found.mismatch.mismatch !== 'value' || known.isEmpty) return undefined
-    const literals = literalsOf(found, sides.profile)
+    const literals = buildLiteralsPlan(found, sides.profile)
     if (literals.steps.length === 0) return undefined
-    const trial = await this.tried(literals)
-    const wanted = wayOf(found, sides.profile)
-    const same = differencesIn(trial, sides.profile, known).all.find(
-      (one) => wayOf({ ...one, trial }, sides.profile) === wanted,
+    const trial = await this.runPlan(literals)
+    const wanted = symptomSignatureOf(found, sides.profile)
+    const same = listCaseDifferences(trial, sides.profile, known).all.find(
+      (one) => symptomSignatureOf({ ...one, trial }, sides.profile) === wanted,
     )
     if (same?.known) known.learn(this.waiting.difference.key, same.known)
     return same?.known
@@ -176,34 +179,40 @@ export class Investigator {
 
   /** Returns the known difference with `cause=` whose bug makes the reference give the same wrong result. */
   private async findKnownDiagnosis(): Promise<KnownCase | undefined> {
-    const { known, sides } = this.place
+    const { known, sides } = this.context
     const { evidence, mismatch, oracle } = this.waiting.difference
-    if (!known.hasDiagnosis || isSureAtOnce(mismatch) || oracle.judgesSubjectAlone) return undefined
-    const found = upToMismatch({ trial: { evidence, verdicts: [] }, oracle, mismatch }, sides)
+    if (!known.hasDiagnosis || isConclusiveWithoutRerun(mismatch) || oracle.judgesSubjectAlone)
+      return undefined
+    const found = truncateAtMismatch({ trial: { evidence, verdicts: [] }, oracle, mismatch }, sides)
     // The status shows whether a BEGIN had an effect, so it must not be masked.
     const { subject, ...rest } = found.trial.evidence
     const asRun = this.waiting.trial.evidence.subject.records
     const records = subject.records.map((one, at) => ({ ...one, status: asRun[at]?.status }))
     const trial = { evidence: { ...rest, subject: { ...subject, records } }, verdicts: [] }
     const isKnown = (one: string) => known.diagnosed(one) !== undefined
-    const diagnosis = await imitatedFault({ ...found, trial }, sides, this.investigation, isKnown)
+    const diagnosis = await findSimulatedBug(
+      { ...found, trial },
+      sides,
+      this.investigation,
+      isKnown,
+    )
     return diagnosis === undefined ? undefined : known.diagnosed(diagnosis)
   }
 
-  private async investigated(): Promise<InvestigationResult> {
-    const { sides, known, origin } = this.place
+  private async reduceAndAttribute(): Promise<InvestigationResult> {
+    const { sides, known, origin } = this.context
     const { investigation } = this
-    const alone = await isolated(this.waiting, { sides, known, investigation })
+    const alone = await isolateDifference(this.waiting, { sides, known, investigation })
     const { oracles } = alone
     const mayBeKnown = known.mayBecomeKnown(this.waiting.difference.key)
-    const reduceBudgetMs = investigation.reduceBudgetMs * PATIENCE_FOR_KNOWN
-    const patient = mayBeKnown && { reduceBudgetMs }
-    const how = { ...investigation, oracles, ...patient }
+    const reduceBudgetMs = investigation.reduceBudgetMs * KNOWN_BUDGET_FACTOR
+    const largerBudget = mayBeKnown && { reduceBudgetMs }
+    const how = { ...investigation, oracles, ...largerBudget }
     const found = await investigate(alone, origin, sides, how)
-    if (found.kind !== 'finding' || (mayBeKnown && this.accepting(found))) return found
+    if (found.kind !== 'finding' || (mayBeKnown && this.findKnownForFinding(found))) return found
     const search = { sides, investigation }
-    const finding = await withWrite(await orWrongCheck(found, sides, how), search)
-    return triedOnBaseline(finding, how)
+    const finding = await attachWrongWrite(await blameCheckQueryIfWrong(found, sides, how), search)
+    return tryOnBaseline(finding, how)
   }
 
   /**
@@ -213,10 +222,10 @@ export class Investigator {
   private async findKnownWrite(): Promise<KnownCase | undefined> {
     const { difference, trial } = this.waiting
     if (!mayFollowWrite(difference.key)) return undefined
-    const write = await this.reached(() => this.findWrongWrite())
+    const write = await this.retryUntilReachable(() => this.findWrongWrite())
     if (!write) return undefined
-    this.place.follows(write.cause, trial, write.stepIndex)
-    await this.place.consider(await this.tried(write.kind.leftOutOf(trial.evidence.plan)))
+    this.context.follows(write.cause, trial, write.stepIndex)
+    await this.context.consider(await this.runPlan(write.kind.leftOutOf(trial.evidence.plan)))
     return write.cause
   }
 
@@ -225,22 +234,23 @@ export class Investigator {
    * workaround removes the difference. The finding reports the probe. Any other bug in the case
    * still shows in the run with the workaround.
    */
-  private async staleCause(staleness: Staleness): Promise<Cause | undefined> {
-    const { place, waiting, investigation } = this
+  private async findStaleCause(staleness: StaleResultBug): Promise<Cause | undefined> {
+    const { context: place, waiting, investigation } = this
     const { difference, trial } = waiting
-    const isAnswered = gravityOf(difference.key.kind) !== gravityOf('crash')
+    const isAnswered = severityRank(difference.key.kind) !== severityRank('crash')
     if (!isAnswered || !staleness.mayCause(difference, place.sides)) return undefined
     const where = { ...place, investigation }
-    const asked = place.stale.has(staleness) ? undefined : await staleAnswer(staleness, where)
+    const asked = place.stale.has(staleness) ? undefined : await probeStaleResult(staleness, where)
     if (!asked && !place.stale.get(staleness)) {
       place.stale.set(staleness, undefined)
       return undefined
     }
-    const without = await workedAround(staleness, waiting, where)
+    const without = await tryWorkaround(staleness, waiting, where)
     if (!without) return undefined
-    const accepted = asked && (await this.acceptedAsItIs())
+    const accepted = asked && (await this.matchLegacyKnown())
     if (accepted) return accepted
-    if (asked) place.stale.set(staleness, await this.reported(staleness, { ...waiting, ...asked }))
+    if (asked)
+      place.stale.set(staleness, await this.reportProbe(staleness, { ...waiting, ...asked }))
     const cause = place.stale.get(staleness)
     if (!cause) return undefined
     if (typeof cause === 'string') place.again(cause)
@@ -253,28 +263,28 @@ export class Investigator {
    * Honors known differences from earlier versions, which matched a stale result by its reduced
    * statement or by the preceding write.
    */
-  private async acceptedAsItIs(): Promise<Cause | undefined> {
-    const { known, conclude } = this.place
+  private async matchLegacyKnown(): Promise<Cause | undefined> {
+    const { known, conclude } = this.context
     const write = await this.findKnownWrite()
     if (write || !known.mayBecomeKnown(this.waiting.difference.key)) return write
-    const own = await this.investigated()
-    return own.kind === 'finding' && this.accepting(own) ? conclude(own) : undefined
+    const own = await this.reduceAndAttribute()
+    return own.kind === 'finding' && this.findKnownForFinding(own) ? conclude(own) : undefined
   }
 
-  private async reported(staleness: Staleness, asked: WaitingDifference) {
-    const { place, investigation } = this
-    const alone = await isolated(asked, { ...place, investigation })
+  private async reportProbe(staleness: StaleResultBug, asked: WaitingDifference) {
+    const { context: place, investigation } = this
+    const alone = await isolateDifference(asked, { ...place, investigation })
     const how = { ...investigation, oracles: alone.oracles }
     const found = await investigate(alone, place.origin, place.sides, how)
     if (found.kind !== 'finding') return undefined
-    const finding = asStale(staleness, found, this.waiting.trial.evidence.plan)
-    return place.conclude(await triedOnBaseline(finding, how))
+    const finding = labelAsStale(staleness, found, this.waiting.trial.evidence.plan)
+    return place.conclude(await tryOnBaseline(finding, how))
   }
 
   private async findWrongWrite() {
-    const search = { sides: this.place.sides, investigation: this.investigation }
-    for (const [cause, kind] of this.place.known.writes) {
-      const stepIndex = await wrongWriteOf(kind, this.found, search)
+    const search = { sides: this.context.sides, investigation: this.investigation }
+    for (const [cause, kind] of this.context.known.writes) {
+      const stepIndex = await findWrongWriteOfKind(kind, this.found, search)
       // Once the known bug is fixed, it must not hide a new bug in the same kind of write.
       if (stepIndex !== undefined && (await isStillWrong(kind, search)))
         return { cause, kind, stepIndex }
@@ -282,13 +292,13 @@ export class Investigator {
     return undefined
   }
 
-  private tried(plan: Plan): Promise<Trial> {
+  private runPlan(plan: Plan): Promise<Trial> {
     const { oracles, settings } = this.investigation
-    return tryPlan(plan, this.place.sides, oracles, settings)
+    return tryPlan(plan, this.context.sides, oracles, settings)
   }
 
-  private reached<T>(act: () => Promise<T>): Promise<T> {
-    return untilReached(this.place.sides, this.investigation.signal, act)
+  private retryUntilReachable<T>(act: () => Promise<T>): Promise<T> {
+    return untilReached(this.context.sides, this.investigation.signal, act)
   }
 }
 

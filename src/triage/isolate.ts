@@ -3,15 +3,15 @@ import type { Oracle } from '../model/verdict.js'
 import { isRead } from '../sql/statement-kind.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
-import { type CaseDifference, differencesIn } from './differences.js'
+import { type CaseDifference, listCaseDifferences } from './differences.js'
 import type { DifferenceKey } from './identity/difference-key.js'
 import type { FoundMismatch } from './identity/signature.js'
 import type { Investigation } from './investigate/investigate.js'
-import { maskedOracle } from './masks/masked-oracle.js'
+import { buildMaskedOracle } from './masks/masked-oracle.js'
 import type { WaitingDifference } from './queue.js'
 import { unanswered } from './unanswered.js'
 
-export interface LookPlace {
+export interface TriageContext {
   readonly sides: Sides
   readonly known: KnownDifferences
   readonly investigation: Pick<Investigation, 'oracles' | 'settings'>
@@ -21,7 +21,7 @@ export interface LookPlace {
  * A mismatch that can be triaged without interference, with oracles that ignore the case's earlier
  * differences.
  */
-export interface Isolated extends FoundMismatch {
+export interface IsolatedMismatch extends FoundMismatch {
   readonly oracles: readonly Oracle[]
 }
 
@@ -30,30 +30,30 @@ export interface Isolated extends FoundMismatch {
  * have other differences. The returned oracles ignore any other differences that remain, either at
  * the same step or because neither attempt worked.
  */
-export async function isolated(
+export async function isolateDifference(
   { difference, others, trial }: Omit<WaitingDifference, 'from'>,
-  place: LookPlace,
-): Promise<Isolated> {
+  context: TriageContext,
+): Promise<IsolatedMismatch> {
   const { plan } = trial.evidence
-  const { oracles, settings } = place.investigation
+  const { oracles, settings } = context.investigation
   const before = others.slice(0, others.indexOf(difference))
-  for (const gone of [allBut(difference, trial), stepsOf(before)]) {
+  for (const gone of [listStepsUnneededByQuery(difference, trial), stepsOf(before)]) {
     if (difference.mismatch.stepIndex !== undefined) gone.delete(difference.mismatch.stepIndex)
     if (gone.size === 0) continue
     const steps = plan.steps.filter((_, index) => !gone.has(index))
-    const shorter = await tryPlan({ ...plan, steps }, place.sides, oracles, settings)
-    const { all } = differencesIn(shorter, place.sides.profile, place.known)
+    const shorter = await tryPlan({ ...plan, steps }, context.sides, oracles, settings)
+    const { all } = listCaseDifferences(shorter, context.sides.profile, context.known)
     const same = all.find((one) => !one.known && isSame(one, difference))
-    if (same) return blindTo(all.slice(0, all.indexOf(same)), same, shorter, place)
+    if (same) return maskOtherDifferences(all.slice(0, all.indexOf(same)), same, shorter, context)
   }
-  return blindTo(before, difference, trial, place)
+  return maskOtherDifferences(before, difference, trial, context)
 }
 
 /**
  * Returns the steps to remove so that a query runs alone, since most wrong values need no setup. If
  * two protocol modes disagree, the step for the first one is kept.
  */
-function allBut(
+function listStepsUnneededByQuery(
   { oracle, mismatch: { stepIndex = -1 } }: CaseDifference,
   { evidence: { plan } }: Trial,
 ): Set<number> {
@@ -75,17 +75,17 @@ function isSame(one: CaseDifference, other: CaseDifference): boolean {
   return JSON.stringify(partsOf(one)) === JSON.stringify(partsOf(other))
 }
 
-function blindTo(
+function maskOtherDifferences(
   others: readonly CaseDifference[],
   sought: CaseDifference,
   trial: Trial,
-  { investigation: { oracles } }: LookPlace,
-): Isolated {
+  { investigation: { oracles } }: TriageContext,
+): IsolatedMismatch {
   const { oracle, mismatch } = sought
   // For internal statements only the lost response is recorded, so other oracles' differences there
   // cannot be masked.
   const blind = (oracle === unanswered ? [oracle] : oracles).map((one) =>
-    maskedOracle(one, others, sought),
+    buildMaskedOracle(one, others, sought),
   )
   const same = blind.find(({ name }) => name === oracle.name) ?? oracle
   return { trial, oracle: same, mismatch, oracles: blind }

@@ -10,11 +10,11 @@ import type { Profile } from '../model/profile.js'
 import type { Mismatch, Oracle } from '../model/verdict.js'
 import type { CutShort } from '../trial/cut-short.js'
 import { execute, judged, mismatchOf, type Sides, type TrialSettings } from '../trial/trial.js'
-import { culprit, type FoundMismatch } from './identity/signature.js'
+import { type FoundMismatch, getCulpritSql } from './identity/signature.js'
 import { unanswered } from './unanswered.js'
 
 /** Describes a lost connection as a mismatch, using the reference's result if it is available. */
-export function lossMismatch(
+export function buildLossMismatch(
   { records }: LostConnection,
   profile: Profile,
   reference?: StepRecord,
@@ -26,12 +26,12 @@ export function lossMismatch(
   const rules = { comparison: { rows: 'none', because: '' }, profile } as const
   const compared = compareOutcomes(answer, last?.outcomes[index], rules)
   const difference =
-    compared.kind === 'different' ? compared.difference : notAnswered(last?.outcomes[index])
+    compared.kind === 'different' ? compared.difference : describeNoResponse(last?.outcomes[index])
   const left = answer ? {} : { reference: 'not compared' }
   return { kind: 'mismatch', ...difference, ...left, stepIndex: last?.stepIndex, ignored: [] }
 }
 
-function notAnswered(outcome: Outcome | undefined): Difference {
+function describeNoResponse(outcome: Outcome | undefined): Difference {
   const summary = 'the statement was not answered'
   return {
     mismatch: 'hang',
@@ -42,15 +42,15 @@ function notAnswered(outcome: Outcome | undefined): Difference {
   }
 }
 
-export function lostStatement({ plan, records }: LostConnection): string {
-  return culprit(records.at(-1) ?? {}, plan)
+export function getLostSql({ plan, records }: LostConnection): string {
+  return getCulpritSql(records.at(-1) ?? {}, plan)
 }
 
 /**
  * Turns a lost connection into a mismatch, preferring one from the server's log. Also runs the
  * steps that the subject reached on the reference.
  */
-export async function foundLoss(
+export async function judgeLostConnection(
   loss: LostConnection,
   sides: Sides,
   { settings, oracles }: { readonly settings: TrialSettings; readonly oracles: readonly Oracle[] },
@@ -69,13 +69,13 @@ export async function foundLoss(
   const said = judged(evidence, sides, reading)
   const reported = mismatchOf(said)
   if (reported) return { trial: said, ...reported }
-  const mismatch = lossMismatch(loss, profile, reference.records[records.length - 1])
+  const mismatch = buildLossMismatch(loss, profile, reference.records[records.length - 1])
   const trial = { evidence, verdicts: [{ oracle: unanswered, verdict: mismatch }] }
   return { trial, oracle: unanswered, mismatch }
 }
 
 /** Describes what was observed and what happened since, without claiming a cause. */
-export function observedText(
+export function describeObservation(
   { summary }: Pick<Mismatch, 'summary'>,
   because: CutShort | undefined,
   isLast = true,

@@ -1,8 +1,8 @@
 import type { LostConnection, PlanProgress } from '../execute/execute.js'
 import { isOutage } from '../judge/outage.js'
-import { OWN_SESSION } from '../model/after-answer.js'
 import { TargetLost } from '../model/errors.js'
 import type { History } from '../model/history.js'
+import { OWN_SESSION } from '../model/liveness-check.js'
 import { isSuccess } from '../model/outcome.js'
 import type { CaseId } from '../model/plan.js'
 import type { Oracle } from '../model/verdict.js'
@@ -11,13 +11,13 @@ import { PatientTarget } from '../trial/patient-target.js'
 import { hasCrashed } from '../trial/reference-crash.js'
 import type { Sides, TrialSettings } from '../trial/trial.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
-import { type CaseDifference, differencesIn, isSurvived } from './differences.js'
-import { culprit } from './identity/signature.js'
-import { foundLoss, lossMismatch, lostStatement, observedText } from './loss.js'
-import { behind, isUnsentAlone } from './own-losses.js'
+import { type CaseDifference, hasReconnected, listCaseDifferences } from './differences.js'
+import { getCulpritSql } from './identity/signature.js'
+import { buildLossMismatch, describeObservation, getLostSql, judgeLostConnection } from './loss.js'
+import { appendToPreviousPlan, isUnsentAlone } from './own-losses.js'
 import type { WaitingDifference } from './queue.js'
 import { DeadlinePassed } from './trial-deadline.js'
-import { isSureAtOnce, isUnanswered, unanswered } from './unanswered.js'
+import { isConclusiveWithoutRerun, isUnanswered, unanswered } from './unanswered.js'
 
 /**
  * After this many lost connections with the endpoint immediately reachable again, assume that its
@@ -29,7 +29,7 @@ const SURVIVED_ENOUGH = 3
 const LOST_OFTEN = 3
 
 /** Logs a lost connection before anything else is done about it, because the server may never come back. */
-type WriteDown = (
+type LogLoss = (
   seen: Pick<CaseDifference, 'oracle' | 'mismatch'>,
   text: string,
   from: CaseId,
@@ -66,7 +66,7 @@ export class Losses {
     private readonly sides: Sides,
     private readonly oracles: readonly Oracle[],
     private readonly known: KnownDifferences,
-    private readonly writeDown: WriteDown,
+    private readonly logLoss: LogLoss,
   ) {}
 
   get isInvestigated(): boolean {
@@ -91,38 +91,38 @@ export class Losses {
    * Whether the subject has responded since this statement. If so, the statement is not why the
    * subject is gone.
    */
-  private isOutlived(waiting: WaitingDifference): boolean {
+  private hasRespondedSince(waiting: WaitingDifference): boolean {
     const completedNs = completedNsOf(waiting)
-    return isSurvived(waiting.difference) || (completedNs > 0n && completedNs < this.reachedNs)
+    return hasReconnected(waiting.difference) || (completedNs > 0n && completedNs < this.reachedNs)
   }
 
   add(asLost: LostConnection, from = this.from): void {
     const { subject, profile } = this.sides
-    const lost = behind(this.last, asLost) ?? asLost
+    const lost = appendToPreviousPlan(this.last, asLost) ?? asLost
     this.last = undefined
     if (isUnsentAlone(lost)) return
     if (subject instanceof PatientTarget) subject.isSuspect = true
     if (this.investigated) return
-    const text = lostStatement(lost)
+    const text = getLostSql(lost)
     this.times.set(text, (this.times.get(text) ?? 0) + 1)
     // If statements only end sessions, the case's own differences already report these losses.
-    if (subject instanceof PatientTarget && areSurvived(subject)) {
+    if (subject instanceof PatientTarget && survivesLostConnections(subject)) {
       this.harmless = { lost, from, survived: subject.survived }
       return
     }
     this.written.add(text)
     this.waiting.push({ lost, from })
-    this.writeDown({ oracle: unanswered, mismatch: lossMismatch(lost, profile) }, text, from)
+    this.logLoss({ oracle: unanswered, mismatch: buildLossMismatch(lost, profile) }, text, from)
   }
 
   /** Whether a difference was already logged when its connection was lost. */
   isWritten({ mismatch, evidence }: CaseDifference): boolean {
-    return isUnanswered(mismatch) && this.written.has(culprit(mismatch, evidence.plan))
+    return isUnanswered(mismatch) && this.written.has(getCulpritSql(mismatch, evidence.plan))
   }
 
   /** Returns a description if the statement was lost too often to be chance, and undefined otherwise. */
   oftenText({ mismatch, evidence }: CaseDifference): string | undefined {
-    const lost = this.times.get(culprit(mismatch, evidence.plan)) ?? 0
+    const lost = this.times.get(getCulpritSql(mismatch, evidence.plan)) ?? 0
     const times = mismatch.mismatch === 'hang' ? this.hangs : lost
     if (!isUnanswered(mismatch) || times < LOST_OFTEN) return undefined
     return `${mismatch.summary}; ${times} times in this run, and not when it was run again`
@@ -133,7 +133,7 @@ export class Losses {
    * lost meanwhile are ignored.
    */
   async during<T>(waiting: WaitingDifference, act: () => Promise<T>): Promise<T> {
-    if (isSureAtOnce(waiting.difference.mismatch)) this.investigated = waiting
+    if (isConclusiveWithoutRerun(waiting.difference.mismatch)) this.investigated = waiting
     const result = await act().catch((error: unknown) => {
       if (error instanceof DeadlinePassed) this.investigated = undefined
       throw error
@@ -151,10 +151,12 @@ export class Losses {
     settings: TrialSettings,
   ): Promise<readonly WaitingDifference[]> {
     this.hangs += seen.filter(({ key, known }) => key.kind === 'hang' && !known).length
-    const texts = new Set(seen.map(({ mismatch, evidence }) => culprit(mismatch, evidence.plan)))
-    const isOpen = ({ lost }: Loss) => !texts.has(lostStatement(lost))
+    const texts = new Set(
+      seen.map(({ mismatch, evidence }) => getCulpritSql(mismatch, evidence.plan)),
+    )
+    const isOpen = ({ lost }: Loss) => !texts.has(getLostSql(lost))
     if (this.harmless && !isOpen(this.harmless)) this.harmless = undefined
-    const open = [...this.waiting.splice(0), ...this.fatal()].filter(isOpen)
+    const open = [...this.waiting.splice(0), ...this.takeFatalLoss()].filter(isOpen)
     if (seen.some(({ mismatch }) => isOutage(mismatch))) return []
     const found: WaitingDifference[] = []
     for (const { lost, from } of open) found.push(...(await this.found(lost, from, settings)))
@@ -175,12 +177,12 @@ export class Losses {
     this.investigated = undefined
     const lost = await this.beyond([], settings)
     return [...interrupted, ...lost, ...queue]
-      .filter(({ difference }) => isSureAtOnce(difference.mismatch))
-      .filter((waiting) => !isOwnStatement(waiting) || !this.isOutlived(waiting))
+      .filter(({ difference }) => isConclusiveWithoutRerun(difference.mismatch))
+      .filter((waiting) => !isInternalStatement(waiting) || !this.hasRespondedSince(waiting))
       .map((waiting) => {
-        const isLast = interrupted.includes(waiting) || !this.isOutlived(waiting)
+        const isLast = interrupted.includes(waiting) || !this.hasRespondedSince(waiting)
         const isFatal = isLast && because instanceof TargetLost
-        const observed = observedText(waiting.difference.mismatch, because, isLast)
+        const observed = describeObservation(waiting.difference.mismatch, because, isLast)
         return { waiting, observed, isFatal }
       })
       .sort((one, other) => Number(other.isFatal) - Number(one.isFatal))
@@ -190,7 +192,7 @@ export class Losses {
    * Returns the seemingly harmless loss if the subject has been unreachable ever since. If triage
    * sent the statement, no case reports it.
    */
-  private fatal(): readonly Loss[] {
+  private takeFatalLoss(): readonly Loss[] {
     const { harmless, sides } = this
     if (!(sides.subject instanceof PatientTarget) || !sides.subject.hasBeenAway) return []
     this.harmless = undefined
@@ -202,9 +204,12 @@ export class Losses {
     from: CaseId,
     settings: TrialSettings,
   ): Promise<readonly WaitingDifference[]> {
-    const { trial } = await foundLoss(lost, this.sides, { settings, oracles: this.oracles })
+    const { trial } = await judgeLostConnection(lost, this.sides, {
+      settings,
+      oracles: this.oracles,
+    })
     if (hasCrashed(trial.evidence.reference)) return []
-    const { all } = differencesIn(trial, this.sides.profile, this.known)
+    const { all } = listCaseDifferences(trial, this.sides.profile, this.known)
     return all.map((difference) => ({ difference, others: all, trial, from }))
   }
 }
@@ -212,15 +217,17 @@ export class Losses {
 /** An internal statement has no timestamps, so use the time of the step before it. */
 function completedNsOf(waiting: WaitingDifference): bigint {
   const { evidence, mismatch } = waiting.difference
-  const stepIndex = (mismatch.stepIndex ?? -1) - Number(isOwnStatement(waiting))
+  const stepIndex = (mismatch.stepIndex ?? -1) - Number(isInternalStatement(waiting))
   return evidence.subject.records[stepIndex]?.completedNs ?? 0n
 }
 
-export function isOwnStatement({ difference: { evidence, mismatch } }: WaitingDifference): boolean {
+export function isInternalStatement({
+  difference: { evidence, mismatch },
+}: WaitingDifference): boolean {
   return evidence.plan.steps[mismatch.stepIndex ?? -1]?.session === OWN_SESSION
 }
 
 /** Whether the subject stays reachable after losing a connection. */
-function areSurvived({ survived, hasBeenAway }: PatientTarget): boolean {
+function survivesLostConnections({ survived, hasBeenAway }: PatientTarget): boolean {
   return survived >= SURVIVED_ENOUGH && !hasBeenAway
 }

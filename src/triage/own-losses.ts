@@ -1,17 +1,17 @@
-import { lostIn } from '../execute/ends-connection.js'
+import { findLostOutcome } from '../execute/ends-connection.js'
 import type { LostConnection, PlanProgress } from '../execute/execute.js'
-import { OWN_SESSION } from '../model/after-answer.js'
 import type { TargetLost } from '../model/errors.js'
+import { OWN_SESSION } from '../model/liveness-check.js'
 import type { Unknown, Violation } from '../model/outcome.js'
 import { planOfStatements } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
-import { EARLY_WORKLOAD } from '../report/case-tables.js'
+import { PROBE_WORKLOAD } from '../report/case-tables.js'
 import type { EventBody } from '../report/events.js'
-import { readOwnName } from '../targets/own-names.js'
+import { parseOwnName } from '../targets/own-names.js'
 import type { Sides, TrialSettings } from '../trial/trial.js'
-import { findingEvents } from './finding-events.js'
-import { findingOf } from './investigate/finding.js'
-import { foundLoss, observedText } from './loss.js'
+import { buildFindingEvents } from './finding-events.js'
+import { buildFinding } from './investigate/finding.js'
+import { describeObservation, judgeLostConnection } from './loss.js'
 
 /**
  * Collects goldeneye's internal statements that the subject never answered. Losses before the
@@ -51,11 +51,13 @@ const LITERAL = /('(?:[^']|'')*')/
  * Turns unanswered internal statements into a plan that can be rerun. Generated names become
  * placeholders.
  */
-export function lossOfOwn(
+export function buildInternalLoss(
   statements: readonly Statement[],
   outcome: Unknown | Violation,
 ): LostConnection {
-  const plan = planOfStatements(statements.map((one) => ({ ...one, sql: asWritten(one.sql) })))
+  const plan = planOfStatements(
+    statements.map((one) => ({ ...one, sql: replaceGeneratedNames(one.sql) })),
+  )
   const records = plan.steps.map(({ session }, stepIndex) => ({
     stepIndex,
     session,
@@ -70,7 +72,7 @@ export function lossOfOwn(
 
 /** Whether the server was down before the only statement was sent. Then that statement is not the cause. */
 export function isUnsentAlone({ records: [only, ...more] }: LostConnection): boolean {
-  return only !== undefined && more.length === 0 && lostIn(only)?.isSent === false
+  return only !== undefined && more.length === 0 && findLostOutcome(only)?.isSent === false
 }
 
 /**
@@ -78,12 +80,12 @@ export function isUnsentAlone({ records: [only, ...more] }: LostConnection): boo
  * internal statement rarely crashes a server by itself. Returns undefined if the lost statement
  * belongs to a case, or if that plan has concurrent clients or lost a session itself.
  */
-export function behind(last: PlanProgress | undefined, lost: LostConnection) {
+export function appendToPreviousPlan(last: PlanProgress | undefined, lost: LostConnection) {
   const [own, step, session] = [lost.records[0], lost.plan.steps[0], OWN_SESSION]
-  if (!last || !step || own?.completedNs !== 0n || !lostIn(own)) return undefined
+  if (!last || !step || own?.completedNs !== 0n || !findLostOutcome(own)) return undefined
   const { plan, records } = last
   const isTaken = plan.sessions.some(({ name }) => name === session)
-  if (isTaken || plan.clients || records.some((one) => lostIn(one) && !one.isReopened))
+  if (isTaken || plan.clients || records.some((one) => findLostOutcome(one) && !one.isReopened))
     return undefined
   const sessions = [...plan.sessions, { name: session, node: 'leader' } as const]
   const steps = [...plan.steps.slice(0, records.length), { ...step, session }]
@@ -91,10 +93,10 @@ export function behind(last: PlanProgress | undefined, lost: LostConnection) {
   return { plan: { ...plan, sessions, steps }, records: [...records, record] }
 }
 
-function asWritten(sql: string): string {
+function replaceGeneratedNames(sql: string): string {
   return sql
     .split(LITERAL)
-    .map((part, at) => (at % 2 === 0 ? part.replaceAll(OWN_NAME, asPlace) : part))
+    .map((part, at) => (at % 2 === 0 ? part.replaceAll(OWN_NAME, toPlaceholder) : part))
     .join('')
 }
 
@@ -102,23 +104,23 @@ function asWritten(sql: string): string {
  * Replaces a name only if goldeneye created an object with it. Other names, such as a column that
  * is meant not to exist, are part of the statement.
  */
-function asPlace(written: string, name: string): string {
-  return readOwnName(name) ? '${schema:own}' : written
+function toPlaceholder(written: string, name: string): string {
+  return parseOwnName(name) ? '${schema:own}' : written
 }
 
 /** Builds the findings for a subject that was lost before the first case could run. */
-export async function earlyFindings(
+export async function buildEarlyFindings(
   losses: readonly LostConnection[],
   because: TargetLost,
   { sides, settings }: { readonly sides: Sides; readonly settings: TrialSettings },
 ): Promise<readonly EventBody[]> {
   const events: EventBody[] = []
   for (const [index, lost] of losses.entries()) {
-    const found = await foundLoss(lost, sides, { settings, oracles: [] })
-    const observed = observedText(found.mismatch, because)
-    const finding = findingOf(found, { from: undefined, sides, observed })
-    const where = { workload: EARLY_WORKLOAD, index, types: sides.profile.types }
-    events.push(...findingEvents(finding, `F${index + 1}`, where))
+    const found = await judgeLostConnection(lost, sides, { settings, oracles: [] })
+    const observed = describeObservation(found.mismatch, because)
+    const finding = buildFinding(found, { from: undefined, sides, observed })
+    const where = { workload: PROBE_WORKLOAD, index, types: sides.profile.types }
+    events.push(...buildFindingEvents(finding, `F${index + 1}`, where))
   }
   return events
 }

@@ -1,8 +1,8 @@
-import { gravityIn, MAY_WAIT } from '../model/gravity.js'
 import type { CaseId } from '../model/plan.js'
+import { FIRST_DEFERRABLE_RANK, severityRankForOracle } from '../model/severity.js'
 import type { Trial } from '../trial/trial.js'
 import type { CaseDifference } from './differences.js'
-import { isOfAnyStatement } from './identity/difference-key.js'
+import { isSystematicMismatch } from './identity/difference-key.js'
 import { mismatchKey, symptomKey } from './repeats.js'
 
 /** A mismatch that waits for triage. */
@@ -39,7 +39,7 @@ export class Queue {
 
   /** Whether a wrong result, crash or hang waits. */
   get isUrgent(): boolean {
-    return [...this.waiting.values()].some((one) => severityOf(one) < MAY_WAIT)
+    return [...this.waiting.values()].some((one) => severityOf(one) < FIRST_DEFERRABLE_RANK)
   }
 
   has(difference: CaseDifference): boolean {
@@ -52,7 +52,7 @@ export class Queue {
     const before = this.waiting.get(name)
     const { alike = [], ...last } = before ?? one
     const [kept, other] = sizeOf(one) < sizeOf(last) ? [one, last] : [last, one]
-    const isKept = before && !isOfAnyStatement(one.difference.key) && alike.length < ALIKE_MAX
+    const isKept = before && !isSystematicMismatch(one.difference.key) && alike.length < ALIKE_MAX
     this.waiting.set(name, { ...kept, alike: isKept ? [...alike, other] : alike })
     return before === undefined
   }
@@ -91,7 +91,10 @@ function severityOf({ difference: { key, evidence, mismatch } }: WaitingDifferen
   const isUnsent = outcome?.kind === 'unknown' && outcome.isSent === false
   // The wrong rows of a write say more than its count, and the statement that caused a crash says
   // more than one that found the connection closed.
-  return gravityIn(key.oracle, key.kind) + (key.kind === 'affected-rows' || isUnsent ? 1 / 4 : 0)
+  return (
+    severityRankForOracle(key.oracle, key.kind) +
+    (key.kind === 'affected-rows' || isUnsent ? 1 / 4 : 0)
+  )
 }
 
 /** Each preceding step slows reduction about as much as this many characters of the failing statement. */

@@ -2,7 +2,7 @@ import type {
   ReferenceAnswer,
   ReferenceAnswers,
   ResultDeterminacy,
-} from '../cases/export/places.js'
+} from '../cases/export/shared.js'
 import { type Determined, determinedBy } from '../judge/determined/determine.js'
 import type { Evidence } from '../model/history.js'
 import type { Outcome } from '../model/outcome.js'
@@ -18,11 +18,11 @@ export function referenceAnswers(
   return plan.steps.map((step, index) => {
     if (step.kind !== 'statement') return []
     const outcomes = reference.records[index]?.outcomes ?? []
-    return answersTo(step.statement, outcomes, functions)
+    return describeResults(step.statement, outcomes, functions)
   })
 }
 
-function answersTo(
+function describeResults(
   statement: Statement,
   outcomes: readonly Outcome[],
   functions: UnstableFunctions | undefined,

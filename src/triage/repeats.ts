@@ -2,12 +2,12 @@ import { FAULTS } from '../compat/symptoms.js'
 import type { CaseDifference } from './differences.js'
 import { type GroupMember, listNeededFeatures } from './duplicates.js'
 import { featuresOfCase } from './identity/case-features.js'
-import { type DifferenceKey, isOfAnyStatement, symptomOf } from './identity/difference-key.js'
-import { asBlamed } from './identity/signature.js'
+import { type DifferenceKey, isSystematicMismatch, symptomOf } from './identity/difference-key.js'
+import { moveToBlamedStep } from './identity/signature.js'
 
 /** Identifies how two results differ, whatever the statement. Unexpected errors also differ by their message. */
 export function symptomKey(key: DifferenceKey): string {
-  const message = key.kind === 'outcome' && !isOfAnyStatement(key) ? key.change : undefined
+  const message = key.kind === 'outcome' && !isSystematicMismatch(key) ? key.change : undefined
   // Other values of `fault` are shapes of the wrong text, which vary with the value.
   const fault = Object.values(FAULTS).find((one) => one === key.fault)
   return JSON.stringify([symptomOf(key), key.limit, message, fault])
@@ -18,7 +18,7 @@ export function mismatchKey({ key, mismatch, evidence }: CaseDifference): string
   const hasNoStatement = evidence.concurrent !== undefined && mismatch.stepIndex === undefined
   if (hasNoStatement) return JSON.stringify([symptomKey(key), key.oracle])
   if (key.operations) return JSON.stringify([symptomKey(key), key.operations])
-  if (isOfAnyStatement(key) || key.kind === 'invariant') return symptomKey(key)
+  if (isSystematicMismatch(key) || key.kind === 'invariant') return symptomKey(key)
   return JSON.stringify([symptomKey(key), key.skeleton, key.format, key.edge])
 }
 
@@ -79,7 +79,7 @@ const statementFeatures = new WeakMap<CaseDifference, ReadonlySet<string>>()
 
 function readStatementFeatures(difference: CaseDifference): ReadonlySet<string> {
   const { plan, reference } = difference.evidence
-  const { stepIndex = -1 } = asBlamed(difference.mismatch, plan)
+  const { stepIndex = -1 } = moveToBlamedStep(difference.mismatch, plan)
   const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
   const features =
     statementFeatures.get(difference) ??

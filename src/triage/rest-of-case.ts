@@ -1,10 +1,10 @@
 import type { Evidence } from '../model/history.js'
 import { isSuccess, isTimeout } from '../model/outcome.js'
 import type { Plan, Step } from '../model/plan.js'
-import { asSimpleQueries, inPlainestWay } from '../reduce/delivery.js'
+import { asSimpleQueries, toSimpleQuery } from '../reduce/delivery.js'
 import { isRead } from '../sql/statement-kind.js'
 import { type Trial, withMismatchesOf } from '../trial/trial.js'
-import { lacksAnswers } from './masks/mask-difference.js'
+import { hasMissingResults } from './masks/mask-difference.js'
 
 /** A judged trial, and the step whose difference makes all later steps inconclusive. */
 export interface JudgedPart {
@@ -20,14 +20,14 @@ export interface CaseInParts {
 }
 
 /** Reruns the rest of a case after each difference that masks it, until `run` returns undefined. */
-export async function inParts(
+export async function runCaseInParts(
   first: JudgedPart,
   run: (plan: Plan, partsSoFar: number) => Promise<JudgedPart | undefined>,
 ): Promise<CaseInParts> {
   const done: CaseInParts['done'][number][] = []
   let { trial, blockedAt } = first
   while (blockedAt !== undefined && !hasBrokenLake(trial)) {
-    const rest = restOfCase(trial.evidence, blockedAt)
+    const rest = buildRestOfCase(trial.evidence, blockedAt)
     const next = rest && (await run(rest.plan, done.length + 1))
     if (!rest || !next) break
     done.push([trial.evidence, rest.done])
@@ -56,11 +56,11 @@ export interface RestOfCase {
  * simple query, or removed if it already was one. Read-only queries before it are removed too.
  * Returns undefined if nothing is left to run.
  */
-export function restOfCase(evidence: Evidence, blockedAt: number): RestOfCase | undefined {
+export function buildRestOfCase(evidence: Evidence, blockedAt: number): RestOfCase | undefined {
   const { plan, concurrent, subject } = evidence
   const step = plan.steps[blockedAt]
   if (concurrent || plan.clients || !step) return undefined
-  const plain = plainly(step)
+  const plain = toSimpleQueryStep(step)
   // A statement that hangs as a simple query would cost another timeout in each remaining protocol mode.
   const isHung = !plain && subject.records[blockedAt]?.outcomes.some(isTimeout)
   const hung = isHung && step.kind === 'statement' && step.statement.same
@@ -72,7 +72,7 @@ export function restOfCase(evidence: Evidence, blockedAt: number): RestOfCase | 
   // Split all later multi-statement queries too, or each of them would block the case again.
   const isSplit =
     isBatch(step) &&
-    lacksAnswers(evidence, blockedAt) &&
+    hasMissingResults(evidence, blockedAt) &&
     subject.records[blockedAt]?.outcomes.every(isSuccess)
   const steps = plan.steps.flatMap((one, index) => {
     if (isSplit && index >= blockedAt && isBatch(one)) return asSimpleQueries(one)
@@ -85,9 +85,9 @@ export function restOfCase(evidence: Evidence, blockedAt: number): RestOfCase | 
 }
 
 /** Returns the step as a simple query, or undefined if it already is one. */
-function plainly(step: Step): Step | undefined {
+function toSimpleQueryStep(step: Step): Step | undefined {
   if (step.kind !== 'statement') return undefined
-  const statement = inPlainestWay(step.statement)
+  const statement = toSimpleQuery(step.statement)
   return JSON.stringify(statement) === JSON.stringify(step.statement)
     ? undefined
     : { ...step, statement }

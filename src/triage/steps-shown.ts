@@ -8,22 +8,22 @@ import { IN_PROCESS } from '../model/target.js'
 import { applySpelling } from '../sql/spelling.js'
 import { hasUndeclared } from '../targets/postgres-protocol/parameter-oids.js'
 
-export function stepsShown(evidence: Evidence) {
+export function describeStepsForReport(evidence: Evidence) {
   const { plan } = evidence
   const drivers = new Map(plan.sessions.map(({ name, driver }) => [name, driver?.name]))
   const isOverWire = evidence.subject.target.address !== IN_PROCESS
   return plan.steps.map((step, index) => ({
     session: step.session,
     ...(drivers.get(step.session) && { driver: drivers.get(step.session) }),
-    text: stepText(step),
-    ...(step.kind === 'statement' && howSent(step.statement, isOverWire)),
-    ...describedBy(evidence.subject.records[index]),
-    reference: answer(evidence.reference.records[index]),
-    subject: answer(evidence.subject.records[index]),
+    text: formatStepText(step),
+    ...(step.kind === 'statement' && describeSending(step.statement, isOverWire)),
+    ...extractSingleOid(evidence.subject.records[index]),
+    reference: describeRecord(evidence.reference.records[index]),
+    subject: describeRecord(evidence.subject.records[index]),
   }))
 }
 
-function howSent(sent: Statement, isOverWire: boolean) {
+function describeSending(sent: Statement, isOverWire: boolean) {
   const { delivery, params } = sent
   return {
     ...(delivery !== 'simple' && { delivery: printDelivery(sent) }),
@@ -34,18 +34,18 @@ function howSent(sent: Statement, isOverWire: boolean) {
 }
 
 /** Formats a step for a report. A PostgreSQL variant of the statement is shown after the main text. */
-export function stepText(step: Step): string {
+export function formatStepText(step: Step): string {
   if (step.kind !== 'statement') return `-- ${step.kind} session ${step.session}`
   const { sql, postgres } = applySpelling(step.statement)
   return postgres === undefined ? sql : `${sql}\n-- in PostgreSQL's words:\n${postgres}`
 }
 
-function describedBy(record: StepRecord | undefined) {
+function extractSingleOid(record: StepRecord | undefined) {
   const outcome = record?.outcomes.at(-1)
   const [only, ...more] = outcome?.kind === 'rows' ? outcome.columns : []
   return only?.type.kind === 'pg' && more.length === 0 && { oid: only.type.oid }
 }
 
-function answer(record: StepRecord | undefined): string {
+function describeRecord(record: StepRecord | undefined): string {
   return record?.outcomes.map(describeOutcome).join('; ') ?? 'not reached'
 }

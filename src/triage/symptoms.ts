@@ -2,13 +2,13 @@ import { printNoEffect } from '../compat/diagnoses.js'
 import { decodeViolation, parseError } from '../compat/outcomes.js'
 import { parseWrongOutcome, SYMPTOMS } from '../compat/symptoms.js'
 import type { ErrorClass } from '../model/error-class.js'
-import { isOfRows } from '../model/gravity.js'
+import { isDataMismatch } from '../model/severity.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { statementKind } from '../sql/statement-kind.js'
 import type { DifferenceKey } from './identity/difference-key.js'
 
 /** Whether the mismatch is an error that depends on stored rows or definitions. */
-export function isOfStored({ kind, shows }: DifferenceKey): boolean {
+export function dependsOnStoredData({ kind, shows }: DifferenceKey): boolean {
   return kind === 'outcome' && hasErrorClass(shows, ['binder', 'catalog', 'conversion'])
 }
 
@@ -16,7 +16,7 @@ export function isOfStored({ kind, shows }: DifferenceKey): boolean {
 export function mayFollowWrite({ kind, shows, oracle, change = '' }: DifferenceKey): boolean {
   if (oracle === OUTAGE_ORACLE) return false
   return (
-    isOfRows(kind) ||
+    isDataMismatch(kind) ||
     hasErrorClass(shows, ['constraint']) ||
     decodeViolation(shows).code === 'wrong-row-count' ||
     /Failed to commit: .*constraint/.test(change) ||

@@ -27,7 +27,7 @@ export function isUnanswered({ mismatch }: Pick<Mismatch, 'mismatch'>): boolean 
 }
 
 /** Whether one occurrence is enough for a finding: the server crashed, hung or logged the problem itself. */
-export function isSureAtOnce({ mismatch }: Pick<Mismatch, 'mismatch'>): boolean {
+export function isConclusiveWithoutRerun({ mismatch }: Pick<Mismatch, 'mismatch'>): boolean {
   return isUnanswered({ mismatch }) || mismatch === 'server-report'
 }
 

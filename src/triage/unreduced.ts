@@ -3,12 +3,12 @@ import type { Evidence, History } from '../model/history.js'
 import { type CaseId, statementAt, statementsOf } from '../model/plan.js'
 import { isRead } from '../sql/statement-kind.js'
 import type { Sides, Trial } from '../trial/trial.js'
-import { differencesIn } from './differences.js'
+import { listCaseDifferences } from './differences.js'
 import { evidenceOf, rememberEvidence } from './identity/seen-in.js'
 import type { FoundMismatch } from './identity/signature.js'
-import { storyOf } from './investigate/concurrent-excerpt.js'
-import { type Finding, findingOf } from './investigate/finding.js'
-import { upToMismatch } from './investigate/up-to-mismatch.js'
+import { extractConcurrentExcerpt } from './investigate/concurrent-excerpt.js'
+import { buildFinding, type Finding } from './investigate/finding.js'
+import { truncateAtMismatch } from './investigate/up-to-mismatch.js'
 import type { WaitingDifference } from './queue.js'
 
 interface Origin {
@@ -26,9 +26,9 @@ export function buildUnreduced(
   const { concurrent } = trial.evidence
   const whole = { trial, oracle, mismatch }
   const found = concurrent
-    ? storyOf(whole, concurrent)
-    : (extractQuery(whole) ?? upToMismatch(whole, origin.sides))
-  return findingOf(found, { ...origin, plan: concurrent?.plan })
+    ? extractConcurrentExcerpt(whole, concurrent)
+    : (extractQuery(whole) ?? truncateAtMismatch(whole, origin.sides))
+  return buildFinding(found, { ...origin, plan: concurrent?.plan })
 }
 
 /** Keeps only the query with a wrong value or type, if its case writes nothing. Such a case can have a hundred wrong values. */
@@ -63,7 +63,7 @@ export function findRecordedMismatch(
   sides: Sides,
 ): Omit<WaitingDifference, 'from'> | undefined {
   if (header.finding === undefined) return undefined
-  const { all } = differencesIn(trial, sides.profile)
+  const { all } = listCaseDifferences(trial, sides.profile)
   const ofKind = all.filter(({ key }) => key.kind === header.kind)
   const origin = { sides, from: header.from }
   // An id includes the subject's profile, so it differs on another server.

@@ -9,10 +9,10 @@ import { absentTarget } from '../targets/absent.js'
 import { isCrashOrInternalError, isStandalone } from '../trial/reference-crash.js'
 import { isolateReference, judgeReference } from '../trial/shared-mismatches.js'
 import type { Sides, Trial } from '../trial/trial.js'
-import { differencesIn } from './differences.js'
+import { listCaseDifferences } from './differences.js'
 import type { FindingsOptions, FindingsRecord } from './findings.js'
 import { messageTemplate } from './identity/message-template.js'
-import { culprit } from './identity/signature.js'
+import { getCulpritSql } from './identity/signature.js'
 import type { Finding } from './investigate/finding.js'
 import { investigate } from './investigate/investigate.js'
 import type { WaitingDifference } from './queue.js'
@@ -84,7 +84,7 @@ export class UpstreamFindings {
   consider(whole: Trial, from: CaseId): void {
     const { profile } = this.sides
     for (const trial of findUpstreamBugs(whole, profile)) {
-      const [difference] = differencesIn(trial, profile).all
+      const [difference] = listCaseDifferences(trial, profile).all
       if (!difference) continue
       const seen = { difference, others: [], trial, from }
       const symptom = formatSymptom(seen)
@@ -146,5 +146,10 @@ function formatSymptom({
 }: WaitingDifference): string {
   const { plan } = evidence
   const shows = messageTemplate(key.shows, plan)
-  return JSON.stringify([oracle.name, mismatch.code, shows, statementKind(culprit(mismatch, plan))])
+  return JSON.stringify([
+    oracle.name,
+    mismatch.code,
+    shows,
+    statementKind(getCulpritSql(mismatch, plan)),
+  ])
 }

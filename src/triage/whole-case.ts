@@ -7,7 +7,7 @@ import {
   type FindingsRecord,
   type LearningSides,
 } from './findings.js'
-import { type CaseInParts, inParts } from './rest-of-case.js'
+import { type CaseInParts, runCaseInParts } from './rest-of-case.js'
 
 /** The maximum number of reruns of a case. Each rerun skips one difference that masks later steps. */
 const PARTS_MAX = 24
@@ -17,7 +17,7 @@ const PARTS_MAX = 24
  * with its final verdicts. Throws TargetLost and Interrupted, after logging everything known so
  * far.
  */
-export async function lookIntoCase(
+export async function triageCase(
   trial: Trial,
   from: CaseId,
   on: {
@@ -29,17 +29,17 @@ export async function lookIntoCase(
   const { sides, options } = on
   const findings = new Findings(sides, options, on.record)
   findings.begin(from)
-  const lookInto = async (part: Trial) => {
+  const triagePart = async (part: Trial) => {
     const seen = await findings.consider(part, from)
     while (await findings.next());
     return findings.blockedEarlier(seen)
   }
   try {
-    const first = await lookInto(trial)
-    const whole = await inParts(first, async (rest, parts) =>
+    const first = await triagePart(trial)
+    const whole = await runCaseInParts(first, async (rest, parts) =>
       parts > PARTS_MAX
         ? undefined
-        : lookInto(await tryPlan(rest, sides, options.oracles, findings.settings)),
+        : triagePart(await tryPlan(rest, sides, options.oracles, findings.settings)),
     )
     await findings.end()
     // A missing response makes a verdict inconclusive. Count it as agreement if the rest of the case agrees.

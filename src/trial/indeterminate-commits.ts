@@ -1,7 +1,7 @@
-import { isLostCommit, lostIn } from '../execute/ends-connection.js'
+import { findLostOutcome, isLostCommit } from '../execute/ends-connection.js'
 import { compareOutcomes } from '../judge/compare-outcomes.js'
 import { determinedBy } from '../judge/determined/determine.js'
-import { differingCells } from '../judge/rows/differing-cells.js'
+import { findDifferingCells } from '../judge/rows/differing-cells.js'
 import type { Check, CheckRecord } from '../model/check.js'
 import type { Evidence, History, StepRecord } from '../model/history.js'
 import { isSuccess, type Outcome } from '../model/outcome.js'
@@ -66,7 +66,8 @@ function lostCommits({ plan, subject: { records } }: Evidence): readonly number[
   return records.flatMap((record, at) => {
     const before = records.slice(0, at).findLast(({ session }) => session === record.session)
     // Where the connection had been lost earlier, there was no transaction left to commit.
-    const isOver = before && lostIn(before) && !isLostCommit(plan.steps[before.stepIndex], before)
+    const isOver =
+      before && findLostOutcome(before) && !isLostCommit(plan.steps[before.stepIndex], before)
     return !isOver && isLostCommit(plan.steps[record.stepIndex], record) ? [record.stepIndex] : []
   })
 }
@@ -123,7 +124,7 @@ function distanceOf(sent: Statement, right: Outcome, said: Outcome | undefined, 
   if (!said || isSuccess(right) !== isSuccess(said)) return DISTANCE.rows
   if (right.kind !== 'rows' || said.kind !== 'rows') return DISTANCE.reporting
   if (right.rows.length !== said.rows.length) return DISTANCE.rows
-  return differingCells(right, said, profile.types).length > 0
+  return findDifferingCells(right, said, profile.types).length > 0
     ? DISTANCE.values
     : DISTANCE.reporting
 }

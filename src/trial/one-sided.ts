@@ -1,6 +1,6 @@
 import { compareOutcomes } from '../judge/compare-outcomes.js'
 import { describeOutcome } from '../judge/describe.js'
-import { asksPostgresCatalog, postgresFeature } from '../judge/dialect.js'
+import { findPostgresFeature, readsPostgresCatalog } from '../judge/dialect.js'
 import type { Evidence } from '../model/history.js'
 import { isSuccess } from '../model/outcome.js'
 import type { Plan } from '../model/plan.js'
@@ -68,9 +68,9 @@ export function leftOutAt(
       right.kind === 'error' && compareOutcomes(left, right, rules).kind === 'undecided'
     return isRefused ? `the subject does not support it: ${describeOutcome(right)}` : undefined
   }
-  const feature = postgresFeature(sql, left)
+  const feature = findPostgresFeature(sql, left)
   if (isSuccess(right)) {
-    const more = feature ?? (asksPostgresCatalog(sql, left) ? CATALOG : undefined)
+    const more = feature ?? (readsPostgresCatalog(sql, left) ? CATALOG : undefined)
     return more && `the subject has it and DuckDB does not: ${more}`
   }
   const isSame = compareOutcomes(left, right, rules).kind !== 'different'

@@ -1,11 +1,11 @@
 import { Interrupted, TargetLost } from '../model/errors.js'
 import type { Scope, Session, Target } from '../model/target.js'
 import { type AllMembers, wrap } from '../model/wrap.js'
-import { type Patience, untilBack } from '../targets/until-back.js'
+import { type RetryPolicy, retryUntilBack } from '../targets/retry-until-back.js'
 import { AnswerTimes, isAnswer } from './answer-times.js'
 
 /** How to wait for a target that is unreachable, and whom to tell. */
-export interface ReconnectPolicy extends Patience {
+export interface ReconnectPolicy extends RetryPolicy {
   /** When this signal is aborted, the wait ends and Interrupted is thrown. */
   readonly signal: AbortSignal
   /** Called once each time that the target becomes unreachable. */
@@ -64,12 +64,12 @@ export class PatientTarget implements AllMembers<Target> {
     let isAway = false
     const reset = () => this.times.asked(this.target.reset(scope), () => true)
     // A server that only turns us away, as a full one does, may be serving others.
-    const patience: Patience = {
+    const patience: RetryPolicy = {
       ...this.patience,
       restart: restart && ((trouble) => restart(this.isSuspect ? trouble : 'doubt')),
     }
     try {
-      await untilBack(reset, patience, (error) => {
+      await retryUntilBack(reset, patience, (error) => {
         if (!(error instanceof TargetLost)) throw error
         if (signal.aborted) throw new Interrupted()
         if (!isAway) onAway?.(error)

@@ -1,8 +1,8 @@
 import type { ClientPrograms } from '../execute/clients.js'
 import { type Execution, type ExecutionObserver, executePlan } from '../execute/execute.js'
-import { allowedRowsFinder } from '../judge/determined/allowed/allowed-rows.js'
-import { serialise } from '../judge/serial/serialise.js'
-import { unrepeatedIn } from '../judge/unrepeated.js'
+import { createAllowedRowsFinder } from '../judge/determined/allowed/allowed-rows.js'
+import { serializeClients } from '../judge/serial/serialize.js'
+import { findNondeterministicResults } from '../judge/unrepeated.js'
 import type { Check, CheckRecord } from '../model/check.js'
 import type { ClientEvent } from '../model/client.js'
 import type { Evidence, History } from '../model/history.js'
@@ -178,7 +178,11 @@ export async function asRepeated(
   if (!settings.repeatsReference) return evidence
   const { plan } = evidence
   const again = await execute(plan, reference, { settings, oracles, profile })
-  const unrepeated = unrepeatedIn(plan, { first: evidence.reference, again }, profile)
+  const unrepeated = findNondeterministicResults(
+    plan,
+    { first: evidence.reference, again },
+    profile,
+  )
   return { ...evidence, unrepeated }
 }
 
@@ -204,7 +208,7 @@ async function followed(
   ran: History,
   on: { readonly target: Target; readonly asReference: OneSide },
 ): Promise<{ readonly evidence: Evidence; readonly lost: readonly string[] }> {
-  const { plan: serial, records, faults, positions, leftOut } = serialise(plan, ran)
+  const { plan: serial, records, faults, positions, leftOut } = serializeClients(plan, ran)
   const isWhole = faults.length === 0
   const { history: reference, lost } = await doneAgain(serial, on)
   const { clients = [], ownLoads } = ran
@@ -351,7 +355,8 @@ export function executionOf(plan: Plan, target: Target, side: OneSide): Executio
     checks: checksOf(plan, target, side),
     watch,
     programs,
-    allowedRows: profile && isRepeatable(plan) ? allowedRowsFinder(profile.unstable) : undefined,
+    allowedRows:
+      profile && isRepeatable(plan) ? createAllowedRowsFinder(profile.unstable) : undefined,
     // Without a profile, the target is the subject.
     ...(profile === undefined && {
       onLost: settings.onLost,

@@ -24,15 +24,15 @@ const NUMBERS: ReadonlySet<string> = new Set(['whole number', 'float', 'numeric'
  * them.
  */
 export function isFittingOid(type: DuckType, oid: number): boolean {
-  const told = pgTypeOf(oid)
+  const reported = pgTypeOf(oid)
   if (typeKey(type) === '"NULL"') return true
-  if (told?.isArray) return isList(type) && isFittingKind(innermost(type), told.kind)
-  return isFittingKind(type, told?.kind)
+  if (reported?.isArray) return isList(type) && isFittingKind(innermost(type), reported.kind)
+  return isFittingKind(type, reported?.kind)
 }
 
-function isFittingKind(type: DuckType, told: PgKind | undefined): boolean {
+function isFittingKind(type: DuckType, reported: PgKind | undefined): boolean {
   const key = typeKey(type)
-  const family = told && familyOf(told)
+  const family = reported && familyOf(reported)
   const isText = family === undefined || family === 'text'
   if (key === 'VARCHAR') return isText
   // DuckDB's JSON is an alias of VARCHAR, and drivers return a BIT as a string of bits.

@@ -12,12 +12,12 @@ const known = new WeakMap<DuckType, boolean>()
  * cannot be parsed unambiguously.
  */
 export function isTextual(type: DuckType): boolean {
-  const answer = known.get(type) ?? askTextual(type)
+  const answer = known.get(type) ?? computeIsTextual(type)
   known.set(type, answer)
   return answer
 }
 
-function askTextual(type: DuckType): boolean {
+function computeIsTextual(type: DuckType): boolean {
   if (type.id === 'UNION') return true
   if (type.id === 'SCALAR') return !READABLE.has(type.name)
   const isList = type.id === 'LIST' || type.id === 'ARRAY'

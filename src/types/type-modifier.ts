@@ -22,7 +22,11 @@ const WITH_LENGTH: ReadonlySet<number> = new Set([OID.varchar, OID.bpchar])
  * Describes what clients would read from a wrong type modifier, or returns undefined if it is fine.
  * The usual bug is 0 instead of -1, which makes JDBC clients drop fractional seconds.
  */
-export function misreadModifier(type: DuckType, oid: number, modifier: number): string | undefined {
+export function describeWrongModifier(
+  type: DuckType,
+  oid: number,
+  modifier: number,
+): string | undefined {
   const kind = pgTypeOf(oid)?.kind
   if (kind === undefined || modifier === NONE) return undefined
   if (WITH_SECONDS.has(kind)) {

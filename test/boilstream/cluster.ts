@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { type PgServer, startPgServer } from '../../src/lab/pgwire/server.js'
 import { CERTIFIED_HOST, makeCertificate } from '../postgres/certificate.js'
 import { passwordsOf } from '../unit/lab/pgwire/scram.js'
-import { Door, type DoorOptions } from './door.js'
 import { BoilStreamNode } from './node.js'
+import { TlsProxy, type TlsProxyOptions } from './tls-proxy.js'
 
 /** Temporary credentials, like those that the server's web page issues. */
 export const USER = 'user_8f3a'
@@ -44,8 +44,8 @@ export async function startBoilStream({
     Array.from({ length: count }, () => BoilStreamNode.start(connectionsMax, moments)),
   )
   const servers = await Promise.all(nodes.map(serve))
-  const open = (upstream: readonly number[], takes: DoorOptions['takes']) =>
-    Door.open({ upstream, cert, key, takes })
+  const open = (upstream: readonly number[], takes: TlsProxyOptions['takes']) =>
+    TlsProxy.open({ upstream, cert, key, takes })
   const ports = servers.map(({ port }) => port)
   const doors = await Promise.all(ports.map((port) => open([port], 'both')))
   const gateway = await open(ports, 'direct')
@@ -64,8 +64,8 @@ function serve(node: BoilStreamNode): Promise<PgServer> {
 
 interface Parts {
   readonly servers: readonly PgServer[]
-  readonly doors: readonly Door[]
-  readonly gateway: Door
+  readonly doors: readonly TlsProxy[]
+  readonly gateway: TlsProxy
   readonly remove: () => void
 }
 

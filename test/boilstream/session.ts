@@ -1,6 +1,6 @@
+import { DelegatingSession } from '../../src/lab/delegating-session.js'
 import { EngineError, type EngineParameter, type EngineResult } from '../../src/lab/engine.js'
 import type { LocalSession } from '../../src/lab/local/session.js'
-import { PassingSession } from '../../src/lab/passing-session.js'
 
 /** The schema that the server creates for a user and puts first in the search path. */
 export const USER_SCHEMA = 'user_1'
@@ -19,7 +19,7 @@ export interface SessionPlan {
 }
 
 /** A DuckDB session that behaves as BoilStream's documentation describes. */
-export class BoilStreamSession extends PassingSession {
+export class BoilStreamSession extends DelegatingSession {
   private executed = 0
 
   constructor(

@@ -7,7 +7,7 @@ import { documentedCommands, documentedConfig } from './documented.js'
 import { MOMENTS } from './node.js'
 
 /** A busy machine takes ten times as long. */
-const PATIENT = { timeout: 600_000 }
+const LONG_TIMEOUT = { timeout: 600_000 }
 
 /** Extra flags that shorten the documented commands to a few cases or one type. */
 const SHORT: Readonly<Record<string, readonly string[]>> = {
@@ -28,12 +28,12 @@ async function cluster(moments = MOMENTS): Promise<BoilStream> {
   return started
 }
 
-const thingsOn = ({ nodes }: BoilStream) => Promise.all(nodes.map((node) => node.things()))
+const listObjects = ({ nodes }: BoilStream) => Promise.all(nodes.map((node) => node.things()))
 
 describe.skipIf(!shared)("a server that behaves as BoilStream's documentation describes", () => {
-  test('the steps in docs/boilstream.md work and report no findings', PATIENT, async () => {
+  test('the steps in docs/boilstream.md work and report no findings', LONG_TIMEOUT, async () => {
     const boilstream = await cluster()
-    const before = await thingsOn(boilstream)
+    const before = await listObjects(boilstream)
     const place = newPlace()
     const commands = documentedCommands(boilstream.url())
     expect(commands.map(([verb]) => verb)).toEqual(['probe', 'probe', 'run', 'run'])
@@ -46,10 +46,10 @@ describe.skipIf(!shared)("a server that behaves as BoilStream's documentation de
       expect(code, `${args.join(' ')}\n${stdout}${stderr}`).toBe(0)
       expect(stdout + stderr).not.toContain(PASSWORD)
     }
-    expect(await thingsOn(boilstream)).toEqual(before)
+    expect(await listObjects(boilstream)).toEqual(before)
   })
 
-  test('the documented config file works without flags', PATIENT, async () => {
+  test('the documented config file works without flags', LONG_TIMEOUT, async () => {
     // The latest timing overwrites goldeneye's search path in every session.
     const boilstream = await cluster(MOMENTS.slice(-1))
     const place = newPlace()
@@ -65,7 +65,7 @@ describe.skipIf(!shared)("a server that behaves as BoilStream's documentation de
     expect(stdout).toContain('0 findings after 1 case')
   })
 
-  test.each(['lake', 'lake__stream'])('creates nothing in %s', PATIENT, async (database) => {
+  test.each(['lake', 'lake__stream'])('creates nothing in %s', LONG_TIMEOUT, async (database) => {
     const boilstream = shared as BoilStream
     const args = ['run', '--cases', '1', '--subject', boilstream.url(database)]
     const { code, stderr } = await goldeneye(newPlace(), args, { PGPASSWORD: PASSWORD })
@@ -77,7 +77,7 @@ describe.skipIf(!shared)("a server that behaves as BoilStream's documentation de
   test.each([
     { more: '', says: 'wants TLS from the first byte', next: 'sslnegotiation=direct' },
     { more: '&sslnegotiation=direct', says: 'leads to several servers', next: 'n1:5432,n2:5432' },
-  ])('explains that the gateway address $says', PATIENT, async ({ more, says, next }) => {
+  ])('explains that the gateway address $says', LONG_TIMEOUT, async ({ more, says, next }) => {
     const boilstream = shared as BoilStream
     const url = boilstream.url('memory', boilstream.gateway) + more
     const args = ['run', '--cases', '1', '--subject', url, '--profile', 'boilstream']

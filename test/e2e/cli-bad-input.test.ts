@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { eventsOf, expectMistake, goldeneye, newPlace, runFolder } from './cli.js'
+import { eventsOf, expectUsageError, goldeneye, newPlace, runFolder } from './cli.js'
 
 test.each([
   [['runn'], "unknown command 'runn'", 'did you mean run?'],
@@ -54,7 +54,7 @@ test.each([
   [['lab', 'status'], 'no lab is up', 'goldeneye lab up'],
 ])('%j is a usage error', async (args, says, next) => {
   const place = newPlace()
-  expectMistake(place, await goldeneye(place, args), { says, next })
+  expectUsageError(place, await goldeneye(place, args), { says, next })
 })
 
 test('prints the help and exits 0 without arguments', async () => {
@@ -76,21 +76,21 @@ test.each([
 ])('replay rejects %s', async (name, text, says, next) => {
   const place = newPlace()
   writeFileSync(join(place.folder, name), text)
-  expectMistake(place, await goldeneye(place, ['replay', name]), { says, next })
+  expectUsageError(place, await goldeneye(place, ['replay', name]), { says, next })
 })
 
 test('a missing temporary folder is a usage error', async () => {
   const place = newPlace()
   const args = ['run', 'types', '--cases', '1', '--subject', 'duckdb']
   const ended = await goldeneye(place, args, { TMPDIR: join(place.folder, 'none') })
-  expectMistake(place, ended, { says: 'no folder for temporary files', next: 'set TMPDIR' })
+  expectUsageError(place, ended, { says: 'no folder for temporary files', next: 'set TMPDIR' })
 })
 
 test('replay rejects a folder without cases', async () => {
   const place = newPlace()
   mkdirSync(join(place.folder, 'cases'))
   const ended = await goldeneye(place, ['replay', 'cases'])
-  expectMistake(place, ended, { says: 'cases holds no case', next: 'name a case file' })
+  expectUsageError(place, ended, { says: 'cases holds no case', next: 'name a case file' })
 })
 
 test.each([
@@ -100,7 +100,7 @@ test.each([
 ])('rejects the config %s', async (text, says) => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'goldeneye.config.json'), text)
-  expectMistake(place, await goldeneye(place, ['run']), { says, next: '' })
+  expectUsageError(place, await goldeneye(place, ['run']), { says, next: '' })
 })
 
 const ON_ITSELF = ['--reference', 'duckdb', '--subject', 'duckdb']
@@ -113,7 +113,7 @@ test.each([
   const place = newPlace()
   writeFileSync(join(place.folder, 'file'), 'mine')
   const ended = await goldeneye(place, ['run', '--cases', '1', '--out', out, ...ON_ITSELF])
-  expectMistake(place, ended, { says, next: 'name another one with --out' })
+  expectUsageError(place, ended, { says, next: 'name another one with --out' })
   expect(readFileSync(join(place.folder, 'file'), 'utf8')).toBe('mine')
   expect(readdirSync(place.folder).sort()).toEqual(['file', 'tmp'])
 })
@@ -126,10 +126,10 @@ test('reduce exits 3 for a case that agrees, and does not overwrite existing fil
   expect(agreed.stdout).toBe('')
   expect(agreed.code).toBe(3)
   const over = await goldeneye(place, ['reduce', 'agrees.sql', '--output', 'agrees.sql'])
-  expectMistake(place, over, { says: 'agrees.sql exists', next: '--output' })
+  expectUsageError(place, over, { says: 'agrees.sql exists', next: '--output' })
   expect(readFileSync(join(place.folder, 'agrees.sql'), 'utf8')).toBe('SELECT 1;')
   const foreign = await goldeneye(place, ['reduce', 'agrees.sql', '--journal', 'agrees.sql'])
-  expectMistake(place, foreign, { says: 'agrees.sql is no journal', next: '--journal' })
+  expectUsageError(place, foreign, { says: 'agrees.sql is no journal', next: '--journal' })
   expect(readFileSync(join(place.folder, 'agrees.sql'), 'utf8')).toBe('SELECT 1;')
 })
 
@@ -138,7 +138,7 @@ test('reduce names a missing secret and its line', async () => {
   writeFileSync(join(place.folder, 'secret.sql'), "SELECT 1;\nSELECT '${secret:key}';\n")
   const ended = await goldeneye(place, ['reduce', 'secret.sql'])
   const next = 'export GOLDENEYE_SECRET_KEY'
-  expectMistake(place, ended, { says: 'secret.sql:2: the secret key is not set', next })
+  expectUsageError(place, ended, { says: 'secret.sql:2: the secret key is not set', next })
 })
 
 test('report regenerates reports from the event log, and rejects a damaged log', async () => {

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { expectMistake, goldeneye, newPlace, type Place } from './cli.js'
+import { expectUsageError, goldeneye, newPlace, type Place } from './cli.js'
 import { unrulyServer } from './unruly-server.js'
 
 const SCRIPT = `CREATE TABLE t (d DOUBLE, v VARCHAR);
@@ -114,7 +114,7 @@ test.each([
   [['--update', '--reference', 'none'], 'needs a reference', 'remove'],
 ])('check %j is a usage error', async (flags, says, next) => {
   const place = newProject()
-  expectMistake(place, await goldeneye(place, ['check', ...flags]), { says, next })
+  expectUsageError(place, await goldeneye(place, ['check', ...flags]), { says, next })
 })
 
 test('a new address changes nothing, and a new crash fails the job', async () => {

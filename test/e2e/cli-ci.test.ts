@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { runsIn } from '../../src/report/runs.js'
+import { findRunFolders } from '../../src/report/runs.js'
 import { MAIN } from './built.js'
 import { type Ended, environment, goldeneye, newPlace, type Place, start } from './cli.js'
 
@@ -165,7 +165,7 @@ test('a resumed run does not use itself as its baseline', TIMEOUT, async () => {
   expect((await alone(place, [...RUN, '--subject', 'duckdb'])).code).toBe(0)
   const command = [...RUN, '--baseline', 'reports']
   expect((await alone(place, command)).code).toBe(1)
-  const log = join(runsIn(join(place.folder, 'reports')).at(-1) ?? '', 'events.ndjson')
+  const log = join(findRunFolders(join(place.folder, 'reports')).at(-1) ?? '', 'events.ndjson')
   // Truncate the log as if the run was killed right after its finding.
   writeFileSync(log, readFileSync(log, 'utf8').replace(/(?<="finding-closed".*\n)[\s\S]*/, ''))
   const resumed = await alone(place, [...command, '--resume'])

@@ -4,14 +4,14 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { startLab } from '../../src/lab/lab.js'
-import { readOwnName, scopeName } from '../../src/targets/own-names.js'
+import { parseOwnName, scopeName } from '../../src/targets/own-names.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import {
   type PostgresCluster,
   startPostgresCluster,
 } from '../../src/targets/postgres-server/cluster.js'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectMistake, goldeneye, newPlace, type Place, type Running, start } from './cli.js'
+import { expectUsageError, goldeneye, newPlace, type Place, type Running, start } from './cli.js'
 
 interface Endpoint {
   readonly url: string
@@ -167,11 +167,11 @@ test('reports an endpoint without leftovers, and removes leftover database folde
 test('rejects a missing or temporary subject, and an invalid --older-than', async () => {
   const next = 'goldeneye clean --subject postgres://'
   const place = newPlace()
-  expectMistake(place, await goldeneye(place, ['clean']), { says: 'nobody said which', next })
+  expectUsageError(place, await goldeneye(place, ['clean']), { says: 'nobody said which', next })
   const lab = await goldeneye(place, ['clean', '--subject', 'lab'])
-  expectMistake(place, lab, { says: 'lab is started for each run and goes with it', next })
+  expectUsageError(place, lab, { says: 'lab is started for each run and goes with it', next })
   const time = ['clean', '--subject', 'postgres://u@127.0.0.1:1/db', '--older-than', 'long']
-  expectMistake(place, await goldeneye(place, time), {
+  expectUsageError(place, await goldeneye(place, time), {
     says: '--older-than "long" is no duration',
     next: 'write it like',
   })
@@ -180,9 +180,9 @@ test('rejects a missing or temporary subject, and an invalid --older-than', asyn
 test('scope names encode their creation time and run, and other names are not mistaken for them', () => {
   const name = scopeName({ madeMs: 1_800_000_059_999, run: '00ff00', count: 12 })
   const scope = { scope: name, madeMs: 1_800_000_000_000, run: '00ff00' }
-  expect(readOwnName(name)).toEqual(scope)
-  expect(readOwnName(`${name}_lake`)).toEqual(scope)
-  expect(readOwnName('goldeneye_probe_4711_x')?.scope).toBe('goldeneye_probe_4711')
+  expect(parseOwnName(name)).toEqual(scope)
+  expect(parseOwnName(`${name}_lake`)).toEqual(scope)
+  expect(parseOwnName('goldeneye_probe_4711_x')?.scope).toBe('goldeneye_probe_4711')
   for (const users of ['goldeneye_notes', 'goldeneye', 'public', `${name}x`, 'goldeneye_c1'])
-    expect(readOwnName(users)).toBeUndefined()
+    expect(parseOwnName(users)).toBeUndefined()
 })

@@ -15,7 +15,7 @@ const SEARCH = [
 ]
 
 /** Long enough for a server to come back, even on a busy machine. */
-const PATIENT = ['--wait', '5m']
+const LONG_WAIT = ['--wait', '5m']
 
 function ofType(place: Place, type: string) {
   return eventsOf(place).filter((event) => event.type === type)
@@ -96,7 +96,7 @@ test('confirms and reduces a crash if the server comes back', {
 }, async () => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'ends', at: INSERT, backAfterMs: 100 })
-  const { code } = await goldeneye(place, [...SEARCH, ...PATIENT, '--subject', server.url])
+  const { code } = await goldeneye(place, [...SEARCH, ...LONG_WAIT, '--subject', server.url])
   expect(code).toBe(1)
   const [closed] = ofType(place, 'finding-closed')
   expect(closed).toMatchObject({ status: 'confirmed', mismatch: { mismatch: 'crash' } })
@@ -108,7 +108,7 @@ const LAST_OF_CASE = /SELECT 4\0/
 
 test.each([
   ['stays away', [], undefined, /crash · the server is lost after SELECT 4\b/],
-  ['comes back', PATIENT, 100, /✗ \S+ +crash · .* after SELECT 4\b/],
+  ['comes back', LONG_WAIT, 100, /✗ \S+ +crash · .* after SELECT 4\b/],
 ])(
   'names the statement if a server crashes after responding to it and %s',
   {
@@ -153,7 +153,15 @@ test('a delayed crash has the same id whichever statement it hits, and accepting
     // The statements after the DELETE take far longer than the server lives.
     const text = `CREATE TABLE t (a INTEGER);\nDELETE FROM t;\n${`${after};\n`.repeat(400)}`
     writeFileSync(join(place.folder, 'a.sql'), text)
-    const args = ['replay', 'a.sql', ...PATIENT, '--reduce-budget', '10m', '--subject', server.url]
+    const args = [
+      'replay',
+      'a.sql',
+      ...LONG_WAIT,
+      '--reduce-budget',
+      '10m',
+      '--subject',
+      server.url,
+    ]
     return goldeneye(place, args)
   }
   const late = { does: 'answers and ends', at: /DELETE FROM/, endsAfterMs: 20 } as const
@@ -214,7 +222,7 @@ test('confirms a crash during the probe with --restart', {
   const place = newPlace()
   const backWithFile = join(place.folder, 'start')
   const server = await unrulyServer({ does: 'ends', at: /VALUES \(1\) RETURNING/, backWithFile })
-  const restart = [...PATIENT, '--restart', `touch ${backWithFile}`]
+  const restart = [...LONG_WAIT, '--restart', `touch ${backWithFile}`]
   const args = [...SEARCH, ...restart, '--subject', server.url]
   const { code } = await goldeneye(place, args)
   expect(code).toBe(1)
@@ -251,7 +259,7 @@ async function restartedAt42({ folder }: Place, before = 'true') {
   const backWithFile = join(folder, 'start')
   const server = await unrulyServer({ does: 'ends', at: /\+ 42/, backWithFile })
   const restart = ['--restart', `${before} && touch ${backWithFile}`]
-  return { server, args: [...PATIENT, '--subject', server.url, ...restart] }
+  return { server, args: [...LONG_WAIT, '--subject', server.url, ...restart] }
 }
 
 test('replay confirms a crash with --restart, and leaves the server up and clean', {
@@ -386,7 +394,7 @@ test.each(PHASES)(
     const backWithFile = join(place.folder, 'start')
     const how = { does: 'ends', lacksSqlstate: true, backWithFile } as const
     const server = await unrulyServer({ ...how, ...when })
-    const restart = [...PATIENT, '--restart', `touch ${backWithFile}`]
+    const restart = [...LONG_WAIT, '--restart', `touch ${backWithFile}`]
     const { code, stderr } = await runOneError(place, [...restart, '--subject', server.url])
     expect(code, stderr).toBe(1)
     const crash = ofType(place, 'finding-closed').find(isCrash)

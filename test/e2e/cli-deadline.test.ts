@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { eventsOf, goldeneye, newPlace, start, until } from './cli.js'
 import {
-  type Manner,
+  type Misbehavior,
   type UnrulyOptions,
   type UnrulyServer,
   unrulyServer,
@@ -12,7 +12,7 @@ const INSERT = /INSERT INTO \S*\bt0\b/
 /** Generous, so that a busy machine passes and only a run that never ends fails. */
 const TIMEOUT = { timeout: 600_000 }
 
-const MANNERS: readonly Manner[] = [
+const MANNERS: readonly Misbehavior[] = [
   'falls silent',
   'drips',
   'notices without end',

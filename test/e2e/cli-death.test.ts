@@ -18,7 +18,7 @@ const CASES = 9
 const RUN = ['run', 'typed-mutations', 'protocol-states', 'queries', 'attach-storm', '--seed', '1']
 
 /** Asserts that every case ran, that the kill caused no finding, and that the last event gives a reason. */
-function expectWentOn(place: Place, code: number): void {
+function expectRunContinued(place: Place, code: number): void {
   const events = eventsOf(place)
   const of = (type: string) => events.filter((event) => event.type === type)
   expect(of('case-finished')).toHaveLength(CASES)
@@ -50,7 +50,7 @@ test('replaces the reference after kill -9 and continues the run', async () => {
   const [reference] = duckdbChildren(running.pid)
   kill(reference)
   const { code, stdout } = await running.ended
-  expectWentOn(place, code)
+  expectRunContinued(place, code)
   expect(incidents(place, 'target-died')).toMatchObject([
     { target: 'reference', detail: 'the process died of SIGKILL' },
   ])
@@ -71,7 +71,7 @@ test('restarts the leader and then a follower after kill -9, and continues the r
   const follower = labNodes(running.pid).at(-1)
   kill(follower)
   const { code, stdout } = await running.ended
-  expectWentOn(place, code)
+  expectRunContinued(place, code)
   const [first, second] = incidents(place, 'node-killed')
   expect(first).toMatchObject({ target: 'n1' })
   expect(second?.target).toBe('n1')

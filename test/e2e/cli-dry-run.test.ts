@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { parseCase } from '../../src/cases/case-file.js'
 import { statementsOf } from '../../src/model/plan.js'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectMistake, goldeneye, newPlace } from './cli.js'
+import { expectUsageError, goldeneye, newPlace } from './cli.js'
 
 /** Nothing listens here, so any attempt to connect would exit with code 2. */
 const NOWHERE = 'postgres://u:wr0ng-horse@127.0.0.1:1/db'
@@ -87,7 +87,10 @@ test('counts concurrent clients, and reports the same usage errors as a real run
   expect(stdout).toMatch(/^-- \d+ clients not shown: what they send depends on the answers$/m)
   writeFileSync(join(place.folder, 'empty.json'), '{}')
   const ended = await goldeneye(place, ['run', 'typos', '--dry-run', '--config', 'empty.json'])
-  expectMistake(place, ended, { says: 'there is no workload "typos"', next: 'did you mean types?' })
+  expectUsageError(place, ended, {
+    says: 'there is no workload "typos"',
+    next: 'did you mean types?',
+  })
 })
 
 test('rejects a URL that a real run would reject', async () => {
@@ -98,7 +101,7 @@ test('rejects a URL that a real run would reject', async () => {
     '--subject',
     `${NOWHERE}?sslmod=require`,
   ])
-  expectMistake(place, ended, { says: '"sslmod"', next: 'Did you mean sslmode?' })
+  expectUsageError(place, ended, { says: '"sslmod"', next: 'Did you mean sslmode?' })
 })
 
 test('prints the smoke checks only if a real run would send them', async () => {

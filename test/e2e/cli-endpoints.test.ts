@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { freePorts } from '../../src/targets/processes/free-ports.js'
 import { passwordsOf } from '../unit/lab/pgwire/scram.js'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectMistake, goldeneye, newPlace, start } from './cli.js'
+import { expectUsageError, goldeneye, newPlace, start } from './cli.js'
 
 const PASSWORD = 'wr0ng-horse-staple'
 
@@ -25,7 +25,7 @@ const runAgainst = (port: number) => {
 async function expectRefused(port: number, says: string, next: string): Promise<void> {
   const { place, ended } = runAgainst(port)
   const { stderr } = await ended
-  expectMistake(place, await ended, { says, next })
+  expectUsageError(place, await ended, { says, next })
   expect(stderr).not.toContain(PASSWORD)
 }
 
@@ -55,7 +55,7 @@ test('reports a usage error if the endpoint is not up when --wait expires', asyn
   const place = newPlace()
   const args = ['run', '--subject', `postgres://u@127.0.0.1:${port}/db`, '--wait', '1s']
   const says = `Nothing listens on 127.0.0.1:${port}`
-  expectMistake(place, await goldeneye(place, args), { says, next: 'Start the server' })
+  expectUsageError(place, await goldeneye(place, args), { says, next: 'Start the server' })
 })
 
 test('reports a wrong password', async () => {
@@ -133,7 +133,7 @@ test('the wire oracle finds a bug without a reference', {
 test('rejects --subject none', async () => {
   const place = newPlace()
   const ended = await goldeneye(place, ['run', '--subject', 'none'])
-  expectMistake(place, ended, {
+  expectUsageError(place, ended, {
     says: '--subject "none" is no target',
     next: 'a subject is needed',
   })

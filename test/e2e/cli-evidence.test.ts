@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { expectMistake, goldeneye, newPlace } from './cli.js'
+import { expectUsageError, goldeneye, newPlace } from './cli.js'
 
 test('an empty --subject is a usage error', async () => {
   const place = newPlace()
-  expectMistake(place, await goldeneye(place, ['run', '--subject', ' ']), {
+  expectUsageError(place, await goldeneye(place, ['run', '--subject', ' ']), {
     says: '--subject is empty',
     next: 'secret',
   })

@@ -6,7 +6,7 @@ import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import { startPostgres } from '../postgres/server.js'
 import {
   eventsOf,
-  expectMistake,
+  expectUsageError,
   goldeneye,
   newPlace,
   type Place,
@@ -72,7 +72,7 @@ cluster(
 test('rejects a --postgres-dir without PostgreSQL', async () => {
   const place = newPlace()
   const args = ['run', '--subject', 'postgres:sync', '--postgres-dir', place.folder, '--cases', '1']
-  expectMistake(place, await goldeneye(place, args), {
+  expectUsageError(place, await goldeneye(place, args), {
     says: 'The target postgres:sync cannot be started: there is no PostgreSQL in ',
     next: 'give the folder that holds bin/initdb and bin/postgres',
   })

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectMistake, goldeneye, newPlace } from './cli.js'
+import { expectUsageError, goldeneye, newPlace } from './cli.js'
 
 const FEW = ['PIVOT', 'MERGE INTO', 'list_sum', 'read_csv'].flatMap((name) => ['--feature', name])
 
@@ -39,5 +39,5 @@ test.each([
   const place = newPlace()
   writeFileSync(join(place.folder, 'newer.json'), '{"goldeneye": "contract 9"}')
   const ended = await goldeneye(place, ['probe', 'sql', '--subject', 'duckdb', ...args])
-  expectMistake(place, ended, { says, next })
+  expectUsageError(place, ended, { says, next })
 })

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectMistake, goldeneye, newPlace } from './cli.js'
+import { expectUsageError, goldeneye, newPlace } from './cli.js'
 
 const FEW = ['--type', 'TIME', '--type', 'UUID', '--values', '3', '--seed', '1']
 
@@ -76,5 +76,5 @@ test.each([
   const place = newPlace()
   writeFileSync(join(place.folder, 'broken.json'), '{')
   writeFileSync(join(place.folder, 'newer.json'), NEWER)
-  expectMistake(place, await goldeneye(place, args), { says, next })
+  expectUsageError(place, await goldeneye(place, args), { says, next })
 })

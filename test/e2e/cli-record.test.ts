@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectMistake, goldeneye, newPlace, type Place, start, until } from './cli.js'
+import { expectUsageError, goldeneye, newPlace, type Place, start, until } from './cli.js'
 
 /** Starts `record` in front of a server and waits until it accepts connections. */
-async function recording(place: Place, server: number) {
+async function startRecorder(place: Place, server: number) {
   const to = `postgres://127.0.0.1:${server}`
   const args = ['record', '--listen', '127.0.0.1:0', '--to', to, '--out', 'app.jsonl']
   const running = start(place, args)
@@ -19,7 +19,7 @@ async function recording(place: Place, server: number) {
 }
 
 /** Acts as the application. Returns the number of statements sent. */
-async function useIt(port: number): Promise<number> {
+async function runApplication(port: number): Promise<number> {
   const settings = { host: '127.0.0.1', port, user: 'app', database: 'shop', password: 'hunter2' }
   const clients = [new pg.Client(settings), new pg.Client(settings)]
   for (const client of clients) {
@@ -47,8 +47,8 @@ async function useIt(port: number): Promise<number> {
 test('recorded application traffic replays with the same results', async () => {
   const place = newPlace()
   const { port: server } = await startServer()
-  const { running, port, file } = await recording(place, server)
-  const sent = await useIt(port)
+  const { running, port, file } = await startRecorder(place, server)
+  const sent = await runApplication(port)
   const whileItRuns = readFileSync(file, 'utf8')
   running.kill('SIGINT')
   const { code, stdout } = await running.ended
@@ -71,16 +71,16 @@ test('rejects an address in use, an unreachable server and an invalid URL', asyn
   const { port: server } = await startServer()
   const record = (to: string, listen: string) =>
     goldeneye(place, ['record', '--to', to, '--listen', listen])
-  expectMistake(place, await record(`postgres://127.0.0.1:${server}`, `127.0.0.1:${port}`), {
+  expectUsageError(place, await record(`postgres://127.0.0.1:${server}`, `127.0.0.1:${port}`), {
     says: `another program listens on 127.0.0.1:${port}`,
     next: 'name another address with --listen',
   })
   await new Promise((resolve) => taken.close(resolve))
-  expectMistake(place, await record(`postgres://127.0.0.1:${port}`, '127.0.0.1:0'), {
+  expectUsageError(place, await record(`postgres://127.0.0.1:${port}`, '127.0.0.1:0'), {
     says: `127.0.0.1:${port}`,
     next: '',
   })
-  expectMistake(place, await record('shop', '127.0.0.1:0'), {
+  expectUsageError(place, await record('shop', '127.0.0.1:0'), {
     says: '--to shop is no URL of a server',
     next: 'postgres://host:5432',
   })

@@ -4,10 +4,10 @@ import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
 import { startPostgres } from '../postgres/server.js'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectMistake, goldeneye, newPlace, type Place, start, until } from './cli.js'
+import { expectUsageError, goldeneye, newPlace, type Place, start, until } from './cli.js'
 
 /** Starts `shadow` in front of a server and waits until it accepts connections. */
-async function shadowing(place: Place, server: number, candidate: string, more: string[] = []) {
+async function startShadow(place: Place, server: number, candidate: string, more: string[] = []) {
   const to = `postgres://app@127.0.0.1:${server}/shop`
   const args = ['shadow', '--listen', '127.0.0.1:0', '--to', to, '--compare', candidate]
   const running = start(place, [...args, ...more])
@@ -27,7 +27,7 @@ async function connected(port: number, database = 'shop'): Promise<pg.Client> {
 }
 
 /** Acts as the application, using prices with a trailing zero. */
-async function useIt(port: number): Promise<void> {
+async function runApplication(port: number): Promise<void> {
   const [a, b] = [await connected(port), await connected(port)]
   await a.query('CREATE TABLE item (id INTEGER PRIMARY KEY, price DECIMAL(10,2))')
   const insert = { name: 'insert', text: 'INSERT INTO item VALUES ($1, $2)' }
@@ -44,8 +44,8 @@ test('a correct candidate ends with the same tables and no finding', async () =>
   const place = newPlace()
   const [today, candidate] = [await startServer(), await startServer()]
   const url = `postgres://app@127.0.0.1:${candidate.port}/copy`
-  const { running, port } = await shadowing(place, today.port, url)
-  await useIt(port)
+  const { running, port } = await startShadow(place, today.port, url)
+  await runApplication(port)
   running.kill('SIGINT')
   const { code, stdout } = await running.ended
   expect(stdout).toContain('0 findings after 1 case, 26 statements')
@@ -60,8 +60,8 @@ test('reports a wrong candidate once, without application data', async () => {
   const place = newPlace()
   const { port: today } = await startServer()
   const mutant = 'lab:nodes=1,mutant=decimal-zeros-lost'
-  const { running, port } = await shadowing(place, today, mutant)
-  await useIt(port)
+  const { running, port } = await startShadow(place, today, mutant)
+  await runApplication(port)
   const client = await connected(port)
   for (let id = 4; id < 10; id += 1)
     await client.query('SELECT price FROM item WHERE id = $1', [id])
@@ -89,7 +89,7 @@ test('rejects the production database as the candidate, a busy port and an inval
   // the table comparison.
   const taken = await shadow('--compare', to, '--listen', `${port}`)
   expect(taken.stderr).toContain('another program listens')
-  expectMistake(newPlace(), await shadow('--compare', 'lab', '--sample', '0%'), {
+  expectUsageError(newPlace(), await shadow('--compare', 'lab', '--sample', '0%'), {
     says: '--sample 0% is no share',
     next: '--sample 10%',
   })
@@ -100,7 +100,7 @@ test('finds different rows, even after a client has disconnected', async () => {
   const url = `postgres://app@127.0.0.1:${candidate.port}/copy`
   for (const { port } of [today, candidate])
     await (await connected(port)).query('CREATE TABLE item AS SELECT 1 AS id')
-  const { running, port } = await shadowing(newPlace(), today.port, url)
+  const { running, port } = await startShadow(newPlace(), today.port, url)
   await (await connected(candidate.port)).query('UPDATE item SET id = 2')
   await (await connected(port)).end()
   await (await connected(port)).query('SELECT id FROM item')
@@ -113,9 +113,9 @@ test('finds different rows, even after a client has disconnected', async () => {
 test('does not wait at shutdown for a candidate that is down', async () => {
   const [today, candidate] = [await startServer(), await startServer()]
   const url = `postgres://app@127.0.0.1:${candidate.port}/copy`
-  const { running, port } = await shadowing(newPlace(), today.port, url)
+  const { running, port } = await startShadow(newPlace(), today.port, url)
   await candidate.stop()
-  await useIt(port)
+  await runApplication(port)
   running.kill('SIGINT')
   const { stdout } = await running.ended
   expect(stdout).toContain('0 findings')
@@ -142,7 +142,7 @@ async function twoDatabases(tables: string, skip: (reason: string) => never) {
   }
   await owner.end()
   const url = `postgres://app@127.0.0.1:${port}/copy`
-  const shadow = () => shadowing(newPlace(), port, url, ['--reference', 'none'])
+  const shadow = () => startShadow(newPlace(), port, url, ['--reference', 'none'])
   return { copy: await connected(port, 'copy'), shadow }
 }
 

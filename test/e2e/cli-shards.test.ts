@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { isCounted } from '../../src/report/findings.js'
 import { readEvents } from '../../src/report/read-events.js'
-import { runsIn } from '../../src/report/runs.js'
+import { findRunFolders } from '../../src/report/runs.js'
 import { type RunSummary, summarize } from '../../src/report/summary.js'
 import { newPlace, type Place, start, until } from './cli.js'
 
@@ -45,7 +45,7 @@ function argumentsIn(manifest: string, { folder }: Place, index = 0): readonly s
 }
 
 function lastRun(place: Place, folder: string): RunSummary {
-  const run = runsIn(join(place.folder, folder)).at(-1) ?? ''
+  const run = findRunFolders(join(place.folder, folder)).at(-1) ?? ''
   return summarize(readEvents(join(run, 'events.ndjson')))
 }
 
@@ -61,7 +61,8 @@ test('the sharded jobs in examples/kubernetes match a single run, even if one is
   const env = { ...ENVIRONMENT, GOLDENEYE_CONFIG: 'goldeneye.config.mjs' }
   const lost = start(place, argumentsIn('search.yaml', place), env)
   const shard = join(place.folder, 'reports/search/0')
-  const events = () => runsIn(shard).flatMap((run) => readEvents(join(run, 'events.ndjson')))
+  const events = () =>
+    findRunFolders(shard).flatMap((run) => readEvents(join(run, 'events.ndjson')))
   await until(lost, () => events().find(({ type }) => type === 'mismatch-seen'))
   lost.kill('SIGKILL')
   await lost.ended
@@ -70,7 +71,7 @@ test('the sharded jobs in examples/kubernetes match a single run, even if one is
       await start(place, argumentsIn('search.yaml', place, index), env).ended
   }
   await Promise.all([runFrom(0), runFrom(1)])
-  expect(runsIn(shard)).toHaveLength(1)
+  expect(findRunFolders(shard)).toHaveLength(1)
 
   const merged = await start(place, argumentsIn('merge.yaml', place)).ended
   const one = await start(place, ['run', '--out', 'one'], env).ended
@@ -84,6 +85,6 @@ test('the nightly job finds a bug, and only repeats its result if restarted', as
   const env = { ...ENVIRONMENT, GOLDENEYE_CONFIG: 'goldeneye.config.mjs' }
   const night = () => start(place, argumentsIn('nightly.yaml', place), env).ended
   expect([(await night()).code, (await night()).code]).toEqual([1, 1])
-  expect(runsIn(join(place.folder, 'reports/tonight'))).toHaveLength(1)
+  expect(findRunFolders(join(place.folder, 'reports/tonight'))).toHaveLength(1)
   expect(lastRun(place, 'reports').totals.cases).toBe(16)
 })

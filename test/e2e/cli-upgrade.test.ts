@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { installedBindings } from '../../src/targets/duckdb/installed.js'
 import { LIBRARY_NAME, OTHER_LIBRARY } from '../other-library.js'
-import { expectMistake, goldeneye, newPlace, type Place } from './cli.js'
+import { expectUsageError, goldeneye, newPlace, type Place } from './cli.js'
 
 function queries(place: Place, ...lines: readonly string[]): string {
   const file = join(place.folder, 'queries.sql')
@@ -70,5 +70,5 @@ test.each([
   [['--to', '1.5.6', '--seed', '1', 'q.sql'], '--seed is for generated queries', 'Leave it out'],
 ])('%j is a usage error', async (args, says, next) => {
   const place = newPlace()
-  expectMistake(place, await goldeneye(place, ['upgrade', ...args]), { says, next })
+  expectUsageError(place, await goldeneye(place, ['upgrade', ...args]), { says, next })
 })

@@ -6,7 +6,14 @@ import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import { startPostgres } from '../postgres/server.js'
 import { startTestServer } from '../unit/lab/pgwire/harness.js'
 import { goldeneye, newPlace } from './cli.js'
-import { changes, type Dialect, DUCKDB, everythingOn, giveUserData, POSTGRES } from './user-data.js'
+import {
+  changes,
+  createUserData,
+  type Dialect,
+  DUCKDB,
+  POSTGRES,
+  snapshotEndpoint,
+} from './user-data.js'
 
 /** Scripts that name the user's objects. Together they try every kind of change to such an object. */
 const FILES = join(import.meta.dirname, 'user-files')
@@ -57,9 +64,9 @@ interface Asked {
 }
 
 async function expectLeftAlone({ args, url, dialect, codes = DONE }: Asked): Promise<void> {
-  const before = await everythingOn(url, dialect)
+  const before = await snapshotEndpoint(url, dialect)
   const { code, stdout, stderr } = await goldeneye(newPlace(), [...args, '--subject', url])
-  const after = await everythingOn(url, dialect)
+  const after = await snapshotEndpoint(url, dialect)
   expect(changes(before, after)).toEqual({ gone: [], left: [] })
   expect(codes, stdout + stderr).toContain(code)
 }
@@ -72,7 +79,7 @@ async function duckdbServer(mutants: readonly MutantName[]): Promise<string> {
   const mutations = new Set<MutantName>()
   const server = await startTestServer({}, mutations)
   onTestFinished(() => server.close())
-  await giveUserData(server.url, DUCKDB)
+  await createUserData(server.url, DUCKDB)
   for (const mutant of mutants) mutations.add(mutant)
   return server.url
 }
@@ -105,7 +112,7 @@ onPostgres('leaves user data in PostgreSQL unchanged', PATIENT, async () => {
   onTestFinished(server.stop)
   const { host, port, user, database } = server.settings
   const url = `postgres://${user}@${host}:${port}/${database}`
-  await giveUserData(url, POSTGRES)
+  await createUserData(url, POSTGRES)
   for (const args of [SEARCH_ON_POSTGRES, REPLAY, CLEAN]) {
     await expectLeftAlone({ args, url, dialect: POSTGRES })
   }

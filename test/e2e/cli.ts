@@ -108,7 +108,7 @@ export async function goldeneye(
 }
 
 /** Asserts a usage error: one sentence and a next step on stderr, exit code 2, and no files left behind. */
-export function expectMistake(
+export function expectUsageError(
   place: Place,
   { code, stdout, stderr }: Ended,
   expected: { readonly says: string; readonly next: string },
@@ -126,7 +126,7 @@ export function expectMistake(
 }
 
 /** Each poll may read every process on the machine, or all events of a run. */
-const LOOK_MS = 100
+const POLL_MS = 100
 
 /** Polls until `look` returns a value. Fails if the command exits first or the test times out. */
 export async function until<T>(running: Running, look: () => T | undefined): Promise<T> {
@@ -138,7 +138,7 @@ export async function until<T>(running: Running, look: () => T | undefined): Pro
     const found = look()
     if (found !== undefined) return found
     if (isOver) throw new Error(`the command ended before:\n${running.printed()}`)
-    await pause(LOOK_MS)
+    await pause(POLL_MS)
   }
 }
 

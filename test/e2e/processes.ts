@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 
 /** Each poll reads two files for every process on the machine. */
-const LOOK_MS = 100
+const POLL_MS = 100
 
 /** A process as listed in Linux's /proc. */
 export interface Process {
@@ -52,7 +52,7 @@ function shown(pid: string): string {
 export async function untilGone(those: readonly Process[]): Promise<void> {
   const isLeft = ({ pid, commandLine }: Process) =>
     processes().some((one) => one.pid === pid && one.commandLine === commandLine)
-  while (those.some(isLeft)) await pause(LOOK_MS)
+  while (those.some(isLeft)) await pause(POLL_MS)
 }
 
 /** The reference's process with its DuckDB instance. */

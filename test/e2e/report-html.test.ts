@@ -5,12 +5,12 @@ import { pathToFileURL } from 'node:url'
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { RunEvent } from '../../src/report/events.js'
-import { pastRun } from '../../src/report/history/past-run.js'
-import { historyPage } from '../../src/report/html/history-page.js'
-import { reportPage } from '../../src/report/html/page.js'
+import { toPastRun } from '../../src/report/history/past-run.js'
+import { renderHistoryPage } from '../../src/report/html/history-page.js'
+import { renderReportPage } from '../../src/report/html/page.js'
 import { summarize } from '../../src/report/summary.js'
 import { junitXml } from '../../src/report/writers/junit.js'
-import { cutStorm, syntheticRun } from '../unit/report/synthetic-run.js'
+import { interruptedStormRun, syntheticRun } from '../unit/report/synthetic-run.js'
 
 const BROWSERS = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome']
 const executablePath = BROWSERS.find((path) => existsSync(path))
@@ -36,14 +36,14 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
     folder = mkdtempSync(join(tmpdir(), 'goldeneye-html-'))
     const write = (name: string, events: readonly RunEvent[]) => {
       const file = join(folder, name)
-      writeFileSync(file, reportPage(summarize(events), 'reports/a-run'))
+      writeFileSync(file, renderReportPage(summarize(events), 'reports/a-run'))
       return pathToFileURL(file).href
     }
     url = write('index.html', syntheticRun())
-    stormUrl = write('storm.html', cutStorm(300))
-    const past = pastRun(summarize(syntheticRun()), 'index.html')
+    stormUrl = write('storm.html', interruptedStormRun(300))
+    const past = toPastRun(summarize(syntheticRun()), 'index.html')
     const history = join(folder, 'history.html')
-    writeFileSync(history, historyPage(Array.from({ length: 40 }, () => past)))
+    writeFileSync(history, renderHistoryPage(Array.from({ length: 40 }, () => past)))
     historyUrl = pathToFileURL(history).href
     browser = await chromium.launch({
       executablePath: executablePath ?? '',

@@ -4,7 +4,7 @@ import { onTestFinished } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
 
 /** How the server misbehaves once it receives the trigger text. */
-export type Manner =
+export type Misbehavior =
   /** Simulates a crash: closes every connection and stops listening. */
   | 'ends'
   /** Sends the response, then crashes. */
@@ -33,7 +33,7 @@ export type Manner =
   | 'rows without end'
 
 export interface UnrulyOptions {
-  readonly does: Manner
+  readonly does: Misbehavior
   /** The trigger: a pattern matched against the bytes that the client sends. */
   readonly at: RegExp
   /** How many times the trigger must match before the server misbehaves. Defaults to 1. */
@@ -59,10 +59,10 @@ export async function unrulyServer(options: UnrulyOptions): Promise<UnrulyServer
   return server
 }
 
-const GOES_ON: ReadonlySet<Manner> = new Set(['answers late', 'sends errors without SQLSTATE'])
+const GOES_ON: ReadonlySet<Misbehavior> = new Set(['answers late', 'sends errors without SQLSTATE'])
 const READY = message('Z', 'I')
 const DRIP_MS = 20
-const LOOK_MS = 20
+const POLL_MS = 20
 
 export class UnrulyServer {
   port = 0
@@ -89,7 +89,7 @@ export class UnrulyServer {
 
   async listen(port: number): Promise<void> {
     const allowHalfOpen = this.options.does === 'closes its half'
-    const server = createServer({ allowHalfOpen }, (client) => this.meet(client))
+    const server = createServer({ allowHalfOpen }, (client) => this.acceptClient(client))
     this.server = server
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject)
@@ -115,7 +115,7 @@ export class UnrulyServer {
     await closed
   }
 
-  private meet(client: Socket): void {
+  private acceptClient(client: Socket): void {
     const server = connect(this.upstream, '127.0.0.1')
     for (const socket of [client, server]) {
       this.sockets.add(socket)
@@ -127,33 +127,33 @@ export class UnrulyServer {
         server.destroy()
       })
     }
-    let isBent = false
+    let isMisbehaving = false
     let answer: Buffer = Buffer.alloc(0)
     server.on('data', (bytes) => {
       if (this.isSilent) return
       const before = answer
       answer = bytes
-      if (!isBent) client.write(this.options.lacksSqlstate ? withoutSqlstate(bytes) : bytes)
+      if (!isMisbehaving) client.write(this.options.lacksSqlstate ? withoutSqlstate(bytes) : bytes)
       else if (this.options.does === 'answers and ends') {
-        isBent = !bytes.includes('Z\0\0\0\x05')
-        client.write(bytes, () => isBent || this.endLater())
+        isMisbehaving = !bytes.includes('Z\0\0\0\x05')
+        client.write(bytes, () => isMisbehaving || this.endLater())
       } else if (this.options.does === 'answers late') client.write(before)
       else if (this.options.does === 'sends errors without SQLSTATE')
         client.write(withoutSqlstate(bytes))
       else if (this.options.does === 'fails when it is done' && bytes.includes(READY)) {
         client.write(Buffer.concat([message('E', 'SERROR\0CXX000\0Mno result\0\0'), READY]))
-        isBent = false
+        isMisbehaving = false
       }
     })
     client.on('data', (bytes) => {
       this.heardMs = Date.now()
-      if (isBent && GOES_ON.has(this.options.does)) return void server.write(bytes)
-      if (this.isSilent || isBent) return
+      if (isMisbehaving && GOES_ON.has(this.options.does)) return void server.write(bytes)
+      if (this.isSilent || isMisbehaving) return
       if (this.isStuck && bytes.toString('latin1', 0, 1) === 'Q') return void client.destroy()
       if (!this.options.at.test(bytes.toString('latin1'))) return void server.write(bytes)
       this.times += 1
       if (this.times < (this.options.fromTime ?? 1)) return void server.write(bytes)
-      isBent = true
+      isMisbehaving = true
       this.misbehave(client, server, bytes)
     })
   }
@@ -234,7 +234,7 @@ export class UnrulyServer {
       this.timers.delete(timer)
       if (backWithFile !== undefined) rmSync(backWithFile, { force: true })
       if (!this.isStopped) start()
-    }, LOOK_MS)
+    }, POLL_MS)
     this.timers.add(timer)
   }
 

@@ -86,7 +86,7 @@ export const POSTGRES: Dialect = {
 }
 
 /** Creates the same user tables, views, sequences and functions in every schema. */
-export async function giveUserData(url: string, dialect: Dialect): Promise<void> {
+export async function createUserData(url: string, dialect: Dialect): Promise<void> {
   await connected(url, async (client) => {
     for (const sql of dialect.places) await client.query(sql)
     for (const schema of dialect.schemas) {
@@ -110,7 +110,7 @@ function thingsOf(schema: string): readonly string[] {
 }
 
 /** A sorted snapshot of all objects on an endpoint, whoever owns them: names, definitions and rows. */
-export async function everythingOn(url: string, dialect: Dialect): Promise<readonly string[]> {
+export async function snapshotEndpoint(url: string, dialect: Dialect): Promise<readonly string[]> {
   return connected(url, async (client) => {
     const things = await firstColumn(client, dialect.things)
     const rows: string[] = []

@@ -7,7 +7,7 @@ import { planOf } from '../../src/generate/sample.js'
 import type { Plan } from '../../src/model/plan.js'
 import type { MismatchKind } from '../../src/model/verdict.js'
 import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
-import { oneAfterAnother } from '../../src/triage/investigate/lockstep.js'
+import { replaySerially } from '../../src/triage/investigate/lockstep.js'
 import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
 import { writeBursts } from '../../workloads/write-bursts/write-bursts.js'
 import { type Lie, lyingTarget } from '../unit/runner/lying-target.js'
@@ -58,7 +58,7 @@ async function stepsAlone(mutant: MutantName, burst: Plan, lie: Lie = () => unde
     const trial = await tryPlan(burst, on, [acknowledgedWrites], settings)
     const found = mismatchOf(trial)
     if (!found) continue
-    const alone = await oneAfterAnother(
+    const alone = await replaySerially(
       { ...found, trial },
       { sides: lying, known: new KnownDifferences([]), investigation: all },
     )

@@ -1,17 +1,17 @@
 import { planOf } from '../../src/generate/sample.js'
 import type { Plan } from '../../src/model/plan.js'
-import { attachStormAtOnce } from '../../workloads/attach-storm/at-once/at-once.js'
+import { attachStormWithSessions } from '../../workloads/attach-storm/at-once/concurrent-storm.js'
 
 const SESSIONS = 6
 
-export const PROGRAMS = new Map(attachStormAtOnce.programs?.map((one) => [one.name, one]))
+export const PROGRAMS = new Map(attachStormWithSessions.programs?.map((one) => [one.name, one]))
 
 /** A storm in which all sessions come at once, so that they do the same at the same time. */
 export function burst(): Plan {
   const clients = { writers: undefined, commits: undefined, sessions: SESSIONS }
   const context = { supports: () => true, maxSteps: 80, clients }
   for (let seed = 0n; ; seed += 1n) {
-    const plan = planOf(attachStormAtOnce, context, seed)
+    const plan = planOf(attachStormWithSessions, context, seed)
     if (plan.features.includes('burst')) return plan
   }
 }

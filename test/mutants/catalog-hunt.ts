@@ -12,7 +12,7 @@ import type { History } from '../../src/model/history.js'
 import type { Plan } from '../../src/model/plan.js'
 import type { Oracle, Verdict } from '../../src/model/verdict.js'
 import { fitnessOf } from '../../src/probe/ducklake/fitness.js'
-import { supportsOf } from '../../src/runner/requirements.js'
+import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import { execute, type Trial, type TrialSettings, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-metadata.js'
 
@@ -109,7 +109,10 @@ export class CatalogHunt {
   }
 
   private planOf(index: number): Plan {
-    const context = { supports: supportsOf(this.opened.sides.profile).has, maxSteps: STEPS_MAX }
+    const context = {
+      supports: createCapabilityChecker(this.opened.sides.profile).has,
+      maxSteps: STEPS_MAX,
+    }
     return planOf(ducklakeMetadata, context, caseSeed(SEED, ducklakeMetadata.name, index))
   }
 

@@ -8,14 +8,14 @@ import { DIAGNOSES } from '../../src/compat/diagnoses.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
-import { howSentText } from '../../src/report/words.js'
-import { supportsOf } from '../../src/runner/requirements.js'
+import { formatSendComment } from '../../src/report/format.js'
+import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
-import { differencesIn } from '../../src/triage/differences.js'
-import { findingEvents } from '../../src/triage/finding-events.js'
-import { findingOf } from '../../src/triage/investigate/finding.js'
-import { stepsShown } from '../../src/triage/steps-shown.js'
-import { lookIntoCase } from '../../src/triage/whole-case.js'
+import { listCaseDifferences } from '../../src/triage/differences.js'
+import { buildFindingEvents } from '../../src/triage/finding-events.js'
+import { buildFinding } from '../../src/triage/investigate/finding.js'
+import { describeStepsForReport } from '../../src/triage/steps-shown.js'
+import { triageCase } from '../../src/triage/whole-case.js'
 import { judged, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-metadata.js'
 import { FROM, Recorded } from '../unit/triage/recorded.js'
@@ -30,7 +30,7 @@ async function tried(mutant: MutantName, text: string) {
   const sides = await mutants.with(mutant)
   const { oracles, settings } = INVESTIGATION
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, oracles, settings)
-  return { sides, trial, ...differencesIn(trial, sides.profile) }
+  return { sides, trial, ...listCaseDifferences(trial, sides.profile) }
 }
 
 async function lookedInto(mutant: MutantName, text: string) {
@@ -39,7 +39,7 @@ async function lookedInto(mutant: MutantName, text: string) {
   // The clock stands still, so that no reduction ends early.
   const options = { ...INVESTIGATION, known, confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 }
   const record = new Recorded()
-  await lookIntoCase(trial, FROM, { sides, options, record })
+  await triageCase(trial, FROM, { sides, options, record })
   const diagnoses = record.findings.map(({ attribution }) => attribution?.diagnosis)
   const writes = record.findings.flatMap(({ write }) => write ?? [])
   return { causes: new Set(record.causes).size, diagnoses: [...new Set(diagnoses)], writes, record }
@@ -107,7 +107,7 @@ test('a lost DuckLake write is found', {
   timeout: 600_000,
 }, async () => {
   const { profile } = await mutants.with('statistics-update-lost')
-  const context = { supports: supportsOf(profile).has, maxSteps: 80 }
+  const context = { supports: createCapabilityChecker(profile).has, maxSteps: 80 }
   const plan = planOf(ducklakeMetadata, context, caseSeed(1n, ducklakeMetadata.name, 1))
   const { causes } = await lookedInto('statistics-update-lost', printCase({ header: {}, plan }))
   expect(causes).toBe(1)
@@ -159,8 +159,10 @@ test("another answer of the subject is not recorded as the reference's", async (
   const { trial, sides } = await tried('copy-out-unescaped', text.join('\n'))
   const marks = trial.verdicts.flatMap(({ oracle, verdict }) => {
     if (verdict.kind !== 'mismatch') return []
-    const finding = findingOf({ trial, oracle, mismatch: verdict }, { sides, from: FROM })
-    const closed = findingEvents(finding, 'F1', FROM).find((one) => one.type === 'finding-closed')
+    const finding = buildFinding({ trial, oracle, mismatch: verdict }, { sides, from: FROM })
+    const closed = buildFindingEvents(finding, 'F1', FROM).find(
+      (one) => one.type === 'finding-closed',
+    )
     return [[oracle.name, closed?.subjectAlone]]
   })
   expect(marks).toEqual([
@@ -205,7 +207,7 @@ test('a wrong status is the difference, and not the COMMIT that seems wrong afte
   const { verdicts } = judged(trial.evidence, sides, [commitProtocol, differential])
   expect(verdicts.map(({ verdict }) => verdict.kind)).toEqual(['mismatch', 'mismatch'])
   for (const ordered of [verdicts, verdicts.toReversed()]) {
-    const found = differencesIn({ ...trial, verdicts: ordered }, sides.profile)
+    const found = listCaseDifferences({ ...trial, verdicts: ordered }, sides.profile)
     expect(found).toMatchObject({ all: [{ key: { kind: 'status' } }], blockedAt: 1 })
   }
 })
@@ -231,8 +233,8 @@ test('a wrong value, an error and a row that stays are all diagnosed if a binary
   ].join('\n')
   const found = await lookedInto('int8-parameter-reversed', text)
   expect(found).toMatchObject({ causes: 3, diagnoses: [DIAGNOSES.binaryParameter] })
-  const steps = found.record.findings.flatMap(({ trial }) => stepsShown(trial.evidence))
-  expect(steps.map(howSentText)).toContain(" /* extended params=binary; BIGINT '1' */")
+  const steps = found.record.findings.flatMap(({ trial }) => describeStepsForReport(trial.evidence))
+  expect(steps.map(formatSendComment)).toContain(" /* extended params=binary; BIGINT '1' */")
 })
 
 test('a table that is not found after the USE of another session has that cause', async () => {

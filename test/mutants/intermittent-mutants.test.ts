@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { campaignOn } from '../../bench/mutant-runs/one-campaign.js'
 import { openBoth } from '../../bench/sides.js'
-import { questionPlans } from '../../src/probe/questions.js'
+import { buildSmokeChecks } from '../../src/probe/smoke-checks.js'
 
 /** Most are found in the first ten cases, whatever the seed. */
 const CASES = 40
@@ -28,7 +28,7 @@ test('one stale answer in fifty is a finding of the small questions', async () =
   onTestFinished(() => opened.close())
   const { events } = await campaignOn(opened, {
     seed: 3n,
-    questions: questionPlans(() => true),
+    questions: buildSmokeChecks(() => true),
     cases: 1,
     maxFindings: 1,
     reduceBudgetMs: 0,

@@ -3,10 +3,10 @@ import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { INVESTIGATION } from '../../bench/sides.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { type Plan, statementsOf } from '../../src/model/plan.js'
-import { questionPlans } from '../../src/probe/questions.js'
+import { buildSmokeChecks } from '../../src/probe/smoke-checks.js'
 import { tryPlan } from '../../src/trial/trial.js'
 
-const QUESTIONS = questionPlans(() => true)
+const QUESTIONS = buildSmokeChecks(() => true)
 
 let mutants: MutantSides
 beforeAll(async () => {

@@ -10,8 +10,8 @@ import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
 import { assert } from '../../src/model/errors.js'
 import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
-import { interleaved } from '../../src/triage/investigate/lockstep.js'
-import { lookIntoCase } from '../../src/triage/whole-case.js'
+import { replayInterleaved } from '../../src/triage/investigate/lockstep.js'
+import { triageCase } from '../../src/triage/whole-case.js'
 import { mismatchOf, type Sides, type Trial, tryPlan } from '../../src/trial/trial.js'
 import { transactions } from '../../workloads/transactions/transactions.js'
 import { lyingTarget } from '../unit/runner/lying-target.js'
@@ -53,7 +53,7 @@ async function lookedInto(
   const time = { confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 }
   const options = { ...INVESTIGATION, ...time, settings, oracles, known, baseline }
   const record = new Recorded()
-  await lookIntoCase(trial, FROM, { sides: await mutants.with(mutant), options, record })
+  await triageCase(trial, FROM, { sides: await mutants.with(mutant), options, record })
   const causes = record.findings.filter(({ id }, at) => id === record.causes[at])
   return { ...record, causes, kinds: causes.map(({ mismatch }) => mismatch.mismatch) }
 }
@@ -102,8 +102,8 @@ test('a race does not explain what was lost at a kill', async () => {
   const sides = await mutants.with(MUTANT)
   const place = { sides, known: NONE, investigation: { oracles, settings } }
   const killed = { ...lost, evidence: { ...lost.evidence, faults: 'kill' } }
-  expect(await interleaved({ ...found, trial: lost }, place)).toBeDefined()
-  expect(await interleaved({ ...found, trial: killed }, place)).toBeUndefined()
+  expect(await replayInterleaved({ ...found, trial: lost }, place)).toBeDefined()
+  expect(await replayInterleaved({ ...found, trial: killed }, place)).toBeUndefined()
 })
 
 test('known check sees an accepted lost commit again, whatever statements its excerpt had', async () => {

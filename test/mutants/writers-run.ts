@@ -3,8 +3,8 @@ import { ORACLES, PROGRAMS } from '../../src/cli/registry.js'
 import { clock } from '../../src/cli/surroundings.js'
 import { planOf } from '../../src/generate/sample.js'
 import type { Mismatch, Oracle } from '../../src/model/verdict.js'
-import { clientCounts } from '../../src/runner/events/client-counts.js'
-import { supportsOf } from '../../src/runner/requirements.js'
+import { countClientActivity } from '../../src/runner/events/client-counts.js'
+import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import { type Sides, type Trial, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeWriters } from '../../workloads/ducklake-writers/ducklake-writers.js'
 import { shownBy } from './shown-by.js'
@@ -43,7 +43,7 @@ export interface WritersRun {
 /** One case of `ducklake-writers` as a campaign runs it, judged by every oracle that has a say there, without confirmation. */
 export async function runWriters(sides: Sides, request: WritersRequest): Promise<WritersRun> {
   const { seed, writers, commits, signal, oracles: asked = ORACLES } = request
-  const supports = supportsOf(sides.profile)
+  const supports = createCapabilityChecker(sides.profile)
   const context = { supports: supports.has, maxSteps: STEPS_MAX, clients: { writers, commits } }
   const { able: oracles } = supports.divide(asked)
   const settings = {
@@ -67,7 +67,7 @@ export function foundByWriters(sides: Sides, request: WritersRequest) {
 }
 
 function cameTo({ verdicts, evidence }: Trial): Omit<WritersRun, 'seconds'> {
-  const counted = evidence.concurrent ? clientCounts(evidence.concurrent) : []
+  const counted = evidence.concurrent ? countClientActivity(evidence.concurrent) : []
   return {
     found: verdicts.flatMap(({ oracle, verdict }) =>
       verdict.kind === 'mismatch'

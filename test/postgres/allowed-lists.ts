@@ -4,8 +4,8 @@ import { significantTokens } from '../../src/sql/lexer.js'
 import { Containment } from '../../src/targets/containment/containment.js'
 import { FunctionCatalog } from '../../src/targets/containment/functions.js'
 import { statementReader } from '../../src/targets/containment/reader.js'
-import { NEW_SESSION } from '../../src/targets/containment/session-place.js'
-import { settingRefusal } from '../../src/targets/containment/settings.js'
+import { NEW_SESSION } from '../../src/targets/containment/session-namespace.js'
+import { checkSettingStatement } from '../../src/targets/containment/settings.js'
 import { findPsql } from './psql.js'
 import type { Postgres } from './server.js'
 
@@ -124,7 +124,7 @@ export function allowedLists(postgres: Postgres): void {
   test('session settings', async () => {
     const names = await firstColumn("SELECT name FROM pg_settings WHERE context = 'user'")
     const refused = names.filter((name) =>
-      settingRefusal(significantTokens(`SET ${name} = default`)),
+      checkSettingStatement(significantTokens(`SET ${name} = default`)),
     )
     expect(names.length).toBeGreaterThan(100)
     expect(refused.filter((name) => !REFUSED_SETTINGS.test(name))).toEqual([])

@@ -1,13 +1,13 @@
 import type { Outcome } from '../../src/model/outcome.js'
 import { PgNode, reasonOf } from '../../src/targets/postgres-protocol/pg-node.js'
-import { profileNamed } from '../../src/targets/profile/named.js'
+import { resolveProfile } from '../../src/targets/profile/named.js'
 import type { Postgres } from './server.js'
 
 const CANCEL_GRACE_MS = 2000
 
 /** Runs setup that plans are not allowed to do, such as creating roles. Throws if the server rejects it. */
 export async function asOwner({ settings }: Postgres, ...statements: string[]): Promise<void> {
-  const node = new PgNode(settings, profileNamed('postgres'), CANCEL_GRACE_MS)
+  const node = new PgNode(settings, resolveProfile('postgres'), CANCEL_GRACE_MS)
   try {
     for (const sql of statements) refuseFailure(sql, await node.query(sql))
   } finally {

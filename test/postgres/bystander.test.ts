@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import pg from 'pg'
 import { afterAll, expect, test } from 'vitest'
 import { WORKLOADS } from '../../src/cli/registry.js'
-import { eventsOf, expectMistake, goldeneye, newPlace } from '../e2e/cli.js'
+import { eventsOf, expectUsageError, goldeneye, newPlace } from '../e2e/cli.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { PGBOUNCER, startPgBouncer } from './pgbouncer.js'
 import { startPostgres } from './server.js'
@@ -123,6 +123,6 @@ if ('reason' in postgres) {
     ['transaction', ['--unprotected', 'postgres'], 'would pass session state'],
   ])('%s mode with %j is a usage error', async (mode, flags, says) => {
     const { place, ended } = await replay(await pooled(mode), STATEFUL, ...flags)
-    expectMistake(place, ended, { says, next: 'directly' })
+    expectUsageError(place, ended, { says, next: 'directly' })
   })
 }

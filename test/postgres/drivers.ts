@@ -6,15 +6,15 @@ import type { Capability } from '../../src/model/profile.js'
 import { tryPlan } from '../../src/trial/trial.js'
 import { drivers } from '../../workloads/drivers/drivers.js'
 import { DRIVERS, recordingOf } from '../../workloads/drivers/recordings.js'
-import { wholeRecording } from '../../workloads/drivers/world.js'
+import { buildRecordingPlan } from '../../workloads/drivers/world.js'
 import type { Postgres } from './server.js'
-import { besideDuckDB, settingsOf } from './workload.js'
+import { openWithDuckDB, settingsOf } from './workload.js'
 
 const CASES = 5
 
 /** The driver traffic was recorded on PostgreSQL, so a real PostgreSQL must handle it without mismatches. */
 export function recordedDrivers(postgres: Postgres): void {
-  const opened = besideDuckDB(postgres)
+  const opened = openWithDuckDB(postgres)
   const supports = (one: Capability) => opened().profile.capabilities.has(one)
   const context = { supports, maxSteps: 60 }
 
@@ -24,7 +24,7 @@ export function recordedDrivers(postgres: Postgres): void {
   }
 
   test.each(DRIVERS)('%s', async (name) => {
-    expect(await mismatchIn(wholeRecording(recordingOf(name), supports))).toBeUndefined()
+    expect(await mismatchIn(buildRecordingPlan(recordingOf(name), supports))).toBeUndefined()
   })
 
   test.each(Array.from({ length: CASES }, (_, seed) => seed))('seed %i', async (seed) => {

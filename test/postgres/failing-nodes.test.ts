@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { NodeControl } from '../../src/model/node-control.js'
 import { firstCell } from '../../src/targets/first-cell.js'
-import { commandControl } from '../../src/targets/postgres-protocol/command-control.js'
+import { createCommandControl } from '../../src/targets/postgres-protocol/command-control.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { PgLink } from '../../src/targets/postgres-protocol/pg-link.js'
 import {
@@ -54,7 +54,7 @@ if (found.kind === 'none') {
     const target = await openPgTarget({
       ...{ name: 'subject', profile: postgres, files: undefined, containment: OWN_SERVER },
       endpoints: cluster.endpoints,
-      control: (nodes) => commandControl(commands, nodes),
+      control: (nodes) => createCommandControl(commands, nodes),
     })
     onTestFinished(() => target.close())
     const control = target.control as NodeControl
@@ -72,7 +72,7 @@ if (found.kind === 'none') {
     const target = await openPgTarget({
       ...{ name: 'subject', profile: postgres, files: undefined, containment: OWN_SERVER },
       endpoints: others,
-      control: (nodes) => commandControl({ nodes: { n2: addressOf(first) } }, nodes),
+      control: (nodes) => createCommandControl({ nodes: { n2: addressOf(first) } }, nodes),
     })
     onTestFinished(() => target.close())
     await ask(first, 'CREATE TABLE ahead AS SELECT 1')

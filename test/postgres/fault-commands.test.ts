@@ -6,7 +6,7 @@ import { NodeFaults } from '../../src/execute/node-faults.js'
 import type { NodeAction } from '../../src/model/node-control.js'
 import { firstCell } from '../../src/targets/first-cell.js'
 import {
-  commandControl,
+  createCommandControl,
   type NodeCommands,
 } from '../../src/targets/postgres-protocol/command-control.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
@@ -60,7 +60,7 @@ type Commands = Omit<NodeCommands, 'nodes'>
 async function inject({ endpoints, nodes }: Cluster, action: NodeAction, commands: Commands) {
   const target = await openPgTarget({
     ...{ name: 'subject', profile: postgres, files: undefined, containment: OWN_SERVER, endpoints },
-    control: (all) => commandControl({ nodes, healed: 'true', ...commands }, all),
+    control: (all) => createCommandControl({ nodes, healed: 'true', ...commands }, all),
   })
   const faults = new NodeFaults(target.control)
   const outcome = await faults.act(action, 'n1')

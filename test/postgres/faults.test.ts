@@ -5,7 +5,7 @@ import type { NodeChoice } from '../../src/model/plan.js'
 import { DELIVERIES, type Delivery } from '../../src/model/statement.js'
 import type { Session } from '../../src/model/target.js'
 import { absentTarget } from '../../src/targets/absent.js'
-import { withFault } from '../../src/targets/postgres-protocol/faulty-endpoints.js'
+import { startFaultProxies } from '../../src/targets/postgres-protocol/faulty-endpoints.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import {
@@ -39,7 +39,7 @@ if (found.kind === 'none') {
 
   /** Opens sessions through a mutant's proxy, in a fresh schema with a few DuckLake catalog tables. */
   async function sessionsOf(mutant: MutantName, ...nodes: NodeChoice[]): Promise<Session[]> {
-    const fault = await withFault(cluster.endpoints, mutant, (at) => at > 0)
+    const fault = await startFaultProxies(cluster.endpoints, mutant, (at) => at > 0)
     const { endpoints } = fault
     const target = await openPgTarget({ name: 'subject', endpoints, profile, files: undefined })
     scopes += 1
@@ -254,7 +254,7 @@ INSERT INTO ducklake_snapshot VALUES (1); INSERT INTO ducklake_snapshot_changes 
     const slow = { wire: { cancelAfterMs: 20 } } as const
     expect(lineOf(await send(one, 'SELECT pg_sleep(600)', slow))).toBe('error 57014, I')
     await other.close()
-    const fault = await withFault(cluster.endpoints, 'commit-lost')
+    const fault = await startFaultProxies(cluster.endpoints, 'commit-lost')
     const { endpoints } = fault
     const target = await openPgTarget({ name: 'subject', endpoints, profile, files: undefined })
     const waiting = await target.open('leader', { schema: `goldeneye_faults_${scopes}` })
@@ -269,7 +269,7 @@ INSERT INTO ducklake_snapshot VALUES (1); INSERT INTO ducklake_snapshot_changes 
     ['lost-race-answered-ok', 'commit-order: lost-commit'],
     ['older-snapshot-served', 'commit-order: stale-read'],
   ] as const)('writers find %s as %s', async (mutant, told) => {
-    const fault = await withFault(cluster.endpoints, mutant, (at) => at > 0)
+    const fault = await startFaultProxies(cluster.endpoints, mutant, (at) => at > 0)
     const { endpoints } = fault
     const subject = await openPgTarget({ name: 'subject', endpoints, profile, files: undefined })
     onTestFinished(async () => {

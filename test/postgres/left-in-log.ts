@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { knock } from '../../src/targets/postgres-protocol/connection/knock.js'
+import { pingEndpoint } from '../../src/targets/postgres-protocol/connection/ping.js'
 import { asOwner } from './as-owner.js'
 import type { Postgres } from './server.js'
 import { openTarget } from './session.js'
@@ -16,7 +16,7 @@ export function leftInLog(postgres: Postgres): void {
     }
     const settings = { ...postgres.settings, sslMode: 'prefer' } as const
     await mark('goldeneye begins')
-    expect(await knock(settings, 10_000)).toBe('there')
+    expect(await pingEndpoint(settings, 10_000)).toBe('there')
     const target = await openTarget(postgres, { endpoints: [settings], profile: 'generic' })
     await target.close()
     await mark('goldeneye ends')

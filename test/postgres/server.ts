@@ -6,11 +6,11 @@ import {
   findPostgres,
   type InstallationSearchResult,
 } from '../../src/targets/postgres-server/binaries.js'
-import { giveTo, initialise, OWNER } from '../../src/targets/postgres-server/data-folder.js'
+import { chownToAccount, OWNER, runInitdb } from '../../src/targets/postgres-server/data-folder.js'
 import {
   type ServerSettings,
   startServer,
-  untilReady,
+  waitForServer,
 } from '../../src/targets/postgres-server/server.js'
 import { freePorts } from '../../src/targets/processes/free-ports.js'
 import { type Certificate, makeCertificate } from './certificate.js'
@@ -39,7 +39,7 @@ export interface NoPostgres {
 }
 
 /** Additional server configuration. */
-export interface More {
+export interface ExtraConfig {
   /** Lines of pg_hba.conf. */
   readonly rules?: readonly string[]
   readonly settings?: (own: { readonly directory: string }) => ServerSettings
@@ -49,7 +49,7 @@ export interface More {
  * Starts a fresh PostgreSQL on a free loopback port in its own directory, which takes about a
  * second. Throws with the server's log if it is installed but fails to start.
  */
-export async function startPostgres(more: More = {}): Promise<Postgres | NoPostgres> {
+export async function startPostgres(more: ExtraConfig = {}): Promise<Postgres | NoPostgres> {
   const found = findPostgres({ path: process.env.PATH })
   if (found.kind === 'none') return { reason: `${found.reason}; ${found.hint}` }
   for (let attempt = 1; ; attempt += 1) {
@@ -63,21 +63,21 @@ export async function startPostgres(more: More = {}): Promise<Postgres | NoPostg
 
 async function start(
   programs: Extract<InstallationSearchResult, { kind: 'found' }>,
-  { rules = [], settings: own = () => ({}) }: More,
+  { rules = [], settings: own = () => ({}) }: ExtraConfig,
 ): Promise<Postgres> {
   const { account, major } = programs
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-postgres-'))
   const data = join(directory, 'data')
   try {
     const certificate = makeCertificate(directory)
-    giveTo(account, [directory, certificate?.certificatePath, certificate?.keyPath])
-    initialise(programs, data)
+    chownToAccount(account, [directory, certificate?.certificatePath, certificate?.keyPath])
+    runInitdb(programs, data)
     const sealed = `hostssl all ${SEALED_USER} 127.0.0.1/32 scram-sha-256`
     appendFileSync(join(data, 'pg_hba.conf'), `${[sealed, ...rules].join('\n')}\n`)
     const [port] = (await freePorts(1)) as [number]
     const settings = { ...settingsFor(certificate, major), ...own({ directory }) }
     const server = startServer({ programs, data, port, settings })
-    await untilReady(server, data).catch(async (error: unknown) => {
+    await waitForServer(server, data).catch(async (error: unknown) => {
       await server.stop()
       throw error
     })

@@ -7,7 +7,7 @@ import { statementsOf } from '../../src/model/plan.js'
 import { tryPlan } from '../../src/trial/trial.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import type { Postgres } from './server.js'
-import { besideDuckDB, settingsOf } from './workload.js'
+import { openWithDuckDB, settingsOf } from './workload.js'
 
 const CASES = 12
 const MAX_STEPS = 80
@@ -17,7 +17,7 @@ const MAX_STEPS = 80
  * that the plans expect.
  */
 export function typedChanges(postgres: Postgres): void {
-  const opened = besideDuckDB(postgres)
+  const opened = openWithDuckDB(postgres)
 
   test.each(Array.from({ length: CASES }, (_, seed) => seed))('seed %i', async (seed) => {
     const sides = opened()

@@ -26,7 +26,7 @@ const UNDECIDED = {
 }
 
 /** Opens standalone DuckDB and this server for the tests in a `describe`. */
-export function besideDuckDB({ settings }: Postgres): () => Sides {
+export function openWithDuckDB({ settings }: Postgres): () => Sides {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-workload-'))
   let sides: Sides
   beforeAll(async () => {
@@ -49,7 +49,7 @@ export function besideDuckDB({ settings }: Postgres): () => Sides {
  * that has no cluster bugs.
  */
 export function workload(postgres: Postgres): void {
-  const opened = besideDuckDB(postgres)
+  const opened = openWithDuckDB(postgres)
 
   test.each(Array.from({ length: CASES }, (_, seed) => seed))('seed %i', async (seed) => {
     const sides = opened()

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { comparableRows, type Rows, wireCanonical } from '../../src/index.js'
-import { withValues } from '../../src/judge/rows/read-values.js'
+import { decodeEvidenceValues } from '../../src/judge/rows/read-values.js'
 import type { Evidence, History } from '../../src/model/history.js'
 
 const ids = { name: 'ids', type: { kind: 'pg', oid: 1016, modifier: -1 } } as const
@@ -29,7 +29,7 @@ const RIGHT: Rows = {
 function seen(answer: Rows): Rows {
   const history = { records: [{ outcomes: [answer] }] } as unknown as History
   const evidence = { reference: history, subject: history } as Evidence
-  return withValues(evidence).subject.records[0]?.outcomes[0] as Rows
+  return decodeEvidenceValues(evidence).subject.records[0]?.outcomes[0] as Rows
 }
 
 test.each([

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { caseOfFinding } from '../../src/cli/case-files.js'
 import { knownAdd } from '../../src/cli/commands/known/known-add.js'
 import { report } from '../../src/cli/commands/report/report.js'
-import { onTargetsOf } from '../../src/cli/one-case.js'
-import { knownUse } from '../../src/report/known.js'
+import { withOriginalTargets } from '../../src/cli/one-case.js'
+import { countKnownUse } from '../../src/report/known.js'
 import { readEvents } from '../../src/report/read-events.js'
 import { renderRun } from '../../src/report/render.js'
 import { newFolder, printedBy, storedCopy, storedPath, storedText } from './stored.js'
@@ -48,14 +48,14 @@ test('a run with every event type keeps all its findings and its exit code', () 
 
 test('counts how often a stored run matched a known difference', () => {
   const events = readEvents(storedPath(`runs/${EVERY_EVENT}/events.ndjson`))
-  expect([...knownUse([events], 10)]).toEqual([
+  expect([...countKnownUse([events], 10)]).toEqual([
     ['sum-of-decimals', { counted: 1, seen: 1, shows: ['DECIMAL(38,2) became oid 701'] }],
   ])
 })
 
 test('looks up a finding by id, with its original target', () => {
   const file = caseOfFinding('GE-fa5f5fab', storedPath('runs'))
-  expect(onTargetsOf([file], {})).toEqual({ subject: 'lab:mutant=nulls-order-swapped' })
+  expect(withOriginalTargets([file], {})).toEqual({ subject: 'lab:mutant=nulls-order-swapped' })
 })
 
 test('a finding is accepted as a known difference from the record of its run', async () => {

@@ -8,10 +8,10 @@ import {
 } from '../../src/building-blocks.js'
 import { featuresOf } from '../features.js'
 import { ORDERED } from '../plan-state.js'
-import { attachStormAtOnce } from './at-once/at-once.js'
+import { attachStormWithSessions } from './at-once/concurrent-storm.js'
 import { attachFile, attachInTransaction, attachMemory, detach, replaceFile } from './attaching.js'
-import { tellForm } from './forms.js'
-import { listDatabases } from './looking.js'
+import { listDatabases } from './catalog-reads.js'
+import { addAttachScenario } from './scenarios.js'
 import {
   beginSomewhere,
   busySessions,
@@ -19,29 +19,36 @@ import {
   crossDatabases,
   finishSomewhere,
   finishTransaction,
-  goHome,
   insertRow,
   readDetached,
   readRows,
   reconnectSomewhere,
+  resetDefaultDatabase,
   useDatabase,
   writeHome,
 } from './sessions.js'
 import { exerciseStorage } from './storage.js'
-import { type AttachPlanState, isStranded, newWorld, say, stateOf, surely } from './world.js'
+import {
+  type AttachPlanState,
+  addStatement,
+  expectingSuccess,
+  isStranded,
+  newWorld,
+  stateOf,
+} from './world.js'
 
 /** Steps reserved for ending transactions and for the final reads. */
 const CLOSING_STEPS = 20
 
 export const attachStorm = defineWorkload({
   name: 'attach-storm',
-  atOnce: attachStormAtOnce,
+  atOnce: attachStormWithSessions,
   summary: 'Many sessions attach, use and detach the same databases while others commit.',
   requires: ['multi-session', 'schemas', 'transactions', 'attach-memory', 'duckdb-catalog'],
   features: featuresOf('attach-storm'),
   plan: (context) =>
     story<AttachPlanState>({
-      begin: () => furnish(newWorld(context)),
+      begin: () => createHomeTable(newWorld(context)),
       intents: [
         { weight: 8, act: attachMemory },
         { weight: 8, act: attachFile },
@@ -49,7 +56,7 @@ export const attachStorm = defineWorkload({
         { weight: 1, act: replaceFile },
         { weight: 6, act: detach },
         { weight: 6, act: useDatabase },
-        { weight: 3, act: goHome },
+        { weight: 3, act: resetDefaultDatabase },
         { weight: 2, act: reconnectSomewhere },
         { weight: 8, act: beginSomewhere },
         { weight: 5, act: finishSomewhere },
@@ -60,11 +67,11 @@ export const attachStorm = defineWorkload({
         { weight: 1, act: readDetached },
         { weight: 4, act: writeHome },
         { weight: 4, act: listDatabases },
-        { weight: 5, act: tellForm },
+        { weight: 5, act: addAttachScenario },
       ],
       length: { min: 15, max: 50 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
-      end: endStory,
+      end: finishAttachPlan,
     }),
 })
 
@@ -73,13 +80,13 @@ function insertAndStore(world: AttachPlanState, dice: Dice): void {
   if (dice.chance(1, 3)) exerciseStorage(world, dice, CLOSING_STEPS)
 }
 
-function furnish(world: AttachPlanState): AttachPlanState {
+function createHomeTable(world: AttachPlanState): AttachPlanState {
   const key = world.context.supports('on-conflict') ? ' PRIMARY KEY' : ''
-  say(world, 'a', surely(`CREATE TABLE home (i INTEGER${key}, v VARCHAR)`))
+  addStatement(world, 'a', expectingSuccess(`CREATE TABLE home (i INTEGER${key}, v VARCHAR)`))
   return world
 }
 
-function endStory(world: AttachPlanState, dice: Dice) {
+function finishAttachPlan(world: AttachPlanState, dice: Dice) {
   for (const session of busySessions(world)) finishTransaction(world, session, dice)
   const clear = world.script.sessions.filter(({ name }) => !isStranded(world, name))
   listDatabases(world, dice)
@@ -88,11 +95,11 @@ function endStory(world: AttachPlanState, dice: Dice) {
     const table = tables[0]
     if (!session || !table) continue
     const sql = `SELECT i, v FROM \${db:${alias}}.${table} ORDER BY i`
-    say(world, session, statement(sql, { compare: ORDERED }))
+    addStatement(world, session, statement(sql, { compare: ORDERED }))
   }
   const atHome = clear.filter(({ name }) => stateOf(world, name).home === undefined)
   for (const { name } of atHome.slice(0, 2)) {
-    say(world, name, statement('SELECT i, v FROM home ORDER BY i', { compare: ORDERED }))
+    addStatement(world, name, statement('SELECT i, v FROM home ORDER BY i', { compare: ORDERED }))
   }
   if (dice.chance(1, 2)) exerciseStorage(world, dice, 0)
   const plan = planFrom(world.script)

@@ -6,16 +6,16 @@ import {
   transactionOf,
 } from '../../src/building-blocks.js'
 import { allIdle } from '../plan-state.js'
-import { listDatabases } from './looking.js'
+import { listDatabases } from './catalog-reads.js'
 import {
   type AttachedDatabase,
   type AttachPlanState,
+  addStatement,
+  expectingSuccess,
   isHeld,
-  say,
-  someAttached,
-  someSession,
+  pickAttachedDatabase,
+  pickUsableSession,
   stateOf,
-  surely,
 } from './world.js'
 
 const MEMORY_ALIASES = ['m0', 'm1', 'm2', 'm3']
@@ -27,16 +27,16 @@ const FILES = ['first', 'second']
  * then raises an INTERNAL error.
  */
 export function attachMemory(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
+  const session = pickUsableSession(world, dice)
   if (!session) return
   const alias = dice.pick(MEMORY_ALIASES)
   if (world.attached.has(alias)) {
-    collide(world, session, { alias, dice })
+    attachUsedAlias(world, session, { alias, dice })
     return
   }
   if (isHeld(world, alias)) return
   reach(world, 'attach')
-  say(world, session, surely(`ATTACH ':memory:' AS \${db:${alias}}`))
+  addStatement(world, session, expectingSuccess(`ATTACH ':memory:' AS \${db:${alias}}`))
   world.attached.set(alias, { alias, file: undefined, readOnly: false, tables: [] })
   addTable(world, session, alias)
   if (dice.chance(1, 3)) listDatabases(world, dice)
@@ -51,28 +51,36 @@ interface Collision {
  * Attaches an alias that is in use. Plain ATTACH fails, IF NOT EXISTS does nothing, and OR REPLACE
  * keeps the database because the path is the same.
  */
-function collide(world: AttachPlanState, session: string, { alias, dice }: Collision): void {
+function attachUsedAlias(
+  world: AttachPlanState,
+  session: string,
+  { alias, dice }: Collision,
+): void {
   const how = dice.pick(['', '', 'IF NOT EXISTS ', 'OR REPLACE '] as const)
   const sql = `ATTACH ${how}':memory:' AS \${db:${alias}}`
   if (how === '') {
     reach(world, 'alias-collision')
-    say(world, session, statement(sql, { expect: 'binder' }))
+    addStatement(world, session, statement(sql, { expect: 'binder' }))
     return
   }
   reach(world, how === 'OR REPLACE ' ? 'attach-or-replace' : 'attach-if-not-exists')
-  say(world, session, surely(sql))
+  addStatement(world, session, expectingSuccess(sql))
 }
 
 export function addTable(world: AttachPlanState, session: string, alias: string): void {
   const table = `t${freshNumber(world)}`
   const name = `\${db:${alias}}.${table}`
-  say(world, session, surely(`CREATE TABLE ${name} (i INTEGER PRIMARY KEY, v VARCHAR)`))
-  say(world, session, surely(`INSERT INTO ${name} VALUES (0, 'first')`))
+  addStatement(
+    world,
+    session,
+    expectingSuccess(`CREATE TABLE ${name} (i INTEGER PRIMARY KEY, v VARCHAR)`),
+  )
+  addStatement(world, session, expectingSuccess(`INSERT INTO ${name} VALUES (0, 'first')`))
   world.attached.get(alias)?.tables.push(table)
 }
 
 export function attachFile(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
+  const session = pickUsableSession(world, dice)
   if (!session || !world.context.supports('attach-file')) return
   const free = FILE_ALIASES.filter((alias) => !world.attached.has(alias) && !isHeld(world, alias))
   const alias = free[0]
@@ -81,11 +89,11 @@ export function attachFile(world: AttachPlanState, dice: Dice): void {
   const options = readOnly ? ' (READ_ONLY)' : ''
   const sql = `ATTACH '\${dir:files}/${file}.duckdb' AS \${db:${alias}}${options}`
   const attachment = { alias, file, readOnly, sql }
-  const obstacle = obstacleTo(world, attachment)
+  const obstacle = findAttachObstacle(world, attachment)
   if (obstacle === undefined) attachFreeFile(world, session, attachment)
   else {
     reach(world, obstacle)
-    say(world, session, statement(sql, { expect: 'binder' }))
+    addStatement(world, session, statement(sql, { expect: 'binder' }))
   }
 }
 
@@ -104,7 +112,7 @@ function fileAndMode(
  * Returns why the ATTACH will fail, if it will. A detached file stays in use while an open
  * transaction uses it.
  */
-function obstacleTo(
+function findAttachObstacle(
   world: AttachPlanState,
   { file, readOnly }: FileAttachment,
 ): string | undefined {
@@ -130,12 +138,12 @@ function attachFreeFile(world: AttachPlanState, session: string, attachment: Fil
   const known = world.files.get(file)
   if (readOnly && !known) {
     reach(world, 'read-only-without-file')
-    say(world, session, statement(sql, { expect: 'io' }))
+    addStatement(world, session, statement(sql, { expect: 'io' }))
     return
   }
   reach(world, readOnly ? 'attach-read-only' : 'attach-file')
   if (known) reach(world, 'attach-file-again')
-  say(world, session, surely(sql))
+  addStatement(world, session, expectingSuccess(sql))
   const tables = known ?? []
   world.files.set(file, tables)
   world.attached.set(alias, { alias, file, readOnly, tables })
@@ -143,31 +151,31 @@ function attachFreeFile(world: AttachPlanState, session: string, attachment: Fil
 }
 
 export function detach(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
+  const session = pickUsableSession(world, dice)
   if (!session) return
-  const database = dice.chance(1, 12) ? undefined : worthDetaching(world, dice)
+  const database = dice.chance(1, 12) ? undefined : pickDatabaseToDetach(world, dice)
   if (!database) {
     reach(world, 'detach-unknown')
-    say(world, session, statement('DETACH ${db:nobody}', { expect: 'binder' }))
+    addStatement(world, session, statement('DETACH ${db:nobody}', { expect: 'binder' }))
     return
   }
   detachFrom(world, session, database)
   if (dice.chance(1, 3)) listDatabases(world, dice)
 }
 
-function worthDetaching(world: AttachPlanState, dice: Dice): AttachedDatabase | undefined {
+function pickDatabaseToDetach(world: AttachPlanState, dice: Dice): AttachedDatabase | undefined {
   const sessions = [...world.sessions.values()]
   const used = [...world.attached.values()].filter(({ alias }) =>
     sessions.some(({ touched, home }) => touched.has(alias) || home === alias),
   )
-  return used.length > 0 && dice.chance(1, 2) ? dice.pick(used) : someAttached(world, dice)
+  return used.length > 0 && dice.chance(1, 2) ? dice.pick(used) : pickAttachedDatabase(world, dice)
 }
 
 function detachFrom(world: AttachPlanState, session: string, { alias }: AttachedDatabase): void {
   const sql = `DETACH \${db:${alias}}`
   if (stateOf(world, session).home === alias) {
     reach(world, 'detach-own-default')
-    say(world, session, statement(sql, { expect: 'binder' }))
+    addStatement(world, session, statement(sql, { expect: 'binder' }))
     return
   }
   const others = [...world.sessions.values()]
@@ -176,22 +184,22 @@ function detachFrom(world: AttachPlanState, session: string, { alias }: Attached
   if (others.every(({ touched, home }) => !touched.has(alias) && home !== alias)) {
     reach(world, 'detach')
   }
-  say(world, session, surely(sql))
+  addStatement(world, session, expectingSuccess(sql))
   world.attached.delete(alias)
 }
 
 /** ATTACH inside a transaction. ROLLBACK undoes it, COMMIT keeps it. */
 export function attachInTransaction(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
+  const session = pickUsableSession(world, dice)
   const alias = MEMORY_ALIASES.find((name) => !world.attached.has(name) && !isHeld(world, name))
   if (!session || !alias) return
   const commits = dice.chance(1, 2)
   reach(world, commits ? 'attach-commit' : 'attach-rollback')
-  say(world, session, surely('BEGIN'))
-  say(world, session, surely(`ATTACH ':memory:' AS \${db:${alias}}`))
+  addStatement(world, session, expectingSuccess('BEGIN'))
+  addStatement(world, session, expectingSuccess(`ATTACH ':memory:' AS \${db:${alias}}`))
   world.attached.set(alias, { alias, file: undefined, readOnly: false, tables: [] })
   addTable(world, session, alias)
-  say(world, session, surely(commits ? 'COMMIT' : 'ROLLBACK'))
+  addStatement(world, session, expectingSuccess(commits ? 'COMMIT' : 'ROLLBACK'))
   if (!commits) world.attached.delete(alias)
   listDatabases(world, dice)
 }
@@ -201,17 +209,21 @@ export function attachInTransaction(world: AttachPlanState, dice: Dice): void {
  * the file can be attached again.
  */
 export function replaceFile(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
+  const session = pickUsableSession(world, dice)
   const files = [...world.attached.values()].filter(({ file }) => file !== undefined)
   if (!session || files.length === 0 || !allIdle(world)) return
   const { alias } = dice.pick(files)
   reach(world, 'replace-file')
-  say(world, session, surely(`ATTACH OR REPLACE ':memory:' AS \${db:${alias}}`))
+  addStatement(world, session, expectingSuccess(`ATTACH OR REPLACE ':memory:' AS \${db:${alias}}`))
   world.attached.set(alias, { alias, file: undefined, readOnly: false, tables: [] })
   addTable(world, session, alias)
 }
 
-export function hold(world: AttachPlanState, session: string, database: AttachedDatabase): void {
+export function markDatabaseInUse(
+  world: AttachPlanState,
+  session: string,
+  database: AttachedDatabase,
+): void {
   const { alias, file, readOnly } = database
   if (transactionOf(world.script, session) === 'idle') return
   const { touched } = stateOf(world, session)

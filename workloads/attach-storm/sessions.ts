@@ -8,22 +8,22 @@ import {
   transactionOf,
 } from '../../src/building-blocks.js'
 import { ONE_ROW, ORDERED } from '../plan-state.js'
-import { addTable, hold } from './attaching.js'
-import { checkDefaultOfAnother } from './looking.js'
+import { addTable, markDatabaseInUse } from './attaching.js'
+import { checkOtherSessionDefault } from './catalog-reads.js'
 import {
   AT_HOME,
   type AttachedDatabase,
   type AttachPlanState,
+  addStatement,
+  expectingSuccess,
   isStranded,
-  say,
-  someAttached,
-  someSession,
+  pickAttachedDatabase,
+  pickUsableSession,
   stateOf,
-  surely,
 } from './world.js'
 
 export function beginSomewhere(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
+  const session = pickUsableSession(world, dice)
   if (session) begin(world.script, session)
 }
 
@@ -53,25 +53,25 @@ function isGone(world: AttachPlanState, alias: string): boolean {
 }
 
 export function useDatabase(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
+  const session = pickUsableSession(world, dice)
   if (!session) return
-  const database = dice.chance(1, 12) ? undefined : someAttached(world, dice)
+  const database = dice.chance(1, 12) ? undefined : pickAttachedDatabase(world, dice)
   if (!database) {
     reach(world, 'use-unknown')
-    say(world, session, statement('USE ${db:nobody}', { expect: 'catalog' }))
+    addStatement(world, session, statement('USE ${db:nobody}', { expect: 'catalog' }))
     return
   }
   reach(world, 'use')
-  say(world, session, surely(`USE \${db:${database.alias}}`))
+  addStatement(world, session, expectingSuccess(`USE \${db:${database.alias}}`))
   stateOf(world, session).home = database.alias
-  if (dice.chance(2, 3)) checkDefaultOfAnother(world, session)
+  if (dice.chance(2, 3)) checkOtherSessionDefault(world, session)
 }
 
 /**
  * Resets a session's default to the case's schema. If its default database was detached, first
  * sends a query that must fail.
  */
-export function goHome(world: AttachPlanState, dice: Dice): void {
+export function resetDefaultDatabase(world: AttachPlanState, dice: Dice): void {
   const away = world.script.sessions
     .map(({ name }) => name)
     .filter((name) => stateOf(world, name).home !== undefined)
@@ -80,7 +80,7 @@ export function goHome(world: AttachPlanState, dice: Dice): void {
   const session = dice.pick(away)
   if (isStranded(world, session)) {
     reach(world, 'stranded')
-    say(world, session, statement('SELECT current_schema() AS name', { expect: 'binder' }))
+    addStatement(world, session, statement('SELECT current_schema() AS name', { expect: 'binder' }))
   }
   if (dice.chance(1, 2)) reconnect(world, session)
   else returnHome(world, session)
@@ -89,8 +89,8 @@ export function goHome(world: AttachPlanState, dice: Dice): void {
 /** `USE` alone looks for the schema in the current default database, so the search path is reset first. */
 function returnHome(world: AttachPlanState, session: string): void {
   reach(world, 'use-home')
-  say(world, session, statement('RESET search_path'))
-  say(world, session, statement('USE ${schema}'))
+  addStatement(world, session, statement('RESET search_path'))
+  addStatement(world, session, statement('USE ${schema}'))
   stateOf(world, session).home = undefined
 }
 
@@ -105,7 +105,7 @@ function reconnect(world: AttachPlanState, session: string): void {
  * server notices the disconnect is nondeterministic.
  */
 export function reconnectSomewhere(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
+  const session = pickUsableSession(world, dice)
   if (session) reconnect(world, session)
 }
 
@@ -117,10 +117,10 @@ interface SessionTable {
   readonly name: string
 }
 
-function somePlace(world: AttachPlanState, dice: Dice): SessionTable | undefined {
+function pickSessionTable(world: AttachPlanState, dice: Dice): SessionTable | undefined {
   const states = dice.chance(1, 2) ? ['open'] : ['idle', 'open']
-  const session = someSession(world, dice, states) ?? someSession(world, dice)
-  const database = someAttached(world, dice)
+  const session = pickUsableSession(world, dice, states) ?? pickUsableSession(world, dice)
+  const database = pickAttachedDatabase(world, dice)
   if (!session || !database || database.tables.length === 0) return undefined
   const table = dice.pick(database.tables)
   const short = stateOf(world, session).home === database.alias && dice.chance(2, 3)
@@ -130,18 +130,22 @@ function somePlace(world: AttachPlanState, dice: Dice): SessionTable | undefined
 
 /** INSERT into an attached database. It fails if the database is read-only, or if the transaction has written to another one. */
 export function insertRow(world: AttachPlanState, dice: Dice): void {
-  const place = somePlace(world, dice)
+  const place = pickSessionTable(world, dice)
   if (!place) return
   const { session, database, name } = place
   const sql = `INSERT INTO ${name} VALUES (${freshNumber(world)}, 'row of ${session}')`
-  const refusal = refusalOf(world, session, database)
-  hold(world, session, database)
-  say(world, session, statement(sql, { expect: refusal }))
+  const refusal = predictWriteError(world, session, database)
+  markDatabaseInUse(world, session, database)
+  addStatement(world, session, statement(sql, { expect: refusal }))
   if (refusal) abort(world, session)
   else wrote(world, session, database.alias)
 }
 
-function refusalOf(world: AttachPlanState, session: string, { alias, readOnly }: AttachedDatabase) {
+function predictWriteError(
+  world: AttachPlanState,
+  session: string,
+  { alias, readOnly }: AttachedDatabase,
+) {
   if (readOnly) {
     reach(world, 'write-read-only')
     return 'invalid-input'
@@ -162,56 +166,56 @@ function abort(world: AttachPlanState, session: string): void {
 }
 
 export function readRows(world: AttachPlanState, dice: Dice): void {
-  const place = somePlace(world, dice)
+  const place = pickSessionTable(world, dice)
   if (!place) return
   const { session, database, name } = place
   reach(world, 'read')
-  hold(world, session, database)
+  markDatabaseInUse(world, session, database)
   const whole = statement(`SELECT i, v FROM ${name} ORDER BY i`, { compare: ORDERED })
   const sql = `SELECT count(*) AS row_count, max(i) AS i_max FROM ${name}`
-  say(world, session, dice.chance(2, 3) ? whole : statement(sql, { compare: ONE_ROW }))
+  addStatement(world, session, dice.chance(2, 3) ? whole : statement(sql, { compare: ONE_ROW }))
 }
 
 export function crossDatabases(world: AttachPlanState, dice: Dice): void {
-  const [from, to] = [somePlace(world, dice), somePlace(world, dice)]
+  const [from, to] = [pickSessionTable(world, dice), pickSessionTable(world, dice)]
   if (!from || !to || from.database === to.database) return
   if (from.session !== to.session || transactionOf(world.script, to.session) !== 'idle') return
   reach(world, 'cross-database')
   if (dice.chance(1, 2) || to.database.readOnly) {
     const join = `SELECT count(*) AS pairs FROM ${from.name} x JOIN ${to.name} y ON x.i = y.i`
-    say(world, to.session, statement(join, { compare: ONE_ROW }))
+    addStatement(world, to.session, statement(join, { compare: ONE_ROW }))
     return
   }
   const rows = `SELECT i + ${freshNumber(world) * 1000}, v FROM ${from.name}`
-  say(world, to.session, statement(`INSERT INTO ${to.name} ${rows}`))
+  addStatement(world, to.session, statement(`INSERT INTO ${to.name} ${rows}`))
 }
 
 export function readDetached(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
+  const session = pickUsableSession(world, dice)
   if (!session) return
   const gone = ['m0', 'm1', 'm2', 'm3'].find((alias) => !world.attached.has(alias))
   if (!gone) return
   reach(world, 'read-detached')
   const sql = `SELECT i FROM \${db:${gone}}.t1`
-  say(world, session, statement(sql, { expect: 'catalog' }))
+  addStatement(world, session, statement(sql, { expect: 'catalog' }))
 }
 
 export function createTable(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
-  const database = someAttached(world, dice)
+  const session = pickUsableSession(world, dice)
+  const database = pickAttachedDatabase(world, dice)
   if (!session || !database || database.readOnly) return
   reach(world, 'create-table')
   addTable(world, session, database.alias)
 }
 
 export function writeHome(world: AttachPlanState, dice: Dice): void {
-  const session = someSession(world, dice, ['idle', 'open'])
+  const session = pickUsableSession(world, dice, ['idle', 'open'])
   if (!session || stateOf(world, session).home !== undefined) return
   const { wrote: before } = stateOf(world, session)
   const refused = before !== undefined && before !== AT_HOME
   reach(world, refused ? 'write-two-databases' : 'write-home')
   const sql = `INSERT INTO home VALUES (${freshNumber(world)}, 'row of ${session}')`
-  say(world, session, statement(sql, { expect: refused ? 'transaction' : undefined }))
+  addStatement(world, session, statement(sql, { expect: refused ? 'transaction' : undefined }))
   if (refused) abort(world, session)
   else wrote(world, session, AT_HOME)
 }

@@ -6,7 +6,7 @@ import {
   STORAGE_SESSION,
 } from '../../src/building-blocks.js'
 import { allIdle } from '../plan-state.js'
-import { type AttachPlanState, say } from './world.js'
+import { type AttachPlanState, addStatement } from './world.js'
 
 /** Limits the reads, so that the storage steps fit into the plan's step budget. */
 const TABLES_READ_MAX = 2
@@ -21,7 +21,7 @@ export function exerciseStorage(world: AttachPlanState, dice: Dice, reservedStep
   const steps = drawStorageSteps(stored, freshNumber(world), dice)
   if (world.script.steps.length + steps.statements.length + reservedSteps > world.context.maxSteps)
     return
-  for (const one of steps.statements) say(world, STORAGE_SESSION, one)
+  for (const one of steps.statements) addStatement(world, STORAGE_SESSION, one)
   for (const feature of steps.features) reach(world, feature)
   if (steps.file === file) return
   world.files.set(file, [...tables])

@@ -52,11 +52,11 @@ export function stateOf(world: AttachPlanState, session: string): AttachSessionS
   return state
 }
 
-export function say(world: AttachPlanState, session: string, what: Statement): void {
+export function addStatement(world: AttachPlanState, session: string, what: Statement): void {
   send(world.script, session, what)
 }
 
-export function surely(sql: string): Statement {
+export function expectingSuccess(sql: string): Statement {
   return statement(sql, { expect: 'ok' })
 }
 
@@ -69,7 +69,7 @@ export function isStranded(world: AttachPlanState, session: string): boolean {
   return home !== undefined && !world.attached.has(home)
 }
 
-export function someSession(
+export function pickUsableSession(
   world: AttachPlanState,
   dice: Dice,
   states: readonly string[] = ['idle'],
@@ -77,7 +77,10 @@ export function someSession(
   return anySessionIn(world, dice, states, (name) => !isStranded(world, name))
 }
 
-export function someAttached(world: AttachPlanState, dice: Dice): AttachedDatabase | undefined {
+export function pickAttachedDatabase(
+  world: AttachPlanState,
+  dice: Dice,
+): AttachedDatabase | undefined {
   const all = [...world.attached.values()]
   return all.length === 0 ? undefined : dice.pick(all)
 }

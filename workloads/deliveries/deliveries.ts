@@ -10,11 +10,16 @@ import {
 } from '../../src/building-blocks.js'
 import { featuresOf } from '../features.js'
 import type { LogicalStatement } from './logical.js'
-import { batch, everyColumn, someRead, someWrite, wholeTable } from './statements.js'
-import { changeTable, furnish } from './table.js'
-import { sendOne, tell, tellApart, tellInside } from './telling.js'
-import { someWays, WAYS } from './ways.js'
-import { type DeliveryPlanState, newWorld, room, say } from './world.js'
+import { drawProtocolModes, PROTOCOL_MODES } from './modes.js'
+import {
+  sendInModes,
+  sendInOneTransaction,
+  sendInSeparateTransactions,
+  sendOne,
+} from './sending.js'
+import { batch, drawLogicalRead, drawLogicalWrite, everyColumn, wholeTable } from './statements.js'
+import { changeTable, createInitialTable } from './table.js'
+import { addStatement, countStepsLeft, type DeliveryPlanState, newWorld } from './world.js'
 
 const FAILING: readonly (readonly [ErrorClass, LogicalStatement['kind'], string])[] = [
   ['parser', 'write', 'SELEC 1'],
@@ -38,7 +43,7 @@ const FAILING: readonly (readonly [ErrorClass, LogicalStatement['kind'], string]
 ]
 
 /** Draws a statement that fails the same way in every protocol mode and leaves the table unchanged. */
-function someFailure(world: DeliveryPlanState, dice: Dice): LogicalStatement {
+function drawFailure(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   const [expect, kind, text] = dice.pick(FAILING)
   reach(world, `fails-${expect}`)
   return { kind, text: () => text, expect }
@@ -56,20 +61,20 @@ export const deliveries = defineWorkload({
   features: featuresOf('deliveries'),
   plan: (context) =>
     story<DeliveryPlanState>({
-      begin: (dice) => furnish(newWorld(context), dice),
+      begin: (dice) => createInitialTable(newWorld(context), dice),
       intents: [
         { weight: 10, act: readInManyWays },
-        { weight: 4, act: readInside },
+        { weight: 4, act: readInTransaction },
         { weight: 4, act: readBatch },
         { weight: 4, act: readAfterChange },
         { weight: 5, act: writeInManyWays },
         { weight: 4, act: failInManyWays },
-        { weight: 2, act: failInside },
+        { weight: 2, act: failInTransaction },
       ],
       length: { min: 3, max: 10 },
-      full: (world) => room(world, CLOSING_STEPS) < WAYS_MIN * 2,
+      full: (world) => countStepsLeft(world, CLOSING_STEPS) < WAYS_MIN * 2,
       end: (world) => {
-        say(world, statement(`SELECT count(*) AS row_count FROM ${world.table.name}`))
+        addStatement(world, statement(`SELECT count(*) AS row_count FROM ${world.table.name}`))
         return planFrom(world.script)
       },
     }),
@@ -78,16 +83,16 @@ export const deliveries = defineWorkload({
 /** Draws as many protocol modes as fit into the plan. Each takes `each` steps, after `before` setup steps. */
 function ways(world: DeliveryPlanState, logical: LogicalStatement, fit: Fit) {
   const { dice, each = 1, before = 0, inside } = fit
-  const most = Math.floor((room(world, CLOSING_STEPS) - before - STEPS_OF_PLACES) / each)
+  const most = Math.floor((countStepsLeft(world, CLOSING_STEPS) - before - EXTRA_MODE_STEPS) / each)
   const count = Math.max(1, Math.min(WAYS_MIN + dice.below(WAYS_MAX - WAYS_MIN), most))
-  return someWays(logical, { context: world.context, dice, count, inside })
+  return drawProtocolModes(logical, { context: world.context, dice, count, inside })
 }
 
 /**
  * Steps reserved for modes that need extra ones: two for a reconnect, and one for a statement that
  * is sent twice.
  */
-const STEPS_OF_PLACES = 3
+const EXTRA_MODE_STEPS = 3
 
 interface Fit {
   readonly dice: Dice
@@ -97,19 +102,19 @@ interface Fit {
 }
 
 function readInManyWays(world: DeliveryPlanState, dice: Dice): void {
-  const logical = someRead(world, dice)
-  tell(world, logical, { ways: ways(world, logical, { dice }), dice })
+  const logical = drawLogicalRead(world, dice)
+  sendInModes(world, logical, { ways: ways(world, logical, { dice }), dice })
 }
 
-function readInside(world: DeliveryPlanState, dice: Dice): void {
-  const logical = someRead(world, dice)
+function readInTransaction(world: DeliveryPlanState, dice: Dice): void {
+  const logical = drawLogicalRead(world, dice)
   const sent = ways(world, logical, { dice, before: 2, inside: true })
-  tellInside(world, logical, { ways: sent, dice })
+  sendInOneTransaction(world, logical, { ways: sent, dice })
 }
 
 function readBatch(world: DeliveryPlanState, dice: Dice): void {
   const logical = batch(world, dice)
-  tell(world, logical, { ways: ways(world, logical, { dice }), dice })
+  sendInModes(world, logical, { ways: ways(world, logical, { dice }), dice })
 }
 
 const STEPS_OF_CHANGE = 6
@@ -119,10 +124,10 @@ const STEPS_OF_CHANGE = 6
  * get different `same` names.
  */
 function readAfterChange(world: DeliveryPlanState, dice: Dice): void {
-  if (room(world, CLOSING_STEPS) < STEPS_OF_CHANGE + WAYS_MIN) return
+  if (countStepsLeft(world, CLOSING_STEPS) < STEPS_OF_CHANGE + WAYS_MIN) return
   reach(world, 'named-after-ddl')
-  const named = WAYS.filter(({ feature }) => feature === 'named')
-  tell(world, everyColumn(world), { ways: named, dice })
+  const named = PROTOCOL_MODES.filter(({ feature }) => feature === 'named')
+  sendInModes(world, everyColumn(world), { ways: named, dice })
   changeTable(world, dice)
   const again = everyColumn(world)
   const [first, ...others] = ways(world, again, { dice, before: 1 })
@@ -133,18 +138,21 @@ function readAfterChange(world: DeliveryPlanState, dice: Dice): void {
 }
 
 function writeInManyWays(world: DeliveryPlanState, dice: Dice): void {
-  const logical = someWrite(world, dice)
+  const logical = drawLogicalWrite(world, dice)
   const sent = ways(world, logical, { dice, each: 4, inside: true })
-  tellApart(world, logical, { ways: sent, look: wholeTable(world), dice })
+  sendInSeparateTransactions(world, logical, { ways: sent, look: wholeTable(world), dice })
 }
 
 function failInManyWays(world: DeliveryPlanState, dice: Dice): void {
-  const logical = someFailure(world, dice)
-  tell(world, logical, { ways: ways(world, logical, { dice }), dice })
+  const logical = drawFailure(world, dice)
+  sendInModes(world, logical, { ways: ways(world, logical, { dice }), dice })
 }
 
-function failInside(world: DeliveryPlanState, dice: Dice): void {
-  const logical = someFailure(world, dice)
+function failInTransaction(world: DeliveryPlanState, dice: Dice): void {
+  const logical = drawFailure(world, dice)
   reach(world, 'fails-inside-transaction')
-  tellApart(world, logical, { ways: ways(world, logical, { dice, each: 3, inside: true }), dice })
+  sendInSeparateTransactions(world, logical, {
+    ways: ways(world, logical, { dice, each: 3, inside: true }),
+    dice,
+  })
 }

@@ -36,14 +36,18 @@ export interface DeliveryForm {
  * Builds the statement for one protocol mode. All steps with the same `same` name must return the
  * same result.
  */
-export function written(logical: LogicalStatement, sending: DeliveryForm, same: string): Statement {
+export function buildStatementForMode(
+  logical: LogicalStatement,
+  sending: DeliveryForm,
+  same: string,
+): Statement {
   const params: Parameter[] = []
-  const asPlace: ValuePrinter = (value) => {
+  const asPlaceholder: ValuePrinter = (value) => {
     const { parameter, sql } = asParameter(value)
     params.push(parameter)
     return sql(`$${params.length}`)
   }
-  const sql = logical.text(sending.parameters ? asPlace : asLiteral)
+  const sql = logical.text(sending.parameters ? asPlaceholder : asLiteral)
   const { delivery, wire } = sending
   const { expect, compare } = logical
   return statement(sql, { params, delivery, wire, same, expect, compare })

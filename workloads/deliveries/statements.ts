@@ -20,7 +20,7 @@ function read(
   return { kind: 'read', text, compare, hasValues, expect: 'ok' }
 }
 
-export function someRead(world: DeliveryPlanState, dice: Dice): LogicalStatement {
+export function drawLogicalRead(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   const reads = [
     wholeTable,
     everyColumn,
@@ -31,7 +31,7 @@ export function someRead(world: DeliveryPlanState, dice: Dice): LogicalStatement
     nested,
     aggregates,
     noRows,
-    many,
+    manyRows,
   ]
   return dice.pick(reads)(world, dice)
 }
@@ -113,7 +113,7 @@ function noRows(world: DeliveryPlanState): LogicalStatement {
 const MANY_ROWS = 40
 
 /** An ordered result that spans several pages for most fetch sizes. */
-function many(world: DeliveryPlanState): LogicalStatement {
+function manyRows(world: DeliveryPlanState): LogicalStatement {
   reach(world, 'many-rows')
   const list = [
     'i',
@@ -127,7 +127,7 @@ function many(world: DeliveryPlanState): LogicalStatement {
 }
 
 export function batch(world: DeliveryPlanState, dice: Dice): LogicalStatement {
-  const parts = Array.from({ length: 2 + dice.below(2) }, () => someRead(world, dice))
+  const parts = Array.from({ length: 2 + dice.below(2) }, () => drawLogicalRead(world, dice))
   const text = (value: ValuePrinter) => parts.map((part) => part.text(value)).join('; ')
   return { kind: 'batch', text, expect: 'ok' }
 }
@@ -140,7 +140,7 @@ interface Writing {
   readonly text: (value: ValuePrinter) => string
 }
 
-export function someWrite(world: DeliveryPlanState, dice: Dice): LogicalStatement {
+export function drawLogicalWrite(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   const { feature, text } = dice.pick([insert, update, remove])(world, dice)
   const returning = dice.chance(1, 2)
   reach(world, feature, ...(returning ? ['returning'] : []))

@@ -17,14 +17,14 @@ import {
   withColumn,
   withoutColumn,
 } from '../../src/building-blocks.js'
-import { type DeliveryPlanState, HOME, say } from './world.js'
+import { addStatement, type DeliveryPlanState, HOME } from './world.js'
 
 const COLUMNS_MIN = 3
 const COLUMNS_MAX = 6
 const ROWS_MIN = 4
 const ROWS_MAX = 9
 
-export function furnish(world: DeliveryPlanState, dice: Dice): DeliveryPlanState {
+export function createInitialTable(world: DeliveryPlanState, dice: Dice): DeliveryPlanState {
   const count = COLUMNS_MIN + dice.below(COLUMNS_MAX - COLUMNS_MIN + 1)
   const plain = Array.from({ length: count }, () => drawColumn(world, dice))
   const key: TrackedColumn = { name: 'k', type: 'INTEGER', role: 'key' }
@@ -57,7 +57,10 @@ function createTable(world: DeliveryPlanState, table: TrackedTable): void {
   const columns = table.columns.map(
     ({ name, type, role }) => `${name} ${type}${role === 'key' ? ' PRIMARY KEY' : ''}`,
   )
-  say(world, statement(`CREATE TABLE ${table.name} (${columns.join(', ')})`, { expect: 'ok' }))
+  addStatement(
+    world,
+    statement(`CREATE TABLE ${table.name} (${columns.join(', ')})`, { expect: 'ok' }),
+  )
   world.table = table
   world.rowCount = 0
 }
@@ -69,7 +72,7 @@ function fill(world: DeliveryPlanState, dice: Dice): void {
     return `(${[index + 1, ...values].join(', ')})`
   })
   const text = `INSERT INTO ${world.table.name} VALUES ${rows.join(', ')}`
-  say(world, statement(text, { expect: 'ok' }), HOME)
+  addStatement(world, statement(text, { expect: 'ok' }), HOME)
   world.rowCount = count
 }
 
@@ -114,7 +117,7 @@ export function keyValue(key: number, dice: Dice): TypedText {
 
 /** Runs DDL on the table, which may change the columns of a statement that is already prepared. */
 export function changeTable(world: DeliveryPlanState, dice: Dice): void {
-  dice.pick([addColumn, dropColumn, createAgain, addIndex])(world, dice)
+  dice.pick([addColumn, dropColumn, recreateTable, addIndex])(world, dice)
 }
 
 function addColumn(world: DeliveryPlanState, dice: Dice): void {
@@ -122,7 +125,7 @@ function addColumn(world: DeliveryPlanState, dice: Dice): void {
   const column = drawColumn(world, dice)
   const fallback = literal(drawPresent(columnType(column.type), dice))
   const text = `ALTER TABLE ${world.table.name} ADD COLUMN ${column.name} ${column.type}`
-  say(world, statement(`${text} DEFAULT ${fallback}`, { expect: 'ok' }))
+  addStatement(world, statement(`${text} DEFAULT ${fallback}`, { expect: 'ok' }))
   world.table = withColumn(world.table, column)
 }
 
@@ -134,14 +137,17 @@ function dropColumn(world: DeliveryPlanState, dice: Dice): void {
   }
   reach(world, 'ddl-drop-column')
   const { name } = dice.pick(plain)
-  say(world, statement(`ALTER TABLE ${world.table.name} DROP COLUMN ${name}`, { expect: 'ok' }))
+  addStatement(
+    world,
+    statement(`ALTER TABLE ${world.table.name} DROP COLUMN ${name}`, { expect: 'ok' }),
+  )
   world.table = withoutColumn(world.table, name)
 }
 
-function createAgain(world: DeliveryPlanState, dice: Dice): void {
+function recreateTable(world: DeliveryPlanState, dice: Dice): void {
   reach(world, 'ddl-create-again')
   const [key] = world.table.columns
-  say(world, statement(`DROP TABLE ${world.table.name}`, { expect: 'ok' }))
+  addStatement(world, statement(`DROP TABLE ${world.table.name}`, { expect: 'ok' }))
   const columns = [...(key ? [key] : []), drawColumn(world, dice), drawColumn(world, dice)]
   createTable(world, { ...world.table, columns })
   fill(world, dice)
@@ -153,5 +159,5 @@ function addIndex(world: DeliveryPlanState, dice: Dice): void {
   reach(world, 'ddl-create-index')
   const { name } = world.table
   const index = `${name}_${column}_${world.script.steps.length}`
-  say(world, statement(`CREATE INDEX ${index} ON ${name} (${column})`))
+  addStatement(world, statement(`CREATE INDEX ${index} ON ${name} (${column})`))
 }

@@ -25,11 +25,15 @@ export function newWorld(context: WorkloadContext): DeliveryPlanState {
   return { ...plan, table, rowCount: 0 }
 }
 
-export function elsewhere(world: DeliveryPlanState, dice: Dice): string {
+export function pickOtherSession(world: DeliveryPlanState, dice: Dice): string {
   return dice.pick(world.script.sessions.filter(({ name }) => name !== HOME)).name
 }
 
-export function say(world: DeliveryPlanState, what: Statement | string, session = HOME): void {
+export function addStatement(
+  world: DeliveryPlanState,
+  what: Statement | string,
+  session = HOME,
+): void {
   send(world.script, session, what)
 }
 
@@ -37,6 +41,6 @@ export function reconnect(world: DeliveryPlanState, session = HOME): void {
   world.script.steps.push({ kind: 'close', session }, { kind: 'open', session })
 }
 
-export function room(world: DeliveryPlanState, reserved = 0): number {
+export function countStepsLeft(world: DeliveryPlanState, reserved = 0): number {
   return world.context.maxSteps - reserved - world.script.steps.length
 }

@@ -11,19 +11,25 @@ import { featuresOf } from '../features.js'
 import { commentBeforeBegin, longNames, temporaryTables } from './others.js'
 import { DRIVERS, recordingOf } from './recordings.js'
 import { withValues } from './values.js'
-import { type DriverPlanState, isKnownTo, look, newWorld, say } from './world.js'
+import {
+  addDriverStatement,
+  type DriverPlanState,
+  finishWithTableRead,
+  isSupportedByEndpoint,
+  newWorld,
+} from './world.js'
 
 /** Steps reserved for the longest action and the final read. */
 const CLOSING_STEPS = 14
 
 /** Replays one recorded driver action, with fresh keys and random values. */
-function perform(world: DriverPlanState, dice: Dice): void {
+function replayAction(world: DriverPlanState, dice: Dice): void {
   const { context, recording } = world
   const [action, all] = dice.pick([...recording.actions])
   if (!all.every((one) => isPossible(one, context))) return
   reach(world, action, recording.driver.name.split(' ')[0] ?? '')
   const first = 100 * freshNumber(world)
-  for (const one of all) say(world, withValues(one, first, dice))
+  for (const one of all) addDriverStatement(world, withValues(one, first, dice))
 }
 
 function isPossible(one: Statement, { supports }: WorkloadContext): boolean {
@@ -36,7 +42,7 @@ function isPossible(one: Statement, { supports }: WorkloadContext): boolean {
     delivery === 'copy' && 'copy-to-stdout',
     copyData && ('hex' in copyData ? 'copy-from-stdin-binary' : 'copy-from-stdin'),
   ] as const
-  return needs.every((need) => !need || supports(need)) && isKnownTo(one, supports)
+  return needs.every((need) => !need || supports(need)) && isSupportedByEndpoint(one, supports)
 }
 
 export const drivers = defineWorkload({
@@ -48,13 +54,13 @@ export const drivers = defineWorkload({
     story<DriverPlanState>({
       begin: (dice) => newWorld(context, recordingOf(dice.pick(DRIVERS)), dice),
       intents: [
-        { weight: 8, act: perform },
+        { weight: 8, act: replayAction },
         { weight: 1, act: temporaryTables },
         { weight: 1, act: commentBeforeBegin },
         { weight: 1, act: longNames },
       ],
       length: { min: 4, max: 8 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
-      end: look,
+      end: finishWithTableRead,
     }),
 })

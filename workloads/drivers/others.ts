@@ -1,14 +1,17 @@
 import { type Dice, freshNumber, reach, statement } from '../../src/building-blocks.js'
-import { connectAgain, type DriverPlanState, say } from './world.js'
+import { addDriverStatement, type DriverPlanState, reconnectDriver } from './world.js'
 
 /** Two consecutive connections each create a temporary table with the same name. */
 export function temporaryTables(world: DriverPlanState): void {
   reach(world, 'temporary-tables')
   const name = `basket_${freshNumber(world)}`
   for (const client of [1, 2]) {
-    say(world, statement(`CREATE TEMPORARY TABLE ${name} AS SELECT ${client} AS client`))
-    say(world, statement(`SELECT client FROM ${name}`))
-    connectAgain(world)
+    addDriverStatement(
+      world,
+      statement(`CREATE TEMPORARY TABLE ${name} AS SELECT ${client} AS client`),
+    )
+    addDriverStatement(world, statement(`SELECT client FROM ${name}`))
+    reconnectDriver(world)
   }
 }
 
@@ -24,10 +27,10 @@ const BEGINS = [
 export function commentBeforeBegin(world: DriverPlanState, dice: Dice): void {
   reach(world, 'begin-in-other-words')
   const key = 100 * freshNumber(world)
-  say(world, statement(dice.pick(BEGINS)))
-  say(world, statement(`INSERT INTO duck (id) VALUES (${key})`))
-  say(world, statement('/* trace=7 */ ROLLBACK'))
-  say(world, statement(`SELECT count(*) AS c FROM duck WHERE id = ${key}`))
+  addDriverStatement(world, statement(dice.pick(BEGINS)))
+  addDriverStatement(world, statement(`INSERT INTO duck (id) VALUES (${key})`))
+  addDriverStatement(world, statement('/* trace=7 */ ROLLBACK'))
+  addDriverStatement(world, statement(`SELECT count(*) AS c FROM duck WHERE id = ${key}`))
 }
 
 const LONG = 'a_name_of_which_only_the_end_behind_sixty_three_bytes_says_what_it_is_'
@@ -40,6 +43,7 @@ export function longNames(world: DriverPlanState): void {
   if (!world.context.supports('duckdb-types')) return
   reach(world, 'long-names')
   const tables = [freshNumber(world), freshNumber(world)].map((number) => LONG + number)
-  for (const name of tables) say(world, statement(`CREATE TABLE ${name} AS SELECT 1 AS ${name}`))
-  for (const name of tables) say(world, statement(`SELECT * FROM ${name}`))
+  for (const name of tables)
+    addDriverStatement(world, statement(`CREATE TABLE ${name} AS SELECT 1 AS ${name}`))
+  for (const name of tables) addDriverStatement(world, statement(`SELECT * FROM ${name}`))
 }

@@ -50,11 +50,11 @@ export function withValues(recorded: Statement, first: number, dice: Dice): Stat
       .replaceAll("'mallard'", () => quoteString(name))
       .replaceAll(/\b1\d\d\b/g, key),
     params: recorded.params.map(parameter),
-    ...(copyData && { copyData: copied(copyData, name, key) }),
+    ...(copyData && { copyData: rewriteCopyData(copyData, name, key) }),
   }
 }
 
-function copied(data: CopyData, name: string, key: (text: string) => string): CopyData {
+function rewriteCopyData(data: CopyData, name: string, key: (text: string) => string): CopyData {
   // In binary COPY, a key is a four-byte value that follows its length, 00000004.
   if ('hex' in data)
     return {

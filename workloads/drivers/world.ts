@@ -41,15 +41,15 @@ export function newWorld(
   const script = newScript([{ name: SESSION, node: 'leader', driver: recording.driver }])
   const names = drawNames(context, dice)
   const world = { script, context, nextNumber: 1, recording, names }
-  for (const one of makeTable()) say(world, one)
+  for (const one of makeTable()) addDriverStatement(world, one)
   greet(world)
   return world
 }
 
 /** Adds a statement about the table `duck`, rewritten to use this plan's table and column names. */
-export function say(world: DriverPlanState, what: Statement): void {
+export function addDriverStatement(world: DriverPlanState, what: Statement): void {
   const { names, script, context } = world
-  const { sql, postgres } = withSteps(what, context.supports)
+  const { sql, postgres } = shortenCanceledQuery(what, context.supports)
   // Only rename in statements about `duck`, because catalog tables also have a `name` column.
   const isAboutTable = postgres !== undefined && /\bduck\b/.test(postgres)
   const named = isAboutTable ? { postgres: withNames(postgres, names) } : { postgres }
@@ -58,14 +58,15 @@ export function say(world: DriverPlanState, what: Statement): void {
 
 function greet(world: DriverPlanState): void {
   const { recording, context } = world
-  for (const one of recording.greeting) if (isKnownTo(one, context.supports)) say(world, one)
+  for (const one of recording.greeting)
+    if (isSupportedByEndpoint(one, context.supports)) addDriverStatement(world, one)
 }
 
 /**
  * Shortens the query that gets canceled. A server that drops the cancel request has to finish it,
  * which should take only seconds.
  */
-function withSteps(one: Statement, supports: WorkloadContext['supports']): Statement {
+function shortenCanceledQuery(one: Statement, supports: WorkloadContext['supports']): Statement {
   const steps = supports('duckdb-types') ? '40000' : '4000000'
   return { ...one, sql: one.sql.replace('n < 40000000', `n < ${steps}`) }
 }
@@ -77,18 +78,21 @@ function withSteps(one: Statement, supports: WorkloadContext['supports']): State
  */
 const ONLY_IN_POSTGRES = /^(?!begin\b)[\s\S]*\b(?:declare|fetch|close|savepoint|release|pg_\w+)\b/i
 
-export function isKnownTo({ postgres = '' }: Statement, supports: WorkloadContext['supports']) {
+export function isSupportedByEndpoint(
+  { postgres = '' }: Statement,
+  supports: WorkloadContext['supports'],
+) {
   return !supports('duckdb-types') || !ONLY_IN_POSTGRES.test(postgres)
 }
 
 /** Reconnects, as when a pool has no connection left and gives the next client a new one. */
-export function connectAgain(world: DriverPlanState): void {
+export function reconnectDriver(world: DriverPlanState): void {
   world.script.steps.push({ kind: 'close', session: SESSION }, { kind: 'open', session: SESSION })
   greet(world)
 }
 
-export function look(world: DriverPlanState): Plan {
-  say(world, statement('SELECT * FROM duck ORDER BY id'))
+export function finishWithTableRead(world: DriverPlanState): Plan {
+  addDriverStatement(world, statement('SELECT * FROM duck ORDER BY id'))
   return planFrom(world.script)
 }
 
@@ -96,13 +100,13 @@ export function look(world: DriverPlanState): Plan {
  * Pools send these to check or reset a connection. Failures are harmless, because the pool then
  * uses another connection.
  */
-const OF_POOLS = /^(?:DISCARD ALL|SELECT 1)?$/
+const POOL_HOUSEKEEPING = /^(?:DISCARD ALL|SELECT 1)?$/
 
 /**
  * Builds a plan that creates the table, replays all recorded statements that the driver depends on,
  * and reads the table.
  */
-export function wholeRecording(
+export function buildRecordingPlan(
   { driver, greeting, actions }: Recording,
   supports: WorkloadContext['supports'],
   setsZone?: string,
@@ -112,6 +116,7 @@ export function wholeRecording(
   const last = statement('SELECT id, name FROM duck ORDER BY id')
   const all = [...makeTable(), ...first, ...greeting, ...[...actions.values()].flat(), last]
   for (const one of all)
-    if (!OF_POOLS.test(one.postgres ?? one.sql)) send(script, SESSION, withSteps(one, supports))
+    if (!POOL_HOUSEKEEPING.test(one.postgres ?? one.sql))
+      send(script, SESSION, shortenCanceledQuery(one, supports))
   return planFrom(script)
 }

@@ -66,7 +66,7 @@ export type OperationScene = (
   sessions: readonly string[],
 ) => PlanFragment | undefined
 
-export function acts(planned: OperationPlan, scene: OperationScene): PlannedAction {
+export function planOperationAction(planned: OperationPlan, scene: OperationScene): PlannedAction {
   const { wanted, session, style = 'batch' } = planned
   return (stage) => {
     const [writer] = writersOf(stage, [wanted], session)
@@ -81,7 +81,7 @@ interface PlannedRace extends Pick<RacePlan, 'turns' | 'style' | 'rollsBackAlway
   readonly watched: boolean
 }
 
-export function races({ wanted, session, watched, ...how }: PlannedRace): PlannedAction {
+export function planRaceAction({ wanted, session, watched, ...how }: PlannedRace): PlannedAction {
   return (stage) => {
     const writers = writersOf(stage, wanted, session)
     if (writers.length < 2) return undefined

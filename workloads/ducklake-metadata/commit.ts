@@ -1,4 +1,4 @@
-import { afterAll, type Catalog, type RowEffect } from './catalog/catalog.js'
+import { applyCatalogChanges, type Catalog, type RowEffect } from './catalog/catalog.js'
 import { printChange, type SnapshotChange } from './catalog/change.js'
 import { type BatchStatement, type Draft, insert, SECTION } from './catalog/draft.js'
 import { now } from './catalog/value.js'
@@ -12,7 +12,7 @@ export interface Commit {
   readonly after: Catalog
 }
 
-export function commitOf(operation: Operation, base: Catalog, number: number): Commit {
+export function buildCommit(operation: Operation, base: Catalog, number: number): Commit {
   const { tables: _, ...counters } = base
   const snapshotId = base.snapshotId + 1
   const draft: Draft = {
@@ -41,7 +41,7 @@ export function commitOf(operation: Operation, base: Catalog, number: number): C
     ducklake_snapshot_changes: [{ snapshot_id: snapshotId, changes_made: made, ...signature }],
   })
   const statements = [...draft.statements].sort((a, b) => SECTION[a.section] - SECTION[b.section])
-  const { tables } = afterAll(base, statements)
+  const { tables } = applyCatalogChanges(base, statements)
   const after = { spec, snapshotId, schemaVersion, nextCatalogId, nextFileId, tables }
   return { statements, changes, effects: statements.flatMap((one) => one.effects), after }
 }
@@ -65,10 +65,10 @@ export function firstAttempt(
   number: number,
 ): CommitTransaction {
   const prelude = operation.prelude?.(base) ?? []
-  const commit = commitOf(operation, base, number)
+  const commit = buildCommit(operation, base, number)
   const before = prelude.flatMap(({ effects = [] }) => effects)
   if (before.length === 0) return { prelude, commit }
   const effects = [...before, ...commit.effects]
-  const after = { ...commit.after, tables: afterAll(base, [{ effects }]).tables }
+  const after = { ...commit.after, tables: applyCatalogChanges(base, [{ effects }]).tables }
   return { prelude, commit: { ...commit, effects, after } }
 }

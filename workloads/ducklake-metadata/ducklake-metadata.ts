@@ -7,9 +7,9 @@ import {
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { featuresOf } from '../features.js'
-import { acts } from './actions.js'
-import type { LakeCreationPlan } from './birth.js'
+import { planOperationAction } from './actions.js'
 import { intents } from './intents.js'
+import type { LakeCreationPlan } from './lake-creation.js'
 import { createTable } from './operations/create.js'
 import { insertFiles } from './operations/data.js'
 import { planOf } from './plan.js'
@@ -38,7 +38,7 @@ function attaches(supports: WorkloadContext['supports']): boolean {
  * The ways to create the lake, with their weights. The versions use the same plain SQL and differ
  * only in names and columns.
  */
-const BIRTHS: readonly (readonly [weight: number, birth: LakeCreationPlan['birth']])[] = [
+const LAKE_CREATIONS: readonly (readonly [weight: number, birth: LakeCreationPlan['birth']])[] = [
   [5, { spec: '1.0', encrypted: false }],
   [2, { spec: '1.0', encrypted: false, isMigratedLater: true }],
   [7, { spec: '1.1', encrypted: false }],
@@ -47,7 +47,7 @@ const BIRTHS: readonly (readonly [weight: number, birth: LakeCreationPlan['birth
 ]
 
 /** The client cannot migrate 0.1 or 0.2 in PostgreSQL: its extension does not support SET DEFAULT. */
-function birthsOf({
+function anyLakeCreation({
   ducklake,
   supports,
 }: WorkloadContext): fc.Arbitrary<LakeCreationPlan['birth']> {
@@ -55,7 +55,9 @@ function birthsOf({
     if (typeof birth === 'string') return '1.0'
     return birth.isMigratedLater ? '1.1' : birth.spec
   }
-  const able = BIRTHS.filter(([, birth]) => (ducklake ?? versionOf(birth)) === versionOf(birth))
+  const able = LAKE_CREATIONS.filter(
+    ([, birth]) => (ducklake ?? versionOf(birth)) === versionOf(birth),
+  )
   const oldest = supports('duckdb-types') ? 'migrated' : 'migrated-from-0.3'
   return fc.oneof(
     ...able.map(([weight, birth]) => {
@@ -69,7 +71,10 @@ const STEPS_MAX = 80
 
 /** The first two commits create a table with data, on which later operations can work. */
 const OPENING = [createTable, insertFiles].map((make) =>
-  acts({ wanted: { make, pick: { target: 0, value: 22, flag: false } }, session: 0 }, commitScene),
+  planOperationAction(
+    { wanted: { make, pick: { target: 0, value: 22, flag: false } }, session: 0 },
+    commitScene,
+  ),
 )
 
 export const ducklakeMetadata = defineWorkload({
@@ -91,7 +96,7 @@ function plans(context: WorkloadContext): fc.Arbitrary<Plan> {
       sessions,
       attached: attaches(supports) ? attached : fc.constant(false),
       hidden: attaches(supports) ? oneIn(8) : fc.constant(false),
-      birth: birthsOf(context),
+      birth: anyLakeCreation(context),
       parts: fc.array(intents, { minLength: 4, maxLength: INTENTS_MAX, size: 'max' }),
     })
     .map(({ parts, ...where }) =>

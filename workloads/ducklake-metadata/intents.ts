@@ -1,5 +1,11 @@
 import fc from 'fast-check'
-import { acts, inSession, type PlannedAction, type PlannedOperation, races } from './actions.js'
+import {
+  inSession,
+  type PlannedAction,
+  type PlannedOperation,
+  planOperationAction,
+  planRaceAction,
+} from './actions.js'
 import { nowCommittedScene, nowInBatchScene } from './now.js'
 import type { OperationChoices } from './operation.js'
 import { OPERATIONS } from './operations/all.js'
@@ -16,8 +22,8 @@ import {
   readScene,
   rollbackScene,
 } from './scenes.js'
+import { CONFLICTING_PAIRS, OPERATION_SEQUENCES, wantedOf } from './sequences.js'
 import type { CommitDelivery } from './steps.js'
-import { RIVALS, SEQUELS, wantedOf } from './stories.js'
 import { cleanupScene, orphansScene } from './upkeep/cleanup.js'
 import { expireScene } from './upkeep/expire.js'
 
@@ -45,7 +51,7 @@ const maker = fc.oneof(
 
 const wanted: fc.Arbitrary<PlannedOperation> = fc.record({ make: maker, pick })
 
-const pair = fc.constantFrom(...RIVALS)
+const pair = fc.constantFrom(...CONFLICTING_PAIRS)
 
 const rivals: fc.Arbitrary<readonly PlannedOperation[]> = fc.oneof(
   fc.tuple(wanted, wanted),
@@ -70,7 +76,7 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
     arbitrary: fc
       .record({ wanted, session, style, loads: fc.nat({ max: 5 }).map((n) => n === 0) })
       .map(({ loads, ...planned }) =>
-        acts(planned, (base, work) => commitScene(base, { ...work, loads })),
+        planOperationAction(planned, (base, work) => commitScene(base, { ...work, loads })),
       ),
   },
   {
@@ -80,7 +86,7 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
         ...{ wanted: rivals, turns, style, session },
         ...{ watched: fc.boolean(), rollsBackAlways: fc.boolean() },
       })
-      .map(races),
+      .map(planRaceAction),
   },
   {
     weight: 8,
@@ -99,11 +105,13 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
     weight: 2,
     arbitrary: fc
       .record({ how: undo, wanted, session, style })
-      .map(({ how, ...planned }) => acts(planned, how)),
+      .map(({ how, ...planned }) => planOperationAction(planned, how)),
   },
   {
     weight: 1,
-    arbitrary: fc.record({ wanted, session }).map((planned) => acts(planned, holdScene)),
+    arbitrary: fc
+      .record({ wanted, session })
+      .map((planned) => planOperationAction(planned, holdScene)),
   },
   {
     weight: 3,
@@ -122,12 +130,14 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
           }),
           ...{ session, keeps: fc.boolean() },
         })
-        .map(({ keeps, ...planned }) => acts(planned, keeps ? nowCommittedScene : nowInBatchScene)),
+        .map(({ keeps, ...planned }) =>
+          planOperationAction(planned, keeps ? nowCommittedScene : nowInBatchScene),
+        ),
     ),
   },
 )
 
-const sequel = fc.constantFrom(...SEQUELS)
+const sequel = fc.constantFrom(...OPERATION_SEQUENCES)
 
 /** Sequences of operations that build on one another, which independent random operations rarely do. */
 const sequelIntents: fc.Arbitrary<readonly PlannedAction[]> = fc

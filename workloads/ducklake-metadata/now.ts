@@ -1,15 +1,21 @@
-import { afterAll, type Catalog, deletion, idsIn, type MetadataRow } from './catalog/catalog.js'
+import {
+  applyCatalogChanges,
+  type Catalog,
+  deletion,
+  idsIn,
+  type MetadataRow,
+} from './catalog/catalog.js'
 import type { BatchStatement } from './catalog/draft.js'
 import { type Commit, firstAttempt } from './commit.js'
 import { oneRow } from './read.js'
 import { latestSnapshot } from './reads/snapshots.js'
 import type { SessionOperation } from './scenes.js'
 import {
-  ask,
   begin,
   commit,
   countSnapshots,
   type PlanFragment,
+  queryStep,
   rollback,
   sendBatch,
 } from './steps.js'
@@ -31,9 +37,9 @@ WHERE snapshot_id = ${made.after.snapshotId} UNION ALL ${scheduleTimes(files)}`
   return {
     steps: [
       begin(session),
-      ...[latestSnapshot, ...prelude].map((read) => ask(session, read)),
+      ...[latestSnapshot, ...prelude].map((read) => queryStep(session, read)),
       ...sendBatch(session, { statements: made.statements.map(withNow), style: 'batch' }),
-      ask(session, distinctTimes(times)),
+      queryStep(session, distinctTimes(times)),
       rollback(session),
       countSnapshots(session),
     ],
@@ -60,14 +66,14 @@ export function nowCommittedScene(
   return {
     steps: [
       begin(session),
-      ...[latestSnapshot, ...prelude].map((read) => ask(session, read)),
+      ...[latestSnapshot, ...prelude].map((read) => queryStep(session, read)),
       ...sendBatch(session, { statements, style: 'batch' }),
       commit(session),
-      ...sessions.map((one) => ask(one, distinctTimes(scheduleTimes(files)))),
-      ask(session, gone),
+      ...sessions.map((one) => queryStep(one, distinctTimes(scheduleTimes(files)))),
+      queryStep(session, gone),
     ],
     features: [...work.operation.features, 'now-committed'],
-    catalog: afterAll(made.after, [gone]),
+    catalog: applyCatalogChanges(made.after, [gone]),
   }
 }
 

@@ -38,7 +38,7 @@ export function choose<T>(from: readonly T[], n: number): T | undefined {
 
 export type ObjectKind = 'schema' | 'table' | 'view' | 'macro' | 'data_file'
 
-export function lives(kind: ObjectKind, id: number): Operation['applies'] {
+export function requireLive(kind: ObjectKind, id: number): Operation['applies'] {
   return (catalog) => liveRows(catalog, `ducklake_${kind}`).some((row) => row[`${kind}_id`] === id)
 }
 
@@ -59,11 +59,11 @@ export function onTable(
 ): OperationMaker {
   return (catalog, pick) => {
     const chosen = chooseTable(catalog, pick)
-    return chosen && { applies: lives('table', chosen.tableId), ...plan(chosen) }
+    return chosen && { applies: requireLive('table', chosen.tableId), ...plan(chosen) }
   }
 }
 
-export function aboutTable(
+export function queriesOnTable(
   make: (chosen: TableInCatalog & QueryChoices) => readonly ClientQuery[],
 ): ClientQueryMaker {
   return (catalog, pick) => {

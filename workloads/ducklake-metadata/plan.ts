@@ -1,9 +1,9 @@
 import type { Plan, SessionSpec, Step } from '../../src/building-blocks.js'
-import { acts, type PlannedAction } from './actions.js'
-import { birthScene, type LakeCreationPlan } from './birth.js'
+import { type PlannedAction, planOperationAction } from './actions.js'
 import type { Catalog } from './catalog/catalog.js'
-import { createdCatalog, DEFAULT_BIRTH } from './catalog/creation.js'
+import { createdCatalog, DEFAULT_CREATION } from './catalog/creation.js'
 import { WRITERS_MAX } from './intents.js'
+import { type LakeCreationPlan, lakeCreationScene } from './lake-creation.js'
 import { migrate } from './operations/migrate.js'
 import { closing, holdScene } from './scenes.js'
 import type { PlanFragment } from './steps.js'
@@ -28,8 +28,9 @@ export function planOf(recipe: PlanInputs): Plan {
   const names = recipe.sessions.map((one) => one.name)
   const ending = closing(names)
   const schema = metadataSchema(recipe.attached)
-  const place = recipe.maxSteps < LONG_BIRTH ? { ...recipe, ...SHORT_BIRTH } : recipe
-  const start = append(EMPTY_PROGRESS, birthScene(place, names, schema))
+  const place =
+    recipe.maxSteps < MIGRATION_PLAN_STEPS_MIN ? { ...recipe, ...SHORT_CREATION } : recipe
+  const start = append(EMPTY_PROGRESS, lakeCreationScene(place, names, schema))
   const room = recipe.maxSteps - ending.length
   const actions = isMigratedLater(place.birth) ? withMigration(recipe.actions) : recipe.actions
   const done = actions.reduce((progress, action) => {
@@ -59,13 +60,13 @@ const BEFORE_MIGRATION = 5
 /** Another session keeps a transaction open while the client migrates the lake. */
 function withMigration(actions: readonly PlannedAction[]): readonly PlannedAction[] {
   const pick = { target: 0, value: 0, flag: false }
-  const migration = acts({ wanted: { make: migrate, pick }, session: 1 }, holdScene)
+  const migration = planOperationAction({ wanted: { make: migrate, pick }, session: 1 }, holdScene)
   return [...actions.slice(0, BEFORE_MIGRATION), migration, ...actions.slice(BEFORE_MIGRATION)]
 }
 
 /** A migration takes about twenty steps, which is too many for a plan shorter than this. */
-const LONG_BIRTH = 40
-const SHORT_BIRTH = { hidden: false, birth: DEFAULT_BIRTH } as const
+const MIGRATION_PLAN_STEPS_MIN = 40
+const SHORT_CREATION = { hidden: false, birth: DEFAULT_CREATION } as const
 
 /** Almost every plan fragment has at least this many steps. Once less room is left, no more are added. */
 const SCENE_MIN = 3

@@ -1,5 +1,5 @@
 import {
-  afterAll,
+  applyCatalogChanges,
   type Catalog,
   type Change,
   liveRows,
@@ -13,16 +13,16 @@ import { bag, type ClientQuery, oneRow } from './read.js'
 import { loadCatalog } from './reads/load-catalog.js'
 import { latestSnapshot, listSnapshots } from './reads/snapshots.js'
 import {
-  ask,
   begin,
   type CommitDelivery,
   commit,
   countSnapshots,
   featuresOf,
   type PlanFragment,
+  queryStep,
   rollback,
-  say,
   sendBatch,
+  statementStep,
   styleFeature,
   transaction,
 } from './steps.js'
@@ -41,7 +41,7 @@ function opening(base: Catalog, work: SessionOperation, reads: readonly ClientQu
   const { session, operation, number } = work
   const attempt = firstAttempt(operation, base, number)
   const said = [latestSnapshot, ...reads, ...attempt.prelude]
-  return { ...attempt, steps: [begin(session), ...said.map((read) => ask(session, read))] }
+  return { ...attempt, steps: [begin(session), ...said.map((read) => queryStep(session, read))] }
 }
 
 export function commitScene(base: Catalog, work: SessionOperation): PlanFragment {
@@ -54,14 +54,14 @@ export function commitScene(base: Catalog, work: SessionOperation): PlanFragment
       ...steps,
       ...sendBatch(session, { statements: made.statements, style }),
       commit(session),
-      ...later.map((read) => ask(session, read)),
+      ...later.map((read) => queryStep(session, read)),
     ],
     features: [
       ...operation.features,
       styleFeature(style),
       ...featuresOf([...reads, ...prelude, ...later]),
     ],
-    catalog: afterAll(made.after, later),
+    catalog: applyCatalogChanges(made.after, later),
   }
 }
 
@@ -109,9 +109,11 @@ function brokenScene(
       ...sendBatch(session, { statements, style, failure }),
       // DuckDB accepts the COMMIT of an aborted transaction without an error. Other servers may
       // respond with ROLLBACK.
-      ending === 'rollback' ? rollback(session) : say(session, 'COMMIT', { expect: undefined }),
+      ending === 'rollback'
+        ? rollback(session)
+        : statementStep(session, 'COMMIT', { expect: undefined }),
       countSnapshots(session),
-      ask(session, latestSnapshot),
+      queryStep(session, latestSnapshot),
     ],
     features: ['batch-fails-at-the-end', `failed-then-${ending}`],
     catalog: base,
@@ -136,12 +138,12 @@ export function holdScene(
   return {
     steps: [
       begin(reader),
-      ask(reader, latestSnapshot),
+      queryStep(reader, latestSnapshot),
       ...written.steps,
-      ask(reader, latestSnapshot),
-      ask(reader, listSnapshots),
+      queryStep(reader, latestSnapshot),
+      queryStep(reader, listSnapshots),
       commit(reader),
-      ask(reader, latestSnapshot),
+      queryStep(reader, latestSnapshot),
     ],
     features: [...written.features, 'reader-holds-snapshot', 'list-snapshots'],
     catalog: written.catalog,
@@ -154,12 +156,12 @@ export function readScene(
   { reads, inTransaction = false }: { reads: readonly ClientQuery[]; inTransaction?: boolean },
 ): PlanFragment | undefined {
   if (reads.length === 0) return undefined
-  const steps = reads.map((read) => ask(session, read))
+  const steps = reads.map((read) => queryStep(session, read))
   if (!inTransaction) return { steps, features: featuresOf(reads), catalog: base }
   const failed = reads.some((read) => read.expect === 'catalog')
   const alive = failed && reads.length > 1 ? ['transaction-lives-after-probe'] : []
   return {
-    steps: [begin(session), ask(session, latestSnapshot), ...steps, commit(session)],
+    steps: [begin(session), queryStep(session, latestSnapshot), ...steps, commit(session)],
     features: ['read-snapshot', 'read-in-transaction', ...alive, ...featuresOf(reads)],
     catalog: base,
   }
@@ -202,5 +204,8 @@ WHERE key = ${print(key)} AND ${isOfScope}
 
 export function closing(sessions: readonly string[]): PlanFragment['steps'] {
   const names = 'SELECT table_id, begin_snapshot, end_snapshot, table_name FROM {M}.ducklake_table'
-  return sessions.flatMap((session) => [ask(session, latestSnapshot), ask(session, bag(names))])
+  return sessions.flatMap((session) => [
+    queryStep(session, latestSnapshot),
+    queryStep(session, bag(names)),
+  ])
 }

@@ -1,5 +1,5 @@
 import { type Delivery, type Statement, type Step, statement } from '../../src/building-blocks.js'
-import { afterAll, type Catalog, type RowEffect } from './catalog/catalog.js'
+import { applyCatalogChanges, type Catalog, type RowEffect } from './catalog/catalog.js'
 import type { BatchStatement } from './catalog/draft.js'
 import { TABLES } from './catalog/tables.js'
 import { textOf } from './catalog/value.js'
@@ -15,18 +15,18 @@ export interface PlanFragment {
 }
 
 /** A step that sends a simple query, which must succeed unless `more` says otherwise. */
-export function say(session: string, sql: string, more: Partial<Statement> = {}): Step {
+export function statementStep(session: string, sql: string, more: Partial<Statement> = {}): Step {
   return { kind: 'statement', session, statement: statement(sql, { expect: 'ok', ...more }) }
 }
 
-export const begin = (session: string) => say(session, 'BEGIN TRANSACTION')
-export const commit = (session: string) => say(session, 'COMMIT')
-export const rollback = (session: string) => say(session, 'ROLLBACK')
+export const begin = (session: string) => statementStep(session, 'BEGIN TRANSACTION')
+export const commit = (session: string) => statementStep(session, 'COMMIT')
+export const rollback = (session: string) => statementStep(session, 'ROLLBACK')
 
-export function ask(session: string, read: ClientQuery, delivery: Delivery = 'simple'): Step {
+export function queryStep(session: string, read: ClientQuery, delivery: Delivery = 'simple'): Step {
   const { sql, compare, params = [], expect } = read
   const how = params.length > 0 && delivery === 'simple' ? 'extended' : (read.delivery ?? delivery)
-  return say(session, sql, { compare, params, delivery: how, expect: expect ?? 'ok' })
+  return statementStep(session, sql, { compare, params, delivery: how, expect: expect ?? 'ok' })
 }
 
 export function transaction(
@@ -35,8 +35,8 @@ export function transaction(
   did: { readonly said: readonly ClientQuery[]; readonly features: readonly string[] },
 ): PlanFragment {
   const { said, features } = did
-  const steps = [begin(session), ...said.map((one) => ask(session, one)), commit(session)]
-  return { steps, features, catalog: afterAll(base, said) }
+  const steps = [begin(session), ...said.map((one) => queryStep(session, one)), commit(session)]
+  return { steps, features, catalog: applyCatalogChanges(base, said) }
 }
 
 /** The index of the batch statement that fails, and its error class. */
@@ -57,11 +57,13 @@ export function sendBatch(
   const { statements, style, failure } = sent
   if (style === 'batch') {
     const text = statements.map((one) => `${one.sql};`).join('')
-    return [say(session, text, { expect: failure?.expect ?? 'ok' })]
+    return [statementStep(session, text, { expect: failure?.expect ?? 'ok' })]
   }
   return statements.slice(0, failure ? failure.at + 1 : undefined).map((one, index) => {
     const expect = index === failure?.at ? failure.expect : 'ok'
-    return style === 'split' ? say(session, one.sql, { expect }) : extended(session, one, expect)
+    return style === 'split'
+      ? statementStep(session, one.sql, { expect })
+      : extended(session, one, expect)
   })
 }
 
@@ -72,7 +74,7 @@ export function sendBatch(
 function extended(session: string, one: BatchStatement, expect: Statement['expect']): Step {
   const inserted = one.effects.find(isMetadataInsert)
   const more = inserted && byParameters(inserted)
-  return say(session, more?.sql ?? one.sql, { expect, ...more, delivery: 'extended' })
+  return statementStep(session, more?.sql ?? one.sql, { expect, ...more, delivery: 'extended' })
 }
 
 type Insert = Extract<RowEffect, { readonly kind: 'insert' }>
@@ -111,5 +113,5 @@ export function featuresOf(reads: readonly ClientQuery[]): readonly string[] {
 export function countSnapshots(session: string): Step {
   const sql = `SELECT (SELECT COUNT(*) FROM {M}.ducklake_snapshot) AS ge_snapshots, \
 (SELECT COUNT(*) FROM {M}.ducklake_snapshot_changes) AS ge_changes`
-  return say(session, sql, { compare: ONE_ROW })
+  return statementStep(session, sql, { compare: ONE_ROW })
 }

@@ -4,11 +4,14 @@ import type { SnapshotChange } from '../ducklake-metadata/catalog/change.js'
 const ENTRY = /([a-z_]+):(?:(\d+)|("(?:[^"]|"")*")(?:\.("(?:[^"]|"")*"))?)(?:,|$)/y
 
 /** Parses `changes_made`. Returns undefined if it is malformed, which a client treats as an error. */
-export function readChanges(said: string, catalog: Catalog): readonly SnapshotChange[] | undefined {
+export function readChanges(
+  changesText: string,
+  catalog: Catalog,
+): readonly SnapshotChange[] | undefined {
   const changes: SnapshotChange[] = []
   ENTRY.lastIndex = 0
-  while (ENTRY.lastIndex < said.length) {
-    const found = ENTRY.exec(said)
+  while (ENTRY.lastIndex < changesText.length) {
+    const found = ENTRY.exec(changesText)
     if (!found) return undefined
     const [, kind = '', id, first, second] = found
     changes.push(changeOf({ kind, id, names: [first, second].map(unquoted) }, catalog))

@@ -1,4 +1,4 @@
-import { givesUp, type SnapshotChange } from '../ducklake-metadata/catalog/change.js'
+import { abortsOnConflict, type SnapshotChange } from '../ducklake-metadata/catalog/change.js'
 
 /** A DuckLake client retries a failed commit only if the error has one of these words. */
 const RETRY_WORDS = ['primary key', 'unique', 'conflict', 'concurrent'] as const
@@ -22,12 +22,12 @@ export function withFiles(
  * Returns why the client aborts, such as `inserted_into_table met dropped_table`, or undefined if
  * it can retry.
  */
-export function conflictOf(
+export function findConflictReason(
   mine: readonly SnapshotChange[],
   theirs: readonly SnapshotChange[],
 ): string | undefined {
   for (const change of mine) {
-    const other = theirs.find((one) => givesUp([change], [one]))
+    const other = theirs.find((one) => abortsOnConflict([change], [one]))
     if (other) return `${change.kind} met ${other.kind}`
   }
   return undefined

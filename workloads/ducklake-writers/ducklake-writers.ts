@@ -9,9 +9,9 @@ import {
 } from '../../src/building-blocks.js'
 import { creationText } from '../ducklake-metadata/catalog/creation.js'
 import { latestSnapshot } from '../ducklake-metadata/reads/snapshots.js'
+import { withLakeSchema } from './client-routines.js'
 import { NEW_LAKE } from './ledger.js'
 import { ducklakeReader, ducklakeWatcher } from './readers.js'
-import { inPlace } from './talk.js'
 import { ducklakeWriter } from './writer.js'
 
 const WRITERS = 3
@@ -154,7 +154,7 @@ function planOf({ seed, writers, commits, reads, waits, spec, migrates }: Recipe
 /** This step between the writers and the readers makes the readers wait until all writers have ended. */
 function newest(session: string): Step {
   const { sql, compare } = latestSnapshot
-  return { kind: 'statement', session, statement: statement(inPlace(sql), { compare }) }
+  return { kind: 'statement', session, statement: statement(withLakeSchema(sql), { compare }) }
 }
 
 function opening(session: string, spec: DuckLakeVersion): readonly Step[] {
@@ -162,6 +162,6 @@ function opening(session: string, spec: DuckLakeVersion): readonly Step[] {
   return ['CREATE SCHEMA IF NOT EXISTS {M}', creation].map((sql) => ({
     kind: 'statement',
     session,
-    statement: statement(inPlace(sql), { expect: 'ok' }),
+    statement: statement(withLakeSchema(sql), { expect: 'ok' }),
   }))
 }

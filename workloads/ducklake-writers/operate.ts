@@ -1,8 +1,8 @@
 import { type AttemptEnd, type Dice, type Reply, warningOfLoss } from '../../src/building-blocks.js'
 import { type Catalog, rowsOf } from '../ducklake-metadata/catalog/catalog.js'
-import { bothDelete, type SnapshotChange } from '../ducklake-metadata/catalog/change.js'
+import { deleteFromSameTable, type SnapshotChange } from '../ducklake-metadata/catalog/change.js'
 import { tuple } from '../ducklake-metadata/catalog/value.js'
-import { type Commit, commitOf } from '../ducklake-metadata/commit.js'
+import { buildCommit, type Commit } from '../ducklake-metadata/commit.js'
 import type { Operation } from '../ducklake-metadata/operation.js'
 import { migrate } from '../ducklake-metadata/operations/migrate.js'
 import { changeTexts, tablesAfter } from '../ducklake-metadata/postgres/changes.js'
@@ -11,27 +11,27 @@ import { latestSnapshot, retryQuery } from '../ducklake-metadata/reads/snapshots
 import { touchedFiles } from '../ducklake-metadata/reads/table-reads.js'
 import { readChanges } from './changes-made.js'
 import { chooseOperation, extraReads } from './choice.js'
-import { conflictOf, withFiles } from './conflict.js'
-import type { Ledger } from './ledger.js'
 import {
-  ask,
   begin,
   type ClientRoutine,
   Failed,
-  inPlace,
   isDone,
   messageOf,
-  must,
   note,
   numberIn,
+  queryLakeRows,
   reopen,
-  say,
-} from './talk.js'
+  sendLakeOrThrow,
+  sendLakeStatement,
+  withLakeSchema,
+} from './client-routines.js'
+import { findConflictReason, withFiles } from './conflict.js'
+import type { Ledger } from './ledger.js'
 
 const TABLE = 'ducklake_snapshot_changes'
 
 /** Stores a unique key in the commit, so that it can be found later whatever its COMMIT returned. */
-function signed(made: Commit, key: string): Commit {
+function withCommitKey(made: Commit, key: string): Commit {
   const rows = rowsOf(made.after, TABLE)
   const last = rows.at(-1)
   if (!last) return made
@@ -64,10 +64,10 @@ export interface PendingOperation {
   /** The operation migrates the lake to 1.1, unless that has already happened. */
   readonly migrates: boolean
   /** What the first attempt read and tried to change. Retries check other clients' commits against it. */
-  first?: First
+  first?: FirstAttempt
 }
 
-interface First {
+interface FirstAttempt {
   readonly position: number
   readonly base: Catalog
   readonly operation: Operation
@@ -116,28 +116,28 @@ function* transaction(
   goal: PendingOperation,
   place: AttemptProgress,
 ): ClientRoutine<Extract<CommitResult, { kind: 'committed' | 'given-up' }>> {
-  yield* goal.migrates && writer.waits ? beginAlone() : begin()
+  yield* goal.migrates && writer.waits ? beginExclusive() : begin()
   place.at = 'a read'
-  const inTheWay = goal.first && (yield* conflict(writer, goal.first))
-  if (inTheWay !== undefined) return { kind: 'given-up', because: inTheWay }
+  const conflictReason = goal.first && (yield* checkForConflict(writer, goal.first))
+  if (conflictReason !== undefined) return { kind: 'given-up', because: conflictReason }
   const position = yield* readPosition(writer, latestSnapshot)
   const base = yield* catalogAt(writer, position)
   if (!base) return { kind: 'given-up', because: NOT_KNOWN, isLost: true }
   const operation = goal.first?.operation ?? operationFor(goal, base, writer)
   if (!operation.applies(base)) return { kind: 'given-up', because: 'what it is about is gone' }
-  for (const read of goal.first ? [] : extraReads(base, writer)) yield* ask(read)
-  const made = signed(commitOf(operation, base, goal.number), goal.key)
+  for (const read of goal.first ? [] : extraReads(base, writer)) yield* queryLakeRows(read)
+  const made = withCommitKey(buildCommit(operation, base, goal.number), goal.key)
   goal.first ??= { position, base, operation, changes: made.changes }
-  const batch = inPlace(made.statements.map(({ sql }) => `${sql};`).join(''))
+  const batch = withLakeSchema(made.statements.map(({ sql }) => `${sql};`).join(''))
   const tables = tablesAfter(writer.ledger.madeIn(base), batch)
   writer.ledger.intend(goal.key, made.after, tables)
   const what = operation.features[0] ?? 'operation'
   yield* note({ kind: 'write', position: position + 1, key: goal.key, what })
   place.at = 'the batch'
-  yield* must(batch, changeTexts({ sql: batch }, tables))
+  yield* sendLakeOrThrow(batch, changeTexts({ sql: batch }, tables))
   place.at = 'COMMIT'
   place.writes = position + 1
-  const reply = yield* say('COMMIT')
+  const reply = yield* sendLakeStatement('COMMIT')
   if (!isCommitted(reply)) throw new Failed(reply)
   const warning = warningOfLoss(reply)?.message
   const { ledger } = writer
@@ -160,9 +160,9 @@ function operationFor(
  * table that is altered here, so this ALTER waits for all of them. READ COMMITTED then shows their
  * commits.
  */
-function* beginAlone(): ClientRoutine<void> {
-  yield* must('BEGIN TRANSACTION')
-  yield* must("SET VARIABLE ge_alone = 'yes'", {
+function* beginExclusive(): ClientRoutine<void> {
+  yield* sendLakeOrThrow('BEGIN TRANSACTION')
+  yield* sendLakeOrThrow("SET VARIABLE ge_alone = 'yes'", {
     postgres: 'ALTER TABLE {M}.ducklake_snapshot_changes ALTER COLUMN author DROP DEFAULT',
   })
 }
@@ -176,17 +176,21 @@ function endOf({ warning }: Extract<CommitResult, { kind: 'committed' }>): Attem
  * Reads what other clients have committed since the first attempt. Returns the reason if this
  * client must abort.
  */
-function* conflict(
+function* checkForConflict(
   writer: LakeWriterState,
-  { position, base, changes }: First,
+  { position, base, changes }: FirstAttempt,
 ): ClientRoutine<string | undefined> {
   // The column concatenates the changes of several snapshots in any order.
-  const rows = yield* ask(retryQuery(base.spec, position, 1), [{ index: CHANGES, rule: 'bag' }])
-  yield* sees(writer, numberIn(rows, 0))
+  const rows = yield* queryLakeRows(retryQuery(base.spec, position, 1), [
+    { index: CHANGES, rule: 'bag' },
+  ])
+  yield* recordReadPosition(writer, numberIn(rows, 0))
   const theirs = readChanges(rows[0]?.[CHANGES] ?? '', base)
   if (!theirs) return 'the changes of others cannot be read'
-  const files = bothDelete(changes, theirs) ? yield* ask(touchedFiles(position)) : []
-  return conflictOf(
+  const files = deleteFromSameTable(changes, theirs)
+    ? yield* queryLakeRows(touchedFiles(position))
+    : []
+  return findConflictReason(
     changes,
     withFiles(
       theirs,
@@ -199,13 +203,16 @@ const CHANGES = 4
 const NOT_KNOWN = 'the snapshot that it was shown is not known'
 
 function* readPosition(writer: LakeWriterState, read: ClientQuery): ClientRoutine<number> {
-  const rows = yield* ask(read)
+  const rows = yield* queryLakeRows(read)
   // The client treats several newest snapshots as a corrupt catalog, and does not retry.
   if (rows.length > 1) throw new Failed(CORRUPT)
-  return yield* sees(writer, numberIn(rows, 0))
+  return yield* recordReadPosition(writer, numberIn(rows, 0))
 }
 
-function* sees(writer: LakeWriterState, position: number | undefined): ClientRoutine<number> {
+function* recordReadPosition(
+  writer: LakeWriterState,
+  position: number | undefined,
+): ClientRoutine<number> {
   if (position === undefined) throw new Failed({ outcomes: [], status: 'T' })
   yield* note({ kind: 'read', position })
   writer.seen = Math.max(writer.seen, position)
@@ -228,7 +235,7 @@ export function* catalogAt(
   { ledger }: Pick<LakeWriterState, 'ledger'>,
   position: number,
 ): ClientRoutine<Catalog | undefined> {
-  const rows = yield* ask({
+  const rows = yield* queryLakeRows({
     sql: `SELECT commit_extra_info FROM {M}.ducklake_snapshot_changes WHERE snapshot_id = ${position}`,
     compare: ONE_ROW,
     features: [],
@@ -245,11 +252,12 @@ function isCommitted(reply: Reply): boolean {
 }
 
 /** SQLSTATEs after which a COMMIT may still have succeeded. */
-const OPEN_STATES = /^(08...|57P..|XX...|40003|57014)$/
+const AMBIGUOUS_SQLSTATES = /^(08...|57P..|XX...|40003|57014)$/
 
 function mayHaveHappened({ outcomes, status }: Reply): boolean {
   const last = outcomes.at(-1)
-  if (last?.kind === 'error') return status === undefined || OPEN_STATES.test(last.sqlstate ?? '')
+  if (last?.kind === 'error')
+    return status === undefined || AMBIGUOUS_SQLSTATES.test(last.sqlstate ?? '')
   return last?.kind === 'unknown' || last?.kind === 'violation'
 }
 
@@ -274,6 +282,6 @@ function* failed(
 /** Rolls back if needed. If the connection is still not idle, opens a new one. */
 function* end(status: Reply['status']): ClientRoutine<void> {
   if (status === 'I') return
-  const after = status === undefined ? undefined : (yield* say('ROLLBACK')).status
+  const after = status === undefined ? undefined : (yield* sendLakeStatement('ROLLBACK')).status
   if (after !== 'I') yield* reopen()
 }

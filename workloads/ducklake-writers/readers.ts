@@ -12,23 +12,23 @@ import { comparisonOf, scanTexts } from '../ducklake-metadata/postgres/scan.js'
 import { BAG, type ClientQuery, ORDERED } from '../ducklake-metadata/read.js'
 import { latestSnapshot } from '../ducklake-metadata/reads/snapshots.js'
 import { extraReads } from './choice.js'
-import { type Ledger, ledgerOf, OLD_LAKE } from './ledger.js'
-import { catalogAt } from './operate.js'
 import {
-  ask,
   begin,
   type Client,
   type ClientRoutine,
   Failed,
   fact,
-  looks,
-  must,
   note,
   numberIn,
+  queryLakeRows,
   type ResultRows,
-  say,
+  runReadAttempt,
+  sendLakeOrThrow,
+  sendLakeStatement,
   wait,
-} from './talk.js'
+} from './client-routines.js'
+import { type Ledger, ledgerOf, OLD_LAKE } from './ledger.js'
+import { catalogAt } from './operate.js'
 
 const READER_DEFAULTS = {
   /** The maximum number of polls for the newest commit. After that, the reader reads whatever is visible. */
@@ -56,26 +56,26 @@ function* look(
 ): Client {
   const ledger = share(ledgerOf(lake))
   for (let left = tries; left > 0; left -= 1) {
-    const isOver = yield* lookOnce(ledger, left === 1)
+    const isOver = yield* readOnce(ledger, left === 1)
     if (isOver) break
     yield* wait(waitMs)
   }
-  if (apart) yield* looks(lookApart(ledger))
+  if (apart) yield* runReadAttempt(readWithoutTransaction(ledger))
 }
 
 /** Returns false if this node does not show all acknowledged commits yet. */
-function* lookOnce(ledger: Ledger, isLast: boolean): ClientRoutine<boolean> {
+function* readOnce(ledger: Ledger, isLast: boolean): ClientRoutine<boolean> {
   let isWhole = false
   const reading = function* (): ClientRoutine<void> {
     yield* begin()
-    const position = numberIn(yield* ask(latestSnapshot), 0) ?? -1
+    const position = numberIn(yield* queryLakeRows(latestSnapshot), 0) ?? -1
     yield* note({ kind: 'read', position })
     const isBehind = position < ledger.acknowledged
-    if (!isBehind || isLast) yield* everything(ledger)
-    yield* must('COMMIT')
+    if (!isBehind || isLast) yield* readWholeCatalog(ledger)
+    yield* sendLakeOrThrow('COMMIT')
     isWhole = !isBehind
   }
-  yield* looks(reading(), isLast)
+  yield* runReadAttempt(reading(), isLast)
   return isWhole
 }
 
@@ -83,25 +83,25 @@ function* lookOnce(ledger: Ledger, isLast: boolean): ClientRoutine<boolean> {
  * Reads everything without a transaction. If the snapshot changes meanwhile, no read position is
  * recorded.
  */
-function* lookApart(ledger: Ledger): ClientRoutine<void> {
-  const before = numberIn(yield* ask(latestSnapshot), 0)
-  const commits = (yield* ask(allCommits)).map(committed)
+function* readWithoutTransaction(ledger: Ledger): ClientRoutine<void> {
+  const before = numberIn(yield* queryLakeRows(latestSnapshot), 0)
+  const commits = (yield* queryLakeRows(allCommits)).map(committed)
   yield* allTablesOf(ledger, commits)
-  const after = numberIn(yield* ask(latestSnapshot), 0)
+  const after = numberIn(yield* queryLakeRows(latestSnapshot), 0)
   if (before !== undefined && before === after) yield* note({ kind: 'read', position: before })
 }
 
-function* everything(ledger: Ledger): ClientRoutine<void> {
-  const commits = (yield* ask(allCommits)).map(committed)
+function* readWholeCatalog(ledger: Ledger): ClientRoutine<void> {
+  const commits = (yield* queryLakeRows(allCommits)).map(committed)
   yield* note({ kind: 'order', commits })
   yield* allTablesOf(ledger, commits)
 }
 
 function* allTablesOf(ledger: Ledger, commits: readonly Committed[]): ClientRoutine<void> {
-  yield* ask(allTables)
+  yield* queryLakeRows(allTables)
   const catalog = ledger.catalogOf(commits.at(-1)?.key ?? null)
   const known = tablesOf(catalog?.spec ?? '1.0').map(([table]) => table)
-  for (const table of known) yield* ask(allRows(table))
+  for (const table of known) yield* queryLakeRows(allRows(table))
   if (!catalog) yield* fact('reader-failed', 'the newest commit has a key that nobody knows')
   const made = [...(catalog?.tables.keys() ?? [])].filter((table) => !known.includes(table))
   const types: CreatedTables = catalog ? ledger.madeIn(catalog) : new Map()
@@ -113,7 +113,7 @@ function* userRows(table: string, made: CreatedTables): ClientRoutine<void> {
   const columns = [...(made.get(table)?.keys() ?? [])]
   const scan = { table, columns, conditions: [] }
   const texts = scanTexts(scan, made)
-  const reply = yield* say(texts.sql, { ...texts, compare: comparisonOf(scan, made) })
+  const reply = yield* sendLakeStatement(texts.sql, { ...texts, compare: comparisonOf(scan, made) })
   if (reply.outcomes.at(-1)?.kind !== 'rows') throw new Failed(reply)
 }
 
@@ -162,7 +162,7 @@ function* watch(args: typeof WATCHER_DEFAULTS, { share }: ClientCall): Client {
   const ledger = share(ledgerOf(args.lake))
   const watching: Watching = { ledger, dice: diceOf(args.seed), reads: args.reads }
   for (let look = 0; look < args.looks && ledger.ended < args.writers; look += 1) {
-    yield* looks(look % 2 === 0 ? newestAlone() : transaction(watching))
+    yield* runReadAttempt(look % 2 === 0 ? readNewestSnapshot() : transaction(watching))
     yield { kind: 'wait', ms: args.waitMs }
   }
 }
@@ -173,16 +173,16 @@ interface Watching {
   readonly reads: number
 }
 
-function* newestAlone(): ClientRoutine<number> {
-  const position = numberIn(yield* ask(latestSnapshot), 0) ?? -1
+function* readNewestSnapshot(): ClientRoutine<number> {
+  const position = numberIn(yield* queryLakeRows(latestSnapshot), 0) ?? -1
   yield* note({ kind: 'read', position })
   return position
 }
 
 function* transaction(watching: Watching): ClientRoutine<void> {
   yield* begin()
-  const position = yield* newestAlone()
+  const position = yield* readNewestSnapshot()
   const catalog = watching.reads > 0 ? yield* catalogAt(watching, position) : undefined
-  for (const read of catalog ? extraReads(catalog, watching) : []) yield* ask(read)
-  yield* must('COMMIT')
+  for (const read of catalog ? extraReads(catalog, watching) : []) yield* queryLakeRows(read)
+  yield* sendLakeOrThrow('COMMIT')
 }

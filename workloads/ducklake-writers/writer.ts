@@ -6,6 +6,7 @@ import {
   readArguments,
 } from '../../src/building-blocks.js'
 import { newStorm } from '../attach-storm/at-once/storm.js'
+import { type Client, type ClientRoutine, fact, wait } from './client-routines.js'
 import { isRetried } from './conflict.js'
 import { type Ledger, ledgerOf, OLD_LAKE } from './ledger.js'
 import {
@@ -14,7 +15,6 @@ import {
   type LakeWriterState,
   type PendingOperation,
 } from './operate.js'
-import { type Client, type ClientRoutine, fact, wait } from './talk.js'
 
 /** The arguments of a writer. Most defaults are those of the DuckLake extension. */
 const DEFAULTS = {
@@ -54,7 +54,7 @@ const UNANSWERED_MAX = 10
  * PAUSE_FACTOR_MAX times `thinkMs`.
  */
 const ATTEMPTS_FEW = 2
-const PATIENCE_MAX = 16
+const PAUSE_FACTOR_MAX = 16
 
 /** Each writer numbers its operations in a separate range. */
 const NUMBERS_PER_WRITER = 1_000_000
@@ -90,7 +90,7 @@ function* commitAll(
     seen: 0,
   }
   const operationsMax = args.commits * OPERATIONS_PER_COMMIT_MAX + OPERATIONS_MIN
-  let [committed, unanswered, openAt, patience] = [0, 0, 0, 1]
+  let [committed, unanswered, openAt, pauseFactor] = [0, 0, 0, 1]
   for (let n = 1; storm.isHeld || n <= operationsMax; n += 1) {
     // Whether an unanswered commit succeeded is decided once a writer has seen a snapshot with its id or a later one.
     if (!storm.isHeld && committed >= args.commits && writer.seen >= openAt) return
@@ -99,11 +99,13 @@ function* commitAll(
       number: args.number * NUMBERS_PER_WRITER + n,
       migrates: n === args.migratesAt,
     }
-    yield* wait((patience * args.thinkMs * writer.dice.below(1001)) / 1000)
+    yield* wait((pauseFactor * args.thinkMs * writer.dice.below(1001)) / 1000)
     const { ending, attempts } = yield* operate(writer, goal, args)
     // The pause shrinks as fast as it grows, so that the last remaining writer does not wait needlessly.
-    patience =
-      attempts > ATTEMPTS_FEW ? Math.min(patience * 2, PATIENCE_MAX) : Math.max(patience / 2, 1)
+    pauseFactor =
+      attempts > ATTEMPTS_FEW
+        ? Math.min(pauseFactor * 2, PAUSE_FACTOR_MAX)
+        : Math.max(pauseFactor / 2, 1)
     if (ending.kind === 'committed') committed += 1
     if (ending.kind === 'unknown') openAt = Math.max(openAt, ending.position)
     unanswered = isUnanswered(ending) ? unanswered + 1 : 0
@@ -133,7 +135,7 @@ function* operate(
 ): ClientRoutine<Operated> {
   for (let number = 0; ; number += 1) {
     const ending = yield* attempt(writer, goal, number)
-    const because = yield* lookAt(ending, number + 1 >= args.attempts)
+    const because = yield* recordAttemptEnd(ending, number + 1 >= args.attempts)
     if (because !== undefined || ending.kind !== 'failed') {
       if (because !== undefined) yield* fact('gave-up', because)
       if (isUnanswered(ending)) yield* wait(args.waitMs)
@@ -145,21 +147,25 @@ function* operate(
 }
 
 /** Records how an attempt ended. Returns the reason if the client aborts. */
-function* lookAt(ending: CommitResult, isLast: boolean): ClientRoutine<string | undefined> {
+function* recordAttemptEnd(
+  ending: CommitResult,
+  isLast: boolean,
+): ClientRoutine<string | undefined> {
   switch (ending.kind) {
     case 'committed':
-      if (ending.warning !== undefined) yield* fact('commit-at-risk', inShort(ending.warning))
+      if (ending.warning !== undefined)
+        yield* fact('commit-at-risk', summarizeMessage(ending.warning))
       return undefined
     case 'given-up':
       return ending.because
     case 'unknown':
-      yield* fact('unknown-commit', inShort(ending.message))
+      yield* fact('unknown-commit', summarizeMessage(ending.message))
       return isRetried(ending.message)
         ? 'nobody knows what became of its COMMIT, and a DuckLake client would try it again'
         : 'nobody knows what became of its COMMIT'
     case 'failed':
       if (!isRetried(ending.message)) {
-        return `an error without a word that it retries on, at ${ending.at}: ${inShort(ending.message)}`
+        return `an error without a word that it retries on, at ${ending.at}: ${summarizeMessage(ending.message)}`
       }
       yield* fact('lost-race', `at ${ending.at}`)
       return isLast ? 'all of its attempts lost' : undefined
@@ -169,7 +175,7 @@ function* lookAt(ending: CommitResult, isLast: boolean): ClientRoutine<string | 
 const SHOWN_MAX = 100
 
 /** The first line of a message, with `n` for numbers, so that similar messages are counted together. */
-function inShort(message: string): string {
+function summarizeMessage(message: string): string {
   const [line = ''] = message.trimStart().split('\n', 1)
   return clip(line.replaceAll(/\d+/g, 'n'), SHOWN_MAX)
 }

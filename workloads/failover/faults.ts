@@ -4,8 +4,8 @@ import {
   readArguments,
   UsageError,
 } from '../../src/building-blocks.js'
+import type { Client } from '../attach-storm/at-once/client-routines.js'
 import { newStorm } from '../attach-storm/at-once/storm.js'
-import type { Client } from '../attach-storm/at-once/talk.js'
 import { type FaultSchedule, SCHEDULES } from './schedules.js'
 
 const DEFAULTS = {

@@ -1,5 +1,5 @@
 import type { FaultAction, NodeAction, Reply } from '../../src/building-blocks.js'
-import { type ClientRoutine, isDone, wait } from '../attach-storm/at-once/talk.js'
+import { type ClientRoutine, isDone, wait } from '../attach-storm/at-once/client-routines.js'
 
 /** A sequence of faults to inject while clients write. It ends with all nodes up again. */
 export interface FaultSchedule {
@@ -16,9 +16,9 @@ export interface WritesBetween {
   readonly between: number
 }
 
-const LOOK_EVERY_MS = 100
+const POLL_MS = 100
 /** The maximum number of polls while waiting for a new leader. */
-const LOOKS_MAX = 600
+const LEADER_POLLS_MAX = 600
 
 interface NodeInCluster {
   readonly name: string
@@ -37,10 +37,10 @@ export const SCHEDULES = {
     needs: ['stop-replication', 'kill'],
     needsFollower: true,
     run: function* ({ before, between }) {
-      yield* written(before)
-      for (const { name } of followers()(yield* nodesNow())) yield* act('stop-replication', name)
-      yield* written(between)
-      yield* leaderFails('kill', between)
+      yield* waitForWrites(before)
+      for (const { name } of followers()(yield* listNodes())) yield* act('stop-replication', name)
+      yield* waitForWrites(between)
+      yield* failLeader('kill', between)
     },
   },
   'rolling-restart': rolling(['drain']),
@@ -50,11 +50,11 @@ export const SCHEDULES = {
   'cut-connections': {
     needs: [],
     run: function* ({ before, between }) {
-      yield* written(before)
+      yield* waitForWrites(before)
       for (let left = 5; left > 0; left -= 1) {
         yield { kind: 'until', writes: 'sent', count: 1 }
         yield { kind: 'cut' }
-        yield* written(between)
+        yield* waitForWrites(between)
       }
     },
   },
@@ -65,8 +65,8 @@ function onLeader(fault: FaultAction): FaultSchedule {
     needs: [fault],
     needsFollower: true,
     run: function* ({ before, between }) {
-      yield* written(before)
-      yield* leaderFails(fault, between)
+      yield* waitForWrites(before)
+      yield* failLeader(fault, between)
     },
   }
 }
@@ -82,13 +82,13 @@ function onSome(fault: FaultAction, choose: Choose): FaultSchedule {
     needs: [fault],
     needsFollower: true,
     run: function* ({ before, between }) {
-      yield* written(before)
-      const nodes = yield* nodesNow()
+      yield* waitForWrites(before)
+      const nodes = yield* listNodes()
       const chosen = choose(nodes)
       yield { kind: 'until', writes: 'sent', count: 1 }
       for (const { name } of chosen) yield* act(fault, name)
-      if (chosen.length * 2 < nodes.length) yield* written(between)
-      yield* repaired(between)
+      if (chosen.length * 2 < nodes.length) yield* waitForWrites(between)
+      yield* repairCluster(between)
     },
   }
 }
@@ -102,22 +102,22 @@ function rolling(actions: readonly NodeAction[], choose?: Choose): FaultSchedule
     needs: actions,
     ...(choose && { needsFollower: true }),
     run: function* ({ before, between }) {
-      yield* written(before)
-      const nodes = yield* nodesNow()
+      yield* waitForWrites(before)
+      const nodes = yield* listNodes()
       for (const { name } of choose?.(nodes) ?? nodes) {
         yield { kind: 'until', writes: 'sent', count: 1 }
         for (const [at, action] of actions.entries()) {
-          if (at > 0) yield* written(between)
+          if (at > 0) yield* waitForWrites(between)
           yield* act(action, name)
         }
-        yield* repaired(between)
+        yield* repairCluster(between)
       }
     },
   }
 }
 
 /** Waits until `count` more writes are acknowledged. The schedule continues even if they never are. */
-function* written(count: number): ClientRoutine<void> {
+function* waitForWrites(count: number): ClientRoutine<void> {
   yield { kind: 'until', writes: 'acknowledged', count }
 }
 
@@ -129,27 +129,27 @@ function* act(action: NodeAction, node: string): ClientRoutine<boolean> {
  * Injects a fault into the leader. An unresponsive node keeps its clients waiting, so their
  * connections are cut once there is a new leader.
  */
-function* leaderFails(fault: FaultAction, between: number): ClientRoutine<void> {
+function* failLeader(fault: FaultAction, between: number): ClientRoutine<void> {
   // If there is no leader, the action fails and reports that.
-  const before = leaderOf(yield* nodesNow()) ?? 'leader'
+  const before = leaderOf(yield* listNodes()) ?? 'leader'
   yield { kind: 'until', writes: 'sent', count: 1 }
   if (!(yield* act(fault, before))) return
-  for (let left = LOOKS_MAX; left > 0; left -= 1) {
-    const leader = leaderOf(yield* nodesNow())
+  for (let left = LEADER_POLLS_MAX; left > 0; left -= 1) {
+    const leader = leaderOf(yield* listNodes())
     if (leader !== undefined && leader !== before) break
-    yield* wait(LOOK_EVERY_MS)
+    yield* wait(POLL_MS)
   }
   yield { kind: 'cut' }
-  yield* written(between)
-  yield* repaired(between)
+  yield* waitForWrites(between)
+  yield* repairCluster(between)
 }
 
-function* repaired(between: number): ClientRoutine<void> {
+function* repairCluster(between: number): ClientRoutine<void> {
   yield { kind: 'repair' }
-  yield* written(between)
+  yield* waitForWrites(between)
 }
 
-function* nodesNow(): ClientRoutine<readonly NodeInCluster[]> {
+function* listNodes(): ClientRoutine<readonly NodeInCluster[]> {
   const { outcomes }: Reply = yield { kind: 'nodes' }
   const [answer] = outcomes
   if (answer?.kind !== 'rows') return []

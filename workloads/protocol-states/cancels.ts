@@ -1,6 +1,6 @@
 import { anySession, type Dice, reach } from '../../src/building-blocks.js'
 import type { PlanState } from '../plan-state.js'
-import { anyWay, look, newRow, say } from './world.js'
+import { addStatement, drawProtocolMode, newRow, readWholeTable } from './world.js'
 
 const CANCEL_AFTER_MS = 50
 
@@ -18,17 +18,17 @@ export function cancelRunning(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   const inside = dice.chance(1, 2)
   reach(world, inside ? 'cancel-in-transaction' : 'cancel-running')
-  if (inside) say(world, session, 'BEGIN', { expect: 'ok' })
-  if (inside) say(world, session, newRow(world), { expect: 'ok' })
+  if (inside) addStatement(world, session, 'BEGIN', { expect: 'ok' })
+  if (inside) addStatement(world, session, newRow(world), { expect: 'ok' })
   const delivery = dice.pick(['simple', 'extended', 'prepared'] as const)
   const wire = { cancelAfterMs: CANCEL_AFTER_MS }
-  say(world, session, longQuery(inside ? STEPS_INSIDE : STEPS), {
+  addStatement(world, session, longQuery(inside ? STEPS_INSIDE : STEPS), {
     delivery,
     wire,
     expect: 'interrupt',
   })
-  if (inside) say(world, session, 'ROLLBACK', { expect: 'ok' })
-  look(world, session)
+  if (inside) addStatement(world, session, 'ROLLBACK', { expect: 'ok' })
+  readWholeTable(world, session)
 }
 
 /** A cancel request for an idle session must affect neither its transaction nor its next statement. */
@@ -37,10 +37,13 @@ export function cancelIdle(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   const inside = dice.chance(1, 2)
   reach(world, inside ? 'cancel-idle-in-transaction' : 'cancel-idle')
-  if (inside) say(world, session, 'BEGIN', { expect: 'ok' })
-  if (inside) say(world, session, newRow(world), { expect: 'ok' })
+  if (inside) addStatement(world, session, 'BEGIN', { expect: 'ok' })
+  if (inside) addStatement(world, session, newRow(world), { expect: 'ok' })
   world.script.steps.push({ kind: 'cancel', session })
-  say(world, session, 'SELECT 1 AS one', { ...anyWay(world, dice), expect: 'ok' })
-  if (inside) say(world, session, 'COMMIT', { expect: 'ok' })
-  look(world, session)
+  addStatement(world, session, 'SELECT 1 AS one', {
+    ...drawProtocolMode(world, dice),
+    expect: 'ok',
+  })
+  if (inside) addStatement(world, session, 'COMMIT', { expect: 'ok' })
+  readWholeTable(world, session)
 }

@@ -1,6 +1,6 @@
 import { anySession, type Dice, freshNumber, reach } from '../../src/building-blocks.js'
 import type { PlanState } from '../plan-state.js'
-import { look, newRow, say } from './world.js'
+import { addStatement, newRow, readWholeTable } from './world.js'
 
 const DESCRIBE = { delivery: 'extended', wire: { describeOnly: true } } as const
 
@@ -14,8 +14,8 @@ export function describeSideEffects(world: PlanState, dice: Dice): void {
     () => `CREATE TABLE d${freshNumber(world)} (i INTEGER)`,
   ]
   reach(world, 'described-write')
-  say(world, session, dice.pick(writes)(), { ...DESCRIBE, expect: 'ok' })
-  look(world, anySession(world, dice))
+  addStatement(world, session, dice.pick(writes)(), { ...DESCRIBE, expect: 'ok' })
+  readWholeTable(world, anySession(world, dice))
 }
 
 /** Describing nextval() must not advance the sequence, so the following INSERT gets the first value. */
@@ -23,19 +23,25 @@ export function describeSequence(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'described-nextval')
   const name = `s${freshNumber(world)}`
-  say(world, session, `CREATE SEQUENCE ${name}`, { expect: 'ok' })
+  addStatement(world, session, `CREATE SEQUENCE ${name}`, { expect: 'ok' })
   const insert = `INSERT INTO t (k, n) VALUES (${freshNumber(world)}, nextval('${name}')) RETURNING n`
-  say(world, session, insert, { ...DESCRIBE, expect: 'ok' })
-  say(world, session, insert, { delivery: dice.pick(['simple', 'extended']), expect: 'ok' })
+  addStatement(world, session, insert, { ...DESCRIBE, expect: 'ok' })
+  addStatement(world, session, insert, {
+    delivery: dice.pick(['simple', 'extended']),
+    expect: 'ok',
+  })
 }
 
 export function describeInTransaction(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'described-in-transaction')
-  say(world, session, 'BEGIN', { expect: 'ok' })
-  say(world, session, 'SELECT k, v, n FROM t ORDER BY k', { ...DESCRIBE, expect: 'ok' })
-  say(world, session, `${newRow(world)} RETURNING k`, { ...DESCRIBE, expect: 'ok' })
-  say(world, session, 'SELECT no_such_column AS x FROM t', { ...DESCRIBE, expect: 'binder' })
-  say(world, session, dice.pick(['COMMIT', 'ROLLBACK']))
-  look(world, session)
+  addStatement(world, session, 'BEGIN', { expect: 'ok' })
+  addStatement(world, session, 'SELECT k, v, n FROM t ORDER BY k', { ...DESCRIBE, expect: 'ok' })
+  addStatement(world, session, `${newRow(world)} RETURNING k`, { ...DESCRIBE, expect: 'ok' })
+  addStatement(world, session, 'SELECT no_such_column AS x FROM t', {
+    ...DESCRIBE,
+    expect: 'binder',
+  })
+  addStatement(world, session, dice.pick(['COMMIT', 'ROLLBACK']))
+  readWholeTable(world, session)
 }

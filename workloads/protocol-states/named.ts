@@ -1,6 +1,6 @@
 import { anySession, type Dice, freshNumber, reach } from '../../src/building-blocks.js'
 import { ORDERED, type PlanState } from '../plan-state.js'
-import { say } from './world.js'
+import { addStatement } from './world.js'
 
 const NAMED = { delivery: 'prepared' } as const
 
@@ -9,9 +9,9 @@ export function namedAfterError(world: PlanState, dice: Dice): void {
   reach(world, 'named-after-error')
   const table = newTable(world, session, "(1, '10'), (2, 'x')")
   const read = `SELECT i, v::INTEGER AS n FROM ${table} ORDER BY i`
-  say(world, session, read, { ...NAMED, expect: 'conversion' })
-  say(world, session, `UPDATE ${table} SET v = '20' WHERE i = 2`, { expect: 'ok' })
-  say(world, session, read, { ...NAMED, expect: 'ok', compare: ORDERED })
+  addStatement(world, session, read, { ...NAMED, expect: 'conversion' })
+  addStatement(world, session, `UPDATE ${table} SET v = '20' WHERE i = 2`, { expect: 'ok' })
+  addStatement(world, session, read, { ...NAMED, expect: 'ok', compare: ORDERED })
 }
 
 export function namedWithOtherValues(world: PlanState, dice: Dice): void {
@@ -23,9 +23,9 @@ export function namedWithOtherValues(world: PlanState, dice: Dice): void {
     { type: 'VARCHAR', text: `named ${key}` },
   ]
   const [one, other] = [freshNumber(world), freshNumber(world)]
-  say(world, session, insert, { ...NAMED, params: row(one), expect: 'ok' })
-  say(world, session, insert, { ...NAMED, params: row(one), expect: 'constraint' })
-  say(world, session, insert, { ...NAMED, params: row(other), expect: 'ok' })
+  addStatement(world, session, insert, { ...NAMED, params: row(one), expect: 'ok' })
+  addStatement(world, session, insert, { ...NAMED, params: row(one), expect: 'constraint' })
+  addStatement(world, session, insert, { ...NAMED, params: row(other), expect: 'ok' })
 }
 
 /**
@@ -47,10 +47,10 @@ export function namedAfterWrite(world: PlanState, dice: Dice): void {
     `UPDATE ${table} SET v = 'changed' WHERE i = ${key}`,
     `DELETE FROM ${table} WHERE i = ${key}`,
   ]
-  say(world, session, read, { ...NAMED, expect: 'ok' })
+  addStatement(world, session, read, { ...NAMED, expect: 'ok' })
   for (const write of writes.slice(0, 1 + dice.below(writes.length))) {
-    say(world, anySession(world, dice), write, { expect: 'ok' })
-    say(world, session, read, { ...NAMED, expect: 'ok' })
+    addStatement(world, anySession(world, dice), write, { expect: 'ok' })
+    addStatement(world, session, read, { ...NAMED, expect: 'ok' })
   }
 }
 
@@ -59,15 +59,15 @@ export function namedAfterChange(world: PlanState, dice: Dice): void {
   reach(world, 'named-after-change')
   const table = newTable(world, session, "(1, 'one')")
   const read = `SELECT * FROM ${table} ORDER BY i`
-  say(world, session, read, { ...NAMED, expect: 'ok', compare: ORDERED })
+  addStatement(world, session, read, { ...NAMED, expect: 'ok', compare: ORDERED })
   const other = anySession(world, dice)
-  say(world, other, `ALTER TABLE ${table} ADD COLUMN d DATE`, { expect: 'ok' })
-  say(world, session, read, { ...NAMED, compare: ORDERED })
-  say(world, other, `DROP TABLE ${table}`, { expect: 'ok' })
-  say(world, session, read, { ...NAMED, expect: 'catalog' })
-  say(world, other, `CREATE TABLE ${table} (i DECIMAL(9,2))`, { expect: 'ok' })
-  say(world, other, `INSERT INTO ${table} VALUES (1.5)`, { expect: 'ok' })
-  say(world, session, read, { ...NAMED, compare: ORDERED })
+  addStatement(world, other, `ALTER TABLE ${table} ADD COLUMN d DATE`, { expect: 'ok' })
+  addStatement(world, session, read, { ...NAMED, compare: ORDERED })
+  addStatement(world, other, `DROP TABLE ${table}`, { expect: 'ok' })
+  addStatement(world, session, read, { ...NAMED, expect: 'catalog' })
+  addStatement(world, other, `CREATE TABLE ${table} (i DECIMAL(9,2))`, { expect: 'ok' })
+  addStatement(world, other, `INSERT INTO ${table} VALUES (1.5)`, { expect: 'ok' })
+  addStatement(world, session, read, { ...NAMED, compare: ORDERED })
 }
 
 export function namedTooEarly(world: PlanState, dice: Dice): void {
@@ -75,9 +75,9 @@ export function namedTooEarly(world: PlanState, dice: Dice): void {
   reach(world, 'named-too-early')
   const name = `e${freshNumber(world)}`
   const read = `SELECT i FROM ${name}`
-  say(world, session, read, { ...NAMED, expect: 'catalog' })
-  say(world, session, `CREATE TABLE ${name} AS SELECT 42 AS i`, { expect: 'ok' })
-  say(world, session, read, { ...NAMED, expect: 'ok' })
+  addStatement(world, session, read, { ...NAMED, expect: 'catalog' })
+  addStatement(world, session, `CREATE TABLE ${name} AS SELECT 42 AS i`, { expect: 'ok' })
+  addStatement(world, session, read, { ...NAMED, expect: 'ok' })
 }
 
 /** Uses two sessions on one node. Drivers number their statements, so both sessions use the same names. */
@@ -88,13 +88,13 @@ export function namedInTwoSessions(world: PlanState): void {
     return { session, read: `SELECT ${number} AS number_${number}` }
   })
   for (const { session, read } of [...reads, ...reads]) {
-    say(world, session, read, { ...NAMED, expect: 'ok' })
+    addStatement(world, session, read, { ...NAMED, expect: 'ok' })
   }
 }
 
 function newTable(world: PlanState, session: string, rows: string): string {
   const name = `n${freshNumber(world)}`
-  say(world, session, `CREATE TABLE ${name} (i INTEGER, v VARCHAR)`, { expect: 'ok' })
-  say(world, session, `INSERT INTO ${name} VALUES ${rows}`, { expect: 'ok' })
+  addStatement(world, session, `CREATE TABLE ${name} (i INTEGER, v VARCHAR)`, { expect: 'ok' })
+  addStatement(world, session, `INSERT INTO ${name} VALUES ${rows}`, { expect: 'ok' })
   return name
 }

@@ -1,6 +1,6 @@
 import { anySession, type Dice, freshNumber, reach } from '../../src/building-blocks.js'
 import { ORDERED, type PlanState } from '../plan-state.js'
-import { anyWay, look, newRow, say } from './world.js'
+import { addStatement, drawProtocolMode, newRow, readWholeTable } from './world.js'
 
 export function abandonPortal(world: PlanState, dice: Dice): void {
   if (!world.context.supports('portals')) return
@@ -9,17 +9,17 @@ export function abandonPortal(world: PlanState, dice: Dice): void {
   reach(world, inside ? 'abandoned-portal-in-transaction' : 'abandoned-portal')
   const table = `p${freshNumber(world)}`
   const rows = `SELECT i, 'row ' || i AS v FROM generate_series(0, ${2 + dice.below(20)}::BIGINT) AS r(i)`
-  say(world, session, `CREATE TABLE ${table} AS ${rows}`, { expect: 'ok' })
-  if (inside) say(world, session, 'BEGIN', { expect: 'ok' })
+  addStatement(world, session, `CREATE TABLE ${table} AS ${rows}`, { expect: 'ok' })
+  if (inside) addStatement(world, session, 'BEGIN', { expect: 'ok' })
   const read = `SELECT * FROM ${table} ORDER BY i`
   const delivery = dice.pick(['extended', 'prepared'] as const)
   const wire = { fetchRows: 1 + dice.below(2), abandon: true } as const
-  say(world, session, read, { delivery, wire, expect: 'ok', compare: ORDERED })
-  if (dice.chance(1, 2)) say(world, session, newRow(world), { expect: 'ok' })
-  if (dice.chance(1, 2)) look(world, session)
+  addStatement(world, session, read, { delivery, wire, expect: 'ok', compare: ORDERED })
+  if (dice.chance(1, 2)) addStatement(world, session, newRow(world), { expect: 'ok' })
+  if (dice.chance(1, 2)) readWholeTable(world, session)
   changeOrDrop(world, { session, table, dice })
-  if (inside) say(world, session, dice.pick(['COMMIT', 'ROLLBACK']), { expect: 'ok' })
-  say(world, session, read, { ...anyWay(world, dice), compare: ORDERED })
+  if (inside) addStatement(world, session, dice.pick(['COMMIT', 'ROLLBACK']), { expect: 'ok' })
+  addStatement(world, session, read, { ...drawProtocolMode(world, dice), compare: ORDERED })
 }
 
 function changeOrDrop(world: PlanState, place: PortalContext): void {
@@ -29,7 +29,7 @@ function changeOrDrop(world: PlanState, place: PortalContext): void {
     `DROP TABLE ${table}`,
     `DELETE FROM ${table} WHERE i > 0`,
   ])
-  say(world, session, change, { expect: 'ok' })
+  addStatement(world, session, change, { expect: 'ok' })
 }
 
 interface PortalContext {
@@ -42,12 +42,12 @@ export function pagesInTransaction(world: PlanState, dice: Dice): void {
   if (!world.context.supports('portals')) return
   const session = anySession(world, dice)
   reach(world, 'pages-in-transaction')
-  say(world, session, 'BEGIN', { expect: 'ok' })
-  say(world, session, newRow(world), { expect: 'ok' })
+  addStatement(world, session, 'BEGIN', { expect: 'ok' })
+  addStatement(world, session, newRow(world), { expect: 'ok' })
   const delivery = dice.pick(['extended', 'prepared'] as const)
   const wire = { fetchRows: dice.pick([1, 2, 1000]) }
-  say(world, session, 'SELECT * FROM t ORDER BY k', { delivery, wire, compare: ORDERED })
-  say(world, session, newRow(world), { expect: 'ok' })
-  say(world, session, 'SELECT * FROM t ORDER BY k', { delivery, wire, compare: ORDERED })
-  say(world, session, dice.pick(['COMMIT', 'ROLLBACK']), { expect: 'ok' })
+  addStatement(world, session, 'SELECT * FROM t ORDER BY k', { delivery, wire, compare: ORDERED })
+  addStatement(world, session, newRow(world), { expect: 'ok' })
+  addStatement(world, session, 'SELECT * FROM t ORDER BY k', { delivery, wire, compare: ORDERED })
+  addStatement(world, session, dice.pick(['COMMIT', 'ROLLBACK']), { expect: 'ok' })
 }

@@ -28,7 +28,7 @@ import {
   twoStatements,
   writesAroundError,
 } from './transactions.js'
-import { anyWay, look, newWorld, say } from './world.js'
+import { addStatement, drawProtocolMode, newWorld, readWholeTable } from './world.js'
 
 const NOTHING = ['', ' ', ';', ' ; ; ', '-- only a comment', '/* only a comment */', ';-- x\n;']
 
@@ -36,9 +36,9 @@ function emptyText(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   const inside = dice.chance(1, 3)
   reach(world, inside ? 'empty-in-transaction' : 'empty')
-  if (inside) say(world, session, 'BEGIN', { expect: 'ok' })
-  say(world, session, dice.pick(NOTHING), anyWay(world, dice))
-  if (inside) say(world, session, 'COMMIT', { expect: 'ok' })
+  if (inside) addStatement(world, session, 'BEGIN', { expect: 'ok' })
+  addStatement(world, session, dice.pick(NOTHING), drawProtocolMode(world, dice))
+  if (inside) addStatement(world, session, 'COMMIT', { expect: 'ok' })
 }
 
 /** Empty statements and comments between other statements. They produce no result. */
@@ -50,7 +50,7 @@ function emptyBetween(world: PlanState, dice: Dice): void {
     ';SELECT 1 AS one; /* nothing */ ; SELECT 2 AS two',
   ])
   const delivery = dice.pick(['simple', 'pipeline'] as const)
-  say(world, anySession(world, dice), text, { delivery, expect: 'ok' })
+  addStatement(world, anySession(world, dice), text, { delivery, expect: 'ok' })
 }
 
 /** Steps reserved for the longest scenario and the final reads. */
@@ -93,7 +93,7 @@ export const protocolStates = defineWorkload({
       length: { min: 5, max: 14 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
       end: (world) => {
-        for (const { name } of world.script.sessions) look(world, name)
+        for (const { name } of world.script.sessions) readWholeTable(world, name)
         return planFrom(world.script)
       },
     }),

@@ -1,6 +1,6 @@
 import { anySession, type Dice, type ErrorClass, reach } from '../../src/building-blocks.js'
 import type { PlanState } from '../plan-state.js'
-import { anyWay, look, newRow, say } from './world.js'
+import { addStatement, drawProtocolMode, newRow, readWholeTable } from './world.js'
 
 interface FailingStatement {
   readonly sql: string
@@ -47,19 +47,19 @@ function unreadable(dice: Dice): FailingStatement {
  */
 export function failedTransaction(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
-  say(world, session, 'BEGIN', { ...anyWay(world, dice), expect: 'ok' })
-  say(world, session, newRow(world), { ...anyWay(world, dice), expect: 'ok' })
+  addStatement(world, session, 'BEGIN', { ...drawProtocolMode(world, dice), expect: 'ok' })
+  addStatement(world, session, newRow(world), { ...drawProtocolMode(world, dice), expect: 'ok' })
   const { sql, expect } = aborting(dice)
-  say(world, session, sql, { ...anyWay(world, dice), expect })
+  addStatement(world, session, sql, { ...drawProtocolMode(world, dice), expect })
   for (let refused = dice.below(3); refused > 0; refused -= 1) {
     reach(world, 'refused-in-failed-transaction')
     const what = dice.pick(['SELECT 1 AS one', newRow(world), 'SELECT k FROM t ORDER BY k'])
-    say(world, session, what, { ...anyWay(world, dice), expect: 'transaction' })
+    addStatement(world, session, what, { ...drawProtocolMode(world, dice), expect: 'transaction' })
   }
   const ending = dice.pick(['COMMIT', 'ROLLBACK'])
   reach(world, `failed-${ending.toLowerCase()}`)
-  say(world, session, ending, anyWay(world, dice))
-  look(world, anySession(world, dice))
+  addStatement(world, session, ending, drawProtocolMode(world, dice))
+  readWholeTable(world, anySession(world, dice))
 }
 
 /**
@@ -69,23 +69,23 @@ export function failedTransaction(world: PlanState, dice: Dice): void {
 export function compileError(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'compile-error-in-transaction')
-  say(world, session, 'BEGIN', { expect: 'ok' })
-  say(world, session, newRow(world), { ...anyWay(world, dice), expect: 'ok' })
+  addStatement(world, session, 'BEGIN', { expect: 'ok' })
+  addStatement(world, session, newRow(world), { ...drawProtocolMode(world, dice), expect: 'ok' })
   const { sql, expect } = compiling(dice)
-  say(world, session, sql, { ...anyWay(world, dice), expect })
-  say(world, session, newRow(world), anyWay(world, dice))
-  say(world, session, dice.pick(['COMMIT', 'ROLLBACK']), anyWay(world, dice))
-  look(world, anySession(world, dice))
+  addStatement(world, session, sql, { ...drawProtocolMode(world, dice), expect })
+  addStatement(world, session, newRow(world), drawProtocolMode(world, dice))
+  addStatement(world, session, dice.pick(['COMMIT', 'ROLLBACK']), drawProtocolMode(world, dice))
+  readWholeTable(world, anySession(world, dice))
 }
 
 /** Closes the connection in the middle of a transaction. None of its changes may persist. */
 export function leaveTransaction(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'connection-ends-in-transaction')
-  say(world, session, 'BEGIN', { expect: 'ok' })
-  say(world, session, newRow(world), { ...anyWay(world, dice), expect: 'ok' })
+  addStatement(world, session, 'BEGIN', { expect: 'ok' })
+  addStatement(world, session, newRow(world), { ...drawProtocolMode(world, dice), expect: 'ok' })
   world.script.steps.push({ kind: 'close', session }, { kind: 'open', session })
-  look(world, session)
+  readWholeTable(world, session)
 }
 
 const EACH = { delivery: 'pipeline', wire: { sync: 'each' } } as const
@@ -103,8 +103,8 @@ export function readsAroundError(world: PlanState, dice: Dice): void {
   ]
   const session = anySession(world, dice)
   const text = [reads[0], reads[1], sql, reads[2]].join('; ')
-  say(world, session, text, { ...(each ? EACH : ONE), expect })
-  say(world, session, 'SELECT 3 AS three')
+  addStatement(world, session, text, { ...(each ? EACH : ONE), expect })
+  addStatement(world, session, 'SELECT 3 AS three')
 }
 
 /** An error between two writes in a transaction. A write that was skipped must not be in the table afterwards. */
@@ -113,13 +113,13 @@ export function writesAroundError(world: PlanState, dice: Dice): void {
   reach(world, each ? 'pipeline-writes-each' : 'skip-until-sync')
   const { sql, expect } = anyFailing(dice)
   const session = anySession(world, dice)
-  say(world, session, 'BEGIN', { expect: 'ok' })
-  say(world, session, `${newRow(world)}; ${sql}; ${newRow(world)}`, {
+  addStatement(world, session, 'BEGIN', { expect: 'ok' })
+  addStatement(world, session, `${newRow(world)}; ${sql}; ${newRow(world)}`, {
     ...(each ? EACH : ONE),
     expect,
   })
-  say(world, session, dice.pick(['COMMIT', 'ROLLBACK']))
-  look(world, anySession(world, dice))
+  addStatement(world, session, dice.pick(['COMMIT', 'ROLLBACK']))
+  readWholeTable(world, anySession(world, dice))
 }
 
 /** A whole transaction in one pipeline. If it has an error and one Sync, its COMMIT is skipped and the transaction stays open. */
@@ -128,19 +128,19 @@ export function transactionInPipeline(world: PlanState, dice: Dice): void {
   const how = dice.pick([ONE, EACH, { delivery: 'simple' } as const])
   if (dice.chance(1, 2)) {
     reach(world, 'pipeline-transaction')
-    say(world, session, `BEGIN; ${newRow(world)}; ${newRow(world)}; COMMIT`, {
+    addStatement(world, session, `BEGIN; ${newRow(world)}; ${newRow(world)}; COMMIT`, {
       ...how,
       expect: 'ok',
     })
-    look(world, anySession(world, dice))
+    readWholeTable(world, anySession(world, dice))
     return
   }
   reach(world, 'pipeline-transaction-fails')
   const { sql, expect } = aborting(dice)
-  say(world, session, `BEGIN; ${newRow(world)}; ${sql}; COMMIT`, { ...how, expect })
-  say(world, session, 'SELECT 1 AS one')
-  if (how !== EACH) say(world, session, 'ROLLBACK')
-  look(world, session)
+  addStatement(world, session, `BEGIN; ${newRow(world)}; ${sql}; COMMIT`, { ...how, expect })
+  addStatement(world, session, 'SELECT 1 AS one')
+  if (how !== EACH) addStatement(world, session, 'ROLLBACK')
+  readWholeTable(world, session)
 }
 
 /**
@@ -152,12 +152,12 @@ export function twoStatements(world: PlanState, dice: Dice): void {
   const { sql, expect } = dice.chance(1, 4) ? unreadable(dice) : anyFailing(dice)
   if (dice.chance(1, 2)) {
     reach(world, 'second-statement-fails')
-    say(world, session, `SELECT 1 AS one; ${sql}; SELECT 2 AS two`, { expect })
+    addStatement(world, session, `SELECT 1 AS one; ${sql}; SELECT 2 AS two`, { expect })
     return
   }
   reach(world, 'second-statement-fails-in-transaction')
-  say(world, session, 'BEGIN', { expect: 'ok' })
-  say(world, session, `${newRow(world)}; ${sql}; ${newRow(world)}`, { expect })
-  say(world, session, dice.pick(['COMMIT', 'ROLLBACK']))
-  look(world, anySession(world, dice))
+  addStatement(world, session, 'BEGIN', { expect: 'ok' })
+  addStatement(world, session, `${newRow(world)}; ${sql}; ${newRow(world)}`, { expect })
+  addStatement(world, session, dice.pick(['COMMIT', 'ROLLBACK']))
+  readWholeTable(world, anySession(world, dice))
 }

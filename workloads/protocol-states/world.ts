@@ -13,13 +13,15 @@ import { newPlan, ORDERED, type PlanState } from '../plan-state.js'
 /** The row with key 0 is never deleted. Between two scenarios no transaction is open. */
 export function newWorld(context: WorkloadContext): PlanState {
   const world = newPlan(context, { a: 'leader', b: 'follower', c: 'leader' })
-  say(world, 'a', 'CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR, n BIGINT)', { expect: 'ok' })
-  say(world, 'a', "INSERT INTO t VALUES (0, 'pinned', 0)", { expect: 'ok' })
-  say(world, 'a', 'CREATE SEQUENCE s', { expect: 'ok' })
+  addStatement(world, 'a', 'CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR, n BIGINT)', {
+    expect: 'ok',
+  })
+  addStatement(world, 'a', "INSERT INTO t VALUES (0, 'pinned', 0)", { expect: 'ok' })
+  addStatement(world, 'a', 'CREATE SEQUENCE s', { expect: 'ok' })
   return world
 }
 
-export function say(
+export function addStatement(
   world: PlanState,
   session: string,
   sql: string,
@@ -33,13 +35,13 @@ export function newRow(world: PlanState): string {
   return `INSERT INTO t VALUES (${key}, 'row ${key}', ${key * 10})`
 }
 
-export function look(world: PlanState, session: string): void {
-  say(world, session, 'SELECT * FROM t ORDER BY k', { compare: ORDERED })
+export function readWholeTable(world: PlanState, session: string): void {
+  addStatement(world, session, 'SELECT * FROM t ORDER BY k', { compare: ORDERED })
 }
 
 type StatementDelivery = Pick<Statement, 'delivery' | 'wire'>
 
-export function anyWay({ context }: PlanState, dice: Dice): StatementDelivery {
+export function drawProtocolMode({ context }: PlanState, dice: Dice): StatementDelivery {
   const delivery: Delivery = dice.pick(['simple', 'extended', 'prepared', 'pipeline'])
   if (delivery === 'simple') return { delivery }
   const wire: WireForm = {

@@ -11,7 +11,7 @@ import {
 } from '../../src/building-blocks.js'
 import { featuresOf } from '../features.js'
 import { newPlan, ORDERED, type PlanState } from '../plan-state.js'
-import { OF_SESSION, type Situation } from './of-session.js'
+import { SESSION_SCENARIOS, type Situation } from './session-scenarios.js'
 
 const CHANGES = {
   'insert-alias': {
@@ -162,7 +162,7 @@ const DEFINITIONS = {
 const SITUATIONS: Readonly<Record<string, Situation>> = {
   ...CHANGES,
   ...DEFINITIONS,
-  ...OF_SESSION,
+  ...SESSION_SCENARIOS,
 }
 
 const LINES_MAX = 12

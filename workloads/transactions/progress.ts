@@ -23,6 +23,6 @@ export class Progress {
 export const newProgress = (): Progress => new Progress()
 
 /** Returns the number of lists that this many transactions need. */
-export function listsFor(transactions: number, atOnce: number): number {
-  return Math.floor(transactions / TRANSACTIONS_PER_LIST) + atOnce
+export function countListsNeeded(transactions: number, activeLists: number): number {
+  return Math.floor(transactions / TRANSACTIONS_PER_LIST) + activeLists
 }

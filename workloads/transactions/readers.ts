@@ -1,9 +1,9 @@
 import { type ClientCall, defineProgram, readArguments } from '../../src/building-blocks.js'
+import { type Client, type ClientRoutine, wait } from '../attach-storm/at-once/client-routines.js'
 import { newStorm, reconnecting } from '../attach-storm/at-once/storm.js'
-import { type Client, type ClientRoutine, wait } from '../attach-storm/at-once/talk.js'
 import { newProgress } from './progress.js'
 import { BALANCE, select } from './texts.js'
-import { does, read, transaction } from './transaction.js'
+import { read, sendTransactionStep, transaction } from './transaction.js'
 
 const DEFAULTS = {
   /** Read the active keys until this many writers have finished. With 0, read everything once. */
@@ -44,6 +44,9 @@ function* look(args: typeof DEFAULTS, { share }: ClientCall): Client {
 
 function* readTables(accounts: number, lists: string | undefined): ClientRoutine<void> {
   yield* read('registers')
-  yield* does({ kind: 'read', table: 'accounts', total: accounts * BALANCE }, select('accounts'))
+  yield* sendTransactionStep(
+    { kind: 'read', table: 'accounts', total: accounts * BALANCE },
+    select('accounts'),
+  )
   yield* read('lists', lists)
 }

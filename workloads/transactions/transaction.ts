@@ -8,11 +8,14 @@ import {
   statement,
   type TransactionStep,
 } from '../../src/building-blocks.js'
-import type { ClientRoutine } from '../attach-storm/at-once/talk.js'
+import type { ClientRoutine } from '../attach-storm/at-once/client-routines.js'
 import { begin, select, type TableName } from './texts.js'
 
 /** Sends one statement of a transaction. A failure throws, which ends the transaction. */
-export function* does(step: TransactionStep, what: Statement): ClientRoutine<readonly Row[]> {
+export function* sendTransactionStep(
+  step: TransactionStep,
+  what: Statement,
+): ClientRoutine<readonly Row[]> {
   yield { kind: 'note', note: { kind: 'transacts', does: step } }
   const reply: Reply = yield { kind: 'send', statement: what }
   const last = reply.outcomes.at(-1)
@@ -21,23 +24,23 @@ export function* does(step: TransactionStep, what: Statement): ClientRoutine<rea
 }
 
 export function* read(table: TableName, condition?: string): ClientRoutine<readonly Row[]> {
-  return yield* does({ kind: 'read', table }, select(table, condition))
+  return yield* sendTransactionStep({ kind: 'read', table }, select(table, condition))
 }
 
-interface Manner {
+interface TransactionOptions {
   readonly isSerializable: boolean
   readonly isKept: boolean
 }
 
 /** Runs `work` in a transaction. Returns false if the connection is unusable afterwards. */
 export function* transaction(
-  { isSerializable, isKept }: Manner,
+  { isSerializable, isKept }: TransactionOptions,
   work: () => ClientRoutine<void>,
 ): ClientRoutine<boolean> {
   try {
-    yield* does({ kind: 'begin' }, begin(isSerializable))
+    yield* sendTransactionStep({ kind: 'begin' }, begin(isSerializable))
     yield* work()
-    yield* does({ kind: 'end' }, statement(isKept ? 'COMMIT' : 'ROLLBACK'))
+    yield* sendTransactionStep({ kind: 'end' }, statement(isKept ? 'COMMIT' : 'ROLLBACK'))
     return true
   } catch (error) {
     if (!(error instanceof Failed)) throw error

@@ -7,7 +7,7 @@ import {
 } from '../../src/building-blocks.js'
 import { stormClock } from '../attach-storm/at-once/clock.js'
 import { planOfBurst, sizeOfBurst } from '../write-bursts/burst.js'
-import { listsFor } from './progress.js'
+import { countListsNeeded } from './progress.js'
 import { transactionsReader } from './readers.js'
 import { creation } from './texts.js'
 import { transactionsWriter } from './writer.js'
@@ -45,7 +45,7 @@ interface Drawn {
 function planOf({ seed, serializable }: Drawn, context: WorkloadContext): Plan {
   const size = sizeOfBurst(context, TRANSACTIONS)
   const keys = size.sessions
-  const lists = listsFor(size.total, keys)
+  const lists = countListsNeeded(size.total, keys)
   const waitMs = PAUSE_MS + size.sessions * PAUSE_MS_PER_SESSION
   const reader = (number: number, writers = 0) => ({
     program: transactionsReader.name,

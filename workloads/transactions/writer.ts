@@ -5,11 +5,11 @@ import {
   diceOf,
   readArguments,
 } from '../../src/building-blocks.js'
+import type { Client, ClientRoutine } from '../attach-storm/at-once/client-routines.js'
 import { isBusy, newStorm, reconnecting, type Storm } from '../attach-storm/at-once/storm.js'
-import type { Client, ClientRoutine } from '../attach-storm/at-once/talk.js'
 import { newProgress, type Progress } from './progress.js'
 import { type TableName, update } from './texts.js'
-import { does, read, transaction } from './transaction.js'
+import { read, sendTransactionStep, transaction } from './transaction.js'
 
 const DEFAULTS = {
   seed: 0,
@@ -92,7 +92,7 @@ function* readList({ args, progress }: Writing, [one]: KeyPair): ClientRoutine<v
 function* append({ args, progress }: Writing, [one]: KeyPair): ClientRoutine<void> {
   const [key, value] = [progress.list(one, args.lists), progress.newValue()]
   const step = { kind: 'append', table: 'lists', key, value } as const
-  yield* does(step, update('lists', key, `v = v || ',${value}'`))
+  yield* sendTransactionStep(step, update('lists', key, `v = v || ',${value}'`))
 }
 
 function* readRegister(_: Writing, [one]: KeyPair): ClientRoutine<void> {
@@ -128,5 +128,8 @@ function* replace(
   more = '',
 ): ClientRoutine<void> {
   const value = progress.newValue()
-  yield* does({ kind: 'write', table, key, value }, update(table, key, `v = ${value}${more}`))
+  yield* sendTransactionStep(
+    { kind: 'write', table, key, value },
+    update(table, key, `v = ${value}${more}`),
+  )
 }

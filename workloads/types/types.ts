@@ -104,16 +104,16 @@ function nextTypes(world: World, dice: Dice): void {
   const next = world.waiting.splice(0, TYPES_TOGETHER)
   if (next.length === 0) return
   for (const { feature } of next) world.script.features.add(feature)
-  tell(world, 'in-rows', inRows(next, dice))
-  if (dice.chance(1, 2)) tell(world, 'in-lists', inLists(next, dice))
-  else tell(world, 'as-parameters', echoed(next, dice))
+  sendInAllFormats(world, 'in-rows', inRows(next, dice))
+  if (dice.chance(1, 2)) sendInAllFormats(world, 'in-lists', inLists(next, dice))
+  else sendInAllFormats(world, 'as-parameters', echoed(next, dice))
 }
 
 /**
  * Sends a statement with text results and, if supported, also through COPY (for rows) and with
  * binary results and parameters.
  */
-function tell(world: World, feature: string, statement: Statement): void {
+function sendInAllFormats(world: World, feature: string, statement: Statement): void {
   const { script, context } = world
   const same = `t${world.statements}`
   world.statements += 1

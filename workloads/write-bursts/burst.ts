@@ -1,10 +1,10 @@
 import type { ClientSpec, Plan, SessionSpec, WorkloadContext } from '../../src/building-blocks.js'
-import { HOME, inHome, LEAVE, numbers } from '../attach-storm/at-once/at-once.js'
 import { stormClock } from '../attach-storm/at-once/clock.js'
+import { HOME, homeSessionStep, LEAVE, numbers } from '../attach-storm/at-once/concurrent-storm.js'
 
 const SESSIONS = 8
 /** The number of writes per session if the user sets the number of sessions. */
-const WRITES_AT_ONCE = 1_000
+const WRITES_PER_REQUESTED_SESSION = 1_000
 const WATCHERS = 2
 export const READERS = 3
 
@@ -14,7 +14,7 @@ export const READERS = 3
  */
 export function sizeOfBurst({ clients }: WorkloadContext, each: number) {
   const sessions = clients?.sessions ?? clients?.writers ?? SESSIONS
-  const most = sessions * (clients?.sessions === undefined ? each : WRITES_AT_ONCE)
+  const most = sessions * (clients?.sessions === undefined ? each : WRITES_PER_REQUESTED_SESSION)
   // If the user sets the number of writes, there is no time limit.
   return { sessions, total: clients?.commits ?? most, hasClock: clients?.commits === undefined }
 }
@@ -38,7 +38,7 @@ interface Burst extends ReturnType<typeof sizeOfBurst> {
  * read afterwards.
  */
 export function planOfBurst({ sessions: count, total, ...burst }: Burst): Plan {
-  const steps = burst.creation.map(inHome)
+  const steps = burst.creation.map(homeSessionStep)
   const sessions = [HOME]
   const clients: ClientSpec[] = []
   const add = (name: string, node: SessionSpec['node'], runs: Program, later = 0) => {

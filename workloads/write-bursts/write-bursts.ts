@@ -7,7 +7,7 @@ import {
 } from '../../src/building-blocks.js'
 import { stormClock } from '../attach-storm/at-once/clock.js'
 import { planOfBurst, READERS, sizeOfBurst } from './burst.js'
-import { burstReader, burstWatcher } from './looks.js'
+import { burstReader, burstWatcher } from './readers.js'
 import { creation } from './texts.js'
 import { burstWriter } from './writer.js'
 

@@ -13,8 +13,12 @@ import {
   statement,
   statementWriter,
 } from '../../src/building-blocks.js'
+import {
+  type Client,
+  type ClientRoutine,
+  sendCheckedQuery,
+} from '../attach-storm/at-once/client-routines.js'
 import { isBusy, newStorm, reconnecting, type Storm } from '../attach-storm/at-once/storm.js'
-import { ask, type Client, type ClientRoutine } from '../attach-storm/at-once/talk.js'
 import { OwnRows } from './own-rows.js'
 import { COUNTERS, COUNTERS_MAX, KEYED, ownSums, PLAIN } from './texts.js'
 
@@ -157,7 +161,7 @@ type WriterArgs = typeof DEFAULTS
  * The number of protocol modes that sessions use. Within each mode, every second session writes to
  * the keyed table.
  */
-const WAYS = 4
+const MODE_COUNT = 4
 /** A pipelining session sends this many writes before it reads the first response. */
 const PIPELINED = 5
 /** A session reads its own rows about once per this many requests. */
@@ -180,7 +184,7 @@ interface Writing {
 
 function* write(args: WriterArgs, { share }: ClientCall): Client {
   const storm = share(newStorm)
-  const hasKey = args.keys && Math.floor(args.number / WAYS) % 2 === 0
+  const hasKey = args.keys && Math.floor(args.number / MODE_COUNT) % 2 === 0
   const place = {
     table: hasKey ? KEYED : PLAIN,
     rows: new OwnRows(args.number),
@@ -207,7 +211,7 @@ function* burst(writing: Writing): ClientRoutine<void> {
     if (outcomes.length < drawn.length || outcomes.some(isLost)) return
     if (!dice.chance(1, READS_EVERY)) continue
     const { row, except } = rows.sums
-    yield* ask('own rows', ownSums(table, args.number, except), row)
+    yield* sendCheckedQuery('own rows', ownSums(table, args.number, except), row)
   }
 }
 
@@ -226,7 +230,7 @@ function draw({ args, place, left }: Writing): DrawnRequest {
     request: { ...write.statement, ...more },
     drawn: [write],
   })
-  switch (args.number % WAYS) {
+  switch (args.number % MODE_COUNT) {
     case 0:
       return one(drawWrite(place, 'prepared'), binary)
     case 1:

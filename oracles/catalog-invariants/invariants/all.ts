@@ -6,7 +6,7 @@ import { ROWS } from './rows.js'
 import { SNAPSHOTS } from './snapshots.js'
 import { IDS, SCHEMA_VERSIONS, SETTINGS, VERSIONS } from './versions.js'
 
-export const OF_CATALOG: readonly Invariant[] = [
+export const CATALOG_INVARIANTS: readonly Invariant[] = [
   ...SNAPSHOTS,
   ...IDS,
   ...VERSIONS,
@@ -18,4 +18,8 @@ export const OF_CATALOG: readonly Invariant[] = [
   ...SETTINGS,
 ]
 
-export const INVARIANTS: readonly Invariant[] = [...OF_CATALOG, ...INLINED_ROWS, ...INLINED_DELETES]
+export const INVARIANTS: readonly Invariant[] = [
+  ...CATALOG_INVARIANTS,
+  ...INLINED_ROWS,
+  ...INLINED_DELETES,
+]

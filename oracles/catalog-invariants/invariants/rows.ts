@@ -7,7 +7,7 @@ const NESTED = `('struct', 'list', 'map', 'variant', 'geometry', 'interval')`
  * Casts a statistic to BIGINT. Yields NULL unless it is an integer of at most 18 digits, so that
  * the cast cannot fail.
  */
-function whole(text: string): string {
+function castToInteger(text: string): string {
   return `CASE WHEN ${text} ~ '^-?[0-9]{1,18}$' THEN CAST(${text} AS BIGINT) END`
 }
 
@@ -61,8 +61,8 @@ WHERE c.parent_column IS NULL AND NOT c.column_type IN ${NESTED} AND s.value_cou
     sql: `SELECT f.begin_snapshot, concat('column ', s.column_id, ' of table ', s.table_id, ' has ', t.min_value, ' to ', t.max_value,
 ', and data file ', s.data_file_id, ' ', s.min_value, ' to ', s.max_value) FROM ${LIVE_STATS}
 JOIN {M}ducklake_table_column_stats t ON t.table_id = s.table_id AND t.column_id = s.column_id
-WHERE c.column_type IN ${INTEGERS} AND (${whole('s.min_value')} < ${whole('t.min_value')}
-OR ${whole('s.max_value')} > ${whole('t.max_value')})`,
+WHERE c.column_type IN ${INTEGERS} AND (${castToInteger('s.min_value')} < ${castToInteger('t.min_value')}
+OR ${castToInteger('s.max_value')} > ${castToInteger('t.max_value')})`,
   }),
   invariant('N6', {
     says: 'where contains_null of a column is false, its live files have no NULL',

@@ -5,15 +5,15 @@ import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
 import { parseDuckType, typeKey } from '../../types/duck-type.js'
 import { printDelivery } from '../wire-form.js'
+import { SCRIPT_COMPARISON } from './script-comparison.js'
+import { SCRIPT_RUNTIME } from './script-runtime.js'
 import {
-  aboutCase,
-  aboutNodes,
+  describeSessionNodes,
+  formatCaseTitle,
   isNotSent,
   type ReferenceAnswer,
   type ReferenceAnswers,
-} from './places.js'
-import { SCRIPT_COMPARISON } from './script-comparison.js'
-import { SCRIPT_RUNTIME } from './script-runtime.js'
+} from './shared.js'
 import { makeStandalone } from './standalone.js'
 
 export interface ScriptOptions {
@@ -28,13 +28,13 @@ export interface ScriptOptions {
  */
 export function exportScript(whole: Case, { answers, oids }: ScriptOptions): string {
   const plan = makeStandalone(applySpellings(whole.plan))
-  const steps = plan.steps.map((step, index) => stepText(step, answers[index] ?? []))
+  const steps = plan.steps.map((step, index) => printScriptStep(step, answers[index] ?? []))
   const used = usedOids(answers, oids)
   return `${[
-    ...intro(whole),
+    ...printIntro(whole),
     ...IMPORTS,
     '',
-    `const TITLE = ${JSON.stringify(aboutCase(whole))}`,
+    `const TITLE = ${JSON.stringify(formatCaseTitle(whole))}`,
     `const SESSIONS = ${JSON.stringify(plan.sessions.map(({ name }) => name))}`,
     '/** By DuckDB type: the type OIDs that may stand for it. Types that are not here are not compared. */',
     `const OIDS = ${JSON.stringify(used)}`,
@@ -44,11 +44,11 @@ export function exportScript(whole: Case, { answers, oids }: ScriptOptions): str
   ].join('\n')}\n${SCRIPT_RUNTIME}${SCRIPT_COMPARISON}`
 }
 
-function intro(whole: Case): readonly string[] {
-  const nodes = aboutNodes(whole.plan)
+function printIntro(whole: Case): readonly string[] {
+  const nodes = describeSessionNodes(whole.plan)
   return [
     '#!/usr/bin/env node',
-    `// ${aboutCase(whole)}`,
+    `// ${formatCaseTitle(whole)}`,
     '//',
     '// Runs the steps below on standalone DuckDB, in this process, and on an endpoint that speaks the PostgreSQL',
     '// protocol; prints both answers and where they part. Ends with 0 if they agree, 1 if not, 2 if it cannot begin.',
@@ -73,7 +73,7 @@ const IMPORTS = [
   "import pg from 'pg'",
 ]
 
-function stepText(step: Step, answers: readonly ReferenceAnswer[]): string {
+function printScriptStep(step: Step, answers: readonly ReferenceAnswer[]): string {
   const { kind, session } = step
   if (kind === 'statement')
     return JSON.stringify({ session, ...statementFields(step.statement, answers) })
@@ -91,7 +91,7 @@ function statementFields(statement: Statement, answers: readonly ReferenceAnswer
   const rows = answers.map(({ sureness }) => (sureness.kind === 'unsure' ? 'none' : sureness.kind))
   return {
     sql,
-    how: HOW[delivery],
+    how: QUERY_MODES[delivery],
     ...(postgres === undefined ? {} : { postgres }),
     ...(parts.length > 1 ? { parts } : {}),
     ...(params.length > 0 ? { params } : {}),
@@ -101,7 +101,7 @@ function statementFields(statement: Statement, answers: readonly ReferenceAnswer
   }
 }
 
-const HOW: Readonly<Record<Delivery, 'simple' | 'extended' | 'named'>> = {
+const QUERY_MODES: Readonly<Record<Delivery, 'simple' | 'extended' | 'named'>> = {
   simple: 'simple',
   extended: 'extended',
   prepared: 'named',

@@ -8,7 +8,13 @@ import { withLiterals } from '../../sql/parameters.js'
 import { type Placeholder, placeholderText } from '../../sql/placeholders.js'
 import { applySpellings } from '../../sql/spelling.js'
 import { printDelivery } from '../wire-form.js'
-import { aboutCase, aboutNodes, EXPORTED_SCHEMA, placeholdersOf, withPlaces } from './places.js'
+import {
+  describeSessionNodes,
+  EXPORTED_SCHEMA,
+  fillPlaceholders,
+  formatCaseTitle,
+  placeholdersOf,
+} from './shared.js'
 import { findLakeSetup, makeStandalone } from './standalone.js'
 
 /** Exports a case as a script for the DuckDB shell or psql. */
@@ -17,13 +23,13 @@ export function exportSql(whole: Case): string {
   const setup = findLakeSetup(plan)
   const places = placeholdersOf(plan, setup)
   const lines = [
-    `-- ${aboutCase(whole)}`,
+    `-- ${formatCaseTitle(whole)}`,
     ...usageLines(plan, setup.length > 0),
     ...sessionNotes(whole),
-    ...places.flatMap(placeNote),
+    ...places.flatMap(describePlaceholder),
     '',
     ...schemaLines(places),
-    ...setup.flatMap((sql) => ['LOAD ducklake;', `${withPlaces(sql, () => undefined)};`]),
+    ...setup.flatMap((sql) => ['LOAD ducklake;', `${fillPlaceholders(sql, () => undefined)};`]),
   ]
   let current = plan.sessions.length > 1 ? undefined : plan.sessions[0]?.name
   for (const [index, step] of plan.steps.entries()) {
@@ -47,7 +53,7 @@ function usageLines(plan: Plan, usesLake: boolean): readonly string[] {
 }
 
 function sessionNotes({ plan }: Case): readonly string[] {
-  const nodes = aboutNodes(plan)
+  const nodes = describeSessionNodes(plan)
   const names = plan.sessions.map(({ name }) => name).join(', ')
   return [
     ...(plan.sessions.length > 1
@@ -60,7 +66,7 @@ function sessionNotes({ plan }: Case): readonly string[] {
   ]
 }
 
-function placeNote(placeholder: Placeholder): readonly string[] {
+function describePlaceholder(placeholder: Placeholder): readonly string[] {
   const { kind, name } = placeholder
   if (kind === 'dir')
     return [`-- ${folderOf(name)} is a folder that the server sees: make it first.`]
@@ -89,7 +95,7 @@ function stepLines(step: Step): readonly string[] {
 }
 
 function statementLines(statement: Statement): readonly string[] {
-  const text = withPlaces(withLiterals(statement), () => undefined)
+  const text = fillPlaceholders(withLiterals(statement), () => undefined)
   const delivery = printDelivery(statement)
   const { expect, postgres } = statement
   return [
@@ -99,29 +105,29 @@ function statementLines(statement: Statement): readonly string[] {
       ? []
       : [
           "-- in PostgreSQL's words, in place of what comes next:",
-          ...commented(
-            withPlaces(postgres, () => undefined),
+          ...commentOut(
+            fillPlaceholders(postgres, () => undefined),
             '--     ',
           ),
         ]),
     ...(asksForCopyData(text)
       ? [
           '-- the data of this COPY cannot stand in a script; the case file has it:',
-          ...commented(text),
+          ...commentOut(text),
         ]
-      : terminated(text)),
+      : terminateStatement(text)),
   ]
 }
 
-function commented(text: string, mark = '-- '): readonly string[] {
+function commentOut(text: string, mark = '-- '): readonly string[] {
   return text.split(/\r\n?|\n/).map((line) => `${mark}${line}`)
 }
 
 /** A text with an unclosed quote or comment is commented out, because it would swallow the rest of the script. */
-function terminated(text: string): readonly string[] {
+function terminateStatement(text: string): readonly string[] {
   const tokens = tokenize(text)
   if (tokens.some(({ kind }) => kind === 'unterminated')) {
-    return ['-- a text that is broken on purpose:', ...commented(text)]
+    return ['-- a text that is broken on purpose:', ...commentOut(text)]
   }
   const last = tokens.findLast(isSignificant)
   if (last === undefined) return ['-- a text without a statement']

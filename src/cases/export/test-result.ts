@@ -21,9 +21,9 @@ export function typeLetters(columns: readonly Column[]): string {
  * Formats a result for DuckDB's sqllogictest runner. Uses a hash if it is too large or a value
  * cannot be written.
  */
-export function resultLines({ columns, rows }: Rows, isSorted: boolean): readonly string[] {
+export function formatResultLines({ columns, rows }: Rows, isSorted: boolean): readonly string[] {
   const types = columns.map(typeOf)
-  const texts = rows.map((row) => row.map((cell, at) => valueText(cell, types[at] as DuckType)))
+  const texts = rows.map((row) => row.map((cell, at) => formatValue(cell, types[at] as DuckType)))
   const ordered = isSorted ? texts.toSorted(compareRows) : texts
   const values = ordered.flat()
   if (values.length > VALUES_MAX || values.some(isUnwritable)) return [hashOf(values)]
@@ -34,7 +34,7 @@ function typeOf({ type }: Column): DuckType {
   return parseDuckType(type.kind === 'duckdb' ? type.name : 'VARCHAR')
 }
 
-function valueText(cell: Cell, type: DuckType): string {
+function formatValue(cell: Cell, type: DuckType): string {
   const text = duckdbTextOf(cell, type)
   if (text === null) return 'NULL'
   if (type.name === 'BOOLEAN') return text === 'true' ? '1' : '0'
@@ -64,10 +64,10 @@ function hashOf(values: readonly string[]): string {
  * Formats SQL for a record, in which an empty line or a leading `#` would end it. Returns undefined
  * if that is impossible.
  */
-export function recordText(sql: string): string | undefined {
+export function formatRecordSql(sql: string): string | undefined {
   const text = sql.trim()
   if (isPlain(text)) return text === '' ? undefined : text
-  const rewritten = tokenize(text).map(onOneLine)
+  const rewritten = tokenize(text).map(toSingleLine)
   if (rewritten.some((part) => part === undefined)) return undefined
   const joined = rewritten.join('').trim()
   return joined !== '' && isPlain(joined) ? joined : undefined
@@ -77,16 +77,16 @@ function isPlain(text: string): boolean {
   return !/\r|\0|^\s*$|^#|^----$/m.test(text)
 }
 
-function onOneLine(token: Token): string | undefined {
+function toSingleLine(token: Token): string | undefined {
   const { kind, text } = token
   if (kind === 'comment') return ' '
   if (!/[\r\n\0]/.test(text)) return text
   if (kind === 'whitespace') return ' '
-  return kind === 'string' ? escaped(text) : undefined
+  return kind === 'string' ? toEscapeString(text) : undefined
 }
 
 /** Rewrites a quoted or dollar-quoted string as E'...'; undefined for a string with a prefix of its own. */
-function escaped(text: string): string | undefined {
+function toEscapeString(text: string): string | undefined {
   const value = /^['$]/.test(text) ? stringValue(text) : undefined
   if (value === undefined || value.includes('\0')) return undefined
   const inside = quoteString(value.replaceAll('\\', '\\\\'))

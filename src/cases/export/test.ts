@@ -12,17 +12,17 @@ import { statementKind } from '../../sql/statement-kind.js'
 import { secretVariable } from '../file-secrets.js'
 import { printDelivery } from '../wire-form.js'
 import {
-  aboutCase,
-  aboutNodes,
+  describeSessionNodes,
   EXPORTED_SCHEMA,
+  fillPlaceholders,
+  formatCaseTitle,
   isNotSent,
   placeholdersOf,
   type ReferenceAnswer,
   type ReferenceAnswers,
-  withPlaces,
-} from './places.js'
+} from './shared.js'
 import { findLakeSetup, makeStandalone } from './standalone.js'
-import { recordText, resultLines, typeLetters } from './test-result.js'
+import { formatRecordSql, formatResultLines, typeLetters } from './test-result.js'
 
 export interface TestOptions {
   readonly name: string
@@ -33,7 +33,7 @@ export interface TestOptions {
 export function exportTest(whole: Case, options: TestOptions): string {
   const plan = makeStandalone(applySpellings(whole.plan))
   const setup = findLakeSetup(plan)
-  const main = mainSession(plan, options.answers)
+  const main = chooseMainSession(plan, options.answers)
   const writer = new TestWriter(main, placeholdersOf(plan, setup))
   const records = plan.steps.flatMap((step, index) => {
     const answers = options.answers[index] ?? []
@@ -49,9 +49,9 @@ export function exportTest(whole: Case, options: TestOptions): string {
 }
 
 function header(whole: Case, name: string): readonly string[] {
-  const nodes = aboutNodes(whole.plan)
+  const nodes = describeSessionNodes(whole.plan)
   return [
-    `# name: ${oneLine(name)}.test\n# description: ${oneLine(aboutCase(whole))}\n# group: [goldeneye]`,
+    `# name: ${oneLine(name)}.test\n# description: ${oneLine(formatCaseTitle(whole))}\n# group: [goldeneye]`,
     ...(nodes === undefined ? [] : [`# not said here: ${nodes}`]),
   ]
 }
@@ -60,7 +60,7 @@ function header(whole: Case, name: string): readonly string[] {
  * Picks the session with the most unordered results as the default connection, the only one whose
  * records may have a sort mode.
  */
-function mainSession(plan: Plan, answers: ReferenceAnswers): string | undefined {
+function chooseMainSession(plan: Plan, answers: ReferenceAnswers): string | undefined {
   const counts = new Map(plan.sessions.map(({ name }) => [name, 0]))
   for (const [index, { session }] of plan.steps.entries()) {
     const unordered = (answers[index] ?? []).filter(isUnordered).length
@@ -114,11 +114,11 @@ class TestWriter {
   private statement(session: string, statement: Statement, answers: readonly ReferenceAnswer[]) {
     const note = noteOf(statement)
     const { describeOnly, cancelAfterMs, abandon } = statement.wire ?? {}
-    if (describeOnly) return [`${note}\n${commented(statement.sql)}`]
+    if (describeOnly) return [`${note}\n${commentOut(statement.sql)}`]
     if (isNotSent(answers))
-      return [commentedOut('goldeneye did not send this statement', statement.sql)]
+      return [commentOutWithReason('goldeneye did not send this statement', statement.sql)]
     if (asksForCopyData(statement.sql))
-      return [commentedOut('sends data, which this format cannot say', statement.sql)]
+      return [commentOutWithReason('sends data, which this format cannot say', statement.sql)]
     const whole = this.withPlaces(withLiterals(statement))
     const slices = splitStatements(whole).map(({ text }) => text)
     const isWhole =
@@ -127,15 +127,21 @@ class TestWriter {
     const records = texts.map((text, at) => {
       const answer = abandon || cancelAfterMs !== undefined ? undefined : answers[at]
       const isReached = at === 0 || at < answers.length
-      return isReached ? this.one(session, text, answer) : commentedOut('is not reached', text)
+      return isReached
+        ? this.statementRecord(session, text, answer)
+        : commentOutWithReason('is not reached', text)
     })
     const [first = '', ...rest] = records
     return [note === '' ? first : `${note}\n${first}`, ...rest]
   }
 
-  private one(session: string, sql: string, answer: ReferenceAnswer | undefined): Record {
-    const text = recordText(sql)
-    if (text === undefined) return commentedOut('cannot be written here', sql)
+  private statementRecord(
+    session: string,
+    sql: string,
+    answer: ReferenceAnswer | undefined,
+  ): Record {
+    const text = formatRecordSql(sql)
+    if (text === undefined) return commentOutWithReason('cannot be written here', sql)
     if (!answer) return this.record('statement maybe', session, text, [''])
     const { outcome, sureness } = answer
     switch (outcome.kind) {
@@ -147,14 +153,14 @@ class TestWriter {
         return this.record('statement error', session, text, [errorText(outcome)])
       case 'violation':
       case 'unknown':
-        return commentedOut('was not answered by the reference', sql)
+        return commentOutWithReason('was not answered by the reference', sql)
       default:
         return unreachable(outcome)
     }
   }
 
   private rows(session: string, text: string, rows: Rows, sureness: ReferenceAnswer['sureness']) {
-    const why = sureness.kind === 'unsure' ? sureness.why : unsayable(rows)
+    const why = sureness.kind === 'unsure' ? sureness.why : explainUnexportable(rows)
     if (why !== undefined) {
       const record = this.record('statement ok', session, text)
       return `# its result is not said: ${oneLine(why)}\n${record}`
@@ -163,7 +169,7 @@ class TestWriter {
     const isBag = sureness.kind === 'bag' && rows.rows.length > 1
     const isLabelled = session !== this.main
     const sort = isBag && !isLabelled ? ' rowsort' : ''
-    const lines = resultLines(this.inPlaces(rows), sort !== '')
+    const lines = formatResultLines(this.bindCells(rows), sort !== '')
     const record = this.record(`query ${letters}${sort}`, session, text, lines)
     return isBag && isLabelled
       ? `# in any order, which cannot stand beside a connection\n${record}`
@@ -183,7 +189,7 @@ class TestWriter {
     return [`${head}${label}`, text, ...lines].join('\n').replace(/\n$/, '')
   }
 
-  private inPlaces(rows: Rows): Rows {
+  private bindCells(rows: Rows): Rows {
     const bind = (cell: string | null) => (cell === null ? null : this.withPlaces(cell))
     return this.placeholders.length === 0
       ? rows
@@ -195,7 +201,7 @@ class TestWriter {
     const inFolders = text.replaceAll(/\$\{dir:([a-z][a-z0-9_]*)\}\//g, (_, name: string) =>
       this.folders.length > 1 ? `__TEST_DIR__/${name}_` : '__TEST_DIR__/',
     )
-    return withPlaces(inFolders, ({ kind, name }) => {
+    return fillPlaceholders(inFolders, ({ kind, name }) => {
       if (kind === 'dir') return '__TEST_DIR__'
       return kind === 'secret' ? `\${${secretVariable(name ?? '')}}` : undefined
     })
@@ -212,7 +218,7 @@ function connectionName(session: string): string {
 }
 
 /** Explains why a result cannot be exported: it contains a path, and the runner uses a different folder. */
-function unsayable({ rows }: Rows): string | undefined {
+function explainUnexportable({ rows }: Rows): string | undefined {
   return rows.flat().some((cell) => cell?.includes('${dir:')) ? 'it names a folder' : undefined
 }
 
@@ -230,11 +236,11 @@ function noteOf(statement: Statement): string {
   return delivery === undefined ? '' : `# sent as: ${delivery}`
 }
 
-function commentedOut(why: string, sql: string): Record {
-  return `# ${why}:\n${commented(sql)}`
+function commentOutWithReason(why: string, sql: string): Record {
+  return `# ${why}:\n${commentOut(sql)}`
 }
 
-function commented(text: string): string {
+function commentOut(text: string): string {
   return text
     .split(/\r\n?|\n/)
     .map((line) => `# ${line}`)

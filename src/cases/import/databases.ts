@@ -1,4 +1,4 @@
-import { ownCopy } from '../../files/own-copy.js'
+import { copyString } from '../../files/copy-string.js'
 import { UsageError } from '../../model/errors.js'
 import type { SourcePlace } from '../../model/input.js'
 import type { SkipCount } from './skips.js'
@@ -23,7 +23,7 @@ export class DatabaseChoice {
     for (const { database } of records) {
       if (database === undefined) continue
       const known = this.counts.get(database)
-      this.counts.set(known === undefined ? ownCopy(database) : database, (known ?? 0) + 1)
+      this.counts.set(known === undefined ? copyString(database) : database, (known ?? 0) + 1)
     }
   }
 

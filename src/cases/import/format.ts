@@ -1,10 +1,10 @@
 import { basename } from 'node:path'
 import { UsageError } from '../../model/errors.js'
-import { isTitled } from './plain-sql.js'
+import { hasCaseTitle } from './plain-sql.js'
 import { isTranscript, startsWithSql } from './psql/transcript.js'
 import { isContainerLog, unwrapContainerLog } from './server-log/container.js'
 import { CSVLOG } from './server-log/entries.js'
-import { usualPrefix } from './server-log/line-prefix.js'
+import { detectLinePrefix } from './server-log/line-prefix.js'
 import type { SkipCount } from './skips.js'
 import type { RecordReader } from './stream/record-ends.js'
 import { DbtLogReader, isDbtLog } from './tool-logs/dbt-log.js'
@@ -62,7 +62,7 @@ const STDERR_LOG: Reader = {
 
 /** The readers for files, folders and standard input. The first one that recognizes the content is used. */
 export const READERS: readonly Reader[] = [
-  { format: 'case', matches: isTitled },
+  { format: 'case', matches: hasCaseTitle },
   {
     format: 'test',
     extension: /\.(?:test(?:_slow|_coverage)?|slt(?:\.part)?)$/,
@@ -124,7 +124,7 @@ function isSqlLogicTest(head: string): boolean {
 }
 
 function isStderrLog(head: string): boolean {
-  if (usualPrefix(head.split('\n'))) return true
+  if (detectLinePrefix(head.split('\n'))) return true
   // Without a known prefix, `ERROR:` alone could be psql's output.
   return /^(?!--).{0,300}\bLOG: (?: \S|statement|execute|duration|AUDIT)/m.test(head)
 }
@@ -172,7 +172,7 @@ export function chooseReader(
     return byName
   const reader = byContent ?? byName
   if (reader) return reader
-  const hasLabels = usualPrefix(text.slice(0, HEAD_LENGTH).split('\n')) !== undefined
+  const hasLabels = detectLinePrefix(text.slice(0, HEAD_LENGTH).split('\n')) !== undefined
   if (logLinePrefix !== undefined || hasLabels || /\p{Lu}: {2}\S/u.test(text.slice(0, HEAD_LENGTH)))
     return STDERR_LOG
   if (isStandardInput(path)) return SCRIPT

@@ -17,9 +17,9 @@ import {
   type Reader,
 } from './format.js'
 import { findMigrations } from './migrations/layout.js'
-import { readTitled } from './plain-sql.js'
+import { readCaseFile } from './plain-sql.js'
 import { readInput } from './read-input.js'
-import { refuseUnsendable } from './refuse-unsendable.js'
+import { rejectUnsendable } from './reject-unsendable.js'
 import { SkipCount, type SkippedInput } from './skips.js'
 import { convertSqlLogicTest, type FileNeeds } from './sqllogictest/convert.js'
 import { findRepository } from './sqllogictest/repository.js'
@@ -87,7 +87,7 @@ export async function loadCase(path: string, options: LoadOptions = {}): Promise
 export class EmptyLogError extends UsageError {}
 
 function validate(loaded: LoadedCase, name: string, log?: LogFormatReader): LoadedCase {
-  refuseUnsendable({ steps: loaded.case.plan.steps, lines: loaded.lines }, name)
+  rejectUnsendable({ steps: loaded.case.plan.steps, lines: loaded.lines }, name)
   if (statementsOf(loaded.case.plan).length > 0 || loaded.isTest) return loaded
   const skipped = loaded.skipped.find(({ unit }) => unit === 'statement')
   const message = `${name}: there is no statement to run in it.`
@@ -113,7 +113,7 @@ async function loadText(
   const { reader } = options
   switch (reader.format) {
     case 'case':
-      return readTitled(text, path)
+      return readCaseFile(text, path)
     case 'sql':
       return loadScript(text, path, options)
     case 'test':

@@ -3,14 +3,14 @@ import { parseCaseWithLines } from '../case-file.js'
 import { SkipCount } from './skips.js'
 
 /** The title line of a case file, which only comments may precede. */
-const TITLED = /^\ufeff?(?:[ \t\r\n]*--[^\n]*\n)*?[ \t\r\n]*--[ \t]*goldeneye case\b/
+const CASE_TITLE = /^\ufeff?(?:[ \t\r\n]*--[^\n]*\n)*?[ \t\r\n]*--[ \t]*goldeneye case\b/
 
-export function isTitled(text: string): boolean {
-  return TITLED.test(text)
+export function hasCaseTitle(text: string): boolean {
+  return CASE_TITLE.test(text)
 }
 
 /** Reads a file that starts with the case title. Unlike in a script, psql commands are not interpreted. */
-export function readTitled(text: string, fileName: string) {
+export function readCaseFile(text: string, fileName: string) {
   const skips = new SkipCount()
   const { case: read, lines } = parseCaseWithLines(text, fileName)
   const kept = read.plan.steps.flatMap((step, index) =>

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs'
 import { type DecodeOptions, decodeText } from '../../files/decode-text.js'
 import { isFile, isZip, readTreeFile } from '../../files/file-tree.js'
-import { collectBytes, whyUnreadable } from '../../files/read-bytes.js'
+import { collectBytes, describeReadError } from '../../files/read-bytes.js'
 import { streamText } from '../../files/stream-text.js'
 import { UsageError } from '../../model/errors.js'
 import { TEXT_LENGTH_MAX } from '../../model/limits.js'
@@ -45,5 +45,5 @@ export function readHead(path: string, options: DecodeOptions = {}): Promise<str
 
 function rejectUnreadable(path: string, error: unknown): never {
   if (error instanceof UsageError) throw error
-  throw new UsageError(`${path || "''"}: ${whyUnreadable(error)}.`, 'Name a readable file.')
+  throw new UsageError(`${path || "''"}: ${describeReadError(error)}.`, 'Name a readable file.')
 }

@@ -4,12 +4,12 @@ import { parseDuration } from '../../config/duration.js'
 import { flagOr, reportsFolder, resolveSides, type SideSpecs } from '../../config/settings.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../model/errors.js'
-import { isHarm } from '../../report/faults.js'
+import { disruptsNode } from '../../report/faults.js'
 import { createMasker } from '../../report/mask.js'
 import { formatDuration, plural } from '../../report/numbers.js'
 import { readRun } from '../../report/render.js'
-import { runsIn } from '../../report/runs.js'
-import { OWN_PREFIX, readOwnName } from '../../targets/own-names.js'
+import { findRunFolders } from '../../report/runs.js'
+import { OWN_PREFIX, parseOwnName } from '../../targets/own-names.js'
 import {
   type LeftoverObject,
   OwnNamesOnEndpoint,
@@ -19,14 +19,14 @@ import {
   type ConnectionSettings,
 } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import {
-  abandonedTransaction,
+  detectAbandonedTransaction,
   rollBackShared,
 } from '../../targets/postgres-protocol/shared-session.js'
-import { type CleaningRules, type CleanupDecision, fateOf } from '../../targets/to-clean.js'
+import { type CleaningRules, type CleanupDecision, decideCleanup } from '../../targets/to-clean.js'
 import { EXIT } from '../exit.js'
 import { printRepairCommands } from '../output/fault-journal.js'
 import { noteLine, printLine } from '../output/lines.js'
-import { runNamed } from '../sides/own-run.js'
+import { lookUpRunState } from '../sides/own-run.js'
 import { endpointsOf } from '../sides/pg-side.js'
 import { ownNamesOnQuack } from '../sides/quack-side.js'
 import { clock } from '../surroundings.js'
@@ -45,7 +45,7 @@ export async function clean(flags: GivenFlags): Promise<number> {
   const rules: CleaningRules = {
     nowMs: clock.nowMs(),
     olderThanMs: olderThan === undefined ? undefined : parseDuration(olderThan, '--older-than'),
-    runNamed,
+    runNamed: lookUpRunState,
   }
   // Print the repair commands first, because connecting to a paused node would hang.
   printUnrepairedFaults(flags)
@@ -57,7 +57,7 @@ export async function removeLeftoversOf(
   owners: readonly string[],
   flags: GivenFlags,
 ): Promise<void> {
-  const rules = { nowMs: clock.nowMs(), olderThanMs: 0, runNamed }
+  const rules = { nowMs: clock.nowMs(), olderThanMs: 0, runNamed: lookUpRunState }
   await cleanEndpoint(flags, { rules, isDry: false, print: noteLine, owners })
 }
 
@@ -68,13 +68,14 @@ const RUNS_READ_MAX = 20
 function printUnrepairedFaults(flags: GivenFlags): void {
   const { subject, faults } = resolveSides({ ...flags, reference: 'none' })
   if (!faults) return
-  for (const folder of runsIn(reportsFolder(flags)).slice(-RUNS_READ_MAX).toReversed()) {
+  for (const folder of findRunFolders(reportsFolder(flags)).slice(-RUNS_READ_MAX).toReversed()) {
     try {
       const run = readRun(folder)
       if (run.subject?.name !== subject.name) continue
       printRepairCommands(run.unrepaired, faults)
       // A run injects faults only into a healthy cluster, so older faults were repaired by then.
-      if (run.unrepaired.length > 0 || run.faults.some((one) => one.faults.some(isHarm))) return
+      if (run.unrepaired.length > 0 || run.faults.some((one) => one.faults.some(disruptsNode)))
+        return
     } catch (error) {
       if (!(error instanceof UsageError)) throw error
       noteLine(`could not check ${folder} for unrepaired faults: ${error.message}`)
@@ -82,7 +83,7 @@ function printUnrepairedFaults(flags: GivenFlags): void {
   }
 }
 
-interface Cleaning extends Omit<Removing, 'say'> {
+interface CleanOptions extends Omit<RemovalOptions, 'say'> {
   readonly print: (line: string) => void
   /** Limits the cleanup to the names that these processes created. */
   readonly owners?: readonly string[]
@@ -90,9 +91,9 @@ interface Cleaning extends Omit<Removing, 'say'> {
 
 async function cleanEndpoint(
   flags: GivenFlags,
-  { rules, isDry, print, owners }: Cleaning,
+  { rules, isDry, print, owners }: CleanOptions,
 ): Promise<number> {
-  const { spec, passwords, extensionDirectory } = endpointNamed(flags)
+  const { spec, passwords, extensionDirectory } = resolveEndpointToClean(flags)
   const secrets: string[] = []
   const onSecret = (secret: string) => secrets.push(secret)
   const endpoints = spec.kind === 'pg' ? endpointsOf(spec, { passwords, onSecret }) : []
@@ -101,11 +102,11 @@ async function cleanEndpoint(
     (await ownNamesOnQuack(spec, { passwords, onSecret, extensionDirectory }))
   const mask = createMasker(secrets)
   const say = (line: string) => print(mask(line))
-  if (!owners) for (const one of endpoints) await endAbandoned(one, { isDry, say })
+  if (!owners) for (const one of endpoints) await endAbandonedTransaction(one, { isDry, say })
   const endpoint = others || (await OwnNamesOnEndpoint.open(endpoints))
   try {
-    const isOwned = ({ name }: Leftover) => owners?.includes(readOwnName(name)?.run ?? '') ?? true
-    const found = (await leftoversOn(endpoint, spec)).filter(isOwned)
+    const isOwned = ({ name }: Leftover) => owners?.includes(parseOwnName(name)?.run ?? '') ?? true
+    const found = (await listLeftovers(endpoint, spec)).filter(isOwned)
     if (found.length === 0) {
       const places = endpoints.map(addressOf).join(', ') || spec.name
       if (!owners) say(`nothing on ${places} has a name that begins with goldeneye_`)
@@ -124,7 +125,7 @@ type CleanedSpec = Extract<TargetSpec, { kind: 'pg' | 'quack' }>
  * Only an external server can hold leftovers: all other targets are discarded after their run.
  * Throws UsageError.
  */
-function endpointNamed(flags: GivenFlags): {
+function resolveEndpointToClean(flags: GivenFlags): {
   readonly spec: CleanedSpec
 } & Pick<SideSpecs, 'passwords' | 'extensionDirectory'> {
   const { subject, passwords, extensionDirectory, config } = resolveSides({
@@ -144,11 +145,11 @@ function endpointNamed(flags: GivenFlags): {
  * Must run before the cleanup: an abandoned shared transaction could reject every statement or roll
  * back the removals.
  */
-async function endAbandoned(
+async function endAbandonedTransaction(
   endpoint: ConnectionSettings,
-  { isDry, say }: Pick<Removing, 'isDry' | 'say'>,
+  { isDry, say }: Pick<RemovalOptions, 'isDry' | 'say'>,
 ): Promise<void> {
-  const kind = await abandonedTransaction(endpoint)
+  const kind = await detectAbandonedTransaction(endpoint)
   if (kind === 'none') return
   // A failed transaction blocks even reads and can only be rolled back, so a dry run ends it too.
   const isKept = isDry && kind === 'open'
@@ -157,7 +158,7 @@ async function endAbandoned(
   say(`${verb}  a transaction that was left open on ${addressOf(endpoint)} to all its clients`)
 }
 
-async function leftoversOn(
+async function listLeftovers(
   endpoint: OwnNamesOnEndpoint,
   spec: CleanedSpec,
 ): Promise<readonly Leftover[]> {
@@ -170,11 +171,11 @@ async function leftoversOn(
     )
   })
   const onEndpoint = found.map((one) => ({ ...one, remove: () => endpoint.drop(one) }))
-  return [...onEndpoint, ...(files === undefined ? [] : foldersIn(files))]
+  return [...onEndpoint, ...(files === undefined ? [] : listLeftoverFolders(files))]
 }
 
 /** Each scope has its own subfolder in the --subject-files folder. */
-function foldersIn(files: string): readonly Leftover[] {
+function listLeftoverFolders(files: string): readonly Leftover[] {
   const isOurs = (entry: Dirent) => entry.isDirectory() && entry.name.startsWith(OWN_PREFIX)
   const folders = readdirSync(files, { withFileTypes: true }).filter(isOurs)
   return folders.map(({ name }) => ({
@@ -191,7 +192,7 @@ function foldersIn(files: string): readonly Leftover[] {
   }))
 }
 
-interface Removing {
+interface RemovalOptions {
   readonly rules: CleaningRules
   readonly isDry: boolean
   readonly say: (line: string) => void
@@ -199,15 +200,15 @@ interface Removing {
 
 async function removeAll(
   found: readonly Leftover[],
-  { rules, isDry, say }: Removing,
+  { rules, isDry, say }: RemovalOptions,
 ): Promise<number> {
-  const fates = found.map((leftover) => ({ leftover, fate: fateOf(leftover.name, rules) }))
+  const fates = found.map((leftover) => ({ leftover, fate: decideCleanup(leftover.name, rules) }))
   let [removed, refused] = [0, 0]
   for (const { leftover, fate } of fates) {
     const refusal = fate.goes && !isDry ? await leftover.remove() : undefined
     if (refusal !== undefined) refused += 1
     else if (fate.goes) removed += 1
-    say(lineOf(leftover, fate, { isDry, refusal }))
+    say(formatLeftover(leftover, fate, { isDry, refusal }))
   }
   const verb = isDry ? 'would be removed' : 'removed'
   say(`${plural(removed, 'name')} ${verb}, ${found.length - removed} left`)
@@ -218,7 +219,7 @@ async function removeAll(
 const HOW_TO_REMOVE_MORE =
   '  next: where no run of another machine can be that old, add --older-than 2h; --older-than 0 is whatever age'
 
-function lineOf(
+function formatLeftover(
   { kind, name }: Leftover,
   { goes, ageMs, because }: CleanupDecision,
   { isDry, refusal }: { readonly isDry: boolean; readonly refusal: string | undefined },

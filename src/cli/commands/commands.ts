@@ -3,7 +3,7 @@ import { UsageError } from '../../model/errors.js'
 import type { FlagText } from './flags.js'
 import { VERBS } from './verbs/verbs.js'
 
-export function addVerbs(program: Command, done: (exitCode: number) => void): void {
+export function addSubcommands(program: Command, done: (exitCode: number) => void): void {
   for (const [name, { says, takes = {}, flags = {}, run }] of Object.entries(VERBS)) {
     const [first = '', second] = name.split(' ')
     const parent = second ? program.commands.find((one) => one.name() === first) : program
@@ -18,7 +18,7 @@ export function addVerbs(program: Command, done: (exitCode: number) => void): vo
     }
     if (run) command.action(async (...given) => done(await run(...given)))
   }
-  refuseFlagsAsValues(program)
+  rejectFlagsAsValues(program)
 }
 
 function partsOf(text: FlagText): Exclude<FlagText, string> {
@@ -43,17 +43,17 @@ const FLAG = /^(?:--[\w-]|-[hV]$)/
  * In all subcommands, rejects a flag that appears where a value is expected, as in `--extension-dir
  * --quiet`.
  */
-export function refuseFlagsAsValues(command: Command): void {
+export function rejectFlagsAsValues(command: Command): void {
   for (const option of command.options) {
     if (option.required || option.optional) guard(option)
   }
-  for (const verb of command.commands) refuseFlagsAsValues(verb)
+  for (const verb of command.commands) rejectFlagsAsValues(verb)
 }
 
 function guard(option: Option): void {
   const parse = option.parseArg ?? (option.variadic ? collect : (value: string) => value)
   option.argParser((value: string, before: unknown) => {
-    if (FLAG.test(value)) throw forgotten(option, value)
+    if (FLAG.test(value)) throw missingValueError(option, value)
     return parse(value, before)
   })
 }
@@ -62,7 +62,7 @@ function collect(value: string, before: unknown): readonly string[] {
   return [...(Array.isArray(before) ? before : []), value]
 }
 
-function forgotten({ long, flags }: Option, value: string): UsageError {
+function missingValueError({ long, flags }: Option, value: string): UsageError {
   const [, what = '<value>'] = flags.split(' ').slice(-2)
   return new UsageError(
     `${long} has no value: behind it stands the flag ${value}`,

@@ -12,7 +12,7 @@ import {
   labUp,
 } from '../../lab/daemon.js'
 import { UsageError } from '../../model/errors.js'
-import { unknownName } from '../../model/nearest.js'
+import { unknownNameError } from '../../model/nearest.js'
 import { plural } from '../../report/numbers.js'
 import { noteLine, printLine } from '../output/lines.js'
 import { libraryFor } from '../sides/duckdb-side.js'
@@ -28,7 +28,8 @@ export async function lab(
     case 'up': {
       const nodes = parseCount(flags.nodes ?? '3', '--nodes', { min: 1, max: LAB_NODES_MAX })
       const mutants = flags.mutant === undefined ? [] : parseMutants(flags.mutant)
-      const library = flags.duckdb === undefined ? undefined : await libraryNamed(flags.duckdb)
+      const library =
+        flags.duckdb === undefined ? undefined : await resolveLibraryFlag(flags.duckdb)
       print(await labUp({ directory: flags.directory, nodes, mutants, library }), flags)
       return 0
     }
@@ -40,12 +41,15 @@ export async function lab(
       printLine('the lab is down; its data stays')
       return 0
     default:
-      print(await labAct(actionNamed(action), nodeGiven(action, node), flags.directory), flags)
+      print(
+        await labAct(parseLabAction(action), requireNodeArgument(action, node), flags.directory),
+        flags,
+      )
       return 0
   }
 }
 
-async function libraryNamed(text: string): Promise<string | undefined> {
+async function resolveLibraryFlag(text: string): Promise<string | undefined> {
   const spec = parseTargetSpec(duckdbTarget(text), '--duckdb')
   if (spec.kind !== 'duckdb')
     throw new UsageError(
@@ -61,13 +65,13 @@ async function libraryNamed(text: string): Promise<string | undefined> {
   return library && resolve(library)
 }
 
-function actionNamed(name: string): LabAction {
+function parseLabAction(name: string): LabAction {
   const found = LAB_ACTIONS.find((action) => action === name)
   if (found) return found
-  throw unknownName('the lab cannot', name, ['up', 'down', 'status', ...LAB_ACTIONS])
+  throw unknownNameError('the lab cannot', name, ['up', 'down', 'status', ...LAB_ACTIONS])
 }
 
-function nodeGiven(action: string, node: string | undefined): string {
+function requireNodeArgument(action: string, node: string | undefined): string {
   if (node !== undefined) return node
   throw new UsageError(
     `lab ${action} needs a node`,

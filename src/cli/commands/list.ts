@@ -1,4 +1,4 @@
-import { unknownName } from '../../model/nearest.js'
+import { unknownNameError } from '../../model/nearest.js'
 
 interface Entry {
   readonly name: string
@@ -64,14 +64,16 @@ async function entriesOf(what: string): Promise<readonly Entry[]> {
       return invariants()
     default: {
       const known = LISTS.map(({ name }) => name)
-      throw unknownName('there is no list of', what, known)
+      throw unknownNameError('there is no list of', what, known)
     }
   }
 }
 
 async function invariants(): Promise<readonly Entry[]> {
   const { INVARIANTS } = await import('../../../oracles/catalog-invariants/invariants/all.js')
-  const { BEHAVIOUR } = await import('../../../oracles/catalog-invariants/violation-messages.js')
+  const { BEHAVIOR: BEHAVIOUR } = await import(
+    '../../../oracles/catalog-invariants/violation-messages.js'
+  )
   return [...INVARIANTS, ...BEHAVIOUR].map(({ id, severity, says, why, clientBreaks, since }) => {
     const first = since ? `since specification ${since}; ` : ''
     const known = clientBreaks ? `; the client itself breaks it: ${clientBreaks}` : ''
@@ -83,7 +85,7 @@ async function invariants(): Promise<readonly Entry[]> {
  * By mutant area: how to trigger mutants that most workloads miss, at least with their default
  * number of sessions.
  */
-const LOADS: Readonly<Record<string, string>> = {
+const TRIGGER_HINTS: Readonly<Record<string, string>> = {
   session: 'shown by attach-storm --sessions 20',
   writes: 'shown by write-bursts --sessions 20',
   recovery: 'shown by failover',
@@ -106,6 +108,8 @@ function table(entries: readonly Entry[]): string {
 
 function sentenceOf({ summary, targets = ['url'], area = '' }: Entry): string {
   const only = targets.length > 1 ? 'not by URL' : 'needs the lab'
-  const marks = [targets.includes('url') ? undefined : only, LOADS[area]].filter((mark) => mark)
+  const marks = [targets.includes('url') ? undefined : only, TRIGGER_HINTS[area]].filter(
+    (mark) => mark,
+  )
   return marks.length > 0 ? `${summary} (${marks.join('; ')})` : summary
 }

@@ -7,7 +7,10 @@ import {
 import { wrap } from '../../model/wrap.js'
 import { createMasker } from '../../report/mask.js'
 import { formatRepair, formatUnrepaired, listUnrepaired } from '../../report/unrepaired.js'
-import { commandFor, type NodeCommands } from '../../targets/postgres-protocol/command-control.js'
+import {
+  expandNodeCommand,
+  type NodeCommands,
+} from '../../targets/postgres-protocol/command-control.js'
 import type { SideEnvironment, TargetIncident } from '../sides/opened-side.js'
 import { noteLine } from './lines.js'
 
@@ -89,7 +92,7 @@ export function findRepairCommand(
   const undo = findUndo(action)
   const command = undo && commands?.[undo]
   const address = new Map(Object.entries(commands?.nodes ?? {})).get(node)
-  return command && address && commandFor(command, node, address)
+  return command && address && expandNodeCommand(command, node, address)
 }
 
 export function printRepairCommands(

@@ -51,7 +51,7 @@ export function guard(stream: NodeJS.WriteStream): void {
 }
 
 export function writeOwn(stream: NodeJS.WriteStream, text: string, own: OwnPart): void {
-  writeAsItIs(stream, printable(text, own))
+  writeUnescaped(stream, printable(text, own))
 }
 
 /**
@@ -62,14 +62,14 @@ export function writeCaseText(text: string): void {
   const { stdout, stderr } = process
   const isInLog = process.env.GITHUB_ACTIONS && !fstatSync(stdout.fd).isFile()
   if (stdout.isTTY || isInLog) stdout.write(text)
-  else writeAsItIs(stdout, text)
+  else writeUnescaped(stdout, text)
   if (isInLog && printable(text) !== text)
     stderr.write(
       'a part was changed so that the job does not take it for a command; --output FILE writes the exact text\n',
     )
 }
 
-function writeAsItIs(stream: NodeJS.WriteStream, text: string): void {
+function writeUnescaped(stream: NodeJS.WriteStream, text: string): void {
   const write = unguarded.get(stream) ?? stream.write.bind(stream)
   write(text)
 }

@@ -6,11 +6,14 @@ import type { TrialSettings } from '../../trial/trial.js'
 const SHOWN_FROM = 500
 
 /** Shows the progress of long cases, such as `subject: 4 012 statements of clients`. */
-export function longCases(within: (text: string) => void): TrialSettings['watches'] {
-  return { reference: watching('reference', within), subject: watching('subject', within) }
+export function watchLongCases(within: (text: string) => void): TrialSettings['watches'] {
+  return {
+    reference: createProgressObserver('reference', within),
+    subject: createProgressObserver('subject', within),
+  }
 }
 
-function watching(side: string, within: (text: string) => void): ExecutionObserver {
+function createProgressObserver(side: string, within: (text: string) => void): ExecutionObserver {
   let sent = 0
   const tell = (count: number, what: string) => {
     if (count >= SHOWN_FROM) within(`${side}: ${formatCount(count)} ${what}`)

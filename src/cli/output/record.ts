@@ -4,10 +4,10 @@ import { basename, join } from 'node:path'
 import { type Logger, pino } from 'pino'
 import type { Config } from '../../config/config.js'
 import { flagOr, flagWords, targetFlags } from '../../config/settings.js'
-import { unknownName } from '../../model/nearest.js'
+import { unknownNameError } from '../../model/nearest.js'
 import type { TargetFacts } from '../../model/target.js'
 import { exitCodeOf, type StopReason } from '../../report/conclusion.js'
-import { finalSummary } from '../../report/console/final.js'
+import { formatFinalSummary } from '../../report/console/final.js'
 import { LiveConsole } from '../../report/console/live-console.js'
 import { terminalOf } from '../../report/console/terminal.js'
 import { EventLog } from '../../report/event-log.js'
@@ -32,7 +32,7 @@ import type { GivenFlags } from '../commands/flags.js'
 import { EXIT } from '../exit.js'
 import { clock, THIS_RUN, version } from '../surroundings.js'
 import { writeOwn } from './guard.js'
-import { tellJob } from './job.js'
+import { publishToGitHubJob } from './job.js'
 
 export interface RunFacts {
   readonly config: Config
@@ -72,16 +72,16 @@ export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
     ? EventLog.reopen(resumed.folder, resumed.events, options)
     : EventLog.open(options)
   flags.onFolder?.(log.folder)
-  const diary = openLog(log.folder, flags.logLevel ?? 'info', mask)
+  const debugLog = openLog(log.folder, flags.logLevel ?? 'info', mask)
   const events: RunEvent[] = [...(resumed?.events ?? [])]
   // CPU use is measured only for `run`, the one command here that runs cases on several workers.
-  const busy = facts.verb === 'run' ? busyMeter() : () => ({})
+  const busy = facts.verb === 'run' ? startCpuMeter() : () => ({})
   let finished = false
   log.subscribe((event) => events.push(event))
   // Skip the events that list thousands of statement results, which would flood the log file.
   log.subscribe((event) => {
     if (event.type !== 'clients-waited' && event.type !== 'faults-caused')
-      diary.info(event, event.type)
+      debugLog.info(event, event.type)
   })
   const screen = reporters.has('console') ? openConsole(flags.quiet === true) : undefined
   if (screen) log.subscribe((event) => screen.show(event))
@@ -133,16 +133,16 @@ export function reportRun(folder: string, reporters: ReadonlySet<Reporter>): num
 
 function printSummary(summary: RunSummary, folder: string): void {
   const { color } = terminalOf(process.stdout, process.env)
-  const lines = finalSummary(summary, { color, folder: shownPath(folder) })
+  const lines = formatFinalSummary(summary, { color, folder: shownPath(folder) })
   writeOwn(process.stdout, `${lines.join('\n')}\n`, 'colours')
-  tellJob(summary, shownPath(folder))
+  publishToGitHubJob(summary, shownPath(folder))
 }
 
 /**
  * Starts measuring CPU use. The returned function gives this process's busy share and the machine's
  * idle share since then.
  */
-function busyMeter(): () => Pick<EventOf<'run-finished'>, 'busy' | 'idle'> {
+function startCpuMeter(): () => Pick<EventOf<'run-finished'>, 'busy' | 'idle'> {
   const [startedMs, before, coresBefore] = [clock.nowMs(), process.cpuUsage(), coreTimes()]
   return () => {
     const { user, system } = process.cpuUsage(before)
@@ -176,7 +176,7 @@ export function reportersOf(flags: GivenFlags): ReadonlySet<Reporter> {
   const names = list === undefined ? known : list.split(',').map((name) => name.trim())
   const unknown = names.find((name) => !known.some((reporter) => reporter === name))
   if (unknown === undefined) return new Set(names as Reporter[])
-  throw unknownName('there is no reporter', unknown, known)
+  throw unknownNameError('there is no reporter', unknown, known)
 }
 
 function openConsole(quiet: boolean) {

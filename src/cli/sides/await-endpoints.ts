@@ -23,11 +23,13 @@ export async function awaitEndpoints(
   const endpoints = [specs.reference, specs.subject, ...(specs.baseline ? [specs.baseline] : [])]
     .map(endpointOf)
     .flatMap((spec) => (spec.kind === 'pg' ? endpointsOf(spec, { passwords, onSecret }) : []))
-  await Promise.all(endpoints.map((endpoint) => isThere({ ...endpoint, over }, startedMs + waitMs)))
+  await Promise.all(
+    endpoints.map((endpoint) => waitForEndpoint({ ...endpoint, over }, startedMs + waitMs)),
+  )
   return performance.now() - startedMs
 }
 
-async function isThere(endpoint: ConnectionSettings, untilMs: number): Promise<void> {
+async function waitForEndpoint(endpoint: ConnectionSettings, untilMs: number): Promise<void> {
   for (let isFirst = true; !endpoint.over?.aborted; isFirst = false) {
     try {
       const link = await PgLink.open(endpoint)

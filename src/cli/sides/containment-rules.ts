@@ -1,5 +1,5 @@
 import type { SideSpecs } from '../../config/settings.js'
-import { isOfOthers, type TargetSpec } from '../../config/target-spec.js'
+import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
 import type { ContainmentRules } from '../../targets/containment/containment.js'
 import { FunctionCatalog } from '../../targets/containment/functions.js'
 
@@ -11,7 +11,7 @@ export function containmentRules(specs: SideSpecs): ContainmentRules {
   const sides = [specs.reference, specs.subject].flatMap((spec) =>
     spec.kind === 'ducklake' && spec.catalog ? [spec, spec.catalog] : [spec],
   )
-  const isOwnServer = !sides.some(isOfOthers)
+  const isOwnServer = !sides.some(isExternalServer)
   return {
     isOwnServer,
     functions: isOwnServer ? undefined : new FunctionCatalog(),

@@ -74,13 +74,13 @@ export async function openDuckDBSide(
   const target = await start(around.role, how, around)
   return {
     target,
-    profile: asFarAsFilesGo(target.facts.duckdb),
+    profile: profileForDuckDBVersion(target.facts.duckdb),
     again: async (name) => ({ target: await start(name, how, around) }),
   }
 }
 
 /** DuckDB before 1.2 cannot restrict file access to a case's folder, so its profile disables files. */
-function asFarAsFilesGo(version = ''): Profile {
+function profileForDuckDBVersion(version = ''): Profile {
   if ((compareVersions(version, '1.2') ?? 0) >= 0) return duckdb
   const capabilities = [...duckdb.capabilities].filter((name) => name !== 'attach-file')
   return { ...duckdb, capabilities: new Set(capabilities) }
@@ -113,14 +113,14 @@ export function versionsFolder(): string {
 
 async function start(name: string, how: DuckDBSettings, around: SideEnvironment): Promise<Target> {
   const { directory, secrets, containment } = around
-  const onReplaced = (death: string) => tellReplaced(name, death, around.onIncident)
+  const onReplaced = (death: string) => reportTargetReplaced(name, death, around.onIncident)
   const common = { name, directory, secrets, containment, onReplaced }
   const target = await openDuckDBTarget({ ...common, ...how })
   around.onOpened(() => target.close())
   return target
 }
 
-export function tellReplaced(
+export function reportTargetReplaced(
   target: string,
   death: string,
   onIncident: (incident: TargetIncident) => void,
@@ -130,7 +130,7 @@ export function tellReplaced(
 }
 
 /** Reference variants on which a mismatch is rerun, to check that the reference agrees with itself. */
-const DOUBTERS: readonly (Pick<ReferenceVariant, 'what' | 'path'> & DuckDBSettings)[] = [
+const REFERENCE_VARIANTS: readonly (Pick<ReferenceVariant, 'what' | 'path'> & DuckDBSettings)[] = [
   {
     what: 'with two threads and insertion order not preserved',
     path: 'engine',
@@ -145,8 +145,11 @@ const DOUBTERS: readonly (Pick<ReferenceVariant, 'what' | 'path'> & DuckDBSettin
   },
 ]
 
-export function doubters(spec: DuckDBSpec, around: SideEnvironment): readonly ReferenceVariant[] {
-  return DOUBTERS.map(({ what, path, ...how }, index) => {
+export function createReferenceVariants(
+  spec: DuckDBSpec,
+  around: SideEnvironment,
+): readonly ReferenceVariant[] {
+  return REFERENCE_VARIANTS.map(({ what, path, ...how }, index) => {
     let opened: Promise<Target> | undefined
     const open = (): Promise<Target> => {
       opened ??= libraryFor(spec, around).then((library) =>

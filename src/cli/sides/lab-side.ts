@@ -5,15 +5,15 @@ import { type Lab, type LabOptions, startLab } from '../../lab/lab.js'
 import { labControl } from '../../lab/lab-control.js'
 import { TargetLost } from '../../model/errors.js'
 import { usageOf } from '../../targets/processes/usage.js'
-import { copiesIn } from '../../targets/user-files.js'
+import { copiesFolder } from '../../targets/user-files.js'
 import type { OpenedSide, SideEnvironment, TargetIncident } from './opened-side.js'
 import { openPgSide } from './pg-side.js'
 
 type LabSpec = Extract<TargetSpec, { kind: 'lab' }>
 
 export async function openLabSide(spec: LabSpec, around: SideEnvironment): Promise<OpenedSide> {
-  const copies = copiesIn(around.directory)
-  const lab = await started(spec, {
+  const copies = copiesFolder(around.directory)
+  const lab = await startLabOrThrow(spec, {
     directory: join(around.directory, `lab-${around.role}`),
     copies,
   })
@@ -29,7 +29,7 @@ export async function openLabSide(spec: LabSpec, around: SideEnvironment): Promi
   })
 }
 
-async function started(
+async function startLabOrThrow(
   { name, nodes, mutant }: LabSpec,
   where: Pick<LabOptions, 'directory' | 'copies'>,
 ): Promise<Lab> {
@@ -41,7 +41,7 @@ async function started(
   }
 }
 
-const LOOK_EVERY_MS = 300
+const POLL_INTERVAL_MS = 300
 /** A node is restarted at most this many times. After that, the run continues with the other nodes. */
 const RESTARTS_MAX = 3
 
@@ -56,10 +56,10 @@ export class LabKeeper {
     private readonly report: (incident: TargetIncident) => void,
   ) {
     this.timer = setInterval(() => {
-      this.busy ??= this.look().finally(() => {
+      this.busy ??= this.restartDeadNodes().finally(() => {
         this.busy = undefined
       })
-    }, LOOK_EVERY_MS)
+    }, POLL_INTERVAL_MS)
   }
 
   async close(): Promise<void> {
@@ -67,7 +67,7 @@ export class LabKeeper {
     await this.busy
   }
 
-  private async look(): Promise<void> {
+  private async restartDeadNodes(): Promise<void> {
     for (const { name, reason } of this.lab.died()) await this.restart(name, reason)
   }
 

@@ -1,6 +1,6 @@
 import { loadConfig } from '../../config/config.js'
 import { configFromEnvironment } from '../../config/find-config.js'
-import { earlierRun, flagOr, type SideSpecs, type TargetFlags } from '../../config/settings.js'
+import { findBaselineRun, flagOr, type SideSpecs, type TargetFlags } from '../../config/settings.js'
 import { lakeCatalogText, type TargetSpec } from '../../config/target-spec.js'
 import type { Workload } from '../../model/workload.js'
 import { LakeUnavailable } from '../../targets/ducklake/lake-extensions.js'
@@ -9,19 +9,21 @@ import type { TargetIncident } from './opened-side.js'
 import { openSides, type SidesCallbacks } from './sides.js'
 
 /** Whether all these workloads need the real DuckLake client. If so, both sides must use it. */
-export function areForClients(workloads: readonly Workload[]): boolean {
+export function allNeedLakeClient(workloads: readonly Workload[]): boolean {
   return workloads.every(({ requires }) => requires.includes('ducklake-client'))
 }
 
 /** The same flags with the DuckLake client in front of both sides: `--subject lab` becomes `--subject ducklake:lab`. */
 export function withClients<T extends TargetFlags>(flags: T): T {
   const config = loadConfig(flags.config ?? configFromEnvironment())
-  const baseline = earlierRun(flags) ? undefined : flagOr(flags.baseline, 'baseline')
+  const baseline = findBaselineRun(flags) ? undefined : flagOr(flags.baseline, 'baseline')
   return {
     ...flags,
-    ...(baseline && { baseline: inFrontOf(baseline) }),
-    reference: inFrontOf(flagOr(flags.reference, 'reference', config.reference) ?? 'duckdb'),
-    subject: inFrontOf(flagOr(flags.subject, 'subject', config.subject) ?? 'lab'),
+    ...(baseline && { baseline: prefixWithLakeClient(baseline) }),
+    reference: prefixWithLakeClient(
+      flagOr(flags.reference, 'reference', config.reference) ?? 'duckdb',
+    ),
+    subject: prefixWithLakeClient(flagOr(flags.subject, 'subject', config.subject) ?? 'lab'),
   }
 }
 
@@ -39,7 +41,7 @@ export function withClientsForRun<T extends TargetFlags>(flags: T): T {
   return kind === 'found' ? { ...wrapped, reference: 'ducklake:postgres' } : wrapped
 }
 
-function inFrontOf(target: string): string {
+function prefixWithLakeClient(target: string): string {
   if (target === 'none' || lakeCatalogText(target) !== undefined) return target
   return target === 'duckdb' ? 'ducklake' : `ducklake:${target}`
 }

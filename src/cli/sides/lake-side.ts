@@ -9,7 +9,7 @@ import {
 } from '../../targets/ducklake/lake-extensions.js'
 import { openLakeTarget } from '../../targets/ducklake/open-lake.js'
 import { ducklake } from '../../targets/profile/ducklake.js'
-import { libraryFor, tellReplaced, versionsFolder } from './duckdb-side.js'
+import { libraryFor, reportTargetReplaced, versionsFolder } from './duckdb-side.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
 /** Opens the catalog and the real DuckLake client that uses it. Throws LakeUnavailable. */
@@ -24,7 +24,7 @@ export async function openLakeSide(
   const opened = spec.catalog && (await openCatalog(spec.catalog))
   const open = async (name: string, catalog: LakeCatalog): Promise<DuckLakeTarget> => {
     const { directory, secrets } = around
-    const onReplaced = (death: string) => tellReplaced(name, death, around.onIncident)
+    const onReplaced = (death: string) => reportTargetReplaced(name, death, around.onIncident)
     const common = { name, label: spec.name, directory, onReplaced }
     const options = { ...common, extensionDirectory, library, secrets }
     const target = await openLakeTarget(options, catalog)

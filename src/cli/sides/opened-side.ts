@@ -4,8 +4,8 @@ import type { ProcessUsage, Target } from '../../model/target.js'
 import type { SecretSource } from '../../targets/binder.js'
 import type { ContainmentRules } from '../../targets/containment/containment.js'
 import type { NodeCommands } from '../../targets/postgres-protocol/command-control.js'
-import type { DuckDBWithin } from '../../targets/postgres-protocol/duckdb-within.js'
-import type { EndpointCare } from '../../targets/postgres-protocol/endpoint-care.js'
+import type { EmbeddedDuckDB } from '../../targets/postgres-protocol/embedded-duckdb.js'
+import type { EndpointHooks } from '../../targets/postgres-protocol/endpoint-hooks.js'
 import type { PgTargetOptions } from '../../targets/postgres-protocol/pg-target.js'
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
 
@@ -19,7 +19,7 @@ export interface OpenedSide {
   readonly endpoints?: readonly ConnectionSettings[]
   readonly target: Target
   readonly profile: Profile
-  readonly duckdb?: DuckDBWithin
+  readonly duckdb?: EmbeddedDuckDB
   /** Opens a second target for the same endpoints, with its own processes and connections. */
   readonly again: (name: string) => Promise<{ readonly target: Target }>
 }
@@ -50,6 +50,6 @@ export interface SideEnvironment {
   /** Runs work, such as a download, with the run's time limit paused. */
   readonly untimed: <T>(work: () => Promise<T>) => Promise<T>
   /** Settings and callbacks for endpoint trouble, such as an endpoint that stops responding. */
-  readonly care?: Partial<EndpointCare>
+  readonly care?: Partial<EndpointHooks>
   readonly onSecret: (secret: string) => void
 }

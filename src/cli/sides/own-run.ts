@@ -11,7 +11,7 @@ let hasLeftNames = false
  * Writes a local marker that this run is alive, until the returned function is called. The marker
  * stays if cleanup was incomplete.
  */
-export function beginOnEndpoint(): (end: { readonly isClean: boolean }) => void {
+export function markRunActive(): (end: { readonly isClean: boolean }) => void {
   if (endpoints === 0) markRun(runsFolder(), THIS_RUN, clock.nowMs())
   endpoints += 1
   return ({ isClean }) => {
@@ -21,7 +21,7 @@ export function beginOnEndpoint(): (end: { readonly isClean: boolean }) => void 
   }
 }
 
-export function runNamed(run: string): RunState {
+export function lookUpRunState(run: string): RunState {
   return runState(runsFolder(), run)
 }
 

@@ -1,7 +1,7 @@
 import type { TargetSpec } from '../../config/target-spec.js'
 import { TargetLost, UsageError } from '../../model/errors.js'
 import { installedDuckDB } from '../../targets/duckdb/installed.js'
-import type { DuckDBWithin } from '../../targets/postgres-protocol/duckdb-within.js'
+import type { EmbeddedDuckDB } from '../../targets/postgres-protocol/embedded-duckdb.js'
 import type { ReferenceVariant } from '../../triage/attribution/reference-stability.js'
 import { libraryFor, openDuckDBSide } from './duckdb-side.js'
 import type { SideEnvironment } from './opened-side.js'
@@ -26,8 +26,8 @@ export type OwnVersion =
  * Finds or installs the DuckDB version that an endpoint runs. If it is unavailable, returns the
  * reason, because the run can continue without it.
  */
-export async function duckdbLike(
-  { version }: DuckDBWithin,
+export async function findMatchingDuckDB(
+  { version }: EmbeddedDuckDB,
   around: SideEnvironment,
 ): Promise<OwnVersion> {
   const spec = { kind: 'duckdb', name: 'duckdb', threads: 1 } as const
@@ -47,12 +47,12 @@ export async function duckdbLike(
  * Selects the endpoint's own DuckDB version as the reference. Otherwise, version differences would
  * be reported as endpoint bugs.
  */
-export async function referenceLike(
-  within: DuckDBWithin,
+export async function selectMatchingReference(
+  within: EmbeddedDuckDB,
   named: DuckDBSpec,
   around: SideEnvironment,
 ): Promise<DuckDBSpec> {
-  const { spec, missing } = await duckdbLike(within, around)
+  const { spec, missing } = await findMatchingDuckDB(within, around)
   if (spec) return spec
   const { version } = within
   const isOnNpm = RELEASE.test(version) && !missing.startsWith('npm has no')
@@ -69,10 +69,10 @@ export async function referenceLike(
  * A reference variant in the endpoint's DuckDB version, used to distinguish version differences
  * from endpoint bugs.
  */
-export function ownVersion(within: DuckDBWithin, around: SideEnvironment): ReferenceVariant {
+export function ownVersion(within: EmbeddedDuckDB, around: SideEnvironment): ReferenceVariant {
   const name = 'own-version'
   const start = async () => {
-    const { spec, missing } = await duckdbLike(within, around)
+    const { spec, missing } = await findMatchingDuckDB(within, around)
     if (!spec) throw new TargetLost(name, missing)
     const { target } = await openDuckDBSide({ ...spec, storage: within.storage }, around)
     return target

@@ -4,11 +4,11 @@ import { urlMutantNamed } from '../../config/mutant.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { homeDirectory } from '../../files/home-directory.js'
 import type { Profile } from '../../model/profile.js'
-import { shellWord } from '../../model/shell-word.js'
+import { quoteShellWord } from '../../model/shell-word.js'
 import type { FilesDirectory } from '../../targets/binder.js'
 import type { EndpointCheck } from '../../targets/postgres-protocol/check-endpoint.js'
 import type { ClusterNodes } from '../../targets/postgres-protocol/cluster-nodes.js'
-import { commandControl } from '../../targets/postgres-protocol/command-control.js'
+import { createCommandControl } from '../../targets/postgres-protocol/command-control.js'
 import { openPgTarget } from '../../targets/postgres-protocol/open-pg-target.js'
 import type { PgTarget } from '../../targets/postgres-protocol/pg-target.js'
 import {
@@ -17,12 +17,12 @@ import {
   parsePgUrl,
 } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import { generic } from '../../targets/profile/generic.js'
-import { profileNamed } from '../../targets/profile/named.js'
+import { resolveProfile } from '../../targets/profile/named.js'
 import { FaultJournal } from '../output/fault-journal.js'
 import { noteLine } from '../output/lines.js'
 import { nextScope } from '../surroundings.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
-import { beginOnEndpoint } from './own-run.js'
+import { markRunActive } from './own-run.js'
 
 type PgSpec = Extract<TargetSpec, { kind: 'pg' }>
 
@@ -30,15 +30,16 @@ type PgSpec = Extract<TargetSpec, { kind: 'pg' }>
 export function openUrlSide(spec: PgSpec, around: SideEnvironment): Promise<OpenedSide> {
   const { faults } = around
   const journal = faults && new FaultJournal(faults, around)
-  const control = journal && ((nodes: ClusterNodes) => journal.watch(commandControl(faults, nodes)))
+  const control =
+    journal && ((nodes: ClusterNodes) => journal.watch(createCommandControl(faults, nodes)))
   return openPgSide(spec, { ...around, control }, () => {
-    const end = beginOnEndpoint()
+    const end = markRunActive()
     return ({ isClean }) => {
       end({ isClean })
       // An endpoint may refuse to drop the run's objects, or stop accepting connections before cleanup.
-      const command = `npx --no-install goldeneye clean --subject ${shellWord(spec.name)}`
+      const command = `npx --no-install goldeneye clean --subject ${quoteShellWord(spec.name)}`
       if (!isClean)
-        sayOnce(
+        warnOnce(
           `this run could not check or finish its cleanup: ${command} removes what may be left`,
         )
     }
@@ -48,7 +49,7 @@ export function openUrlSide(spec: PgSpec, around: SideEnvironment): Promise<Open
 export async function openPgSide(
   spec: PgSpec,
   around: SideEnvironment,
-  begin: typeof beginOnEndpoint = () => () => undefined,
+  begin: typeof markRunActive = () => () => undefined,
 ): Promise<OpenedSide> {
   const endpoints = await endpointsWithFault(spec, around)
   const shared = filesOf(spec)
@@ -88,7 +89,7 @@ export async function openPgSide(
     around.onIncident({ kind: 'other', target: spec.name, detail })
   return {
     target,
-    profile: asFarAsFilesGo(target.profile, files),
+    profile: restrictFileCapability(target.profile, files),
     endpoints,
     duckdb: target.duckdb,
     // The profile is known by now, so the endpoint is not probed again.
@@ -102,7 +103,9 @@ async function endpointsWithFault(
 ): Promise<readonly ConnectionSettings[]> {
   const endpoints = endpointsOf(spec, around)
   if (spec.mutant === undefined) return endpoints
-  const { withFault } = await import('../../targets/postgres-protocol/faulty-endpoints.js')
+  const { startFaultProxies: withFault } = await import(
+    '../../targets/postgres-protocol/faulty-endpoints.js'
+  )
   const faulty = await withFault(endpoints, urlMutantNamed(spec.mutant))
   around.onOpened(() => faulty.stop())
   return faulty.endpoints
@@ -121,9 +124,9 @@ export function endpointsOf(
     environment: process.env,
     home: homeDirectory(),
     systemUser: systemUser(),
-    onWarning: sayOnce,
+    onWarning: warnOnce,
   }
-  const { connectMsMax, awayMsMax } = profileNamed(spec.profile ?? generic.name)
+  const { connectMsMax, awayMsMax } = resolveProfile(spec.profile ?? generic.name)
   const complete = (endpoint: ConnectionSettings): ConnectionSettings => ({
     ...endpoint,
     connectTimeoutMs: endpoint.connectTimeoutMs ?? connectMsMax,
@@ -137,12 +140,12 @@ export function endpointsOf(
   return endpoints
 }
 
-const said = new Set<string>()
+const printedWarnings = new Set<string>()
 
 /** Prints each warning only once, because a run parses the same URL several times. */
-function sayOnce(sentence: string): void {
-  if (!said.has(sentence)) noteLine(sentence)
-  said.add(sentence)
+function warnOnce(sentence: string): void {
+  if (!printedWarnings.has(sentence)) noteLine(sentence)
+  printedWarnings.add(sentence)
 }
 
 /**
@@ -154,7 +157,10 @@ export function filesOf(spec: PgSpec): FilesDirectory | undefined {
   return spec.files === undefined ? undefined : { kind: 'shared', directory: resolve(spec.files) }
 }
 
-export function asFarAsFilesGo(profile: Profile, files: FilesDirectory | undefined): Profile {
+export function restrictFileCapability(
+  profile: Profile,
+  files: FilesDirectory | undefined,
+): Profile {
   if (files !== undefined) return profile
   const capabilities = new Set(profile.capabilities)
   capabilities.delete('attach-file')

@@ -3,7 +3,7 @@ import type { PostgresSpec } from '../../config/target-spec.js'
 import { TargetLost, UsageError } from '../../model/errors.js'
 import type { Profile } from '../../model/profile.js'
 import type { Target } from '../../model/target.js'
-import { withFault } from '../../targets/postgres-protocol/faulty-endpoints.js'
+import { startFaultProxies } from '../../targets/postgres-protocol/faulty-endpoints.js'
 import { openPgTarget } from '../../targets/postgres-protocol/open-pg-target.js'
 import { findPostgres } from '../../targets/postgres-server/binaries.js'
 import {
@@ -20,9 +20,9 @@ export async function openPostgresSide(
   { secrets, containment, onOpened }: SideEnvironment,
 ): Promise<OpenedSide> {
   const mutant = spec.mutant === undefined ? undefined : postgresMutantNamed(spec.mutant)
-  const cluster = await started(spec)
+  const cluster = await startClusterOrThrow(spec)
   onOpened(() => cluster.stop())
-  const fault = mutant && (await withFault(cluster.endpoints, mutant, (at) => at > 0))
+  const fault = mutant && (await startFaultProxies(cluster.endpoints, mutant, (at) => at > 0))
   if (fault) onOpened(() => fault.stop())
   const [primary = cluster.endpoints[0], ...standbys] = (fault ?? cluster).endpoints
   const endpoints = [primary, ...standbys] as const
@@ -45,7 +45,7 @@ export async function openPostgresSide(
   }
 }
 
-async function started(spec: PostgresSpec): Promise<PostgresCluster> {
+async function startClusterOrThrow(spec: PostgresSpec): Promise<PostgresCluster> {
   const found = findPostgres({ directory: spec.directory, path: process.env.PATH })
   if (found.kind === 'none')
     throw new UsageError(`The target ${spec.name} cannot be started: ${found.reason}.`, found.hint)

@@ -2,32 +2,32 @@ import type { QuackSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../model/errors.js'
 import { OwnNamesOnEndpoint } from '../../targets/postgres-protocol/cleanup/find-own.js'
 import { restrictProfile } from '../../targets/postgres-protocol/deployment.js'
-import { ownFolder } from '../../targets/processes/own-folder.js'
+import { createManagedFolder } from '../../targets/processes/managed-folder.js'
 import { quack, quackAsReference } from '../../targets/profile/quack.js'
 import { connectQuack, openQuackTarget } from '../../targets/quack/open-quack.js'
-import type { QuackPlace } from '../../targets/quack/quack-server.js'
+import type { QuackEndpoint } from '../../targets/quack/quack-server.js'
 import type { QuackTarget } from '../../targets/quack/quack-target.js'
 import { nextScope } from '../surroundings.js'
-import { tellReplaced } from './duckdb-side.js'
+import { reportTargetReplaced } from './duckdb-side.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
-import { beginOnEndpoint } from './own-run.js'
+import { markRunActive } from './own-run.js'
 
 const TOKEN = 'GOLDENEYE_QUACK_TOKEN'
 
 /** Opens an external DuckDB server, which outlives the run. Throws UsageError if it cannot be used. */
 export async function openQuackSide(spec: QuackSpec, around: SideEnvironment): Promise<OpenedSide> {
   const { name: label } = spec
-  const place = placeOf(spec, around)
+  const place = resolveQuackConnection(spec, around)
   const open = async (name: string): Promise<QuackTarget> => {
     const { directory, extensionDirectory, secrets, containment, unprotected } = around
-    const end = beginOnEndpoint()
+    const end = markRunActive()
     try {
       const target = await openQuackTarget({
         ...{ name, label, directory, extensionDirectory, secrets, containment, unprotected },
         place,
         scratch: around.scratch,
         probe: nextScope(),
-        onReplaced: (death) => tellReplaced(label, death, around.onIncident),
+        onReplaced: (death) => reportTargetReplaced(label, death, around.onIncident),
       })
       around.onOpened(async () => {
         await target.close()
@@ -52,7 +52,7 @@ export async function openQuackSide(spec: QuackSpec, around: SideEnvironment): P
 type Secrets = Pick<SideEnvironment, 'passwords' | 'onSecret'>
 
 /** Resolves the server's address, token and TLS mode. Throws UsageError if no token is configured. */
-function placeOf(spec: QuackSpec, { passwords, onSecret }: Secrets): QuackPlace {
+function resolveQuackConnection(spec: QuackSpec, { passwords, onSecret }: Secrets): QuackEndpoint {
   const { name } = spec
   const [address = '', sslMode] = spec.address.split(/\?sslmode=/i)
   const token = passwords.get(spec) ?? process.env[TOKEN]?.trim()
@@ -73,8 +73,8 @@ export async function ownNamesOnQuack(
   spec: QuackSpec,
   given: Secrets & Pick<SideEnvironment, 'extensionDirectory'>,
 ): Promise<OwnNamesOnEndpoint> {
-  const place = placeOf(spec, given)
-  const folder = ownFolder('goldeneye-')
+  const place = resolveQuackConnection(spec, given)
+  const folder = createManagedFolder('goldeneye-')
   const { extensionDirectory } = given
   const probe = nextScope()
   const options = { name: spec.name, directory: folder.path, extensionDirectory, place, probe }

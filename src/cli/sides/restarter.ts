@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { knock } from '../../targets/postgres-protocol/connection/knock.js'
+import { pingEndpoint } from '../../targets/postgres-protocol/connection/ping.js'
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import { startCommand } from '../../targets/processes/user-command.js'
-import type { Trouble } from '../../targets/until-back.js'
+import type { RestartReason } from '../../targets/retry-until-back.js'
 
 type Endpoint = Pick<ConnectionSettings, 'host' | 'port' | 'over' | 'awayMsMax'>
 
@@ -21,22 +21,22 @@ export class Restarter {
    * Whether the command failed to bring the server back in time. If so, it is not rerun while the
    * server stays down.
    */
-  private isInVain = false
+  private hasGivenUp = false
 
   constructor(
     private readonly command: string,
     private readonly say: (detail: string, kind?: 'node-restarted') => void,
   ) {}
 
-  async restart(endpoints: readonly Endpoint[], trouble: Trouble): Promise<boolean> {
+  async restart(endpoints: readonly Endpoint[], trouble: RestartReason): Promise<boolean> {
     let isRun = false
     for (const endpoint of endpoints) {
       if (await isUp(endpoint)) continue
-      if (this.isInVain) return isRun
+      if (this.hasGivenUp) return isRun
       await this.start(endpoint)
       isRun = true
     }
-    if (!isRun) this.isInVain = false
+    if (!isRun) this.hasGivenUp = false
     const [first] = endpoints
     const isStuck = trouble === 'stays' || (trouble === 'fails' && this.wasStuck)
     if (isRun || !isStuck || !first) return isRun
@@ -61,8 +61,8 @@ export class Restarter {
     while (!(await isUp(endpoint))) {
       if (endpoint.over?.aborted) return
       if (state.code !== 0) return this.say(failed())
-      this.isInVain = performance.now() - startedMs > msMax
-      if (this.isInVain) return this.say('the server did not come back')
+      this.hasGivenUp = performance.now() - startedMs > msMax
+      if (this.hasGivenUp) return this.say('the server did not come back')
       await pause(PAUSE_MS)
     }
     if (state.code !== 0 && stopMs > 0) this.say(failed())
@@ -70,5 +70,5 @@ export class Restarter {
 }
 
 async function isUp(endpoint: Endpoint): Promise<boolean> {
-  return (await knock(endpoint, KNOCK_TIMEOUT_MS)) === 'there'
+  return (await pingEndpoint(endpoint, KNOCK_TIMEOUT_MS)) === 'there'
 }

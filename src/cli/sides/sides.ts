@@ -1,15 +1,15 @@
 import { givenSecret } from '../../config/secret.js'
 import type { SideSpecs } from '../../config/settings.js'
-import { isOfOthers, type TargetSpec } from '../../config/target-spec.js'
+import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
 import type { Profile } from '../../model/profile.js'
 import type { ServerLog } from '../../model/server-report.js'
 import { IN_PROCESS, type Target } from '../../model/target.js'
 import { wrap } from '../../model/wrap.js'
 import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
 import type { ContainmentRules } from '../../targets/containment/containment.js'
-import type { EndpointCare } from '../../targets/postgres-protocol/endpoint-care.js'
-import { ownFolder } from '../../targets/processes/own-folder.js'
-import type { Patience } from '../../targets/until-back.js'
+import type { EndpointHooks } from '../../targets/postgres-protocol/endpoint-hooks.js'
+import { createManagedFolder } from '../../targets/processes/managed-folder.js'
+import type { RetryPolicy } from '../../targets/retry-until-back.js'
 import type { ReferenceVariant } from '../../triage/attribution/reference-stability.js'
 import {
   differingSettings,
@@ -30,7 +30,7 @@ export interface OpenedSides {
   readonly baseline?: Sides
   readonly endpoints?: OpenedSide['endpoints']
   /** Runs the `--restart` command if the subject needs it. */
-  readonly restart?: Patience['restart']
+  readonly restart?: RetryPolicy['restart']
   readonly perturbed: () => Promise<readonly ReferenceVariant[]>
   readonly disturbances: () => number
   readonly secrets: readonly string[]
@@ -44,7 +44,7 @@ type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
 type OnIncident = (incident: TargetIncident) => void
 
 /** `onUnanswered` is for the subject only. */
-export interface SidesCallbacks extends Partial<Pick<EndpointCare, 'over' | 'onUnanswered'>> {
+export interface SidesCallbacks extends Partial<Pick<EndpointHooks, 'over' | 'onUnanswered'>> {
   readonly onSecret?: (secret: string) => void
   readonly untimed?: SideEnvironment['untimed']
 }
@@ -126,7 +126,7 @@ class Opener {
   /** A set, because every worker reports the same warning. */
   private readonly warnings = new Set<string>()
   private readonly referenceIncidents = new Set<TargetIncident['kind']>()
-  private readonly folder = ownFolder('goldeneye-')
+  private readonly folder = createManagedFolder('goldeneye-')
   private perturbed: readonly ReferenceVariant[] | undefined
   /** Starts as the user's choice, and is replaced once the subject's DuckDB version is known. */
   private reference: TargetSpec
@@ -150,7 +150,7 @@ class Opener {
   /** Opens the subject first if the choice of reference depends on it. */
   async openBoth(): Promise<BothOpened> {
     const { reference, subject } = this.specs
-    const isDependent = reference.kind === 'duckdb' && isOfOthers(subject)
+    const isDependent = reference.kind === 'duckdb' && isExternalServer(subject)
     const first = isDependent ? undefined : await this.open(reference, 'reference')
     // Follow the log before anything is sent to the subject, because some sanitizers report a bug only once.
     const log = await this.followedLog()
@@ -176,7 +176,7 @@ class Opener {
    */
   private async referenceFor(named: DuckDBSpec, { duckdb }: OpenedSide): Promise<DuckDBSpec> {
     if (!duckdb) return named
-    const { referenceLike } = await import('./own-version.js')
+    const { selectMatchingReference: referenceLike } = await import('./own-version.js')
     const around = this.around('reference')
     const spec = this.specs.isReferenceOpen ? await referenceLike(duckdb, named, around) : named
     return { ...spec, storage: duckdb.storage }
@@ -209,7 +209,7 @@ class Opener {
 
   private around(role: SideEnvironment['role']): SideEnvironment {
     const { restarter } = this
-    const restart: EndpointCare['restart'] =
+    const restart: EndpointHooks['restart'] =
       restarter && ((endpoint, trouble) => restarter.restart([endpoint], trouble))
     return {
       role,
@@ -292,7 +292,7 @@ class Opener {
   async perturbedReferences(): Promise<readonly ReferenceVariant[]> {
     if (this.perturbed) return this.perturbed
     const { reference } = this
-    const { doubters } = await import('./duckdb-side.js')
+    const { createReferenceVariants: doubters } = await import('./duckdb-side.js')
     this.perturbed ??=
       reference.kind === 'duckdb'
         ? [...doubters(reference, this.around('reference')), ...(await this.ownVersion())]

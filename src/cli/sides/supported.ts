@@ -1,8 +1,8 @@
+import { describeMissingCapabilities } from '../../model/missing-capabilities.js'
 import type { Capability } from '../../model/profile.js'
 import type { Oracle } from '../../model/verdict.js'
-import { withoutCapabilities } from '../../model/without-capability.js'
 import type { EventBody } from '../../report/events.js'
-import { type CapabilityRequirements, supportsOf } from '../../runner/requirements.js'
+import { type CapabilityRequirements, createCapabilityChecker } from '../../runner/requirements.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { Sides } from '../../trial/trial.js'
 
@@ -13,7 +13,7 @@ import type { Sides } from '../../trial/trial.js'
 const NO_CLIENT =
   'both sides have to be the real client: run it by itself with --extension-dir, see docs/ducklake-client.md'
 
-interface Fitting {
+interface SupportCheckOptions {
   readonly noun: 'workload' | 'oracle'
   readonly sides: Sides
   readonly withoutClient?: string
@@ -25,10 +25,10 @@ interface Fitting {
  */
 export function supportedWorkloads<T extends CapabilityRequirements>(
   all: readonly T[],
-  { noun, sides, withoutClient = NO_CLIENT }: Fitting,
+  { noun, sides, withoutClient = NO_CLIENT }: SupportCheckOptions,
   emit: (event: EventBody) => void,
 ): readonly T[] {
-  const { has, divide } = supportsOf(sides.profile)
+  const { has, divide } = createCapabilityChecker(sides.profile)
   const { able, unable } = divide(all)
   const tell = (name: string, what: string) => {
     const detail = `the ${noun} ${name} ${what}`
@@ -37,12 +37,13 @@ export function supportedWorkloads<T extends CapabilityRequirements>(
   // Report partial skips first, because the terminal shows only the first few notes.
   for (const { name, leavesOut = {} } of able)
     for (const [capability, what] of Object.entries(leavesOut) as [Capability, string][])
-      if (!has(capability)) tell(name, `leaves out ${what}: ${withoutCapabilities([capability])}`)
+      if (!has(capability))
+        tell(name, `leaves out ${what}: ${describeMissingCapabilities([capability])}`)
   for (const { name, missing } of unable) {
     const where = { workload: name, index: 0, isLeftOut: true }
     if (missing.includes('ducklake-client'))
       emit({ type: 'case-not-run', ...where, because: withoutClient })
-    else tell(name, `is left out: ${withoutCapabilities(missing)}`)
+    else tell(name, `is left out: ${describeMissingCapabilities(missing)}`)
   }
   return able
 }

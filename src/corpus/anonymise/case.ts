@@ -5,13 +5,19 @@ import { identifierName, quoteIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { placeholdersIn } from '../../sql/placeholders.js'
 import { changeCopied } from './copied-rows.js'
-import { otherNumber } from './numbers.js'
-import { aroundTokens, isBits, isStructKey, type TokenContext, whyKept } from './places.js'
+import { anonymizeNumber } from './numbers.js'
 import type { NumberReplacer } from './swap.js'
-import { changeLiteral, otherDigits, otherText } from './texts.js'
-import { otherValue } from './value.js'
+import { anonymizeDigits, anonymizeText, changeLiteral } from './texts.js'
+import {
+  isBits,
+  isStructKey,
+  type TokenContext,
+  tokenizeWithContext,
+  whyKept,
+} from './token-context.js'
+import { anonymizeValue } from './value.js'
 
-export interface AnonymisedCase {
+export interface AnonymizedCase {
   readonly case: Case
   readonly kept: readonly { readonly what: string; readonly count: number }[]
 }
@@ -20,15 +26,15 @@ export interface AnonymisedCase {
  * Replaces a case's values with others of the same type and length. Equal values get equal
  * replacements, across all cases that share `swap`.
  */
-export function anonymiseCase(
+export function anonymizeCase(
   whole: Case,
   swap: NumberReplacer,
   { names = false }: { readonly names?: boolean } = {},
-): AnonymisedCase {
-  const anonymiser = new Anonymiser(swap, ownNames(whole.plan), names)
+): AnonymizedCase {
+  const anonymizer = new Anonymizer(swap, collectDefinedNames(whole.plan), names)
   const { from: _, ...header } = whole.header
-  const steps = whole.plan.steps.map((step) => anonymiser.step(step))
-  return { case: { header, plan: { ...whole.plan, steps } }, kept: anonymiser.keptList() }
+  const steps = whole.plan.steps.map((step) => anonymizer.step(step))
+  return { case: { header, plan: { ...whole.plan, steps } }, kept: anonymizer.keptList() }
 }
 
 /** Replaces COPY data that cannot be anonymized value by value, so that none of it leaks. */
@@ -37,7 +43,7 @@ const NO_DATA = { text: '' }
 /** A Boolean in COPY data. Elsewhere a Boolean is a keyword or has a known type. */
 const BOOLEAN = /^[tf]$/
 
-class Anonymiser {
+class Anonymizer {
   private readonly kept = new Map<string, number>()
   private readonly renamed = new Map<string, string>()
 
@@ -47,7 +53,7 @@ class Anonymiser {
     private readonly isRenaming: boolean,
   ) {}
 
-  keptList(): AnonymisedCase['kept'] {
+  keptList(): AnonymizedCase['kept'] {
     return [...this.kept].map(([what, count]) => ({ what, count }))
   }
 
@@ -74,7 +80,7 @@ class Anonymiser {
   }
 
   private sql(text: string): string {
-    return aroundTokens(text)
+    return tokenizeWithContext(text)
       .map((part) =>
         'token' in part ? this.token(part) : part.kind === 'comment' ? ' ' : part.text,
       )
@@ -90,10 +96,10 @@ class Anonymiser {
     if (because === 'names' && this.isRenaming)
       return changeLiteral(text, (name) => this.ownName(name) ?? name)
     if (because !== undefined) return this.keep(text, because)
-    if (kind === 'number') return otherNumber(this.swap, text)
+    if (kind === 'number') return anonymizeNumber(this.swap, text)
     return changeLiteral(text, (value) => {
-      if (isBits(around) || /^b/i.test(text)) return otherDigits(this.swap, value, 2)
-      return /^x/i.test(text) ? otherDigits(this.swap, value, 16) : this.value(value)
+      if (isBits(around) || /^b/i.test(text)) return anonymizeDigits(this.swap, value, 2)
+      return /^x/i.test(text) ? anonymizeDigits(this.swap, value, 16) : this.value(value)
     })
   }
 
@@ -126,13 +132,13 @@ class Anonymiser {
   }
 
   private value(text: string): string {
-    return this.ownName(text) ?? otherValue(this.swap, text)
+    return this.ownName(text) ?? anonymizeValue(this.swap, text)
   }
 
   /** Anonymizes an unterminated quote or comment: keeps the opening delimiter and replaces the rest. */
   private broken(text: string): string {
     const opening = /^(?:\/\*|(?:[eExXbBnN]|[uU]&)?['"]|\$[^$]*\$)/.exec(text)?.[0] ?? ''
-    return opening + otherText(this.swap, text.slice(opening.length))
+    return opening + anonymizeText(this.swap, text.slice(opening.length))
   }
 
   private keep(text: string, because: string): string {
@@ -146,7 +152,7 @@ class Anonymiser {
 
   private paramText(type: string, text: string): string {
     if (/^BOOL/i.test(type) || placeholdersIn(text).length > 0) return text
-    return /^(?:VAR)?BIT\b/i.test(type) ? otherDigits(this.swap, text, 2) : this.value(text)
+    return /^(?:VAR)?BIT\b/i.test(type) ? anonymizeDigits(this.swap, text, 2) : this.value(text)
   }
 }
 
@@ -162,11 +168,11 @@ interface DefinedNames {
  * Collects the names that a plan defines. Keywords are excluded, because `date` may be a column in
  * one place and a type in another.
  */
-function ownNames(plan: Plan): DefinedNames {
+function collectDefinedNames(plan: Plan): DefinedNames {
   const names = { things: new Set<string>(), parts: new Set<string>() }
   for (const { sql, params } of statementsOf(plan)) {
     for (const text of [sql, ...params.map(({ type }) => type)]) {
-      const tokens = aroundTokens(text).filter((part) => 'token' in part)
+      const tokens = tokenizeWithContext(text).filter((part) => 'token' in part)
       for (const at of tokens.keys())
         collect(tokens.slice(Math.max(0, at - WORDS_MAX), at + 1), names)
     }

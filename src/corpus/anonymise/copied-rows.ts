@@ -6,7 +6,7 @@ import {
   knownCopyFromStdin,
 } from '../../sql/copy-from-stdin.js'
 import { splitStatements } from '../../sql/split.js'
-import { copyPieces } from '../../wire/client/copy-pieces.js'
+import { splitCopyData } from '../../wire/client/copy-pieces.js'
 
 export interface CopiedChange {
   readonly value: (text: string) => string
@@ -23,7 +23,7 @@ export function changeCopied(
   change: CopiedChange,
 ): CopyData | undefined {
   const copy = copyIn(sql)
-  const pieces = copyData && copy && copy.format !== 'binary' && copyPieces(copyData, copy)
+  const pieces = copyData && copy && copy.format !== 'binary' && splitCopyData(copyData, copy)
   if (!copy || !pieces || pieces.rows.flat().some((field) => hasBytes(field, copy)))
     return undefined
   const rows = pieces.rows.map((row, at) => {

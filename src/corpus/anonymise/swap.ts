@@ -7,7 +7,7 @@ export type NumberReplacer = (kind: string, value: bigint, size: bigint) => bigi
  * Creates a replacer from `key`, random bytes that are discarded afterwards. Without the key, the
  * original values cannot be recovered.
  */
-export function swapBy(key: Uint8Array): NumberReplacer {
+export function createNumberReplacer(key: Uint8Array): NumberReplacer {
   const others = new Map<string, bigint>()
   const taken = new Set<string>()
   return (kind, value, size) => {

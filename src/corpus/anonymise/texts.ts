@@ -9,12 +9,12 @@ const UNIT = /\\x[0-9A-Fa-f]{2}|\\u[0-9A-Fa-f]{4}|\\[\s\S]|[\s\S]/gu
  * Replaces a text, preserving its character count, byte count and shared prefixes, so that `ab%`
  * still matches.
  */
-export function otherText(swap: NumberReplacer, text: string): string {
+export function anonymizeText(swap: NumberReplacer, text: string): string {
   let before = ''
   const others = (text.match(UNIT) ?? []).map((unit) => {
     const other = /^\\x./.test(unit)
-      ? otherByte(swap, before, unit)
-      : otherLetter(swap, before, unit)
+      ? anonymizeByte(swap, before, unit)
+      : anonymizeLetter(swap, before, unit)
     before = createHash('sha256')
       .update(before + unit.toLowerCase())
       .digest('hex')
@@ -26,7 +26,7 @@ export function otherText(swap: NumberReplacer, text: string): string {
 /** Digits are replaced in chunks no longer than the hash that replaces them. */
 const DIGITS = { 2: /[01]{1,256}/g, 16: /[0-9a-f]{1,64}/gi }
 
-export function otherDigits(swap: NumberReplacer, text: string, base: 2 | 16): string {
+export function anonymizeDigits(swap: NumberReplacer, text: string, base: 2 | 16): string {
   return text.replaceAll(DIGITS[base], (digits) => {
     const value = BigInt((base === 2 ? '0b' : '0x') + digits)
     const other = swap(`base ${base}`, value, BigInt(base) ** BigInt(digits.length))
@@ -35,7 +35,7 @@ export function otherDigits(swap: NumberReplacer, text: string, base: 2 | 16): s
 }
 
 /** A byte stays on the same side of 0x80, because that decides whether it is a character by itself. */
-function otherByte(swap: NumberReplacer, before: string, unit: string): string {
+function anonymizeByte(swap: NumberReplacer, before: string, unit: string): string {
   const byte = Number.parseInt(unit.slice(2), 16)
   const low = Number(swap(before, BigInt(byte & 0x7f), 128n))
   return `\\x${((byte & 0x80) | low).toString(16).padStart(2, '0').toUpperCase()}`
@@ -46,7 +46,7 @@ const KINDS = [/^\p{Ll}$/u, /^\p{Lu}$/u, /^\p{Lo}$/u, /^\p{Nd}$/u]
 const alphabets = new Map<string, readonly string[]>()
 
 /** Characters other than letters and digits are kept. */
-function otherLetter(swap: NumberReplacer, before: string, letter: string): string {
+function anonymizeLetter(swap: NumberReplacer, before: string, letter: string): string {
   const kind = KINDS.find((one) => one.test(letter))
   if (!kind) return letter
   const block = (letter.codePointAt(0) ?? 0) & ~0xff

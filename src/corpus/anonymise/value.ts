@@ -1,7 +1,7 @@
 import { dateText, daysFromCivil, isCivilDate } from '../../values/text/calendar.js'
-import { isNumber, otherNumber } from './numbers.js'
+import { anonymizeNumber, isNumber } from './numbers.js'
 import type { NumberReplacer } from './swap.js'
-import { otherDigits, otherText } from './texts.js'
+import { anonymizeDigits, anonymizeText } from './texts.js'
 
 /** Words with a special meaning in SQL, which are kept. */
 const WORDS = new Set(
@@ -26,28 +26,30 @@ const FILE =
  * Replaces a value with one of the same kind: number, date, list and so on. Equal texts get equal
  * replacements.
  */
-export function otherValue(swap: NumberReplacer, text: string): string {
+export function anonymizeValue(swap: NumberReplacer, text: string): string {
   const sign = /^[+-]/.exec(text)?.[0] ?? ''
   const unsigned = text.slice(sign.length)
   if (WORDS.has(unsigned.toLowerCase()) || /^\$(?:$|[.[])/.test(text)) return text
-  if (isNumber(unsigned)) return sign + otherNumber(swap, unsigned)
+  if (isNumber(unsigned)) return sign + anonymizeNumber(swap, unsigned)
   const [, start, version, end] = UUID.exec(text) ?? []
-  if (start && end) return otherDigits(swap, start, 16) + version + otherDigits(swap, end, 16)
+  if (start && end)
+    return anonymizeDigits(swap, start, 16) + version + anonymizeDigits(swap, end, 16)
   const [, mark, bytes] = BYTES.exec(text) ?? []
-  if (mark && bytes) return mark + otherDigits(swap, bytes, 16)
-  if (SHAPES.test(text)) return text.replaceAll(/[\d.]+/g, (number) => otherNumber(swap, number))
+  if (mark && bytes) return mark + anonymizeDigits(swap, bytes, 16)
+  if (SHAPES.test(text))
+    return text.replaceAll(/[\d.]+/g, (number) => anonymizeNumber(swap, number))
   const [, path, ending] = FILE.exec(text) ?? []
-  if (path && ending) return otherValue(swap, path) + ending
-  if (/^[[{(].*[\]})]$/s.test(text)) return otherNested(swap, text)
-  return otherTime(swap, text) ?? otherText(swap, text)
+  if (path && ending) return anonymizeValue(swap, path) + ending
+  if (/^[[{(].*[\]})]$/s.test(text)) return anonymizeNested(swap, text)
+  return anonymizeTemporal(swap, text) ?? anonymizeText(swap, text)
 }
 
 /** Replaces the parts between brackets, commas, equals signs and quotes. Names before a colon are kept. */
-function otherNested(swap: NumberReplacer, text: string): string {
+function anonymizeNested(swap: NumberReplacer, text: string): string {
   const pieces =
     text.match(/"(?:\\.|[^"\\])*"|'(?:\\.|''|[^'\\])*'|[[\]{}(),=]|[^[\]{}(),="']+/g) ?? []
   return pieces
-    .map((piece, at) => (isName(piece, pieces[at + 1]) ? piece : otherPiece(swap, piece)))
+    .map((piece, at) => (isName(piece, pieces[at + 1]) ? piece : anonymizePiece(swap, piece)))
     .join('')
 }
 
@@ -56,15 +58,15 @@ function isName(piece: string, next: string | undefined): boolean {
   return /^["']/.test(piece) && next !== undefined && /^\s*:/.test(next)
 }
 
-function otherPiece(swap: NumberReplacer, piece: string): string {
+function anonymizePiece(swap: NumberReplacer, piece: string): string {
   const quote = /^["']/.exec(piece)?.[0]
-  if (quote) return quote + otherValue(swap, piece.slice(1, -1)) + quote
+  if (quote) return quote + anonymizeValue(swap, piece.slice(1, -1)) + quote
   // A part is `a: 1`, or `: 1` after a quoted name, or `1`.
   const [, before = '', value = '', after = ''] =
     /^(\s*(?:[^:]*:(?!\d{2}\b))?\s*)([\s\S]*?)(\s*)$/.exec(piece) ?? []
   return value === '' || /^[[\]{}(),=]$/.test(value)
     ? piece
-    : before + otherValue(swap, value) + after
+    : before + anonymizeValue(swap, value) + after
 }
 
 /**
@@ -87,16 +89,16 @@ const INTERVAL =
  * Replaces a date, time or interval, keeping midnight, time zones and range limits. Returns
  * undefined for any other text.
  */
-function otherTime(swap: NumberReplacer, text: string): string | undefined {
+function anonymizeTemporal(swap: NumberReplacer, text: string): string | undefined {
   if (FAR.test(text)) return text
-  if (INTERVAL.test(text)) return otherInterval(swap, text)
+  if (INTERVAL.test(text)) return anonymizeInterval(swap, text)
   const [, date = '', gap = '', clock = '', zone = ''] = MOMENT.exec(text) ?? []
-  const day = date === '' ? '' : otherDate(swap, date)
+  const day = date === '' ? '' : anonymizeDate(swap, date)
   if (date + clock === '' || day === undefined) return undefined
-  return day + gap + otherClock(swap, clock) + zone
+  return day + gap + anonymizeTimeOfDay(swap, clock) + zone
 }
 
-function otherDate(swap: NumberReplacer, text: string): string | undefined {
+function anonymizeDate(swap: NumberReplacer, text: string): string | undefined {
   const [year = 0, month = 0, day = 0] = text.split('-').map(Number)
   if (!isCivilDate({ year, month, day })) return undefined
   if (year < YEARS[0] || year > YEARS[1]) return text
@@ -105,9 +107,9 @@ function otherDate(swap: NumberReplacer, text: string): string | undefined {
 }
 
 /** Replaces hours, minutes, seconds and the fraction separately; zero stays zero. */
-function otherClock(swap: NumberReplacer, text: string): string {
+function anonymizeTimeOfDay(swap: NumberReplacer, text: string): string {
   return text.replaceAll(/\.?\d+/g, (part, at: number) => {
-    if (part.startsWith('.')) return otherNumber(swap, part)
+    if (part.startsWith('.')) return anonymizeNumber(swap, part)
     const [value, size] = [Number(part), at === 0 ? 24 : 60]
     if (value === 0 || value >= size) return part
     const other = 1n + swap('clock', BigInt(value - 1), BigInt(size - 1))
@@ -118,9 +120,9 @@ function otherClock(swap: NumberReplacer, text: string): string {
 /** Numbers with more digits are kept, because replacing them could overflow an interval. */
 const INTERVAL_DIGITS_MAX = 6
 
-function otherInterval(swap: NumberReplacer, text: string): string {
+function anonymizeInterval(swap: NumberReplacer, text: string): string {
   return text.replaceAll(/\d+:[\d:.]+|\d+(?:\.\d+)?/g, (part) => {
-    if (part.includes(':')) return otherClock(swap, part)
-    return part.length > INTERVAL_DIGITS_MAX ? part : otherNumber(swap, part)
+    if (part.includes(':')) return anonymizeTimeOfDay(swap, part)
+    return part.length > INTERVAL_DIGITS_MAX ? part : anonymizeNumber(swap, part)
   })
 }

@@ -3,11 +3,11 @@ import type { Plan } from '../../model/plan.js'
 import { identifierName } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { type Token, wordOf } from '../../sql/lexer.js'
-import { deliveryFeatures, placeFeatures } from './delivery-features.js'
+import { deliveryFeatures, sessionFeatures } from './delivery-features.js'
 import {
-  endOf,
   type FunctionNames,
   type Observation,
+  outcomeLabelOf,
   type ParsedPlanStatement,
   readStatements,
 } from './reading.js'
@@ -16,7 +16,7 @@ import { typeFeatures } from './type-features.js'
 
 const CATALOG_KIND = /^(?:CREATE|DROP|ALTER|ATTACH|DETACH|USE|COMMENT|TRUNCATE)\b/
 
-const TURNS = new Set(
+const DDL_MODIFIERS = new Set(
   `REPLACE TEMP TEMPORARY EXISTS AS CASCADE RESTRICT UNIQUE PRIMARY FOREIGN CHECK DEFAULT GENERATED
   NULL ADD DROP RENAME TO COLUMN TYPE SET RESET CONSTRAINT READ_ONLY RECURSIVE`.split(/\s+/),
 )
@@ -26,10 +26,10 @@ function* catalogFeatures(read: ParsedPlanStatement): Generator<string> {
   const { kind, tokens, before, outcome } = read
   if (!CATALOG_KIND.test(kind)) return
   const where = before === 'I' ? '' : ' in transaction'
-  yield `catalog:${kind}${where}: ${endOf(outcome)}`
+  yield `catalog:${kind}${where}: ${outcomeLabelOf(outcome)}`
   const kindWords = new Set(kind.split(' '))
   for (const word of tokens.map(wordOf)) {
-    if (TURNS.has(word) && !kindWords.has(word)) yield `catalog:${kind} ${word}`
+    if (DDL_MODIFIERS.has(word) && !kindWords.has(word)) yield `catalog:${kind} ${word}`
   }
 }
 
@@ -69,16 +69,19 @@ export function featuresOf(
   const reads = readStatements(plan, observed)
   const features = [
     ...plan.features.map((feature) => `feature:${feature}`),
-    ...reads.flatMap((read) => [...ofStatement(read, known)]),
+    ...reads.flatMap((read) => [...listStatementFeatures(read, known)]),
     ...observed.explained.flatMap(planFeatures),
     ...meetingFeatures(reads),
     ...faultFeatures(plan, observed),
-    ...placeFeatures(plan),
+    ...sessionFeatures(plan),
   ]
   return [...new Set(features)].sort()
 }
 
-function* ofStatement(read: ParsedPlanStatement, known: FunctionNames): Generator<string> {
+function* listStatementFeatures(
+  read: ParsedPlanStatement,
+  known: FunctionNames,
+): Generator<string> {
   yield* statementFeatures(read, known)
   yield* typeFeatures(read)
   yield* errorFeatures(read)
@@ -133,7 +136,7 @@ const STATUS_WORDS: Readonly<Record<TransactionStatus, string>> = {
 function* transactionFeatures(read: ParsedPlanStatement): Generator<string> {
   const { kind, before, after, outcome } = read
   if (TRANSACTION_KIND.test(kind)) {
-    yield `transaction:${kind} when ${STATUS_WORDS[before]}: ${endOf(outcome)}`
+    yield `transaction:${kind} when ${STATUS_WORDS[before]}: ${outcomeLabelOf(outcome)}`
   } else if (before !== 'I') {
     yield `transaction:${kind} when ${STATUS_WORDS[before]}`
     if (before === 'T' && after === 'E') yield `transaction:${kind} fails it`
@@ -212,7 +215,7 @@ function labelOf({ name, extra_info: info }: Operator): string {
 /** `error:binder`, `message:Table with name _ does not exist!`, `refused:INSERT constraint` */
 function* errorFeatures({ outcome, kind, tokens }: ParsedPlanStatement): Generator<string> {
   if (outcome?.kind !== 'error' && outcome?.kind !== 'unknown') return
-  const end = endOf(outcome)
+  const end = outcomeLabelOf(outcome)
   yield `error:${end}`
   yield `refused:${kind} ${end}`
   if (outcome.kind === 'error') yield `message:${messageTemplate(outcome.message, tokens)}`
@@ -233,7 +236,7 @@ export function messageTemplate(message: string, tokens: readonly Token[]): stri
     .replaceAll(/\$\{[^{}]*\}/g, '_')
     .replaceAll(/\b\w+(?:\.\w+)+\b/g, '_')
     .replaceAll(/"(?:[^"]|"")*"|'(?:[^']|'')*'|`[^`]*`/g, '_')
-  const plain = saidBy(tokens).reduce((text, said) => text.replaceAll(said, '_'), sentence)
+  const plain = listQuotedTexts(tokens).reduce((text, said) => text.replaceAll(said, '_'), sentence)
   return plain
     .replaceAll(
       new RegExp(
@@ -258,7 +261,7 @@ function isTypeLike(word: string): boolean {
  * Lists a statement's strings and quoted identifiers, longest first. Short ones are omitted,
  * because they could occur within any word.
  */
-function saidBy(tokens: readonly Token[]): readonly string[] {
+function listQuotedTexts(tokens: readonly Token[]): readonly string[] {
   const strings = tokens.flatMap(({ kind, text }) => {
     if (kind === 'string') return [text.replace(/^\w?'|'$/g, '')]
     return kind === 'quoted-identifier' ? [identifierName(text)] : []

@@ -18,7 +18,7 @@ export function* deliveryFeatures({ kind, sent }: ParsedPlanStatement): Generato
 }
 
 /** The number of sessions and their nodes: `sessions:2`, `node:follower`. */
-export function* placeFeatures({ sessions }: Plan): Generator<string> {
+export function* sessionFeatures({ sessions }: Plan): Generator<string> {
   yield `sessions:${sessions.length < SESSIONS_MAX ? sessions.length : 'many'}`
   for (const { node } of sessions) yield `node:${typeof node === 'number' ? 'by number' : node}`
 }

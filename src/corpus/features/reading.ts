@@ -65,7 +65,7 @@ function readStep(
 
 /** The server reports no status between the statements of one text, so this derives it. */
 function statusAfter(before: TransactionStatus, kind: string, outcome: Outcome | undefined) {
-  if (endOf(outcome) !== 'ok') return before
+  if (outcomeLabelOf(outcome) !== 'ok') return before
   if (kind === 'BEGIN') return 'T'
   return kind === 'COMMIT' || kind === 'ROLLBACK' ? 'I' : before
 }
@@ -90,7 +90,7 @@ function knownKind(text: string): string {
 }
 
 /** Summarizes an outcome in one word: `ok`, `timeout`, or the error class. */
-export function endOf(outcome: Outcome | undefined): string {
+export function outcomeLabelOf(outcome: Outcome | undefined): string {
   if (outcome === undefined) return 'not reached'
   if (outcome.kind === 'error') return outcome.errorClass
   if (outcome.kind === 'unknown') return outcome.reason

@@ -27,7 +27,7 @@ export interface IndexedCandidates {
 }
 
 /** Assigns numbers to the features of all candidates. The result does not depend on the order of the candidates. */
-export function numbered(candidates: readonly Candidate[]): IndexedCandidates {
+export function indexCandidates(candidates: readonly Candidate[]): IndexedCandidates {
   const numbers = new Map<string, number>()
   const numberOf = (feature: string): number => {
     const known = numbers.get(feature) ?? numbers.size

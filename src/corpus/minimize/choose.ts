@@ -2,9 +2,9 @@ import {
   type Candidate,
   type IndexedCandidate,
   type IndexedCandidates,
-  numbered,
+  indexCandidates,
 } from './candidate.js'
-import { changed, completed, type FeatureCover, weightOf } from './cover.js'
+import { completeCover, type FeatureCover, updateCover, weightOf } from './cover.js'
 
 export interface KeptCase {
   readonly candidate: Candidate
@@ -29,19 +29,19 @@ const WORTH_A_CHANGE = 0.9
  * one is at least 10% cheaper.
  */
 export function chooseCases(candidates: readonly Candidate[]): CorpusSelection {
-  const { items, names } = numbered(candidates)
+  const { items, names } = indexCandidates(candidates)
   const nothing: FeatureCover = { items: [], counts: new Int32Array(names.length) }
   const pinned = items.filter(({ candidate }) => candidate.isPinned)
   const free = items.filter(({ candidate }) => !candidate.isPinned)
-  const { counts } = changed(nothing, { taken: pinned })
-  const cover = steadyCover(free, { items: [], counts })
+  const { counts } = updateCover(nothing, { taken: pinned })
+  const cover = findStableCover(free, { items: [], counts })
   return choiceOf({ items, names }, { ...cover, items: [...pinned, ...cover.items] })
 }
 
-function steadyCover(free: readonly IndexedCandidate[], pinned: FeatureCover): FeatureCover {
-  const fresh = cheapCover(free, pinned)
+function findStableCover(free: readonly IndexedCandidate[], pinned: FeatureCover): FeatureCover {
+  const fresh = findCheapCover(free, pinned)
   const before = free.filter(({ candidate }) => candidate.wasKept)
-  const steady = completed(free, changed(pinned, { taken: before }))
+  const steady = completeCover(free, updateCover(pinned, { taken: before }))
   const isKept = before.length > 0 && steady !== undefined
   return isKept && weightOf(fresh) >= WORTH_A_CHANGE * weightOf(steady) ? steady : fresh
 }
@@ -73,26 +73,31 @@ const SMALL_CORPUS_MAX = 150
  * Finds a cheap cover that contains `pinned` by local search: it adds or removes one item for as
  * long as that helps.
  */
-function cheapCover(free: readonly IndexedCandidate[], pinned: FeatureCover): FeatureCover {
-  let best = completed(free, pinned) ?? pinned
+function findCheapCover(free: readonly IndexedCandidate[], pinned: FeatureCover): FeatureCover {
+  let best = completeCover(free, pinned) ?? pinned
   for (let before: FeatureCover | undefined; before !== best; ) {
     before = best
-    for (const other of neighbours(free, best, pinned))
+    for (const other of listNeighbors(free, best, pinned))
       if (other && weightOf(other) < weightOf(best)) best = other
   }
   return best
 }
 
-function* neighbours(free: readonly IndexedCandidate[], cover: FeatureCover, pinned: FeatureCover) {
+function* listNeighbors(
+  free: readonly IndexedCandidate[],
+  cover: FeatureCover,
+  pinned: FeatureCover,
+) {
   const bases = free.length > SMALL_CORPUS_MAX ? [cover] : [cover, pinned]
   for (const base of bases) {
     for (const out of cover.items)
-      yield completed(
+      yield completeCover(
         free.filter((item) => item !== out),
-        changed(base, { out: [out] }),
+        updateCover(base, { out: [out] }),
       )
     if (free.length <= SMALL_CORPUS_MAX)
       for (const item of free)
-        if (!base.items.includes(item)) yield completed(free, changed(base, { taken: [item] }))
+        if (!base.items.includes(item))
+          yield completeCover(free, updateCover(base, { taken: [item] }))
   }
 }

@@ -10,7 +10,7 @@ export interface FeatureCover {
   readonly counts: Int32Array
 }
 
-export function changed(
+export function updateCover(
   { items, counts }: FeatureCover,
   {
     out = [],
@@ -33,7 +33,7 @@ export function weightOf({ items }: FeatureCover): number {
 }
 
 /** Completes a cover with free items. Returns undefined if they cannot cover every feature. */
-export function completed(
+export function completeCover(
   free: readonly IndexedCandidate[],
   cover: FeatureCover,
 ): FeatureCover | undefined {

@@ -56,7 +56,7 @@ export class FeatureIndex {
       }
       mkdirSync(dirname(path), { recursive: true })
       this.file = openSync(path, 'a')
-      for (const line of text.split('\n')) this.take(parsed(line))
+      for (const line of text.split('\n')) this.take(parseIndexLine(line))
       // End any line that an earlier process left unfinished, so that the next one is not appended to it.
       if (text !== '' && !text.endsWith('\n')) writeSync(this.file, '\n')
       this.run = Math.max(0, ...this.since.values()) + 1
@@ -129,7 +129,7 @@ export class FeatureIndex {
 }
 
 /** Returns undefined for an incomplete line, or for a kind of line that only a newer goldeneye writes. */
-function parsed(text: string): IndexLine | undefined {
+function parseIndexLine(text: string): IndexLine | undefined {
   try {
     return indexLine.safeParse(JSON.parse(text)).data
   } catch {

@@ -14,24 +14,24 @@ const SLOW_FACTOR = 4
  * are noisy, so only large differences count.
  */
 export function weightsOf(costs: readonly CaseCost[]): readonly number[] {
-  const middle = middleMsEach(costs)
+  const middle = medianMsPerStatement(costs)
   return costs.map((cost) => expected(cost) * slowness(cost, middle))
 }
 
 /** Whether a case is close enough to slow that it is worth measuring again. */
 export function seemsSlow(cost: CaseCost, middleMs: number): boolean {
-  return msEach(cost) >= (middleMs * SLOW_FACTOR) / 2
+  return msPerStatement(cost) >= (middleMs * SLOW_FACTOR) / 2
 }
 
 /** Returns the median time per statement across cases, in milliseconds, or 0 if there are no cases. */
-export function middleMsEach(costs: readonly CaseCost[]): number {
-  const sorted = costs.map(msEach).sort((a, b) => a - b)
+export function medianMsPerStatement(costs: readonly CaseCost[]): number {
+  const sorted = costs.map(msPerStatement).sort((a, b) => a - b)
   return sorted[sorted.length >> 1] ?? 0
 }
 
 function slowness(cost: CaseCost, middle: number): number {
   let factor = 1
-  while (middle > 0 && msEach(cost) >= middle * factor * SLOW_FACTOR) factor *= SLOW_FACTOR
+  while (middle > 0 && msPerStatement(cost) >= middle * factor * SLOW_FACTOR) factor *= SLOW_FACTOR
   return factor
 }
 
@@ -39,6 +39,6 @@ function expected({ statements }: CaseCost): number {
   return OVERHEAD_STATEMENTS + statements
 }
 
-function msEach(cost: CaseCost): number {
+function msPerStatement(cost: CaseCost): number {
   return cost.ms / expected(cost)
 }

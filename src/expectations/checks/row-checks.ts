@@ -7,7 +7,7 @@ import {
   isWrittenName,
   type RowRules,
 } from '../../judge/rows/compare-rows.js'
-import { inSentFormats } from '../../judge/rows/sent-formats.js'
+import { inferSentFormats } from '../../judge/rows/sent-formats.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
 import { type NamedCheck, verify } from './check-result.js'
 import { type CanonicalResults, checkValues, listComparedColumns } from './value-checks.js'
@@ -82,7 +82,7 @@ function checkContents(reference: Rows, subject: Rows, rules: RowRules): NamedCh
       name,
     }))
   }
-  const sent = inSentFormats(subject, reference)
+  const sent = inferSentFormats(subject, reference)
   const results = { columns, ...comparableRows(reference, sent, profile.types) }
   const values = checkValues(results, comparison, (at) => {
     const format = getFormat(sent.columns[at]) === 'binary' ? ' in binary format' : ''

@@ -3,7 +3,7 @@ import { caseSeed } from '../../generate/seed.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
 import { shortHash } from '../../model/short-hash.js'
 import type { Workload, WorkloadContext } from '../../model/workload.js'
-import { QUESTIONS } from '../../report/case-tables.js'
+import { SMOKE_CHECK_WORKLOAD } from '../../report/case-tables.js'
 import { splitStatements } from '../../sql/split.js'
 import type { SuiteCase } from './suite-folder.js'
 
@@ -24,7 +24,7 @@ const CANDIDATES_PER_CASE = 3
 export function nameSmokeCases(plans: readonly Plan[], seed: bigint): SuiteCase[] {
   return plans.map((plan, index) => ({
     name: formatCaseName('smoke', index),
-    id: { workload: QUESTIONS, seed: seed.toString(), index },
+    id: { workload: SMOKE_CHECK_WORKLOAD, seed: seed.toString(), index },
     plan,
   }))
 }

@@ -1,10 +1,10 @@
 import { z } from 'zod'
 import {
+  formatSchemaIssue,
   type GoldeneyeFile,
-  issueInWords,
   printByLine,
   readGoldeneyeJson,
-  refusedFile,
+  unusableFileError,
 } from '../../files/goldeneye-json.js'
 import { type Capability, PROJECTIONS, type Profile } from '../../model/profile.js'
 
@@ -74,8 +74,8 @@ export type SuiteSettings = Omit<Manifest, 'goldeneye' | 'cases'>
 export function readManifest(file: string): Manifest {
   const parsed = manifestSchema.safeParse(readGoldeneyeJson(file, SUITE_FILE))
   if (parsed.success) return parsed.data
-  const problems = parsed.error.issues.slice(0, 3).map(issueInWords).join('; ')
-  throw refusedFile(`${file} is not a valid suite: ${problems}`, SUITE_FILE)
+  const problems = parsed.error.issues.slice(0, 3).map(formatSchemaIssue).join('; ')
+  throw unusableFileError(`${file} is not a valid suite: ${problems}`, SUITE_FILE)
 }
 
 export function printManifest(settings: SuiteSettings, cases: Manifest['cases']): string {

@@ -3,10 +3,10 @@ import { join } from 'node:path'
 import { parseCase, printCase } from '../../cases/case-file.js'
 import { SUITE_MANIFEST } from '../../model/case.js'
 import { UsageError } from '../../model/errors.js'
-import { writeOrRefuse } from '../../model/not-written.js'
 import type { CaseId, Plan } from '../../model/plan.js'
 import { shortHash } from '../../model/short-hash.js'
-import { writeWhole } from '../../report/render.js'
+import { writeOrThrowUsageError } from '../../model/write-errors.js'
+import { writeFileAtomically } from '../../report/render.js'
 import type { Expectations } from '../expectation.js'
 import { parseExpectations, printExpectations } from './expectation-file.js'
 import { type Manifest, printManifest, readManifest, type SuiteSettings } from './manifest.js'
@@ -111,8 +111,8 @@ export function writeSuite(
   }
   if (profileText !== undefined) files.set(PROFILE_COPY, profileText)
   files.set(SUITE_MANIFEST, printManifest(settings, entries))
-  writeOrRefuse(`the suite in ${folder}`, 'name a writable folder with --expected', () => {
-    for (const [name, text] of files) writeWhole(join(folder, name), text)
+  writeOrThrowUsageError(`the suite in ${folder}`, 'name a writable folder with --expected', () => {
+    for (const [name, text] of files) writeFileAtomically(join(folder, name), text)
     for (const name of Object.keys(previous?.cases ?? {}).filter((old) => !entries[old]))
       for (const suffix of [CASE_SUFFIX, EXPECTED_SUFFIX])
         rmSync(join(folder, name + suffix), { force: true })

@@ -1,5 +1,5 @@
-import { gravityOf } from '../../model/gravity.js'
 import { type CaseId, type Plan, statementAt } from '../../model/plan.js'
+import { severityRank } from '../../model/severity.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { rankUnusual } from '../../values/ordinary.js'
 import type { CaseVerdict } from '../check-case.js'
@@ -50,7 +50,8 @@ export class RegressionGroups {
 
   /** The most severe groups first, and among those the ones that occur in the most cases. */
   list(): RegressionGroup[] {
-    const severity = ({ example }: RegressionGroup): number => gravityOf(example.check.failure.kind)
+    const severity = ({ example }: RegressionGroup): number =>
+      severityRank(example.check.failure.kind)
     return [...this.groups.values()].sort(
       (one, other) => severity(one) - severity(other) || other.cases.size - one.cases.size,
     )

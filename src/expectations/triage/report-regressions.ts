@@ -2,9 +2,9 @@ import { addPostgresRule } from '../../judge/postgres-rule.js'
 import type { MismatchCode } from '../../model/mismatch-code.js'
 import type { Mismatch } from '../../model/verdict.js'
 import type { EventBody } from '../../report/events.js'
-import { findingEvents } from '../../triage/finding-events.js'
-import { storyOf } from '../../triage/investigate/concurrent-excerpt.js'
-import { type Finding, findingOf } from '../../triage/investigate/finding.js'
+import { buildFindingEvents } from '../../triage/finding-events.js'
+import { extractConcurrentExcerpt } from '../../triage/investigate/concurrent-excerpt.js'
+import { buildFinding, type Finding } from '../../triage/investigate/finding.js'
 import { cutAfter } from '../../triage/investigate/up-to-mismatch.js'
 import { unanswered } from '../../triage/unanswered.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
@@ -40,7 +40,7 @@ export async function reportRegressions(
     const { check } = reduced ?? example
     const headline = isAnomaly(check) ? undefined : describeFailure(check.failure)
     const name = `R${at + 1} ${example.id.workload} ${example.id.index}`
-    for (const event of findingEvents(finding, name, {
+    for (const event of buildFindingEvents(finding, name, {
       ...example.id,
       types: context.sides.profile.types,
     }))
@@ -66,13 +66,13 @@ function toFinding(
     mismatch: addPostgresRule(toMismatch(check), evidence, sides.profile),
   }
   const found = evidence.concurrent
-    ? storyOf(whole, evidence.concurrent)
+    ? extractConcurrentExcerpt(whole, evidence.concurrent)
     : { ...whole, trial: { ...run.trial, evidence: cutAfter(evidence, check.stepIndex) } }
   const repetition = reduced
     ? { runs: { seen: 1, of: reduced.isReproduced ? 1 : 2, instead: [] } }
     : { observed: 'a check that passed before has failed' }
   const plan = evidence.concurrent?.plan
-  const finding = findingOf(found, {
+  const finding = buildFinding(found, {
     sides,
     from,
     plan,

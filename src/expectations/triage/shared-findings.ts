@@ -1,8 +1,8 @@
 import type { CaseId } from '../../model/plan.js'
 import type { EventBody } from '../../report/events.js'
-import { differencesIn } from '../../triage/differences.js'
-import { findingEvents } from '../../triage/finding-events.js'
-import { answersId } from '../../triage/identity/answers-id.js'
+import { listCaseDifferences } from '../../triage/differences.js'
+import { buildFindingEvents } from '../../triage/finding-events.js'
+import { computeResultsId } from '../../triage/identity/answers-id.js'
 import { buildUnreduced } from '../../triage/unreduced.js'
 import type { Sides } from '../../trial/trial.js'
 import type { CaseVerdict } from '../check-case.js'
@@ -22,11 +22,11 @@ export class SharedFindings {
     const changedSteps = new Set(
       changes.flatMap(({ result }) => (result?.failure ? [result.stepIndex] : [])),
     )
-    for (const difference of differencesIn(trial, sides.profile).all) {
+    for (const difference of listCaseDifferences(trial, sides.profile).all) {
       if (changedSteps.has(difference.mismatch.stepIndex)) continue
       const { oracle, kind, shows, edge } = difference.key
       const symptom = JSON.stringify([oracle, kind, shows, edge])
-      const answers = answersId(trial.evidence, difference.mismatch)
+      const answers = computeResultsId(trial.evidence, difference.mismatch)
       const earlier = this.bySymptom.get(symptom)
       if (earlier) {
         earlier.events.push({ type: 'finding-seen', id: earlier.id, workload, index, answers })
@@ -41,7 +41,7 @@ export class SharedFindings {
       } as const
       const where = { workload, index, answers, types: sides.profile.types }
       const name = `B${this.bySymptom.size + 1} ${workload} ${index}`
-      const events = [...findingEvents({ ...finding, attribution }, name, where)]
+      const events = [...buildFindingEvents({ ...finding, attribution }, name, where)]
       this.bySymptom.set(symptom, { id: finding.id, events })
     }
   }

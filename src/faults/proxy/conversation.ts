@@ -2,7 +2,7 @@ import type { Socket } from 'node:net'
 import type { TransactionStatus } from '../../model/outcome.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { FrameReader, type WireMessage } from '../../wire/server/frame-reader.js'
-import { bytesOf, noServer, query, statusOf } from '../../wire/server/messages.js'
+import { bytesOf, query, statusOf, unreachableServerError } from '../../wire/server/messages.js'
 import type { Fault, Interceptor } from './fault.js'
 import { type ProxiedConnection, type RequestedStatement, RequestReader } from './requests.js'
 
@@ -12,16 +12,16 @@ const MESSAGE_BYTES_MAX = 256 << 20
  * Codes that replace the protocol version: requests for TLS or GSSAPI, which the proxy declines,
  * and a cancel request.
  */
-const OFFERS: ReadonlySet<number> = new Set([80877103, 80877104])
+const ENCRYPTION_REQUESTS: ReadonlySet<number> = new Set([80877103, 80877104])
 const CANCEL = 80877102
 
 /** Aborts a pending request because the connection has closed. */
-class Gone extends Error {
+class ConnectionClosed extends Error {
   override readonly name = 'Gone'
 }
 
 /** A request to the server whose response is incomplete. */
-interface Waiting {
+interface PendingRequest {
   readonly frames: WireMessage[]
   /**
    * The number of client messages without a response yet. Infinity if the response ends with
@@ -54,7 +54,7 @@ export class Conversation implements ProxiedConnection {
   private readonly requests = new RequestReader()
   private intercept: Interceptor | undefined
   private held: WireMessage[] = []
-  private waiting: Waiting | undefined
+  private waiting: PendingRequest | undefined
   /** While the server waits for COPY data: that COPY and the statements after it. */
   private copying: readonly RequestedStatement[] | undefined
   /** The session's cancel key. */
@@ -78,7 +78,7 @@ export class Conversation implements ProxiedConnection {
     if (this.key !== undefined) this.options.cancelled.delete(this.key)
     this.client.destroySoon() // The last message may say why the server has closed the connection.
     if (!this.outlivesClient) this.server?.destroy()
-    this.waiting?.reject(new Gone())
+    this.waiting?.reject(new ConnectionClosed())
     this.waiting = undefined
   }
 
@@ -105,7 +105,7 @@ export class Conversation implements ProxiedConnection {
 
   hangUp(): never {
     this.end()
-    throw new Gone()
+    throw new ConnectionClosed()
   }
 
   private receiveFromClient(bytes: Buffer): void {
@@ -133,12 +133,12 @@ export class Conversation implements ProxiedConnection {
     const packet = this.fromClient.nextStartup()
     if (!packet) return false
     const code = packet.body.length >= 4 ? packet.body.readInt32BE(0) : 0
-    if (OFFERS.has(code)) {
+    if (ENCRYPTION_REQUESTS.has(code)) {
       this.client.write('N')
       return this.startUp()
     }
     if (code !== CANCEL) this.intercept = await this.options.fault()
-    this.server = await this.connected(code === CANCEL)
+    this.server = await this.connectToServer(code === CANCEL)
     this.server.write(bytesOf(packet))
     if (code !== CANCEL) return true
     this.options.cancelled.get(packet.body.toString('hex', 4))?.()
@@ -146,9 +146,9 @@ export class Conversation implements ProxiedConnection {
     return false
   }
 
-  private async connected(isCancel: boolean): Promise<Socket> {
+  private async connectToServer(isCancel: boolean): Promise<Socket> {
     const server = await this.options.connect(isCancel).catch((error: Error) => {
-      this.client.write(bytesOf(noServer(error.message)))
+      this.client.write(bytesOf(unreachableServerError(error.message)))
       throw error
     })
     if (this.client.destroyed) server.destroy()
@@ -191,7 +191,7 @@ export class Conversation implements ProxiedConnection {
       if (frame.type === 'Z') this.status = statusOf(frame)
       if (frame.type === 'Z' || frame.type === 'E') this.isSkipped = frame.type === 'E'
       if (frame.type === 'K') this.expectCancel(frame.body.toString('hex'))
-      if (this.waiting) this.answered(this.waiting, frame)
+      if (this.waiting) this.collectResponse(this.waiting, frame)
       else unasked.push(frame)
       frame = this.fromServer.nextMessage(MESSAGE_BYTES_MAX)
     }
@@ -200,7 +200,7 @@ export class Conversation implements ProxiedConnection {
     this.sendToClient(unasked)
   }
 
-  private answered(waiting: Waiting, frame: WireMessage): void {
+  private collectResponse(waiting: PendingRequest, frame: WireMessage): void {
     waiting.frames.push(frame)
     if ('123nTCsI'.includes(frame.type)) waiting.owed -= 1
     const isFailed = frame.type === 'E' && waiting.owed !== Infinity

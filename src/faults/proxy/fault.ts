@@ -3,8 +3,8 @@ import type { ClientRequest, ProxiedConnection } from './requests.js'
 
 /** Handles one client request in place of the server. */
 export type Interceptor = (
-  asked: ClientRequest,
-  talk: ProxiedConnection,
+  request: ClientRequest,
+  connection: ProxiedConnection,
 ) => Promise<readonly WireMessage[]>
 
 /** What a fault knows about its server. */
@@ -30,7 +30,7 @@ export const pass: Interceptor = (asked, talk) => talk.exchange(asked.frames)
  * Defines a mutant that may send its own statements around a request. Requests that end in Flush
  * pass through, because extra statements would close the client's portals.
  */
-export function ofRequests(
+export function requestMutant(
   summary: string,
   fault: (server: FaultyServer) => () => Interceptor,
 ): ProxyMutant {
@@ -46,7 +46,7 @@ export function ofRequests(
   }
 }
 
-export function ofAnswers(
+export function responseMutant(
   summary: string,
   change: (answer: readonly WireMessage[], asked: ClientRequest) => readonly WireMessage[],
 ): ProxyMutant {

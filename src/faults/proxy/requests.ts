@@ -81,8 +81,10 @@ export function onlyStatement({ statements }: ClientRequest): string | undefined
 }
 
 /** Returns BEGIN, COMMIT or ROLLBACK if the request consists of just that statement. */
-export function verbOf(asked: ClientRequest): 'BEGIN' | 'COMMIT' | 'ROLLBACK' | undefined {
-  const kind = statementKind(onlyStatement(asked) ?? '')
+export function transactionCommandOf(
+  request: ClientRequest,
+): 'BEGIN' | 'COMMIT' | 'ROLLBACK' | undefined {
+  const kind = statementKind(onlyStatement(request) ?? '')
   return kind === 'BEGIN' || kind === 'COMMIT' || kind === 'ROLLBACK' ? kind : undefined
 }
 

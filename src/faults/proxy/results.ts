@@ -11,7 +11,7 @@ import {
   rowDescription,
   tagOf,
 } from '../../wire/server/messages.js'
-import { ofAnswers, type ProxyMutant } from './fault.js'
+import { type ProxyMutant, responseMutant } from './fault.js'
 import type { BoundPortal, ClientRequest } from './requests.js'
 
 /** The server's result for one statement, or one page of it. */
@@ -29,19 +29,23 @@ export interface StatementResult {
 export type ResultChange = (result: StatementResult) => StatementResult
 
 /** Defines a mutant that changes the results that clients receive. The stored data stays correct. */
-export function ofResults(summary: string, change: ResultChange): ProxyMutant {
-  return ofAnswers(summary, (answer, asked) => withResults(answer, asked, change))
+export function resultMutant(summary: string, change: ResultChange): ProxyMutant {
+  return responseMutant(summary, (answer, request) => withResults(answer, request, change))
 }
 
 /** Like `resultMutant`, for a mutant that keeps state per server or per connection. */
-export function ofResultsInTurn(summary: string, fault: () => () => ResultChange): ProxyMutant {
+export function statefulResultMutant(
+  summary: string,
+  fault: () => () => ResultChange,
+): ProxyMutant {
   return {
     summary,
     fault: () => {
       const connected = fault()
       return () => {
         const change = connected()
-        return async (asked, talk) => withResults(await talk.exchange(asked.frames), asked, change)
+        return async (request, connection) =>
+          withResults(await connection.exchange(request.frames), request, change)
       }
     },
   }
@@ -53,11 +57,11 @@ export function ofResultsInTurn(summary: string, fault: () => () => ResultChange
  */
 function withResults(
   answer: readonly WireMessage[],
-  { isSimple, ...asked }: ClientRequest,
+  { isSimple, ...request }: ClientRequest,
   change: ResultChange,
 ): readonly WireMessage[] {
-  const statements = [...asked.statements]
-  const described = [...asked.described]
+  const statements = [...request.statements]
+  const described = [...request.described]
   let columns: readonly DescribedColumn[] | undefined
   let rows: WireMessage[] = []
   return answer.flatMap((frame) => {
@@ -103,11 +107,11 @@ export function withRows(result: StatementResult, rows: readonly Row[]): Stateme
 }
 
 /** Defines a mutant that changes command tags. */
-export function ofTags(
+export function tagMutant(
   summary: string,
   change: (tag: string, result: StatementResult) => string,
 ): ProxyMutant {
-  return ofResults(summary, (result) =>
+  return resultMutant(summary, (result) =>
     result.tag === undefined ? result : { ...result, tag: change(result.tag, result) },
   )
 }
@@ -126,11 +130,11 @@ export function withCells(
 }
 
 /** Defines a mutant that changes column descriptions but not the values. */
-export function ofColumns(
+export function columnMutant(
   summary: string,
   change: (column: DescribedColumn, isDescribed: boolean) => DescribedColumn,
 ): ProxyMutant {
-  return ofAnswers(summary, (answer, { isSimple }) =>
+  return responseMutant(summary, (answer, { isSimple }) =>
     answer.map((frame) =>
       frame.type === 'T'
         ? rowDescription(columnsOf(frame).map((column) => change(column, !isSimple)))

@@ -12,7 +12,7 @@ export type SqlRewrite = (sql: string) => string
  * Masks strings, quoted names and comments as `'1'`, `"2"`, `/*3*\/` during a rewrite, so that
  * patterns match only SQL syntax.
  */
-export function withoutTexts(change: SqlRewrite): SqlRewrite {
+export function withMaskedLiterals(change: SqlRewrite): SqlRewrite {
   return (sql) => {
     const texts: string[] = []
     const hidden = tokenize(sql).map(({ kind, text }) => {
@@ -67,7 +67,7 @@ export function replacing(pattern: string, by: Replacement): SqlRewrite {
       if (typeof by !== 'string') return by(all, ...groups)
       return by.replace(/\$(\d)/g, (_, number) => groups[Number(number) - 1] ?? '')
     })
-  return withoutTexts(change)
+  return withMaskedLiterals(change)
 }
 
 /** Changes only the statements of one kind (see statementKind). */
@@ -76,7 +76,7 @@ export function inKind(kind: string, rewrite: SqlRewrite): SqlRewrite {
 }
 
 /** Defines a mutant that executes a different statement than the client sent. */
-export function ofStatements(
+export function rewriteMutant(
   summary: string,
   rewrite: SqlRewrite,
 ): ProxyMutant & { readonly rewrite: SqlRewrite } {
@@ -91,10 +91,10 @@ export function rewriting(rewrite: SqlRewrite): Interceptor {
     const [, before, copied, after] = COPIED.exec(sql) ?? []
     return copied === undefined ? rewrite(sql) : `${before}${rewrite(copied)}${after}`
   }
-  return (asked, talk) => talk.exchange(rewritten(asked.frames, withCopied))
+  return (request, connection) => connection.exchange(rewriteMessages(request.frames, withCopied))
 }
 
-export function rewritten(
+export function rewriteMessages(
   frames: readonly WireMessage[],
   rewrite: SqlRewrite,
 ): readonly WireMessage[] {

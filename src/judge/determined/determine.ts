@@ -3,12 +3,12 @@ import type { Column, Outcome, Rows } from '../../model/outcome.js'
 import type { UnstableFunctions } from '../../model/profile.js'
 import type { CellRule, ColumnRule, Comparison, Statement } from '../../model/statement.js'
 import type { Ignored } from '../../model/verdict.js'
-import { type Nondeterminism, nondeterministicColumns } from './nondeterminism.js'
+import { findNondeterministicColumns, type Nondeterminism } from './nondeterminism.js'
 import { orderKeys } from './order-keys.js'
 import { type QueryShape, queryShape } from './query-shape.js'
 import { placedTokens } from './query-tokens.js'
 import { tieGroups } from './tie-groups.js'
-import { unstableFunctions, volatileInCondition } from './volatile.js'
+import { findVolatileInCondition, unstableFunctions } from './volatile.js'
 
 export const AS_BAG: Determined = { rows: 'bag', because: 'no total order is known' }
 
@@ -23,13 +23,13 @@ export function determinedBy(
   allowed?: AllowedRows,
 ): Determined {
   if (compare) return compare
-  if (reference?.kind === 'done') return changesDetermined(sql, functions)
+  if (reference?.kind === 'done') return determineAffectedRows(sql, functions)
   if (reference?.kind !== 'rows') return AS_BAG
   const by = [sql, functions, allowed]
-  const before = decided.get(reference)
+  const before = determinedCache.get(reference)
   if (before?.by.every((one, at) => one === by[at])) return before.determined
-  const determined = rowsDetermined(sql, reference, { functions, allowed })
-  decided.set(reference, { by, determined })
+  const determined = determineRows(sql, reference, { functions, allowed })
+  determinedCache.set(reference, { by, determined })
   return determined
 }
 
@@ -37,19 +37,19 @@ export function determinedBy(
  * A cache, because a result is judged again for each mismatch in its case, and analyzing a long
  * statement is the slowest part.
  */
-const decided = new WeakMap<Rows, { by: readonly unknown[]; determined: Determined }>()
+const determinedCache = new WeakMap<Rows, { by: readonly unknown[]; determined: Determined }>()
 
-interface WhatIsKnown {
+interface DeterminacyInputs {
   readonly functions: UnstableFunctions | undefined
   readonly allowed: AllowedRows | undefined
 }
 
-function rowsDetermined(sql: string, reference: Rows, { functions, allowed }: WhatIsKnown) {
+function determineRows(sql: string, reference: Rows, { functions, allowed }: DeterminacyInputs) {
   const shape = queryShape(sql)
-  const hazards = nondeterministicColumns(shape, reference, functions)
+  const hazards = findNondeterministicColumns(shape, reference, functions)
   const columns = hazards.columns.map(({ index, rule }) => ({ index, rule }))
   const order = orderOf(shape, reference, hazards)
-  if (allowed?.parts) return { ...amongParts(order), columns, allowed }
+  if (allowed?.parts) return { ...refineWithAllowedParts(order), columns, allowed }
   const listed = new Set(allowed?.values?.lists)
   const ignored = hazards.columns
     .filter(({ index }) => !listed.has(index))
@@ -61,7 +61,7 @@ function rowsDetermined(sql: string, reference: Rows, { functions, allowed }: Wh
  * With the allowed rows known, only the order among ties is ignored. Tied rows are compared with
  * the rows allowed at their position.
  */
-function amongParts(order: Determined): Determined {
+function refineWithAllowedParts(order: Determined): Determined {
   if (order.ties) return { ...order, ignored: order.ignored?.filter(({ what }) => what !== AT_CUT) }
   if (order.rows !== 'count') return order
   return {
@@ -72,8 +72,8 @@ function amongParts(order: Determined): Determined {
 }
 
 /** A volatile function in a condition makes the affected-row count unpredictable. */
-function changesDetermined(sql: string, functions: UnstableFunctions | undefined): Determined {
-  const call = volatileInCondition(placedTokens(sql), unstableFunctions(functions))
+function determineAffectedRows(sql: string, functions: UnstableFunctions | undefined): Determined {
+  const call = findVolatileInCondition(placedTokens(sql), unstableFunctions(functions))
   if (!call) return AS_BAG
   return { rows: 'columns', because: `${call.text} gives another value each time` }
 }
@@ -85,7 +85,7 @@ function orderOf(shape: QueryShape, reference: Rows, hazards: Nondeterminism): D
   const loose = new Map(hazards.columns.map(({ index, rule }) => [index, rule]))
   const firstLoose = keys.findIndex((key) => loose.has(key))
   const exact = firstLoose < 0 ? keys : keys.slice(0, firstLoose)
-  if (exact.length > 0) return inTies({ keys: exact, cut }, reference)
+  if (exact.length > 0) return determineTies({ keys: exact, cut }, reference)
   if (!cut.first && !cut.last) return AS_BAG
   return { rows: 'count', because: 'LIMIT without a total order takes any rows' }
 }
@@ -102,7 +102,7 @@ function cutOf({ limit }: QueryShape, { rows }: Rows): Ties['cut'] {
 
 const AT_CUT = 'contents of the rows at the cut, but for their keys'
 
-function inTies(ties: Ties, reference: Rows): Determined {
+function determineTies(ties: Ties, reference: Rows): Determined {
   const groups = tieGroups(reference, ties.keys)
   const hasTies = groups.some(({ from, to }) => to - from > 1)
   const isAllKeys = ties.keys.length === reference.columns.length
@@ -121,10 +121,10 @@ function ignoredColumn(
   { index, rule, because }: Nondeterminism['columns'][number],
   columns: readonly Column[],
 ): Ignored {
-  return { what: `${leftOut(rule)} ${columns[index]?.name ?? index + 1}`, because }
+  return { what: `${describeIgnoredPart(rule)} ${columns[index]?.name ?? index + 1}`, because }
 }
 
-function leftOut(rule: CellRule): string {
+function describeIgnoredPart(rule: CellRule): string {
   if (rule === 'any') return 'values of column'
   if (rule === 'bag') return 'order inside of column'
   if (rule === 'presence') return 'values other than NULL of column'

@@ -29,7 +29,7 @@ export const ESTIMATING: ReadonlySet<string> = new Set([
 ])
 
 /** Functions whose result does not depend on the order of their list argument. */
-export const BLIND_TO_ORDER: ReadonlySet<string> = new Set([
+export const ORDER_INSENSITIVE: ReadonlySet<string> = new Set([
   ...['len', 'length', 'array_length', 'list_sort', 'array_sort', 'list_reverse_sort'],
   ...['array_reverse_sort', 'list_max', 'list_min', 'list_unique', 'array_unique', 'list_count'],
   ...['list_contains', 'array_contains', 'list_has', 'cardinality'],

@@ -2,19 +2,24 @@ import type { Column, Rows } from '../../model/outcome.js'
 import type { UnstableFunctions } from '../../model/profile.js'
 import type { CellRule } from '../../model/statement.js'
 import type { Determined } from './determine.js'
-import { columnOf, plainColumn, withoutDirection } from './order-keys.js'
+import { columnOf, findPlainColumn, withoutDirection } from './order-keys.js'
 import type { QueryShape } from './query-shape.js'
 import { type PlacedToken, splitAtCommas } from './query-tokens.js'
 import { columnsOfItems } from './select-items.js'
 import { sortKeys } from './tie-groups.js'
 import {
+  findUnorderedCalls,
   type IsProvenWindow,
   reasonOf,
   type UnorderedCall,
-  unorderedCalls,
 } from './unordered-calls.js'
-import { type UnstableFunctionNames, unstableCall, unstableFunctions } from './volatile.js'
-import { innerLimit, onlyColumns, onlyCount, wholeNondeterminism } from './whole-nondeterminism.js'
+import { findUnstableCall, type UnstableFunctionNames, unstableFunctions } from './volatile.js'
+import {
+  findQueryNondeterminism,
+  hasUnorderedInnerLimit,
+  onlyColumns,
+  onlyCount,
+} from './whole-nondeterminism.js'
 
 type Tokens = readonly PlacedToken[]
 
@@ -39,14 +44,14 @@ interface Hazard {
  * Finds the sources of nondeterminism in a query. One in a SELECT item affects that item's columns,
  * and one elsewhere affects the whole result.
  */
-export function nondeterministicColumns(
+export function findNondeterministicColumns(
   shape: QueryShape,
   reference: Rows,
   functions: UnstableFunctions | undefined,
 ): Nondeterminism {
   const unstable = unstableFunctions(functions)
-  const isProven = windowProof(shape, reference)
-  const whole = wholeNondeterminism(shape, unstable, isProven)
+  const isProven = buildWindowProver(shape, reference)
+  const whole = findQueryNondeterminism(shape, unstable, isProven)
   if (whole) return { columns: [], whole }
   const columns = [
     ...shape.arms.flatMap((items) => itemHazards(items, reference, { unstable, isProven })),
@@ -92,17 +97,18 @@ function itemHazards(
 }
 
 function itemHazard(item: Tokens, { unstable, isProven }: UnstableCallSearch): Hazard | undefined {
-  const call = unstableCall(item, unstable)
+  const call = findUnstableCall(item, unstable)
   if (call) return { rule: 'any', because: `${call.text} gives another value each time` }
-  if (innerLimit(item)) return { rule: 'any', because: 'a LIMIT inside of it takes any rows' }
+  if (hasUnorderedInnerLimit(item))
+    return { rule: 'any', because: 'a LIMIT inside of it takes any rows' }
   if (item.some(({ word }) => word === 'ROWID')) {
     return { rule: 'any', because: 'rowid says where a row is stored' }
   }
-  const calls = unorderedCalls(item, isProven)
+  const calls = findUnorderedCalls(item, isProven)
   const [first] = calls.toSorted((one, other) => weight(other) - weight(one))
   if (!first) return undefined
   const because = reasonOf(first)
-  if (first.kind === 'float') return { rule: widest(calls, first.rule), because }
+  if (first.kind === 'float') return { rule: pickWidestTolerance(calls, first.rule), because }
   return {
     rule: first.isWhole && item.length > 0 ? first.rule : 'any',
     because,
@@ -116,7 +122,7 @@ function weight({ kind }: UnorderedCall): number {
   return WEIGHTS[kind]
 }
 
-function widest(calls: readonly UnorderedCall[], otherwise: CellRule): CellRule {
+function pickWidestTolerance(calls: readonly UnorderedCall[], otherwise: CellRule): CellRule {
   const ulps = calls.flatMap(({ rule }) =>
     typeof rule === 'object' && 'ulps' in rule ? [rule.ulps] : [],
   )
@@ -138,12 +144,12 @@ function floatsFromElsewhere(
   columns: readonly Column[],
   isProven: IsProvenWindow,
 ): readonly NondeterministicColumn[] {
-  const calls = unorderedCalls(shape.elsewhere, isProven)
+  const calls = findUnorderedCalls(shape.elsewhere, isProven)
   const [first] = calls
   if (!first) return []
   const rule = calls.some((call) => call.rule === 'presence')
     ? 'presence'
-    : widest(calls, first.rule)
+    : pickWidestTolerance(calls, first.rule)
   return inFloatColumns(columns, { rule, because: reasonOf(first) })
 }
 
@@ -172,7 +178,7 @@ function distinctOnHazards(shape: QueryShape, reference: Rows): readonly Nondete
  * Uses the reference's result to prove that a window's ORDER BY has no ties. The result must
  * contain every row and the sort columns.
  */
-function windowProof(shape: QueryShape, reference: Rows): IsProvenWindow {
+function buildWindowProver(shape: QueryShape, reference: Rows): IsProvenWindow {
   const hasEveryRow = !shape.limit && !shape.hasQualify && shape.distinct === 'no'
   return (specification) => {
     if (!hasEveryRow || shape.arms.length !== 1) return false
@@ -180,7 +186,7 @@ function windowProof(shape: QueryShape, reference: Rows): IsProvenWindow {
     if (at < 0) return false
     const names = [...partitionOf(specification), ...termsOf(specification.slice(at + 2))]
     const keys = names.map((name) =>
-      name === undefined ? undefined : plainColumn(name, shape, reference),
+      name === undefined ? undefined : findPlainColumn(name, shape, reference),
     )
     if (keys.some((key) => key === undefined)) return false
     const keyOf = sortKeys(

@@ -2,7 +2,7 @@ import { queryShape } from './query-shape.js'
 import { closingOf, type PlacedToken } from './query-tokens.js'
 
 const AGGREGATES: ReadonlySet<string> = new Set(['COUNT', 'SUM', 'AVG', 'MIN', 'MAX'])
-const MAY_LEAVE_OUT: ReadonlySet<string> = new Set(['GROUP', 'HAVING'])
+const CHANGES_ROW_COUNT: ReadonlySet<string> = new Set(['GROUP', 'HAVING'])
 
 /** Whether a query always returns exactly one row, because it selects only ungrouped aggregates. */
 export function hasOneRow(sql: string): boolean {
@@ -10,7 +10,9 @@ export function hasOneRow(sql: string): boolean {
   const [items] = arms
   if (arms.length !== 1 || !items?.length || limit || hasQualify) return false
   const top = tokens[0]?.depth ?? 0
-  const isFiltered = elsewhere.some(({ depth, word }) => depth === top && MAY_LEAVE_OUT.has(word))
+  const isFiltered = elsewhere.some(
+    ({ depth, word }) => depth === top && CHANGES_ROW_COUNT.has(word),
+  )
   return !isFiltered && items.every(isAggregate)
 }
 

@@ -42,14 +42,15 @@ export function columnOf(term: Tokens, shape: QueryShape, { columns }: Rows): nu
       ? position - 1
       : undefined
   }
-  if (term.length === 3 && dot?.text === '.') return plainColumn(nameOf(name), shape, { columns })
+  if (term.length === 3 && dot?.text === '.')
+    return findPlainColumn(nameOf(name), shape, { columns })
   if (term.length !== 1 || !NAMES.has(token.kind)) return undefined
-  return onlyNamed(nameOf(token), columns)
+  return findUniqueColumn(nameOf(token), columns)
 }
 
 const NAMES = new Set(['word', 'quoted-identifier'])
 
-function onlyNamed(name: string, columns: Rows['columns']): number | undefined {
+function findUniqueColumn(name: string, columns: Rows['columns']): number | undefined {
   const found = columns.flatMap((column, at) => (column.name.toLowerCase() === name ? [at] : []))
   return found.length === 1 ? found[0] : undefined
 }
@@ -58,13 +59,13 @@ function onlyNamed(name: string, columns: Rows['columns']): number | undefined {
  * Returns the index of the result column with this name if it is a plain table column, not an
  * aliased expression.
  */
-export function plainColumn(
+export function findPlainColumn(
   name: string,
   shape: QueryShape,
   { columns }: Pick<Rows, 'columns'>,
 ): number | undefined {
   const [items] = shape.arms
-  const at = onlyNamed(name, columns)
+  const at = findUniqueColumn(name, columns)
   if (at === undefined || !items || shape.arms.length !== 1) return undefined
   const named = items.filter((item) => itemNames(item) === name)
   const isPlain = named.length === 1 || (named.length === 0 && items.some(isNamedStar))

@@ -1,12 +1,12 @@
 import type { CellRule } from '../../model/statement.js'
 import {
-  BLIND_TO_ORDER,
   CHOOSING,
   CHOOSING_ANY,
   ESTIMATING,
   FLOAT_ULPS,
   FLOAT_UNBOUNDED,
   GATHERING,
+  ORDER_INSENSITIVE,
   POSITIONAL,
 } from './function-classes.js'
 import { withoutDirection } from './order-keys.js'
@@ -29,14 +29,14 @@ export interface UnorderedCall {
  */
 export type IsProvenWindow = (specification: Tokens) => boolean
 
-export function unorderedCalls(
+export function findUnorderedCalls(
   tokens: Tokens,
   isProvenWindow: IsProvenWindow,
 ): readonly UnorderedCall[] {
   return tokens.flatMap((token, at) => {
     if (tokens[at + 1]?.text !== '(' || token.kind === 'operator') return []
     const found = callAt(tokens, at, isProvenWindow)
-    return found && !isBlindedToOrder(tokens, at, found) ? [found] : []
+    return found && !isOrderIgnoredByCaller(tokens, at, found) ? [found] : []
   })
 }
 
@@ -47,7 +47,7 @@ function callAt(
 ): UnorderedCall | undefined {
   const name = tokens[at]?.text.toLowerCase() ?? ''
   const close = closingOf(tokens, at + 1)
-  const window = windowBehind(tokens, close)
+  const window = findWindowAfter(tokens, close)
   const end = window?.end ?? close
   const call = { name, isWhole: at === 0 && isOnlyAlias(tokens, end) }
   if (window) {
@@ -57,7 +57,7 @@ function callAt(
     }
   } else {
     const rule = ruleOf(name)
-    const isOrdered = orderedInside(tokens, at + 1, close)
+    const isOrdered = sortsOwnInput(tokens, at + 1, close)
     if (rule && !isOrdered) return { ...rule, ...call }
   }
   return floatRule(name, call)
@@ -88,7 +88,7 @@ function floatRule(
  * Whether an aggregate sorts its input by the aggregated value, so that tied rows are
  * interchangeable. WITHIN GROUP always does.
  */
-function orderedInside(tokens: Tokens, open: number, close: number): boolean {
+function sortsOwnInput(tokens: Tokens, open: number, close: number): boolean {
   const inside = tokens.slice(open + 1, close)
   const depth = (tokens[open]?.depth ?? 0) + 1
   const at = inside.findIndex((token) => token.depth === depth && token.word === 'ORDER')
@@ -107,7 +107,7 @@ function textOf(tokens: Tokens): string {
  * Finds the OVER clause after a call, skipping any FILTER. For a named window, `specification` is
  * undefined.
  */
-export function windowBehind(tokens: Tokens, close: number) {
+export function findWindowAfter(tokens: Tokens, close: number) {
   let at = close + 1
   for (;;) {
     const word = tokens[at]?.word ?? ''
@@ -125,9 +125,9 @@ export function windowBehind(tokens: Tokens, close: number) {
 }
 
 /** Whether the enclosing function ignores the order of the list, as in `list_sort(list(x))`. */
-function isBlindedToOrder(tokens: Tokens, at: number, { kind }: UnorderedCall): boolean {
+function isOrderIgnoredByCaller(tokens: Tokens, at: number, { kind }: UnorderedCall): boolean {
   if (kind !== 'gathered' || tokens[at - 1]?.text !== '(') return false
-  return BLIND_TO_ORDER.has(tokens[at - 2]?.text.toLowerCase() ?? '')
+  return ORDER_INSENSITIVE.has(tokens[at - 2]?.text.toLowerCase() ?? '')
 }
 
 /** Whether only `FILTER (...)` and an alias follow. */

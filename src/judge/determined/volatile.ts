@@ -11,11 +11,11 @@ export interface UnstableCall {
 /** Returns the text of the first call in a statement whose value cannot be compared, if any. */
 export function volatileCall(sql: string, functions?: UnstableFunctions): string | undefined {
   const unstable = unstableFunctions(functions)
-  return unstableCall(placedTokens(sql), unstable)?.text
+  return findUnstableCall(placedTokens(sql), unstable)?.text
 }
 
 /** Returns the first volatile call, or else the first call that is constant only within a statement. */
-export function unstableCall(
+export function findUnstableCall(
   tokens: readonly PlacedToken[],
   unstable: UnstableFunctionNames,
 ): UnstableCall | undefined {
@@ -73,11 +73,11 @@ const CONDITIONS = new Set(['WHERE', 'HAVING', 'QUALIFY', 'ON', 'SAMPLE', 'TABLE
  * Returns the first volatile call after WHERE or another condition keyword. Such a call decides
  * which rows are selected and how many.
  */
-export function volatileInCondition(
+export function findVolatileInCondition(
   tokens: readonly PlacedToken[],
   unstable: UnstableFunctionNames,
 ): UnstableCall | undefined {
   const first = tokens.findIndex(({ word }) => CONDITIONS.has(word))
-  const call = first < 0 ? undefined : unstableCall(tokens.slice(first), unstable)
+  const call = first < 0 ? undefined : findUnstableCall(tokens.slice(first), unstable)
   return call?.kind === 'volatile' ? call : undefined
 }

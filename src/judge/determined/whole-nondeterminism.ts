@@ -1,8 +1,12 @@
 import type { Determined } from './determine.js'
 import type { QueryShape } from './query-shape.js'
 import type { PlacedToken } from './query-tokens.js'
-import { type IsProvenWindow, reasonOf, unorderedCalls } from './unordered-calls.js'
-import { type UnstableFunctionNames, unstableCall, volatileInCondition } from './volatile.js'
+import { findUnorderedCalls, type IsProvenWindow, reasonOf } from './unordered-calls.js'
+import {
+  findUnstableCall,
+  findVolatileInCondition,
+  type UnstableFunctionNames,
+} from './volatile.js'
 
 type Tokens = readonly PlacedToken[]
 
@@ -16,33 +20,36 @@ export function onlyColumns(because: string): Determined {
 }
 
 /** A volatile or order-dependent call outside the SELECT items affects all rows, and possibly their count. */
-export function wholeNondeterminism(
+export function findQueryNondeterminism(
   shape: QueryShape,
   unstable: UnstableFunctionNames,
   isProven: IsProvenWindow,
 ): Determined | undefined {
-  const verb = shape.tokens[0]?.word
-  if (verb === 'EXPLAIN') return onlyColumns('a plan is told in the words of its engine')
-  if (verb === 'SUMMARIZE') return onlyCount('SUMMARIZE estimates')
-  const limit = unstableCall(shape.limit?.tokens ?? [], unstable)
+  const keyword = shape.tokens[0]?.word
+  if (keyword === 'EXPLAIN') return onlyColumns('a plan is told in the words of its engine')
+  if (keyword === 'SUMMARIZE') return onlyCount('SUMMARIZE estimates')
+  const limit = findUnstableCall(shape.limit?.tokens ?? [], unstable)
   if (limit) return onlyColumns(`${limit.text} in LIMIT gives another value each time`)
-  const call = unstableCall(shape.elsewhere, unstable)
+  const call = findUnstableCall(shape.elsewhere, unstable)
   if (call?.kind === 'volatile') {
     const because = `${call.text} gives another value each time`
     // A volatile value written by INSERT or UPDATE does not change how many rows are returned, but
     // one in a condition does.
-    const isOnlyWritten = CHANGES.has(verb ?? '') && !volatileInCondition(shape.elsewhere, unstable)
+    const isOnlyWritten =
+      CHANGES.has(keyword ?? '') && !findVolatileInCondition(shape.elsewhere, unstable)
     return isOnlyWritten ? onlyCount(because) : onlyColumns(because)
   }
   const sample = sampleOf(shape.tokens)
   if (sample) return sample
-  const inner = innerLimit(shape.elsewhere)
+  const inner = hasUnorderedInnerLimit(shape.elsewhere)
   if (inner) return onlyColumns('a LIMIT inside of it takes any rows')
   if (shape.elsewhere.some(({ word }) => word === 'ROWID')) {
     return onlyColumns('rowid says where a row is stored')
   }
   if (call) return onlyCount(`${call.text} gives another value each time`)
-  const unordered = unorderedCalls(shape.elsewhere, isProven).find(({ kind }) => kind !== 'float')
+  const unordered = findUnorderedCalls(shape.elsewhere, isProven).find(
+    ({ kind }) => kind !== 'float',
+  )
   return unordered && onlyCount(reasonOf(unordered))
 }
 
@@ -60,13 +67,13 @@ function sampleOf(tokens: Tokens): Determined | undefined {
   if (at < 0) return undefined
   const because = 'a sample takes any rows'
   const words = tokens.slice(at + 1, at + 6).map(({ word, text }) => word || text)
-  const isShare = words.includes('%') || words.includes('PERCENT')
+  const isPercentage = words.includes('%') || words.includes('PERCENT')
   const isWholeResult = tokens[at]?.word === 'SAMPLE' && tokens[at]?.depth === tokens[0]?.depth
-  return isShare || !isWholeResult ? onlyColumns(because) : onlyCount(because)
+  return isPercentage || !isWholeResult ? onlyColumns(because) : onlyCount(because)
 }
 
 /** Whether a subquery has a LIMIT without an ORDER BY. Any ORDER BY is assumed to be a total order. */
-export function innerLimit(tokens: Tokens): boolean {
+export function hasUnorderedInnerLimit(tokens: Tokens): boolean {
   return tokens.some((token, at) => {
     if (token.word !== 'LIMIT' || token.depth === 0 || tokens[at + 1]?.kind === 'operator') {
       return false

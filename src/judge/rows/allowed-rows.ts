@@ -37,17 +37,20 @@ export function compareAllowed(
   if (parts) {
     const { columns } = reference
     const comparable = parts.map((part) => ({ ...part, rows: toCompare({ columns, ...part }) }))
-    return outsidePart(notAllowed(both.subject, comparable), columns)
+    return describeDisallowedRow(findDisallowedRow(both.subject, comparable), columns)
   }
   if (!values) return undefined
   const listed = { ...values, rows: toCompare(values) }
   const answers = [both.reference, both.subject].map((rows) =>
-    unlistedRows(listed, { columns: reference.columns, rows }, comparison.columns),
+    diffAgainstValueLists(listed, { columns: reference.columns, rows }, comparison.columns),
   )
   // The protocol may lose different details of a type inside a list. If even the reference's rows
   // do not match the lists, the lists are unusable.
   if (answers[0]?.kind !== 'same') return undefined
-  return unlisted(answers[1], values, reference.columns) ?? otherNumbers(both, values, reference)
+  return (
+    describeUnlistedValue(answers[1], values, reference.columns) ??
+    compareRowNumbers(both, values, reference)
+  )
 }
 
 interface RowOutsidePart {
@@ -59,7 +62,7 @@ interface RowOutsidePart {
  * Returns the first row that is not allowed in its part of the result, or that appears more often
  * than allowed.
  */
-export function notAllowed(
+export function findDisallowedRow(
   rows: readonly Row[],
   parts: readonly AllowedPart[],
 ): RowOutsidePart | undefined {
@@ -75,7 +78,7 @@ export function notAllowed(
   return undefined
 }
 
-function outsidePart(
+function describeDisallowedRow(
   found: RowOutsidePart | undefined,
   columns: readonly Column[],
 ): Difference | undefined {
@@ -96,7 +99,7 @@ function outsidePart(
  * Compares rows as a multiset, requiring the cells of some columns to be among the values listed in
  * `allowed`.
  */
-export function unlistedRows(
+export function diffAgainstValueLists(
   allowed: AllowedValues,
   answer: Pick<Rows, 'columns' | 'rows'>,
   rules: readonly ColumnRule[] = [],
@@ -111,7 +114,7 @@ export function unlistedRows(
   return matchRows(left.rows, right.rows, false, new Map([...left.tolerant, ...listed]))
 }
 
-function unlisted(
+function describeUnlistedValue(
   diff: RowDiff | undefined,
   { lists }: AllowedValues,
   columns: readonly Column[],
@@ -135,7 +138,7 @@ function unlisted(
  * Checks that the row numbers match as a multiset. Each may be valid for its own row while two tied
  * rows wrongly share one.
  */
-function otherNumbers(
+function compareRowNumbers(
   both: ComparableRows,
   { numbering }: AllowedValues,
   { columns }: Rows,

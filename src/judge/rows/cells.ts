@@ -28,8 +28,8 @@ export function comparableRows(
     columnLoss(column, subject.columns[at], types),
   )
   return {
-    reference: reduced(reference.rows, losses),
-    subject: reduced(canonicalRows(subject, reference.columns), losses),
+    reference: applyLosses(reference.rows, losses),
+    subject: applyLosses(canonicalRows(subject, reference.columns), losses),
     ignored: losses.flatMap((loss) => loss?.ignored ?? []),
   }
 }
@@ -78,7 +78,7 @@ function columnLoss(
   if (onWire === undefined && declared.length === 0) return undefined
   const what = `part of ${type.name}`
   return {
-    reduce: (cell) => reducedCell(cell, type, declared),
+    reduce: (cell) => applyCellLosses(cell, type, declared),
     ignored: [
       ...(onWire === undefined ? [] : [{ what, because: onWire }]),
       ...declared.map(({ of, because }) => ({ what: `part of ${of}`, because })),
@@ -86,14 +86,14 @@ function columnLoss(
   }
 }
 
-function reducedCell(cell: Cell, type: DuckType, declared: readonly ColumnLoss[]): Cell {
+function applyCellLosses(cell: Cell, type: DuckType, declared: readonly ColumnLoss[]): Cell {
   return declared.reduce(
     (left, loss) => projectLoss(left, type, loss),
     project(cell, type, 'untagged'),
   )
 }
 
-function reduced(
+function applyLosses(
   rows: readonly Row[],
   losses: readonly (ColumnLosses | undefined)[],
 ): readonly Row[] {

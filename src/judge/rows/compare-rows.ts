@@ -5,7 +5,7 @@ import { WITHOUT_PROFILE } from '../../model/without-profile.js'
 import { parseDuckType, typeKey } from '../../types/duck-type.js'
 import { isFittingOid } from '../../types/fitting-oid.js'
 import { OID, pgTypeOf, sharedKind } from '../../types/sql-types.js'
-import { misreadModifier } from '../../types/type-modifier.js'
+import { describeWrongModifier } from '../../types/type-modifier.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
 import {
   type Described,
@@ -20,10 +20,10 @@ import { sortKeys, tieGroups } from '../determined/tie-groups.js'
 import { compareAllowed } from './allowed-rows.js'
 import { applyRules, type RuledRows } from './cell-rule.js'
 import { comparableRows } from './cells.js'
-import { firstPair } from './differing-cells.js'
+import { pickRowPair } from './differing-cells.js'
 import type { RowDiff } from './row-diff.js'
 import { matchRows } from './row-match.js'
-import { inSentFormats } from './sent-formats.js'
+import { inferSentFormats } from './sent-formats.js'
 
 export interface RowRules {
   readonly comparison: Determined
@@ -92,9 +92,9 @@ function compareColumns(reference: readonly Column[], subject: readonly Column[]
         other.name,
       ])
     }
-    const fault = typeFault(column, other, rules)
+    const fault = describeWrongType(column, other, rules)
     if (fault) return difference('type', fault, [typeName(column.type), typeName(other.type)])
-    const misread = misreadColumn(column, other)
+    const misread = findMisreadModifier(column, other)
     if (misread) return misread
   }
   return undefined
@@ -114,9 +114,9 @@ export function isWrittenName(name: string): boolean {
 }
 
 /** Detects a correct type with a modifier that clients would misread. */
-export function misreadColumn({ name, type: left }: Column, { type: right }: Column) {
+export function findMisreadModifier({ name, type: left }: Column, { type: right }: Column) {
   if (left.kind !== 'duckdb' || right.kind !== 'pg') return undefined
-  const misread = misreadModifier(parseDuckType(left.name), right.oid, right.modifier)
+  const misread = describeWrongModifier(parseDuckType(left.name), right.oid, right.modifier)
   if (misread === undefined) return undefined
   const said = `a type with the modifier ${right.modifier}`
   const summary = `column ${name} has ${said}, from which clients read ${misread}`
@@ -124,7 +124,11 @@ export function misreadColumn({ name, type: left }: Column, { type: right }: Col
 }
 
 /** Describes a wrong column type and how clients would read it. Returns undefined if the type is correct. */
-function typeFault(reference: Column, subject: Column, rules: RowRules): Described | undefined {
+function describeWrongType(
+  reference: Column,
+  subject: Column,
+  rules: RowRules,
+): Described | undefined {
   const summary = `column ${reference.name} has another type`
   const wrong: Described = { code: 'wrong-column-type', summary }
   const [left, right] = [reference.type, subject.type]
@@ -137,7 +141,7 @@ function typeFault(reference: Column, subject: Column, rules: RowRules): Describ
   const declared = rules.profile.types.get(typeKey(type))
   if (declared && !declared.oids.includes(right.oid)) return wrong
   if (!declared && !isFittingOid(type, right.oid))
-    return { ...wrong, summary: `${summary}: clients read ${readAs(right.oid)}` }
+    return { ...wrong, summary: `${summary}: clients read ${clientTypeName(right.oid)}` }
   const isBare = type.id === 'DECIMAL' && right.oid === OID.numeric && right.modifier < 0
   return isBare && rules.hasPrecisions
     ? { code: 'lost-precision', summary: `${summary}: it has lost its precision` }
@@ -145,7 +149,7 @@ function typeFault(reference: Column, subject: Column, rules: RowRules): Describ
 }
 
 /** Returns the PostgreSQL type as which clients parse a column, or text for an unknown OID. */
-function readAs(oid: number): string {
+function clientTypeName(oid: number): string {
   const type = pgTypeOf(oid)
   return type ? `${type.kind}${type.isArray ? '[]' : ''}` : 'text'
 }
@@ -156,12 +160,12 @@ function readAs(oid: number): string {
  */
 function compareInSentFormat(reference: Rows, subject: Rows, rules: RowRules) {
   const compared = compareContents(reference, subject, rules)
-  const sent = compared.difference ? inSentFormats(subject, reference) : subject
+  const sent = compared.difference ? inferSentFormats(subject, reference) : subject
   const again = sent === subject ? compared : compareContents(reference, sent, rules)
-  return again.difference ? again : { ...again, difference: wrongFormat(subject, sent) }
+  return again.difference ? again : { ...again, difference: findWrongFormat(subject, sent) }
 }
 
-function wrongFormat(subject: Rows, sent: Rows): Difference | undefined {
+function findWrongFormat(subject: Rows, sent: Rows): Difference | undefined {
   for (const [index, { type }] of subject.columns.entries()) {
     const came = sent.columns[index]?.type
     if (type.kind !== 'pg' || came?.kind !== 'pg') continue
@@ -205,7 +209,7 @@ function compareContents(reference: Rows, subject: Rows, rules: RowRules) {
 function compareCounts(reference: Rows, subject: Rows): Difference | undefined {
   const [left, right] = [reference.rows.length, subject.rows.length]
   if (left === right) return undefined
-  return difference('row-count', counts(left, right), [`${left}`, `${right}`])
+  return difference('row-count', describeRowCounts(left, right), [`${left}`, `${right}`])
 }
 
 interface RowsOfBothSides {
@@ -225,9 +229,9 @@ function differenceOf(diff: RowDiff, { columns, left, right, tolerant }: RowsOfB
   }
   if (left.length !== right.length) {
     const sides = shown([diff.onlyReference, diff.onlySubject])
-    return difference('row-count', counts(left.length, right.length), sides)
+    return difference('row-count', describeRowCounts(left.length, right.length), sides)
   }
-  const pair = firstPair(diff, columns)
+  const pair = pickRowPair(diff, columns)
   const summary = describeChange(columns, pair, tolerant)
   const sides = shown([
     moveFirst(diff.onlyReference, pair[0]),
@@ -250,7 +254,7 @@ function hasWrongFormat([expected, actual]: readonly [Row, Row], list: readonly 
   return type?.kind === 'duckdb' && parseMarked(actual[at] ?? '', type.name) !== undefined
 }
 
-function counts(reference: number, subject: number): Described {
+function describeRowCounts(reference: number, subject: number): Described {
   return {
     code: 'wrong-row-count',
     facts: { expected: `${reference}`, actual: `${subject}` },

@@ -7,7 +7,7 @@ import { rankUnusual } from '../../values/ordinary.js'
 import { isMarked, misreadValue } from '../../values/postgres/column-reader.js'
 import { comparableRows } from './cells.js'
 import { diffRows, type RowDiff } from './row-diff.js'
-import { inSentFormats } from './sent-formats.js'
+import { inferSentFormats } from './sent-formats.js'
 
 export const PARTNERS_MAX = 200
 
@@ -15,7 +15,7 @@ export const PARTNERS_MAX = 200
 const CANDIDATES_MAX = 20
 
 /** Returns the cells that differ in the pair of rows that `pickRowPair` chooses. */
-export function differingCells(
+export function findDifferingCells(
   reference: Outcome | undefined,
   subject: Outcome | undefined,
   types: Profile['types'],
@@ -23,16 +23,16 @@ export function differingCells(
   if (reference?.kind !== 'rows' || subject?.kind !== 'rows') return []
   if (reference.columns.length !== subject.columns.length) return []
   // Prefer a wrong value to a column that merely arrived in the wrong format.
-  const sent = inSentFormats(subject, reference)
-  const wrong = sent === subject ? [] : firstCells(reference, sent, types)
-  return wrong.length > 0 ? wrong : firstCells(reference, subject, types)
+  const sent = inferSentFormats(subject, reference)
+  const wrong = sent === subject ? [] : findFirstPairCells(reference, sent, types)
+  return wrong.length > 0 ? wrong : findFirstPairCells(reference, subject, types)
 }
 
-function firstCells(reference: Rows, subject: Rows, types: Profile['types']) {
+function findFirstPairCells(reference: Rows, subject: Rows, types: Profile['types']) {
   const both = comparableRows(reference, subject, types)
   const diff = diffRows(both.reference, both.subject, false)
   if (diff.kind !== 'content') return []
-  const [row, partner] = firstPair(diff, reference.columns)
+  const [row, partner] = pickRowPair(diff, reference.columns)
   return row.length > 0 && partner.length > 0 ? cellsOf(reference, row, partner) : []
 }
 
@@ -41,14 +41,17 @@ function firstCells(reference: Rows, subject: Rows, types: Profile['types']) {
  * The first wrong cell determines the symptom, and so the finding's id. Among the rows with that
  * symptom, the one with the most ordinary value is chosen.
  */
-export function firstPair(
+export function pickRowPair(
   { onlyReference, onlySubject }: RowDiff & { readonly kind: 'content' },
   columns: readonly Column[],
 ): readonly [Row, Row] {
   const partners = onlySubject.slice(0, PARTNERS_MAX)
   const pairAt = (index: number): readonly [Row, Row] => {
     const row = onlyReference[index] ?? []
-    return [row, mostAlike(row, [...partners.slice(index, index + 1), ...partners], columns) ?? []]
+    return [
+      row,
+      findMostSimilarRow(row, [...partners.slice(index, index + 1), ...partners], columns) ?? [],
+    ]
   }
   const first = pairAt(0)
   const symptom = onlyReference.length > 1 && findSymptom(first, columns)
@@ -84,7 +87,7 @@ function findSymptom(
  * Returns the row most similar to `row`. A cell that clients misread counts as its intended value.
  * An unreadable cell could be any value, so it counts half.
  */
-export function mostAlike(row: Row, others: readonly Row[], columns: readonly Column[]) {
+export function findMostSimilarRow(row: Row, others: readonly Row[], columns: readonly Column[]) {
   const types = columns.map(({ type }) => type.kind === 'duckdb' && anyDuckType(type.name))
   const likeness = (cell: Cell, at: number) => {
     const meant = cell && types[at] ? (misreadValue(cell, types[at]) ?? cell) : cell

@@ -4,23 +4,23 @@ import { cellDecoder } from '../../values/postgres/column-reader.js'
 import { DecodeError, duckTypeOfOid, wireCanonical } from '../../values/postgres/wire-canonical.js'
 
 /** Decodes all values in the evidence to one readable text form, whether they arrived as text or binary. */
-export function withValues(evidence: Evidence): Evidence {
-  const [reference, subject] = [evidence.reference, evidence.subject].map(historyWithValues)
+export function decodeEvidenceValues(evidence: Evidence): Evidence {
+  const [reference, subject] = [evidence.reference, evidence.subject].map(decodeHistoryValues)
   return { ...evidence, reference: reference as History, subject: subject as History }
 }
 
-export function historyWithValues(history: History): History {
+export function decodeHistoryValues(history: History): History {
   const checks = history.checks?.map((one) => ({ ...one, outcome: read(one.outcome) }))
   const records = history.records.map((one) => ({ ...one, outcomes: one.outcomes.map(read) }))
   return { ...history, records, ...(checks && { checks }) }
 }
 
 function read<T extends Outcome | undefined>(outcome: T): T {
-  return outcome?.kind === 'rows' ? (rowsWithValues(outcome) as T) : outcome
+  return outcome?.kind === 'rows' ? (decodeRows(outcome) as T) : outcome
 }
 
-function rowsWithValues(answer: Rows): Rows {
-  const values = answer.columns.map((column, at) => valuesOf(column, answer.rows, at))
+function decodeRows(answer: Rows): Rows {
+  const values = answer.columns.map((column, at) => decodeColumn(column, answer.rows, at))
   if (values.every((one) => one === undefined)) return answer
   return {
     ...answer,
@@ -30,7 +30,11 @@ function rowsWithValues(answer: Rows): Rows {
 }
 
 /** Decodes a column. Returns undefined to leave it unchanged if its type is unknown or a cell is invalid. */
-function valuesOf({ type }: Column, rows: Rows['rows'], at: number): readonly Cell[] | undefined {
+function decodeColumn(
+  { type }: Column,
+  rows: Rows['rows'],
+  at: number,
+): readonly Cell[] | undefined {
   if (type.kind === 'duckdb') return undefined
   const duckType = duckTypeOfOid(type.oid, type.modifier)
   // Only a numeric without precision has no corresponding DuckDB type.

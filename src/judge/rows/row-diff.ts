@@ -24,8 +24,8 @@ export function diffRows(
   const [left, right] = [reference.map(rowKey), subject.map(rowKey)]
   const firstOutOfPlace = left.findIndex((key, index) => key !== right[index])
   if (firstOutOfPlace === -1 && left.length === right.length) return { kind: 'same' }
-  const onlyReference = without(reference, left, right)
-  const onlySubject = without(subject, right, left)
+  const onlyReference = subtractRows(reference, left, right)
+  const onlySubject = subtractRows(subject, right, left)
   if (onlyReference.length > 0 || onlySubject.length > 0) {
     return { kind: 'content', onlyReference, onlySubject }
   }
@@ -41,7 +41,7 @@ export function rowKey(row: Row): string {
   return JSON.stringify(row)
 }
 
-function without(rows: readonly Row[], keys: readonly string[], others: readonly string[]) {
+function subtractRows(rows: readonly Row[], keys: readonly string[], others: readonly string[]) {
   const left = new Map<string, number>()
   for (const key of others) left.set(key, (left.get(key) ?? 0) + 1)
   return rows.filter((_, index) => {

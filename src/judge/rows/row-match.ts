@@ -24,10 +24,12 @@ export function matchRows(
     const isSame = (row: Row, at: number) => isSameRow(row, subject[at] as Row, tolerant)
     if (reference.every(isSame)) return { kind: 'same' }
   }
-  const rest = unpaired(reference, subject, tolerant)
+  const rest = findUnpairedRows(reference, subject, tolerant)
   const isPaired = rest.onlyReference.length === 0 && rest.onlySubject.length === 0
   if (!isPaired) return { kind: 'content', ...rest }
-  return ordered ? { kind: 'order', rowIndex: firstElsewhere(reference, subject, tolerant) } : SAME
+  return ordered
+    ? { kind: 'order', rowIndex: findFirstMisplaced(reference, subject, tolerant) }
+    : SAME
 }
 
 const SAME: RowDiff = { kind: 'same' }
@@ -36,7 +38,11 @@ function isSameRow(one: Row, other: Row, tolerant: Tolerant): boolean {
   return exactKey(one, tolerant) === exactKey(other, tolerant) && isNear(one, other, tolerant)
 }
 
-function firstElsewhere(reference: readonly Row[], subject: readonly Row[], tolerant: Tolerant) {
+function findFirstMisplaced(
+  reference: readonly Row[],
+  subject: readonly Row[],
+  tolerant: Tolerant,
+) {
   return reference.findIndex((row, at) => !isSameRow(row, subject[at] as Row, tolerant))
 }
 
@@ -45,7 +51,7 @@ function exactKey(row: Row, tolerant: Tolerant): string {
 }
 
 /** Pairs rows within the tolerance, and returns those without a partner. */
-function unpaired(reference: readonly Row[], subject: readonly Row[], tolerant: Tolerant) {
+function findUnpairedRows(reference: readonly Row[], subject: readonly Row[], tolerant: Tolerant) {
   const keyOf = (row: Row) => exactKey(row, tolerant)
   const [left, right] = [groupBy(reference, keyOf), groupBy(subject, keyOf)]
   const onlyReference: Row[] = []

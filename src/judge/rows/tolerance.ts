@@ -6,7 +6,7 @@ export function withinTolerance(one: Cell, other: Cell, tolerance: Tolerance): b
   if (one === other) return true
   if (one === null || other === null) return false
   if (!/^[[{]/.test(one) || !/^[[{]/.test(other)) return isNearNumber(one, other, tolerance)
-  const [left, right] = [parts(one), parts(other)]
+  const [left, right] = [splitNested(one), splitNested(other)]
   const isNearPart = (part: string, at: number) => isSamePart(part, right[at] ?? '', tolerance)
   return left.length === right.length && left.every(isNearPart)
 }
@@ -18,7 +18,7 @@ function isSamePart(one: string, other: string, tolerance: Tolerance): boolean {
 }
 
 /** Splits a nested value into its numbers and the text between them; numbers in quotes count as text. */
-function parts(nested: string): readonly string[] {
+function splitNested(nested: string): readonly string[] {
   return nested.match(/"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|[^"\d-]+|-/g) ?? []
 }
 
@@ -39,14 +39,14 @@ function finite(cell: string): number | undefined {
 
 /** The distance between two doubles in units in the last place (ULP): 0 if equal, 1 if adjacent. */
 export function ulpsBetween(one: number, other: number): bigint {
-  const distance = place(one) - place(other)
+  const distance = ordinalOf(one) - ordinalOf(other)
   return distance < 0n ? -distance : distance
 }
 
 const view = new DataView(new ArrayBuffer(8))
 
 /** The position of a double among all doubles in ascending order, counted from zero. */
-function place(value: number): bigint {
+function ordinalOf(value: number): bigint {
   view.setFloat64(0, value)
   const bits = view.getBigInt64(0)
   return bits < 0n ? -(bits & 0x7fff_ffff_ffff_ffffn) : bits

@@ -38,7 +38,7 @@ export function attemptsOf(events: readonly ClientEvent[]): readonly Attempt[] {
       all.push(begun)
     }
     const current = open.get(session)
-    if (current) follow(current, event)
+    if (current) applyEvent(current, event)
     if (event.kind === 'note' && event.note.kind === 'end') open.delete(session)
   }
   return all
@@ -52,7 +52,7 @@ function begin(session: string, attempt: number, atNs: bigint): OpenAttempt {
   return { session, what: '', attempt, statements: [], readCount: 0, ...nothing, ...times }
 }
 
-function follow(open: OpenAttempt, event: ClientEvent): void {
+function applyEvent(open: OpenAttempt, event: ClientEvent): void {
   if (event.kind === 'statement') {
     open.statements = [...open.statements, event]
     if (!open.write) open.readCount = open.statements.length

@@ -51,17 +51,17 @@ export function faultsOf(
   attempts: readonly Attempt[],
 ): readonly OrderFault[] {
   const writers = attempts.filter((attempt) => attempt.write !== undefined)
-  const told = toldTwice(writers)
+  const told = findDoubleAcknowledged(writers)
   if (!order || order.commits.length === 0) return [...told, { kind: 'unread' }]
   const commits = [...order.commits].sort((a, b) => a.position - b.position)
   const faults = [
-    ...twiceIn(commits),
-    ...acknowledged(commits, writers),
+    ...findDuplicateCommits(commits),
+    ...checkAcknowledged(commits, writers),
     ...told,
-    ...strangers(commits, writers),
-    ...vanished(commits, attempts),
-    ...gapsIn(commits),
-    ...againstTime(commits, writers),
+    ...findUnexpectedCommits(commits, writers),
+    ...findVanishedStates(commits, attempts),
+    ...findGaps(commits),
+    ...findRealTimeViolation(commits, writers),
   ]
   return faults.sort((a, b) => Number(isWrong(b)) - Number(isWrong(a)))
 }
@@ -70,12 +70,12 @@ export function faultsOf(
  * Finds two commits that were acknowledged for the same position, which is wrong whatever the
  * stored order.
  */
-function toldTwice(writers: readonly Attempt[]): readonly OrderFault[] {
+function findDoubleAcknowledged(writers: readonly Attempt[]): readonly OrderFault[] {
   const acks = writers.flatMap(({ write, end }) => (write && end === 'committed' ? [write] : []))
-  return samePosition(acks)
+  return findSharedPositions(acks)
 }
 
-function samePosition(commits: readonly Committed[]): readonly OrderFault[] {
+function findSharedPositions(commits: readonly Committed[]): readonly OrderFault[] {
   return [...groupBy(commits, ({ position }) => position)].flatMap(([position, same]) => {
     const keys = same.map(({ key }) => key ?? 'none')
     const different = [...new Set(keys)]
@@ -84,11 +84,11 @@ function samePosition(commits: readonly Committed[]): readonly OrderFault[] {
   })
 }
 
-function twiceIn(commits: readonly Committed[]): readonly OrderFault[] {
+function findDuplicateCommits(commits: readonly Committed[]): readonly OrderFault[] {
   const keyed = commits.filter(({ key }) => key !== null)
   const keys = groupBy(keyed, ({ key }) => key)
   return [
-    ...samePosition(commits),
+    ...findSharedPositions(commits),
     ...[...keys].flatMap(([key, same]): readonly OrderFault[] => {
       // If two commits share a position, the query returns their rows in every combination.
       const positions = [...new Set(same.map(({ position }) => position))]
@@ -97,7 +97,7 @@ function twiceIn(commits: readonly Committed[]): readonly OrderFault[] {
   ]
 }
 
-function acknowledged(
+function checkAcknowledged(
   commits: readonly Committed[],
   writers: readonly Attempt[],
 ): readonly OrderFault[] {
@@ -113,7 +113,7 @@ function acknowledged(
   })
 }
 
-function strangers(
+function findUnexpectedCommits(
   commits: readonly Committed[],
   writers: readonly Attempt[],
 ): readonly OrderFault[] {
@@ -132,7 +132,7 @@ function strangers(
 }
 
 /** A state that a client has read must not disappear, whoever committed it. */
-function vanished(
+function findVanishedStates(
   commits: readonly Committed[],
   attempts: readonly Attempt[],
 ): readonly OrderFault[] {
@@ -142,7 +142,7 @@ function vanished(
   return [{ kind: 'vanished', position: read.position, session: read.session }]
 }
 
-function gapsIn(commits: readonly Committed[]): readonly OrderFault[] {
+function findGaps(commits: readonly Committed[]): readonly OrderFault[] {
   let expected = FIRST_POSITION
   for (const { position } of commits) {
     if (position > expected) return [{ kind: 'gap', position: expected }]
@@ -155,7 +155,7 @@ function gapsIn(commits: readonly Committed[]): readonly OrderFault[] {
  * Finds the first real-time violation: a commit that began after another was acknowledged, but
  * precedes it in the order.
  */
-function againstTime(
+function findRealTimeViolation(
   commits: readonly Committed[],
   writers: readonly Attempt[],
 ): readonly OrderFault[] {

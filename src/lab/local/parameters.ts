@@ -21,8 +21,9 @@ export async function bindParameters(
     if (index === undefined) continue
     const wanted = type ?? resolvedType(prepared, index) ?? 'VARCHAR'
     if (text === null) prepared.bindNull(index)
-    else if (wanted === 'VARCHAR' || NOT_MADE.test(wanted)) prepared.bindVarchar(index, text)
-    else if (!bindWhole(prepared, { index, type: wanted, text })) {
+    else if (wanted === 'VARCHAR' || TEXT_BOUND_TYPES.test(wanted))
+      prepared.bindVarchar(index, text)
+    else if (!bindPlainInteger(prepared, { index, type: wanted, text })) {
       casts.push({ index, type: wanted, text })
     }
   }
@@ -39,7 +40,7 @@ export async function bindParameters(
  * node-api cannot construct every value of these types. They are bound as text, and the statement
  * casts them.
  */
-const NOT_MADE = /\b(?:UNION|GEOMETRY|VARIANT)\b/
+const TEXT_BOUND_TYPES = /\b(?:UNION|GEOMETRY|VARIANT)\b/
 
 interface Cast extends TypedText {
   readonly index: number
@@ -47,7 +48,7 @@ interface Cast extends TypedText {
 }
 
 /** Binds a plain integer directly, because it needs no cast. Returns false for anything else. */
-function bindWhole(prepared: DuckDBPreparedStatement, { index, type, text }: Cast): boolean {
+function bindPlainInteger(prepared: DuckDBPreparedStatement, { index, type, text }: Cast): boolean {
   if (type === 'INTEGER' && /^-?\d{1,9}$/.test(text)) {
     prepared.bindInteger(index, Number(text))
     return true
@@ -63,7 +64,7 @@ function bindWhole(prepared: DuckDBPreparedStatement, { index, type, text }: Cas
  * Infers numeric types for untyped parameters (`a + $1`), as DuckDB does for a bare '1'. Undefined
  * if there are none.
  */
-export function asNumbers(
+export function inferNumericTypes(
   prepared: DuckDBPreparedStatement,
   parameters: readonly EngineParameter[],
 ): readonly EngineParameter[] | undefined {

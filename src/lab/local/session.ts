@@ -18,7 +18,7 @@ import {
   type EngineSession,
 } from '../engine.js'
 import { withFullPath } from './full-path.js'
-import { asNumbers, bindParameters } from './parameters.js'
+import { bindParameters, inferNumericTypes } from './parameters.js'
 import { readResult } from './read-result.js'
 
 const INTERRUPT_AGAIN_MS = 10
@@ -37,16 +37,16 @@ export class LocalSession implements EngineSession {
   }
 
   split(sql: string): Promise<readonly string[]> {
-    return this.during(sql, () => splitChecked(this.connection, sql))
+    return this.runTracked(sql, () => splitChecked(this.connection, sql))
   }
 
   describe(sql: string, declared: readonly (string | undefined)[]): Promise<Description> {
     if (transactionVerb(sql)) return Promise.resolve({ parameters: [], columns: undefined })
-    return this.during(sql, () => describeStatement(this.connection, sql, declared))
+    return this.runTracked(sql, () => describeStatement(this.connection, sql, declared))
   }
 
   async execute(sql: string, parameters: readonly EngineParameter[]): Promise<EngineResult> {
-    const result = await this.during(sql, async () =>
+    const result = await this.runTracked(sql, async () =>
       readResult(sql, await this.run(sql, parameters)),
     )
     return this.afterSuccess(sql, result)
@@ -87,7 +87,7 @@ export class LocalSession implements EngineSession {
     const prepared = await prepareStatement(this.connection, sql)
     if (!prepared) throw new Error(NOT_PREPARED)
     // Do this before binding. Afterwards, DuckDB reports the value's type instead of the inferred one.
-    const numbers = asNumbers(prepared, parameters)
+    const numbers = inferNumericTypes(prepared, parameters)
     try {
       return await this.runBound(prepared, parameters)
     } catch (error) {
@@ -118,7 +118,7 @@ export class LocalSession implements EngineSession {
   }
 
   /** Runs one call at a time. The promise is kept until the status is up to date, so that `close` can wait for it. */
-  private during<T>(sql: string, call: () => Promise<T>): Promise<T> {
+  private runTracked<T>(sql: string, call: () => Promise<T>): Promise<T> {
     const run = this.guarded(sql, call).finally(() => {
       this.running = undefined
     })

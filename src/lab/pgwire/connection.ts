@@ -89,7 +89,7 @@ export class Connection {
 
   destroy(): void {
     this.socket.destroy()
-    this.leave()
+    this.markClosed()
   }
 
   private takeUnsent(): Buffer {
@@ -107,12 +107,12 @@ export class Connection {
       else if (this.frames.pending > UNREAD_BYTES_MAX) socket.pause()
     })
     // The error does not matter, because the connection's statements end either way.
-    socket.on('error', () => this.leave())
-    socket.on('end', () => this.leave())
-    socket.on('close', () => this.leave())
+    socket.on('error', () => this.markClosed())
+    socket.on('end', () => this.markClosed())
+    socket.on('close', () => this.markClosed())
   }
 
-  private leave(): void {
+  private markClosed(): void {
     if (this.gone) return
     this.gone = true
     this.awake()

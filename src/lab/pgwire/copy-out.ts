@@ -5,7 +5,7 @@ import { ProtocolError } from '../../wire/server/protocol-error.js'
 import { EngineError } from '../engine.js'
 import type { ServedClient } from './connection.js'
 import { copyIn, parseCopyIn } from './copy-in.js'
-import { withRowNumbers } from './ctid.js'
+import { emulateCtid } from './ctid.js'
 import { cellsOfRow, wireColumns } from './portal.js'
 
 /** `COPY (query) TO STDOUT` or `COPY table (columns) TO STDOUT`, with PostgreSQL's defaults for the format. */
@@ -55,7 +55,7 @@ async function copyOut(
   { connection, session }: ServedClient,
 ): Promise<void> {
   const { columns, rows } = await session.execute(
-    isBinary ? withRowNumbers(query, 'binary') : query,
+    isBinary ? emulateCtid(query, 'binary') : query,
     [],
   )
   if (!columns) {

@@ -4,7 +4,7 @@ import { significantTokens } from '../../sql/lexer.js'
  * Emulates `ctid` by splitting DuckDB's rowid into a page and an offset: `(0,1)` in text, or four
  * plus two bytes in binary.
  */
-export function withRowNumbers(sql: string, format: 'text' | 'binary'): string {
+export function emulateCtid(sql: string, format: 'text' | 'binary'): string {
   if (!/\bctid\b/i.test(sql)) return sql
   const tokens = significantTokens(sql)
   // DuckDB's postgres extension casts strings such as `'(0,1)'` including their quotes, which

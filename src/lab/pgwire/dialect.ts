@@ -1,19 +1,19 @@
 import { tokenize } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import type { Description } from '../../targets/duckdb/describe.js'
+import { DelegatingSession } from '../delegating-session.js'
 import {
   EngineError,
   type EngineParameter,
   type EngineResult,
   type EngineSession,
 } from '../engine.js'
-import { PassingSession } from '../passing-session.js'
-import { withRowNumbers } from './ctid.js'
+import { emulateCtid } from './ctid.js'
 import { withTypeOids } from './pg-attribute.js'
 import { type Shim, shimFor } from './shims.js'
 
 /** A session for clients that expect PostgreSQL. It emulates or rewrites PostgreSQL-only statements. */
-export class DialectSession extends PassingSession {
+export class DialectSession extends DelegatingSession {
   /**
    * `open` creates a new session for DISCARD ALL. `deallocate` removes one prepared statement or
    * all, and returns false if the name is unknown.
@@ -40,7 +40,7 @@ export class DialectSession extends PassingSession {
     const shim = shimFor(sql)
     switch (shim?.kind) {
       case undefined:
-        return this.inner.describe(forDuckDB(sql), parameterTypes)
+        return this.inner.describe(translateForDuckDB(sql), parameterTypes)
       case 'answer':
         return { parameters: [], columns: shim.result.columns }
       default:
@@ -53,7 +53,7 @@ export class DialectSession extends PassingSession {
     parameters: readonly EngineParameter[],
   ): Promise<EngineResult> {
     const shim = shimFor(sql)
-    return shim ? this.answer(shim) : this.inner.execute(forDuckDB(sql), parameters)
+    return shim ? this.answer(shim) : this.inner.execute(translateForDuckDB(sql), parameters)
   }
 
   private async answer(shim: Shim): Promise<EngineResult> {
@@ -99,17 +99,17 @@ export class DialectSession extends PassingSession {
 }
 
 /** Translates PostgreSQL clients' type lookups, ctids and bytea literals for DuckDB. */
-function forDuckDB(sql: string): string {
-  const greeting = GREETINGS.find(([asked]) => asked.test(sql))
-  if (greeting) return sql.replace(...greeting)
-  return withRowNumbers(withInlinedBytes(withTypeOids(sql)), 'text')
+function translateForDuckDB(sql: string): string {
+  const connectQuery = CONNECT_QUERIES.find(([asked]) => asked.test(sql))
+  if (connectQuery) return sql.replace(...connectQuery)
+  return emulateCtid(withInlinedBytes(withTypeOids(sql)), 'text')
 }
 
 /**
  * Queries that clients send on every connect. DuckDB lacks these functions or has them in a
  * different schema.
  */
-const GREETINGS: readonly (readonly [asked: RegExp, instead: string])[] = [
+const CONNECT_QUERIES: readonly (readonly [asked: RegExp, instead: string])[] = [
   [/^\s*select\s+pg_catalog\.version\(\)\s*$/i, 'SELECT version() AS version'],
   [/^\s*select\s+pg_advisory_unlock_all\(\)\s*$/i, "SELECT '' AS pg_advisory_unlock_all"],
 ]

@@ -108,7 +108,7 @@ export class ExtendedQuery {
     const { parameters, columns } =
       text === undefined
         ? { parameters: [], columns: undefined }
-        : await this.described(text, parameterOids)
+        : await this.describeSql(text, parameterOids)
     this.statements.set(name, {
       sql: text,
       parameterOids,
@@ -121,7 +121,7 @@ export class ExtendedQuery {
   }
 
   /** A COPY is described without columns, because its rows are sent without a description. */
-  private async described(sql: string, parameterOids: readonly number[]): Promise<Description> {
+  private async describeSql(sql: string, parameterOids: readonly number[]): Promise<Description> {
     if (parseCopyIn(sql)) return { parameters: [], columns: undefined }
     const copied = parseCopyOut(sql)
     const found = await this.options.session.describe(
@@ -164,7 +164,7 @@ export class ExtendedQuery {
     const portal = this.portal(name)
     const { statement } = portal
     if (!statement.fresh && statement.sql !== undefined) {
-      const { columns } = await this.described(statement.sql, statement.parameterOids)
+      const { columns } = await this.describeSql(statement.sql, statement.parameterOids)
       statement.columns = columns
       statement.fresh = true
     }

@@ -71,12 +71,12 @@ function showStatement([, ...words]: readonly string[]): Shim | undefined {
   const isLevel = /^transaction isolation level\b/i.test(words.join(' '))
   if (!isLevel && words.length !== 1) return undefined
   const name = isLevel ? 'transaction_isolation' : settingName(words[0] ?? '')
-  if (name === 'timezone') return shown('TimeZone', 'UTC')
+  if (name === 'timezone') return showResult('TimeZone', 'UTC')
   const value = POSTGRES_SETTINGS.get(name)
-  return value === undefined ? undefined : shown(name, value)
+  return value === undefined ? undefined : showResult(name, value)
 }
 
-function shown(name: string, value: string): Shim {
+function showResult(name: string, value: string): Shim {
   const columns = [{ name, type: 'VARCHAR' }]
   return { kind: 'answer', result: { columns, rows: [[value]], verb: 'SHOW', affected: undefined } }
 }

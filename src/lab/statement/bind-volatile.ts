@@ -1,5 +1,5 @@
-import { placedTokens, type TokenWithDepth } from '../../sql/placed-tokens.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import { type TokenWithDepth, tokenizeWithDepth } from '../../sql/token-depth.js'
 import { EngineError } from '../engine.js'
 
 const NOW_CALLS = new Set([
@@ -34,7 +34,7 @@ export type Evaluate = (expressions: readonly string[]) => Promise<readonly stri
 export async function bindVolatile(sql: string, evaluate: Evaluate): Promise<string> {
   if (!MAYBE.test(sql)) return sql
   const kind = statementKind(sql)
-  const tokens = placedTokens(sql)
+  const tokens = tokenizeWithDepth(sql)
   if (!CHANGES.has(kind) && !DEFINITIONS.has(kind)) return sql
   const found = volatiles(tokens).filter(({ at }) => !isAfterReturning(tokens, at))
   if (found.length === 0) return sql

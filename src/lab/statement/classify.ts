@@ -1,7 +1,7 @@
-import { placedTokens, type TokenWithDepth } from '../../sql/placed-tokens.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import { type TokenWithDepth, tokenizeWithDepth } from '../../sql/token-depth.js'
 import { writtenBySetting } from '../../targets/duckdb/confine.js'
-import { refusal } from './refuse.js'
+import { findReplicationObstacle } from './refuse.js'
 
 /**
  * How the lab handles a statement. Only a `read` skips the log. A `setting` changes only the
@@ -17,10 +17,10 @@ const TEMPORARY = new Set(['TEMP', 'TEMPORARY'])
 const BY_NAME = new Set(['PREPARE', 'EXECUTE', 'DEALLOCATE'])
 
 /** Classifies a statement from its tokens alone. */
-export function handlingOf(sql: string): Handling {
-  const tokens = placedTokens(sql)
+export function classifyHandling(sql: string): Handling {
+  const tokens = tokenizeWithDepth(sql)
   const kind = statementKind(sql)
-  const because = refusal(kind, tokens) ?? writtenBySetting(sql)
+  const because = findReplicationObstacle(kind, tokens) ?? writtenBySetting(sql)
   if (because !== undefined) return { kind: 'refuse', because }
   if (SETTINGS.has(kind)) return { kind: 'setting' }
   if (isRead(kind, tokens)) return { kind: 'read' }

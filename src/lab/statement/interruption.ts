@@ -1,5 +1,5 @@
-import { hasWord, placedTokens } from '../../sql/placed-tokens.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import { hasWord, tokenizeWithDepth } from '../../sql/token-depth.js'
 
 /**
  * Whether a statement in a transaction can be interrupted. Its partial effects must roll back,
@@ -16,7 +16,7 @@ const NEXTVAL = new Set(['NEXTVAL'])
 /** Quick statements, and those that ROLLBACK does not undo (DETACH, SET), are `never`. */
 export function interruptionOf(sql: string): Interruption {
   const kind = statementKind(sql)
-  if (hasWord(placedTokens(sql), NEXTVAL)) return 'never'
+  if (hasWord(tokenizeWithDepth(sql), NEXTVAL)) return 'never'
   if (READS.has(kind)) return 'always'
   return CHANGES.has(kind) || UNSEEN.has(kind) ? 'without-sequences' : 'never'
 }

@@ -1,5 +1,5 @@
 import { identifierName } from '../../sql/identifiers.js'
-import type { TokenWithDepth } from '../../sql/placed-tokens.js'
+import type { TokenWithDepth } from '../../sql/token-depth.js'
 
 const READS_FILES =
   /^(READ_|PARQUET_|SNIFF_CSV|GLOB$|SQLITE_|POSTGRES_|MYSQL_|ICEBERG_|DELTA_|ST_READ)/
@@ -17,7 +17,10 @@ const UNSAFE_SETTING =
   /^(access_mode|allow|autoinstall|autoload|custom_|debug_|disabled_filesystems|duckdb_api|enable_external|enable_object|extension_|external_threads|force_|home_directory|http|lock_|log|max_memory|memory_limit|max_temp|password|profiling_output|profile_output|s3_|secret|storage_|temp_directory|threads|user|username|wal_|worker_threads)/i
 
 /** Returns why a statement cannot be replicated exactly, or undefined if it can. */
-export function refusal(kind: string, tokens: readonly TokenWithDepth[]): string | undefined {
+export function findReplicationObstacle(
+  kind: string,
+  tokens: readonly TokenWithDepth[],
+): string | undefined {
   if (NEVER.has(kind)) return `${kind} changes one node and not the cluster`
   switch (kind) {
     case 'COPY':

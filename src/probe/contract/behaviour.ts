@@ -8,7 +8,7 @@ import type { Profile } from '../../model/profile.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { outcomeText, type ProbeSession } from '../session.js'
 import type { FeatureExample } from './feature.js'
-import { changes, type ExampleResult, play, type Side } from './play.js'
+import { type ExampleResult, hasSideEffects, runExample, type Side } from './play.js'
 import type { BehaviourDetails } from './report.js'
 
 export interface ContractSubject {
@@ -25,10 +25,10 @@ export async function behaviourOf(
   reference: ExampleResult,
   subject: ContractSubject,
 ): Promise<BehaviourDetails> {
-  const first = await answerOnce(example, reference, subject)
+  const first = await runOnce(example, reference, subject)
   if (!first.isLost) return first.details
   try {
-    return (await answerOnce(example, reference, subject)).details
+    return (await runOnce(example, reference, subject)).details
   } catch (error) {
     if (error instanceof TargetLost) return first.details // The endpoint has not come back since the first attempt.
     throw error
@@ -43,18 +43,18 @@ const OTHERS_ACTIVE = /\bthere are other (?:write )?transactions active\b/i
 const OTHERS_IN_THE_WAY =
   'other sessions of the server have open transactions; ask again when they have ended'
 
-interface Once {
+interface Attempt {
   readonly details: BehaviourDetails
   readonly isLost?: boolean
 }
 
-async function answerOnce(
+async function runOnce(
   example: FeatureExample,
   reference: ExampleResult,
   { side, profile }: ContractSubject,
-): Promise<Once> {
+): Promise<Attempt> {
   const { played, state } = await side.in(example, async (session) => {
-    const played = await play(example, session)
+    const played = await runExample(example, session)
     const isRefused = played.answer.kind === 'error' && played.answer.errorClass !== 'not-sent'
     return { played, state: isRefused ? await stateAfter(example, session, played) : undefined }
   })
@@ -73,7 +73,7 @@ async function answerOnce(
         return { details: { behaviour: 'not asked', because: OTHERS_IN_THE_WAY } }
       const isChanged = state.contents !== undefined && (await hasChanged(example, side, state))
       const wrong = [
-        wrongError(answer),
+        explainWrongError(answer),
         state.fault,
         isChanged ? 'something was changed all the same' : undefined,
       ].filter((one) => one !== undefined)
@@ -83,13 +83,13 @@ async function answerOnce(
       return { details: { behaviour, error: outcomeText(answer), because } }
     }
     default:
-      return { details: difference(example, { reference, subject: played }, profile) }
+      return { details: compareResults(example, { reference, subject: played }, profile) }
   }
 }
 
 type BothPlayed = Readonly<Record<'reference' | 'subject', ExampleResult>>
 
-function difference(
+function compareResults(
   { sql, shows = '', looseBecause }: FeatureExample,
   { reference, subject }: BothPlayed,
   profile: Profile,
@@ -99,7 +99,7 @@ function difference(
   // If the query fails on both sides, the class of the error is not tested here.
   const effect = shown.every((outcome) => outcome?.kind === 'error')
     ? undefined
-    : compared(shown, { rows, because: 'it is asked for what was done' }, profile)
+    : comparePair(shown, { rows, because: 'it is asked for what was done' }, profile)
   if (effect?.behaviour === 'differs') {
     const because = `it is answered, and then ${shows}: ${effect.because}`
     return { ...effect, differsIn: 'effect', because }
@@ -110,11 +110,11 @@ function difference(
       ? determinedBy({ sql }, reference.answer, profile.unstable)
       : { rows: 'columns', because: looseBecause }
   const isLoose = looseBecause !== undefined && reference.answer.kind !== subject.answer.kind
-  const answer = isLoose ? undefined : compared(answers, comparison, profile)
-  return answer ?? otherStatus(reference.after, subject.after) ?? { behaviour: 'same' }
+  const answer = isLoose ? undefined : comparePair(answers, comparison, profile)
+  return answer ?? compareStatus(reference.after, subject.after) ?? { behaviour: 'same' }
 }
 
-function compared(
+function comparePair(
   [reference, subject]: readonly [Outcome | undefined, Outcome | undefined],
   comparison: Determined,
   profile: Profile,
@@ -128,7 +128,7 @@ function compared(
 
 const STATUS = { I: 'no transaction', T: 'an open transaction', E: 'a failed transaction' } as const
 
-function otherStatus(
+function compareStatus(
   reference: ExampleResult['after'],
   subject: ExampleResult['after'],
 ): BehaviourDetails | undefined {
@@ -143,13 +143,13 @@ function otherStatus(
 }
 
 /** The error classes that say that a feature is missing. Others say that the data is wrong or the server is broken. */
-const SAY_MISSING: readonly ErrorClass[] = [
+const UNSUPPORTED_CLASSES: readonly ErrorClass[] = [
   ...(['not-implemented', 'parser', 'binder', 'catalog', 'permission'] as const),
 ]
 
-function wrongError(failure: Failure): string | undefined {
+function explainWrongError(failure: Failure): string | undefined {
   if (failure.lacksSqlstate) return 'the error has no SQLSTATE'
-  if (classesOf(failure).some((name) => SAY_MISSING.includes(name))) return undefined
+  if (classesOf(failure).some((name) => UNSUPPORTED_CLASSES.includes(name))) return undefined
   return `${failure.sqlstate ?? failure.errorClass} does not say that the feature is missing`
 }
 
@@ -171,7 +171,7 @@ async function stateAfter(
     return { fault: 'the session is left in a transaction', contents: undefined }
   const isUsable = (await session.cell('SELECT 42 AS v')) === '42'
   if (!isUsable) return { fault: 'the session cannot be used any more', contents: undefined }
-  const mayHaveChanged = changes(example) && failedSetup === undefined && before === 'I'
+  const mayHaveChanged = hasSideEffects(example) && failedSetup === undefined && before === 'I'
   return { fault: undefined, contents: mayHaveChanged ? await contentsOf(session) : undefined }
 }
 
@@ -190,7 +190,7 @@ async function hasChanged(
     ...(undo && { undo }),
   }
   return side.in(withoutFeature, async (session) => {
-    await play(withoutFeature, session)
+    await runExample(withoutFeature, session)
     const without = session.isLost ? undefined : await contentsOf(session)
     return without !== undefined && without !== contents
   })

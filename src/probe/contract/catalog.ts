@@ -33,12 +33,12 @@ export async function catalogFeatures(
   ask: QueryReference,
   functionCalls: FunctionCalls,
 ): Promise<readonly WantedFeature[]> {
-  const types = await listed<CatalogType>(
+  const types = await queryAsJson<CatalogType>(
     ask,
     `SELECT DISTINCT type_name AS name, logical_type AS logical FROM duckdb_types()
      WHERE internal ORDER BY ALL`,
   )
-  const functions = await listed<CatalogFunction>(
+  const functions = await queryAsJson<CatalogFunction>(
     ask,
     `SELECT CASE function_type WHEN 'aggregate' THEN 'aggregate'
          WHEN 'table' THEN 'table function' WHEN 'table_macro' THEN 'table function'
@@ -57,19 +57,19 @@ export async function catalogFeatures(
     }),
     ...functions.map((called) => {
       const { kind, name } = called
-      return { kind, name, example: () => callOf(called, { ask, functionCalls }) }
+      return { kind, name, example: () => findWorkingCall(called, { ask, functionCalls }) }
     }),
   ]
 }
 
-async function listed<T>(ask: QueryReference, query: string): Promise<readonly T[]> {
+async function queryAsJson<T>(ask: QueryReference, query: string): Promise<readonly T[]> {
   const outcome = await ask(`SELECT to_json(found)::VARCHAR FROM (${query}) AS found`)
   if (outcome.kind !== 'rows') return []
   return outcome.rows.map(([text]) => JSON.parse(text ?? 'null') as T)
 }
 
 /** Finds the first call that works on the reference, preferring one that does not return NULL. */
-async function callOf(
+async function findWorkingCall(
   called: CatalogFunction,
   { ask, functionCalls }: { readonly ask: QueryReference; readonly functionCalls: FunctionCalls },
 ): Promise<Feature['example']> {
@@ -83,22 +83,25 @@ async function callOf(
   for (const sql of candidateCalls(called, functionCalls(name))) {
     const outcome = await ask(sql)
     if (outcome.kind !== 'rows') refusal ??= outcomeText(outcome)
-    else if (outcome.rows.some((row) => row.at(-1) != null)) return withLooseness(called, sql)
+    else if (outcome.rows.some((row) => row.at(-1) != null)) return withComparisonRule(called, sql)
     else first ??= sql
   }
-  if (first !== undefined) return withLooseness(called, first)
+  if (first !== undefined) return withComparisonRule(called, first)
   return { notAsked: `goldeneye knows no call that DuckDB answers: ${refusal ?? 'no answer'}` }
 }
 
 const LISTS = /^(?:duckdb_|pragma_|pg_)/
 /** Functions that return the user, the address or the start time of the server. */
-const TELLS =
+const SERVER_INFO_FUNCTIONS =
   /^(?:user|session_user|current_(?:user|role|catalog|setting)|inet_.*|pg_conf_load_time|pg_postmaster_start_time)$/
 
-function withLooseness({ kind, name, stability }: CatalogFunction, sql: string): FeatureExample {
+function withComparisonRule(
+  { kind, name, stability }: CatalogFunction,
+  sql: string,
+): FeatureExample {
   if (kind === 'table function' && LISTS.test(name))
     return { sql: `${sql} LIMIT 0`, looseBecause: 'what it lists is of the server' }
-  if (TELLS.test(name)) return { sql, looseBecause: 'it tells about the server' }
+  if (SERVER_INFO_FUNCTIONS.test(name)) return { sql, looseBecause: 'it tells about the server' }
   const isUnstable = stability !== null && stability !== 'CONSISTENT'
   return isUnstable ? { sql, looseBecause: `it is ${stability}` } : { sql }
 }

@@ -2,7 +2,7 @@ import { omitColumnName } from '../../compat/findings.js'
 import { parseMisformattedType } from '../../compat/outcomes.js'
 import { groupBy } from '../../model/group-by.js'
 import type { Paint, TextColour } from '../../report/console/paint.js'
-import { card, details, section, seen, table } from '../../report/html/parts.js'
+import { card, details, section, table, visibleHtml } from '../../report/html/parts.js'
 import { type HtmlFragment, html } from '../../report/html/template.js'
 import { formatCount, plural } from '../../report/numbers.js'
 import { type ProbeDocument, type ProbeFinding, probeVerdict } from '../document.js'
@@ -129,10 +129,10 @@ function generalError(error: string, name: string): string {
 
 function kindList(kind: string, features: readonly FeatureResult[]): HtmlFragment {
   const rows = features.map(({ name, behaviour, example, because, error }) => [
-    seen(name),
+    visibleHtml(name),
     html`<span class="chip tone ${TONES[behaviour]}">${behaviour}</span>`,
-    example !== undefined && html`<code>${seen(example)}</code>`,
-    seen([because, error].filter((text) => text !== undefined).join(': ')),
+    example !== undefined && html`<code>${visibleHtml(example)}</code>`,
+    visibleHtml([because, error].filter((text) => text !== undefined).join(': ')),
   ])
   const heads = ['feature', 'behaviour', 'example', 'what is to be said']
   return details(plural(rows.length, kind), table({ heads, rows }))

@@ -1,10 +1,10 @@
 import * as z from 'zod'
 import {
+  formatSchemaIssue,
   type GoldeneyeFile,
-  issueInWords,
   printByLine,
   readGoldeneyeJson,
-  refusedFile,
+  unusableFileError,
 } from '../../files/goldeneye-json.js'
 import { FEATURE_KINDS } from './feature.js'
 import { BEHAVIOURS, type ContractReport, type FeatureResult } from './report.js'
@@ -77,6 +77,6 @@ export function entriesOf({ features }: ContractFile): ReadonlyMap<string, Contr
 export function readContract(path: string): ContractFile {
   const parsed = fileSchema.safeParse(readGoldeneyeJson(path, CONTRACT))
   if (parsed.success) return parsed.data
-  const issues = parsed.error.issues.slice(0, 3).map(issueInWords)
-  throw refusedFile(`${path} is no contract: ${issues.join('; ')}`, CONTRACT)
+  const issues = parsed.error.issues.slice(0, 3).map(formatSchemaIssue)
+  throw unusableFileError(`${path} is no contract: ${issues.join('; ')}`, CONTRACT)
 }

@@ -1,4 +1,4 @@
-import { type FeatureExamples, onTable, T, texts } from './feature.js'
+import { type FeatureExamples, onTable, singleStatementExamples, T } from './feature.js'
 
 const VIEW = [...T, 'CREATE VIEW w AS SELECT i FROM t']
 const MOOD = "CREATE TYPE mood AS ENUM ('sad', 'happy')"
@@ -34,8 +34,8 @@ const TABLES: FeatureExamples = {
     'CREATE OR REPLACE TABLE': 'CREATE OR REPLACE TABLE t (x DATE)',
     'DROP TABLE': 'DROP TABLE t',
   }),
-  ...texts({ 'DROP TABLE IF EXISTS': 'DROP TABLE IF EXISTS t' }),
-  ...texts(
+  ...singleStatementExamples({ 'DROP TABLE IF EXISTS': 'DROP TABLE IF EXISTS t' }),
+  ...singleStatementExamples(
     {
       'COMMENT ON TABLE': "COMMENT ON TABLE t IS 'all of them'",
       'COMMENT ON COLUMN': "COMMENT ON COLUMN t.v IS 'a letter'",

@@ -36,7 +36,7 @@ export type FeatureExamples = Readonly<Record<string, Feature['example']>>
 type Texts = Readonly<Record<string, string>>
 
 /** Builds single-statement examples with a shared setup. */
-export function texts(all: Texts, setup?: readonly string[]): FeatureExamples {
+export function singleStatementExamples(all: Texts, setup?: readonly string[]): FeatureExamples {
   const examples = Object.entries(all).map(([name, sql]) => [
     name,
     { ...(setup && { setup }), sql },

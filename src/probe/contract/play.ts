@@ -13,7 +13,7 @@ export class Side {
   ) {}
 
   async in<T>(example: FeatureExample, run: (session: ProbeSession) => Promise<T>): Promise<T> {
-    const isOwn = changes(example)
+    const isOwn = hasSideEffects(example)
     const session = isOwn ? await this.open() : await this.sharedSession()
     try {
       return await run(session)
@@ -50,7 +50,7 @@ async function undo(session: ProbeSession, statements: readonly string[]): Promi
   for (const one of failed) await session.ask(one)
 }
 
-export function changes({ setup, shows }: FeatureExample): boolean {
+export function hasSideEffects({ setup, shows }: FeatureExample): boolean {
   return setup !== undefined || shows !== undefined
 }
 
@@ -65,7 +65,7 @@ export interface ExampleResult {
   readonly shown?: Outcome
 }
 
-export async function play(
+export async function runExample(
   { setup = [], sql, tries, shows }: FeatureExample,
   session: ProbeSession,
 ): Promise<ExampleResult> {

@@ -1,6 +1,6 @@
 import { describeOutcome } from '../../judge/describe.js'
 import { TargetLost, UsageError } from '../../model/errors.js'
-import { nearest } from '../../model/nearest.js'
+import { findNearestWord } from '../../model/nearest.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import type { Scope, Target } from '../../model/target.js'
@@ -10,7 +10,7 @@ import { CHANGES, FILES } from './changes.js'
 import { CLAUSES } from './clauses.js'
 import { DEFINITIONS } from './definitions.js'
 import { type Feature, type FeatureExamples, type FeatureKind, scriptOf } from './feature.js'
-import { type ExampleResult, play, Side } from './play.js'
+import { type ExampleResult, runExample, Side } from './play.js'
 import type { BehaviourDetails, ContractReport, FeatureResult } from './report.js'
 import { SESSIONS } from './sessions.js'
 
@@ -56,11 +56,11 @@ export async function probeContract(
   const ask: QueryReference = (sql) => reference.in({ sql }, (session) => session.ask(sql))
   try {
     const known = HAND_WRITTEN.map((one) => ({ ...one, example: async () => one.example }))
-    const wanted = chosen(
+    const wanted = selectFeatures(
       [...known, ...(await catalogFeatures(ask, options.functionCalls ?? (() => [])))],
       options.names,
     )
-    const asked = await askAll(wanted, { reference, subject }, options)
+    const asked = await probeFeatures(wanted, { reference, subject }, options)
     const { name, version } = targets.subject.facts
     return {
       goldeneye: 'contract report 1',
@@ -79,7 +79,7 @@ interface PreparedFeature extends Feature {
   readonly reference?: ExampleResult
 }
 
-async function askAll(
+async function probeFeatures(
   wanted: readonly WantedFeature[],
   { reference, subject }: { readonly reference: Side; readonly subject: ContractSubject },
   { onFeature, signal }: ContractOptions,
@@ -87,7 +87,7 @@ async function askAll(
   const prepare = async (one: WantedFeature): Promise<PreparedFeature> => {
     const example = await one.example()
     if ('notAsked' in example) return { ...one, example }
-    const answer = await reference.in(example, (session) => play(example, session))
+    const answer = await reference.in(example, (session) => runExample(example, session))
     return { ...one, example, reference: answer }
   }
   const features: FeatureResult[] = []
@@ -121,21 +121,21 @@ async function resultOf(
   if ('notAsked' in example) return notAsked(example.notAsked)
   if (!reference || !isSuccess(reference.answer))
     return notAsked(`the reference does not answer: ${describeOutcome(reference?.answer)}`)
-  const details = inOwnNames(await behaviourOf(example, reference, subject))
+  const details = withoutPlaceholders(await behaviourOf(example, reference, subject))
   const script = details.behaviour === 'not asked' ? undefined : scriptOf(example)
   return { kind, name, example: script, ...details }
 }
 
 /** Matches the placeholder that the guard has substituted for a schema, database or folder name. */
-const PLACED = /"?\$\{(?:schema|db|dir):([a-z0-9_]+)\}"?/g
+const PLACEHOLDER = /"?\$\{(?:schema|db|dir):([a-z0-9_]+)\}"?/g
 
-function inOwnNames(details: BehaviourDetails): BehaviourDetails {
-  const plain = (text: string) => text.replaceAll(PLACED, '$1').replaceAll('${schema}', 'main')
+function withoutPlaceholders(details: BehaviourDetails): BehaviourDetails {
+  const plain = (text: string) => text.replaceAll(PLACEHOLDER, '$1').replaceAll('${schema}', 'main')
   const entries = Object.entries(details).map(([name, text]) => [name, text && plain(text)])
   return Object.fromEntries(entries)
 }
 
-function chosen(
+function selectFeatures(
   all: readonly WantedFeature[],
   names: readonly string[] | undefined,
 ): readonly WantedFeature[] {
@@ -143,7 +143,7 @@ function chosen(
   const known = new Map(all.map(({ name }) => [name.toLowerCase(), name]))
   for (const name of names) {
     if (known.has(name.toLowerCase())) continue
-    const close = known.get(nearest(name.toLowerCase(), [...known.keys()]) ?? '')
+    const close = known.get(findNearestWord(name.toLowerCase(), [...known.keys()]) ?? '')
     throw new UsageError(
       `DuckDB has no feature "${name}"`,
       close === undefined ? 'for example --feature PIVOT' : `did you mean ${close}?`,

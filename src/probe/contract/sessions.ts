@@ -1,4 +1,4 @@
-import { type FeatureExamples, onTable, T, texts } from './feature.js'
+import { type FeatureExamples, onTable, singleStatementExamples, T } from './feature.js'
 
 const ATTACHED = ["ATTACH ':memory:' AS crm"]
 /** Some servers can attach a database but do not understand `DETACH crm`. */
@@ -104,7 +104,7 @@ export const SESSIONS: FeatureExamples = {
     shows: 'SELECT * FROM t',
     looseBecause: 'DuckDB answers it with an empty table',
   },
-  ...texts(
+  ...singleStatementExamples(
     {
       PRAGMA: "PRAGMA table_info('t')",
       CALL: "CALL pragma_table_info('t')",
@@ -116,7 +116,7 @@ export const SESSIONS: FeatureExamples = {
     },
     T,
   ),
-  ...texts({
+  ...singleStatementExamples({
     'DESCRIBE of a query': "DESCRIBE SELECT 42 AS i, 'duck' AS v",
     'SUMMARIZE of a query': "SUMMARIZE SELECT 42 AS i, 'duck' AS v",
   }),

@@ -5,20 +5,22 @@ import { quoteString } from '../../sql/identifiers.js'
 import { outcomeText } from '../session.js'
 import type { Clients, DuckLakeRequirement } from './fitness.js'
 
-export async function commitNeeds(clients: Clients): Promise<readonly DuckLakeRequirement[]> {
+export async function checkCommitRequirements(
+  clients: Clients,
+): Promise<readonly DuckLakeRequirement[]> {
   return [
-    ...(await races(clients)),
-    await repeatableRead(clients),
-    await failedBatch(clients),
-    await failedCommit(clients),
-    await missingTable(clients),
-    await oneMoment(clients),
-    await quotedNumber(clients),
-    await names(clients),
+    ...(await checkCommitRaces(clients)),
+    await checkRepeatableRead(clients),
+    await checkFailedBatch(clients),
+    await checkFailedCommit(clients),
+    await checkMissingTable(clients),
+    await checkStableNow(clients),
+    await checkQuotedNumber(clients),
+    await checkNames(clients),
   ]
 }
 
-function need(
+function toRequirement(
   what: string,
   consequence: string,
   isThere: boolean,
@@ -31,8 +33,8 @@ function need(
 const BEGINS_TO_WAIT_MS = 300
 
 /** Two clients write the same snapshot id: once after the other has committed, and once before either commits. */
-async function races(clients: Clients): Promise<readonly DuckLakeRequirement[]> {
-  const losers = [await writeAfterCommit(clients), await writeAtOnce(clients)]
+async function checkCommitRaces(clients: Clients): Promise<readonly DuckLakeRequirement[]> {
+  const losers = [await writeAfterCommit(clients), await writeConcurrently(clients)]
   const rowsOf = async (table: string) => {
     const count = (id: number) => `SELECT COUNT(*) FROM ${table} WHERE snapshot_id = ${id}`
     return [await clients.a.cell(count(1)), await clients.a.cell(count(2))]
@@ -44,25 +46,25 @@ async function races(clients: Clients): Promise<readonly DuckLakeRequirement[]> 
   const areAll = (test: (error: (typeof errors)[number]) => boolean) =>
     errors.length === losers.length && errors.every(test)
   return [
-    need(
+    toRequirement(
       'primary keys are held, one of two commits wins',
       'two clients commit one snapshot id: both believe that they have committed, and the catalog is corrupt',
       kept.every(isOne) && !losers.some(isSuccess),
       `${kept.join(' and ')} rows with one id, the second writer: ${answers}`,
     ),
-    need(
+    toRequirement(
       'the commit that lost leaves nothing',
       'rows of a commit that its client takes for failed stay, and come again with its next attempt',
       strays.every(isOne),
       `${strays.join(' and ')} rows of one commit`,
     ),
-    need(
+    toRequirement(
       `the loser is told so in one of the words ${RETRY_WORDS.join(', ')}`,
       'a client does not try again: its user gets the error, and the commit is lost',
       areAll(({ message }) => isToldToRetry(message)),
       answers,
     ),
-    need(
+    toRequirement(
       `the loser is told so with SQLSTATE ${[...RACE_SQLSTATES].join(' or ')}`,
       'drivers and proxies that go by SQLSTATE give up; a DuckLake client goes by the text alone',
       areAll(({ sqlstate }) => RACE_SQLSTATES.has(sqlstate)),
@@ -94,7 +96,7 @@ async function writeAfterCommit({ a, b, begin }: Clients): Promise<Outcome> {
  * Both clients write, then both commit. If writers of a key block each other, the second waits for
  * the first commit.
  */
-async function writeAtOnce({ a, b, begin }: Clients): Promise<Outcome> {
+async function writeConcurrently({ a, b, begin }: Clients): Promise<Outcome> {
   await a.ask(begin, LATEST)
   await b.ask(begin, LATEST)
   await a.ask(...commitOf(2, 'a'))
@@ -107,14 +109,14 @@ async function writeAtOnce({ a, b, begin }: Clients): Promise<Outcome> {
   return lost
 }
 
-async function repeatableRead({ a, b, begin }: Clients): Promise<DuckLakeRequirement> {
+async function checkRepeatableRead({ a, b, begin }: Clients): Promise<DuckLakeRequirement> {
   const count = 'SELECT COUNT(*) FROM ge_change'
   await a.ask(begin)
   const before = await a.cell(count)
   await b.ask("INSERT INTO ge_change VALUES (100, 'b')")
   const after = await a.cell(count)
   await a.ask('COMMIT')
-  return need(
+  return toRequirement(
     'a transaction reads one state of the catalog',
     'a client reads its catalog at one snapshot and its files at another',
     before !== undefined && before === after,
@@ -122,7 +124,7 @@ async function repeatableRead({ a, b, begin }: Clients): Promise<DuckLakeRequire
   )
 }
 
-async function failedBatch({ a, b, begin }: Clients): Promise<DuckLakeRequirement> {
+async function checkFailedBatch({ a, b, begin }: Clients): Promise<DuckLakeRequirement> {
   await a.ask(begin)
   const text = [
     'CREATE TABLE ge_inlined (row_id BIGINT)',
@@ -134,7 +136,7 @@ async function failedBatch({ a, b, begin }: Clients): Promise<DuckLakeRequiremen
   await a.ask('ROLLBACK')
   const rows = await b.cell('SELECT COUNT(*) FROM ge_change WHERE snapshot_id = 200')
   const table = await b.ask('SELECT row_id FROM ge_inlined')
-  return need(
+  return toRequirement(
     'a batch that fails leaves neither rows nor tables',
     'half of a commit stays in the catalog, under a snapshot that is not there',
     rows === '0' && table.kind === 'error' && !isSuccess(failed),
@@ -142,7 +144,7 @@ async function failedBatch({ a, b, begin }: Clients): Promise<DuckLakeRequiremen
   )
 }
 
-async function failedCommit({ a, begin }: Clients): Promise<DuckLakeRequirement> {
+async function checkFailedCommit({ a, begin }: Clients): Promise<DuckLakeRequirement> {
   const insert = 'INSERT INTO ge_snapshot VALUES (400, 0)'
   await a.ask(begin, insert, insert)
   const end = await a.ask('COMMIT')
@@ -150,7 +152,7 @@ async function failedCommit({ a, begin }: Clients): Promise<DuckLakeRequirement>
   const rows = await a.cell('SELECT COUNT(*) FROM ge_snapshot WHERE snapshot_id = 400')
   const tag = end.kind === 'done' ? (end.tag ?? 'no tag') : outcomeText(end)
   const isHonest = end.kind === 'error' || (end.kind === 'done' && end.tag !== 'COMMIT')
-  return need(
+  return toRequirement(
     'COMMIT of a failed transaction is no commit',
     'a client believes that it has committed what was rolled back',
     isHonest && rows === '0',
@@ -158,13 +160,13 @@ async function failedCommit({ a, begin }: Clients): Promise<DuckLakeRequirement>
   )
 }
 
-async function missingTable({ a, begin }: Clients): Promise<DuckLakeRequirement> {
+async function checkMissingTable({ a, begin }: Clients): Promise<DuckLakeRequirement> {
   await a.ask(begin)
   const { status } = await a.reply('SELECT NULL FROM ge_missing LIMIT 1')
   const next = await a.ask('SELECT 1')
   await a.ask('ROLLBACK')
   const isAlive = isSuccess(next)
-  const found = need(
+  const found = toRequirement(
     'the probe of a missing table',
     'clients are made for both: those of DuckDB catalogs go on in the transaction, those of PostgreSQL ask pg_catalog instead',
     false,
@@ -177,12 +179,12 @@ async function missingTable({ a, begin }: Clients): Promise<DuckLakeRequirement>
   return { ...found, state: 'other', seen }
 }
 
-async function oneMoment({ a, begin }: Clients): Promise<DuckLakeRequirement> {
+async function checkStableNow({ a, begin }: Clients): Promise<DuckLakeRequirement> {
   const insert = (id: number) => `INSERT INTO ge_moment VALUES (${id}, NOW())`
   const made = await a.ask(begin, insert(1), insert(2), 'COMMIT')
   await a.ask('ROLLBACK')
   const moments = await a.cell('SELECT COUNT(DISTINCT moment) FROM ge_moment')
-  return need(
+  return toRequirement(
     'NOW() is one moment in a transaction',
     'the rows of one commit carry several times: expiry and clean-up by time take a part of it',
     moments === '1',
@@ -190,11 +192,11 @@ async function oneMoment({ a, begin }: Clients): Promise<DuckLakeRequirement> {
   )
 }
 
-async function quotedNumber({ a }: Clients): Promise<DuckLakeRequirement> {
+async function checkQuotedNumber({ a }: Clients): Promise<DuckLakeRequirement> {
   await a.ask('INSERT INTO ge_snapshot VALUES (9, 9), (10, 10)')
   const between = `SELECT COUNT(*) FROM ge_snapshot WHERE "next_id" >= '9' AND "next_id" <= '10'`
   const found = await a.cell(between)
-  return need(
+  return toRequirement(
     "a quoted number is compared with BIGINT as a number, '9' < '10'",
     'a client that pushes filters down misses files and tables of every snapshot from 10 on',
     found === '2',
@@ -204,10 +206,10 @@ async function quotedNumber({ a }: Clients): Promise<DuckLakeRequirement> {
 
 const NAME = `we'ird "S\u00e9é, a.B`
 
-async function names({ a }: Clients): Promise<DuckLakeRequirement> {
+async function checkNames({ a }: Clients): Promise<DuckLakeRequirement> {
   await a.ask(`INSERT INTO ge_change VALUES (500, ${quoteString(NAME)})`)
   const name = await a.cell('SELECT author FROM ge_change WHERE snapshot_id = 500')
-  return need(
+  return toRequirement(
     'names and texts keep their case, their quotes and their other letters',
     'tables and columns are not found again under the names that they were given',
     name === NAME,

@@ -1,12 +1,12 @@
 import { clip } from '../../model/clip.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { Scope, Target } from '../../model/target.js'
-import { type Paint, painter } from '../../report/console/paint.js'
+import { createPainter, type Paint } from '../../report/console/paint.js'
 import { visible } from '../../report/visible.js'
 import { endpointName } from '../document.js'
 import { outcomeText, ProbeSession } from '../session.js'
-import { commitNeeds } from './commits.js'
-import { postgresNeeds } from './postgres.js'
+import { checkCommitRequirements } from './commits.js'
+import { checkExtensionRequirements } from './postgres.js'
 
 export interface DuckLakeRequirement {
   /**
@@ -57,7 +57,10 @@ export async function fitnessOf(target: Target, scope: Scope): Promise<DuckLakeF
     await a.ask('ROLLBACK')
     const begin = hasSnapshots ? REPEATABLE_READ : 'BEGIN TRANSACTION'
     const clients = { a, b, begin }
-    const needs = [...(await commitNeeds(clients)), ...(await postgresNeeds(clients))]
+    const needs = [
+      ...(await checkCommitRequirements(clients)),
+      ...(await checkExtensionRequirements(clients)),
+    ]
     return { kind: 'asked', needs }
   } finally {
     await a.disconnect()
@@ -83,7 +86,7 @@ export function fitnessText(
   endpoint: { readonly name: string; readonly version: string },
   color: boolean,
 ): string {
-  const paint = painter(color)
+  const paint = createPainter(color)
   const title = paint('strong', `${endpointName(endpoint)} as a DuckLake catalog`)
   if (fitness.kind !== 'asked') {
     const what =

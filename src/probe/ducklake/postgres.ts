@@ -150,27 +150,29 @@ const NEEDS: readonly ExtensionNeed[] = [
   },
 ]
 
-export async function postgresNeeds(clients: Clients): Promise<readonly DuckLakeRequirement[]> {
+export async function checkExtensionRequirements(
+  clients: Clients,
+): Promise<readonly DuckLakeRequirement[]> {
   const needs: DuckLakeRequirement[] = []
-  for (const need of NEEDS) needs.push(await tested(need, clients))
+  for (const need of NEEDS) needs.push(await checkRequirement(need, clients))
   return needs
 }
 
-async function tested(
+async function checkRequirement(
   { what, consequence, asks, rowsMin = 0, instead, setting }: ExtensionNeed,
   clients: Clients,
 ): Promise<DuckLakeRequirement> {
-  const { last, rows } = await answerTo(asks, clients)
+  const { last, rows } = await runStatements(asks, clients)
   const need = { group: 'postgres', what, consequence } as const
   if (isSuccess(last) && rows >= rowsMin)
     return { ...need, state: 'there', seen: outcomeText(last) }
   if (instead !== undefined) return { ...need, state: 'other', seen: `is missing: ${instead}` }
   const seen = isSuccess(last) ? `${rows} rows` : outcomeText(last)
-  const helps = setting && (await answerTo([setting.asks], clients)).rows > 0
+  const helps = setting && (await runStatements([setting.asks], clients)).rows > 0
   return { ...need, state: 'missing', seen, ...(helps && { setting: setting.sql }) }
 }
 
-async function answerTo(
+async function runStatements(
   statements: ExtensionNeed['asks'],
   { b }: Clients,
 ): Promise<{ readonly last: Outcome; readonly rows: number }> {

@@ -5,23 +5,23 @@ import { listIn, nodeOf } from '../../sql/peg/tree.js'
 import type { Search } from '../search.js'
 import { sweep } from '../sweep.js'
 import { withSql } from '../with-text.js'
-import { edited } from './edits.js'
-import { type PruneEdits, pruned, withoutItems } from './prune.js'
+import { applyEditsAndFormat } from './edits.js'
+import { type PruneEdits, pruneColumnMentions, withoutItems } from './prune.js'
 import {
   type CreatedColumn,
   type CreatedRelation,
   columnOf,
   insertedValues,
-  parsedSteps,
-  shapesIn,
+  listCreatedRelations,
+  parseSteps,
   tablesOf,
   withDependents,
 } from './shapes.js'
 
 /** Removes columns. Each candidate removes a column from its table and from every statement that uses it. */
 export async function reduceColumns(search: Search, grammar: Grammar): Promise<void> {
-  for (const { name } of shapesIn(parsedSteps(search.plan, grammar))) {
-    const drop = columnDropper(search.plan, name, grammar)
+  for (const { name } of listCreatedRelations(parseSteps(search.plan, grammar))) {
+    const drop = createColumnDropper(search.plan, name, grammar)
     const columns = drop?.columns ?? []
     await sweep(search, columns, (kept) =>
       kept.length === 0 ? undefined : drop?.without(columns.filter((one) => !kept.includes(one))),
@@ -30,8 +30,8 @@ export async function reduceColumns(search: Search, grammar: Grammar): Promise<v
 }
 
 export function* columnRemovals(plan: Plan, grammar: Grammar) {
-  for (const { name } of shapesIn(parsedSteps(plan, grammar))) {
-    const drop = columnDropper(plan, name, grammar)
+  for (const { name } of listCreatedRelations(parseSteps(plan, grammar))) {
+    const drop = createColumnDropper(plan, name, grammar)
     if (!drop || drop.columns.length < 2) continue
     for (const column of drop.columns) {
       const shorter = drop.without([column])
@@ -46,9 +46,9 @@ export function withColumns(
   grammar: Grammar,
 ): Plan {
   let left = plan
-  for (const { name, columns } of shapesIn(parsedSteps(plan, grammar))) {
+  for (const { name, columns } of listCreatedRelations(parseSteps(plan, grammar))) {
     const gone = columns.filter((column) => !stays(column)).map((column) => column.name)
-    if (gone.length > 0) left = columnDropper(left, name, grammar)?.without(gone) ?? left
+    if (gone.length > 0) left = createColumnDropper(left, name, grammar)?.without(gone) ?? left
   }
   return left
 }
@@ -58,19 +58,19 @@ export function tableOfStep(
   stepIndex: number,
   grammar: Grammar,
 ): CreatedRelation | undefined {
-  const parsed = parsedSteps(plan, grammar)
+  const parsed = parseSteps(plan, grammar)
   const [statement] = parsed.get(stepIndex)?.statements ?? []
   const tree = parsed.get(stepIndex)
   if (!statement || !tree) return undefined
   const [name] = tablesOf(statement, tree)
-  const table = shapesIn(parsed).find((shape) => shape.name === name)
+  const table = listCreatedRelations(parsed).find((shape) => shape.name === name)
   const isUse = table && (table.stepIndex === stepIndex || insertedValues(statement, tree, table))
   return isUse ? table : undefined
 }
 
-function columnDropper(plan: Plan, name: string, grammar: Grammar) {
-  const parsed = parsedSteps(plan, grammar)
-  const shapes = shapesIn(parsed)
+function createColumnDropper(plan: Plan, name: string, grammar: Grammar) {
+  const parsed = parseSteps(plan, grammar)
+  const shapes = listCreatedRelations(parsed)
   const table = shapes.find((shape) => shape.name === name)
   if (!table || table.columns.length === 0) return undefined
   const users = withDependents(name, shapes)
@@ -110,7 +110,7 @@ function withoutColumns(
   if (edits.includes('gone')) return undefined
   const all = edits.flatMap((one) => (one === 'gone' ? [] : one))
   if (all.length === 0) return step
-  const shorter = edited(tree.sql, all)
+  const shorter = applyEditsAndFormat(tree.sql, all)
   if (!parseText(shorter, grammar)) return undefined
   return { ...step, statement: withSql(step.statement, shorter) }
 }
@@ -120,7 +120,7 @@ function statementEdits(statement: SyntaxNode, tree: SyntaxTree, drop: Drop): Pr
   if (!tables.some((table) => drop.users.has(table))) return []
   const create = nodeOf(statement, 'CreateTableColumnList')
   if (create) return tables[0] === drop.table.name ? definitionEdits(create, tree, drop) : []
-  const edits = pruned(statement, tree, drop.names)
+  const edits = pruneColumnMentions(statement, tree, drop.names)
   const inserted = insertedValues(statement, tree, drop.table)
   if (edits === 'gone' || !inserted) return edits
   const stays = (index: number) => !drop.names.has(inserted.columns[index] ?? '')
@@ -140,7 +140,7 @@ function definitionEdits(create: SyntaxNode, tree: SyntaxTree, { names }: Drop):
   if (!list) return []
   const inner = list.children.map((element): PruneEdits => {
     const column = columnOf(tree, element)
-    return column && names.has(column.name) ? 'gone' : pruned(element, tree, names)
+    return column && names.has(column.name) ? 'gone' : pruneColumnMentions(element, tree, names)
   })
   const kept = list.children.filter((_, index) => inner[index] !== 'gone')
   const left = inner.flatMap((edits) => (edits === 'gone' ? [] : edits))

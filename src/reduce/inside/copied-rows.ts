@@ -2,7 +2,7 @@ import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { knownCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { insertedRows } from '../../sql/values-rows.js'
-import { type CopyPieces, copyPieces } from '../../wire/client/copy-pieces.js'
+import { type CopyPieces, splitCopyData } from '../../wire/client/copy-pieces.js'
 import type { Search } from '../search.js'
 import { sweep } from '../sweep.js'
 import { withText } from '../with-text.js'
@@ -13,7 +13,7 @@ import { withText } from '../with-text.js'
  */
 export async function reduceCopiedRows(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
-    const copied = copiedIn(search.plan, index)
+    const copied = readCopyStep(search.plan, index)
     if (!copied) continue
     await sweep(search, copied.pieces.rows, (rows) => withRows(search.plan, index, rows))
     const columns = [...copied.copy.columns.keys()]
@@ -24,7 +24,7 @@ export async function reduceCopiedRows(search: Search): Promise<void> {
 
 export function* copiedRowRemovals(plan: Plan) {
   for (let index = plan.steps.length - 1; index >= 0; index -= 1) {
-    const rows = copiedIn(plan, index)?.pieces.rows ?? []
+    const rows = readCopyStep(plan, index)?.pieces.rows ?? []
     for (let at = rows.length - 1; at >= 0; at -= 1) {
       const shorter = withRows(plan, index, rows.toSpliced(at, 1))
       if (shorter) yield { what: `row ${at + 1} of the data that it copies`, plan: shorter }
@@ -32,35 +32,35 @@ export function* copiedRowRemovals(plan: Plan) {
   }
 }
 
-function copiedIn({ steps }: Plan, index: number) {
+function readCopyStep({ steps }: Plan, index: number) {
   const step = steps[index]
   if (step?.kind !== 'statement' || !step.statement.copyData) return undefined
   const { statement } = step
   const copy = knownCopyFromStdin(statement.sql)
-  const pieces = copy && copyPieces(step.statement.copyData, copy)
+  const pieces = copy && splitCopyData(step.statement.copyData, copy)
   return pieces && { statement, copy, pieces }
 }
 
 function withRows(plan: Plan, index: number, rows: CopyPieces['rows']): Plan | undefined {
-  const copied = copiedIn(plan, index)
-  return copied && changed(plan, copied.statement, { copyData: copied.pieces.join(rows) })
+  const copied = readCopyStep(plan, index)
+  return copied && updateStatement(plan, copied.statement, { copyData: copied.pieces.join(rows) })
 }
 
 /** The omitted columns get their default values. */
 function withColumns(plan: Plan, index: number, kept: readonly number[]): Plan | undefined {
-  const copied = copiedIn(plan, index)
+  const copied = readCopyStep(plan, index)
   if (!copied || kept.length === 0 || copied.statement.postgres !== undefined) return undefined
   const { sql } = copied.statement
   const { copy, pieces } = copied
   const list = kept.map((at) => copy.columns[at]).join(', ')
   const open = sql.indexOf('(')
-  return changed(plan, copied.statement, {
+  return updateStatement(plan, copied.statement, {
     sql: `${sql.slice(0, open)}(${list}${sql.slice(sql.indexOf(')', open))}`,
     copyData: pieces.join(pieces.rows.map((row) => kept.map((at) => row[at] ?? ''))),
   })
 }
 
-function changed(plan: Plan, statement: Statement, more: Partial<Statement>): Plan {
+function updateStatement(plan: Plan, statement: Statement, more: Partial<Statement>): Plan {
   const { same, sql } = statement
   const isSame = (one: Statement) => same !== undefined && one.same === same && one.sql === sql
   return mapStatements(plan, (one) => (one === statement || isSame(one)) && { ...one, ...more })

@@ -2,7 +2,7 @@ import { tokenize } from '../../sql/lexer.js'
 import { type TextEdit, withEdits } from '../../sql/text-edits.js'
 
 /** Applies the edits and normalizes whitespace. */
-export function edited(sql: string, edits: readonly TextEdit[]): string {
+export function applyEditsAndFormat(sql: string, edits: readonly TextEdit[]): string {
   const apart = edits.map((edit) => ({ ...edit, text: ` ${edit.text} ` }))
   return layOut(withEdits(sql, apart))
 }

@@ -1,7 +1,7 @@
 import { significantTokens } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { parseText } from '../../sql/peg/parse.js'
-import { sensibleAfter } from './sensible.js'
+import { buildSanityCheck } from './sensible.js'
 import { treeGroups } from './tree-groups.js'
 
 export interface RemovableParts {
@@ -17,7 +17,7 @@ export interface RemovableParts {
 export function groupsOf(sql: string, grammar: Grammar | undefined): readonly RemovableParts[] {
   const tree = grammar && parseText(sql, grammar)
   if (!grammar || !tree) return treeGroups({ sql, tokens: significantTokens(sql), statements: [] })
-  const isSensible = sensibleAfter(tree, grammar)
+  const isSensible = buildSanityCheck(tree, grammar)
   return treeGroups(tree).map((group) => ({
     ...group,
     textWith: (kept) => {

@@ -5,34 +5,34 @@ import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
 import { charsOf, lastName, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
 import type { Search } from '../search.js'
 import { withText } from '../with-text.js'
-import { edited } from './edits.js'
+import { applyEditsAndFormat } from './edits.js'
 import {
   type CreatedColumn,
   type CreatedRelation,
   insertedValues,
-  parsedSteps,
-  shapesIn,
+  listCreatedRelations,
+  parseSteps,
 } from './shapes.js'
 
 export async function inlineQueries(search: Search, grammar: Grammar): Promise<void> {
   for (let wasInlined = true; wasInlined; ) {
-    wasInlined = (await search.first(withoutNames(search.plan, grammar))) !== undefined
+    wasInlined = (await search.first(listInlinedPlans(search.plan, grammar))) !== undefined
   }
 }
 
 export async function inlineTables(search: Search, grammar: Grammar): Promise<void> {
-  const parsed = parsedSteps(search.plan, grammar)
-  for (const shape of shapesIn(parsed)) {
-    if ((await search.first(withoutTable(search.plan, shape, parsed))) !== undefined) return
+  const parsed = parseSteps(search.plan, grammar)
+  for (const shape of listCreatedRelations(parsed)) {
+    if ((await search.first(inlineTable(search.plan, shape, parsed))) !== undefined) return
   }
 }
 
-function* withoutNames(plan: Plan, grammar: Grammar): Generator<Plan> {
-  const parsed = parsedSteps(plan, grammar)
+function* listInlinedPlans(plan: Plan, grammar: Grammar): Generator<Plan> {
+  const parsed = parseSteps(plan, grammar)
   for (const [index, tree] of parsed) {
     for (const statement of tree.statements) {
-      yield* withoutView(plan, { index, tree, statement }, parsed)
-      yield* withoutCte(plan, { index, tree, statement })
+      yield* inlineView(plan, { index, tree, statement }, parsed)
+      yield* inlineCte(plan, { index, tree, statement })
     }
   }
 }
@@ -44,7 +44,7 @@ interface Found {
 }
 
 /** Replaces each use of a view with its query, and removes the view. */
-function* withoutView(
+function* inlineView(
   plan: Plan,
   { index, tree, statement }: Found,
   parsed: ReadonlyMap<number, SyntaxTree>,
@@ -62,7 +62,7 @@ function* withoutView(
 }
 
 /** Replaces each use of a CTE with its query, and removes the WITH clause. */
-function* withoutCte(plan: Plan, { index, tree, statement }: Found): Generator<Plan> {
+function* inlineCte(plan: Plan, { index, tree, statement }: Found): Generator<Plan> {
   for (const clause of nodesOf(statement, 'WithClause')) {
     const only = listIn(clause)?.children
     const cte = only?.length === 1 ? only[0] && nodeOf(only[0], 'WithStatement') : undefined
@@ -74,13 +74,13 @@ function* withoutCte(plan: Plan, { index, tree, statement }: Found): Generator<P
       ...charsOf(tree, use),
       text: asSubquery(tree, use, `(${textOf(tree, query)})`),
     }))
-    const changed = withText(plan, index, edited(tree.sql, [...without, ...uses]))
+    const changed = withText(plan, index, applyEditsAndFormat(tree.sql, [...without, ...uses]))
     if (changed && uses.length > 0) yield changed
   }
 }
 
 /** Inlines a table's rows into the last statement. Applies only to a table filled by at most one INSERT. */
-function* withoutTable(
+function* inlineTable(
   plan: Plan,
   table: CreatedRelation,
   parsed: ReadonlyMap<number, SyntaxTree>,
@@ -92,7 +92,7 @@ function* withoutTable(
   if (!last || table.columns.length === 0 || filled.length > 1 || filled[0]?.index === lastIndex)
     return
   const gone = new Set([table.stepIndex, ...filled.map(({ index }) => index)])
-  for (const sql of readingRows(
+  for (const sql of substituteRows(
     last,
     table,
     rows.length > 0 ? rows : [table.columns.map((column) => castOf(column, 'NULL'))],
@@ -120,7 +120,7 @@ function castOf({ type }: CreatedColumn, value: string): string {
   return `CAST(${value} AS ${type})`
 }
 
-function readingRows(
+function substituteRows(
   last: SyntaxTree,
   table: CreatedRelation,
   rows: readonly (readonly string[])[],
@@ -128,16 +128,21 @@ function readingRows(
   const names = table.columns.map(({ name }) => name).join(', ')
   const values = rows.map((row) => `(${row.join(', ')})`).join(', ')
   const query = `(VALUES ${values}) ${table.name}(${names})`
-  return [onlyRow(last, table, rows), replaceTable(last, table.name, query, 'is named')].flatMap(
-    (sql) => sql ?? [],
-  )
+  return [
+    substituteSingleRow(last, table, rows),
+    replaceTable(last, table.name, query, 'is named'),
+  ].flatMap((sql) => sql ?? [])
 }
 
 /**
  * Replaces column names with values if the table has only one row: `SELECT c + 1 FROM t` becomes
  * `SELECT 2 + 1`.
  */
-function onlyRow(tree: SyntaxTree, table: CreatedRelation, rows: readonly (readonly string[])[]) {
+function substituteSingleRow(
+  tree: SyntaxTree,
+  table: CreatedRelation,
+  rows: readonly (readonly string[])[],
+) {
   const [from, ...others] = tree.statements.flatMap((one) => nodesOf(one, 'FromClause'))
   const [row] = rows
   if (
@@ -157,7 +162,7 @@ function onlyRow(tree: SyntaxTree, table: CreatedRelation, rows: readonly (reado
     const text = textOf(tree, column) === '*' && !isCounted(tree, column) ? row.join(', ') : row[at]
     return text === undefined ? [] : [{ ...charsOf(tree, column), text }]
   })
-  return edited(tree.sql, [...edits, { ...charsOf(tree, from), text: '' }])
+  return applyEditsAndFormat(tree.sql, [...edits, { ...charsOf(tree, from), text: '' }])
 }
 
 function isCounted({ tokens }: SyntaxTree, star: SyntaxNode): boolean {
@@ -169,7 +174,7 @@ function replaceTable(tree: SyntaxTree, name: string, query: string, isNamed?: '
     ...charsOf(tree, use),
     text: isNamed ? query : asSubquery(tree, use, query),
   }))
-  return edits.length === 0 ? undefined : edited(tree.sql, edits)
+  return edits.length === 0 ? undefined : applyEditsAndFormat(tree.sql, edits)
 }
 
 function usesOf(tree: SyntaxTree, name: string): readonly SyntaxNode[] {
@@ -191,17 +196,21 @@ function asSubquery(tree: SyntaxTree, use: SyntaxNode, query: string): string {
 /** Replaces EXECUTE with the prepared statement and its arguments, and removes PREPARE and DEALLOCATE. */
 export async function inlinePrepared(search: Search, grammar: Grammar): Promise<void> {
   for (let wasInlined = true; wasInlined; ) {
-    wasInlined = (await search.first(inlined(search.plan, grammar))) !== undefined
+    wasInlined = (await search.first(listInlinedPrepared(search.plan, grammar))) !== undefined
   }
 }
 
-function* inlined(plan: Plan, grammar: Grammar): Generator<Plan> {
-  const parsed = parsedSteps(plan, grammar)
+function* listInlinedPrepared(plan: Plan, grammar: Grammar): Generator<Plan> {
+  const parsed = parseSteps(plan, grammar)
   for (const tree of parsed.values()) {
     const prepare = onlyNode(tree, 'PrepareStatement')
     const body = prepare?.children.find(({ rule }) => rule === 'Statement')
     if (prepare && body)
-      yield withoutName(plan, { name: nameIn(prepare, tree), body: textOf(tree, body) }, parsed)
+      yield inlinePreparedStatement(
+        plan,
+        { name: nameIn(prepare, tree), body: textOf(tree, body) },
+        parsed,
+      )
   }
 }
 
@@ -210,7 +219,7 @@ interface Prepared {
   readonly body: string
 }
 
-function withoutName(
+function inlinePreparedStatement(
   plan: Plan,
   { name, body }: Prepared,
   parsed: ReadonlyMap<number, SyntaxTree>,

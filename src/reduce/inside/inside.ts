@@ -7,14 +7,14 @@ import { sweep } from '../sweep.js'
 import { withText } from '../with-text.js'
 import { columnRemovals, reduceColumns } from './columns.js'
 import { copiedRowRemovals, reduceCopiedRows, reduceInsertedRows } from './copied-rows.js'
-import { edited, layOut } from './edits.js'
+import { applyEditsAndFormat, layOut } from './edits.js'
 import { groupsOf } from './groups.js'
 import { inlinePrepared, inlineQueries, inlineTables } from './inline.js'
 import { lowerCounts, shortenStrings, simplifyLiterals } from './literals.js'
 import { renameAll } from './names.js'
-import { placesOf, plainValues } from './replacements.js'
-import { sensibleAfter } from './sensible.js'
-import { type CreatedRelation, parsedSteps, shapesIn, tablesOf } from './shapes.js'
+import { listReplacementSites, replaceInsertQueries } from './replacements.js'
+import { buildSanityCheck } from './sensible.js'
+import { type CreatedRelation, listCreatedRelations, parseSteps, tablesOf } from './shapes.js'
 import { simplifyTypes } from './types.js'
 
 export type InsidePhase = (search: Search, grammar: Grammar | undefined) => Promise<void>
@@ -24,32 +24,32 @@ export type InsidePhase = (search: Search, grammar: Grammar | undefined) => Prom
  * on the original names.
  */
 export const INSIDE_PHASES: readonly InsidePhase[] = [
-  async (search) => void (await search.attempt(laidOut(search.plan))),
+  async (search) => void (await search.attempt(normalizeWhitespace(search.plan))),
   (search) => reduceCopiedRows(search),
   (search) => reduceInsertedRows(search),
-  whereThereIsOne(inlinePrepared),
-  whereThereIsOne(inlineQueries),
-  whereThereIsOne(reduceColumns),
+  requireGrammar(inlinePrepared),
+  requireGrammar(inlineQueries),
+  requireGrammar(reduceColumns),
   renameAll,
-  whereThereIsOne(insertPlainly),
+  requireGrammar(replaceInsertSelects),
   reduceTexts,
   (search) => simplifyLiterals(search),
   (search) => lowerCounts(search),
-  whereThereIsOne(simplifyTypes),
+  requireGrammar(simplifyTypes),
   (search) => shortenStrings(search),
-  whereThereIsOne(inlineTables),
-  whereThereIsOne(nameColumns),
+  requireGrammar(inlineTables),
+  requireGrammar(nameColumns),
 ]
 
-function whereThereIsOne(phase: (search: Search, grammar: Grammar) => Promise<void>): InsidePhase {
+function requireGrammar(phase: (search: Search, grammar: Grammar) => Promise<void>): InsidePhase {
   return async (search, grammar) => (grammar ? phase(search, grammar) : undefined)
 }
 
-async function insertPlainly(search: Search, grammar: Grammar): Promise<void> {
+async function replaceInsertSelects(search: Search, grammar: Grammar): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const tree = parseText(statementAt(search.plan, index)?.sql ?? '', grammar)
-    const edits = tree ? plainValues(tree) : []
-    const plan = tree && withText(search.plan, index, edited(tree.sql, edits))
+    const edits = tree ? replaceInsertQueries(tree) : []
+    const plan = tree && withText(search.plan, index, applyEditsAndFormat(tree.sql, edits))
     if (plan && edits.length > 0) await search.attempt(plan)
   }
 }
@@ -61,7 +61,7 @@ async function reduceTexts(search: Search, grammar: Grammar | undefined): Promis
   }
 }
 
-function laidOut(plan: Plan): Plan {
+function normalizeWhitespace(plan: Plan): Plan {
   return mapStatements(
     plan,
     (one) => one.postgres === undefined && { ...one, sql: layOut(one.sql) },
@@ -72,7 +72,7 @@ function laidOut(plan: Plan): Plan {
  * Caches the last result, because a long statement has thousands of positions to try and most leave
  * it unchanged.
  */
-function lastOnly<T>(compute: (sql: string) => T): (sql: string) => T {
+function memoizeLast<T>(compute: (sql: string) => T): (sql: string) => T {
   let last: { readonly sql: string; readonly result: T } | undefined
   return (sql) => {
     if (last?.sql !== sql) last = { sql, result: compute(sql) }
@@ -81,7 +81,7 @@ function lastOnly<T>(compute: (sql: string) => T): (sql: string) => T {
 }
 
 async function reduceText(search: Search, index: number, grammar: Grammar | undefined) {
-  const groupsIn = lastOnly((sql) => groupsOf(sql, grammar))
+  const groupsIn = memoizeLast((sql) => groupsOf(sql, grammar))
   for (let at = 0; !search.isStopped; at += 1) {
     const base = search.plan
     const sql = statementAt(base, index)?.sql
@@ -95,9 +95,15 @@ async function reduceText(search: Search, index: number, grammar: Grammar | unde
 
 /** Replaces an expression, a query or a FROM item with one of its parts. */
 async function simplifyText(search: Search, index: number, grammar: Grammar): Promise<void> {
-  const placesIn = lastOnly((sql) => {
+  const placesIn = memoizeLast((sql) => {
     const tree = parseText(sql, grammar)
-    return tree && { tree, places: placesOf(tree), isSensible: sensibleAfter(tree, grammar) }
+    return (
+      tree && {
+        tree,
+        places: listReplacementSites(tree),
+        isSensible: buildSanityCheck(tree, grammar),
+      }
+    )
   })
   for (let at = 0; !search.isStopped; at += 1) {
     const { plan } = search
@@ -106,7 +112,7 @@ async function simplifyText(search: Search, index: number, grammar: Grammar): Pr
     const place = places?.[at]
     if (!place || !tree || !isSensible) return
     const plans = place.flatMap((edit) => {
-      const plainer = edited(tree.sql, [edit])
+      const plainer = applyEditsAndFormat(tree.sql, [edit])
       return isSensible(plainer) ? (withText(plan, index, plainer) ?? []) : []
     })
     await search.first(plans)
@@ -132,19 +138,23 @@ export function* insideRemovals(plan: Plan, grammar: Grammar | undefined) {
 /** Replaces `SELECT * FROM t` with `SELECT c FROM t` if c is the only column. */
 async function nameColumns(search: Search, grammar: Grammar): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
-    const plan = named(search.plan, index, grammar)
+    const plan = expandStar(search.plan, index, grammar)
     if (plan) await search.attempt(plan)
   }
 }
 
-function named(plan: Plan, index: number, grammar: Grammar): Plan | undefined {
-  const parsed = parsedSteps(plan, grammar)
+function expandStar(plan: Plan, index: number, grammar: Grammar): Plan | undefined {
+  const parsed = parseSteps(plan, grammar)
   const tree = parsed.get(index)
-  const column = tree && onlyColumn(tree, shapesIn(parsed))
+  const column = tree && onlyColumn(tree, listCreatedRelations(parsed))
   const stars = (tree?.statements ?? []).flatMap((one) => nodesOf(one, 'TargetList'))
   const star = stars.find((list) => tree && textOf(tree, list) === '*')
   if (!tree || !star || column === undefined) return undefined
-  return withText(plan, index, edited(tree.sql, [{ ...charsOf(tree, star), text: column }]))
+  return withText(
+    plan,
+    index,
+    applyEditsAndFormat(tree.sql, [{ ...charsOf(tree, star), text: column }]),
+  )
 }
 
 function onlyColumn(tree: SyntaxTree, shapes: readonly CreatedRelation[]): string | undefined {

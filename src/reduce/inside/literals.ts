@@ -2,8 +2,8 @@ import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { isSignificant, type Token, tokenize } from '../../sql/lexer.js'
-import { placedTokens } from '../../sql/placed-tokens.js'
-import { callAround } from '../../sql/read-paths.js'
+import { findEnclosingCall } from '../../sql/read-paths.js'
+import { tokenizeWithDepth } from '../../sql/token-depth.js'
 import type { Search } from '../search.js'
 import { sweep } from '../sweep.js'
 import { withText } from '../with-text.js'
@@ -28,7 +28,7 @@ export async function simplifyLiterals(search: Search): Promise<void> {
     const values = valuesOf(base).filter(({ simpler }) => simpler[choice] !== undefined)
     const planWith = (kept: readonly Value[]) => {
       const isKept = new Set(kept)
-      return simplified(
+      return applySimplifications(
         base,
         values.filter((value) => !isKept.has(value)),
         choice,
@@ -65,7 +65,8 @@ function valuesIn({ sql, postgres, params }: Statement, step: number): readonly 
 }
 
 function simplerLiterals(token: Token, tokens: readonly Token[], at: number): readonly string[] {
-  if (token.kind === 'number') return isOfType(tokens, at) ? [] : before(['0', '1'], token.text)
+  if (token.kind === 'number')
+    return isTypeParameter(tokens, at) ? [] : before(['0', '1'], token.text)
   if (token.kind !== 'string') return []
   const type = typeAround(tokens, at)
   return before(simplestText(type).map(quoteString), token.text)
@@ -75,7 +76,7 @@ function simplerLiterals(token: Token, tokens: readonly Token[], at: number): re
 const NEAR = 16
 
 /** Whether a number is a type parameter, as in `DECIMAL(18, 2)`, rather than a value. */
-function isOfType(tokens: readonly Token[], at: number): boolean {
+function isTypeParameter(tokens: readonly Token[], at: number): boolean {
   const text = tokens
     .slice(Math.max(0, at - NEAR), at)
     .map((token) => token.text)
@@ -110,7 +111,7 @@ export function typeAround(tokens: readonly Token[], at: number): string {
   return previous?.kind === 'word' ? previous.text : ''
 }
 
-function simplified(plan: Plan, values: readonly Value[], choice: number): Plan {
+function applySimplifications(plan: Plan, values: readonly Value[], choice: number): Plan {
   return mapStatements(plan, (one, index) => {
     const ofStep = values.filter((value) => value.step === index)
     return ofStep.length > 0 && withValues(one, ofStep, choice)
@@ -179,10 +180,10 @@ export async function lowerCounts(search: Search): Promise<void> {
 }
 
 function countsIn(sql: string): readonly Token[] {
-  const tokens = placedTokens(sql)
+  const tokens = tokenizeWithDepth(sql)
   return tokens.flatMap(({ token }, at) => {
     const isCount = /^\d+$/.test(token.text) && Number(token.text) >= COUNT_MIN
-    return isCount && COUNTING.has(callAround(tokens, at)) ? [token] : []
+    return isCount && COUNTING.has(findEnclosingCall(tokens, at)) ? [token] : []
   })
 }
 

@@ -6,7 +6,7 @@ import type { Grammar } from '../../sql/peg/grammar.js'
 import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
 import { lastName, nodeOf, nodesOf } from '../../sql/peg/tree.js'
 import type { Search } from '../search.js'
-import { columnOf, parsedSteps } from './shapes.js'
+import { columnOf, parseSteps } from './shapes.js'
 
 const LETTERS = {
   table: 'tuvw',
@@ -22,10 +22,10 @@ export async function renameAll(search: Search, grammar: Grammar | undefined): P
   await search.attempt(withSessionsRenamed(search.plan))
   if (!grammar) return
   const renames = renamesOf(search.plan, grammar)
-  if (renames.size === 0 || (await search.attempt(renamed(search.plan, renames)))) return
+  if (renames.size === 0 || (await search.attempt(applyRenames(search.plan, renames)))) return
   for (const [from, to] of renames) {
     const isTaken = [...namesIn(search.plan)].includes(to)
-    if (!isTaken) await search.attempt(renamed(search.plan, new Map([[from, to]])))
+    if (!isTaken) await search.attempt(applyRenames(search.plan, new Map([[from, to]])))
   }
 }
 
@@ -51,8 +51,8 @@ function sessionName(index: number): string {
 /** Maps old lower-case names to new ones, omitting names that do not change. */
 function renamesOf(plan: Plan, grammar: Grammar): ReadonlyMap<string, string> {
   const defined = new Map<string, NameKind>()
-  for (const tree of parsedSteps(plan, grammar).values()) {
-    for (const statement of tree.statements) define(statement, tree, defined)
+  for (const tree of parseSteps(plan, grammar).values()) {
+    for (const statement of tree.statements) collectDefinedNames(statement, tree, defined)
   }
   for (const name of namesInPostgres(plan)) defined.delete(name)
   const taken = new Set([...namesIn(plan)].filter((name) => !defined.has(name)))
@@ -74,7 +74,11 @@ function freeName(letters: string, taken: ReadonlySet<string>): string {
 }
 
 /** Collects the names that a statement defines, with their kinds. If a name is defined twice, the first kind counts. */
-function define(statement: SyntaxNode, tree: SyntaxTree, defined: Map<string, NameKind>): void {
+function collectDefinedNames(
+  statement: SyntaxNode,
+  tree: SyntaxTree,
+  defined: Map<string, NameKind>,
+): void {
   const add = (kind: NameKind, nodes: readonly (SyntaxNode | undefined)[]) => {
     for (const node of nodes) {
       const name = node && lastName(tree, node)
@@ -143,7 +147,7 @@ function nameOf({ kind, text }: Token): string | undefined {
     : undefined
 }
 
-function renamed(plan: Plan, renames: ReadonlyMap<string, string>): Plan {
+function applyRenames(plan: Plan, renames: ReadonlyMap<string, string>): Plan {
   return mapStatements(plan, (one) => {
     const texts = tokenize(one.sql).map((token) => {
       const to = renames.get(nameOf(token) ?? '')

@@ -22,7 +22,11 @@ const NEEDED = new Set(['TargetList', 'InsertColumnList', 'GroupByList'])
 export type PruneEdits = readonly TextEdit[] | 'gone'
 
 /** Removes the smallest list item, AND or OR operand, or clause around each mention of the given columns. */
-export function pruned(node: SyntaxNode, tree: SyntaxTree, names: ReadonlySet<string>): PruneEdits {
+export function pruneColumnMentions(
+  node: SyntaxNode,
+  tree: SyntaxTree,
+  names: ReadonlySet<string>,
+): PruneEdits {
   return new Pruner(tree, names).prune(node, { inExpression: false })
 }
 
@@ -46,7 +50,7 @@ class Pruner {
     for (const child of node.children) {
       const inner = this.prune(child, inside)
       if (inner !== 'gone') edits.push(...inner)
-      else if (!inside.inExpression && mayGo(node, child)) edits.push(this.cut(child))
+      else if (!inside.inExpression && isRemovable(node, child)) edits.push(this.cut(child))
       else return 'gone'
     }
     return edits
@@ -73,7 +77,7 @@ class Pruner {
     const kept = parts.filter((_, index) => inner[index] !== 'gone')
     if (kept.length === 0) return 'gone'
     const left = inner.flatMap((edits) => (edits === 'gone' ? [] : edits))
-    return [...left, ...gaps({ whole, parts, kept }, this.tree)]
+    return [...left, ...removeGaps({ whole, parts, kept }, this.tree)]
   }
 
   private mentions({ start, end }: SyntaxNode): boolean {
@@ -93,7 +97,7 @@ function aroundChildren({ rule }: SyntaxNode, around: Around): Around {
   return rule === 'SelectStatementInternal' ? { inExpression: false } : around
 }
 
-function mayGo(parent: SyntaxNode, { kind, children }: SyntaxNode): boolean {
+function isRemovable(parent: SyntaxNode, { kind, children }: SyntaxNode): boolean {
   if (parent.kind === 'repeat') return true
   return kind === 'optional' && !children.some(({ rule }) => NEEDED.has(rule))
 }
@@ -109,7 +113,7 @@ export function withoutItems(
   kept: readonly SyntaxNode[],
   tree: SyntaxTree,
 ): readonly TextEdit[] {
-  return gaps({ whole: list, parts: list.children, kept }, tree)
+  return removeGaps({ whole: list, parts: list.children, kept }, tree)
 }
 
 interface Parts {
@@ -119,7 +123,7 @@ interface Parts {
 }
 
 /** Removes the text between the kept parts, except for the comma or keyword that separates them. */
-function gaps({ whole, parts, kept }: Parts, tree: SyntaxTree): readonly TextEdit[] {
+function removeGaps({ whole, parts, kept }: Parts, tree: SyntaxTree): readonly TextEdit[] {
   const cuts: TextEdit[] = []
   const before = new Map(parts.map((part, index) => [part, parts[index - 1]]))
   let end = whole.start

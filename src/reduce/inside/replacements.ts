@@ -30,7 +30,7 @@ const FAMILIES: readonly ReadonlySet<string>[] = [
  * Lists the nodes that can be simplified by replacement rather than removal, outermost first, each
  * with its possible edits.
  */
-export function placesOf(tree: SyntaxTree): readonly Simplifications[] {
+export function listReplacementSites(tree: SyntaxTree): readonly Simplifications[] {
   const seen = new Set<string>()
   const places: Simplifications[] = []
   const visit = (level: readonly SyntaxNode[]) => {
@@ -51,7 +51,7 @@ export function placesOf(tree: SyntaxTree): readonly Simplifications[] {
 }
 
 /** Replaces the query of an INSERT ... SELECT with one constant per selected column. */
-export function plainValues(tree: SyntaxTree): readonly TextEdit[] {
+export function replaceInsertQueries(tree: SyntaxTree): readonly TextEdit[] {
   return tree.statements
     .flatMap((statement) => nodesOf(statement, 'InsertValues'))
     .flatMap((node) => values(node).map((text) => ({ ...charsOf(tree, node), text })))

@@ -7,7 +7,7 @@ import { layOut } from './edits.js'
  * Returns a predicate that accepts an edited text if it parses and has no new oddity, such as `FROM
  * t` for `SELECT * FROM t`.
  */
-export function sensibleAfter(before: SyntaxTree, grammar: Grammar): (text: string) => boolean {
+export function buildSanityCheck(before: SyntaxTree, grammar: Grammar): (text: string) => boolean {
   const known = new Set(oddities(before))
   const recursive = new Set(recursiveBodies(before))
   return (text) => {
@@ -30,9 +30,9 @@ const ODDITIES: readonly IsOdd[] = [
   (statement) => nodesOf(statement, 'ColumnDefinition').some(isUntyped),
   (statement) => nodesOf(statement, 'ValuesClause').some(isUneven),
   (statement) => nodesOf(statement, 'TypeModifiers').some((one) => !listIn(one)),
-  endsEarly,
+  hasIncompleteList,
   selectsFromNothing,
-  namesTableAsPlace,
+  usesSchemaAsTable,
 ]
 
 function oddities(tree: SyntaxTree): readonly IsOdd[] {
@@ -61,7 +61,7 @@ function isBareValues(statement: SyntaxNode): boolean {
  * Detects a trailing comma, as in `(1, )`, which is valid but not simpler. Also detects `VALUES
  * ()`, which DuckDB reads as a table function call.
  */
-function endsEarly(statement: SyntaxNode, { tokens }: SyntaxTree): boolean {
+function hasIncompleteList(statement: SyntaxNode, { tokens }: SyntaxTree): boolean {
   return tokens.slice(statement.start, statement.end).some(({ text }, index, all) => {
     const next = all[index + 1]?.text
     if (/^values$/i.test(text))
@@ -74,7 +74,7 @@ function endsEarly(statement: SyntaxNode, { tokens }: SyntaxTree): boolean {
  * Detects a schema placeholder used as a table name, which results from removing the `.t` of
  * `"${schema:lake}".t`.
  */
-function namesTableAsPlace(statement: SyntaxNode, { tokens }: SyntaxTree): boolean {
+function usesSchemaAsTable(statement: SyntaxNode, { tokens }: SyntaxTree): boolean {
   return tokens.slice(statement.start, statement.end).some(({ text }, index, all) => {
     const isOfTable = /^(?:table|into|from|update|exists|view)$/i.test(all[index - 1]?.text ?? '')
     return isOfTable && /^"?\$\{(?:schema|db)\b/.test(text) && all[index + 1]?.text !== '.'

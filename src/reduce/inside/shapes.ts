@@ -19,7 +19,7 @@ export interface CreatedColumn {
 }
 
 /** Parses a plan's steps and returns the trees by step index, omitting steps that do not parse. */
-export function parsedSteps({ steps }: Plan, grammar: Grammar): ReadonlyMap<number, SyntaxTree> {
+export function parseSteps({ steps }: Plan, grammar: Grammar): ReadonlyMap<number, SyntaxTree> {
   const parsed = new Map<number, SyntaxTree>()
   for (const [index, step] of steps.entries()) {
     const tree = step.kind === 'statement' ? parseText(step.statement.sql, grammar) : undefined
@@ -28,7 +28,9 @@ export function parsedSteps({ steps }: Plan, grammar: Grammar): ReadonlyMap<numb
   return parsed
 }
 
-export function shapesIn(parsed: ReadonlyMap<number, SyntaxTree>): readonly CreatedRelation[] {
+export function listCreatedRelations(
+  parsed: ReadonlyMap<number, SyntaxTree>,
+): readonly CreatedRelation[] {
   return [...parsed].flatMap(([stepIndex, tree]) =>
     tree.statements.flatMap((statement) => {
       const create = nodeOf(statement, 'CreateTableStmt', 'CreateViewStmt')

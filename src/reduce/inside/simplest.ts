@@ -29,15 +29,15 @@ const SIMPLEST: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^struct|^map|^union|^row|^geometry|^variant|\[\d+\]$|^enum/i, []],
 ]
 
-const OF_TEXTS = ['', 'a']
+const SIMPLEST_STRINGS = ['', 'a']
 
 /** Returns a type's simplest values as text. An unknown type gets those of VARCHAR. */
 export function simplestText(type: string): readonly string[] {
   if (/\[\]\)?$/.test(type)) return ['[]', '[NULL]']
-  return SIMPLEST.find(([pattern]) => pattern.test(type))?.[1] ?? OF_TEXTS
+  return SIMPLEST.find(([pattern]) => pattern.test(type))?.[1] ?? SIMPLEST_STRINGS
 }
 
 /** Whether any string is a valid value of the type. */
 export function isTextual(type: string): boolean {
-  return simplestText(type) === OF_TEXTS
+  return simplestText(type) === SIMPLEST_STRINGS
 }

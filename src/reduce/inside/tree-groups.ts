@@ -1,7 +1,7 @@
 import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
 import { charsOf, nodeOf, nodesOf, type TokenRange, textOf } from '../../sql/peg/tree.js'
 import type { TextEdit } from '../../sql/text-edits.js'
-import { edited } from './edits.js'
+import { applyEditsAndFormat } from './edits.js'
 import type { RemovableParts } from './groups.js'
 import { withoutItems } from './prune.js'
 
@@ -21,7 +21,7 @@ const BOUND = new Set(['ValuesExpressions', 'InsertColumnList'])
 export function treeGroups(tree: SyntaxTree): readonly RemovableParts[] {
   const { tokens, statements } = tree
   const groups = [statementGroup(tree)]
-  let level: readonly Below[] = statements.map((node) => ({ node, parents: [] }))
+  let level: readonly NodeWithAncestors[] = statements.map((node) => ({ node, parents: [] }))
   for (; level.length > 0; level = level.flatMap(childrenOf)) {
     groups.push(
       clauseGroup(
@@ -39,12 +39,12 @@ export function treeGroups(tree: SyntaxTree): readonly RemovableParts[] {
 }
 
 /** A node with its ancestors, nearest last. */
-interface Below {
+interface NodeWithAncestors {
   readonly node: SyntaxNode
   readonly parents: readonly SyntaxNode[]
 }
 
-function childrenOf({ node, parents }: Below): readonly Below[] {
+function childrenOf({ node, parents }: NodeWithAncestors): readonly NodeWithAncestors[] {
   return node.children.map((child) => ({ node: child, parents: [...parents, node] }))
 }
 
@@ -83,7 +83,7 @@ function cutGroup(tree: SyntaxTree, parts: readonly TokenRange[]): RemovablePart
     textWith: (kept) => {
       const isKept = new Set(kept)
       const cuts = parts.filter((_, index) => !isKept.has(index))
-      return edited(
+      return applyEditsAndFormat(
         tree.sql,
         cuts.map((part) => ({ ...charsOf(tree, part), text: '' })),
       )
@@ -106,7 +106,9 @@ function itemGroup(
     textWith: (kept) => {
       const stay = new Set([...others, ...kept.map((index) => items[index])])
       const left = list.children.filter((item) => stay.has(item))
-      return left.length === 0 ? undefined : edited(tree.sql, withoutItems(list, left, tree))
+      return left.length === 0
+        ? undefined
+        : applyEditsAndFormat(tree.sql, withoutItems(list, left, tree))
     },
   }
 }
@@ -158,7 +160,7 @@ function positionGroup(
           tree,
         ),
       )
-      return edited(tree.sql, edits)
+      return applyEditsAndFormat(tree.sql, edits)
     },
   }
 }

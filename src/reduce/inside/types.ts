@@ -5,8 +5,14 @@ import { charsOf, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
 import type { TextEdit } from '../../sql/text-edits.js'
 import type { Search } from '../search.js'
 import { withText } from '../with-text.js'
-import { edited } from './edits.js'
-import { type CreatedRelation, columnOf, insertedValues, parsedSteps, shapesIn } from './shapes.js'
+import { applyEditsAndFormat } from './edits.js'
+import {
+  type CreatedRelation,
+  columnOf,
+  insertedValues,
+  listCreatedRelations,
+  parseSteps,
+} from './shapes.js'
 
 /** Types from simple to complex, each with a sample value. */
 const PLAIN: readonly (readonly [type: string, value: string])[] = [
@@ -25,7 +31,7 @@ const PLAIN: readonly (readonly [type: string, value: string])[] = [
  * simpler types in casts.
  */
 export async function simplifyTypes(search: Search, grammar: Grammar): Promise<void> {
-  for (const { name, columns } of shapesIn(parsedSteps(search.plan, grammar))) {
+  for (const { name, columns } of listCreatedRelations(parseSteps(search.plan, grammar))) {
     for (const column of columns) {
       await search.first(withOtherTypes(search.plan, { table: name, column: column.name }, grammar))
     }
@@ -37,22 +43,22 @@ export async function simplifyTypes(search: Search, grammar: Grammar): Promise<v
   }
 }
 
-function plainerThan(type: string): typeof PLAIN {
+function listSimplerTypes(type: string): typeof PLAIN {
   const at = PLAIN.findIndex(([plain]) => plain.toLowerCase() === type.toLowerCase())
   return at < 0 ? PLAIN : PLAIN.slice(0, at)
 }
 
-interface ColumnPlace {
+interface TableColumn {
   readonly table: string
   readonly column: string
 }
 
-function* withOtherTypes(plan: Plan, place: ColumnPlace, grammar: Grammar): Generator<Plan> {
-  const parsed = parsedSteps(plan, grammar)
-  const table = shapesIn(parsed).find(({ name }) => name === place.table)
+function* withOtherTypes(plan: Plan, place: TableColumn, grammar: Grammar): Generator<Plan> {
+  const parsed = parseSteps(plan, grammar)
+  const table = listCreatedRelations(parsed).find(({ name }) => name === place.table)
   const type = table?.columns.find(({ name }) => name === place.column)?.type
   if (!table || !type) return
-  for (const [plain, value] of plainerThan(type)) {
+  for (const [plain, value] of listSimplerTypes(type)) {
     for (const newValue of [undefined, value]) {
       let changed: Plan | undefined = plan
       for (const [index, tree] of parsed) {
@@ -62,7 +68,8 @@ function* withOtherTypes(plan: Plan, place: ColumnPlace, grammar: Grammar): Gene
             ? []
             : valueEdits(statement, tree, { table, column: place.column, value: newValue })),
         ])
-        if (edits.length > 0) changed = changed && withText(changed, index, edited(tree.sql, edits))
+        if (edits.length > 0)
+          changed = changed && withText(changed, index, applyEditsAndFormat(tree.sql, edits))
       }
       if (changed) yield changed
     }
@@ -72,7 +79,7 @@ function* withOtherTypes(plan: Plan, place: ColumnPlace, grammar: Grammar): Gene
 function definitionEdits(
   statement: SyntaxNode,
   tree: SyntaxTree,
-  { table, column, type }: ColumnPlace & { readonly type: string },
+  { table, column, type }: TableColumn & { readonly type: string },
 ): readonly TextEdit[] {
   const create = nodeOf(statement, 'CreateTableStmt')
   const name = create && nodeOf(create, 'QualifiedName')
@@ -104,7 +111,7 @@ function valueEdits(
 }
 
 function castsIn(plan: Plan, index: number, grammar: Grammar) {
-  const tree = parsedSteps({ ...plan, steps: plan.steps.slice(index, index + 1) }, grammar).get(0)
+  const tree = parseSteps({ ...plan, steps: plan.steps.slice(index, index + 1) }, grammar).get(0)
   const casts = tree?.statements.flatMap((one) => nodesOf(one, 'CastExpression', 'CastOperator'))
   return (casts ?? []).flatMap((cast) => {
     const type = nodesOf(cast, 'Type').at(-1)
@@ -119,9 +126,9 @@ function* withOtherCasts(
 ): Generator<Plan> {
   const cast = castsIn(plan, index, grammar)[at]
   if (!cast) return
-  for (const [plain] of plainerThan(textOf(cast.tree, cast.type))) {
+  for (const [plain] of listSimplerTypes(textOf(cast.tree, cast.type))) {
     const edit = { ...charsOf(cast.tree, cast.type), text: plain }
-    const changed = withText(plan, index, edited(cast.tree.sql, [edit]))
+    const changed = withText(plan, index, applyEditsAndFormat(cast.tree.sql, [edit]))
     if (changed) yield changed
   }
 }

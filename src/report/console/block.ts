@@ -1,9 +1,9 @@
 import { clip } from '../../model/clip.js'
+import { kindText, targetText } from '../format.js'
 import { formatCount, formatDuration, formatRate, percent, plural } from '../numbers.js'
 import { onBoth } from '../on-both.js'
 import { visible } from '../visible.js'
-import { kindText, targetText } from '../words.js'
-import { painter, type TextColour } from './paint.js'
+import { createPainter, type TextColour } from './paint.js'
 import type { LiveState } from './state.js'
 
 export interface BlockOptions {
@@ -22,16 +22,16 @@ interface Line {
 }
 
 /** Renders the live status block: progress, execution rate, findings and current activity. */
-export function liveBlock(state: LiveState, options: BlockOptions): readonly string[] {
-  const paint = painter(options.color)
+export function renderLiveBlock(state: LiveState, options: BlockOptions): readonly string[] {
+  const paint = createPainter(options.color)
   const lines: readonly Line[] = [
-    { text: heading(state, options.elapsedMs), tone: 'strong' },
-    { text: targets(state), tone: 'soft' },
-    { text: progress(state, options.elapsedMs) },
-    { text: quality(state, options.elapsedMs) },
+    { text: formatHeading(state, options.elapsedMs), tone: 'strong' },
+    { text: formatTargets(state), tone: 'soft' },
+    { text: formatProgress(state, options.elapsedMs) },
+    { text: formatQuality(state, options.elapsedMs) },
     findings(state, options.elapsedMs),
-    { text: now(state) },
-    ...warning(state),
+    { text: formatActivity(state) },
+    ...formatWarning(state),
   ]
   return lines.map(({ text, tone }) => {
     const shown = clip(text, options.columns - 1)
@@ -39,7 +39,7 @@ export function liveBlock(state: LiveState, options: BlockOptions): readonly str
   })
 }
 
-function heading({ started }: LiveState, elapsedMs: number): string {
+function formatHeading({ started }: LiveState, elapsedMs: number): string {
   if (!started) return 'goldeneye  starting'
   const { durationMs, cases } = started.budget
   const of = durationMs === undefined ? '' : ` of ${formatDuration(durationMs)}`
@@ -49,14 +49,17 @@ function heading({ started }: LiveState, elapsedMs: number): string {
   return `goldeneye ${visible(started.tool)}  ${name}  seed ${started.seed}  ${time}${budget}`
 }
 
-function targets({ reference, subject }: LiveState): string {
+function formatTargets({ reference, subject }: LiveState): string {
   const nodes =
     subject && subject.nodes.length > 1 ? ` (${plural(subject.nodes.length, 'node')})` : ''
   const texts = [reference, subject].map((facts) => (facts ? targetText(facts) : '…'))
   return `reference  ${texts[0]}   subject ${texts[1]}${nodes}`
 }
 
-function progress({ cases, statements, clientStatements }: LiveState, elapsedMs: number): string {
+function formatProgress(
+  { cases, statements, clientStatements }: LiveState,
+  elapsedMs: number,
+): string {
   const counts = `${formatCount(cases)}  ${formatRate(cases, elapsedMs)}`
   const sent = `${formatCount(statements)}  ${formatRate(statements, elapsedMs)}`
   const atOnce =
@@ -64,11 +67,12 @@ function progress({ cases, statements, clientStatements }: LiveState, elapsedMs:
   return `cases      ${counts}   statements ${sent}${atOnce}`
 }
 
-function quality(state: LiveState, elapsedMs: number): string {
+function formatQuality(state: LiveState, elapsedMs: number): string {
   const { statements, executedOnBoth, failedOnBoth, features, lastFeatureMs } = state
   const done = `executed${onBoth(state)} ${percent(executedOnBoth, statements)}`
   const refused = `refused${onBoth(state, ' by both')} ${percent(failedOnBoth, statements)}`
-  const last = lastFeatureMs === undefined ? '' : `, last new ${ago(lastFeatureMs, elapsedMs)}`
+  const last =
+    lastFeatureMs === undefined ? '' : `, last new ${formatAgo(lastFeatureMs, elapsedMs)}`
   return `quality    ${done}   ${refused}   features ${formatCount(features)}${last}`
 }
 
@@ -85,12 +89,12 @@ function findings(state: LiveState, elapsedMs: number): Line {
     ...(state.incidents > 0 ? [plural(state.incidents, 'incident')] : []),
   ].join('   ')
   const last =
-    state.lastFindingMs === undefined ? '' : `   last ${ago(state.lastFindingMs, elapsedMs)}`
+    state.lastFindingMs === undefined ? '' : `   last ${formatAgo(state.lastFindingMs, elapsedMs)}`
   const tone = statuses.length > count('unconfirmed') ? 'fail' : 'ok'
   return { text: `findings   ${known}${last}`, tone }
 }
 
-function now({ open, current, within }: LiveState): string {
+function formatActivity({ open, current, within }: LiveState): string {
   const opened = [...open.values()].at(-1)
   if (opened) {
     const where = `${visible(opened.workload)} #${opened.index}`
@@ -105,7 +109,7 @@ function now({ open, current, within }: LiveState): string {
 const EXECUTED_SHARE_MIN = 0.5
 const STATEMENTS_BEFORE_WARNING = 200
 
-function warning(state: LiveState): readonly Line[] {
+function formatWarning(state: LiveState): readonly Line[] {
   const { statements, executedOnBoth } = state
   const little = executedOnBoth < EXECUTED_SHARE_MIN * statements
   if (statements < STATEMENTS_BEFORE_WARNING || !little) return []
@@ -114,6 +118,6 @@ function warning(state: LiveState): readonly Line[] {
   return [{ text, tone: 'info' }]
 }
 
-function ago(thenMs: number, nowMs: number): string {
+function formatAgo(thenMs: number, nowMs: number): string {
   return `${formatDuration(Math.max(0, nowMs - thenMs))} ago`
 }

@@ -1,20 +1,20 @@
-import { LOOKS } from '../conclusion.js'
+import { VERDICT_STYLES } from '../conclusion.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
-import { formatCount, formatDuration, plural } from '../numbers.js'
-import { type Remarks, remarksOf } from '../remarks.js'
-import type { RunSummary } from '../summary.js'
-import { visible } from '../visible.js'
 import {
   changeText,
   formatEvidence,
+  formatOccurrence,
   nextText,
   replayLines,
   statusText,
   titleOf,
-  whereText,
-} from '../words.js'
+} from '../format.js'
+import { formatCount, formatDuration, plural } from '../numbers.js'
+import { listRemarks, type Remarks } from '../remarks.js'
+import type { RunSummary } from '../summary.js'
+import { visible } from '../visible.js'
 import { findingText } from '../writers/finding-text.js'
-import { type Paint, painter, type TextColour } from './paint.js'
+import { createPainter, type Paint, type TextColour } from './paint.js'
 
 const FINDINGS_SHOWN_MAX = 5
 const FINDINGS_LISTED_MAX = 20
@@ -24,8 +24,8 @@ export interface FinalOptions {
   readonly folder: string
 }
 
-export function finalSummary(summary: RunSummary, options: FinalOptions): readonly string[] {
-  const paint = painter(options.color)
+export function formatFinalSummary(summary: RunSummary, options: FinalOptions): readonly string[] {
+  const paint = createPainter(options.color)
   const groups = summary.findings.filter(({ cause }) => cause === undefined)
   const triaged = groups.filter(({ observed }) => observed !== NOT_TRIAGED)
   // An unreduced case is too long to read on a terminal.
@@ -35,11 +35,11 @@ export function finalSummary(summary: RunSummary, options: FinalOptions): readon
   const [hidden, waiting] = [others.length - rest.length, groups.length - triaged.length]
   const next = nextText(summary, options.folder)
   return [
-    paint(LOOKS[summary.verdict].tone, visible(summary.conclusion)),
+    paint(VERDICT_STYLES[summary.verdict].tone, visible(summary.conclusion)),
     ...(next === undefined ? [] : [`  next: ${visible(next)}`]),
     ...summary.changes.map((one) => `  ${visible(changeText(one))}`),
-    ...shown.flatMap((finding) => ['', ...findingBlock(finding, summary, options)]),
-    ...(rest.length > 0 ? ['', ...rest.map((finding) => findingLine(finding, paint))] : []),
+    ...shown.flatMap((finding) => ['', ...formatFindingBlock(finding, summary, options)]),
+    ...(rest.length > 0 ? ['', ...rest.map((finding) => formatFindingLine(finding, paint))] : []),
     ...(hidden > 0 ? [`and ${plural(hidden, 'more finding')} in the report`] : []),
     ...(waiting > 0
       ? [
@@ -59,7 +59,7 @@ const REMARKS_MAX = 8
 const REMARKS_OF_KIND_MAX = 5
 
 function remarkLines(summary: RunSummary, paint: Paint): readonly string[] {
-  const kinds = remarksOf(summary, 'terminal').filter(({ mark }) => mark !== undefined)
+  const kinds = listRemarks(summary, 'terminal').filter(({ mark }) => mark !== undefined)
   const withAtMost = (linesMax: number) => kinds.flatMap((one) => linesOf(one, linesMax, paint))
   const isShort = (lines: readonly string[]) => lines.length <= REMARKS_MAX + 1
   // Many remarks of one kind must not hide the only one of the next.
@@ -79,12 +79,12 @@ function linesOf({ lines, mark, tone }: Remarks, linesMax: number, paint: Paint)
   return all.map((line) => visible(mark + line)).map((line) => (tone ? paint(tone, line) : line))
 }
 
-export function findingBlock(
+export function formatFindingBlock(
   finding: FindingSummary,
   summary: RunSummary,
   { color, folder }: FinalOptions,
 ): readonly string[] {
-  const paint = painter(color)
+  const paint = createPainter(color)
   const [title, ...lines] = findingText(finding, summary)
   const commandLine = (command: 'replay' | 'reduce') =>
     `    ${command}     ${replayLines(getTargets(finding, summary), finding, folder, command)[0]}`
@@ -101,9 +101,9 @@ export function findingBlock(
 }
 
 /** One finding on one line, printed when it is found and at the end of a long list. */
-export function findingLine(finding: FindingSummary, paint: Paint): string {
+export function formatFindingLine(finding: FindingSummary, paint: Paint): string {
   const text = `${glyphOf(finding)} ${finding.id}  ${titleOf(finding)}`
-  return `${paint(toneOf(finding), text)}  ${whereText(finding)}  ${statusText(finding)}`
+  return `${paint(toneOf(finding), text)}  ${formatOccurrence(finding)}  ${statusText(finding)}`
 }
 
 function toneOf(finding: FindingSummary): TextColour {

@@ -2,10 +2,10 @@ import { clip } from '../../model/clip.js'
 import type { RunEvent } from '../events.js'
 import { groupFindings } from '../findings.js'
 import { visible } from '../visible.js'
-import { liveBlock } from './block.js'
-import { findingLine } from './final.js'
+import { renderLiveBlock } from './block.js'
+import { formatFindingLine } from './final.js'
 import { eventLine, progressLine } from './logfmt.js'
-import { painter } from './paint.js'
+import { createPainter } from './paint.js'
 import { LiveState } from './state.js'
 import type { Terminal } from './terminal.js'
 
@@ -74,7 +74,7 @@ export class LiveConsole {
       this.#say(progressLine(this.#state, elapsedMs))
       return
     }
-    const lines = liveBlock(this.#state, { elapsedMs, columns, color })
+    const lines = renderLiveBlock(this.#state, { elapsedMs, columns, color })
     this.#erase()
     this.options.stream.write(`${lines.join('\n')}\n`)
     this.#painted = lines.length
@@ -90,7 +90,7 @@ export class LiveConsole {
 
   #permanentLine(event: RunEvent): string | undefined {
     const { color, columns } = this.options.terminal()
-    const paint = painter(color)
+    const paint = createPainter(color)
     if (event.type === 'incident') {
       const text = `! ${event.kind.replace('-', ' ')}: ${event.target}, ${event.detail}`
       return paint('info', clip(visible(text), columns - 1))
@@ -107,7 +107,7 @@ export class LiveConsole {
     const ofFinding = this.#story.filter((one) => 'finding' in one && one.finding === event.finding)
     this.#story = this.#story.filter((one) => !ofFinding.includes(one))
     const [finding] = groupFindings(ofFinding).findings
-    return finding && findingLine(finding, painter(this.options.terminal().color))
+    return finding && formatFindingLine(finding, createPainter(this.options.terminal().color))
   }
 
   #say(line: string | undefined): void {

@@ -13,7 +13,7 @@ export type TextColour = keyof typeof STYLES
 
 export type Paint = (tone: TextColour, text: string) => string
 
-export function painter(color: boolean): Paint {
+export function createPainter(color: boolean): Paint {
   if (!color) return (_tone, text) => text
   return (tone, text) => styleText(STYLES[tone], text, { validateStream: false })
 }

@@ -1,4 +1,4 @@
-import { clientStatementsOf, isQuestion } from '../case-tables.js'
+import { clientStatementsOf, isSmokeCheck } from '../case-tables.js'
 import type { EventOf, RunEvent, TargetFactsOfRun } from '../events.js'
 
 export class LiveState {
@@ -38,7 +38,7 @@ export class LiveState {
   }
 
   private addCase(event: EventOf<'case-finished'>): void {
-    if (!isQuestion(event.workload)) this.cases += 1
+    if (!isSmokeCheck(event.workload)) this.cases += 1
     this.statements += event.statements
     this.clientStatements += clientStatementsOf(event)
     this.executedOnBoth += event.executedOnBoth

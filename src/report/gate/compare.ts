@@ -1,4 +1,4 @@
-import { isQuestion } from '../case-tables.js'
+import { isSmokeCheck } from '../case-tables.js'
 import { plural } from '../numbers.js'
 import { visible } from '../visible.js'
 import type { GateGroup, GateRecord, GateRun } from './record.js'
@@ -13,12 +13,12 @@ export interface GateChanges {
 const CASES_NAMED = 5
 
 /** Compares a gate with an earlier one, for the groups and cases that both ran. */
-export function changesSince(before: GateRecord, after: GateRecord): GateChanges {
+export function compareGates(before: GateRecord, after: GateRecord): GateChanges {
   const pairs = before.groups.map((was) => ({
     was,
     now: after.groups.find(({ name }) => name === was.name),
   }))
-  const all = pairs.flatMap(({ was, now }) => (now ? [changesOf(was, now)] : []))
+  const all = pairs.flatMap(({ was, now }) => (now ? [compareGroups(was, now)] : []))
   const gone = pairs.flatMap(({ was, now }) => (now ? [] : [`${was.name} was not run`]))
   return {
     worse: [...gone, ...all.flatMap(({ worse }) => worse)],
@@ -26,7 +26,7 @@ export function changesSince(before: GateRecord, after: GateRecord): GateChanges
   }
 }
 
-function changesOf(was: GateGroup, now: GateGroup): GateChanges {
+function compareGroups(was: GateGroup, now: GateGroup): GateChanges {
   const [old, recent] = [was, now].map(({ commands }) => commands.flatMap(({ run }) => run ?? []))
   const runs = { old: old ?? [], recent: recent ?? [] }
   const idsBefore = new Set(runs.old.flatMap(({ findings }) => findings.flatMap(idsOf)))
@@ -44,9 +44,9 @@ function changesOf(was: GateGroup, now: GateGroup): GateChanges {
         .filter((one) => !refusedBefore.has(withoutNumbers(one)))
         .map((one) => `now left out: ${one}`),
     ),
-    ...fewerStatements(runs.old, runs.recent),
+    ...describeFewerStatements(runs.old, runs.recent),
   ]
-  const other = otherHashes(runs.old, runs.recent)
+  const other = describeChangedHashes(runs.old, runs.recent)
   const named = (text: string) => visible(`${now.name}: ${text}`)
   return { worse: worse.map(named), other: other.map(named) }
 }
@@ -64,7 +64,7 @@ type Cases = GateRun['cases']
 type CasePair = readonly [was: Cases[number], now: Cases[number]]
 
 /** Pairs the cases that both gates ran, matching by seed, name and plan. */
-function sameCases(old: readonly GateRun[], recent: readonly GateRun[]): readonly CasePair[] {
+function pairCases(old: readonly GateRun[], recent: readonly GateRun[]): readonly CasePair[] {
   const key = (run: GateRun, { name, plan }: Cases[number]) => `${run.seed} ${name} ${plan}`
   const before = new Map(old.flatMap((run) => run.cases.map((one) => [key(run, one), one])))
   return recent.flatMap((run) =>
@@ -75,8 +75,11 @@ function sameCases(old: readonly GateRun[], recent: readonly GateRun[]): readonl
   )
 }
 
-function fewerStatements(old: readonly GateRun[], recent: readonly GateRun[]): readonly string[] {
-  const pairs = sameCases(old, recent)
+function describeFewerStatements(
+  old: readonly GateRun[],
+  recent: readonly GateRun[],
+): readonly string[] {
+  const pairs = pairCases(old, recent)
   const [was, now] = [0, 1].map((at) =>
     pairs.reduce((sum, pair) => sum + (pair[at]?.executedOnBoth ?? 0), 0),
   ) as [number, number]
@@ -85,9 +88,12 @@ function fewerStatements(old: readonly GateRun[], recent: readonly GateRun[]): r
   return [`in the same ${cases} both sides executed ${plural(now, 'statement')}, and ${was} before`]
 }
 
-function otherHashes(old: readonly GateRun[], recent: readonly GateRun[]): readonly string[] {
-  const pairs = sameCases(old, recent)
-  const isCase = ({ name }: Cases[number]) => !isQuestion(name.replace(/ #\d+$/, ''))
+function describeChangedHashes(
+  old: readonly GateRun[],
+  recent: readonly GateRun[],
+): readonly string[] {
+  const pairs = pairCases(old, recent)
+  const isCase = ({ name }: Cases[number]) => !isSmokeCheck(name.replace(/ #\d+$/, ''))
   const isUnlike =
     !pairs.some(([was]) => isCase(was)) &&
     [old, recent].every((runs) => runs.some(({ cases }) => cases.some(isCase)))

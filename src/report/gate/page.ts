@@ -1,39 +1,39 @@
 import { verdictOf } from '../conclusion.js'
-import { framed } from '../html/frame.js'
-import { card, command, details, fact, list, section, seen, table } from '../html/parts.js'
+import { targetText } from '../format.js'
+import { renderPage } from '../html/frame.js'
+import { card, command, details, fact, list, section, table, visibleHtml } from '../html/parts.js'
 import { type Html, type HtmlFragment, html } from '../html/template.js'
 import { formatCount, formatDuration, percent, plural } from '../numbers.js'
-import { targetText } from '../words.js'
 import type { GateChanges } from './compare.js'
 import type { GateCommand, GateGroup, GateRecord, GateRun } from './record.js'
-import { chipOf, gateSentence } from './verdicts.js'
+import { chipOf, formatGateConclusion } from './verdicts.js'
 
 /** What changed since an earlier gate, and the name of its file. */
-export interface Since extends GateChanges {
+export interface ChangesSince extends GateChanges {
   readonly file: string
 }
 
 /** Renders a gate's HTML page, which is written next to the folders of its runs. */
-export function gatePage(gate: GateRecord, exitCode: number, since?: Since): string {
+export function renderGatePage(gate: GateRecord, exitCode: number, since?: ChangesSince): string {
   const runs = gate.groups.flatMap(({ commands }) => commands.flatMap(({ run }) => run ?? []))
   const sides = (side: 'reference' | 'subject') => [
     ...new Set(runs.map((run) => targetText(run[side]))),
   ]
   const images = Object.entries(gate.images).map(([name, text]) =>
-    fact(`image of ${name}`, seen(text)),
+    fact(`image of ${name}`, visibleHtml(text)),
   )
-  return framed({
+  return renderPage({
     title: 'release gate',
     tool: gate.tool,
     about: 'release gate',
     date: gate.startedAt,
     verdict: verdictOf(exitCode),
-    conclusion: seen(gateSentence(gate)),
+    conclusion: visibleHtml(formatGateConclusion(gate)),
     below:
       since &&
-      html`<p>${since.worse.length === 0 ? 'nothing' : plural(since.worse.length, 'thing')} became worse since ${seen(since.file)}</p>`,
+      html`<p>${since.worse.length === 0 ? 'nothing' : plural(since.worse.length, 'thing')} became worse since ${visibleHtml(since.file)}</p>`,
     content: html`<dl class="facts">
-${fact('reference', seen(sides('reference').join(', ')))}${fact('subject', seen(sides('subject').join(', ')))}
+${fact('reference', visibleHtml(sides('reference').join(', ')))}${fact('subject', visibleHtml(sides('subject').join(', ')))}
 ${images}${fact('took', formatDuration(gate.elapsedMs))}</dl>
 ${since && sinceSection(since)}
 ${section('Groups', card(html`${groupTable(gate)}<p class="soft small">${LEGEND}</p>`))}
@@ -41,7 +41,7 @@ ${gate.groups.map(groupSection)}`,
   })
 }
 
-function sinceSection({ file, worse, other }: Since): HtmlFragment {
+function sinceSection({ file, worse, other }: ChangesSince): HtmlFragment {
   const lists = [
     worse.length > 0 && section(`Worse since ${file}`, card(list(worse))),
     other.length > 0 && section(`Different since ${file}`, card(list(other))),
@@ -83,13 +83,13 @@ function anchorOf({ name }: GateGroup): string {
 
 function groupSection(group: GateGroup): Html {
   const { name, exitCode, commands } = group
-  return html`<h2 id="${anchorOf(group)}">${seen(name)} ${chipOf(exitCode)}</h2>
+  return html`<h2 id="${anchorOf(group)}">${visibleHtml(name)} ${chipOf(exitCode)}</h2>
 ${commands.map((one) => card(commandPart(one)))}`
 }
 
 function commandPart({ again, conclusion, exitCode, elapsedMs, run }: GateCommand): Html {
   const report = run && html` · <a href="${run.folder}/index.html">the whole report</a>`
-  return html`<p><b>${seen(conclusion)}</b></p>
+  return html`<p><b>${visibleHtml(conclusion)}</b></p>
 <p class="soft">exit code ${exitCode} · ${formatDuration(elapsedMs)}${report}</p>
 <h4>Run it again</h4>${command(again)}${run && runPart(run)}`
 }
@@ -98,7 +98,7 @@ function runPart(run: GateRun): Html {
   const { folder, findings, refused, open, hashes, unequalNodes } = run
   const links = findings.map(
     ({ id, title }) =>
-      html`<li id="${id}"><a href="${folder}/index.html#${id}">${id}</a> ${seen(title)}</li>`,
+      html`<li id="${id}"><a href="${folder}/index.html#${id}">${id}</a> ${visibleHtml(title)}</li>`,
   )
   const hashOr = (hash: string, isThere: (one: GateRun['cases'][number]) => unknown) =>
     run.cases.some(isThere) ? hash : 'none'

@@ -1,18 +1,18 @@
 import * as z from 'zod'
 import { isAboutSkipping } from '../../compat/findings.js'
-import { whyUnreadable } from '../../files/read-bytes.js'
+import { describeReadError } from '../../files/read-bytes.js'
 import { readTextFile } from '../../files/read-text.js'
 import { UsageError } from '../../model/errors.js'
 import { shortHash } from '../../model/short-hash.js'
 import { sum } from '../case-tables.js'
 import { EVENTS_FILE } from '../event-log.js'
 import { factsSchema, type RunEvent } from '../events.js'
-import { elsewhereText, isCounted, otherNames } from '../findings.js'
+import { describeExternalBlame, isCounted, listAliases } from '../findings.js'
+import { titleOf } from '../format.js'
 import { readEvents } from '../read-events.js'
-import { remarksOf } from '../remarks.js'
-import { of, summarize } from '../summary.js'
+import { listRemarks } from '../remarks.js'
+import { eventsOfType, summarize } from '../summary.js'
 import { formatUnrepaired } from '../unrepaired.js'
-import { titleOf } from '../words.js'
 
 const SCHEMA = 'goldeneye.gate/1'
 const count = z.number().int().nonnegative()
@@ -92,7 +92,7 @@ export function readGate(file: string): GateRecord {
     if (error instanceof UsageError) throw error
     const isRead = error instanceof SyntaxError || error instanceof z.ZodError
     throw new UsageError(
-      `${file} is not what a gate has written${isRead ? '' : `: ${whyUnreadable(error)}`}`,
+      `${file} is not what a gate has written${isRead ? '' : `: ${describeReadError(error)}`}`,
       'give the gate.json of an earlier npx --no-install goldeneye gate',
     )
   }
@@ -104,19 +104,19 @@ const OPEN = [
 ]
 
 /** Builds a run's gate summary from its event log. `name` is the name of its folder. */
-export function gateRun(folder: string, name: string) {
+export function summarizeGateRun(folder: string, name: string) {
   const events = readEvents(`${folder}/${EVENTS_FILE}`)
   const summary = summarize(events)
   const { started, totals, conclusion, reference, subject, findings } = summary
   const cases = casesIn(events)
-  const remarks = remarksOf(summary)
+  const remarks = listRemarks(summary)
   const linesOf = (titles: readonly string[]) =>
     remarks.filter(({ title }) => titles.includes(title)).flatMap(({ lines }) => lines)
   const leftOut = summary.incidents.flatMap(({ detail }) =>
     isAboutSkipping(detail) ? [detail] : [],
   )
   const elsewhere = findings.flatMap((one) => {
-    const why = one.cause === undefined && elsewhereText(one)
+    const why = one.cause === undefined && describeExternalBlame(one)
     return why ? `${one.id}: ${titleOf(one)} (${why})` : []
   })
   const run: GateRun = {
@@ -131,7 +131,7 @@ export function gateRun(folder: string, name: string) {
     ),
     findings: findings
       .filter(isCounted)
-      .map((one) => ({ id: one.id, title: titleOf(one), alsoAs: otherNames(one, findings) })),
+      .map((one) => ({ id: one.id, title: titleOf(one), alsoAs: listAliases(one, findings) })),
     refused: [...leftOut, ...linesOf(REFUSED)],
     open: [...summary.unrepaired.map(formatUnrepaired), ...linesOf(OPEN), ...elsewhere],
     hashes: {
@@ -156,10 +156,12 @@ function digestOf(cases: Cases, part: (one: Cases[number]) => string | undefined
 type Cases = GateRun['cases']
 
 function casesIn(events: readonly RunEvent[]): Cases {
-  return of(events, 'case-finished').map(({ workload, index, executedOnBoth, hashes }) => ({
-    name: `${workload} #${index}`,
-    executedOnBoth,
-    states: [],
-    ...hashes,
-  }))
+  return eventsOfType(events, 'case-finished').map(
+    ({ workload, index, executedOnBoth, hashes }) => ({
+      name: `${workload} #${index}`,
+      executedOnBoth,
+      states: [],
+      ...hashes,
+    }),
+  )
 }

@@ -1,4 +1,4 @@
-import { LOOKS, type RunVerdict, verdictOf } from '../conclusion.js'
+import { type RunVerdict, VERDICT_STYLES, verdictOf } from '../conclusion.js'
 import { type Html, html } from '../html/template.js'
 import { plural } from '../numbers.js'
 import type { GateRecord } from './record.js'
@@ -10,7 +10,7 @@ import type { GateRecord } from './record.js'
 const FROM_GOOD_TO_BAD = [0, 3, 2, 4, 1]
 
 /** Combines the exit codes of several commands. A signal ranks worst, because then not all commands ran. */
-export function worstOf(exitCodes: readonly number[]): number {
+export function worstExitCode(exitCodes: readonly number[]): number {
   const badness = (code: number) => {
     const at = FROM_GOOD_TO_BAD.indexOf(code)
     return at < 0 ? code : at
@@ -32,12 +32,12 @@ export function verdictText(exitCode: number): string {
 }
 
 export function chipOf(exitCode: number): Html {
-  const { tone, glyph } = LOOKS[verdictOf(exitCode)]
+  const { tone, glyph } = VERDICT_STYLES[verdictOf(exitCode)]
   return html`<span class="chip tone ${tone}">${glyph} ${verdictText(exitCode)}</span>`
 }
 
 /** Example: `2 of 3 groups agree; durability: findings`. */
-export function gateSentence({ groups }: Pick<GateRecord, 'groups'>): string {
+export function formatGateConclusion({ groups }: Pick<GateRecord, 'groups'>): string {
   const agreeing = groups.filter(({ exitCode }) => exitCode === 0).length
   const others = groups.filter(({ exitCode }) => exitCode !== 0)
   const said = others.map(({ name, exitCode }) => `${name}: ${verdictText(exitCode)}`)

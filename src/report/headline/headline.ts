@@ -10,7 +10,7 @@ import { parseReferenceSettings, parseTablePresence } from '../../compat/finding
 import { type AnyMismatch, decodeMismatch } from '../../compat/mismatches.js'
 import { hasError, parseError } from '../../compat/outcomes.js'
 import { parseInjectedFaults, parseReplacement } from '../../compat/symptoms.js'
-import { aroundChange, clip } from '../../model/clip.js'
+import { clip, excerptFirstDifference } from '../../model/clip.js'
 import { OUTAGE_ORACLE } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -18,19 +18,25 @@ import type { EventMismatch, EventOf, EventStep } from '../events.js'
 import { withMessageNames } from '../message-names.js'
 import { plural } from '../numbers.js'
 import { oneLine, visible } from '../visible.js'
-import { hangText, lostText, notCancelled, outcomeText, wrongErrorText } from './error-words.js'
-import { describeProtocol } from './protocol-words.js'
-import { listed, reachOf } from './reach.js'
+import {
+  describeHang,
+  describeIgnoredCancel,
+  describeLostConnection,
+  describeWrongError,
+  describeWrongOutcome,
+} from './error-format.js'
+import { describeProtocol } from './protocol-format.js'
+import { describeScope, formatNameList } from './scope.js'
 import {
   afterStep,
   atStatement,
-  during,
+  describeContext,
+  describeProtocolMode,
   STATEMENT_LENGTH_MAX,
   statementOf,
   stepOf,
-  withDelivery,
-} from './statement-words.js'
-import { pgNameOf, wrongValueText } from './value-words.js'
+} from './statement-format.js'
+import { describeWrongValue, pgNameOf } from './value-format.js'
 
 const HEADLINE_LENGTH_MAX = 200
 const CHANGED_LENGTH_MAX = 30
@@ -39,10 +45,10 @@ const CHANGED_LENGTH_MAX = 30
  * Oracles that check a guarantee instead of comparing results. Their summary already describes the
  * effect on clients.
  */
-const HAVE_OWN_WORDS = ['acknowledged-writes', 'commit-protocol', 'isolation', OUTAGE_ORACLE]
+const GUARANTEE_ORACLES = ['acknowledged-writes', 'commit-protocol', 'isolation', OUTAGE_ORACLE]
 
 /** The input of a headline: the minimal case's mismatch and steps, and the finding's other symptoms. */
-export interface Headlined {
+export interface HeadlineInput {
   readonly headline?: string
   readonly oracle?: string
   readonly mismatch: EventMismatch
@@ -64,7 +70,7 @@ export interface Headlined {
 }
 
 /** Builds a one-line sentence that describes the bug as a client sees it. */
-export function headlineOf(asLogged: Headlined): string {
+export function headlineOf(asLogged: HeadlineInput): string {
   if (asLogged.headline !== undefined) return visible(asLogged.headline)
   // The summary of `commit-order` names the commit first, which would leave no room for what is wrong.
   const { snapshot, summary = asLogged.mismatch.summary } =
@@ -73,17 +79,19 @@ export function headlineOf(asLogged: Headlined): string {
   const { mismatch, oracle = '' } = finding
   const stale = staleCause(finding.diagnosis)
   if (stale) return `${stale}; a short case written for this fault shows it`
-  const ofKind = HAVE_OWN_WORDS.includes(oracle) ? withNeededDelivery : WORDS[mismatch.mismatch]
+  const ofKind = GUARANTEE_ORACLES.includes(oracle)
+    ? withRequiredMode
+    : DESCRIBERS[mismatch.mismatch]
   const sentence =
     describeDataLoss(finding) ??
-    rowsLeft(finding) ??
-    notCancelled(finding) ??
+    describeWrongWrite(finding) ??
+    describeIgnoredCancel(finding) ??
     ofKind?.(finding) ??
     mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
   const said = [
     causeOf(finding.diagnosis) ? undefined : driverOf(finding),
-    ofEngine(finding),
+    describeEngineBug(finding),
     finding.status === 'flaky' && 'at times',
     snapshot !== undefined
       ? `with concurrent writers, from snapshot ${snapshot} on`
@@ -94,11 +102,11 @@ export function headlineOf(asLogged: Headlined): string {
     .filter(Boolean)
     .join(': ')
   const clipped = clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX)
-  return clipped + rewriteOf(finding) + reachOf(finding, said)
+  return clipped + rewriteOf(finding) + describeScope(finding, said)
 }
 
 /** A write that a failover loses looks like a lost update to the next transaction, so the headline leads with the loss. */
-function describeDataLoss({ mismatch, sighting }: Headlined): string | undefined {
+function describeDataLoss({ mismatch, sighting }: HeadlineInput): string | undefined {
   const faults = mismatch.mismatch === 'lost-commit' && parseInjectedFaults(sighting?.shows)
   if (!faults) return undefined
   const how =
@@ -112,19 +120,19 @@ function describeDataLoss({ mismatch, sighting }: Headlined): string | undefined
  * Names the protocol mode if it matters. A minimal case uses a simple query unless the bug needs a
  * different mode.
  */
-function withNeededDelivery(finding: Headlined): string | undefined {
-  const isNeeded = finding.reduced?.minimal && withDelivery(stepOf(finding))
+function withRequiredMode(finding: HeadlineInput): string | undefined {
+  const isNeeded = finding.reduced?.minimal && describeProtocolMode(stepOf(finding))
   return isNeeded ? `${finding.mismatch.summary},${atStatement(finding)}` : undefined
 }
 
 /** The headline does not claim that the real client fails. It may ignore the error, or send other messages for the reduced statement. */
-function driverOf(finding: Headlined): string | undefined {
+function driverOf(finding: HeadlineInput): string | undefined {
   const { driver } = (finding.mismatch.stepIndex !== undefined && stepOf(finding)) || {}
   return driver && `in a session like that of the client ${driver}`
 }
 
 /** If standalone DuckDB differs under other settings, the bug is in DuckDB rather than in the server. */
-function ofEngine({ votes = [] }: Headlined): string | undefined {
+function describeEngineBug({ votes = [] }: HeadlineInput): string | undefined {
   const [settings] = votes
     .filter(({ says }) => says === 'differs')
     .flatMap(({ voter }) => parseReferenceSettings(voter) ?? [])
@@ -132,7 +140,7 @@ function ofEngine({ votes = [] }: Headlined): string | undefined {
 }
 
 /** The rewritten text is added after the headline is clipped, so that a long error does not cut it off. */
-function rewriteOf({ rewritten }: Headlined): string {
+function rewriteOf({ rewritten }: HeadlineInput): string {
   const text = rewritten && clip(oneLine(withPlainNames(rewritten)), HEADLINE_LENGTH_MAX / 2)
   return text ? `; the server rewrites the statement to ${text}` : ''
 }
@@ -141,7 +149,7 @@ function rewriteOf({ rewritten }: Headlined): string {
  * Refines a "has no effect" diagnosis. It names the setting, since others may work. For a failed
  * statement, the missing effect is the abort of its transaction.
  */
-function diagnosisOf({ diagnosis, steps = [], mismatch }: Headlined): string | undefined {
+function diagnosisOf({ diagnosis, steps = [], mismatch }: HeadlineInput): string | undefined {
   const { kind, isRepeated } = parseNoEffect(diagnosis) ?? {}
   const meant = steps
     .slice(0, mismatch.stepIndex)
@@ -156,7 +164,7 @@ function diagnosisOf({ diagnosis, steps = [], mismatch }: Headlined): string | u
 const SETTING = /^SET (?:SESSION |LOCAL |GLOBAL )?(TIME ZONE|\w+)/i
 
 /** Formats a row count mismatch without naming the sides: `0 rows in place of 1`. */
-function withCounts(mismatch: AnyMismatch): string {
+function formatRowCounts(mismatch: AnyMismatch): string {
   const { code, facts } = decodeMismatch(mismatch)
   if (code !== 'wrong-row-count' || facts.actual === undefined) return mismatch.summary
   return `${facts.actual} row${facts.actual === '1' ? '' : 's'} in place of ${facts.expected}`
@@ -166,14 +174,14 @@ function withCounts(mismatch: AnyMismatch): string {
  * A minimal case has a second session only if the bug needs it, so the last statement alone would
  * mislead.
  */
-function sessionsOf({ steps = [], reduced, diagnosis }: Headlined): string | undefined {
+function sessionsOf({ steps = [], reduced, diagnosis }: HeadlineInput): string | undefined {
   if (diagnosis === DIAGNOSES.sharedConnection) return undefined
   const { size } = new Set(steps.map(({ session }) => session))
   return reduced?.minimal && size > 1 ? `with ${size} sessions` : undefined
 }
 
 /** Names the write that left wrong rows, if the statement with the mismatch only reads them. */
-function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefined {
+function describeWrongWrite({ write, steps = [], mismatch }: HeadlineInput): string | undefined {
   if (!write || write.stepIndex === mismatch.stepIndex) return undefined
   const where = mismatch.mismatch === 'nodes' ? ' on one node' : ''
   const table = shortName(write.table)
@@ -181,19 +189,19 @@ function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefine
   const before = steps.slice(0, write.stepIndex).findLast((one) => one.session === step?.session)
   const isAborted =
     /^(?:COMMIT|ROLLBACK)$/.test(statementKind(step?.text ?? '')) && hasError(before?.reference)
-  const text = `${isAborted ? 'an error and ' : ''}${fromFirstOn(table, step?.text ?? '')}`
+  const text = `${isAborted ? 'an error and ' : ''}${trimToFirstWrite(table, step?.text ?? '')}`
   const after = afterStep(step && { ...step, text })
   const presence = parseTablePresence(write.summary)
   if (presence)
     return `the table ${table} ${presence === 'missing' ? 'is missing' : 'should not exist'}${where}${after}`
-  return `the rows of ${table} are wrong${where}${after}: ${withCounts(write)}`
+  return `the rows of ${table} are wrong${where}${after}: ${formatRowCounts(write)}`
 }
 
 /**
  * Drops the statements before the first write to this table, because only the start of a batch fits
  * into a headline.
  */
-function fromFirstOn(table: string, batch: string): string {
+function trimToFirstWrite(table: string, batch: string): string {
   const name = table.slice(table.lastIndexOf('.') + 1)
   const all = splitStatements(batch)
   const onIt = all.filter(({ text }) => text.split(/\W+/).includes(name))
@@ -202,7 +210,7 @@ function fromFirstOn(table: string, batch: string): string {
   return first && first !== all[0] ? `…; ${batch.slice(first.start)}` : batch
 }
 
-function endState({ mismatch, steps = [], reduced }: Headlined): string | undefined {
+function describeFinalState({ mismatch, steps = [], reduced }: HeadlineInput): string | undefined {
   const { variant: kind, name, nodes: [left, right] = [] } = decodeMismatch(mismatch).facts
   if (kind === undefined || name === undefined) return undefined
   const line = `${kind}:${name}: `
@@ -218,16 +226,18 @@ function endState({ mismatch, steps = [], reduced }: Headlined): string | undefi
   const how =
     ours === theirs
       ? 'other values'
-      : shortened(ours || 'present', theirs || 'present').join(isNodes ? ' and ' : ' became ')
+      : clipAroundDifference(ours || 'present', theirs || 'present').join(
+          isNodes ? ' and ' : ' became ',
+        )
   return isNodes
     ? `${left} and ${right} differ in ${what}${after}: ${how}`
     : `the subject ends with a difference in ${what}${after}: ${how}`
 }
 
 /** Clips two long texts to the region around their first difference. */
-function shortened(ours: string, theirs: string): readonly string[] {
+function clipAroundDifference(ours: string, theirs: string): readonly string[] {
   if (Math.max(ours.length, theirs.length) <= CHANGED_LENGTH_MAX) return [ours, theirs]
-  const { left, right } = aroundChange(ours, theirs, CHANGED_LENGTH_MAX)
+  const { left, right } = excerptFirstDifference(ours, theirs, CHANGED_LENGTH_MAX)
   return [left, right]
 }
 
@@ -244,29 +254,29 @@ function withPlainNames(text: string): string {
   return text.replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1').replaceAll('${schema}', 'goldeneye_…')
 }
 
-type Words = (finding: Headlined) => string | undefined
+type Describer = (finding: HeadlineInput) => string | undefined
 
-const WORDS: Readonly<Record<string, Words>> = {
-  value: wrongValueText,
+const DESCRIBERS: Readonly<Record<string, Describer>> = {
+  value: describeWrongValue,
   'row-count': (finding) =>
-    `the number of rows is wrong${during(finding)}: ${withCounts(finding.mismatch)}`,
+    `the number of rows is wrong${describeContext(finding)}: ${formatRowCounts(finding.mismatch)}`,
   'affected-rows': (finding) =>
-    `the number of changed rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
+    `the number of changed rows is wrong${describeContext(finding)}: ${finding.mismatch.summary}`,
   order: (finding) =>
-    `${movedNulls(finding) ?? 'the rows come in the wrong order'}${during(finding)}`,
+    `${describeMovedNulls(finding) ?? 'the rows come in the wrong order'}${describeContext(finding)}`,
   'column-names': (finding) => {
     const { summary, reference, subject } = finding.mismatch
     const { code, facts } = decodeMismatch(finding.mismatch)
     const how =
       code === 'wrong-column-name' && !facts.modes
-        ? shortened(reference, subject).join(' became ')
+        ? clipAroundDifference(reference, subject).join(' became ')
         : summary
     return `a column has the wrong name${atStatement(finding)}: ${how}`
   },
-  crash: lostText,
-  hang: hangText,
-  outcome: outcomeText,
-  'error-class': wrongErrorText,
+  crash: describeLostConnection,
+  hang: describeHang,
+  outcome: describeWrongOutcome,
+  'error-class': describeWrongError,
   status: (finding) => {
     const hasFailed = parseError(stepOf(finding)?.subject)
     const { expected, actual } = decodeMismatch(finding.mismatch).facts
@@ -284,28 +294,28 @@ const WORDS: Readonly<Record<string, Words>> = {
       return `the command tag is ${said} where a transaction has failed, and clients take it for committed`
     // The tag may be wrong only for some statements of this kind, so show the statement.
     const only = kinds.length === 1 && clip(statementOf(finding), STATEMENT_LENGTH_MAX)
-    return `the command tag is ${said} after ${only || listed(kinds.map(withoutNumbers))}`
+    return `the command tag is ${said} after ${only || formatNameList(kinds.map(withoutNumbers))}`
   },
   type: (finding) => {
     const [said = '', types] = changesOf(finding)
     if (said === '') return `${finding.mismatch.summary}${atStatement(finding)}`
     if (decodeMismatch(finding.mismatch).code === 'lost-precision')
-      return `columns of type ${listed(types)} are described without their precision${withDelivery(stepOf(finding))}`
+      return `columns of type ${formatNameList(types)} are described without their precision${describeProtocolMode(stepOf(finding))}`
     // The minimal case needs the function, so other columns of that type are correct.
     if (finding.sighting?.uses?.length)
-      return `a column of type ${listed(types)} is described as ${said}${atStatement(finding)}`
-    return `columns of type ${listed(types)} are described as ${said}`
+      return `a column of type ${formatNameList(types)} is described as ${said}${atStatement(finding)}`
+    return `columns of type ${formatNameList(types)} are described as ${said}`
   },
   protocol: describeProtocol,
-  state: endState,
-  nodes: endState,
+  state: describeFinalState,
+  nodes: describeFinalState,
 }
 
 /**
  * Describes a single-column result whose only fault is that NULLs sort at the wrong end. Undefined
  * otherwise.
  */
-function movedNulls(finding: Headlined): string | undefined {
+function describeMovedNulls(finding: HeadlineInput): string | undefined {
   const { reference, subject } = finding.mismatch
   const [ours = [], theirs = []] = [reference, subject].map((rows) => rows.split('\n').slice(1))
   const values = (rows: readonly string[]) => rows.filter((one) => one !== 'NULL').join('\n')
@@ -320,7 +330,7 @@ function movedNulls(finding: Headlined): string | undefined {
 }
 
 /** Returns the wrong tag or type that the subject reports, and the distinct expected ones. */
-function changesOf({ sighting, shows = [] }: Headlined): readonly [string, readonly string[]] {
+function changesOf({ sighting, shows = [] }: HeadlineInput): readonly [string, readonly string[]] {
   const first = parseReplacement(sighting?.shows ?? '')
   if (!first) return ['', []]
   const all = [first, ...shows.flatMap((one) => parseReplacement(one) ?? [])]

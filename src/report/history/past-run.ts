@@ -1,19 +1,19 @@
-import { questionsIn } from '../case-tables.js'
-import { elsewhereText, isCounted, otherNames } from '../findings.js'
+import { countSmokeChecks } from '../case-tables.js'
+import { describeExternalBlame, isCounted, listAliases } from '../findings.js'
+import { titleOf } from '../format.js'
 import { seenKnown } from '../known.js'
 import type { RunSummary } from '../summary.js'
-import { titleOf } from '../words.js'
 
 /**
  * The part of a run's summary that the history page needs. The full logs of many runs would not fit
  * in memory.
  */
-export type PastRun = Readonly<ReturnType<typeof pastRun>>
+export type PastRun = Readonly<ReturnType<typeof toPastRun>>
 
 /** Matches the finding id and the result digests in the header of a case file. */
 const NAMES = /(?<=^-- finding: )\S+|(?<=^-- answers: .*)\w+/gm
 
-export function pastRun(summary: RunSummary, link: string) {
+export function toPastRun(summary: RunSummary, link: string) {
   const { started, reference, subject, verdict, finished, elapsedMs, totals } = summary
   const { startedAt, seed, tool, name } = started
   return {
@@ -23,21 +23,21 @@ export function pastRun(summary: RunSummary, link: string) {
     versions: [reference?.version ?? 'none', subject?.version ?? ''],
     /** Whether the run was complete and conclusive, so that the absence of a finding is meaningful. */
     isWhole: finished && (verdict === 'agree' || verdict === 'findings'),
-    cases: totals.cases - questionsIn(summary.workloads),
+    cases: totals.cases - countSmokeChecks(summary.workloads),
     statements: totals.statements + totals.clientStatements,
     reached: totals.features,
     /** The number of cases per workload. */
     workloads: new Map(summary.workloads.map(({ workload, cases }) => [workload, cases])),
     /** Ids and digests of findings that occurred but do not fail the run. */
     accepted: [
-      ...summary.findings.filter(elsewhereText).map(({ id }) => id),
+      ...summary.findings.filter(describeExternalBlame).map(({ id }) => id),
       ...seenKnown(summary.known).flatMap((one) => one.case?.match(NAMES) ?? []),
     ],
     findings: summary.findings.filter(isCounted).map((finding) => ({
       id: finding.id,
       title: titleOf(finding),
       isFlaky: finding.status === 'flaky',
-      alsoAs: otherNames(finding, summary.findings),
+      alsoAs: listAliases(finding, summary.findings),
       seen: finding.seen,
     })),
   }

@@ -1,7 +1,7 @@
 import type { PastRun } from './past-run.js'
 
 /** A finding's status in one run. `unsaid` means that the run could not have found it. */
-export type Sight = 'seen' | 'flaky' | 'accepted' | 'unseen' | 'unsaid'
+export type RunStatus = 'seen' | 'flaky' | 'accepted' | 'unseen' | 'unsaid'
 
 /**
  * A finding's status across runs. It is `gone` only after a run with a seed that found it before,
@@ -15,7 +15,7 @@ export const TRENDS: readonly Trend[] = ['new', 'flaky', 'old', 'accepted', 'not
 export type FindingTrend = ReturnType<typeof trendOf>
 
 /** Computes each finding's trend. The runs must be on one subject, oldest first. */
-export function trendsIn(runs: readonly PastRun[]): readonly FindingTrend[] {
+export function computeTrends(runs: readonly PastRun[]): readonly FindingTrend[] {
   const latest = new Map(runs.flatMap(({ findings }) => findings.map((one) => [one.id, one])))
   return [...latest.values()]
     .map(({ id, title }) => trendOf({ id, title }, runs))
@@ -30,7 +30,7 @@ function trendOf({ id, title }: { id: string; title: string }, runs: readonly Pa
   const cases = runs.flatMap((run) =>
     (foundIn(run)?.seen ?? []).map((one) => ({ ...one, seed: run.seed })),
   )
-  const sights = runs.map((run): Sight => {
+  const sights = runs.map((run): RunStatus => {
     const finding = foundIn(run)
     if (finding) return finding.isFlaky ? 'flaky' : 'seen'
     if (run.accepted.some((name) => names.has(name))) return 'accepted'
@@ -42,26 +42,26 @@ function trendOf({ id, title }: { id: string; title: string }, runs: readonly Pa
         : cases.some(({ workload }) => run.workloads.has(workload))
     return run.isWhole && couldShow ? 'unseen' : 'unsaid'
   })
-  const said = runs.flatMap(({ seed }, at) => {
+  const observations = runs.flatMap(({ seed }, at) => {
     const sight = sights[at] ?? 'unsaid'
     return sight === 'unsaid' ? [] : [{ seed, sight, isSeen: sight !== 'unseen' }]
   })
-  return { id, title, sights, trend: trendIn(said, sights.at(-1) === 'seen') }
+  return { id, title, sights, trend: classifyTrend(observations, sights.at(-1) === 'seen') }
 }
 
-interface Said {
+interface Observation {
   readonly seed: string
-  readonly sight: Sight
+  readonly sight: RunStatus
   readonly isSeen: boolean
 }
 
-function trendIn(said: readonly Said[], isInLastRun: boolean): Trend {
-  const last = said.at(-1)
+function classifyTrend(observations: readonly Observation[], isInLastRun: boolean): Trend {
+  const last = observations.at(-1)
   if (last?.sight === 'accepted') return 'accepted'
-  const alike = said.filter(({ seed }) => seed === last?.seed)
+  const alike = observations.filter(({ seed }) => seed === last?.seed)
   const begins = alike.filter(({ isSeen }, at) => isSeen && !alike[at - 1]?.isSeen)
-  if (said.some(({ sight }) => sight === 'flaky') || begins.length > 1) return 'flaky'
+  if (observations.some(({ sight }) => sight === 'flaky') || begins.length > 1) return 'flaky'
   if (!last?.isSeen) return begins.length > 0 ? 'gone' : 'not seen'
-  const isSeenOnce = said.filter(({ isSeen }) => isSeen).length === 1
-  return isSeenOnce && (said.length > 1 || isInLastRun) ? 'new' : 'old'
+  const isSeenOnce = observations.filter(({ isSeen }) => isSeen).length === 1
+  return isSeenOnce && (observations.length > 1 || isInLastRun) ? 'new' : 'old'
 }

@@ -1,25 +1,34 @@
 import { clip } from '../../model/clip.js'
 import type { EventStep } from '../events.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
-import { describeExpectedSource } from '../headline/expected-source.js'
-import { headlineOf } from '../headline/headline.js'
-import { plural } from '../numbers.js'
-import { hasNoReference } from '../on-both.js'
-import { findingRemarks } from '../remarks.js'
-import type { RunSummary } from '../summary.js'
-import { voteTable } from '../tables.js'
 import {
-  howSentText,
+  formatOccurrence,
+  formatSendComment,
   kindText,
   replayLines,
   statusText,
   stepText,
   targetText,
   titleOf,
-  whereText,
-} from '../words.js'
+} from '../format.js'
+import { describeExpectedSource } from '../headline/expected-source.js'
+import { headlineOf } from '../headline/headline.js'
+import { plural } from '../numbers.js'
+import { hasNoReference } from '../on-both.js'
+import { findingRemarks } from '../remarks.js'
+import type { RunSummary } from '../summary.js'
+import { attributionTable } from '../tables.js'
 import { statementsOf } from '../writers/finding-text.js'
-import { bothAnswers, codeBlock, command, details, list, seen, seenLines, table } from './parts.js'
+import {
+  codeBlock,
+  command,
+  details,
+  list,
+  renderBothResults,
+  table,
+  visibleHtml,
+  visibleHtmlLines,
+} from './parts.js'
 import { type Html, html } from './template.js'
 
 /** The most characters of one case on the page, so that a page with fifty findings stays below 5 MB. */
@@ -28,7 +37,11 @@ const CASE_LENGTH_MAX = 24_000
 const STEPS_SHOWN_MAX = 60
 const STATEMENT_LENGTH_MAX = 1_500
 
-export function findingArticle(finding: FindingSummary, summary: RunSummary, folder: string): Html {
+export function renderFindingArticle(
+  finding: FindingSummary,
+  summary: RunSummary,
+  folder: string,
+): Html {
   const { id, mismatch, blame } = finding
   const [tone, glyph] = isCounted(finding) ? ['fail', '✗'] : ['info', '?']
   const right =
@@ -40,18 +53,18 @@ export function findingArticle(finding: FindingSummary, summary: RunSummary, fol
   const smallest = caseBlock(finding.case, `findings/${id}/case.sql`)
   const original = caseBlock(finding.originalCase, `findings/${id}/original.case.sql`)
   const source = describeExpectedSource(mismatch)
-  const votes = voteTable(finding)
+  const votes = attributionTable(finding)
   const headline = headlineOf(finding)
   return html`<article class="finding ${tone}" id="${id}">
 <p class="chips"><span class="chip tone">${glyph} ${kindText(mismatch)}</span>
 <span class="chip tone">${statusText(finding)}</span>
-${blame !== undefined && html`<span class="chip tone">${seen(blame)}</span>`}
-<span class="chip">${id}</span> <span class="chip">oracle ${seen(finding.oracle)}</span>
-<span class="chip">${seen(whereText(finding))}</span></p>
+${blame !== undefined && html`<span class="chip tone">${visibleHtml(blame)}</span>`}
+<span class="chip">${id}</span> <span class="chip">oracle ${visibleHtml(finding.oracle)}</span>
+<span class="chip">${visibleHtml(formatOccurrence(finding))}</span></p>
 <h3>${headline}</h3>
-${headline.endsWith('…') && html`<p class="small">${seen(mismatch.summary)}</p>`}
-${bothAnswers(mismatch.reference, mismatch.subject, [right, tested])}${source && html`<p class="small">${source}</p>`}
-<h4>${finding.observed === NOT_TRIAGED ? 'Unreduced' : 'Smallest'} case; it shows at ${seen(stepText(finding))}</h4>
+${headline.endsWith('…') && html`<p class="small">${visibleHtml(mismatch.summary)}</p>`}
+${renderBothResults(mismatch.reference, mismatch.subject, [right, tested])}${source && html`<p class="small">${source}</p>`}
+<h4>${finding.observed === NOT_TRIAGED ? 'Unreduced' : 'Smallest'} case; it shows at ${visibleHtml(stepText(finding))}</h4>
 ${finding.steps.length > 0 ? steps(finding, summary) : smallest}
 <h4>Run it again</h4>
 ${replayLines(summary.started, finding, folder).map(command)}
@@ -66,7 +79,7 @@ ${details('The original case', original)}
 const BRIEF_STATEMENTS_MAX = 4
 
 /** Renders a finding as a list item with its last statements, for a page with too many findings to show each in full. */
-export function findingItem(finding: FindingSummary): Html {
+export function renderFindingItem(finding: FindingSummary): Html {
   const { id } = finding
   const sql = statementsOf(finding).slice(-BRIEF_STATEMENTS_MAX).join('\n')
   return html`<li id="${id}"><a href="findings/${id}/finding.md">${id}</a>
@@ -96,10 +109,10 @@ function stepRow(
   step: EventStep,
   { isCulprit, isAlone }: { readonly isCulprit: boolean; readonly isAlone: boolean },
 ): Html {
-  const text = seenLines(clip(step.text, STATEMENT_LENGTH_MAX) + howSentText(step))
+  const text = visibleHtmlLines(clip(step.text, STATEMENT_LENGTH_MAX) + formatSendComment(step))
   const [kind, glyph] = isCulprit ? ['culprit', '▶'] : ['step', ' ']
-  return html`<tr class="${kind}"><td>${glyph} ${seen(step.session)}</td>
-<td class="sql">${text}</td>${!isAlone && html`<td class="answer">${seen(step.reference)}</td>`}
-<td class="answer">${seen(step.subject)}</td></tr>
+  return html`<tr class="${kind}"><td>${glyph} ${visibleHtml(step.session)}</td>
+<td class="sql">${text}</td>${!isAlone && html`<td class="answer">${visibleHtml(step.reference)}</td>`}
+<td class="answer">${visibleHtml(step.subject)}</td></tr>
 `
 }

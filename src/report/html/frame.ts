@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { LOOKS, type RunVerdict } from '../conclusion.js'
+import { type RunVerdict, VERDICT_STYLES } from '../conclusion.js'
 import { STYLE } from './style.js'
 import { Html, type HtmlFragment, html } from './template.js'
 
@@ -33,8 +33,8 @@ export interface HtmlPageFrame {
  * Renders a complete page. It loads nothing from the network and is readable without its style and
  * script.
  */
-export function framed(frame: HtmlPageFrame): string {
-  const { tone, glyph } = LOOKS[frame.verdict]
+export function renderPage(frame: HtmlPageFrame): string {
+  const { tone, glyph } = VERDICT_STYLES[frame.verdict]
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">

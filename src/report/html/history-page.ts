@@ -1,14 +1,14 @@
 import { clip } from '../../model/clip.js'
 import { groupBy } from '../../model/group-by.js'
 import { wordTable } from '../../model/word-table.js'
-import { LOOKS } from '../conclusion.js'
+import { VERDICT_STYLES } from '../conclusion.js'
 import type { TextColour } from '../console/paint.js'
 import type { PastRun } from '../history/past-run.js'
-import { type FindingTrend, type Sight, TRENDS, trendsIn } from '../history/trends.js'
+import { computeTrends, type FindingTrend, type RunStatus, TRENDS } from '../history/trends.js'
 import { formatCount, formatDuration, formatRate, plural } from '../numbers.js'
 import { visible } from '../visible.js'
-import { framed } from './frame.js'
-import { card, section, seen, table } from './parts.js'
+import { renderPage } from './frame.js'
+import { card, section, table, visibleHtml } from './parts.js'
 import { type Html, html } from './template.js'
 import { chart, leftLabel, levelLine, timeScale } from './waits/axes.js'
 
@@ -16,11 +16,11 @@ import { chart, leftLabel, levelLine, timeScale } from './waits/axes.js'
 const RUNS_DRAWN_MAX = 30
 
 /** Renders the history page for a folder's runs, which must be sorted oldest first. */
-export function historyPage(runs: readonly PastRun[]): string {
+export function renderHistoryPage(runs: readonly PastRun[]): string {
   const series = [...groupBy(runs, ({ subject }) => subject)]
   const last = runs.at(-1)
   const conclusion = historyText(runs)
-  return framed({
+  return renderPage({
     title: conclusion,
     tool: last?.tool ?? '',
     about: 'history',
@@ -34,7 +34,7 @@ export function historyPage(runs: readonly PastRun[]): string {
 
 /** Example: `1 new, 2 gone, 0 flaky findings in 12 runs`. */
 export function historyText(runs: readonly PastRun[]): string {
-  const trends = [...groupBy(runs, ({ subject }) => subject).values()].flatMap(trendsIn)
+  const trends = [...groupBy(runs, ({ subject }) => subject).values()].flatMap(computeTrends)
   const counts = TRENDS.map((name) => [name, trends.filter(({ trend }) => trend === name).length])
   const told = counts.flatMap(([name, count]) => (count === 0 ? [] : `${count} ${name}`))
   const what = told.length === 0 ? '0 findings' : `findings: ${told.join(', ')}`
@@ -43,19 +43,19 @@ export function historyText(runs: readonly PastRun[]): string {
 
 function seriesOf(subject: string, runs: readonly PastRun[]): Html {
   const drawn = runs.slice(-RUNS_DRAWN_MAX)
-  const trends = trendsIn(runs)
+  const trends = computeTrends(runs)
   const perSecond = (run: PastRun) => (1000 * run.statements) / Math.max(run.elapsedMs, 1)
   return html`${section(`On ${subject}`, '')}
 ${trends.length > 0 && card(findingMatrix(trends, drawn))}
 ${
   drawn.length > 1 &&
-  card(html`<h4>Statements per second</h4>${lineOver(drawn, 'Statements per second, by run', perSecond)}
-<h4>Features reached</h4>${lineOver(drawn, 'Features reached, by run', ({ reached }) => reached)}`)
+  card(html`<h4>Statements per second</h4>${drawLineChart(drawn, 'Statements per second, by run', perSecond)}
+<h4>Features reached</h4>${drawLineChart(drawn, 'Features reached, by run', ({ reached }) => reached)}`)
 }
 ${card(runTable(runs.toReversed()))}`
 }
 
-const SIGNS: Readonly<Record<Sight, readonly [sign: string, tone: TextColour]>> = {
+const SIGNS: Readonly<Record<RunStatus, readonly [sign: string, tone: TextColour]>> = {
   seen: ['✗', 'fail'],
   flaky: ['~', 'info'],
   accepted: ['?', 'soft'],
@@ -76,7 +76,7 @@ function findingMatrix(trends: readonly FindingTrend[], drawn: readonly PastRun[
       const [sign, tone] = SIGNS[sight]
       return html`<td class="sign ${tone}">${sign}</td>`
     })
-    return html`<tr><td class="t"><b>${trend}</b></td><td class="t type">${name} ${seen(title)}</td>${signs}</tr>\n`
+    return html`<tr><td class="t"><b>${trend}</b></td><td class="t type">${name} ${visibleHtml(title)}</td>${signs}</tr>\n`
   })
   return html`<div class="scroll"><table class="matrix"><thead><tr><th scope="col"></th>
 <th scope="col">finding</th><th scope="col" colspan="${drawn.length}">runs, the last one on the right</th></tr></thead>
@@ -85,7 +85,7 @@ function findingMatrix(trends: readonly FindingTrend[], drawn: readonly PastRun[
 
 const HEIGHT = 120
 
-function lineOver(
+function drawLineChart(
   runs: readonly PastRun[],
   label: string,
   numberOf: (run: PastRun) => number,
@@ -113,14 +113,14 @@ const VERSION_LENGTH_MAX = 24
 /** PostgreSQL appends its platform and compiler to its version. The tooltip has the whole text. */
 function shortenVersion(version: string): Html {
   const short = clip(version.replace(/(?: \(| on |, ).*/s, ''), VERSION_LENGTH_MAX)
-  return html`<span title="${visible(version)}">${seen(short)}</span>`
+  return html`<span title="${visible(version)}">${visibleHtml(short)}</span>`
 }
 
 function runTable(runs: readonly PastRun[]): Html {
   const rows = runs.map((run) => [
     html`<a href="${run.link}">${run.startedAt.slice(0, 16).replace('T', ' ')}</a>`,
     run.name,
-    `${LOOKS[run.verdict].glyph} ${VERDICTS[run.verdict] ?? run.verdict}`,
+    `${VERDICT_STYLES[run.verdict].glyph} ${VERDICTS[run.verdict] ?? run.verdict}`,
     formatCount(run.findings.length),
     formatCount(run.cases),
     formatCount(run.statements),

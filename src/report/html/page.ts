@@ -1,15 +1,24 @@
 import type { TargetFactsOfRun } from '../events.js'
-import { faultsText } from '../faults.js'
+import { formatCaseFaults } from '../faults.js'
 import { isCounted } from '../findings.js'
+import { formatEvidence, targetText, titleOf } from '../format.js'
 import { formatDuration, plural } from '../numbers.js'
-import { remarksOf } from '../remarks.js'
+import { listRemarks } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { oracleTable, workloadTable } from '../tables.js'
-import { formatEvidence, targetText, titleOf } from '../words.js'
 import { faults } from './faults/faults.js'
-import { findingArticle, findingItem } from './finding.js'
-import { framed } from './frame.js'
-import { card, codeBlock, details, fact, list, section, seen, tableSection } from './parts.js'
+import { renderFindingArticle, renderFindingItem } from './finding.js'
+import { renderPage } from './frame.js'
+import {
+  card,
+  codeBlock,
+  details,
+  fact,
+  list,
+  section,
+  tableSection,
+  visibleHtml,
+} from './parts.js'
 import { type Html, type HtmlFragment, html } from './template.js'
 import { waits } from './waits/waits.js'
 
@@ -19,29 +28,29 @@ const FAULTS_ON_TOP_MAX = 3
 
 const CONFIG_LENGTH_MAX = 50_000
 
-export function reportPage(summary: RunSummary, folder: string): string {
+export function renderReportPage(summary: RunSummary, folder: string): string {
   const { started, verdict, reason, exitCode, next } = summary
-  const conclusion = seen(summary.conclusion)
+  const conclusion = visibleHtml(summary.conclusion)
   const evidence = [
-    ...summary.faults.slice(0, FAULTS_ON_TOP_MAX).map(faultsText),
+    ...summary.faults.slice(0, FAULTS_ON_TOP_MAX).map(formatCaseFaults),
     ...formatEvidence(summary),
   ]
-  return framed({
+  return renderPage({
     title: conclusion,
     tool: started.tool,
-    about: seen(started.name),
+    about: visibleHtml(started.name),
     date: started.startedAt,
     verdict,
     conclusion,
-    below: html`<p class="soft">${seen(reason)} · exit code ${exitCode}</p>
-${next !== undefined && html`<p>next: ${seen(next)}</p>`}
+    below: html`<p class="soft">${visibleHtml(reason)} · exit code ${exitCode}</p>
+${next !== undefined && html`<p>next: ${visibleHtml(next)}</p>`}
 ${evidence.map((line) => html`<p class="soft">${line}</p>`)}`,
     content: html`${factList(summary)}
 ${findings(summary, folder)}
 ${faults(summary)}
 ${[oracleTable(summary), workloadTable(summary)].map(tableSection)}
 ${waits(summary)}
-${remarksOf(summary).map(({ title, lines }) => section(title, card(list(lines))))}
+${listRemarks(summary).map(({ title, lines }) => section(title, card(list(lines))))}
 ${environment(summary)}`,
   })
 }
@@ -62,11 +71,11 @@ function findings(summary: RunSummary, folder: string): HtmlFragment {
   if (summary.findings.length === 0) return undefined
   const shown = summary.findings.slice(0, FINDINGS_SHOWN_MAX)
   const rest = summary.findings.slice(FINDINGS_SHOWN_MAX)
-  const lines = rest.map(findingItem)
+  const lines = rest.map(renderFindingItem)
   const counted = shown.filter(isCounted)
   const others = shown.slice(counted.length)
   const articles = (some: RunSummary['findings']) =>
-    some.map((finding) => findingArticle(finding, summary, folder))
+    some.map((finding) => renderFindingArticle(finding, summary, folder))
   return html`${section('Findings', summary.findings.length > 1 && contents(shown))}
 ${articles(counted)}
 ${others.length > 0 && section('Not counted', articles(others))}
@@ -87,7 +96,7 @@ function environment({ started, reference, subject }: RunSummary): Html {
   return section(
     'Environment',
     html`<div class="card"><p>goldeneye ${started.tool}${sha},
-node ${started.node}, ${seen(started.platform)}</p>
+node ${started.node}, ${visibleHtml(started.platform)}</p>
 ${details('Targets and the resolved configuration, without secrets', codeBlock(text, CONFIG_LENGTH_MAX, 'run.json'))}</div>`,
   )
 }

@@ -11,7 +11,7 @@ const LINE_LENGTH_MAX = 400
  * Renders one line with invisible characters as escapes, highlighted to distinguish them from
  * literal backslashes.
  */
-export function seen(line: string, lengthMax = LINE_LENGTH_MAX): Html {
+export function visibleHtml(line: string, lengthMax = LINE_LENGTH_MAX): Html {
   const parts = visibleParts(clip(line, lengthMax))
   const shown = parts.map(({ text, escaped }) => {
     return escaped ? html`<span class="esc">${text}</span>` : text
@@ -27,19 +27,19 @@ function valueBlock({ lines, hidden }: ValueSide): Html {
 
 function valueLine({ text, differs, cells }: ValueLine): Html {
   const empty = html`<span class="soft">(empty)</span>`
-  if (!differs) return html`${text === '' ? empty : seen(text)}\n`
+  if (!differs) return html`${text === '' ? empty : visibleHtml(text)}\n`
   const marked = cells.map((cell, index) => {
-    const shown = cell.text === '' ? empty : seen(cell.text)
+    const shown = cell.text === '' ? empty : visibleHtml(cell.text)
     const separator = index > 0 && CELL_SEPARATOR
     return html`${separator}${cell.differs ? html`<mark>${shown}</mark>` : shown}`
   })
   return html`${marked} <b class="here">◀</b>\n`
 }
 
-export function seenLines(text: string): Html {
+export function visibleHtmlLines(text: string): Html {
   const lines = text.split('\n').map((line, index) => {
     const indent = /^ */.exec(line)?.[0] ?? ''
-    const text = seen(line.slice(indent.length), Number.POSITIVE_INFINITY)
+    const text = visibleHtml(line.slice(indent.length), Number.POSITIVE_INFINITY)
     return html`${index > 0 && '\n'}${indent}${text}`
   })
   return html`${lines}`
@@ -51,7 +51,7 @@ export function codeBlock(text: string, lengthMax: number, file: string): Html {
   const isCut = shown !== text
   const rest =
     isCut && html`<p class="soft small">The rest is in <a href="${file}">${file}</a>.</p>`
-  return html`<pre class="tall">${seenLines(shown.trimEnd())}</pre>${rest}`
+  return html`<pre class="tall">${visibleHtmlLines(shown.trimEnd())}</pre>${rest}`
 }
 
 export function command(line: string): Html {
@@ -70,7 +70,7 @@ export function table({
 }): Html {
   const side = (index: number) => (numbers.includes(heads[index] ?? '') ? 'n' : 't')
   const head = heads.map((text, index) => html`<th class="${side(index)}" scope="col">${text}</th>`)
-  const shown = (cell: HtmlFragment) => (typeof cell === 'string' ? seen(cell) : cell)
+  const shown = (cell: HtmlFragment) => (typeof cell === 'string' ? visibleHtml(cell) : cell)
   const body = rows.map(
     (cells) =>
       html`<tr>${cells.map((cell, index) => html`<td class="${side(index)}">${shown(cell)}</td>`)}</tr>\n`,
@@ -85,12 +85,12 @@ export function tableSection(shown: ReportTable): HtmlFragment {
 }
 
 export function list(lines: readonly string[]): Html {
-  return html`<ul>${lines.map((line) => html`<li>${linked(line)}</li>\n`)}</ul>`
+  return html`<ul>${lines.map((line) => html`<li>${linkFindingIds(line)}</li>\n`)}</ul>`
 }
 
 /** Renders a sentence with finding ids as links, except inside paths. */
-function linked(line: string): Html {
-  const { text } = seen(line, Number.POSITIVE_INFINITY)
+function linkFindingIds(line: string): Html {
+  const { text } = visibleHtml(line, Number.POSITIVE_INFINITY)
   return new Html(text.replaceAll(/(?<![\w/])GE-[0-9a-f]{8}\b(?!\/)/g, '<a href="#$&">$&</a>'))
 }
 
@@ -98,7 +98,7 @@ export function details(summary: HtmlFragment, content: HtmlFragment): Html {
   return html`<details><summary>${summary}</summary>\n${content}</details>\n`
 }
 
-export function bothAnswers(
+export function renderBothResults(
   reference: string,
   subject: string,
   heads: readonly [HtmlFragment, HtmlFragment] = ['reference', 'subject'],

@@ -1,16 +1,16 @@
-import { elsewhereText, withCause } from '../findings.js'
+import { describeExternalBlame, listFailingWithDuplicates } from '../findings.js'
+import { locateFinding, titleOf } from '../format.js'
 import type { RunSummary } from '../summary.js'
-import { placeOf, titleOf } from '../words.js'
 
 /**
  * Writes a GitLab code quality report. GitLab compares fingerprints, so finding ids show what is
  * new in a merge request.
  */
 export function codeQuality(summary: RunSummary, folder: string): string {
-  const failing = new Set(withCause(summary.findings))
+  const failing = new Set(listFailingWithDuplicates(summary.findings))
   const issues = summary.findings.map((finding) => {
-    const { file, line = 1 } = placeOf(finding, summary, folder)
-    const elsewhere = elsewhereText(finding)
+    const { file, line = 1 } = locateFinding(finding, summary, folder)
+    const elsewhere = describeExternalBlame(finding)
     return {
       description: `${titleOf(finding)}${elsewhere === undefined ? '' : ` (${elsewhere})`}`,
       check_name: finding.oracle,

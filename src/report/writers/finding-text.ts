@@ -1,11 +1,18 @@
 import { clip } from '../../model/clip.js'
 import type { FindingSummary } from '../findings.js'
+import {
+  formatOccurrence,
+  formatSendComment,
+  statusText,
+  stepText,
+  targetText,
+  titleOf,
+} from '../format.js'
 import { describeExpectedSource } from '../headline/expected-source.js'
 import { hasNoReference, type WithReference } from '../on-both.js'
 import { sideBySide, type ValueSide } from '../side-by-side.js'
 import type { RunSummary } from '../summary.js'
 import { oneLine, visible, withVisibleStrings } from '../visible.js'
-import { howSentText, statusText, stepText, targetText, titleOf, whereText } from '../words.js'
 
 const LINE_LENGTH_MAX = 200
 const STATEMENT_LENGTH_MAX = 1_000
@@ -17,14 +24,14 @@ const STEPS_SHOWN_MAX = 12
 export function findingText(finding: FindingSummary, summary: RunSummary): readonly string[] {
   return [
     `${finding.id}  ${titleOf(finding)}`,
-    `${whereText(finding)}  ${stepText(finding)}  ${statusText(finding)}`,
-    ...answerLines(finding, summary),
+    `${formatOccurrence(finding)}  ${stepText(finding)}  ${statusText(finding)}`,
+    ...formatBothResults(finding, summary),
     ...stepLines(finding, summary),
   ]
 }
 
 /** Formats the expected and actual results. Without a reference, the expected result comes from an oracle. */
-export function answerLines(
+export function formatBothResults(
   { mismatch, subjectAlone, blame }: FindingSummary,
   summary: RunSummary,
 ): readonly string[] {
@@ -60,7 +67,7 @@ export function statementsOf({ steps, mismatch, case: whole }: FindingSummary): 
   return steps.slice(Math.max(0, end - STEPS_SHOWN_MAX), end).map((step) => {
     const { session, text } = step
     const sql = clip(text.trim().replace(/;$/, ''), STATEMENT_LENGTH_MAX)
-    return `${sql.split('\n').map(visible).join('\n')};${howSentText(step)}${isAlone ? '' : ` -- ${visible(session)}`}`
+    return `${sql.split('\n').map(visible).join('\n')};${formatSendComment(step)}${isAlone ? '' : ` -- ${visible(session)}`}`
   })
 }
 
@@ -69,7 +76,8 @@ function stepLines({ steps, mismatch }: FindingSummary, summary: WithReference):
   const first = Math.max(0, end - STEPS_SHOWN_MAX)
   const lines = steps.slice(first, end).map((step, offset) => {
     const culprit = first + offset === mismatch.stepIndex ? '▶' : ' '
-    const sql = clip(oneLine(withVisibleStrings(step.text)), LINE_LENGTH_MAX) + howSentText(step)
+    const sql =
+      clip(oneLine(withVisibleStrings(step.text)), LINE_LENGTH_MAX) + formatSendComment(step)
     const sides = hasNoReference(summary) ? [step.subject] : [step.reference, step.subject]
     const answers = sides.map((text) => clip(visible(text), LINE_LENGTH_MAX / sides.length))
     const said = answers.some(Boolean) ? `  [${answers.map((one) => one || '–').join(' | ')}]` : ''

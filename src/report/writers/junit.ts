@@ -2,19 +2,19 @@ import junitModule, { type Builder, type TestSuite } from 'junit-report-builder'
 import type { OracleSummary, WorkloadSummary } from '../case-tables.js'
 import { formatChange } from '../checks/check-format.js'
 import { countFailing } from '../checks/check-summary.js'
-import { type FindingSummary, isCounted, uncountedText } from '../findings.js'
+import { explainUncountedFinding, type FindingSummary, isCounted } from '../findings.js'
+import {
+  describeSevereDuplicates,
+  formatEvidence,
+  kindText,
+  notRunText,
+  repeatPerFile,
+  replayLines,
+  titleOf,
+} from '../format.js'
 import { knownText, seenKnown } from '../known.js'
 import { plural } from '../numbers.js'
 import type { RunSummary } from '../summary.js'
-import {
-  formatEvidence,
-  graverTexts,
-  inEachFile,
-  kindText,
-  notRunText,
-  replayLines,
-  titleOf,
-} from '../words.js'
 import { findingText } from './finding-text.js'
 
 // The library's types describe an ES module with a default export, but Node returns the builder itself.
@@ -28,7 +28,7 @@ const RUN_SUITE = 'goldeneye'
 export function junitXml(summary: RunSummary, folder: string): string {
   const builder = junit.newBuilder().name(xmlSafe(summary.conclusion))
   runSuite(builder.testSuite().name(RUN_SUITE), summary)
-  const placed = inEachFile(summary)
+  const placed = repeatPerFile(summary)
   for (const workload of summary.workloads) {
     const suite = builder.testSuite().name(xmlSafe(workload.workload))
     suite.timestamp(summary.started.startedAt).time(workload.elapsedMs / 1000)
@@ -103,11 +103,11 @@ function findingTest(
   { summary, folder }: { readonly summary: RunSummary; readonly folder: string },
 ): void {
   const test = suite.testCase().className(xmlSafe(finding.workload)).name(finding.id)
-  const graver = graverTexts(summary.findings, [finding])
+  const graver = describeSevereDuplicates(summary.findings, [finding])
   const replay = replayLines(summary.started, finding, folder).map((line) => `replay  ${line}`)
   const text = [...findingText(finding, summary), ...graver, ...replay].join('\n')
   if (!isCounted(finding)) {
-    test.skipped().standardOutput(xmlSafe(`${uncountedText(finding)}: ${text}`))
+    test.skipped().standardOutput(xmlSafe(`${explainUncountedFinding(finding)}: ${text}`))
     return
   }
   test.failure(xmlSafe(titleOf(finding)), kindText(finding.mismatch)).stacktrace(xmlSafe(text))

@@ -1,24 +1,24 @@
 import { clip } from '../../model/clip.js'
 import { faultTable } from '../faults.js'
-import { type FindingSummary, isCounted, uncountedText } from '../findings.js'
-import { loadTable } from '../loads.js'
-import { formatDuration } from '../numbers.js'
-import { findingRemarks, type Remarks, remarksOf } from '../remarks.js'
-import type { RunSummary } from '../summary.js'
-import { oracleTable, type ReportTable, voteTable, workloadTable } from '../tables.js'
-import { visible } from '../visible.js'
+import { explainUncountedFinding, type FindingSummary, isCounted } from '../findings.js'
 import {
+  describeSevereDuplicates,
   formatEvidence,
-  graverTexts,
+  formatOccurrence,
   nextText,
   replayLines,
   statusText,
   stepText,
   targetText,
   titleOf,
-  whereText,
-} from '../words.js'
-import { answerLines, statementsOf } from './finding-text.js'
+} from '../format.js'
+import { loadTable } from '../loads.js'
+import { formatDuration } from '../numbers.js'
+import { findingRemarks, listRemarks, type Remarks } from '../remarks.js'
+import type { RunSummary } from '../summary.js'
+import { attributionTable, oracleTable, type ReportTable, workloadTable } from '../tables.js'
+import { visible } from '../visible.js'
+import { formatBothResults, statementsOf } from './finding-text.js'
 
 /** GitHub drops a step summary of more than 1 MiB completely, and sometimes silently drops one that is just below. */
 const SUMMARY_BYTES_MAX = 900 * 1024
@@ -41,37 +41,37 @@ export function summaryMarkdown(summary: RunSummary, folder: string): string {
   ]
   const next = nextText(summary, folder)
   const text = [
-    `# ${plain(summary.conclusion)}`,
+    `# ${escapeMarkdown(summary.conclusion)}`,
     ...(titles.length > 1 ? [list({ title: 'At a glance', lines: titles })] : []),
     ...counted.flatMap((finding, at) => [
-      `## ${plain(titles[at] ?? '')}`,
-      ...graverTexts(summary.findings, [finding]).map(plain),
+      `## ${escapeMarkdown(titles[at] ?? '')}`,
+      ...describeSevereDuplicates(summary.findings, [finding]).map(escapeMarkdown),
       fence(statementsOf(finding).join('\n'), 'sql'),
       ...answersAndCommand(finding, summary, folder),
-      `${plain(whereText(finding))}, ${plain(stepText(finding))}, ${statusText(finding)}`,
+      `${escapeMarkdown(formatOccurrence(finding))}, ${escapeMarkdown(stepText(finding))}, ${statusText(finding)}`,
     ]),
-    ...uncounted(summary).map(list),
-    `${plain(summary.reason)} (exit code ${summary.exitCode})`,
-    ...(next === undefined ? [] : [`Next: ${plain(next)}`]),
+    ...listUncounted(summary).map(list),
+    `${escapeMarkdown(summary.reason)} (exit code ${summary.exitCode})`,
+    ...(next === undefined ? [] : [`Next: ${escapeMarkdown(next)}`]),
     list({ title: 'Evidence', lines: formatEvidence(summary) }),
     [
-      `reference ${plain(targetText(summary.reference))}`,
-      `subject ${plain(targetText(summary.subject))}`,
+      `reference ${escapeMarkdown(targetText(summary.reference))}`,
+      `subject ${escapeMarkdown(targetText(summary.subject))}`,
       `seed ${started.seed}`,
       formatDuration(summary.elapsedMs),
-      `goldeneye ${plain(started.tool)}`,
+      `goldeneye ${escapeMarkdown(started.tool)}`,
     ].join(', '),
     ...tables.map(table),
-    ...remarksOf(summary).map(list),
+    ...listRemarks(summary).map(list),
   ].join('\n\n')
-  return cut(`${text}\n`)
+  return truncateSummary(`${text}\n`)
 }
 
 /** Lists the findings that do not fail the run. Duplicates are listed with their group instead. */
-function uncounted({ findings }: RunSummary): readonly Remarks[] {
+function listUncounted({ findings }: RunSummary): readonly Remarks[] {
   const lines = findings
     .filter((finding) => !isCounted(finding) && finding.cause === undefined)
-    .map((finding) => `${finding.id}: ${titleOf(finding)} (${uncountedText(finding)})`)
+    .map((finding) => `${finding.id}: ${titleOf(finding)} (${explainUncountedFinding(finding)})`)
   return lines.length > 0 ? [{ title: 'Not counted', lines }] : []
 }
 
@@ -81,9 +81,9 @@ export function findingMarkdown(
   summary: RunSummary,
   folder: string | undefined,
 ): string {
-  const votes = voteTable(finding)
+  const votes = attributionTable(finding)
   return `${[
-    `# ${finding.id}: ${plain(titleOf(finding))}`,
+    `# ${finding.id}: ${escapeMarkdown(titleOf(finding))}`,
     ...answersAndCommand(finding, summary, folder),
     finding.reduced ? 'Smallest case:' : 'The case:',
     fence(clip(finding.case, CASE_LENGTH_MAX), 'sql'),
@@ -97,23 +97,23 @@ function answersAndCommand(
   summary: RunSummary,
   folder: string | undefined,
 ): readonly string[] {
-  const answers = answerLines(finding, summary)
+  const answers = formatBothResults(finding, summary)
   const commands = replayLines(summary.started, finding, folder)
   return [fence(answers.join('\n'), 'text'), fence(commands.join('\n'), 'sh')]
 }
 
 function table({ title, heads, rows }: ReportTable): string {
-  const line = (cells: readonly string[]) => `| ${cells.map(plain).join(' | ')} |`
+  const line = (cells: readonly string[]) => `| ${cells.map(escapeMarkdown).join(' | ')} |`
   const lines = [line(heads), line(heads.map(() => '---')), ...rows.map(line)]
-  return `**${plain(title)}**\n\n${lines.join('\n')}`
+  return `**${escapeMarkdown(title)}**\n\n${lines.join('\n')}`
 }
 
 function list({ title, lines }: Remarks): string {
-  return `**${title}**\n\n${lines.map((line) => `- ${plain(line)}`).join('\n')}`
+  return `**${title}**\n\n${lines.map((line) => `- ${escapeMarkdown(line)}`).join('\n')}`
 }
 
 /** The text on one line, with everything escaped that has a meaning in Markdown or HTML. */
-function plain(text: string): string {
+function escapeMarkdown(text: string): string {
   return visible(text.replace(/\s+/g, ' ').trim()).replace(/[\\`*_[\]<>|#~&@]/g, '\\$&')
 }
 
@@ -128,7 +128,7 @@ function fence(text: string, language: string): string {
   return `${ticks}${language}\n${shown}\n${ticks}`
 }
 
-function cut(text: string): string {
+function truncateSummary(text: string): string {
   const bytes = Buffer.from(text)
   if (bytes.length <= SUMMARY_BYTES_MAX) return text
   // Cutting by bytes may split a character. It is dropped together with the last, incomplete line.

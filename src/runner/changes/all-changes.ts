@@ -9,10 +9,10 @@ import { type Statement, statement } from '../../model/statement.js'
 import { type Mismatch, mismatchesIn, type Oracle } from '../../model/verdict.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
-import { causeText } from '../../triage/accepted/cause-match.js'
+import { describeChangeCause } from '../../triage/accepted/cause-match.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import type { KnownOccurrence } from '../../triage/accepted/known-events.js'
-import { changeText } from '../../triage/identity/change-text.js'
+import { describeVersionChange } from '../../triage/identity/change-text.js'
 import { differenceKeyOf } from '../../triage/identity/difference-key.js'
 import { hasConsequences } from '../../triage/masks/mask-difference.js'
 import { execute, type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
@@ -28,7 +28,7 @@ export interface ChangedStep {
   readonly what: string
 }
 
-export interface ChangesSearch extends LookBehind {
+export interface ChangesSearch extends RerunContext {
   readonly known: KnownDifferences
   /**
    * The causes of the findings. They supply what a statement alone does not reveal: which operator
@@ -41,28 +41,28 @@ export interface ChangesSearch extends LookBehind {
  * Finds every changed statement of a case, including those masked by earlier changes. Throws
  * TargetLost and Interrupted.
  */
-export async function allChanges(plan: Plan, search: ChangesSearch) {
+export async function findAllChanges(plan: Plan, search: ChangesSearch) {
   const changes = new Map<number, string>()
   const first = await runAgain(plan, search)
-  await lookBehind(first, search, ({ trial, indexOf }) => {
+  await rerunPastMismatches(first, search, ({ trial, indexOf }) => {
     const found = stepMismatches(trial)
     for (const { oracle, mismatch } of found) {
       const index = indexOf(mismatch.stepIndex ?? -1)
       if (index === undefined || changes.has(index)) continue
-      const sighting = keyOf(oracle, mismatch, { trial, search })
-      const known = search.known.find(sighting)
-      const what = causeText(sighting, known ? [known.known.match] : search.causes)
+      const matchKey = keyOf(oracle, mismatch, { trial, search })
+      const known = search.known.find(matchKey)
+      const what = describeChangeCause(matchKey, known ? [known.known.match] : search.causes)
       changes.set(index, known ? `accepted: ${what}` : what)
     }
     return found.map(({ mismatch }) => mismatch)
   })
   const changed = [...changes].map(([stepIndex, what]) => ({ stepIndex, what }))
-  const differing = differingSteps(first.evidence, search.sides.profile)
+  const differing = findDifferingSteps(first.evidence, search.sides.profile)
   // The `following` steps differ only as a consequence of earlier changes.
   return { changed, following: differing.filter((index) => !changes.has(index)) }
 }
 
-export interface BehindAccepted {
+export interface PlanWithoutKnown {
   readonly plan: Plan
   readonly seen: readonly KnownOccurrence[]
 }
@@ -71,16 +71,19 @@ export interface BehindAccepted {
  * Returns the plan without the known differences that could cause further mismatches. Throws
  * TargetLost and Interrupted.
  */
-export async function behindAccepted(first: Trial, search: ChangesSearch): Promise<BehindAccepted> {
+export async function removeKnownDifferences(
+  first: Trial,
+  search: ChangesSearch,
+): Promise<PlanWithoutKnown> {
   const seen = new Map<string, KnownOccurrence>()
-  const last = await lookBehind(first, search, ({ trial }) =>
+  const last = await rerunPastMismatches(first, search, ({ trial }) =>
     stepMismatches(trial).flatMap(({ oracle, mismatch }) => {
       if (!hasConsequences(mismatch, trial.evidence, search.sides.profile)) return []
-      const sighting = keyOf(oracle, mismatch, { trial, search })
-      const known = search.known.find(sighting)
+      const matchKey = keyOf(oracle, mismatch, { trial, search })
+      const known = search.known.find(matchKey)
       if (!known) return []
-      const { kind } = sighting
-      const shows = `${kind}: ${sighting.shows}`
+      const { kind } = matchKey
+      const shows = `${kind}: ${matchKey.shows}`
       seen.set(`${known.name} ${shows}`, { known, oracle, kind, shows, isReduced: false })
       return [mismatch]
     }),
@@ -103,24 +106,27 @@ function stepMismatches({ evidence, verdicts }: Trial): readonly StepMismatch[] 
       .filter(({ stepIndex }) => stepIndex !== undefined)
       .map((mismatch) => ({ oracle: oracle.name, mismatch })),
   )
-  return [...judged, ...alike(judged, evidence)]
+  return [...judged, ...findSimilarErrors(judged, evidence)]
 }
 
 /**
  * Finds further steps that fail with the same message as a mismatch, so that a change affecting
  * every line does not cost one rerun per line.
  */
-function alike(judged: readonly StepMismatch[], evidence: Evidence): readonly StepMismatch[] {
+function findSimilarErrors(
+  judged: readonly StepMismatch[],
+  evidence: Evidence,
+): readonly StepMismatch[] {
   const seen = new Set(judged.map(({ mismatch }) => mismatch.stepIndex))
   const byText = new Map(
     judged
-      .filter(({ mismatch: { stepIndex } }) => newErrorAt(evidence, stepIndex ?? -1))
-      .map((one) => [changeText(one.mismatch, evidence), one]),
+      .filter(({ mismatch: { stepIndex } }) => classifyNewError(evidence, stepIndex ?? -1))
+      .map((one) => [describeVersionChange(one.mismatch, evidence), one]),
   )
   if (byText.size === 0) return []
   return [...evidence.plan.steps.keys()].flatMap((stepIndex) => {
-    const mismatch = seen.has(stepIndex) ? undefined : newErrorAt(evidence, stepIndex)
-    const one = mismatch && byText.get(changeText({ mismatch, stepIndex }, evidence))
+    const mismatch = seen.has(stepIndex) ? undefined : classifyNewError(evidence, stepIndex)
+    const one = mismatch && byText.get(describeVersionChange({ mismatch, stepIndex }, evidence))
     return one ? [{ ...one, mismatch: { ...one.mismatch, stepIndex } }] : []
   })
 }
@@ -129,7 +135,7 @@ function alike(judged: readonly StepMismatch[], evidence: Evidence): readonly St
  * Returns `outcome` if only the subject fails at this step, and `status` if both fail but only the
  * subject aborts the transaction.
  */
-function newErrorAt({ reference, subject }: Evidence, stepIndex: number) {
+function classifyNewError({ reference, subject }: Evidence, stepIndex: number) {
   const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
   if (right?.outcomes.at(-1)?.kind !== 'error') return undefined
   if (left?.outcomes.at(-1)?.kind !== 'error') return 'outcome'
@@ -149,7 +155,7 @@ function keyOf(
  * Lists the steps whose results differ, including those that may only be a consequence of an
  * earlier difference.
  */
-export function differingSteps(evidence: Evidence, profile: Profile): readonly number[] {
+export function findDifferingSteps(evidence: Evidence, profile: Profile): readonly number[] {
   const { plan, reference, subject } = evidence
   return [...plan.steps.keys()].filter((stepIndex) => {
     const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
@@ -163,7 +169,7 @@ export function differingSteps(evidence: Evidence, profile: Profile): readonly n
   })
 }
 
-export interface LookBehind {
+export interface RerunContext {
   readonly sides: Sides
   readonly oracles: readonly Oracle[]
   readonly settings: TrialSettings
@@ -183,7 +189,7 @@ const RUNS_MAX = 60
  * One run of a case. `indexOf` maps a step index to the original case, and returns undefined for a
  * replacement step.
  */
-export interface RunBehind {
+export interface MappedRun {
   readonly trial: Trial
   readonly indexOf: (stepIndex: number) => number | undefined
 }
@@ -193,10 +199,10 @@ export interface RunBehind {
  * last run. Each selected step is dropped, or replaced by a statement that writes the reference's
  * rows as literals, so that later steps see the same state on both sides.
  */
-export async function lookBehind(
+export async function rerunPastMismatches(
   first: Trial,
-  how: LookBehind,
-  see: (run: RunBehind) => readonly Mismatch[],
+  how: RerunContext,
+  see: (run: MappedRun) => readonly Mismatch[],
 ): Promise<Trial> {
   const { plan } = first.evidence
   let items: readonly Item[] = plan.steps.map((step, index) => ({ step, index }))
@@ -206,39 +212,39 @@ export async function lookBehind(
     const chosen = see({ trial, indexOf: (stepIndex) => own[stepIndex]?.index })
     if (chosen.length === 0 || run === RUNS_MAX || how.isOver()) return trial
     const differing = new Set(chosen.map(({ stepIndex }) => stepIndex ?? -1))
-    items = await withSameState(items, { differing, trial }, how)
+    items = await replaceDifferingSteps(items, { differing, trial }, how)
     trial = await runAgain({ ...plan, steps: items.map(({ step }) => step) }, how)
   }
 }
 
-export function runAgain(plan: Plan, { sides, oracles, settings }: LookBehind): Promise<Trial> {
+export function runAgain(plan: Plan, { sides, oracles, settings }: RerunContext): Promise<Trial> {
   return tryPlan(plan, sides, oracles, { ...settings, repeatsReference: true })
 }
 
-async function withSameState(
+async function replaceDifferingSteps(
   items: readonly Item[],
   { differing, trial }: { readonly differing: ReadonlySet<number>; readonly trial: Trial },
-  how: LookBehind,
+  how: RerunContext,
 ): Promise<readonly Item[]> {
   // Only the user's own writes get a replacement. A replacement that also differs is dropped.
   const isWrite = (at: number) =>
     differing.has(at) && items[at]?.index !== undefined && succeeds(trial.evidence, at)
-  const written = items.map(({ step }, at) => (isWrite(at) ? writtenBy(step) : undefined))
+  const written = items.map(({ step }, at) => (isWrite(at) ? findWriteTarget(step) : undefined))
   const asked = items.flatMap(({ step }, at) => {
     const object = written[at]
-    return object ? [step, saying(step, object.query)] : [step]
+    return object ? [step, toSimpleStep(step, object.query)] : [step]
   })
   const isAnyWritten = asked.length > items.length
   const { plan } = trial.evidence
-  const records = isAnyWritten ? await onReference({ ...plan, steps: asked }, how) : []
+  const records = isAnyWritten ? await executeOnReference({ ...plan, steps: asked }, how) : []
   let place = -1
   return items.flatMap((item, at) => {
     const object = written[at]
     place += object ? 2 : 1
     if (!differing.has(at)) return [item]
     const content = records[place]?.outcomes.at(-1)
-    if (!object || !isContent(content)) return []
-    return [{ step: saying(item.step, object.write(content)), index: undefined }]
+    if (!object || !isDuckDbRows(content)) return []
+    return [{ step: toSimpleStep(item.step, object.write(content)), index: undefined }]
   })
 }
 
@@ -246,7 +252,7 @@ function succeeds({ reference }: Evidence, at: number): boolean {
   return reference.records[at]?.outcomes.every(({ kind }) => kind !== 'error') === true
 }
 
-async function onReference(plan: Plan, { sides, settings }: LookBehind) {
+async function executeOnReference(plan: Plan, { sides, settings }: RerunContext) {
   const { reference, profile } = sides
   return (await execute(plan, reference, { settings, oracles: [], profile })).records
 }
@@ -262,7 +268,7 @@ const WRITES = new RegExp(`^(?<verb>${CREATES}|${CHANGES}) (?<name>${NAME})(?: |
  * For a step that writes a table or view, returns a query for its rows and a function that
  * recreates it from them. Undefined if no such target is recognized.
  */
-export function writtenBy(step: Step) {
+export function findWriteTarget(step: Step) {
   if (step.kind !== 'statement') return undefined
   const words = significantTokens(step.statement.sql).map(({ text }) => text)
   const { verb = '', name } = WRITES.exec(words.join(' '))?.groups ?? {}
@@ -275,11 +281,11 @@ export function writtenBy(step: Step) {
 }
 
 /** Builds a step that sends `sql` as a simple query in the session of `step`. */
-export function saying(step: Step, sql: string): Step {
+export function toSimpleStep(step: Step, sql: string): Step {
   return { kind: 'statement', session: step.session, statement: statement(sql) satisfies Statement }
 }
 
-export function isContent(outcome: Outcome | undefined): outcome is Rows {
+export function isDuckDbRows(outcome: Outcome | undefined): outcome is Rows {
   return outcome?.kind === 'rows' && outcome.columns.every(({ type }) => type.kind === 'duckdb')
 }
 

@@ -2,15 +2,15 @@ import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence } from '../../model/history.js'
 import { isSuccess } from '../../model/outcome.js'
 import { type CaseId, statementAt } from '../../model/plan.js'
-import { addUp } from '../../report/case-tables.js'
+import { mergeReasons } from '../../report/case-tables.js'
 import type { CountedReason, EventBody } from '../../report/events.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { CaseInParts } from '../../triage/rest-of-case.js'
 import type { Trial } from '../../trial/trial.js'
-import { clientCounts } from './client-counts.js'
-import { clientLoad } from './client-load.js'
-import { lostWrites } from './client-writes.js'
-import { type Hashed, hashesOf } from './hashes.js'
+import { countClientActivity } from './client-counts.js'
+import { summarizeClientLoad } from './client-load.js'
+import { countLostWrites } from './client-writes.js'
+import { type HashOptions, hashesOf } from './hashes.js'
 
 export type CaseStatementCounts = Readonly<ReturnType<typeof countStatements>>
 
@@ -29,24 +29,32 @@ export function countStatements(evidence: Evidence, steps?: ReadonlySet<number>)
       if (outcome.kind === 'error' && answer?.kind === 'error') failedOnBoth += 1
     }
   }
-  return { statements, executedOnBoth, failedOnBoth, failures: failuresOf(evidence, steps) }
+  return {
+    statements,
+    executedOnBoth,
+    failedOnBoth,
+    failures: countSharedFailures(evidence, steps),
+  }
 }
 
 export function countParts({ trial, done }: CaseInParts): CaseStatementCounts {
-  return sumOf([countStatements(trial.evidence), ...done.map((one) => countStatements(...one))])
+  return sumStatementCounts([
+    countStatements(trial.evidence),
+    ...done.map((one) => countStatements(...one)),
+  ])
 }
 
-export function sumOf(all: readonly CaseStatementCounts[]): CaseStatementCounts {
+export function sumStatementCounts(all: readonly CaseStatementCounts[]): CaseStatementCounts {
   return all.reduce((sum, one) => ({
     statements: sum.statements + one.statements,
     executedOnBoth: sum.executedOnBoth + one.executedOnBoth,
     failedOnBoth: sum.failedOnBoth + one.failedOnBoth,
-    failures: addUp([...sum.failures, ...one.failures]),
+    failures: mergeReasons([...sum.failures, ...one.failures]),
   }))
 }
 
 /** Lists the statements that goldeneye blocked because they could change objects outside the case. */
-export function keptBack({ subject }: Evidence): readonly CountedReason[] {
+export function listBlockedStatements({ subject }: Evidence): readonly CountedReason[] {
   return subject.records
     .flatMap(({ outcomes }) => outcomes)
     .flatMap((outcome) =>
@@ -56,7 +64,7 @@ export function keptBack({ subject }: Evidence): readonly CountedReason[] {
     )
 }
 
-export function caseFinished(
+export function buildCaseFinishedEvent(
   id: CaseId,
   trial: Trial,
   more: {
@@ -71,7 +79,7 @@ export function caseFinished(
     readonly skipped?: readonly CountedReason[]
     readonly simplified?: readonly CountedReason[]
     readonly done?: CaseInParts['done']
-    readonly hashed?: Hashed
+    readonly hashed?: HashOptions
   },
 ): Extract<EventBody, { type: 'case-finished' }> {
   const ignored = trial.verdicts.flatMap(({ verdict }) => verdict.ignored)
@@ -95,12 +103,12 @@ export function caseFinished(
     ...(more.alone && { alone: true }),
     newFeatures: [...more.newFeatures],
     ignored: ignored.map((entry) => ({ ...entry, count: 1 })),
-    skipped: [...(more.skipped ?? []), ...keptBack(trial.evidence)],
+    skipped: [...(more.skipped ?? []), ...listBlockedStatements(trial.evidence)],
     ...(more.simplified?.length && { simplified: [...more.simplified] }),
     ...(concurrent && {
-      clients: [...clientCounts(concurrent)],
-      load: clientLoad(concurrent),
-      lostWrites: lostWrites(concurrent.clients),
+      clients: [...countClientActivity(concurrent)],
+      load: summarizeClientLoad(concurrent),
+      lostWrites: countLostWrites(concurrent.clients),
     }),
     ...(more.mended !== undefined && { mended: more.mended }),
     ...((trial.runs ?? 1) > 1 && { runs: trial.runs }),
@@ -125,26 +133,26 @@ const NEVER_EXECUTED: ReadonlySet<ErrorClass> = new Set([
  * Counts the statements that were expected to run but that neither side executed, grouped by error
  * message with names and numbers masked.
  */
-export function failuresOf(
+export function countSharedFailures(
   { plan, reference, subject }: Evidence,
   steps?: ReadonlySet<number>,
 ): readonly CountedReason[] {
   if (isAbsent(reference.target)) return []
   const counts = new Map<string, number>()
   for (const { stepIndex, outcomes } of reference.records) {
-    const isMeant = (statementAt(plan, stepIndex)?.expect ?? 'ok') !== 'ok'
-    if (isMeant || steps?.has(stepIndex) === false) continue
+    const isExpectedToFail = (statementAt(plan, stepIndex)?.expect ?? 'ok') !== 'ok'
+    if (isExpectedToFail || steps?.has(stepIndex) === false) continue
     for (const [index, outcome] of outcomes.entries()) {
       if (outcome.kind !== 'error' || !NEVER_EXECUTED.has(outcome.errorClass)) continue
       if (subject.records[stepIndex]?.outcomes[index]?.kind !== 'error') continue
-      const because = withoutNames(outcome.message)
+      const because = maskNamesAndNumbers(outcome.message)
       counts.set(because, (counts.get(because) ?? 0) + 1)
     }
   }
   return [...counts].map(([because, count]) => ({ what: 'statement', because, count }))
 }
 
-function withoutNames(message: string): string {
+function maskNamesAndNumbers(message: string): string {
   const [line = ''] = message.trimStart().split('\n', 1)
   return line
     .replaceAll(/"[^"]*"|'[^']*'/g, '...')

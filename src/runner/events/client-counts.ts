@@ -10,11 +10,11 @@ import { CLIENT_STATEMENTS } from '../../report/case-tables.js'
 import type { CountedReason } from '../../report/events.js'
 import { statementKind } from '../../sql/statement-kind.js'
 
-export function clientCounts({ plan, clients }: Concurrent): readonly CountedReason[] {
+export function countClientActivity({ plan, clients }: Concurrent): readonly CountedReason[] {
   const events = clients.flat()
   const attempts = clients.flatMap(attemptsOf)
   const order = newestOrder(ordersIn(events))
-  const there = new Set(order?.commits.map(({ key }) => key))
+  const committedKeys = new Set(order?.commits.map(({ key }) => key))
   const counted: CountedReason[] = [
     { what: 'clients', because: 'started', count: plan.clients?.length ?? 0 },
     ...(attempts.length > 0
@@ -31,23 +31,23 @@ export function clientCounts({ plan, clients }: Concurrent): readonly CountedRea
     if (!write) continue
     if (end === 'committed') count('commits', 'acknowledged')
     if (end !== 'unknown') continue
-    const became = there.has(write.key) ? 'done' : 'not done'
+    const became = committedKeys.has(write.key) ? 'done' : 'not done'
     count('commits', `of unknown end (${order ? `found ${became}` : 'nobody could look'})`)
   }
-  for (const { what, because } of events.flatMap(factIn)) count(what, because)
+  for (const { what, because } of events.flatMap(listEventFacts)) count(what, because)
   const writes = writesIn(events)
-  for (const write of writes) count('writes', becameOf(write))
-  for (const { what, because } of connectionsIn(events, writes)) count(what, because)
+  for (const write of writes) count('writes', describeWriteResult(write))
+  for (const { what, because } of listConnectionResults(events, writes)) count(what, because)
   return counted
 }
 
-function becameOf({ end, expected, outcome, request }: AnsweredWrite): string {
+function describeWriteResult({ end, expected, outcome, request }: AnsweredWrite): string {
   if (end === 'done') return 'acknowledged'
   if (end === 'refused' && expected.kind === 'violates')
     return 'refused (they violate a constraint)'
   // A write without its own outcome was skipped because of the last failure in its pipeline.
   const last = outcome ?? request.outcomes.findLast((one) => !isSuccess(one))
-  const because = last ? inShort(last) : 'no answer'
+  const because = last ? summarizeFailure(last) : 'no answer'
   return `${end === 'unknown' ? 'of unknown end' : end} (${because})`
 }
 
@@ -55,7 +55,7 @@ function becameOf({ end, expected, outcome, request }: AnsweredWrite): string {
  * Counts connection attempts by outcome, and the failed statements of those sessions other than
  * announced writes.
  */
-function connectionsIn(
+function listConnectionResults(
   events: readonly ClientEvent[],
   writes: readonly AnsweredWrite[],
 ): readonly CountedOnce[] {
@@ -72,7 +72,7 @@ function connectionsIn(
     if (!connecting.has(event.session)) return []
     if (event.kind === 'connection') {
       const { outcome } = event
-      const because = isSuccess(outcome) ? 'opened' : `not opened (${inShort(outcome)})`
+      const because = isSuccess(outcome) ? 'opened' : `not opened (${summarizeFailure(outcome)})`
       return [{ what: connections, because }]
     }
     // A statement without `expect` only probes what the endpoint supports.
@@ -80,7 +80,10 @@ function connectionsIn(
     const failed = event.outcomes.find((outcome) => !isSuccess(outcome))
     if (!failed || announced.has(event)) return []
     return [
-      { what: 'not done', because: `${statementKind(event.statement.sql)} (${inShort(failed)})` },
+      {
+        what: 'not done',
+        because: `${statementKind(event.statement.sql)} (${summarizeFailure(failed)})`,
+      },
     ]
   })
 }
@@ -91,11 +94,11 @@ type CountedOnce = Pick<CountedReason, 'what' | 'because'>
  * Summarizes a failure, with placeholders and numbers masked. The address of an unresponsive
  * endpoint is kept, because there may be several.
  */
-export function inShort(outcome: Outcome): string {
+export function summarizeFailure(outcome: Outcome): string {
   const sqlstate = outcome.kind === 'error' ? `${outcome.sqlstate ?? 'no SQLSTATE'}: ` : ''
-  const said = outcome.kind === 'unknown' ? outcome.detail : messageOf(outcome)
+  const message = outcome.kind === 'unknown' ? outcome.detail : messageOf(outcome)
   const numbers = outcome.kind === 'unknown' ? /(?<![\w.:-])\d+(?![\w.:-]*\w)/g : /\b\d+\b/g
-  const template = said.replaceAll(/\$\{[^}]*\}/g, '_').replaceAll(numbers, 'n')
+  const template = message.replaceAll(/\$\{[^}]*\}/g, '_').replaceAll(numbers, 'n')
   return clip(`${sqlstate}${template}`.replace(/\.$/, ''), SHOWN_MAX)
 }
 
@@ -105,11 +108,14 @@ function messageOf(outcome: Outcome): string {
 
 const SHOWN_MAX = 160
 
-function factIn(event: ClientEvent): readonly CountedOnce[] {
+function listEventFacts(event: ClientEvent): readonly CountedOnce[] {
   if (event.kind === 'fault') {
     const { action, outcome } = event
     return [
-      { what: 'faults', because: isSuccess(outcome) ? action : `${action}: ${inShort(outcome)}` },
+      {
+        what: 'faults',
+        because: isSuccess(outcome) ? action : `${action}: ${summarizeFailure(outcome)}`,
+      },
     ]
   }
   return event.kind === 'note' && event.note.kind === 'fact' ? [event.note] : []

@@ -10,22 +10,31 @@ export interface WaitedGroup extends Pick<ClientGroup, 'ownLoad'> {
 }
 
 /** Collects the waits of a client group. Undefined if no client manages its own connections. */
-export function waitedBy({ events, ownLoad }: Omit<ClientGroup, 'at'>): WaitedGroup | undefined {
+export function collectGroupWaits({
+  events,
+  ownLoad,
+}: Omit<ClientGroup, 'at'>): WaitedGroup | undefined {
   const waits = waitsOf(events, ownLoad)
   if (!waits.some(({ what }) => what === CONNECT)) return undefined
   return { waits, ownLoad, sessions: new Set(waits.map(({ session }) => session)).size }
 }
 
 /** Summarizes the load of the largest client group. Undefined if no client manages its own connections. */
-export function clientLoad({ clients, ownLoads = [] }: Concurrent): ClientLoad | undefined {
+export function summarizeClientLoad({
+  clients,
+  ownLoads = [],
+}: Concurrent): ClientLoad | undefined {
   const groups = clients.flatMap((events, at) => {
-    return waitedBy({ events, ownLoad: ownLoads[at] ?? { pauses: [], memoryBytesMax: 0 } }) ?? []
+    return (
+      collectGroupWaits({ events, ownLoad: ownLoads[at] ?? { pauses: [], memoryBytesMax: 0 } }) ??
+      []
+    )
   })
   const [largest] = groups.toSorted((a, b) => b.sessions - a.sessions)
-  return largest && loadOf(largest)
+  return largest && summarizeGroupLoad(largest)
 }
 
-export function loadOf({ waits, ownLoad, sessions }: WaitedGroup): ClientLoad {
+export function summarizeGroupLoad({ waits, ownLoad, sessions }: WaitedGroup): ClientLoad {
   const { pauses, memoryBytesMax } = ownLoad
   return {
     sessions,
@@ -33,7 +42,7 @@ export function loadOf({ waits, ownLoad, sessions }: WaitedGroup): ClientLoad {
     connections: waits.filter((one) => one.what === CONNECT && isSuccess(one.outcome)).length,
     statements: waits.reduce((sum, { statements }) => sum + statements, 0),
     waits: [...new Set(waits.map(({ what }) => what))].map((what) =>
-      waitsFor(
+      summarizeWaitTimes(
         what,
         waits.filter((one) => one.what === what),
       ),
@@ -47,17 +56,20 @@ export function loadOf({ waits, ownLoad, sessions }: WaitedGroup): ClientLoad {
 }
 
 function spanMs(waits: readonly ClientWait[]): number {
-  const zeroNs = beginningOf(waits)
+  const zeroNs = earliestInvokedNs(waits)
   return waits.reduce((most, one) => Math.max(most, Number(one.completedNs - zeroNs) / 1e6), 0)
 }
 
-export function beginningOf([first, ...others]: readonly Pick<ClientWait, 'invokedNs'>[]): bigint {
+export function earliestInvokedNs([first, ...others]: readonly Pick<
+  ClientWait,
+  'invokedNs'
+>[]): bigint {
   let beginning = first?.invokedNs ?? 0n
   for (const { invokedNs } of others) if (invokedNs < beginning) beginning = invokedNs
   return beginning
 }
 
-function waitsFor(what: string, own: readonly ClientWait[]): ClientLoad['waits'][number] {
+function summarizeWaitTimes(what: string, own: readonly ClientWait[]): ClientLoad['waits'][number] {
   const times = own.map(({ ms }) => ms).sort((a, b) => a - b)
   return {
     what,

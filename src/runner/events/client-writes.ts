@@ -17,7 +17,7 @@ import { type Transaction, transactionsIn } from '../../judge/transactions.js'
 import type { ClientEvent, ClientStatement, RowChange } from '../../model/client.js'
 import { groupBy } from '../../model/group-by.js'
 import type { FactsOf } from '../../report/events.js'
-import { beginningOf } from './client-load.js'
+import { earliestInvokedNs } from './client-load.js'
 
 type WriteEnd = FactsOf<'faults-caused'>['sessions'][number]['writes'][number]['end']
 
@@ -42,7 +42,7 @@ const ENDS = {
  * Lists writes in completion order. Writes that are meant to be rejected are omitted, because they
  * say nothing about durability.
  */
-export function clientWrites(events: readonly ClientEvent[]): readonly ClientWrite[] {
+export function listClientWrites(events: readonly ClientEvent[]): readonly ClientWrite[] {
   const writes = writesIn(events).flatMap(
     ({ expected, end, request, outcome }): readonly ClientWrite[] => {
       if (expected.kind === 'violates') return []
@@ -84,7 +84,7 @@ function findCommit({ steps }: Transaction): ClientStatement | undefined {
  * For a case with injected faults, counts the acknowledged writes that are missing afterwards.
  * Undefined if the final data could not be read.
  */
-export function lostWrites(clients: readonly (readonly ClientEvent[])[]) {
+export function countLostWrites(clients: readonly (readonly ClientEvent[])[]) {
   const events = clients.find((group) => group.some(({ kind }) => kind === 'fault'))
   if (!events) return undefined
   const transactions = transactionsIn(clients.flat())
@@ -95,21 +95,21 @@ export function lostWrites(clients: readonly (readonly ClientEvent[])[]) {
     return last?.kind === 'rows' ? [last.rows] : []
   })
   if (!order && reads.length === 0 && !lostTransactions) return undefined
-  const writes = clientWrites(events)
+  const writes = listClientWrites(events)
   const lostRequests = new Set(lostTransactions?.map(findCommit))
   const missing = new Set([
     ...writes.filter(({ request }) => lostRequests.has(request)),
-    ...lostIncrements(writes, clients.flatMap(askedIn)),
-    ...(order ? lostCommits(writes, order) : []),
-    ...reads.flatMap((rows) => lostChanges(writes, new Map(rows.map(([k, v]) => [k, v])))),
+    ...findLostIncrements(writes, clients.flatMap(askedIn)),
+    ...(order ? findLostCommits(writes, order) : []),
+    ...reads.flatMap((rows) => findLostChanges(writes, new Map(rows.map(([k, v]) => [k, v])))),
   ])
   const lost = writes.filter((one) => missing.has(one) && one.end === 'acknowledged')
-  const zeroNs = beginningOf(events.filter((event) => event.kind !== 'note'))
-  const [first, last] = [lost[0], lost.at(-1)].map((one) => one && named(one, zeroNs))
+  const zeroNs = earliestInvokedNs(events.filter((event) => event.kind !== 'note'))
+  const [first, last] = [lost[0], lost.at(-1)].map((one) => one && describeLostWrite(one, zeroNs))
   return { count: lost.length, first, last }
 }
 
-function named({ request, rows, key, increment }: ClientWrite, zeroNs: bigint) {
+function describeLostWrite({ request, rows, key, increment }: ClientWrite, zeroNs: bigint) {
   const [row] = rows
   const what = row
     ? `row ${row.key}`
@@ -125,13 +125,13 @@ function named({ request, rows, key, increment }: ClientWrite, zeroNs: bigint) {
   }
 }
 
-function lostCommits(writes: readonly ClientWrite[], { commits }: TellsOrder) {
-  const there = new Set(commits.map(({ key }) => key))
-  return writes.filter(({ key }) => key !== undefined && !there.has(key))
+function findLostCommits(writes: readonly ClientWrite[], { commits }: TellsOrder) {
+  const committedKeys = new Set(commits.map(({ key }) => key))
+  return writes.filter(({ key }) => key !== undefined && !committedKeys.has(key))
 }
 
 /** Finds lost row changes. If a row still has an earlier value, all later writes to it were lost. */
-function lostChanges(
+function findLostChanges(
   writes: readonly ClientWrite[],
   found: ReadonlyMap<string | null | undefined, string | null | undefined>,
 ): readonly ClientWrite[] {
@@ -146,7 +146,7 @@ function lostChanges(
 }
 
 /** An increment is lost if a later one returned the same result, or if the counter ends below its result. */
-function lostIncrements(
+function findLostIncrements(
   writes: readonly ClientWrite[],
   asked: readonly AskedStatement[],
 ): readonly ClientWrite[] {

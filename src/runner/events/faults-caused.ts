@@ -4,9 +4,9 @@ import { groupBy } from '../../model/group-by.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { CaseId } from '../../model/plan.js'
 import type { EventBody, FactsOf } from '../../report/events.js'
-import { inShort } from './client-counts.js'
-import { beginningOf } from './client-load.js'
-import { type ClientWrite, clientWrites } from './client-writes.js'
+import { summarizeFailure } from './client-counts.js'
+import { earliestInvokedNs } from './client-load.js'
+import { type ClientWrite, listClientWrites } from './client-writes.js'
 
 type CausedFaults = FactsOf<'faults-caused'>
 type Written = CausedFaults['sessions'][number]['writes'][number]
@@ -18,17 +18,17 @@ type Written = CausedFaults['sessions'][number]['writes'][number]
 const PAUSE_SHARE = 0.005
 
 /** Builds the `faults-caused` event. Undefined if the clients injected no faults. */
-export function faultsCaused(
+export function buildFaultsCausedEvent(
   { workload, index }: CaseId,
   { at, events }: Pick<ClientGroup, 'at' | 'events'>,
 ): EventBody | undefined {
   const faults = events.filter((event) => event.kind === 'fault')
   if (faults.length === 0) return undefined
   const timed = events.filter((event) => event.kind !== 'note')
-  const zeroNs = beginningOf(timed)
+  const zeroNs = earliestInvokedNs(timed)
   const sinceMs: Clock = (ns) => Math.round(Number(ns - zeroNs) / 1e6)
   const elapsedMs = sinceMs(latestOf(timed.map(({ completedNs }) => completedNs)))
-  const writes = clientWrites(events)
+  const writes = listClientWrites(events)
   const acknowledged = writes
     .filter(({ end }) => end === 'acknowledged')
     .map(({ request }) => sinceMs(request.completedNs))
@@ -44,7 +44,7 @@ export function faultsCaused(
       return {
         ...{ action, node, atMs, ms: endMs - atMs },
         ...(!isSuccess(outcome) && {
-          because: outcome.kind === 'error' ? outcome.message : inShort(outcome),
+          because: outcome.kind === 'error' ? outcome.message : summarizeFailure(outcome),
         }),
         acknowledged: acknowledged.filter((ms) => ms < atMs).length,
         silence: longestSilence(acknowledged, atMs, next ? sinceMs(next.invokedNs) : endMs),
@@ -52,7 +52,7 @@ export function faultsCaused(
     }),
     sessions: [...groupBy(writes, ({ request }) => request.session)].map(([session, own]) => ({
       session,
-      writes: inStretches(own, sinceMs, elapsedMs * PAUSE_SHARE),
+      writes: mergeIntoSpans(own, sinceMs, elapsedMs * PAUSE_SHARE),
     })),
   }
 }
@@ -82,7 +82,7 @@ function longestSilence(acknowledged: readonly number[], fromMs: number, untilMs
   return longest && untilMs - before <= (longest.ms ?? 0) ? longest : { atMs: before }
 }
 
-function inStretches(own: readonly ClientWrite[], sinceMs: Clock, pauseMs: number) {
+function mergeIntoSpans(own: readonly ClientWrite[], sinceMs: Clock, pauseMs: number) {
   const all: { -readonly [K in keyof Written]: Written[K] }[] = []
   const latest = new Map<string, (typeof all)[number]>()
   for (const { request, end } of own) {

@@ -7,7 +7,7 @@ import type { Profile } from '../../model/profile.js'
 import { shortHash } from '../../model/short-hash.js'
 import type { EventOf } from '../../report/events.js'
 
-export interface Hashed {
+export interface HashOptions {
   readonly profile: Profile
   /** The plan as generated, including parts that the endpoint rejects. Default: the plan as executed. */
   readonly plan?: Plan
@@ -23,14 +23,14 @@ const DIGITS = 16
  */
 export function hashesOf(
   evidence: Evidence,
-  { profile, plan = evidence.concurrent?.plan ?? evidence.plan }: Hashed,
+  { profile, plan = evidence.concurrent?.plan ?? evidence.plan }: HashOptions,
 ): EventOf<'case-finished'>['hashes'] {
   const { concurrent, subject, unrepeated } = evidence
   const { sessions, steps, clients } = plan
   const planned = digestOf([sessions, steps, clients])
   // Concurrent clients interleave differently in each run.
   if (concurrent) return { plan: planned, states: [] }
-  const answers = subject.records.map((record) => said(record, evidence, profile))
+  const answers = subject.records.map((record) => toStableResults(record, evidence, profile))
   const states = subject.state.flatMap((node) => {
     if (node.kind !== 'state') return []
     return digestOf([...node.objects].filter(([name]) => !unrepeated?.objects.includes(name)))
@@ -42,7 +42,11 @@ function digestOf(value: unknown): string {
   return shortHash(JSON.stringify(value), DIGITS)
 }
 
-function said({ stepIndex, outcomes }: StepRecord, evidence: Evidence, profile: Profile) {
+function toStableResults(
+  { stepIndex, outcomes }: StepRecord,
+  evidence: Evidence,
+  profile: Profile,
+) {
   return outcomes.map((outcome, answer) => {
     const place = { stepIndex, answer, answers: outcomes.length }
     const { rows, columns = [], ties, allowed } = comparisonAt(evidence, place, profile)

@@ -5,13 +5,13 @@ import type { EventBody } from '../../report/events.js'
 import { lostCommitsText } from '../../trial/indeterminate-commits.js'
 import type { Sides, Trial } from '../../trial/trial.js'
 
-export function lossIncidents(
+export function listLossIncidents(
   { commits = [], lost = [], evidence }: Trial,
   { reference, subject }: Sides,
   where: string,
 ): readonly EventBody[] {
   const undecided = lostCommitsText(commits)
-  const told = [undecided, atRiskText(evidence)].flatMap((detail) =>
+  const told = [undecided, describeCommitsAtRisk(evidence)].flatMap((detail) =>
     detail === undefined ? [] : [{ target: subject.facts.name, detail }],
   )
   const again = lost.map((reason) => ({
@@ -26,7 +26,7 @@ export function lossIncidents(
   }))
 }
 
-function atRiskText(evidence: Evidence): string | undefined {
+function describeCommitsAtRisk(evidence: Evidence): string | undefined {
   const warnings = commitsIn(evidence).flatMap((reply) => warningOfLoss(reply) ?? [])
   const [first] = warnings
   if (!first) return undefined
@@ -40,11 +40,11 @@ function atRiskText(evidence: Evidence): string | undefined {
 
 function commitsIn({ plan, subject, concurrent }: Evidence): readonly Reply[] {
   const ofClients = (concurrent?.clients ?? []).flat()
-  const said = ofClients.flatMap((event) => (event.kind === 'statement' ? [event] : []))
+  const statementEvents = ofClients.flatMap((event) => (event.kind === 'statement' ? [event] : []))
   return [
     ...(concurrent
       ? []
       : subject.records.filter(({ stepIndex }) => isCommit(plan.steps[stepIndex]))),
-    ...said.filter(({ statement }) => isCommitText(statement.sql)),
+    ...statementEvents.filter(({ statement }) => isCommitText(statement.sql)),
   ]
 }

@@ -1,13 +1,13 @@
 import { createHmac } from 'node:crypto'
 import { parseCase, printCase } from '../../cases/case-file.js'
-import { anonymiseCase } from '../../corpus/anonymise/case.js'
-import { type NumberReplacer, swapBy } from '../../corpus/anonymise/swap.js'
+import { anonymizeCase } from '../../corpus/anonymise/case.js'
+import { createNumberReplacer, type NumberReplacer } from '../../corpus/anonymise/swap.js'
 import { rowCountText } from '../../judge/describe.js'
 import type { Case } from '../../model/case.js'
 import type { Evidence } from '../../model/history.js'
 import type { Column, Outcome, Row, Rows } from '../../model/outcome.js'
 import type { EventBody } from '../../report/events.js'
-import { stepText } from '../../triage/steps-shown.js'
+import { formatStepText } from '../../triage/steps-shown.js'
 import { parseDuckType } from '../../types/duck-type.js'
 import { columnReader } from '../../values/postgres/column-reader.js'
 
@@ -27,7 +27,7 @@ export class Redactor {
   private readonly swap: NumberReplacer
 
   constructor(private readonly key: Uint8Array) {
-    this.swap = swapBy(key)
+    this.swap = createNumberReplacer(key)
   }
 
   event(event: EventBody): EventBody {
@@ -120,10 +120,10 @@ export class Redactor {
         const outcome = right?.outcomes[at]
         return outcome?.kind === 'rows' ? outcome.columns : []
       }
-      const said = (record: typeof right) =>
+      const describeRecord = (record: typeof right) =>
         record?.outcomes.map((outcome, at) => this.answer(outcome, columns(at))).join('; ') ??
         'not reached'
-      return { ...step, reference: said(right), subject: said(other) }
+      return { ...step, reference: describeRecord(right), subject: describeRecord(other) }
     })
   }
 
@@ -161,7 +161,7 @@ export class Redactor {
   /** Copies field by field, so that a field that is added to these events later does not leak values. */
   private closed(event: EventOfType<'finding-closed'>): EventBody {
     const smallest = this.withoutValues(event.case)
-    const texts = smallest.plan.steps.map(stepText)
+    const texts = smallest.plan.steps.map(formatStepText)
     return {
       type: 'finding-closed',
       finding: event.finding,
@@ -175,8 +175,8 @@ export class Redactor {
       steps: (event.steps ?? []).map((step, index) => ({
         session: step.session,
         text: texts[index] ?? '',
-        reference: saidOnly(step.reference),
-        subject: saidOnly(step.subject),
+        reference: keepValueFreeParts(step.reference),
+        subject: keepValueFreeParts(step.subject),
       })),
       blame: event.blame,
       votes: (event.votes ?? []).map(({ voter, says }) => ({ voter, says, detail: WITHHELD })),
@@ -184,7 +184,7 @@ export class Redactor {
   }
 
   private withoutValues(text: string): Case {
-    return anonymiseCase(parseCase(text, 'a case of this run'), this.swap).case
+    return anonymizeCase(parseCase(text, 'a case of this run'), this.swap).case
   }
 }
 
@@ -202,13 +202,15 @@ function withoutQuoted(text: string): string {
   return text.replaceAll(/'(?:[^']|'')*'|"(?:[^"]|"")*"/g, "'...'")
 }
 
-const SAID =
+const VALUE_FREE_RESULT =
   /^(?:not reached|done|\d+ rows?(?: changed|, sha256:[0-9a-f]+)?|error [a-z-]+(?: [0-9A-Z]{5})?|protocol violation|unknown \([a-z-]+\))$/
 
 /** Keeps only the parts of a result description that contain no values. */
-function saidOnly(answer: string): string {
+function keepValueFreeParts(answer: string): string {
   return answer
     .split('; ')
-    .map((part) => (SAID.test(part) ? part : (/^error [a-z-]+/.exec(part)?.[0] ?? WITHHELD)))
+    .map((part) =>
+      VALUE_FREE_RESULT.test(part) ? part : (/^error [a-z-]+/.exec(part)?.[0] ?? WITHHELD),
+    )
     .join('; ')
 }

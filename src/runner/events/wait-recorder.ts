@@ -3,17 +3,17 @@ import { type ClientGroup, CONNECT } from '../../model/client.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { CaseId } from '../../model/plan.js'
 import type { EventBody } from '../../report/events.js'
-import { inTenths } from '../../report/numbers.js'
-import { inShort } from './client-counts.js'
-import { beginningOf, loadOf, waitedBy } from './client-load.js'
-import { faultsCaused } from './faults-caused.js'
+import { roundToTenths } from '../../report/numbers.js'
+import { summarizeFailure } from './client-counts.js'
+import { collectGroupWaits, earliestInvokedNs, summarizeGroupLoad } from './client-load.js'
+import { buildFaultsCausedEvent } from './faults-caused.js'
 
 /** The maximum number of waits per event. DuckDB reads JSON objects of up to 16 MB. */
 const GROUP_WAITS_MAX = 100_000
 /** The maximum number of waits per run, because reports hold all events in memory. */
 const RUN_WAITS_MAX = 400_000
 /** Waits at or above this quantile are always kept when sampling. */
-const LONG_SHARE = 0.99
+const LONG_WAIT_QUANTILE = 0.99
 
 export class WaitRecorder {
   private left = RUN_WAITS_MAX
@@ -29,26 +29,26 @@ export class WaitRecorder {
   ) {}
 
   record(id: CaseId, { at, ...group }: ClientGroup): void {
-    const caused = faultsCaused(id, { at, ...group })
+    const caused = buildFaultsCausedEvent(id, { at, ...group })
     if (caused) this.emit(caused)
     const { workload, index } = id
-    const waited = waitedBy(group)
+    const waited = collectGroupWaits(group)
     if (!waited) return
     const where = `${workload} #${index}`
-    const isSilent = this.tellSilence(where, waited.waits)
+    const isSilent = this.reportSilence(where, waited.waits)
     // Refused connections are expected if a fault was injected.
-    if (!isSilent && !caused) this.tellRefusals(where, waited.waits)
-    const chosen = thinned(waited.waits)
+    if (!isSilent && !caused) this.reportRefusedConnections(where, waited.waits)
+    const chosen = sampleWaits(waited.waits)
     const waits = chosen.length > this.left ? [] : chosen
     this.left -= waits.length
-    const zeroNs = beginningOf(waited.waits)
+    const zeroNs = earliestInvokedNs(waited.waits)
     this.emit({
       type: 'clients-waited',
       workload,
       index,
       at,
-      load: loadOf(waited),
-      waits: waits.map((one) => recorded(one, zeroNs)),
+      load: summarizeGroupLoad(waited),
+      waits: waits.map((one) => toRecordedWait(one, zeroNs)),
     })
   }
 
@@ -56,10 +56,11 @@ export class WaitRecorder {
    * Reports that the endpoint stopped responding. It may never be contacted after this case, so
    * nothing else would notice.
    */
-  private tellSilence(where: string, waits: readonly ClientWait[]): boolean {
-    const because = lastWordsOf(waits)
+  private reportSilence(where: string, waits: readonly ClientWait[]): boolean {
+    const because = findSilenceReason(waits)
     if (because === undefined) return false
-    if (this.silentIn !== where) this.tell(`in ${where} it stopped answering anybody: ${because}`)
+    if (this.silentIn !== where)
+      this.emitIncident(`in ${where} it stopped answering anybody: ${because}`)
     this.silentIn = where
     return true
   }
@@ -68,24 +69,24 @@ export class WaitRecorder {
    * Reports refused connections. Otherwise a server at its connection limit would appear to have
    * handled all sessions.
    */
-  private tellRefusals(where: string, waits: readonly ClientWait[]): void {
+  private reportRefusedConnections(where: string, waits: readonly ClientWait[]): void {
     const connects = waits.filter((one) => one.what === CONNECT && !isCut(one))
     const refused = connects.flatMap(({ outcome }) =>
-      outcome && !isSuccess(outcome) ? [inShort(outcome)] : [],
+      outcome && !isSuccess(outcome) ? [summarizeFailure(outcome)] : [],
     )
     const sessions = new Set(waits.map(({ session }) => session)).size
     // A few sessions run before the storm. A refusal among them must not suppress the report for
     // the storm itself.
-    const told = this.refusing?.where === where ? this.refusing.sessions : 0
-    if (refused.length === 0 || sessions <= told) return
+    const reportedSessions = this.refusing?.where === where ? this.refusing.sessions : 0
+    if (refused.length === 0 || sessions <= reportedSessions) return
     this.refusing = { where, sessions }
     const because = [...new Set(refused)].join('; ')
-    this.tell(
+    this.emitIncident(
       `in ${where} ${refused.length} of ${connects.length} connections were not opened, so there were fewer than ${sessions} sessions at once: ${because}`,
     )
   }
 
-  private tell(detail: string): void {
+  private emitIncident(detail: string): void {
     this.emit({ type: 'incident', kind: 'other', target: this.target, detail })
   }
 }
@@ -94,12 +95,13 @@ export class WaitRecorder {
  * Returns why the last request got no response, if it started after the server's last response to
  * any session. A single closed session does not count as silence.
  */
-function lastWordsOf(waits: readonly ClientWait[]): string | undefined {
+function findSilenceReason(waits: readonly ClientWait[]): string | undefined {
   const answeredNs = latestOf(waits.filter(isAnswered).map((one) => one.completedNs))
   const { outcome, what } = waits.findLast((one) => one.invokedNs > answeredNs && !isCut(one)) ?? {}
   if (outcome?.kind !== 'unknown') return undefined
-  const isOfAll = what === CONNECT || outcome.isSent === false || outcome.reason === 'timeout'
-  return isOfAll ? outcome.detail : undefined
+  const affectsAllSessions =
+    what === CONNECT || outcome.isSent === false || outcome.reason === 'timeout'
+  return affectsAllSessions ? outcome.detail : undefined
 }
 
 /** A statement that was sent and then cut off by the run's deadline also counts as answered. */
@@ -113,20 +115,20 @@ function isCut({ outcome }: ClientWait): boolean {
 }
 
 /** Returns all waits or, if there are too many, the longest ones and a sample of the rest. */
-function thinned(waits: readonly ClientWait[]): readonly ClientWait[] {
+function sampleWaits(waits: readonly ClientWait[]): readonly ClientWait[] {
   const every = Math.ceil(waits.length / GROUP_WAITS_MAX)
   if (every <= 1) return waits
   const times = waits.map(({ ms }) => ms).sort((a, b) => a - b)
-  const longMs = percentile(times, LONG_SHARE)
+  const longMs = percentile(times, LONG_WAIT_QUANTILE)
   return waits.filter(({ ms }, at) => at % every === 0 || ms >= longMs)
 }
 
-function recorded({ session, what, invokedNs, ms, outcome }: ClientWait, zeroNs: bigint) {
+function toRecordedWait({ session, what, invokedNs, ms, outcome }: ClientWait, zeroNs: bigint) {
   return {
     session,
     what,
-    atMs: inTenths(Number(invokedNs - zeroNs) / 1e6),
-    ms: inTenths(ms),
-    ...(outcome && !isSuccess(outcome) && { because: inShort(outcome) }),
+    atMs: roundToTenths(Number(invokedNs - zeroNs) / 1e6),
+    ms: roundToTenths(ms),
+    ...(outcome && !isSuccess(outcome) && { because: summarizeFailure(outcome) }),
   }
 }

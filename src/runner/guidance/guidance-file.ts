@@ -1,12 +1,12 @@
 import * as z from 'zod'
 import {
+  formatSchemaIssue,
   type GoldeneyeFile,
-  issueInWords,
   printByLine,
   readGoldeneyeJson,
 } from '../../files/goldeneye-json.js'
 import { UsageError } from '../../model/errors.js'
-import { nearest } from '../../model/nearest.js'
+import { findNearestWord } from '../../model/nearest.js'
 
 const GUIDANCE: GoldeneyeFile = {
   kind: 'guidance',
@@ -44,10 +44,10 @@ export function readGuidance(path: string): Guidance {
   const [issue] = read.error.issues
   const close =
     issue?.code === 'unrecognized_keys'
-      ? nearest(issue.keys[0] ?? '', Object.keys(schema.shape))
+      ? findNearestWord(issue.keys[0] ?? '', Object.keys(schema.shape))
       : undefined
   throw new UsageError(
-    `${path} is no guidance file${issue ? `: ${issueInWords(issue)}` : ''}`,
+    `${path} is no guidance file${issue ? `: ${formatSchemaIssue(issue)}` : ''}`,
     close ? `did you mean ${close}?` : `mend the file, or write one with ${GUIDANCE.writtenBy}`,
   )
 }

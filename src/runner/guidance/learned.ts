@@ -66,7 +66,7 @@ export class Learned {
    * Formats a word that never occurred, with a hint if only its case is wrong: keywords are
    * uppercase and functions lowercase.
    */
-  private asWritten(word: string): string {
+  private formatUnusedWord(word: string): string {
     const other = [word.toUpperCase(), word.toLowerCase()].find((one) => this.words.has(one))
     return other === undefined ? word : `${word} (write ${other})`
   }
@@ -101,7 +101,9 @@ export class Learned {
         {
           what: 'words with a weight', // A misspelled word would otherwise be ignored silently.
           of: weighted.length,
-          names: weighted.filter((one) => !this.words.has(one)).map((one) => this.asWritten(one)),
+          names: weighted
+            .filter((one) => !this.words.has(one))
+            .map((one) => this.formatUnusedWord(one)),
         },
       ],
     }

@@ -6,7 +6,7 @@ const SENT_MIN = 20
 /** The maximum factor by which learned statistics raise or lower a statement's frequency. */
 const RANGE = 4
 /** Words are correlated, so each word's factor is damped by this exponent. */
-const SHARE = 0.5
+const DAMPING_EXPONENT = 0.5
 /**
  * The minimum weight for words that the endpoint rejects. They are still sent occasionally, in case
  * the endpoint gets fixed.
@@ -24,12 +24,12 @@ interface Weight {
  * Returns a function that scores a statement from 0 to 1. The score is high if its words often led
  * to new query plans or are untried.
  */
-export function weighing({ weights, words }: Guidance): (sql: string) => number {
+export function createStatementScorer({ weights, words }: Guidance): (sql: string) => number {
   const all = Object.entries(words)
   const [sent, , news] = sumOf(all.map(([, counts]) => counts))
   const usual = sent === 0 ? 0 : news / sent
   const known = new Map<string, Weight>(
-    all.map(([word, counts]) => [word, { ...learned(counts, usual), own: 1 }]),
+    all.map(([word, counts]) => [word, { ...computeLearnedWeight(counts, usual), own: 1 }]),
   )
   const untried: Weight = { news: usual === 0 ? 1 : RANGE, accepted: 1, own: 1 }
   for (const [word, own] of Object.entries(weights))
@@ -37,19 +37,25 @@ export function weighing({ weights, words }: Guidance): (sql: string) => number 
   const most = (usual === 0 ? 1 : RANGE) * Math.max(1, ...Object.values(weights))
   return (sql) => {
     const found = [...wordsOf(sql)].map((word) => known.get(word) ?? untried)
-    const shown = found.reduce((product, { news }) => product * news ** SHARE, 1)
+    const shown = found.reduce((product, { news }) => product * news ** DAMPING_EXPONENT, 1)
     const accepted = Math.min(1, ...found.map((one) => one.accepted))
     const own = found.reduce((product, one) => product * one.own, 1)
-    return Math.min(1, (within(shown) * accepted * own) / most)
+    return Math.min(1, (clampFactor(shown) * accepted * own) / most)
   }
 }
 
-function learned([sent, failed, news]: WordCounts, usual: number): Omit<Weight, 'own'> {
+function computeLearnedWeight(
+  [sent, failed, news]: WordCounts,
+  usual: number,
+): Omit<Weight, 'own'> {
   if (sent < SENT_MIN || usual === 0) return { news: 1, accepted: 1 }
-  return { news: within(news / sent / usual), accepted: Math.max(REFUSED_MIN, 1 - failed / sent) }
+  return {
+    news: clampFactor(news / sent / usual),
+    accepted: Math.max(REFUSED_MIN, 1 - failed / sent),
+  }
 }
 
-function within(times: number): number {
+function clampFactor(times: number): number {
   return Math.min(RANGE, Math.max(1 / RANGE, times))
 }
 

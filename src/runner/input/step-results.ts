@@ -5,7 +5,7 @@ import type { Plan, Step } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
-import { skippedAsKnown } from '../../triage/accepted/known-events.js'
+import { describeKnownSkips } from '../../triage/accepted/known-events.js'
 import { leftOutAt } from '../../trial/one-sided.js'
 
 export interface StepResult {
@@ -37,7 +37,7 @@ export class StepResults {
     if (notSent.length === 0) return
     const sent = new Set(kept)
     for (const step of plan.steps.filter((_, index) => !sent.has(index))) {
-      const [own] = skippedAsKnown(known.withoutKnownReads({ ...plan, steps: [step] }).notSent)
+      const [own] = describeKnownSkips(known.withoutKnownReads({ ...plan, steps: [step] }).notSent)
       this.skip(step, own?.because ?? 'matches a known difference')
     }
   }

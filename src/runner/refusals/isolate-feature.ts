@@ -3,10 +3,10 @@ import type { Evidence } from '../../model/history.js'
 import { isSuccess, type Outcome } from '../../model/outcome.js'
 import { type Plan, type Step, statementAt } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
-import { asSimpleQueries, plainerPlans } from '../../reduce/delivery.js'
-import { edited } from '../../reduce/inside/edits.js'
+import { asSimpleQueries, listSimplerModePlans } from '../../reduce/delivery.js'
+import { applyEditsAndFormat } from '../../reduce/inside/edits.js'
 import { insideRemovals } from '../../reduce/inside/inside.js'
-import { placesOf } from '../../reduce/inside/replacements.js'
+import { listReplacementSites } from '../../reduce/inside/replacements.js'
 import { dependencySlices } from '../../reduce/slice.js'
 import { withText } from '../../reduce/with-text.js'
 import { quoteString } from '../../sql/identifiers.js'
@@ -193,14 +193,14 @@ function listVariantsWithout(
 /** Simpler protocol modes for a one-step plan, then edits of its text, the smallest edit first. */
 function* listVariants(plan: Plan, grammar: Grammar | undefined): Generator<readonly Step[]> {
   yield plan.steps.flatMap(asSimpleQueries)
-  for (const plainer of plainerPlans(plan)) yield plainer.plan.steps
+  for (const plainer of listSimplerModePlans(plan)) yield plainer.plan.steps
   const readSql = (one: Plan) => statementAt(one, 0)?.sql ?? ''
   const sql = readSql(plan)
   const tree = grammar && sql.length <= EDITED_LENGTH_MAX && parseText(sql, grammar)
   if (!tree) return
-  const replaced = placesOf(tree)
+  const replaced = listReplacementSites(tree)
     .flat()
-    .flatMap((edit) => withText(plan, 0, edited(sql, [edit])) ?? [])
+    .flatMap((edit) => withText(plan, 0, applyEditsAndFormat(sql, [edit])) ?? [])
   const removed = [...insideRemovals(plan, grammar)].map((removal) => removal.plan)
   const edits = [...replaced, ...removed].sort((a, b) => readSql(b).length - readSql(a).length)
   for (const { steps } of edits) yield steps

@@ -4,7 +4,7 @@ import type { Plan, Step } from '../../model/plan.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isolateFeature } from './isolate-feature.js'
 import { describeRefusal, type Refusals } from './refusals.js'
-import { findRejection, hasFollowers, isLost, isRefusedAt } from './rejection.js'
+import { findRejection, isLost, isRefusedAt, mayBreakLaterSteps } from './rejection.js'
 import { needsOfStep } from './statement-needs.js'
 
 /** Probes per case. Once they are spent, rejected statements are skipped without learning from them. */
@@ -40,7 +40,7 @@ export class Learner {
       if (isLost(record)) break
       const step = await this.explain(evidence, stepIndex, hasDiverged)
       if (step) unsupported.push(step)
-      hasDiverged ||= hasFollowers(evidence, stepIndex)
+      hasDiverged ||= mayBreakLaterSteps(evidence, stepIndex)
     }
     return unsupported
   }

@@ -6,7 +6,7 @@ import type { Refused } from '../../model/profile.js'
 import type { Delivery } from '../../model/statement.js'
 import { asSimpleQueries } from '../../reduce/delivery.js'
 import { isLost, isMisreadAt } from './rejection.js'
-import { FAILS, needsOfStep, needsOfSteps, needText } from './statement-needs.js'
+import { describeLikelyCause, FAILS, needsOfStep, needsOfSteps } from './statement-needs.js'
 import { isStored, StoredTypes } from './stored-types.js'
 
 interface Refusal {
@@ -23,7 +23,7 @@ interface Refusal {
 }
 
 /** After this many lost connections, the run stops using a protocol mode for similar statements. */
-const LOST_BY_DELIVERY_MAX = 3
+const LOSSES_PER_MODE_MAX = 3
 
 export type RefusalReasons = readonly { readonly because: string; readonly count: number }[]
 
@@ -86,7 +86,7 @@ export class Refusals {
     const needs = needsOfSteps(plan, reference)
     const parts = plan.steps.map((step, index) => {
       const reason = reasonFor(needs[index])
-      if (!reason || (!isRerun && isTriedAgain(reason.refusal))) return [step]
+      if (!reason || (!isRerun && shouldRetryRejected(reason.refusal))) return [step]
       const { because } = reason
       const simple = asSimpleQueries(step).filter((one, at) => {
         const alone = { ...plan, steps: [one] }
@@ -96,7 +96,11 @@ export class Refusals {
       return simple
     })
     const changed = refused.size + simplified.size > 0 ? withParts(plan, parts) : plan
-    return { plan: changed, refused: counted(refused), simplified: counted(simplified) }
+    return {
+      plan: changed,
+      refused: toRefusalReasons(refused),
+      simplified: toRefusalReasons(simplified),
+    }
   }
 
   /** Whether a statement with these features is known to be unsupported. */
@@ -126,11 +130,11 @@ export class Refusals {
    */
   private countLost(delivery: Delivery, isReopened: boolean, all?: ReadonlySet<string>): void {
     const hasWorked = this.known.has(`delivery:${delivery}`)
-    const forms = formsOf(delivery).filter(([need]) => hasWorked && all?.has(need))
+    const forms = listModeVariants(delivery).filter(([need]) => hasWorked && all?.has(need))
     const needs = [`delivery:${delivery}`, ...forms.map(([need]) => need)]
     if (isReopened && needs.every((need) => this.known.has(need))) return
     const times = count(this.lost, needs.join())
-    if (times !== LOST_BY_DELIVERY_MAX) return
+    if (times !== LOSSES_PER_MODE_MAX) return
     const how = forms.length > 0 ? ` with ${forms.map(([, words]) => words).join(' and ')}` : ''
     const because = `${times} statements had no proper answer at the delivery ${delivery}${how}`
     this.refusals.unshift({ needs: new Set(needs), because, times: 0, trust: 'sure' })
@@ -168,7 +172,7 @@ export class Refusals {
  * Lists the variants of a protocol mode for which servers have separate code, each with its
  * description for reports.
  */
-function formsOf(delivery: Delivery): readonly (readonly [need: string, words: string])[] {
+function listModeVariants(delivery: Delivery): readonly (readonly [need: string, words: string])[] {
   return [
     [`wire:${delivery} results`, 'binary results'],
     [`delivery:${delivery} with parameters`, 'parameters'],
@@ -198,7 +202,7 @@ function count(counts: Map<string, number>, key: string): number {
   return times
 }
 
-function counted(counts: ReadonlyMap<string, number>): RefusalReasons {
+function toRefusalReasons(counts: ReadonlyMap<string, number>): RefusalReasons {
   return [...counts].map(([because, count]) => ({ because, count }))
 }
 
@@ -206,14 +210,14 @@ function counted(counts: ReadonlyMap<string, number>): RefusalReasons {
  * A feature may be rejected only for some arguments, so the 4th, 16th, 64th, ... matching statement
  * is still sent as planned.
  */
-function isTriedAgain(refusal: Refusal): boolean {
+function shouldRetryRejected(refusal: Refusal): boolean {
   refusal.times += 1
   const { times, trust } = refusal
   return trust === undefined && times > 1 && Number.isInteger(Math.log2(times) / 2)
 }
 
 function reasonText(because: string, needs: Iterable<string>): string {
-  return because.replace('%', () => needText(new Set(needs)))
+  return because.replace('%', () => describeLikelyCause(new Set(needs)))
 }
 
 export function describeRefusal(what: string, message: string): string {

@@ -20,7 +20,8 @@ const ANY_FUNCTION = {
  * Features that say nothing about the endpoint: comparison rules, parameter positions, and the
  * simple query protocol, which every endpoint supports.
  */
-const NOT_SENT = /^compare:|beside others$|^parameter:.* (?:\d|later)$|^delivery:(?:.* )?simple$/
+const IRRELEVANT_FEATURE =
+  /^compare:|beside others$|^parameter:.* (?:\d|later)$|^delivery:(?:.* )?simple$/
 
 /** Marks a step that fails on the reference. A server may drop connections only at such steps. */
 export const FAILS = 'result:error'
@@ -44,9 +45,9 @@ export function needsOfSteps(
         typeFeatures(read),
         deliveryFeatures(read),
       ])
-        for (const feature of features) if (!NOT_SENT.test(feature)) needs.add(feature)
+        for (const feature of features) if (!IRRELEVANT_FEATURE.test(feature)) needs.add(feature)
     }
-    for (const need of inBinary(step, needs)) needs.add(need)
+    for (const need of listBinaryFeatures(step, needs)) needs.add(need)
     if (records[0]?.outcomes.at(-1)?.kind === 'error') needs.add(FAILS)
     return needs
   })
@@ -66,7 +67,7 @@ export function needsOfResult(type: string, isBinary: boolean): ReadonlySet<stri
 }
 
 /** Features for types that are sent in binary, because an endpoint may support a type only as text. */
-function inBinary(step: Step, needs: ReadonlySet<string>): readonly string[] {
+function listBinaryFeatures(step: Step, needs: ReadonlySet<string>): readonly string[] {
   const { results, parameters } = (step.kind === 'statement' && step.statement.wire) || {}
   const kinds = [results && 'result:', parameters && 'parameter:'].filter(
     (kind) => kind !== undefined,
@@ -95,7 +96,7 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
  * Describes the most likely cause among several unproven features. For example, a function ranks
  * above the kind of statement that calls it. Equally likely features are all named.
  */
-export function needText(needs: ReadonlySet<string>): string {
+export function describeLikelyCause(needs: ReadonlySet<string>): string {
   for (const [pattern, words] of KINDS) {
     const found = [...needs].filter((need) => pattern.test(need))
     const names = new Set(found.map((need) => need.replace(pattern, words)))

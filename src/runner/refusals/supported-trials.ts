@@ -66,7 +66,7 @@ export class SupportedTrials {
       refused.push(...stored.because.map((because) => ({ what: 'column', because, count: 1 })))
       const supported = refusals.supportedPart(
         plan,
-        await this.answersOfReference(plan),
+        await this.readReferenceRecords(plan),
         reruns > 0,
       )
       refused.push(...supported.refused.map((one) => ({ what: 'statement', ...one })))
@@ -80,7 +80,7 @@ export class SupportedTrials {
         refusals.countLosses(trial.evidence)
         return { trial, refused, simplified, hung }
       }
-      hung.push(...onlyHangs(trial, this.running.sides))
+      hung.push(...judgeForHangs(trial, this.running.sides))
       const rest = (reruns + 1 < RERUNS_MAX ? skipSteps : truncate)(plan, unsupported)
       refused.push(...rest.skipped)
       plan = { ...plan, steps: rest.steps }
@@ -111,7 +111,7 @@ export class SupportedTrials {
   }
 
   /** Executes the plan on the reference to learn the types of its results, which only the reference knows. */
-  private async answersOfReference(plan: Plan): Promise<readonly StepRecord[]> {
+  private async readReferenceRecords(plan: Plan): Promise<readonly StepRecord[]> {
     const { sides, settings, refusals } = this.running
     if (!refusals?.dependsOnResultTypes || plan.clients || isAbsent(sides.reference.facts)) {
       return []
@@ -151,7 +151,7 @@ function truncate({ steps }: Plan, [first]: readonly UnsupportedStep[]): Remaini
  * Rejudges a trial for hangs only, because its rejections are not findings. Returns an empty list
  * if nothing timed out.
  */
-function onlyHangs({ evidence }: Trial, sides: Sides): readonly Trial[] {
+function judgeForHangs({ evidence }: Trial, sides: Sides): readonly Trial[] {
   const trial = judged(evidence, sides, [unanswered])
   return mismatchesOf(trial).some(({ mismatch }) => mismatch.mismatch === 'hang') ? [trial] : []
 }

@@ -7,9 +7,9 @@ import { hasCrashed, WITHHELD_REASON } from '../../trial/reference-crash.js'
 import { executionOf, type OneSide, type Sides, type TrialSettings } from '../../trial/trial.js'
 
 /** The number of steps sent between checks of the total result size. */
-const STRETCH_STEPS = 100
+const CHUNK_STEPS = 100
 /** A window ends early once its results exceed this many characters. */
-const ANSWERS_LENGTH_MAX = 64 * 1024 * 1024
+const RESULTS_LENGTH_MAX = 64 * 1024 * 1024
 
 export class BothSides {
   private constructor(
@@ -41,10 +41,10 @@ export class BothSides {
       subject: [],
     }
     let [done, length] = [0, 0]
-    while (done < steps.length && length < ANSWERS_LENGTH_MAX) {
-      const end = endOfStretch(steps, done + STRETCH_STEPS)
+    while (done < steps.length && length < RESULTS_LENGTH_MAX) {
+      const end = findSplitPoint(steps, done + CHUNK_STEPS)
       const plan: Plan = { sessions, steps: steps.slice(done, end), features: [] }
-      for (const [side, added] of await this.stretch(plan))
+      for (const [side, added] of await this.runChunk(plan))
         for (const one of added) {
           records[side].push({ ...one, stepIndex: one.stepIndex + done })
           length += lengthOf(one.outcomes)
@@ -59,7 +59,7 @@ export class BothSides {
     }
   }
 
-  private async stretch(plan: Plan) {
+  private async runChunk(plan: Plan) {
     const { reference, subject, profile } = this.sides
     const onReference = this.reference.run(
       plan,
@@ -106,7 +106,7 @@ export class BothSides {
  * Returns the first index from `at` on where the steps can be split. A `waits` step must stay with
  * the step before it.
  */
-export function endOfStretch(steps: readonly Step[], at: number): number {
+export function findSplitPoint(steps: readonly Step[], at: number): number {
   let end = at
   for (let step = steps[end]; step?.kind === 'statement' && step.statement.waits; step = steps[end])
     end += 1

@@ -1,4 +1,4 @@
-import { ownCopy } from '../../files/own-copy.js'
+import { copyString } from '../../files/copy-string.js'
 import type { Evidence, History, StepRecord } from '../../model/history.js'
 import type { Plan, Step } from '../../model/plan.js'
 import { isRead } from '../../sql/statement-kind.js'
@@ -30,7 +30,7 @@ export class EarlierSteps {
       const [left, right] = [reference.records[index], subject.records[index]]
       const isChange = step.kind !== 'statement' || !isRead(step.statement.sql)
       if (!left || !right || !isChange) return []
-      const kept = withOwnText(step)
+      const kept = withCopiedText(step)
       lines.set(kept, lines.get(step) ?? 0)
       return [{ step: kept, reference: left, subject: right }]
     })
@@ -88,16 +88,16 @@ export function lengthOf(step: Step): number {
 }
 
 /** Copies a step's strings, because a substring would keep its whole parent string in memory. */
-function withOwnText(step: Step): Step {
+function withCopiedText(step: Step): Step {
   if (step.kind !== 'statement') return step
   const { statement } = step
   const { sql, copyData } = statement
-  const data = copyData && 'text' in copyData ? { text: ownCopy(copyData.text) } : copyData
-  const keptStatement = { ...statement, sql: ownCopy(sql), ...(data && { copyData: data }) }
+  const data = copyData && 'text' in copyData ? { text: copyString(copyData.text) } : copyData
+  const keptStatement = { ...statement, sql: copyString(sql), ...(data && { copyData: data }) }
   return { ...step, statement: keptStatement }
 }
 
-export function evidenceOf({ plan, reference, subject }: Evidence, part: Plan): Evidence {
+export function restrictEvidence({ plan, reference, subject }: Evidence, part: Plan): Evidence {
   const steps = new Set(part.steps)
   const indexes = [...plan.steps.keys()].filter((at) => steps.has(plan.steps[at] as Step))
   const only = (history: History): History => {

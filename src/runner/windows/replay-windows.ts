@@ -8,10 +8,14 @@ import { tidy } from '../../reduce/tidy.js'
 import { plural } from '../../report/numbers.js'
 import { skeleton } from '../../sql/skeleton.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
-import { skippedAsKnown } from '../../triage/accepted/known-events.js'
+import { describeKnownSkips } from '../../triage/accepted/known-events.js'
 import { Findings } from '../../triage/findings.js'
 import type { Investigation } from '../../triage/investigate/investigate.js'
-import { isToldIdle, mayLeaveOtherRows, withoutIdle } from '../../triage/masks/mask-difference.js'
+import {
+  maskIdleStatus,
+  mayHaveDivergedRows,
+  reportsIdleInTransaction,
+} from '../../triage/masks/mask-difference.js'
 import { isCutShort } from '../../trial/cut-short.js'
 import { leftOutAt } from '../../trial/one-sided.js'
 import {
@@ -25,8 +29,8 @@ import {
 } from '../../trial/trial.js'
 import type { InputLedger } from '../input/input-ledger.js'
 import { StepResults } from '../input/step-results.js'
-import { BothSides, endOfStretch } from './both-sides.js'
-import { EarlierSteps, evidenceOf, lengthOf } from './earlier-steps.js'
+import { BothSides, findSplitPoint } from './both-sides.js'
+import { EarlierSteps, lengthOf, restrictEvidence } from './earlier-steps.js'
 import type { FileLog } from './file-log.js'
 import type { Totals } from './totals.js'
 
@@ -36,14 +40,14 @@ const WINDOW_STEPS = 1_000
  * millions.
  */
 const WINDOW_LENGTH_MAX = 4 * 1024 * 1024
-const RUN_AGAIN_MAX = 24
+const RERUNS_PER_FILE_MAX = 24
 
 export interface WindowDifference extends JudgedMismatch {
   readonly evidence: Evidence
   readonly line: number
 }
 
-export interface WindowsPlace {
+export interface WindowReplayContext {
   readonly from: CaseId
   readonly sides: Sides
   readonly investigation: Investigation
@@ -72,7 +76,7 @@ export interface WindowsProgress {
  */
 export async function replayWindows(
   parts: AsyncIterable<StepsPart>,
-  place: WindowsPlace,
+  place: WindowReplayContext,
 ): Promise<void> {
   const { windowSteps = WINDOW_STEPS, investigation, log, totals } = place
   const settings = { ...investigation.settings, signal: investigation.signal }
@@ -125,7 +129,7 @@ function endOfWindow(steps: readonly Step[], windowSteps: number): number {
     count += 1
     length += lengthOf(step)
   }
-  return endOfStretch(steps, count)
+  return findSplitPoint(steps, count)
 }
 
 class LongReplay {
@@ -135,15 +139,15 @@ class LongReplay {
   private readonly open = new Set<string>()
   /** The skeletons of statements that one side does not support. Matching statements are skipped. */
   private readonly refused = new Set<string>()
-  private runAgain = 0
+  private rerunCount = 0
   /** Whether an earlier mismatch may have left the two sides with different rows. */
   private mayDiffer = false
 
   constructor(
     private readonly both: BothSides,
-    private readonly place: WindowsPlace,
+    private readonly context: WindowReplayContext,
   ) {
-    const { sides, investigation, known, log, from } = place
+    const { sides, investigation, known, log, from } = context
     this.findings = new Findings(sides, { ...investigation, known, isFile: true }, log)
     this.findings.begin(from)
   }
@@ -155,22 +159,22 @@ class LongReplay {
   async window({ steps, lines, sessions }: StepsPart): Promise<number> {
     const sent = this.sendable({ sessions, steps, features: [] })
     if (sent.length === 0) return steps.length
-    for (const index of sent) this.place.log.lines.set(steps[index] as Step, lines[index] ?? 0)
+    for (const index of sent) this.context.log.lines.set(steps[index] as Step, lines[index] ?? 0)
     const evidence = await this.both.run(
       sent.map((index) => steps[index] as Step),
       sessions,
     )
-    if (this.place.investigation.signal.aborted) throw new Interrupted()
-    this.place.totals.addEvidence(evidence)
+    if (this.context.investigation.signal.aborted) throw new Interrupted()
+    this.context.totals.addEvidence(evidence)
     this.results.observe(evidence)
     await this.judge(this.withoutRefused(evidence))
-    await this.settleSessions(evidence)
+    await this.reconnectDivergedSessions(evidence)
     return sent[evidence.plan.steps.length] ?? steps.length
   }
 
   /** Compares the final states, unless an earlier finding could explain a difference. */
   async end({ sessions }: Pick<StepsPart, 'sessions'>): Promise<void> {
-    const { investigation, totals, sides, log, from } = this.place
+    const { investigation, totals, sides, log, from } = this.context
     const oracles = investigation.oracles.filter(({ readsState }) => readsState === true)
     await this.findings.end()
     const isExplained = this.mayDiffer && log.shown.size > 0
@@ -180,21 +184,25 @@ class LongReplay {
     const trial = judged(evidence, sides, oracles)
     for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
     const found = mismatchOf(trial)
-    if (!found || (await this.showsAgain(evidence.plan, ({ oracle }) => oracle === found.oracle)))
+    if (!found || (await this.reproduces(evidence.plan, ({ oracle }) => oracle === found.oracle)))
       return
     const observed = `${found.mismatch.summary}; seen at the end of ${from.workload}, not reduced, because`
-    this.findings.reportAsSeen(trial, from, `${observed} ${this.whyNotAgain(evidence.plan)}`)
+    this.findings.reportAsSeen(
+      trial,
+      from,
+      `${observed} ${this.explainNotReproduced(evidence.plan)}`,
+    )
   }
 
   private skip(step: Step, reason: string): void {
-    this.place.totals.skip(reason)
+    this.context.totals.skip(reason)
     this.results.skip(step, reason)
   }
 
   private sendable(plan: Plan): readonly number[] {
-    const { known, totals } = this.place
+    const { known, totals } = this.context
     const { kept, notSent } = known.withoutKnownReads(plan)
-    for (const { because, count } of skippedAsKnown(notSent)) totals.skip(because, count)
+    for (const { because, count } of describeKnownSkips(notSent)) totals.skip(because, count)
     if (notSent.length > 0) this.results.skipKnown(plan, known)
     if (this.refused.size === 0) return kept
     return kept.filter((index) => {
@@ -209,17 +217,19 @@ class LongReplay {
   private withoutRefused(window: Evidence): Evidence {
     const { plan } = window
     const steps = plan.steps.filter((step, index) => {
-      const because = leftOutAt(window, index, this.place.sides.profile)
+      const because = leftOutAt(window, index, this.context.sides.profile)
       if (because === undefined || step.kind !== 'statement') return true
       this.refused.add(skeleton(step.statement.sql))
       this.skip(step, because)
       return false
     })
-    return steps.length === plan.steps.length ? window : evidenceOf(window, { ...plan, steps })
+    return steps.length === plan.steps.length
+      ? window
+      : restrictEvidence(window, { ...plan, steps })
   }
 
   private async judge(window: Evidence, fromStep = 0): Promise<void> {
-    const { sides, investigation, totals, log } = this.place
+    const { sides, investigation, totals, log } = this.context
     const oracles = investigation.oracles.filter(({ readsState, checks }) => !readsState && !checks)
     let trial = judged(window, sides, oracles)
     let added = 0
@@ -240,34 +250,38 @@ class LongReplay {
     for (const one of found) {
       const line = log.lines.get(evidence.plan.steps[one.mismatch.stepIndex ?? -1] as Step) ?? 0
       log.line = line
-      this.mayDiffer ||= mayLeaveOtherRows(one.mismatch, evidence)
-      const doubt = await this.lookInto(one, evidence)
-      if (doubt === undefined) this.place.differs?.({ ...one, evidence, line })
+      this.mayDiffer ||= mayHaveDivergedRows(one.mismatch, evidence)
+      const doubt = await this.investigateMismatch(one, evidence)
+      if (doubt === undefined) this.context.differs?.({ ...one, evidence, line })
       else doubts.push(doubt)
     }
     const [because] = doubts
     const isDoubtful = because !== undefined && doubts.length === found.length
     for (const { oracle, verdict } of verdicts) {
       const { ignored } = verdict
-      const isOfDoubt = isDoubtful && oracle === found[0]?.oracle
+      const isInconclusive = isDoubtful && oracle === found[0]?.oracle
       totals.addVerdict(
         oracle.name,
-        isOfDoubt ? { kind: 'inconclusive', because, ignored } : verdict,
+        isInconclusive ? { kind: 'inconclusive', because, ignored } : verdict,
       )
     }
     // The oracle stops at a BEGIN after which the subject reports idle, so the steps after it are
     // judged again.
-    const idle = found.find(({ mismatch }) => isToldIdle(mismatch, evidence))?.mismatch.stepIndex
+    const idle = found.find(({ mismatch }) => reportsIdleInTransaction(mismatch, evidence))
+      ?.mismatch.stepIndex
     if (idle === undefined) this.earlier.add(window, log.lines)
-    else await this.judge(withoutIdle(window, idle - added), idle - added + 1)
+    else await this.judge(maskIdleStatus(window, idle - added), idle - added + 1)
   }
 
   /**
    * Reruns a mismatch on clean schemas, after the earlier statements that it may depend on. If it
    * does not reproduce, it is reported unreduced. Returns a reason if the mismatch is inconclusive.
    */
-  private async lookInto(one: JudgedMismatch, evidence: Evidence): Promise<string | undefined> {
-    const { from, log } = this.place
+  private async investigateMismatch(
+    one: JudgedMismatch,
+    evidence: Evidence,
+  ): Promise<string | undefined> {
+    const { from, log } = this.context
     const { plan } = evidence
     const { stepIndex = -1, mismatch } = one.mismatch
     const step = plan.steps[stepIndex] as Step
@@ -282,17 +296,17 @@ class LongReplay {
       this.findings.reportAsSeen(trialOf(one, evidence, most), from, observed)
       this.findings.recognises(byItself, from)
     }
-    if (this.runAgain >= RUN_AGAIN_MAX) {
-      report(`${RUN_AGAIN_MAX} differences of this file were reduced before`)
+    if (this.rerunCount >= RERUNS_PER_FILE_MAX) {
+      report(`${RERUNS_PER_FILE_MAX} differences of this file were reduced before`)
       return undefined
     }
-    this.runAgain += 1
+    this.rerunCount += 1
     try {
       log.doubt = undefined
       for (const again of plans) {
         const isSame = ({ mismatch: other }: JudgedMismatch) =>
           other.mismatch === mismatch && again.steps[other.stepIndex ?? -1] === step
-        if (!(await this.showsAgain(again, isSame))) continue
+        if (!(await this.reproduces(again, isSame))) continue
         return this.findings.recognises(byItself, from) ? undefined : log.doubt
       }
     } catch (error) {
@@ -300,7 +314,7 @@ class LongReplay {
         report('the run ended before it was run again')
       throw error
     }
-    report(this.whyNotAgain(most))
+    report(this.explainNotReproduced(most))
     return undefined
   }
 
@@ -308,11 +322,11 @@ class LongReplay {
    * Runs a plan on clean schemas. If it reproduces the wanted mismatch, triages all of its
    * mismatches and returns true.
    */
-  private async showsAgain(
+  private async reproduces(
     plan: Plan,
     isWanted: (found: JudgedMismatch) => boolean,
   ): Promise<boolean> {
-    const { sides, investigation, from } = this.place
+    const { sides, investigation, from } = this.context
     const trial = await tryPlan(plan, sides, investigation.oracles, investigation.settings)
     const shows = (verdicts: Trial['verdicts']) =>
       mismatchesOf({ ...trial, verdicts }).some(isWanted)
@@ -322,7 +336,7 @@ class LongReplay {
     return true
   }
 
-  private whyNotAgain({ steps }: Plan): string {
+  private explainNotReproduced({ steps }: Plan): string {
     const reason = `it did not show behind the ${plural(steps.length - 1, 'statement')} that it depends on`
     return this.earlier.isCut ? `${reason}, and others are not known any more` : reason
   }
@@ -331,7 +345,7 @@ class LongReplay {
    * Reconnects a session on both sides if it lost its connection or its transaction status
    * diverged. Otherwise all its later results would differ.
    */
-  private async settleSessions({ plan, reference, subject }: Evidence): Promise<void> {
+  private async reconnectDivergedSessions({ plan, reference, subject }: Evidence): Promise<void> {
     const last = new Map<string, readonly [StepRecord, StepRecord | undefined]>()
     for (const [index, record] of reference.records.entries()) {
       last.set(record.session, [record, subject.records[index]])
@@ -339,12 +353,12 @@ class LongReplay {
       last.delete(record.session)
       this.open.delete(record.session)
     }
-    const isTold = this.place.sides.profile.status !== 'untold'
+    const reportsStatus = this.context.sides.profile.status !== 'untold'
     for (const [session, [left, right]] of last) {
-      const isLost = isGone(left) || isGone(right)
-      if (isLost || (isTold && left.status !== right?.status)) {
+      const isLost = isConnectionLost(left) || isConnectionLost(right)
+      if (isLost || (reportsStatus && left.status !== right?.status)) {
         const why = isLost ? 'has lost its connection' : 'is in a transaction on one side only'
-        this.place.remark(`session ${session} ${why}, and continues with a new one`)
+        this.context.remark(`session ${session} ${why}, and continues with a new one`)
         await this.both.reopen(session)
         this.earlier.reconnect(session)
         this.open.delete(session)
@@ -354,14 +368,14 @@ class LongReplay {
   }
 }
 
-function isGone(record: StepRecord | undefined): boolean {
+function isConnectionLost(record: StepRecord | undefined): boolean {
   const kind = record?.outcomes.at(-1)?.kind
   return kind === 'unknown' || kind === 'violation'
 }
 
 function trialOf({ oracle, mismatch }: JudgedMismatch, evidence: Evidence, plan: Plan): Trial {
   const verdict = { ...mismatch, stepIndex: plan.steps.length - 1, others: undefined }
-  return { evidence: evidenceOf(evidence, plan), verdicts: [{ oracle, verdict }] }
+  return { evidence: restrictEvidence(evidence, plan), verdicts: [{ oracle, verdict }] }
 }
 
 function inWindow(verdict: Verdict, added: number): Verdict {

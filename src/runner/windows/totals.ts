@@ -4,8 +4,8 @@ import type { CountedReason, EventBody } from '../../report/events.js'
 import {
   type CaseStatementCounts,
   countStatements,
-  keptBack,
-  sumOf,
+  listBlockedStatements,
+  sumStatementCounts,
 } from '../events/case-events.js'
 
 const REASONS_MAX = 200
@@ -38,9 +38,9 @@ export class Totals {
   }
 
   addEvidence(evidence: Evidence): void {
-    const sum = sumOf([this.counts, countStatements(evidence)])
+    const sum = sumStatementCounts([this.counts, countStatements(evidence)])
     this.counts = { ...sum, failures: sum.failures.slice(0, REASONS_MAX) }
-    for (const { because, count } of keptBack(evidence)) this.skip(because, count)
+    for (const { because, count } of listBlockedStatements(evidence)) this.skip(because, count)
   }
 
   /** Keeps each oracle's worst verdict: mismatch, then inconclusive, then agree. */

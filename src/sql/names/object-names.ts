@@ -120,7 +120,7 @@ const COMMENTED: Readonly<Record<string, ObjectKind>> = {
  * Lists the object names in a statement, in text order. The statement's tree must contain at least
  * the nodes of NAMING_RULES.
  */
-export function objectNames(
+export function findObjectNames(
   statement: SyntaxNode,
   tokens: readonly Token[],
 ): readonly ObjectName[] {

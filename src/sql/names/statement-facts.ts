@@ -1,7 +1,7 @@
 import { isSignificant, type Token, tokenize } from '../lexer.js'
 import type { Grammar } from '../peg/grammar.js'
 import { parseText, type SyntaxNode } from '../peg/parse.js'
-import { NAMING_RULES, type ObjectName, objectNames } from './object-names.js'
+import { findObjectNames, NAMING_RULES, type ObjectName } from './object-names.js'
 
 /** A syntax node without its children. The full trees of a few thousand statements would take a gigabyte. */
 export type StatementNode = Pick<SyntaxNode, 'rule' | 'start' | 'end'>
@@ -53,7 +53,7 @@ export class StatementReader {
     const [statement] = tree?.statements ?? []
     if (!tree || !statement) return undefined
     return {
-      names: objectNames(statement, tree.tokens),
+      names: findObjectNames(statement, tree.tokens),
       statements: nodesIn(statement, this.kinds),
     }
   }

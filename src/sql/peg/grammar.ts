@@ -1,4 +1,4 @@
-import { type GrammarPart, partOf } from './part.js'
+import { createGrammarPart, type GrammarPart } from './part.js'
 import { readRules } from './read-rules.js'
 import { addAll, emptySet, setOf, type TerminalSet } from './terminal-set.js'
 import { type Vocabulary, vocabularyOf } from './vocabulary.js'
@@ -21,11 +21,11 @@ export function readGrammar(text: string): Grammar | undefined {
   const ruleNames = [...rules.keys()]
   const bodies = [...rules].map(([name, body]) => {
     const starts = vocabulary.tokenRules.get(name)
-    return starts ? { ...partOf('token'), starts } : body
+    return starts ? { ...createGrammarPart('token'), starts } : body
   })
   const ruleNumber = new Map(ruleNames.map((name, index) => [name, index]))
   const grammar = { vocabulary, ruleNames, bodies, ruleNumber }
-  new Beginnings(grammar).fillIn()
+  new FirstSets(grammar).fillIn()
   return grammar
 }
 
@@ -33,7 +33,7 @@ export function readGrammar(text: string): Grammar | undefined {
  * Computes the FIRST set of each grammar part. Most parts have the same set as another, so sets are
  * shared.
  */
-class Beginnings {
+class FirstSets {
   private readonly seen = new Set<GrammarPart>()
   private readonly anything: TerminalSet
 
@@ -44,7 +44,7 @@ class Beginnings {
   fillIn(): void {
     const visit = (parts: readonly GrammarPart[]) => {
       for (const part of parts) {
-        this.settle(part)
+        this.computeFirstSet(part)
         visit(part.items)
       }
     }
@@ -52,7 +52,7 @@ class Beginnings {
     for (const part of this.seen) if (part.isOptional) part.starts = this.anything
   }
 
-  private settle(part: GrammarPart): void {
+  private computeFirstSet(part: GrammarPart): void {
     if (this.seen.has(part)) return
     this.seen.add(part)
     const { vocabulary, ruleNumber } = this.grammar
@@ -74,7 +74,7 @@ class Beginnings {
     const inner = part.kind === 'rule' ? [this.grammar.bodies[part.number]] : part.items
     for (const item of inner) {
       if (!item) continue
-      this.settle(item)
+      this.computeFirstSet(item)
       first.push(item)
       if (part.kind === 'sequence' && !item.isOptional) break
     }

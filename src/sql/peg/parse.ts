@@ -52,23 +52,23 @@ export function parseText(
  * Only results that took at least this many match attempts are memoized. Cheaper ones are numerous
  * and rarely reused.
  */
-const KEPT_FROM_ATTEMPTS = 24
+const MEMOIZE_ATTEMPTS_MIN = 24
 
-interface Known {
+interface MemoEntry {
   readonly node: SyntaxNode | null
   /** The index of the last token that the result depends on, or a later one. */
   readonly reached: number
 }
 
-function moved({ kind, rule, start, end, children }: SyntaxNode, by: number): SyntaxNode {
-  const below = children.length === 0 ? children : children.map((child) => moved(child, by))
+function shiftNode({ kind, rule, start, end, children }: SyntaxNode, by: number): SyntaxNode {
+  const below = children.length === 0 ? children : children.map((child) => shiftNode(child, by))
   return { kind, rule, start: start + by, end: end + by, children: below }
 }
 
 /** A packrat parser, which memoizes the result of a rule at a position. */
 class Parser {
   private readonly terminals: Int32Array
-  private readonly known = new Map<number, Known>()
+  private readonly known = new Map<number, MemoEntry>()
   private depth = 0
   private attempts = 0
   /** The index of the furthest token examined. */
@@ -107,7 +107,7 @@ class Parser {
     this.depth -= 1
     const rule = this.grammar.ruleNames[number] ?? ''
     const node = end < 0 ? null : { kind: 'rule' as const, rule, start: at, end, children }
-    if (this.attempts - attemptsBefore >= KEPT_FROM_ATTEMPTS) {
+    if (this.attempts - attemptsBefore >= MEMOIZE_ATTEMPTS_MIN) {
       this.known.set(key, { node, reached: this.reached })
       this.attempts = attemptsBefore
     }
@@ -195,7 +195,7 @@ class Parser {
     if (!item || end < 0) return -1
     const comma = this.grammar.vocabulary.numberOf.get(',')
     while (this.terminals[end] === comma) {
-      const next = this.itemsAlike(item, end + 1, children)
+      const next = this.parseRepeatedItems(item, end + 1, children)
       end = next < 0 ? end + 1 : next
       if (next < 0) break
     }
@@ -207,7 +207,7 @@ class Parser {
    * Parses a list item, and copies its tree for following items with the same token kinds. Most
    * rows of a long INSERT then need no parsing.
    */
-  private itemsAlike(item: GrammarPart, start: number, into: SyntaxNode[]): number {
+  private parseRepeatedItems(item: GrammarPart, start: number, into: SyntaxNode[]): number {
     const [count, reachedBefore] = [into.length, this.reached]
     this.reached = start
     let end = this.item(item, start, into)
@@ -215,7 +215,7 @@ class Parser {
     const looked = this.reached - start
     const nodes = into.slice(count)
     for (let by = size; end >= 0 && this.isAlike(start - 1, end, looked + 1); by += size) {
-      for (const node of nodes) into.push(moved(node, by))
+      for (const node of nodes) into.push(shiftNode(node, by))
       end += size
     }
     this.reached = Math.max(reachedBefore, this.reached, end + looked + 1)

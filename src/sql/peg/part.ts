@@ -21,7 +21,7 @@ export type GrammarRules = ReadonlyMap<string, GrammarPart>
 const NOTHING = new Int32Array(0)
 
 /** Creates a part. Its FIRST set is computed later, once all rules are known. */
-export function partOf(
+export function createGrammarPart(
   kind: GrammarPart['kind'],
   items: readonly GrammarPart[] = [],
   { text = '', number = 0 } = {},

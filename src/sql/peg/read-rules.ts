@@ -1,5 +1,5 @@
 import { assert } from '../../model/errors.js'
-import { type GrammarPart, type GrammarRules, partOf } from './part.js'
+import { createGrammarPart, type GrammarPart, type GrammarRules } from './part.js'
 
 const KINDS = ['name', 'arrow', 'literal', 'class', 'mark'] as const
 
@@ -71,7 +71,7 @@ class RuleReader {
 
   read(): GrammarPart | undefined {
     const isPattern = this.tokens.some(({ kind }) => kind === 'class')
-    if (isPattern) return partOf('never')
+    if (isPattern) return createGrammarPart('never')
     const matcher = this.sequence()
     return this.at === this.tokens.length ? matcher : undefined
   }
@@ -79,7 +79,7 @@ class RuleReader {
   private sequence(): GrammarPart | undefined {
     const items: GrammarPart[] = []
     for (let item = this.choice(); item; item = this.choice()) items.push(item)
-    return items.length > 1 ? partOf('sequence', items) : items[0]
+    return items.length > 1 ? createGrammarPart('sequence', items) : items[0]
   }
 
   private choice(): GrammarPart | undefined {
@@ -89,15 +89,15 @@ class RuleReader {
       if (!item) return undefined
       items.push(item)
     } while (this.takes('/'))
-    return items.length === 1 ? items[0] : partOf('choice', items)
+    return items.length === 1 ? items[0] : createGrammarPart('choice', items)
   }
 
   private suffixed(): GrammarPart | undefined {
     let item = this.atom()
     for (; item; ) {
-      if (this.takes('?')) item = partOf('optional', [item])
-      else if (this.takes('*')) item = partOf('repeat', [item])
-      else if (this.takes('+')) item = partOf('repeat', [item], { number: 1 })
+      if (this.takes('?')) item = createGrammarPart('optional', [item])
+      else if (this.takes('*')) item = createGrammarPart('repeat', [item])
+      else if (this.takes('+')) item = createGrammarPart('repeat', [item], { number: 1 })
       else break
     }
     return item
@@ -111,16 +111,16 @@ class RuleReader {
     if (!token) return undefined
     if (token.kind === 'literal') {
       this.at += 1
-      return partOf('token', [], { text: literalText(token.text) })
+      return createGrammarPart('token', [], { text: literalText(token.text) })
     }
     if (token.text === '(') return this.bracketed()
     if (token.kind !== 'name') return undefined
     this.at += 1
     if (this.tokens[this.at]?.text !== '(' || !/^(?:List|Parens)$/.test(token.text)) {
-      return partOf('rule', [], { text: token.text })
+      return createGrammarPart('rule', [], { text: token.text })
     }
     const item = this.bracketed()
-    return item && (token.text === 'List' ? partOf('list', [item]) : inBrackets(item))
+    return item && (token.text === 'List' ? createGrammarPart('list', [item]) : inBrackets(item))
   }
 
   private bracketed(): GrammarPart | undefined {
@@ -143,6 +143,6 @@ function literalText(quoted: string): string {
 }
 
 function inBrackets(item: GrammarPart): GrammarPart {
-  const bracket = (text: string) => partOf('token', [], { text })
-  return partOf('sequence', [bracket('('), item, bracket(')')])
+  const bracket = (text: string) => createGrammarPart('token', [], { text })
+  return createGrammarPart('sequence', [bracket('('), item, bracket(')')])
 }

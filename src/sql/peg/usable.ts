@@ -5,7 +5,7 @@ import { parseText } from './parse.js'
 const RULES_MIN = 500
 
 /** Statements that every usable grammar must accept. */
-const TAKEN = [
+const REQUIRED_STATEMENTS = [
   'BEGIN TRANSACTION',
   'COMMIT',
   'CREATE TABLE t (a INTEGER PRIMARY KEY, b DECIMAL(18, 2) NOT NULL, c VARCHAR[], UNIQUE (b))',
@@ -29,8 +29,8 @@ const TAKEN = [
 ]
 
 /** Reads a grammar; undefined unless it has enough rules and accepts ordinary statements. */
-export function usableGrammar(text: string): Grammar | undefined {
+export function readUsableGrammar(text: string): Grammar | undefined {
   const grammar = readGrammar(text)
   if (!grammar || grammar.ruleNames.length < RULES_MIN) return undefined
-  return TAKEN.every((sql) => parseText(sql, grammar)) ? grammar : undefined
+  return REQUIRED_STATEMENTS.every((sql) => parseText(sql, grammar)) ? grammar : undefined
 }

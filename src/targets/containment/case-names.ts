@@ -41,7 +41,7 @@ export interface NamePart {
   readonly isHome: boolean
 }
 
-export function partOf({ text }: Pick<Token, 'text'>): NamePart {
+export function toNamePart({ text }: Pick<Token, 'text'>): NamePart {
   const name = identifierName(text).toLowerCase()
   return {
     text,
@@ -63,11 +63,11 @@ export function isInAttached({ isHome, name }: NamePart): boolean {
 }
 
 export function ownSchema(name: string): string {
-  return `\${schema:${plain(name)}}`
+  return `\${schema:${encodeName(name)}}`
 }
 
 export function ownDatabase(name: string): string {
-  return `\${db:${plain(name)}}`
+  return `\${db:${encodeName(name)}}`
 }
 
 /**
@@ -75,7 +75,7 @@ export function ownDatabase(name: string): string {
  * result never ends in a suffix that is special to a server: BoilStream streams the tables of a
  * database named `x__stream` to consumers.
  */
-function plain(name: string): string {
+function encodeName(name: string): string {
   const coded = name
     .replaceAll(/[^a-z0-9_]/g, (sign) => `_${sign.codePointAt(0)?.toString(16)}_`)
     .replace(/__stream$/, '__stream_')

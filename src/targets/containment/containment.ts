@@ -2,14 +2,14 @@ import type { Token } from '../../sql/lexer.js'
 import { lastName, type ObjectName } from '../../sql/names/object-names.js'
 import type { ParsedStatement, StatementReader } from '../../sql/names/statement-facts.js'
 import { splitStatements } from '../../sql/split.js'
-import { CaseNames, partOf } from './case-names.js'
-import { moveOf, type TokenEdits } from './default-place.js'
-import { withOwnFiles } from './files.js'
+import { CaseNames, toNamePart } from './case-names.js'
+import { mapDefaultSchemaChange, type TokenEdits } from './default-schema.js'
+import { redirectFiles } from './files.js'
 import { FunctionCatalog } from './functions.js'
 import { mapName } from './map-names.js'
 import { usesSessionState } from './pooled-state.js'
-import type { SessionNamespace } from './session-place.js'
-import { kindRefusal } from './statement-kinds.js'
+import type { SessionNamespace } from './session-namespace.js'
+import { checkStatementKind } from './statement-kinds.js'
 import { type SentName, WalReplayGuard } from './wal-replay.js'
 
 /**
@@ -89,8 +89,8 @@ export class Containment {
       const before = place
       const statement = this.reader.read(slice.text)
       const contained = this.statement(statement, place, { temporarySchema, keepsBare })
-      if ('because' in contained) return this.withFlag(contained)
-      const text = edited(slice.text, statement.tokens, contained.edits)
+      if ('because' in contained) return this.addFlagHint(contained)
+      const text = applyTokenEdits(slice.text, statement.tokens, contained.edits)
       own.push({ ...slice, text })
       changes ||= contained.changes
       place = contained.after
@@ -101,17 +101,17 @@ export class Containment {
       const isMoved = before.at !== session.at
       bare.push({
         ...slice,
-        text: isMoved ? text : edited(slice.text, statement.tokens, contained.bareEdits),
+        text: isMoved ? text : applyTokenEdits(slice.text, statement.tokens, contained.bareEdits),
       })
     }
-    const unqualified = keepsBare ? joined(sql, bare) : undefined
-    return { kind: 'send', sql: joined(sql, own), unqualified, changes, after }
+    const unqualified = keepsBare ? joinPieces(sql, bare) : undefined
+    return { kind: 'send', sql: joinPieces(sql, own), unqualified, changes, after }
   }
 
   /** Appends the flag that would allow the rejected statement. */
-  private withFlag({ because }: ContainmentRefusal): ContainmentRefusal {
-    const isNamed = this.rules.isOwnServer || because.includes('--') || because === POOLED
-    return refuse(isNamed ? because : `${because} (--unprotected <database> allows it)`)
+  private addFlagHint({ because }: ContainmentRefusal): ContainmentRefusal {
+    const needsNoHint = this.rules.isOwnServer || because.includes('--') || because === POOLED
+    return refuse(needsNoHint ? because : `${because} (--unprotected <database> allows it)`)
   }
 
   private statement(
@@ -119,25 +119,29 @@ export class Containment {
     session: SessionNamespace,
     { temporarySchema, keepsBare }: StatementNaming,
   ): StatementEdits | ContainmentRefusal {
-    if (!facts) return unread(tokens, session)
+    if (!facts) return checkUnparsed(tokens, session)
     const { traits } = this.rules
     if (traits?.has('transaction-pool') && usesSessionState(tokens, facts)) return refuse(POOLED)
     const edits: TokenEdits = new Map()
     let to = session.at
     for (const statement of facts.statements) {
-      const because = kindRefusal(statement, tokens, facts, this.rules)
+      const because = checkStatementKind(statement, tokens, facts, this.rules)
       if (because !== undefined) return refuse(because)
-      const files = withOwnFiles(statement, tokens, { ...this.rules, names: this.names })
+      const files = redirectFiles(statement, tokens, { ...this.rules, names: this.names })
       if ('refused' in files) return refuse(files.refused)
       const [homeDatabase, { databases }] = [this.homeDatabase ?? '', this.names]
-      const move = moveOf(statement, tokens, { databases, homeDatabase, current: to.database })
+      const move = mapDefaultSchemaChange(statement, tokens, {
+        databases,
+        homeDatabase,
+        current: to.database,
+      })
       if (!homeDatabase && to.database && move?.edits.size && !move.to.database)
         return refuse("it goes back to the server's own database, whose name is not known")
       for (const [at, text] of [...files.edits, ...(move?.edits ?? [])]) edits.set(at, text)
       to = move?.to ?? to
     }
     this.useWrittenFiles(tokens, edits)
-    for (const name of facts.names) this.learn(name, tokens)
+    for (const name of facts.names) this.recordCreated(name, tokens)
     const bareEdits: TokenEdits = new Map(edits)
     const place = { names: this.names, session, temporarySchema, keepsUnqualified: false }
     const sent: SentName[] = []
@@ -147,7 +151,7 @@ export class Containment {
       const refused = this.callRefusal(name, tokens, session) ?? mapped.refused
       if (refused !== undefined) return refuse(refused)
       if (name.kind === 'table' && name.use === 'creates')
-        this.learnTable(name, tokens, mapped.text)
+        this.recordTable(name, tokens, mapped.text)
       replace(edits, name, mapped.text)
       sent.push({ name, text: mapped.text })
       if (keepsBare)
@@ -179,11 +183,11 @@ export class Containment {
     tokens: readonly Token[],
     { temporary }: SessionNamespace,
   ): string | undefined {
-    const { isOwnServer, functions = NONE } = this.rules
+    const { isOwnServer, functions = EMPTY_CATALOG } = this.rules
     if (isOwnServer || name.kind !== 'function' || name.use !== 'reads') return undefined
     const called = lastName(name, tokens)
     // For example, `${db:lake}.snapshots()`.
-    const isQualified = name.end > name.start + 1 && partOf(tokens[name.start] as Token).isOwn
+    const isQualified = name.end > name.start + 1 && toNamePart(tokens[name.start] as Token).isOwn
     const isOwn = isQualified || this.names.functions.has(called) || temporary.has(called)
     return functions.refusal(called, tokens.slice(name.end, name.end + 5), isOwn)
   }
@@ -192,7 +196,7 @@ export class Containment {
    * Records the types, functions, schemas and databases that the case creates. Only these count as
    * its own in later statements.
    */
-  private learn(name: ObjectName, tokens: readonly Token[]): void {
+  private recordCreated(name: ObjectName, tokens: readonly Token[]): void {
     if (name.use !== 'creates' || name.isTemporary) return
     const last = lastName(name, tokens)
     const { types, functions, schemas, databases } = this.names
@@ -200,7 +204,7 @@ export class Containment {
     if (name.kind in known) known[name.kind as keyof typeof known].add(last)
   }
 
-  private learnTable(name: ObjectName, tokens: readonly Token[], sent: string): void {
+  private recordTable(name: ObjectName, tokens: readonly Token[], sent: string): void {
     if (name.isTemporary) return
     const { tables } = this.names
     const last = lastName(name, tokens)
@@ -237,7 +241,7 @@ function refuse(because: string): ContainmentRefusal {
 
 const POOLED = 'it uses session state, which a pooler in transaction mode shares with other clients'
 
-const NONE = new FunctionCatalog()
+const EMPTY_CATALOG = new FunctionCatalog()
 
 /** The words allowed in a plain query, including a misspelled SELECT. */
 const PLAIN_WORDS = /^(?:selec\w*|from|where|[a-z]\w?)$/i
@@ -246,7 +250,7 @@ const PLAIN_WORDS = /^(?:selec\w*|from|where|[a-z]\w?)$/i
  * The effect of SQL that does not parse is unknown, so only a plain query without calls is sent, to
  * get its error.
  */
-function unread(
+function checkUnparsed(
   tokens: readonly Token[],
   session: SessionNamespace,
 ): StatementEdits | ContainmentRefusal {
@@ -275,7 +279,7 @@ function replace(edits: TokenEdits, { start, end }: ObjectName, text: string): v
   for (let at = start; at < end; at += 1) edits.set(at, at === start ? text : '')
 }
 
-function edited(sql: string, tokens: readonly Token[], edits: TokenEdits): string {
+function applyTokenEdits(sql: string, tokens: readonly Token[], edits: TokenEdits): string {
   let text = ''
   let from = 0
   for (const [at, token] of tokens.entries()) {
@@ -294,7 +298,7 @@ interface Piece {
 }
 
 /** Puts the edited statements back into the original SQL, keeping the text between them. */
-function joined(sql: string, pieces: readonly Piece[]): string {
+function joinPieces(sql: string, pieces: readonly Piece[]): string {
   let text = ''
   let from = 0
   for (const piece of pieces) {

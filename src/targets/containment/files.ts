@@ -3,18 +3,18 @@ import type { Token } from '../../sql/lexer.js'
 import type { StatementNode } from '../../sql/names/statement-facts.js'
 import { isReadOnly } from '../../sql/read-paths.js'
 import { stringValue } from '../../sql/string-value.js'
-import { type CaseNames, ownDatabase, partOf } from './case-names.js'
-import type { TokenEdits } from './default-place.js'
+import { type CaseNames, ownDatabase, toNamePart } from './case-names.js'
+import type { TokenEdits } from './default-schema.js'
 
 /** Files that an input writes go to this folder instead. It is deleted with the case. */
 const OWN_FOLDER = '${dir:files}'
 
 /** Matches a file in one of the case's folders, or one of the case's lakes. */
-const OWN_PLACE = /^(?:ducklake:)?\$\{(?:dir|db):[^}]*\}(?!.*\.\.)/
+const OWN_PATH = /^(?:ducklake:)?\$\{(?:dir|db):[^}]*\}(?!.*\.\.)/
 const IN_MEMORY = /^(?:$|:memory:)/
 
 /** Matches a remote location instead of a local file: `s3://bucket/x`, `postgres:dbname=x`. */
-const ELSEWHERE = /^[a-z][a-z0-9+]+:/i
+const REMOTE_PATH = /^[a-z][a-z0-9+]+:/i
 
 /** The edits that redirect a statement to the case's files, or the reason why it is not sent. */
 export type FileEdits = { readonly edits: TokenEdits } | { readonly refused: string }
@@ -26,13 +26,13 @@ interface CaseFiles {
 }
 
 /** If a statement writes or attaches a file, replaces the path with one in the case's folder. */
-export function withOwnFiles(
+export function redirectFiles(
   statement: StatementNode,
   tokens: readonly Token[],
   { names, hasFiles, isOwnServer }: CaseFiles,
 ): FileEdits {
   const edits: TokenEdits = new Map()
-  const at = writtenPath(statement, tokens)
+  const at = findWrittenPath(statement, tokens)
   if (at === undefined) return { edits }
   const token = tokens[at]
   if (token?.kind !== 'string')
@@ -41,18 +41,18 @@ export function withOwnFiles(
   const isAttached = statement.rule === 'AttachStatement'
   const isInMemory = isAttached && IN_MEMORY.test(path)
   // A DuckDB that goldeneye started gets a copy of a read-only database (see user-files.ts).
-  const isCopied = isOwnServer && isAttached && isReadOnly(tokens) && !ELSEWHERE.test(path)
-  if (!isInMemory && !isCopied && !OWN_PLACE.test(path)) {
-    if (ELSEWHERE.test(path)) return { refused: `it writes to ${path.split(/[:?]/)[0]}:` }
+  const isCopied = isOwnServer && isAttached && isReadOnly(tokens) && !REMOTE_PATH.test(path)
+  if (!isInMemory && !isCopied && !OWN_PATH.test(path)) {
+    if (REMOTE_PATH.test(path)) return { refused: `it writes to ${path.split(/[:?]/)[0]}:` }
     if (!hasFiles)
       return { refused: 'it writes a file where the endpoint runs; --subject-files allows it' }
     const own = `${OWN_FOLDER}/${basename(path).replaceAll(/^\.+|[^\w.-]/g, '_')}`
     names.files.set(path, own)
     edits.set(at, `'${own}'`)
   }
-  const option = foreignOption(statement.rule, tokens.slice(at + 1, statement.end))
+  const option = findUnsafeOption(statement.rule, tokens.slice(at + 1, statement.end))
   if (option !== undefined) return { refused: `nobody knows where ${option} leads` }
-  if (isAttached) nameDatabase(at, tokens, { edits, names })
+  if (isAttached) setDatabaseAlias(at, tokens, { edits, names })
   return { edits }
 }
 
@@ -60,17 +60,17 @@ export function withOwnFiles(
  * Returns the index of the token that holds the path a statement writes to. The token may not be a
  * string.
  */
-function writtenPath(
+function findWrittenPath(
   { rule, start, end }: StatementNode,
   tokens: readonly Token[],
 ): number | undefined {
-  if (rule === 'CopyStatement') return copyTarget(tokens, start, end)
+  if (rule === 'CopyStatement') return findCopyTarget(tokens, start, end)
   if (rule !== 'ExportStatement' && rule !== 'AttachStatement') return undefined
   return tokens.findIndex(({ kind }, at) => kind === 'string' && at >= start && at < end)
 }
 
 /** Returns the index of the token after COPY's TO, or undefined for COPY FROM and COPY TO STDOUT. */
-function copyTarget(tokens: readonly Token[], start: number, end: number): number | undefined {
+function findCopyTarget(tokens: readonly Token[], start: number, end: number): number | undefined {
   let depth = 0
   for (let at = start + 1; at < end; at += 1) {
     const { text = '' } = tokens[at] ?? {}
@@ -84,29 +84,29 @@ function copyTarget(tokens: readonly Token[], start: number, end: number): numbe
 }
 
 /** ATTACH options whose values are never paths. */
-const PLACELESS =
+const NON_PATH_OPTIONS =
   /^(?:access_mode|encryption_(?:key|cipher)|recovery_mode|snapshot_time|storage_version)$/i
 
 /**
  * Finds an option that may point outside the case, such as `DATA_PATH '/home'`, or whose value is
  * computed.
  */
-function foreignOption(rule: string, behind: readonly Token[]): string | undefined {
-  const isForeign = rule === 'AttachStatement' ? leadsElsewhere : leavesFolder
-  const found = optionsIn(behind).find(([name, ...value]) => name && isForeign(name, value))
+function findUnsafeOption(rule: string, following: readonly Token[]): string | undefined {
+  const isUnsafe = rule === 'AttachStatement' ? isUnsafeAttachOption : isUnsafeCopyOption
+  const found = splitOptions(following).find(([name, ...value]) => name && isUnsafe(name, value))
   return found?.map(({ text }) => text).join(' ')
 }
 
-function leadsElsewhere({ text: name }: Token, [value, ...more]: readonly Token[]): boolean {
+function isUnsafeAttachOption({ text: name }: Token, [value, ...more]: readonly Token[]): boolean {
   if (!value || (more.length === 0 && value.kind === 'number')) return false
   const written = value.kind === 'string' ? stringValue(value.text) : value.text
   const isDuckDB = /^type$/i.test(name) && /^duckdb$/i.test(written)
-  const isPlaceless = PLACELESS.test(name) || /^(?:true|false)$/i.test(written)
-  const isOwn = value.kind === 'string' && OWN_PLACE.test(written)
-  return more.length > 0 || !(isDuckDB || isPlaceless || isOwn)
+  const isNonPath = NON_PATH_OPTIONS.test(name) || /^(?:true|false)$/i.test(written)
+  const isOwn = value.kind === 'string' && OWN_PATH.test(written)
+  return more.length > 0 || !(isDuckDB || isNonPath || isOwn)
 }
 
-function leavesFolder(_name: Token, value: readonly Token[]): boolean {
+function isUnsafeCopyOption(_name: Token, value: readonly Token[]): boolean {
   const isList = /^[([{]$/.test(value[0]?.text ?? '')
   const isComputed = isList
     ? value.some(({ kind, text }) => kind === 'operator' && !/^[()[\]{},:*]$/.test(text))
@@ -118,10 +118,10 @@ function leavesFolder(_name: Token, value: readonly Token[]): boolean {
  * Splits the parenthesized options at the end of a statement into token lists, each starting with
  * the option's name.
  */
-function optionsIn(behind: readonly Token[]): readonly (readonly Token[])[] {
+function splitOptions(following: readonly Token[]): readonly (readonly Token[])[] {
   const options: Token[][] = [[]]
   let depth = 0
-  for (const token of behind) {
+  for (const token of following) {
     if (/^[)\]}]$/.test(token.text)) depth -= 1
     if (depth === 1 && token.text === ',') options.push([])
     else if (depth > 0) options.at(-1)?.push(token)
@@ -131,24 +131,24 @@ function optionsIn(behind: readonly Token[]): readonly (readonly Token[])[] {
 }
 
 /** Sets the alias of an ATTACH. `ATTACH 'x/crm.db'` implies the name crm, so it gets `AS ${db:crm}`. */
-function nameDatabase(
+function setDatabaseAlias(
   path: number,
   tokens: readonly Token[],
   { edits, names }: { readonly edits: TokenEdits; readonly names: CaseNames },
 ): void {
   const alias = /^as$/i.test(tokens[path + 1]?.text ?? '') ? path + 2 : undefined
   const given = alias === undefined ? undefined : tokens[alias]
-  if (given && partOf(given).isOwn) return
+  if (given && toNamePart(given).isOwn) return
   const text = tokens[path]?.text ?? ''
   const name = given
     ? given.text.replace(/^"(.*)"$/, '$1').toLowerCase()
-    : nameInPath(stringValue(text))
+    : databaseNameFromPath(stringValue(text))
   names.databases.add(name)
   if (alias === undefined) edits.set(path, `${edits.get(path) ?? text} AS ${ownDatabase(name)}`)
   else edits.set(alias, ownDatabase(name))
 }
 
-function nameInPath(path: string): string {
+function databaseNameFromPath(path: string): string {
   const file = basename(path)
   if (IN_MEMORY.test(path) || file.includes('${')) return 'memory'
   return file.replace(/\.[^.]*$/, '').toLowerCase()

@@ -25,7 +25,7 @@ const HARMLESS = new Set(
  * Functions that DuckDB's parser knows but its catalog omits, plus the nonexistent one that
  * workloads call on purpose.
  */
-const IN_NO_CATALOG = new Set(
+const UNCATALOGED = new Set(
   'if ifnull percentile_cont percentile_disc bucket no_such_function'.split(' '),
 )
 
@@ -40,18 +40,18 @@ const SWITCHES =
  * Functions whose first argument names an object of the case. Excludes ducklake_add_data_files,
  * because a lake deletes the files that it owns.
  */
-const NAMING = /^(?:nextval|setval|currval|query_table|ducklake_(?!add_data_files$)\w+)$/
+const TAKES_OBJECT_NAME = /^(?:nextval|setval|currval|query_table|ducklake_(?!add_data_files$)\w+)$/
 
 function isListed(name: string): boolean {
   return (
     [READS, SWITCHES].some((names) => names.test(name)) ||
     HARMLESS.has(name) ||
-    IN_NO_CATALOG.has(name)
+    UNCATALOGED.has(name)
   )
 }
 
 /** Whether the first argument is just a string literal with a name: `('ids')`, `('ids'::regclass, 5)`. */
-function isNamed(behind: readonly Token[]): boolean {
+function hasLiteralNameArgument(behind: readonly Token[]): boolean {
   const [open, name, next, type, end] = behind
   const close = next?.text === '::' && type?.kind === 'word' ? end : next
   return open?.text === '(' && name?.kind === 'string' && /^[),]$/.test(close?.text ?? '')
@@ -64,11 +64,11 @@ export class FunctionCatalog {
 
   /** Loads the functions of the bundled DuckDB and, if given, of the server. */
   async learnFrom(server: AskCatalog | undefined, reader: StatementReader): Promise<void> {
-    this.learnDuckDB((await rowsOf(evaluateInDuckDB, IN_DUCKDB)) ?? [], reader)
-    const rows = server && (await rowsOf(server, IN_DUCKDB))
+    this.learnDuckDB((await queryRows(evaluateInDuckDB, DUCKDB_FUNCTIONS_SQL)) ?? [], reader)
+    const rows = server && (await queryRows(server, DUCKDB_FUNCTIONS_SQL))
     if (rows) this.learnDuckDB(rows, reader)
     else if (server)
-      for (const [name, volatility] of (await rowsOf(server, IN_POSTGRES)) ?? [])
+      for (const [name, volatility] of (await queryRows(server, POSTGRES_FUNCTIONS_SQL)) ?? [])
         this.learn(name, volatility !== 'v')
   }
 
@@ -101,9 +101,11 @@ export class FunctionCatalog {
    * Returns why a function must not be called, if it must not. `following`: the tokens after its
    * name. `isOwn`: the case created it.
    */
-  refusal(called: string, behind: readonly Token[], isOwn = false): string | undefined {
-    if (NAMING.test(called))
-      return isNamed(behind) ? undefined : `what ${called} names is known only when it runs`
+  refusal(called: string, following: readonly Token[], isOwn = false): string | undefined {
+    if (TAKES_OBJECT_NAME.test(called))
+      return hasLiteralNameArgument(following)
+        ? undefined
+        : `what ${called} names is known only when it runs`
     if (this.harmful.has(called)) return `${called} may change more than the case`
     const isKnown = isOwn || isListed(called) || this.harmless.has(called)
     return isKnown ? undefined : `nobody knows what the function ${called} changes`
@@ -112,13 +114,13 @@ export class FunctionCatalog {
 
 type AskCatalog = (sql: string) => Promise<Outcome>
 
-const IN_DUCKDB = `SELECT DISTINCT function_name, has_side_effects, function_type, internal, macro_definition
+const DUCKDB_FUNCTIONS_SQL = `SELECT DISTINCT function_name, has_side_effects, function_type, internal, macro_definition
 FROM duckdb_functions() WHERE internal OR schema_name = 'main'`
 /** 11 is the OID of pg_catalog. A case cannot reach functions in other schemas. */
-const IN_POSTGRES =
+const POSTGRES_FUNCTIONS_SQL =
   'SELECT DISTINCT proname, provolatile FROM pg_catalog.pg_proc WHERE pronamespace = 11'
 
-async function rowsOf(ask: AskCatalog, sql: string): Promise<readonly Row[] | undefined> {
+async function queryRows(ask: AskCatalog, sql: string): Promise<readonly Row[] | undefined> {
   const outcome = await ask(sql)
   return outcome.kind === 'rows' ? outcome.rows : undefined
 }

@@ -9,9 +9,9 @@ import {
   type NamePart,
   ownDatabase,
   ownSchema,
-  partOf,
+  toNamePart,
 } from './case-names.js'
-import type { SessionNamespace } from './session-place.js'
+import type { SessionNamespace } from './session-namespace.js'
 
 export interface MappedName {
   readonly text: string
@@ -37,19 +37,19 @@ const FILE = /[/\\]|\.(?:csv|tsv|json|ndjson|jsonl|parquet|db|duckdb)(?:\.\w+)?$
 export function mapName(
   name: ObjectName,
   tokens: readonly Token[],
-  place: NameMappingContext,
+  context: NameMappingContext,
 ): MappedName {
-  if (name.isString) return mapString(name, tokens, place)
+  if (name.isString) return mapString(name, tokens, context)
   if (name.isFixed) return { text: tokens[name.start]?.text ?? '' }
   const parts = tokens.slice(name.start, name.end).filter((_, index) => index % 2 === 0)
-  return mapParts(name, parts, place)
+  return mapParts(name, parts, context)
 }
 
 /** Maps a name inside a string literal, such as `'public.ids'`, and quotes it again. */
 function mapString(
   name: ObjectName,
   tokens: readonly Token[],
-  place: NameMappingContext,
+  context: NameMappingContext,
 ): MappedName {
   const text = tokens[name.start]?.text ?? ''
   // \u and U& escapes could hide a name from this check.
@@ -58,14 +58,14 @@ function mapString(
   if (inside.length === 0 || !isName)
     return name.use === 'reads' ? { text } : { text, refused: `nobody knows what ${text} names` }
   const parts = inside.filter((_, index) => index % 2 === 0)
-  if (name.kind === 'database' && !isAttached(parts[0] as Token, place))
+  if (name.kind === 'database' && !isAttached(parts[0] as Token, context))
     return { text, refused: `no statement of the case has attached ${text}` }
-  const mapped = mapParts({ ...name, isString: undefined }, parts, place)
+  const mapped = mapParts({ ...name, isString: undefined }, parts, context)
   return { ...mapped, text: quoteString(mapped.text) }
 }
 
 function isAttached(token: Token, { names }: NameMappingContext): boolean {
-  const { isOwn, name } = partOf(token)
+  const { isOwn, name } = toNamePart(token)
   return isOwn || names.databases.has(name)
 }
 
@@ -75,24 +75,24 @@ function isPart(text: string): boolean {
 
 type Naming = Omit<ObjectName, 'start' | 'end'>
 
-function mapParts(name: Naming, tokens: readonly Token[], place: NameMappingContext): MappedName {
-  const parts = tokens.map(partOf)
+function mapParts(name: Naming, tokens: readonly Token[], context: NameMappingContext): MappedName {
+  const parts = tokens.map(toNamePart)
   const whole = parts.map(({ text }) => text).join('.')
   const [first, second] = parts
   if (!first) return { text: whole }
   if (name.kind === 'database') return { text: database(first) }
-  if (name.kind === 'schema') return schema(name, parts, place)
-  if (name.kind === 'column') return { text: column(parts, place) }
-  if (name.kind === 'owner') return owner(name, tokens, place)
-  if (!second) return { text: unqualified(name, tokens[0] as Token, place) }
+  if (name.kind === 'schema') return mapSchema(name, parts, context)
+  if (name.kind === 'column') return { text: mapColumn(parts, context) }
+  if (name.kind === 'owner') return mapOwner(name, tokens, context)
+  if (!second) return { text: mapUnqualified(name, tokens[0] as Token, context) }
   if (first.isOwn || first.isTemporary) return { text: whole }
-  if (first.isSystem) return { text: whole, ...refusal(name, whole) }
-  if (name.kind === 'function' && name.use === 'reads' && isBuiltIn(parts, place))
+  if (first.isSystem) return { text: whole, ...rejectSystemWrite(name, whole) }
+  if (name.kind === 'function' && name.use === 'reads' && isBuiltIn(parts, context))
     return { text: parts.at(-1)?.text ?? whole }
-  return { text: [...qualifier(parts.slice(0, -1), place), parts.at(-1)?.text].join('.') }
+  return { text: [...qualifier(parts.slice(0, -1), context), parts.at(-1)?.text].join('.') }
 }
 
-function refusal({ use }: Naming, whole: string): Pick<MappedName, 'refused'> {
+function rejectSystemWrite({ use }: Naming, whole: string): Pick<MappedName, 'refused'> {
   return use === 'reads' ? {} : { refused: `${whole} belongs to the server` }
 }
 
@@ -106,22 +106,22 @@ function isBuiltIn(parts: readonly NamePart[], { names }: NameMappingContext): b
 }
 
 /** Maps the schema, or the database and schema, of a qualified name. */
-function qualifier(parts: readonly NamePart[], place: NameMappingContext): readonly string[] {
+function qualifier(parts: readonly NamePart[], context: NameMappingContext): readonly string[] {
   const [first, second] = parts
   if (!first) return [HOME]
   if (first.isOwn) return parts.map(({ text }) => text)
-  if (place.names.databases.has(first.name))
+  if (context.names.databases.has(first.name))
     return [ownDatabase(first.name), ...parts.slice(1).map(({ text }) => text)]
   // Drop the database from `crm.sales.t`: it is the input's source database, and the case keeps all
   // schemas in one database.
-  if (second) return qualifier(parts.slice(1), place)
-  const { database } = place.session.at
+  if (second) return qualifier(parts.slice(1), context)
+  const { database } = context.session.at
   if (database !== undefined && isInAttached(first)) return [database, first.text]
   return [first.isHome ? HOME : ownSchema(first.name)]
 }
 
-function unqualified(name: Naming, token: Token, place: NameMappingContext): string {
-  const { names, session, temporarySchema, keepsUnqualified } = place
+function mapUnqualified(name: Naming, token: Token, context: NameMappingContext): string {
+  const { names, session, temporarySchema, keepsUnqualified } = context
   const { text } = token
   const bare = identifierName(text).toLowerCase()
   if (name.isTemporary || (token.kind === 'string' && name.kind === 'table')) return text
@@ -132,14 +132,18 @@ function unqualified(name: Naming, token: Token, place: NameMappingContext): str
   if (name.kind === 'table' && name.use === 'reads' && !names.tables.has(bare)) {
     if (name.maybeSetting || SYSTEM_VIEW.test(bare) || FILE.test(bare)) return text
   }
-  return keepsUnqualified ? text : `${whereIs(bare, name, place)}.${text}`
+  return keepsUnqualified ? text : `${findTableSchema(bare, name, context)}.${text}`
 }
 
 /**
  * Finds the first schema in the search path that has the table. The input's default schema comes
  * last, as in DuckDB.
  */
-function whereIs(bare: string, { use }: Naming, { names, session }: NameMappingContext): string {
+function findTableSchema(
+  bare: string,
+  { use }: Naming,
+  { names, session }: NameMappingContext,
+): string {
   const { qualifier, further = [], database } = session.at
   const places = names.tables.get(bare)
   if (use === 'creates' || database !== undefined || !places) return qualifier
@@ -150,45 +154,49 @@ function database({ isOwn, isTemporary, name, text }: NamePart): string {
   return isOwn || isTemporary ? text : ownDatabase(name)
 }
 
-function schema(name: Naming, parts: readonly NamePart[], place: NameMappingContext): MappedName {
+function mapSchema(
+  name: Naming,
+  parts: readonly NamePart[],
+  context: NameMappingContext,
+): MappedName {
   const whole = parts.map(({ text }) => text).join('.')
   const last = parts.at(-1) as NamePart
-  if (last.isSystem || last.isTemporary) return { text: whole, ...refusal(name, whole) }
+  if (last.isSystem || last.isTemporary) return { text: whole, ...rejectSystemWrite(name, whole) }
   // SHOW TABLES FROM also accepts a database.
-  const isDatabase = name.use === 'reads' && place.names.databases.has(last.name)
-  return { text: isDatabase ? ownDatabase(last.name) : qualifier(parts, place).join('.') }
+  const isDatabase = name.use === 'reads' && context.names.databases.has(last.name)
+  return { text: isDatabase ? ownDatabase(last.name) : qualifier(parts, context).join('.') }
 }
 
 /**
  * Maps `OWNED BY a.b`, which is table b of a schema or column b of a table, depending on what the
  * case created.
  */
-function owner(name: Naming, tokens: readonly Token[], place: NameMappingContext): MappedName {
+function mapOwner(name: Naming, tokens: readonly Token[], context: NameMappingContext): MappedName {
   const table: Naming = { ...name, kind: 'table' }
-  const [last, before] = tokens.map(partOf).reverse()
+  const [last, before] = tokens.map(toNamePart).reverse()
   // In PostgreSQL, NONE is a keyword here.
   if (!last || (!before && last.text.toUpperCase() === 'NONE')) return { text: last?.text ?? '' }
-  if (!before || !isTable(before, tokens.length, place)) return mapParts(table, tokens, place)
-  const { text, refused } = mapParts(table, tokens.slice(0, -1), place)
+  if (!before || !isTable(before, tokens.length, context)) return mapParts(table, tokens, context)
+  const { text, refused } = mapParts(table, tokens.slice(0, -1), context)
   return { text: `${text}.${last.text}`, refused }
 }
 
 /** Whether the second-to-last part names a table instead of a schema. */
-function isTable(part: NamePart, partCount: number, place: NameMappingContext): boolean {
-  const { names, session } = place
+function isTable(part: NamePart, partCount: number, context: NameMappingContext): boolean {
+  const { names, session } = context
   if (part.isOwn || part.isHome || part.isSystem || names.schemas.has(part.name)) return false
   return partCount > 2 || names.tables.has(part.name) || session.temporary.has(part.name)
 }
 
 /** `a.b.c` may be a field of a column, so a part is mapped only if it is known as a schema or database. */
-function column(parts: readonly NamePart[], place: NameMappingContext): string {
+function mapColumn(parts: readonly NamePart[], context: NameMappingContext): string {
   const [first, second] = parts as readonly [NamePart, NamePart]
   const texts = parts.map(({ text }) => text)
   const isDatabase = parts.length > 3 && !first.isOwn && (second.isHome || second.isOwn)
-  if (isDatabase) return [...qualifier(parts.slice(0, 2), place), ...texts.slice(2)].join('.')
-  const { databases, schemas } = place.names
+  if (isDatabase) return [...qualifier(parts.slice(0, 2), context), ...texts.slice(2)].join('.')
+  const { databases, schemas } = context.names
   const isKnown = first.isHome || databases.has(first.name) || schemas.has(first.name)
   return isKnown
-    ? [...qualifier(parts.slice(0, 1), place), ...texts.slice(1)].join('.')
+    ? [...qualifier(parts.slice(0, 1), context), ...texts.slice(1)].join('.')
     : texts.join('.')
 }

@@ -1,23 +1,23 @@
 import { UsageError } from '../../model/errors.js'
 import { withPostgresStatements } from '../../sql/dialect-grammar.js'
 import { StatementReader } from '../../sql/names/statement-facts.js'
-import { usableGrammar } from '../../sql/peg/usable.js'
+import { readUsableGrammar } from '../../sql/peg/usable.js'
 import { duckdbGrammarText } from '../duckdb/grammar-text.js'
 
-let known: Promise<StatementReader> | undefined
+let sharedReader: Promise<StatementReader> | undefined
 
 /**
  * Returns the statement reader that all targets in a process share. Throws UsageError if DuckDB
  * ships no grammar.
  */
 export function statementReader(): Promise<StatementReader> {
-  known ??= make()
-  return known
+  sharedReader ??= createReader()
+  return sharedReader
 }
 
-async function make(): Promise<StatementReader> {
+async function createReader(): Promise<StatementReader> {
   const text = await duckdbGrammarText()
-  const grammar = text === undefined ? undefined : usableGrammar(withPostgresStatements(text))
+  const grammar = text === undefined ? undefined : readUsableGrammar(withPostgresStatements(text))
   if (grammar) return new StatementReader(grammar)
   throw new UsageError(
     'The installed DuckDB carries no grammar, so that nobody can tell what a statement changes.',

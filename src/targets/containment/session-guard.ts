@@ -1,7 +1,7 @@
 import { isSuccess, type Reply, type TransactionStatus } from '../../model/outcome.js'
 import { HOME } from './case-names.js'
 import type { ContainedStatement, Containment, ContainmentRefusal } from './containment.js'
-import { NEW_SESSION, type SessionNamespace } from './session-place.js'
+import { NEW_SESSION, type SessionNamespace } from './session-namespace.js'
 
 /** Checks a session's statements before they are sent, and tracks the session's default schema. */
 export class SessionGuard {

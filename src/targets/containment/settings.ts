@@ -17,7 +17,7 @@ const DUCKDB = `calendar timezone schema search_path
   scalar_subquery_error_on_multiple_rows streaming_buffer_size`
 
 /** DuckDB settings that a plain SET changes globally, and SET SESSION only for the session. */
-const WITH_SCOPE = new Set(
+const NEEDS_SESSION_SCOPE = new Set(
   `default_collation default_null_order default_order null_order old_implicit_casting preserve_insertion_order
   produce_arrow_string_view write_buffer_row_group_count arrow_output_version debug_verify_vector debug_window_mode
   debug_physical_table_scan_execution_strategy`.split(/\s+/),
@@ -37,13 +37,13 @@ const POSTGRES = `application_name array_nulls bytea_output check_function_bodie
   transaction_deferrable transaction_isolation transaction_read_only transaction_timeout transform_null_equals work_mem
   xmlbinary xmloption`
 
-const OF_SESSION = new Set(`${DUCKDB} ${POSTGRES}`.split(/\s+/))
-const OF_POSTGRES = new Set(POSTGRES.split(/\s+/))
+const SESSION_SETTINGS = new Set(`${DUCKDB} ${POSTGRES}`.split(/\s+/))
+const POSTGRES_SETTINGS = new Set(POSTGRES.split(/\s+/))
 
 /** Whether a name in SET or SHOW exists only in PostgreSQL. */
-export function isOnlyOfPostgres(name: string): boolean {
+export function isPostgresOnlySetting(name: string): boolean {
   return (
-    OF_POSTGRES.has(name) ||
+    POSTGRES_SETTINGS.has(name) ||
     /^(?:server_|lc_|is_superuser$|role$|session_authorization$|integer_datetimes$)|\./.test(name)
   )
 }
@@ -52,7 +52,7 @@ export function isOnlyOfPostgres(name: string): boolean {
  * Safe values of the settings that affect where a string literal ends. With other values, the
  * server and the guard would parse a statement differently.
  */
-const READ_ALIKE: Readonly<Record<string, RegExp>> = {
+const SAFE_LEXER_VALUES: Readonly<Record<string, RegExp>> = {
   standard_conforming_strings: /^(?:on|true|yes|1|default)$/i,
   client_encoding: /^(?:utf-?8|unicode|default)$/i,
 }
@@ -61,18 +61,19 @@ const READ_ALIKE: Readonly<Record<string, RegExp>> = {
  * Returns why a SET, RESET or `PRAGMA x = 1` is unsafe, or undefined if it is safe and only affects
  * the session.
  */
-export function settingRefusal(statement: readonly Token[]): string | undefined {
-  const [, ...behind] = statement.map(({ text }) => text)
-  const scope = behind[0]?.toUpperCase() ?? ''
-  if (scope === 'VARIABLE' || /^zone$/i.test(behind[1] ?? '')) return undefined
-  const isScoped = /^(?:GLOBAL|SESSION|LOCAL)$/.test(scope) && !/^(?:=|to)$/i.test(behind[1] ?? '=')
-  const name = identifierName(behind[isScoped ? 1 : 0] ?? '').toLowerCase()
-  const holds = OF_SESSION.has(name) || (isScoped && WITH_SCOPE.has(name))
-  if (scope === 'GLOBAL' || !holds) return `it sets ${name} for everybody`
+export function checkSettingStatement(statement: readonly Token[]): string | undefined {
+  const [, ...following] = statement.map(({ text }) => text)
+  const scope = following[0]?.toUpperCase() ?? ''
+  if (scope === 'VARIABLE' || /^zone$/i.test(following[1] ?? '')) return undefined
+  const isScoped =
+    /^(?:GLOBAL|SESSION|LOCAL)$/.test(scope) && !/^(?:=|to)$/i.test(following[1] ?? '=')
+  const name = identifierName(following[isScoped ? 1 : 0] ?? '').toLowerCase()
+  const isSessionOnly = SESSION_SETTINGS.has(name) || (isScoped && NEEDS_SESSION_SCOPE.has(name))
+  if (scope === 'GLOBAL' || !isSessionOnly) return `it sets ${name} for everybody`
   const value = statement.at(-1)
   const written = value?.kind === 'string' ? stringValue(value.text) : (value?.text ?? '')
   const isReset = /^reset$/i.test(statement[0]?.text ?? '')
-  return isReset || (READ_ALIKE[name]?.test(written) ?? true)
+  return isReset || (SAFE_LEXER_VALUES[name]?.test(written) ?? true)
     ? undefined
     : `with ${name} = ${written} the server reads strings in another way than goldeneye`
 }

@@ -2,14 +2,14 @@ import type { Token } from '../../sql/lexer.js'
 import type { ObjectName } from '../../sql/names/object-names.js'
 import type { StatementFacts, StatementNode } from '../../sql/names/statement-facts.js'
 import type { ContainmentRules } from './containment.js'
-import { settingRefusal } from './settings.js'
+import { checkSettingStatement } from './settings.js'
 
 /** Returns why a statement would affect something outside the case, or undefined if it is safe. */
 type Check = (tokens: readonly Token[], names: readonly ObjectName[]) => string | undefined
 
-const never = (because: string) => () => because
+const alwaysReject = (because: string) => () => because
 
-const withTable: Check = (_, names) =>
+const requireTable: Check = (_, names) =>
   names.some(({ kind }) => kind === 'table') ? undefined : 'it works on all tables of the server'
 
 function allSent(rules: string): Readonly<Record<string, 'sent'>> {
@@ -34,29 +34,30 @@ export const STATEMENT_KINDS: Readonly<Record<string, 'sent' | Check>> = {
   ),
   ...allSent(`DiscardStatement SavepointStatement DeclareStatement FetchStatement CloseStatement SetSchemaStatement
     SessionStatement`),
-  SetStatement: settingRefusal,
-  ResetStatement: settingRefusal,
+  SetStatement: checkSettingStatement,
+  ResetStatement: checkSettingStatement,
   // A PRAGMA without a value is a function call: PRAGMA show_tables.
-  PragmaStatement: (tokens) => (tokens[2]?.text === '=' ? settingRefusal(tokens) : undefined),
-  VacuumStatement: withTable,
-  AnalyzeStatement: withTable,
+  PragmaStatement: (tokens) =>
+    tokens[2]?.text === '=' ? checkSettingStatement(tokens) : undefined,
+  VacuumStatement: requireTable,
+  AnalyzeStatement: requireTable,
   CheckpointStatement: ([first]) =>
     /^force$/i.test(first?.text ?? '') ? 'it ends the transactions of others' : undefined,
-  ResetAllStatement: never('it puts the session into a schema that is not of the case'),
-  LoadStatement: never('it changes the extensions of the server'),
-  UpdateExtensionsStatement: never('it changes the extensions of the server'),
-  ImportStatement: never('it runs the statements of a file'),
-  CreateSecretStmt: never('it changes the secrets of the server'),
-  DropSecret: never('it changes the secrets of the server'),
-  DropCollation: never('it drops a collation, and no case makes one'),
+  ResetAllStatement: alwaysReject('it puts the session into a schema that is not of the case'),
+  LoadStatement: alwaysReject('it changes the extensions of the server'),
+  UpdateExtensionsStatement: alwaysReject('it changes the extensions of the server'),
+  ImportStatement: alwaysReject('it runs the statements of a file'),
+  CreateSecretStmt: alwaysReject('it changes the secrets of the server'),
+  DropSecret: alwaysReject('it changes the secrets of the server'),
+  DropCollation: alwaysReject('it drops a collation, and no case makes one'),
 }
 
 /**
  * Statement kinds that leave permanent files on the machine. They are rejected even if goldeneye
  * owns the server.
  */
-const LEAVES_FOR_GOOD: Readonly<Record<string, (first: readonly Token[]) => string | undefined>> = {
-  InstallStatement: never('it installs an extension for good'),
+const PERMANENT_KINDS: Readonly<Record<string, (first: readonly Token[]) => string | undefined>> = {
+  InstallStatement: alwaysReject('it installs an extension for good'),
   CreateStatement: (first) => {
     const words = first.map(({ text }) => text.toUpperCase())
     const isKept = words.includes('PERSISTENT') && words.includes('SECRET')
@@ -65,13 +66,13 @@ const LEAVES_FOR_GOOD: Readonly<Record<string, (first: readonly Token[]) => stri
 }
 
 /** Returns why a statement's kind prevents sending it, or undefined if it may be sent. */
-export function kindRefusal(
+export function checkStatementKind(
   { rule, start, end }: StatementNode,
   tokens: readonly Token[],
   { names }: StatementFacts,
   { isOwnServer, traits }: ContainmentRules,
 ): string | undefined {
-  const because = LEAVES_FOR_GOOD[rule]?.(tokens.slice(start, start + 5))
+  const because = PERMANENT_KINDS[rule]?.(tokens.slice(start, start + 5))
   if (because !== undefined) return because
   const check = STATEMENT_KINDS[rule]
   if (!check) return `nobody knows what ${rule} changes`

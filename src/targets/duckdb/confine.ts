@@ -2,8 +2,8 @@ import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { quoteString } from '../../sql/identifiers.js'
-import { placedTokens } from '../../sql/placed-tokens.js'
 import { splitStatements } from '../../sql/split.js'
+import { tokenizeWithDepth } from '../../sql/token-depth.js'
 
 /** Lets a DuckDB use files in these folders alone, for good. Before 1.2 it has no such list, and uses no file. */
 export async function confine(admin: DuckDBConnection, folders: readonly string[]): Promise<void> {
@@ -43,7 +43,7 @@ export function writtenBySetting(sql: string): string | undefined {
   if (!/_output|log_query_path|enable_(?:logging|profil)|logging_storage/i.test(sql))
     return undefined
   for (const { text } of splitStatements(sql)) {
-    const tokens = placedTokens(text)
+    const tokens = tokenizeWithDepth(text)
     const isSetting = SETS.test(tokens[0]?.word ?? '') || /\benable_\w+\s*\(/i.test(text)
     const setting = tokens.find(({ word }, at) => {
       const isSet =

@@ -20,7 +20,7 @@ import { statementReader } from '../containment/reader.js'
 import { firstCell } from '../first-cell.js'
 import { usageOf } from '../processes/usage.js'
 import { readState } from '../state-queries.js'
-import { copiesIn } from '../user-files.js'
+import { copiesFolder } from '../user-files.js'
 import { DuckDBChild } from './child-process.js'
 import { DuckDBSession, type ProcessLoss } from './duckdb-session.js'
 import { keepAsFiles, nothingKept } from './keep-as-files.js'
@@ -91,7 +91,7 @@ function instanceSettings(options: DuckDBTargetOptions): InstanceSettings {
   const { threads, settings = {}, reusesPrepared = false } = options
   const { extensions, module, library, directory, storage, reachesEndpoint } = options
   return {
-    folders: reachesEndpoint ? undefined : [ownFolderOf(options), copiesIn(directory)],
+    folders: reachesEndpoint ? undefined : [ownFolderOf(options), copiesFolder(directory)],
     module,
     library,
     environment: library === undefined ? undefined : libraryEnvironment(library, directory),
@@ -267,7 +267,7 @@ export class DuckDBTarget implements Target {
     const known = this.scopes.get(schema)
     if (known) return known
     const { directory, secrets } = this.options
-    const files = { directory: ownFolderOf(this.options), copies: copiesIn(directory) }
+    const files = { directory: ownFolderOf(this.options), copies: copiesFolder(directory) }
     const binder = new Binder(schema, { files: { kind: 'shared', ...files }, secrets })
     const rules = this.options.containment ?? OWN_PROCESS
     const containment = new Containment(this.reader, rules)

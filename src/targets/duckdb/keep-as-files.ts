@@ -1,6 +1,6 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { shellWord } from '../../model/shell-word.js'
+import { quoteShellWord } from '../../model/shell-word.js'
 import type { Kept } from '../../model/target.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import type { RunQuery } from '../state-queries.js'
@@ -36,11 +36,11 @@ export async function keepAsFiles(
   return {
     shells: [
       {
-        command: `duckdb ${shellWord(join(folder, main))}`,
+        command: `duckdb ${quoteShellWord(join(folder, main))}`,
         first: [...attached, `USE ${quoteIdentifier(schema)};`].join(' '),
       },
     ],
-    cleanUp: [`rm -r ${shellWord(folder)}`],
+    cleanUp: [`rm -r ${quoteShellWord(folder)}`],
     notes,
   }
 }

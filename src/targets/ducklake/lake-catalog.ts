@@ -1,7 +1,7 @@
 import type { Scope, Target } from '../../model/target.js'
 import { quoteString } from '../../sql/identifiers.js'
 import type { ConnectionSettings } from '../postgres-protocol/settings/connection-settings.js'
-import { libpqWords } from '../postgres-protocol/settings/libpq-words.js'
+import { toLibpqParameters } from '../postgres-protocol/settings/libpq-parameters.js'
 
 /** Where a lake keeps its catalog: in a DuckDB file of its scope, or in a schema of an endpoint. */
 export type LakeCatalog =
@@ -43,7 +43,7 @@ export function secretsDropped({ kind }: LakeCatalog): readonly string[] {
 
 /** Older clients reject these options in a secret. Every client accepts them as a libpq connection string. */
 function printConnectionOptions(endpoints: readonly ConnectionSettings[]): string {
-  const { host, port, dbname, user, ...options } = libpqWords(endpoints)
+  const { host, port, dbname, user, ...options } = toLibpqParameters(endpoints)
   return Object.entries(options)
     .flatMap(([name, value]) => (value ? [`${name}=${value.replaceAll(/[\\'\s]/g, '\\$&')}`] : []))
     .join(' ')
@@ -52,7 +52,7 @@ function printConnectionOptions(endpoints: readonly ConnectionSettings[]): strin
 /** The extension passes these options on to libpq. */
 function endpointSecret(endpoints: readonly ConnectionSettings[]): string {
   const [first] = endpoints as readonly [ConnectionSettings]
-  const { host, port, dbname, user } = libpqWords(endpoints)
+  const { host, port, dbname, user } = toLibpqParameters(endpoints)
   const options = { host, port, dbname, user, password: first.password }
   const said = Object.entries(options).flatMap(([name, value]) =>
     value === undefined ? [] : [`${name.toUpperCase()} ${quoteString(value)}`],

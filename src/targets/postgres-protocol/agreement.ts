@@ -7,7 +7,7 @@ type Reports = readonly (StateReport | StateUnavailable)[]
 const CATCH_UP_WAITS_MS = [20, 40, 80, 160, 320, 640, 1280, 2560]
 
 /** Repeats `ask` until `isDone` accepts the result. After the last delay, returns the result regardless. */
-export async function askUntil<T>(
+export async function pollUntil<T>(
   ask: () => Promise<T>,
   isDone: (answer: T) => boolean,
   waitsMs: readonly number[] = CATCH_UP_WAITS_MS,
@@ -21,12 +21,12 @@ export async function askUntil<T>(
 }
 
 /** Reads the state of all nodes until they agree, because a node with local reads may lag. */
-export function agreeing(read: () => Promise<Reports>): Promise<Reports> {
-  return askUntil(read, doAgree)
+export function readConvergedState(read: () => Promise<Reports>): Promise<Reports> {
+  return pollUntil(read, statesAgree)
 }
 
 /** Ignores nodes whose state cannot be read. */
-export function doAgree(reports: Reports): boolean {
+export function statesAgree(reports: Reports): boolean {
   const texts = reports.flatMap((report) =>
     report.kind === 'state' ? [JSON.stringify([...report.objects])] : [],
   )

@@ -1,9 +1,9 @@
 import type { Failure } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
-import { verifyNamed, verifyOwnPlace } from './cleanup/own-place.js'
+import { verifySchemaIsolation, verifyUnprotectedDatabase } from './cleanup/schema-isolation.js'
 import { type Catalog, findDefaultCatalogs, verifyCatalogs } from './default-catalog.js'
 import type { PgNode } from './pg-node.js'
-import { whereTablesAre } from './where-tables-are.js'
+import { detectTableVisibility } from './table-visibility.js'
 
 export interface EndpointCheck {
   /** The database named with `--unprotected`, in which statements may change anything. */
@@ -38,15 +38,15 @@ export async function checkEndpoint(
 ): Promise<CheckedEndpoint> {
   const { address } = leader
   const query = (sql: string) => leader.query(sql)
-  await verifyNamed(unprotected, { address, query })
+  await verifyUnprotectedDatabase(unprotected, { address, query })
   if (unprotected === undefined) {
     for (const node of nodes)
       verifyCatalogs(node.address, node === leader ? catalogs : await findCatalogsOn(node), scratch)
-    const noSchema = await verifyOwnPlace(`${name}_place`, address, query)
+    const noSchema = await verifySchemaIsolation(`${name}_place`, address, query)
     if (noSchema !== undefined) return { tables, noSchema }
   }
   const leaderFirst = [leader, ...nodes.filter((node) => node !== leader)]
-  return { tables: await whereTablesAre(leaderFirst, `${name}_where`, tables) }
+  return { tables: await detectTableVisibility(leaderFirst, `${name}_where`, tables) }
 }
 
 export function findCatalogsOn(node: PgNode): Promise<readonly Catalog[]> {

@@ -1,7 +1,7 @@
 import { isSuccess, type Outcome, type Reply } from '../../model/outcome.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { askUntil } from './agreement.js'
+import { pollUntil } from './agreement.js'
 import { reasonOf } from './pg-node.js'
 
 type Query = (sql: string) => Promise<Outcome>
@@ -17,7 +17,7 @@ const RISKY: ReadonlySet<string> = new Set(['ALTER TABLE', 'CREATE TYPE', 'COMME
 export class Checkpoints {
   /** Whether the case may have executed a risky statement. */
   isRisky = false
-  private isOwed = false
+  private isPending = false
 
   constructor(private readonly checkpointer: () => Promise<Checkpointer>) {}
 
@@ -28,9 +28,9 @@ export class Checkpoints {
       kinds.some((kind) => RISKY.has(kind)) && outcomes.some(({ kind }) => kind !== 'error')
     if (isNew) this.isRisky = true
     // Some endpoints never report that a transaction is open, so a checkpoint follows each later COMMIT, too.
-    if (isNew || (this.isRisky && kinds.includes('COMMIT'))) this.isOwed = true
-    if (!this.isOwed || status !== 'I') return
-    this.isOwed = false
+    if (isNew || (this.isRisky && kinds.includes('COMMIT'))) this.isPending = true
+    if (!this.isPending || status !== 'I') return
+    this.isPending = false
     await (await this.checkpointer()).attempt()
   }
 
@@ -62,7 +62,7 @@ export class Checkpointer {
   /** Retries a failed checkpoint. Returns a warning if it still fails. */
   async finish(address: string): Promise<string | undefined> {
     if (this.failure)
-      await askUntil(
+      await pollUntil(
         () => this.attempt(),
         () => !this.isBlocked,
         RETRY_WAITS_MS,

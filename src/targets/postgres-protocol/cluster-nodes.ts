@@ -3,11 +3,11 @@ import type { NodeChoice } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import type { Scope } from '../../model/target.js'
 import { ConnectFailure } from './connection/connect-failure.js'
+import { findLeaderAmong, isTrueResult } from './detect-server.js'
 import { type PgNode, reasonOf } from './pg-node.js'
-import { leaderAmong, saysYes } from './recognise.js'
-import { whyBehind } from './replay.js'
+import { waitForReplay } from './replay.js'
 
-type Manners = Pick<Profile, 'tables' | 'reads' | 'followers' | 'leaderQuery'>
+type ClusterBehavior = Pick<Profile, 'tables' | 'reads' | 'followers' | 'leaderQuery'>
 
 /** Delays between attempts to find a leader. An election can take as long as their sum. */
 const NEXT_LEADER_WAITS_MS = [0, 250, 500, 1000, 2000, 4000, 8000]
@@ -19,22 +19,24 @@ export class ClusterNodes {
 
   constructor(
     readonly all: readonly PgNode[],
-    private readonly manners: Manners,
+    private readonly behavior: ClusterBehavior,
   ) {}
 
   /** The nodes that hold the objects of a case. */
   having(scope: Scope): readonly PgNode[] {
-    return this.areApart ? [this.all[(scope.turn ?? 0) % this.all.length] as PgNode] : this.all
+    return this.hasLocalTables
+      ? [this.all[(scope.turn ?? 0) % this.all.length] as PgNode]
+      : this.all
   }
 
   /** The node on which a case's schema is created and dropped. */
   async homeOf(scope: Scope): Promise<PgNode> {
-    return this.areApart ? (this.having(scope)[0] as PgNode) : this.leader()
+    return this.hasLocalTables ? (this.having(scope)[0] as PgNode) : this.leader()
   }
 
   /** The nodes on which the objects of all cases can be dropped. */
   async homes(): Promise<readonly PgNode[]> {
-    return this.areApart ? this.all : [await this.leader()]
+    return this.hasLocalTables ? this.all : [await this.leader()]
   }
 
   /**
@@ -49,13 +51,13 @@ export class ClusterNodes {
     scope: Scope,
   ): Promise<PgNode> {
     const { all } = this
-    const { reads, followers } = this.manners
+    const { reads, followers } = this.behavior
     const isReader = choice === 'reader' || typeof choice === 'number'
     const needsLeader =
       (followers === 'read-only' && !isReader) || (reads === 'local' && !(mayLag && isReader))
-    if (this.areApart || all.length === 1) return this.homeOf(scope)
+    if (this.hasLocalTables || all.length === 1) return this.homeOf(scope)
     if (needsLeader) {
-      const leader = await this.nextLeader()
+      const leader = await this.waitForLeader()
       if (leader || !this.hasLeader) return leader ?? (all[0] as PgNode)
       throw new ConnectFailure('No node takes writes.', 'Look into the log of the cluster.')
     }
@@ -69,11 +71,11 @@ export class ClusterNodes {
 
   /** The node that accepts writes, or the first node if there is no leader. */
   async leader(): Promise<PgNode> {
-    return (await this.nextLeader()) ?? (this.all[0] as PgNode)
+    return (await this.waitForLeader()) ?? (this.all[0] as PgNode)
   }
 
   /** Finds the leader. If the previous one is gone, waits for a new one. */
-  private async nextLeader(): Promise<PgNode | undefined> {
+  private async waitForLeader(): Promise<PgNode | undefined> {
     const over = this.all[0]?.settings.over
     for (const waitMs of this.hasLeader ? NEXT_LEADER_WAITS_MS : [0]) {
       await pause(waitMs, undefined, { signal: over }).catch(() => undefined)
@@ -89,7 +91,7 @@ export class ClusterNodes {
    * cannot report roles.
    */
   leaderNow(): Promise<PgNode | undefined> {
-    return leaderAmong(this.all, this.manners)
+    return findLeaderAmong(this.all, this.behavior)
   }
 
   /**
@@ -97,15 +99,15 @@ export class ClusterNodes {
    * standbys have caught up with it.
    */
   async whyUnhealthy(): Promise<string | undefined> {
-    const { leaderQuery = 'SELECT true' } = this.manners
+    const { leaderQuery = 'SELECT true' } = this.behavior
     const answers = await Promise.all(
       this.all.map(async (node) => ({ node, answer: await node.query(leaderQuery) })),
     )
     const lost = answers.find(({ answer }) => answer.kind !== 'rows')
     if (lost) return `${lost.node.address}: ${reasonOf(lost.answer)}`
-    if (this.manners.leaderQuery === undefined) return undefined
+    if (this.behavior.leaderQuery === undefined) return undefined
     // A leader that was paused still reports itself as the leader until it learns of its successor.
-    const [leader, second] = answers.filter(({ answer }) => saysYes(answer))
+    const [leader, second] = answers.filter(({ answer }) => isTrueResult(answer))
     if (!leader) return 'no node leads'
     if (second) return `both ${leader.node.address} and ${second.node.address} lead`
     // Only PostgreSQL has this function.
@@ -114,7 +116,7 @@ export class ClusterNodes {
     const others = this.all.filter((node) => node !== leader.node)
     const reasons = await Promise.all(
       others.map(async (node) => {
-        const reason = await whyBehind(node, leader.node)
+        const reason = await waitForReplay(node, leader.node)
         return reason && `${node.address}: ${reason}`
       }),
     )
@@ -122,7 +124,7 @@ export class ClusterNodes {
   }
 
   /** Whether each node has its own, unshared tables. */
-  private get areApart(): boolean {
-    return this.manners.tables === 'local'
+  private get hasLocalTables(): boolean {
+    return this.behavior.tables === 'local'
   }
 }

@@ -1,5 +1,5 @@
 import type { NodeAction, NodeControl } from '../../model/node-control.js'
-import { shellWord } from '../../model/shell-word.js'
+import { quoteShellWord } from '../../model/shell-word.js'
 import { runCommand } from '../processes/user-command.js'
 import type { ClusterNodes } from './cluster-nodes.js'
 import { observeFault, type VerifiedAction } from './fault-effect.js'
@@ -18,12 +18,12 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
 }
 
 /** Fills the `{node}`, `{host}` and `{port}` placeholders of a command for one node. */
-export function commandFor(command: string, node: string, address: string): string {
+export function expandNodeCommand(command: string, node: string, address: string): string {
   const at = address.lastIndexOf(':')
   const host = address.slice(0, at).replace(/^\[(.*)\]$/, '$1')
   const words: Readonly<Record<string, string>> = { node, host, port: address.slice(at + 1) }
   return command.replaceAll(/(?<!\$)\{(node|host|port)\}/g, (_, name) =>
-    shellWord(words[name] ?? ''),
+    quoteShellWord(words[name] ?? ''),
   )
 }
 
@@ -41,7 +41,7 @@ export function actionsOf({
  * Controls a cluster through the user's commands. If a status command is not configured, the nodes
  * are queried with SQL instead.
  */
-export function commandControl(commands: NodeCommands, cluster: ClusterNodes): NodeControl {
+export function createCommandControl(commands: NodeCommands, cluster: ClusterNodes): NodeControl {
   const nodes = new Map(Object.entries(commands.nodes))
   const { leader, healed } = commands
   const nameAt = (address: string) => [...nodes].find(([, one]) => one === address)?.[0]
@@ -49,7 +49,7 @@ export function commandControl(commands: NodeCommands, cluster: ClusterNodes): N
     const node = await cluster.leaderNow()
     return node && nameAt(node.address)
   }
-  const printedBy = async (command: string) => {
+  const runLeaderCommand = async (command: string) => {
     const name = await runCommand(command)
     if (nodes.has(name)) return name
     throw new Error(`"leader" printed ${name}, which is none of ${[...nodes.keys()].join(', ')}`)
@@ -57,7 +57,7 @@ export function commandControl(commands: NodeCommands, cluster: ClusterNodes): N
   const findEndpoint = (node: string) =>
     cluster.all.find(({ address }) => address === nodes.get(node))?.settings
   const findLeader = () =>
-    leader === undefined ? leaderBySql() : printedBy(leader).catch(() => undefined)
+    leader === undefined ? leaderBySql() : runLeaderCommand(leader).catch(() => undefined)
   return {
     nodes: [...nodes.keys()],
     actions: actionsOf(commands),
@@ -70,13 +70,13 @@ export function commandControl(commands: NodeCommands, cluster: ClusterNodes): N
         endpoint: findEndpoint(node),
         peers: cluster.all.filter((one) => one.address !== address).map(({ settings }) => settings),
         isLeader: async () => (await findLeader()) === node,
-        verifyCommand: verify && commandFor(verify, node, address),
+        verifyCommand: verify && expandNodeCommand(verify, node, address),
       })
     },
     act: async (action, node) => {
       const [command, address] = [commands[action], nodes.get(node)]
       if (command !== undefined && address !== undefined)
-        await runCommand(commandFor(command, node, address))
+        await runCommand(expandNodeCommand(command, node, address))
     },
     isUp: async (node) => {
       const endpoint = findEndpoint(node)
@@ -84,7 +84,7 @@ export function commandControl(commands: NodeCommands, cluster: ClusterNodes): N
     },
     whyUnhealthy: async () => {
       try {
-        if (leader !== undefined) await printedBy(leader)
+        if (leader !== undefined) await runLeaderCommand(leader)
         if (healed === undefined) return await cluster.whyUnhealthy()
         await runCommand(healed)
       } catch (error) {

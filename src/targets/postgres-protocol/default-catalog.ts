@@ -1,6 +1,6 @@
 import { UsageError } from '../../model/errors.js'
 import type { Outcome } from '../../model/outcome.js'
-import { shellWord } from '../../model/shell-word.js'
+import { quoteShellWord } from '../../model/shell-word.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { firstCell } from '../first-cell.js'
 import { ScopeSchemas } from '../scope-schemas.js'
@@ -49,7 +49,7 @@ async function listCatalogs(query: Query, sql: string): Promise<readonly Catalog
 }
 
 /** BoilStream turns every table in such a database into a topic that it streams to consumers. */
-const FEEDS_OTHERS = /__stream$/
+const STREAM_DATABASE = /__stream$/
 
 /** Throws UsageError if dropping a case's schema would not undo the case, or if `scratch` names the wrong database. */
 export function verifyCatalogs(
@@ -65,7 +65,7 @@ export function verifyCatalogs(
     )
   for (const { name, storage } of catalogs) {
     const refusal = `goldeneye makes nothing in the database ${name} of ${address}`
-    if (FEEDS_OTHERS.test(name))
+    if (STREAM_DATABASE.test(name))
       throw new UsageError(
         `${refusal}: every table in it becomes a stream that feeds others.`,
         `Name another database at the end of the URL, such as /memory, or say --unprotected ${name}.`,
@@ -73,7 +73,7 @@ export function verifyCatalogs(
     if (storage === 'ducklake' && name !== scratch)
       throw new UsageError(
         `${refusal}: it is a DuckLake, and a run would leave snapshots and data files in it.`,
-        `If the lake is disposable, add --scratch ${shellWord(name)}. Otherwise connect to a database that is not a lake, such as /memory.`,
+        `If the lake is disposable, add --scratch ${quoteShellWord(name)}. Otherwise connect to a database that is not a lake, such as /memory.`,
       )
   }
 }

@@ -1,7 +1,7 @@
 import type { Profile } from '../../model/profile.js'
 import type { ServerTrait } from '../containment/containment.js'
 import { type Catalog, mayBeFile } from './default-catalog.js'
-import { without } from './probe-node.js'
+import { dropCapabilities } from './probe-node.js'
 
 /** How a server is deployed. It limits what can be tested safely, whichever profile the user named. */
 export interface Deployment {
@@ -30,9 +30,13 @@ export function needsCheckpoints(deployment: Pick<Deployment, 'catalogs'>): bool
 }
 
 export function restrictProfile(profile: Profile, deployment: Deployment): Profile {
-  const stored = isLake(deployment) ? without(profile, 'returning', 'on-conflict') : profile
+  const stored = isLake(deployment)
+    ? dropCapabilities(profile, 'returning', 'on-conflict')
+    : profile
   // A late cancel request could hit the next client of the server connection.
-  return deployment.isPooled ? { ...without(stored, 'cancel'), movesSessions: true } : stored
+  return deployment.isPooled
+    ? { ...dropCapabilities(stored, 'cancel'), movesSessions: true }
+    : stored
 }
 
 function isLake({ catalogs }: Pick<Deployment, 'catalogs'>): boolean {

@@ -16,7 +16,7 @@ export interface FaultyEndpoints {
  * Starts an in-process proxy that injects the mutant's faults in front of each server. `isStandby`
  * identifies standbys by index.
  */
-export async function withFault(
+export async function startFaultProxies(
   upstream: readonly ConnectionSettings[],
   mutant: MutantStack,
   isStandby: (at: number) => boolean = () => false,
@@ -26,11 +26,16 @@ export async function withFault(
     await Promise.all(started.map((server) => server.stop()))
   }
   const start = async (settings: ConnectionSettings, at: number): Promise<ConnectionSettings> => {
-    const server = await faultyServer(settings, mutant, () => isStandby(at))
+    const server = await startFaultyServer(settings, mutant, () => isStandby(at))
     started.push(server)
     const others = settings.others && (await all(settings.others, at))
     const standsFor = addressOf({ ...settings, others: [] })
-    return { ...reachedPlainly(settings), port: server.port, standsFor, ...(others && { others }) }
+    return {
+      ...toLoopbackSettings(settings),
+      port: server.port,
+      standsFor,
+      ...(others && { others }),
+    }
   }
   const all = (servers: readonly ConnectionSettings[], from = 0) =>
     Promise.all(servers.map((settings, at) => start(settings, from + at)))
@@ -43,7 +48,7 @@ export async function withFault(
 }
 
 /** Clients reach the proxy over unencrypted loopback. The proxy handles TLS to the server. */
-function reachedPlainly(settings: ConnectionSettings): ConnectionSettings {
+function toLoopbackSettings(settings: ConnectionSettings): ConnectionSettings {
   return {
     ...settings,
     host: '127.0.0.1',
@@ -59,12 +64,12 @@ interface FaultyServer {
   readonly stop: () => Promise<void>
 }
 
-async function faultyServer(
+async function startFaultyServer(
   upstream: ConnectionSettings,
   mutant: MutantStack,
   isStandby: () => boolean,
 ): Promise<FaultyServer> {
-  const connect = (isCancel = false) => connected(upstream, isCancel)
+  const connect = (isCancel = false) => connectUpstream(upstream, isCancel)
   const connections = new FaultyConnections(mutant, { connect, isStandby })
   const server = createServer((client) => connections.accept(client))
   await once(server.listen(0, '127.0.0.1'), 'listening')
@@ -77,7 +82,7 @@ async function faultyServer(
   }
 }
 
-async function connected(settings: ConnectionSettings, isCancel: boolean): Promise<Socket> {
+async function connectUpstream(settings: ConnectionSettings, isCancel: boolean): Promise<Socket> {
   const { connectTimeoutMs = CONNECT_TIMEOUT_MS } = settings
   // A cancel request must get through even after the run's deadline.
   const reached = { ...settings, over: undefined }

@@ -2,7 +2,7 @@ import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { settingRefusal } from '../containment/settings.js'
+import { checkSettingStatement } from '../containment/settings.js'
 import type { PgNode } from './pg-node.js'
 
 type Values = ReadonlyMap<string, string | null>
@@ -40,7 +40,7 @@ export class GlobalSettings {
 
 function isGlobal(sql: string): boolean {
   const isSetting = ['SET', 'RESET', 'PRAGMA'].includes(statementKind(sql))
-  return isSetting && settingRefusal(significantTokens(sql)) !== undefined
+  return isSetting && checkSettingStatement(significantTokens(sql)) !== undefined
 }
 
 async function readValues(node: PgNode): Promise<Values> {

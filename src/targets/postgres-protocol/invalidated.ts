@@ -15,12 +15,12 @@ const CRASH = { kind: 'unknown', reason: 'crash', isInvalidated: true } as const
  * Returns a crash outcome if the error invalidated the database. The endpoint still listens, but is
  * unusable for all clients.
  */
-export async function crashOfDatabase(
+export async function detectInvalidation(
   outcome: Outcome | undefined,
   ask: (sql: string) => Promise<Outcome>,
 ): Promise<Unknown | undefined> {
   if (outcome?.kind !== 'error' || !INTERNAL.test(outcome.message)) return undefined
-  const earlier = earlierCrashIn(outcome.message)
+  const earlier = parseEarlierInvalidation(outcome.message)
   if (earlier) return earlier
   const next = await ask('SELECT 1')
   if (next.kind !== 'error' || !INVALIDATED.test(next.message)) return undefined
@@ -29,7 +29,7 @@ export async function crashOfDatabase(
 }
 
 /** Returns a crash outcome if the message says that the database was already invalidated. */
-export function earlierCrashIn(message: string): Unknown | undefined {
+export function parseEarlierInvalidation(message: string): Unknown | undefined {
   if (!INVALIDATED.test(message)) return undefined
   const [said] = message.split('\n', 1)
   const original = ORIGINAL.exec(message)?.[1] ?? said

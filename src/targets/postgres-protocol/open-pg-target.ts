@@ -5,31 +5,31 @@ import { statementReader } from '../containment/reader.js'
 import { firstCell } from '../first-cell.js'
 import { OWN_PREFIX } from '../own-names.js'
 import { generic } from '../profile/generic.js'
-import { profileNamed } from '../profile/named.js'
+import { resolveProfile } from '../profile/named.js'
 import { type CheckedEndpoint, checkEndpoint, findCatalogsOn } from './check-endpoint.js'
 import { dropLeftovers } from './cleanup/leftovers.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { narrowCatalogs } from './default-catalog.js'
 import { type Deployment, findTraits, needsCheckpoints, restrictProfile } from './deployment.js'
-import { duckdbWithin } from './duckdb-within.js'
+import { detectBaseProfile } from './detect-server.js'
+import { detectEmbeddedDuckDB } from './embedded-duckdb.js'
 import { PgNode } from './pg-node.js'
 import { CANCEL_GRACE_MS, PgTarget, type PgTargetOptions } from './pg-target.js'
-import { probeNode, without } from './probe-node.js'
-import { recognised } from './recognise.js'
+import { dropCapabilities, probeNode } from './probe-node.js'
 
 /** Connects to every endpoint. Throws UsageError with a hint if one cannot be used. */
 export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> {
   assert(options.endpoints.length > 0, 'a target needs an endpoint')
   const profile =
-    typeof options.profile === 'string' ? profileNamed(options.profile) : options.profile
+    typeof options.profile === 'string' ? resolveProfile(options.profile) : options.profile
   const nodes = options.endpoints.map(
     (endpoint) => new PgNode(endpoint, profile, options.cancelGraceMs ?? CANCEL_GRACE_MS),
   )
   try {
     const [first] = await Promise.all(nodes.map((node) => node.connected()))
     const isUnknown = options.profile === generic || options.profile === generic.name
-    const base = isUnknown ? await recognised(nodes, profile) : profile
+    const base = isUnknown ? await detectBaseProfile(nodes, profile) : profile
     const leader = await new ClusterNodes(nodes, base).leader()
     const version = firstCell(await leader.query('SELECT version()')) ?? 'unknown'
     const name = options.probeName ?? `${OWN_PREFIX}probe_${process.pid}`
@@ -46,14 +46,14 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const probed = isUnknown ? await probeNode(leader, { name, files, skipsCancel }, base) : profile
     const found = restrictProfile(probed, deployment)
     for (const trait of findTraits(deployment, found)) containment.traits?.add(trait)
-    const able = noSchema === undefined ? found : without(found, 'schemas')
+    const able = noSchema === undefined ? found : dropCapabilities(found, 'schemas')
     // An error does not prove that nothing was created: a server may fail only when it describes the result.
     const left = able.capabilities.has('schemas')
       ? undefined
       : await dropLeftovers(leader, name, { profile: able, isRisky: false })
     const isCreated = Boolean(left?.dropped.length)
     const reader = await statementReader()
-    const duckdb = await duckdbWithin(ask, { said: version, profile: found })
+    const duckdb = await detectEmbeddedDuckDB(ask, { said: version, profile: found })
     await containment.functions?.learnFrom(ask, reader)
     const seen = { profile: { ...able, tables }, version, duckdb, reader, noSchema, containment }
     const isInFile = !containment.isOwnServer && needsCheckpoints(deployment)

@@ -1,10 +1,15 @@
 import { lateAnswer, type Outcome, type Unknown } from '../../model/outcome.js'
-import { withoutSecret } from '../../model/secret.js'
+import { maskEchoedSecret } from '../../model/secret.js'
 import { splitStatements } from '../../sql/split.js'
 import { requestCancel } from './connection/cancel.js'
-import { withoutPassword } from './connection/repeated-password.js'
-import { keepingPortal, scriptOf, type WireReply, type WireStatement } from './connection/script.js'
-import { openFitting } from './connection/session-attributes.js'
+import {
+  buildMessageBatch,
+  keepPortalOpen,
+  type WireReply,
+  type WireStatement,
+} from './connection/message-batch.js'
+import { redactPassword } from './connection/redact-password.js'
+import { openMatchingHost } from './connection/session-attributes.js'
 import { type StartedConnection, startUp } from './connection/start-up.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 import { TransactionWatch } from './transaction-watch.js'
@@ -48,14 +53,14 @@ class StatementTimers {
 /** Delays in milliseconds before a plan's cancel request is repeated. */
 const CANCEL_AGAIN_MS = [500, 2000]
 /** A response that keeps making progress may take this many timeouts. After that it counts as endless. */
-const LIMITS_MAX = 10
+const TIMEOUTS_MAX = 10
 /** How many times per timeout a response is checked for new rows. */
-const TICKS_IN_LIMIT = 10
+const TICKS_PER_TIMEOUT = 10
 /**
  * A server may stay silent until a whole multi-statement string is done, so the timeout applies per
  * this many statements.
  */
-const STATEMENTS_IN_LIMIT = 200
+const STATEMENTS_PER_TIMEOUT = 200
 
 const hasMore = ({ text }: WireStatement, count: number) => splitStatements(text).length > count
 
@@ -88,7 +93,7 @@ export class PgLink {
 
   /** Throws ConnectFailure. */
   static open(settings: ConnectionSettings): Promise<PgLink> {
-    return openFitting(settings, async (place) => new PgLink(place, await startUp(place)))
+    return openMatchingHost(settings, async (place) => new PgLink(place, await startUp(place)))
   }
 
   get death(): string | undefined {
@@ -106,7 +111,7 @@ export class PgLink {
 
   get notices(): readonly string[] {
     const { password } = this.settings
-    return this.started.connection.notices.map((notice) => withoutSecret(notice, password, []))
+    return this.started.connection.notices.map((notice) => maskEchoedSecret(notice, password, []))
   }
 
   /**
@@ -115,7 +120,7 @@ export class PgLink {
    */
   run(statement: WireStatement, limits: RunLimits): Promise<WireReply> {
     const reply = this.last.then(async () =>
-      withoutPassword(await this.runAlone(statement, limits), statement, this.settings),
+      redactPassword(await this.runAlone(statement, limits), statement, this.settings),
     )
     this.last = reply.catch(() => undefined)
     return reply
@@ -123,9 +128,9 @@ export class PgLink {
 
   private async runAlone(statement: WireStatement, limits: RunLimits): Promise<WireReply> {
     if (statement.text.includes('\0'))
-      return refused('the protocol cannot carry NUL in a statement')
+      return clientErrorReply('the protocol cannot carry NUL in a statement')
     if (statement.parameters.length > PARAMETERS_MAX)
-      return refused(`the protocol cannot carry more than ${PARAMETERS_MAX} parameters`)
+      return clientErrorReply(`the protocol cannot carry more than ${PARAMETERS_MAX} parameters`)
     if (limits.signal?.aborted) return NOT_SENT
     const timers = new StatementTimers(() => this.cancel())
     let late: Unknown | undefined
@@ -135,13 +140,14 @@ export class PgLink {
       this.giveUp(timers, late.detail, limits)
     }
     const wait = (tick: number, last: { readonly tick: number; readonly progress: number }) =>
-      timers.after(limits.timeoutMs / TICKS_IN_LIMIT, () => {
+      timers.after(limits.timeoutMs / TICKS_PER_TIMEOUT, () => {
         const { progress } = this.started.connection
         const moved = progress > last.progress ? { tick, progress } : last
-        const spent = Math.floor(tick / TICKS_IN_LIMIT)
+        const spent = Math.floor(tick / TICKS_PER_TIMEOUT)
         const isBusy =
-          tick - moved.tick < TICKS_IN_LIMIT || hasMore(statement, spent * STATEMENTS_IN_LIMIT)
-        if (isBusy && spent < LIMITS_MAX) wait(tick + 1, moved)
+          tick - moved.tick < TICKS_PER_TIMEOUT ||
+          hasMore(statement, spent * STATEMENTS_PER_TIMEOUT)
+        if (isBusy && spent < TIMEOUTS_MAX) wait(tick + 1, moved)
         else tooLate()
       })
     wait(1, { tick: 0, progress: 0 })
@@ -149,12 +155,12 @@ export class PgLink {
     const cancelAfterMs = statement.wire?.cancelAfterMs
     if (cancelAfterMs !== undefined)
       timers.after(cancelAfterMs, () => timers.cancelAndRetry(CANCEL_AGAIN_MS))
-    const sent = this.transaction.isOpen ? statement : keepingPortal(statement)
-    const reply = await this.started.connection.ask(scriptOf(sent))
+    const sent = this.transaction.isOpen ? statement : keepPortalOpen(statement)
+    const reply = await this.started.connection.ask(buildMessageBatch(sent))
     limits.signal?.removeEventListener('abort', tooLate)
     await timers.stop(this.death === undefined)
     this.transaction.after(statement.text, reply)
-    return late && reply.status !== undefined ? cancelled(reply, late) : reply
+    return late && reply.status !== undefined ? toCanceledReply(reply, late) : reply
   }
 
   /** After the timeout: asks the endpoint to cancel the statement, and cuts the connection after the grace period. */
@@ -205,12 +211,12 @@ const NOT_SENT: WireReply = {
   status: undefined,
 }
 
-function refused(message: string): WireReply {
+function clientErrorReply(message: string): WireReply {
   return { outcomes: [{ kind: 'error', errorClass: 'parser', message }], status: undefined }
 }
 
 /** The response arrived after the timeout, so it is unknown whether the statement took full effect. */
-function cancelled(reply: WireReply, late: Unknown): WireReply {
+function toCanceledReply(reply: WireReply, late: Unknown): WireReply {
   const outcome = { ...late, detail: `${late.detail}; cancelled` }
   return { ...reply, outcomes: [...reply.outcomes.slice(0, -1), outcome] }
 }

@@ -3,18 +3,18 @@ import type { Profile } from '../../model/profile.js'
 import { statement } from '../../model/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { ConnectFailure } from './connection/connect-failure.js'
-import { knock } from './connection/knock.js'
-import { openingsOf } from './connection/openings.js'
-import { crashOfDatabase, earlierCrashIn } from './invalidated.js'
+import { getConnectionThrottle } from './connection/connection-throttle.js'
+import { pingEndpoint } from './connection/ping.js'
+import { detectInvalidation, parseEarlierInvalidation } from './invalidated.js'
 import { PgLink, type RunLimits } from './pg-link.js'
 import { addPoolerStartup, detectPooler, type Pooler } from './pooler.js'
 import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
 import {
+  detectSharedTransaction,
   forgetSettings,
-  noteSettings,
   restoreSettings,
   rollBackShared,
-  sharedTransaction,
+  saveOriginalSettings,
 } from './shared-session.js'
 
 /** The timeout for goldeneye's internal statements. */
@@ -23,15 +23,15 @@ const OWN_TIMEOUT_MS = 30_000
  * How long to stop querying an endpoint that did not respond. Otherwise each statement could take
  * the full timeout again.
  */
-const LEFT_ALONE_MS = 5_000
+const BACKOFF_MS = 5_000
 
 /**
  * If a second connection takes longer than this to open, the endpoint is assumed to be waiting for
  * the first to close.
  */
-const BESIDE_TIMEOUT_MS = 5_000
+const SECOND_CONNECTION_TIMEOUT_MS = 5_000
 
-const KNOCK_TIMEOUT_MS = 2_000
+const PING_TIMEOUT_MS = 2_000
 const SET_ZONE = "SET TimeZone = 'UTC'"
 
 /** The connections for goldeneye's internal statements, by endpoint address. */
@@ -45,7 +45,7 @@ export class PgNode {
   private opening: Promise<PgLink> | undefined
   private isNarrow_ = false
   /** The connections handed out by this node, tracked until their transactions have ended. */
-  private readonly given = new Set<PgLink>()
+  private readonly issued = new Set<PgLink>()
   /**
    * Whether a closed session ran USE, which on a shared session may leave all clients in the case's
    * database.
@@ -76,15 +76,15 @@ export class PgNode {
   /** Throws ConnectFailure. */
   connected(): Promise<PgLink> {
     if (this.link?.death === undefined && this.link) return Promise.resolve(this.link)
-    this.opening ??= this.connectAnew().finally(() => {
+    this.opening ??= this.reconnect().finally(() => {
       this.opening = undefined
     })
     return this.opening
   }
 
-  private async connectAnew(): Promise<PgLink> {
+  private async reconnect(): Promise<PgLink> {
     this.link = await this.connect()
-    this.given.delete(this.link)
+    this.issued.delete(this.link)
     const others = (ownLinks.get(this.address) ?? []).filter(({ death }) => death === undefined)
     ownLinks.set(this.address, [...others, this.link])
     return this.link
@@ -111,46 +111,50 @@ export class PgNode {
 
   /** Opens a new connection and sends the profile's setup statements. Throws ConnectFailure. */
   async connect(startup?: ConnectionSettings['startup']): Promise<PgLink> {
-    await this.endLeft()
+    await this.rollBackAbandoned()
     try {
-      return this.noted(await this.connectBesideOwn(startup))
+      return this.track(await this.connectAlongsideInternal(startup))
     } catch (error) {
       // During a ban, only a connection that is already open can clean up.
-      if (!isFull(error) && !this.ban) await this.leave()
+      if (!isFull(error) && !this.ban) await this.closeInternalLinks()
       throw error
     }
   }
 
-  private async connectBesideOwn(startup: ConnectionSettings['startup']): Promise<PgLink> {
-    const isBeside = this.link !== undefined && this.link.death === undefined
-    if (!isBeside) {
+  private async connectAlongsideInternal(startup: ConnectionSettings['startup']): Promise<PgLink> {
+    const hasInternalLink = this.link !== undefined && this.link.death === undefined
+    if (!hasInternalLink) {
       const link = await this.openDetected(startup)
       if (this.isPooled) return link
-      await noteSettings(this, (sql) => this.askFirst(link, sql, BESIDE_TIMEOUT_MS))
+      await saveOriginalSettings(this, (sql) =>
+        this.runSetupQuery(link, sql, SECOND_CONNECTION_TIMEOUT_MS),
+      )
       // A server may close the connection when a query calls a function that it lacks.
-      return this.setUp(link.death === undefined ? link : await this.opened({ startup }))
+      return this.setUp(link.death === undefined ? link : await this.openThrottled({ startup }))
     }
     if (!this.isNarrow_) {
       try {
-        return await this.setUp(await this.opened({ startup, timeoutMs: BESIDE_TIMEOUT_MS }))
+        return await this.setUp(
+          await this.openThrottled({ startup, timeoutMs: SECOND_CONNECTION_TIMEOUT_MS }),
+        )
       } catch (error) {
         if (!isFull(error)) throw error
         this.isNarrow_ = true
       }
     }
     await this.link?.close()
-    return this.setUp(await this.opened({ startup }))
+    return this.setUp(await this.openThrottled({ startup }))
   }
 
   /** Looks for a pooler on the first connection, before anything is set there. */
   private async openDetected(startup: ConnectionSettings['startup']): Promise<PgLink> {
-    const link = await this.opened({ startup })
+    const link = await this.openThrottled({ startup })
     this.detection ??= detectPooler(link, this.settings)
     this.pooler = await this.detection.catch(async (error: unknown) => {
       await link.close()
       throw error
     })
-    return link.death === undefined ? link : this.opened({ startup })
+    return link.death === undefined ? link : this.openThrottled({ startup })
   }
 
   private async openLink(settings: ConnectionSettings): Promise<PgLink> {
@@ -172,7 +176,7 @@ export class PgNode {
    * connection if a setup statement fails.
    */
   async attempt(onConnected: () => void): Promise<PgLink | Outcome> {
-    const link = this.noted(await this.openLink(this.settings))
+    const link = this.track(await this.openLink(this.settings))
     onConnected()
     if (this.isPooled) return link
     for (const setup of this.profile.sessionSetup) {
@@ -184,8 +188,8 @@ export class PgNode {
     return link
   }
 
-  private noted(link: PgLink): PgLink {
-    this.given.add(link)
+  private track(link: PgLink): PgLink {
+    this.issued.add(link)
     return link
   }
 
@@ -193,13 +197,13 @@ export class PgNode {
    * Rolls back the transactions of lost connections. If all clients share one session, these would
    * block the others.
    */
-  private async endLeft(): Promise<void> {
-    const gone = [...this.given].filter(({ death }) => death !== undefined)
-    for (const link of gone) this.given.delete(link)
+  private async rollBackAbandoned(): Promise<void> {
+    const gone = [...this.issued].filter(({ death }) => death !== undefined)
+    for (const link of gone) this.issued.delete(link)
     this.mayBeMoved ||= gone.some(({ transaction }) => transaction.hasSentUse)
     if (!gone.some(({ transaction }) => transaction.isOpen)) return
     if (this.isNarrow_) await this.link?.close()
-    const { kind } = await sharedTransaction(this.settings)
+    const { kind } = await detectSharedTransaction(this.settings)
     if (kind !== 'none') await rollBackShared(this.settings)
   }
 
@@ -207,7 +211,7 @@ export class PgNode {
    * Restores the default database before internal statements only. If a case's session ends up in
    * another case's database, that is a bug and must stay visible.
    */
-  private async moveBack(): Promise<void> {
+  private async restoreDefaultDatabase(): Promise<void> {
     if (!this.mayBeMoved) return
     this.mayBeMoved = false
     if (this.isNarrow_) await this.link?.close()
@@ -219,7 +223,7 @@ export class PgNode {
    * Returns true if there was one.
    */
   async endAborted(): Promise<boolean> {
-    const { kind } = await sharedTransaction(this.settings)
+    const { kind } = await detectSharedTransaction(this.settings)
     return kind === 'aborted' && (await rollBackShared(this.settings)) !== undefined
   }
 
@@ -227,33 +231,39 @@ export class PgNode {
    * Closes all internal connections, because some servers keep a session's changes for as long as
    * any connection is open.
    */
-  private async leave(): Promise<void> {
+  private async closeInternalLinks(): Promise<void> {
     const links = ownLinks.get(this.address) ?? []
     ownLinks.delete(this.address)
     await Promise.all(links.map((link) => link.close()))
   }
 
-  private opened({ startup, timeoutMs }: HowToOpen): Promise<PgLink> {
+  private openThrottled({ startup, timeoutMs }: OpenOptions): Promise<PgLink> {
     const { connectTimeoutMs = timeoutMs, over } = this.settings
     const signals = [this.closing.signal, ...(over ? [over] : [])]
     const over_ = AbortSignal.any(signals)
     const settings = { ...this.settings, startup, connectTimeoutMs, over: over_ }
-    return openingsOf(this.settings).open(() => this.openLink(settings))
+    return getConnectionThrottle(this.settings).open(() => this.openLink(settings))
   }
 
   /**
    * Runs a setup query. A missing response is reported only if the endpoint is down, which means
    * that this statement crashed it.
    */
-  private async askFirst(link: PgLink, sql: string, timeoutMs = OWN_TIMEOUT_MS): Promise<Outcome> {
+  private async runSetupQuery(
+    link: PgLink,
+    sql: string,
+    timeoutMs = OWN_TIMEOUT_MS,
+  ): Promise<Outcome> {
     const answer = await link.query(sql, { ...this.limits, timeoutMs })
-    return answer.kind === 'unknown' && (await this.isDown()) ? this.reported(sql, answer) : answer
+    return answer.kind === 'unknown' && (await this.isDown())
+      ? this.reportIfUnanswered(sql, answer)
+      : answer
   }
 
   private async setUp(link: PgLink): Promise<PgLink> {
     if (this.isPooled) return link
     // An error is ignored: without this setting, times are compared in the endpoint's own time zone.
-    const answer = await this.askFirst(link, SET_ZONE)
+    const answer = await this.runSetupQuery(link, SET_ZONE)
     if (answer.kind === 'unknown' || answer.kind === 'violation') {
       await link.close()
       await this.endAborted()
@@ -280,19 +290,19 @@ export class PgNode {
     const startedMs = performance.now()
     const outcome = await this.ask(sql)
     const nowMs = performance.now()
-    const isSilent = outcome.kind === 'unknown' && nowMs - startedMs > LEFT_ALONE_MS
-    this.silent = isSilent ? { outcome, untilMs: nowMs + LEFT_ALONE_MS } : undefined
+    const isSilent = outcome.kind === 'unknown' && nowMs - startedMs > BACKOFF_MS
+    this.silent = isSilent ? { outcome, untilMs: nowMs + BACKOFF_MS } : undefined
     return outcome
   }
 
   private async ask(sql: string): Promise<Outcome> {
     try {
-      await this.endLeft()
-      await this.moveBack()
+      await this.rollBackAbandoned()
+      await this.restoreDefaultDatabase()
       const link = await this.connected()
       const outcome = await link.query(sql, this.limits)
-      const crash = await crashOfDatabase(outcome, (next) => link.query(next, this.limits))
-      return this.reported(sql, crash ?? outcome)
+      const crash = await detectInvalidation(outcome, (next) => link.query(next, this.limits))
+      return this.reportIfUnanswered(sql, crash ?? outcome)
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       const lost = { kind: 'unknown', reason: 'connection-lost', detail: error.message } as const
@@ -301,11 +311,11 @@ export class PgNode {
         this.link = undefined
         this.report(sql, { ...lost, isSent: false })
       }
-      return earlierCrashIn(error.message) ?? lost
+      return parseEarlierInvalidation(error.message) ?? lost
     }
   }
 
-  private reported(sql: string, outcome: Outcome): Outcome {
+  private reportIfUnanswered(sql: string, outcome: Outcome): Outcome {
     if (outcome.kind === 'unknown' && outcome.isSent !== false) this.report(sql, outcome)
     return outcome
   }
@@ -317,7 +327,7 @@ export class PgNode {
   }
 
   private async isDown(): Promise<boolean> {
-    return (await knock(this.settings, KNOCK_TIMEOUT_MS)) === 'absent'
+    return (await pingEndpoint(this.settings, PING_TIMEOUT_MS)) === 'absent'
   }
 
   async useSchema(link: PgLink, schema: string): Promise<Outcome> {
@@ -328,13 +338,13 @@ export class PgNode {
     await this.link?.close()
     this.closing.abort()
     await this.opening?.catch(() => undefined)
-    await this.endLeft()
+    await this.rollBackAbandoned()
     if (this.link) await restoreSettings(this, true)
     forgetSettings(this)
   }
 }
 
-interface HowToOpen {
+interface OpenOptions {
   readonly startup: ConnectionSettings['startup']
   readonly timeoutMs?: number
 }

@@ -8,9 +8,9 @@ import { HOME } from '../containment/case-names.js'
 import type { ContainedStatement, Containment } from '../containment/containment.js'
 import { SessionGuard } from '../containment/session-guard.js'
 import type { Checkpoints } from './checkpoints.js'
-import type { PreparedName, WireReply, WireStatement } from './connection/script.js'
+import type { PreparedName, WireReply, WireStatement } from './connection/message-batch.js'
 import type { GlobalSettings } from './global-settings.js'
-import { crashOfDatabase } from './invalidated.js'
+import { detectInvalidation } from './invalidated.js'
 import { castParameters, wireParameter } from './parameter-oids.js'
 import type { PgLink } from './pg-link.js'
 
@@ -65,7 +65,7 @@ export interface DiskSpace {
   full?: Outcome
 }
 
-const NO_PLACE = {
+const NO_SCHEMA = {
   kind: 'refuse',
   because: 'it needs a schema of the case, and the endpoint lets this user create none',
 } as const
@@ -110,8 +110,8 @@ export class PgSession implements Session {
     const { sql, postgres } = statement
     const contained = this.guard.check(isForPostgres ? (postgres ?? sql) : sql)
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
-    if (this.host.hasNoPlace && contained.sql.includes(HOME)) return this.guard.refusal(NO_PLACE)
-    const text = await binder.withCopies(await this.textFor(contained, limits))
+    if (this.host.hasNoPlace && contained.sql.includes(HOME)) return this.guard.refusal(NO_SCHEMA)
+    const text = await binder.withCopies(await this.chooseSql(contained, limits))
     await this.host.globals?.before(text)
     const reply = await this.sendText({ ...statement, sql: text }, limits)
     room.full = reply.outcomes.find(isDiskFull)
@@ -124,7 +124,7 @@ export class PgSession implements Session {
    * Leaves names unqualified only if the session is in one of the case's databases. The server may
    * move a session, so this is verified before each write.
    */
-  private async textFor(
+  private async chooseSql(
     { sql, unqualified, changes }: ContainedStatement,
     limits: Limits,
   ): Promise<string> {
@@ -147,7 +147,7 @@ export class PgSession implements Session {
     const wire = this.bind(this.host.isPooled ? withoutNamedStatement(statement) : statement)
     const within = { timeoutMs, cancelGraceMs: Math.min(cancelGraceMs, timeoutMs), signal }
     const reply = await link.run(wire, within)
-    const crash = await crashOfDatabase(reply.outcomes.at(-1), (sql) => link.query(sql, within))
+    const crash = await detectInvalidation(reply.outcomes.at(-1), (sql) => link.query(sql, within))
     if (crash) return { outcomes: [...reply.outcomes.slice(0, -1), crash], status: undefined }
     this.remember(wire, reply)
     // These also remove the prepared statements of this session.
@@ -185,7 +185,7 @@ export class PgSession implements Session {
       const sent = wireParameter({ ...parameter, text: bound }, i + 1, { format, cast })
       return wire?.bound?.[i] === '0' ? { oid: sent.oid, text: sent.text } : sent
     })
-    if (delivery === 'prepared') return { ...this.named({ text, parameters, wire }), ...data }
+    if (delivery === 'prepared') return { ...this.toPrepared({ text, parameters, wire }), ...data }
     const isQuery = delivery === 'simple' || delivery === 'copy'
     return {
       text,
@@ -196,7 +196,7 @@ export class PgSession implements Session {
     }
   }
 
-  private named(sent: Pick<WireStatement, 'text' | 'parameters' | 'wire'>): WireStatement {
+  private toPrepared(sent: Pick<WireStatement, 'text' | 'parameters' | 'wire'>): WireStatement {
     const known = sent.wire?.messages?.includes('P') ? undefined : this.names.get(nameKey(sent))
     if (known) return { ...sent, delivery: 'prepared', prepared: { ...known, isParsed: true } }
     this.nameCount += 1

@@ -1,10 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { assert, TargetLost } from '../../model/errors.js'
+import { describeMissingCapabilities } from '../../model/missing-capabilities.js'
 import type { NodeControl } from '../../model/node-control.js'
 import { type Failure, isSuccess, type Outcome } from '../../model/outcome.js'
 import type { Driver, NodeChoice } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
-import { shellWord } from '../../model/shell-word.js'
+import { quoteShellWord } from '../../model/shell-word.js'
 import type { StateReport, StateUnavailable } from '../../model/state.js'
 import type {
   Kept,
@@ -14,13 +15,12 @@ import type {
   Target,
   TargetFacts,
 } from '../../model/target.js'
-import { withoutCapabilities } from '../../model/without-capability.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Binder, type FilesDirectory, type SecretSource } from '../binder.js'
 import { Containment, type ContainmentRules } from '../containment/containment.js'
 import { ScopeSchemas } from '../scope-schemas.js'
 import { readState } from '../state-queries.js'
-import { agreeing } from './agreement.js'
+import { readConvergedState } from './agreement.js'
 import type { EndpointCheck } from './check-endpoint.js'
 import { Checkpointer, Checkpoints } from './checkpoints.js'
 import { DroppedScopes } from './cleanup/dropped-scopes.js'
@@ -28,14 +28,14 @@ import { leftoversQuery } from './cleanup/leftovers.js'
 import { psqlRemoval, psqlShell } from './cleanup/psql.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
-import type { DuckDBWithin } from './duckdb-within.js'
+import type { EmbeddedDuckDB } from './embedded-duckdb.js'
 import { GlobalSettings } from './global-settings.js'
 import { isFull, type PgNode, reasonOf } from './pg-node.js'
 import { type CatchUp, type DiskSpace, PgSession, type PgSessionHost } from './pg-session.js'
 import { NO_FILES } from './probe-node.js'
-import { restrictionsOf } from './restrictions.js'
+import { describeRestrictions } from './restrictions.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
-import { onLink } from './shared-session.js'
+import { withPgLink } from './shared-session.js'
 
 export interface PgTargetOptions {
   readonly name: string
@@ -84,7 +84,7 @@ type OpenedOptions = PgTargetOptions & {
   readonly profile: Profile
   readonly version: string
   readonly reported: Target['reported']
-  readonly duckdb: DuckDBWithin | undefined
+  readonly duckdb: EmbeddedDuckDB | undefined
   readonly reader: StatementReader
   readonly containment: ContainmentRules
   /** The endpoint's error if case schemas cannot be created. */
@@ -111,7 +111,7 @@ type PgSessionStart = Pick<PgSessionHost, 'link' | 'isNotLetIn' | 'isBare'> & {
 }
 
 /** The outcome of a connection attempt that the run's deadline interrupted. */
-const CUT: Outcome = {
+const DEADLINE_OUTCOME: Outcome = {
   kind: 'unknown',
   reason: 'timeout',
   detail: 'no answer to the login before the time of the run was over',
@@ -120,7 +120,7 @@ const CUT: Outcome = {
 }
 
 /** Converts a failed connection attempt to an outcome. */
-function refusalOf({ message, sqlstate, obstacle }: ConnectFailure): Outcome {
+function connectFailureToOutcome({ message, sqlstate, obstacle }: ConnectFailure): Outcome {
   if (obstacle === 'banned') return { kind: 'error', errorClass: 'not-sent', message }
   if (sqlstate !== undefined) {
     const said = message.replace(/^.*? does not accept the connection: /, '')
@@ -181,14 +181,14 @@ export class PgTarget implements Target {
     return this.options.profile
   }
 
-  get duckdb(): DuckDBWithin | undefined {
+  get duckdb(): EmbeddedDuckDB | undefined {
     return this.options.duckdb
   }
 
   /** User-facing messages about what the endpoint does not allow, and how to fix it. */
   get restrictions(): readonly string[] {
     const { address, settings, isNarrow, pooler } = this.nodes.all[0] as PgNode
-    return restrictionsOf({ ...this.options, address, user: settings.user, isNarrow, pooler })
+    return describeRestrictions({ ...this.options, address, user: settings.user, isNarrow, pooler })
   }
 
   /** What clean() could not drop, with the reason. */
@@ -197,7 +197,7 @@ export class PgTarget implements Target {
   }
 
   async reset(scope: Scope): Promise<void> {
-    this.guard(scope)
+    this.assertOwnScope(scope)
     for (const node of this.nodes.all) node.mayFail = false
     await this.verifyNotBanned()
     const over = this.nodes.all[0]?.settings.over
@@ -211,7 +211,7 @@ export class PgTarget implements Target {
       // Check the server even without a schema: if it has exited, every statement of the case would fail.
       outcome = await (this.hasSchemas ? this.schemas.create(scope.schema, send) : send('SELECT 1'))
       if (!this.hasSchemas && outcome.kind !== 'unknown') return
-      if (isSuccess(outcome)) return this.findHome(scope, node)
+      if (isSuccess(outcome)) return this.findHomeDatabase(scope, node)
       if (outcome.kind === 'error' && !(await node.endAborted())) break
       // Only a server restart helps. The caller decides how long to wait for it.
       if (outcome.kind === 'unknown' && outcome.isInvalidated) break
@@ -222,12 +222,12 @@ export class PgTarget implements Target {
   /** The connection for goldeneye's own statements survives a ban, but no case could open a session. */
   private async verifyNotBanned(): Promise<void> {
     for (const node of this.nodes.all) {
-      if (node.ban) await onLink(node.connect(), async () => undefined)
+      if (node.ban) await withPgLink(node.connect(), async () => undefined)
       if (node.ban) throw new TargetLost(this.options.name, node.ban.message)
     }
   }
 
-  private async findHome(scope: Scope, node: PgNode): Promise<void> {
+  private async findHomeDatabase(scope: Scope, node: PgNode): Promise<void> {
     const { capabilities } = this.profile
     this.scopeOf(scope).containment.homeDatabase = capabilities.has('duckdb-catalog')
       ? await this.schemas.databaseOf(scope.schema, node.address, (sql) => node.query(sql))
@@ -235,16 +235,19 @@ export class PgTarget implements Target {
   }
 
   async open(choice: NodeChoice, scope: Scope, driver?: Driver): Promise<PgSession> {
-    this.guard(scope)
+    this.assertOwnScope(scope)
     const open = this.scopeOf(scope)
     // Increment before the first await, because a plan's sessions are opened concurrently.
     const opened = open.opened++
     try {
       const node = await this.nodes.forSession(choice, { opened, mayLag: false }, scope)
-      return this.sessionOn(node, scope, { ...(await this.linkTo(node, scope, driver)), driver })
+      return this.createSession(node, scope, {
+        ...(await this.connectInSchema(node, scope, driver)),
+        driver,
+      })
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
-      return this.sessionOn(this.nodes.all[0] as PgNode, scope, { link: error.message })
+      return this.createSession(this.nodes.all[0] as PgNode, scope, { link: error.message })
     }
   }
 
@@ -253,22 +256,25 @@ export class PgTarget implements Target {
     scope: Scope,
     onConnected: () => void,
   ): Promise<SessionAttempt> {
-    this.guard(scope)
+    this.assertOwnScope(scope)
     const open = this.scopeOf(scope)
     const opened = open.opened++
     try {
       const node = await this.nodes.forSession(choice, { opened, mayLag: true }, scope)
       const link = await node.attempt(onConnected)
       if ('kind' in link) return { kind: 'refused', outcome: link }
-      return { kind: 'open', session: this.sessionOn(node, scope, { link, isBare: true }) }
+      return { kind: 'open', session: this.createSession(node, scope, { link, isBare: true }) }
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       const isOver = this.nodes.all[0]?.settings.over?.aborted
-      return { kind: 'refused', outcome: isOver ? CUT : refusalOf(error) }
+      return {
+        kind: 'refused',
+        outcome: isOver ? DEADLINE_OUTCOME : connectFailureToOutcome(error),
+      }
     }
   }
 
-  private sessionOn(
+  private createSession(
     node: PgNode,
     scope: Scope,
     { link, isNotLetIn, isBare, driver }: PgSessionStart,
@@ -311,7 +317,7 @@ export class PgTarget implements Target {
       return nodes.map(({ address }) => ({
         node: address,
         kind: 'unavailable',
-        reason: withoutCapabilities(['duckdb-catalog']),
+        reason: describeMissingCapabilities(['duckdb-catalog']),
       }))
     const mayHaveMacros = this.scopes.get(schema)?.binder.mayHaveMacros ?? true
     const readAll = () =>
@@ -320,11 +326,11 @@ export class PgTarget implements Target {
           readState(node.address, { schema, mayHaveMacros }, (sql) => node.query(sql)),
         ),
       )
-    return this.options.profile.reads === 'local' ? agreeing(readAll) : readAll()
+    return this.options.profile.reads === 'local' ? readConvergedState(readAll) : readAll()
   }
 
   async clean(scope: Scope): Promise<void> {
-    this.guard(scope)
+    this.assertOwnScope(scope)
     const open = this.scopes.get(scope.schema)
     await Promise.all([...(open?.sessions ?? [])].map((session) => session.close()))
     open?.binder.removeDirectories()
@@ -348,7 +354,7 @@ export class PgTarget implements Target {
       shells: [psqlShell(node.settings, scope.schema)],
       cleanUp: [
         ...rows.map(([verb, name]) => psqlRemoval(node.settings, verb ?? '', name ?? '')),
-        ...(folder === undefined ? [] : [`rm -r ${shellWord(folder)}`]),
+        ...(folder === undefined ? [] : [`rm -r ${quoteShellWord(folder)}`]),
       ],
       notes: [],
     }
@@ -372,12 +378,12 @@ export class PgTarget implements Target {
     return this.profile.capabilities.has('schemas')
   }
 
-  private guard({ schema }: Scope): void {
+  private assertOwnScope({ schema }: Scope): void {
     assert(isOwnScope(schema), `the schema ${schema} is not ours to create and drop`)
   }
 
-  private scopeOf(place: Scope): OpenScope {
-    const { schema } = place
+  private scopeOf(caseScope: Scope): OpenScope {
+    const { schema } = caseScope
     const known = this.scopes.get(schema)
     if (known) return known
     const { files = NO_FILES, secrets, containment, duckdb } = this.options
@@ -386,7 +392,7 @@ export class PgTarget implements Target {
       binder: new Binder(schema, { files, secrets }),
       containment: new Containment(this.options.reader, this.options.containment),
       checkpoints: this.options.isInFile
-        ? new Checkpoints(() => this.findCheckpointer(place))
+        ? new Checkpoints(() => this.findCheckpointer(caseScope))
         : undefined,
       globals: isOwnDuckDB ? new GlobalSettings(this.nodes.all) : undefined,
       sessions: new Set<PgSession>(),
@@ -398,7 +404,7 @@ export class PgTarget implements Target {
   }
 
   /** Opens a connection in the scope's schema, or returns the reason why it failed. */
-  private async linkTo(
+  private async connectInSchema(
     node: PgNode,
     { schema }: Scope,
     driver?: Driver,

@@ -3,7 +3,7 @@ import { firstCell } from '../first-cell.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
 import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
-import { onLink } from './shared-session.js'
+import { withPgLink } from './shared-session.js'
 
 /** A connection pooler between goldeneye and the server. */
 export interface Pooler {
@@ -34,13 +34,13 @@ export async function detectPooler(
   const isPostgres = backend !== undefined
   // A DuckDB server that shares sessions by itself has a bug, which must stay a finding.
   if (!isPostgres && !(await isPgBouncer(settings))) return undefined
-  const keeps = await onLink(PgLink.open(settings), (first) =>
-    onLink(PgLink.open(settings), (second) =>
-      keepConnections([first, second], isPostgres ? POSTGRES_ID : DUCKDB_ID),
+  const isDedicated = await withPgLink(PgLink.open(settings), (first) =>
+    withPgLink(PgLink.open(settings), (second) =>
+      hasDedicatedConnections([first, second], isPostgres ? POSTGRES_ID : DUCKDB_ID),
     ),
   )
-  if (keeps) return { mode: 'session', isPostgres }
-  if ((await onLink(PgLink.open(settings), allowsTransactions)) === false)
+  if (isDedicated) return { mode: 'session', isPostgres }
+  if ((await withPgLink(PgLink.open(settings), allowsTransactions)) === false)
     throw new ConnectFailure(
       `${addressOf(settings)} is a connection pooler that rejects transactions.`,
       'Set its pool mode to session or transaction, or connect to the server directly.',
@@ -63,7 +63,7 @@ async function isPgBouncer(settings: ConnectionSettings): Promise<boolean> {
  * Whether each client provably has a dedicated server connection. Each queries twice in a row, to
  * expose round robin.
  */
-async function keepConnections(
+async function hasDedicatedConnections(
   [first, second]: readonly [PgLink, PgLink],
   sql: string,
 ): Promise<boolean> {

@@ -38,13 +38,13 @@ export async function probeNode(
     } catch (error) {
       if (!isFull(error)) throw error
       isAlone = true
-      return NOT_LET_IN
+      return NO_SECOND_CONNECTION
     }
   }
   try {
     const found = await probeProfile({ ask, askBeside, name, ...options }, base)
     if (node.isNarrow) await askBeside(statement('SELECT 1'), node.limits.timeoutMs)
-    return isAlone ? without(found, 'multi-session') : found
+    return isAlone ? dropCapabilities(found, 'multi-session') : found
   } finally {
     await session.close()
     await second.close()
@@ -66,12 +66,12 @@ async function probeSession(
   })
 }
 
-const NOT_LET_IN: Reply = {
+const NO_SECOND_CONNECTION: Reply = {
   outcomes: [{ kind: 'error', errorClass: 'io', message: 'there is no second connection' }],
   status: undefined,
 }
 
-export function without(profile: Profile, ...missing: readonly Capability[]): Profile {
+export function dropCapabilities(profile: Profile, ...missing: readonly Capability[]): Profile {
   const capabilities = new Set(profile.capabilities)
   for (const capability of missing) capabilities.delete(capability)
   return { ...profile, capabilities }

@@ -2,9 +2,9 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Reply } from '../../model/outcome.js'
 import type { Statement } from '../../model/statement.js'
 import type { Session } from '../../model/target.js'
-import { type Patience, untilBack } from '../until-back.js'
+import { type RetryPolicy, retryUntilBack } from '../retry-until-back.js'
 import { ConnectFailure } from './connection/connect-failure.js'
-import type { EndpointCare } from './endpoint-care.js'
+import type { EndpointHooks } from './endpoint-hooks.js'
 import { isFull } from './pg-node.js'
 
 /** A short timeout is enough: an endpoint responds to a probe statement either immediately or never. */
@@ -22,7 +22,10 @@ export class ProbeSession {
 
   constructor(
     private readonly connect: () => Promise<Session>,
-    private readonly care: Partial<EndpointCare> & { readonly host: string; readonly port: number },
+    private readonly hooks: Partial<EndpointHooks> & {
+      readonly host: string
+      readonly port: number
+    },
   ) {}
 
   /** Throws ConnectFailure if the endpoint does not come back. */
@@ -32,7 +35,7 @@ export class ProbeSession {
     const reply = await this.session.send(question, { timeoutMs: timeoutMs ?? ASK_TIMEOUT_MS })
     const last = reply.outcomes.at(-1)
     if (last?.kind === 'violation')
-      this.care.onUnanswered?.({ statements: this.sent, outcome: last })
+      this.hooks.onUnanswered?.({ statements: this.sent, outcome: last })
     if (last?.kind !== 'unknown') {
       // After a protocol violation the state of the connection is unknown.
       if (reply.status === undefined) await this.close()
@@ -40,9 +43,9 @@ export class ProbeSession {
     }
     // Some statements test blocking and cancellation, so their timeout is expected.
     const isExpected = last.reason === 'timeout' && timeoutMs !== undefined
-    const isOver = this.care.over?.aborted === true
+    const isOver = this.hooks.over?.aborted === true
     if (!isExpected && !isOver && question.wire?.cancelAfterMs === undefined)
-      this.care.onUnanswered?.({ statements: this.sent, outcome: last })
+      this.hooks.onUnanswered?.({ statements: this.sent, outcome: last })
     if (reply.status === undefined) await this.close()
     return reply
   }
@@ -54,13 +57,13 @@ export class ProbeSession {
   }
 
   private async open(): Promise<Session> {
-    const { care } = this
-    const patience: Patience = {
+    const { hooks: care } = this
+    const patience: RetryPolicy = {
       ...{ nowMs: () => performance.now(), pause, awayMsMax: care.awayMsMax },
       restart: async (trouble) =>
         (await care.restart?.(care, this.isKnown ? trouble : 'doubt')) === true,
     }
-    const session = await untilBack(this.connect, patience, (error) => {
+    const session = await retryUntilBack(this.connect, patience, (error) => {
       if (error instanceof ConnectFailure && error.obstacle === 'banned') throw error
       if ((!this.isKnown && isFull(error)) || care.over?.aborted) throw error
     })

@@ -1,6 +1,6 @@
 import { quoteString } from '../../sql/identifiers.js'
 import { firstCell } from '../first-cell.js'
-import { askUntil } from './agreement.js'
+import { pollUntil } from './agreement.js'
 import { type PgNode, reasonOf } from './pg-node.js'
 
 /**
@@ -14,16 +14,16 @@ const REPLAY_WAITS_MS = [1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1000, 2000, 4000
  * Returns the reason if it does not catch up, or if it is ahead, which means that it has diverged
  * from the primary.
  */
-export async function whyBehind(standby: PgNode, primary: PgNode): Promise<string | undefined> {
+export async function waitForReplay(standby: PgNode, primary: PgNode): Promise<string | undefined> {
   const replayed = await standby.query('SELECT pg_last_wal_replay_lsn()')
   const flushed = await primary.query('SELECT pg_current_wal_flush_lsn()')
   const [before, position] = [firstCell(replayed), firstCell(flushed)]
   if (before === undefined) return `the standby does not say where it is: ${reasonOf(replayed)}`
   if (position === undefined) return `the primary does not say where it is: ${reasonOf(flushed)}`
-  if (bytesAt(before) > bytesAt(position))
+  if (parseWalPosition(before) > parseWalPosition(position))
     return `the standby is at ${before}, where its primary at ${position} has not been yet`
   const question = `SELECT pg_last_wal_replay_lsn() >= ${quoteString(position)}::pg_lsn`
-  const answer = await askUntil(
+  const answer = await pollUntil(
     () => standby.query(question),
     (shown) => shown.kind !== 'rows' || firstCell(shown) === 't',
     REPLAY_WAITS_MS,
@@ -33,7 +33,7 @@ export async function whyBehind(standby: PgNode, primary: PgNode): Promise<strin
 }
 
 /** Parses a WAL position: `1/A0` is 0x1000000A0. */
-function bytesAt(position: string): bigint {
+function parseWalPosition(position: string): bigint {
   const [high = '0', low = '0'] = position.split('/')
   return (BigInt(`0x${high}`) << 32n) + BigInt(`0x${low}`)
 }

@@ -15,15 +15,15 @@ export interface EndpointRestrictions {
 }
 
 /** Returns one message per restriction, including how to lift it. */
-export function restrictionsOf(seen: EndpointRestrictions): readonly string[] {
+export function describeRestrictions(seen: EndpointRestrictions): readonly string[] {
   return [
-    ...(seen.noSchema ? [withoutSchema(seen, seen.noSchema)] : []),
-    ...narrow(seen),
+    ...(seen.noSchema ? [describeNoSchema(seen, seen.noSchema)] : []),
+    ...describeConnectionLimit(seen),
     ...describePooler(seen),
   ]
 }
 
-function withoutSchema(
+function describeNoSchema(
   { address, user, isCreated }: EndpointRestrictions,
   refusal: Failure,
 ): string {
@@ -39,7 +39,11 @@ function withoutSchema(
   return `${what} (${reason}), so only what creates nothing is run; to run the rest, ${help}`
 }
 
-function narrow({ address, user, isNarrow }: EndpointRestrictions): readonly string[] {
+function describeConnectionLimit({
+  address,
+  user,
+  isNarrow,
+}: EndpointRestrictions): readonly string[] {
   if (!isNarrow) return []
   return [
     `${address} takes few connections at once of user "${user}", so cases with more sessions are left out or not executed; \

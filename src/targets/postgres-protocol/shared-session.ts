@@ -1,8 +1,8 @@
 import { isSuccess, type Outcome } from '../../model/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { firstCell } from '../first-cell.js'
-import { readOwnName } from '../own-names.js'
-import { askUntil } from './agreement.js'
+import { parseOwnName } from '../own-names.js'
+import { pollUntil } from './agreement.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
@@ -11,13 +11,13 @@ import type { ConnectionSettings } from './settings/connection-settings.js'
  * A separate timeout for these connections and their statements, because the run's deadline may
  * have passed.
  */
-const LOOK_MS_MAX = 2_000
+const CHECK_TIMEOUT_MS = 2_000
 
 /**
  * Outside a transaction, each statement gets a new id, in both DuckDB and PostgreSQL. The cast is
  * needed because not every server can send the id's type.
  */
-const NUMBER = 'SELECT txid_current()::VARCHAR'
+const TRANSACTION_ID_SQL = 'SELECT txid_current()::VARCHAR'
 
 /** The transaction that a new client inherits, if all clients of a server share one session. */
 export type SharedTransaction =
@@ -28,11 +28,16 @@ export type SharedTransaction =
  * Detects an inherited transaction. It also compares transaction ids, because a server may track
  * the status per client.
  */
-export async function sharedTransaction(settings: ConnectionSettings): Promise<SharedTransaction> {
-  const seen = await onNewLink(settings, async (link): Promise<SharedTransaction> => {
+export async function detectSharedTransaction(
+  settings: ConnectionSettings,
+): Promise<SharedTransaction> {
+  const seen = await withNewLink(settings, async (link): Promise<SharedTransaction> => {
     const { outcomes, status } = await link.run(simple('SELECT 1'), LIMITS)
     if (status === 'E' || !outcomes.every(isSuccess)) return { kind: 'aborted' }
-    const [number, next] = [await link.query(NUMBER, LIMITS), await link.query(NUMBER, LIMITS)]
+    const [number, next] = [
+      await link.query(TRANSACTION_ID_SQL, LIMITS),
+      await link.query(TRANSACTION_ID_SQL, LIMITS),
+    ]
     const isSame = firstCell(number) !== undefined && firstCell(number) === firstCell(next)
     return status === 'T' || isSame ? { kind: 'open', number: firstCell(number) } : { kind: 'none' }
   })
@@ -41,21 +46,21 @@ export async function sharedTransaction(settings: ConnectionSettings): Promise<S
 
 /** Returns the ROLLBACK's outcome, or undefined if the connection fails. */
 export function rollBackShared(settings: ConnectionSettings): Promise<Outcome | undefined> {
-  return onNewLink(settings, (link) => link.query('ROLLBACK', LIMITS))
+  return withNewLink(settings, (link) => link.query('ROLLBACK', LIMITS))
 }
 
 /**
  * Detects an abandoned transaction that blocks all clients, by checking that it stays open for
  * several seconds.
  */
-export async function abandonedTransaction(
+export async function detectAbandonedTransaction(
   settings: ConnectionSettings,
 ): Promise<SharedTransaction['kind']> {
-  const first = await sharedTransaction(settings)
+  const first = await detectSharedTransaction(settings)
   if (first.kind !== 'open') return first.kind
   const { number } = first
   const isOther = (next: SharedTransaction) => next.kind !== 'open' || next.number !== number
-  const last = await askUntil(() => sharedTransaction(settings), isOther)
+  const last = await pollUntil(() => detectSharedTransaction(settings), isOther)
   return last.kind === 'open' && isOther(last) ? 'none' : last.kind
 }
 
@@ -63,7 +68,7 @@ export async function abandonedTransaction(
  * The original values of the two settings that every goldeneye session changes, as seen by the
  * first connection.
  */
-interface FoundSettings {
+interface OriginalSettings {
   readonly path: string | undefined
   readonly zone: string | undefined
 }
@@ -72,7 +77,7 @@ interface FoundSettings {
  * The settings that each open node must restore. They are per node, because a later run in this
  * process may find different settings or a different server.
  */
-const FOUND = new Map<Node, FoundSettings>()
+const ORIGINAL_SETTINGS = new Map<Node, OriginalSettings>()
 
 type Node = { readonly address: string; readonly settings: ConnectionSettings }
 type Ask = (sql: string) => Promise<Outcome>
@@ -81,13 +86,14 @@ type Ask = (sql: string) => Promise<Outcome>
  * Saves the settings before goldeneye changes them. Reuses the values of an open node with the same
  * address, which may have changed them already.
  */
-export async function noteSettings(node: Node, ask: Ask): Promise<void> {
-  const earlier = () => [...FOUND].find(([{ address }]) => address === node.address)?.[1]
+export async function saveOriginalSettings(node: Node, ask: Ask): Promise<void> {
+  const earlier = () =>
+    [...ORIGINAL_SETTINGS].find(([{ address }]) => address === node.address)?.[1]
   const found = earlier() ?? (await readSettings(ask))
-  FOUND.set(node, earlier() ?? found)
+  ORIGINAL_SETTINGS.set(node, earlier() ?? found)
 }
 
-async function readSettings(ask: Ask): Promise<FoundSettings> {
+async function readSettings(ask: Ask): Promise<OriginalSettings> {
   const path = await settingOf('search_path', ask)
   const zone = path === undefined ? undefined : await settingOf('TimeZone', ask)
   // A killed run may have left its own search path behind.
@@ -95,7 +101,7 @@ async function readSettings(ask: Ask): Promise<FoundSettings> {
 }
 
 export function forgetSettings(node: Node): void {
-  FOUND.delete(node)
+  ORIGINAL_SETTINGS.delete(node)
 }
 
 /**
@@ -103,9 +109,9 @@ export function forgetSettings(node: Node): void {
  * a session. The time zone is restored only at the end.
  */
 export async function restoreSettings(node: Node, isEnd: boolean): Promise<void> {
-  const { path, zone } = FOUND.get(node) ?? {}
+  const { path, zone } = ORIGINAL_SETTINGS.get(node) ?? {}
   if (path === undefined) return
-  await onNewLink(node.settings, async (link) => {
+  await withNewLink(node.settings, async (link) => {
     const ask: Ask = (sql) => link.query(sql, LIMITS)
     const now = await settingOf('search_path', ask)
     // DuckDB moves a session to `main` when its current schema is dropped.
@@ -117,7 +123,7 @@ export async function restoreSettings(node: Node, isEnd: boolean): Promise<void>
 }
 
 function isOwn(path = ''): boolean {
-  return path.split(/[".,\s]/).some((name) => readOwnName(name) !== undefined)
+  return path.split(/[".,\s]/).some((name) => parseOwnName(name) !== undefined)
 }
 
 /**
@@ -130,17 +136,17 @@ async function settingOf(name: string, ask: Ask): Promise<string | undefined> {
   return answer.kind === 'rows' ? (firstCell(answer) ?? '') : undefined
 }
 
-const LIMITS = { timeoutMs: LOOK_MS_MAX, cancelGraceMs: 0 }
+const LIMITS = { timeoutMs: CHECK_TIMEOUT_MS, cancelGraceMs: 0 }
 
 const simple = (text: string) => ({ text, delivery: 'simple', parameters: [] }) as const
 
 /** Skips session setup, which would fail in an aborted transaction. */
-function onNewLink<T>(settings: ConnectionSettings, act: (link: PgLink) => Promise<T>) {
-  return onLink(PgLink.open({ ...settings, over: AbortSignal.timeout(LOOK_MS_MAX) }), act)
+function withNewLink<T>(settings: ConnectionSettings, act: (link: PgLink) => Promise<T>) {
+  return withPgLink(PgLink.open({ ...settings, over: AbortSignal.timeout(CHECK_TIMEOUT_MS) }), act)
 }
 
 /** Runs `act` on a connection and closes it. Returns undefined if the connection fails. */
-export async function onLink<T>(opening: Promise<PgLink>, act: (link: PgLink) => Promise<T>) {
+export async function withPgLink<T>(opening: Promise<PgLink>, act: (link: PgLink) => Promise<T>) {
   try {
     const link = await opening
     return await act(link).finally(() => link.close())

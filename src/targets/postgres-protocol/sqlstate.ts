@@ -1,6 +1,6 @@
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Failure } from '../../model/outcome.js'
-import { classOfDuckDBError, classOfPassedOnError } from '../../sql/duckdb-error.js'
+import { classifyForwardedError, classOfDuckDBError } from '../../sql/duckdb-error.js'
 
 /** SQLSTATEs whose error class differs from that of their two-character prefix. */
 const BY_CODE: Readonly<Record<string, ErrorClass>> = {
@@ -44,7 +44,7 @@ const BY_CLASS: Readonly<Record<string, ErrorClass>> = {
  * than the SQLSTATE.
  */
 export function classOfPgError(sqlstate: string | undefined, message: string): ErrorClass {
-  const byMessage = classOfPassedOnError(message)
+  const byMessage = classifyForwardedError(message)
   return byMessage === 'other' ? classOfCode(sqlstate) : byMessage
 }
 
@@ -58,6 +58,6 @@ function classOfCode(sqlstate = ''): ErrorClass {
  */
 export function formerClassOf({ errorClass, sqlstate, message }: Failure): ErrorClass {
   const isPassedOn =
-    classOfDuckDBError(message) === 'other' && classOfPassedOnError(message) !== 'other'
+    classOfDuckDBError(message) === 'other' && classifyForwardedError(message) !== 'other'
   return isPassedOn ? classOfCode(sqlstate) : errorClass
 }

@@ -1,9 +1,9 @@
 import { isSuccess } from '../../model/outcome.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import type { WireReply } from './connection/script.js'
+import type { WireReply } from './connection/message-batch.js'
 
-const MAY_MATTER = /\b(?:BEGIN|START|COMMIT|END|ROLLBACK|ABORT)\b/i
+const TRANSACTION_KEYWORD = /\b(?:BEGIN|START|COMMIT|END|ROLLBACK|ABORT)\b/i
 
 /** Tracks a connection's statements, to know what state it may leave behind when it closes. */
 export class TransactionWatch {
@@ -22,7 +22,7 @@ export class TransactionWatch {
       this.isOpen = true
       this.isReported = true
     } else if (status === 'I' && this.isReported) this.isOpen = false
-    else if (MAY_MATTER.test(text)) this.follow(text, outcomes)
+    else if (TRANSACTION_KEYWORD.test(text)) this.follow(text, outcomes)
   }
 
   /** Infers the state from the SQL. Statements without an outcome may have been executed. */

@@ -2,12 +2,12 @@ import { mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ConnectionSettings } from '../postgres-protocol/settings/connection-settings.js'
 import { freePorts } from '../processes/free-ports.js'
-import type { RunningProgram } from '../processes/keeper.js'
-import { temporaryFolder } from '../processes/own-folder.js'
+import { temporaryFolder } from '../processes/managed-folder.js'
+import type { RunningProgram } from '../processes/supervisor.js'
 import type { InstallationSearchResult } from './binaries.js'
-import { copyForStandby, giveTo, initialise, OWNER } from './data-folder.js'
-import { untilStreaming } from './replication.js'
-import { type ServerPlan, type ServerSettings, startServer, untilReady } from './server.js'
+import { chownToAccount, copyForStandby, OWNER, runInitdb } from './data-folder.js'
+import { waitForStreaming } from './replication.js'
+import { type ServerPlan, type ServerSettings, startServer, waitForServer } from './server.js'
 
 /** `sync`: COMMIT returns once its changes are visible on every standby. `async`: standbys may lag. */
 export type Replication = 'sync' | 'async'
@@ -61,13 +61,15 @@ async function start(plan: ClusterPlan): Promise<PostgresCluster> {
     rmSync(directory, { recursive: true, force: true, maxRetries: 3 })
   }
   try {
-    giveTo(account, [directory])
+    chownToAccount(account, [directory])
     const servers = await prepare(plan, directory)
     for (const server of servers) started.push(startServer(server))
-    await Promise.all(started.map((kept, i) => untilReady(kept, (servers[i] as ServerPlan).data)))
+    await Promise.all(
+      started.map((kept, i) => waitForServer(kept, (servers[i] as ServerPlan).data)),
+    )
     const [primary, ...standbys] = servers.map(({ port }) => settingsOf(port))
     const endpoints = [primary as ConnectionSettings, ...standbys] as const
-    await untilStreaming(endpoints[0], { standbys: plan.standbys })
+    await waitForStreaming(endpoints[0], { standbys: plan.standbys })
     const processIds = started.flatMap(({ process: { pid } }) => pid ?? [])
     return { major, endpoints, processIds, stop }
   } catch (error) {
@@ -87,12 +89,12 @@ async function prepare(plan: ClusterPlan, directory: string): Promise<readonly S
   const ports = await freePorts(names.length)
   const [primaryPort = 0] = ports
   for (const name of names) mkdirSync(join(directory, name))
-  giveTo(
+  chownToAccount(
     programs.account,
     names.map((name) => join(directory, name)),
   )
   const dataOf = (name: string) => join(directory, name, 'data')
-  initialise(programs, dataOf('primary'))
+  runInitdb(programs, dataOf('primary'))
   for (const name of names.slice(1))
     copyForStandby(programs.account, dataOf('primary'), dataOf(name))
   return names.map((name, i) => ({

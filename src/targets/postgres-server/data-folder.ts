@@ -1,13 +1,16 @@
 import { spawnSync } from 'node:child_process'
 import { chownSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { ProcessUser } from '../processes/keeper.js'
+import type { ProcessUser } from '../processes/supervisor.js'
 
 /** The superuser of the cluster, which needs no password. */
 export const OWNER = 'goldeneye'
 
 /** Makes the server's account the owner of the paths. */
-export function giveTo({ uid, gid }: ProcessUser, paths: readonly (string | undefined)[]): void {
+export function chownToAccount(
+  { uid, gid }: ProcessUser,
+  paths: readonly (string | undefined)[],
+): void {
   if (uid === undefined || gid === undefined) return
   for (const path of paths) if (path !== undefined) chownSync(path, uid, gid)
 }
@@ -21,7 +24,7 @@ export interface PostgresBinaries {
  * Runs initdb, and allows only the user OWNER to connect, from 127.0.0.1. Throws with initdb's
  * message on failure.
  */
-export function initialise({ directory, account }: PostgresBinaries, data: string): void {
+export function runInitdb({ directory, account }: PostgresBinaries, data: string): void {
   // Small WAL segments shrink the folder to a third, which matters because it is copied for each standby.
   const small = ['--wal-segsize=1', '--no-sync']
   run(
@@ -41,7 +44,7 @@ host replication ${OWNER} 127.0.0.1/32 trust
 export function copyForStandby(account: ProcessUser, primary: string, standby: string): void {
   run('cp', ['-R', primary, standby], account)
   writeFileSync(join(standby, 'standby.signal'), '')
-  giveTo(account, [join(standby, 'standby.signal')])
+  chownToAccount(account, [join(standby, 'standby.signal')])
 }
 
 function run(program: string, words: readonly string[], account: ProcessUser): void {

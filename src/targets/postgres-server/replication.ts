@@ -3,12 +3,12 @@ import type { Outcome } from '../../model/outcome.js'
 import { firstCell } from '../first-cell.js'
 import { PgNode, reasonOf } from '../postgres-protocol/pg-node.js'
 import type { CatchUp } from '../postgres-protocol/pg-session.js'
-import { whyBehind } from '../postgres-protocol/replay.js'
+import { waitForReplay } from '../postgres-protocol/replay.js'
 import type { ConnectionSettings } from '../postgres-protocol/settings/connection-settings.js'
 import { postgres } from '../profile/postgres.js'
 
 const STREAMING_TIMEOUT_MS = 60_000
-const STREAMING_LOOK_MS = 20
+const STREAMING_POLL_MS = 20
 const CANCEL_GRACE_MS = 2000
 
 /** Creates a node for internal statements, which reconnects when needed. The caller must close it. */
@@ -20,19 +20,19 @@ function nodeAt(settings: ConnectionSettings): PgNode {
  * Waits until this many standbys stream from the primary. On timeout, throws with the primary's
  * last response.
  */
-export async function untilStreaming(
+export async function waitForStreaming(
   primary: ConnectionSettings,
   { standbys }: { readonly standbys: number },
 ): Promise<void> {
   const node = nodeAt(primary)
   try {
     let answer: Outcome | undefined
-    for (let waited = 0; waited < STREAMING_TIMEOUT_MS; waited += STREAMING_LOOK_MS) {
+    for (let waited = 0; waited < STREAMING_TIMEOUT_MS; waited += STREAMING_POLL_MS) {
       answer = await node.query(
         "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'",
       )
       if (Number(firstCell(answer)) >= standbys) return
-      await pause(STREAMING_LOOK_MS)
+      await pause(STREAMING_POLL_MS)
     }
     const seen = answer && (firstCell(answer) ?? reasonOf(answer))
     throw new Error(`of ${standbys} standbys ${seen} stream after ${STREAMING_TIMEOUT_MS} ms`)
@@ -54,7 +54,7 @@ export class ReplayWatch implements CatchUp {
   /** Returns the reason if the standby cannot be confirmed to have replayed all acknowledged commits. */
   async wait(address: string): Promise<string | undefined> {
     const standby = this.standbys.get(address)
-    return standby && whyBehind(standby, this.primary)
+    return standby && waitForReplay(standby, this.primary)
   }
 
   async close(): Promise<void> {

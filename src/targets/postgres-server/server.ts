@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { keep, type RunningProgram } from '../processes/keeper.js'
+import { type RunningProgram, startSupervised } from '../processes/supervisor.js'
 import type { PostgresBinaries } from './data-folder.js'
 
 const READY_TIMEOUT_MS = 60_000
-const READY_LOOK_MS = 20
+const READY_POLL_MS = 20
 const LOG_CHARACTERS_MAX = 4000
 
 /** Settings of every server that goldeneye starts. Its data does not have to outlive this process. */
@@ -49,7 +49,7 @@ export function startServer({
   around,
 }: ServerPlan): RunningProgram {
   const all = { ...SETTINGS, port, ...settings }
-  return keep({
+  return startSupervised({
     program: '/bin/sh',
     arguments: [
       ...['-c', WITHOUT_PG_VARIABLES, join(programs.directory, 'postgres')],
@@ -64,17 +64,17 @@ export function startServer({
 }
 
 /** Waits until the server accepts connections. Throws with the server's log if it exits or takes too long. */
-export function untilReady({ process: keeper }: RunningProgram, data: string): Promise<void> {
+export function waitForServer({ process: keeper }: RunningProgram, data: string): Promise<void> {
   return new Promise((resolve, reject) => {
     let log = ''
     const end = (then: () => void) => {
       clearTimeout(timer)
-      clearInterval(look)
+      clearInterval(poll)
       then()
     }
     const refuse = (why: string) => end(() => reject(new Error(`PostgreSQL ${why}: ${log}`)))
     const timer = setTimeout(refuse, READY_TIMEOUT_MS, `is not ready in ${READY_TIMEOUT_MS} ms`)
-    const look = setInterval(() => isReady(data) && end(resolve), READY_LOOK_MS)
+    const poll = setInterval(() => isReady(data) && end(resolve), READY_POLL_MS)
     keeper.stderr?.setEncoding('utf8').on('data', (text: string) => {
       log = (log + text).slice(-LOG_CHARACTERS_MAX)
     })

@@ -12,14 +12,14 @@ export interface ProcessMark {
 }
 
 export function markOfThisProcess(): ProcessMark {
-  return { pid: process.pid, started: startOf(process.pid) ?? null, where: thisPlace() }
+  return { pid: process.pid, started: readStartTime(process.pid) ?? null, where: machineIdentity() }
 }
 
 /** Whether the process is running. `unknown` if it belongs to a different machine, container or boot. */
 export function stateOf({ pid, started, where }: ProcessMark): 'alive' | 'dead' | 'unknown' {
-  if (where !== thisPlace()) return 'unknown'
+  if (where !== machineIdentity()) return 'unknown'
   if (!exists(pid)) return 'dead'
-  const now = startOf(pid)
+  const now = readStartTime(pid)
   return now === undefined || started === null || now === started ? 'alive' : 'dead'
 }
 
@@ -33,7 +33,7 @@ function exists(pid: number): boolean {
   }
 }
 
-function thisPlace(): string {
+function machineIdentity(): string {
   const boot = attempt(() => readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim())
   const container = attempt(() => readlinkSync('/proc/self/ns/pid'))
   return [hostname(), boot, container].filter((part) => part !== undefined).join(' ')
@@ -43,7 +43,7 @@ function thisPlace(): string {
 const STARTED = 19
 
 /** Reads a process's start time from /proc on Linux, and from ps elsewhere. */
-function startOf(pid: number): string | undefined {
+function readStartTime(pid: number): string | undefined {
   const stat = attempt(() => readFileSync(`/proc/${pid}/stat`, 'utf8'))
   if (stat !== undefined) return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[STARTED]
   const asked = attempt(() =>

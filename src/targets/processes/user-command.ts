@@ -21,9 +21,9 @@ const REASON_MAX = 500
 
 /** Runs a command to completion and returns its output. Throws with the reason if it fails or times out. */
 export async function runCommand(command: string, msMax = COMMAND_MS_MAX): Promise<string> {
-  const [printed, complained] = [unnamedFile(), unnamedFile()]
+  const [stdoutFile, stderrFile] = [openUnlinkedFile(), openUnlinkedFile()]
   try {
-    const { pid, ended } = startCommand(command, ['ignore', printed, complained])
+    const { pid, ended } = startCommand(command, ['ignore', stdoutFile, stderrFile])
     let isLate = false
     const timer = setTimeout(() => {
       isLate = true
@@ -31,12 +31,12 @@ export async function runCommand(command: string, msMax = COMMAND_MS_MAX): Promi
     }, msMax)
     const code = await ended
     clearTimeout(timer)
-    if (code === 0) return textOf(printed).trim()
+    if (code === 0) return textOf(stdoutFile).trim()
     if (isLate) throw new Error(`the command took longer than ${msMax / 1000} s`)
-    const reason = textOf(complained).trim() || `it ended with ${code ?? 'a signal'}`
+    const reason = textOf(stderrFile).trim() || `it ended with ${code ?? 'a signal'}`
     throw new Error(`the command failed: ${clip(reason, REASON_MAX)}`)
   } finally {
-    for (const file of [printed, complained]) closeSync(file)
+    for (const file of [stdoutFile, stderrFile]) closeSync(file)
   }
 }
 
@@ -58,7 +58,7 @@ export function killProcessTree(pid: number): void {
  * Opens an unlinked temporary file for a command's output. A pipe would kill any server that the
  * command leaves running, once nothing reads from it.
  */
-function unnamedFile(): number {
+function openUnlinkedFile(): number {
   const path = join(tmpdir(), `goldeneye-${randomUUID()}`)
   const file = openSync(path, 'wx+', 0o600)
   rmSync(path)

@@ -12,7 +12,7 @@ import { isProfilePath, profileFromFile } from './profile-file.js'
 export const PROFILES: readonly Profile[] = [generic, boilstream, duckgres, postgres, lab, duckdb]
 
 /** Looks up a profile by name, or loads it from a path. Throws UsageError that lists the valid names. */
-export function profileNamed(name: string): Profile {
+export function resolveProfile(name: string): Profile {
   if (isProfilePath(name)) return profileFromFile(name)
   const profile = PROFILES.find((known) => known.name === name)
   if (profile) return profile

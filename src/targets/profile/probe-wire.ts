@@ -18,7 +18,7 @@ const CANCEL_AFTER_MS = 50
 const CANCEL_TIMEOUT_MS = 1000
 
 /** Probes protocol features with six statements. The last one may kill the connection. */
-export async function wireCapabilities(
+export async function probeWireCapabilities(
   session: ProfileProbeConnection,
   isPostgres: boolean,
 ): Promise<ReadonlyMap<Capability, boolean>> {
@@ -41,7 +41,7 @@ export async function wireCapabilities(
 const COPY_TIMEOUT_MS = 2000
 
 /** Probes COPY FROM STDIN in text and binary format, on a table with one INTEGER column. */
-export async function copyCapabilities(
+export async function probeCopyCapabilities(
   session: ProfileProbeConnection,
   table: string,
 ): Promise<ReadonlyMap<Capability, boolean>> {
@@ -50,13 +50,13 @@ export async function copyCapabilities(
     const last = (await session.ask(copy, COPY_TIMEOUT_MS)).outcomes.at(-1)
     return last?.kind === 'done' && Number(last.affected) === 1
   }
-  const isThere = await copies('', { text: '4\n' })
+  const isSupported = await copies('', { text: '4\n' })
   const five = [{ type: 'INTEGER', text: '5' }]
   return new Map([
-    ['copy-from-stdin', isThere],
+    ['copy-from-stdin', isSupported],
     [
       'copy-from-stdin-binary',
-      isThere && (await copies(' (FORMAT binary)', copyRows('binary', [five]))),
+      isSupported && (await copies(' (FORMAT binary)', copyRows('binary', [five]))),
     ],
   ])
 }

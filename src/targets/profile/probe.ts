@@ -8,7 +8,7 @@ import { quoteString } from '../../sql/identifiers.js'
 import type { FilesDirectory } from '../binder.js'
 import { catalogQuery } from '../catalog-query.js'
 import { firstCell } from '../first-cell.js'
-import { copyCapabilities, wireCapabilities } from './probe-wire.js'
+import { probeCopyCapabilities, probeWireCapabilities } from './probe-wire.js'
 
 /** What a probe needs: a dedicated connection, a unique name, and a folder for files. */
 export interface ProfileProbeConnection {
@@ -37,7 +37,7 @@ export async function probeProfile(
   found.set('duckdb-catalog', await can(catalogQuery(name)))
   // Cast to text, because a server may have a type but fail to send it. That should be a finding,
   // not a reason to skip the type.
-  const hasTypes = await anyOf(can, [
+  const hasTypes = await anySucceeds(can, [
     'SELECT 1::HUGEINT::VARCHAR',
     'SELECT 1::UTINYINT::VARCHAR',
     "SELECT {'a': [1, 2]}::VARCHAR",
@@ -46,7 +46,7 @@ export async function probeProfile(
   // An endpoint with PostgreSQL's types and none of DuckDB's gets the PostgreSQL variant of statements.
   const sql = !hasTypes && (await can("SELECT '0/0'::pg_lsn")) ? ('postgres' as const) : undefined
   found.set('transactions', await can('BEGIN', 'ROLLBACK'))
-  const hasSessions = !found.get('transactions') || (await answersBeside(session))
+  const hasSessions = !found.get('transactions') || (await allowsConcurrentSessions(session))
   found.set('multi-session', hasSessions)
   const hasAttach = await can(`ATTACH ':memory:' AS ${name}`, `DETACH ${name}`)
   found.set('attach-memory', hasAttach)
@@ -64,20 +64,24 @@ export async function probeProfile(
     const takes = async (sql: string) => hasTable && (await can(`INSERT INTO ${table} ${sql}`))
     found.set('returning', await takes('VALUES (1) RETURNING a'))
     found.set('on-conflict', await takes('VALUES (1) ON CONFLICT (a) DO NOTHING'))
-    for (const [capability, isThere] of hasTable ? await copyCapabilities(session, table) : [])
-      found.set(capability, isThere)
+    for (const [capability, isSupported] of hasTable
+      ? await probeCopyCapabilities(session, table)
+      : [])
+      found.set(capability, isSupported)
     found.set(
       'optimistic-writes',
       hasTable && hasSessions && (await writesOptimistically(session, table)),
     )
-    batches = hasKeys ? await batchesOf(session, table) : undefined
+    batches = hasKeys ? await probeBatchSemantics(session, table) : undefined
     await can(`DROP SCHEMA ${name} CASCADE`)
   }
   await checkOrder(session)
   const status = await statusAfterError(session)
-  for (const [capability, isThere] of await wireCapabilities(session, sql === 'postgres'))
-    found.set(capability, isThere)
-  const capabilities = new Set([...found].flatMap(([one, isThere]) => (isThere ? [one] : [])))
+  for (const [capability, isSupported] of await probeWireCapabilities(session, sql === 'postgres'))
+    found.set(capability, isSupported)
+  const capabilities = new Set(
+    [...found].flatMap(([one, isSupported]) => (isSupported ? [one] : [])),
+  )
   const learned = { ...(batches && { batches }), ...(sql && { sql }) }
   return { ...base, capabilities, statusAfterError: status, ...learned }
 }
@@ -103,7 +107,7 @@ async function checkOrder(session: ProfileProbeConnection): Promise<void> {
 const MARKERS = ['goldeneye 1', 'goldeneye 2']
 
 /** Whether any of the queries succeeds. A server with its own parser may know only some of the types. */
-async function anyOf(
+async function anySucceeds(
   can: (sql: string) => Promise<boolean>,
   questions: readonly string[],
 ): Promise<boolean> {
@@ -136,7 +140,7 @@ async function statusAfterError(
  * Detects whether the first statement of a simple query is kept when the second fails. Undefined if
  * inconclusive.
  */
-async function batchesOf(
+async function probeBatchSemantics(
   session: ProfileProbeConnection,
   table: string,
 ): Promise<Profile['batches']> {
@@ -151,7 +155,7 @@ async function batchesOf(
 const READ_TIMEOUT_MS = 10_000
 
 /** Returns false if an open transaction blocks all other sessions, as with a pool of one connection. */
-async function answersBeside(session: ProfileProbeConnection): Promise<boolean> {
+async function allowsConcurrentSessions(session: ProfileProbeConnection): Promise<boolean> {
   const read = statement('SELECT 1')
   // Connect the second session before the transaction begins, because its setup would block, too.
   await session.askBeside(read, READ_TIMEOUT_MS)

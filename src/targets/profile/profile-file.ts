@@ -1,10 +1,10 @@
 import { basename } from 'node:path'
 import * as z from 'zod'
 import {
+  formatSchemaIssue,
   type GoldeneyeFile,
-  issueInWords,
   readGoldeneyeJson,
-  refusedFile,
+  unusableFileError,
 } from '../../files/goldeneye-json.js'
 import { clip } from '../../model/clip.js'
 import { CAPABILITIES, PROJECTIONS, type Profile, type TypeSpelling } from '../../model/profile.js'
@@ -76,8 +76,8 @@ export function isProfilePath(name: string): boolean {
 export function readProfileFile(path: string): ProfileFile {
   const parsed = fileSchema.safeParse(readGoldeneyeJson(path, PROFILE))
   if (!parsed.success)
-    throw refusedFile(
-      `${path} is no profile: ${parsed.error.issues.slice(0, 3).map(issueInWords).join('; ')}`,
+    throw unusableFileError(
+      `${path} is no profile: ${parsed.error.issues.slice(0, 3).map(formatSchemaIssue).join('; ')}`,
       PROFILE,
     )
   for (const type of Object.keys(parsed.data.types)) checkType(type, path)
@@ -88,7 +88,10 @@ function checkType(type: string, path: string): void {
   try {
     parseDuckType(type)
   } catch {
-    throw refusedFile(`${path} is no profile: "${clip(type, 80)}" is no type of DuckDB`, PROFILE)
+    throw unusableFileError(
+      `${path} is no profile: "${clip(type, 80)}" is no type of DuckDB`,
+      PROFILE,
+    )
   }
 }
 

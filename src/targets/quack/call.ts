@@ -7,14 +7,14 @@ import { isQuery, statementKind } from '../../sql/statement-kind.js'
  * Builds the client call that executes a statement on the server. Dollar quoting leaves the
  * statement and its placeholders unchanged.
  */
-export function callOf(connection: string, sql: string): string {
+export function buildQuackCall(connection: string, sql: string): string {
   let quote = '$quack$'
   while (`${sql}$`.includes(quote)) quote = quote.replace('k', 'kk')
   return `FROM quack_query_by_name(${quoteString(connection)}, ${quote}${sql}${quote})`
 }
 
 /** The prefix that the client adds to every server error, regardless of its class. */
-const OF_SERVER = /^Invalid Input Error: /
+const SERVER_ERROR_PREFIX = /^Invalid Input Error: /
 /** The client's excerpt of its own call, which follows the excerpt of the statement. */
 const CALL = /\n+LINE \d+: FROM quack_query_by_name\([\s\S]*$/
 /** Only internal errors have a stack trace. */
@@ -22,7 +22,7 @@ const STACK = /\n+Stack Trace:[\s\S]*$/
 const LOST = /^IO Error: Failed to send message|^Invalid Input Error: Invalid connection id/
 
 /** Recovers the server's outcome for a statement from the outcome of the client's call. */
-export function answerTo(sql: string, outcome: Outcome): Outcome {
+export function unwrapQuackOutcome(sql: string, outcome: Outcome): Outcome {
   if (outcome.kind === 'error') return failureOf(outcome)
   if (outcome.kind !== 'rows') return outcome
   const { columns, rows } = outcome // Drop the command tag, which belongs to the call.
@@ -38,9 +38,9 @@ export function answerTo(sql: string, outcome: Outcome): Outcome {
 function failureOf({ errorClass, message }: Failure): Outcome {
   const text = message.replace(CALL, '')
   if (LOST.test(text)) return { kind: 'unknown', reason: 'connection-lost', detail: text }
-  if (!OF_SERVER.test(text)) return { kind: 'error', errorClass, message: text }
+  if (!SERVER_ERROR_PREFIX.test(text)) return { kind: 'error', errorClass, message: text }
   const said = text
-    .replace(OF_SERVER, STACK.test(text) ? 'INTERNAL Error: ' : '')
+    .replace(SERVER_ERROR_PREFIX, STACK.test(text) ? 'INTERNAL Error: ' : '')
     .replace(STACK, '')
   return { kind: 'error', errorClass: classOfDuckDBError(said), message: said }
 }

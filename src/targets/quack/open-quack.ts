@@ -5,17 +5,20 @@ import { statementReader } from '../containment/reader.js'
 import { type DuckDBTargetOptions, openDuckDBTarget } from '../duckdb/duckdb-target.js'
 import { loadableExtensions } from '../duckdb/extension-files.js'
 import { firstCell } from '../first-cell.js'
-import { verifyNamed, verifyOwnPlace } from '../postgres-protocol/cleanup/own-place.js'
+import {
+  verifySchemaIsolation,
+  verifyUnprotectedDatabase,
+} from '../postgres-protocol/cleanup/schema-isolation.js'
 import {
   findDefaultCatalogs,
   narrowCatalogs,
   verifyCatalogs,
 } from '../postgres-protocol/default-catalog.js'
 import { findTraits } from '../postgres-protocol/deployment.js'
-import { duckdbWithin } from '../postgres-protocol/duckdb-within.js'
+import { detectEmbeddedDuckDB } from '../postgres-protocol/embedded-duckdb.js'
 import { quack } from '../profile/quack.js'
 import type { RunQuery } from '../state-queries.js'
-import { type QuackPlace, QuackServer } from './quack-server.js'
+import { type QuackEndpoint, QuackServer } from './quack-server.js'
 import { QuackTarget } from './quack-target.js'
 
 /** quack implements the protocol, and connects through httpfs. */
@@ -26,7 +29,7 @@ const HINT =
 
 export interface QuackClientOptions
   extends Pick<DuckDBTargetOptions, 'name' | 'label' | 'directory' | 'secrets' | 'onReplaced'> {
-  readonly place: QuackPlace
+  readonly place: QuackEndpoint
   readonly extensionDirectory: string | undefined
   /** The scope for goldeneye's internal statements. */
   readonly probe: Scope
@@ -44,7 +47,7 @@ export interface QuackOptions extends QuackClientOptions {
 export async function openQuackTarget(options: QuackOptions): Promise<QuackTarget> {
   const server = await connectQuack(options)
   try {
-    return await reached(server, options)
+    return await createTarget(server, options)
   } catch (error) {
     await server.client.close()
     throw error
@@ -85,21 +88,21 @@ async function openClient({ extensionDirectory, ...options }: QuackClientOptions
   })
 }
 
-async function reached(server: QuackServer, options: QuackOptions): Promise<QuackTarget> {
+async function createTarget(server: QuackServer, options: QuackOptions): Promise<QuackTarget> {
   const { unprotected, containment, probe, scratch } = options
   const { address } = options.place
   const ask: RunQuery = (sql) => server.administer(sql, probe)
-  await verifyNamed(unprotected, { address, query: ask })
+  await verifyUnprotectedDatabase(unprotected, { address, query: ask })
   const candidates = await findDefaultCatalogs(ask)
   if (unprotected === undefined) {
     verifyCatalogs(address, candidates, scratch)
-    await verifyPlace(probe, address, ask)
+    await verifySchemas(probe, address, ask)
   }
   const catalogs = await narrowCatalogs(candidates, `${probe.schema}_home`, ask)
   const deployment = { catalogs, scratch }
   for (const trait of findTraits(deployment, quack)) containment.traits?.add(trait)
   const said = firstCell(await ask('SELECT version()')) ?? 'unknown'
-  const duckdb = await duckdbWithin(ask, { said, profile: quack })
+  const duckdb = await detectEmbeddedDuckDB(ask, { said, profile: quack })
   const reader = await statementReader()
   await containment.functions?.learnFrom(ask, reader)
   await server.client.clean(probe)
@@ -109,8 +112,8 @@ async function reached(server: QuackServer, options: QuackOptions): Promise<Quac
   return new QuackTarget({ server, reader, containment, duckdb, facts, deployment, probe })
 }
 
-async function verifyPlace({ schema }: Scope, address: string, ask: RunQuery): Promise<void> {
-  const refusal = await verifyOwnPlace(`${schema}_place`, address, ask)
+async function verifySchemas({ schema }: Scope, address: string, ask: RunQuery): Promise<void> {
+  const refusal = await verifySchemaIsolation(`${schema}_place`, address, ask)
   if (refusal === undefined) return
   throw new UsageError(
     `${address} lets nobody create a schema: ${refusal.message}`,

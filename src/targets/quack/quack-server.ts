@@ -1,14 +1,14 @@
 import { TargetLost } from '../../model/errors.js'
 import { isSuccess, type Outcome } from '../../model/outcome.js'
-import { withoutSecret } from '../../model/secret.js'
+import { maskEchoedSecret } from '../../model/secret.js'
 import type { Scope } from '../../model/target.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import type { DuckDBTarget } from '../duckdb/duckdb-target.js'
 import { reasonOf } from '../postgres-protocol/pg-node.js'
-import { answerTo, callOf } from './call.js'
+import { buildQuackCall, unwrapQuackOutcome } from './call.js'
 
 /** A server's address and access token. */
-export interface QuackPlace {
+export interface QuackEndpoint {
   /** Such as `quack:db.example:9494`. */
   readonly address: string
   readonly token: string
@@ -23,7 +23,7 @@ export interface QuackPlace {
 export class QuackServer {
   constructor(
     readonly client: DuckDBTarget,
-    private readonly place: QuackPlace,
+    private readonly place: QuackEndpoint,
   ) {}
 
   /** Returns the reason if the connection fails. */
@@ -32,7 +32,7 @@ export class QuackServer {
     const tls = usesTls === undefined ? '' : `, DISABLE_SSL ${!usesTls}`
     const sql = `ATTACH ${quoteString(address)} AS ${quoteIdentifier(connection)} (TYPE quack, TOKEN ${quoteString(token)}${tls})`
     const outcome = await this.run(sql)
-    return isSuccess(outcome) ? undefined : withoutSecret(reasonOf(outcome), token, [address])
+    return isSuccess(outcome) ? undefined : maskEchoedSecret(reasonOf(outcome), token, [address])
   }
 
   async disconnect(connection: string): Promise<void> {
@@ -40,7 +40,7 @@ export class QuackServer {
   }
 
   async ask(connection: string, sql: string): Promise<Outcome> {
-    return answerTo(sql, await this.run(callOf(connection, sql)))
+    return unwrapQuackOutcome(sql, await this.run(buildQuackCall(connection, sql)))
   }
 
   /** Opens the connection that `administer` uses. Returns the reason if that fails. */

@@ -10,8 +10,8 @@ import { SessionGuard } from '../containment/session-guard.js'
 import { firstPage } from '../duckdb/first-page.js'
 import { TransactionState } from '../duckdb/transaction-state.js'
 import type { Checkpoints } from '../postgres-protocol/checkpoints.js'
-import { crashOfDatabase } from '../postgres-protocol/invalidated.js'
-import { answerTo, callOf } from './call.js'
+import { detectInvalidation } from '../postgres-protocol/invalidated.js'
+import { buildQuackCall, unwrapQuackOutcome } from './call.js'
 
 export interface QuackSessionHost {
   /** The client session that forwards calls to the server. It binds placeholders and enforces the limits. */
@@ -52,7 +52,7 @@ export class QuackSession implements Session {
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
     this.limits = limits
     const sql = withLiterals({ ...one, sql: contained.unqualified ?? contained.sql })
-    const because = notCarried({ ...one, sql })
+    const because = findUnsupportedReason({ ...one, sql })
     if (because !== undefined) return this.guard.refusal({ kind: 'refuse', because })
     const outcomes = one.wire?.describeOnly
       ? [await this.describe(sql)]
@@ -99,12 +99,14 @@ export class QuackSession implements Session {
 
   private async ask(sql: string): Promise<Outcome> {
     const send = async (text: string) => {
-      const call = statement(callOf(this.host.connection, text))
+      const call = statement(buildQuackCall(this.host.connection, text))
       const { outcomes } = await this.host.client.send(call, this.limits)
-      return answerTo(text, outcomes[0] as Outcome)
+      return unwrapQuackOutcome(text, outcomes[0] as Outcome)
     }
     const outcome = await send(sql)
-    this.crash = await crashOfDatabase(outcome, async (next) => invalidated(await send(next)))
+    this.crash = await detectInvalidation(outcome, async (next) =>
+      restoreInvalidationError(await send(next)),
+    )
     return this.crash ?? outcome
   }
 }
@@ -113,7 +115,7 @@ export class QuackSession implements Session {
  * A server with an invalidated database cannot check permissions and only reports that
  * authorization failed. This restores the real error.
  */
-function invalidated(next: Outcome): Outcome {
+function restoreInvalidationError(next: Outcome): Outcome {
   const isRefused = next.kind === 'error' && next.message.startsWith('Authorization failed')
   return isRefused ? { ...next, message: 'database has been invalidated' } : next
 }
@@ -122,14 +124,14 @@ function invalidated(next: Outcome): Outcome {
  * Returns why the protocol cannot carry a statement. With STDIN or STDOUT, a COPY would use the
  * server's own terminal.
  */
-function notCarried({ sql, wire, copyData }: Statement): string | undefined {
+function findUnsupportedReason({ sql, wire, copyData }: Statement): string | undefined {
   const isCopied = splitStatements(sql).some(
     ({ text }) => statementKind(text) === 'COPY' && /\bstd(?:in|out)\b/i.test(text),
   )
   if (isCopied || copyData) return "DuckDB's own protocol carries no data for a COPY"
   if (wire?.cancelAfterMs !== undefined) return "DuckDB's own protocol has no cancel"
-  const isTold = !wire?.describeOnly || !isQuery(sql) || statementKind(sql) === 'SELECT'
-  return isTold ? undefined : "DuckDB's own protocol tells these columns only with the rows"
+  const canDescribe = !wire?.describeOnly || !isQuery(sql) || statementKind(sql) === 'SELECT'
+  return canDescribe ? undefined : "DuckDB's own protocol tells these columns only with the rows"
 }
 
 function notOpened(detail: string): Reply {

@@ -6,11 +6,11 @@ import type { Scope, Session, Target, TargetFacts } from '../../model/target.js'
 import { quoteString } from '../../sql/identifiers.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Containment, type ContainmentRules } from '../containment/containment.js'
-import { besideOthers } from '../own-names.js'
+import { toAlternateScope } from '../own-names.js'
 import { Checkpointer, Checkpoints } from '../postgres-protocol/checkpoints.js'
 import { dropLeftovers } from '../postgres-protocol/cleanup/leftovers.js'
 import { type Deployment, needsCheckpoints } from '../postgres-protocol/deployment.js'
-import type { DuckDBWithin } from '../postgres-protocol/duckdb-within.js'
+import type { EmbeddedDuckDB } from '../postgres-protocol/embedded-duckdb.js'
 import { reasonOf } from '../postgres-protocol/pg-node.js'
 import { quack } from '../profile/quack.js'
 import { ScopeSchemas } from '../scope-schemas.js'
@@ -22,7 +22,7 @@ export interface QuackParts {
   readonly server: QuackServer
   readonly reader: StatementReader
   readonly containment: ContainmentRules
-  readonly duckdb: DuckDBWithin | undefined
+  readonly duckdb: EmbeddedDuckDB | undefined
   readonly facts: TargetFacts
   readonly deployment: Deployment
   /** Provides the name of the checkpoint connections, which outlive a case. */
@@ -57,12 +57,12 @@ export class QuackTarget implements Target {
     return this.parts.deployment
   }
 
-  get duckdb(): DuckDBWithin | undefined {
+  get duckdb(): EmbeddedDuckDB | undefined {
     return this.parts.duckdb
   }
 
   async reset(given: Scope): Promise<void> {
-    const scope = besideOthers(given)
+    const scope = toAlternateScope(given)
     const { server } = this.parts
     const reason = await server.begin(scope)
     if (reason !== undefined) throw new TargetLost(this.facts.name, reason)
@@ -78,13 +78,14 @@ export class QuackTarget implements Target {
   }
 
   async open(node: NodeChoice, given: Scope): Promise<Session> {
-    const scope = besideOthers(given)
+    const scope = toAlternateScope(given)
     const { server } = this.parts
     const open = this.scopeOf(scope)
     open.opened += 1
     const connection = `${scope.schema}_s${open.opened}`
     const client = await server.client.open(node, scope)
-    const refusal = (await server.connect(connection)) ?? (await this.settle(connection, scope))
+    const refusal =
+      (await server.connect(connection)) ?? (await this.setUpConnection(connection, scope))
     const session: QuackSession = new QuackSession(
       {
         ...{ client, connection, refusal, reader: this.parts.reader, ...open },
@@ -100,13 +101,13 @@ export class QuackTarget implements Target {
   }
 
   async state(given: Scope): Promise<readonly (StateReport | StateUnavailable)[]> {
-    const scope = besideOthers(given)
+    const scope = toAlternateScope(given)
     const from = { schema: scope.schema, mayHaveMacros: true }
     return [await readState(this.facts.address, from, (sql) => this.query(sql, scope))]
   }
 
   async clean(given: Scope): Promise<void> {
-    const scope = besideOthers(given)
+    const scope = toAlternateScope(given)
     const { sessions, checkpoints } = this.scopeOf(scope)
     for (const session of [...sessions]) await session.close()
     const node = { query: (sql: string) => this.query(sql, scope) }
@@ -141,7 +142,10 @@ export class QuackTarget implements Target {
    * Sets a new connection's time zone to UTC and its search path to the scope's schema. Returns the
    * reason on failure.
    */
-  private async settle(connection: string, { schema }: Scope): Promise<string | undefined> {
+  private async setUpConnection(
+    connection: string,
+    { schema }: Scope,
+  ): Promise<string | undefined> {
     const { server } = this.parts
     // Ignore errors: without its time zone extension, DuckDB uses UTC anyway.
     await server.ask(connection, "SET TimeZone = 'UTC'")

@@ -25,20 +25,20 @@ const QUIET_MS = 200
  */
 const SILENT_MS = 1_000
 /** The longest wait for the backlog to end, because a busy server never pauses. */
-const OLD_MS_MAX = 3_000
-const LOOK_MS = 50
-const AGAIN_MS = 300
+const BACKLOG_MS_MAX = 3_000
+const POLL_MS = 50
+const RESTART_DELAY_MS = 300
 const REASON_MAX = 300
 
 /** Reads a command's output. Restarts the command if it exits, for example together with its server. */
 export class FollowedCommand {
   private process: ChildProcess | undefined
-  private heard: string[] = []
+  private received: string[] = []
   private startedMs = 0
   /** When the last line arrived, or undefined before the first. */
-  private heardMs: number | undefined
+  private lastLineMs: number | undefined
   /** Set while the command is starting or printing its backlog. */
-  private oldSinceMs: number | undefined
+  private backlogSinceMs: number | undefined
   /** Evaluated lazily, because a process's last line may be read after it exits. */
   private failure: (() => string) | undefined
   private isClosed = false
@@ -66,20 +66,21 @@ export class FollowedCommand {
   }
 
   async ready(): Promise<void> {
-    while (this.oldSinceMs !== undefined && !this.isClosed) {
-      await pause(LOOK_MS)
+    while (this.backlogSinceMs !== undefined && !this.isClosed) {
+      await pause(POLL_MS)
       const nowMs = performance.now()
-      const { startedMs, heardMs } = this
+      const { startedMs, lastLineMs: heardMs } = this
       const isQuiet =
         heardMs === undefined ? nowMs - startedMs >= SILENT_MS : nowMs - heardMs >= QUIET_MS
       const isFollowing = this.process !== undefined && isQuiet
       if (isFollowing) this.failure = undefined
-      if (isFollowing || nowMs - this.oldSinceMs >= OLD_MS_MAX) this.oldSinceMs = undefined
+      if (isFollowing || nowMs - this.backlogSinceMs >= BACKLOG_MS_MAX)
+        this.backlogSinceMs = undefined
     }
   }
 
   lines(): readonly string[] {
-    return this.heard.splice(0)
+    return this.received.splice(0)
   }
 
   async close(): Promise<void> {
@@ -90,8 +91,8 @@ export class FollowedCommand {
 
   private start(): void {
     this.startedMs = performance.now()
-    this.heardMs = undefined
-    this.oldSinceMs ??= this.startedMs
+    this.lastLineMs = undefined
+    this.backlogSinceMs ??= this.startedMs
     const child = spawn('/bin/sh', ['-c', FOLLOWER, 'follower', this.command], {
       detached: true,
       stdio: ['pipe', 'pipe', 'ignore'],
@@ -101,17 +102,17 @@ export class FollowedCommand {
     let last = ''
     createInterface({ input: child.stdout }).on('line', (line) => {
       last = line
-      this.heardMs = performance.now()
-      if (this.oldSinceMs === undefined) this.heard.push(line)
+      this.lastLineMs = performance.now()
+      if (this.backlogSinceMs === undefined) this.received.push(line)
     })
     this.ended = new Promise((resolve) => {
       const end = (reason: string) => {
         child.stdin.end()
         this.process = undefined
         this.failure = () => clipLine(last, REASON_MAX) || reason
-        this.oldSinceMs ??= performance.now()
+        this.backlogSinceMs ??= performance.now()
         resolve()
-        setTimeout(() => this.isClosed || this.start(), AGAIN_MS).unref()
+        setTimeout(() => this.isClosed || this.start(), RESTART_DELAY_MS).unref()
       }
       child.once('exit', (code) => end(`it ended with ${code ?? 'a signal'}`))
       child.once('error', ({ message }) => end(message))

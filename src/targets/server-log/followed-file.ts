@@ -1,6 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
 import { StringDecoder } from 'node:string_decoder'
-import { whyUnreadable } from '../../files/read-bytes.js'
+import { describeReadError } from '../../files/read-bytes.js'
 import { UsageError } from '../../model/errors.js'
 
 const CHUNK_BYTES = 1_048_576
@@ -26,11 +26,11 @@ export class FollowedFile {
 
   /** Returns the complete lines added since the last call. */
   lines(): readonly string[] {
-    let text = this.rest + this.added()
+    let text = this.rest + this.readAppended()
     if (this.isReplaced()) {
       this.close()
       this.open()
-      text += this.added()
+      text += this.readAppended()
     }
     const lines = text.split('\n')
     this.rest = lines.pop() ?? ''
@@ -49,7 +49,7 @@ export class FollowedFile {
       this.descriptor = openSync(this.path, 'r')
     } catch (error) {
       throw new UsageError(
-        `--server-log: ${this.path} cannot be read: ${whyUnreadable(error)}`,
+        `--server-log: ${this.path} cannot be read: ${describeReadError(error)}`,
         'name a file that this user may read, or a command that prints the log',
       )
     }
@@ -62,7 +62,7 @@ export class FollowedFile {
     return this.descriptor === undefined || fstatSync(this.descriptor).ino !== now.ino
   }
 
-  private added(): string {
+  private readAppended(): string {
     if (this.descriptor === undefined) return ''
     const { size } = fstatSync(this.descriptor)
     if (size < this.at) this.at = 0

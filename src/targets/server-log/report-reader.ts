@@ -3,7 +3,7 @@ import { clip } from '../../model/clip.js'
 import type { ServerReport } from '../../model/server-report.js'
 import { withoutSecrets } from '../../sql/secrets.js'
 
-interface Head {
+interface ReportPattern {
   readonly kind: string
   /**
    * Matches the first line. The last group is the message. Optional named groups: `kind`, and
@@ -21,7 +21,7 @@ interface Head {
   readonly continues?: RegExp
 }
 
-const HEADS: readonly Head[] = [
+const REPORT_PATTERNS: readonly ReportPattern[] = [
   {
     kind: 'Sanitizer',
     says: /\b(?:ERROR|WARNING): (?<kind>\w+Sanitizer): (.+?)(?: on (?:unknown )?address .*| on 0x.*|: memory ranges .*| \(pid.*|$)/,
@@ -77,7 +77,7 @@ const FRAMES = [
 /** `RUST_BACKTRACE=full` adds hashes that change with each build. */
 const RUST_HASH = /::h[\da-f]{16}\b|\[[\da-f]{8,16}\]/g
 /** A line with the source location of the preceding frame. */
-const PLACE = /^\s+(?:at )?\S+:\d+/
+const SOURCE_LOCATION = /^\s+(?:at )?\S+:\d+/
 /** Other lines that continue a report without an end marker. */
 const INSIDE = /^\s*$|^\s|^goroutine |^stack backtrace:|^note: |^\[signal /
 /** Runtime frames, which only detect a bug or start the program. */
@@ -94,7 +94,7 @@ const LINES_MAX = 80
 const LINE_LENGTH_MAX = 1_000
 
 interface Draft {
-  readonly head: Head
+  readonly head: ReportPattern
   readonly found: RegExpExecArray
   readonly lines: string[]
 }
@@ -118,7 +118,7 @@ export class ReportReader {
       return
     }
     this.finish()
-    for (const head of HEADS) {
+    for (const head of REPORT_PATTERNS) {
       const found = head.says.exec(line)
       if (!found || isInSqlString(line, found.index)) continue
       this.draft = { head, found, lines: [line] }
@@ -161,13 +161,13 @@ function reportOf({ head, found, lines }: Draft): ServerReport {
   const { kind = head.kind, file } = found.groups ?? {}
   const stack = stackIn(lines).slice(0, FRAMES_NAMED)
   const message = found.at(-1) === file ? (found[1] ?? lines[1] ?? '') : (found.at(-1) ?? '')
-  const what = head.isNamed || stack.length === 0 ? withoutValues(masked(message)) : ''
+  const what = head.isNamed || stack.length === 0 ? withoutValues(maskSecrets(message)) : ''
   const where = stack.length > 0 ? stack.join(' < ') : file
   return {
     name: [kind, what && `: ${what}`, where && ` in ${where}`].join(''),
     line: (lines[0] ?? '').slice(found.index).trim(),
     text: lines
-      .map((line) => masked(line).trim())
+      .map((line) => maskSecrets(line).trim())
       .filter(Boolean)
       .join('\n'),
   }
@@ -190,7 +190,7 @@ function stackIn(lines: readonly string[]): readonly string[] {
   const first = lines.findIndex((line) => frameIn(line) !== undefined)
   if (first < 0) return []
   const rest = lines.slice(first)
-  const end = rest.findIndex((line) => frameIn(line) === undefined && !PLACE.test(line))
+  const end = rest.findIndex((line) => frameIn(line) === undefined && !SOURCE_LOCATION.test(line))
   const frames = rest.slice(0, end < 0 ? undefined : end).flatMap((line) => frameIn(line) ?? [])
   // These markers delimit the part of a full Rust backtrace that the short one shows.
   const from = frames.findIndex((frame) => frame.includes('__rust_end_short_backtrace')) + 1
@@ -210,6 +210,6 @@ function functionIn(frame: string): string {
 }
 
 /** Masks secrets, because a panic may quote the statement that caused it. */
-function masked(line: string): string {
+function maskSecrets(line: string): string {
   return line.replace(/\b(?:CREATE|ALTER|ATTACH|SET|PRAGMA|CALL)\b.*/i, withoutSecrets)
 }

@@ -6,8 +6,8 @@ import { FollowedFile } from './followed-file.js'
 import { ReportReader } from './report-reader.js'
 
 /** How long a command may take to forward a line. A file has no such delay. */
-const ON_ITS_WAY_MS = 200
-const LOOK_MS = 20
+const FORWARD_DELAY_MS = 200
+const POLL_MS = 20
 
 /**
  * Follows a log. `text` is a file path, or a command if it contains a space and no such file
@@ -20,7 +20,7 @@ export async function openServerLog(text: string): Promise<ServerLog> {
   }
   const command = new FollowedCommand(text)
   await command.opened()
-  return new WatchedLog(command, { ready: () => command.ready(), onItsWayMs: ON_ITS_WAY_MS })
+  return new WatchedLog(command, { ready: () => command.ready(), onItsWayMs: FORWARD_DELAY_MS })
 }
 
 interface LogSource {
@@ -33,27 +33,27 @@ class WatchedLog implements ServerLog {
 
   constructor(
     private readonly source: LogSource,
-    private readonly manner: {
+    private readonly timing: {
       readonly ready: () => Promise<void>
       readonly onItsWayMs: number
     },
   ) {}
 
   ready(): Promise<void> {
-    return this.manner.ready()
+    return this.timing.ready()
   }
 
   async read(isEnd = false): Promise<readonly ServerReport[]> {
-    let untilMs = isEnd ? performance.now() + this.manner.onItsWayMs : 0
+    let untilMs = isEnd ? performance.now() + this.timing.onItsWayMs : 0
     const found: ServerReport[] = []
     for (;;) {
       const lines = this.source.lines()
       for (const line of lines) this.reader.add(line)
       // Wait briefly for the rest of a report that is still being written.
-      if (this.reader.isOpen && lines.length > 0) untilMs = performance.now() + 2 * LOOK_MS
+      if (this.reader.isOpen && lines.length > 0) untilMs = performance.now() + 2 * POLL_MS
       if (!this.reader.isOpen) found.push(...this.reader.take())
       if (performance.now() >= untilMs || (found.length > 0 && !this.reader.isOpen)) break
-      await pause(LOOK_MS)
+      await pause(POLL_MS)
     }
     return [...found, ...this.reader.take()]
   }

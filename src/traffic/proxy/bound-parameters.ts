@@ -11,7 +11,7 @@ import type { Bind } from '../../wire/server/frontend-message.js'
 const DIGITS_MAX = 38
 
 /** Decodes the parameters of a Bind. `oids` are the declared or described types; 0 or missing if unknown. */
-export function tracedParameters(
+export function decodeBindParameters(
   { parameters, parameterFormats }: Pick<Bind, 'parameters' | 'parameterFormats'>,
   oids: readonly number[],
 ): readonly TracedParameter[] {

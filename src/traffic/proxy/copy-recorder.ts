@@ -25,12 +25,11 @@ export class CopyRecorder {
     const { copy } = this
     if (!copy) return
     this.write(copy.text, copy.data.push(bytes))
-    if (copy.data.total > COPY_BYTES_MAX)
-      this.leaveOut(`copies more than ${COPY_BYTES_MAX >> 20} MiB`)
+    if (copy.data.total > COPY_BYTES_MAX) this.skip(`copies more than ${COPY_BYTES_MAX >> 20} MiB`)
   }
 
   breakOff(): void {
-    this.leaveOut('is a COPY that the client broke off')
+    this.skip('is a COPY that the client broke off')
     this.end()
   }
 
@@ -41,7 +40,7 @@ export class CopyRecorder {
     if (copy) this.write(copy.text, copy.data.rest())
   }
 
-  private leaveOut(why: string): void {
+  private skip(why: string): void {
     if (this.copy) this.log.more(this.session, this.copy.text, { left_out: why })
     this.copy = undefined
   }

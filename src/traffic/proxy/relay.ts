@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 
-export type Onlooker = (bytes: Buffer) => void
+export type ByteObserver = (bytes: Buffer) => void
 
 /**
  * Forwards bytes from one socket to another, with backpressure. `look` observes them, and `pass`
@@ -9,7 +9,7 @@ export type Onlooker = (bytes: Buffer) => void
 export function relay(
   from: Socket,
   to: Socket,
-  { look, pass = (bytes) => bytes }: { look: Onlooker; pass?: (bytes: Buffer) => Buffer },
+  { look, pass = (bytes) => bytes }: { look: ByteObserver; pass?: (bytes: Buffer) => Buffer },
 ): void {
   from.on('data', (bytes: Buffer) => {
     if (!to.write(pass(bytes))) {

@@ -3,12 +3,12 @@ import type { Portal, PreparedText } from './portals.js'
 import type { LoggedText } from './trace-log.js'
 
 /** A client request that the server has not answered yet. */
-export type Request = Asked & {
+export type Request = RequestBody & {
   /** Reverts the recorder's state change, if the server rejects or skips the request. */
   readonly undo?: () => void
 }
 
-type Asked =
+type RequestBody =
   /** CopyData, CopyDone or CopyFail that the server has not asked for yet, as pgx sends them. */
   | { readonly kind: 'rows'; readonly message: SeenMessage }
   | { readonly kind: 'query'; readonly text: LoggedText | undefined }

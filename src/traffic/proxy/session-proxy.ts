@@ -4,7 +4,7 @@ import { TLSSocket } from 'node:tls'
 import { ConnectFailure } from '../../targets/postgres-protocol/connection/connect-failure.js'
 import { ALPN } from '../../targets/postgres-protocol/connection/tls-options.js'
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
-import { bytesOf, noServer } from '../../wire/server/messages.js'
+import { bytesOf, unreachableServerError } from '../../wire/server/messages.js'
 import { ChannelBindingFilter, canBindThrough } from './channel-binding.js'
 import { relay } from './relay.js'
 import { readOpening, startupParameters } from './startup.js'
@@ -13,7 +13,7 @@ import { connectUpstream, listHosts, type Upstream } from './upstream.js'
 const CANCEL_HEADER_BYTES = 8
 
 /** Observes the bytes between one client and the server, after they have been forwarded. */
-export interface Onlooker {
+export interface SessionObserver {
   client(bytes: Buffer): void
   server(bytes: Buffer): void
   /** Called when a cancel request for this session arrives on another connection. */
@@ -30,7 +30,7 @@ export interface ProxyOptions {
   readonly follow: (
     startup: Readonly<Record<string, string>>,
     server: ConnectionSettings,
-  ) => Onlooker
+  ) => SessionObserver
   /** Sessions wait for this before they are forwarded. */
   readonly ready?: Promise<unknown>
   /** Reports a message to the user. */
@@ -45,15 +45,15 @@ export interface ProxyOptions {
  */
 export class SessionProxy {
   private readonly clients = new Set<Socket>()
-  private readonly sessions = new Map<Onlooker, ConnectionSettings>()
+  private readonly sessions = new Map<SessionObserver, ConnectionSettings>()
   private readonly listener: Server
   /** Clients, by address and user, whose TLS login failed on channel binding. libpq retries them without TLS. */
   private readonly downgrading = new Set<string>()
   private readonly warnings = new Set<string>()
 
   private constructor(private readonly options: ProxyOptions) {
-    const asTheyCome = { allowHalfOpen: true, pauseOnConnect: true, noDelay: true }
-    this.listener = createServer(asTheyCome, (client) => this.accept(client))
+    const serverOptions = { allowHalfOpen: true, pauseOnConnect: true, noDelay: true }
+    this.listener = createServer(serverOptions, (client) => this.accept(client))
   }
 
   /** Starts the proxy. Throws the system error if it cannot bind the address. */
@@ -103,14 +103,14 @@ export class SessionProxy {
       switch (opening.kind) {
         case 'handshake':
           if (!certificate || !isPlain) return this.refuse(client, WITHOUT_CERTIFICATE)
-          client = await encrypted(client, certificate)
+          client = await startTls(client, certificate)
           break
         case 'tls':
           isRefused = !certificate || !isPlain
           client.write(isRefused ? 'N' : 'S')
           // Plaintext sent before the TLS handshake may have been injected by a third party.
           if (!isRefused && opening.hasMore) return this.refuse(client, 'sent more than it may')
-          if (certificate && isPlain) client = await encrypted(client, certificate)
+          if (certificate && isPlain) client = await startTls(client, certificate)
           break
         case 'gss':
           client.write('N')
@@ -140,7 +140,7 @@ export class SessionProxy {
     const login = `${client.remoteAddress} ${startup.user}`
     const isPlain = !(client instanceof TLSSocket)
     if (isPlain && this.downgrading.has(login)) return this.reject(client, NO_FALLBACK)
-    const server = await this.reached(client)
+    const server = await this.connectServer(client)
     if (!server) return
     if (isPlain && this.options.certificate) this.warnOnce(PLAIN_DESPITE_CERTIFICATE)
     else if (isPlain && server.isTls) this.warnOnce(PLAIN_WITHOUT_CERTIFICATE)
@@ -158,11 +158,11 @@ export class SessionProxy {
 
   private reject(client: Socket, reason: string): void {
     this.warnOnce(reason)
-    client.resume().end(bytesOf(noServer(`goldeneye: ${reason}`)))
+    client.resume().end(bytesOf(unreachableServerError(`goldeneye: ${reason}`)))
   }
 
   /** Connects to the server. On failure, sends the client an error response, as a server would. */
-  private async reached(client: Socket): Promise<Upstream | undefined> {
+  private async connectServer(client: Socket): Promise<Upstream | undefined> {
     try {
       const server = await connectUpstream(this.options.endpoints)
       if (!client.destroyed) return server
@@ -170,7 +170,7 @@ export class SessionProxy {
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       this.options.say(error.message)
-      client.resume().end(bytesOf(noServer(`goldeneye: ${error.message}`)))
+      client.resume().end(bytesOf(unreachableServerError(`goldeneye: ${error.message}`)))
     }
     return undefined
   }
@@ -178,12 +178,12 @@ export class SessionProxy {
   private follow(
     client: Socket,
     server: Upstream,
-    { onlooker, login }: { readonly onlooker: Onlooker; readonly login: string },
+    { onlooker, login }: { readonly onlooker: SessionObserver; readonly login: string },
   ): void {
     const canBind = canBindThrough(client, server.socket, this.options.certificate?.cert)
     const binding = server.isTls && !canBind ? new ChannelBindingFilter() : undefined
     server.socket.setNoDelay(true)
-    this.noteEnd(client, server.socket, onlooker)
+    this.watchForClose(client, server.socket, onlooker)
     relay(server.socket, client, {
       look: (bytes) => onlooker.server(bytes),
       ...(binding && { pass: (bytes) => binding.pass(bytes) }),
@@ -202,7 +202,7 @@ export class SessionProxy {
    * Notifies the observer only once the server's socket closes, so that it also sees responses sent
    * after the client left.
    */
-  private noteEnd(client: Socket, server: Socket, onlooker: Onlooker): void {
+  private watchForClose(client: Socket, server: Socket, observer: SessionObserver): void {
     let first: string | undefined
     for (const [name, socket] of Object.entries({ client, server })) {
       for (const event of ['end', 'close'])
@@ -211,8 +211,8 @@ export class SessionProxy {
         })
     }
     server.once('close', () => {
-      onlooker.closed(first ?? '')
-      this.sessions.delete(onlooker)
+      observer.closed(first ?? '')
+      this.sessions.delete(observer)
     })
   }
 
@@ -249,7 +249,7 @@ const PLAIN_WITHOUT_CERTIFICATE =
 const PLAIN_UPSTREAM =
   'a client uses TLS, but the proxy reaches the server unencrypted; add sslmode=require to --to'
 
-async function encrypted(
+async function startTls(
   socket: Socket,
   { cert, key }: NonNullable<ProxyOptions['certificate']>,
 ): Promise<Socket> {

@@ -3,12 +3,12 @@ import { type FrontendMessage, readFrontendMessage } from '../../wire/server/fro
 import { MessageReader } from '../../wire/server/message-reader.js'
 import { sqlstateOf } from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
-import { tracedParameters } from './bound-parameters.js'
+import { decodeBindParameters } from './bound-parameters.js'
 import { CopyRecorder } from './copy-recorder.js'
 import { type KeptBytes, MessageScanner, type SeenMessage } from './message-scanner.js'
 import { type Portal, Portals, type PreparedText } from './portals.js'
 import { type Request, Requests } from './requests.js'
-import type { Onlooker } from './session-proxy.js'
+import type { SessionObserver } from './session-proxy.js'
 import { isReplication } from './startup.js'
 import type { LoggedText, NewText, TraceLog } from './trace-log.js'
 
@@ -17,12 +17,12 @@ const MESSAGE_BYTES_MAX = 64 << 20
 const ANSWER_BYTES_MAX = 1 << 20
 
 /** Password messages (p) are never buffered. */
-const keptOfClient: KeptBytes = (type) => {
+const clientBytesToKeep: KeptBytes = (type) => {
   if (type === 'd') return 'pieces'
   return 'QPBDEC'.includes(type) ? MESSAGE_BYTES_MAX : 0
 }
 /** Data rows are never buffered. */
-const keptOfServer: KeptBytes = (type) => ('tEZGK'.includes(type) ? ANSWER_BYTES_MAX : 0)
+const serverBytesToKeep: KeptBytes = (type) => ('tEZGK'.includes(type) ? ANSWER_BYTES_MAX : 0)
 
 export function recordSession(
   log: TraceLog,
@@ -37,9 +37,9 @@ const QUERY_CANCELED = '57014'
 const AFTER_ERROR = 'was not executed, because a statement before it had failed'
 
 /** Writes the statements that one client executes to the trace. */
-export class SessionRecorder implements Onlooker {
-  private readonly fromClient = new MessageScanner(keptOfClient)
-  private readonly fromServer = new MessageScanner(keptOfServer)
+export class SessionRecorder implements SessionObserver {
+  private readonly fromClient = new MessageScanner(clientBytesToKeep)
+  private readonly fromServer = new MessageScanner(serverBytesToKeep)
   private readonly requests = new Requests()
   private readonly statements = new Map<string, PreparedText>()
   private readonly portals: Portals
@@ -65,11 +65,11 @@ export class SessionRecorder implements Onlooker {
   }
 
   client(bytes: Buffer): void {
-    this.follow(this.fromClient, bytes, (message) => this.asked(message))
+    this.follow(this.fromClient, bytes, (message) => this.onClientMessage(message))
   }
 
   server(bytes: Buffer): void {
-    this.follow(this.fromServer, bytes, (message) => this.answered(message))
+    this.follow(this.fromServer, bytes, (message) => this.onServerMessage(message))
   }
 
   cancelled(): void {
@@ -97,17 +97,17 @@ export class SessionRecorder implements Onlooker {
     }
   }
 
-  private asked(message: SeenMessage): void {
+  private onClientMessage(message: SeenMessage): void {
     const { type } = message
     if (type === 'Q') this.letters = SYNCED
     else if ('PBDECHS'.includes(type)) this.letters += type
-    if ('dcf'.includes(type)) this.copied(message)
-    else if (type === 'S') this.synced()
-    else if (type === 'F') this.called()
+    if ('dcf'.includes(type)) this.onCopyMessage(message)
+    else if (type === 'S') this.onSync()
+    else if (type === 'F') this.onFunctionCall()
     else if ('QPBDEC'.includes(type)) this.request(message)
   }
 
-  private copied(message: SeenMessage): void {
+  private onCopyMessage(message: SeenMessage): void {
     if (!this.copy.isUnderWay) {
       if (this.requests.current) this.requests.push({ kind: 'rows', message })
     } else if (message.type === 'd') this.copy.push(message.body)
@@ -117,7 +117,7 @@ export class SessionRecorder implements Onlooker {
 
   private request(frame: SeenMessage): void {
     if (frame.isCut) {
-      this.unread(frame.type, `is longer than ${MESSAGE_BYTES_MAX >> 20} MiB`)
+      this.queueUnreadable(frame.type, `is longer than ${MESSAGE_BYTES_MAX >> 20} MiB`)
       return
     }
     let message: FrontendMessage
@@ -125,20 +125,20 @@ export class SessionRecorder implements Onlooker {
       message = readFrontendMessage(frame)
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error
-      this.unread(frame.type, 'is not UTF-8')
+      this.queueUnreadable(frame.type, 'is not UTF-8')
       return
     }
-    this.requests.push(this.requested(message))
+    this.requests.push(this.toRequest(message))
   }
 
-  private requested(message: FrontendMessage): Request {
+  private toRequest(message: FrontendMessage): Request {
     switch (message.kind) {
       case 'query':
         return { kind: 'query', text: this.send({ sql: message.sql }) }
       case 'parse': {
         const { name, sql, parameterOids: oids } = message
         const statement = { name, sql, oids, declared: oids }
-        return { kind: 'parse', statement, undo: this.keep(name, statement) }
+        return { kind: 'parse', statement, undo: this.setStatement(name, statement) }
       }
       case 'bind':
         this.portals.bind(message, this.statements.get(message.statement))
@@ -147,21 +147,22 @@ export class SessionRecorder implements Onlooker {
         if (message.of === 'portal') return { kind: 'describe-portal' }
         return { kind: 'describe', statement: this.statements.get(message.name) }
       case 'execute':
-        return this.executed(message)
+        return this.onExecute(message)
       default:
-        return this.closes(message)
+        return this.onClose(message)
     }
   }
 
-  private closes(message: FrontendMessage): Request {
+  private onClose(message: FrontendMessage): Request {
     if (message.kind !== 'close') return { kind: 'close' }
-    if (message.of !== 'portal') return { kind: 'close', undo: this.keep(message.name, undefined) }
+    if (message.of !== 'portal')
+      return { kind: 'close', undo: this.setStatement(message.name, undefined) }
     this.portals.drop(message.name)
     return { kind: 'close' }
   }
 
   /** Stores or deletes a named prepared statement. Returns a function that undoes this. */
-  private keep(name: string, statement: PreparedText | undefined): () => void {
+  private setStatement(name: string, statement: PreparedText | undefined): () => void {
     const before = this.statements.get(name)
     const set = (one: PreparedText | undefined) =>
       one ? this.statements.set(name, one) : this.statements.delete(name)
@@ -170,14 +171,14 @@ export class SessionRecorder implements Onlooker {
   }
 
   /** Queues a message that cannot be recorded, because the server still responds to it. */
-  private unread(type: string, why: string): void {
+  private queueUnreadable(type: string, why: string): void {
     // It may have replaced a statement or portal of unknown name, so forget them all.
     if (type === 'P') this.statements.clear()
     if (type === 'B') this.portals.dropAll()
-    this.requests.push(this.requestedUnread(type, why))
+    this.requests.push(this.toUnreadableRequest(type, why))
   }
 
-  private requestedUnread(type: string, why: string): Request {
+  private toUnreadableRequest(type: string, why: string): Request {
     switch (type) {
       case 'Q':
         return { kind: 'query', text: this.send({ sql: '', left_out: why }) }
@@ -198,7 +199,7 @@ export class SessionRecorder implements Onlooker {
   }
 
   /** Records an Execute. A further fetch from the same portal is not a new statement. */
-  private executed(message: Extract<FrontendMessage, { kind: 'execute' }>): Request {
+  private onExecute(message: Extract<FrontendMessage, { kind: 'execute' }>): Request {
     const portal = this.portals.get(message.portal)
     const how = { rowsMax: message.rowsMax, isSkipped: this.isSkipping, letters: this.letters }
     this.letters = ''
@@ -207,29 +208,29 @@ export class SessionRecorder implements Onlooker {
     return { kind: 'execute', text, portal }
   }
 
-  private synced(): void {
+  private onSync(): void {
     if (this.copy.isUnderWay) return
     this.isSkipping = false
     this.requests.push({ kind: 'sync' })
   }
 
-  private called(): void {
+  private onFunctionCall(): void {
     this.send({ sql: '', left_out: 'calls a function without SQL' })
     this.requests.push({ kind: 'call' })
   }
 
-  private answered(message: SeenMessage): void {
+  private onServerMessage(message: SeenMessage): void {
     const { type, body } = message
     if (type === '1') this.requests.finish('parse')
     else if (type === '2') this.requests.finish('bind')
     else if (type === '3') this.requests.finish('close')
-    else if (type === 't') this.described(body)
+    else if (type === 't') this.onParameterDescription(body)
     else if (type === 'T' || type === 'n') this.requests.finish('describe', 'describe-portal')
-    else if ('CIs'.includes(type)) this.completed(type === 's')
-    else if (type === 'G') this.awaitsRows(body)
+    else if ('CIs'.includes(type)) this.onComplete(type === 's')
+    else if (type === 'G') this.onCopyIn(body)
     else if (type === 'K') this.key = body.toString('hex')
-    else if (type === 'E') this.failed(sqlstateOf(withEnd(message)) ?? 'XX000')
-    else if (type === 'Z') this.isReady(String.fromCharCode(body[0] ?? 0))
+    else if (type === 'E') this.failed(sqlstateOf(terminateTruncated(message)) ?? 'XX000')
+    else if (type === 'Z') this.onReady(String.fromCharCode(body[0] ?? 0))
     else if (type === 'W')
       this.closed('not recorded from here on: it is used for replication', true)
   }
@@ -239,14 +240,14 @@ export class SessionRecorder implements Onlooker {
     return current && 'text' in current ? current.text : undefined
   }
 
-  private described(body: Buffer): void {
+  private onParameterDescription(body: Buffer): void {
     const { current } = this.requests
     if (current?.kind !== 'describe' || !current.statement) return
     const reader = new MessageReader(body)
     current.statement.oids = reader.list(reader.uint16(), () => reader.uint32())
   }
 
-  private completed(isSuspended: boolean): void {
+  private onComplete(isSuspended: boolean): void {
     const request = this.requests.finish('execute')
     if (request?.kind !== 'execute') return
     const { portal, text } = request
@@ -257,9 +258,9 @@ export class SessionRecorder implements Onlooker {
     if (text) this.log.answered(this.session, text)
   }
 
-  private awaitsRows(body: Buffer): void {
+  private onCopyIn(body: Buffer): void {
     this.copy.begin(this.currentText(), body[0] === 1 ? 'binary' : 'text')
-    for (const message of this.requests.takeRows()) this.copied(message)
+    for (const message of this.requests.takeRows()) this.onCopyMessage(message)
   }
 
   private failed(sqlstate: string): void {
@@ -290,7 +291,7 @@ export class SessionRecorder implements Onlooker {
     if (text) this.log.failed(this.session, text, { sqlstate, cancelAfterMs })
   }
 
-  private isReady(status: string): void {
+  private onReady(status: string): void {
     const request = this.requests.finishAll()
     this.cancelAfterMs = undefined
     if (request?.kind === 'query' && request.text) this.log.answered(this.session, request.text)
@@ -304,7 +305,7 @@ const SYNCED = 'S'
  * The sequence that goldeneye itself sends: after a Sync, an optional Parse, then Bind, Describe
  * and Execute.
  */
-const USUAL = /^SP?BDE$/
+const USUAL_MESSAGES = /^SP?BDE$/
 
 interface Executed {
   readonly rowsMax: number
@@ -315,7 +316,7 @@ interface Executed {
 function textOf(portal: Portal | undefined, { rowsMax, isSkipped, letters }: Executed): NewText {
   if (!portal?.statement) return { sql: '', left_out: 'executes what no recorded message prepared' }
   const { bind, statement } = portal
-  const params = tracedParameters(bind, statement.oids)
+  const params = decodeBindParameters(bind, statement.oids)
   const { resultFormats, parameterFormats } = bind
   const isBinary = resultFormats.length > 0 && resultFormats.every((format) => format === 1)
   return {
@@ -326,7 +327,7 @@ function textOf(portal: Portal | undefined, { rowsMax, isSkipped, letters }: Exe
     ...(new Set(parameterFormats).size > 1 && { bound: parameterFormats.join('') }),
     ...(isBinary && { results: 'binary' }),
     ...(!isBinary && resultFormats.includes(1) && { formats: resultFormats.join('') }),
-    ...(!USUAL.test(letters) && { messages: letters }),
+    ...(!USUAL_MESSAGES.test(letters) && { messages: letters }),
     ...declarationOf(params, statement.declared),
     ...(rowsMax > 0 && isQuery(statement.sql) && { fetch_rows: rowsMax }),
     ...(isSkipped && { left_out: AFTER_ERROR }),
@@ -339,7 +340,7 @@ function declarationOf(params: readonly unknown[], oids: readonly number[]): { d
 }
 
 /** Adds terminators to a truncated error, so that the SQLSTATE near its start can still be parsed. */
-function withEnd(message: SeenMessage): SeenMessage {
+function terminateTruncated(message: SeenMessage): SeenMessage {
   if (!message.isCut) return message
   return { ...message, body: Buffer.concat([message.body, Buffer.alloc(2)]) }
 }

@@ -1,5 +1,5 @@
 import { ConnectFailure } from '../../targets/postgres-protocol/connection/connect-failure.js'
-import { openFitting } from '../../targets/postgres-protocol/connection/session-attributes.js'
+import { openMatchingHost } from '../../targets/postgres-protocol/connection/session-attributes.js'
 import {
   encryptionOf,
   openTransport,
@@ -26,7 +26,7 @@ export function listHosts(endpoints: readonly ConnectionSettings[]): readonly Co
 export async function selectHost(endpoint: ConnectionSettings): Promise<ConnectionSettings> {
   if (endpoint.sessionAttributes === undefined) return endpoint
   try {
-    const selected = await openFitting(endpoint, async (host) => {
+    const selected = await openMatchingHost(endpoint, async (host) => {
       const link = await PgLink.open(host)
       return { host, query: link.query.bind(link), close: () => link.close() }
     })

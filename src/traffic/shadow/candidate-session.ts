@@ -7,7 +7,7 @@ import { connectEndpoint } from '../../targets/postgres-protocol/connection/conn
 import type { CancelKey } from '../../targets/postgres-protocol/connection/log-in.js'
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import { KEPT_BYTES_MAX } from './exchange.js'
-import { Talk } from './talk.js'
+import { ProtocolTracker } from './protocol-tracker.js'
 
 /**
  * `bytes` is empty if the response is too large. `lost`: the connection ended. `late`: it timed
@@ -18,7 +18,7 @@ export type CandidateAnswer =
   | { readonly kind: 'lost' | 'late'; readonly detail: string }
 
 interface Waiting {
-  readonly talk: Talk
+  readonly talk: ProtocolTracker
   /** Set once the request has timed out. */
   late?: string
   readonly pieces: Buffer[]
@@ -77,7 +77,7 @@ export class CandidateSession {
         this.waiting = undefined
         resolve(answer)
       }
-      const talk = new Talk()
+      const talk = new ProtocolTracker()
       talk.client(request)
       this.waiting = { talk, pieces: [], size: 0, settle, startedMs: performance.now() }
       this.socket.write(request)

@@ -6,9 +6,9 @@ import { type CandidateAnswer, CandidateSession } from './candidate-session.js'
 import type { Doubts } from './doubts.js'
 import { type Exchange, onlyReads } from './exchange.js'
 import { GeneratedKeys } from './generated-keys.js'
-import { MadeValues } from './made-values.js'
+import { GeneratedValues } from './generated-values.js'
 import { askedIn } from './read-exchange.js'
-import { hasFailed, isDiskFull } from './same-answer.js'
+import { hasFailed, isDiskFull } from './same-response.js'
 import type { ShadowedSession } from './shadowed-session.js'
 import type { Ask } from './user-tables.js'
 import { locateCopy } from './write-guard.js'
@@ -23,7 +23,7 @@ export interface CandidateOptions {
   readonly askCandidate: Ask
   readonly timeoutMs: number
   readonly doubts: Doubts
-  readonly made: MadeValues
+  readonly made: GeneratedValues
   readonly nowMs: () => number
   /** Immediately reports an event on the candidate. */
   readonly say: (detail: string) => void
@@ -40,7 +40,7 @@ const ENDED = { kind: 'lost', detail: 'the comparison was ended' } as const
 const SLOW_MS = 300
 const INSERT_MS_MAX = 1_000
 /** A statement that fails at run time, which aborts a transaction in both DuckDB and PostgreSQL. */
-const FAILING = serialize.query("SELECT CAST('x' AS INTEGER)")
+const FAILING_QUERY = serialize.query("SELECT CAST('x' AS INTEGER)")
 export const LOST = 'the candidate was lost while it was changed'
 
 /** Sends production's requests to the candidate server, and waits for it while it is unavailable. */
@@ -62,9 +62,9 @@ export class Candidate {
 
   async ask(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
     let isDone = false
-    const timer = setTimeout(() => void this.listen(() => isDone), SLOW_MS)
+    const timer = setTimeout(() => void this.watchForStall(() => isDone), SLOW_MS)
     try {
-      return await this.carried(session, exchange)
+      return await this.replayWithGeneratedValues(session, exchange)
     } finally {
       isDone = true
       clearTimeout(timer)
@@ -72,7 +72,7 @@ export class Candidate {
   }
 
   /** Pings the candidate during a slow request, to distinguish a lock wait from a stalled server. */
-  private async listen(isDone: () => boolean): Promise<void> {
+  private async watchForStall(isDone: () => boolean): Promise<void> {
     if (this.isSilent) return
     this.isSilent = true
     while (!isDone() && (await this.options.askCandidate('SELECT 1')).kind === 'unknown')
@@ -80,12 +80,15 @@ export class Candidate {
     this.isSilent = false
   }
 
-  private async carried(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
+  private async replayWithGeneratedValues(
+    session: ShadowedSession,
+    exchange: Exchange,
+  ): Promise<CandidateAnswer> {
     const { made, timeoutMs } = this.options
     const { request, answer, texts } = exchange
     if (onlyReads(exchange)) return this.send(session, exchange)
-    const said = await this.withRoom(session, exchange)
-    if (said.kind !== 'answered' || !answer || !texts.some(MadeValues.isReturned)) {
+    const said = await this.retryWhileDiskFull(session, exchange)
+    if (said.kind !== 'answered' || !answer || !texts.some(GeneratedValues.isReturned)) {
       for (const sql of new Set(texts)) await made.note(sql)
       return said
     }
@@ -104,10 +107,13 @@ export class Candidate {
   }
 
   /** If the candidate's disk is full, retries the write and its transaction until there is space. */
-  private async withRoom(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
+  private async retryWhileDiskFull(
+    session: ShadowedSession,
+    exchange: Exchange,
+  ): Promise<CandidateAnswer> {
     const { doubts, say } = this.options
     for (let attempt = 1; ; attempt += 1) {
-      const said = await this.numbered(session, exchange)
+      const said = await this.sendWithKeys(session, exchange)
       if (said.kind !== 'answered' || !isDiskFull(said.bytes)) {
         if (attempt > 1) this.isFull = false
         return said
@@ -117,25 +123,28 @@ export class Candidate {
       // Part of the request may have been committed.
       if (/\bcommit\b/i.test(exchange.texts.join())) doubts.add(LOST, exchange.texts)
       session.drop()
-      if (!(await this.waited(attempt))) return ENDED
+      if (!(await this.waitForRetry(attempt))) return ENDED
     }
   }
 
   /** Pauses before a retry. Returns false once goldeneye has given up on the candidate. */
-  private async waited(attempt: number): Promise<boolean> {
+  private async waitForRetry(attempt: number): Promise<boolean> {
     const { over, gone } = this.options
     this.isGivenUp ||= over.aborted || (gone.aborted && attempt >= LAST_ATTEMPTS)
     if (!this.isGivenUp) await pause(RETRY_MS)
     return !this.isGivenUp
   }
 
-  private async numbered(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
+  private async sendWithKeys(
+    session: ShadowedSession,
+    exchange: Exchange,
+  ): Promise<CandidateAnswer> {
     const { answer, texts } = exchange
     // Sequences are set through a connection to the database of --compare only.
     const isThere = session.database === this.options.copied
     if (!answer || !isThere || !texts.some(GeneratedKeys.isIn)) return this.send(session, exchange)
     // Sequences can be set only while the candidate is reachable.
-    await this.connected(session)
+    await this.connect(session)
     const before = this.inserting
     let isDone = () => {}
     this.inserting = new Promise<void>((resolve) => {
@@ -156,8 +165,8 @@ export class Candidate {
    * application commits.
    */
   async fail(session: ShadowedSession, exchange: Exchange): Promise<void> {
-    session.remember({ ...exchange, request: FAILING, texts: [] })
-    await session.connection?.ask(FAILING, this.options.timeoutMs)
+    session.remember({ ...exchange, request: FAILING_QUERY, texts: [] })
+    await session.connection?.ask(FAILING_QUERY, this.options.timeoutMs)
   }
 
   private async insert(
@@ -180,7 +189,7 @@ export class Candidate {
   private async send(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
     const { doubts, timeoutMs } = this.options
     for (let attempt = 1; ; attempt += 1) {
-      const connection = await this.connected(session)
+      const connection = await this.connect(session)
       if (!connection) return ENDED
       const said = await connection.ask(exchange.request, timeoutMs)
       if (said.kind === 'answered') return said
@@ -200,19 +209,19 @@ export class Candidate {
    * Returns the session's connection, waiting for the candidate if needed. A new one gets the
    * session's settings, prepared statements and open transaction.
    */
-  private async connected(session: ShadowedSession): Promise<CandidateSession | undefined> {
+  private async connect(session: ShadowedSession): Promise<CandidateSession | undefined> {
     if (session.connection?.isOpen) return session.connection
     const { copied, timeoutMs, over, say, nowMs } = this.options
     const candidate = locateCopy(this.options.candidate, copied, session.database)
     for (let attempt = 1; !over.aborted && !this.isGivenUp; attempt += 1) {
       try {
         const connection = await CandidateSession.open(candidate, session.startup)
-        this.isBack()
+        this.markAvailable()
         session.connection = connection
         if (session.isTooLong) this.options.doubts.add(LOST)
         // Generated values that were copied from production are not copied again on replay.
         const given = session.transaction.flatMap(({ texts }) =>
-          texts.filter(MadeValues.isReturned),
+          texts.filter(GeneratedValues.isReturned),
         )
         this.options.doubts.add(LOST, given)
         const again = [...session.memory.all, ...session.transaction.map(({ request }) => request)]
@@ -227,13 +236,13 @@ export class Candidate {
         }
         if (this.awaySinceMs === undefined) say(`it takes no connection: ${error.message}`)
         this.awaySinceMs ??= nowMs()
-        await this.waited(attempt)
+        await this.waitForRetry(attempt)
       }
     }
     return undefined
   }
 
-  private isBack(): void {
+  private markAvailable(): void {
     if (this.awaySinceMs === undefined) return
     const { nowMs, say } = this.options
     const seconds = Math.round((nowMs() - this.awaySinceMs) / 1000)

@@ -2,7 +2,7 @@ import type { TrafficEvent } from '../stream/format.js'
 import { TERMINATE } from './candidate-session.js'
 import { type Exchange, type Execution, KEPT_BYTES_MAX, PreparedTexts } from './exchange.js'
 import type { Activity, Operation, Overlaps } from './overlaps.js'
-import { Talk } from './talk.js'
+import { ProtocolTracker } from './protocol-tracker.js'
 
 interface OpenExchange {
   readonly operation: Operation
@@ -30,7 +30,7 @@ const ANY_WRITE: Execution = { sql: 'EXECUTE', values: [] }
 /** Assembles the production traffic of one session into exchanges. */
 export class Capture {
   private readonly prepared = new PreparedTexts()
-  private talk = new Talk()
+  private talk = new ProtocolTracker()
   private open: OpenExchange | undefined
   private uncommitted: Execution[] = []
   private uncommittedBytes = 0
@@ -102,7 +102,7 @@ export class Capture {
     const operation = this.open?.operation
     if (operation) this.overlaps.finish(operation)
     this.open = undefined
-    this.talk = new Talk()
+    this.talk = new ProtocolTracker()
     this.remember([])
     return operation?.activity.commits ?? []
   }

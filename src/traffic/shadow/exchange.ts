@@ -48,14 +48,14 @@ export function messagesIn(bytes: Buffer): readonly Message[] {
 }
 
 /** Whether the request creates or closes a named statement or portal, which affects later requests. */
-export function namesSomething(request: Buffer): boolean {
+export function hasNamedObjects(request: Buffer): boolean {
   return messagesIn(request).some(
     ({ type, body }) => type === 'C' || ('PB'.includes(type) && body[0] !== 0),
   )
 }
 
 /** Reads the two NUL-terminated strings at the start of a Parse or Bind. */
-function twoTexts(body: Buffer): readonly [string, string] {
+function readTwoStrings(body: Buffer): readonly [string, string] {
   const end = body.indexOf(0)
   return [body.toString('utf8', 0, end), body.toString('utf8', end + 1, body.indexOf(0, end + 1))]
 }
@@ -64,7 +64,7 @@ function twoTexts(body: Buffer): readonly [string, string] {
  * Handles a Close. Drivers never reuse their numbered statement names, so the maps would otherwise
  * grow without bound.
  */
-export function forget(body: Buffer, ...[statements, portals]: Map<string, unknown>[]): void {
+export function forgetClosed(body: Buffer, ...[statements, portals]: Map<string, unknown>[]): void {
   const known = body.toString('latin1', 0, 1) === 'S' ? statements : portals
   known?.delete(body.toString('utf8', 1, body.length - 1))
 }
@@ -97,14 +97,14 @@ export class PreparedTexts {
       if (type === 'Q')
         executions.push({ sql: body.toString('utf8', 0, body.length - 1), values: [] })
       else if (type === 'P') {
-        const [name, sql] = twoTexts(body)
+        const [name, sql] = readTwoStrings(body)
         this.statements.set(name, sql)
         parsed.push(sql)
       } else if (type === 'B') {
-        const [portal, name] = twoTexts(body)
+        const [portal, name] = readTwoStrings(body)
         const sql = this.statements.get(name) ?? this.base?.statements.get(name) ?? ''
         this.portals.set(portal, { sql, values: readKeyValues(body) })
-      } else if (type === 'C') forget(body, this.statements, this.portals)
+      } else if (type === 'C') forgetClosed(body, this.statements, this.portals)
       else if (type === 'E') {
         const name = body.toString('utf8', 0, body.indexOf(0))
         executions.push(
@@ -180,9 +180,9 @@ export class SessionMemory {
   add({ request, texts }: Exchange): void {
     if (texts.some((sql) => /^\s*(?:discard|reset|deallocate)\s+all\b/i.test(sql)))
       this.requests.clear()
-    const preparation = preparationIn(request)
+    const preparation = extractNamedParses(request)
     if (preparation) this.keep(preparation)
-    else if (texts.length > 0 && texts.every(isOfSession)) this.keep(request)
+    else if (texts.length > 0 && texts.every(setsSessionState)) this.keep(request)
   }
 
   get all(): readonly Buffer[] {
@@ -200,14 +200,14 @@ export class SessionMemory {
 }
 
 /** Extracts the Parse messages for named statements, as a request that executes nothing. */
-export function preparationIn(request: Buffer): Buffer | undefined {
+export function extractNamedParses(request: Buffer): Buffer | undefined {
   const parsed = messagesIn(request).filter(({ type, body }) => type === 'P' && body[0] !== 0)
   return parsed.length > 0 ? Buffer.concat([...parsed.map(({ whole }) => whole), SYNC]) : undefined
 }
 
 const SYNC = Buffer.from([0x53, 0, 0, 0, 4])
 
-function isOfSession(sql: string): boolean {
+function setsSessionState(sql: string): boolean {
   return (
     leavesSessionState(sql) &&
     !/^\s*(?:begin|start|copy|merge|call|do|truncate|vacuum|checkpoint)\b/i.test(sql)

@@ -2,9 +2,9 @@ import { placedTokens } from '../../judge/determined/query-tokens.js'
 import { cachedByText } from '../../sql/cached-by-text.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import { isUnstable } from './generated-columns.js'
 import { type KeyedStatement, parseKeyed } from './keyed-statement.js'
-import { isUnstable } from './made-columns.js'
-import { type Ask, OF_USERS } from './user-tables.js'
+import { type Ask, IN_USER_SCHEMAS } from './user-tables.js'
 import { listNames, tablesChanged } from './written-tables.js'
 
 /** The tables that one statement may read and write, also through views, functions, triggers and foreign keys. */
@@ -35,10 +35,10 @@ UNION ALL SELECT 'use', relname, pg_get_expr(polqual, polrelid) FROM r JOIN pg_p
 UNION ALL SELECT 'write', relname, tgfoid::regproc::text FROM r JOIN pg_trigger ON tgrelid = r.oid WHERE NOT tgisinternal
 UNION ALL SELECT 'cascade', relname, 'DELETE FROM ' || conrelid::regclass FROM r JOIN pg_constraint ON confrelid = r.oid WHERE confdeltype IN ('c', 'n', 'd') OR confupdtype IN ('c', 'n', 'd')
 UNION ALL SELECT 'write', relname, 'UPDATE ' || (CASE r.oid WHEN inhrelid THEN inhparent ELSE inhrelid END)::regclass FROM r JOIN pg_inherits ON r.oid IN (inhrelid, inhparent)`
-const VIEWS = `SELECT 'use', table_name, view_definition FROM information_schema.views WHERE ${OF_USERS}`
+const VIEWS = `SELECT 'use', table_name, view_definition FROM information_schema.views WHERE ${IN_USER_SCHEMAS}`
 const MACROS = `SELECT 'use', function_name, macro_definition FROM duckdb_functions() WHERE NOT internal`
 /** Floating-point addition depends on its order. */
-const FLOATS = `SELECT DISTINCT 'float', table_name, '' FROM information_schema.columns WHERE ${OF_USERS} AND lower(data_type) IN ('real', 'float', 'double', 'double precision')`
+const FLOATS = `SELECT DISTINCT 'float', table_name, '' FROM information_schema.columns WHERE ${IN_USER_SCHEMAS} AND lower(data_type) IN ('real', 'float', 'double', 'double precision')`
 
 const KEEPS_ROWS =
   /^(?:VACUUM|ANALYZE|CHECKPOINT|LOCK|NOTIFY|COMMENT|REINDEX|(?:CREATE|DROP) INDEX)$/

@@ -1,8 +1,8 @@
 import type { Footprints } from './footprints.js'
-import type { MadeValues } from './made-values.js'
+import type { GeneratedValues } from './generated-values.js'
 import type { Activity } from './overlaps.js'
 import { type BothServers, compareTables, type TableComparison } from './table-contents.js'
-import { userTables } from './user-tables.js'
+import { listUserTables } from './user-tables.js'
 
 /** A table is scanned once nothing has been written to it for this long. */
 const QUIET_MS = 2_000
@@ -33,7 +33,7 @@ export class QuietPoints {
 
   constructor(
     private readonly servers: BothServers,
-    private readonly made: MadeValues,
+    private readonly made: GeneratedValues,
     private readonly nowMs: () => number,
   ) {
     this.dueMs = nowMs() + INTERVAL_MS_MIN
@@ -61,7 +61,7 @@ export class QuietPoints {
   /** The candidate must have replayed everything that production has answered, and receive nothing until this resolves. */
   async start(unanswered: readonly Activity[], isFinal: boolean): Promise<void> {
     const startedMs = this.nowMs()
-    const all = await userTables(this.servers.production)
+    const all = await listUserTables(this.servers.production)
     const names = all.map(({ name }) => name.toLowerCase())
     if (this.dirty.has(ANY_TABLE)) this.markWritten(names)
     // Temporary and dropped tables have nothing to compare. An empty list may be a failed query.

@@ -13,9 +13,9 @@ import { readDataRow } from '../../wire/client/data-row.js'
 import { type BufferedMessage, FrameReader } from '../../wire/client/frame-reader.js'
 import { WireViolation } from '../../wire/client/wire-violation.js'
 import { type Bind, readFrontendMessage } from '../../wire/server/frontend-message.js'
-import { tracedParameters } from '../proxy/bound-parameters.js'
-import { forget, messagesIn } from './exchange.js'
-import { OIDS_OF_USERS } from './same-answer.js'
+import { decodeBindParameters } from '../proxy/bound-parameters.js'
+import { forgetClosed, messagesIn } from './exchange.js'
+import { FIRST_USER_OID } from './same-response.js'
 
 /** A prepared statement, as the server has described it. */
 interface Described {
@@ -25,7 +25,7 @@ interface Described {
 }
 
 /** A statement that a request executes or only prepares, with its outcomes. */
-interface Asked {
+interface RequestedStatement {
   readonly statement: Statement
   readonly described?: Described
   readonly formats: readonly number[]
@@ -37,11 +37,11 @@ interface Asked {
 }
 
 /** A Describe that has no response yet. */
-type Describing = Pick<Asked, 'part'> & { readonly of: Described | undefined }
+type Describing = Pick<RequestedStatement, 'part'> & { readonly of: Described | undefined }
 
 export interface ReadExchange {
   /** In the same order for both servers. A statement that the server skipped has no outcomes. */
-  readonly asked: readonly Pick<Asked, 'statement' | 'outcomes'>[]
+  readonly asked: readonly Pick<RequestedStatement, 'statement' | 'outcomes'>[]
   readonly status: TransactionStatus | undefined
 }
 
@@ -56,7 +56,7 @@ const PREPARED_MAX = 100
  * Parses one server's responses to an application's requests. There is one instance per session and
  * server.
  */
-export class AnswerReader {
+export class ResponseReader {
   private readonly statements = new Map<string, Described>()
   private readonly portals = new Map<string, BoundPortal>()
   /** Exchanges that define named statements or portals. They are parsed lazily. */
@@ -81,13 +81,13 @@ export class AnswerReader {
     const { asked, describes } = this.askedIn(request)
     const reader = new FrameReader()
     reader.push(answer)
-    const place = new Place(asked, describes)
+    const place = new ResponseCursor(asked, describes)
     for (let frame = reader.next(); frame; frame = reader.next()) place.take(frame)
     return { asked, status: place.status }
   }
 
   private askedIn(request: Buffer) {
-    const asked: Asked[] = []
+    const asked: RequestedStatement[] = []
     const describes: Describing[] = []
     const { portals } = this
     let part = 0
@@ -96,7 +96,7 @@ export class AnswerReader {
       if (type === 'S') {
         if (parsed && asked.every((one) => one.part !== part))
           asked.push({
-            ...asking(statement(parsed.sql), part),
+            ...newRequestedStatement(statement(parsed.sql), part),
             described: parsed,
             isPrepared: true,
           })
@@ -104,11 +104,11 @@ export class AnswerReader {
         part += 1
         continue
       }
-      if (type === 'C') forget(body, this.statements, portals)
+      if (type === 'C') forgetClosed(body, this.statements, portals)
       if (!'QPBDE'.includes(type)) continue
       const message = readFrontendMessage({ type, body })
       if (message.kind === 'query') {
-        asked.push({ ...asking(statement(message.sql), part), isQuery: true })
+        asked.push({ ...newRequestedStatement(statement(message.sql), part), isQuery: true })
         part += 1
       } else if (message.kind === 'parse') {
         parsed = { sql: message.sql, oids: message.parameterOids }
@@ -126,15 +126,19 @@ export class AnswerReader {
       else if (message.kind === 'execute') {
         const { bind, of } = portals.get(message.portal) ?? {}
         const formats = bind?.resultFormats ?? []
-        asked.push({ ...asking(boundStatement(of, bind), part), described: of, formats })
+        asked.push({
+          ...newRequestedStatement(boundStatement(of, bind), part),
+          described: of,
+          formats,
+        })
       }
     }
     return { asked, describes }
   }
 }
 
-export function readOr(
-  reader: AnswerReader,
+export function readOrViolation(
+  reader: ResponseReader,
   request: Buffer,
   answer: Buffer,
 ): ReadExchange | Outcome {
@@ -147,12 +151,12 @@ export function readOr(
 }
 
 /** Parses an exchange into statements. Returns none if the response violates the protocol. */
-export function askedIn(...what: Parameters<typeof readOr>): ReadExchange['asked'] {
-  const read = readOr(...what)
+export function askedIn(...what: Parameters<typeof readOrViolation>): ReadExchange['asked'] {
+  const read = readOrViolation(...what)
   return 'asked' in read ? read.asked : []
 }
 
-function asking(of: Statement, part: number): Asked {
+function newRequestedStatement(of: Statement, part: number): RequestedStatement {
   return { statement: of, part, formats: [], isQuery: false, isPrepared: false, outcomes: [] }
 }
 
@@ -162,14 +166,14 @@ function asking(of: Statement, part: number): Asked {
  */
 function boundStatement(of: Described | undefined, bind: Bind | undefined): Statement {
   if (!of || !bind) return statement('')
-  const params = tracedParameters(bind, of.oids)
+  const params = decodeBindParameters(bind, of.oids)
   const fields = { sql: of.sql, delivery: 'extended', params }
   const { sql, sent } = readSentForm(fields, 'the application')
   return statement(sql, { delivery: 'extended', ...sent })
 }
 
 /** Walks through a response's messages and assigns each to its statement. */
-class Place {
+class ResponseCursor {
   status: TransactionStatus | undefined
   private at = 0
   private part = 0
@@ -177,7 +181,7 @@ class Place {
   private rows: Row[] = []
 
   constructor(
-    private readonly asked: readonly Asked[],
+    private readonly asked: readonly RequestedStatement[],
     private describes: readonly Describing[],
   ) {}
 
@@ -187,7 +191,7 @@ class Place {
     else this.message(readMessage(frame))
   }
 
-  private get current(): Asked | undefined {
+  private get current(): RequestedStatement | undefined {
     return this.asked[this.at]
   }
 
@@ -213,7 +217,7 @@ class Place {
   /** In a simple query, a RowDescription starts a result. Otherwise it answers a Describe. */
   private described(columns: readonly Column[] | undefined): void {
     const { current } = this
-    const known = columns?.map(withoutOwnType)
+    const known = columns?.map(normalizeUserType)
     if (current?.isQuery) this.columns = known
     else {
       const described = this.describes[0]?.of
@@ -285,7 +289,7 @@ function inFormat({ name, type }: Column, format: number | undefined): Column {
 }
 
 /** Normalizes the OID of a user-defined type, which differs between servers. */
-function withoutOwnType({ name, type }: Column): Column {
-  if (type.kind !== 'pg' || type.oid < OIDS_OF_USERS) return { name, type }
-  return { name, type: { ...type, oid: OIDS_OF_USERS } }
+function normalizeUserType({ name, type }: Column): Column {
+  if (type.kind !== 'pg' || type.oid < FIRST_USER_OID) return { name, type }
+  return { name, type: { ...type, oid: FIRST_USER_OID } }
 }

@@ -10,16 +10,21 @@ import { isAbsent } from '../../targets/absent.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { Findings, type FindingsRecord, type SeenDifference } from '../../triage/findings.js'
 import type { Investigation } from '../../triage/investigate/investigate.js'
-import { mayLeaveOtherRows } from '../../triage/masks/mask-difference.js'
+import { mayHaveDivergedRows } from '../../triage/masks/mask-difference.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { judged, mismatchesOf, type Sides, type Trial, tryPlan } from '../../trial/trial.js'
 import type { Doubts } from './doubts.js'
 import { isAboutServer } from './exchange.js'
-import { MADE, type MadeValues, usesMade, withoutMade } from './made-values.js'
+import {
+  GENERATED_VALUES_DIFFER,
+  type GeneratedValues,
+  maskGenerated,
+  usesGenerated,
+} from './generated-values.js'
 import type { TableComparison } from './table-contents.js'
-import { type Ask, type CopiedCase, caseWithTables, type UserTable } from './user-tables.js'
+import { type Ask, buildCaseWithTables, type CopiedCase, type UserTable } from './user-tables.js'
 
-export interface ShadowPlace {
+export interface ShadowContext {
   readonly from: CaseId
   /** The targets that reproduce cases: the candidate and its reference. Nothing is sent to production. */
   readonly sides: Sides
@@ -29,7 +34,7 @@ export interface ShadowPlace {
   readonly log: FileLog
   readonly totals: Totals
   readonly doubts: Doubts
-  readonly made: MadeValues
+  readonly made: GeneratedValues
   readonly tables: () => Promise<readonly UserTable[]>
   readonly askCandidate: Ask
   /** Replaces the values in a case, so that no user data appears in a report. */
@@ -39,7 +44,7 @@ export interface ShadowPlace {
 }
 
 /** Both servers' results for one statement. */
-export interface BothAnswers {
+export interface BothResults {
   readonly statement: Statement
   readonly today: Pick<StepRecord, 'outcomes' | 'status'>
   readonly candidate: Pick<StepRecord, 'outcomes' | 'status'>
@@ -47,14 +52,14 @@ export interface BothAnswers {
 
 interface Difference {
   readonly trial: Trial
-  readonly form: Form
+  readonly form: DifferenceGroup
   readonly doubt: string | undefined
   /** The statement, preceded by copies of its tables. Undefined if they cannot be read. */
   readonly copied: CopiedCase | undefined
 }
 
 /** The triage state of all differences with the same mismatch kind and statement skeleton. */
-interface Form {
+interface DifferenceGroup {
   count: number
   /** The id of the finding that it reproduced with copied tables. */
   id?: string
@@ -64,7 +69,7 @@ interface Form {
 
 /** Each queued difference is from a different group, so this limit is generous. */
 const WAITING_MAX = 200
-const FORMS_MAX = 10_000
+const GROUPS_MAX = 10_000
 /** Stands in for a finding id if a known difference matched. */
 const ACCEPTED = ''
 
@@ -72,7 +77,7 @@ const ACCEPTED = ''
 export class ShadowFindings {
   private readonly findings: Findings
   private readonly waiting: Difference[] = []
-  private readonly forms = new Map<string, Form>()
+  private readonly forms = new Map<string, DifferenceGroup>()
   /** The id of the finding that the current reproduction attempt has produced. */
   private shownId: string | undefined
   /** The number of table copies in progress. No write may run until they finish. */
@@ -81,8 +86,8 @@ export class ShadowFindings {
   readonly excused = new Map<string, number>()
   private working: Promise<void> | undefined
 
-  constructor(private readonly place: ShadowPlace) {
-    const { sides, investigation, known, log, from, today } = place
+  constructor(private readonly context: ShadowContext) {
+    const { sides, investigation, known, log, from, today } = context
     // Count only the applications' statements, not the cases that reproduce them.
     const again = (id: string, { trial }: SeenDifference) => {
       if (trial.evidence.reference.target === today) log.again(id)
@@ -109,12 +114,12 @@ export class ShadowFindings {
    * Compares both results. `doubt` explains why a difference may be due to statement order.
    * Resolves when the replay may continue.
    */
-  async judge(answers: BothAnswers, doubt: string | undefined): Promise<void> {
-    const { sides, totals, doubts } = this.place
+  async judge(answers: BothResults, doubt: string | undefined): Promise<void> {
+    const { sides, totals, doubts } = this.context
     const { statement, today, candidate } = answers
     const { sql } = statement
-    const { text, made } = await this.place.made.about(sql)
-    const [left = [], right = []] = withoutMade([today.outcomes, candidate.outcomes], made)
+    const { text, made } = await this.context.made.about(sql)
+    const [left = [], right = []] = maskGenerated([today.outcomes, candidate.outcomes], made)
     const evidence = this.evidenceOf({
       statement,
       today: { ...today, outcomes: left },
@@ -133,11 +138,11 @@ export class ShadowFindings {
       if (!isRead(sql)) doubts.add('rows were chosen by what each server numbers by itself', [sql])
       return
     }
-    const form = this.formOf(`${found.mismatch.mismatch} ${skeleton(sql)}`)
-    const own = usesMade(text, made, left[0]) ? MADE : undefined
+    const form = this.groupOf(`${found.mismatch.mismatch} ${skeleton(sql)}`)
+    const own = usesGenerated(text, made, left[0]) ? GENERATED_VALUES_DIFFER : undefined
     await this.settle({ trial, form, doubt: doubt ?? doubts.about(text) ?? own, copied: undefined })
     // Later reads of these tables may differ as a result.
-    if (!isRead(sql) && mayLeaveOtherRows(found.mismatch, evidence))
+    if (!isRead(sql) && mayHaveDivergedRows(found.mismatch, evidence))
       doubts.add('an earlier statement has changed something else there', [sql])
   }
 
@@ -147,7 +152,7 @@ export class ShadowFindings {
     production,
     candidate,
   }: Extract<TableComparison, { kind: 'different' }>): void {
-    const { sides, from, totals } = this.place
+    const { sides, from, totals } = this.context
     const evidence = this.evidenceOf({
       statement: toStatement(sql),
       today: { outcomes: [production], status: 'I' },
@@ -169,30 +174,34 @@ export class ShadowFindings {
   }
 
   private get oracles() {
-    return this.place.investigation.oracles.filter(({ name }) => name === 'differential')
+    return this.context.investigation.oracles.filter(({ name }) => name === 'differential')
   }
 
-  private evidenceOf({ statement, today, candidate }: BothAnswers): Evidence {
-    const record = (said: BothAnswers['today']): StepRecord => ({
+  private evidenceOf({ statement, today, candidate }: BothResults): Evidence {
+    const record = (said: BothResults['today']): StepRecord => ({
       ...{ stepIndex: 0, session: 'a', invokedNs: 0n, completedNs: 0n },
       ...said,
     })
     return {
       plan: planOfStatements([statement]),
-      reference: { target: this.place.today, records: [record(today)], state: [] },
-      subject: { target: this.place.sides.subject.facts, records: [record(candidate)], state: [] },
+      reference: { target: this.context.today, records: [record(today)], state: [] },
+      subject: {
+        target: this.context.sides.subject.facts,
+        records: [record(candidate)],
+        state: [],
+      },
     }
   }
 
-  private formOf(name: string): Form {
+  private groupOf(name: string): DifferenceGroup {
     const form = this.forms.get(name) ?? { count: 0 }
-    if (this.forms.size < FORMS_MAX) this.forms.set(name, form)
+    if (this.forms.size < GROUPS_MAX) this.forms.set(name, form)
     form.count += 1
     return form
   }
 
   private async settle(difference: Difference): Promise<void> {
-    const { from } = this.place
+    const { from } = this.context
     const { form, trial } = difference
     // Retry doubtful differences at counts 1, 10, 100, ...: the first may be a race and a later one
     // a bug. They are reported only if they reproduce.
@@ -216,27 +225,27 @@ export class ShadowFindings {
     }
   }
 
-  private count({ id }: Form): void {
-    if (id !== undefined && id !== ACCEPTED) this.place.log.again(id)
+  private count({ id }: DifferenceGroup): void {
+    if (id !== undefined && id !== ACCEPTED) this.context.log.again(id)
   }
 
   private excuse(because: string): void {
     this.excused.set(because, (this.excused.get(because) ?? 0) + 1)
     const ignored = [{ what: 'a difference', because }]
-    this.place.totals.addVerdict('differential', { kind: 'agree', ignored })
+    this.context.totals.addVerdict('differential', { kind: 'agree', ignored })
   }
 
   private async caseOf({ evidence }: Trial): Promise<CopiedCase | undefined> {
-    const { sides, tables, askCandidate } = this.place
+    const { sides, tables, askCandidate } = this.context
     const [step] = evidence.plan.steps
     if (isAbsent(sides.reference.facts) || step?.kind !== 'statement') return undefined
     const isDuckDB = sides.subject.facts.duckdb !== undefined
-    return caseWithTables(step.statement, await tables(), { ask: askCandidate, isDuckDB })
+    return buildCaseWithTables(step.statement, await tables(), { ask: askCandidate, isDuckDB })
   }
 
   private async work(): Promise<void> {
     for (let next = this.waiting[0]; next; next = this.waiting[0]) {
-      await this.lookInto(next)
+      await this.investigate(next)
       const { form } = next
       for (const other of form.meanwhile ?? []) {
         if (form.id === undefined)
@@ -255,14 +264,14 @@ export class ShadowFindings {
     else this.excuse(difference.doubt)
   }
 
-  private async lookInto(difference: Difference): Promise<void> {
+  private async investigate(difference: Difference): Promise<void> {
     const { copied, doubt, form } = difference
-    const { anonymise, investigation } = this.place
+    const { anonymise, investigation } = this.context
     if (investigation.signal.aborted) return this.conclude(difference, 'the time was over')
     const isShown =
       copied &&
-      ((await this.shows(anonymise(copied.plan), form, false)) ||
-        (await this.shows(copied.plan, form, true)))
+      ((await this.reproduces(anonymise(copied.plan), form, false)) ||
+        (await this.reproduces(copied.plan, form, true)))
     if (isShown) return
     const again =
       copied?.isWhole && doubt === undefined ? await this.trialOf(copied.plan) : undefined
@@ -276,13 +285,17 @@ export class ShadowFindings {
   }
 
   private trialOf(plan: Plan): Promise<Trial | undefined> {
-    const { sides, investigation } = this.place
+    const { sides, investigation } = this.context
     return unlessCutShort(() => tryPlan(plan, sides, this.oracles, investigation.settings))
   }
 
   /** Runs a case. If it has a mismatch, triages it and assigns the finding to the group. */
-  private async shows(plan: Plan, form: Form, isPrivate: boolean): Promise<boolean> {
-    const { from, privacy } = this.place
+  private async reproduces(
+    plan: Plan,
+    form: DifferenceGroup,
+    isPrivate: boolean,
+  ): Promise<boolean> {
+    const { from, privacy } = this.context
     const trial = await this.trialOf(plan)
     if (!trial || mismatchesOf(trial).length === 0) return false
     privacy.isPrivate = isPrivate
@@ -307,11 +320,11 @@ export class ShadowFindings {
       ...trial.evidence,
       reference: { ...right, records: [{ ...last, stepIndex: 0 }] },
     }
-    return mismatchesOf(judged(evidence, this.place.sides, this.oracles)).length === 0
+    return mismatchesOf(judged(evidence, this.context.sides, this.oracles)).length === 0
   }
 
   private reportSeen({ trial }: Difference, because: string): void {
-    const { from, totals } = this.place
+    const { from, totals } = this.context
     // Another group may have produced the same finding while this one was queued.
     if (this.findings.recognises(trial, from)) return
     const observed = `between an application and its server; ${because}`

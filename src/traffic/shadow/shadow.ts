@@ -1,5 +1,5 @@
 import type { Outcome, TransactionStatus } from '../../model/outcome.js'
-import type { TrafficEvent, TrafficPlace } from '../stream/format.js'
+import type { TrafficEvent, TrafficSpool } from '../stream/format.js'
 import { readTraffic } from '../stream/reader.js'
 import { Candidate, type CandidateOptions, LOST } from './candidate.js'
 import type { CandidateAnswer } from './candidate-session.js'
@@ -7,33 +7,36 @@ import { Capture, type Captured } from './capture.js'
 import {
   changesNoTable,
   type Exchange,
-  namesSomething,
+  extractNamedParses,
+  hasNamedObjects,
   onlyReads,
-  preparationIn,
 } from './exchange.js'
-import { Order } from './order.js'
+import type { Latencies } from './latencies.js'
 import { Overlaps } from './overlaps.js'
 import { RACED, type Races } from './races.js'
-import { readOr } from './read-exchange.js'
+import { readOrViolation } from './read-exchange.js'
+import { ReplayScheduler } from './replay-scheduler.js'
 import {
   hasConflict,
   hasFailed,
-  isBrokenOff,
-  isSameAnswer,
-  lacksReferredRow,
-} from './same-answer.js'
-import { ShadowFindings, type ShadowPlace } from './shadow-findings.js'
+  hasForeignKeyViolation,
+  isSameResponse,
+  wasInterrupted,
+} from './same-response.js'
+import { type ShadowContext, ShadowFindings } from './shadow-findings.js'
 import { ShadowedSession } from './shadowed-session.js'
-import type { Speeds } from './speeds.js'
 import { TableTracker, type TrackerOptions } from './table-tracker.js'
 import type { WriteGuard } from './write-guard.js'
 
-export interface ShadowOptions extends ShadowPlace, TrackerOptions, Omit<CandidateOptions, 'over'> {
-  readonly traffic: TrafficPlace
+export interface ShadowOptions
+  extends ShadowContext,
+    TrackerOptions,
+    Omit<CandidateOptions, 'over'> {
+  readonly traffic: TrafficSpool
   /** Aborted when the proxy stops writing traffic. */
   readonly disconnected: AbortSignal
   readonly guard: WriteGuard
-  readonly speeds: Speeds
+  readonly speeds: Latencies
   /** Whether only reads are sent, because the candidate's data is replicated by other means. */
   readonly isReadOnly: boolean
   /** The fraction of sessions whose reads are compared, from 0 to 1. */
@@ -62,8 +65,8 @@ export interface ShadowResult {
 }
 
 /** If the candidate lags by more than this, reads are skipped until it catches up. */
-const BEHIND_US_MAX = 60_000_000
-const BESIDE_US = 1_000_000
+const LAG_US_MAX = 60_000_000
+const CAUGHT_UP_US = 1_000_000
 const TOO_FAR = 'the candidate was too far behind, and sessions were left out'
 const BROKEN_OFF = "today's server broke it off: cancelled, locked, full or stopped"
 const UNANSWERED = 'a connection ended before production answered'
@@ -74,7 +77,7 @@ const TOO_LARGE = 'the request is larger than 64 MiB, and was not sent'
 /** Replays production traffic on the candidate and compares the results. */
 export class Shadow {
   private readonly sessions = new Map<number, ShadowedSession>()
-  private readonly order: Order
+  private readonly order: ReplayScheduler
   private readonly findings: ShadowFindings
   private readonly candidate: Candidate
   private readonly overlaps = new Overlaps()
@@ -88,7 +91,7 @@ export class Shadow {
   private isBehind = false
 
   constructor(private readonly options: ShadowOptions) {
-    this.order = new Order(
+    this.order = new ReplayScheduler(
       options.nowMs,
       () => (this.candidate.isAway || this.findings.copying > 0) && !this.isOver,
     )
@@ -129,7 +132,7 @@ export class Shadow {
   }
 
   private async stop(): Promise<void> {
-    for (const [id, session] of this.sessions) this.inTurn(id, async () => session.drop())
+    for (const [id, session] of this.sessions) this.enqueueAction(id, async () => session.drop())
     this.isStopped = true
     await this.order.room(true)
     await this.scanTables()
@@ -173,7 +176,7 @@ export class Shadow {
     if (kind === 'gap' || kind === 'closed') this.leave(session, event)
   }
 
-  private inTurn(session: number, act: () => Promise<void>): void {
+  private enqueueAction(session: number, act: () => Promise<void>): void {
     const place = { sentAt: this.at, answeredAt: this.at }
     if (!this.isStopped) this.order.push({ session, ...place, onlyReads: true, run: act })
   }
@@ -181,7 +184,7 @@ export class Shadow {
   private leave(session: ShadowedSession, { kind, session: id }: TrafficEvent): void {
     const unanswered = session.capture.abandon()
     if (kind === 'closed') this.sessions.delete(id)
-    this.inTurn(id, async () => {
+    this.enqueueAction(id, async () => {
       if (kind === 'gap') this.options.doubts.add(TOO_FAR)
       this.tables.noteMissed(unanswered, UNANSWERED)
       session.drop()
@@ -227,7 +230,7 @@ export class Shadow {
     { exchange, operation, isTruncated }: Captured,
   ): Promise<void> {
     const { executions } = operation.activity
-    const left = isTruncated ? TOO_LARGE : this.whyLeftOut(exchange)
+    const left = isTruncated ? TOO_LARGE : this.explainSkip(exchange)
     if (left === undefined) {
       const said = await this.candidate.ask(session, exchange)
       this.overlaps.finish(operation)
@@ -246,12 +249,12 @@ export class Shadow {
       if (!isTruncated) await this.prepare(session, exchange)
     }
     if (this.isOver) session.drop()
-    else await this.keepUp(session, exchange)
+    else await this.syncTransaction(session, exchange)
   }
 
   /** Replays the Parse messages of a skipped request, because a later request may use those statements. */
   private async prepare(session: ShadowedSession, { request, answer }: Exchange): Promise<void> {
-    const preparation = preparationIn(request)
+    const preparation = extractNamedParses(request)
     if (!preparation || !answer) return
     session.memory.keep(preparation)
     for (const reader of [session.today, session.candidate]) reader.prepares(request, answer)
@@ -259,7 +262,7 @@ export class Shadow {
   }
 
   /** Keeps the candidate's transaction state in line with production's. */
-  private async keepUp(session: ShadowedSession, exchange: Exchange): Promise<void> {
+  private async syncTransaction(session: ShadowedSession, exchange: Exchange): Promise<void> {
     const { after } = exchange
     if (after === 'I') {
       session.endTransaction()
@@ -271,13 +274,13 @@ export class Shadow {
     if (after === 'E' && session.connection?.status === 'T')
       await this.candidate.fail(session, exchange)
     const status = session.connection?.status
-    if (status !== after) this.setApart(session, status)
+    if (status !== after) this.markDiverged(session, status)
   }
 
-  private whyLeftOut(exchange: Exchange): string | undefined {
+  private explainSkip(exchange: Exchange): string | undefined {
     const { isReadOnly, sample, doubts } = this.options
     if (this.isOver) return ENDED
-    if (isBrokenOff(exchange.answer ?? NOTHING)) {
+    if (wasInterrupted(exchange.answer ?? NOTHING)) {
       // Earlier statements of the request may have been autocommitted.
       if (exchange.texts.length > 1) doubts.add(BROKEN_OFF, exchange.texts)
       return BROKEN_OFF
@@ -289,13 +292,13 @@ export class Shadow {
     }
     if (exchange.before !== 'I') return undefined
     const behindUs = this.options.nowUs() - exchange.answeredUs
-    this.isBehind = behindUs > (this.isBehind ? BESIDE_US : BEHIND_US_MAX)
+    this.isBehind = behindUs > (this.isBehind ? CAUGHT_UP_US : LAG_US_MAX)
     if (this.isBehind)
       return 'the candidate was a minute behind, and only changes were sent until it had caught up'
     return isSampled(exchange.session, sample) ? undefined : 'its session is not in the sample'
   }
 
-  private setApart(session: ShadowedSession, status: TransactionStatus | undefined): void {
+  private markDiverged(session: ShadowedSession, status: TransactionStatus | undefined): void {
     const because = `a transaction went another way there${status ? '' : ', where the connection was lost'}`
     if (session.apart !== undefined) return
     session.apart = because
@@ -325,11 +328,11 @@ export class Shadow {
       return
     }
     if (said.kind === 'answered') {
-      if (namesSomething(request)) {
+      if (hasNamedObjects(request)) {
         session.today.prepares(request, answer)
         session.candidate.prepares(request, said.bytes)
       }
-      if (isSameAnswer(answer, said.bytes) && !hasFailed(answer)) {
+      if (isSameResponse(answer, said.bytes) && !hasFailed(answer)) {
         const [sql] = texts
         // Time only reads, because a write may have waited for a lock.
         if (texts.length === 1 && sql !== undefined && onlyReads(exchange))
@@ -345,7 +348,7 @@ export class Shadow {
       said.kind === 'answered' &&
       hasFailed(said.bytes) !== hasFailed(answer)
     )
-      this.setApart(session, 'I')
+      this.markDiverged(session, 'I')
   }
 
   private findExcuse(
@@ -359,7 +362,7 @@ export class Shadow {
     if (races.explainsResult() || (isConflict && races.isContended)) return RACED
     if (said.kind === 'lost' && !onlyReads(exchange)) return LOST
     // The referenced row may be one that the candidate has missed.
-    if (answers.some(lacksReferredRow)) return doubts.any
+    if (answers.some(hasForeignKeyViolation)) return doubts.any
     // A COMMIT names no table, so check the statements of its transaction.
     if (!exchange.texts.some((sql) => /^\s*(?:commit|end)\b/i.test(sql))) return undefined
     return session.transaction
@@ -373,7 +376,7 @@ export class Shadow {
     said: CandidateAnswer,
     doubt: string | undefined,
   ): Promise<void> {
-    const today = readOr(session.today, request, answer)
+    const today = readOrViolation(session.today, request, answer)
     if (!('asked' in today)) {
       this.options.totals.skip(
         "its statement was prepared while its session was left out, or today's answer cannot be read",
@@ -381,7 +384,9 @@ export class Shadow {
       return
     }
     const other =
-      said.kind === 'answered' ? readOr(session.candidate, request, said.bytes) : lost(said)
+      said.kind === 'answered'
+        ? readOrViolation(session.candidate, request, said.bytes)
+        : lost(said)
     for (const [at, { statement, outcomes }] of today.asked.entries()) {
       const theirs = 'asked' in other ? (other.asked[at]?.outcomes ?? []) : [other]
       if (outcomes.length + theirs.length === 0) continue

@@ -3,7 +3,7 @@ import type { CandidateSession } from './candidate-session.js'
 import type { Capture } from './capture.js'
 import { type Exchange, KEPT_BYTES_MAX, SessionMemory } from './exchange.js'
 import type { Operation } from './overlaps.js'
-import { AnswerReader } from './read-exchange.js'
+import { ResponseReader } from './read-exchange.js'
 
 /** Startup parameters that are not passed on: the application's login, and the replication mode. */
 const OWN_PARAMETERS = new Set(['user', 'database', 'replication'])
@@ -15,8 +15,8 @@ const USES_TABLE = /\b(?:from|into|update|call|execute)\b/i
 
 /** The state of one application session that is replayed on the candidate. */
 export class ShadowedSession {
-  readonly today = new AnswerReader()
-  readonly candidate = new AnswerReader()
+  readonly today = new ResponseReader()
+  readonly candidate = new ResponseReader()
   readonly memory = new SessionMemory()
   /** The requests of the open transaction, kept to resend them if the candidate loses it. */
   transaction: Exchange[] = []

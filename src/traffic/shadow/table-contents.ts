@@ -2,7 +2,7 @@ import type { Rows } from '../../model/outcome.js'
 import { formatCount, plural } from '../../report/numbers.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import type { Doubts } from './doubts.js'
-import { type Ask, placeOf, type UserTable, userTables } from './user-tables.js'
+import { type Ask, listUserTables, qualifiedTableName, type UserTable } from './user-tables.js'
 
 export interface BothServers {
   readonly production: Ask
@@ -33,7 +33,7 @@ export async function compareAtStart(
   doubts: Doubts,
 ): Promise<readonly string[]> {
   const details: string[] = []
-  for (const result of await compareTables(servers, await userTables(servers.production))) {
+  for (const result of await compareTables(servers, await listUserTables(servers.production))) {
     if (result.kind === 'equal') continue
     doubts.addTable(result.table.name, `it was not the same at the start: ${result.detail}`)
     details.push(`${result.table.name}: ${result.detail}`)
@@ -47,7 +47,7 @@ export async function compareTables(
   tables: readonly UserTable[],
   generated: readonly string[] = [],
 ): Promise<readonly TableComparison[]> {
-  const copies = await userTables(servers.candidate)
+  const copies = await listUserTables(servers.candidate)
   const results: TableComparison[] = []
   for (const table of tables) {
     const named = copies.filter(({ name }) => name === table.name)
@@ -108,5 +108,5 @@ function buildChecksumQuery(table: UserTable, cells: readonly string[]): string 
   const sum = [1, 2, 3, 4, 5, 6]
     .map((at) => `ascii(substr(h, ${at}, 1))::BIGINT * ${61 ** at}`)
     .join(' + ')
-  return `SELECT count(*) AS row_count, CAST(sum(${sum}) AS VARCHAR) AS checksum FROM (SELECT md5(${row}) AS h FROM ${placeOf(table)} OFFSET 0) AS d`
+  return `SELECT count(*) AS row_count, CAST(sum(${sum}) AS VARCHAR) AS checksum FROM (SELECT md5(${row}) AS h FROM ${qualifiedTableName(table)} OFFSET 0) AS d`
 }

@@ -1,7 +1,7 @@
 import type { Doubts } from './doubts.js'
 import type { Execution } from './exchange.js'
 import { Footprints } from './footprints.js'
-import { MADE, type MadeValues } from './made-values.js'
+import { GENERATED_VALUES_DIFFER, type GeneratedValues } from './generated-values.js'
 import type { Operation } from './overlaps.js'
 import { QuietPoints } from './quiet-points.js'
 import { Races } from './races.js'
@@ -13,7 +13,7 @@ export interface TrackerOptions {
   readonly servers: BothServers | undefined
   readonly loadFootprints: () => Promise<Footprints>
   readonly doubts: Doubts
-  readonly made: MadeValues
+  readonly made: GeneratedValues
   readonly nowMs: () => number
   readonly say: (detail: string) => void
 }
@@ -68,7 +68,7 @@ export class TableTracker {
       const { reads, writes = [], isBlind, volatileWrites, indirectWrites } = footprint
       const inherited = writes.length > 0 && !isBlind && doubts.aboutTables(reads)
       if (inherited) doubts.addTables(writes, inherited)
-      doubts.addTables(volatileWrites, MADE)
+      doubts.addTables(volatileWrites, GENERATED_VALUES_DIFFER)
       for (const table of indirectWrites) await made.noteDefaults(table)
     }
     for (const { writes } of activity.commits.flatMap(({ sql }) => this.footprints.of(sql)))

@@ -12,18 +12,18 @@ export interface UserTable {
 export type Ask = (sql: string) => Promise<Outcome>
 
 /** An information_schema condition that excludes the system schemas and goldeneye's own. */
-export const OF_USERS =
+export const IN_USER_SCHEMAS =
   "table_schema NOT IN ('pg_catalog', 'information_schema') AND table_schema NOT LIKE 'goldeneye%'"
 
-export async function userTables(ask: Ask): Promise<readonly UserTable[]> {
+export async function listUserTables(ask: Ask): Promise<readonly UserTable[]> {
   const outcome = await ask(
-    `SELECT table_schema, table_name FROM information_schema.tables WHERE table_type = 'BASE TABLE' AND ${OF_USERS} ORDER BY 1, 2`,
+    `SELECT table_schema, table_name FROM information_schema.tables WHERE table_type = 'BASE TABLE' AND ${IN_USER_SCHEMAS} ORDER BY 1, 2`,
   )
   if (outcome.kind !== 'rows') return []
   return outcome.rows.map(([schema, name]) => ({ schema: schema ?? '', name: name ?? '' }))
 }
 
-export function placeOf({ schema, name }: UserTable): string {
+export function qualifiedTableName({ schema, name }: UserTable): string {
   return `${quoteIdentifier(schema)}.${quoteIdentifier(name)}`
 }
 
@@ -40,7 +40,7 @@ const ROWS_COPIED = 50
  * Builds a self-contained case that creates the statement's tables with some of their rows, then
  * runs it. Returns undefined if a table cannot be read.
  */
-export async function caseWithTables(
+export async function buildCaseWithTables(
   sent: Statement,
   tables: readonly UserTable[],
   { ask, isDuckDB }: { readonly ask: Ask; readonly isDuckDB: boolean },
@@ -78,7 +78,7 @@ async function copyOf(
   const described = await ask(
     isDuckDB
       ? `SELECT column_name, data_type FROM information_schema.columns WHERE table_schema = ${schema} AND table_name = ${name} ORDER BY ordinal_position`
-      : `SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = ${quoteString(placeOf(table))}::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum`,
+      : `SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = ${quoteString(qualifiedTableName(table))}::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum`,
   )
   if (described.kind !== 'rows' || described.rows.length === 0) return undefined
   // The same engine can cast this text back to the value.
@@ -86,7 +86,7 @@ async function copyOf(
     ([column]) => `CAST(${quoteIdentifier(column ?? '')} AS VARCHAR)`,
   )
   const data = await ask(
-    `SELECT ${texts.join(', ')} FROM ${placeOf(table)} LIMIT ${ROWS_COPIED + 1}`,
+    `SELECT ${texts.join(', ')} FROM ${qualifiedTableName(table)} LIMIT ${ROWS_COPIED + 1}`,
   )
   if (data.kind !== 'rows') return undefined
   const columns = described.rows.map(

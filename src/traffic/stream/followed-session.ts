@@ -1,17 +1,17 @@
 import { MessageScanner } from '../proxy/message-scanner.js'
-import type { Onlooker } from '../proxy/session-proxy.js'
+import type { SessionObserver } from '../proxy/session-proxy.js'
 import { isReplication } from '../proxy/startup.js'
 import type { TrafficWriter } from './writer.js'
 
 /** ReadyForQuery with status idle. It is the last message of a response. */
-const AT_REST = Buffer.from([0x5a, 0, 0, 0, 5, 0x49])
+const READY_AND_IDLE = Buffer.from([0x5a, 0, 0, 0, 5, 0x49])
 
 /**
  * Spools one session's traffic, starting after login so that no password is written. If the spool
  * is full or its writer is replaced, the session is skipped until it is idle and there is room
  * again.
  */
-export class FollowedSession implements Onlooker {
+export class FollowedSession implements SessionObserver {
   key: string | undefined
   private state: 'login' | 'followed' | 'left-out' | 'over' = 'login'
   private isAtRest = false
@@ -40,16 +40,16 @@ export class FollowedSession implements Onlooker {
   client(bytes: Buffer): void {
     if (this.state === 'left-out' && this.isAtRest && !this.traffic.isFull) {
       this.state = 'followed'
-      this.tellLeftOut('again')
+      this.emitSkippedCount('again')
     }
     this.isAtRest = false
     this.add('client', bytes)
   }
 
   server(bytes: Buffer): void {
-    const end = bytes.subarray(-AT_REST.length)
-    this.isAtRest = end.equals(AT_REST)
-    if (this.state === 'left-out' && end.subarray(0, -1).equals(AT_REST.subarray(0, -1)))
+    const end = bytes.subarray(-READY_AND_IDLE.length)
+    this.isAtRest = end.equals(READY_AND_IDLE)
+    if (this.state === 'left-out' && end.subarray(0, -1).equals(READY_AND_IDLE.subarray(0, -1)))
       this.leftOut += 1
     if (this.state === 'login') this.loggingIn(bytes)
     else this.add('server', bytes)
@@ -58,11 +58,11 @@ export class FollowedSession implements Onlooker {
   cancelled(): void {}
 
   closed(): void {
-    if (this.state !== 'over' && this.state !== 'login') this.tellLeftOut('closed')
+    if (this.state !== 'over' && this.state !== 'login') this.emitSkippedCount('closed')
     this.state = 'over'
   }
 
-  private tellLeftOut(kind: 'again' | 'closed'): void {
+  private emitSkippedCount(kind: 'again' | 'closed'): void {
     this.traffic.add(kind, this.session, Buffer.from(`${this.leftOut}`))
     this.leftOut = 0
   }

@@ -29,19 +29,19 @@ export const SERVER_KEY = '_pq_.goldeneye_server'
  * The on-disk spool for traffic. It is encrypted, because applications send passwords, and the key
  * exists only in memory.
  */
-export interface TrafficPlace {
+export interface TrafficSpool {
   readonly folder: string
   /** 32 bytes in hexadecimal. */
   readonly key: string
 }
 
 /** Spool files are numbered from 1. The reader deletes each one after reading it. */
-export function partFile({ folder }: TrafficPlace, part: number): string {
+export function partFile({ folder }: TrafficSpool, part: number): string {
   return join(folder, `part-${part}`)
 }
 
 /** Both encrypts and decrypts, because CTR mode is its own inverse. */
-export function partCipher({ key }: TrafficPlace, part: number) {
+export function partCipher({ key }: TrafficSpool, part: number) {
   const counter = Buffer.alloc(16)
   counter.writeUInt32BE(part)
   return createCipheriv('aes-256-ctr', Buffer.from(key, 'hex'), counter)

@@ -7,24 +7,24 @@ import {
   partFile,
   type TrafficEvent,
   type TrafficKind,
-  type TrafficPlace,
+  type TrafficSpool,
 } from './format.js'
 
 const PART_BYTES_MAX = 16 << 20
 /** The spool is split into at least this many files, so that the reader can free space before it is full. */
 const PARTS_MIN = 4
-const LOOK_EVERY_US = 100_000
+const RECOUNT_EVERY_US = 100_000
 /** The maximum amount buffered in memory while the disk is slow. */
 const MEMORY_BYTES_MAX = 64 << 20
 /**
  * Events within this window are written together, because a write takes longer than forwarding a
  * statement.
  */
-const TOGETHER_MS = 20
+const BATCH_MS = 20
 const NOTHING = Buffer.alloc(0)
 
 export interface TrafficWriterOptions {
-  readonly place: TrafficPlace
+  readonly place: TrafficSpool
   /** The maximum size of unread traffic on disk. */
   readonly bytesMax: number
   readonly nowUs: () => number
@@ -37,7 +37,7 @@ export class TrafficWriter {
   private waiting: Buffer[] = []
   private memoryBytes = 0
   private parts = 0
-  private lookedUs = 0
+  private countedUs = 0
   private readonly partBytesMax: number
   private part = 0
   private partBytes = 0
@@ -55,7 +55,7 @@ export class TrafficWriter {
   get isFull(): boolean {
     const { nowUs, bytesMax } = this.options
     const isDiskFull = () => this.parts * this.partBytesMax >= bytesMax
-    if (isDiskFull() && nowUs() - this.lookedUs > LOOK_EVERY_US) this.countParts()
+    if (isDiskFull() && nowUs() - this.countedUs > RECOUNT_EVERY_US) this.countParts()
     return this.isBroken || this.memoryBytes > MEMORY_BYTES_MAX || isDiskFull()
   }
 
@@ -64,7 +64,7 @@ export class TrafficWriter {
     const event: TrafficEvent = { kind, session, us: this.options.nowUs(), bytes }
     this.waiting.push(headerOf(event), bytes)
     this.memoryBytes += bytes.length
-    this.writing ??= pause(TOGETHER_MS).then(() => this.write())
+    this.writing ??= pause(BATCH_MS).then(() => this.write())
   }
 
   /** Resolves when all events added so far are written. */
@@ -112,6 +112,6 @@ export class TrafficWriter {
   private countParts(): void {
     const { place, nowUs } = this.options
     this.parts = readdirSync(place.folder).length
-    this.lookedUs = nowUs()
+    this.countedUs = nowUs()
   }
 }

@@ -6,46 +6,51 @@ import type { DifferenceKey } from '../identity/difference-key.js'
 import { covers } from './covers.js'
 
 /** Mismatch kinds that a change in the value of an expression can cause. */
-const VALUES: readonly MismatchKind[] = ['value', 'row-count', 'affected-rows', 'order']
-const ANSWERS: readonly MismatchKind[] = ['outcome', 'error-class', 'status']
+const VALUE_KINDS: readonly MismatchKind[] = ['value', 'row-count', 'affected-rows', 'order']
+const OUTCOME_KINDS: readonly MismatchKind[] = ['outcome', 'error-class', 'status']
 
 /**
  * Builds a match that covers one change between two versions in any statement, so that each cause
  * needs to be accepted only once. A cause is an error message, a column type, or an operator or
  * function that returns different values. Returns undefined if the cause is unclear.
  */
-export function causeMatch(
+export function buildCauseMatch(
   key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'change' | 'uses'>,
 ): KnownMatch | undefined {
   const { oracle, kind, shows, change } = key
   // Matches any oracle, because several notice the effects of an error, for example on the
   // transaction of a DuckLake client.
-  if (ANSWERS.includes(kind))
+  if (OUTCOME_KINDS.includes(kind))
     return change ? { kinds: [kind], skeleton: ANY_STATEMENT, change } : undefined
   const any = { oracle, kinds: [kind], skeleton: ANY_STATEMENT }
-  const uses = mainUses(key.uses ?? [])
+  const uses = selectMainUses(key.uses ?? [])
   if (kind === 'type') return { ...any, shows, ...(uses.length > 0 && { uses }) }
   if (kind === 'state') return uses.length > 0 ? { ...any, shows, uses } : undefined
-  return VALUES.includes(kind) && uses.length > 0 ? { ...any, kinds: VALUES, uses } : undefined
+  return VALUE_KINDS.includes(kind) && uses.length > 0
+    ? { ...any, kinds: VALUE_KINDS, uses }
+    : undefined
 }
 
 /**
  * Describes a change by its cause if possible: `other values with ~`, `another type: VARCHAR became
  * BLOB`. `causes` lists the causes that findings have established.
  */
-export function causeText(key: DifferenceKey, causes: readonly KnownMatch[] = []): string {
+export function describeChangeCause(
+  key: DifferenceKey,
+  causes: readonly KnownMatch[] = [],
+): string {
   const { kind, shows, change = kind } = key
   if (kind === 'type') return `another type: ${shows}`
-  if (!VALUES.includes(kind)) return change
+  if (!VALUE_KINDS.includes(kind)) return change
   const cause = causes.find((one) => one.uses !== undefined && covers(one, key))
   return cause?.uses ? `other values with ${cause.uses.join(' ')}` : change
 }
 
-export function causesIn(events: readonly EventBody[]): readonly KnownMatch[] {
+export function listCauseMatches(events: readonly EventBody[]): readonly KnownMatch[] {
   return events.flatMap((event) => {
     if (event.type !== 'finding-closed' || !event.sighting) return []
     const kind = MISMATCH_KINDS.find((one) => one === event.mismatch.mismatch)
-    const cause = kind && causeMatch({ oracle: 'differential', kind, ...event.sighting })
+    const cause = kind && buildCauseMatch({ oracle: 'differential', kind, ...event.sighting })
     return cause ?? []
   })
 }
@@ -54,7 +59,7 @@ export function causesIn(events: readonly EventBody[]): readonly KnownMatch[] {
  * Prefers operators to functions, because a minimal statement may need a function only to expose an
  * operator's result.
  */
-function mainUses(uses: readonly string[]): readonly string[] {
+function selectMainUses(uses: readonly string[]): readonly string[] {
   const operators = uses.filter((use) => /\W/.test(use))
   return operators.length > 0 ? operators : uses
 }

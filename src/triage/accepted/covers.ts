@@ -22,7 +22,7 @@ function isSameSkeleton(accepted: string, seen: string): boolean {
   return [accepted, alone].some((one) => plain(one) === plain(seen))
 }
 
-function isSameShow(accepted: string, key: DifferenceKey): boolean {
+function isSameSymptom(accepted: string, key: DifferenceKey): boolean {
   const { shows, formerShows } = key
   return accepted === shows || accepted === formerShows || accepted === constantFault(key)
 }
@@ -34,7 +34,7 @@ export function covers(match: KnownMatch, key: DifferenceKey): boolean {
     (kinds === 'any' || kinds.includes(key.kind)) &&
     (match.skeleton === ANY_STATEMENT || isSameSkeleton(match.skeleton, key.skeleton)) &&
     (types === undefined || types.join('\n') === key.types.join('\n')) &&
-    (shows === undefined || isSameShow(shows, key)) &&
+    (shows === undefined || isSameSymptom(shows, key)) &&
     (format === undefined || format === key.format) &&
     (limit === undefined || limit === key.limit) &&
     (match.edge === undefined || match.edge === key.edge) &&

@@ -1,4 +1,4 @@
-import { differingCells } from '../../judge/rows/differing-cells.js'
+import { findDifferingCells } from '../../judge/rows/differing-cells.js'
 import type { Evidence } from '../../model/history.js'
 import type { Cell } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
@@ -31,7 +31,7 @@ export function findEdge(
   const { reference, subject } = evidenceOf(mismatch, evidence)
   const expected = reference.records[mismatch.stepIndex]?.outcomes ?? []
   const actual = subject.records[mismatch.stepIndex]?.outcomes ?? []
-  const [first] = expected.flatMap((outcome, at) => differingCells(outcome, actual[at], types))
+  const [first] = expected.flatMap((outcome, at) => findDifferingCells(outcome, actual[at], types))
   const edge = first && classifyValue(first.reference)
   return edge === undefined ? {} : { edge }
 }

@@ -14,9 +14,9 @@ export interface KnownDifferenceHealth {
 }
 
 /** A known difference with more distinct symptoms than this probably covers several bugs. */
-export const LOOKS_MAX = 3
+export const SYMPTOMS_MAX = 3
 
-export function complaintsOf({
+export function listReviewReasons({
   shows,
   isExpired,
   runs,
@@ -28,6 +28,6 @@ export function complaintsOf({
     ...(shows === 'differs-otherwise' ? (['changed'] as const) : []),
     ...(isExpired ? (['expired'] as const) : []),
     ...(isUnused ? (['unused'] as const) : []),
-    ...(looks > LOOKS_MAX ? (['too-broad'] as const) : []),
+    ...(looks > SYMPTOMS_MAX ? (['too-broad'] as const) : []),
   ]
 }

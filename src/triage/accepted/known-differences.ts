@@ -1,9 +1,9 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
 import { causeOf, staleCause } from '../../compat/diagnoses.js'
-import { isOfRows } from '../../model/gravity.js'
 import type { KnownMatch } from '../../model/known.js'
 import type { Plan } from '../../model/plan.js'
-import { readWay } from '../../model/value-format.js'
+import { isDataMismatch } from '../../model/severity.js'
+import { parseValueSymptom } from '../../model/value-format.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead } from '../../sql/statement-kind.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
@@ -11,7 +11,7 @@ import { WriteKind } from '../identity/write-kind.js'
 import type { Finding } from '../investigate/finding.js'
 import { suggestDiagnosis } from '../symptoms.js'
 import { covers } from './covers.js'
-import { type KnownCase, stepAfter } from './load.js'
+import { findAfterStep, type KnownCase } from './load.js'
 
 export interface StatementsNotSent {
   readonly known: KnownCase
@@ -33,11 +33,11 @@ export class KnownDifferences {
    * Maps an unreduced mismatch to the known difference that it matched after reduction, or to
    * undefined if there was none or the results conflict.
    */
-  private readonly learnt = new Map<string, KnownCase | undefined>()
+  private readonly learned = new Map<string, KnownCase | undefined>()
   private readonly all: readonly KnownCase[]
-  private readonly ofCauses: readonly KnownCase[]
-  private readonly unsent: ReadonlyMap<string, KnownCase>
-  private readonly byAnswers: ReadonlyMap<string, KnownCase>
+  private readonly withDiagnosis: readonly KnownCase[]
+  private readonly skippedBySkeleton: ReadonlyMap<string, KnownCase>
+  private readonly byResultsId: ReadonlyMap<string, KnownCase>
   /** The entries of the `also` headers, each as a separate known difference. */
   private readonly others: readonly KnownCase[]
   /**
@@ -49,22 +49,28 @@ export class KnownDifferences {
   constructor(all: readonly KnownCase[]) {
     this.writes = new Map(
       all.flatMap((one) => {
-        const [at, needsTypes] = [stepAfter(one), one.known.match.types !== undefined]
+        const [at, needsTypes] = [findAfterStep(one), one.known.match.types !== undefined]
         return at === undefined ? [] : [[one, new WriteKind(one.case.plan, at, needsTypes)]]
       }),
     )
     this.others = all.flatMap((one) =>
       (one.known.also ?? []).map((way) => {
-        const match = { kinds: ['value'], skeleton: ANY_STATEMENT, ...readWay(way) } as const
+        const match = {
+          kinds: ['value'],
+          skeleton: ANY_STATEMENT,
+          ...parseValueSymptom(way),
+        } as const
         return { ...one, known: { ...one.known, match } }
       }),
     )
-    this.ofCauses = all.filter(({ known }) => known.match.cause !== undefined)
+    this.withDiagnosis = all.filter(({ known }) => known.match.cause !== undefined)
     // Sort the most specific first, so that a mismatch is not attributed to a more general known difference.
-    this.all = all.filter(coversAtSight).sort((one, other) => breadth(one) - breadth(other))
-    const covering = this.all.filter(coversAllThatCanBeSeen)
-    this.unsent = new Map(covering.map((known) => [known.known.match.skeleton, known]))
-    this.byAnswers = new Map(
+    this.all = all
+      .filter(matchesWithoutRerun)
+      .sort((one, other) => scoreBreadth(one) - scoreBreadth(other))
+    const covering = this.all.filter(coversEveryResult)
+    this.skippedBySkeleton = new Map(covering.map((known) => [known.known.match.skeleton, known]))
+    this.byResultsId = new Map(
       all
         .filter(({ known }) => !staleCause(known.match.cause))
         .flatMap((known) => (known.known.answers ?? []).map((answers) => [answers, known])),
@@ -72,20 +78,24 @@ export class KnownDifferences {
   }
 
   get isEmpty(): boolean {
-    return this.all.length + this.writes.size + this.ofCauses.length === 0
+    return this.all.length + this.writes.size + this.withDiagnosis.length === 0
   }
 
   get hasDiagnosis(): boolean {
-    return this.ofCauses.length > 0
+    return this.withDiagnosis.length > 0
   }
 
   diagnosed(diagnosis: string | undefined): KnownCase | undefined {
-    return this.ofCauses.find(({ known }) => known.match.cause === causeOf(diagnosis))
+    return this.withDiagnosis.find(({ known }) => known.match.cause === causeOf(diagnosis))
   }
 
   find(key: DifferenceKey): KnownCase | undefined {
     const isCovering = ({ known }: KnownCase) => covers(known.match, key)
-    return this.all.find(isCovering) ?? this.others.find(isCovering) ?? this.learnt.get(nameOf(key))
+    return (
+      this.all.find(isCovering) ??
+      this.others.find(isCovering) ??
+      this.learned.get(serializeKey(key))
+    )
   }
 
   /**
@@ -115,7 +125,7 @@ export class KnownDifferences {
   }
 
   withAnswers(answers: string | undefined): KnownCase | undefined {
-    return answers === undefined ? undefined : this.byAnswers.get(answers)
+    return answers === undefined ? undefined : this.byResultsId.get(answers)
   }
 
   /** Whether a mismatch might match a known difference once its statement is reduced. */
@@ -128,18 +138,18 @@ export class KnownDifferences {
 
   /** Remembers which known difference, if any, a mismatch matched after reduction. */
   learn(key: DifferenceKey, known: KnownCase | undefined): void {
-    const name = nameOf(key)
-    const isTorn = this.learnt.has(name) && this.learnt.get(name) !== known
-    this.learnt.set(
+    const name = serializeKey(key)
+    const isAmbiguous = this.learned.has(name) && this.learned.get(name) !== known
+    this.learned.set(
       name,
-      isTorn || (known?.known.match.cause && !suggestDiagnosis(key)) ? undefined : known,
+      isAmbiguous || (known?.known.match.cause && !suggestDiagnosis(key)) ? undefined : known,
     )
   }
 
   /** Removes the queries that are known to differ and can reveal nothing new. */
   withoutKnownReads(plan: Plan): PlanWithoutKnown {
     const known = plan.steps.map((step) =>
-      step.kind === 'statement' ? this.coveringRead(step.statement.sql) : undefined,
+      step.kind === 'statement' ? this.findKnownRead(step.statement.sql) : undefined,
     )
     const kept = [...plan.steps.keys()].filter((index) => known[index] === undefined)
     const notSent = [...new Set(known)].flatMap((one) =>
@@ -150,9 +160,9 @@ export class KnownDifferences {
     return { plan: { ...plan, steps }, kept, notSent }
   }
 
-  private coveringRead(sql: string): KnownCase | undefined {
-    if (this.unsent.size === 0) return undefined
-    const known = this.unsent.get(skeleton(sql))
+  private findKnownRead(sql: string): KnownCase | undefined {
+    if (this.skippedBySkeleton.size === 0) return undefined
+    const known = this.skippedBySkeleton.get(skeleton(sql))
     return known && isRead(sql) ? known : undefined
   }
 }
@@ -161,32 +171,34 @@ export class KnownDifferences {
  * Whether a known difference can match without a rerun. Many bugs produce wrong rows, so a match
  * that names the write or the cause of wrong rows needs a rerun to confirm it.
  */
-function coversAtSight({ known: { match }, case: { plan } }: KnownCase): boolean {
+function matchesWithoutRerun({ known: { match }, case: { plan } }: KnownCase): boolean {
   const { after, cause } = match
-  return after === undefined && !staleCause(cause) && !(cause && isOfHistory(match, plan))
+  return (
+    after === undefined && !staleCause(cause) && !(cause && mayDependOnEarlierSteps(match, plan))
+  )
 }
 
 /** Whether a match describes wrong rows that an earlier step may have caused. */
-export function isOfHistory({ kinds }: KnownMatch, { steps }: Plan): boolean {
-  return (kinds === 'any' || kinds.some(isOfRows)) && steps.length > 1
+export function mayDependOnEarlierSteps({ kinds }: KnownMatch, { steps }: Plan): boolean {
+  return (kinds === 'any' || kinds.some(isDataMismatch)) && steps.length > 1
 }
 
 /** This penalty ranks every match for any statement after all matches for a specific statement. */
-const STATEMENT_COUNTS = 10
+const ANY_STATEMENT_PENALTY = 10
 
-function breadth({ known: { match } }: KnownCase): number {
+function scoreBreadth({ known: { match } }: KnownCase): number {
   const { oracle, types, shows, format, limit, missing, change, uses } = match
   const said = [oracle, types, shows, format, limit, missing, change, uses]
   const absent = said.filter((part) => part === undefined)
   const isAny = match.skeleton === ANY_STATEMENT
-  return absent.length + (match.kinds === 'any' ? 1 : 0) + (isAny ? STATEMENT_COUNTS : 0)
+  return absent.length + (match.kinds === 'any' ? 1 : 0) + (isAny ? ANY_STATEMENT_PENALTY : 0)
 }
 
 /**
  * Whether a known difference covers every possible result of its statement, or the statement
  * crashes the server.
  */
-function coversAllThatCanBeSeen({ known: { match } }: KnownCase): boolean {
+function coversEveryResult({ known: { match } }: KnownCase): boolean {
   const { oracle, kinds, skeleton: shape, types, shows, limit, missing, change, uses } = match
   if (shape === ANY_STATEMENT || change !== undefined || uses !== undefined) return false
   if ([types, match.edge, match.format, limit, missing].some((part) => part !== undefined))
@@ -195,7 +207,7 @@ function coversAllThatCanBeSeen({ known: { match } }: KnownCase): boolean {
   return isCrash || (kinds === 'any' && oracle === undefined && shows === undefined)
 }
 
-function nameOf(key: DifferenceKey): string {
+function serializeKey(key: DifferenceKey): string {
   const { oracle, kind, skeleton: shape, types, shows, format, limit, missing } = key
   return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing, key.edge])
 }

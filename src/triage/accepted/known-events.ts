@@ -1,5 +1,5 @@
 import { printCase } from '../../cases/case-file.js'
-import { type RunProperties, whyNotHere } from '../../cases/known-conditions.js'
+import { explainUnmetConditions, type RunProperties } from '../../cases/known-conditions.js'
 import type { CaseId } from '../../model/plan.js'
 import type { MismatchKind } from '../../model/verdict.js'
 import type { EventBody } from '../../report/events.js'
@@ -26,7 +26,7 @@ export interface KnownOccurrence {
   readonly isReduced: boolean
 }
 
-export function knownHere({ folder, all, place, today }: KnownFolderInRun): {
+export function selectApplicableKnown({ folder, all, place, today }: KnownFolderInRun): {
   readonly differences: KnownDifferences
   readonly event: EventBody
 } {
@@ -56,7 +56,7 @@ export function knownHere({ folder, all, place, today }: KnownFolderInRun): {
 export function notHere({ known }: KnownCase, place: RunProperties): string | undefined {
   const { oracle } = known.match
   const needs = oracle === undefined ? [] : [{ about: 'oracle', names: [oracle] } as const]
-  return whyNotHere([...known.applies, ...needs], place)
+  return explainUnmetConditions([...known.applies, ...needs], place)
 }
 
 /** Whether the expiry date has passed. Both dates have the form `2027-02-01`. */
@@ -64,7 +64,7 @@ export function isExpired(expires: string | undefined, today: string): boolean {
   return expires !== undefined && expires < today
 }
 
-export function knownMatched(
+export function buildKnownMatchedEvent(
   { known, oracle, kind, shows, isReduced }: KnownOccurrence,
   { workload, index }: Pick<CaseId, 'workload' | 'index'>,
 ): EventBody {
@@ -83,7 +83,7 @@ export function knownMatched(
   }
 }
 
-export function skippedAsKnown(notSent: readonly StatementsNotSent[]) {
+export function describeKnownSkips(notSent: readonly StatementsNotSent[]) {
   return notSent.map(({ known, count }) => ({
     what: 'statement',
     because: `it is the known difference ${known.name} (${known.known.issue})`,

@@ -40,7 +40,7 @@ async function loadOne(file: string, name: string): Promise<KnownCase> {
     )
   }
   const one = { name: name.slice(0, -EXTENSION.length), file, known, case: loaded }
-  if (known.match.after !== undefined && stepAfter(one) === undefined) {
+  if (known.match.after !== undefined && findAfterStep(one) === undefined) {
     throw new UsageError(
       `${file}: no statement of this case has the skeleton that \`after\` names`,
       'put the write back into the case, or remove after="..." from the line `-- match:`',
@@ -50,7 +50,7 @@ async function loadOne(file: string, name: string): Promise<KnownCase> {
 }
 
 /** Returns the index of the write that `after=` names in a known difference's case. */
-export function stepAfter({ case: { plan }, known: { match } }: KnownCase): number | undefined {
+export function findAfterStep({ case: { plan }, known: { match } }: KnownCase): number | undefined {
   const at = plan.steps.findLastIndex(
     (step) => step.kind === 'statement' && skeleton(step.statement.sql) === match.after,
   )

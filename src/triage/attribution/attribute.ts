@@ -8,13 +8,24 @@ import { execute, type Sides, type Trial, type TrialSettings } from '../../trial
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from '../investigate/investigate.js'
 import { isUnanswered } from '../unanswered.js'
-import { diagnosisOf } from './diagnosis.js'
-import { inSubquery, onSingleNodes, otherDeliveries, type PlanVariant } from './plan-variants.js'
+import { diagnoseMismatch } from './diagnosis.js'
+import {
+  buildProtocolVariants,
+  buildSingleNodeVariants,
+  buildSubqueryVariants,
+  type PlanVariant,
+} from './plan-variants.js'
 import type { ReferenceVariant } from './reference-stability.js'
-import { rewrittenText } from './rewritten.js'
-import { type Attribution, type AttributionRun, decide, rightAsText, UNSENT } from './votes.js'
+import { findRewrittenSql } from './rewritten.js'
+import {
+  type Attribution,
+  type AttributionRun,
+  decideBlame,
+  findCorrectAsTextRun,
+  UNSENT,
+} from './votes.js'
 
-const VOTING_MS_MAX = 30_000
+const ATTRIBUTION_MS_MAX = 30_000
 
 interface ReducedMismatch extends FoundMismatch {
   readonly isFlaky: boolean
@@ -30,39 +41,41 @@ interface AttributionOptions
  * runs). Returns undefined if there was no time for a single run.
  */
 export async function attribute(
-  accused: ReducedMismatch,
+  reduced: ReducedMismatch,
   sides: Sides,
-  voting: AttributionOptions,
+  options: AttributionOptions,
 ): Promise<Attribution | undefined> {
-  const startedMs = voting.nowMs()
+  const startedMs = options.nowMs()
   const votes: AttributionRun[] = []
-  for (const ballot of ballotsOf(accused, sides, voting.perturbed)) {
-    if (voting.signal.aborted || voting.nowMs() - startedMs > VOTING_MS_MAX) break
-    votes.push(await cast(ballot, accused, sides, voting.settings))
+  for (const planned of planAttributionRuns(reduced, sides, options.perturbed)) {
+    if (options.signal.aborted || options.nowMs() - startedMs > ATTRIBUTION_MS_MAX) break
+    votes.push(await executeAttributionRun(planned, reduced, sides, options.settings))
   }
   if (votes.length === 0) return undefined
-  const { mismatch } = accused.mismatch
+  const { mismatch } = reduced.mismatch
   const isViolation = mismatch === 'protocol'
-  const decided = decide(votes, {
-    isFlaky: accused.isFlaky,
+  const decided = decideBlame(votes, {
+    isFlaky: reduced.isFlaky,
     isBetweenNodes: mismatch === 'nodes',
     isViolation,
     isAlone: isAbsent(sides.reference.facts),
   })
   // Attribution runs of a flaky case agree or differ by chance, so a diagnosis would mean nothing.
-  if (accused.isFlaky) return decided
-  if (mismatch !== 'value' && mismatch !== 'type' && rightAsText(votes))
+  if (reduced.isFlaky) return decided
+  if (mismatch !== 'value' && mismatch !== 'type' && findCorrectAsTextRun(votes))
     return { ...decided, diagnosis: UNSENT }
-  const { settings, isExplained } = voting
-  const diagnosis = await unlessCutShort(() => diagnosisOf(accused, sides, settings, isExplained))
+  const { settings, isExplained } = options
+  const diagnosis = await unlessCutShort(() =>
+    diagnoseMismatch(reduced, sides, settings, isExplained),
+  )
   // Do not resend a statement that hangs or crashes the server just to learn how it was rewritten.
-  if (diagnosis || decided.blame !== 'genuine' || isUnanswered(accused.mismatch))
+  if (diagnosis || decided.blame !== 'genuine' || isUnanswered(reduced.mismatch))
     return { ...decided, diagnosis }
   const imitation = { sides, settings, isExplained }
-  return { ...decided, rewritten: await unlessCutShort(() => rewrittenText(accused, imitation)) }
+  return { ...decided, rewritten: await unlessCutShort(() => findRewrittenSql(reduced, imitation)) }
 }
 
-interface Ballot extends Pick<AttributionRun, 'voter' | 'about'> {
+interface PlannedRun extends Pick<AttributionRun, 'voter' | 'about'> {
   readonly plan: Plan
   readonly open: () => Promise<Target>
   readonly asksAnew?: true
@@ -70,11 +83,11 @@ interface Ballot extends Pick<AttributionRun, 'voter' | 'about'> {
   readonly isLikeSubject?: boolean
 }
 
-function ballotsOf(
+function planAttributionRuns(
   { trial, mismatch }: ReducedMismatch,
   { reference, subject, profile }: Sides,
   perturbed: readonly ReferenceVariant[],
-): readonly Ballot[] {
+): readonly PlannedRun[] {
   const { plan } = trial.evidence
   const otherWays = (about: AttributionRun['about'], ways: readonly PlanVariant[]) =>
     ways.map(({ what, ...way }) => ({
@@ -83,9 +96,11 @@ function ballotsOf(
       open: async () => subject,
       ...way,
     }))
-  const inside = hasRows(trial, mismatch.stepIndex) ? inSubquery(plan, mismatch) : undefined
+  const inside = hasRows(trial, mismatch.stepIndex)
+    ? buildSubqueryVariants(plan, mismatch)
+    : undefined
   const again = { voter: 'the reference again', about: 'again', plan } as const
-  const ofReference: readonly Ballot[] = [
+  const ofReference: readonly PlannedRun[] = [
     ...(isAbsent(reference.facts) ? [] : [{ ...again, open: async () => reference }]),
     ...perturbed.map(({ what, path, open }) => ({
       voter: path === 'version' ? what : `the reference ${what}`,
@@ -99,8 +114,8 @@ function ballotsOf(
   if (mismatch.mismatch === 'hang') return ofReference
   return [
     ...ofReference,
-    ...otherWays('node', onSingleNodes(plan, subject.facts.nodes)),
-    ...otherWays('wire', otherDeliveries(plan, profile)),
+    ...otherWays('node', buildSingleNodeVariants(plan, subject.facts.nodes)),
+    ...otherWays('wire', buildProtocolVariants(plan, profile)),
     ...otherWays('subquery', inside ? [inside.plain] : []),
     ...otherWays('as-text', inside ? [inside.asText] : []),
   ]
@@ -112,8 +127,8 @@ function hasRows({ evidence }: Trial, stepIndex = -1): boolean {
   return outcomes.some((outcome) => outcome.kind === 'rows' && outcome.rows.length > 0)
 }
 
-async function cast(
-  { voter, about, plan, open, asksAnew, isLikeSubject }: Ballot,
+async function executeAttributionRun(
+  { voter, about, plan, open, asksAnew, isLikeSubject }: PlannedRun,
   { oracle, trial }: ReducedMismatch,
   sides: Sides,
   settings: TrialSettings,

@@ -1,6 +1,6 @@
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { tryPlan } from '../../trial/trial.js'
-import { showsAgain, signatureOf } from '../identity/signature.js'
+import { findReproducedMismatch, signatureOf } from '../identity/signature.js'
 import { attemptsFor } from '../investigate/confirm.js'
 import type { Finding } from '../investigate/finding.js'
 import type { Investigation } from '../investigate/investigate.js'
@@ -10,7 +10,7 @@ import type { AttributionRun } from './votes.js'
  * Runs a finding's reduced case on the baseline. If it reproduces there, the bug predates the
  * change under test.
  */
-export async function triedOnBaseline(
+export async function tryOnBaseline(
   finding: Finding,
   { baseline, settings, oracles }: Investigation,
 ): Promise<Finding> {
@@ -29,7 +29,7 @@ export async function triedOnBaseline(
       const last = { ...vote, says: 'unclear', detail: 'the run was cut short' } as const
       return { ...finding, attribution: attribution && { ...attribution, votes: [...votes, last] } }
     }
-    const shown = showsAgain(there, signature)
+    const shown = findReproducedMismatch(there, signature)
     if (!shown) continue
     const last = { ...vote, says: 'differs', detail: shown.summary } as const
     const sentence = `baseline: ${baseline.subject.facts.name} shows it, too`

@@ -4,29 +4,29 @@ import { isAboutSqlstate } from '../../model/mismatch-code.js'
 import { statementsOf } from '../../model/plan.js'
 import { isAbsent } from '../../targets/absent.js'
 import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
-import { type CaseDifference, differencesIn } from '../differences.js'
-import { type DifferenceKey, isOfReporting } from '../identity/difference-key.js'
+import { type CaseDifference, listCaseDifferences } from '../differences.js'
+import { type DifferenceKey, isReportingDifference } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from '../investigate/investigate.js'
 import {
-  besideOlderTransaction,
-  committingAtClose,
-  executedTwice,
   type Hypothesis,
-  movedByOther,
-  snapshotAtBegin,
-  withoutEffect,
+  simulateCommitOnClose,
+  simulateDoubleExecution,
+  simulateNoEffect,
+  simulateOlderTransaction,
+  simulateSharedSearchPath,
+  simulateSnapshotAtBegin,
 } from './hypotheses.js'
 import { isTakenForKeyword } from './keyword.js'
-import { olderTransaction } from './older-transaction.js'
-import { changedParameters } from './parameters.js'
-import { serverFaultsIn, valuesOf } from './server-faults.js'
+import { holdOlderTransaction } from './older-transaction.js'
+import { simulateAlteredParameters } from './parameters.js'
+import { detectServerBugs, runProbeForValues } from './server-bugs.js'
 
 /**
  * Diagnoses a bug whose symptom varies with the statement that hits it. Throws TargetLost and
  * Interrupted.
  */
-export async function diagnosisOf(
+export async function diagnoseMismatch(
   found: FoundMismatch,
   sides: Sides,
   settings: TrialSettings,
@@ -36,8 +36,8 @@ export async function diagnosisOf(
   if (isAbsent(sides.reference.facts) || evidence.concurrent) return undefined
   if (evidence.plan.steps.some((_, at) => isTakenForKeyword(evidence, at))) return DIAGNOSES.keyword
   if (isInOtherSchema(found)) return 'an earlier SET search_path has no effect'
-  if (isInherited(evidence)) return DIAGNOSES.inherited
-  return imitatedFault(found, sides, { settings, isExplained })
+  if (hasLeftoverTempObject(evidence)) return DIAGNOSES.inherited
+  return findSimulatedBug(found, sides, { settings, isExplained })
 }
 
 /**
@@ -45,30 +45,30 @@ export async function diagnosisOf(
  * reproduces the subject's result. Examples: sessions share a connection, a parameter is altered,
  * or an earlier statement has no effect.
  */
-export async function imitatedFault(
+export async function findSimulatedBug(
   found: FoundMismatch,
   sides: Sides,
   { settings, isExplained }: Pick<Investigation, 'settings' | 'isExplained'>,
   isTried: (diagnosis: string) => boolean = () => true,
 ): Promise<string | undefined> {
   const { evidence } = found.trial
-  const faults = await serverFaultsIn(evidence.plan, sides, settings)
+  const faults = await detectServerBugs(evidence.plan, sides, settings)
   const all: readonly Hypothesis[] = [
     ...faults.map((one) => ({ ...one, plan: one.imitated(evidence.plan), isProven: true })),
-    ...besideOlderTransaction(evidence, settings),
-    ...(await changedParameters(evidence.plan, { sides, settings }, isTried)),
-    ...executedTwice(evidence.plan, settings),
-    ...movedByOther(found, settings),
-    ...committingAtClose(evidence),
-    ...snapshotAtBegin(evidence.plan),
-    ...withoutEffect(evidence, found.mismatch),
+    ...simulateOlderTransaction(evidence, settings),
+    ...(await simulateAlteredParameters(evidence.plan, { sides, settings }, isTried)),
+    ...simulateDoubleExecution(evidence.plan, settings),
+    ...simulateSharedSearchPath(found, settings),
+    ...simulateCommitOnClose(evidence),
+    ...simulateSnapshotAtBegin(evidence.plan),
+    ...simulateNoEffect(evidence, found.mismatch),
   ]
   for (const one of all.filter(({ diagnosis }) => isTried(diagnosis)))
     if (await explains(one, found, { sides, settings, isExplained })) return one.diagnosis
   return undefined
 }
 
-export interface Imitation extends Pick<Investigation, 'settings' | 'isExplained'> {
+export interface SimulationContext extends Pick<Investigation, 'settings' | 'isExplained'> {
   readonly sides: Sides
 }
 
@@ -76,14 +76,16 @@ export interface Imitation extends Pick<Investigation, 'settings' | 'isExplained
 export async function explains(
   { plan, proof, watch, isProven }: Omit<Hypothesis, 'diagnosis'>,
   found: FoundMismatch,
-  { sides, settings, isExplained = () => false }: Imitation,
+  { sides, settings, isExplained = () => false }: SimulationContext,
 ): Promise<boolean> {
   const { reference, subject, profile } = sides
-  if (proof && !proof.holds(await valuesOf(proof.question, subject, settings))) return false
+  if (proof && !proof.holds(await runProbeForValues(proof.question, subject, settings)))
+    return false
   const side = { settings, oracles: [found.oracle], profile, watch }
   const history = await execute(plan, reference, side)
   return (
-    isAsSubject(history, found, sides, isExplained) && (isProven || hasSameError(history, found))
+    matchesSubjectResult(history, found, sides, isExplained) &&
+    (isProven || hasSameError(history, found))
   )
 }
 
@@ -92,18 +94,19 @@ export async function explains(
  * is open. Such an error is not evidence of a bug, and on a busy server it is flaky. This does not
  * excuse wrong rows.
  */
-export async function errorByOtherClient(
+export async function findErrorFromOtherClient(
   found: FoundMismatch,
   { reference, profile }: Sides,
   settings: TrialSettings,
 ): Promise<string | undefined> {
   const { evidence } = found.trial
   const { stepIndex = -1 } = found.mismatch
-  const watch = olderTransaction(evidence, settings)
-  if (!watch || errorIn(evidence.subject.records[stepIndex]) === undefined) return undefined
+  const watch = holdOlderTransaction(evidence, settings)
+  if (!watch || extractErrorMessage(evidence.subject.records[stepIndex]) === undefined)
+    return undefined
   const history = await execute(evidence.plan, reference, { settings, oracles: [], profile, watch })
   const [alone, beside] = [evidence.reference, history].map(({ records }) =>
-    errorIn(records[stepIndex]),
+    extractErrorMessage(records[stepIndex]),
   )
   const isRefusal = history.records[stepIndex]?.outcomes.some(
     (one) => one.kind === 'error' && ['transaction', 'constraint'].includes(one.errorClass),
@@ -125,11 +128,11 @@ function isInOtherSchema({ trial, mismatch }: FoundMismatch): boolean {
  * Detects a temporary table or macro left over from an earlier run by a pool that does not reset
  * its connections. The reduced case cannot show where the object came from.
  */
-function isInherited({ plan, subject }: Evidence): boolean {
+function hasLeftoverTempObject({ plan, subject }: Evidence): boolean {
   const [last, ...before] = statementsOf(plan).toReversed()
   const isMade = last?.delivery === 'simple' && /^CREATE TEMP[^;]*$/i.test(last.sql)
   if (!isMade || before.some(({ sql }) => /\bTEMP/i.test(sql))) return false
-  return /already exists/.test(errorIn(subject.records[plan.steps.length - 1]) ?? '')
+  return /already exists/.test(extractErrorMessage(subject.records[plan.steps.length - 1]) ?? '')
 }
 
 /**
@@ -137,7 +140,7 @@ function isInherited({ plan, subject }: Evidence): boolean {
  * simulated one. Any remaining differences must concern only how the subject reports results, or
  * have a known cause.
  */
-function isAsSubject(
+function matchesSubjectResult(
   { records, state }: History,
   { trial: { evidence }, oracle, mismatch: { mismatch, code, stepIndex = -1 } }: FoundMismatch,
   { profile }: Sides,
@@ -158,22 +161,26 @@ function isAsSubject(
       : { state }
   const asIf = { ...evidence, reference: { ...evidence.reference, ...changed } }
   const verdict = oracle.judge(asIf, profile)
-  const { all, blockedAt } = differencesIn(
+  const { all, blockedAt } = listCaseDifferences(
     { evidence: asIf, verdicts: [{ oracle, verdict }] },
     profile,
   )
   // A server that closes the connection on every error also closes it on the error that the
   // simulated bug causes.
   const isAsError =
-    mismatch === 'crash' && !errorIn(evidence.reference.records[stepIndex]) && !!errorIn(answer)
+    mismatch === 'crash' &&
+    !extractErrorMessage(evidence.reference.records[stepIndex]) &&
+    !!extractErrorMessage(answer)
   // Likewise, a server that sends wrong SQLSTATEs also sends a wrong one for that error.
   const isOther = ({ kind, fault }: DifferenceKey) =>
     kind !== mismatch || (kind === 'error-class' && fault !== undefined && !isAboutSqlstate(code))
   const isAlike = all.every(
-    (one) => (isAsError || isOther(one.key)) && (isOfReporting(one.key) || isExplained(one)),
+    (one) =>
+      (isAsError || isOther(one.key)) && (isReportingDifference(one.key) || isExplained(one)),
   )
   // A write that fails on both sides masks nothing, even if its error has no SQLSTATE.
-  const haveFailed = blockedAt === stepIndex && [answer, own].every((one) => errorIn(one))
+  const haveFailed =
+    blockedAt === stepIndex && [answer, own].every((one) => extractErrorMessage(one))
   return (
     isAlike &&
     (isAsError || haveFailed || blockedAt === undefined) &&
@@ -190,7 +197,7 @@ function hasSameError(
   { trial, mismatch: { stepIndex = -1 } }: FoundMismatch,
 ): boolean {
   const [right, said] = [asIf, trial.evidence.subject].map(({ records }) =>
-    errorIn(records[stepIndex]),
+    extractErrorMessage(records[stepIndex]),
   )
   return right === undefined || said?.includes(right) === true
 }
@@ -200,7 +207,7 @@ function hasSameError(
  * prefix, which a server may reword, and the details of a missing object, which differ if goldeneye
  * qualified the name.
  */
-function errorIn(record: StepRecord | undefined): string | undefined {
+function extractErrorMessage(record: StepRecord | undefined): string | undefined {
   const outcome = record?.outcomes.at(-1)
   if (outcome?.kind !== 'error') return undefined
   const [line = ''] = outcome.message.split('\n', 1)

@@ -1,6 +1,5 @@
 import { DIAGNOSES, printNoEffect } from '../../compat/diagnoses.js'
 import type { ExecutionObserver } from '../../execute/execute.js'
-import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, statusBefore } from '../../model/history.js'
 import {
   mapStatements,
@@ -9,14 +8,15 @@ import {
   planOfStatements,
   statementsOf,
 } from '../../model/plan.js'
+import { isDataMismatch } from '../../model/severity.js'
 import { type Statement, statement } from '../../model/statement.js'
 import type { Limits } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { TrialSettings } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
-import { olderTransaction } from './older-transaction.js'
-import { nothingIn } from './server-faults.js'
+import { holdOlderTransaction } from './older-transaction.js'
+import { buildNoOpStep } from './server-bugs.js'
 
 /** A bug that the subject may have, with a plan that simulates it on the reference. */
 export interface Hypothesis {
@@ -39,11 +39,11 @@ export interface Hypothesis {
   readonly watch?: ExecutionObserver
 }
 
-export function besideOlderTransaction(
+export function simulateOlderTransaction(
   evidence: Evidence,
   settings: TrialSettings,
 ): readonly Hypothesis[] {
-  const watch = olderTransaction(evidence, settings)
+  const watch = holdOlderTransaction(evidence, settings)
   return watch ? [{ diagnosis: DIAGNOSES.olderTransaction, plan: evidence.plan, watch }] : []
 }
 
@@ -51,7 +51,7 @@ export function besideOlderTransaction(
  * DuckDB takes its snapshot at the first statement that reads a database. A server may take it
  * early by sending its own query along with BEGIN.
  */
-export function snapshotAtBegin(plan: Plan): readonly Hypothesis[] {
+export function simulateSnapshotAtBegin(plan: Plan): readonly Hypothesis[] {
   const isBegin = ({ sql }: Statement) => statementKind(sql) === 'BEGIN'
   if (plan.sessions.length < 2 || !statementsOf(plan).some(isBegin)) return []
   const reading = (one: Statement) =>
@@ -59,7 +59,7 @@ export function snapshotAtBegin(plan: Plan): readonly Hypothesis[] {
   return [{ diagnosis: DIAGNOSES.earlySnapshot, plan: mapStatements(plan, reading) }]
 }
 
-export function committingAtClose({ plan, subject }: Evidence): readonly Hypothesis[] {
+export function simulateCommitOnClose({ plan, subject }: Evidence): readonly Hypothesis[] {
   return plan.steps
     .flatMap(({ kind, session }, at) => {
       if (kind !== 'close' || statusBefore(subject, at) !== 'T') return []
@@ -77,14 +77,14 @@ export function committingAtClose({ plan, subject }: Evidence): readonly Hypothe
  * Checks that BEGIN really had no effect, since some servers open a transaction without reporting
  * it. Outside a transaction, each statement gets a different txid.
  */
-function beginProof(begin: string): Hypothesis['proof'] {
+function buildBeginProof(begin: string): Hypothesis['proof'] {
   const number = ['a', 'SELECT txid_current()::VARCHAR'] as const
   const question = planOfSessions([['a', begin], number, number])
   return { question, holds: ([one, other]) => one !== other }
 }
 
 /** A server may execute a statement once to describe its columns and again to fetch its rows. */
-export function executedTwice(plan: Plan, limits: Limits): readonly Hypothesis[] {
+export function simulateDoubleExecution(plan: Plan, limits: Limits): readonly Hypothesis[] {
   const isMeant = ({ sql, delivery }: Statement) =>
     delivery !== 'simple' && /^(?:INSERT|UPDATE|DELETE|MERGE)$/.test(statementKind(sql))
   const at = plan.steps.findLastIndex((one) => one.kind === 'statement' && isMeant(one.statement))
@@ -97,12 +97,12 @@ export function executedTwice(plan: Plan, limits: Limits): readonly Hypothesis[]
     statement(insert, { delivery }),
     statement('SELECT count(*) FROM t'),
   ])
-  const watch = sendingBefore(at, step, limits)
+  const watch = sendBeforeStep(at, step, limits)
   const proof: Hypothesis['proof'] = { question, holds: ([count]) => count === '2' }
   return [{ diagnosis: DIAGNOSES.executedTwice, plan, watch, proof }]
 }
 
-export function movedByOther(
+export function simulateSharedSearchPath(
   { trial, mismatch }: FoundMismatch,
   limits: Limits,
 ): readonly Hypothesis[] {
@@ -110,14 +110,16 @@ export function movedByOther(
   const { stepIndex = 0 } = mismatch
   const { session = '' } = plan.steps[stepIndex] ?? {}
   const steps = plan.steps.slice(0, stepIndex).filter((one) => one.session !== session)
-  const moves = statementsOf({ ...plan, steps }).findLast(({ sql }) => MOVES.test(sql))
-  const watch = moves && sendingBefore(stepIndex, { session, statement: moves }, limits)
+  const moves = statementsOf({ ...plan, steps }).findLast(({ sql }) =>
+    CHANGES_SEARCH_PATH.test(sql),
+  )
+  const watch = moves && sendBeforeStep(stepIndex, { session, statement: moves }, limits)
   return watch ? [{ diagnosis: DIAGNOSES.searchPath, plan, watch }] : []
 }
 
-const MOVES = /^\s*(?:USE|SET\s+(?:search_path|schema))\b/i
+const CHANGES_SEARCH_PATH = /^\s*(?:USE|SET\s+(?:search_path|schema))\b/i
 
-function sendingBefore(
+function sendBeforeStep(
   stepIndex: number,
   sent: { readonly session: string; readonly statement: Statement },
   limits: Limits,
@@ -137,18 +139,19 @@ const TRIED_MAX = 5
  * Never diagnosed as having no effect: a minimal case has a single row, so any bug in these
  * statements would look like that.
  */
-const OF_ROWS = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|COPY|CREATE TABLE|CREATE SCHEMA|ATTACH)$/
+const ROW_STATEMENT_KINDS =
+  /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|COPY|CREATE TABLE|CREATE SCHEMA|ATTACH)$/
 
 /**
  * Hypothesizes that an earlier statement had no effect. Tries first any BEGIN after which the
  * subject reports no open transaction, then the other statements from last to first.
  */
-export function withoutEffect(
+export function simulateNoEffect(
   { plan, subject }: Evidence,
   { mismatch, stepIndex }: Mismatch,
 ): readonly Hypothesis[] {
   // A wrong command tag or transaction status says nothing about the effects of earlier statements.
-  if (!isOfRows(mismatch) && !['outcome', 'error-class', 'type'].includes(mismatch)) return []
+  if (!isDataMismatch(mismatch) && !['outcome', 'error-class', 'type'].includes(mismatch)) return []
   const acting = plan.steps.slice(0, stepIndex).flatMap((step, at) => {
     if (step.kind !== 'statement') return []
     const { sql } = step.statement
@@ -156,7 +159,7 @@ export function withoutEffect(
     const isIdle = kind === 'BEGIN' && subject.records[at]?.status === 'I'
     // An end-state mismatch names the object that differs, which is more useful than "the statement
     // has no effect".
-    const isTried = stepIndex === undefined ? isIdle : !OF_ROWS.test(kind)
+    const isTried = stepIndex === undefined ? isIdle : !ROW_STATEMENT_KINDS.test(kind)
     // A stale query plan also returns the old type, even though the ALTER took effect.
     if (mismatch === 'type' && kind !== 'SET') return []
     return isTried ? { at, session: step.session, sql, kind, isIdle } : []
@@ -172,8 +175,8 @@ export function withoutEffect(
       )
       const name = /^\s*start\b/i.test(sql) ? 'START TRANSACTION' : kind
       const diagnosis = printNoEffect(name, isSecond)
-      const proof = isIdle ? beginProof(sql) : undefined
-      const alone = { diagnosis, plan: without(plan, [at]), proof }
+      const proof = isIdle ? buildBeginProof(sql) : undefined
+      const alone = { diagnosis, plan: replaceWithNoOps(plan, [at]), proof }
       // An unreduced case may contain many statements of this kind, so also try removing all of them.
       const all = acting.flatMap((one) =>
         one.kind === kind && one.isIdle === isIdle ? one.at : [],
@@ -181,16 +184,16 @@ export function withoutEffect(
       if (all.length === 1 || all.at(-1) !== at) return alone
       const none = {
         diagnosis: printNoEffect(name),
-        plan: without(plan, all),
+        plan: replaceWithNoOps(plan, all),
         proof,
       }
       return [alone, none]
     })
 }
 
-function without(plan: Plan, indices: readonly number[]): Plan {
+function replaceWithNoOps(plan: Plan, indices: readonly number[]): Plan {
   const gone = new Set(indices)
-  const steps = plan.steps.map((step, at) => (gone.has(at) ? nothingIn(step.session) : step))
+  const steps = plan.steps.map((step, at) => (gone.has(at) ? buildNoOpStep(step.session) : step))
   return { ...plan, steps }
 }
 

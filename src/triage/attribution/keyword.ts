@@ -3,7 +3,7 @@ import { statementAt } from '../../model/plan.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 
-const OF_TRANSACTION = /^(?:BEGIN|COMMIT|ROLLBACK)$/
+const TRANSACTION_KEYWORD = /^(?:BEGIN|COMMIT|ROLLBACK)$/
 
 /**
  * Detects a server that classifies statements by substring search: it finds `begin` in DuckLake's
@@ -13,6 +13,6 @@ export function isTakenForKeyword({ plan, subject }: Evidence, stepIndex: number
   const { sql = '' } = statementAt(plan, stepIndex) ?? {}
   const answer = subject.records[stepIndex]?.outcomes[0]
   const tag = (answer?.kind === 'done' && answer.tag) || ''
-  if (!OF_TRANSACTION.test(tag) || !sql.toUpperCase().includes(tag)) return false
-  return !splitStatements(sql).some(({ text }) => OF_TRANSACTION.test(statementKind(text)))
+  if (!TRANSACTION_KEYWORD.test(tag) || !sql.toUpperCase().includes(tag)) return false
+  return !splitStatements(sql).some(({ text }) => TRANSACTION_KEYWORD.test(statementKind(text)))
 }

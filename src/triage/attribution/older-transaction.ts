@@ -16,7 +16,7 @@ const OPENING = ['BEGIN', 'CREATE TABLE goldeneye_older (i INTEGER)']
  * rows, which can make CREATE INDEX and ALTER TABLE fail. The session ends with the plan's scope. Undefined if the
  * plan only reads, or if the reference is a server on which the transaction would disturb others.
  */
-export function olderTransaction(
+export function holdOlderTransaction(
   { plan, reference }: Evidence,
   limits: Limits,
 ): ExecutionObserver | undefined {

@@ -3,9 +3,9 @@ import { mapStatements, type Plan, planOfStatements, statementsOf } from '../../
 import { type Parameter, type Statement, statement } from '../../model/statement.js'
 import type { Sides, TrialSettings } from '../../trial/trial.js'
 import type { Hypothesis } from './hypotheses.js'
-import { valuesOf } from './server-faults.js'
+import { runProbeForValues } from './server-bugs.js'
 
-interface Place {
+interface EchoContext {
   readonly sides: Sides
   readonly settings: TrialSettings
 }
@@ -16,27 +16,29 @@ type Change = (parameter: Parameter, sent: Statement) => Parameter | false | und
 const asText = (text: string): Parameter => ({ type: 'VARCHAR', text })
 const isBinary = ({ wire }: Statement) => wire?.parameters === 'binary'
 
-const CHANGES: Record<string, (plan: Plan, place: Place) => Change | Promise<Change>> = {
+const CHANGES: Record<string, (plan: Plan, context: EchoContext) => Change | Promise<Change>> = {
   // On the wire, NULL and the empty string differ only in their length field: -1 and 0.
   [DIAGNOSES.nullParameter]: () => (one) => one.text === null && asText(''),
   [DIAGNOSES.parameterType]: () => (one) =>
     one.type !== 'VARCHAR' && one.text !== null && asText(one.text),
-  [DIAGNOSES.parameterText]: asEchoed(({ type }) => type === 'VARCHAR'),
-  [DIAGNOSES.binaryParameter]: asEchoed(({ type }, sent) => type !== 'VARCHAR' && isBinary(sent)),
+  [DIAGNOSES.parameterText]: alterAsEchoed(({ type }) => type === 'VARCHAR'),
+  [DIAGNOSES.binaryParameter]: alterAsEchoed(
+    ({ type }, sent) => type !== 'VARCHAR' && isBinary(sent),
+  ),
 }
 
 /**
  * Returns one hypothesis for each bug that could alter a parameter of the plan. Its plan contains
  * the altered parameters.
  */
-export async function changedParameters(
+export async function simulateAlteredParameters(
   plan: Plan,
-  place: Place,
+  context: EchoContext,
   isTried: (diagnosis: string) => boolean,
 ): Promise<readonly Hypothesis[]> {
   const all: Hypothesis[] = []
   for (const [diagnosis, changeOf] of Object.entries(CHANGES).filter(([one]) => isTried(one))) {
-    const change = await changeOf(plan, place)
+    const change = await changeOf(plan, context)
     if (!statementsOf(plan).some((sent) => sent.params.some((one) => change(one, sent)))) continue
     const paramsOf = (sent: Statement) => sent.params.map((one) => change(one, sent) || one)
     all.push({ diagnosis, plan: mapStatements(plan, (one) => ({ ...one, params: paramsOf(one) })) })
@@ -54,21 +56,23 @@ const ECHOES_MAX = 200
  * Has both sides echo the selected parameters, sent in the same format as in the plan. If the
  * echoes differ, the parameter is replaced with the value that the subject received.
  */
-function asEchoed(isMeant: (parameter: Parameter, sent: Statement) => boolean) {
+function alterAsEchoed(isSelected: (parameter: Parameter, sent: Statement) => boolean) {
   const nameOf = (one: Parameter, sent: Statement) => JSON.stringify([one, isBinary(sent)])
-  return async (plan: Plan, { sides, settings }: Place): Promise<Change> => {
+  return async (plan: Plan, { sides, settings }: EchoContext): Promise<Change> => {
     const all = statementsOf(plan).flatMap((sent) =>
       sent.params.flatMap((one) => {
         const wire = isBinary(sent) ? ({ parameters: 'binary' } as const) : undefined
         const echo = statement(ECHO, { params: [one], delivery: 'extended', wire })
-        return one.text !== null && isMeant(one, sent) ? [[nameOf(one, sent), echo] as const] : []
+        return one.text !== null && isSelected(one, sent)
+          ? [[nameOf(one, sent), echo] as const]
+          : []
       }),
     )
     const echoes = [...new Map(all.slice(-ECHOES_MAX))]
     if (echoes.length === 0) return () => undefined
     const question = planOfStatements(echoes.map(([, echo]) => echo))
-    const right = await valuesOf(question, sides.reference, settings)
-    const said = await valuesOf(question, sides.subject, settings)
+    const right = await runProbeForValues(question, sides.reference, settings)
+    const said = await runProbeForValues(question, sides.subject, settings)
     const changed = new Map<string, Parameter>()
     for (const [at, [name]] of echoes.entries()) {
       const [, hex, type] = /^(\w*) (.+)$/s.exec(said[at] ?? '') ?? []

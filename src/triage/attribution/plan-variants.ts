@@ -12,14 +12,14 @@ export interface PlanVariant {
   readonly asksAnew?: true
 }
 
-interface Way {
+interface ProtocolVariant {
   readonly what: string
   readonly delivery: Statement['delivery']
   readonly wire?: WireForm
   readonly needs?: Capability
 }
 
-const WAYS: readonly Way[] = [
+const PROTOCOL_VARIANTS: readonly ProtocolVariant[] = [
   { what: 'with every statement as a simple query', delivery: 'simple' },
   { what: 'with every statement parsed anew and all values as text', delivery: 'extended' },
   {
@@ -34,11 +34,13 @@ const WAYS: readonly Way[] = [
  * Returns the plan in each other protocol mode that the endpoint supports, omitting variants that
  * change nothing.
  */
-export function otherDeliveries(plan: Plan, profile: Profile): readonly PlanVariant[] {
-  const ways = WAYS.filter(({ needs }) => needs === undefined || profile.capabilities.has(needs))
+export function buildProtocolVariants(plan: Plan, profile: Profile): readonly PlanVariant[] {
+  const ways = PROTOCOL_VARIANTS.filter(
+    ({ needs }) => needs === undefined || profile.capabilities.has(needs),
+  )
   const known = new Set([JSON.stringify(plan.steps)])
   return ways.flatMap((way) => {
-    const variant = mapStatements(plan, (one) => sentAs(one, way))
+    const variant = mapStatements(plan, (one) => applyProtocolVariant(one, way))
     const text = JSON.stringify(variant.steps)
     if (known.has(text)) return []
     known.add(text)
@@ -50,7 +52,10 @@ export function otherDeliveries(plan: Plan, profile: Profile): readonly PlanVari
  * Returns undefined if the step tests its protocol mode: multi-statement queries, describe-only
  * requests, cancel requests and abandoned portals.
  */
-function sentAs(statement: Statement, { delivery, wire }: Way): Statement | undefined {
+function applyProtocolVariant(
+  statement: Statement,
+  { delivery, wire }: ProtocolVariant,
+): Statement | undefined {
   const { describeOnly, abandon, cancelAfterMs } = statement.wire ?? {}
   const isSpecial = describeOnly || abandon || cancelAfterMs !== undefined
   if (isSpecial || splitStatements(statement.sql).length > 1) return undefined
@@ -61,7 +66,7 @@ function sentAs(statement: Statement, { delivery, wire }: Way): Statement | unde
  * Variants that wrap the mismatching statement in a subquery, with and without casting its values
  * to text.
  */
-export interface InSubquery {
+export interface SubqueryVariants {
   readonly plain: PlanVariant
   readonly asText: PlanVariant
 }
@@ -78,10 +83,10 @@ const AS_TEXT: Readonly<Partial<Record<MismatchKind, string>>> = {
 }
 
 /** Returns undefined unless the statement is a single SELECT whose values or types are wrong or missing. */
-export function inSubquery(
+export function buildSubqueryVariants(
   plan: Plan,
   { mismatch, stepIndex = -1 }: Pick<Mismatch, 'mismatch' | 'stepIndex'>,
-): InSubquery | undefined {
+): SubqueryVariants | undefined {
   const step = plan.steps[stepIndex]
   const items = AS_TEXT[mismatch]
   if (items === undefined || step?.kind !== 'statement') return undefined
@@ -103,7 +108,10 @@ const AS_BAG: Comparison = { rows: 'bag', because: 'the order is that of a subqu
 
 const NODES_MAX = 5
 
-export function onSingleNodes(plan: Plan, nodes: readonly string[]): readonly PlanVariant[] {
+export function buildSingleNodeVariants(
+  plan: Plan,
+  nodes: readonly string[],
+): readonly PlanVariant[] {
   if (nodes.length < 2) return []
   return nodes.slice(0, NODES_MAX).map((node, index) => ({
     what: `with every session on ${node}`,

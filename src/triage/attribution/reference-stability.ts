@@ -1,4 +1,4 @@
-import { unrepeatedIn, unrepeatedInAny } from '../../judge/unrepeated.js'
+import { findNondeterministicResults, mergeNondeterministic } from '../../judge/unrepeated.js'
 import type { Evidence, History, Unrepeated } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
 import type { Target } from '../../model/target.js'
@@ -6,7 +6,7 @@ import { mismatchesIn, type Oracle } from '../../model/verdict.js'
 import { judgeSubject } from '../../trial/shared-mismatches.js'
 import { execute, judged, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
-import { errorByOtherClient } from './diagnosis.js'
+import { findErrorFromOtherClient } from './diagnosis.js'
 
 /** A reference with different settings, which should not change the result of any statement. */
 export interface ReferenceVariant {
@@ -37,20 +37,23 @@ interface Repetition {
  * proved nondeterministic. A timestamp or an OID therefore excludes only its own column, and
  * everything else is still compared.
  */
-export async function judgedAsRepeated(
+export async function judgeDeterministicResults(
   trial: Trial,
   sides: Sides,
   options: RepeatOptions,
 ): Promise<Trial> {
   const { evidence } = trial
-  const again = await repetitions(evidence, sides, options)
-  const repeated = { ...evidence, unrepeated: unrepeatedBy(again, evidence, sides.profile) }
-  return hasUnrepeated(repeated)
+  const again = await rerunOnReferences(evidence, sides, options)
+  const repeated = {
+    ...evidence,
+    unrepeated: collectNondeterministic(again, evidence, sides.profile),
+  }
+  return hasNondeterministicResults(repeated)
     ? judged(repeated, sides, options.oracles)
     : { ...trial, evidence: repeated }
 }
 
-export function hasUnrepeated({ unrepeated }: Evidence): boolean {
+export function hasNondeterministicResults({ unrepeated }: Evidence): boolean {
   return unrepeated !== undefined && unrepeated.answers.length + unrepeated.objects.length > 0
 }
 
@@ -58,24 +61,24 @@ export function hasUnrepeated({ unrepeated }: Evidence): boolean {
  * Either a mismatch that does not depend on nondeterministic reference results, or the reason why
  * it is inconclusive.
  */
-export type SteadyMismatch =
+export type StabilityResult =
   | { readonly found: FoundMismatch; readonly doubt?: undefined }
   | { readonly found?: undefined; readonly doubt: string }
 
-export async function steadyMismatch(
+export async function checkReferenceStability(
   { trial, oracle, mismatch }: FoundMismatch,
   sides: Sides,
   options: RepeatOptions,
-): Promise<SteadyMismatch> {
+): Promise<StabilityResult> {
   const { evidence } = trial
   const { plan, reference } = evidence
-  const error = await errorByOtherClient({ trial, oracle, mismatch }, sides, options.settings)
+  const error = await findErrorFromOtherClient({ trial, oracle, mismatch }, sides, options.settings)
   if (error)
     return {
       doubt: `step ${(mismatch.stepIndex ?? 0) + 1} fails on the subject, as it does in DuckDB while another client's transaction is open: ${error}`,
     }
-  const again = await repetitions(evidence, sides, options)
-  const unrepeated = unrepeatedBy(again, evidence, sides.profile)
+  const again = await rerunOnReferences(evidence, sides, options)
+  const unrepeated = collectNondeterministic(again, evidence, sides.profile)
   const judge = (subject: History, left: Unrepeated | undefined) =>
     mismatchesIn(
       judgeSubject(
@@ -84,7 +87,7 @@ export async function steadyMismatch(
         sides.profile,
       ),
     )
-  const isWhole = !hasUnrepeated({ ...evidence, unrepeated })
+  const isWhole = !hasNondeterministicResults({ ...evidence, unrepeated })
   const left = isWhole ? [mismatch] : judge(evidence.subject, unrepeated)
   const same = left.find(
     (one) => one.mismatch === mismatch.mismatch && one.stepIndex === mismatch.stepIndex,
@@ -104,16 +107,18 @@ export async function steadyMismatch(
   }
 }
 
-function unrepeatedBy(
+function collectNondeterministic(
   again: readonly Repetition[],
   { plan, reference: first, unrepeated }: Evidence,
   profile: Profile,
 ): Unrepeated {
-  const found = again.map(({ history }) => unrepeatedIn(plan, { first, again: history }, profile))
-  return unrepeatedInAny([...(unrepeated ? [unrepeated] : []), ...found])
+  const found = again.map(({ history }) =>
+    findNondeterministicResults(plan, { first, again: history }, profile),
+  )
+  return mergeNondeterministic([...(unrepeated ? [unrepeated] : []), ...found])
 }
 
-async function repetitions(
+async function rerunOnReferences(
   { plan }: Evidence,
   { reference, profile }: Sides,
   { settings, oracles, perturbed }: RepeatOptions,

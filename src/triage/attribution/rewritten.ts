@@ -5,8 +5,8 @@ import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { FoundMismatch } from '../identity/signature.js'
-import { explains, type Imitation } from './diagnosis.js'
-import { valuesOf } from './server-faults.js'
+import { explains, type SimulationContext } from './diagnosis.js'
+import { runProbeForValues } from './server-bugs.js'
 
 /**
  * Returns the SQL that the subject's DuckDB received instead of the mismatching statement, provided
@@ -14,9 +14,9 @@ import { valuesOf } from './server-faults.js'
  * print it again. This is not reported as a diagnosis, which would merge findings, because each
  * wrong translation must be fixed or accepted separately. Throws TargetLost and Interrupted.
  */
-export async function rewrittenText(
+export async function findRewrittenSql(
   found: FoundMismatch,
-  imitation: Imitation,
+  imitation: SimulationContext,
 ): Promise<string | undefined> {
   const { plan, concurrent } = found.trial.evidence
   const { stepIndex = -1 } = found.mismatch
@@ -28,10 +28,11 @@ export async function rewrittenText(
     ...plan,
     steps: [...plan.steps.slice(0, stepIndex), last],
   })
-  const echo = () => echoed(sql, (one) => upToIt({ ...step, statement: statement(one) }), imitation)
+  const echo = () =>
+    echoQuery(sql, (one) => upToIt({ ...step, statement: statement(one) }), imitation)
   const whole = statementKind(sql) === 'SELECT' ? await echo() : undefined
-  const text = whole ?? (sql.includes('\n') ? undefined : quotedInError(found))
-  if (text === undefined || !mayStandFor(sql, text)) return undefined
+  const text = whole ?? (sql.includes('\n') ? undefined : extractSqlFromError(found))
+  if (text === undefined || !isSafeReplacement(sql, text)) return undefined
   const imitated = upToIt({ ...step, statement: { ...step.statement, sql: text } })
   return (await explains({ plan: imitated }, found, imitation)) ? text : undefined
 }
@@ -40,7 +41,7 @@ export async function rewrittenText(
  * Extracts the SQL from the subject's error message. DuckDB quotes only the failing line, and
  * truncates a long one with `...`.
  */
-function quotedInError({ trial, mismatch }: FoundMismatch): string | undefined {
+function extractSqlFromError({ trial, mismatch }: FoundMismatch): string | undefined {
   const answer = trial.evidence.subject.records[mismatch.stepIndex ?? -1]?.outcomes.at(-1)
   const [, line] = (answer?.kind === 'error' && /^LINE 1: (.*)$/m.exec(answer.message)) || []
   return line?.startsWith('...') || line?.endsWith('...') ? undefined : line
@@ -50,13 +51,13 @@ function quotedInError({ trial, mismatch }: FoundMismatch): string | undefined {
  * Gets the rewritten query from `current_query()`. DuckDB does not execute an unused CTE, so this
  * also works for a query that fails.
  */
-async function echoed(
+async function echoQuery(
   query: string,
   planOf: (sql: string) => Plan,
-  { sides, settings }: Imitation,
+  { sides, settings }: SimulationContext,
 ): Promise<string | undefined> {
   const echo = `SELECT current_query() FROM (WITH unread AS (${query}) SELECT 0) AS echo`
-  const values = await valuesOf(planOf(echo), sides.subject, settings)
+  const values = await runProbeForValues(planOf(echo), sides.subject, settings)
   return /\bWITH "?unread"? AS \((.*)\)\s*SELECT 0\)/is.exec(values.at(-1) ?? '')?.[1]
 }
 
@@ -64,7 +65,7 @@ async function echoed(
  * The text comes from the subject and will run on the reference, so it must be a single statement
  * of the original kind that names no secret.
  */
-function mayStandFor(sql: string, text: string): boolean {
+function isSafeReplacement(sql: string, text: string): boolean {
   return (
     text !== sql &&
     splitStatements(text).length === 1 &&

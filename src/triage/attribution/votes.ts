@@ -45,7 +45,7 @@ export const UNSENT = 'the result cannot be sent'
  * Returns the run in which casting to text fixed the values although a plain subquery did not. The
  * engine then computes the right values, and they are lost on the wire.
  */
-export function rightAsText(votes: readonly AttributionRun[]): AttributionRun | undefined {
+export function findCorrectAsTextRun(votes: readonly AttributionRun[]): AttributionRun | undefined {
   const isWrong = votes.some(({ about, says }) => about === 'subquery' && says === 'differs')
   return votes.find(({ about, says }) => isWrong && about === 'as-text' && says === 'agrees')
 }
@@ -58,7 +58,10 @@ export interface AttributionFacts {
 }
 
 /** Decides which component is at fault. The checks run in a fixed order, and the first that applies wins. */
-export function decide(votes: readonly AttributionRun[], suspect: AttributionFacts): Attribution {
+export function decideBlame(
+  votes: readonly AttributionRun[],
+  suspect: AttributionFacts,
+): Attribution {
   const find = (about: readonly AttributionRun['about'][], says: AttributionRun['says']) =>
     votes.find((vote) => about.includes(vote.about) && vote.says === says)
   const conclude = (blame: Blame, why: string): Attribution => ({
@@ -81,12 +84,12 @@ export function decide(votes: readonly AttributionRun[], suspect: AttributionFac
   if (wire) return conclude('wire', `${wire.voter} ${right}`)
   const version = find(['version'], 'agrees')
   if (version) return conclude('version', `${version.voter} answers as the subject does`)
-  const asText = rightAsText(votes)
+  const asText = findCorrectAsTextRun(votes)
   if (asText) return conclude('wire', `${asText.voter} ${right}`)
-  return conclude('genuine', tally(votes))
+  return conclude('genuine', summarizeRuns(votes))
 }
 
-function tally(votes: readonly AttributionRun[]): string {
+function summarizeRuns(votes: readonly AttributionRun[]): string {
   const ofSubject = votes.filter(({ voter }) => voter.startsWith('the subject'))
   const ofReference = votes.filter((vote) => !ofSubject.includes(vote) && vote.about !== 'version')
   const count = (list: readonly AttributionRun[], says: AttributionRun['says']) =>

@@ -17,21 +17,30 @@ const DIGITS = 12
  * given seed, the id is stable across runs until the endpoint fixes the difference or adds another
  * one to this statement. Returns undefined if the statement was not sent.
  */
-export function answersId(evidence: Evidence, mismatch: Mismatch): string | undefined {
+export function computeResultsId(evidence: Evidence, mismatch: Mismatch): string | undefined {
   const { plan, reference, subject, concurrent } = evidence
   const { stepIndex } = mismatch
   // The same results can come with different server reports.
   if (concurrent || mismatch.mismatch === 'server-report') return undefined
   if (stepIndex === undefined) {
     const texts = [storedSummary(mismatch), mismatch.reference, mismatch.subject]
-    return named([mismatch.mismatch, ...texts.map((text) => text.replaceAll(LOCAL_NODE, 'a node'))])
+    return hashParts([
+      mismatch.mismatch,
+      ...texts.map((text) => text.replaceAll(LOCAL_NODE, 'a node')),
+    ])
   }
   const step = plan.steps[stepIndex]
   const records = [reference.records[stepIndex], subject.records[stepIndex]]
   if (step?.kind !== 'statement' || !records.every((one) => one?.outcomes.every(wasSent)))
     return undefined
   const { sql, params, delivery, wire } = step.statement
-  return named([sql, params, delivery, wire, ...records.map((one) => one && said(one, plan))])
+  return hashParts([
+    sql,
+    params,
+    delivery,
+    wire,
+    ...records.map((one) => one && normalizeRecord(one, plan)),
+  ])
 }
 
 function wasSent(outcome: Outcome): boolean {
@@ -42,7 +51,7 @@ function wasSent(outcome: Outcome): boolean {
  * Normalizes a step's results: sorts the rows, whose order may vary between runs, and removes
  * generated names from errors.
  */
-function said({ outcomes, status }: StepRecord, plan: Plan): unknown {
+function normalizeRecord({ outcomes, status }: StepRecord, plan: Plan): unknown {
   const answers = outcomes.map((outcome) => {
     if (outcome.kind === 'rows')
       return { ...outcome, rows: outcome.rows.map((row) => JSON.stringify(row)).sort() }
@@ -54,6 +63,6 @@ function said({ outcomes, status }: StepRecord, plan: Plan): unknown {
   return [answers, status]
 }
 
-function named(parts: readonly unknown[]): string {
+function hashParts(parts: readonly unknown[]): string {
   return shortHash(JSON.stringify(parts), DIGITS)
 }

@@ -10,7 +10,7 @@ import { splitStatements } from '../../sql/split.js'
 import { usesOf } from './uses.js'
 
 /** Whether the server must split the text into statements. In a pipeline, the client splits it. */
-export function isSeveralInOne({ sql, delivery }: Statement): boolean {
+export function isMultiStatement({ sql, delivery }: Statement): boolean {
   return delivery !== 'pipeline' && splitStatements(sql).length > 1
 }
 
@@ -32,7 +32,7 @@ export function featuresOfCase(
     // NULL has the same encoding in every type, so the type of a NULL parameter is not a feature.
     const params = read.sent.params.filter(({ text }) => text !== null)
     return [
-      ...statementFeatures({ ...read, tokens: read.tokens.filter(isNoWordOfType) }, called),
+      ...statementFeatures({ ...read, tokens: read.tokens.filter(isOutsideTypeName) }, called),
       ...typeFeatures({ ...read, sent: { ...read.sent, params } }),
       ...(params.length < read.sent.params.length ? ['a NULL parameter'] : []),
     ]
@@ -44,7 +44,7 @@ export function featuresOfCase(
     return words?.split(' ').map((word) => `delivery:${word.replaceAll(/\d+/g, 'n')}`) ?? []
   })
   const ofTexts = statementsOf(plan).flatMap((one) => {
-    if (isSeveralInOne(one)) return 'several statements in one text'
+    if (isMultiStatement(one)) return 'several statements in one text'
     return splitStatements(one.sql).length === 0 ? 'an empty statement' : []
   })
   // Drop the context: a clause counts the same in a query and in INSERT ... SELECT, and a type the
@@ -58,21 +58,21 @@ export function featuresOfCase(
 }
 
 /** Features that a case needs just to produce and read rows, whatever its bug. */
-const FOR_ROWS =
+const ROW_PRODUCING =
   /^(?:type:(?:INTEGER|VARCHAR)|WHERE|WITH|function:(?:range|generate_series|count|sum|list))$/
 
 /** Returns the distinctive features: those not merely needed to produce rows. */
-export function tellingIn(features: ReadonlySet<string>): readonly string[] {
-  return [...features].filter((one) => !FOR_ROWS.test(one))
+export function listDistinctiveFeatures(features: ReadonlySet<string>): readonly string[] {
+  return [...features].filter((one) => !ROW_PRODUCING.test(one))
 }
 
 /** Returns the distinctive features except types, which may be incidental in an unreduced case. */
-export function withoutTypes(features: ReadonlySet<string>): readonly string[] {
-  return tellingIn(features).filter((one) => !one.startsWith('type:'))
+export function listNonTypeFeatures(features: ReadonlySet<string>): readonly string[] {
+  return listDistinctiveFeatures(features).filter((one) => !one.startsWith('type:'))
 }
 
 /** Filters out the tokens of `WITH TIME ZONE`, which is part of a type and not a clause. */
-function isNoWordOfType(_: Token, at: number, all: readonly Token[]): boolean {
+function isOutsideTypeName(_: Token, at: number, all: readonly Token[]): boolean {
   const around = all.slice(Math.max(at - 2, 0), at + 3).map(({ text }) => text.toUpperCase())
   return !around.join(' ').includes('WITH TIME ZONE')
 }

@@ -1,5 +1,5 @@
-import { answeredBefore } from '../../model/after-answer.js'
 import type { Case } from '../../model/case.js'
+import { findBlamedStatement } from '../../model/liveness-check.js'
 import { type Plan, statementAt, statementsOf } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { skeleton } from '../../sql/skeleton.js'
@@ -22,24 +22,24 @@ export interface CaseMismatch {
  */
 export function slugOf({ plan }: Case, { kind, stepIndex }: CaseMismatch): string {
   const last = stepIndex ?? plan.steps.length - 1
-  const answered = kind === 'crash' ? answeredBefore(plan, last) : undefined
+  const answered = kind === 'crash' ? findBlamedStatement(plan, last) : undefined
   const shown = statementAt(plan, answered ?? stepIndex)
   const isState = kind === 'state' || kind === 'nodes' || kind === 'invariant'
-  const about = shown ?? (isState ? lastChange(plan) : statementsOf(plan).at(-1))
+  const about = shown ?? (isState ? findLastWrite(plan) : statementsOf(plan).at(-1))
   const words = [
     kind,
     isState && !shown ? 'after' : undefined,
     about && statementKind(about.sql),
-    ...(about ? subjectOf(about, plan) : []),
+    ...(about ? listTopicWords(about, plan) : []),
   ]
-  return slugged(words.filter((word) => word !== undefined).join('-')) || 'case'
+  return slugify(words.filter((word) => word !== undefined).join('-')) || 'case'
 }
 
 /**
  * Reduces a text to lower-case letters, digits and single dashes. Truncates a long text at a word
  * boundary.
  */
-export function slugged(text: string): string {
+export function slugify(text: string): string {
   const slug = text
     .toLowerCase()
     .replaceAll(/[^a-z0-9]+/g, '-')
@@ -51,7 +51,7 @@ export function slugged(text: string): string {
 
 const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'EXPLAIN', 'BEGIN', 'COMMIT', 'ROLLBACK'])
 
-function lastChange(plan: Plan): Statement | undefined {
+function findLastWrite(plan: Plan): Statement | undefined {
   return statementsOf(plan).findLast(({ sql }) => !READS.has(statementKind(sql)))
 }
 
@@ -59,7 +59,7 @@ function lastChange(plan: Plan): Statement | undefined {
  * Lists the functions that a statement calls, plus the type of its parameters (or else of the
  * case's columns) if there is only one.
  */
-function subjectOf(about: Statement, plan: Plan): readonly string[] {
+function listTopicWords(about: Statement, plan: Plan): readonly string[] {
   const functions = [...skeleton(about.sql).matchAll(/\b([a-z]\w*)\(/g)].map(
     ([, name]) => name ?? '',
   )

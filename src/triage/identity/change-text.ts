@@ -9,29 +9,30 @@ const MESSAGE_SHOWN_MAX = 120
  * the same description share a cause. Example: `an error: Binder Error: Deprecated lambda arrow
  * (->) detected`.
  */
-export function changeText(
+export function describeVersionChange(
   { mismatch, stepIndex = -1 }: Pick<Mismatch, 'mismatch' | 'stepIndex'>,
   { reference, subject }: Pick<Evidence, 'reference' | 'subject'>,
 ): string {
   const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
-  if (mismatch === 'status') return statusText(left?.status, right?.status)
+  if (mismatch === 'status') return describeStatusChange(left?.status, right?.status)
   const [before, after] = [left?.outcomes.at(-1), right?.outcomes.at(-1)]
   if (after?.kind === 'error') {
     const verb = before?.kind === 'error' ? 'another error' : 'an error'
-    return `${verb}: ${messageText(after.message)}`
+    return `${verb}: ${normalizeErrorSentence(after.message)}`
   }
-  if (before?.kind === 'error') return `no error any more: ${messageText(before.message)}`
-  return WORDS[mismatch] ?? `another ${mismatch}`
+  if (before?.kind === 'error')
+    return `no error any more: ${normalizeErrorSentence(before.message)}`
+  return CHANGE_DESCRIPTIONS[mismatch] ?? `another ${mismatch}`
 }
 
-function statusText(before: string | undefined, after: string | undefined): string {
+function describeStatusChange(before: string | undefined, after: string | undefined): string {
   if (before === 'T' && after === 'E')
     return 'an error now aborts its transaction: nothing more is executed in it until ROLLBACK'
   if (before === 'E' && after === 'T') return 'an error does not abort its transaction any more'
   return 'another state of the transaction'
 }
 
-const WORDS: Readonly<Record<string, string>> = {
+const CHANGE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   value: 'other values',
   'row-count': 'another number of rows',
   'affected-rows': 'another number of changed rows',
@@ -42,16 +43,16 @@ const WORDS: Readonly<Record<string, string>> = {
   hang: 'no answer in time',
 }
 
-const OWN_NAMES =
+const NAMES_BUILTIN =
   /\bFunction with name |\bconfiguration parameter |\bType with name |\bNo function matches /
 
 /** Returns the first sentence of an error message, without statement-specific expressions and names. */
-export function messageText(message: string): string {
+export function normalizeErrorSentence(message: string): string {
   const [line = ''] = message.trim().split('\n', 1)
   const [sentence = ''] = line.split(/(?<=[^.])\. /, 1)
   // Keep the names of DuckDB's own functions, settings and types, which identify the cause. Remove
   // the user's table and column names.
-  let text = OWN_NAMES.test(sentence)
+  let text = NAMES_BUILTIN.test(sentence)
     ? sentence.replaceAll(/'([\w.]+)\([^']*\)'/g, '$1')
     : sentence.replaceAll(/"[^"]*"|'[^']*'/g, '...').replaceAll(/(?<=\bwith name )[^\s!]+/g, '...')
   for (let before = ''; before !== text; ) {

@@ -15,15 +15,15 @@ import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { formerClassOf } from '../../targets/postgres-protocol/sqlstate.js'
 import { findEdge } from '../accepted/edge-value.js'
-import { changeText } from './change-text.js'
+import { describeVersionChange } from './change-text.js'
 import {
+  buildDifferencePattern,
   type DifferencePattern,
-  differencePattern,
-  differencePatternText,
+  formatDifferencePattern,
 } from './difference-pattern.js'
 import { involvedTypes } from './fingerprint.js'
 import { evidenceOf } from './seen-in.js'
-import { asBlamed, culprit } from './signature.js'
+import { getCulpritSql, moveToBlamedStep } from './signature.js'
 import { usesOf } from './uses.js'
 
 /** The properties of a mismatch that a known difference can match. */
@@ -66,21 +66,27 @@ export function differenceKeyOf(
   { evidence, types }: { readonly evidence: Evidence; readonly types: Profile['types'] },
 ): DifferenceKey {
   const { plan } = evidence
-  const pattern = differencePattern(evidence, mismatch, types)
+  const pattern = buildDifferencePattern(evidence, mismatch, types)
   const { limit, fault } = pattern
-  const shows = showsIn(mismatch, evidence, pattern)
+  const shows = describeSymptom(mismatch, evidence, pattern)
   // Copy the mismatch, because the original object would look up its remembered evidence (see seen-in.ts).
   const former = () =>
-    differencePattern(withFormerClasses(evidenceOf(mismatch, evidence)), { ...mismatch }, types)
-  const formerShows = NAMES_CLASSES.has(mismatch.mismatch) ? differencePatternText(former()) : shows
-  const blamed = asBlamed(mismatch, plan)
+    buildDifferencePattern(
+      withFormerClasses(evidenceOf(mismatch, evidence)),
+      { ...mismatch },
+      types,
+    )
+  const formerShows = NAMES_CLASSES.has(mismatch.mismatch)
+    ? formatDifferencePattern(former())
+    : shows
+  const blamed = moveToBlamedStep(mismatch, plan)
   const text =
     mismatch.stepIndex === undefined
       ? statementsOf(plan)
           .map(({ sql }) => sql)
           .join(';\n')
-      : culprit(blamed, plan)
-  const isOfAny = isOfAnyStatement({ kind: mismatch.mismatch, shows })
+      : getCulpritSql(blamed, plan)
+  const isOfAny = isSystematicMismatch({ kind: mismatch.mismatch, shows })
   const format = isOfAny ? undefined : formatOf(plan.steps[blamed.stepIndex ?? -1])
   return {
     oracle,
@@ -94,17 +100,20 @@ export function differenceKeyOf(
     ...(format !== undefined && { format }),
     ...(mismatch.facts?.operations && { operations: mismatch.facts.operations }),
     ...findEdge(mismatch, evidence, types),
-    missing: missingIn(mismatch, evidence),
+    missing: findMissingObject(mismatch, evidence),
     ...(mismatch.stepIndex === undefined
       ? { uses: usesOf(`${mismatch.reference}\n${mismatch.subject}`) }
-      : { change: changeText(mismatch, evidence), uses: usesOf(text) }),
+      : { change: describeVersionChange(mismatch, evidence), uses: usesOf(text) }),
   }
 }
 
 const MISSING =
   /\b(?:Table|View|Schema|Type) with name "?([\w.]+)"? does not exist|relation "([\w.]+)" does not/
 
-function missingIn({ stepIndex }: Mismatch, { reference, subject }: Evidence): string | undefined {
+function findMissingObject(
+  { stepIndex }: Mismatch,
+  { reference, subject }: Evidence,
+): string | undefined {
   const said = [reference, subject].flatMap(({ records }) => {
     const outcome = records[stepIndex ?? -1]?.outcomes.at(-1)
     return outcome?.kind === 'error' ? (MISSING.exec(outcome.message) ?? []).slice(1) : []
@@ -112,12 +121,16 @@ function missingIn({ stepIndex }: Mismatch, { reference, subject }: Evidence): s
   return said.find((name) => name !== undefined)?.replaceAll(/\d+/g, 'n')
 }
 
-function showsIn(mismatch: Mismatch, evidence: Evidence, pattern: DifferencePattern): string {
+function describeSymptom(
+  mismatch: Mismatch,
+  evidence: Evidence,
+  pattern: DifferencePattern,
+): string {
   const { reference, subject } = mismatch
   // Keep the type parameters here: DECIMAL(38,2), oid 1114.
   if (isOneColumn(mismatch, evidence))
     return printReplacement({ expected: reference, actual: subject })
-  return differencePatternText(pattern)
+  return formatDifferencePattern(pattern)
 }
 
 /** The mismatch kinds whose symptom names error classes. */
@@ -144,7 +157,7 @@ function isOneColumn(found: Mismatch, { reference, subject }: Evidence): boolean
 }
 
 /** Mismatch kinds that do not depend on the statement: a subject that has one has it for any statement. */
-const OF_ANY_STATEMENT: ReadonlySet<MismatchKind> = new Set([
+const SYSTEMATIC_KINDS: ReadonlySet<MismatchKind> = new Set([
   'error-class',
   'protocol',
   'server-report',
@@ -153,11 +166,14 @@ const OF_ANY_STATEMENT: ReadonlySet<MismatchKind> = new Set([
 ])
 
 /** Whether a difference is systematic: the subject produces it for any statement. */
-export function isOfAnyStatement({ kind, shows }: Pick<DifferenceKey, 'kind' | 'shows'>): boolean {
+export function isSystematicMismatch({
+  kind,
+  shows,
+}: Pick<DifferenceKey, 'kind' | 'shows'>): boolean {
   const isNoAnswer = kind === 'crash' || kind === 'hang'
   if (isNoAnswer) return constantFault({ kind, shows }) !== undefined
   return (
-    OF_ANY_STATEMENT.has(kind) || (kind === 'outcome' && shows === SYMPTOMS.unexpectedResultSet)
+    SYSTEMATIC_KINDS.has(kind) || (kind === 'outcome' && shows === SYMPTOMS.unexpectedResultSet)
   )
 }
 
@@ -165,19 +181,19 @@ export function isOfAnyStatement({ kind, shows }: Pick<DifferenceKey, 'kind' | '
  * Whether a difference may concern only how the subject reports what it did. Such a difference
  * appears in nearly every case, so it must not mask the effects of the statements.
  */
-export function isOfReporting(key: DifferenceKey): boolean {
+export function isReportingDifference(key: DifferenceKey): boolean {
   const { kind, shows } = key
   if (kind === 'value') return isUnreadable(shows)
-  return isOfAnyStatement(key) || kind === 'status' || kind === 'affected-rows'
+  return isSystematicMismatch(key) || kind === 'status' || kind === 'affected-rows'
 }
 
 /** Returns a key for a difference's symptom, independent of its statement and oracle. */
 export function symptomOf({ kind, shows }: DifferenceKey): string {
-  return JSON.stringify([kind, withUnreadAsRows(shows)])
+  return JSON.stringify([kind, treatUnreadableAsRows(shows)])
 }
 
 /** Treats a reference result that goldeneye could not read as rows, since the reference did return rows. */
-export function withUnreadAsRows(shows: string): string {
+export function treatUnreadableAsRows(shows: string): string {
   const outcome = parseWrongOutcome(shows)
   return outcome?.expected === 'error not-sent'
     ? printWrongOutcome({ ...outcome, expected: 'rows' })
@@ -188,6 +204,6 @@ export function withUnreadAsRows(shows: string): string {
  * Returns a key for a symptom in statements with the same skeleton, independent of the oracle. Each
  * key is triaged once.
  */
-export function formOf({ kind, skeleton, shows, limit, format }: DifferenceKey): string {
+export function triageKeyOf({ kind, skeleton, shows, limit, format }: DifferenceKey): string {
   return JSON.stringify([kind, skeleton, shows, limit, format])
 }

@@ -8,9 +8,9 @@ import {
   SYMPTOMS,
 } from '../../compat/symptoms.js'
 import { isOutage } from '../../judge/outage.js'
-import { differingCells } from '../../judge/rows/differing-cells.js'
-import { isLivenessCheck } from '../../model/after-answer.js'
+import { findDifferingCells } from '../../judge/rows/differing-cells.js'
 import type { Evidence } from '../../model/history.js'
+import { isLivenessCheck } from '../../model/liveness-check.js'
 import { isAboutSqlstate } from '../../model/mismatch-code.js'
 import type { Cell, Outcome, Violation } from '../../model/outcome.js'
 import { statementAt } from '../../model/plan.js'
@@ -25,11 +25,11 @@ import {
   foldCanonical,
 } from '../../values/canonical-tree.js'
 import { valueDifferenceOf } from '../../values/compare/value-difference.js'
-import { unreadable } from '../../values/postgres/column-reader.js'
+import { readMarkedText } from '../../values/postgres/column-reader.js'
 import { textReader } from '../../values/postgres/from-pg-text.js'
-import { messageText } from './change-text.js'
+import { normalizeErrorSentence } from './change-text.js'
 import { evidenceOf } from './seen-in.js'
-import { sizeLimit } from './size-limit.js'
+import { describeSizeLimit } from './size-limit.js'
 
 /** How the results of a mismatch differ, regardless of the statement and its values. */
 export interface DifferencePattern {
@@ -54,83 +54,104 @@ export interface DifferencePattern {
  * Describes how the results of a mismatch differ. The pattern contains no names or values, so two
  * cases with the same bug get the same pattern.
  */
-export function differencePattern(
-  asCame: Evidence,
+export function buildDifferencePattern(
+  rawEvidence: Evidence,
   mismatch: Mismatch,
   types: Profile['types'] = new Map(),
 ): DifferencePattern {
-  const evidence = evidenceOf(mismatch, asCame)
+  const evidence = evidenceOf(mismatch, rawEvidence)
   switch (mismatch.mismatch) {
     case 'value': {
-      const pattern = mannerIn(evidence, mismatch, types) ?? betweenDeliveries(evidence, mismatch)
-      const isMissing = asCame.concurrent && decodeMismatch(mismatch).code === 'missing-result-set'
+      const pattern =
+        describeValueMismatch(evidence, mismatch, types) ??
+        describeProtocolModeMismatch(evidence, mismatch)
+      const isMissing =
+        rawEvidence.concurrent && decodeMismatch(mismatch).code === 'missing-result-set'
       return isMissing ? { ...pattern, fault: FAULTS.missingResultSet } : pattern
     }
     case 'protocol':
-      return brokenProtocol(evidence, mismatch)
+      return describeProtocolViolation(evidence, mismatch)
     case 'type':
-      return { how: typesText(evidence, mismatch), inside: [], ...ofPrecision(mismatch) }
+      return {
+        how: describeTypeMismatch(evidence, mismatch),
+        inside: [],
+        ...detectLostPrecision(mismatch),
+      }
     case 'server-report':
       return { how: storedSummary(mismatch), inside: [] }
     case 'lost-commit':
     case 'double-commit':
     case 'stray-commit':
     case 'stale-read':
-      return plain(printInjectedFaults(mismatch.mismatch, asCame.faults))
+      return plainPattern(printInjectedFaults(mismatch.mismatch, rawEvidence.faults))
     case 'column-names':
     case 'nodes':
     case 'invariant':
     case 'state':
     case 'leak':
     case 'stall':
-      return plain(withoutNames(mismatch))
+      return plainPattern(describeObjectKind(mismatch))
     case 'row-count':
     case 'affected-rows':
-      return moreOrFewer(evidence, mismatch)
+      return describeRowCount(evidence, mismatch)
     case 'status':
     case 'tag':
-      return plain(
+      return plainPattern(
         printReplacement({
           expected: lastLine(mismatch.reference),
           actual: lastLine(mismatch.subject),
         }),
       )
     case 'error-class':
-      return wrongClass(evidence, mismatch)
+      return describeWrongErrorClass(evidence, mismatch)
     case 'crash':
       if (isLivenessCheck(evidence.plan, mismatch.stepIndex))
-        return plain(SYMPTOMS.exitsAfterResponse)
-      return { ...otherAnswer(evidence, mismatch), ...whyLost(evidence, mismatch) }
+        return plainPattern(SYMPTOMS.exitsAfterResponse)
+      return {
+        ...describeWrongOutcome(evidence, mismatch),
+        ...describeConnectionLoss(evidence, mismatch),
+      }
     case 'hang':
-      return notReady(evidence, mismatch) ?? otherAnswer(evidence, mismatch)
+      return describeMissingReady(evidence, mismatch) ?? describeWrongOutcome(evidence, mismatch)
     case 'outcome':
     case 'order':
-      return otherAnswer(evidence, mismatch)
+      return describeWrongOutcome(evidence, mismatch)
   }
 }
 
-function otherAnswer(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  return plain(isOutage(mismatch) ? storedSummary(mismatch) : answers(evidence, mismatch))
+function describeWrongOutcome(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
+  return plainPattern(
+    isOutage(mismatch) ? storedSummary(mismatch) : describeOutcomeKinds(evidence, mismatch),
+  )
 }
 
 /** Returns the pattern of a hang in which every statement was answered and only ReadyForQuery is missing. */
-function notReady(evidence: Evidence, mismatch: Mismatch): DifferencePattern | undefined {
-  const [before, last] = answersAt(evidence, mismatch).slice(-2)
+function describeMissingReady(
+  evidence: Evidence,
+  mismatch: Mismatch,
+): DifferencePattern | undefined {
+  const [before, last] = pairOutcomes(evidence, mismatch).slice(-2)
   if (!before?.[0] || !last || last[0]) return undefined
   const fault = FAULTS.missingReadyForQuery
-  return { ...plain(printWrongOutcome({ expected: answerKind(before[0]), actual: fault })), fault }
+  return {
+    ...plainPattern(printWrongOutcome({ expected: describeOutcomeKind(before[0]), actual: fault })),
+    fault,
+  }
 }
 
 /**
  * Describes why no session could be opened, or the error that the server sent before closing the
  * connection.
  */
-function whyLost(evidence: Evidence, mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
-  for (const [ours, said] of answersAt(evidence, mismatch)) {
+function describeConnectionLoss(
+  evidence: Evidence,
+  mismatch: Mismatch,
+): Pick<DifferencePattern, 'fault'> {
+  for (const [ours, said] of pairOutcomes(evidence, mismatch)) {
     if (said?.kind === 'unknown' && said.isOpened === false)
-      return { fault: `no session: ${plain(messageText(said.detail)).how}` }
+      return { fault: `no session: ${plainPattern(normalizeErrorSentence(said.detail)).how}` }
     if (said?.kind === 'error' && ours?.kind !== 'error')
-      return { fault: `closes after: ${plain(messageText(said.message)).how}` }
+      return { fault: `closes after: ${plainPattern(normalizeErrorSentence(said.message)).how}` }
   }
   return {}
 }
@@ -138,11 +159,12 @@ function whyLost(evidence: Evidence, mismatch: Mismatch): Pick<DifferencePattern
 const FORMATS: ReadonlySet<string> = new Set(['text', 'binary'])
 
 /** Treats each wrong SQLSTATE as one bug, whichever error carries it and whichever oracle notices it. */
-function wrongClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
+function describeWrongErrorClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const { code, facts } = decodeMismatch(mismatch)
   const how = code && !facts.divergence ? storedSentence({ code }) : undefined
-  const pattern = how === undefined ? plain(answers(evidence, mismatch)) : { how, inside: [] }
-  const said = answersAt(evidence, mismatch).findLast(([, one]) => one?.kind === 'error')?.[1]
+  const pattern =
+    how === undefined ? plainPattern(describeOutcomeKinds(evidence, mismatch)) : { how, inside: [] }
+  const said = pairOutcomes(evidence, mismatch).findLast(([, one]) => one?.kind === 'error')?.[1]
   // A mismatch between concurrent clients has no step, so fall back to its facts.
   const sqlstate = said?.kind === 'error' ? said.sqlstate : facts.actual
   // If the server words an error itself, only the SQLSTATE may mark it as internal.
@@ -156,7 +178,7 @@ function wrongClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
 }
 
 /** Formats a pattern: `DOUBLE in LIST: rounded`. */
-export function differencePatternText({ how, type, inside }: DifferencePattern): string {
+export function formatDifferencePattern({ how, type, inside }: DifferencePattern): string {
   const place = inside.map((container) => ` in ${container}`).join('')
   return type === undefined ? how : `${type}${place}: ${how}`
 }
@@ -165,13 +187,13 @@ export function differencePatternText({ how, type, inside }: DifferencePattern):
  * Merges the violations that one wrong length field can cause, which depend on the bytes that
  * happen to follow it.
  */
-export function withoutStrayBytes(pattern: string): string {
+export function normalizeFramingViolation(pattern: string): string {
   const { code } = decodeViolation(pattern)
   return code === 'wrong-length' || code === 'unknown-message' ? 'a wrong length' : pattern
 }
 
 /** Builds a pattern without a type. Replaces numbers with `n`, except in names such as UTF-8. */
-function plain(how: string): DifferencePattern {
+function plainPattern(how: string): DifferencePattern {
   return { how: how.replaceAll(/(?<!\w|\w-|')-?\d+/g, 'n'), inside: [] }
 }
 
@@ -180,7 +202,7 @@ const NUMBER = /[-+]?\d+(?:\.\d+)?/g
 type MismatchStep = Pick<Mismatch, 'stepIndex'>
 
 /** Pairs up both sides' outcomes for each statement of a step. */
-function answersAt({ reference, subject }: Evidence, { stepIndex = -1 }: MismatchStep) {
+function pairOutcomes({ reference, subject }: Evidence, { stepIndex = -1 }: MismatchStep) {
   const [ours, theirs] = [reference.records[stepIndex], subject.records[stepIndex]]
   const count = Math.max(ours?.outcomes.length ?? 0, theirs?.outcomes.length ?? 0)
   return Array.from(
@@ -193,21 +215,21 @@ function answersAt({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatc
  * Describes how a value differs. The wire oracle compares ways of sending one statement and may
  * report the step with the correct result, so its counterparts are examined too.
  */
-function mannerIn(
+function describeValueMismatch(
   evidence: Evidence,
   mismatch: Mismatch,
   types: Profile['types'],
 ): DifferencePattern | undefined {
-  for (const stepIndex of [mismatch.stepIndex, ...sameSteps(evidence, mismatch)]) {
-    for (const [ours, theirs] of answersAt(evidence, { stepIndex })) {
-      const [cell] = differingCells(ours, theirs, types)
+  for (const stepIndex of [mismatch.stepIndex, ...listEquivalentSteps(evidence, mismatch)]) {
+    for (const [ours, theirs] of pairOutcomes(evidence, { stepIndex })) {
+      const [cell] = findDifferingCells(ours, theirs, types)
       if (cell?.column.type.kind !== 'duckdb') continue
       const type = parseDuckType(cell.column.type.name)
       const found = valueDifferenceOf(cell.reference, cell.subject, type)
-      const fault = faultOfAnyType(cell, type)
+      const fault = findEncodingBug(cell, type)
       const difference = { ...found, ...(fault !== undefined && { fault }) }
       if (difference.how !== SYMPTOMS.truncated) return difference
-      return { ...difference, limit: sizeLimit(cell.subject?.length ?? 0, 'characters') }
+      return { ...difference, limit: describeSizeLimit(cell.subject?.length ?? 0, 'characters') }
     }
   }
   return undefined
@@ -217,8 +239,8 @@ function mannerIn(
  * Recognizes a list that arrives as `[1, 2]` in one protocol mode and as an array in another. COPY
  * has no types, so each result is valid by itself.
  */
-function betweenDeliveries(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  const counts = [mismatch.stepIndex, ...sameSteps(evidence, mismatch)].flatMap(
+function describeProtocolModeMismatch(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
+  const counts = [mismatch.stepIndex, ...listEquivalentSteps(evidence, mismatch)].flatMap(
     (stepIndex = -1) => {
       const said = evidence.subject.records[stepIndex]?.outcomes[0]
       return said?.kind === 'rows'
@@ -227,7 +249,7 @@ function betweenDeliveries(evidence: Evidence, mismatch: Mismatch): DifferencePa
     },
   )
   return {
-    ...plain('another value'),
+    ...plainPattern('another value'),
     ...(new Set(counts).size > 1 && { fault: FAULTS.nestedText }),
   }
 }
@@ -250,7 +272,10 @@ const NUL = '\\u0000'
  */
 const RAW = /^\W?[\p{Cc}\xff]/u
 
-function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): string | undefined {
+function findEncodingBug(
+  { reference, subject }: DifferingCell,
+  type: DuckType,
+): string | undefined {
   const [ours, theirs] = [reference, subject].map((cell) => foldCanonical(cell, type, BY_NAME))
   if (ours === theirs) return FAULTS.reorderedFields
   // An opaque type accepts any text, so no reader rejects these bytes.
@@ -259,11 +284,11 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
   if (isUnquoted({ reference, subject }, type, inBraces)) return FAULTS.unquotedElements
   // DuckDB's own text form of an ARRAY has no quotes.
   if (isUnquoted({ reference, subject }, type, listText)) return FAULTS.nestedText
-  const ofElements = isTextual(type) && mannerOfElements({ reference, subject })
+  const ofElements = isTextual(type) && findElementSymptom({ reference, subject })
   if (ofElements) return ofElements
   // A wrongly encoded NULL is unreadable in most types, but reads as a different value in a string.
   const text =
-    unreadable(subject ?? '', type) ?? (reference === null && subject ? subject : undefined)
+    readMarkedText(subject ?? '', type) ?? (reference === null && subject ? subject : undefined)
   if (RAW.test(text ?? '')) return FAULTS.rawBytes
   if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return FAULTS.nestedText
   const shape = text?.replaceAll(NUMBER, 'n')
@@ -276,10 +301,10 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
 }
 
 /** Symptoms that are visible in a list's text, whatever its element type. */
-const OF_ELEMENTS: readonly string[] = [SYMPTOMS.lostNullElements, SYMPTOMS.emptyAsNull]
+const ELEMENT_SYMPTOMS: readonly string[] = [SYMPTOMS.lostNullElements, SYMPTOMS.emptyAsNull]
 
 /** Finds an element-level symptom in a list of JSON or VARIANT, which is compared as a whole. */
-function mannerOfElements({ reference, subject }: DifferingCell): string | undefined {
+function findElementSymptom({ reference, subject }: DifferingCell): string | undefined {
   const [ours, theirs] = [reference, subject].map((cell) => {
     const inner = /^\?"\[(.*)\]"$/s.exec(cell ?? '')?.[1]
     const parts = inner ? inner.split(/, ?/) : []
@@ -287,7 +312,7 @@ function mannerOfElements({ reference, subject }: DifferingCell): string | undef
     return inner !== undefined && `[${cells.join(', ')}]`
   })
   const found = ours && theirs && valueDifferenceOf(ours, theirs, parseDuckType('VARCHAR[]'))
-  return found && OF_ELEMENTS.includes(found.how) ? found.how : undefined
+  return found && ELEMENT_SYMPTOMS.includes(found.how) ? found.how : undefined
 }
 
 /**
@@ -305,22 +330,22 @@ function isUnquoted(
   if (isTextual(type)) return reference.replace(/^\?"\[(.*)\]"$/s, '?"{$1}"') === subject
   const fold: CanonicalValueFold = { ...CANONICAL_FOLD, element: (cell) => cell ?? 'NULL', list }
   const text = type.name.startsWith('VARCHAR[') && foldCanonical(reference, type, fold)
-  return !!text && (text === unreadable(subject, type) || textReader(type)(text) === subject)
+  return !!text && (text === readMarkedText(subject, type) || textReader(type)(text) === subject)
 }
 
 const inBraces = (elements: readonly string[]) => `{${elements.join()}}`
 
-function sameSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): readonly number[] {
+function listEquivalentSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): readonly number[] {
   const nameAt = (at: number) => statementAt(plan, at)?.same
   const name = nameAt(stepIndex)
   const others = name === undefined ? [] : [...plan.steps.keys()]
   return others.filter((at) => at !== stepIndex && nameAt(at) === name)
 }
 
-function brokenProtocol(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  const outcomes = answersAt(evidence, mismatch).flatMap(([, theirs]) => theirs ?? [])
+function describeProtocolViolation(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
+  const outcomes = pairOutcomes(evidence, mismatch).flatMap(([, theirs]) => theirs ?? [])
   const violation = outcomes.find((outcome): outcome is Violation => outcome.kind === 'violation')
-  const pattern = plain(violation?.what ?? storedSummary(mismatch))
+  const pattern = plainPattern(violation?.what ?? storedSummary(mismatch))
   // Identify the bug by the format that arrived, whichever was requested or described.
   if (FORMATS.has(mismatch.subject)) return { ...pattern, fault: mismatch.subject }
   const before =
@@ -336,10 +361,10 @@ function brokenProtocol(evidence: Evidence, mismatch: Mismatch): DifferencePatte
  * Describes a type mismatch without type parameters or the column name. If several columns differ,
  * they are not listed.
  */
-function typesText(evidence: Evidence, mismatch: Mismatch): string {
+function describeTypeMismatch(evidence: Evidence, mismatch: Mismatch): string {
   const sides = [mismatch.reference, mismatch.subject].map(lastLine)
   if (sides.some((types) => types.includes(', '))) return 'other columns'
-  const columns = answersAt(evidence, mismatch).flatMap(([ours]) =>
+  const columns = pairOutcomes(evidence, mismatch).flatMap(([ours]) =>
     ours?.kind === 'rows' ? ours.columns : [],
   )
   const [expected = '', actual = ''] = sides.map((text) => {
@@ -353,7 +378,7 @@ function typesText(evidence: Evidence, mismatch: Mismatch): string {
  * Detects lost precision. The `wire` oracle sees it as two protocol modes whose types differ only
  * in their modifiers.
  */
-function ofPrecision(mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
+function detectLostPrecision(mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
   const bare = (types: string) => lastLine(types).replaceAll(/ modifier \d+/g, '')
   const isLost =
     decodeMismatch(mismatch).code === 'lost-precision' ||
@@ -366,21 +391,21 @@ function lastLine(text: string): string {
 }
 
 /** Returns the kind of object that differs, without object or node names. */
-function withoutNames(found: Mismatch): string {
+function describeObjectKind(found: Mismatch): string {
   return found.mismatch === 'column-names'
     ? 'other names'
     : storedSummary(found).replace(/:.*$/s, '')
 }
 
-function moreOrFewer(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  const sizes = answersAt(evidence, mismatch).map((pair) => pair.map(sizeOf))
+function describeRowCount(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
+  const sizes = pairOutcomes(evidence, mismatch).map((pair) => pair.map(sizeOf))
   const firstDifference = sizes.find(([ours, theirs]) => ours !== theirs)
   const [ours = 0, theirs = 0] = firstDifference ?? []
   // A server that does not count affected rows always reports the same number, whether that is too
   // high or too low.
   const fault = mismatch.mismatch === 'affected-rows' ? { fault: `${theirs} changed` } : {}
-  if (theirs >= ours) return { ...plain('more rows'), ...fault }
-  return { ...plain('fewer rows'), ...fault, limit: sizeLimit(theirs, 'rows') }
+  if (theirs >= ours) return { ...plainPattern('more rows'), ...fault }
+  return { ...plainPattern('fewer rows'), ...fault, limit: describeSizeLimit(theirs, 'rows') }
 }
 
 function sizeOf(outcome: Outcome | undefined): number {
@@ -388,14 +413,14 @@ function sizeOf(outcome: Outcome | undefined): number {
   return outcome?.kind === 'done' ? (outcome.affected ?? 0) : 0
 }
 
-function answers(evidence: Evidence, mismatch: Mismatch): string {
-  const pairs = answersAt(evidence, mismatch).map((pair) => pair.map(answerKind))
+function describeOutcomeKinds(evidence: Evidence, mismatch: Mismatch): string {
+  const pairs = pairOutcomes(evidence, mismatch).map((pair) => pair.map(describeOutcomeKind))
   const [expected, actual] = pairs.find(([ours, theirs]) => ours !== theirs) ?? []
   return expected && actual ? printWrongOutcome({ expected, actual }) : mismatch.mismatch
 }
 
 /** `rows`, `done`, `error catalog`, `unknown timeout`. */
-export function answerKind(outcome: Outcome | undefined): string {
+export function describeOutcomeKind(outcome: Outcome | undefined): string {
   if (!outcome) return 'nothing'
   if (outcome.kind === 'error') return `error ${outcome.errorClass}`
   return outcome.kind === 'unknown' ? `unknown ${outcome.reason}` : outcome.kind

@@ -5,8 +5,8 @@ import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { answerKind, type DifferencePattern } from './difference-pattern.js'
-import { contextOf, deliveriesOf } from './preconditions.js'
+import { type DifferencePattern, describeOutcomeKind } from './difference-pattern.js'
+import { listPreconditions, listProtocolModes } from './preconditions.js'
 
 /** Increment this whenever a change would give an existing finding a different id. */
 export const FINGERPRINT_VERSION = 2
@@ -36,10 +36,10 @@ export interface FindingFacts {
  * has the same id in every run.
  */
 export function fingerprint(facts: FindingFacts): string {
-  return idOf(identity(facts))
+  return hashFindingId(listIdParts(facts))
 }
 
-export function idOf(parts: readonly unknown[]): string {
+export function hashFindingId(parts: readonly unknown[]): string {
   const text = JSON.stringify([FINGERPRINT_VERSION, ...parts])
   return `GE-${shortHash(text, DIGITS)}`
 }
@@ -51,18 +51,19 @@ export function idOf(parts: readonly unknown[]): string {
 export function signatureLines(facts: FindingFacts): readonly string[] {
   const { mismatch, showing, evidence, part } = facts
   if (mismatch.mismatch === 'server-report') return [showing.how]
-  const deliveries = deliveriesOf(evidence.plan, mismatch.stepIndex)
-  const context = mismatch.facts?.operations ?? contextOf(evidence, mismatch.stepIndex, part)
-  const around = [typesText(facts), limitText(showing), ...deliveries, ...context]
+  const deliveries = listProtocolModes(evidence.plan, mismatch.stepIndex)
+  const context =
+    mismatch.facts?.operations ?? listPreconditions(evidence, mismatch.stepIndex, part)
+  const around = [describeTypes(facts), describeLimit(showing), ...deliveries, ...context]
   return [
     `${mismatch.mismatch}: ${showing.how}`,
-    shapeOf(facts),
+    describeStatementShape(facts),
     around.filter((part) => part !== '').join('; ') || 'no types',
   ]
 }
 
 /** Empty for a small result, to preserve the ids that such findings had before size limits were recorded. */
-function limitText({ limit }: DifferencePattern): string {
+function describeLimit({ limit }: DifferencePattern): string {
   return limit === undefined || limit === 'none' ? '' : `cut at ${limit}`
 }
 
@@ -74,7 +75,7 @@ const ABOUT_STATEMENTS: ReadonlySet<MismatchKind> = new Set([
   'affected-rows',
 ])
 
-function shapeOf(facts: FindingFacts): string {
+function describeStatementShape(facts: FindingFacts): string {
   const { mismatch, culprit } = facts
   // Which query found the violation does not matter. The pattern of the difference names the violated rule.
   if (mismatch.mismatch === 'invariant') return 'a catalog'
@@ -90,18 +91,18 @@ function shapeOf(facts: FindingFacts): string {
  * mismatch.
  */
 function failsAlike(facts: FindingFacts): boolean {
-  const [ours, theirs] = [answerAt(facts, 'reference'), answerAt(facts, 'subject')]
+  const [ours, theirs] = [outcomeKindAt(facts, 'reference'), outcomeKindAt(facts, 'subject')]
   return ours === theirs && ours.startsWith('error ')
 }
 
-function identity(facts: FindingFacts): readonly unknown[] {
+function listIdParts(facts: FindingFacts): readonly unknown[] {
   const { oracle, evidence } = facts
   const { reference, subject } = evidence
   return [
     oracle,
     ...signatureLines(facts),
     [reference.target.profile, subject.target.profile],
-    hasNoAnswers(facts) ? [] : [answerAt(facts, 'reference'), answerAt(facts, 'subject')],
+    hasNoAnswers(facts) ? [] : [outcomeKindAt(facts, 'reference'), outcomeKindAt(facts, 'subject')],
   ]
 }
 
@@ -120,7 +121,7 @@ const ABOUT_COLUMNS: ReadonlySet<MismatchKind> = new Set([
 ])
 
 /** Lists the types that differ. The types of other columns say nothing about the mismatch. */
-function typesText(facts: FindingFacts): string {
+function describeTypes(facts: FindingFacts): string {
   const { type, inside } = facts.showing
   if (type !== undefined) return [type, ...inside.map((container) => `in ${container}`)].join(' ')
   if (!ABOUT_COLUMNS.has(facts.mismatch.mismatch)) return ''
@@ -135,12 +136,12 @@ function withoutParameters(name: string): string {
   return name.endsWith(']') ? 'LIST' : name.replace(/\(.*$/s, '')
 }
 
-function answerAt({ mismatch, evidence, part }: FindingFacts, side: 'reference' | 'subject') {
+function outcomeKindAt({ mismatch, evidence, part }: FindingFacts, side: 'reference' | 'subject') {
   const record = evidence[side].records.find(({ stepIndex }) => stepIndex === mismatch.stepIndex)
   const outcome = record?.outcomes[part] ?? record?.outcomes.at(-1)
   // Keep the kind of protocol violation, but not lengths or column counts.
   if (outcome?.kind === 'violation') return `violation ${outcome.what.replaceAll(/-?\d+/g, 'n')}`
-  return answerKind(outcome)
+  return describeOutcomeKind(outcome)
 }
 
 /** The distinct types of the reference's columns and of the parameters, in order of appearance. */

@@ -8,14 +8,16 @@ import { statementKind } from '../../sql/statement-kind.js'
  * Lists the protocol modes relevant to a finding: the mismatching statement's first, then those of
  * the other steps. In a reduced case, every remaining non-default mode is necessary.
  */
-export function deliveriesOf(plan: Plan, culprit: number | undefined): readonly string[] {
+export function listProtocolModes(plan: Plan, culprit: number | undefined): readonly string[] {
   const step = culprit === undefined ? undefined : plan.steps[culprit]
-  const others = plan.steps.flatMap((other, at) => (at === culprit ? [] : wayOf(other)))
+  const others = plan.steps.flatMap((other, at) =>
+    at === culprit ? [] : describeProtocolMode(other),
+  )
   const sorted = [...new Set(others)].sort()
-  return [...(step ? wayOf(step) : []), ...sorted.map((way) => `before by ${way}`)]
+  return [...(step ? describeProtocolMode(step) : []), ...sorted.map((way) => `before by ${way}`)]
 }
 
-function wayOf(step: Step): readonly string[] {
+function describeProtocolMode(step: Step): readonly string[] {
   const way = step.kind === 'statement' ? printDelivery(step.statement) : undefined
   // The page size and the delay before a cancel request do not matter.
   return way === undefined ? [] : [way.replaceAll(/\d+/g, 'n')]
@@ -30,20 +32,22 @@ const USUAL = new Set(['CREATE TABLE', 'CREATE SCHEMA', 'INSERT', 'SELECT', 'ATT
  * sessions were opened, closed or canceled. For an end-state mismatch, the whole case counts.
  * `part` is the statement's index in a multi-statement text, whose earlier statements also count.
  */
-export function contextOf(
+export function listPreconditions(
   { plan, reference }: Evidence,
   culprit: number | undefined,
   part: number,
 ): readonly string[] {
-  const before = plan.steps.slice(0, culprit).flatMap((step, at) => happened(step, at, reference))
+  const before = plan.steps
+    .slice(0, culprit)
+    .flatMap((step, at) => describeStepActions(step, at, reference))
   const step = culprit === undefined ? undefined : plan.steps[culprit]
-  const within = step ? happened(step, culprit ?? 0, reference).slice(0, part) : []
+  const within = step ? describeStepActions(step, culprit ?? 0, reference).slice(0, part) : []
   const found = [...before, ...within]
   const usual = culprit === undefined ? new Set<string>() : USUAL
   return [...new Set(found.filter((what) => !usual.has(what)))].sort()
 }
 
-function happened(step: Step, at: number, { records }: History): readonly string[] {
+function describeStepActions(step: Step, at: number, { records }: History): readonly string[] {
   if (step.kind !== 'statement') return [step.kind]
   const outcomes = records[at]?.outcomes ?? []
   return splitStatements(step.statement.sql).map(({ text }, index) => {

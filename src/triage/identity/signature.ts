@@ -1,6 +1,6 @@
 import { SYMPTOMS } from '../../compat/symptoms.js'
-import { answeredBefore, isLivenessCheck } from '../../model/after-answer.js'
 import type { Evidence, History } from '../../model/history.js'
+import { findBlamedStatement, isLivenessCheck } from '../../model/liveness-check.js'
 import type { Outcome } from '../../model/outcome.js'
 import { type Plan, statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
@@ -10,10 +10,10 @@ import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { mismatchesOf, type Trial } from '../../trial/trial.js'
 import {
-  answerKind,
-  differencePattern,
-  differencePatternText,
-  withoutStrayBytes,
+  buildDifferencePattern,
+  describeOutcomeKind,
+  formatDifferencePattern,
+  normalizeFramingViolation,
 } from './difference-pattern.js'
 import { isSameTemplate, messageTemplate } from './message-template.js'
 
@@ -66,23 +66,26 @@ export function signatureOf(
   return {
     oracle: oracle.name,
     mismatch: mismatch.mismatch,
-    verbs: verbsAt(mismatch, evidence.plan),
-    answers: answersOf(mismatch, evidence),
+    verbs: statementKindsAt(mismatch, evidence.plan),
+    answers: summarizeOutcomes(mismatch, evidence),
     pattern: patternOf(mismatch, evidence, types),
-    failures: failuresOf(evidence.plan, evidence.reference),
+    failures: countFailures(evidence.plan, evidence.reference),
     ...(isCompared && !blamesReference(evidence.plan, evidence.reference) && { blamesReference }),
     types,
   }
 }
 
 /** Serializes the finding-specific parts of a signature. Equal findings give equal texts. */
-export function signatureText(signature: MismatchSignature): string {
+export function serializeSignature(signature: MismatchSignature): string {
   const { oracle, mismatch, verbs, answers, pattern, failures } = signature
   return JSON.stringify([oracle, mismatch, [...verbs], answers, pattern, [...failures]])
 }
 
 /** Returns the trial's first mismatch with this signature, if any. */
-export function showsAgain(trial: Trial, signature: MismatchSignature): Mismatch | undefined {
+export function findReproducedMismatch(
+  trial: Trial,
+  signature: MismatchSignature,
+): Mismatch | undefined {
   if (!trial.evidence.concurrent)
     return mismatchesOf(trial).find((shown) => !differsFrom(signature, shown, trial))?.mismatch
   // Concurrent clients send different statements in every run, so only the oracle and the kind can
@@ -99,11 +102,11 @@ function differsFrom(
   return (
     oracle.name !== signature.oracle ||
     mismatch.mismatch !== signature.mismatch ||
-    !isPartOf(verbsAt(mismatch, evidence.plan), signature.verbs) ||
-    !isSameTemplate(answersOf(mismatch, evidence).join(), signature.answers.join()) ||
-    withoutStrayBytes(patternOf(mismatch, evidence, signature.types)) !==
-      withoutStrayBytes(signature.pattern) ||
-    failsAnew(evidence.plan, evidence.reference, signature) !== undefined
+    !isKindSubset(statementKindsAt(mismatch, evidence.plan), signature.verbs) ||
+    !isSameTemplate(summarizeOutcomes(mismatch, evidence).join(), signature.answers.join()) ||
+    normalizeFramingViolation(patternOf(mismatch, evidence, signature.types)) !==
+      normalizeFramingViolation(signature.pattern) ||
+    findNewFailures(evidence.plan, evidence.reference, signature) !== undefined
   )
 }
 
@@ -111,12 +114,12 @@ function differsFrom(
  * Returns the statement kinds that fail more often on the reference than they did in the original
  * case, which means that reduction removed something they need.
  */
-export function failsAnew(
+export function findNewFailures(
   plan: Plan,
   reference: History,
   { failures }: MismatchSignature,
 ): ReadonlySet<string> | undefined {
-  const now = failuresOf(plan, reference)
+  const now = countFailures(plan, reference)
   const kinds = [...now.keys()].filter((kind) => (now.get(kind) ?? 0) > (failures.get(kind) ?? 0))
   return kinds.length === 0 ? undefined : new Set(kinds)
 }
@@ -125,7 +128,11 @@ export function failsAnew(
  * Whether any step still gets the reference result that the mismatching step got. Without such a
  * step, the case cannot reproduce the finding.
  */
-export function mayShow(plan: Plan, reference: History, signature: MismatchSignature): boolean {
+export function mayReproduce(
+  plan: Plan,
+  reference: History,
+  signature: MismatchSignature,
+): boolean {
   // Without the final liveness check, the server would exit during the next candidate.
   if (signature.pattern === SYMPTOMS.exitsAfterResponse)
     return isLivenessCheck(plan, plan.steps.length - 1)
@@ -133,8 +140,8 @@ export function mayShow(plan: Plan, reference: History, signature: MismatchSigna
   if (signature.verbs.size === 0 || reference.records.length === 0) return true
   return plan.steps.some((step, index) => {
     if (step.kind !== 'statement') return false
-    const isLike = isPartOf(verbsOf(step.statement.sql), signature.verbs)
-    return isLike && withoutMessage(wanted) === answer(lastOutcome(reference, index))
+    const isLike = isKindSubset(statementKindsOf(step.statement.sql), signature.verbs)
+    return isLike && withoutMessage(wanted) === summarizeOutcome(lastOutcome(reference, index))
   })
 }
 
@@ -142,32 +149,32 @@ export function mayShow(plan: Plan, reference: History, signature: MismatchSigna
  * Moves a mismatch to the step to blame. If the server exits after a response, that is the answered
  * step, not the one that lost its connection.
  */
-export function asBlamed(mismatch: Mismatch, plan: Plan): Mismatch {
-  const stepIndex = mismatch.mismatch === 'crash' && answeredBefore(plan, mismatch.stepIndex)
+export function moveToBlamedStep(mismatch: Mismatch, plan: Plan): Mismatch {
+  const stepIndex = mismatch.mismatch === 'crash' && findBlamedStatement(plan, mismatch.stepIndex)
   return typeof stepIndex === 'number' ? { ...mismatch, stepIndex } : mismatch
 }
 
-export function culprit({ stepIndex }: { readonly stepIndex?: number }, plan: Plan): string {
+export function getCulpritSql({ stepIndex }: { readonly stepIndex?: number }, plan: Plan): string {
   return statementAt(plan, stepIndex)?.sql ?? ''
 }
 
 /** A server report can arrive after the next statement was sent, so it is tied to no statement kind. */
-function verbsAt(mismatch: Mismatch, plan: Plan): ReadonlySet<string> {
+function statementKindsAt(mismatch: Mismatch, plan: Plan): ReadonlySet<string> {
   if (mismatch.mismatch === 'server-report') return new Set()
-  return verbsOf(culprit(mismatch, plan))
+  return statementKindsOf(getCulpritSql(mismatch, plan))
 }
 
-function verbsOf(sql: string): ReadonlySet<string> {
+function statementKindsOf(sql: string): ReadonlySet<string> {
   return new Set(splitStatements(sql).map(({ text }) => statementKind(text)))
 }
 
-function isPartOf(some: ReadonlySet<string>, all: ReadonlySet<string>): boolean {
+function isKindSubset(some: ReadonlySet<string>, all: ReadonlySet<string>): boolean {
   return [...some].every((verb) => all.has(verb)) && (some.size > 0 || all.size === 0)
 }
 
 const ABOUT_ERRORS = new Set(['outcome', 'error-class'])
 
-function answersOf(
+function summarizeOutcomes(
   { mismatch, stepIndex }: Mismatch,
   { plan, reference, subject }: Evidence,
 ): readonly [string, string] {
@@ -176,15 +183,15 @@ function answersOf(
     const outcomes = history.records[stepIndex ?? -1]?.outcomes ?? []
     // A malformed message after an error is a second bug. Ignore it, so that the error can be
     // reduced to a simple query.
-    const isBehindError =
+    const isViolationAfterError =
       ABOUT_ERRORS.has(mismatch) &&
       outcomes.at(-1)?.kind === 'violation' &&
       outcomes.at(-2)?.kind === 'error'
-    const outcome = outcomes.at(isBehindError ? -2 : -1)
-    const isTold = ABOUT_ERRORS.has(mismatch) && outcome?.kind === 'error'
-    return isTold
-      ? `${answer(outcome)}: ${messageTemplate(outcome.message, plan)}`
-      : answer(outcome)
+    const outcome = outcomes.at(isViolationAfterError ? -2 : -1)
+    const includesMessage = ABOUT_ERRORS.has(mismatch) && outcome?.kind === 'error'
+    return includesMessage
+      ? `${summarizeOutcome(outcome)}: ${messageTemplate(outcome.message, plan)}`
+      : summarizeOutcome(outcome)
   })
   return [left ?? '', right ?? '']
 }
@@ -194,15 +201,15 @@ function lastOutcome({ records }: History, stepIndex: number): Outcome | undefin
 }
 
 /** Maps both `rows` and `done` to `ok`, because reduction may remove a RETURNING clause. */
-function answer(outcome: Outcome | undefined): string {
-  return answerKind(outcome).replace(/^(?:rows|done)$/, 'ok')
+function summarizeOutcome(outcome: Outcome | undefined): string {
+  return describeOutcomeKind(outcome).replace(/^(?:rows|done)$/, 'ok')
 }
 
 function withoutMessage(answered: string): string {
   return answered.replace(/:.*$/s, '')
 }
 
-function failuresOf(plan: Plan, reference: History): ReadonlyMap<string, number> {
+function countFailures(plan: Plan, reference: History): ReadonlyMap<string, number> {
   const counts = new Map<string, number>()
   for (const { stepIndex, outcomes } of reference.records) {
     const step = plan.steps[stepIndex]
@@ -215,5 +222,5 @@ function failuresOf(plan: Plan, reference: History): ReadonlyMap<string, number>
 }
 
 function patternOf(mismatch: Mismatch, evidence: Evidence, types: Profile['types']): string {
-  return differencePatternText(differencePattern(evidence, mismatch, types))
+  return formatDifferencePattern(buildDifferencePattern(evidence, mismatch, types))
 }

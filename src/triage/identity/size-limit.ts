@@ -2,7 +2,7 @@
  * An incomplete result or text of at least this size counts as truncated. Smaller ones are typical
  * of reduced cases.
  */
-const CUT_FROM = 200
+const TRUNCATED_SIZE_MIN = 200
 
 /**
  * Describes the size at which a result was truncated, such as `about 1024 rows`, or returns `none`
@@ -10,6 +10,6 @@ const CUT_FROM = 200
  * are different bugs. The size is rounded to a power of two, so that it does not depend on how far
  * the case was reduced.
  */
-export function sizeLimit(left: number, unit: 'rows' | 'characters'): string {
-  return left < CUT_FROM ? 'none' : `about ${2 ** Math.round(Math.log2(left))} ${unit}`
+export function describeSizeLimit(left: number, unit: 'rows' | 'characters'): string {
+  return left < TRUNCATED_SIZE_MIN ? 'none' : `about ${2 ** Math.round(Math.log2(left))} ${unit}`
 }

@@ -1,7 +1,7 @@
 import type { Plan, Step } from '../../model/plan.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { featuresOfCase, tellingIn, withoutTypes } from './case-features.js'
+import { featuresOfCase, listDistinctiveFeatures, listNonTypeFeatures } from './case-features.js'
 
 /**
  * Recognizes writes that resemble the wrong write of a reduced case: the same statement kind and
@@ -22,9 +22,9 @@ export class WriteKind {
   constructor(plan: Plan, stepIndex: number, needsTypes: boolean) {
     const steps = plan.steps.slice(0, stepIndex + 1)
     this.plan = { ...plan, steps }
-    const all = needsTypes ? tellingIn(featuresOfCase(this.plan)) : []
+    const all = needsTypes ? listDistinctiveFeatures(featuresOfCase(this.plan)) : []
     this.kind = kindsOf(steps.at(-1)).at(-1)
-    this.features = withoutTypes(featuresOfCase({ ...plan, steps: steps.slice(-1) }))
+    this.features = listNonTypeFeatures(featuresOfCase({ ...plan, steps: steps.slice(-1) }))
     this.types = all.filter((one) => one.startsWith('type:'))
   }
 

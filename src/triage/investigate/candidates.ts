@@ -1,8 +1,8 @@
 import type { Case } from '../../model/case.js'
-import { gravityOf, isOfRows } from '../../model/gravity.js'
 import { groupBy } from '../../model/group-by.js'
 import { type History, hasAnswer } from '../../model/history.js'
 import { type Plan, type Step, statementsOf } from '../../model/plan.js'
+import { isDataMismatch, severityRank } from '../../model/severity.js'
 import type { Statement } from '../../model/statement.js'
 import type { MismatchKind, Oracle } from '../../model/verdict.js'
 import type { CandidateResult, StillFails } from '../../reduce/search.js'
@@ -21,10 +21,10 @@ import {
 import { describeOutcomeOf, refusedByReference } from '../../trial/trial-outcome.js'
 import {
   type FoundMismatch,
-  failsAnew,
+  findNewFailures,
+  findReproducedMismatch,
   type MismatchSignature,
-  mayShow,
-  showsAgain,
+  mayReproduce,
 } from '../identity/signature.js'
 
 export interface CandidateCounts {
@@ -64,8 +64,8 @@ export interface CandidateRunner {
  * statement or returns a different kind of result, the candidate cannot reproduce the same finding
  * and never reaches the subject. Each worker has its own pair of targets.
  */
-export function candidateRunner(
-  lanes: readonly Sides[],
+export function createCandidateRunner(
+  workerSides: readonly Sides[],
   options: CandidateSettings,
 ): CandidateRunner {
   const { settings, oracles } = options
@@ -76,16 +76,16 @@ export function candidateRunner(
       ? ask(candidate, worker)
       : ((await unlessCutShort(() => ask(candidate, worker))) ?? NOT_RUN)
   const ask = async (candidate: Case, worker: number): Promise<CandidateResult> => {
-    const sides = lanes[worker] as Sides
+    const sides = workerSides[worker] as Sides
     const side = { settings, oracles, profile: sides.profile }
     const reference = await execute(candidate.plan, sides.reference, side)
-    const isOfWays = options.signature.oracle === 'wire'
-    if (isOfWays && isChangedApart(candidate.plan, options.original.plan, reference))
+    const isWireOracle = options.signature.oracle === 'wire'
+    if (isWireOracle && haveVariantsDiverged(candidate.plan, options.original.plan, reference))
       return { fails: false, instead: 'its ways are no longer one statement' }
-    const refused = refusal(candidate.plan, reference, options)
+    const refused = findRejectionReason(candidate.plan, reference, options)
     tiers[refused === undefined ? 'subject' : 'reference'] += 1
     if (refused !== undefined) return { fails: false, instead: refused }
-    const answer = await askSubject(candidate.plan, { reference, sides }, options)
+    const answer = await runOnSubject(candidate.plan, { reference, sides }, options)
     if ('instead' in answer) return { fails: false, instead: answer.instead }
     shown.set(candidate, answer)
     return { fails: true }
@@ -102,7 +102,7 @@ const NOT_RUN: CandidateResult = { fails: false, instead: 'it could not be run a
 const MAY_DIFFER: Readonly<Record<string, (plan: Plan, kind: MismatchKind) => boolean>> = {
   // Any two servers have different databases, schemas and tables.
   'it lists what else the server has': (plan, kind) =>
-    gravityOf(kind) === gravityOf('value') &&
+    severityRank(kind) === severityRank('value') &&
     statementsOf(plan).some(({ sql }) => LISTS.test(sql) && !/\bWHERE\b.*\$\{/is.test(sql)),
   // DuckDB accepts a DEALLOCATE without a PREPARE, and PostgreSQL does not.
   'nothing is prepared': (plan) => {
@@ -126,7 +126,7 @@ const LISTS =
  * Whether reduction changed one of several equivalent statements without the others, and the
  * reference has no results to show that they are still equivalent.
  */
-function isChangedApart(plan: Plan, original: Plan, { records }: History): boolean {
+function haveVariantsDiverged(plan: Plan, original: Plan, { records }: History): boolean {
   const isUnanswered = (step: Step, at: number) =>
     step.kind === 'statement' && step.statement.same && !hasAnswer(records[at])
   if (!plan.steps.some(isUnanswered)) return false
@@ -138,7 +138,7 @@ function isChangedApart(plan: Plan, original: Plan, { records }: History): boole
     .some((texts) => texts.length > 1 && texts.some((text) => !before.has(text)))
 }
 
-function refusal(
+function findRejectionReason(
   plan: Plan,
   reference: History,
   { signature, original }: CandidateSettings,
@@ -149,9 +149,9 @@ function refusal(
     if (mayDiffer(plan, signature.mismatch) && !mayDiffer(original.plan, signature.mismatch))
       return because
   if (signature.blamesReference?.(plan, reference)) return 'the reference shows it, too'
-  const anew = failsAnew(plan, reference, signature)
+  const anew = findNewFailures(plan, reference, signature)
   if (anew) return refusedByReference(plan, reference, anew)
-  if (mayShow(plan, reference, signature)) return undefined
+  if (mayReproduce(plan, reference, signature)) return undefined
   return refusedByReference(plan, reference, signature.verbs)
 }
 
@@ -159,7 +159,7 @@ function refusal(
  * Runs a candidate on the subject until it reproduces the finding or runs out of attempts. Reuses
  * the reference's history.
  */
-async function askSubject(
+async function runOnSubject(
   plan: Plan,
   { reference, sides }: { readonly reference: History; readonly sides: Sides },
   { signature, oracles, settings, attempts }: CandidateSettings,
@@ -175,12 +175,13 @@ async function askSubject(
     const followed = await settled({ plan, reference, subject }, sides, { settings, oracles })
     let trial = judged(followed.evidence, sides, oracles)
     // A candidate may expose a clock value that the original case rolled back or only counted.
-    const isDoubted = !isAlone && isOfRows(signature.mismatch) && showsAgain(trial, signature)
+    const isDoubted =
+      !isAlone && isDataMismatch(signature.mismatch) && findReproducedMismatch(trial, signature)
     if (settings.repeatsReference || isDoubted) {
       const twice = { settings: { ...settings, repeatsReference: true }, oracles }
       trial = judged(await asRepeated(followed.evidence, sides, twice), sides, oracles)
     }
-    const mismatch = showsAgain(trial, signature)
+    const mismatch = findReproducedMismatch(trial, signature)
     if (mismatch) return { trial, mismatch }
     if (attempt >= attempts()) return { instead: describeOutcomeOf(trial) }
   }

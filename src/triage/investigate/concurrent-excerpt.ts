@@ -9,15 +9,15 @@ const STEPS_MAX = 60
  * Extracts the last steps of a concurrent run, up to the mismatch. For a mismatch without a step,
  * extracts the transactions whose keys it names, with the subject's results.
  */
-export function storyOf(
+export function extractConcurrentExcerpt(
   { trial, oracle, mismatch }: FoundMismatch,
   concurrent: Concurrent,
 ): FoundMismatch {
   const { stepIndex } = mismatch
   const evidence =
     stepIndex === undefined
-      ? ofTransactions(trial.evidence, named(mismatch, concurrent))
-      : upTo(trial.evidence, stepIndex)
+      ? buildTransactionEvidence(trial.evidence, findNamedAttempts(mismatch, concurrent))
+      : takeLastSteps(trial.evidence, stepIndex)
   const first = evidence.plan.steps.length - 1
   return {
     trial: { ...trial, evidence },
@@ -26,7 +26,7 @@ export function storyOf(
   }
 }
 
-function upTo(evidence: Evidence, last: number): Evidence {
+function takeLastSteps(evidence: Evidence, last: number): Evidence {
   const first = Math.max(0, last + 1 - STEPS_MAX)
   const cut = (records: readonly StepRecord[]) =>
     records
@@ -41,14 +41,14 @@ function upTo(evidence: Evidence, last: number): Evidence {
   }
 }
 
-function named({ summary }: Mismatch, { clients }: Concurrent): readonly Attempt[] {
+function findNamedAttempts({ summary }: Mismatch, { clients }: Concurrent): readonly Attempt[] {
   return clients
     .flatMap(attemptsOf)
     .filter(({ write }) => write?.key && summary.includes(write.key))
     .slice(0, STEPS_MAX)
 }
 
-function ofTransactions(evidence: Evidence, attempts: readonly Attempt[]): Evidence {
+function buildTransactionEvidence(evidence: Evidence, attempts: readonly Attempt[]): Evidence {
   const said = attempts.flatMap(({ statements }) => statements).slice(0, STEPS_MAX)
   const { plan, reference, subject, faults } = evidence
   const steps = said.map(({ session, statement }) => ({

@@ -5,7 +5,11 @@ import { ANSWER_MS_MIN, SLOWER_MAX } from '../../trial/answer-times.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
 import { describeOutcomeOf } from '../../trial/trial-outcome.js'
-import { type FoundMismatch, type MismatchSignature, showsAgain } from '../identity/signature.js'
+import {
+  type FoundMismatch,
+  findReproducedMismatch,
+  type MismatchSignature,
+} from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 
 /** How often a finding reproduced in reruns, and what the other reruns showed. */
@@ -47,7 +51,7 @@ export async function countRuns(
     // If time runs out or the target is lost, the earlier runs still count.
     const trial = of === 0 ? await run() : await unlessCutShort(run)
     if (!trial) break
-    const mismatch = showsAgain(trial, signature)
+    const mismatch = findReproducedMismatch(trial, signature)
     if (mismatch) {
       seen += 1
       last = { trial, mismatch }
@@ -63,7 +67,10 @@ function hasOtherHang({ evidence }: Trial, sought: MismatchSignature): boolean {
   return !isUnanswered(sought) && records.some(({ outcomes }) => outcomes.some(isTimeout))
 }
 
-export function together(one: ReproductionCounts, other: ReproductionCounts): ReproductionCounts {
+export function mergeCounts(
+  one: ReproductionCounts,
+  other: ReproductionCounts,
+): ReproductionCounts {
   return {
     seen: one.seen + other.seen,
     of: one.of + other.of,
@@ -79,10 +86,10 @@ export const FLAKY_RUNS = 20
  * Below this reproduction rate, only whole steps are removed. Reducing within statements would need
  * too many runs per candidate.
  */
-const SELDOM = 0.05
+const RARE_RATE = 0.05
 
 /** The accepted probability of rejecting a candidate that can reproduce the finding. */
-const MISSED = 0.05
+const MISS_PROBABILITY = 0.05
 
 /**
  * A smaller case must reproduce at least half as often as its original, and in at least 20% of its
@@ -97,7 +104,7 @@ const OFTEN_ENOUGH = 0.2
  */
 export function attemptsFor({ seen, of }: Odds): number {
   if (seen === 0 || seen >= of) return 1
-  return Math.ceil(Math.log(MISSED) / Math.log(1 - seen / of))
+  return Math.ceil(Math.log(MISS_PROBABILITY) / Math.log(1 - seen / of))
 }
 
 /** The lowest reproduction rate that a replay should still catch. */
@@ -112,8 +119,8 @@ export function repeatFor({ seen, of }: Odds, plan: Plan): number {
   return attemptsFor(seen < of && !plan.clients ? RAREST : { seen, of: of + 1 })
 }
 
-export function isSeldom({ seen, of }: Odds): boolean {
-  return seen < SELDOM * of
+export function isRare({ seen, of }: Odds): boolean {
+  return seen < RARE_RATE * of
 }
 
 /** Whether a smaller case still reproduces often enough to continue reducing from it. */

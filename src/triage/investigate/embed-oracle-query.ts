@@ -3,7 +3,7 @@ import { type Plan, statementsOf } from '../../model/plan.js'
 import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from './investigate.js'
-import { wayOf } from './repro-templates.js'
+import { symptomSignatureOf } from './repro-templates.js'
 
 /** How often each plan with an embedded query is tried before falling back to the original mismatch. */
 const TRIES_MAX = 3
@@ -27,7 +27,11 @@ export async function embedOracleQuery(
     const shown = mismatchOf(trial)
     const again = shown && { trial, ...shown }
     const isSame = again?.oracle.name === found.oracle.name
-    if (isSame && wayOf(again, sides.profile) === wayOf(found, sides.profile)) return again
+    if (
+      isSame &&
+      symptomSignatureOf(again, sides.profile) === symptomSignatureOf(found, sides.profile)
+    )
+      return again
   }
   return found
 }
@@ -36,16 +40,16 @@ export async function embedOracleQuery(
  * Returns a predicate that checks whether a smaller plan still contains the oracle's queries
  * verbatim, or undefined if the plan has none.
  */
-export function stillAsks(plan: Plan): ((smaller: Plan) => boolean) | undefined {
-  const asked = questionsOf(plan)
+export function buildOracleQueryFilter(plan: Plan): ((smaller: Plan) => boolean) | undefined {
+  const asked = listOracleQueries(plan)
   if (asked.length === 0) return undefined
   return (smaller) => {
-    const left = questionsOf(smaller)
+    const left = listOracleQueries(smaller)
     return left.length === asked.length && left.every((sql, at) => sql === asked[at])
   }
 }
 
-function questionsOf(plan: Plan): readonly string[] {
+function listOracleQueries(plan: Plan): readonly string[] {
   return statementsOf(plan)
     .map(({ sql }) => sql)
     .filter((sql) => questionIn(sql) !== undefined)

@@ -5,7 +5,7 @@ import type { Reduction } from '../../reduce/reduce.js'
 import type { Sides, Trial } from '../../trial/trial.js'
 import type { Attribution } from '../attribution/votes.js'
 import { type DifferenceKey, differenceKeyOf } from '../identity/difference-key.js'
-import { findingFacts } from '../identity/finding-facts.js'
+import { collectFindingFacts } from '../identity/finding-facts.js'
 import { fingerprint, signatureLines } from '../identity/fingerprint.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { CandidateCounts } from './candidates.js'
@@ -59,12 +59,12 @@ interface Circumstances {
 }
 
 /** Builds a finding from a mismatch, with its id and its case. */
-export function findingOf(
+export function buildFinding(
   { trial, oracle, mismatch }: FoundMismatch,
   { sides, from, plan = trial.evidence.plan, runs, observed, reduction }: Circumstances,
 ): Finding {
   const { evidence } = trial
-  const facts = findingFacts(oracle, mismatch, { evidence, types: sides.profile.types })
+  const facts = collectFindingFacts(oracle, mismatch, { evidence, types: sides.profile.types })
   const id = fingerprint(facts)
   const { seen = 0, of = 0, instead = [] } = runs ?? {}
   // A case that is still large may hit a flaky bug in each of its few runs, and so only seem deterministic.

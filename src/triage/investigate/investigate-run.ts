@@ -4,9 +4,9 @@ import type { CaseId, Plan } from '../../model/plan.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import type { Sides } from '../../trial/trial.js'
 import { type FoundMismatch, signatureOf } from '../identity/signature.js'
-import { storyOf } from './concurrent-excerpt.js'
-import { countRuns, type ReproductionCounts, together } from './confirm.js'
-import { findingOf } from './finding.js'
+import { extractConcurrentExcerpt } from './concurrent-excerpt.js'
+import { countRuns, mergeCounts, type ReproductionCounts } from './confirm.js'
+import { buildFinding } from './finding.js'
 import type { Investigation, InvestigationResult } from './investigate.js'
 
 const NOT_REPEATED = 'no repetition finished'
@@ -15,14 +15,14 @@ const NOT_REPEATED = 'no repetition finished'
  * Triages a mismatch that appears only with concurrent clients. The whole run is repeated to
  * confirm it. The case is not reduced, but an excerpt of its serial order shows what happened.
  */
-export async function concludeRun(
+export async function investigateConcurrentRun(
   found: FoundMismatch,
   { concurrent, from, sides }: { concurrent: Concurrent; from: CaseId | undefined; sides: Sides },
   investigation: Investigation,
 ): Promise<InvestigationResult> {
-  const plan = askedAfter(found, concurrent)
+  const plan = appendOracleQuery(found, concurrent)
   const { oracle, mismatch } = found
-  const runs = await repeated(plan, found, sides, investigation)
+  const runs = await repeatConcurrentRun(plan, found, sides, investigation)
   if (oracle.needsRepetition && (runs.of === 1 || runs.seen < runs.of)) {
     const doubt =
       runs.of === 1
@@ -30,13 +30,13 @@ export async function concludeRun(
         : `it showed in ${runs.seen} of ${runs.of} runs, which may be chance`
     return { kind: 'doubtful', because: `${mismatch.summary}; ${doubt}` }
   }
-  const story = storyOf(found, concurrent)
-  if (runs.of === 1) return findingOf(story, { sides, from, plan, observed: NOT_REPEATED })
+  const excerpt = extractConcurrentExcerpt(found, concurrent)
+  if (runs.of === 1) return buildFinding(excerpt, { sides, from, plan, observed: NOT_REPEATED })
   // An outage that does not recur may have been an operator's restart. An internal error is always
   // a server bug.
   const isOpen = isOutage(mismatch) && mismatch.code !== 'outage-invalidated'
   const counted = isOpen && runs.seen === 1 ? { ...runs, seen: 0, of: runs.of - 1 } : runs
-  return findingOf(story, { sides, from, plan, runs: counted })
+  return buildFinding(excerpt, { sides, from, plan, runs: counted })
 }
 
 /**
@@ -44,7 +44,7 @@ export async function concludeRun(
  * proof by itself and no two runs are alike. A run with injected faults takes half a minute, so
  * after one reproduction the remaining runs are limited to the reduction budget.
  */
-async function repeated(
+async function repeatConcurrentRun(
   plan: Plan,
   found: FoundMismatch,
   sides: Sides,
@@ -60,7 +60,7 @@ async function repeated(
     const once = { ...investigation, times: 1 }
     const again = await unlessCutShort(() => countRuns(plan, signature, sides, once))
     if (!again) break
-    runs = together(runs, again)
+    runs = mergeCounts(runs, again)
   }
   return runs
 }
@@ -69,7 +69,7 @@ async function repeated(
  * Returns the run's plan. If a check query found the mismatch, the plan also sends that query after
  * its clients finish.
  */
-function askedAfter({ oracle, trial }: FoundMismatch, { plan }: Concurrent): Plan {
+function appendOracleQuery({ oracle, trial }: FoundMismatch, { plan }: Concurrent): Plan {
   const { evidence } = trial
   const serialEnd = evidence.plan.steps.length
   const checks = evidence.subject.checks?.map(({ check, outcome }) => {

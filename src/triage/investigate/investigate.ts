@@ -8,17 +8,17 @@ import { unlessCutShort } from '../../trial/cut-short.js'
 import { type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
 import { attribute } from '../attribution/attribute.js'
 import {
-  hasUnrepeated,
+  checkReferenceStability,
+  hasNondeterministicResults,
   type ReferenceVariant,
-  steadyMismatch,
 } from '../attribution/reference-stability.js'
 import type { CaseDifference } from '../differences.js'
 import { type FoundMismatch, type MismatchSignature, signatureOf } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
-import { candidateTimeoutMs, countRuns, type ReproductionCounts, together } from './confirm.js'
-import { embedOracleQuery, stillAsks } from './embed-oracle-query.js'
-import { type Finding, findingOf } from './finding.js'
-import { concludeRun } from './investigate-run.js'
+import { candidateTimeoutMs, countRuns, mergeCounts, type ReproductionCounts } from './confirm.js'
+import { buildOracleQueryFilter, embedOracleQuery } from './embed-oracle-query.js'
+import { buildFinding, type Finding } from './finding.js'
+import { investigateConcurrentRun } from './investigate-run.js'
 import { tryTemplates } from './repro-templates.js'
 import {
   type ConfirmedReduction,
@@ -26,7 +26,7 @@ import {
   type ShrinkProgress,
   shrink,
 } from './shrink.js'
-import { upToMismatch } from './up-to-mismatch.js'
+import { truncateAtMismatch } from './up-to-mismatch.js'
 
 /** The maximum number of confirmation series. A series restarts if a process dies during it. */
 const CONFIRM_SERIES_MAX = 3
@@ -86,20 +86,20 @@ export async function investigate(
   const { concurrent } = asFound.trial.evidence
   const tell = asked.tell ?? (() => undefined)
   tell(`confirming: ${asFound.mismatch.summary}`)
-  if (concurrent) return concludeRun(asFound, { concurrent, from, sides }, asked)
+  if (concurrent) return investigateConcurrentRun(asFound, { concurrent, from, sides }, asked)
   const quick = withShortTimeout(asFound, asked)
   const perturbed = await quick.perturbed()
   const isAskedLast = asFound.oracle.checksFollowPlan === true
   const whole = isAskedLast ? asFound : await embedOracleQuery(asFound, sides, quick)
   // Do not truncate the case if there is a journal, whose entries refer to candidates of the whole case.
-  const needed = asked.shrinking?.journal ? whole : upToMismatch(whole, sides)
-  const { found, doubt } = await steadyMismatch(needed, sides, {
+  const needed = asked.shrinking?.journal ? whole : truncateAtMismatch(whole, sides)
+  const { found, doubt } = await checkReferenceStability(needed, sides, {
     settings: quick.settings,
     oracles: quick.oracles,
     perturbed,
   })
   if (!found) return { kind: 'doubtful', because: doubt }
-  const all = repeating(quick, found.trial)
+  const all = withReferenceReruns(quick, found.trial)
   // Earlier oracles must still agree, or else reduction has drifted to a different mismatch. Later
   // oracles are not used.
   const oracles = all.oracles.slice(0, all.oracles.indexOf(found.oracle) + 1)
@@ -111,15 +111,16 @@ export async function investigate(
   tell('looking for it in simpler cases')
   const startedMs = all.nowMs()
   const seen = { original: upToHere, signature, first, deadlineMs: startedMs + all.reduceBudgetMs }
-  const easy = await inSimplest(found, seen, { sides, all })
-  const small = easy ?? (await smaller(seen, sides, investigation))
-  const shrunk = small && isAskedLast ? await askedAtEnd(small, found.oracle, sides, all) : small
+  const easy = await reproduceInTrivialCase(found, seen, { sides, all })
+  const small = easy ?? (await reduceConfirmed(seen, sides, investigation))
+  const shrunk =
+    small && isAskedLast ? await embedQueryAfterReduction(small, found.oracle, sides, all) : small
   const reduceMs = all.nowMs() - startedMs
   const start = { ...found, oracle: easy?.oracle ?? found.oracle }
   return conclude(start, { ...seen, original, shrunk, reduceMs, sides }, investigation)
 }
 
-async function askedAtEnd(
+async function embedQueryAfterReduction(
   small: ConfirmedReduction,
   oracle: Oracle,
   sides: Sides,
@@ -132,8 +133,8 @@ async function askedAtEnd(
 }
 
 /** Makes reruns exclude nondeterministic reference results if the trial did. */
-export function repeating(all: Investigation, { evidence }: Trial): Investigation {
-  if (!hasUnrepeated(evidence)) return all
+export function withReferenceReruns(all: Investigation, { evidence }: Trial): Investigation {
+  if (!hasNondeterministicResults(evidence)) return all
   return { ...all, settings: { ...all.settings, repeatsReference: true } }
 }
 
@@ -158,13 +159,13 @@ export function withShortTimeout(
  * Tries to reproduce a finding in trivial cases first, unless it is in an oracle's query. This also
  * covers a mismatch that only seems flaky because another bug sometimes ends its case early.
  */
-async function inSimplest(
+async function reproduceInTrivialCase(
   found: FoundMismatch,
-  { original, first, deadlineMs }: Seen,
+  { original, first, deadlineMs }: ConfirmedCase,
   { sides, all }: { readonly sides: Sides; readonly all: Investigation },
 ): Promise<(ConfirmedReduction & Pick<FoundMismatch, 'oracle'>) | undefined> {
   const isSure = first.seen === first.of
-  if (all.reduceBudgetMs === 0 || stillAsks(original.plan)) return undefined
+  if (all.reduceBudgetMs === 0 || buildOracleQueryFilter(original.plan)) return undefined
   const {
     shown,
     executions,
@@ -192,7 +193,7 @@ async function inSimplest(
     while (isOfAny && runs.seen === runs.of && runs.of < HANGS_IN_A_ROW) {
       const more = await unlessCutShort(again)
       if (!more) break
-      runs = together(runs, more)
+      runs = mergeCounts(runs, more)
     }
     return { reduction, tiers, runs, shown, oracle }
   }
@@ -201,21 +202,21 @@ async function inSimplest(
     : await confirmUndisturbed(plan, signature, sides, { ...all, oracles })
   if (runs.seen < runs.of) return undefined
   const seen = { original: { ...original, plan }, signature, first: runs, deadlineMs }
-  const shrunk = await smaller(seen, sides, { ...all, oracles })
+  const shrunk = await reduceConfirmed(seen, sides, { ...all, oracles })
   if (!shrunk) return undefined
   const reduction = { ...shrunk.reduction, executions: shrunk.reduction.executions + executions }
   return { ...shrunk, reduction, oracle }
 }
 
-interface Seen {
+interface ConfirmedCase {
   readonly original: Case
   readonly signature: MismatchSignature
   readonly first: ReproductionCounts
   readonly deadlineMs: number
 }
 
-async function smaller(
-  { original, signature, first, deadlineMs }: Seen,
+async function reduceConfirmed(
+  { original, signature, first, deadlineMs }: ConfirmedCase,
   sides: Sides,
   investigation: Investigation,
 ): Promise<ConfirmedReduction | undefined> {
@@ -242,7 +243,7 @@ async function conclude(
     shrunk,
     reduceMs,
     sides,
-  }: Seen & {
+  }: ConfirmedCase & {
     readonly shrunk: ConfirmedReduction | undefined
     readonly reduceMs: number
     readonly sides: Sides
@@ -257,7 +258,7 @@ async function conclude(
   const features = original.plan.features.filter((one) => one === SCRATCH_DATABASE)
   const plan = reduction ? { ...reduction.case.plan, features } : found.trial.evidence.plan
   const runs = { ...counted, instead: first.instead }
-  const finding = findingOf(shown, { sides, from: original.header.from, plan, runs, reduction })
+  const finding = buildFinding(shown, { sides, from: original.header.from, plan, runs, reduction })
   investigation.tell?.('asking whose fault it is')
   const isUnseen = !shrunk && isUnconfirmed(first)
   const attribution =
@@ -313,6 +314,6 @@ async function confirmUndisturbed(
     if (!isClear && series < CONFIRM_SERIES_MAX) continue
     if (all.seen > 0 || times === 0 || !patientRuns) return all
     const patient = { ...investigation, times: patientRuns, shouldStop }
-    return together(all, await countRuns(plan, signature, sides, patient))
+    return mergeCounts(all, await countRuns(plan, signature, sides, patient))
   }
 }

@@ -1,4 +1,4 @@
-import { differingCells } from '../../judge/rows/differing-cells.js'
+import { findDifferingCells } from '../../judge/rows/differing-cells.js'
 import type { Evidence } from '../../model/history.js'
 import type { Cell, Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
@@ -11,7 +11,7 @@ import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { pickOrdinary, rankUnusual } from '../../values/ordinary.js'
 import { simplerTypes } from '../../values/simpler-types.js'
 import { evidenceOf } from '../identity/seen-in.js'
-import { culprit } from '../identity/signature.js'
+import { getCulpritSql } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 
 /** The maximum number of values to build queries for. */
@@ -28,14 +28,14 @@ const SCALAR_LITERAL = /'[\w .:+-]*'::[A-Z_]+(?: WITH TIME ZONE)?(?=[,)]|$)/g
  * table and reproduces in the simplest affected type. Returns an empty list if the mismatch does
  * not depend on a value.
  */
-export function literalQueries(
+export function buildLiteralQueries(
   evidence: Evidence,
   mismatch: Mismatch,
   types: Profile['types'],
 ): readonly string[] {
-  const values = valuesOf(evidenceOf(mismatch, evidence), mismatch, types)
+  const values = listSuspectValues(evidenceOf(mismatch, evidence), mismatch, types)
   // If the reference's result is unreadable, take the values from the statement's text.
-  const written = () => culprit(mismatch, evidence.plan).match(SCALAR_LITERAL) ?? []
+  const written = () => getCulpritSql(mismatch, evidence.plan).match(SCALAR_LITERAL) ?? []
   const found = isUnanswered(mismatch)
     ? [...new Set(values.length > 0 ? values.map(literal) : written())].slice(
         0,
@@ -49,13 +49,13 @@ export function literalQueries(
  * Builds a query for an ordinary value of the wrong value's type. Returns undefined if the wrong
  * value is already ordinary.
  */
-export function ordinaryQuery(
+export function buildOrdinaryQuery(
   evidence: Evidence,
   mismatch: Mismatch,
   types: Profile['types'],
 ): string | undefined {
   if (mismatch.mismatch !== 'value') return undefined
-  const wrong = valuesOf(evidenceOf(mismatch, evidence), mismatch, types).at(-1)
+  const wrong = listSuspectValues(evidenceOf(mismatch, evidence), mismatch, types).at(-1)
   if (!wrong || wrong.cell === null || rankUnusual(wrong.cell) === 0) return undefined
   const cell = pickOrdinary(wrong.type)
   return cell && `SELECT ${literal({ cell, type: wrong.type })}`
@@ -66,7 +66,7 @@ interface Value {
   readonly type: string
 }
 
-function valuesOf(
+function listSuspectValues(
   { reference, subject }: Evidence,
   { stepIndex = -1, mismatch }: Mismatch,
   types: Profile['types'],
@@ -79,7 +79,7 @@ function valuesOf(
     case 'type':
       return ours.flatMap(columnTypes).map((type) => ({ cell: null, type }))
     case 'protocol':
-      return ours.flatMap(strangeValues)
+      return ours.flatMap(listUnusualValues)
     case 'hang':
     case 'crash':
     case 'row-count': {
@@ -97,7 +97,7 @@ function wrongValues(
   types: Profile['types'],
 ): readonly Value[] {
   // The mismatch refers to the first differing cell. Other cells in its row may have unrelated bugs.
-  const [first] = differingCells(ours, theirs, types)
+  const [first] = findDifferingCells(ours, theirs, types)
   if (first?.column.type.kind !== 'duckdb') return []
   // The subject's value may be unreadable, so search it as text. Elements missing from it are tried first.
   const isThere = ({ cell }: Value) => Number(first.subject?.includes(cell ?? 'NULL') ?? false)
@@ -114,7 +114,7 @@ function columnTypes(outcome: Outcome): readonly string[] {
 /** Matches values without unusual characters, which are less likely to cause a protocol violation. */
 const USUAL = /^[\w .:,+"-]*$/
 
-function strangeValues(outcome: Outcome): readonly Value[] {
+function listUnusualValues(outcome: Outcome): readonly Value[] {
   const isStrange = ({ cell }: Value) => cell !== null && !USUAL.test(cell)
   const values = valuesIn(outcome).filter(isStrange)
   return [...values.flatMap(partsOf).filter(isStrange), ...values]

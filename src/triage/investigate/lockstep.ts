@@ -1,16 +1,16 @@
 import { isOutage } from '../../judge/outage.js'
 import type { ClientEvent } from '../../model/client.js'
-import { isOfRows } from '../../model/gravity.js'
 import type { Concurrent, History } from '../../model/history.js'
 import type { Plan, Step } from '../../model/plan.js'
+import { isDataMismatch } from '../../model/severity.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { LONG_SILENCE_MS } from '../../trial/answer-times.js'
 import { judged, tryPlan } from '../../trial/trial.js'
-import { differencesIn, isSurvived } from '../differences.js'
-import { isOfReporting } from '../identity/difference-key.js'
+import { hasReconnected, listCaseDifferences } from '../differences.js'
+import { isReportingDifference } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
-import type { LookPlace } from '../isolate.js'
+import type { TriageContext } from '../isolate.js'
 import type { WaitingDifference } from '../queue.js'
 import { isMissedConflict } from '../symptoms.js'
 import { isUnanswered } from '../unanswered.js'
@@ -29,38 +29,42 @@ export type Replay = Pick<WaitingDifference, 'trial' | 'difference'>
  * Replays the clients one after another. A mismatch that still appears is a bug in a statement and
  * does not need concurrency.
  */
-export async function oneAfterAnother(
+export async function replaySerially(
   {
     trial: { evidence },
     oracle,
     mismatch: { stepIndex, code, summary, mismatch: kind },
   }: FoundMismatch,
-  place: LookPlace,
+  context: TriageContext,
 ): Promise<Replay | undefined> {
   const { plan, concurrent } = evidence
   if (!concurrent || oracle.needsRepetition) return undefined
   const isInOrder = stepIndex !== undefined || concurrent.positions.some((at) => at !== undefined)
-  const events = byClient(concurrent)
+  const events = orderEventsByClient(concurrent)
   const steps = isInOrder
     ? plan.steps.slice(0, Math.min(STATEMENTS_MAX, (stepIndex ?? Infinity) + 1))
     : [...plan.steps, ...events.flatMap(stepOf)]
-  const { trial, all } = await replayed({ ...plan, steps }, place)
+  const { trial, all } = await runReplay({ ...plan, steps }, context)
   // Ignore reporting differences: a wrong tag appears in every replay and does not explain a lost
   // commit. Binary sent instead of text does explain a misread value.
   const shown = all.filter((one) => {
     const { key } = one
     if (isOutage({ code, summary }))
-      return key.kind === kind && !isOfReporting(key) && !isSurvived(one)
-    return key.kind === kind || !isOfReporting(key) || (kind === 'value' && key.fault === 'binary')
+      return key.kind === kind && !isReportingDifference(key) && !hasReconnected(one)
+    return (
+      key.kind === kind ||
+      !isReportingDifference(key) ||
+      (kind === 'value' && key.fault === 'binary')
+    )
   })
   const isWrong = ({ records }: History) => {
-    const clients = [answeredBy(records.slice(plan.steps.length), events)]
+    const clients = [attachResults(records.slice(plan.steps.length), events)]
     const told = { ...evidence, concurrent: { ...concurrent, clients } }
-    return oracle.judge(told, place.sides.profile).kind === 'mismatch'
+    return oracle.judge(told, context.sides.profile).kind === 'mismatch'
   }
   const difference = shown.find(({ known }) => !known) ?? shown[0]
   if (!difference) return undefined
-  const isAlike = isInOrder || [kind, ...shown.map(({ key }) => key.kind)].every(isOfRows)
+  const isAlike = isInOrder || [kind, ...shown.map(({ key }) => key.kind)].every(isDataMismatch)
   // If the clients would have sent different statements in this order, the reference looks wrong too.
   const { reference, subject } = trial.evidence
   return isAlike || (isWrong(subject) && !isWrong(reference)) ? { trial, difference } : undefined
@@ -71,17 +75,17 @@ export async function oneAfterAnother(
  * Writers never wait in DuckDB, so each statement has exactly one correct result. Returns the first
  * wrong rows or the first missed conflict.
  */
-export async function interleaved(
+export async function replayInterleaved(
   found: FoundMismatch,
-  place: LookPlace,
+  context: TriageContext,
 ): Promise<Replay | undefined> {
   const { concurrent, faults } = found.trial.evidence
-  const { reference, subject } = place.sides
+  const { reference, subject } = context.sides
   const canReplay = !isAbsent(reference.facts) && !reference.writersWait && !subject.writersWait
   // A replay kills no node, so it cannot explain a loss caused by an injected fault.
   if (!concurrent || !canReplay || faults) return undefined
   const { clients, ...plan } = concurrent.plan
-  const sent = byClient(concurrent).filter((event) => event.kind === 'statement')
+  const sent = orderEventsByClient(concurrent).filter((event) => event.kind === 'statement')
   // Move each BEGIN to just before its client's next statement, because a server may take the
   // snapshot at either.
   const turns = sent.map((event, at) => {
@@ -94,32 +98,32 @@ export async function interleaved(
     ...turns.flatMap((one) => stepOf(one.event)),
   ]
   // On a server with a connection pool, this order may block forever. That is not a finding.
-  const { oracles, settings: usual } = place.investigation
+  const { oracles, settings: usual } = context.investigation
   const timeoutMs = Math.min(usual.timeoutMs, LONG_SILENCE_MS)
   const investigation = { oracles, settings: { ...usual, timeoutMs, onLost: undefined } }
-  const { trial, all } = await replayed({ ...plan, steps }, { ...place, investigation })
+  const { trial, all } = await runReplay({ ...plan, steps }, { ...context, investigation })
   if (all.some((one) => isUnanswered(one.mismatch))) return undefined
   const difference = all.find(
     ({ key, known }) =>
-      !known && (isOfRows(key.kind) ? !isOfReporting(key) : isMissedConflict(key)),
+      !known && (isDataMismatch(key.kind) ? !isReportingDifference(key) : isMissedConflict(key)),
   )
   if (!difference) return undefined
   // The two sides' transactions diverge at this step, so later differences are inconclusive.
   const evidence = cutAfter(trial.evidence, difference.mismatch.stepIndex)
-  return { trial: judged(evidence, place.sides, oracles), difference }
+  return { trial: judged(evidence, context.sides, oracles), difference }
 }
 
-async function replayed(plan: Plan, { sides, known, investigation }: LookPlace) {
+async function runReplay(plan: Plan, { sides, known, investigation }: TriageContext) {
   const { oracles, settings } = investigation
   const trial = await tryPlan({ ...plan, features: [] }, sides, oracles, settings)
-  return { trial, all: differencesIn(trial, sides.profile, known).all }
+  return { trial, all: listCaseDifferences(trial, sides.profile, known).all }
 }
 
 /**
  * Returns each client's first events, grouped by client. The client that finished last comes last,
  * because it reads the others' writes.
  */
-function byClient({ clients }: Concurrent): readonly ClientEvent[] {
+function orderEventsByClient({ clients }: Concurrent): readonly ClientEvent[] {
   const bySession = new Map<string, ClientEvent[]>()
   for (const event of clients.flat()) {
     const events = bySession.get(event.session) ?? []
@@ -142,7 +146,7 @@ function stepOf(event: ClientEvent): readonly Step[] {
   return [{ kind: 'statement', session: event.session, statement: event.statement }]
 }
 
-function answeredBy(
+function attachResults(
   records: History['records'],
   events: readonly ClientEvent[],
 ): readonly ClientEvent[] {

@@ -4,8 +4,8 @@ import {
   parseWrongOutcome,
   printWrongOutcome,
 } from '../../compat/symptoms.js'
-import { isLivenessCheck } from '../../model/after-answer.js'
 import type { Evidence } from '../../model/history.js'
+import { isLivenessCheck } from '../../model/liveness-check.js'
 import { aloneIn, mapStatements, type Plan } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import type { Statement } from '../../model/statement.js'
@@ -13,15 +13,15 @@ import { type Mismatch, mismatchesIn } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { mismatchesOf, type Trial } from '../../trial/trial.js'
-import { withUnreadAsRows } from '../identity/difference-key.js'
-import { differencePattern } from '../identity/difference-pattern.js'
-import { findingFacts } from '../identity/finding-facts.js'
+import { treatUnreadableAsRows } from '../identity/difference-key.js'
+import { buildDifferencePattern } from '../identity/difference-pattern.js'
+import { collectFindingFacts } from '../identity/finding-facts.js'
 import { fingerprint } from '../identity/fingerprint.js'
 import { messageTemplate } from '../identity/message-template.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 import { FLAKY_RUNS } from './confirm.js'
-import { literalQueries, ordinaryQuery } from './literal-repro.js'
+import { buildLiteralQueries, buildOrdinaryQuery } from './literal-repro.js'
 
 /**
  * Queries that nearly every endpoint supports, simplest first: one row, a NULL, non-ASCII text,
@@ -61,17 +61,17 @@ export async function tryTemplates(
   profile: Profile,
   { run, shouldStop = () => false, isFlaky = false }: TemplateSearch,
 ): Promise<TemplateSearchResult> {
-  const wanted = wayOf(found, profile)
+  const wanted = symptomSignatureOf(found, profile)
   let executions = 0
-  for (const plans of simplestPlans(found, profile.types, isFlaky)) {
+  for (const plans of buildTrivialPlans(found, profile.types, isFlaky)) {
     // The last plan selects the whole value in the original protocol mode and nearly always
     // reproduces. Run it even when time is up, or a slow server would leave us with a wide row.
     const surest = found.mismatch.mismatch === 'value' && plans.at(-1)
     // Each missing response costs a timeout or a restart, so do not send a short plan twice.
-    const isDear = isUnanswered(found.mismatch) && plans[0]?.steps.length === 1
-    const isJoined = plans.length > 2 && !isDear && !shouldStop()
+    const isExpensive = isUnanswered(found.mismatch) && plans[0]?.steps.length === 1
+    const isJoined = plans.length > 2 && !isExpensive && !shouldStop()
     executions += Number(isJoined)
-    const right = isJoined ? await unlessCutShort(() => countRight(plans, run)) : 0
+    const right = isJoined ? await unlessCutShort(() => countPassingPlans(plans, run)) : 0
     for (const [at, plan] of plans.entries()) {
       if (at < (right ?? Infinity) || (shouldStop() && plan !== surest)) continue
       executions += 1
@@ -79,7 +79,7 @@ export async function tryTemplates(
       if (!trial) return { shown: undefined, executions }
       const shown = mismatchesOf(trial)
         .map((one) => ({ trial, ...one }))
-        .find((one) => wayOf(one, profile) === wanted)
+        .find((one) => symptomSignatureOf(one, profile) === wanted)
       if (!shown) continue
       const ordinary = await tryOrdinaryValue(shown, profile, run)
       return {
@@ -102,7 +102,7 @@ async function tryOrdinaryValue(
   run: TemplateSearch['run'],
 ): Promise<TemplateSearchResult> {
   const { evidence } = found.trial
-  const sql = ordinaryQuery(evidence, found.mismatch, types)
+  const sql = buildOrdinaryQuery(evidence, found.mismatch, types)
   if (sql === undefined) return { shown: undefined, executions: 0 }
   const plan = mapStatements(
     evidence.plan,
@@ -110,7 +110,9 @@ async function tryOrdinaryValue(
   )
   const trial = await unlessCutShort(() => run(plan))
   const idOf = (one: FoundMismatch) =>
-    fingerprint(findingFacts(one.oracle, one.mismatch, { evidence: one.trial.evidence, types }))
+    fingerprint(
+      collectFindingFacts(one.oracle, one.mismatch, { evidence: one.trial.evidence, types }),
+    )
   const all = trial ? mismatchesOf(trial).map((one) => ({ trial, ...one })) : []
   return { shown: all.find((one) => idOf(one) === idOf(found)), executions: 1 }
 }
@@ -119,8 +121,11 @@ async function tryOrdinaryValue(
  * Counts the plans before the first one with a wrong result. They run as one plan, because opening
  * a connection dominates the cost of a run.
  */
-async function countRight(plans: readonly Plan[], run: TemplateSearch['run']): Promise<number> {
-  const all = joined(plans)
+async function countPassingPlans(
+  plans: readonly Plan[],
+  run: TemplateSearch['run'],
+): Promise<number> {
+  const all = mergePlans(plans)
   const { verdicts } = await run(all)
   const before = all.steps.length - plans.length
   const wrong = verdicts
@@ -130,23 +135,23 @@ async function countRight(plans: readonly Plan[], run: TemplateSearch['run']): P
 }
 
 /** Merges plans that differ only in their last query into one plan with all of those queries. */
-function joined(plans: readonly Plan[]): Plan {
+function mergePlans(plans: readonly Plan[]): Plan {
   const [first = NO_NAMES] = plans
   const last = plans.flatMap(({ steps }) => steps.slice(-1))
   return { ...first, steps: [...first.steps.slice(0, -1), ...last] }
 }
 
 /** Returns one plan with all the queries that select just a wrong value or one of its elements. */
-export function literalsOf(found: FoundMismatch, { types }: Profile): Plan {
-  return joined(simplestPlans(found, types, false)[0] ?? [])
+export function buildLiteralsPlan(found: FoundMismatch, { types }: Profile): Plan {
+  return mergePlans(buildTrivialPlans(found, types, false)[0] ?? [])
 }
 
 /** Returns a key that is equal if two different statements show the same mismatch. */
-export function wayOf(
+export function symptomSignatureOf(
   { trial: { evidence }, mismatch }: FoundMismatch,
   { types }: Profile,
 ): string {
-  const { how } = differencePattern(evidence, mismatch, types)
+  const { how } = buildDifferencePattern(evidence, mismatch, types)
   return [mismatch.mismatch, generalize(how, mismatch), ...errorsAt(evidence, mismatch)].join('\n')
 }
 
@@ -158,7 +163,7 @@ function generalize(how: string, { mismatch }: Mismatch): string {
   const outcome = parseWrongOutcome(how)
   if (mismatch === 'hang' && outcome?.expected === 'done')
     return printWrongOutcome({ ...outcome, expected: 'rows' })
-  return withUnreadAsRows(how)
+  return treatUnreadableAsRows(how)
 }
 
 const NO_NAMES: Plan = { sessions: [], steps: [], features: [] }
@@ -181,7 +186,7 @@ function errorsAt({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatch
  * in the original protocol mode, then standalone plain queries. A second list substitutes the plain
  * queries for the statement in the original plan.
  */
-function simplestPlans(
+function buildTrivialPlans(
   { trial, mismatch }: FoundMismatch,
   types: Profile['types'],
   isFlaky: boolean,
@@ -191,9 +196,9 @@ function simplestPlans(
   const step = plan.steps[stepIndex]
   if (step?.kind !== 'statement' || isLivenessCheck(plan, stepIndex)) return []
   const alone = (statement: Statement) => aloneIn(plan, step.session, statement)
-  const sent = sentAlike(step.statement)
-  const queries = literalQueries(trial.evidence, mismatch, types)
-  const ways = sent.delivery === 'simple' ? [sent] : [PLAINLY, sent]
+  const sent = copyProtocolMode(step.statement)
+  const queries = buildLiteralQueries(trial.evidence, mismatch, types)
+  const ways = sent.delivery === 'simple' ? [sent] : [SIMPLE_MODE, sent]
   const literals = ways.flatMap((way) => queries.map((sql) => alone({ ...way, sql })))
   // A race in the server can hang any query, and some value would get the blame. So repeat `SELECT
   // 1` first, which is cheap if it succeeds.
@@ -220,9 +225,9 @@ function simplestPlans(
   return [[...literals, ...plain.map(alone)], stepIndex > 0 && !isFlaky ? inPlace : []]
 }
 
-const PLAINLY: Omit<Statement, 'sql'> = { params: [], delivery: 'simple' }
+const SIMPLE_MODE: Omit<Statement, 'sql'> = { params: [], delivery: 'simple' }
 
 /** Returns a statement's protocol mode and wire form, without its text and parameters. */
-function sentAlike({ delivery, wire }: Statement): Omit<Statement, 'sql'> {
+function copyProtocolMode({ delivery, wire }: Statement): Omit<Statement, 'sql'> {
   return { params: [], delivery, ...(wire && { wire }) }
 }

@@ -8,17 +8,17 @@ import { unlessCutShort } from '../../trial/cut-short.js'
 import type { Sides, TrialSettings } from '../../trial/trial.js'
 import type { MismatchSignature } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
-import { type CandidateCounts, candidateRunner, type MismatchTrial } from './candidates.js'
+import { type CandidateCounts, createCandidateRunner, type MismatchTrial } from './candidates.js'
 import {
   attemptsFor,
   countRuns,
   FLAKY_RUNS,
   isOftenEnough,
-  isSeldom,
+  isRare,
+  mergeCounts,
   type ReproductionCounts,
-  together,
 } from './confirm.js'
-import { stillAsks } from './embed-oracle-query.js'
+import { buildOracleQueryFilter } from './embed-oracle-query.js'
 
 export const REDUCE_EXECUTIONS_MAX = 2_000
 
@@ -78,16 +78,16 @@ export async function shrink(
   sides: Sides,
   options: ShrinkOptions = {},
 ): Promise<ConfirmedReduction | undefined> {
-  const isSure = task.runs.seen === task.runs.of
-  const alone = isSure ? { ...options, lanes: undefined, journal: undefined } : options
-  let small = isSure ? await reduceSure(task, sides, options) : undefined
+  const isDeterministic = task.runs.seen === task.runs.of
+  const alone = isDeterministic ? { ...options, lanes: undefined, journal: undefined } : options
+  let small = isDeterministic ? await reduceDeterministic(task, sides, options) : undefined
   let { runs } = task
   if (!small) {
     const times = { ...task, times: FLAKY_RUNS }
     const more = await countRuns(task.original.plan, task.signature, sides, times)
-    runs = isSure ? more : together(runs, more)
+    runs = isDeterministic ? more : mergeCounts(runs, more)
     if (runs.seen === 0) return undefined
-    if (runs.seen === runs.of) small = await reduceSure(task, sides, alone)
+    if (runs.seen === runs.of) small = await reduceDeterministic(task, sides, alone)
   }
   if (small && (small.runs.seen === small.runs.of || task.shouldStop())) return small
   const flaky = () => reduceFlaky({ ...task, runs }, sides, alone)
@@ -98,13 +98,13 @@ export async function shrink(
   return often?.runs.seen && isReduced ? often : small
 }
 
-function common(
+function buildReduceOptions(
   { original, shouldStop, grammar, signature }: ShrinkTask,
   { profile }: Sides,
   { lanes, maxExecutions = REDUCE_EXECUTIONS_MAX, journal, onProgress }: ShrinkOptions,
 ): ReduceOptions {
   const workers = lanes?.length ?? 1
-  const filters = [stillAsks(original.plan), keepsTranslations(original, profile)]
+  const filters = [buildOracleQueryFilter(original.plan), keepsTranslations(original, profile)]
   const mayFail = (plan: Case['plan']) => filters.every((accepts) => accepts?.(plan) !== false)
   const limits = { maxExecutions, shouldStop, mayFail, workers }
   return { ...limits, grammar, onProgress, ...journal?.(signature) }
@@ -115,17 +115,17 @@ function common(
  * targets. The result may still be flaky: a large case can hit a flaky bug every time, and a small
  * candidate can hit it by chance.
  */
-async function reduceSure(
+async function reduceDeterministic(
   task: ShrinkTask,
   sides: Sides,
   options: ShrinkOptions,
 ): Promise<ConfirmedReduction | undefined> {
-  const runner = candidateRunner(options.lanes ?? [sides], {
+  const runner = createCandidateRunner(options.lanes ?? [sides], {
     ...task,
     attempts: () => 1,
     isKept: options.journal !== undefined,
   })
-  const how = { ...common(task, sides, options), mismatch: task.runs.last?.mismatch }
+  const how = { ...buildReduceOptions(task, sides, options), mismatch: task.runs.last?.mismatch }
   const reduction = await reduceCase(task.original, runner.stillFails, how)
   const count = (times: number) =>
     unlessCutShort(() => countRuns(reduction.case.plan, task.signature, sides, { ...task, times }))
@@ -138,10 +138,15 @@ async function reduceSure(
     return shown && { reduction, tiers: runner.tiers, runs: task.runs, shown }
   }
   const more = isUnanswered(task.signature) ? undefined : await count(FLAKY_RUNS - again.of)
-  const runs = more ? together(again, more) : again
+  const runs = more ? mergeCounts(again, more) : again
   // Each candidate of this flaky finding ran only once, so the result may not be minimal.
   return (
-    runs.last && { reduction: unproven(reduction), tiers: runner.tiers, runs, shown: runs.last }
+    runs.last && {
+      reduction: markNotMinimal(reduction),
+      tiers: runner.tiers,
+      runs,
+      shown: runs.last,
+    }
   )
 }
 
@@ -152,7 +157,7 @@ async function reduceFlaky(
   options: ShrinkOptions,
 ): Promise<ConfirmedReduction | undefined> {
   let current = task.runs
-  const runner = candidateRunner(options.lanes ?? [sides], {
+  const runner = createCandidateRunner(options.lanes ?? [sides], {
     ...task,
     attempts: () => attemptsFor(current),
     isKept: options.journal !== undefined,
@@ -160,9 +165,9 @@ async function reduceFlaky(
   const count = (candidate: Case) =>
     countRuns(candidate.plan, task.signature, sides, { ...task, times: FLAKY_RUNS })
   const reduction = await reduceCase(task.original, runner.stillFails, {
-    ...common(task, sides, options),
+    ...buildReduceOptions(task, sides, options),
     isFlaky: true,
-    onlySteps: isSeldom(task.runs),
+    onlySteps: isRare(task.runs),
     isSound: async (smaller) => {
       const now = await count(smaller)
       const isSound = isOftenEnough(now, task.runs)
@@ -173,10 +178,10 @@ async function reduceFlaky(
   const final = await count(reduction.case)
   const shown = final.last ?? runner.shown(reduction.case) ?? task.runs.last
   // If the result no longer reproduces, smaller candidates may also have missed the bug by chance.
-  const proven = final.seen > 0 ? reduction : unproven(reduction)
+  const proven = final.seen > 0 ? reduction : markNotMinimal(reduction)
   return shown && { reduction: proven, tiers: runner.tiers, runs: final, shown }
 }
 
-function unproven(reduction: Reduction): Reduction {
+function markNotMinimal(reduction: Reduction): Reduction {
   return { ...reduction, minimal: false, mattered: [] }
 }

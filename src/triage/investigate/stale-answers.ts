@@ -4,17 +4,17 @@ import { mapStatements, type Plan, planOfSessions, statementsOf } from '../../mo
 import type { Statement } from '../../model/statement.js'
 import { isAbsent } from '../../targets/absent.js'
 import { firstCell } from '../../targets/first-cell.js'
-import { agreeing, doAgree } from '../../targets/postgres-protocol/agreement.js'
+import { readConvergedState, statesAgree } from '../../targets/postgres-protocol/agreement.js'
 import { type Sides, type Trial, tryPlan } from '../../trial/trial.js'
 import type { Blame } from '../attribution/votes.js'
-import { type CaseDifference, differencesIn } from '../differences.js'
-import { idOf } from '../identity/fingerprint.js'
-import type { LookPlace } from '../isolate.js'
-import { isOfStored, mayFollowWrite } from '../symptoms.js'
+import { type CaseDifference, listCaseDifferences } from '../differences.js'
+import { hashFindingId } from '../identity/fingerprint.js'
+import type { TriageContext } from '../isolate.js'
+import { dependsOnStoredData, mayFollowWrite } from '../symptoms.js'
 import type { Finding } from './finding.js'
 
 /** How to detect one of the stale-result bugs in STALE, whose symptoms vary with the statement. */
-export interface Staleness {
+export interface StaleResultBug {
   readonly diagnosis: string
   readonly blame: Blame
   readonly mayCause: (difference: CaseDifference, sides: Sides) => boolean
@@ -30,7 +30,7 @@ const READ = 'SELECT i FROM t'
 /** The probe repeats, because a node may lag on only some reads. */
 const ROUNDS = 10
 
-export const STALENESSES: readonly Staleness[] = [
+export const STALE_RESULT_BUGS: readonly StaleResultBug[] = [
   {
     diagnosis: STALE.node,
     blame: 'node',
@@ -39,16 +39,16 @@ export const STALENESSES: readonly Staleness[] = [
       if (subject.facts.nodes.length < 2 || profile.reads === 'local') return false
       const session = plan.steps[mismatch.stepIndex ?? -1]?.session
       const node = plan.sessions.find(({ name }) => name === session)?.node
-      return node !== 'leader' && (mayFollowWrite(key) || isOfStored(key))
+      return node !== 'leader' && (mayFollowWrite(key) || dependsOnStoredData(key))
     },
-    question: writesOnEachNode,
+    question: buildNodeLagProbe,
     workaround: (plan) => ({
       ...plan,
       sessions: plan.sessions.map((one) => ({ ...one, node: 'leader' })),
     }),
   },
-  ofPrepared(STALE.repeated, [TABLE, ['a', READ], ['a', WRITE], ['a', READ]]),
-  ofPrepared(STALE.overwritten, [
+  definePreparedStatementBug(STALE.repeated, [TABLE, ['a', READ], ['a', WRITE], ['a', READ]]),
+  definePreparedStatementBug(STALE.overwritten, [
     ['a', 'SELECT 1000 AS i'],
     ['b', 'SELECT 2000 AS i'],
     ['a', 'SELECT 1000 AS i'],
@@ -56,7 +56,7 @@ export const STALENESSES: readonly Staleness[] = [
 ]
 
 /** Builds a probe in which the nodes take turns writing, and all of them read after each write. */
-function writesOnEachNode({ subject, profile }: Sides): Plan {
+function buildNodeLagProbe({ subject, profile }: Sides): Plan {
   const readers = subject.facts.nodes.map((_, node) => ({ name: `n${node}`, node }))
   const writers = profile.followers === 'read-only' ? ['a'] : readers.map(({ name }) => name)
   const rounds = Array.from({ length: ROUNDS }, (_, at) => [
@@ -67,7 +67,10 @@ function writesOnEachNode({ subject, profile }: Sides): Plan {
   return { ...plan, sessions: [{ name: 'a', node: 'leader' }, ...readers] }
 }
 
-function ofPrepared(diagnosis: string, turns: Parameters<typeof planOfSessions>[0]): Staleness {
+function definePreparedStatementBug(
+  diagnosis: string,
+  turns: Parameters<typeof planOfSessions>[0],
+): StaleResultBug {
   const isPrepared = ({ delivery }: Statement) => delivery === 'prepared'
   const isQuery = ({ sql }: Statement) => sql.startsWith('SELECT')
   return {
@@ -87,22 +90,25 @@ function ofPrepared(diagnosis: string, turns: Parameters<typeof planOfSessions>[
 }
 
 /** Runs the probe and returns its first stale result, provided that the workaround makes it disappear. */
-export async function staleAnswer({ question, workaround }: Staleness, place: LookPlace) {
-  const { profile, reference } = place.sides
+export async function probeStaleResult(
+  { question, workaround }: StaleResultBug,
+  context: TriageContext,
+) {
+  const { profile, reference } = context.sides
   // The probes write, so they need their own schema.
   const mayAsk = profile.capabilities.has('schemas') && profile.capabilities.has('multi-session')
   if (!mayAsk || isAbsent(reference.facts)) return undefined
-  const plan = question(place.sides)
-  const shown = await firstStale(plan, place)
-  return shown && !(await firstStale(workaround(plan), place)) ? shown : undefined
+  const plan = question(context.sides)
+  const shown = await findFirstStale(plan, context)
+  return shown && !(await findFirstStale(workaround(plan), context)) ? shown : undefined
 }
 
 /**
  * Finds the first stale result. The nodes must agree in the end, or else the write was lost rather
  * than delayed.
  */
-async function firstStale(question: Plan, place: LookPlace) {
-  const { trial, all, doNodesAgree } = await caughtUp(question, place)
+async function findFirstStale(question: Plan, context: TriageContext) {
+  const { trial, all, doNodesAgree } = await runUntilConverged(question, context)
   const { reference, subject } = trial.evidence
   const difference = all.find(({ key, mismatch: { stepIndex = 0 } }) => {
     const said = firstCell(subject.records[stepIndex]?.outcomes[0])
@@ -116,38 +122,45 @@ async function firstStale(question: Plan, place: LookPlace) {
  * Relabels a probe's finding with its diagnosis and an id derived from it. `plan` is the case that
  * prompted the probe.
  */
-export function asStale({ diagnosis, blame }: Staleness, found: Finding, plan: Plan): Finding {
+export function labelAsStale(
+  { diagnosis, blame }: StaleResultBug,
+  found: Finding,
+  plan: Plan,
+): Finding {
   const { votes = [] } = found.attribution ?? {}
   const attribution = { diagnosis, blame, sentence: `${blame}: ${diagnosis}`, votes }
-  const id = idOf([diagnosis])
+  const id = hashFindingId([diagnosis])
   const header = { ...found.case.header, finding: id }
   const cases = { case: { ...found.case, header }, original: { header, plan } }
   return { ...found, ...cases, id, signature: [diagnosis], attribution }
 }
 
 /** Reruns the case with the workaround. Returns the trial, or undefined if the difference remains. */
-export async function workedAround(
-  { workaround }: Staleness,
+export async function tryWorkaround(
+  { workaround }: StaleResultBug,
   seen: { readonly difference: CaseDifference; readonly trial: Trial },
-  place: LookPlace,
+  context: TriageContext,
 ): Promise<Trial | undefined> {
   const { key, mismatch } = seen.difference
-  const { trial, all } = await caughtUp(workaround(seen.trial.evidence.plan), place)
+  const { trial, all } = await runUntilConverged(workaround(seen.trial.evidence.plan), context)
   const isSame = (one: CaseDifference) =>
     one.key.kind === key.kind && one.mismatch.stepIndex === mismatch.stepIndex
   return all.some(isSame) ? undefined : trial
 }
 
 /** Runs a plan and gives the nodes time to converge before reading their end states. */
-async function caughtUp(plan: Plan, { sides, investigation: { oracles, settings } }: LookPlace) {
+async function runUntilConverged(
+  plan: Plan,
+  { sides, investigation: { oracles, settings } }: TriageContext,
+) {
   let doNodesAgree = true
   const subject: ExecutionObserver = {
     before: async ({ records, target, scope }) => {
       if (records.length === plan.steps.length && target.facts.nodes.length > 1)
-        doNodesAgree = doAgree(await agreeing(() => target.state(scope)))
+        doNodesAgree = statesAgree(await readConvergedState(() => target.state(scope)))
     },
   }
   const watches = { subject, reference: { before: () => undefined } }
   const trial = await tryPlan(plan, sides, oracles, { ...settings, watches })
-  return { trial, all: differencesIn(trial, sides.profile).all, doNodesAgree }
+  return { trial, all: listCaseDifferences(trial, sides.profile).all, doNodesAgree }
 }

@@ -2,14 +2,14 @@ import type { Evidence, History } from '../../model/history.js'
 import { type Plan, statementAt } from '../../model/plan.js'
 import { mismatchesIn } from '../../model/verdict.js'
 import { judged, type Sides } from '../../trial/trial.js'
-import { isSame } from '../differences.js'
+import { isSameVerdict } from '../differences.js'
 import type { FoundMismatch } from '../identity/signature.js'
 
 /**
  * Drops the steps after a mismatch, so that confirming an early mismatch in a long case is fast.
  * Returns the original if the oracle needs the whole case.
  */
-export function upToMismatch(found: FoundMismatch, sides: Sides): FoundMismatch {
+export function truncateAtMismatch(found: FoundMismatch, sides: Sides): FoundMismatch {
   const { trial, oracle, mismatch } = found
   const { evidence } = trial
   const cut = cutAfter(evidence, mismatch.stepIndex)
@@ -17,7 +17,7 @@ export function upToMismatch(found: FoundMismatch, sides: Sides): FoundMismatch 
   const oracles = trial.verdicts.map((verdict) => verdict.oracle)
   const short = judged(cut, sides, oracles)
   const same = mismatchesIn(oracle.judge(short.evidence, sides.profile)).find((one) =>
-    isSame(one, mismatch),
+    isSameVerdict(one, mismatch),
   )
   return same ? { trial: short, oracle, mismatch: same } : found
 }
@@ -40,13 +40,13 @@ export function cutAfter(evidence: Evidence, stepIndex: number | undefined): Evi
   return {
     ...evidence,
     plan: { ...plan, steps: plan.steps.slice(0, length) },
-    reference: upTo(reference, length),
-    subject: upTo(subject, length),
+    reference: truncateHistory(reference, length),
+    subject: truncateHistory(subject, length),
   }
 }
 
 /** Truncates a history. Drops the end state, which was read after the removed steps. */
-function upTo(history: History, length: number): History {
+function truncateHistory(history: History, length: number): History {
   return {
     ...history,
     records: history.records.slice(0, length),

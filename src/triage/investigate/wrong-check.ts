@@ -1,4 +1,4 @@
-import { questionIn, withoutHeader } from '../../judge/oracle-query-header.js'
+import { questionIn, stripOracleHeader } from '../../judge/oracle-query-header.js'
 import { mapStatements, statementsOf } from '../../model/plan.js'
 import { isAbsent } from '../../targets/absent.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
@@ -11,7 +11,7 @@ import { type Investigation, investigate } from './investigate.js'
  * to violate a rule although its data is correct. Returns a finding for the check query if it
  * reduces to a single wrong statement, and otherwise the original finding.
  */
-export async function orWrongCheck(
+export async function blameCheckQueryIfWrong(
   finding: Finding,
   sides: Sides,
   investigation: Investigation,
@@ -21,7 +21,7 @@ export async function orWrongCheck(
   if (!isAsked || !finding.reduction || isAbsent(sides.reference.facts)) return finding
   const { oracles, settings } = investigation
   const found = await unlessCutShort(async () => {
-    const asQueries = mapStatements(plan, (one) => ({ ...one, sql: withoutHeader(one.sql) }))
+    const asQueries = mapStatements(plan, (one) => ({ ...one, sql: stripOracleHeader(one.sql) }))
     const trial = await tryPlan(asQueries, sides, oracles, settings)
     const ofData = trial.verdicts.filter(({ oracle }) => oracle.readsState)
     const shown = mismatchOf(trial)

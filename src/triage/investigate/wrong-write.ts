@@ -1,10 +1,10 @@
 import { DIAGNOSES } from '../../compat/diagnoses.js'
 import { TABLE_PRESENCE } from '../../compat/findings.js'
 import { compareOutcomes } from '../../judge/compare-outcomes.js'
-import { isOfRows } from '../../model/gravity.js'
 import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import { type Plan, type Step, statementsOf } from '../../model/plan.js'
+import { isDataMismatch } from '../../model/severity.js'
 import { statement } from '../../model/statement.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { isRead } from '../../sql/statement-kind.js'
@@ -25,16 +25,19 @@ interface Search {
  * mismatch. Wrong rows at a later point are not enough: a correct write may only have set up
  * another statement's bug.
  */
-export async function wrongWriteOf(
+export async function findWrongWriteOfKind(
   kind: WriteKind,
   found: MismatchTrial,
   search: Search,
 ): Promise<number | undefined> {
   const { evidence } = found.trial
-  const writes = kind.allIn(evidence.plan, countOf(found) - 1)
+  const writes = kind.allIn(evidence.plan, countStepsToRerun(found) - 1)
   const after = (count: number) =>
-    wrongTable(kind.isCommit ? upTo(evidence.plan, count) : committed(evidence, count), search)
-  const first = await firstWrong(writes, (at) => after(at + 1))
+    findWrongTable(
+      kind.isCommit ? takePrefix(evidence.plan, count) : takeCommittedPrefix(evidence, count),
+      search,
+    )
+  const first = await bisectWrongStep(writes, (at) => after(at + 1))
   return first && (await after(first.stepIndex)) === undefined ? first.stepIndex : undefined
 }
 
@@ -43,20 +46,20 @@ export async function wrongWriteOf(
  * along with those rows. If the rows match up to the mismatch, the result itself is wrong and no
  * write is added.
  */
-export async function withWrite(finding: Finding, search: Search): Promise<Finding> {
+export async function attachWrongWrite(finding: Finding, search: Search): Promise<Finding> {
   const { status, mismatch, trial } = finding
   // In a flaky case, the write that the search finds would be arbitrary.
-  if (status !== 'confirmed' || !isOfRows(mismatch.mismatch) || trial.evidence.concurrent)
+  if (status !== 'confirmed' || !isDataMismatch(mismatch.mismatch) || trial.evidence.concurrent)
     return finding
   if (statementsOf(finding.case.plan).every(({ sql }) => isRead(sql))) return finding
-  const write = await unlessCutShort(() => firstWrongWrite(finding, search))
+  const write = await unlessCutShort(() => findFirstWrongWrite(finding, search))
   if (write !== RIGHT_ROWS) return write ? { ...finding, write } : finding
   const { attribution } = finding
   if (!attribution || mismatch.mismatch !== 'state' || !finding.reduction?.minimal) return finding
   const { plan } = trial.evidence
-  const ended = committed(trial.evidence, plan.steps.length)
+  const ended = takeCommittedPrefix(trial.evidence, plan.steps.length)
   const isOpen = ended.steps.length > plan.steps.length
-  const isRight = async () => (await wrongTable(ended, search)) === undefined
+  const isRight = async () => (await findWrongTable(ended, search)) === undefined
   const isAsCommitted = isOpen && (await unlessCutShort(isRight))
   const { diagnosis = isAsCommitted ? DIAGNOSES.commitsAtEnd : RIGHT_ROWS } = attribution
   return { ...finding, attribution: { ...attribution, diagnosis } }
@@ -71,33 +74,35 @@ const RIGHT_ROWS = 'a SELECT shows the right rows, and only the query for their 
 /** Whether a write's reduced case still leaves wrong rows. */
 export async function isStillWrong({ plan }: WriteKind, search: Search): Promise<boolean> {
   const { evidence } = await tryPlan(plan, search.sides, [], search.investigation.settings)
-  return (await wrongTable(committed(evidence, plan.steps.length), search)) !== undefined
+  return (
+    (await findWrongTable(takeCommittedPrefix(evidence, plan.steps.length), search)) !== undefined
+  )
 }
 
 /**
  * Returns how many steps to rerun. The mismatching step is included only for wrong rows, since
  * otherwise it may hang or crash the server.
  */
-function countOf({ trial, mismatch: { mismatch, stepIndex } }: MismatchTrial): number {
+function countStepsToRerun({ trial, mismatch: { mismatch, stepIndex } }: MismatchTrial): number {
   if (stepIndex === undefined) return trial.evidence.plan.steps.length
-  return isOfRows(mismatch) ? stepIndex + 1 : stepIndex
+  return isDataMismatch(mismatch) ? stepIndex + 1 : stepIndex
 }
 
 /** Also returns undefined if the search exceeds the reduction budget. */
-async function firstWrongWrite(finding: Finding, search: Search) {
+async function findFirstWrongWrite(finding: Finding, search: Search) {
   const { nowMs, reduceBudgetMs } = search.investigation
   const deadlineMs = nowMs() + reduceBudgetMs
   const { evidence } = finding.trial
-  const steps = Array.from({ length: countOf(finding) }, (_, at) => at)
-  const asItIs = (at: number) => upTo(finding.case.plan, at + 1)
+  const steps = Array.from({ length: countStepsToRerun(finding) }, (_, at) => at)
+  const asItIs = (at: number) => takePrefix(finding.case.plan, at + 1)
   // A reduced case may read the wrong rows before its COMMIT, but the end state shows only committed rows.
-  const ended = (at: number) => committed(evidence, at + 1)
+  const ended = (at: number) => takeCommittedPrefix(evidence, at + 1)
   const isOpen = ended(steps.length - 1).steps.length > steps.length
   for (const planOf of isOpen ? [asItIs, ended] : [asItIs]) {
-    const after = (at: number) => wrongTable(planOf(at), search)
+    const after = (at: number) => findWrongTable(planOf(at), search)
     if ((await after(steps.length - 1)) === undefined) continue
-    const first = await firstWrong(steps, after, () => nowMs() > deadlineMs)
-    return first && rowsOf(first, planOf(first.stepIndex), search)
+    const first = await bisectWrongStep(steps, after, () => nowMs() > deadlineMs)
+    return first && compareTableRows(first, planOf(first.stepIndex), search)
   }
   return undefined
 }
@@ -106,7 +111,7 @@ async function firstWrongWrite(finding: Finding, search: Search) {
  * Finds the first of these steps after which a table is wrong. Short prefixes are tried first,
  * because they run faster.
  */
-async function firstWrong(
+async function bisectWrongStep(
   steps: readonly number[],
   wrongAfter: (stepIndex: number) => Promise<string | undefined>,
   isLate = () => false,
@@ -128,7 +133,7 @@ async function firstWrong(
  * Returns the first `count` steps plus a COMMIT for each open transaction, because the end state
  * shows only committed rows.
  */
-function committed({ plan, reference }: Evidence, count: number): Plan {
+function takeCommittedPrefix({ plan, reference }: Evidence, count: number): Plan {
   const last = new Map(reference.records.slice(0, count).map((one) => [one.session, one.status]))
   const commits = [...last].flatMap(([session, status]): readonly Step[] =>
     status === 'T' ? [{ kind: 'statement', session, statement: statement('COMMIT') }] : [],
@@ -136,7 +141,7 @@ function committed({ plan, reference }: Evidence, count: number): Plan {
   return { ...plan, steps: [...plan.steps.slice(0, count), ...commits] }
 }
 
-function upTo(plan: Plan, count: number): Plan {
+function takePrefix(plan: Plan, count: number): Plan {
   return { ...plan, steps: plan.steps.slice(0, count) }
 }
 
@@ -146,7 +151,7 @@ const ROWS = 'rows:'
  * Runs a plan and returns a table with wrong rows. Definitions are ignored, because a server may
  * describe every table differently.
  */
-async function wrongTable(plan: Plan, { sides, investigation }: Search) {
+async function findWrongTable(plan: Plan, { sides, investigation }: Search) {
   const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
   if (ofState.length === 0) return undefined
   const trial = await tryPlan(plan, sides, ofState, investigation.settings)
@@ -173,7 +178,7 @@ const AS_BAG = { rows: 'bag', because: 'a table has no order' } as const
  * Reads a table on each node and compares its rows. Values are cast to text, so that wire encoding
  * bugs cannot interfere. Returns undefined if reading fails.
  */
-async function rowsOf(
+async function compareTableRows(
   { table, stepIndex }: Pick<WrongRows, 'table' | 'stepIndex'>,
   plan: Plan,
   search: Search,
@@ -197,20 +202,28 @@ async function rowsOf(
     isRight &&= compared.kind === 'same' && said?.kind === 'rows'
     if (compared.kind !== 'different') continue
     const { difference } = compared
-    const summary = isOfRows(difference.mismatch) ? difference.summary : absence(right, said)
+    const summary = isDataMismatch(difference.mismatch)
+      ? difference.summary
+      : describeTablePresence(right, said)
     if (!summary) continue
-    const [reference, subject] = [asStored(difference.reference), asStored(difference.subject)]
+    const [reference, subject] = [
+      stripColumnTypes(difference.reference),
+      stripColumnTypes(difference.subject),
+    ]
     return { summary, reference, subject, table, stepIndex }
   }
   return isRight ? RIGHT_ROWS : undefined
 }
 
 /** Removes the types from the header line, because the columns are VARCHAR only in this query. */
-function asStored(rows: string): string {
+function stripColumnTypes(rows: string): string {
   return rows.replace(/^.*/, (names) => names.replaceAll(/ (?:VARCHAR|oid \d+)(?= \||$)/g, ''))
 }
 
-function absence(right: Outcome | undefined, said: Outcome | undefined): string | undefined {
+function describeTablePresence(
+  right: Outcome | undefined,
+  said: Outcome | undefined,
+): string | undefined {
   const isMissing = (one?: Outcome) => one?.kind === 'error' && one.errorClass === 'catalog'
   if (isMissing(right)) return said?.kind === 'rows' ? TABLE_PRESENCE.unexpected : undefined
   return isMissing(said) ? TABLE_PRESENCE.missing : undefined

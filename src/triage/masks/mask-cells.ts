@@ -1,13 +1,13 @@
 import { type ComparableRows, comparableRows } from '../../judge/rows/cells.js'
 import { isUndescribed } from '../../judge/rows/compare-rows.js'
-import { mostAlike, PARTNERS_MAX } from '../../judge/rows/differing-cells.js'
+import { findMostSimilarRow, PARTNERS_MAX } from '../../judge/rows/differing-cells.js'
 import { diffRows, isSameRow } from '../../judge/rows/row-diff.js'
-import { inSentFormats } from '../../judge/rows/sent-formats.js'
+import { inferSentFormats } from '../../judge/rows/sent-formats.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { parseDuckType } from '../../types/duck-type.js'
 import { valueDifferenceOf } from '../../values/compare/value-difference.js'
-import { differencePatternText } from '../identity/difference-pattern.js'
+import { formatDifferencePattern } from '../identity/difference-pattern.js'
 
 /**
  * Returns both results as canonical text, with the subject's cells that have the given symptom
@@ -19,16 +19,16 @@ export function maskCells(
   { shows, types }: { readonly shows: string; readonly types: Profile['types'] },
 ): readonly [reference: Rows, subject: Rows] {
   const { columns } = reference
-  const both = comparableRows(reference, inSentFormats(subject, reference), types)
+  const both = comparableRows(reference, inferSentFormats(subject, reference), types)
   const isKnown = (ours: Row, theirs: Row, at: number) =>
-    mannerAt(ours, theirs, columns[at], at) === shows
-  const mended = mendedRows(both, { isKnown, columns })
-  const rows = both.subject.map((row) => mended.get(row) ?? row)
+    symptomAt(ours, theirs, columns[at], at) === shows
+  const corrected = correctRows(both, { isKnown, columns })
+  const rows = both.subject.map((row) => corrected.get(row) ?? row)
   return [
     { ...reference, rows: both.reference },
     {
       ...subject,
-      columns: columns.map((column, at) => nameKept(column, subject.columns[at])),
+      columns: columns.map((column, at) => withSubjectName(column, subject.columns[at])),
       rows,
     },
   ]
@@ -38,7 +38,7 @@ export function maskCells(
  * Returns the reference's column with the subject's name, except for COPY, whose result has no
  * column names.
  */
-function nameKept(column: Column, told: Column | undefined): Column {
+function withSubjectName(column: Column, told: Column | undefined): Column {
   return told && !isUndescribed(told) ? { ...column, name: told.name } : column
 }
 
@@ -48,24 +48,24 @@ interface Known {
 }
 
 /** Maps each differing subject row to a copy with the masked cells corrected. */
-function mendedRows(both: ComparableRows, known: Known): ReadonlyMap<Row, Row> {
+function correctRows(both: ComparableRows, known: Known): ReadonlyMap<Row, Row> {
   // Exclude rows that match at their position. Otherwise, with duplicate rows, masking could put
   // them in the wrong order.
   const isWrong = (_: Row, at: number) => !isSameRow(both.reference[at] ?? [], both.subject[at])
   const diff = diffRows(both.reference.filter(isWrong), both.subject.filter(isWrong), false)
   if (diff.kind !== 'content') return new Map()
   const left = new Set(diff.onlySubject)
-  const mended = new Map<Row, Row>()
+  const corrected = new Map<Row, Row>()
   for (const [index, ours] of diff.onlyReference.entries()) {
-    const partner = partnerOf(ours, diff.onlySubject[index], { ...known, left })
+    const partner = findMatchingRow(ours, diff.onlySubject[index], { ...known, left })
     if (!partner) continue
     left.delete(partner)
-    mended.set(
+    corrected.set(
       partner,
       partner.map((cell, at) => (known.isKnown(ours, partner, at) ? (ours[at] ?? null) : cell)),
     )
   }
-  return mended
+  return corrected
 }
 
 /**
@@ -73,7 +73,7 @@ function mendedRows(both: ComparableRows, known: Known): ReadonlyMap<Row, Row> {
  * symptom, or else the most similar. Copying cells into the wrong row would report a wrong value
  * that the server never sent.
  */
-function partnerOf(
+function findMatchingRow(
   ours: Row,
   beside: Row | undefined,
   { left, isKnown, columns }: Known & { readonly left: ReadonlySet<Row> },
@@ -83,11 +83,13 @@ function partnerOf(
   const free = beside && left.has(beside) ? beside : undefined
   if (free && isAllKnown(free)) return free
   const others = [...left].slice(0, PARTNERS_MAX)
-  return others.find(isAllKnown) ?? mostAlike(ours, free ? [free, ...others] : others, columns)
+  return (
+    others.find(isAllKnown) ?? findMostSimilarRow(ours, free ? [free, ...others] : others, columns)
+  )
 }
 
-function mannerAt(ours: Row, theirs: Row, column: Column | undefined, at: number): string {
+function symptomAt(ours: Row, theirs: Row, column: Column | undefined, at: number): string {
   const [left, right] = [ours[at] ?? null, theirs[at] ?? null]
   if (left === right || column?.type.kind !== 'duckdb') return ''
-  return differencePatternText(valueDifferenceOf(left, right, parseDuckType(column.type.name)))
+  return formatDifferencePattern(valueDifferenceOf(left, right, parseDuckType(column.type.name)))
 }

@@ -1,16 +1,16 @@
 import { storedSummary } from '../../compat/mismatches.js'
 import { typeName } from '../../judge/describe.js'
-import { misreadColumn } from '../../judge/rows/compare-rows.js'
-import { isOfRows } from '../../model/gravity.js'
+import { findMisreadModifier } from '../../judge/rows/compare-rows.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
 import type { KnownMatch } from '../../model/known.js'
 import { type Column, isSuccess, type Outcome, type Rows } from '../../model/outcome.js'
 import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
+import { isDataMismatch } from '../../model/severity.js'
 import { type Mismatch, mismatchesIn, type Oracle, type Verdict } from '../../model/verdict.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { maskCells } from './mask-cells.js'
-import { retyped } from './retyped.js'
+import { retypeColumn } from './retyped.js'
 
 /** A difference to remove from the evidence. */
 export interface DifferenceMask {
@@ -32,15 +32,18 @@ export interface DifferenceMask {
  */
 export function maskDifference(evidence: Evidence, mask: DifferenceMask): readonly Evidence[] {
   const { stepIndex } = mask.mismatch
-  if (isToldIdle(mask.mismatch, evidence)) return [withoutIdle(evidence, stepIndex)]
-  if (!mask.match && stepIndex !== undefined) return [asAgreed(evidence, stepIndex)]
+  if (reportsIdleInTransaction(mask.mismatch, evidence))
+    return [maskIdleStatus(evidence, stepIndex)]
+  if (!mask.match && stepIndex !== undefined) return [maskWholeStep(evidence, stepIndex)]
   const reference = evidence.reference.records[stepIndex ?? -1]
   const subject = evidence.subject.records[stepIndex ?? -1]
   if (stepIndex === undefined || !subject) return []
   if (mask.oracle.readsLog) return [withoutReport(evidence, subject, mask.mismatch)]
-  if (mask.oracle.judgesSubjectAlone) return [asOnlyWay(evidence, subject, mask.mismatch)]
+  if (mask.oracle.judgesSubjectAlone) return [detachStep(evidence, subject, mask.mismatch)]
   if (!reference) return []
-  return changesOf(reference, subject, mask).map((pair) => withPair(evidence, stepIndex, pair))
+  return listMaskedPairs(reference, subject, mask).map((pair) =>
+    withPair(evidence, stepIndex, pair),
+  )
 }
 
 /**
@@ -48,7 +51,10 @@ export function maskDifference(evidence: Evidence, mask: DifferenceMask): readon
  * never reports transactions, or the transaction did not begin. Only later steps can tell which, by
  * whether rows survive a ROLLBACK.
  */
-export function isToldIdle({ mismatch, stepIndex = -1 }: Mismatch, evidence: Evidence): boolean {
+export function reportsIdleInTransaction(
+  { mismatch, stepIndex = -1 }: Mismatch,
+  evidence: Evidence,
+): boolean {
   if (mismatch !== 'status' || evidence.subject.records[stepIndex]?.status !== 'I') return false
   return (
     statusBefore(evidence.reference, stepIndex) === 'I' && haveBothSucceeded(evidence, stepIndex)
@@ -56,7 +62,7 @@ export function isToldIdle({ mismatch, stepIndex = -1 }: Mismatch, evidence: Evi
 }
 
 /** Whether the subject reports a transaction after any step. */
-export function tellsStatus({ records }: History): boolean {
+export function reportsTransactions({ records }: History): boolean {
   return records.some(({ status = 'I' }) => status !== 'I')
 }
 
@@ -64,10 +70,10 @@ export function tellsStatus({ records }: History): boolean {
  * Replaces each idle status with the reference's. If the subject does report other transactions,
  * only the one that begins at this step is changed.
  */
-export function withoutIdle({ subject, ...rest }: Evidence, stepIndex = -1): Evidence {
+export function maskIdleStatus({ subject, ...rest }: Evidence, stepIndex = -1): Evidence {
   const right = rest.reference.records
   const session = right[stepIndex]?.session
-  const isTold = tellsStatus(subject)
+  const isTold = reportsTransactions(subject)
   const end = right.findIndex(
     (one, at) => at > stepIndex && one.session === session && one.status === 'I',
   )
@@ -104,12 +110,12 @@ export function maskRepeats(evidence: Evidence, verdict: Verdict, mask: Differen
         )
       : mismatchesIn(verdict)
           .slice(1)
-          .filter((one) => repeats(one, first) && !hasConsequences(one, evidence))
+          .filter((one) => isRepeatOf(one, first) && !hasConsequences(one, evidence))
   for (const mismatch of all) {
     const { stepIndex = -1 } = mismatch
     const [left, right] = [reference[stepIndex], subject[stepIndex]]
     if (!left || !right) continue
-    const [pair] = changesOf(left, right, { ...mask, mismatch })
+    const [pair] = listMaskedPairs(left, right, { ...mask, mismatch })
     reference[stepIndex] = pair?.reference ?? left
     subject[stepIndex] = pair?.subject ?? right
   }
@@ -124,7 +130,7 @@ export function maskRepeats(evidence: Evidence, verdict: Verdict, mask: Differen
  * Whether a mismatch repeats the first. All value mismatches qualify, because a mask removes only
  * cells with the same symptom. Types are compared directly, because their summary names the column.
  */
-function repeats(one: Mismatch, first: Mismatch): boolean {
+function isRepeatOf(one: Mismatch, first: Mismatch): boolean {
   if (one.mismatch !== first.mismatch) return false
   if (one.mismatch === 'type')
     return one.reference === first.reference && one.subject === first.subject
@@ -138,11 +144,11 @@ function withoutReport(evidence: Evidence, record: StepRecord, mismatch: Mismatc
 }
 
 /** Returns the evidence as if the subject's entire result for one step had matched the reference's. */
-function asAgreed(evidence: Evidence, stepIndex: number): Evidence {
+function maskWholeStep(evidence: Evidence, stepIndex: number): Evidence {
   const { plan, reference, subject } = evidence
   const right = reference.records[stepIndex]
   const records = right ? subject.records.with(stepIndex, right) : subject.records
-  return { ...evidence, plan: withoutName(plan, stepIndex), subject: { ...subject, records } }
+  return { ...evidence, plan: removeSameLabel(plan, stepIndex), subject: { ...subject, records } }
 }
 
 interface Pair {
@@ -162,7 +168,7 @@ function withPair(evidence: Evidence, at: number, { reference, subject }: Pair):
  * Stops comparing a step with the other ways of sending its statement, and removes its protocol
  * violation or wrong tag.
  */
-function asOnlyWay(evidence: Evidence, record: StepRecord, { mismatch }: Mismatch): Evidence {
+function detachStep(evidence: Evidence, record: StepRecord, { mismatch }: Mismatch): Evidence {
   const { stepIndex, outcomes } = record
   const kept = outcomes.map((outcome): Outcome => {
     if (outcome.kind === 'violation') return { kind: 'done', affected: undefined }
@@ -173,15 +179,15 @@ function asOnlyWay(evidence: Evidence, record: StepRecord, { mismatch }: Mismatc
     ...evidence.subject,
     records: evidence.subject.records.with(stepIndex, { ...record, outcomes: kept }),
   }
-  return { ...evidence, plan: withoutName(evidence.plan, stepIndex), subject }
+  return { ...evidence, plan: removeSameLabel(evidence.plan, stepIndex), subject }
 }
 
 /** Removes a step's `same` label, which marks it as equivalent to other steps. */
-export function withoutName(plan: Plan, stepIndex: number): Plan {
+export function removeSameLabel(plan: Plan, stepIndex: number): Plan {
   return mapStatements(plan, (one, at) => at === stepIndex && { ...one, same: undefined })
 }
 
-function changesOf(
+function listMaskedPairs(
   reference: StepRecord,
   subject: StepRecord,
   mask: DifferenceMask,
@@ -203,9 +209,9 @@ function changesOf(
     default: {
       let pair = { reference, subject }
       return reference.outcomes.flatMap((left, answer) => {
-        const changed = changedAnswers(left, subject.outcomes[answer], mask)
+        const changed = maskOutcomes(left, subject.outcomes[answer], mask)
         if (!changed) return []
-        pair = inPlace(pair, answer, changed)
+        pair = replaceOutcomes(pair, answer, changed)
         return pair
       })
     }
@@ -214,7 +220,11 @@ function changesOf(
 
 type OutcomePair = readonly [reference: Outcome, subject: Outcome]
 
-function inPlace({ reference, subject }: Pair, answer: number, [left, right]: OutcomePair): Pair {
+function replaceOutcomes(
+  { reference, subject }: Pair,
+  answer: number,
+  [left, right]: OutcomePair,
+): Pair {
   const put = (record: StepRecord, outcome: Outcome): StepRecord => ({
     ...record,
     outcomes: record.outcomes.with(answer, outcome),
@@ -222,7 +232,7 @@ function inPlace({ reference, subject }: Pair, answer: number, [left, right]: Ou
   return { reference: put(reference, left), subject: put(subject, right) }
 }
 
-function changedAnswers(
+function maskOutcomes(
   left: Outcome,
   right: Outcome | undefined,
   { mismatch, match, profile }: DifferenceMask,
@@ -248,7 +258,7 @@ function changedAnswers(
     case 'value':
       return withoutValues(left, right, { match, profile })
     default:
-      return [left, answeredAlike(left, right)]
+      return [left, copyReferenceRows(left, right)]
   }
 }
 
@@ -256,7 +266,7 @@ function named(column: Column, like: Column | undefined): Column {
   return { ...column, name: like?.name ?? column.name }
 }
 
-function answeredAlike(left: Rows, { tag, count }: Rows): Rows {
+function copyReferenceRows(left: Rows, { tag, count }: Rows): Rows {
   return { ...left, tag, count }
 }
 
@@ -268,14 +278,14 @@ function answeredAlike(left: Rows, { tag, count }: Rows): Rows {
 function withTypeOf(left: Rows, right: Rows, mismatch: Mismatch): Rows {
   const isBytes = ({ type }: Column) => type.kind === 'pg' && type.format && type.oid === 0
   if (left.columns.length !== right.columns.length || right.columns.some(isBytes))
-    return answeredAlike(left, right)
+    return copyReferenceRows(left, right)
   return left.columns.reduce((rows, column, index) => {
     const told = right.columns[index]
     const isMeant =
       told &&
       typeName(column.type) === mismatch.reference &&
-      [typeName(told.type), misreadColumn(column, told)?.subject].includes(mismatch.subject)
-    return isMeant ? retyped(left, rows, index) : rows
+      [typeName(told.type), findMisreadModifier(column, told)?.subject].includes(mismatch.subject)
+    return isMeant ? retypeColumn(left, rows, index) : rows
   }, right)
 }
 
@@ -286,7 +296,7 @@ function withoutValues(
 ): OutcomePair {
   const { shows, types } = match ?? {}
   if (shows !== undefined) return maskCells(left, right, { shows, types: profile.types })
-  return types ? withoutCells(left, right, types) : [left, answeredAlike(left, right)]
+  return types ? withoutCells(left, right, types) : [left, copyReferenceRows(left, right)]
 }
 
 /** Sets the cells of these types to NULL on both sides. */
@@ -300,7 +310,7 @@ function withoutCells(left: Rows, right: Rows, types: readonly string[]): Outcom
 }
 
 /** Mismatch kinds in which both sides had the same effect and only their responses differ. */
-const SAID_OTHERWISE = ['column-names', 'type', 'value', 'order', 'tag']
+const RESPONSE_ONLY_KINDS = ['column-names', 'type', 'value', 'order', 'tag']
 
 /**
  * Whether later mismatches may be consequences of this one: the transaction states differ, a
@@ -312,9 +322,9 @@ export function hasConsequences(
   { status }: Pick<Profile, 'status'> = {},
 ): boolean {
   const { mismatch, stepIndex } = found
-  if (stepIndex === undefined || SAID_OTHERWISE.includes(mismatch)) return false
-  if (isToldIdle(found, evidence)) return false
-  const isDone = haveBothSucceeded(evidence, stepIndex) && !lacksAnswers(evidence, stepIndex)
+  if (stepIndex === undefined || RESPONSE_ONLY_KINDS.includes(mismatch)) return false
+  if (reportsIdleInTransaction(found, evidence)) return false
+  const isDone = haveBothSucceeded(evidence, stepIndex) && !hasMissingResults(evidence, stepIndex)
   if (mismatch === 'outcome' && isDone) return false
   if (mismatch === 'server-report')
     return evidence.subject.records[stepIndex]?.outcomes.every(isSuccess) !== true
@@ -330,15 +340,15 @@ export function hasConsequences(
 }
 
 /** Whether the two sides' tables may hold different rows before or after a mismatch. */
-export function mayLeaveOtherRows(mismatch: Mismatch, evidence: Evidence): boolean {
-  return isOfRows(mismatch.mismatch) || hasConsequences(mismatch, evidence)
+export function mayHaveDivergedRows(mismatch: Mismatch, evidence: Evidence): boolean {
+  return isDataMismatch(mismatch.mismatch) || hasConsequences(mismatch, evidence)
 }
 
 /**
  * Whether the subject returned fewer results for a multi-statement query than the reference. It may
  * not have executed the remaining statements.
  */
-export function lacksAnswers({ reference, subject }: Evidence, stepIndex: number): boolean {
+export function hasMissingResults({ reference, subject }: Evidence, stepIndex: number): boolean {
   const [right = 0, said = 0] = [reference, subject].map(
     ({ records }) => records[stepIndex]?.outcomes.length,
   )

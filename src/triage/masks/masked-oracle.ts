@@ -1,11 +1,11 @@
 import type { Evidence } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
 import { agree, mismatchesIn, type Oracle, type Verdict } from '../../model/verdict.js'
-import { type CaseDifference, isSame } from '../differences.js'
+import { type CaseDifference, isSameVerdict } from '../differences.js'
 import {
   type DifferenceKey,
   differenceKeyOf,
-  isOfReporting,
+  isReportingDifference,
   symptomOf,
 } from '../identity/difference-key.js'
 import { rememberEvidence } from '../identity/seen-in.js'
@@ -16,15 +16,15 @@ import { maskDifference, maskRepeats } from './mask-difference.js'
  * reduced. Reduction changes the statements, so differences at the same step and reporting
  * differences are matched by symptom only.
  */
-export function maskedOracle(
+export function buildMaskedOracle(
   oracle: Oracle,
   hits: readonly CaseDifference[],
   sought: CaseDifference,
 ): Oracle {
-  const isHabit = ({ key }: CaseDifference) =>
-    isOfReporting(key) && symptomOf(key) !== symptomOf(sought.key)
+  const isSystematic = ({ key }: CaseDifference) =>
+    isReportingDifference(key) && symptomOf(key) !== symptomOf(sought.key)
   const isSeen = (hit: CaseDifference, key: DifferenceKey): boolean => {
-    if (isHabit(hit) || hit.mismatch.stepIndex === sought.mismatch.stepIndex)
+    if (isSystematic(hit) || hit.mismatch.stepIndex === sought.mismatch.stepIndex)
       return symptomOf(hit.key) === symptomOf(key)
     return JSON.stringify(hit.key) === JSON.stringify(key)
   }
@@ -41,7 +41,7 @@ export function maskedOracle(
       if (verdict.kind !== 'mismatch') return verdict
       const key = differenceKeyOf(oracle.name, verdict, { evidence, types: profile.types })
       const hit = own.find((one) => isSeen(one, key))
-      const which = [hit?.key.shows, hit && isHabit(hit) && verdict.summary]
+      const which = [hit?.key.shows, hit && isSystematic(hit) && verdict.summary]
       const place = JSON.stringify([verdict.stepIndex, hit?.key.kind, which])
       const times = done.get(place) ?? 0
       const answers = all.subject.records[verdict.stepIndex ?? -1]?.outcomes.length || 1
@@ -54,13 +54,13 @@ export function maskedOracle(
       const mask = { oracle, mismatch: verdict, match: hit.match, profile }
       // `maskRepeats` masks all equal counts, whether too high or too low, so it could hide the
       // count that we are looking for.
-      const isTogether = isHabit(hit) && sought.key.kind !== 'affected-rows'
+      const isTogether = isSystematic(hit) && sought.key.kind !== 'affected-rows'
       const masks = maskDifference(
         isTogether ? maskRepeats(evidence, verdict, mask) : evidence,
         mask,
       )
       const next = masks.find(
-        (one) => one === masks.at(-1) || !isSame(oracle.judge(one, profile), verdict),
+        (one) => one === masks.at(-1) || !isSameVerdict(oracle.judge(one, profile), verdict),
       )
       if (!next) return agree(verdict.ignored)
       evidence = next

@@ -17,18 +17,18 @@ import { duckTypeOfOid } from '../../values/postgres/wire-canonical.js'
  * `2024-02-29`, or a number sent as text. Text that is not a valid value of the type is marked, so
  * that it still differs.
  */
-export function retyped(reference: Rows, subject: Rows, index: number): Rows {
+export function retypeColumn(reference: Rows, subject: Rows, index: number): Rows {
   const [wanted, told] = [reference.columns[index], subject.columns[index]]
   if (!wanted || !told) return subject
   const same = valuesByForm(reference.rows, index, wanted)
   const mark = (cell: string) => `not ${typeName(wanted.type)}: ${cell}`
   const isBinary = told.type.kind === 'pg' && told.type.format === 'binary'
-  const readers = isBinary ? rightReaders(wanted) : []
+  const readers = isBinary ? listValidBinaryReaders(wanted) : []
   const rows = subject.rows.map((row: Row): Row => {
     const sent = row[index] ?? null
     if (sent === null) return row
     const cell = isBinary ? sent : sentText(sent, told.type)
-    const read = asWanted(cell, wanted)
+    const read = parseAsReferenceType(cell, wanted)
     const forms = [
       `text ${read}`,
       ...formsOf(readAs(cell, told.type) ?? cell, told),
@@ -41,7 +41,7 @@ export function retyped(reference: Rows, subject: Rows, index: number): Rows {
 }
 
 /** A binary value with a wrong OID may still use the layout of a correct OID. */
-function rightReaders({ type }: Column) {
+function listValidBinaryReaders({ type }: Column) {
   if (type.kind !== 'duckdb') return []
   const wanted = parseDuckType(type.name)
   return [...Object.values(OID), ...ARRAY_OIDS]
@@ -53,7 +53,7 @@ function rightReaders({ type }: Column) {
  * Parses a cell as the reference's type. For example, PostgreSQL's `t` is still a BOOLEAN even if
  * it has the OID of text.
  */
-function asWanted(cell: string, { type }: Column): string | undefined {
+function parseAsReferenceType(cell: string, { type }: Column): string | undefined {
   return type.kind === 'duckdb' ? textReader(parseDuckType(type.name))(cell) : undefined
 }
 
@@ -88,7 +88,7 @@ function isText({ type }: Column): boolean {
 /** Strips the zeros that a number or timestamp has only because of its type. */
 function plainForm(cell: string): string {
   if (/^-?\d+(?:\.\d+)?$/.test(cell)) return withoutZeros(cell)
-  if (/^-?\d+(?:\.\d+)?e[+-]?\d+$/i.test(cell)) return withoutZeros(expanded(cell))
+  if (/^-?\d+(?:\.\d+)?e[+-]?\d+$/i.test(cell)) return withoutZeros(expandExponent(cell))
   const moment = cell.replace(/([+-]00)(?::00)*$/, '')
   return moment
     .replace(/(:\d\d\.\d*?)0+(?= BC|$)/, '$1')
@@ -100,6 +100,6 @@ function withoutZeros(number: string): string {
   return number.includes('.') ? number.replace(/\.?0+$/, '') : number
 }
 
-function expanded(number: string): string {
+function expandExponent(number: string): string {
   return Number.isInteger(Number(number)) ? BigInt(Number(number)).toString() : number
 }

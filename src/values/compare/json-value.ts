@@ -11,7 +11,7 @@ const SPACE = /[ \t\r\n]*/y
  * Normalizes JSON: removes whitespace, sorts keys, keeps the last duplicate key, and writes numbers
  * in one exact form. Invalid JSON is returned unchanged.
  */
-export function jsonValue(text: string): string {
+export function normalizeJsonText(text: string): string {
   const reader = new JsonReader(text)
   const value = reader.value(0)
   return value !== undefined && reader.isAtEnd ? value : text

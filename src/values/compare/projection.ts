@@ -6,9 +6,9 @@ import { childrenOf } from '../../types/loss-on-wire.js'
 import { withoutTags } from '../canonical.js'
 import { CANONICAL_FOLD, type CanonicalValueFold, foldCanonical } from '../canonical-tree.js'
 import { duckdbTextOf } from '../duckdb/canonical-to-duckdb.js'
-import { misreadValue, unreadable } from '../postgres/column-reader.js'
+import { misreadValue, readMarkedText } from '../postgres/column-reader.js'
 import { doubleText } from '../text/number-text.js'
-import { jsonValue } from './json-value.js'
+import { normalizeJsonText } from './json-value.js'
 
 /** Applies a projection to a cell, so that cells that differ only in the lost information become equal. */
 export function project(cell: Cell, type: DuckType, as: Projection): Cell {
@@ -44,7 +44,7 @@ export function projectLoss(cell: Cell, type: DuckType, loss: ColumnLoss): Cell 
   return projectCell(cell, type, { as: loss.as, hits })
 }
 
-interface Work {
+interface ProjectionScope {
   readonly as: Projection
   readonly hits: (type: DuckType) => boolean
 }
@@ -54,25 +54,25 @@ const everywhere = () => true
 /** The `presence` projection replaces every non-NULL value with this. */
 const PRESENT = '*'
 
-function projectCell(cell: string, type: DuckType, { as, hits }: Work): Cell {
+function projectCell(cell: string, type: DuckType, { as, hits }: ProjectionScope): Cell {
   switch (as) {
     case 'spelling':
       return misreadValue(cell, type) ?? cell
     case 'untagged':
       return withoutTags(cell)
     case 'text':
-      return unreadable(cell, type) ?? duckdbTextOf(cell, type)
+      return readMarkedText(cell, type) ?? duckdbTextOf(cell, type)
     case 'presence':
       return hits(type) ? PRESENT : onLeaves(cell, type, hits, () => PRESENT)
     case 'milliseconds':
-      return onLeaves(cell, type, hits, (text, leaf) => cut(text, leaf, 3))
+      return onLeaves(cell, type, hits, (text, leaf) => truncateFraction(text, leaf, 3))
     case 'microseconds':
-      return onLeaves(cell, type, hits, (text, leaf) => cut(text, leaf, 6))
+      return onLeaves(cell, type, hits, (text, leaf) => truncateFraction(text, leaf, 6))
     case 'double':
       return onLeaves(cell, type, hits, nearestDouble)
     case 'json-value':
       return onLeaves(cell, type, hits, (text, leaf) =>
-        typeKey(leaf) === 'JSON' ? jsonValue(text) : text,
+        typeKey(leaf) === 'JSON' ? normalizeJsonText(text) : text,
       )
     case 'any-field-order':
       return foldCanonical(cell, type, sortingFold(hits))
@@ -95,7 +95,7 @@ function onLeaves(
 const CLOCKED = /^TIME(?:STAMP)?(?:_S|_MS|_NS|TZ| WITH TIME ZONE)?$/
 
 /** Keeps the first `digits` digits of a second's fraction. An INTERVAL is counted in microseconds. */
-function cut(text: string, type: DuckType, digits: number): string {
+function truncateFraction(text: string, type: DuckType, digits: number): string {
   const key = typeKey(type)
   if (CLOCKED.test(key)) return text.replace(/(\.\d+)/, (all) => all.slice(0, digits + 1))
   if (key !== 'INTERVAL' || digits > 3) return text

@@ -2,13 +2,13 @@ import { SYMPTOMS } from '../../compat/symptoms.js'
 import type { Cell } from '../../model/outcome.js'
 import { type DuckType, typeKey } from '../../types/duck-type.js'
 import { misreadValue } from '../postgres/column-reader.js'
-import { jsonValue } from './json-value.js'
+import { normalizeJsonText } from './json-value.js'
 import { type ValueTree, valueTree } from './value-tree.js'
 
 /** A relative difference below this counts as rounding. */
 const ROUNDING_SHARE_MAX = 1e-6
 
-function numberManner(left: string, right: string): string {
+function classifyNumberDifference(left: string, right: string): string {
   const [one, other] = [numberClass(left), numberClass(right)]
   if (one !== 'a number' || other !== 'a number') {
     return one === other ? 'sign' : `${one} became ${other}`
@@ -59,10 +59,10 @@ export interface ValueDifference {
  * could not be decoded.
  */
 export function valueDifferenceOf(reference: Cell, subject: Cell, type: DuckType): ValueDifference {
-  const meant = subject === null ? undefined : misreadValue(subject, type)
-  if (meant !== undefined && meant === reference)
+  const intended = subject === null ? undefined : misreadValue(subject, type)
+  if (intended !== undefined && intended === reference)
     return { ...innermost(type), how: SYMPTOMS.misread }
-  if (meant !== undefined) return valueDifferenceOf(reference, meant, type)
+  if (intended !== undefined) return valueDifferenceOf(reference, intended, type)
   const [left, right] = [valueTree(reference, type), valueTree(subject, type)]
   if (left && right) return differenceOf(left, right, { type, inside: [] })
   const how = `${classOf(reference, type)} became ${isEmptyMark(subject) ? 'an empty text' : 'no value'}`
@@ -81,10 +81,10 @@ function differenceOf(
 ): ValueDifference {
   const here = (how: string): ValueDifference => ({ type: typeKey(type), inside, how })
   if (left.kind === 'leaf' || right.kind === 'leaf') {
-    return here(leafManner(cellOf(left), cellOf(right), type))
+    return here(classifyLeafDifference(cellOf(left), cellOf(right), type))
   }
   const [ours, theirs] = [childrenOf(left, type), childrenOf(right, type)]
-  const reordered = rearranged(ours, theirs)
+  const reordered = describeElementChange(ours, theirs)
   if (reordered) return here(reordered)
   const at = ours.findIndex((child, index) => !isSame(child.value, theirs[index]?.value))
   const [one, other] = [ours[at], theirs[at]]
@@ -125,7 +125,10 @@ function childrenOf(tree: ValueTree, type: DuckType): readonly Child[] {
 }
 
 /** Describes whether elements were lost, added or reordered. Undefined if only their values differ. */
-function rearranged(ours: readonly Child[], theirs: readonly Child[]): string | undefined {
+function describeElementChange(
+  ours: readonly Child[],
+  theirs: readonly Child[],
+): string | undefined {
   const [left, right] = [ours, theirs].map((side) => side.map(({ value }) => JSON.stringify(value)))
   if (!left || !right) return undefined
   if (right.length < left.length) {
@@ -142,29 +145,31 @@ function isSame(one: ValueTree, other: ValueTree | undefined): boolean {
   return JSON.stringify(one) === JSON.stringify(other)
 }
 
-function leafManner(left: Cell, right: Cell, type: DuckType): string {
+function classifyLeafDifference(left: Cell, right: Cell, type: DuckType): string {
   if (left === null) return `NULL became ${right === '' ? 'empty' : 'a value'}`
   if (right === null) return `${classOf(left, type)} became NULL`
   if (isMark(right)) {
     return `${classOf(left, type)} became ${isEmptyMark(right) ? 'an empty text' : 'no value'}`
   }
-  return scalarManner(left, right, type)
+  return classifyScalarDifference(left, right, type)
 }
 
-function scalarManner(left: string, right: string, type: DuckType): string {
+function classifyScalarDifference(left: string, right: string, type: DuckType): string {
   const key = typeKey(type)
-  if (isNumber(key)) return numberManner(left, right)
+  if (isNumber(key)) return classifyNumberDifference(left, right)
   if (isTime(key)) return timeDifference(left, right)
   if (key === 'JSON')
-    return jsonValue(left) === jsonValue(right) ? 'spelling' : textManner(left, right)
-  return textManner(left, right)
+    return normalizeJsonText(left) === normalizeJsonText(right)
+      ? 'spelling'
+      : classifyTextDifference(left, right)
+  return classifyTextDifference(left, right)
 }
 
 /**
  * Deliberately coarse, so that the result does not depend on the length. An empty BLOB counts as
  * truncated.
  */
-function textManner(left: string, right: string): string {
+function classifyTextDifference(left: string, right: string): string {
   if (right === '\\x' || left.startsWith(right)) return SYMPTOMS.truncated
   if (left.trim() === right) return 'spaces lost'
   if (left.endsWith(right)) return 'beginning lost'

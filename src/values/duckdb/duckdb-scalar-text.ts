@@ -18,8 +18,8 @@ const WRITERS: Readonly<Record<string, (cell: string) => string>> = {
   DOUBLE: floatingText,
   BLOB: (cell) => blobText(Buffer.from(cell.slice(2), 'hex')),
   DATE: withEra,
-  TIME: shortened,
-  TIME_NS: shortened,
+  TIME: trimFractionZeros,
+  TIME_NS: trimFractionZeros,
   TIMETZ: withShortOffset,
   'TIME WITH TIME ZONE': withShortOffset,
   TIMESTAMP: timestampText,
@@ -37,18 +37,18 @@ function withEra(cell: string): string {
 }
 
 /** Removes trailing zeros from a second's fraction. */
-export function shortened(cell: string): string {
+export function trimFractionZeros(cell: string): string {
   return cell.replace(/(\.\d*?)0+(?!\d)/, (_, digits: string) => (digits === '.' ? '' : digits))
 }
 
 export function withShortOffset(cell: string): string {
-  return shortened(cell).replace(/(?::00){1,2}$/, (zeros, at: number, whole: string) =>
+  return trimFractionZeros(cell).replace(/(?::00){1,2}$/, (zeros, at: number, whole: string) =>
     /[+-]\d\d(?::\d\d)?$/.test(whole.slice(0, at)) ? '' : zeros,
   )
 }
 
 function timestampText(cell: string): string {
-  return withEra(shortened(cell))
+  return withEra(trimFractionZeros(cell))
 }
 
 /**
@@ -76,11 +76,11 @@ function isBetween(value: number, short: number, count: number): boolean {
 
 /** Whether a number lies exactly halfway between a 32-bit float and one of its neighbors. */
 function isOnBorder(value: number, short: number): boolean {
-  return short === (value + neighbour(value, 1)) / 2 || short === (value + neighbour(value, -1)) / 2
+  return short === (value + nextFloat(value, 1)) / 2 || short === (value + nextFloat(value, -1)) / 2
 }
 
 /** The next 32-bit float away from zero (1) or toward zero (-1). */
-function neighbour(value: number, step: 1 | -1): number {
+function nextFloat(value: number, step: 1 | -1): number {
   const floats = new Float32Array([value])
   const bits = new Uint32Array(floats.buffer)
   bits[0] = (bits[0] ?? 0) + step
@@ -154,7 +154,9 @@ function intervalText(cell: string): string {
 
 /** Example: `-04:05:06.5`, without trailing zeros in the fraction. */
 export function clockText(micros: bigint): string {
-  return (micros < 0n ? '-' : '') + shortened(timeText(micros < 0n ? -micros : micros, 'us'))
+  return (
+    (micros < 0n ? '-' : '') + trimFractionZeros(timeText(micros < 0n ? -micros : micros, 'us'))
+  )
 }
 
 function counted(count: number, unit: string): readonly string[] {

@@ -4,7 +4,7 @@ import type { DuckType, Field } from '../../types/duck-type.js'
 import { isTextual } from '../../types/opaque-types.js'
 import { elementText, listText, mapText, rawText, structText } from '../canonical.js'
 import { duckdbText, structValues } from './duckdb-text.js'
-import { fromScalar, partOf } from './from-scalar.js'
+import { fromScalar, readValuePart } from './from-scalar.js'
 
 /**
  * Converts a node-api value to canonical text. A struct arrives as `{entries: {name: value}}`, or
@@ -19,7 +19,9 @@ export function fromDuckDB(value: unknown, type: DuckType): Cell {
   switch (type.id) {
     case 'LIST':
     case 'ARRAY':
-      return listText(partOf<unknown[]>(value, 'items').map((item) => element(item, type.child)))
+      return listText(
+        readValuePart<unknown[]>(value, 'items').map((item) => element(item, type.child)),
+      )
     case 'STRUCT':
       return structText(
         structValues(value, type.fields).map((item, i) => {
@@ -29,7 +31,7 @@ export function fromDuckDB(value: unknown, type: DuckType): Cell {
       )
     case 'MAP':
       return mapText(
-        partOf<{ key: unknown; value: unknown }[]>(value, 'entries').map((entry) => [
+        readValuePart<{ key: unknown; value: unknown }[]>(value, 'entries').map((entry) => [
           element(entry.key, type.key),
           element(entry.value, type.value),
         ]),

@@ -29,10 +29,10 @@ const SCALARS = codecs<Reader>(String, {
   '"NULL"': String,
   FLOAT: (value) => floatText(value as number),
   DOUBLE: (value) => doubleText(value as number),
-  BLOB: (value) => hexText(partOf<Uint8Array>(value, 'bytes')),
-  BIT: (value) => bitText(partOf<Uint8Array>(value, 'data')),
+  BLOB: (value) => hexText(readValuePart<Uint8Array>(value, 'bytes')),
+  BIT: (value) => bitText(readValuePart<Uint8Array>(value, 'data')),
   UUID: (value) => uuidText(bigintOf(value, 'hugeint')),
-  DATE: (value) => dateOrInfinity(partOf<number>(value, 'days')),
+  DATE: (value) => dateOrInfinity(readValuePart<number>(value, 'days')),
   TIME: (value) => timeText(bigintOf(value, 'micros'), 'us'),
   TIME_NS: (value) => timeText(bigintOf(value, 'nanos'), 'ns'),
   'TIME WITH TIME ZONE': timeWithZone,
@@ -43,8 +43,8 @@ const SCALARS = codecs<Reader>(String, {
   'TIMESTAMP WITH TIME ZONE': (value) => timestampOrInfinity(value, 'us', true),
   INTERVAL: (value) =>
     intervalText(
-      BigInt(partOf<number>(value, 'months')),
-      BigInt(partOf<number>(value, 'days')),
+      BigInt(readValuePart<number>(value, 'months')),
+      BigInt(readValuePart<number>(value, 'days')),
       bigintOf(value, 'micros'),
     ),
 })
@@ -81,7 +81,8 @@ function dateOrInfinity(days: number): string {
 
 function timeWithZone(value: unknown): string {
   return (
-    timeText(bigintOf(value, 'micros'), 'us') + offsetText(Number(partOf<number>(value, 'offset')))
+    timeText(bigintOf(value, 'micros'), 'us') +
+    offsetText(Number(readValuePart<number>(value, 'offset')))
   )
 }
 
@@ -109,12 +110,12 @@ function uuidText(stored: bigint): string {
   return hex.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5')
 }
 
-export function partOf<T>(value: unknown, name: string): T {
+export function readValuePart<T>(value: unknown, name: string): T {
   const part = (value as Record<string, unknown>)[name]
   assert(part !== undefined, `a DuckDB value has no part ${name}`)
   return part as T
 }
 
 function bigintOf(value: unknown, name: string): bigint {
-  return BigInt(partOf<bigint | number>(value, name))
+  return BigInt(readValuePart<bigint | number>(value, name))
 }

@@ -71,7 +71,7 @@ export function isMarked(cell: string | null): boolean {
 }
 
 /** Returns the original content of a cell that was marked as invalid, or undefined for other cells. */
-export function unreadable(cell: string, type: DuckType): string | undefined {
+export function readMarkedText(cell: string, type: DuckType): string | undefined {
   return parseMarked(cell, type.name)?.text
 }
 
@@ -97,6 +97,6 @@ export function misreadValue(cell: string, type: DuckType): string | undefined {
   if (!cell.startsWith(`${NOT}${type.name} (`) || cell.startsWith(`${NOT}${type.name} (oid `)) {
     return undefined
   }
-  const text = unreadable(cell, type)
+  const text = readMarkedText(cell, type)
   return text === undefined ? undefined : textReader(type)(text)
 }

@@ -19,13 +19,13 @@ import { readDuckBlob, type TextReader } from './scalar-readers.js'
  * as int8. The reader returns undefined for invalid bytes.
  */
 export function binaryReader(type: DuckType, oid: number): TextReader {
-  const known = oid === 0 ? untoldType(type) : (pgTypeOf(oid) ?? createdType(type, oid))
+  const known = oid === 0 ? assumeUndeclaredType(type) : (pgTypeOf(oid) ?? createdType(type, oid))
   if (!known) return () => undefined
   return known.isArray ? arrayReader(type, known.kind) : scalarReader(type, known.kind)
 }
 
 /** Without a declared type, as in COPY, assumes the equivalent PostgreSQL type. BIT is not supported. */
-function untoldType(type: DuckType): OidType | undefined {
+function assumeUndeclaredType(type: DuckType): OidType | undefined {
   const isArray = type.id === 'LIST' || type.id === 'ARRAY'
   const kind = sharedKind(isArray ? type.child.name : typeKey(type))
   return kind === undefined || kind === 'varbit' ? undefined : { kind, isArray }

@@ -42,7 +42,7 @@ const LONG_LENGTH = 10_000
  * Builds a check that accepts texts matching `right`, and very long ones. For any other text it
  * reports `reads`.
  */
-function unless(right: RegExp, reads: string | MisreadCheck): MisreadCheck {
+function acceptMatching(right: RegExp, reads: string | MisreadCheck): MisreadCheck {
   return (text) => {
     if (text.length >= LONG_LENGTH || right.test(text)) return undefined
     return typeof reads === 'string' ? reads : reads(text)
@@ -59,28 +59,31 @@ const ZONE = String.raw`[+-]\d\d(?::?\d\d){0,2}`
 const INFINITE = '-?infinity'
 
 /** A `T` before the time breaks node-postgres. A trailing `Z` or too many fractional digits break psycopg. */
-const ofTimestamps: MisreadCheck = (text) =>
+const describeTimestampMisread: MisreadCheck = (text) =>
   /^\d+-\d\d-\d\d \d\d:\d\d:\d\d/.test(text) ? NO_PSYCOPG : TO_NULL
 
-const integer = unless(/^(?:-?[1-9]\d*|0)$/, 'psycopg2 cannot read it')
-const float = unless(/^(?:-?[\d.]+(?:[eE][+-]?\d+)?|-?Infinity|[Nn]a[Nn])$/, TO_NAN)
+const integer = acceptMatching(/^(?:-?[1-9]\d*|0)$/, 'psycopg2 cannot read it')
+const float = acceptMatching(/^(?:-?[\d.]+(?:[eE][+-]?\d+)?|-?Infinity|[Nn]a[Nn])$/, TO_NAN)
 
 const CHECKS: Readonly<Partial<Record<PgKind, MisreadCheck>>> = {
-  bool: unless(/^(?:t|f|false)$/, 'psycopg without its C extension reads False'),
+  bool: acceptMatching(/^(?:t|f|false)$/, 'psycopg without its C extension reads False'),
   int2: integer,
   int4: integer,
   int8: integer,
   oid: integer,
   float4: float,
   float8: float,
-  uuid: unless(/^[^A-F]*$/, 'node-postgres reads capital letters'),
-  date: unless(new RegExp(`^(?:${DATE}(?: BC)?|${INFINITE})$`), TO_NULL),
-  time: unless(new RegExp(`^${CLOCK}$`), NO_PSYCOPG),
-  timetz: unless(new RegExp(`^${CLOCK}${ZONE}$`), NO_PSYCOPG),
-  timestamp: unless(new RegExp(`^(?:${DATE} ${CLOCK}(?: BC)?|${INFINITE})$`), ofTimestamps),
-  timestamptz: unless(
+  uuid: acceptMatching(/^[^A-F]*$/, 'node-postgres reads capital letters'),
+  date: acceptMatching(new RegExp(`^(?:${DATE}(?: BC)?|${INFINITE})$`), TO_NULL),
+  time: acceptMatching(new RegExp(`^${CLOCK}$`), NO_PSYCOPG),
+  timetz: acceptMatching(new RegExp(`^${CLOCK}${ZONE}$`), NO_PSYCOPG),
+  timestamp: acceptMatching(
+    new RegExp(`^(?:${DATE} ${CLOCK}(?: BC)?|${INFINITE})$`),
+    describeTimestampMisread,
+  ),
+  timestamptz: acceptMatching(
     new RegExp(`^(?:${DATE} ${CLOCK}${ZONE}(?: BC)?|${INFINITE})$`),
-    ofTimestamps,
+    describeTimestampMisread,
   ),
   interval: (text) =>
     /months? /.test(text) ? 'node-postgres reads only the years and months' : undefined,
@@ -106,7 +109,7 @@ function numericCheck(modifier: number): MisreadCheck {
   const right = new RegExp(`^(?:-?\\d+${fraction}|NaN|-?Infinity)$`)
   const wanted =
     scale === undefined ? '' : `, and PostgreSQL sends ${digits(scale)} after the point`
-  return unless(right, (text) => `node-postgres reads '${text}'${wanted}`)
+  return acceptMatching(right, (text) => `node-postgres reads '${text}'${wanted}`)
 }
 
 function digits(count: number): string {

@@ -22,7 +22,7 @@ export function numericText(cell: string, start: number, end: number): string | 
   if (special !== undefined) return special
   if (sign !== POSITIVE && sign !== NEGATIVE) return undefined
   const digits = groupsText(cell, start + HEADER_BYTES, end)
-  return digits === undefined ? undefined : placed(digits, { weight, scale, sign })
+  return digits === undefined ? undefined : placeDecimalPoint(digits, { weight, scale, sign })
 }
 
 const GROUPS: readonly string[] = Array.from({ length: GROUP_MAX + 1 }, (_, group) =>
@@ -46,7 +46,7 @@ interface NumericHeader {
 }
 
 /** Non-zero digits beyond the scale are kept, so that a wrong scale shows as a difference. */
-function placed(digits: string, { weight, scale, sign }: NumericHeader): string {
+function placeDecimalPoint(digits: string, { weight, scale, sign }: NumericHeader): string {
   const wholeDigits = (weight + 1) * DIGITS_PER_GROUP
   const whole = wholeDigits <= 0 ? '' : digits.slice(0, wholeDigits).padEnd(wholeDigits, '0')
   const fraction =

@@ -1,5 +1,5 @@
 import type { Column, TransactionStatus } from '../../model/outcome.js'
-import { type BufferedMessage, shown } from './frame-reader.js'
+import { type BufferedMessage, formatMessageType } from './frame-reader.js'
 import { MessageReader } from './message-reader.js'
 
 /** The content of an ErrorResponse or a NoticeResponse. */
@@ -125,7 +125,7 @@ function readStatus(reader: MessageReader): TransactionStatus {
   const status = reader.uint8()
   const letter = String.fromCharCode(status)
   if (letter === 'I' || letter === 'T' || letter === 'E') return letter
-  throw reader.violation(`says ${shown(status)}, which is no transaction status`)
+  throw reader.violation(`says ${formatMessageType(status)}, which is no transaction status`)
 }
 
 function readCopy(reader: MessageReader): { isBinary: boolean; columns: number } {

@@ -13,7 +13,7 @@ const TRAILER = -1
  * Parses binary COPY data in either direction. A missing end marker throws WireViolation unless
  * `mayLackMarker` is set: clients may omit it.
  */
-export function copyBinaryRows(
+export function parseBinaryCopy(
   bytes: Buffer,
   columns: number,
   { mayLackMarker } = { mayLackMarker: false },
@@ -24,22 +24,23 @@ export function copyBinaryRows(
     const start = at
     const take = (length: number): number => {
       at += length
-      if (at > bytes.length) throw broken('has no end', bytes.subarray(start))
+      if (at > bytes.length) throw copyViolation('has no end', bytes.subarray(start))
       return at - length
     }
     const count = bytes.readInt16BE(take(COUNT_BYTES))
     if (count === TRAILER) {
-      if (at < bytes.length) throw broken('has something behind its end', bytes.subarray(start))
+      if (at < bytes.length)
+        throw copyViolation('has something behind its end', bytes.subarray(start))
       break
     }
     if (count !== columns) {
       const what = `has a row of ${count} columns where ${columns} were announced`
-      throw broken(what, bytes.subarray(start))
+      throw copyViolation(what, bytes.subarray(start))
     }
     const row: Cell[] = []
     for (let column = 0; column < count; column += 1) {
       const length = bytes.readInt32BE(take(LENGTH_BYTES))
-      if (length < -1) throw broken(`has a value of ${length} bytes`, bytes.subarray(start))
+      if (length < -1) throw copyViolation(`has a value of ${length} bytes`, bytes.subarray(start))
       row.push(length === -1 ? null : bytes.toString('latin1', take(length), at))
     }
     rows.push(row)
@@ -49,13 +50,13 @@ export function copyBinaryRows(
 
 function headerEnd(bytes: Buffer): number {
   if (!bytes.subarray(0, SIGNATURE.length).equals(SIGNATURE))
-    throw broken('does not begin with its signature', bytes)
-  if (bytes.length < HEADER_BYTES) throw broken('has no end', bytes)
+    throw copyViolation('does not begin with its signature', bytes)
+  if (bytes.length < HEADER_BYTES) throw copyViolation('has no end', bytes)
   const extension = bytes.readInt32BE(SIGNATURE.length + LENGTH_BYTES)
-  if (extension < 0) throw broken(`has a header of ${extension} bytes more`, bytes)
+  if (extension < 0) throw copyViolation(`has a header of ${extension} bytes more`, bytes)
   return HEADER_BYTES + extension
 }
 
-function broken(what: string, bytes: Buffer): WireViolation {
+function copyViolation(what: string, bytes: Buffer): WireViolation {
   return new WireViolation(`a COPY in binary ${what}`, bytes)
 }

@@ -9,12 +9,12 @@ export interface CopyPieces {
 }
 
 /** Returns undefined if the data is malformed for its format. */
-export function copyPieces(data: CopyData, copy: CopyFromStdin): CopyPieces | undefined {
+export function splitCopyData(data: CopyData, copy: CopyFromStdin): CopyPieces | undefined {
   if (copy.format === 'binary') return binaryPieces(copyBytes(data))
   const text = 'text' in data ? data.text : copyBytes(data).toString('utf8')
   const lineEnd = /\r?\n$|\r$/.exec(text)?.[0] ?? '\n'
   return {
-    rows: writtenRows(text, copy),
+    rows: splitRawRows(text, copy),
     join: (rows) => ({ text: rows.map((row) => row.join(copy.delimiter) + lineEnd).join('') }),
   }
 }
@@ -23,7 +23,7 @@ export function copyPieces(data: CopyData, copy: CopyFromStdin): CopyPieces | un
  * Splits text or CSV data into raw fields. A delimiter or line break is part of a field after a
  * backslash (text) or inside quotes (CSV).
  */
-export function writtenRows(
+export function splitRawRows(
   text: string,
   copy: CopyFromStdin,
   seeLineEnd: (end: string) => void = () => undefined,

@@ -6,7 +6,7 @@ import { WireViolation } from './wire-violation.js'
 const NEWLINE = 0x0a
 
 /** The rows of `COPY ... TO STDOUT` in text format. Throws WireViolation. */
-export function copyTextRows(bytes: Buffer, columns: number): Cell[][] {
+export function parseTextCopy(bytes: Buffer, columns: number): Cell[][] {
   const rows: Cell[][] = []
   for (let start = 0; start < bytes.length; ) {
     const end = bytes.indexOf(NEWLINE, start)

@@ -23,7 +23,7 @@ export function copyRows(format: CopyFormat, rows: readonly (readonly TypedText[
     format === 'csv' ? ([csvField, ','] as const) : ([copyField, '\t'] as const)
   return {
     text: rows
-      .map((row) => `${row.map((value) => write(plain(value))).join(delimiter)}\n`)
+      .map((row) => `${row.map((value) => write(toPostgresText(value))).join(delimiter)}\n`)
       .join(''),
   }
 }
@@ -31,7 +31,7 @@ export function copyRows(format: CopyFormat, rows: readonly (readonly TypedText[
 const BEFORE_CHRIST = / \(BC\)(.*)$/
 
 /** The value in PostgreSQL's text format, or null for NULL. */
-function plain({ type, text }: TypedText): string | null {
+function toPostgresText({ type, text }: TypedText): string | null {
   if (text === null) return null
   if (type !== 'BLOB') return text.replace(BEFORE_CHRIST, '$1 BC')
   const bytes = pgBinaryParameter(type, text)?.bytes

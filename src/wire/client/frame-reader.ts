@@ -78,7 +78,8 @@ export class FrameReader {
     if (this.pending === 0) return undefined
     const type = buffer[start] as number
     const only = LENGTH_BY_TYPE[type]
-    if (only === undefined) throw this.violation(`no message has the type ${shown(type)}`)
+    if (only === undefined)
+      throw this.violation(`no message has the type ${formatMessageType(type)}`)
     if (this.end - start < HEADER_BYTES) return undefined
     const length = buffer.readUInt32BE(start + 1)
     this.check(type, length, only)
@@ -88,10 +89,12 @@ export class FrameReader {
     return { type, buffer, start, body: start + HEADER_BYTES, end }
   }
 
-  private check(type: number, length: number, only: number): void {
+  private check(type: number, length: number, fixedLength: number): void {
     const isWrong = length < LENGTH_BYTES || length > PROTOCOL_LENGTH_MAX
-    if (isWrong || (only !== ANY_LENGTH && length !== only))
-      throw this.violation(`a message of type ${shown(type)} cannot have the length ${length}`)
+    if (isWrong || (fixedLength !== ANY_LENGTH && length !== fixedLength))
+      throw this.violation(
+        `a message of type ${formatMessageType(type)} cannot have the length ${length}`,
+      )
     if (length > MESSAGE_BYTES_MAX)
       throw new TooLarge(`a message of ${length} bytes, more than ${MESSAGE_BYTES_MAX}`)
   }
@@ -112,7 +115,7 @@ export class FrameReader {
 }
 
 /** Formats a message type as a quoted letter, or as a hex byte if it is not printable. */
-export function shown(type: number): string {
+export function formatMessageType(type: number): string {
   const letter = String.fromCharCode(type)
   return /^[!-~]$/.test(letter) ? `'${letter}'` : `0x${type.toString(16).padStart(2, '0')}`
 }

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer'
-import { type BufferedMessage, bytesOf, shown } from './frame-reader.js'
+import { type BufferedMessage, bytesOf, formatMessageType } from './frame-reader.js'
 import { WireViolation } from './wire-violation.js'
 
 const REPLACEMENT = '\ufffd'
@@ -80,7 +80,10 @@ export class MessageReader {
   /** `what` continues a sentence that begins with `a message of type 'T'`. */
   violation(what: string): WireViolation {
     const { frame } = this
-    return new WireViolation(`a message of type ${shown(frame.type)} ${what}`, bytesOf(frame))
+    return new WireViolation(
+      `a message of type ${formatMessageType(frame.type)} ${what}`,
+      bytesOf(frame),
+    )
   }
 
   private take(length: number): number {

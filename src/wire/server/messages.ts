@@ -67,7 +67,7 @@ export function tagOf({ type, body }: WireMessage): string | undefined {
  * A key for the parts of a message that determine the shape of its response. It ignores statement
  * and portal names.
  */
-export function formOf(frame: WireMessage): string {
+export function responseShapeKey(frame: WireMessage): string {
   const message = readFrontendMessage(frame)
   return message.kind === 'bind' ? `B${message.resultFormats}` : frame.type
 }
@@ -111,7 +111,7 @@ export function errorResponse({ severity, sqlstate, message }: ErrorReport): Wir
 }
 
 /** Builds the fatal error for a client whose server is unreachable. */
-export function noServer(message: string): WireMessage {
+export function unreachableServerError(message: string): WireMessage {
   return errorResponse({ severity: 'FATAL', sqlstate: '08001', message })
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { encodeText } from '../../../src/cases/blob.js'
-import { secretOfFile } from '../../../src/cases/file-secrets.js'
+import { getFileSecret } from '../../../src/cases/file-secrets.js'
 import { loadCase } from '../../../src/cases/import/load.js'
 import { openCaseStream } from '../../../src/cases/import/stream/case-stream.js'
 import type { Step } from '../../../src/model/plan.js'
@@ -32,7 +32,7 @@ test.each(Object.keys(FILES))('%s is read without its secrets', async (name) => 
   const text = JSON.stringify(loaded)
   expect(text).not.toContain('hush')
   expect(text).toContain("SELECT '${secret:s3_secret_access_key}'")
-  expect(secretOfFile('s3_secret_access_key')).toBe('hush-001')
+  expect(getFileSecret('s3_secret_access_key')).toBe('hush-001')
 })
 
 test('a blob is read without its secrets', async () => {

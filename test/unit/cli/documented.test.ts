@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Command } from 'commander'
 import { expect, test } from 'vitest'
-import { addVerbs } from '../../../src/cli/commands/commands.js'
+import { addSubcommands } from '../../../src/cli/commands/commands.js'
 
 const ROOT = join(import.meta.dirname, '../../..')
 const PAGES = [
@@ -11,7 +11,7 @@ const PAGES = [
 ]
 
 const top = new Command('goldeneye')
-addVerbs(top, () => undefined)
+addSubcommands(top, () => undefined)
 
 /**
  * Returns the unknown flags in a documented command line, or the whole line if the command does not

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { EXIT, explain } from '../../../src/cli/exit.js'
+import { EXIT, reportCommandError } from '../../../src/cli/exit.js'
 
 test.runIf(process.platform === 'linux')(
   'reports a full disk as inconclusive, not as a goldeneye bug',
@@ -10,7 +10,7 @@ test.runIf(process.platform === 'linux')(
     try {
       writeFileSync('/dev/full', 'x')
     } catch (error) {
-      exitCode = explain(error, (text) => {
+      exitCode = reportCommandError(error, (text) => {
         said += text
       })
     }

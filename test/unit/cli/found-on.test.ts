@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { onTargetsOf } from '../../../src/cli/one-case.js'
+import { withOriginalTargets } from '../../../src/cli/one-case.js'
 
 /** Creates a run with these target flags and returns the path of a finding's case file in it. */
 function findingOf(targetFlags: readonly string[]): string {
@@ -17,14 +17,17 @@ function findingOf(targetFlags: readonly string[]): string {
 test('replays a finding on the targets of its original run', () => {
   const file = findingOf(['--subject', 'lab:mutant=nan-as-null', '--profile', 'lab'])
   const found = { subject: 'lab:mutant=nan-as-null', profile: 'lab' }
-  expect(onTargetsOf([file], {})).toEqual(found)
-  expect(onTargetsOf([file], { profile: 'postgres' })).toEqual({ ...found, profile: 'postgres' })
-  expect(onTargetsOf([file], { subject: 'lab' })).toEqual({ subject: 'lab' })
-  expect(onTargetsOf([file, 'mine.sql'], {})).toEqual(found)
-  expect(onTargetsOf(['mine.sql'], {})).toEqual({})
+  expect(withOriginalTargets([file], {})).toEqual(found)
+  expect(withOriginalTargets([file], { profile: 'postgres' })).toEqual({
+    ...found,
+    profile: 'postgres',
+  })
+  expect(withOriginalTargets([file], { subject: 'lab' })).toEqual({ subject: 'lab' })
+  expect(withOriginalTargets([file, 'mine.sql'], {})).toEqual(found)
+  expect(withOriginalTargets(['mine.sql'], {})).toEqual({})
 })
 
 test('requires an explicit target for findings from different targets', () => {
   const files = [findingOf(['--subject', 'lab']), findingOf(['--subject', 'postgres'])]
-  expect(() => onTargetsOf(files, {})).toThrow('different targets')
+  expect(() => withOriginalTargets(files, {})).toThrow('different targets')
 })

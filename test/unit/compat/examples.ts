@@ -6,9 +6,9 @@ import type { Evidence } from '../../../src/model/history.js'
 import type { Cell, Failure, Outcome } from '../../../src/model/outcome.js'
 import type { Mismatch, Oracle } from '../../../src/model/verdict.js'
 import { lab } from '../../../src/targets/profile/lab.js'
-import { answersId } from '../../../src/triage/identity/answers-id.js'
+import { computeResultsId } from '../../../src/triage/identity/answers-id.js'
 import { differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
-import { findingFacts } from '../../../src/triage/identity/finding-facts.js'
+import { collectFindingFacts } from '../../../src/triage/identity/finding-facts.js'
 import { fingerprint } from '../../../src/triage/identity/fingerprint.js'
 import { DONE, evidenceOf, integers, stateOf } from '../oracles/evidence.js'
 
@@ -104,6 +104,6 @@ export function identify({ oracle, evidence, mismatch }: Example): string {
     evidence,
     types: lab.types,
   })
-  const id = fingerprint(findingFacts(oracle, mismatch, { evidence }))
-  return [id, answersId(evidence, mismatch), shows, fault, change].join(' | ')
+  const id = fingerprint(collectFindingFacts(oracle, mismatch, { evidence }))
+  return [id, computeResultsId(evidence, mismatch), shows, fault, change].join(' | ')
 }

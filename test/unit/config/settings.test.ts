@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import {
-  earlierRun,
+  findBaselineRun,
   resolveSearch,
   resolveSides,
   targetFlags,
@@ -122,7 +122,7 @@ test('a baseline is a run folder, a folder of runs, a run name, or else a target
     mkdirSync(join(out, run))
     writeFileSync(join(out, run, 'events.ndjson'), '')
   }
-  const runOf = (baseline: string) => earlierRun({ config, out, baseline })
+  const runOf = (baseline: string) => findBaselineRun({ config, out, baseline })
   const [older, newest] = [join(out, '2026-01-01-run'), join(out, '2026-01-02-run')]
   expect([older, '2026-01-01-run', out].map(runOf)).toEqual([older, older, newest])
   expect(resolveSides({ config, out, baseline: out }).baseline).toBeUndefined()

@@ -1,20 +1,20 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, test } from 'vitest'
-import { anonymiseCase } from '../../../src/corpus/anonymise/case.js'
-import { swapBy } from '../../../src/corpus/anonymise/swap.js'
+import { anonymizeCase } from '../../../src/corpus/anonymise/case.js'
+import { createNumberReplacer } from '../../../src/corpus/anonymise/swap.js'
 import { COLUMN_TYPES } from '../../../src/generate/columns/types.js'
 import { diceOf } from '../../../src/generate/dice.js'
 import { type Parameter, statement } from '../../../src/model/statement.js'
 import { quoteString } from '../../../src/sql/identifiers.js'
 
-const swap = swapBy(new Uint8Array([3]))
+const swap = createNumberReplacer(new Uint8Array([3]))
 
 /** Anonymizes texts as parameters of a type. */
 function others(type: string, texts: readonly string[]): readonly Parameter[] {
   const params = texts.map((text) => ({ type, text }))
   const step = { kind: 'statement', session: 'a', statement: statement('', { params }) } as const
   const plan = { sessions: [{ name: 'a', node: 'any' as const }], steps: [step], features: [] }
-  const [other] = anonymiseCase({ header: {}, plan }, swap).case.plan.steps
+  const [other] = anonymizeCase({ header: {}, plan }, swap).case.plan.steps
   return other?.kind === 'statement' ? other.statement.params : []
 }
 

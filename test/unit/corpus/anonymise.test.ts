@@ -1,19 +1,19 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
-import { anonymiseCase } from '../../../src/corpus/anonymise/case.js'
-import { swapBy } from '../../../src/corpus/anonymise/swap.js'
-import { otherValue } from '../../../src/corpus/anonymise/value.js'
+import { anonymizeCase } from '../../../src/corpus/anonymise/case.js'
+import { createNumberReplacer } from '../../../src/corpus/anonymise/swap.js'
+import { anonymizeValue } from '../../../src/corpus/anonymise/value.js'
 import type { Case } from '../../../src/model/case.js'
 import { statementsOf } from '../../../src/model/plan.js'
 import { quoteString } from '../../../src/sql/identifiers.js'
 import { tokenize } from '../../../src/sql/lexer.js'
 import { anyCase } from './any-case.js'
 
-const swap = swapBy(new Uint8Array([7, 1]))
+const swap = createNumberReplacer(new Uint8Array([7, 1]))
 
 const without = (sql: string, options?: { readonly names: boolean }) =>
-  statementsOf(anonymiseCase(parseCase(sql, 'x.sql'), swap, options).case.plan)
+  statementsOf(anonymizeCase(parseCase(sql, 'x.sql'), swap, options).case.plan)
     .map((statement) => statement.sql)
     .join('\n')
 
@@ -47,8 +47,8 @@ describe('values', () => {
   test('preserves equality, inequality, byte length and character kinds', () => {
     fc.assert(
       fc.property(anyValue, anyValue, (one, two) => {
-        const [other, another] = [otherValue(swap, one), otherValue(swap, two)]
-        expect(otherValue(swap, one)).toBe(other)
+        const [other, another] = [anonymizeValue(swap, one), anonymizeValue(swap, two)]
+        expect(anonymizeValue(swap, one)).toBe(other)
         expect(other === another).toBe(one === two)
         expect(Buffer.byteLength(other)).toBe(Buffer.byteLength(one))
         if (!/^[0-9a-f]{8}-/.test(one)) expect(shape(other)).toBe(shape(one))
@@ -69,43 +69,45 @@ describe('values', () => {
     ['0001-01-01', '0001-01-01'],
     ['', ''],
   ])('keeps the range limit or keyword %s', (value, same) => {
-    if (same !== undefined) expect(otherValue(swap, value)).toBe(same)
-    expect(otherValue(swap, value)).toHaveLength(value.length)
+    if (same !== undefined) expect(anonymizeValue(swap, value)).toBe(same)
+    expect(anonymizeValue(swap, value)).toHaveLength(value.length)
   })
 
   test("keeps a number's digit count and integer type", () => {
     for (let value = 2; value < 300; value += 1) {
-      const other = Number(otherValue(swap, String(value)))
+      const other = Number(anonymizeValue(swap, String(value)))
       const type = (n: number) => [127, 255, 32767].findIndex((end) => n <= end)
       expect([type(other), String(other).length]).toEqual([type(value), String(value).length])
     }
-    const all = Array.from({ length: 300 }, (_, value) => otherValue(swap, String(value)))
+    const all = Array.from({ length: 300 }, (_, value) => anonymizeValue(swap, String(value)))
     expect(new Set(all).size).toBe(300)
   })
 
   test('keeps numbers equal that differ only in leading or trailing zeros', () => {
-    const digits = otherValue(swap, '2.5')
-    expect(otherValue(swap, '2.500')).toBe(`${digits}00`)
-    expect(otherValue(swap, '002.5')).toBe(`00${digits}`)
-    expect(otherValue(swap, '-2.5')).toBe(`-${digits}`)
+    const digits = anonymizeValue(swap, '2.5')
+    expect(anonymizeValue(swap, '2.500')).toBe(`${digits}00`)
+    expect(anonymizeValue(swap, '002.5')).toBe(`00${digits}`)
+    expect(anonymizeValue(swap, '-2.5')).toBe(`-${digits}`)
   })
 
   test('keeps a date and a timestamp on the same day, and keeps midnight', () => {
-    const day = otherValue(swap, '2024-02-29')
+    const day = anonymizeValue(swap, '2024-02-29')
     expect(day).not.toBe('2024-02-29')
-    expect(otherValue(swap, '2024-02-29 00:00:00+02')).toBe(`${day} 00:00:00+02`)
+    expect(anonymizeValue(swap, '2024-02-29 00:00:00+02')).toBe(`${day} 00:00:00+02`)
   })
 
   test('preserves shared prefixes, so that patterns still match', () => {
-    const [name, pattern] = [otherValue(swap, 'Alice Smith'), otherValue(swap, 'Ali%')]
+    const [name, pattern] = [anonymizeValue(swap, 'Alice Smith'), anonymizeValue(swap, 'Ali%')]
     expect(pattern).toMatch(/^[A-Z][a-z]{2}%$/)
     expect(name.startsWith(pattern.slice(0, 3))).toBe(true)
-    expect(otherValue(swap, 'ALICE SMITH')).toBe(name.toUpperCase())
+    expect(anonymizeValue(swap, 'ALICE SMITH')).toBe(name.toUpperCase())
   })
 
   test('different keys give different replacements', () => {
     const keys = Array.from({ length: 20 }, (_, at) => new Uint8Array([at]))
-    expect(new Set(keys.map((key) => otherValue(swapBy(key), 'Alice Smith'))).size).toBe(20)
+    expect(
+      new Set(keys.map((key) => anonymizeValue(createNumberReplacer(key), 'Alice Smith'))).size,
+    ).toBe(20)
   })
 })
 
@@ -113,7 +115,7 @@ describe('a case', () => {
   test('keeps its token kinds and survives a print and parse round trip', () => {
     fc.assert(
       fc.property(anyCase(), (original) => {
-        const { case: other } = anonymiseCase(original, swap)
+        const { case: other } = anonymizeCase(original, swap)
         const read = parseCase(printCase(other), 'x')
         expect(read).toEqual(other)
         const kinds = ({ plan }: Case) =>
@@ -136,7 +138,7 @@ SELECT 'gloomy'::mood, E'gloomy', $$gloomy$$, 4711, '4711', x'4711', 'it''s' /* 
 -- @params VARCHAR 'gloomy', INTEGER '4711', VARCHAR 'it''s'
 -- @delivery extended
 SELECT $1, $2, $3;`
-    const { case: other } = anonymiseCase(parseCase(text, 'x.sql'), swap)
+    const { case: other } = anonymizeCase(parseCase(text, 'x.sql'), swap)
     const printed = printCase(other)
     expect(printed).not.toMatch(/gloomy|sunny|4711|Alice|it''s/)
     const [gloomy] = /(?<=ENUM \(')\w+/.exec(printed) ?? []
@@ -159,7 +161,7 @@ SELECT $1, $2, $3;`
   })
 
   test('reports which literals it kept', () => {
-    const { kept } = anonymiseCase(parseCase('SELECT 22 LIMIT 33;\nSET threads = 2;', 'x'), swap)
+    const { kept } = anonymizeCase(parseCase('SELECT 22 LIMIT 33;\nSET threads = 2;', 'x'), swap)
     expect(kept).toEqual([
       { what: 'numbers of rows', count: 1 },
       { what: 'settings', count: 1 },
@@ -183,7 +185,7 @@ ALTER TABLE patients RENAME COLUMN id TO key2;`
   test('drops the `from` header', () => {
     const text =
       '-- goldeneye case 1\n-- finding: GE-7f3a9c21\n-- from: w seed=1 index=2\nSELECT 1;\n'
-    expect(anonymiseCase(parseCase(text, 'x'), swap).case.header).toEqual({
+    expect(anonymizeCase(parseCase(text, 'x'), swap).case.header).toEqual({
       finding: 'GE-7f3a9c21',
     })
   })
@@ -203,7 +205,7 @@ ALTER TABLE patients RENAME COLUMN id TO key2;`
 
 describe('COPY data', () => {
   const dataOf = (text: string, options?: { readonly names: boolean }) =>
-    statementsOf(anonymiseCase(parseCase(text, 'x.sql'), swap, options).case.plan).flatMap(
+    statementsOf(anonymizeCase(parseCase(text, 'x.sql'), swap, options).case.plan).flatMap(
       ({ copyData }) => (copyData && 'text' in copyData ? copyData.text : []),
     )
 
@@ -213,7 +215,9 @@ describe('COPY data', () => {
     const [csv] = dataOf(
       'COPY t FROM stdin (FORMAT csv, NULL \'none\');\n"Ann\tO""Neill",4711,none,t,\\x00ffab\r\n\\.',
     )
-    const [other, number, bytes] = [name, '4711', '\\x00ffab'].map((one) => otherValue(swap, one))
+    const [other, number, bytes] = [name, '4711', '\\x00ffab'].map((one) =>
+      anonymizeValue(swap, one),
+    )
     expect(other).not.toContain('Ann')
     expect(text).toBe(
       `${[other?.replace('\t', '\\t'), number, '\\N', 't', `\\${bytes}`].join('\t')}\n`,

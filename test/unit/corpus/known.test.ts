@@ -3,10 +3,17 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
-import { compareVersions, readConditions, whyNotHere } from '../../../src/cases/known-conditions.js'
+import {
+  compareVersions,
+  explainUnmetConditions,
+  readConditions,
+} from '../../../src/cases/known-conditions.js'
 import { isDay } from '../../../src/cases/known-header.js'
 import { readMatch } from '../../../src/cases/known-match-line.js'
-import { complaintsOf, type KnownDifferenceHealth } from '../../../src/triage/accepted/health.js'
+import {
+  type KnownDifferenceHealth,
+  listReviewReasons,
+} from '../../../src/triage/accepted/health.js'
 import { loadKnown } from '../../../src/triage/accepted/load.js'
 
 const KNOWN = '-- known: https://example.org/7'
@@ -115,7 +122,7 @@ test.each([
     subject: { profile: 'lab', version: '0.31.2' },
     oracles: ['differential', 'state'],
   }
-  expect(whyNotHere(readConditions(conditions) ?? [], place)).toBe(why)
+  expect(explainUnmetConditions(readConditions(conditions) ?? [], place)).toBe(why)
 })
 
 test('accepts only valid calendar dates', () => {
@@ -140,5 +147,5 @@ test.each<[string, Partial<KnownDifferenceHealth>, readonly string[]]>([
     runs: { counted: 10, seen: 1, wanted: 10 },
     looks: 1,
   }
-  expect(complaintsOf({ ...fine, ...facts })).toEqual(complaints)
+  expect(listReviewReasons({ ...fine, ...facts })).toEqual(complaints)
 })

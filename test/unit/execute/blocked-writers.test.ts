@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { BlockedWriters, waitersBehind } from '../../../src/execute/blocked-writers.js'
+import { BlockedWriters, listWaitersAfter } from '../../../src/execute/blocked-writers.js'
 import type { Reply } from '../../../src/model/outcome.js'
 import type { Plan, Step } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
@@ -27,7 +27,7 @@ test.each([
   ['sends a waiting statement ahead of a close step', 'a/ b!', 0, [1]],
   ['sends nothing ahead after the last step', 'a: b!', 2, []],
 ])('%s', (_, text, index, waiters) => {
-  expect(waitersBehind(planOf(text), index)).toEqual(waiters)
+  expect(listWaitersAfter(planOf(text), index)).toEqual(waiters)
 })
 
 const DONE: Reply = { outcomes: [], status: 'I' }

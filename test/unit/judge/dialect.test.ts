@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { asksPostgresCatalog, postgresFeature } from '../../../src/judge/dialect.js'
+import { findPostgresFeature, readsPostgresCatalog } from '../../../src/judge/dialect.js'
 import type { ErrorClass } from '../../../src/model/error-class.js'
 import type { Failure } from '../../../src/model/outcome.js'
 
@@ -21,7 +21,7 @@ test.each<[string, Failure, string | undefined]>([
   ['ROLLBACK', failed('transaction'), undefined],
   ['SELEC 1', failed('parser'), undefined],
 ])('what only PostgreSQL has in: %s', (sql, refusal, expected) => {
-  expect(postgresFeature(sql, refusal)).toBe(expected)
+  expect(findPostgresFeature(sql, refusal)).toBe(expected)
 })
 
 test.each<[string, ErrorClass, boolean]>([
@@ -32,5 +32,5 @@ test.each<[string, ErrorClass, boolean]>([
   ['SELECT 1 / relpages FROM pg_class', 'conversion', false],
   ['INSERT INTO pg_notes VALUES (1)', 'catalog', false],
 ])('whether it asks for the catalog of PostgreSQL: %s', (sql, errorClass, expected) => {
-  expect(asksPostgresCatalog(sql, failed(errorClass))).toBe(expected)
+  expect(readsPostgresCatalog(sql, failed(errorClass))).toBe(expected)
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { differingCells, mostAlike } from '../../../src/judge/rows/differing-cells.js'
+import { findDifferingCells, findMostSimilarRow } from '../../../src/judge/rows/differing-cells.js'
 import type { Cell, DeclaredType, Rows } from '../../../src/model/outcome.js'
 
 const rows = (types: readonly DeclaredType[], row: readonly Cell[]): Rows => ({
@@ -11,7 +11,11 @@ const rows = (types: readonly DeclaredType[], row: readonly Cell[]): Rows => ({
 test('beside a wrong value, a number that came in binary for text is not taken for the wrong one', () => {
   const ours = ['INTEGER', 'VARCHAR'].map((name) => ({ kind: 'duckdb', name }) as const)
   const theirs = [23, 25].map((oid) => ({ kind: 'pg', oid, modifier: -1 }) as const)
-  const cells = differingCells(rows(ours, ['7', '']), rows(theirs, ['\0\0\0\x07', null]), new Map())
+  const cells = findDifferingCells(
+    rows(ours, ['7', '']),
+    rows(theirs, ['\0\0\0\x07', null]),
+    new Map(),
+  )
   expect(cells.map(({ column }) => column.name)).toEqual(['c1'])
 })
 
@@ -25,11 +29,11 @@ test('in rows that come in another order, a text that clients misread is paired 
     ...rows([{ kind: 'pg', oid: 1184, modifier: -1 }], []),
     rows: [['2024-02-29T12:34:56Z'], ['1970-01-01T00:00:00Z']],
   }
-  const [cell] = differingCells(ours, theirs, new Map())
+  const [cell] = findDifferingCells(ours, theirs, new Map())
   expect(cell?.subject).toBe(`not ${name} (node-postgres reads null): 1970-01-01T00:00:00Z`)
 })
 
 test('rows are paired although the name of a type cannot be parsed', () => {
   const { columns } = rows([{ kind: 'duckdb', name: 'STRUCT(' }], [])
-  expect(mostAlike(['a'], [['b'], ['a']], columns)).toEqual(['a'])
+  expect(findMostSimilarRow(['a'], [['b'], ['a']], columns)).toEqual(['a'])
 })

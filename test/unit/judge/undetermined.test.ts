@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { PERTURBATIONS } from '../../../src/cli/sides/duckdb-side.js'
-import { canaryCaught } from '../../../src/runner/canary.js'
+import { isCanaryCaught } from '../../../src/runner/canary.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { type Trial, tryPlan } from '../../../src/trial/trial.js'
@@ -44,7 +44,7 @@ test('DuckDB agrees with itself under perturbation where its answers are not det
     expect(trial.evidence.plan.steps.filter((_, at) => differs(trial, at)).length).toBeGreaterThan(
       9,
     )
-    expect(canaryCaught(trial.evidence, [differential], duckdb)).toBe(true)
+    expect(isCanaryCaught(trial.evidence, [differential], duckdb)).toBe(true)
   } finally {
     await Promise.all([reference.close(), subject.close()])
     rmSync(directory, { recursive: true, force: true })

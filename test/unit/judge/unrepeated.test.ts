@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { unrepeatedIn, unrepeatedInAny } from '../../../src/judge/unrepeated.js'
+import {
+  findNondeterministicResults,
+  mergeNondeterministic,
+} from '../../../src/judge/unrepeated.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statement } from '../../../src/model/statement.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
@@ -18,7 +21,7 @@ function changed(sql: string, one: Outcome, other: Outcome) {
   const [left, right] = sides
   if (!left || !right) throw new Error('two sides')
   const { plan, reference, subject } = evidenceOf(left, right, [statement(sql)])
-  return unrepeatedIn(plan, { first: reference, again: subject }, duckdb).answers[0]
+  return findNondeterministicResults(plan, { first: reference, again: subject }, duckdb).answers[0]
 }
 
 test.each<[string, string, Outcome, Outcome, object | undefined]>([
@@ -52,14 +55,14 @@ test('the end state and further runs are added up', () => {
     { answers: [], state: state('1') },
     { answers: [], state: state('2') },
   )
-  const ofState = unrepeatedIn(plan, { first: reference, again: subject }, duckdb)
+  const ofState = findNondeterministicResults(plan, { first: reference, again: subject }, duckdb)
   const place = { stepIndex: 0, answer: 0 }
   const answers = [
     { ...place, columns: [0], beyond: 'number' as const },
     { ...place, columns: [1], beyond: 'order' as const },
   ]
   expect(
-    unrepeatedInAny([ofState, ...answers.map((one) => ({ answers: [one], objects: [] }))]),
+    mergeNondeterministic([ofState, ...answers.map((one) => ({ answers: [one], objects: [] }))]),
   ).toEqual({
     answers: [{ ...place, columns: [0, 1], beyond: 'number' }],
     objects: ['rows:t'],

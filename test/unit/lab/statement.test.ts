@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { bindVolatile } from '../../../src/lab/statement/bind-volatile.js'
-import { handlingOf } from '../../../src/lab/statement/classify.js'
+import { classifyHandling } from '../../../src/lab/statement/classify.js'
 import { interruptionOf } from '../../../src/lab/statement/interruption.js'
 
 test.each([
@@ -39,7 +39,7 @@ test.each([
   ['CREATE TEMP TABLE t(i INT)', 'temporary'],
   ['CREATE OR REPLACE TEMPORARY VIEW v AS SELECT 1', 'temporary'],
   ['PREPARE p AS SELECT 1', 'temporary'],
-])('classifies %s as %s', (sql, kind) => expect(handlingOf(sql).kind).toBe(kind))
+])('classifies %s as %s', (sql, kind) => expect(classifyHandling(sql).kind).toBe(kind))
 
 test.each([
   ['WITH x AS (SELECT 1) SELECT * FROM x', 'always'],

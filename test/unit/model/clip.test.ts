@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { clip, clipLine, partOf } from '../../../src/model/clip.js'
+import { clip, clipLine, sliceWholeCharacters } from '../../../src/model/clip.js'
 
 describe('clip', () => {
   test.each([
@@ -37,6 +37,6 @@ test('clipLine collapses whitespace before it truncates', () => {
 })
 
 test('slicing never leaves half of a surrogate pair', () => {
-  expect(partOf('a😀b😀c', 2, 5)).toBe('b')
-  expect(partOf('a😀b😀c', 1, 6)).toBe('😀b😀')
+  expect(sliceWholeCharacters('a😀b😀c', 2, 5)).toBe('b')
+  expect(sliceWholeCharacters('a😀b😀c', 1, 6)).toBe('😀b😀')
 })

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { isOrdinary, withoutSecret } from '../../../src/model/secret.js'
+import { isOrdinaryWord, maskEchoedSecret } from '../../../src/model/secret.js'
 
 test.each(['x', 'postgres', 'Passwort', 'lake_reader', '2024', 'a+b'])(
   '%s could be an ordinary word',
   (word) => {
-    expect(isOrdinary(word)).toBe(true)
+    expect(isOrdinaryWord(word)).toBe(true)
   },
 )
 
 test.each(['s3cret', 'hunter2', 'correct-horse-battery', 'Xk9!', 'a b c', '1234567890123456'])(
   '%s is never treated as an ordinary word',
   (secret) => {
-    expect(isOrdinary(secret)).toBe(false)
+    expect(isOrdinaryWord(secret)).toBe(false)
   },
 )
 
@@ -22,5 +22,5 @@ test.each([
   ['table orders does not exist', 'orders', ['SELECT * FROM orders'], undefined],
   ['cannot log in with s3cret', 's3cret', ["SELECT 's3cret'"], 'cannot log in with ***'],
 ])('masks "%s" correctly if the password is %s', (message, secret, said, expected = message) => {
-  expect(withoutSecret(message, secret, said)).toBe(expected)
+  expect(maskEchoedSecret(message, secret, said)).toBe(expected)
 })

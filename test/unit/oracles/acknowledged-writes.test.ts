@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { acknowledgedWrites } from '../../../oracles/acknowledged-writes/acknowledged-writes.js'
-import { wrongAnswer } from '../../../oracles/acknowledged-writes/own-answers.js'
+import { checkWriteResponse } from '../../../oracles/acknowledged-writes/write-responses.js'
 import { writesIn } from '../../../src/judge/answered-writes.js'
 import type { ClientEvent, ExpectedWrite, Note } from '../../../src/model/client.js'
 import type { History } from '../../../src/model/history.js'
@@ -115,7 +115,7 @@ test('each write has its own count and its own rows', () => {
 test('a wrong count is shown as the counts of all statements are', () => {
   const two: Outcome = { kind: 'done', affected: 2 }
   const [write] = writesIn(writes('a', change('1', null, '5'), two, [1, 2]))
-  const { reference, subject } = (write && wrongAnswer(write)) ?? {}
+  const { reference, subject } = (write && checkWriteResponse(write)) ?? {}
   expect([reference, subject]).toEqual(['1 row changed\na sent ...', '2 rows changed'])
 })
 

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
 import { type Engine, runInMemory } from '../../../bench/parts/transactions-in-memory.js'
 import { isolation, judgeTransactions } from '../../../oracles/isolation/isolation.js'
-import type { Sight } from '../../../oracles/isolation/wrong-order.js'
+import type { Visibility } from '../../../oracles/isolation/wrong-order.js'
 import { transactionsIn } from '../../../src/judge/transactions.js'
 import type { ClientEvent, TransactionStep } from '../../../src/model/client.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statement } from '../../../src/model/statement.js'
-import { lostWrites } from '../../../src/runner/events/client-writes.js'
+import { countLostWrites } from '../../../src/runner/events/client-writes.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
 
-const SNAPSHOT: Sight = { isApart: () => false, mayLag: false, isSerializable: false }
-const SERIALIZABLE: Sight = { ...SNAPSHOT, isSerializable: true }
+const SNAPSHOT: Visibility = { isApart: () => false, mayLag: false, isSerializable: false }
+const SERIALIZABLE: Visibility = { ...SNAPSHOT, isSerializable: true }
 /** Session r is on a standby. */
-const STANDBY: Sight = { ...SNAPSHOT, isApart: ({ session }) => session === 'r' }
-const LAGGING: Sight = { ...STANDBY, mayLag: true }
+const STANDBY: Visibility = { ...SNAPSHOT, isApart: ({ session }) => session === 'r' }
+const LAGGING: Visibility = { ...STANDBY, mayLag: true }
 
 const DONE: Outcome = { kind: 'done', affected: undefined }
 const CANCELLED: Outcome = { kind: 'unknown', reason: 'timeout', detail: 'cancelled' }
@@ -53,7 +53,7 @@ function judge(text: string, sight = SNAPSHOT): string {
   return found ? `${found.mismatch}: ${found.reference}` : 'agree'
 }
 
-test.each<readonly [anomaly: string, wrong: string, right: string, sight: Sight]>([
+test.each<readonly [anomaly: string, wrong: string, right: string, sight: Visibility]>([
   ['lost update', 'a( b( ar:0 br:0 ar=1 br=2 a) b)', 'a( b( ar:0 br:0 ar=1 br=2 a) b!', SNAPSHOT],
   ['G1a, aborted read', 'a( ax+1 b( bx:0,1 b) a!', 'a( ax+1 b( bx:0 b) a!', SNAPSHOT],
   ['G1a, aborted read', 'a( ar=1 a! b( br:1 b)', 'a( ar=1 a? b( br:1 b)', SNAPSHOT],
@@ -145,7 +145,7 @@ test('a standby may show commits in another order than the leader, and lags only
 
 const SEEDS = Array.from({ length: 20 }, (_, seed) => seed)
 
-function shown(engine: Engine, sight: Sight): readonly (string | undefined)[] {
+function shown(engine: Engine, sight: Visibility): readonly (string | undefined)[] {
   return SEEDS.map((seed) => {
     const events = runInMemory(engine, { seed, sessions: 8, commits: 400 })
     return judgeTransactions(transactionsIn(events), sight)?.mismatch
@@ -166,7 +166,7 @@ test('snapshots that are taken for serializable show nothing but a missing seria
   expect(new Set(kinds)).toEqual(new Set(['nothing', 'state']))
 })
 
-test.each<readonly [Engine, shownAs: string, sight: Sight]>([
+test.each<readonly [Engine, shownAs: string, sight: Visibility]>([
   ['snapshot', 'state', SERIALIZABLE],
   ['lost-update', 'lost-commit', SNAPSHOT],
   ['read-committed', 'lost-commit', SNAPSHOT],
@@ -215,7 +215,7 @@ test.each([
   const history = { target: absentTarget.facts, records: [], state: [] }
   const concurrent = { plan, clients, positions: [], leftOut: [] }
   const evidence = { plan, reference: history, subject: history, concurrent }
-  expect(lostWrites(clients)?.count).toBe(count)
+  expect(countLostWrites(clients)?.count).toBe(count)
   const verdict = isolation.judge(evidence, postgres)
   expect(verdict.kind === 'mismatch' ? verdict.summary : verdict.kind).toContain(expected)
 })

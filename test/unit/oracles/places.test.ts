@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { placeChanges, possibleEnds } from '../../../oracles/catalog-convergence/places.js'
+import {
+  listDatabaseChanges,
+  listPossibleFinalStates,
+} from '../../../oracles/catalog-convergence/database-changes.js'
 import { statement } from '../../../src/model/statement.js'
 import { failed } from './evidence.js'
 
@@ -11,6 +14,6 @@ test.each([
   const times = { invokedNs: 1n, completedNs: 2n, status: 'I' } as const
   const said = { statement: statement("ATTACH ':memory:' AS ${db:a}"), ...times }
   const outcomes = [failed(sqlstate)]
-  const changes = placeChanges([{ kind: 'statement', session: 's', ...said, outcomes }])
-  expect([...possibleEnds(changes)]).toEqual(ends)
+  const changes = listDatabaseChanges([{ kind: 'statement', session: 's', ...said, outcomes }])
+  expect([...listPossibleFinalStates(changes)]).toEqual(ends)
 })

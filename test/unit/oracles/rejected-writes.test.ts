@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { rightRows, wrongRow } from '../../../oracles/acknowledged-writes/contents.js'
+import {
+  checkFinalRows,
+  computeExpectedRows,
+} from '../../../oracles/acknowledged-writes/contents.js'
 import type { AnsweredWrite, AskedStatement } from '../../../src/building-blocks.js'
 
 function write(end: AnsweredWrite['end'], before: string | null, after: string | null) {
@@ -22,5 +25,7 @@ test.each([
 ])('classifies the final row if %s', (_, writes, value, code) => {
   const outcomes = [{ kind: 'rows', rows: value === null ? [] : [['1', value]] }]
   const read = { session: 'r1', outcomes } as unknown as AskedStatement
-  expect(wrongRow(read, rightRows([write('done', null, '5'), ...writes]))?.code).toBe(code)
+  expect(
+    checkFinalRows(read, computeExpectedRows([write('done', null, '5'), ...writes]))?.code,
+  ).toBe(code)
 })

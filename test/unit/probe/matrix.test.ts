@@ -5,9 +5,9 @@ import { matrixDocument, SIGNS, wrongValues } from '../../../src/probe/matrix-do
 import { type MatrixReport, stateOf, totalsOf } from '../../../src/probe/report.js'
 import { probedTypesNamed } from '../../../src/probe/values/types.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { LAB, onServer, referenceLane } from './sides.js'
+import { LAB, onServer, sharedReferenceSession } from './sides.js'
 
-const reference = referenceLane()
+const reference = sharedReferenceSession()
 
 const typesOf = (...names: readonly string[]) => names.flatMap(probedTypesNamed)
 

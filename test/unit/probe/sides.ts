@@ -12,23 +12,23 @@ import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-tar
 import { lab } from '../../../src/targets/profile/lab.js'
 
 /** Starts one reference DuckDB in a child process, shared by all tests of a file. */
-export function referenceLane(): () => ProbeSession {
+export function sharedReferenceSession(): () => ProbeSession {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-probe-'))
-  let lane: ProbeSession
+  let session: ProbeSession
   beforeAll(async () => {
     const target = await openDuckDBTarget({
       name: 'reference',
       directory,
       settings: { threads: '1' },
     })
-    lane = await ProbeSession.open(target, { schema: 'goldeneye_reference' })
+    session = await ProbeSession.open(target, { schema: 'goldeneye_reference' })
   })
   afterAll(async () => {
-    await lane.close()
-    await (lane.target as { close(): Promise<void> }).close()
+    await session.close()
+    await (session.target as { close(): Promise<void> }).close()
     rmSync(directory, { recursive: true, force: true })
   })
-  return () => lane
+  return () => session
 }
 
 /** Runs a callback against DuckDB, served by the lab's protocol server with the given mutants. */
@@ -54,11 +54,11 @@ export async function onServer<T>(
     files: undefined,
   })
   try {
-    const lane = await ProbeSession.open(target, { schema: 'goldeneye_subject' })
+    const session = await ProbeSession.open(target, { schema: 'goldeneye_subject' })
     try {
-      return await run(lane, () => server.close())
+      return await run(session, () => server.close())
     } finally {
-      await lane.close()
+      await session.close()
     }
   } finally {
     await target.close()

@@ -1,12 +1,12 @@
 import type { MatrixCell, MatrixReport } from '../../../src/probe/report.js'
-import { WAYS } from '../../../src/probe/ways.js'
+import { TRANSFER_METHODS } from '../../../src/probe/transfer-methods.js'
 
 /**
  * Builds a cell per transfer method. Each possible method has ten correct values, unless `given`
  * overrides it.
  */
 function cells(given: Readonly<Record<string, Partial<MatrixCell>>>): readonly MatrixCell[] {
-  return WAYS.map(({ name, impossible }) => ({
+  return TRANSFER_METHODS.map(({ name, impossible }) => ({
     way: name,
     notApplicable: impossible,
     same: impossible === undefined ? 10 : 0,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Plan, Step } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
-import { lastAttempts } from '../../../src/reduce/removals.js'
+import { listFinalCandidates } from '../../../src/reduce/removals.js'
 import { reduceWhile } from './reduce-while.js'
 
 const UNLIMITED = { maxExecutions: 100_000, shouldStop: () => false }
@@ -73,7 +73,7 @@ test('removes cancel steps unless the failure needs one', async () => {
 
 test('tries removing each step once, and labels the removal with its SQL', () => {
   const plan = planOf('a1 b! a3')
-  const removals = [...lastAttempts(plan, {})].map(
+  const removals = [...listFinalCandidates(plan, {})].map(
     ({ what, plan: one }) => `${what}: ${textOf(one)}`,
   )
   expect(removals.slice(0, 3)).toEqual([

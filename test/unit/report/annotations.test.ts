@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { type Annotation, annotations, problemsOf } from '../../../src/report/annotations.js'
+import {
+  type Annotation,
+  formatAnnotations,
+  listProblems,
+} from '../../../src/report/annotations.js'
 import { summarize } from '../../../src/report/summary.js'
 import { findingEvents, numbered, started } from './synthetic-run.js'
 
@@ -12,18 +16,18 @@ const one: Annotation = {
 }
 
 test('escapes characters that would end a workflow command', () => {
-  expect(annotations([one])).toEqual([
+  expect(formatAnnotations([one])).toEqual([
     '::error file=a%2Cb%3Ac.sql,line=7,title=100 %25::x%0D%0A100 %25: y, z',
   ])
-  expect(annotations([{ ...one, level: 'warning', line: undefined, text: '' }])).toEqual([
+  expect(formatAnnotations([{ ...one, level: 'warning', line: undefined, text: '' }])).toEqual([
     '::warning file=a%2Cb%3Ac.sql,title=100 %25::',
   ])
 })
 
 test('beyond the GitHub limit, the last annotation counts the rest', () => {
   const many = (count: number) => Array.from({ length: count }, () => one)
-  expect(annotations(many(10))).toHaveLength(10)
-  const shown = annotations([...many(16), { ...one, level: 'warning' }])
+  expect(formatAnnotations(many(10))).toHaveLength(10)
+  const shown = formatAnnotations([...many(16), { ...one, level: 'warning' }])
   expect(shown).toHaveLength(11)
   expect(shown.slice(9)).toEqual([
     '::error::and 7 more, see the report',
@@ -42,7 +46,7 @@ test('a finding is annotated at its line in the replayed file, or else at its ca
     return numbered([{ ...started, config: { files } }, ...found, notRun])
   }
   const places = (files: readonly string[]) =>
-    problemsOf(summarize(events(files)), 'r').map(({ file, line }) => `${file}:${line}`)
+    listProblems(summarize(events(files)), 'r').map(({ file, line }) => `${file}:${line}`)
   expect(places(['typed-mutations'])).toEqual(['typed-mutations:7', 'b.sql:3'])
   expect(places([])).toEqual(['r/findings/GE-7f3a9c21/case.sql:undefined', 'b.sql:3'])
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { exitCodeOf } from '../../../src/report/conclusion.js'
-import { finalSummary } from '../../../src/report/console/final.js'
+import { formatFinalSummary } from '../../../src/report/console/final.js'
 import type { Claim, EventBody } from '../../../src/report/events.js'
-import { reportPage } from '../../../src/report/html/page.js'
+import { renderReportPage } from '../../../src/report/html/page.js'
 import { summarize } from '../../../src/report/summary.js'
 import { junitXml } from '../../../src/report/writers/junit.js'
 import { summaryMarkdown } from '../../../src/report/writers/markdown.js'
@@ -45,10 +45,10 @@ test('every summary names the subject and the evidence', () => {
   const summary = summarize(
     numbered([started, { type: 'target-described', role: 'subject', facts }, claim(7)]),
   )
-  const terminal = finalSummary(summary, { color: false, folder: 'r' }).join('\n')
+  const terminal = formatFinalSummary(summary, { color: false, folder: 'r' }).join('\n')
   for (const text of [
     terminal,
-    ...[reportPage, summaryMarkdown, junitXml].map((write) => write(summary, 'r')),
+    ...[renderReportPage, summaryMarkdown, junitXml].map((write) => write(summary, 'r')),
   ]) {
     expect(text).toContain('subject staging')
     expect(text).toContain('7 of 10 results')

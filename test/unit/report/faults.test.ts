@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { findMissingEvidence } from '../../../src/report/claims.js'
-import { finalSummary } from '../../../src/report/console/final.js'
+import { formatFinalSummary } from '../../../src/report/console/final.js'
 import type { EventBody } from '../../../src/report/events.js'
-import { lostText } from '../../../src/report/faults.js'
-import { reportPage } from '../../../src/report/html/page.js'
+import { formatLostWrites } from '../../../src/report/faults.js'
+import { renderReportPage } from '../../../src/report/html/page.js'
 import { summarize } from '../../../src/report/summary.js'
 import { summaryMarkdown } from '../../../src/report/writers/markdown.js'
 import { finishedCase, HOSTILE, numbered, started } from './synthetic-run.js'
@@ -44,7 +44,7 @@ function summaryOf(
 }
 
 function said(...given: Parameters<typeof summaryOf>): string | undefined {
-  const lines = finalSummary(summaryOf(...given), { color: false, folder: 'reports/a-run' })
+  const lines = formatFinalSummary(summaryOf(...given), { color: false, folder: 'reports/a-run' })
   return lines.find((line) => line.startsWith('failover #0: '))?.slice('failover #0: '.length)
 }
 
@@ -90,13 +90,13 @@ test.each([
 test('names the first and the last lost write', () => {
   const [first, last] = [1_900, 2_000].map((atMs) => ({ session: 's9', what: `row ${atMs}`, atMs }))
   const [one] = summaryOf({}, { count: 12, first, last }).faults
-  expect(one && lostText(one)).toBe(
+  expect(one && formatLostWrites(one)).toBe(
     '12 acknowledged writes are lost: the first is row 1900 of s9 at 1.9 s, the last row 2000 of s9 at 2.0 s',
   )
 })
 
 test('the page has a lane for each node and each session, and a mark for each fault', () => {
-  const page = reportPage(summaryOf(), 'reports/a-run')
+  const page = renderReportPage(summaryOf(), 'reports/a-run')
   expect(page.match(/class="lane"/g)).toHaveLength(2 + 3)
   expect(page.match(/class="mark"/g)).toHaveLength(3)
   expect(page).toContain('<title>n1, leads, down</title>')
@@ -116,7 +116,7 @@ test('the Markdown summary has a table of the faults', () => {
 test('many sessions share the chart height, while node lanes keep theirs', () => {
   const [session] = CAUSED.sessions
   const sessions = Array.from({ length: 500 }, (_, at) => ({ ...session, session: `s${at}` }))
-  const page = reportPage(summaryOf({ sessions } as Partial<Caused>), 'reports/a-run')
+  const page = renderReportPage(summaryOf({ sessions } as Partial<Caused>), 'reports/a-run')
   expect(page.match(/class="lane"/g)).toHaveLength(2 + 500)
   expect(page).toContain('>leads</text>')
   expect(Number(/viewBox="0 -8 1000 (\d+)"/.exec(page)?.[1])).toBeLessThan(800)
@@ -136,12 +136,12 @@ test('a fault that works does not hide one that does nothing', () => {
 
 test('a case without a count of lost writes reports that, and does not count as evidence', () => {
   const summary = summarize(numbered([started, CAUSED, finishedCase(0, { workload: 'failover' })]))
-  expect(reportPage(summary, 'r')).toContain('losses unknown')
+  expect(renderReportPage(summary, 'r')).toContain('losses unknown')
   expect(findMissingEvidence(summary.claims)?.reason).toContain('could not be read afterwards')
 })
 
 test('the page shows the outage first, and the chart before the oracles', () => {
-  expect(reportPage(summaryOf(), 'r')).toMatch(
+  expect(renderReportPage(summaryOf(), 'r')).toMatch(
     /nobody could write for 400 ms.*class="facts".*<svg class="chart".*>Oracles</s,
   )
 })

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { changesSince } from '../../../src/report/gate/compare.js'
+import { compareGates } from '../../../src/report/gate/compare.js'
 import { type GateRun, gateRecord, readGate } from '../../../src/report/gate/record.js'
-import { gateSentence, worstOf } from '../../../src/report/gate/verdicts.js'
+import { formatGateConclusion, worstExitCode } from '../../../src/report/gate/verdicts.js'
 
 test.each([
   [[0, 0], 0],
   [[0, 3, 0], 3],
   [[3, 1, 4, 2], 1],
   [[1, 130, 0], 130],
-])('the worst of %j is %i', (codes, worst) => expect(worstOf(codes)).toBe(worst))
+])('the worst of %j is %i', (codes, worst) => expect(worstExitCode(codes)).toBe(worst))
 
 const CASE = { name: 'queries #0', executedOnBoth: 9, plan: 'p', answers: 'a', states: ['s'] }
 const RUN: GateRun = {
@@ -35,14 +35,14 @@ function gateOf(run: Partial<GateRun>, exitCode = 0) {
 
 test('an identical gate has no changes, whatever its skip counts', () => {
   const again = gateOf({ refused: ['7 statement, the endpoint has no MERGE'] })
-  expect(changesSince(gateOf({}), again)).toEqual({ worse: [], other: [] })
+  expect(compareGates(gateOf({}), again)).toEqual({ worse: [], other: [] })
 })
 
 test('separates regressions from results that only changed', () => {
   const finding = { id: 'GE-00000001', title: 'crash' }
   const cases = [{ ...CASE, executedOnBoth: 7, answers: 'b' }]
   const now = gateOf({ findings: [finding], refused: ['1 statement, no PIVOT'], cases }, 1)
-  expect(changesSince(gateOf({}), now)).toEqual({
+  expect(compareGates(gateOf({}), now)).toEqual({
     worse: [
       'answers: it agreed before, and now: findings',
       'answers: GE-00000001  crash',
@@ -51,12 +51,12 @@ test('separates regressions from results that only changed', () => {
     ],
     other: ['answers: other answers in queries #0'],
   })
-  expect(gateSentence(now)).toBe('0 of 1 group agree; answers: findings')
+  expect(formatGateConclusion(now)).toBe('0 of 1 group agree; answers: findings')
 })
 
 test('a case with a different plan is reported as not compared', () => {
   const cases = [{ ...CASE, plan: 'q', executedOnBoth: 1, answers: 'b' }]
-  expect(changesSince(gateOf({}), gateOf({ cases }))).toEqual({
+  expect(compareGates(gateOf({}), gateOf({ cases }))).toEqual({
     worse: [],
     other: ['answers: no case is the same as before, so their answers were not compared'],
   })
@@ -69,7 +69,7 @@ test('matching smoke checks do not hide that no case matches', () => {
     { ...question, answers: 'b' },
     { ...CASE, plan: 'q' },
   ]
-  expect(changesSince(before, gateOf({ cases })).other).toEqual([
+  expect(compareGates(before, gateOf({ cases })).other).toEqual([
     'answers: no case is the same as before, so their answers were not compared',
     'answers: other answers in questions #0',
   ])
@@ -78,8 +78,8 @@ test('matching smoke checks do not hide that no case matches', () => {
 test('a finding that returns under the id of a duplicate is not a regression', () => {
   const named = (id: string, ...alsoAs: string[]) =>
     gateOf({ findings: [{ id, title: 'crash', alsoAs }] }, 1)
-  expect(changesSince(named('a', 'b'), named('b', 'c')).worse).toEqual([])
-  expect(changesSince(named('a', 'b'), named('c')).worse).toEqual(['answers: c  crash'])
+  expect(compareGates(named('a', 'b'), named('b', 'c')).worse).toEqual([])
+  expect(compareGates(named('a', 'b'), named('c')).worse).toEqual(['answers: c  crash'])
 })
 
 test.each([

@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest'
-import { problemsOf } from '../../../src/report/annotations.js'
-import { finalSummary } from '../../../src/report/console/final.js'
-import { groupFindings, groupsOf, NOT_TRIAGED, waysOf } from '../../../src/report/findings.js'
-import { reportPage } from '../../../src/report/html/page.js'
+import { listProblems } from '../../../src/report/annotations.js'
+import { formatFinalSummary } from '../../../src/report/console/final.js'
+import {
+  formatFindingSymptom,
+  groupFindings,
+  groupsOf,
+  NOT_TRIAGED,
+} from '../../../src/report/findings.js'
+import { renderReportPage } from '../../../src/report/html/page.js'
 import { summarize } from '../../../src/report/summary.js'
 import { codeQuality } from '../../../src/report/writers/codequality.js'
 import { junitXml } from '../../../src/report/writers/junit.js'
@@ -24,7 +29,7 @@ test('on the page, a finding and its duplicates link to each other', () => {
       ? { ...event, cause: 'GE-7f3a9c21' }
       : event,
   )
-  const page = reportPage(summarize(events), 'reports/x')
+  const page = renderReportPage(summarize(events), 'reports/x')
   const link = (id: string) => `<a href="#${id}">${id}</a>`
   expect(page).toContain(
     `<li>${link('GE-7f3a9c21')} has probable duplicates: ${link('GE-deadbeef')}</li>`,
@@ -44,7 +49,7 @@ test('the terminal mentions a duplicate that is more severe than its finding', (
           }
         : event,
     )
-    const lines = finalSummary(summarize(events), { color: false, folder: 'reports/x' })
+    const lines = formatFinalSummary(summarize(events), { color: false, folder: 'reports/x' })
     return lines.filter((line) => line.includes('graver'))
   }
   expect(graverLines('lost-commit')).toEqual([
@@ -75,7 +80,7 @@ test('CI reports name a lost commit that is counted as a duplicate', () => {
     return { ...event, cause: 'GE-7f3a9c21', mismatch }
   })
   const summary = summarize(events)
-  for (const write of [junitXml, summaryMarkdown, problemsOf])
+  for (const write of [junitXml, summaryMarkdown, listProblems])
     expect(JSON.stringify(write(summary, 'x'))).toContain('graver, GE-deadbeef: lost-commit')
   expect(junitXml(summary, 'x')).toContain('probably a duplicate of GE-7f3a9c21')
   expect(JSON.parse(codeQuality(summary, 'x'))).toContainEqual(
@@ -85,10 +90,12 @@ test('CI reports name a lost commit that is counted as a duplicate', () => {
 
 test('a symptom includes the type only for a single-value query', () => {
   const seen = { shows: 'fewer rows', types: ['INTEGER'] }
-  expect(waysOf({ ...seen, skeleton: 'SELECT VARCHAR::INTEGER' })).toBe('INTEGER: fewer rows')
-  expect(waysOf({ ...seen, skeleton: 'SELECT INTEGER FROM (VALUES (NULL::BLOB))' })).toBe(
-    'fewer rows',
+  expect(formatFindingSymptom({ ...seen, skeleton: 'SELECT VARCHAR::INTEGER' })).toBe(
+    'INTEGER: fewer rows',
   )
+  expect(
+    formatFindingSymptom({ ...seen, skeleton: 'SELECT INTEGER FROM (VALUES (NULL::BLOB))' }),
+  ).toBe('fewer rows')
 })
 
 test.each([
@@ -123,7 +130,7 @@ test('only statements with the same error extend the scope, and the page lists e
   ]
   const summary = summarize([...run, ...more.map(seen)])
   expect(summary.findings.find((one) => one.id === id)?.seenAt).toEqual(['ROLLBACK'])
-  expect(reportPage(summary, 'reports/x')).toContain(`<li>${other}</li>`)
+  expect(renderReportPage(summary, 'reports/x')).toContain(`<li>${other}</li>`)
 })
 
 test('the terminal lists the first groups, and the page has the SQL of every unreduced finding', () => {
@@ -138,9 +145,9 @@ test('the terminal lists the first groups, and the page has the SQL of every unr
     return story.map((event) => ({ ...event, ...facts }) as typeof event)
   })
   const summary = summarize([...run, ...more])
-  const terminal = finalSummary(summary, { color: false, folder: 'reports/x' }).join('\n')
+  const terminal = formatFinalSummary(summary, { color: false, folder: 'reports/x' }).join('\n')
   expect(terminal).toContain('and 40 more findings in the report\n60 findings not reduced yet')
-  const page = reportPage(summary, 'reports/x')
+  const page = renderReportPage(summary, 'reports/x')
   expect(ids.filter((_, at) => !page.includes(`member_${at}_`))).toEqual([])
 })
 
@@ -148,6 +155,6 @@ test('the summary names a workload that finished no case', () => {
   const events = syntheticRun().map((event) =>
     event.type === 'run-started' ? { ...event, workloads: ['idle'], config: { seed: '1' } } : event,
   )
-  const lines = finalSummary(summarize(events), { color: false, folder: 'reports/x' })
+  const lines = formatFinalSummary(summarize(events), { color: false, folder: 'reports/x' })
   expect(lines).toContain('! 1 workload finished no case: idle')
 })

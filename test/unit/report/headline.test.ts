@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { DIAGNOSES } from '../../../src/compat/diagnoses.js'
 import { LOST_SINCE } from '../../../src/compat/findings.js'
 import { FAULTS } from '../../../src/compat/symptoms.js'
-import { OWN_SESSION } from '../../../src/model/after-answer.js'
+import { OWN_SESSION } from '../../../src/model/liveness-check.js'
 import { lateAnswer } from '../../../src/model/outcome.js'
-import { type Headlined, headlineOf } from '../../../src/report/headline/headline.js'
+import { type HeadlineInput, headlineOf } from '../../../src/report/headline/headline.js'
 
-function headline(mismatch: Partial<Headlined['mismatch']>, step: object, more: object = {}) {
+function headline(mismatch: Partial<HeadlineInput['mismatch']>, step: object, more: object = {}) {
   const sides = { reference: '', subject: '' }
   return headlineOf({
-    mismatch: { summary: '', stepIndex: 0, ...sides, ...mismatch } as Headlined['mismatch'],
+    mismatch: { summary: '', stepIndex: 0, ...sides, ...mismatch } as HeadlineInput['mismatch'],
     steps: [{ session: 'a', text: '', ...sides, ...step }],
     ...more,
   })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { type PastRun, pastRun } from '../../../src/report/history/past-run.js'
-import { trendsIn } from '../../../src/report/history/trends.js'
-import { historyPage, historyText } from '../../../src/report/html/history-page.js'
+import { type PastRun, toPastRun } from '../../../src/report/history/past-run.js'
+import { computeTrends } from '../../../src/report/history/trends.js'
+import { historyText, renderHistoryPage } from '../../../src/report/html/history-page.js'
 import { summarize } from '../../../src/report/summary.js'
 import { syntheticRun } from './synthetic-run.js'
 
-const past = pastRun(summarize(syntheticRun()), 'a-run/index.html')
+const past = toPastRun(summarize(syntheticRun()), 'a-run/index.html')
 
 /**
  * Builds one run per character: the finding is seen (x), flaky (~), known (a) or not seen (-), or
@@ -38,13 +38,13 @@ test.each([
   ['xx-', 'each its own', 'not seen'],
   ['x-x', 'each its own', 'old'],
 ])('a finding in runs %s with the seed %s: %s', (sights, seed, trend) => {
-  expect(trendsIn(runsThat(sights, seed)).map((one) => one.trend)).toEqual([trend])
+  expect(computeTrends(runsThat(sights, seed)).map((one) => one.trend)).toEqual([trend])
 })
 
 test('a run without its workload says nothing about a finding', () => {
   const [first, last] = runsThat('x-')
   if (!first || !last) throw new Error('there are two runs')
-  const [only] = trendsIn([first, { ...last, workloads: new Map([['queries', 30]]) }])
+  const [only] = computeTrends([first, { ...last, workloads: new Map([['queries', 30]]) }])
   expect(only).toMatchObject({ trend: 'old', sights: ['seen', 'unsaid'] })
 })
 
@@ -61,7 +61,7 @@ test('a finding is not gone if a shorter run ended before its case', () => {
   if (!first || !last || !finding) throw new Error('there are two runs')
   const late = { ...first, findings: [{ ...finding, seen: [{ workload: 'queries', index: 7 }] }] }
   const after = (cases: number) =>
-    trendsIn([late, { ...last, workloads: new Map([['queries', cases]]) }])
+    computeTrends([late, { ...last, workloads: new Map([['queries', cases]]) }])
   expect([after(7), after(8)].map(([one]) => one?.trend)).toEqual(['old', 'gone'])
 })
 
@@ -83,7 +83,7 @@ test('a finding with the same results but a different id is neither new nor gone
         ? { ...event, id: `${event.id}${id}`, answers: event.id }
         : event,
     )
-    return pastRun(summarize(events), '')
+    return toPastRun(summarize(events), '')
   }
   expect(historyText([runOf('a'), runOf('b')])).not.toMatch(/new|gone/)
   expect(runOf('a').findings[0]?.alsoAs).toEqual([past.findings[0]?.id])
@@ -92,7 +92,7 @@ test('a finding with the same results but a different id is neither new nor gone
 test('the page shows run names, short versions and distinct axis labels', () => {
   const versions = ['v1.5.6', 'PostgreSQL 15.8 (Debian 15.8-0) on x86_64, compiled by gcc']
   const run = { ...past, name: 'before-upgrade', versions, reached: 1 }
-  const page = historyPage([run, run])
+  const page = renderHistoryPage([run, run])
   expect(page).toContain('before-upgrade')
   expect(page).toContain('>PostgreSQL 15.8<')
   expect(page.match(/(?<=text-anchor="end">)\d+/g)?.slice(-3)).toEqual(['0', '1', '2'])

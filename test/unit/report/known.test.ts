@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { finalSummary } from '../../../src/report/console/final.js'
+import { formatFinalSummary } from '../../../src/report/console/final.js'
 import type { EventBody } from '../../../src/report/events.js'
-import { reportPage } from '../../../src/report/html/page.js'
-import { knownUse } from '../../../src/report/known.js'
+import { renderReportPage } from '../../../src/report/html/page.js'
+import { countKnownUse } from '../../../src/report/known.js'
 import { reportJson } from '../../../src/report/render.js'
 import { summarize } from '../../../src/report/summary.js'
 import { junitXml } from '../../../src/report/writers/junit.js'
@@ -69,9 +69,9 @@ test('if only known differences were executed, the next step suggests --no-known
 
 test('reports list seen known differences with their issue, and unseen and expired ones', () => {
   const texts = [
-    finalSummary(summary, { color: false, folder: 'reports/x' }).join('\n'),
+    formatFinalSummary(summary, { color: false, folder: 'reports/x' }).join('\n'),
     summaryMarkdown(summary, 'reports/x').replaceAll('\\', ''),
-    reportPage(summary, 'reports/x'),
+    renderReportPage(summary, 'reports/x'),
   ]
   for (const text of texts) {
     expect(text).toContain('https://example.org/seen-twice')
@@ -91,7 +91,7 @@ test('counts occurrences over the latest runs to which a known difference applie
   const seen = events
   const unseen = numbered([started, LISTED, finishedCase(0)])
   const without = numbered([started, finishedCase(0)])
-  const use = (runsMax: number) => knownUse([unseen, without, unseen, seen], runsMax)
+  const use = (runsMax: number) => countKnownUse([unseen, without, unseen, seen], runsMax)
   expect(use(2).get('seen-twice')).toMatchObject({ counted: 2, seen: 0 })
   expect(use(3).get('seen-twice')).toMatchObject({ counted: 3, seen: 1 })
   expect(use(9).get('seen-twice')?.shows).toHaveLength(2)

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { moreWorkersText } from '../../../src/report/more-workers.js'
+import { suggestMoreWorkers } from '../../../src/report/more-workers.js'
 
 const endpoint = { kind: 'pg', name: 'postgres://db.example/lake' }
 
-type Run = Parameters<typeof moreWorkersText>[0]
+type Run = Parameters<typeof suggestMoreWorkers>[0]
 
 function textOf(busy: number | undefined, config: object = { subject: endpoint }, more = {}) {
   const started = { config } as Run['started']
   const { workers = 1 } = config as { workers?: number }
   const run = { elapsedMs: 6e4, shareableMs: 6e4 * workers, idle: undefined, ...more }
-  return moreWorkersText({ busy, started, ...run })
+  return suggestMoreWorkers({ busy, started, ...run })
 }
 
 test('suggests a worker count for a run that mostly waited for the endpoint', () => {

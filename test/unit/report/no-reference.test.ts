@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { liveBlock } from '../../../src/report/console/block.js'
-import { finalSummary } from '../../../src/report/console/final.js'
+import { renderLiveBlock } from '../../../src/report/console/block.js'
+import { formatFinalSummary } from '../../../src/report/console/final.js'
 import { progressLine } from '../../../src/report/console/logfmt.js'
 import { LiveState } from '../../../src/report/console/state.js'
 import type { RunEvent } from '../../../src/report/events.js'
-import { reportPage } from '../../../src/report/html/page.js'
+import { renderReportPage } from '../../../src/report/html/page.js'
 import { summarize } from '../../../src/report/summary.js'
 import { findingMarkdown, summaryMarkdown } from '../../../src/report/writers/markdown.js'
 import { absentTarget } from '../../../src/targets/absent.js'
@@ -22,14 +22,14 @@ function reports(events: readonly RunEvent[]): Readonly<Record<string, string>> 
   const summary = summarize(events)
   const state = new LiveState()
   for (const event of events) state.add(event)
-  const block = liveBlock(state, { elapsedMs: 60_000, columns: 200, color: false })
+  const block = renderLiveBlock(state, { elapsedMs: 60_000, columns: 200, color: false })
   return {
     block: block.join('\n'),
     progress: progressLine(state, 60_000),
-    final: finalSummary(summary, { folder: 'r', color: false }).join('\n'),
+    final: formatFinalSummary(summary, { folder: 'r', color: false }).join('\n'),
     markdown: summaryMarkdown(summary, 'r'),
     issues: summary.findings.map((one) => findingMarkdown(one, summary, 'r')).join('\n'),
-    page: reportPage(summary, 'r'),
+    page: renderReportPage(summary, 'r'),
   }
 }
 

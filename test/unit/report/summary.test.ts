@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { exitCodeOf } from '../../../src/report/conclusion.js'
-import { finalSummary } from '../../../src/report/console/final.js'
+import { formatFinalSummary } from '../../../src/report/console/final.js'
 import type { EventBody } from '../../../src/report/events.js'
-import { doubtLines } from '../../../src/report/remarks.js'
+import { versionsText } from '../../../src/report/format.js'
+import { formatInconclusiveReasons } from '../../../src/report/remarks.js'
 import { summarize } from '../../../src/report/summary.js'
-import { versionsText } from '../../../src/report/words.js'
 import { findingEvents, finishedCase, numbered, started, syntheticRun } from './synthetic-run.js'
 
 const budget = { kind: 'budget' } as const
@@ -117,7 +117,7 @@ test.each([
     failures,
   })
   const summary = summarize(numbered([started, finished]))
-  const lines = finalSummary(summary, { color: false, folder: 'reports/a' })
+  const lines = formatFinalSummary(summary, { color: false, folder: 'reports/a' })
   expect(lines.find((line) => line.includes(advice))).toContain(`${count} on both sides`)
 })
 
@@ -157,7 +157,7 @@ test('a run that was killed during triage lists its pending mismatches', () => {
   expect(summary.conclusion).toMatch(
     /^inconclusive: the run was killed while it looked into 2 mismatches/,
   )
-  const lines = finalSummary(summary, { color: false, folder: 'reports/a' })
+  const lines = formatFinalSummary(summary, { color: false, folder: 'reports/a' })
   expect(lines.filter((line) => line.startsWith('! seen'))).toHaveLength(2)
   expect(lines.join('\n')).toContain('seen, and the run was killed while it was looked into: ')
 })
@@ -256,12 +256,12 @@ test('merges reasons that differ only in numbers, lists the most frequent and co
     }),
   )
   const { oracles } = summarize(numbered([started, ...cases]))
-  expect(doubtLines(oracles, { reasonsMax: 2, lengthMax: 40 })).toEqual([
+  expect(formatInconclusiveReasons(oracles, { reasonsMax: 2, lengthMax: 40 })).toEqual([
     '3 × state: step 3 failed',
     '1 × state: no answer',
     '1 for 1 other reason, all in report.json',
   ])
-  const [, , long] = doubtLines(oracles, { reasonsMax: 3, lengthMax: 40 })
+  const [, , long] = formatInconclusiveReasons(oracles, { reasonsMax: 3, lengthMax: 40 })
   expect(long).toHaveLength('1 × '.length + 40)
 })
 

@@ -102,7 +102,7 @@ export function finishedCase(
   }
 }
 
-interface Told {
+interface FindingFixture {
   readonly id: string
   readonly index: number
   readonly kind: string
@@ -116,25 +116,25 @@ interface Told {
 }
 
 /** The events of one finding, from opened to closed. */
-export function findingEvents(told: Told): readonly EventBody[] {
+export function findingEvents(fixture: FindingFixture): readonly EventBody[] {
   const mismatch = {
     kind: 'mismatch' as const,
-    mismatch: told.kind,
-    stepIndex: told.stepIndex,
-    summary: told.summary,
-    reference: told.reference,
-    subject: told.subject,
+    mismatch: fixture.kind,
+    stepIndex: fixture.stepIndex,
+    summary: fixture.summary,
+    reference: fixture.reference,
+    subject: fixture.subject,
     ignored: [{ what: 'row order', because: 'no ORDER BY' }],
   }
-  const finding = `typed-mutations-${told.index}`
-  const times = { confirmed: 5, flaky: 3, unconfirmed: 0 }[told.status ?? 'confirmed']
+  const finding = `typed-mutations-${fixture.index}`
+  const times = { confirmed: 5, flaky: 3, unconfirmed: 0 }[fixture.status ?? 'confirmed']
   return [
     {
       type: 'finding-opened',
       finding,
       oracle: 'differential',
       workload: 'typed-mutations',
-      index: told.index,
+      index: fixture.index,
       mismatch,
     },
     { type: 'finding-confirmed', finding, times, of: 5 },
@@ -150,13 +150,13 @@ export function findingEvents(told: Told): readonly EventBody[] {
     {
       type: 'finding-closed',
       finding,
-      id: told.id,
-      status: told.status ?? 'confirmed',
-      observed: told.observed,
+      id: fixture.id,
+      status: fixture.status ?? 'confirmed',
+      observed: fixture.observed,
       case: CASE,
       originalCase: `${CASE}${'-- one of many more statements\n'.repeat(400)}`,
       mismatch,
-      steps: told.steps ?? [],
+      steps: fixture.steps ?? [],
       attribution: 'the reference agrees with itself; every node of the subject differs: genuine',
     },
   ]
@@ -218,7 +218,7 @@ export function syntheticRun(): readonly RunEvent[] {
 }
 
 /** A run that was cut short in a connection storm. Its last session has a hostile name and was rejected. */
-export function cutStorm(sessions: number): readonly RunEvent[] {
+export function interruptedStormRun(sessions: number): readonly RunEvent[] {
   const waits = Array.from({ length: sessions }, (_, number) =>
     ['connect', 'SET', 'ATTACH', 'CREATE TABLE', 'INSERT', 'SELECT', 'DETACH'].map((what, at) => ({
       session: `s${number}`,

@@ -8,7 +8,7 @@ import type { Evidence, History } from '../../../src/model/history.js'
 import type { Column, Outcome } from '../../../src/model/outcome.js'
 import { statement } from '../../../src/model/statement.js'
 import { agree, type Oracle } from '../../../src/model/verdict.js'
-import { canaryCaught } from '../../../src/runner/canary.js'
+import { isCanaryCaught } from '../../../src/runner/canary.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 
 const COLUMN: Column = { name: 'i', type: { kind: 'duckdb', name: 'INTEGER' } }
@@ -40,11 +40,11 @@ function evidenceOf(outcome: Outcome): Evidence {
 }
 
 test('the built-in oracles report a row that is removed from the subject', () => {
-  expect(canaryCaught(evidenceOf(ROWS), [differential, state], duckdb)).toBe(true)
+  expect(isCanaryCaught(evidenceOf(ROWS), [differential, state], duckdb)).toBe(true)
 })
 
 test.each([differential, state])('$name catches the canary on its own', (oracle) => {
-  expect(canaryCaught(evidenceOf(ROWS), [oracle], duckdb)).toBe(true)
+  expect(isCanaryCaught(evidenceOf(ROWS), [oracle], duckdb)).toBe(true)
 })
 
 test('wire catches the canary on its own if a statement was sent in two protocol modes', () => {
@@ -58,25 +58,25 @@ test('wire catches the canary on its own if a statement was sent in two protocol
   )
   const history = { ...subject, records }
   const evidence = { plan: { ...plan, steps }, reference: history, subject: history }
-  expect(canaryCaught(evidence, [wire], duckdb)).toBe(true)
-  expect(canaryCaught(evidence, [differential], duckdb)).toBe(true)
+  expect(isCanaryCaught(evidence, [wire], duckdb)).toBe(true)
+  expect(isCanaryCaught(evidence, [differential], duckdb)).toBe(true)
 })
 
 test('wire is not expected to catch the canary if no statement was sent in two modes', () => {
-  expect(canaryCaught(evidenceOf(ROWS), [wire, catalogInvariants], duckdb)).toBeUndefined()
+  expect(isCanaryCaught(evidenceOf(ROWS), [wire, catalogInvariants], duckdb)).toBeUndefined()
 })
 
 test('an oracle that always agrees misses the canary', () => {
   const blind: Oracle = { name: 'blind', summary: '', judge: () => agree() }
-  expect(canaryCaught(evidenceOf(ROWS), [blind], duckdb)).toBe(false)
+  expect(isCanaryCaught(evidenceOf(ROWS), [blind], duckdb)).toBe(false)
 })
 
 test('there is no canary if no result has a row to remove', () => {
-  expect(canaryCaught(evidenceOf(NOTHING), [differential], duckdb)).toBeUndefined()
+  expect(isCanaryCaught(evidenceOf(NOTHING), [differential], duckdb)).toBeUndefined()
 })
 
 test('an oracle with checks is not expected to catch the canary if no check was sent', () => {
-  expect(canaryCaught(evidenceOf(ROWS), [catalogInvariants], duckdb)).toBeUndefined()
+  expect(isCanaryCaught(evidenceOf(ROWS), [catalogInvariants], duckdb)).toBeUndefined()
 })
 
 test('an oracle with checks reports the extra violation row', () => {
@@ -91,5 +91,5 @@ test('an oracle with checks reports the extra violation row', () => {
   }
   const checks = [{ check, outcome: { ...NOTHING, columns: Array(3).fill(COLUMN) } }]
   const subject = { ...evidence.subject, checks }
-  expect(canaryCaught({ ...evidence, subject }, [catalogInvariants], duckdb)).toBe(true)
+  expect(isCanaryCaught({ ...evidence, subject }, [catalogInvariants], duckdb)).toBe(true)
 })

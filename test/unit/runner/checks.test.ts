@@ -10,7 +10,7 @@ import type { Target } from '../../../src/model/target.js'
 import { agree, type Oracle } from '../../../src/model/verdict.js'
 import { splitStatements } from '../../../src/sql/split.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { showsAgain, signatureOf } from '../../../src/triage/identity/signature.js'
+import { findReproducedMismatch, signatureOf } from '../../../src/triage/identity/signature.js'
 import { investigate } from '../../../src/triage/investigate/investigate.js'
 import {
   CHECKPOINTS_EVERYWHERE,
@@ -96,7 +96,7 @@ test('a commit that loses its changes is reported at that step, also in a smalle
   const smaller = planOf(...CREATION, ...commit(2).slice(2, 3))
   const signature = signatureOf({ trial, ...found }, duckdb)
   const again = await tryPlan(smaller, sides, [catalogInvariants], everywhere)
-  expect(showsAgain(again, signature)?.summary).toMatch(
+  expect(findReproducedMismatch(again, signature)?.summary).toMatch(
     /^S5 does not hold: .* step 3 in session a$/,
   )
 })

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { speedChanges } from '../../../src/runner/compare-speed.js'
+import { findSpeedChanges } from '../../../src/runner/compare-speed.js'
 
 const runs = (...times: readonly number[]) => times.map((time) => [1, time])
 
 test('reports a statement that is consistently much slower on either side', () => {
-  expect(speedChanges(runs(10, 11, 12), runs(40, 30, 35))).toEqual([
+  expect(findSpeedChanges(runs(10, 11, 12), runs(40, 30, 35))).toEqual([
     { stepIndex: 1, referenceMs: 11, subjectMs: 35 },
   ])
-  expect(speedChanges(runs(40, 30, 35), runs(10, 11, 12))).toEqual([
+  expect(findSpeedChanges(runs(40, 30, 35), runs(10, 11, 12))).toEqual([
     { stepIndex: 1, referenceMs: 35, subjectMs: 11 },
   ])
 })
@@ -19,5 +19,5 @@ test.each([
   ['an error on one side', runs(30, 35, 40), runs(Number.NaN, Number.NaN, Number.NaN)],
   ['nothing was executed', [], []],
 ])('no change: %s', (_, reference, subject) => {
-  expect(speedChanges(reference, subject)).toEqual([])
+  expect(findSpeedChanges(reference, subject)).toEqual([])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { unmetNeed } from '../../../src/runner/needs.js'
+import { findUnmetNeed } from '../../../src/runner/needs.js'
 import { generic } from '../../../src/targets/profile/generic.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 
@@ -30,5 +30,5 @@ test.each([
     'uses files, and nobody said where both sides see the same ones (--subject-files)',
   ],
 ])('checks the requirements %j', (needs, extensions, sides, because) => {
-  expect(unmetNeed(needs, extensions, sides)).toBe(because)
+  expect(findUnmetNeed(needs, extensions, sides)).toBe(because)
 })

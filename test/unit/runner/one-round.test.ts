@@ -1,7 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
-import { knownCase, recorded } from '../../../src/cli/commands/known/known-case.js'
+import {
+  buildKnownCase,
+  readRecordedDifference,
+} from '../../../src/cli/commands/known/known-case.js'
 import { ORACLES } from '../../../src/cli/registry.js'
 import type { Workload } from '../../../src/model/workload.js'
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
@@ -65,9 +68,12 @@ async function run(lie: Lie, known: readonly KnownCase[] = [], text = CASE) {
 
 /** The file that `known add` writes, as the next run reads it. */
 function acceptedAs(finding: FindingSummary): KnownCase {
-  const seen = recorded({ finding, run: { subject: { profile: 'duckdb' }, oracles: [] } })
+  const seen = readRecordedDifference({
+    finding,
+    run: { subject: { profile: 'duckdb' }, oracles: [] },
+  })
   const said = { issue: '#7', reason: 'a test', applies: [] }
-  const file = parseCase(seen ? printCase(knownCase(seen, said)) : '', finding.id)
+  const file = parseCase(seen ? printCase(buildKnownCase(seen, said)) : '', finding.id)
   const { known } = file.header
   if (!known) throw new Error(`${finding.id} cannot be accepted`)
   return { name: finding.id, file: finding.id, known, case: file }

@@ -5,11 +5,11 @@ import { ORACLES } from '../../../src/cli/registry.js'
 import type { Workload } from '../../../src/model/workload.js'
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
 import { isCounted } from '../../../src/report/findings.js'
-import { of, summarize } from '../../../src/report/summary.js'
+import { eventsOfType, summarize } from '../../../src/report/summary.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
-import { mergedLog } from '../../../src/runner/merged-log.js'
+import { mergeShardLogs } from '../../../src/runner/merged-log.js'
+import { type RunProgress, readRunProgress } from '../../../src/runner/run-progress.js'
 import type { Shard } from '../../../src/runner/schedule.js'
-import { type RunSoFar, soFar } from '../../../src/runner/so-far.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { numbered, started } from '../report/synthetic-run.js'
 import { lyingTarget } from './lying-target.js'
@@ -40,7 +40,7 @@ const WRONG: Readonly<Record<string, string>> = { '2': '3', t1: 't', '2026-01-03
 
 interface Part {
   readonly shard?: Shard
-  readonly before?: RunSoFar
+  readonly before?: RunProgress
   /** The number of wrong results that the subject returns before it is fixed. */
   readonly lies?: number
 }
@@ -81,7 +81,9 @@ async function eventsOf({ shard, before, lies = Number.POSITIVE_INFINITY }: Part
 
 function shown(events: readonly RunEvent[]) {
   const { findings } = summarize(events)
-  const cases = of(events, 'case-finished').map(({ workload, index }) => `${workload} #${index}`)
+  const cases = eventsOfType(events, 'case-finished').map(
+    ({ workload, index }) => `${workload} #${index}`,
+  )
   const causes = findings.filter(isCounted).map(({ id }) => id)
   return { cases: cases.toSorted(), causes: causes.toSorted() }
 }
@@ -91,7 +93,7 @@ test('a run that is killed after any event resumes with the same cases and findi
   expect(shown(whole).cases).toHaveLength(CASES)
   expect(shown(whole).causes.length).toBeGreaterThan(1)
   for (const last of whole.keys()) {
-    const before = soFar(whole.slice(0, last + 1))
+    const before = readRunProgress(whole.slice(0, last + 1))
     const rest = await eventsOf({ before })
     const all = numbered([...before.events, ...rest].map(withoutNumber))
     expect(shown(all), `killed after event ${last}`).toEqual(shown(whole))
@@ -107,7 +109,7 @@ function withoutNumber(event: EventBody | RunEvent): EventBody {
 test('a wrong result that only appeared before the kill is still a finding', async () => {
   const whole = numbered(await eventsOf())
   const first = whole.findIndex(({ type }) => type === 'mismatch-seen')
-  const before = soFar(whole.slice(0, first + 1))
+  const before = readRunProgress(whole.slice(0, first + 1))
   const rest = numbered([
     ...before.events.map(withoutNumber),
     ...(await eventsOf({ before, lies: 0 })),
@@ -126,18 +128,18 @@ test('merged shards match a single run, even if one shard ran twice', async () =
     logs.push([...numbered([...(await eventsOf(part)), end])])
   }
   const [one = [], ...others] = logs
-  const { started: first, events, missing } = mergedLog([...others, one, one])
+  const { started: first, events, missing } = mergeShardLogs([...others, one, one])
   expect(missing).toEqual([])
   expect(shown([first, ...events])).toEqual(shown(numbered(await eventsOf())))
-  expect(mergedLog([one]).missing).toEqual(['shard 2/3', 'shard 3/3'])
+  expect(mergeShardLogs([one]).missing).toEqual(['shard 2/3', 'shard 3/3'])
   const killed = one.slice(0, one.findIndex(({ type }) => type === 'finding-confirmed') + 1)
-  const partly = mergedLog([killed, ...others])
-  const before = soFar(numbered([partly.started, ...partly.events].map(withoutNumber)))
+  const partly = mergeShardLogs([killed, ...others])
+  const before = readRunProgress(numbered([partly.started, ...partly.events].map(withoutNumber)))
   const rest = await eventsOf({ before })
   // Among findings with the same cause, a different one may have come first.
   const [all, whole] = [numbered([...before.events, ...rest].map(withoutNumber)), await eventsOf()]
   expect(shown(all).cases).toEqual(shown(numbered(whole)).cases)
   expect(shown(all).causes).toHaveLength(shown(numbered(whole)).causes.length)
   const other = numbered([{ ...started, seed: '7' }])
-  expect(() => mergedLog([one, other])).toThrow(/no parts of one run: the seed is/)
+  expect(() => mergeShardLogs([one, other])).toThrow(/no parts of one run: the seed is/)
 })

@@ -24,11 +24,11 @@ const NO_FUNCTION: Outcome = {
 }
 
 /** An endpoint that returns this error for matching statements, and records the texts that it receives. */
-function refusing(what: RegExp, answer: Outcome, profile = generic) {
-  return telling((sql) => (what.test(sql) ? answer : undefined), profile)
+function createRejectingRunner(what: RegExp, answer: Outcome, profile = generic) {
+  return createRunner((sql) => (what.test(sql) ? answer : undefined), profile)
 }
 
-function telling(lie: Lie, profile = generic) {
+function createRunner(lie: Lie, profile = generic) {
   const sent: string[] = []
   const subject = lyingTarget(two.honest, (sql, outcome, statement) => {
     sent.push(sql)
@@ -56,7 +56,7 @@ const REASON = `the endpoint refuses the function list_sum: ${NO_FUNCTION.messag
 
 describe('a statement that an unknown endpoint rejects', () => {
   test('is skipped in its case, and not sent again', async () => {
-    const run = refusing(/list_sum/, NO_FUNCTION)
+    const run = createRejectingRunner(/list_sum/, NO_FUNCTION)
     const first = await run('SELECT 1; SELECT list_sum([1, 2]); SELECT [3];')
     expect(first).toMatchObject({ found: undefined, reasons: [`1 ${REASON}`] })
     const second = await run('SELECT 2; SELECT list_sum([4]) + 1; SELECT [5];')
@@ -67,7 +67,7 @@ describe('a statement that an unknown endpoint rejects', () => {
   test('is sent as a simple query if only its protocol mode is rejected', async () => {
     const message = 'no binary results'
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message }
-    const run = telling((_sql, _outcome, sent) => (sent?.wire?.results ? answer : undefined))
+    const run = createRunner((_sql, _outcome, sent) => (sent?.wire?.results ? answer : undefined))
     const sql = `-- @delivery extended results=binary\nSELECT DATE '2020-01-01';\nSELECT 2;`
     const first = await run(sql)
     expect(first).toMatchObject({ found: undefined, reasons: [], simplified: [{ count: 1 }] })
@@ -80,14 +80,14 @@ describe('a statement that an unknown endpoint rejects', () => {
 
   test('is recognized by its result type, which its text does not show', async () => {
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'no decimals' }
-    const run = refusing(/\.5/, answer)
+    const run = createRejectingRunner(/\.5/, answer)
     await run('SELECT 1; SELECT 1.5;')
     expect((await run('SELECT 2.5; SELECT 2;')).sent).toEqual(['SELECT 2'])
   })
 
   test('loses a column whose type the endpoint cannot store', async () => {
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'no maps' }
-    const run = refusing(/MAP\(/, answer)
+    const run = createRejectingRunner(/MAP\(/, answer)
     const sql = `CREATE TABLE t (a INTEGER, m MAP(VARCHAR, INTEGER));
 INSERT INTO t VALUES (1, MAP {'x': 1});
 SELECT a FROM t;`
@@ -110,14 +110,14 @@ SELECT a FROM t;`
     ],
   ])('is not blamed on a type if the cause is %s', async (_, refused, sql) => {
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'not yet' }
-    const { reasons } = await refusing(refused, answer)(sql)
+    const { reasons } = await createRejectingRunner(refused, answer)(sql)
     expect(reasons).not.toEqual([])
     expect(reasons.join()).not.toContain('does not store')
   })
 
   const lost: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: '' }
   const losingAt = (text: string) =>
-    telling((sql, _outcome, { delivery } = statement('')) =>
+    createRunner((sql, _outcome, { delivery } = statement('')) =>
       delivery === 'prepared' && sql.includes(text) ? lost : undefined,
     )
   const prepared = (text: string) => `-- @delivery prepared\nSELECT ${text};\n`
@@ -170,24 +170,27 @@ SELECT a FROM t;`
 
   test("is a finding if the endpoint lost an argument's type", async () => {
     const message = 'Binder Error: Could not choose a best candidate function for the function call'
-    const run = refusing(/\+/, { kind: 'error', errorClass: 'binder', message })
+    const run = createRejectingRunner(/\+/, { kind: 'error', errorClass: 'binder', message })
     expect(await run('SELECT 1 + 1;')).toMatchObject({ found: 'outcome', reasons: [] })
   })
 
   test('is a finding if the profile is complete', async () => {
-    const run = refusing(/list_sum/, NO_FUNCTION, duckdb)
+    const run = createRejectingRunner(/list_sum/, NO_FUNCTION, duckdb)
     expect(await run('SELECT list_sum([1, 2]);')).toMatchObject({ found: 'outcome', reasons: [] })
   })
 
   test('is a finding if the error is about a table that the case created', async () => {
     const message = 'Catalog Error: Table with name t does not exist!'
-    const run = refusing(/FROM t/, { kind: 'error', errorClass: 'catalog', message })
+    const run = createRejectingRunner(/FROM t/, { kind: 'error', errorClass: 'catalog', message })
     const found = await run('CREATE TABLE t (i INTEGER); SELECT i FROM t;')
     expect(found).toMatchObject({ found: 'outcome', reasons: [] })
   })
 
   test('is a finding if all its features have worked before', async () => {
-    const run = refusing(/99/, { ...NO_FUNCTION, message: 'Parser Error: no' } as Outcome)
+    const run = createRejectingRunner(/99/, {
+      ...NO_FUNCTION,
+      message: 'Parser Error: no',
+    } as Outcome)
     const found = await run('SELECT 1 + 2; SELECT 99 + 2;')
     expect(found).toMatchObject({ found: 'outcome', reasons: [] })
   })
@@ -198,7 +201,7 @@ describe('learning from isolated statements', () => {
   const countRuns = (sent: readonly string[]) => sent.filter((sql) => sql === 'SELECT 7').length
 
   test('blames a clause, not the type of the column that it names', async () => {
-    const { reasons } = await refusing(
+    const { reasons } = await createRejectingRunner(
       /RETURNING/,
       unsupported,
     )(
@@ -208,7 +211,7 @@ describe('learning from isolated statements', () => {
   })
 
   test('blames only the unsupported one of several new functions', async () => {
-    const run = refusing(/reverse/, unsupported)
+    const run = createRejectingRunner(/reverse/, unsupported)
     const { reasons } = await run("SELECT upper('a'), lower(reverse('b')), abs(1);")
     expect(reasons).toEqual(['1 the endpoint refuses the function reverse: not yet'])
     expect((await run("SELECT reverse('c'); SELECT upper('d');")).sent).toEqual([
@@ -217,24 +220,24 @@ describe('learning from isolated statements', () => {
   })
 
   test('does not let a new function excuse an unrelated error', async () => {
-    const result = await refusing(/99/, unsupported)('SELECT 1; SELECT abs(1), 99;')
+    const result = await createRejectingRunner(/99/, unsupported)('SELECT 1; SELECT abs(1), 99;')
     expect(result).toMatchObject({ found: 'outcome', reasons: [] })
   })
 
   test('learns nothing from a rejection that does not reproduce', async () => {
     const errors = [unsupported]
-    const run = telling((sql) => (sql.includes('abs') ? errors.pop() : undefined))
+    const run = createRunner((sql) => (sql.includes('abs') ? errors.pop() : undefined))
     expect(await run('SELECT abs(1);')).toMatchObject({ found: 'outcome', reasons: [] })
     expect((await run('SELECT abs(2);')).sent).toEqual(['SELECT abs(2)'])
   })
 
   test('does not blame the result type of a rejected query', async () => {
-    const result = await refusing(/99/, unsupported)('SELECT 1; SELECT 1.5, 99;')
+    const result = await createRejectingRunner(/99/, unsupported)('SELECT 1; SELECT 1.5, 99;')
     expect(result).toMatchObject({ found: 'outcome', reasons: [] })
   })
 
   test('skips only the statement if no edit isolates a feature', async () => {
-    const run = refusing(/99/, unsupported)
+    const run = createRejectingRunner(/99/, unsupported)
     const { reasons } = await run('SELECT 1; SELECT abs(1), abs(2), abs(3), 99;')
     expect(reasons).toEqual(['1 the endpoint refuses a statement: not yet'])
     expect((await run('SELECT abs(4);')).sent).toEqual(['SELECT abs(4)'])
@@ -243,7 +246,7 @@ describe('learning from isolated statements', () => {
   test('treats a missing extension as unsupported', async () => {
     const message =
       'Catalog Error: Type with name "JSON" is not in the catalog, but it exists in the json extension.'
-    const run = refusing(/JSON/, { kind: 'error', errorClass: 'catalog', message })
+    const run = createRejectingRunner(/JSON/, { kind: 'error', errorClass: 'catalog', message })
     const { reasons } = await run('CREATE TABLE t (a INTEGER, j JSON); SELECT a FROM t;')
     expect(reasons).toEqual(['1 the endpoint does not store the type JSON'])
   })
@@ -253,14 +256,14 @@ describe('learning from isolated statements', () => {
   const anyFunction = new RegExp(functions.join('|'))
 
   test('reruns a case once for several rejected writes', async () => {
-    const run = refusing(anyFunction, unsupported)
+    const run = createRejectingRunner(anyFunction, unsupported)
     const { found, reasons, sent } = await run(`SELECT 7; CREATE TABLE t (a INTEGER); ${inserts}`)
     expect([found, reasons.length, countRuns(sent)]).toEqual([undefined, 5, 2])
   })
 
   test('truncates a case in which each rejection masks the next', async () => {
     let isAborted = false
-    const run = telling((sql) => {
+    const run = createRunner((sql) => {
       if (!sql.startsWith('INSERT')) isAborted = false
       if (isAborted) return { kind: 'error', errorClass: 'transaction', message: 'aborted' }
       isAborted = anyFunction.test(sql)

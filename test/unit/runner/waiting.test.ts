@@ -15,15 +15,15 @@ import { twoDuckDBs } from './two-duckdbs.js'
 
 const two = twoDuckDBs('waiting')
 
-function asking(name: string, sql: string): Workload {
+function constantWorkload(name: string, sql: string): Workload {
   const plan = () => fc.constant(parseCase(sql, name).plan)
   return { name, summary: '', requires: [], features: [], plan }
 }
 
 /** Summarizes the events of a run against an endpoint that returns 6 for 7, and `xx` for `x`. */
-async function told(
+async function summarizeRun(
   { questions, ...budget }: Budget & { readonly questions?: readonly string[] },
-  workloads = [asking('numbers', 'SELECT 7;'), asking('texts', "SELECT 'x';")],
+  workloads = [constantWorkload('numbers', 'SELECT 7;'), constantWorkload('texts', "SELECT 'x';")],
   perturbMs = 100_000,
 ): Promise<readonly string[]> {
   const subject = lyingTarget(two.honest, (sql, outcome) => {
@@ -70,37 +70,39 @@ async function told(
 
 describe('triage', () => {
   test('follows each case if there is no time limit', async () => {
-    expect(await told({ cases: 2 })).toEqual([
+    expect(await summarizeRun({ cases: 2 })).toEqual([
       ...['seen numbers', 'case numbers', 'finding numbers'],
       ...['seen texts', 'case texts', 'finding texts'],
     ])
   })
 
   test('waits until the cases have run if there is a time limit', async () => {
-    expect(await told({ cases: 2, durationMs: 60_000 }, undefined, 0)).toEqual([
+    expect(await summarizeRun({ cases: 2, durationMs: 60_000 }, undefined, 0)).toEqual([
       ...['seen numbers', 'case numbers', 'seen texts', 'case texts'],
       ...['finding numbers', 'finding texts'],
     ])
   })
 
   test('leaves unreduced findings when the time is over', async () => {
-    const events = await told({ durationMs: 1_000 }, [asking('both', "SELECT 7; SELECT 'x';")])
+    const events = await summarizeRun({ durationMs: 1_000 }, [
+      constantWorkload('both', "SELECT 7; SELECT 'x';"),
+    ])
     expect(events.slice(-3)).toEqual(['finding both', 'finding both', 'not reduced yet'])
   })
 
   test('ignores results that are nondeterministic on the reference', async () => {
     const sql = "CREATE TABLE r AS SELECT uuid() AS u; SELECT u FROM r; SELECT 'x';"
-    const events = await told({ durationMs: 1_000 }, [asking('random', sql)])
+    const events = await summarizeRun({ durationMs: 1_000 }, [constantWorkload('random', sql)])
     expect(events).toEqual(['seen random', 'case random', 'finding random'])
   })
 })
 
 test('the main workloads start first and get at least half of the time', async () => {
   const workloads = ['a', 'b', 'c', 'd', 'e', ...MAIN_WORKLOADS].map((name) =>
-    asking(name, 'SELECT 1;'),
+    constantWorkload(name, 'SELECT 1;'),
   )
   const questions = Array<string>(30).fill('SELECT 1;')
-  const cases = (await told({ questions, durationMs: 30_000 }, workloads)).filter((one) =>
+  const cases = (await summarizeRun({ questions, durationMs: 30_000 }, workloads)).filter((one) =>
     one.startsWith('case '),
   )
   const main = MAIN_WORKLOADS.map((name) => `case ${name}`)
@@ -124,7 +126,7 @@ test.each([10_000, 60_000, 3_600_000])(
 describe('smoke checks', () => {
   test('stop at the first severe finding with --max-findings 1', async () => {
     const questions = ['SELECT 1;', 'SELECT 7;', 'SELECT 2;']
-    expect(await told({ questions, maxFindings: 1 })).toEqual([
+    expect(await summarizeRun({ questions, maxFindings: 1 })).toEqual([
       'case questions',
       'seen questions',
       'case questions',
@@ -134,7 +136,7 @@ describe('smoke checks', () => {
 
   test('report how many did not fit into the duration', async () => {
     const questions = ['SELECT 1 AS slow;', 'SELECT 2;', 'SELECT 3;']
-    expect(await told({ questions, durationMs: 500_000 }, [])).toEqual([
+    expect(await summarizeRun({ questions, durationMs: 500_000 }, [])).toEqual([
       'case questions',
       '2 of 3 smoke checks did not fit into --duration',
     ])
@@ -154,7 +156,7 @@ test('a hang is reported even if its case is rerun without a rejected statement'
   await runCampaign(
     { reference: two.reference, subject, profile: { ...generic, types: duckdb.types } },
     {
-      ...{ seed: 1n, workloads: [asking('sums', 'SELECT list_sum([1]);\nSELECT 7;')] },
+      ...{ seed: 1n, workloads: [constantWorkload('sums', 'SELECT list_sum([1]);\nSELECT 7;')] },
       ...{ context: { supports: () => true, maxSteps: 10 }, budget: { cases: 1 } },
       ...{ refusals: new Refusals(), settings: two.settings, confirm: 1, reduceBudgetMs: 0 },
       oracles: ORACLES.filter(({ name }) => name === 'differential'),

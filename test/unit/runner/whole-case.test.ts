@@ -2,9 +2,15 @@ import { describe, expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { CAPABILITIES } from '../../../src/model/profile.js'
 import { statement } from '../../../src/model/statement.js'
-import { lacking, missingSecret } from '../../../src/runner/asks-of-endpoint.js'
 import { exclusiveReason } from '../../../src/runner/exclusive-access.js'
-import { brokenExpectation, vacuousAgreement } from '../../../src/runner/vacuous-agreement.js'
+import {
+  findMissingCapability,
+  findMissingSecret,
+} from '../../../src/runner/required-capabilities.js'
+import {
+  findBrokenExpectation,
+  findVacuousAgreement,
+} from '../../../src/runner/vacuous-agreement.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { DONE, evidenceOf, failed, integers } from '../oracles/evidence.js'
 
@@ -49,19 +55,19 @@ describe('the capabilities and secrets that a case requires', () => {
     ['INSERT INTO t VALUES (1) ON CONFLICT DO NOTHING;', 'on-conflict', 0],
   ])('%j requires %s at step %s', (sql, capability, stepIndex) => {
     const nothing = { ...duckdb, capabilities: new Set<never>() }
-    const found = lacking(planOf(sql), nothing)
+    const found = findMissingCapability(planOf(sql), nothing)
     expect(found && [found.capability, found.stepIndex]).toEqual(
       capability && [capability, stepIndex],
     )
     const everything = { ...duckdb, capabilities: new Set(CAPABILITIES) }
-    expect(lacking(planOf(sql), everything)).toBeUndefined()
+    expect(findMissingCapability(planOf(sql), everything)).toBeUndefined()
   })
 
   test('finds an unset secret, also in a parameter', () => {
     const plan = planOf("SELECT '${secret:a}';\n-- @params VARCHAR '${secret:b}'\nSELECT $1;")
-    expect(missingSecret(plan, () => false)).toEqual({ name: 'a', stepIndex: 0 })
-    expect(missingSecret(plan, (name) => name === 'a')).toEqual({ name: 'b', stepIndex: 1 })
-    expect(missingSecret(plan, () => true)).toBeUndefined()
+    expect(findMissingSecret(plan, () => false)).toEqual({ name: 'a', stepIndex: 0 })
+    expect(findMissingSecret(plan, (name) => name === 'a')).toEqual({ name: 'b', stepIndex: 1 })
+    expect(findMissingSecret(plan, () => true)).toBeUndefined()
   })
 })
 
@@ -76,27 +82,29 @@ describe('vacuous agreement', () => {
   const sides = { profile: duckdb }
 
   test('accepts an expected outcome, and any outcome if there is no expectation', () => {
-    expect(vacuousAgreement(trialOf({}, failed('42P01')), sides)).toBeUndefined()
-    expect(vacuousAgreement(trialOf({ expect: 'ok' }), sides)).toBeUndefined()
-    expect(vacuousAgreement(trialOf({ expect: 'other' }, failed('42P01')), sides)).toBeUndefined()
+    expect(findVacuousAgreement(trialOf({}, failed('42P01')), sides)).toBeUndefined()
+    expect(findVacuousAgreement(trialOf({ expect: 'ok' }), sides)).toBeUndefined()
+    expect(
+      findVacuousAgreement(trialOf({ expect: 'other' }, failed('42P01')), sides),
+    ).toBeUndefined()
   })
 
   test('reports an unexpected error, a missing error, and the wrong error class', () => {
-    expect(vacuousAgreement(trialOf({ expect: 'ok' }, failed('42P01')), sides)).toEqual({
+    expect(findVacuousAgreement(trialOf({ expect: 'ok' }, failed('42P01')), sides)).toEqual({
       stepIndex: 1,
       because: 'the reference gives error other 42P01: no, and the case expects no error',
     })
     const expects = 'and the case expects an error of class binder'
-    expect(vacuousAgreement(trialOf({ expect: 'binder' }), sides)?.because).toContain(expects)
-    expect(vacuousAgreement(trialOf({ expect: 'binder' }, refusal), sides)?.because).toContain(
+    expect(findVacuousAgreement(trialOf({ expect: 'binder' }), sides)?.because).toContain(expects)
+    expect(findVacuousAgreement(trialOf({ expect: 'binder' }, refusal), sides)?.because).toContain(
       expects,
     )
     const postgres = { profile: { ...duckdb, statusAfterError: 'postgres' } as const }
-    expect(vacuousAgreement(trialOf({ expect: 'binder' }, refusal), postgres)).toBeUndefined()
+    expect(findVacuousAgreement(trialOf({ expect: 'binder' }, refusal), postgres)).toBeUndefined()
   })
 
   test('reports a statement that should succeed but fails on both sides as a mistake in the case', () => {
-    expect(brokenExpectation(trialOf({ expect: 'ok' }, failed('42P01')))).toEqual({
+    expect(findBrokenExpectation(trialOf({ expect: 'ok' }, failed('42P01')))).toEqual({
       stepIndex: 1,
       because: 'it expects no error, and both sides give error other 42P01: no',
     })
@@ -105,13 +113,13 @@ describe('vacuous agreement', () => {
       trialOf({}, failed('42P01')),
       trialOf({ expect: 'ok' }, refusal),
     ])
-      expect(brokenExpectation(fine)).toBeUndefined()
+      expect(findBrokenExpectation(fine)).toBeUndefined()
   })
 
   test('reports a side that does not respond', () => {
     const [answered, late] = [{ outcomes: [DONE] }, { outcomes: [LATE] }]
     const evidence = evidenceOf({ answers: [answered] }, { answers: [late] })
-    expect(vacuousAgreement({ evidence, verdicts: [] }, sides)).toEqual({
+    expect(findVacuousAgreement({ evidence, verdicts: [] }, sides)).toEqual({
       stepIndex: 0,
       because: 'the subject does not answer: unknown (timeout): no answer in 5 ms',
     })

@@ -5,7 +5,7 @@ import { attemptsOf, ordersIn } from '../../../src/judge/serial/attempts.js'
 import { faultsOf, staleReads } from '../../../src/judge/serial/order.js'
 import type { ClientEvent, Committed } from '../../../src/model/client.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { type Bend, type Faults, type ToyRun, toyEvidence } from './toy.js'
+import { type EventTransform, type Faults, type ToyRun, toyEvidence } from './toy.js'
 
 const SEEDS = Array.from({ length: 12 }, (_, i) => i * 7 + 1)
 
@@ -102,7 +102,7 @@ test('two commits at one position are one fault, even if a join repeats them', (
 })
 
 /** Alters the commit order that the reader reports. */
-function telling(change: (commits: readonly Committed[]) => readonly Committed[]): Bend {
+function telling(change: (commits: readonly Committed[]) => readonly Committed[]): EventTransform {
   return (clients) => clients.map((events) => events.map((event) => bent(event, change)))
 }
 

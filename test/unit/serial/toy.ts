@@ -1,5 +1,5 @@
 import { type Dice, diceOf } from '../../../src/generate/dice.js'
-import { serialise } from '../../../src/judge/serial/serialise.js'
+import { serializeClients } from '../../../src/judge/serial/serialize.js'
 import type { Client, ClientEvent, Note, Request } from '../../../src/model/client.js'
 import type { Evidence, StepRecord } from '../../../src/model/history.js'
 import type { Outcome, Reply } from '../../../src/model/outcome.js'
@@ -204,7 +204,7 @@ function* reader(): Client {
 }
 
 /** Interleaves clients randomly. Each statement starts at one tick and completes at a later one. */
-class Crowd {
+class Scheduler {
   readonly events: ClientEvent[] = []
   private clock = 0n
 
@@ -264,7 +264,7 @@ class Turn {
 const NOTHING: Reply = { outcomes: [], status: undefined }
 
 /** Alters the recorded events. */
-export type Bend = (
+export type EventTransform = (
   clients: readonly (readonly ClientEvent[])[],
 ) => readonly (readonly ClientEvent[])[]
 
@@ -276,7 +276,7 @@ export interface ToyRun {
   readonly faults?: Faults
   readonly node?: NodeChoice
   /** Alters the recorded events. */
-  readonly bend?: Bend
+  readonly bend?: EventTransform
 }
 
 /** Runs writers on a toy database and returns the evidence, including a serial replay on a fault-free one. */
@@ -285,7 +285,7 @@ export function toyEvidence(run: ToyRun): Evidence {
   const dice = diceOf(seed)
   const toy = new Toy(faults, diceOf(seed + 1))
   const names = Array.from({ length: writers }, (_, i) => `w${i + 1}`)
-  const crowd = new Crowd(toy, dice)
+  const crowd = new Scheduler(toy, dice)
   const first = crowd.run(new Map(names.map((name) => [name, writer(name, commits)]))).slice()
   crowd.run(new Map([['r1', reader()]]))
   const clients = bend([first, crowd.events.slice(first.length)])
@@ -299,7 +299,7 @@ export function toyEvidence(run: ToyRun): Evidence {
     features: [],
   }
   const history = { target: TARGET, records: [], state: [], clients }
-  const { plan: serial, records, positions, leftOut } = serialise(plan, history)
+  const { plan: serial, records, positions, leftOut } = serializeClients(plan, history)
   return {
     plan: serial,
     reference: { target: TARGET, records: replay(serial), state: [] },

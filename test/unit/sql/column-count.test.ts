@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { columnCount } from '../../../src/sql/column-count.js'
+import { countWidestColumnList } from '../../../src/sql/column-count.js'
 
 test.each([
   ['SELECT 1, f(2, 3), [4, 5, 6, 7] FROM t, u, v, w', 3],
@@ -8,4 +8,4 @@ test.each([
   ['CREATE TABLE t (a INTEGER, b DECIMAL(3, 1), c INTEGER)', 3],
   ['INSERT INTO t (a, b) VALUES (1, 2), (3, 4), (5, 6)', 2],
   ['DELETE FROM t', 0],
-])('%s: %i', (sql, count) => expect(columnCount(sql)).toBe(count))
+])('%s: %i', (sql, count) => expect(countWidestColumnList(sql)).toBe(count))

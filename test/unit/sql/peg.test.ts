@@ -4,7 +4,7 @@ import { tokenize } from '../../../src/sql/lexer.js'
 import { type Grammar, readGrammar } from '../../../src/sql/peg/grammar.js'
 import { parseText, type SyntaxNode } from '../../../src/sql/peg/parse.js'
 import { nodeOf, nodesOf, textOf } from '../../../src/sql/peg/tree.js'
-import { usableGrammar } from '../../../src/sql/peg/usable.js'
+import { readUsableGrammar } from '../../../src/sql/peg/usable.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 
 let duckdb: Grammar
@@ -48,7 +48,7 @@ describe('a grammar in DuckDB’s notation', () => {
   test('rejects other notations, and a grammar too small to be DuckDB’s', () => {
     expect(readGrammar("Statement ::= 'A' | 'B';")).toBeUndefined()
     expect(readGrammar("Statement <- ('A'")).toBeUndefined()
-    expect(usableGrammar("Statement <- 'A'")).toBeUndefined()
+    expect(readUsableGrammar("Statement <- 'A'")).toBeUndefined()
   })
 })
 

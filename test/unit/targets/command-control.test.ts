@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { ClusterNodes } from '../../../src/targets/postgres-protocol/cluster-nodes.js'
 import {
-  commandControl,
-  commandFor,
+  createCommandControl,
+  expandNodeCommand,
 } from '../../../src/targets/postgres-protocol/command-control.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
 
@@ -11,14 +11,14 @@ const NOBODY = new ClusterNodes([], postgres)
 
 test('substitutes the node name and address as quoted shell words', () => {
   const command = 'ssh {host} stop --port {port} {node} ${node}'
-  expect(commandFor(command, 'n1', NODES.n1)).toBe('ssh a stop --port 5432 n1 ${node}')
-  expect(commandFor(command, "it's", NODES["it's"])).toBe(
+  expect(expandNodeCommand(command, 'n1', NODES.n1)).toBe('ssh a stop --port 5432 n1 ${node}')
+  expect(expandNodeCommand(command, "it's", NODES["it's"])).toBe(
     "ssh ::1 stop --port 5433 'it'\\''s' ${node}",
   )
 })
 
 test("runs an action's command and reports why it failed", async () => {
-  const control = commandControl(
+  const control = createCommandControl(
     { nodes: NODES, kill: 'test {node} = n1 || echo {node} stays >&2; test {node} = n1' },
     NOBODY,
   )
@@ -28,7 +28,7 @@ test("runs an action's command and reports why it failed", async () => {
 })
 
 test('uses commands to find the leader and check cluster health', async () => {
-  const control = commandControl(
+  const control = createCommandControl(
     { nodes: NODES, leader: 'echo n1', healed: 'echo n2 is away >&2; exit 1' },
     NOBODY,
   )
@@ -40,7 +40,7 @@ test.each([
   ['echo pod/n1', '"leader" printed pod/n1, which is none of n1, it\'s'],
   ['echo no leader yet >&2; exit 1', 'no leader yet'],
 ])('reports the cluster as unhealthy without a leader: %s', async (leader, says) => {
-  const control = commandControl({ nodes: NODES, leader, healed: 'true' }, NOBODY)
+  const control = createCommandControl({ nodes: NODES, leader, healed: 'true' }, NOBODY)
   expect(await control.leader()).toBeUndefined()
   expect(await control.whyUnhealthy()).toContain(says)
 })

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { ConnectFailure } from '../../../src/targets/postgres-protocol/connection/connect-failure.js'
-import { Openings } from '../../../src/targets/postgres-protocol/connection/openings.js'
+import { ConnectionThrottle } from '../../../src/targets/postgres-protocol/connection/connection-throttle.js'
 
 /** A login that fails if another is in progress, as when both change the server's catalog. */
 function touchyLogin(): () => Promise<string> {
@@ -18,7 +18,7 @@ function touchyLogin(): () => Promise<string> {
 }
 
 test('logs in one client at a time after concurrent logins conflict', async () => {
-  const openings = new Openings()
+  const openings = new ConnectionThrottle()
   const login = touchyLogin()
   await openings.open(login)
   const all = Array.from({ length: 5 }, () => openings.open(login))
@@ -26,7 +26,7 @@ test('logs in one client at a time after concurrent logins conflict', async () =
 })
 
 test('does not retry a rejection that no concurrent login could have caused', async () => {
-  const openings = new Openings()
+  const openings = new ConnectionThrottle()
   await openings.open(async () => 'in')
   let times = 0
   const refused = async () => {

@@ -1,7 +1,7 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Outcome } from '../../../src/model/outcome.js'
-import { verifyOwnPlace } from '../../../src/targets/postgres-protocol/cleanup/own-place.js'
+import { verifySchemaIsolation } from '../../../src/targets/postgres-protocol/cleanup/schema-isolation.js'
 import {
   findDefaultCatalogs,
   verifyCatalogs,
@@ -34,7 +34,7 @@ const NOTHING_LEFT = { rows: [['0'], ['0']] }
 
 test('accepts a well-behaved endpoint and leaves nothing behind', async () => {
   const { query, countLeft } = await endpoint()
-  await verifyOwnPlace('goldeneye_1', 'db:1', query)
+  await verifySchemaIsolation('goldeneye_1', 'db:1', query)
   expect(await countLeft()).toMatchObject(NOTHING_LEFT)
 })
 
@@ -42,7 +42,7 @@ test('rejects an endpoint that acknowledges CREATE SCHEMA but ignores it', async
   const { query, countLeft } = await endpoint((sql) =>
     sql.startsWith('CREATE SCHEMA') ? 'SELECT 1' : sql,
   )
-  await expect(verifyOwnPlace('goldeneye_1', 'db:1', query)).rejects.toThrow(
+  await expect(verifySchemaIsolation('goldeneye_1', 'db:1', query)).rejects.toThrow(
     'On db:1 a case has no place of its own',
   )
   expect(await countLeft()).toMatchObject(NOTHING_LEFT)
@@ -52,7 +52,7 @@ test('rejects an endpoint that puts a table in the wrong schema, and drops the t
   const { query, countLeft } = await endpoint((sql) =>
     sql.startsWith('CREATE TABLE') ? sql.replace('"goldeneye_1".', '') : sql,
   )
-  await expect(verifyOwnPlace('goldeneye_1', 'db:1', query)).rejects.toThrow('into main')
+  await expect(verifySchemaIsolation('goldeneye_1', 'db:1', query)).rejects.toThrow('into main')
   expect(await countLeft()).toMatchObject(NOTHING_LEFT)
 })
 

@@ -5,7 +5,7 @@ import { UsageError } from '../../../src/model/errors.js'
 import { statement } from '../../../src/model/statement.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
-import { profileNamed } from '../../../src/targets/profile/named.js'
+import { resolveProfile } from '../../../src/targets/profile/named.js'
 import { passwordsOf } from '../lab/pgwire/scram.js'
 import { startServer } from './lab-server.js'
 
@@ -13,7 +13,7 @@ const open = (url: string) =>
   openPgTarget({
     name: 'subject',
     endpoints: parsePgUrl(url, { environment: {} }),
-    profile: profileNamed('postgres'),
+    profile: resolveProfile('postgres'),
     files: undefined,
   })
 
@@ -112,8 +112,8 @@ test('redacts the password if the server echoes it after the login', async () =>
 })
 
 test('rejects an unknown profile name', () => {
-  expect(() => profileNamed('oracle')).toThrow(UsageError)
-  expect(profileNamed('lab').name).toBe('lab')
+  expect(() => resolveProfile('oracle')).toThrow(UsageError)
+  expect(resolveProfile('lab').name).toBe('lab')
 })
 
 test('explains that GSSAPI is unsupported', async () => {

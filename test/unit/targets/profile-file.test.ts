@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { UsageError } from '../../../src/model/errors.js'
-import { changesText, profileChanges } from '../../../src/probe/changes.js'
-import { profileNamed } from '../../../src/targets/profile/named.js'
+import { formatProbeChanges, profileChanges } from '../../../src/probe/changes.js'
+import { resolveProfile } from '../../../src/targets/profile/named.js'
 import {
   type ProfileFile,
   printProfileFile,
@@ -45,7 +45,7 @@ test('stores rejected features in format 2, so that older versions do not misrea
   expect(text).toContain('"goldeneye": "profile 2"')
   const path = written('refused.json', text)
   expect(readProfileFile(path)).toMatchObject({ refused, types: FILE.types })
-  expect(profileNamed(path).refused).toEqual(refused)
+  expect(resolveProfile(path).refused).toEqual(refused)
 })
 
 test('prints a sorted file with one line per type', () => {
@@ -82,7 +82,7 @@ test('round-trips a profile file', () => {
 })
 
 test('merges types by key and keeps only the losses that they all share', () => {
-  const profile = profileNamed(written('acme.profile.json', printProfileFile(FILE)))
+  const profile = resolveProfile(written('acme.profile.json', printProfileFile(FILE)))
   expect(profile).toMatchObject({ name: 'acme', batches: 'transaction', reads: 'local' })
   expect(profile.capabilities).toEqual(new Set(['cancel', 'transactions']))
   expect(Object.fromEntries(profile.types)).toEqual({
@@ -109,7 +109,7 @@ test.each([
 })
 
 test('reports a missing file', () => {
-  expect(() => profileNamed(join(folder, 'none.json'))).toThrow('there is no profile file')
+  expect(() => resolveProfile(join(folder, 'none.json'))).toThrow('there is no profile file')
 })
 
 test('lists changes line by line and ignores the version', () => {
@@ -121,7 +121,7 @@ test('lists changes line by line and ignores the version', () => {
     batches: 'each',
     types: { ...types, TIME: { oid: 1083, text: '12:34:56.789' }, UUID: { missing: true } },
   }
-  expect(changesText(profileChanges(FILE, after))).toMatchInlineSnapshot(`
+  expect(formatProbeChanges(profileChanges(FILE, after))).toMatchInlineSnapshot(`
     "batches
       - "transaction"
       + "each"

@@ -3,7 +3,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import type { Evidence, History } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import type { Mismatch } from '../../../src/model/verdict.js'
-import { answersId } from '../../../src/triage/identity/answers-id.js'
+import { computeResultsId } from '../../../src/triage/identity/answers-id.js'
 
 const { plan } = parseCase('SELECT i FROM t;', 'a.sql')
 
@@ -31,7 +31,7 @@ function idOf(reference: Outcome, subject: Outcome): string | undefined {
       state: [],
     }) as unknown as History
   const evidence: Evidence = { plan, reference: history(reference), subject: history(subject) }
-  return answersId(evidence, mismatch)
+  return computeResultsId(evidence, mismatch)
 }
 
 test('the same answers have the same name in any order of rows, and others have another', () => {
@@ -44,7 +44,7 @@ test('the same answers have the same name in any order of rows, and others have 
 test('an end state has the same name on a node with another port', () => {
   const history = { records: [], state: [] } as unknown as History
   const stateOn = (node: string, rows: string) =>
-    answersId(
+    computeResultsId(
       { plan, reference: history, subject: history },
       { ...mismatch, mismatch: 'state', stepIndex: undefined, subject: `${node}\n${rows}` },
     )

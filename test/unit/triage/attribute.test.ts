@@ -17,8 +17,8 @@ import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { lab as labProfile } from '../../../src/targets/profile/lab.js'
 import { attribute } from '../../../src/triage/attribution/attribute.js'
 import {
+  checkReferenceStability,
   type ReferenceVariant,
-  steadyMismatch,
 } from '../../../src/triage/attribution/reference-stability.js'
 import type { Attribution } from '../../../src/triage/attribution/votes.js'
 import { mismatchOf, type Sides, tryPlan } from '../../../src/trial/trial.js'
@@ -164,7 +164,7 @@ test('an error that the reference has only under some settings proves nothing', 
   const found = { trial, oracle: differential, mismatch }
   const doubt = async (perturbed: readonly ReferenceVariant[]) => {
     const oracles = [differential]
-    return (await steadyMismatch(found, sides, { settings, oracles, perturbed })).doubt
+    return (await checkReferenceStability(found, sides, { settings, oracles, perturbed })).doubt
   }
   expect(await doubt([other])).toContain(
     'the reference does not agree with itself with its optimizers off',

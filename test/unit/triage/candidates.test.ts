@@ -5,7 +5,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import type { Oracle } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { signatureOf } from '../../../src/triage/identity/signature.js'
-import { candidateRunner } from '../../../src/triage/investigate/candidates.js'
+import { createCandidateRunner } from '../../../src/triage/investigate/candidates.js'
 import { execute, judged, mismatchOf } from '../../../src/trial/trial.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
@@ -37,7 +37,7 @@ test('a candidate that stores the name of its scope shows nothing on two healthy
   const signature = signatureOf({ ...found, trial }, duckdb)
   const original = parseCase("CREATE TABLE t AS SELECT '${schema}' AS c;", 'a.sql')
   const options = { original, signature, oracles, settings, attempts: () => 3 }
-  expect(await candidateRunner([sidesOf()], options).stillFails(original, 0)).toEqual({
+  expect(await createCandidateRunner([sidesOf()], options).stillFails(original, 0)).toEqual({
     fails: false,
     instead: 'both sides agree',
   })
@@ -50,7 +50,7 @@ test('a wrong type is not reduced to a bare NULL, which PostgreSQL describes as 
   const signature = signatureOf({ ...found, trial }, duckdb)
   const original = parseCase('SELECT 0;', 'a.sql')
   const options = { original, signature, oracles: [differential], settings, attempts: () => 1 }
-  const { stillFails } = candidateRunner([sidesOf()], options)
+  const { stillFails } = createCandidateRunner([sidesOf()], options)
   const answers = []
   for (const text of ['SELECT NULL;', 'SELECT NULL::INTEGER;'])
     answers.push(await stillFails(parseCase(text, 'a.sql'), 0))

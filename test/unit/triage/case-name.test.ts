@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { slugged, slugOf } from '../../../src/triage/identity/case-name.js'
+import { slugify, slugOf } from '../../../src/triage/identity/case-name.js'
 
 const DECIMALS = 'CREATE TABLE t (d DECIMAL(18,2), e DECIMAL(9,1));'
 
@@ -26,12 +26,12 @@ test.each([
 test('a slug is short, plain, and its own slug', () => {
   fc.assert(
     fc.property(fc.string({ maxLength: 200, unit: 'binary' }), (text) => {
-      const slug = slugged(text)
+      const slug = slugify(text)
       expect(slug).toMatch(/^(?:[a-z0-9]+(?:-[a-z0-9]+)*)?$/)
       expect(slug.length).toBeLessThanOrEqual(60)
-      expect(slugged(slug)).toBe(slug)
+      expect(slugify(slug)).toBe(slug)
     }),
     { numRuns: 20 },
   )
-  expect(slugged(`${'word-'.repeat(11)}longer-than-that`)).toBe('word-'.repeat(11).slice(0, -1))
+  expect(slugify(`${'word-'.repeat(11)}longer-than-that`)).toBe('word-'.repeat(11).slice(0, -1))
 })

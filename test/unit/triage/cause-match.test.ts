@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
-import { causeMatch } from '../../../src/triage/accepted/cause-match.js'
+import { buildCauseMatch } from '../../../src/triage/accepted/cause-match.js'
 import { covers } from '../../../src/triage/accepted/covers.js'
 import type { DifferenceKey } from '../../../src/triage/identity/difference-key.js'
 import { usesOf } from '../../../src/triage/identity/uses.js'
@@ -14,7 +14,7 @@ function seen(kind: DifferenceKey['kind'], sql: string, change: string): Differe
 }
 
 test('one acceptance covers a message in every statement, and no other message', () => {
-  const match = causeMatch(seen('outcome', 'SELECT list_transform(NULL, x -> 0)', ARROW))
+  const match = buildCauseMatch(seen('outcome', 'SELECT list_transform(NULL, x -> 0)', ARROW))
   expect(match && printMatch(match)).toBe(
     `kind=outcome skeleton=any change=${JSON.stringify(ARROW)}`,
   )
@@ -34,7 +34,9 @@ test('a message that an earlier version has cut in the middle of a word is still
 })
 
 test('one acceptance covers the values of an operator, however they show', () => {
-  const match = causeMatch(seen('row-count', "SELECT count() FROM t WHERE c ~ ''", 'other rows'))
+  const match = buildCauseMatch(
+    seen('row-count', "SELECT count() FROM t WHERE c ~ ''", 'other rows'),
+  )
   expect(match?.uses).toEqual(['~'])
   const covered = (kind: DifferenceKey['kind'], sql: string) =>
     match !== undefined && covers(match, seen(kind, sql, 'other values'))
@@ -44,7 +46,7 @@ test('one acceptance covers the values of an operator, however they show', () =>
 })
 
 test('no acceptance covers everything', () => {
-  expect(causeMatch(seen('value', 'SELECT DISTINCT i FROM t', 'other values'))).toBeUndefined()
+  expect(buildCauseMatch(seen('value', 'SELECT DISTINCT i FROM t', 'other values'))).toBeUndefined()
   expect(readMatch('kind=any skeleton=any')).toBeUndefined()
 })
 

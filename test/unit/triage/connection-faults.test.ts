@@ -5,9 +5,9 @@ import { printCase } from '../../../src/cases/case-file.js'
 import { planOfSessions } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import type { Session, Target } from '../../../src/model/target.js'
-import { questionPlans } from '../../../src/probe/questions.js'
+import { buildSmokeChecks } from '../../../src/probe/smoke-checks.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { serverFaultsIn } from '../../../src/triage/attribution/server-faults.js'
+import { detectServerBugs } from '../../../src/triage/attribution/server-bugs.js'
 import { type Lie, mistakenTarget } from '../runner/lying-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 import { lookingOn } from './looked-into.js'
@@ -36,7 +36,7 @@ function withOneConnection(isAlwaysIdle: boolean): Target {
   return { ...mistakenTarget(two.honest, (sql) => sql), open }
 }
 
-const QUESTIONS = questionPlans(() => true)
+const QUESTIONS = buildSmokeChecks(() => true)
   .filter(({ sessions }) => sessions.length > 1)
   .map((plan) => printCase({ header: {}, plan }))
 
@@ -110,7 +110,7 @@ test.each([
     ['a', 'SELECT 1; SELECT 2'],
     ['b', 'SELECT 3'],
   ])
-  expect(await serverFaultsIn(plan, sides, two.settings)).toEqual([])
+  expect(await detectServerBugs(plan, sides, two.settings)).toEqual([])
 })
 
 test('a shared connection is named where the server closes in place of the error that it causes', async () => {

@@ -9,17 +9,17 @@ import { mismatchesIn, type Oracle } from '../../../src/model/verdict.js'
 import { skeleton } from '../../../src/sql/skeleton.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import { differencesIn } from '../../../src/triage/differences.js'
+import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
-import { differencePattern } from '../../../src/triage/identity/difference-pattern.js'
-import { maskedOracle } from '../../../src/triage/masks/masked-oracle.js'
+import { buildDifferencePattern } from '../../../src/triage/identity/difference-pattern.js'
+import { buildMaskedOracle } from '../../../src/triage/masks/masked-oracle.js'
 import { DONE, evidenceOf, failed, integers } from '../oracles/evidence.js'
 import { accepted } from './accepted.js'
 
 function look(evidence: Evidence, matches: readonly string[], oracles: readonly Oracle[]) {
   const known = new KnownDifferences(matches.map((match, index) => accepted(match, `k${index}`)))
   const verdicts = oracles.map((oracle) => ({ oracle, verdict: oracle.judge(evidence, duckdb) }))
-  const { all, blockedAt } = differencesIn({ evidence, verdicts }, duckdb, known)
+  const { all, blockedAt } = listCaseDifferences({ evidence, verdicts }, duckdb, known)
   const told = all.map(({ known: by, mismatch, oracle }) =>
     [by?.name ?? 'open', oracle.name, mismatch.mismatch, mismatch.stepIndex].join(' '),
   )
@@ -221,7 +221,7 @@ test('a binary column with the OID 0 is reported as a wrong type, and not also a
   const side = (one: Outcome) => ({ answers: [{ outcomes: [one] }] })
   const evidence = evidenceOf(side(row(['v INTEGER'], ['7'])), side(told), [READ])
   const verdicts = [{ oracle: differential, verdict: differential.judge(evidence, duckdb) }]
-  const { all } = differencesIn({ evidence, verdicts }, duckdb, new KnownDifferences([]))
+  const { all } = listCaseDifferences({ evidence, verdicts }, duckdb, new KnownDifferences([]))
   expect(all.map(({ key }) => key.kind)).toEqual(['type'])
 })
 
@@ -270,9 +270,9 @@ test('with the earlier differences masked, the oracle shows the sought one first
     const right = side(() => answer({}))
     const evidence = evidenceOf(right, side(answer), texts)
     const verdicts = [{ oracle: differential, verdict: differential.judge(evidence, duckdb) }]
-    const { all } = differencesIn({ evidence, verdicts }, duckdb)
+    const { all } = listCaseDifferences({ evidence, verdicts }, duckdb)
     for (const [at, one] of all.entries()) {
-      const oracle = maskedOracle(differential, all.slice(0, at), one)
+      const oracle = buildMaskedOracle(differential, all.slice(0, at), one)
       const [found] = mismatchesIn(oracle.judge(evidence, duckdb))
       const key = found && differenceKeyOf(oracle.name, found, { evidence, types: duckdb.types })
       expect(key?.shows).toBe(one.key.shows)
@@ -289,11 +289,11 @@ test('each wrong value of one row can be looked into without the others', () => 
   const evidence = evidenceOf(side(right), side(wrong), [READ])
   const verdict = differential.judge(evidence, duckdb)
   const trial = { evidence, verdicts: [{ oracle: differential, verdict }] }
-  const { all } = differencesIn(trial, duckdb, new KnownDifferences([]))
+  const { all } = listCaseDifferences(trial, duckdb, new KnownDifferences([]))
   expect(all).toHaveLength(columns.length)
   const seen = all.map((one, at) => {
     const { key } = one
-    const alone = maskedOracle(differential, all.slice(0, at), one).judge(evidence, duckdb)
+    const alone = buildMaskedOracle(differential, all.slice(0, at), one).judge(evidence, duckdb)
     const [found] = mismatchesIn(alone)
     return (
       found &&
@@ -312,7 +312,7 @@ test('how a value differs is told without the wrong values before it', () => {
     evidence,
     verdicts: [{ oracle: differential, verdict: differential.judge(evidence, duckdb) }],
   }
-  const { all } = differencesIn(trial, duckdb, new KnownDifferences([]))
-  const patterns = all.map(({ mismatch }) => differencePattern(evidence, mismatch).type)
+  const { all } = listCaseDifferences(trial, duckdb, new KnownDifferences([]))
+  const patterns = all.map(({ mismatch }) => buildDifferencePattern(evidence, mismatch).type)
   expect(patterns).toEqual(['BOOLEAN', 'INTEGER'])
 })

@@ -4,7 +4,7 @@ import { ORACLES } from '../../../src/cli/registry.js'
 import type { History } from '../../../src/model/history.js'
 import type { Plan } from '../../../src/model/plan.js'
 import type { Mismatch } from '../../../src/model/verdict.js'
-import { findingEvents } from '../../../src/triage/finding-events.js'
+import { buildFindingEvents } from '../../../src/triage/finding-events.js'
 import type { InvestigationResult } from '../../../src/triage/investigate/investigate.js'
 
 const PLAN: Plan = { sessions: [{ name: 'a', node: 'any' }], steps: [], features: [] }
@@ -35,7 +35,7 @@ function concludedBy(oracle: string): Extract<InvestigationResult, { kind: 'find
 }
 
 test('the record names the oracle that the case file names', () => {
-  const events = findingEvents(concludedBy('commit-order'), 'F1', { workload: 'w', index: 0 })
+  const events = buildFindingEvents(concludedBy('commit-order'), 'F1', { workload: 'w', index: 0 })
   const [opened] = events.filter((event) => event.type === 'finding-opened')
   const [closed] = events.filter((event) => event.type === 'finding-closed')
   expect(opened?.oracle).toBe('commit-order')

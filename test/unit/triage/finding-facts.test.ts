@@ -3,8 +3,8 @@ import { differential } from '../../../oracles/differential/differential.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statement } from '../../../src/model/statement.js'
 import type { Mismatch, MismatchKind } from '../../../src/model/verdict.js'
-import { differencePattern } from '../../../src/triage/identity/difference-pattern.js'
-import { findingFacts } from '../../../src/triage/identity/finding-facts.js'
+import { buildDifferencePattern } from '../../../src/triage/identity/difference-pattern.js'
+import { collectFindingFacts } from '../../../src/triage/identity/finding-facts.js'
 import { signatureLines } from '../../../src/triage/identity/fingerprint.js'
 import { DONE, evidenceOf, failed, integers } from '../oracles/evidence.js'
 
@@ -22,7 +22,7 @@ test('a finding in a text of several statements is named by the one that differs
   })
   const evidence = evidenceOf(side('ROLLBACK'), side('COMMIT'), [batch])
   const mismatch = found('tag', { reference: 'ROLLBACK', subject: 'COMMIT' })
-  expect(signatureLines(findingFacts(differential, mismatch, { evidence }))).toEqual([
+  expect(signatureLines(collectFindingFacts(differential, mismatch, { evidence }))).toEqual([
     'tag: ROLLBACK became COMMIT',
     'COMMIT',
     'BEGIN; a statement fails',
@@ -43,7 +43,9 @@ test.each<[MismatchKind, Outcome, Outcome, string]>([
   ['protocol', integers('1'), broken('a cell of -2 bytes'), 'a cell of n bytes'],
   ['protocol', integers('1'), broken("a message of type '2'"), "a message of type '2'"],
 ])('%s: in what way it shows', (kind, reference, subject, how) => {
-  expect(differencePattern(evidenceOf(one(reference), one(subject)), found(kind)).how).toBe(how)
+  expect(buildDifferencePattern(evidenceOf(one(reference), one(subject)), found(kind)).how).toBe(
+    how,
+  )
 })
 
 test.each([
@@ -59,7 +61,7 @@ test.each([
   )
   const evidence = evidenceOf(one(reference as Outcome), one(subject as Outcome))
   const fault = name.startsWith('STRUCT') ? 'fields in another order' : 'JSON'
-  expect(differencePattern(evidence, found('value')).fault).toBe(fault)
+  expect(buildDifferencePattern(evidence, found('value')).fault).toBe(fault)
 })
 
 test.each<[MismatchKind, Partial<Mismatch>, string]>([
@@ -71,7 +73,8 @@ test.each<[MismatchKind, Partial<Mismatch>, string]>([
   ['nodes', { stepIndex: undefined, summary: 'table:t7 differs between n1 and n2' }, 'table'],
 ])('%s: names and numbers are not in it', (kind, more, how) => {
   expect(
-    differencePattern(evidenceOf(one(integers('1')), one(integers('1'))), found(kind, more)).how,
+    buildDifferencePattern(evidenceOf(one(integers('1')), one(integers('1'))), found(kind, more))
+      .how,
   ).toBe(how)
 })
 
@@ -81,5 +84,5 @@ test('where the way that was told is right, the other way of the same statement 
     answers: cells.map((cell) => ({ outcomes: [integers(cell)] })),
   })
   const evidence = evidenceOf(answers('3', '3'), answers('-3', '3'), twice)
-  expect(differencePattern(evidence, found('value', { stepIndex: 1 })).how).toBe('sign')
+  expect(buildDifferencePattern(evidence, found('value', { stepIndex: 1 })).how).toBe('sign')
 })

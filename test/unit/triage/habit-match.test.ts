@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
 import { covers } from '../../../src/triage/accepted/covers.js'
-import { habitMatch } from '../../../src/triage/accepted/habit-match.js'
+import { buildSystematicMatch } from '../../../src/triage/accepted/systematic-match.js'
 import type { DifferenceKey } from '../../../src/triage/identity/difference-key.js'
 
 function seen(kind: DifferenceKey['kind'], shows: string, skeleton = 'SELECT 1'): DifferenceKey {
@@ -9,7 +9,7 @@ function seen(kind: DifferenceKey['kind'], shows: string, skeleton = 'SELECT 1')
 }
 
 test('one acceptance covers errors without SQLSTATE, whichever statement fails and whoever notices', () => {
-  const match = habitMatch(seen('protocol', 'no SQLSTATE'))
+  const match = buildSystematicMatch(seen('protocol', 'no SQLSTATE'))
   const line = match ? printMatch(match) : ''
   expect(line).toBe('kind=protocol skeleton=any shows="no SQLSTATE"')
   const again = readMatch(line)
@@ -29,22 +29,25 @@ test.each([
   ['tag', 'INSERT n n became UPDATE n', true],
   ['value', 'DOUBLE: rounded', false],
 ] as const)('%s, %s: accepted in every statement: %s', (kind, shows, isEverywhere) => {
-  expect(habitMatch(seen(kind, shows)) !== undefined).toBe(isEverywhere)
+  expect(buildSystematicMatch(seen(kind, shows)) !== undefined).toBe(isEverywhere)
 })
 
 test('whatever an endpoint describes as text, and tags as UPDATE, is one cause', () => {
-  const shows = (kind: 'type' | 'tag', text: string) => habitMatch(seen(kind, text))?.shows
+  const shows = (kind: 'type' | 'tag', text: string) =>
+    buildSystematicMatch(seen(kind, text))?.shows
   expect(shows('type', 'UUID became oid 25')).toBe(shows('type', 'DATE became oid 25'))
   expect(shows('tag', 'INSERT n n became UPDATE n')).toBe(shows('tag', 'SELECT n became UPDATE n'))
-  const match = habitMatch(seen('type', 'UUID became oid 25'))
+  const match = buildSystematicMatch(seen('type', 'UUID became oid 25'))
   expect(match && covers(match, seen('type', 'DATE became oid 25', 'SELECT i1'))).toBe(true)
   expect(match && covers(match, seen('type', 'DATE became oid 1114'))).toBe(false)
   // What a function returns says nothing about other columns.
-  expect(habitMatch({ ...seen('type', 'DATE became oid 25'), uses: ['max'] })).toBeUndefined()
+  expect(
+    buildSystematicMatch({ ...seen('type', 'DATE became oid 25'), uses: ['max'] }),
+  ).toBeUndefined()
 })
 
 test('a count is accepted in every statement only where the rows are right', () => {
   const count = { ...seen('affected-rows', 'fewer rows'), fault: '1 changed' }
-  expect(habitMatch(count, true)?.shows).toBe('* became 1 changed')
-  expect(habitMatch(count, false)).toBeUndefined()
+  expect(buildSystematicMatch(count, true)?.shows).toBe('* became 1 changed')
+  expect(buildSystematicMatch(count, false)).toBeUndefined()
 })

@@ -4,7 +4,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import { lookIntoCase } from '../../../src/triage/whole-case.js'
+import { triageCase } from '../../../src/triage/whole-case.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../runner/lying-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
@@ -20,7 +20,7 @@ async function findingsOf(text: string, lie: Lie, reduceBudgetMs = 0) {
   const [oracles, known, record] = [[differential], new KnownDifferences([]), new Recorded()]
   const how = { settings: two.settings, confirm: 3, reduceBudgetMs, perturbed: async () => [] }
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, oracles, two.settings)
-  await lookIntoCase(trial, FROM, { sides, record, options: { ...still, ...how, oracles, known } })
+  await triageCase(trial, FROM, { sides, record, options: { ...still, ...how, oracles, known } })
   return record.findings
 }
 

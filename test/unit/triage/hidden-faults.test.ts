@@ -7,7 +7,7 @@ import type { Target } from '../../../src/model/target.js'
 import type { Oracle } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import { differencesIn } from '../../../src/triage/differences.js'
+import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { type Lie, lyingTarget, mistakenTarget, wrongCells } from '../runner/lying-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
@@ -162,7 +162,7 @@ test('a fault of every answer costs no judgement for each, and hides no other in
       return differential.judge(...all)
     },
   }
-  const { all } = differencesIn(await tryPlan(plan, sides, [counting], two.settings), duckdb)
+  const { all } = listCaseDifferences(await tryPlan(plan, sides, [counting], two.settings), duckdb)
   const values = all.filter(({ key }) => key.kind === 'value')
   expect([all[0]?.key.kind, ...values.map(({ mismatch }) => mismatch.stepIndex)]).toEqual([
     'tag',
@@ -177,7 +177,7 @@ test('many wrong counts do not hide a wrong query behind them', async () => {
   const subject = lyingTarget(lyingTarget(two.honest, wrong), countsSeven)
   const sides = { reference: two.reference, subject, profile: duckdb }
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
-  const kinds = differencesIn(trial, duckdb).all.map(({ key }) => key.kind)
+  const kinds = listCaseDifferences(trial, duckdb).all.map(({ key }) => key.kind)
   expect([kinds[0], kinds.at(-1)]).toEqual(['affected-rows', 'value'])
   expect(kinds.length).toBeLessThan(100)
 })
@@ -190,7 +190,7 @@ test('a count that is accepted in every statement does not hide another count be
   const sides = { reference: two.reference, subject, profile: duckdb }
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
   const known = new KnownDifferences([accepted(`${COUNT} skeleton=any shows="* became 7 changed"`)])
-  const { all } = differencesIn(trial, duckdb, known)
+  const { all } = listCaseDifferences(trial, duckdb, known)
   expect(all.filter((one) => !one.known).map(({ mismatch }) => mismatch.stepIndex)).toEqual([201])
 })
 

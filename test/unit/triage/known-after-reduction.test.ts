@@ -6,11 +6,11 @@ import { statementsOf } from '../../../src/model/plan.js'
 import type { MismatchKind } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import { differencesIn } from '../../../src/triage/differences.js'
+import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { type DifferenceKey, differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
 import type { Investigation } from '../../../src/triage/investigate/investigate.js'
-import { maskedOracle } from '../../../src/triage/masks/masked-oracle.js'
-import { lookIntoCase } from '../../../src/triage/whole-case.js'
+import { buildMaskedOracle } from '../../../src/triage/masks/masked-oracle.js'
+import { triageCase } from '../../../src/triage/whole-case.js'
 import { type Sides, tryPlan } from '../../../src/trial/trial.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../runner/lying-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
@@ -45,7 +45,7 @@ async function follow(
   const before = duckdbs.scopes
   const record = new Recorded()
   const options = { ...investigation, known, reduceBudgetMs, nowMs }
-  await lookIntoCase(trial, FROM, { sides: { ...sides }, options, record })
+  await triageCase(trial, FROM, { sides: { ...sides }, options, record })
   const found =
     record.findings.find(({ mismatch }) => mismatch.mismatch === kind) ?? record.findings[0]
   return {
@@ -206,9 +206,9 @@ test('such an error is masked while a later difference is looked into', async ()
   const sides = { reference, subject: lyingTarget(honest, lie), profile: duckdb }
   const { plan } = parseCase('SELECT abs(1);\nSELECT 1::DOUBLE;', 'a.sql')
   const trial = await tryPlan(plan, sides, [differential], settings)
-  const { all } = differencesIn(trial, duckdb)
+  const { all } = listCaseDifferences(trial, duckdb)
   const verdicts = all.map((one, at) =>
-    maskedOracle(differential, all.slice(0, at), one).judge(trial.evidence, duckdb),
+    buildMaskedOracle(differential, all.slice(0, at), one).judge(trial.evidence, duckdb),
   )
   expect(verdicts).toMatchObject([{ mismatch: 'outcome' }, { mismatch: 'value' }])
 })

@@ -6,7 +6,7 @@ import type { Oracle } from '../../../src/model/verdict.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import { lookIntoCase } from '../../../src/triage/whole-case.js'
+import { triageCase } from '../../../src/triage/whole-case.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { type Lie, lyingTarget } from '../runner/lying-target.js'
 import type { twoDuckDBs } from '../runner/two-duckdbs.js'
@@ -34,7 +34,7 @@ export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
     }
     const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, options.oracles, two.settings)
     const record = new Recorded()
-    await lookIntoCase(trial, FROM, { sides, options, record })
+    await triageCase(trial, FROM, { sides, options, record })
     const cases = record.findings.map((one) => statementsOf(one.case.plan).map(({ sql }) => sql))
     return {
       cases: cases.map((texts) => texts.join('; ')),

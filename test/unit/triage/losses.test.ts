@@ -5,7 +5,7 @@ import { statement } from '../../../src/model/statement.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import { Losses } from '../../../src/triage/losses.js'
-import { lossOfOwn } from '../../../src/triage/own-losses.js'
+import { buildInternalLoss } from '../../../src/triage/own-losses.js'
 import { PatientTarget } from '../../../src/trial/patient-target.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { lyingTarget } from '../runner/lying-target.js'
@@ -34,7 +34,7 @@ async function leftAfter(isGoneAtOnce: boolean) {
   for (const number of [1, 2, 3, 4, 5]) {
     await run(`SELECT 'of a case ${number}'`)
     await losses.beyond([], two.settings)
-    losses.add(lossOfOwn([statement(`SELECT ${number}`)], CLOSED))
+    losses.add(buildInternalLoss([statement(`SELECT ${number}`)], CLOSED))
   }
   if (!isGoneAtOnce) await run('SELECT 0')
   isGone = true
@@ -62,7 +62,7 @@ test("goldeneye's own statement does not count when the time is over and the ser
     const settings = { ...two.settings, onStep: losses.answered.bind(losses) }
     const run = () => tryPlan(planOfStatements([statement('SELECT 1')]), sides, [], settings)
     await run()
-    losses.add(lossOfOwn([statement('SELECT 2')], CLOSED))
+    losses.add(buildInternalLoss([statement('SELECT 2')], CLOSED))
     if (isBack) await run()
     return (await losses.left([], two.settings, undefined)).length
   }

@@ -6,9 +6,9 @@ import { Interrupted } from '../../../src/model/errors.js'
 import type { Target } from '../../../src/model/target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import { differencesIn } from '../../../src/triage/differences.js'
+import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { Queue } from '../../../src/triage/queue.js'
-import { lookIntoCase } from '../../../src/triage/whole-case.js'
+import { triageCase } from '../../../src/triage/whole-case.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { lyingTarget, mistakenTarget, wrongCells } from '../runner/lying-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
@@ -40,7 +40,7 @@ async function tried(text: string, subject: Target) {
     [differential, state],
     two.settings,
   )
-  const { all, blockedAt } = differencesIn(trial, duckdb)
+  const { all, blockedAt } = listCaseDifferences(trial, duckdb)
   return { trial, all, blockedAt, kinds: all.map(({ key }) => key.kind) }
 }
 
@@ -115,7 +115,7 @@ test('a mismatch is an unreduced finding if the run ends during its triage', asy
   }
   const record = new Recorded()
   const sides = { reference: two.reference, subject, profile: duckdb }
-  await expect(lookIntoCase(trial, FROM, { sides, options, record })).rejects.toThrow(Interrupted)
+  await expect(triageCase(trial, FROM, { sides, options, record })).rejects.toThrow(Interrupted)
   expect(record.findings).toMatchObject([
     { observed: 'not reduced yet', mismatch: { mismatch: 'value' } },
   ])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { statement } from '../../../src/model/statement.js'
-import { lostStatement } from '../../../src/triage/loss.js'
-import { lossOfOwn, OwnLosses } from '../../../src/triage/own-losses.js'
+import { getLostSql } from '../../../src/triage/loss.js'
+import { buildInternalLoss, OwnLosses } from '../../../src/triage/own-losses.js'
 
 const CLOSED = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
 
@@ -22,7 +22,7 @@ test.each([
     "SELECT 'goldeneye_hu6m0_10e6f7_c1'",
   ],
 ])('%s', (_, sent, written) => {
-  expect(lostStatement(lossOfOwn([statement(sent)], CLOSED))).toBe(written)
+  expect(getLostSql(buildInternalLoss([statement(sent)], CLOSED))).toBe(written)
 })
 
 test('a statement that was given up with the run is no fault of the endpoint', () => {
@@ -32,7 +32,7 @@ test('a statement that was given up with the run is no fault of the endpoint', (
     (_, index) => told.push(index),
     () => isOver,
   )
-  const lost = lossOfOwn([statement('SELECT 1')], CLOSED)
+  const lost = buildInternalLoss([statement('SELECT 1')], CLOSED)
   losses.add(lost)
   isOver = true
   losses.add(lost)

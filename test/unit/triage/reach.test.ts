@@ -4,7 +4,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import type { Statement } from '../../../src/model/statement.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { differencesIn } from '../../../src/triage/differences.js'
+import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { FindingsLog } from '../../../src/triage/findings-log.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { lyingTarget } from '../runner/lying-target.js'
@@ -28,7 +28,7 @@ async function sightingOf(sql: string, more: Partial<Statement> = {}) {
   const trial = await tryPlan({ ...plan, steps }, sides, [differential], two.settings)
   const events: EventBody[] = []
   const log = new FindingsLog(sides, (event) => events.push(event))
-  for (const difference of differencesIn(trial, duckdb).all)
+  for (const difference of listCaseDifferences(trial, duckdb).all)
     log.again('GE-1', { difference, trial, from: FROM })
   return events
 }

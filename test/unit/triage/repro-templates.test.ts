@@ -6,7 +6,7 @@ import { type Plan, statementsOf } from '../../../src/model/plan.js'
 import { type Statement, statement } from '../../../src/model/statement.js'
 import type { Mismatch, MismatchKind } from '../../../src/model/verdict.js'
 import { lab } from '../../../src/targets/profile/lab.js'
-import { literalQueries } from '../../../src/triage/investigate/literal-repro.js'
+import { buildLiteralQueries } from '../../../src/triage/investigate/literal-repro.js'
 import { tryTemplates } from '../../../src/triage/investigate/repro-templates.js'
 import { mismatchOf, type Trial } from '../../../src/trial/trial.js'
 import { simplerTypes } from '../../../src/values/simpler-types.js'
@@ -259,7 +259,7 @@ test.each<[MismatchKind, Outcome, Outcome, readonly string[]]>([
   'what is asked for alone where the mismatch is one of %s',
   (kind, reference, subject, queries) => {
     const evidence = evidenceOf(planOf(statement('SELECT 1')), () => [reference, subject])
-    expect(literalQueries(evidence, found(kind), lab.types)).toEqual(queries)
+    expect(buildLiteralQueries(evidence, found(kind), lab.types)).toEqual(queries)
   },
 )
 

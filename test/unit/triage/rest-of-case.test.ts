@@ -3,12 +3,12 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import type { Evidence } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statementsOf } from '../../../src/model/plan.js'
-import { restOfCase } from '../../../src/triage/rest-of-case.js'
+import { buildRestOfCase } from '../../../src/triage/rest-of-case.js'
 
 function restOf(text: string, blockedAt: number, outcome: Outcome = { kind: 'done', affected: 0 }) {
   const { plan } = parseCase(text, 'a.sql')
   const subject = { records: plan.steps.map(() => ({ outcomes: [outcome] })) }
-  const rest = restOfCase({ plan, subject } as unknown as Evidence, blockedAt)
+  const rest = buildRestOfCase({ plan, subject } as unknown as Evidence, blockedAt)
   return rest && statementsOf(rest.plan).map(({ sql, delivery }) => `${delivery} ${sql}`)
 }
 

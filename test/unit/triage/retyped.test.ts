@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { DeclaredType, Rows } from '../../../src/model/outcome.js'
-import { retyped } from '../../../src/triage/masks/retyped.js'
+import { retypeColumn } from '../../../src/triage/masks/retyped.js'
 
 const rows = (type: DeclaredType, cell: string): Rows => ({
   kind: 'rows',
@@ -14,18 +14,18 @@ test.each([
 ])('a text that is described as int8 keeps its letters: %s', (sent, read) => {
   const right = rows({ kind: 'duckdb', name: 'VARCHAR' }, 'é𝄞')
   const told = rows({ kind: 'pg', oid: 20, modifier: -1 }, Buffer.from(sent).toString('latin1'))
-  expect(retyped(right, told, 0).rows).toEqual([[read]])
+  expect(retypeColumn(right, told, 0).rows).toEqual([[read]])
 })
 
 test('a list of VARIANTs under a wrong OID is right without the types that the protocol does not send', () => {
   const right = rows({ kind: 'duckdb', name: 'VARIANT[]' }, '?"[NULL]" as NULL')
   const told = rows({ kind: 'pg', oid: 0, modifier: -1 }, '{NULL}')
-  expect(retyped(right, told, 0).rows).toEqual(right.rows)
+  expect(retypeColumn(right, told, 0).rows).toEqual(right.rows)
 })
 
 test('binary under a wrong OID is right only if it has the right value in the layout of its type', () => {
   const right = rows({ kind: 'duckdb', name: 'DATE' }, '2000-01-02')
   const int8 = { kind: 'pg', oid: 20, modifier: -1, format: 'binary' } as const
-  expect(retyped(right, rows(int8, '\0\0\0\x01'), 0).rows).toEqual(right.rows)
-  expect(retyped(right, rows(int8, '\0\0\0\x02'), 0).rows).not.toEqual(right.rows)
+  expect(retypeColumn(right, rows(int8, '\0\0\0\x01'), 0).rows).toEqual(right.rows)
+  expect(retypeColumn(right, rows(int8, '\0\0\0\x02'), 0).rows).not.toEqual(right.rows)
 })

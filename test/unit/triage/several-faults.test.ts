@@ -10,11 +10,11 @@ import type { StepRecord } from '../../../src/model/history.js'
 import type { Target } from '../../../src/model/target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import { diagnosisOf } from '../../../src/triage/attribution/diagnosis.js'
-import { differencesIn } from '../../../src/triage/differences.js'
+import { diagnoseMismatch } from '../../../src/triage/attribution/diagnosis.js'
+import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { Findings } from '../../../src/triage/findings.js'
 import { WriteKind } from '../../../src/triage/identity/write-kind.js'
-import { wrongWriteOf } from '../../../src/triage/investigate/wrong-write.js'
+import { findWrongWriteOfKind } from '../../../src/triage/investigate/wrong-write.js'
 import { judged, mismatchOf, tryPlan } from '../../../src/trial/trial.js'
 import { creationText } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
@@ -171,7 +171,7 @@ async function diagnosed(text: string, lie: Lie) {
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
   const found = mismatchOf(trial)
   expect(found).toBeDefined()
-  return found && diagnosisOf({ trial, ...found }, sides, two.settings, () => true)
+  return found && diagnoseMismatch({ trial, ...found }, sides, two.settings, () => true)
 }
 
 test('a BEGIN that is only ignored inside of a transaction is called the second one', async () => {
@@ -187,7 +187,7 @@ test('a BEGIN that is only ignored inside of a transaction is called the second 
   const masked = { ...evidence, subject: { ...evidence.subject, records } }
   const trial = judged(masked, sides, [differential])
   const found = mismatchOf(trial)
-  expect(found && (await diagnosisOf({ trial, ...found }, sides, two.settings))).toBe(
+  expect(found && (await diagnoseMismatch({ trial, ...found }, sides, two.settings))).toBe(
     'a second BEGIN has no effect',
   )
 })
@@ -220,7 +220,7 @@ test('an error at ROLLBACK is blamed on the BEGIN only where it is the error of 
     const trial = await tryPlan(plan, sides, [differential], two.settings)
     const found = mismatchOf(trial)
     expect(found?.mismatch).toMatchObject({ mismatch: 'outcome', stepIndex: 1 })
-    return found && diagnosisOf({ trial, ...found }, sides, two.settings)
+    return found && diagnoseMismatch({ trial, ...found }, sides, two.settings)
   }
   expect(await diagnosesWith('')).toBe('an earlier BEGIN has no effect')
   expect(await diagnosesWith('Current transaction is aborted')).toBeUndefined()
@@ -508,7 +508,9 @@ test('the search for a wrong write does not send again what was never answered',
   expect(found?.mismatch.mismatch).toBe('hang')
   const search = { sides, investigation: how }
   const deletes = new WriteKind(plan, plan.steps.length - 1, true)
-  expect(found && (await wrongWriteOf(deletes, { trial, ...found }, search))).toBeUndefined()
+  expect(
+    found && (await findWrongWriteOfKind(deletes, { trial, ...found }, search)),
+  ).toBeUndefined()
   expect(sent).toBe(1)
 })
 
@@ -719,7 +721,7 @@ test('a needless result set after each of many writes is not judged once for eac
   const subject = lyingTarget(two.honest, asRows)
   const sides = { reference: two.reference, subject, profile: duckdb }
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
-  expect(differencesIn(trial, duckdb).all.length).toBeLessThan(writes.length / 2)
+  expect(listCaseDifferences(trial, duckdb).all.length).toBeLessThan(writes.length / 2)
 })
 
 test.each([

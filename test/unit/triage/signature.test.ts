@@ -5,8 +5,8 @@ import { planOfStatements } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import type { Mismatch, MismatchKind } from '../../../src/model/verdict.js'
 import {
-  differencePattern,
-  differencePatternText,
+  buildDifferencePattern,
+  formatDifferencePattern,
 } from '../../../src/triage/identity/difference-pattern.js'
 import { isSameTemplate, messageTemplate } from '../../../src/triage/identity/message-template.js'
 
@@ -30,7 +30,7 @@ function evidence(left: Outcome, right: Outcome): Evidence {
 const DONE: Outcome = { kind: 'done', affected: 1 }
 
 function patternOf(found: Mismatch, shown: Evidence): string {
-  return differencePatternText(differencePattern(shown, found))
+  return formatDifferencePattern(buildDifferencePattern(shown, found))
 }
 
 test.each([

@@ -3,7 +3,7 @@ import { differential } from '../../../oracles/differential/differential.js'
 import type { MismatchKind } from '../../../src/model/verdict.js'
 import { covers } from '../../../src/triage/accepted/covers.js'
 import { differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
-import { findingFacts } from '../../../src/triage/identity/finding-facts.js'
+import { collectFindingFacts } from '../../../src/triage/identity/finding-facts.js'
 import { fingerprint, signatureLines } from '../../../src/triage/identity/fingerprint.js'
 import { evidenceOf, integers } from '../oracles/evidence.js'
 import { accepted } from './accepted.js'
@@ -17,7 +17,7 @@ function rowsLost(wanted: number, got: number) {
   const evidence = evidenceOf(reference, subject)
   const texts = { stepIndex: 0, summary: '', reference: '', subject: '', ignored: [] }
   const mismatch = { kind: 'mismatch', mismatch: 'row-count' as MismatchKind, ...texts } as const
-  const facts = findingFacts(differential, mismatch, { evidence })
+  const facts = collectFindingFacts(differential, mismatch, { evidence })
   const sighting = differenceKeyOf('differential', mismatch, { evidence, types: new Map() })
   return { id: fingerprint(facts), circumstances: signatureLines(facts)[2], sighting }
 }

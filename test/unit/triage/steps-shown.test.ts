@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Evidence } from '../../../src/model/history.js'
 import { IN_PROCESS } from '../../../src/model/target.js'
-import { stepsShown } from '../../../src/triage/steps-shown.js'
+import { describeStepsForReport } from '../../../src/triage/steps-shown.js'
 
 test.each([
   ['extended', 'INTEGER', '127.0.0.1:5432', undefined],
@@ -18,6 +18,6 @@ test.each([
     const text = `-- @delivery ${delivery}\n-- @params ${type} '${value}'\nSELECT $1;`
     const history = { target: { address }, records: [] }
     const evidence = { plan: parseCase(text, 'a.sql').plan, reference: history, subject: history }
-    expect(stepsShown(evidence as unknown as Evidence)[0]?.hasUndeclared).toBe(expected)
+    expect(describeStepsForReport(evidence as unknown as Evidence)[0]?.hasUndeclared).toBe(expected)
   },
 )

@@ -3,7 +3,7 @@ import { differential } from '../../../oracles/differential/differential.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { statementsOf } from '../../../src/model/plan.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { upToMismatch } from '../../../src/triage/investigate/up-to-mismatch.js'
+import { truncateAtMismatch } from '../../../src/triage/investigate/up-to-mismatch.js'
 import { mismatchOf, type Sides, tryPlan } from '../../../src/trial/trial.js'
 import { lyingTarget, wrongCells } from '../runner/lying-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
@@ -24,7 +24,7 @@ test.each([
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], settings)
   const shown = mismatchOf(trial)
   if (!shown) throw new Error('the subject told no lie')
-  const short = upToMismatch({ trial, ...shown }, sides)
+  const short = truncateAtMismatch({ trial, ...shown }, sides)
   expect(statementsOf(short.trial.evidence.plan)).toHaveLength(length)
   expect(short.trial.evidence.subject.records).toHaveLength(length)
   expect(short.mismatch).toEqual(shown.mismatch)

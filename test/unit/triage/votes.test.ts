@@ -4,11 +4,11 @@ import type { Plan } from '../../../src/model/plan.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
 import {
-  inSubquery,
-  onSingleNodes,
-  otherDeliveries,
+  buildProtocolVariants,
+  buildSingleNodeVariants,
+  buildSubqueryVariants,
 } from '../../../src/triage/attribution/plan-variants.js'
-import { type AttributionRun, decide } from '../../../src/triage/attribution/votes.js'
+import { type AttributionRun, decideBlame } from '../../../src/triage/attribution/votes.js'
 
 const SURE = { isFlaky: false, isBetweenNodes: false, isViolation: false }
 
@@ -44,13 +44,13 @@ test.each<[string, Parameters<typeof votes>[0], Partial<typeof SURE>, string]>([
   ['a subquery alone makes it right', { subquery: 'agrees', 'as-text': 'agrees' }, {}, 'genuine'],
   ['nothing can be said of the other nodes', { node: 'unclear', wire: 'unclear' }, {}, 'genuine'],
 ])('%s', (_, otherwise, more, blame) => {
-  const attribution = decide(votes(otherwise), { ...SURE, ...more })
+  const attribution = decideBlame(votes(otherwise), { ...SURE, ...more })
   expect(attribution.blame).toBe(blame)
   expect(attribution.sentence.startsWith(`${blame}: `)).toBe(true)
 })
 
 test('what is genuine is said with its numbers', () => {
-  expect(decide(votes({ node: 'unclear' }), SURE).sentence).toBe(
+  expect(decideBlame(votes({ node: 'unclear' }), SURE).sentence).toBe(
     'genuine: the reference agrees with itself in 4 of 4 votes, and the subject differs in 3 of 4',
   )
 })
@@ -66,17 +66,17 @@ const sent = ({ steps }: Plan) =>
 test('a plan is sent in every other way that the endpoint has', () => {
   const plan = planOf('SELECT 1;\n-- @delivery prepared results=binary\nSELECT 2;')
   const binary = 'extended {"results":"binary"}'
-  expect(otherDeliveries(plan, lab).map((way) => sent(way.plan))).toEqual([
+  expect(buildProtocolVariants(plan, lab).map((way) => sent(way.plan))).toEqual([
     ['simple {}', 'simple {}'],
     ['extended {}', 'extended {}'],
     [binary, binary],
   ])
   const without = { ...postgres, capabilities: new Set<never>() }
-  expect(otherDeliveries(plan, without)).toHaveLength(2)
+  expect(buildProtocolVariants(plan, without)).toHaveLength(2)
 })
 
 test('a way that changes nothing is no vote', () => {
-  expect(otherDeliveries(planOf('SELECT 1;'), lab).map((way) => sent(way.plan))).toEqual([
+  expect(buildProtocolVariants(planOf('SELECT 1;'), lab).map((way) => sent(way.plan))).toEqual([
     ['extended {}'],
     ['extended {"results":"binary"}'],
   ])
@@ -86,12 +86,12 @@ test('what is about its delivery stays as it is', () => {
   const plan = planOf(
     '-- @delivery extended describe\nSELECT 1;\n-- @delivery pipeline\n-- @batch\nSELECT 1; SELECT 2\n-- @end',
   )
-  expect(otherDeliveries(plan, lab)).toEqual([])
+  expect(buildProtocolVariants(plan, lab)).toEqual([])
 })
 
 test('values and types are asked for as text, inside of a subquery', () => {
   const plan = planOf('-- @compare rows=ordered\nSELECT 1 AS a;')
-  const ways = inSubquery(plan, { mismatch: 'value', stepIndex: 0 })
+  const ways = buildSubqueryVariants(plan, { mismatch: 'value', stepIndex: 0 })
   expect(ways?.plain.plan.steps[0]).toMatchObject({
     statement: { sql: 'SELECT * FROM (\nSELECT 1 AS a\n) AS inside', compare: { rows: 'bag' } },
   })
@@ -105,15 +105,15 @@ test.each([
   ['a write', 'DELETE FROM t RETURNING a;', 'value', 0],
   ['the end state', 'SELECT 1;', 'value', undefined],
 ] as const)('%s is not asked for as text', (_, text, mismatch, stepIndex) => {
-  expect(inSubquery(planOf(text), { mismatch, stepIndex })).toBeUndefined()
+  expect(buildSubqueryVariants(planOf(text), { mismatch, stepIndex })).toBeUndefined()
 })
 
 test('one plan for each node, where there are several', () => {
   const plan = planOf('-- @session a\n-- @node leader\nSELECT 1;\n-- @session b\nSELECT 1;')
-  const nodes = onSingleNodes(plan, ['n1', 'n2']).map((way) => way.plan.sessions)
+  const nodes = buildSingleNodeVariants(plan, ['n1', 'n2']).map((way) => way.plan.sessions)
   expect(nodes.map((sessions) => sessions.map(({ node }) => node))).toEqual([
     [0, 0],
     [1, 1],
   ])
-  expect(onSingleNodes(plan, ['n1'])).toEqual([])
+  expect(buildSingleNodeVariants(plan, ['n1'])).toEqual([])
 })

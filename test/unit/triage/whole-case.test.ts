@@ -7,7 +7,7 @@ import { countParts } from '../../../src/runner/events/case-events.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import type { Investigation } from '../../../src/triage/investigate/investigate.js'
-import { lookIntoCase } from '../../../src/triage/whole-case.js'
+import { triageCase } from '../../../src/triage/whole-case.js'
 import { tryWhatBothHave } from '../../../src/trial/one-sided.js'
 import { type Sides, tryPlan } from '../../../src/trial/trial.js'
 import {
@@ -53,7 +53,7 @@ async function findingsOn(text: string, sides: Sides) {
   const asRun = await tryPlan(plan, sides, oracles, investigation.settings)
   const record = new Recorded()
   const options = { ...investigation, known: new KnownDifferences([]) }
-  const { trial, whole } = await lookIntoCase(asRun, FROM, { sides: { ...sides }, options, record })
+  const { trial, whole } = await triageCase(asRun, FROM, { sides: { ...sides }, options, record })
   return {
     trial,
     executed: countParts(whole).executedOnBoth,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Interrupted, TargetLost } from '../../../src/model/errors.js'
 import type { Target } from '../../../src/model/target.js'
-import { AWAY_MS_MAX } from '../../../src/targets/until-back.js'
+import { AWAY_MS_MAX } from '../../../src/targets/retry-until-back.js'
 import { PatientTarget } from '../../../src/trial/patient-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 

@@ -4,7 +4,7 @@ import type { Outcome } from '../../../src/model/outcome.js'
 import type {
   WireReply,
   WireStatement,
-} from '../../../src/targets/postgres-protocol/connection/script.js'
+} from '../../../src/targets/postgres-protocol/connection/message-batch.js'
 import { PgLink } from '../../../src/targets/postgres-protocol/pg-link.js'
 
 const SSL_REQUEST = 80_877_103

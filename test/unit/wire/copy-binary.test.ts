@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { copyBinaryRows } from '../../../src/wire/client/copy-binary.js'
+import { parseBinaryCopy } from '../../../src/wire/client/copy-binary.js'
 
 type Cells = readonly (string | null)[]
 
@@ -28,7 +28,7 @@ test('parses rows', () => {
   fc.assert(
     fc.property(rows, (all) => {
       const sent = Buffer.concat([HEADER, ...all.map(rowBytes), TRAILER])
-      expect(copyBinaryRows(sent, 2)).toEqual(all)
+      expect(parseBinaryCopy(sent, 2)).toEqual(all)
     }),
   )
 })
@@ -41,5 +41,5 @@ test.each<[what: string, sent: Buffer]>([
   ['no end', Buffer.concat([HEADER, rowBytes(['a', null])])],
   ['no end', Buffer.concat([HEADER, rowBytes(['a', null]), int(2, 2)])],
 ])('rejects malformed data: %s', (what, sent) => {
-  expect(() => copyBinaryRows(sent, 2)).toThrow(what)
+  expect(() => parseBinaryCopy(sent, 2)).toThrow(what)
 })

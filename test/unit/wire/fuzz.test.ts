@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Outcome } from '../../../src/model/outcome.js'
-import { Answers } from '../../../src/targets/postgres-protocol/connection/answers.js'
-import type { OwedAnswer } from '../../../src/targets/postgres-protocol/connection/script.js'
+import type { ExpectedResponse } from '../../../src/targets/postgres-protocol/connection/message-batch.js'
+import { ResponseCollector } from '../../../src/targets/postgres-protocol/connection/response-collector.js'
 import { type BufferedMessage, FrameReader } from '../../../src/wire/client/frame-reader.js'
 import { TooLarge, WireViolation } from '../../../src/wire/client/wire-violation.js'
 import { complete, dataRow, failure, message, ready, rowDescription } from './backend.js'
 
-const SIMPLE: readonly OwedAnswer[] = [{ kind: 'query', asRows: undefined }]
-const EXTENDED: readonly OwedAnswer[] = [
+const SIMPLE: readonly ExpectedResponse[] = [{ kind: 'query', asRows: undefined }]
+const EXTENDED: readonly ExpectedResponse[] = [
   { kind: 'parse' },
   { kind: 'bind', formats: '' },
   { kind: 'describe', formats: '' },
@@ -17,19 +17,19 @@ const EXTENDED: readonly OwedAnswer[] = [
 ]
 
 const RESULT = [rowDescription(['a', 'é', 'c']), dataRow('1', null, 'ü'), dataRow('', '2', '3')]
-const ANSWERS: readonly (readonly [owed: readonly OwedAnswer[], bytes: Buffer])[] = [
+const ANSWERS: readonly (readonly [owed: readonly ExpectedResponse[], bytes: Buffer])[] = [
   [SIMPLE, Buffer.concat([...RESULT, complete('SELECT 2'), failure('x'), ready()])],
   [EXTENDED, Buffer.concat([message('1'), message('2'), ...RESULT, complete('SELECT 2'), ready()])],
 ]
 
 /** Parses bytes that arrive in chunks of these sizes. */
 function read(
-  owed: readonly OwedAnswer[],
+  owed: readonly ExpectedResponse[],
   bytes: Buffer,
   sizes: readonly number[],
 ): readonly Outcome[] {
   const reader = new FrameReader()
-  const answers = new Answers(owed)
+  const answers = new ResponseCollector(owed)
   let at = 0
   for (let i = 0; at < bytes.length; i += 1) {
     const next = at + (sizes[i % sizes.length] ?? bytes.length)
@@ -77,7 +77,7 @@ test.each(ANSWERS)(
 test('limits the memory used by buffered rows', () => {
   const names = Array.from({ length: 1000 }, () => 'a')
   const row = dataRow(...names.map(() => null))
-  const answers = new Answers(SIMPLE)
+  const answers = new ResponseCollector(SIMPLE)
   const take = (bytes: Buffer) => {
     const reader = new FrameReader()
     reader.push(bytes)

@@ -7,7 +7,10 @@ import { creationText } from '../../../workloads/ducklake-metadata/catalog/creat
 import { ducklakeMetadata } from '../../../workloads/ducklake-metadata/ducklake-metadata.js'
 import { changeTexts, tablesAfter } from '../../../workloads/ducklake-metadata/postgres/changes.js'
 import { scanTexts } from '../../../workloads/ducklake-metadata/postgres/scan.js'
-import { materialisedIn, scansOf } from '../../../workloads/ducklake-metadata/postgres/scans-of.js'
+import {
+  listMaterializedCtes,
+  scansOf,
+} from '../../../workloads/ducklake-metadata/postgres/scans-of.js'
 import { runPlan } from './ducklake-metadata-run.js'
 
 const M = '"${schema:lake}"'
@@ -97,7 +100,7 @@ WHERE ${visible('tbl.')} AND ((${visible('col.')}) OR column_id IS NULL)`),
 SELECT data_file_id, max_value FROM ${M}.ducklake_file_column_stats WHERE column_id = 1)
 SELECT data.path FROM ${M}.ducklake_data_file data
 WHERE data.data_file_id NOT IN (SELECT data_file_id FROM col_1_stats WHERE TRY_CAST(max_value AS INTEGER) > 5)`
-    expect(materialisedIn(query)).toEqual([
+    expect(listMaterializedCtes(query)).toEqual([
       `SELECT data_file_id, max_value FROM ${M}.ducklake_file_column_stats WHERE column_id = 1`,
     ])
     expect(scansOf(query, CATALOG).map(({ table }) => table)).toEqual(['ducklake_data_file'])

@@ -9,14 +9,14 @@ import type { Plan } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import type { Session, Target } from '../../../src/model/target.js'
 import type { DuckLakeVersion } from '../../../src/model/workload.js'
-import { clientCounts } from '../../../src/runner/events/client-counts.js'
-import { lossIncidents } from '../../../src/runner/events/indeterminate-events.js'
+import { countClientActivity } from '../../../src/runner/events/client-counts.js'
+import { listLossIncidents } from '../../../src/runner/events/indeterminate-events.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { type Trial, tryPlan } from '../../../src/trial/trial.js'
 import { printChange } from '../../../workloads/ducklake-metadata/catalog/change.js'
 import { createdCatalog } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import { readChanges } from '../../../workloads/ducklake-writers/changes-made.js'
-import { conflictOf, isRetried } from '../../../workloads/ducklake-writers/conflict.js'
+import { findConflictReason, isRetried } from '../../../workloads/ducklake-writers/conflict.js'
 import { ducklakeWriters } from '../../../workloads/ducklake-writers/ducklake-writers.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
@@ -40,7 +40,7 @@ function runPlan(subject: Target, plan: Plan): Promise<Trial> {
 }
 
 function countOf({ evidence }: Trial, what: string, because: string): number {
-  const counts = evidence.concurrent ? clientCounts(evidence.concurrent) : []
+  const counts = evidence.concurrent ? countClientActivity(evidence.concurrent) : []
   return counts.find((one) => one.what === what && one.because === because)?.count ?? 0
 }
 
@@ -146,7 +146,7 @@ test('a client believes in a commit that may be lost, and nobody is held to it',
   expect(countOf(trial, 'commits', 'of unknown end (found done)')).toBe(2)
   expect(countOf(trial, 'commit-at-risk', 'canceling wait')).toBe(2)
   const both = { reference: sides.reference, subject: sides.honest, profile: duckdb }
-  const told = lossIncidents(trial, both, 'here').map((event) => JSON.stringify(event))
+  const told = listLossIncidents(trial, both, 'here').map((event) => JSON.stringify(event))
   expect(told).toEqual([expect.stringMatching(/here: \d+ commits were .*: they may be lost; /)])
 })
 
@@ -183,7 +183,7 @@ describe('what a client reads of the changes of others', () => {
     ['deleted_from_table:4', 'inlined_insert:4', 'deleted_from_table met inlined_insert'],
   ])('%s after %s', (mine, theirs, why) => {
     const read = (said: string) => readChanges(said, catalog) ?? []
-    expect(conflictOf(read(mine), read(theirs))).toBe(why)
+    expect(findConflictReason(read(mine), read(theirs))).toBe(why)
   })
 })
 

@@ -1,6 +1,6 @@
 import { type ClientCall, defineProgram, readArguments } from '../../../src/building-blocks.js'
+import { type Client, wait } from './client-routines.js'
 import { newStorm } from './storm.js'
-import { type Client, wait } from './talk.js'
 
 const DEFAULTS = {
   /** The phase ends when this many sessions have finished, or after `timeMs`. */
@@ -12,7 +12,7 @@ const DEFAULTS = {
  * The polling interval. A busy process wakes up late each time, so a short interval would add up to
  * a large drift.
  */
-const LOOK_MS = 250
+const POLL_MS = 250
 
 /** Ends a storm phase on time. It opens no connection, and must be the first client of its phase. */
 export const stormClock = defineProgram({
@@ -27,8 +27,8 @@ function* tick({ sessions, timeMs }: typeof DEFAULTS, { share }: ClientCall): Cl
   const storm = share(newStorm)
   if (storm.isAway) return
   Object.assign(storm, { isOver: false, ended: 0, arrived: 0, connected: 0 })
-  for (let leftMs = timeMs; leftMs > 0 && storm.ended < sessions; leftMs -= LOOK_MS)
-    yield* wait(LOOK_MS)
+  for (let leftMs = timeMs; leftMs > 0 && storm.ended < sessions; leftMs -= POLL_MS)
+    yield* wait(POLL_MS)
   storm.isOver = true
   storm.isAway = storm.connected === 0
 }

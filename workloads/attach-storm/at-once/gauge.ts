@@ -6,15 +6,15 @@ import {
   readArguments,
   statement,
 } from '../../../src/building-blocks.js'
+import { type Client, type ClientRoutine, wait, withConnection } from './client-routines.js'
 import { type Level, levelsOf, PROCESS_LEVELS } from './levels.js'
 import { newStorm, type Storm } from './storm.js'
-import { type Client, type ClientRoutine, connected, wait } from './talk.js'
 
 const DEFAULTS = { schemas: false, files: false }
 
 /** The time that a server gets to clean up after disconnected clients. */
 const SETTLES_MS = 2_000
-const LOOK_MS = 100
+const POLL_MS = 100
 
 export const stormGauge = defineProgram({
   name: 'storm-gauge',
@@ -27,14 +27,14 @@ export const stormGauge = defineProgram({
 function* gauge(args: typeof DEFAULTS, { share }: ClientCall): Client {
   const storm = share(newStorm)
   if (storm.isAway) return
-  yield* connected(function* () {
+  yield* withConnection(function* () {
     storm.connected += 1
-    for (const level of levelsOf(args)) yield* measure(level, storm, () => asked(level))
+    for (const level of levelsOf(args)) yield* measure(level, storm, () => queryLevel(level))
   })
-  const resources = yield* used()
+  const resources = yield* readProcessUsage()
   for (const [name] of resources) {
     const level = PROCESS_LEVELS.get(name)
-    if (level) yield* measure(level, storm, () => usedOf(name))
+    if (level) yield* measure(level, storm, () => readProcessResource(name))
   }
   storm.ended += 1
 }
@@ -47,9 +47,9 @@ function* measure(
 ): ClientRoutine<void> {
   const before = levels.get(what)
   let value = yield* read()
-  for (let leftMs = SETTLES_MS; leftMs > 0; leftMs -= LOOK_MS) {
+  for (let leftMs = SETTLES_MS; leftMs > 0; leftMs -= POLL_MS) {
     if (value === undefined || before === undefined || value <= before + noise) break
-    yield* wait(LOOK_MS)
+    yield* wait(POLL_MS)
     value = yield* read()
   }
   if (value === undefined) return
@@ -58,7 +58,7 @@ function* measure(
 }
 
 /** Returns the result of the first query that the endpoint supports. */
-function* asked({ texts }: Level): ClientRoutine<number | undefined> {
+function* queryLevel({ texts }: Level): ClientRoutine<number | undefined> {
   for (const sql of texts) {
     const value = numberIn(yield { kind: 'send', statement: statement(sql) })
     if (value !== undefined) return value
@@ -72,13 +72,13 @@ function numberIn({ outcomes }: Reply): number | undefined {
   return cell === undefined || cell === null ? undefined : Number(cell)
 }
 
-function* used(): Generator<Request, readonly (readonly [string, number])[], Reply> {
+function* readProcessUsage(): Generator<Request, readonly (readonly [string, number])[], Reply> {
   const { outcomes } = yield { kind: 'usage' }
   const [outcome] = outcomes
   const rows = outcome?.kind === 'rows' ? outcome.rows : []
   return rows.map(([name, value]) => [name ?? '', Number(value)])
 }
 
-function* usedOf(name: string): ClientRoutine<number | undefined> {
-  return new Map(yield* used()).get(name)
+function* readProcessResource(name: string): ClientRoutine<number | undefined> {
+  return new Map(yield* readProcessUsage()).get(name)
 }

@@ -4,9 +4,9 @@ import {
   type Reply,
   readArguments,
 } from '../../../src/building-blocks.js'
+import { type Client, sendCheckedQuery, wait, withConnection } from './client-routines.js'
 import { newStorm, type Storm } from './storm.js'
-import { ask, type Client, connected, wait } from './talk.js'
-import { listText } from './texts.js'
+import { databaseListQuery } from './texts.js'
 
 const DEFAULTS = {
   schemas: false,
@@ -21,16 +21,16 @@ export const stormLooker = defineProgram({
   summary: 'Lists the databases on its node until all nodes list the same ones.',
   connects: true,
   read: (args) => readArguments('storm-looker', args, DEFAULTS),
-  start: look,
+  start: pollDatabaseList,
 })
 
-function* look(args: typeof DEFAULTS, { share, session }: ClientCall): Client {
+function* pollDatabaseList(args: typeof DEFAULTS, { share, session }: ClientCall): Client {
   const storm = share(newStorm)
   if (storm.isAway) return
-  yield* connected(function* () {
+  yield* withConnection(function* () {
     storm.connected += 1
     for (let left = args.tries; left > 0 && !storm.isOver; left -= 1) {
-      storm.lists.set(session, listIn(yield* ask('places', listText(args))))
+      storm.lists.set(session, listIn(yield* sendCheckedQuery('places', databaseListQuery(args))))
       yield* wait(args.waitMs)
       if (isAgreed(storm)) return
     }

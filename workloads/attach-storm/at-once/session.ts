@@ -5,9 +5,17 @@ import {
   readArguments,
   statement,
 } from '../../../src/building-blocks.js'
+import {
+  type Client,
+  type ClientRoutine,
+  sendCheckedQuery,
+  sendOrThrow,
+  until,
+  wait,
+  withConnection,
+} from './client-routines.js'
 import { newStorm, type Storm } from './storm.js'
-import { ask, type Client, type ClientRoutine, connected, must, until, wait } from './talk.js'
-import { type PlaceTexts, placeTexts, whereText } from './texts.js'
+import { type PlaceTexts, placeTexts, sessionStateQuery } from './texts.js'
 
 const DEFAULTS = {
   /** Makes this session's names and values unique across all phases. */
@@ -31,10 +39,10 @@ const DEFAULTS = {
 
 type SessionArgs = typeof DEFAULTS
 
-const MEETING_MS = 20
+const BARRIER_POLL_MS = 20
 const RETRY_MS = 500
 /** The maximum number of attempts to reconnect and drop what the session created. */
-const LEAVES_MAX = 5
+const CLEANUP_ATTEMPTS_MAX = 5
 /** Both PostgreSQL and DuckDB know these time zones. */
 const ZONES = 12
 
@@ -43,10 +51,10 @@ export const stormSession = defineProgram({
   summary: 'Connects, attaches a database, works in it, detaches it and leaves, again and again.',
   connects: true,
   read: (args) => readArguments('storm-session', args, DEFAULTS),
-  start: live,
+  start: runStormSession,
 })
 
-function* live(args: SessionArgs, { share }: ClientCall): Client {
+function* runStormSession(args: SessionArgs, { share }: ClientCall): Client {
   const storm = share(newStorm)
   if (storm.isAway) return
   const isOver = () => storm.isOver
@@ -54,25 +62,25 @@ function* live(args: SessionArgs, { share }: ClientCall): Client {
   yield* wait(args.startMs)
   for (let cycle = 0; cycle < args.cycles && !isOver(); cycle += 1) {
     if (cycle > 0) yield* wait(args.pauseMs)
-    if (cycle > 0) yield* meet(storm, args.meets * cycle)
+    if (cycle > 0) yield* waitAtBarrier(storm, args.meets * cycle)
     if (isOver()) break
-    const come = () => {
+    const onConnected = () => {
       storm.connected += 1
-      return until(isOver, visit(args, cycle, { storm, held }))
+      return until(isOver, runCycle(args, cycle, { storm, held }))
     }
-    yield* connected(come)
+    yield* withConnection(onConnected)
     while (args.patient && storm.connected === 0 && !isOver()) {
       yield* wait(RETRY_MS)
-      yield* connected(come)
+      yield* withConnection(onConnected)
     }
     storm.arrived += 1
   }
-  if (!args.keeps) yield* leaveForGood(held, isOver)
+  if (!args.keeps) yield* detachHeldWithRetries(held, isOver)
   storm.ended += 1
 }
 
-function* meet(storm: Storm, count: number): ClientRoutine<void> {
-  while (storm.arrived < count && !storm.isOver) yield* wait(MEETING_MS)
+function* waitAtBarrier(storm: Storm, count: number): ClientRoutine<void> {
+  while (storm.arrived < count && !storm.isOver) yield* wait(BARRIER_POLL_MS)
 }
 
 interface HeldPlace {
@@ -84,19 +92,19 @@ interface Visited {
   readonly held: HeldPlace
 }
 
-function* leave(held: HeldPlace): ClientRoutine<void> {
+function* detachHeld(held: HeldPlace): ClientRoutine<void> {
   const { place } = held
   held.place = undefined
-  if (place) yield* must(place.detach)
+  if (place) yield* sendOrThrow(place.detach)
 }
 
 /**
  * Drops the session's last database, which would otherwise look like a leak. A retry may reach a
  * node that is still up.
  */
-function* leaveForGood(held: HeldPlace, isOver: () => boolean): ClientRoutine<void> {
-  for (let left = LEAVES_MAX; left > 0 && held.place && !isOver(); left -= 1) {
-    yield* connected(() => leave(held))
+function* detachHeldWithRetries(held: HeldPlace, isOver: () => boolean): ClientRoutine<void> {
+  for (let left = CLEANUP_ATTEMPTS_MAX; left > 0 && held.place && !isOver(); left -= 1) {
+    yield* withConnection(() => detachHeld(held))
     if (held.place) yield* wait(RETRY_MS)
   }
 }
@@ -105,23 +113,31 @@ function* leaveForGood(held: HeldPlace, isOver: () => boolean): ClientRoutine<vo
  * The work of one connection. A session cannot detach the database that it is using, so the next
  * connection does that.
  */
-function* visit(args: SessionArgs, cycle: number, { storm, held }: Visited): ClientRoutine<void> {
+function* runCycle(
+  args: SessionArgs,
+  cycle: number,
+  { storm, held }: Visited,
+): ClientRoutine<void> {
   const { number } = args
   const place = placeOf(args, cycle)
   const zone = `Etc/GMT+${number % ZONES}`
   const value = `${number}`
-  yield* ask('new session', whereText(args))
-  yield* leave(held)
-  yield* must(`SET TimeZone = '${zone}'`)
-  yield* must(`CREATE TEMPORARY TABLE mine AS SELECT ${number} AS i`)
-  yield* must(place.attach)
+  yield* sendCheckedQuery('new session', sessionStateQuery(args))
+  yield* detachHeld(held)
+  yield* sendOrThrow(`SET TimeZone = '${zone}'`)
+  yield* sendOrThrow(`CREATE TEMPORARY TABLE mine AS SELECT ${number} AS i`)
+  yield* sendOrThrow(place.attach)
   held.place = place
-  yield* must(place.createTable)
-  yield* must(place.insert)
-  yield* must(place.use)
-  yield* ask('own place', whereText(args), [place.name, zone])
-  yield* ask('own table', statement(place.read, { delivery: 'prepared', expect: 'ok' }), [value])
-  yield* ask('own temporary table', 'SELECT i FROM mine', [value])
+  yield* sendOrThrow(place.createTable)
+  yield* sendOrThrow(place.insert)
+  yield* sendOrThrow(place.use)
+  yield* sendCheckedQuery('own place', sessionStateQuery(args), [place.name, zone])
+  yield* sendCheckedQuery(
+    'own table',
+    statement(place.read, { delivery: 'prepared', expect: 'ok' }),
+    [value],
+  )
+  yield* sendCheckedQuery('own temporary table', 'SELECT i FROM mine', [value])
   if (storm.canDiscard) storm.canDiscard = yield* discard(args)
 }
 
@@ -131,7 +147,8 @@ function* visit(args: SessionArgs, cycle: number, { storm, held }: Visited): Cli
  */
 function* discard(args: SessionArgs): ClientRoutine<boolean> {
   const { outcomes } = yield { kind: 'send', statement: statement('DISCARD ALL') }
-  if (outcomes.every(isSuccess)) yield* ask('discarded session', whereText(args))
+  if (outcomes.every(isSuccess))
+    yield* sendCheckedQuery('discarded session', sessionStateQuery(args))
   return outcomes.every(({ kind }) => kind !== 'error')
 }
 

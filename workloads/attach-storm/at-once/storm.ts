@@ -1,4 +1,4 @@
-import { type ClientRoutine, connected, wait } from './talk.js'
+import { type ClientRoutine, wait, withConnection } from './client-routines.js'
 
 /**
  * The state shared by the clients of a storm. Its phases run in sequence, and each is ended by its
@@ -47,7 +47,7 @@ export function* reconnecting(
 ): ClientRoutine<void> {
   for (let again = 0; (again < RECONNECTS_MAX || storm.isHeld) && !isOver(); again += 1) {
     if (again > 0) yield* wait(RECONNECT_MS)
-    yield* connected(work)
+    yield* withConnection(work)
   }
 }
 

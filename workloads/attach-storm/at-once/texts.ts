@@ -32,11 +32,11 @@ export function placeTexts(id: string, number: number, { schemas, files }: Place
   }
 }
 
-export function whereText({ schemas }: PlaceKind): string {
+export function sessionStateQuery({ schemas }: PlaceKind): string {
   return `SELECT ${schemas ? 'current_schema()' : 'current_database()'} AS place, current_setting('TimeZone') AS zone`
 }
 
-export function listText({ schemas }: PlaceKind): string {
+export function databaseListQuery({ schemas }: PlaceKind): string {
   const [column, source] = schemas
     ? ['schema_name', 'information_schema.schemata']
     : ['database_name', 'duckdb_databases()']

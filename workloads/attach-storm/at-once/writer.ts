@@ -1,6 +1,12 @@
 import { type ClientCall, defineProgram, readArguments } from '../../../src/building-blocks.js'
+import {
+  type Client,
+  type ClientRoutine,
+  sendOrThrow,
+  wait,
+  withConnection,
+} from './client-routines.js'
 import { newStorm } from './storm.js'
-import { type Client, type ClientRoutine, connected, must, wait } from './talk.js'
 
 const DEFAULTS = {
   number: 0,
@@ -24,7 +30,7 @@ function* write(args: typeof DEFAULTS, { share }: ClientCall): Client {
   let count = 0
   const isDone = () => count >= args.commits || storm.isOver || storm.isAway
   while (!isDone()) {
-    yield* connected(function* () {
+    yield* withConnection(function* () {
       while (!isDone()) {
         count += 1
         yield* commit(args.number * ROWS_PER_WRITER + count)
@@ -37,7 +43,7 @@ function* write(args: typeof DEFAULTS, { share }: ClientCall): Client {
 }
 
 function* commit(key: number): ClientRoutine<void> {
-  yield* must('BEGIN')
-  yield* must(`INSERT INTO \${schema}.home VALUES (${key})`)
-  yield* must('COMMIT')
+  yield* sendOrThrow('BEGIN')
+  yield* sendOrThrow(`INSERT INTO \${schema}.home VALUES (${key})`)
+  yield* sendOrThrow('COMMIT')
 }

@@ -72,7 +72,10 @@ export function deletion(
   }
 }
 
-export function afterAll(catalog: Catalog, changes: readonly Partial<Change>[]): Catalog {
+export function applyCatalogChanges(
+  catalog: Catalog,
+  changes: readonly Partial<Change>[],
+): Catalog {
   const tables = new Map(catalog.tables)
   for (const effect of changes.flatMap(({ effects = [] }) => effects)) {
     if (effect.kind === 'drop') tables.delete(effect.table)
@@ -97,12 +100,18 @@ function apply(tables: Catalog['tables'], effect: RowEffect): readonly MetadataR
  * Whether DuckDB fails the second statement immediately. An update and a delete of the same row
  * both succeed.
  */
-export function collide(first: readonly RowEffect[], second: readonly RowEffect[]): boolean {
+export function conflictsImmediately(
+  first: readonly RowEffect[],
+  second: readonly RowEffect[],
+): boolean {
   return TOUCHES.some((touchedBy) => overlap(first.flatMap(touchedBy), second.flatMap(touchedBy)))
 }
 
 /** True if two transactions update or delete the same row, or create or drop the same table. */
-export function meet(first: readonly RowEffect[], second: readonly RowEffect[]): boolean {
+export function touchesSameObjects(
+  first: readonly RowEffect[],
+  second: readonly RowEffect[],
+): boolean {
   const touchedBy = (effect: RowEffect) => TOUCHES.flatMap((touched) => touched(effect))
   return overlap(first.flatMap(touchedBy), second.flatMap(touchedBy))
 }

@@ -57,14 +57,14 @@ const ADDED = ['inserted_into_table', 'inlined_insert'] as const
 
 const COMPACTED = ['merge_adjacent', 'rewrite_delete'] as const
 
-const INSERT_GIVES_UP = [...RESHAPED, 'deleted_from_table', 'inlined_delete'] as const
-const COMPACTION_GIVES_UP = ['dropped_table', 'deleted_from_table', ...COMPACTED] as const
+const INSERT_ABORTS_ON = [...RESHAPED, 'deleted_from_table', 'inlined_delete'] as const
+const COMPACTION_ABORTS_ON = ['dropped_table', 'deleted_from_table', ...COMPACTED] as const
 
 /**
  * The client's conflict matrix. For each of its own changes, lists the concurrent changes to the
  * same id that make it abort instead of retry. See also UNDETECTED_CONFLICTS.
  */
-const GIVES_UP_ON: Readonly<Record<string, readonly SnapshotChangeKind[]>> = {
+const ABORTS_ON: Readonly<Record<string, readonly SnapshotChangeKind[]>> = {
   dropped_schema: ['dropped_schema'],
   dropped_table: ['dropped_table'],
   dropped_view: ['dropped_view'],
@@ -72,18 +72,18 @@ const GIVES_UP_ON: Readonly<Record<string, readonly SnapshotChangeKind[]>> = {
   dropped_table_macro: ['dropped_table_macro'],
   altered_table: RESHAPED,
   altered_view: ['altered_view'],
-  inserted_into_table: INSERT_GIVES_UP,
-  inlined_insert: INSERT_GIVES_UP,
+  inserted_into_table: INSERT_ABORTS_ON,
+  inlined_insert: INSERT_ABORTS_ON,
   deleted_from_table: [...RESHAPED, ...COMPACTED, ...ADDED],
   inlined_delete: [...RESHAPED, 'inlined_delete', 'inline_flush', ...ADDED],
   inline_flush: ['dropped_table', 'inlined_delete', 'inline_flush'],
-  merge_adjacent: COMPACTION_GIVES_UP,
-  rewrite_delete: COMPACTION_GIVES_UP,
+  merge_adjacent: COMPACTION_ABORTS_ON,
+  rewrite_delete: COMPACTION_ABORTS_ON,
 }
 
-const GIVES_UP_SINCE_1_1: typeof GIVES_UP_ON = { altered_view: ['dropped_view'] }
+const ABORTS_SINCE_1_1: typeof ABORTS_ON = { altered_view: ['dropped_view'] }
 
-export function givesUp(
+export function abortsOnConflict(
   mine: readonly SnapshotChange[],
   theirs: readonly SnapshotChange[],
   spec: DuckLakeVersion = '1.0',
@@ -99,8 +99,8 @@ function conflicts(change: SnapshotChange, other: SnapshotChange, spec: DuckLake
   // Two deletes conflict only if they touch the same file, which the client checks with a separate query.
   if (change.kind === 'deleted_from_table' && other.kind === 'deleted_from_table')
     return change.files.some((file) => other.files.includes(file))
-  const since = spec === '1.0' ? undefined : GIVES_UP_SINCE_1_1[change.kind]
-  return [GIVES_UP_ON[change.kind], since].some((kinds) => kinds?.includes(other.kind))
+  const since = spec === '1.0' ? undefined : ABORTS_SINCE_1_1[change.kind]
+  return [ABORTS_ON[change.kind], since].some((kinds) => kinds?.includes(other.kind))
 }
 
 type Named = Exclude<SnapshotChange, { readonly id: number }>
@@ -128,7 +128,7 @@ function conflictsByName(change: Named, other: SnapshotChange): boolean {
  * Gaps in the conflict matrix: changes to the same table that conflict, but that the client retries
  * anyway.
  */
-const HOLES: readonly (readonly [
+const UNDETECTED_CONFLICTS: readonly (readonly [
   feature: string,
   change: SnapshotChangeKind[],
   other: SnapshotChangeKind[],
@@ -147,7 +147,7 @@ const HOLES: readonly (readonly [
 ]
 
 /** Returns the feature names of the conflict matrix gaps that a retry passes through. */
-export function holesBetween(
+export function findUndetectedConflicts(
   mine: readonly SnapshotChange[],
   theirs: readonly SnapshotChange[],
 ): readonly string[] {
@@ -157,14 +157,16 @@ export function holesBetween(
         change.includes(a.kind) &&
         theirs.some((b) => other.includes(b.kind) && 'id' in a && 'id' in b && a.id === b.id),
     )
-  return HOLES.flatMap(([feature, change, other]) => (meets(change, other) ? [feature] : []))
+  return UNDETECTED_CONFLICTS.flatMap(([feature, change, other]) =>
+    meets(change, other) ? [feature] : [],
+  )
 }
 
 /**
  * Whether both commits delete from the same table. The client then needs a separate query to see if
  * they touch the same files.
  */
-export function bothDelete(
+export function deleteFromSameTable(
   mine: readonly SnapshotChange[],
   theirs: readonly SnapshotChange[],
 ): boolean {

@@ -12,7 +12,7 @@ export interface LakeCreation {
   readonly isMigratedLater?: boolean
 }
 
-export const DEFAULT_BIRTH: LakeCreation = { spec: '1.0', encrypted: false }
+export const DEFAULT_CREATION: LakeCreation = { spec: '1.0', encrypted: false }
 
 const SCHEMA: MetadataRow = {
   schema_id: 0,
@@ -64,7 +64,7 @@ function textOf(tables: TableSpecs, pairs: Settings, keys = ' (key, value)'): st
 }
 
 /** The SQL that creates a catalog: 28 CREATE TABLE (29 in 1.1) and 4 INSERT in one query, as the client sends it. */
-export function creationText({ spec, encrypted }: LakeCreation = DEFAULT_BIRTH): string {
+export function creationText({ spec, encrypted }: LakeCreation = DEFAULT_CREATION): string {
   return textOf(tablesOf(spec), settings(spec, encrypted))
 }
 
@@ -78,7 +78,7 @@ export function laterCreationText(): string {
   return `${text}INSERT INTO {M}.ducklake_schema_versions VALUES (0, 0);\n`
 }
 
-export function createdCatalog({ spec, encrypted }: LakeCreation = DEFAULT_BIRTH): Catalog {
+export function createdCatalog({ spec, encrypted }: LakeCreation = DEFAULT_CREATION): Catalog {
   const rows = settings(spec, encrypted).map(
     ([key, value]): MetadataRow => ({ key, value, scope: null, scope_id: null }),
   )

@@ -1,7 +1,7 @@
 import type { DuckLakeVersion } from '../../../src/building-blocks.js'
 import { type Catalog, type Change, liveRows, type MetadataRow, withIds } from './catalog.js'
 import type { SnapshotChange } from './change.js'
-import { TABLES, usualValue } from './tables.js'
+import { omittedColumnValue, TABLES } from './tables.js'
 import { optionallyQuoted, tuple } from './value.js'
 
 export const SECTION = {
@@ -82,7 +82,7 @@ export function wholeRow({ base, snapshotId }: Draft, table: string, row: Metada
   return Object.fromEntries(
     columns.map(([name]): [string, MetadataRow[string]] => [
       name,
-      usual[name] ?? usualValue(name, row),
+      usual[name] ?? omittedColumnValue(name, row),
     ]),
   )
 }

@@ -111,13 +111,16 @@ function updateStats(
         const before = old.columns.find((one) => one.column_id === row.column_id)
         return before ? [[before, row] as const] : []
       })
-      const text = draft.base.spec === '1.0' ? updateAtOnce(group) : group.map(updateOne).join()
+      const text =
+        draft.base.spec === '1.0'
+          ? updateAllColumnsSql(group)
+          : group.map(updateOneColumnSql).join()
       return { sql: text, effects: [{ kind: 'update', table: COLUMN_STATS, pairs: changed }] }
     })
   draft.statements.push(...[ofTable, ...ofColumns].map((change) => ({ section, ...change })))
 }
 
-function updateAtOnce(rows: readonly MetadataRow[]): string {
+function updateAllColumnsSql(rows: readonly MetadataRow[]): string {
   const values = rows.map((row) => tuple(Object.values(row))).join(',')
   return `
 WITH new_values(tid, cid, new_contains_null, new_contains_nan, new_min, new_max, new_extra_stats) AS (
@@ -130,7 +133,7 @@ FROM new_values
 WHERE table_id=tid AND column_id=cid`
 }
 
-function updateOne({ table_id, column_id, ...values }: MetadataRow): string {
+function updateOneColumnSql({ table_id, column_id, ...values }: MetadataRow): string {
   const set = Object.entries(values).map(([name, value]) => {
     const text = print(value)
     return `${name}=${/^contains|exact$/.test(name) ? `CAST(${text} AS BOOLEAN)` : text}`

@@ -9,7 +9,7 @@ export type ColumnSpec = readonly [name: string, declaration: string]
 export type TableSpecs = readonly (readonly [table: string, columns: readonly ColumnSpec[]])[]
 
 /** Parses table declarations of the form `name(column TYPE, ...)`. */
-function tablesIn(declared: string): TableSpecs {
+function parseTableSpecs(declared: string): TableSpecs {
   return [...declared.matchAll(/(\w+)\(([^)]+)\)/g)].map(([, table = '', columns = '']) => [
     table,
     columns.split(/,\s+/).map((column): ColumnSpec => {
@@ -20,7 +20,7 @@ function tablesIn(declared: string): TableSpecs {
 }
 
 /** Specification 1.0. The client's INSERTs name no columns, so they rely on this order. */
-const TABLES_OF_1_0 = tablesIn(`
+const TABLES_OF_1_0 = parseTableSpecs(`
 ducklake_metadata(key VARCHAR NOT NULL, value VARCHAR NOT NULL, scope VARCHAR, scope_id BIGINT)
 ducklake_snapshot(snapshot_id BIGINT PRIMARY KEY, snapshot_time TIMESTAMPTZ,
   schema_version BIGINT, next_catalog_id BIGINT, next_file_id BIGINT)
@@ -85,7 +85,7 @@ ducklake_sort_expression(sort_id BIGINT, table_id BIGINT, sort_key_index BIGINT,
 `)
 
 const ADDED_IN_1_1 = new Map(
-  tablesIn(`
+  parseTableSpecs(`
 ducklake_schema(parent_schema_id BIGINT)
 ducklake_data_file(row_group_count BIGINT)
 ducklake_file_column_stats(min_is_exact BOOLEAN, max_is_exact BOOLEAN)
@@ -99,7 +99,7 @@ export const TABLES: Readonly<Record<DuckLakeVersion, ReadonlyMap<string, readon
     '1.0': new Map(TABLES_OF_1_0),
     '1.1': new Map([
       ...TABLES_OF_1_0.map(([table, columns]) => [table, [...columns, ...addedTo(table)]] as const),
-      ...tablesIn(`ducklake_view_column_tag(view_id BIGINT, column_name VARCHAR,
+      ...parseTableSpecs(`ducklake_view_column_tag(view_id BIGINT, column_name VARCHAR,
         begin_snapshot BIGINT, end_snapshot BIGINT, key VARCHAR, value VARCHAR)`),
     ]),
   }
@@ -119,7 +119,7 @@ export function createText([table, columns]: TableSpecs[number]): string {
 }
 
 /** The value that the client writes for a column that `row` omits. */
-export function usualValue(column: string, row: MetadataRow): MetadataValue {
+export function omittedColumnValue(column: string, row: MetadataRow): MetadataValue {
   if (column === 'row_group_count') return 1
   // `*_is_exact` is true if the bound is an actual, untruncated value, and NULL if the bound is unknown.
   const [, bound] = /^(min|max)_is_exact$/.exec(column) ?? []

@@ -11,7 +11,7 @@ import { columnRow, liveColumns, rootScalarsOf, type ScalarColumn } from '../cat
 import { alterSchema, type Draft, endRows, insert } from '../catalog/draft.js'
 import { addInlinedTable, newestInlined } from '../catalog/inlining.js'
 import { tuple } from '../catalog/value.js'
-import { choose, lives, type Operation, type OperationMaker, onTable } from '../operation.js'
+import { choose, type Operation, type OperationMaker, onTable, requireLive } from '../operation.js'
 
 interface ColumnChange {
   readonly ended?: MetadataRow
@@ -25,7 +25,7 @@ function alterTable(
 ): Operation {
   return {
     features: [feature],
-    applies: lives('table', tableId),
+    applies: requireLive('table', tableId),
     write: (draft) => {
       alterSchema(draft, tableId)
       const { ended, added } = change(draft.base)
@@ -168,14 +168,20 @@ export const alterField: OperationMaker = (catalog, { target, flag }) => {
  */
 export const comment = onTable(({ catalog, tableId, value, flag }) => {
   const column = flag ? choose(liveColumns(catalog, tableId), value) : undefined
-  const said = value % 5 === 4 ? null : `comment's ${value}`
+  const commentText = value % 5 === 4 ? null : `comment's ${value}`
   return {
     features: [column ? 'comment-column' : 'comment-table'],
     write: (draft) => {
       alterSchema(draft)
       const columnId = column && Number(column.column_id)
-      if (columnId === undefined) tag(draft, 'tag', { object_id: tableId }, said)
-      else tag(draft, 'column_tag', { table_id: tableId, column_id: columnId }, said)
+      if (columnId === undefined) writeCommentTag(draft, 'tag', { object_id: tableId }, commentText)
+      else
+        writeCommentTag(
+          draft,
+          'column_tag',
+          { table_id: tableId, column_id: columnId },
+          commentText,
+        )
       draft.changes.push({ kind: 'altered_table', id: tableId })
     },
   }
@@ -190,11 +196,11 @@ const TAGGED: Readonly<Record<string, string>> = {
   column_name: 'col',
 }
 
-export function tag(
+export function writeCommentTag(
   draft: Draft,
   name: 'tag' | 'column_tag' | 'view_column_tag',
   about: Readonly<Record<string, number | string>>,
-  said: string | null,
+  commentText: string | null,
 ): void {
   const table = `ducklake_${name}`
   const columns = Object.keys(about)
@@ -212,5 +218,5 @@ FROM overwritten_tags
 WHERE ${where.join(' AND ')} AND ${table}.key=overwritten_tags.key AND end_snapshot IS NULL
 `
   endRows(draft, 'tables', { table, rows, sql })
-  insert(draft, 'tables', { [table]: [{ ...about, key: 'comment', value: said }] })
+  insert(draft, 'tables', { [table]: [{ ...about, key: 'comment', value: commentText }] })
 }

@@ -5,8 +5,14 @@ import { columnRows, templateOf } from '../catalog/columns.js'
 import { alterSchema, type Draft, endById, insert } from '../catalog/draft.js'
 import { addInlinedTable } from '../catalog/inlining.js'
 import { uuid } from '../catalog/value.js'
-import { choose, lives, type OperationChoices, type OperationMaker, onTable } from '../operation.js'
-import { tag } from './alter.js'
+import {
+  choose,
+  type OperationChoices,
+  type OperationMaker,
+  onTable,
+  requireLive,
+} from '../operation.js'
+import { writeCommentTag } from './alter.js'
 import { endObjects, macroType } from './drop.js'
 
 /**
@@ -42,12 +48,16 @@ function pathOf(name: string, id: string): string {
   return /^[a-z0-9_]+$/i.test(name) ? `${name}/` : `${id}/`
 }
 
-interface Place {
+interface QualifiedName {
   readonly schemaId: number
   readonly name: string
 }
 
-function report(draft: Draft, kind: (typeof CREATIONS)[number], { schemaId, name }: Place): void {
+function recordCreation(
+  draft: Draft,
+  kind: (typeof CREATIONS)[number],
+  { schemaId, name }: QualifiedName,
+): void {
   const rows = liveRows(draft.base, 'ducklake_schema')
   const schema = String(rows.find((row) => row.schema_id === schemaId)?.schema_name)
   draft.changes.push({ kind, schemaId, schema, name })
@@ -88,7 +98,7 @@ export const createTable: OperationMaker = (catalog, pick) => {
   const name = freeName(namesIn(catalog, schemaId, 'table', 'view'), pick.value)
   return {
     features: [pick.flag ? 'create-table-as' : 'create-table'],
-    applies: lives('schema', schemaId),
+    applies: requireLive('schema', schemaId),
     write: (draft) => writeTable(draft, { schemaId, name }, pick),
   }
 }
@@ -103,7 +113,7 @@ export const replaceTable = onTable(({ tableId, table, ...pick }) => ({
   },
 }))
 
-function writeTable(draft: Draft, place: Place, { value, flag }: OperationChoices): void {
+function writeTable(draft: Draft, place: QualifiedName, { value, flag }: OperationChoices): void {
   const tableId = draft.nextCatalogId++
   alterSchema(draft, tableId)
   const tableUuid = uuid(draft.operation, 0)
@@ -118,18 +128,23 @@ function writeTable(draft: Draft, place: Place, { value, flag }: OperationChoice
   }
   insert(draft, 'tables', { ducklake_table: [table], ducklake_column: columns })
   if (value % 2 === 0) addInlinedTable(draft, 'tables', { tableId, columns })
-  report(draft, 'created_table', place)
+  recordCreation(draft, 'created_table', place)
   if (flag) addFiles(draft, { tableId, columns, value, fileCount: 1 })
 }
 
 /** Ends the row of a table or view, and adds one with the same id and a new name. */
-function rename(draft: Draft, kind: 'table' | 'view', row: MetadataRow, place: Place): void {
+function rename(
+  draft: Draft,
+  kind: 'table' | 'view',
+  row: MetadataRow,
+  place: QualifiedName,
+): void {
   alterSchema(draft, kind === 'table' ? Number(row.table_id) : undefined)
   const table = `ducklake_${kind}`
   endById(draft, table, { column: `${kind}_id`, ids: [Number(row[`${kind}_id`])] })
   const renamed = { ...row, begin_snapshot: draft.snapshotId, [`${kind}_name`]: place.name }
   insert(draft, 'tables', { [table]: [renamed] })
-  report(draft, `created_${kind}`, place)
+  recordCreation(draft, `created_${kind}`, place)
 }
 
 /**
@@ -153,7 +168,7 @@ export const createView: OperationMaker = (catalog, { target, value, flag }) => 
   const name = old ? String(old.view_name) : freeName(names, value)
   return {
     features: [old ? 'replace-view' : 'create-view'],
-    applies: old ? lives('view', Number(old.view_id)) : lives('schema', schemaId),
+    applies: old ? requireLive('view', Number(old.view_id)) : requireLive('schema', schemaId),
     write: (draft) => {
       alterSchema(draft)
       if (old) endObjects(draft, 'view', [Number(old.view_id)])
@@ -167,7 +182,7 @@ export const createView: OperationMaker = (catalog, { target, value, flag }) => 
         column_aliases: value % 2 === 0 ? '"a","b"' : '',
       }
       insert(draft, 'tables', { ducklake_view: [row] })
-      report(draft, 'created_view', { schemaId, name })
+      recordCreation(draft, 'created_view', { schemaId, name })
     },
   }
 }
@@ -183,13 +198,14 @@ export const alterView: OperationMaker = (catalog, { target, value, flag }) => {
   const commented = isOnColumn ? 'comment-view-column' : 'comment-view'
   return {
     features: [flag ? commented : 'rename-view'],
-    applies: lives('view', id),
+    applies: requireLive('view', id),
     write: (draft) => {
       if (!flag) return rename(draft, 'view', view, { schemaId, name })
       alterSchema(draft)
-      const said = `view's ${value}`
-      if (isOnColumn) tag(draft, 'view_column_tag', { view_id: id, column_name: column }, said)
-      else tag(draft, 'tag', { object_id: id }, said)
+      const commentText = `view's ${value}`
+      if (isOnColumn)
+        writeCommentTag(draft, 'view_column_tag', { view_id: id, column_name: column }, commentText)
+      else writeCommentTag(draft, 'tag', { object_id: id }, commentText)
       draft.changes.push({ kind: 'altered_view', id })
     },
   }
@@ -226,11 +242,14 @@ export const createMacro: OperationMaker = (catalog, { target, value, flag }) =>
   const made = isTable ? 'create-table-macro' : 'create-macro'
   return {
     features: [old ? 'replace-macro' : made, ...(form.length > 1 ? ['overloaded-macro'] : [])],
-    applies: old ? lives('macro', Number(old.macro_id)) : lives('schema', schemaId),
+    applies: old ? requireLive('macro', Number(old.macro_id)) : requireLive('schema', schemaId),
     write: (draft) => {
       alterSchema(draft)
       writeMacro(draft, { schemaId, name }, form)
-      report(draft, isTable ? 'created_table_macro' : 'created_scalar_macro', { schemaId, name })
+      recordCreation(draft, isTable ? 'created_table_macro' : 'created_scalar_macro', {
+        schemaId,
+        name,
+      })
       if (old) endObjects(draft, 'macro', [Number(old.macro_id)])
     },
   }
@@ -238,7 +257,7 @@ export const createMacro: OperationMaker = (catalog, { target, value, flag }) =>
 
 function writeMacro(
   draft: Draft,
-  { schemaId, name }: Place,
+  { schemaId, name }: QualifiedName,
   form: readonly Implementation[],
 ): void {
   const id = draft.nextCatalogId++

@@ -4,15 +4,15 @@ import { liveColumns, rootsOf } from '../catalog/columns.js'
 import { createIfMissing, type Draft, endById, insert } from '../catalog/draft.js'
 import { hasInlinedDeletes, inlinedDeleteTable } from '../catalog/inlining.js'
 import { uuid } from '../catalog/value.js'
-import { choose, lives, type OperationMaker, onTable } from '../operation.js'
+import { choose, type OperationMaker, onTable, requireLive } from '../operation.js'
 import { nameMappings } from '../reads/compaction.js'
 import { deletePlanning } from '../reads/files.js'
 import { tableStats } from '../reads/table-reads.js'
 import {
+  countRemainingRows,
   deletedFrom,
   deleteFileOf,
   inlinedDeletesOf,
-  leftIn,
   writeDeleteFiles,
 } from './delete-files.js'
 
@@ -33,7 +33,7 @@ export const insertFiles = onTable(({ catalog, tableId, value, flag }) => {
  * UPDATE, which also writes a data file.
  */
 export const deletePartial: OperationMaker = (catalog, { target, value, flag }) => {
-  const canLose = (one: MetadataRow) => leftIn(catalog, one) > 0
+  const canLose = (one: MetadataRow) => countRemainingRows(catalog, one) > 0
   const file = choose(liveRows(catalog, 'ducklake_data_file').filter(canLose), target)
   if (!file) return undefined
   const tableId = Number(file.table_id)
@@ -42,7 +42,7 @@ export const deletePartial: OperationMaker = (catalog, { target, value, flag }) 
   const again = deleteFileOf(catalog, file) !== undefined
   return {
     features: [again ? 'replace-delete-file' : 'partial-delete', ...(flag ? ['update-rows'] : [])],
-    applies: lives('data_file', Number(file.data_file_id)),
+    applies: requireLive('data_file', Number(file.data_file_id)),
     prelude: (read) => deletePlanning(read, tableId, value),
     write: (draft) => {
       const columns = liveColumns(draft.base, tableId)
@@ -50,7 +50,7 @@ export const deletePartial: OperationMaker = (catalog, { target, value, flag }) 
       // A new delete file replaces the older one of the same data file, and contains the deletions of both.
       const lost = files.map((one) => ({
         file: one,
-        more: 1 + (value % Math.max(1, leftIn(draft.base, one))),
+        more: 1 + (value % Math.max(1, countRemainingRows(draft.base, one))),
         begin: draft.snapshotId,
         partialMax: deleteFileOf(draft.base, one) ? draft.snapshotId : null,
       }))
@@ -67,7 +67,7 @@ export const deleteWhole: OperationMaker = (catalog, { target, flag }) => {
   const id = Number(file.data_file_id)
   return {
     features: [flag ? 'truncate' : 'whole-file-delete'],
-    applies: lives('data_file', id),
+    applies: requireLive('data_file', id),
     write: (draft) => {
       const live = liveOf(draft.base, 'ducklake_data_file', Number(file.table_id))
       const rows = flag ? live : live.filter((row) => row.data_file_id === id)
@@ -83,7 +83,9 @@ export const deleteWhole: OperationMaker = (catalog, { target, flag }) => {
  * instead of written to a delete file.
  */
 export const inlineFileDelete: OperationMaker = (catalog, { target, flag }) => {
-  const files = liveRows(catalog, 'ducklake_data_file').filter((one) => leftIn(catalog, one) > 0)
+  const files = liveRows(catalog, 'ducklake_data_file').filter(
+    (one) => countRemainingRows(catalog, one) > 0,
+  )
   const file = choose(files, target)
   if (!file) return undefined
   const tableId = Number(file.table_id)
@@ -91,7 +93,7 @@ export const inlineFileDelete: OperationMaker = (catalog, { target, flag }) => {
   return {
     features: ['inlined-file-delete', ...first],
     // The client's conflict matrix does not check whether the file was merged or rewritten meanwhile.
-    applies: lives('table', tableId),
+    applies: requireLive('table', tableId),
     write: (draft) => {
       draft.nextFileId++
       addInlinedFileDelete(draft, file, flag ? 2 : 1)
@@ -110,7 +112,7 @@ function addInlinedFileDelete(draft: Draft, file: MetadataRow, wanted: number): 
   const positions = Array.from({ length: last + 1 }, (_, i) => last - i).filter(
     (position) => !taken.has(position),
   )
-  const count = Math.min(wanted, Math.max(1, leftIn(draft.base, file)))
+  const count = Math.min(wanted, Math.max(1, countRemainingRows(draft.base, file)))
   const rows = positions.slice(0, count).map((position) => ({
     file_id: Number(file.data_file_id),
     row_id: position,

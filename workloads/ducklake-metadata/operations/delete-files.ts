@@ -27,7 +27,7 @@ export function inlinedDeletesOf(catalog: Catalog, file: MetadataRow): readonly 
  * Counts a file's remaining rows. This may be an underestimate, because an inlined delete and a
  * delete file can cover the same position.
  */
-export function leftIn(catalog: Catalog, file: MetadataRow): number {
+export function countRemainingRows(catalog: Catalog, file: MetadataRow): number {
   const old = deleteFileOf(catalog, file)
   const inlined = inlinedDeletesOf(catalog, file).length
   return Number(file.record_count) - (old ? Number(old.delete_count) : 0) - inlined

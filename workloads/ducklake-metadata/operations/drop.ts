@@ -1,6 +1,6 @@
 import { type Catalog, idsIn, liveRows, rowsOf, withIds } from '../catalog/catalog.js'
 import { alterSchema, type Draft, endById } from '../catalog/draft.js'
-import { choose, lives, type OperationMaker } from '../operation.js'
+import { choose, type OperationMaker, requireLive } from '../operation.js'
 
 type Dropped = 'table' | 'view' | 'macro'
 
@@ -8,7 +8,9 @@ type Dropped = 'table' | 'view' | 'macro'
  * The metadata tables whose rows end when an object is dropped, each with its id column. The client
  * keeps a table's statistics and inlined rows.
  */
-const HOLDERS: Readonly<Record<Dropped, readonly (readonly [table: string, column: string])[]>> = {
+const DEPENDENT_TABLES: Readonly<
+  Record<Dropped, readonly (readonly [table: string, column: string])[]>
+> = {
   table: [
     ['ducklake_table', 'table_id'],
     ['ducklake_partition_info', 'table_id'],
@@ -29,7 +31,7 @@ const HOLDERS: Readonly<Record<Dropped, readonly (readonly [table: string, colum
 
 export function endObjects(draft: Draft, kind: Dropped, ids: readonly number[]): void {
   if (ids.length === 0) return
-  for (const [table, column] of HOLDERS[kind])
+  for (const [table, column] of DEPENDENT_TABLES[kind])
     if (draft.base.tables.has(table)) endById(draft, table, { column, ids })
   for (const id of ids) draft.changes.push({ kind: changeOf(draft.base, kind, id), id })
 }
@@ -51,7 +53,7 @@ function drop(kind: Dropped): OperationMaker {
     const id = Number(row[`${kind}_id`])
     return {
       features: [`drop-${kind}`],
-      applies: lives(kind, id),
+      applies: requireLive(kind, id),
       write: (draft) => {
         alterSchema(draft)
         endObjects(draft, kind, [id])
@@ -71,7 +73,7 @@ export const dropSchema: OperationMaker = (catalog, { target }) => {
   const id = Number(schema.schema_id)
   return {
     features: ['drop-schema'],
-    applies: lives('schema', id),
+    applies: requireLive('schema', id),
     write: (draft) => {
       alterSchema(draft)
       for (const kind of ['table', 'view', 'macro'] as const) {

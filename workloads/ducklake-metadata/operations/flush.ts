@@ -18,7 +18,7 @@ import {
   systemColumns,
 } from '../catalog/inlining.js'
 import { mergeTableStats } from '../catalog/table-stats.js'
-import { choose, lives, type OperationMaker } from '../operation.js'
+import { choose, type OperationMaker, requireLive } from '../operation.js'
 import { bag, type ClientQuery, oneRow } from '../read.js'
 import {
   deletedPositions,
@@ -47,7 +47,7 @@ export const flushInlined: OperationMaker = (catalog, { target, flag }) => {
       ...(tables.some((id) => hasRows(catalog, id)) ? ['flush-inlined'] : []),
       ...(tables.some((id) => deletesOf(catalog, id).length > 0) ? ['flush-inlined-deletes'] : []),
     ],
-    applies: (newer) => tables.every((id) => lives('table', id)(newer)),
+    applies: (newer) => tables.every((id) => requireLive('table', id)(newer)),
     prelude: (read) => tables.flatMap((id) => preludeOf(read, id)),
     aftermath: dropSuperseded,
     write: (draft) => writeFlush(draft, tables, until),
@@ -55,10 +55,10 @@ export const flushInlined: OperationMaker = (catalog, { target, flag }) => {
 }
 
 function hasRows(catalog: Catalog, tableId: number): boolean {
-  return inlinedTablesOf(catalog, tableId).some((made) => filled(catalog, made).length > 0)
+  return inlinedTablesOf(catalog, tableId).some((made) => listInlinedRows(catalog, made).length > 0)
 }
 
-function filled(catalog: Catalog, made: MetadataRow, until = catalog.snapshotId) {
+function listInlinedRows(catalog: Catalog, made: MetadataRow, until = catalog.snapshotId) {
   const rows = rowsOf(catalog, String(made.table_name))
   return rows.filter((row) => Number(row.begin_snapshot) <= until)
 }
@@ -71,19 +71,23 @@ function deletesOf(catalog: Catalog, tableId: number): readonly MetadataRow[] {
  * Deletes the flushed rows from the catalog. The client does this before the commit, and again as
  * part of it.
  */
-function emptied(catalog: Catalog, made: MetadataRow, until = catalog.snapshotId): Change {
+function deleteFlushedRows(
+  catalog: Catalog,
+  made: MetadataRow,
+  until = catalog.snapshotId,
+): Change {
   const table = String(made.table_name)
   const sql = `\nDELETE FROM {M}.${table} WHERE ${systemColumns(catalog.spec).begin} <= ${until}\n`
-  return { sql, effects: [{ kind: 'delete', table, rows: filled(catalog, made, until) }] }
+  return { sql, effects: [{ kind: 'delete', table, rows: listInlinedRows(catalog, made, until) }] }
 }
 
 /** The queries of a flush, and the DELETEs that it sends before the commit, which a retry does not repeat. */
 function preludeOf(catalog: Catalog, tableId: number): readonly ClientQuery[] {
   const perTable = inlinedTablesOf(catalog, tableId).flatMap((made) => {
-    const count = filled(catalog, made).length
+    const count = listInlinedRows(catalog, made).length
     const positions = count > 0 ? [deletedPositions(catalog, made, count)] : []
     const reads = [schemaVersion(tableId, made), flushScan(catalog, made), ...positions]
-    return [...reads, emptied(catalog, made)]
+    return [...reads, deleteFlushedRows(catalog, made)]
   })
   const probed = [...perTable, probeInlinedDeletes(catalog, tableId)]
   if (!hasInlinedDeletes(catalog, tableId)) return probed
@@ -103,7 +107,7 @@ function writeFlush(draft: Draft, tables: readonly number[], until: number): voi
     const ids = deletesOf(base, tableId).map((row) => row.file_id)
     const files = withIds(rowsOf(base, 'ducklake_data_file'), 'data_file_id', ids)
     if (files.length > 0) draft.changes.push(deletedFrom(tableId, files))
-    lost.push(...files.map((file) => inlinedLoss(base, file)))
+    lost.push(...files.map((file) => deletesFromInlinedDeletes(base, file)))
   }
   if (lost.length > 0) writeDeleteFiles(draft, lost)
   for (const id of tables) if (hasRows(base, id)) draft.changes.push({ kind: 'inline_flush', id })
@@ -112,7 +116,9 @@ function writeFlush(draft: Draft, tables: readonly number[], until: number): voi
 /** Writes one file for each inlined table that has rows, because all rows of a file have the same schema version. */
 function writeTable(draft: Draft, tableId: number, until: number): readonly DeletedRows[] {
   const made = inlinedTablesOf(draft.base, tableId)
-  const full = made.map((one) => filled(draft.base, one, until)).filter((rows) => rows.length > 0)
+  const full = made
+    .map((one) => listInlinedRows(draft.base, one, until))
+    .filter((rows) => rows.length > 0)
   const scalars = scalarsOf(draft.base, tableId)
   const flushed = full.map((rows) => ({ file: flushedFile(draft, tableId, rows), rows }))
   if (flushed.length > 0) {
@@ -124,8 +130,8 @@ function writeTable(draft: Draft, tableId: number, until: number): readonly Dele
     insert(draft, 'data', { ducklake_data_file: dataFiles, ducklake_file_column_stats: stats })
   }
   for (const one of made)
-    draft.statements.push({ section: 'flushes', ...emptied(draft.base, one, until) })
-  return flushed.flatMap(({ file, rows }) => ownLoss(file, rows))
+    draft.statements.push({ section: 'flushes', ...deleteFlushedRows(draft.base, one, until) })
+  return flushed.flatMap(({ file, rows }) => deletesOfFlushedRows(file, rows))
 }
 
 function flushedFile(draft: Draft, tableId: number, rows: readonly MetadataRow[]): MetadataRow {
@@ -169,13 +175,16 @@ function statsRow(
  * The delete file that a flushed file needs right away, for rows that were deleted while they were
  * inlined.
  */
-function ownLoss(file: MetadataRow, rows: readonly MetadataRow[]): readonly DeletedRows[] {
+function deletesOfFlushedRows(
+  file: MetadataRow,
+  rows: readonly MetadataRow[],
+): readonly DeletedRows[] {
   const ends = rows.flatMap((row) => (row.end_snapshot === null ? [] : [Number(row.end_snapshot)]))
   if (ends.length === 0) return []
   return [{ file, more: ends.length, begin: Math.min(...ends), partialMax: null }]
 }
 
-function inlinedLoss(catalog: Catalog, file: MetadataRow): DeletedRows {
+function deletesFromInlinedDeletes(catalog: Catalog, file: MetadataRow): DeletedRows {
   const deletes = deletesOf(catalog, Number(file.table_id))
   const begins = idsIn(withIds(deletes, 'file_id', [file.data_file_id]), 'begin_snapshot')
   const [begin, partialMax] = [Math.min(...begins), Math.max(...begins)]

@@ -12,7 +12,7 @@ import {
 } from '../catalog/inlining.js'
 import { cellOf } from '../catalog/nested.js'
 import { mergeTableStats } from '../catalog/table-stats.js'
-import { choose, lives, type OperationMaker } from '../operation.js'
+import { choose, type OperationMaker, requireLive } from '../operation.js'
 
 /**
  * Inserts inlined rows, and creates the inlined table if it is missing. With `flag`, only some
@@ -32,7 +32,7 @@ export const inlinedInsert: OperationMaker = (catalog, { target, value, flag }) 
       ...(isFirst(catalog) ? ['inlined-table-on-old-table'] : []),
       ...(flag ? ['inlined-some-columns'] : nested ? ['inlined-nested'] : []),
     ],
-    applies: lives('table', tableId),
+    applies: requireLive('table', tableId),
     write: (draft) => {
       if (isFirst(draft.base)) alterSchema(draft)
       // The client skips a file id on purpose, because its statistics caches are keyed by the next file id.
@@ -113,7 +113,7 @@ export const inlinedDelete: OperationMaker = (catalog, { target, flag }) => {
   const rowIds = idsIn(liveRows(catalog, name).slice(0, flag ? 2 : 1), 'row_id')
   return {
     features: ['inlined-delete'],
-    applies: lives('table', id),
+    applies: requireLive('table', id),
     write: (draft) => {
       endInlined(draft, name, rowIds)
       draft.changes.push({ kind: 'inlined_delete', id })

@@ -2,7 +2,7 @@ import { type Catalog, liveOf, liveRows, type MetadataRow } from '../catalog/cat
 import { rootScalarsOf, type ScalarColumn } from '../catalog/columns.js'
 import { alterSchema, type Draft, endRows, insert } from '../catalog/draft.js'
 import { optionallyQuoted } from '../catalog/value.js'
-import { choose, lives, type OperationMaker } from '../operation.js'
+import { choose, type OperationMaker, requireLive } from '../operation.js'
 
 interface Layout {
   readonly name: 'partition' | 'sort'
@@ -51,7 +51,7 @@ function layOut({ name, keys, keyOf }: Layout): OperationMaker {
     const tableId = Number(table.table_id)
     return {
       features: [`${old ? 'reset' : 'set'}-${name}`],
-      applies: lives('table', tableId),
+      applies: requireLive('table', tableId),
       write: (draft) => {
         const isPartition = name === 'partition'
         alterSchema(draft, isPartition ? tableId : undefined)

@@ -11,14 +11,14 @@ import {
 } from '../catalog/catalog.js'
 import { commonBounds, lakeType } from '../catalog/column-types.js'
 import { type Draft, insert } from '../catalog/draft.js'
-import { lives, type OperationMaker, scheduledRow } from '../operation.js'
+import { type OperationMaker, requireLive, scheduledRow } from '../operation.js'
 import type { ClientQuery } from '../read.js'
 import { compactionCandidates, nameMappings } from '../reads/compaction.js'
 import { tableStats } from '../reads/table-reads.js'
 import { inlinedDeletesOf } from './delete-files.js'
 
 /** Tables whose rows are deleted with a merged data file. */
-const HOLDERS = [
+const DEPENDENT_TABLES = [
   'ducklake_data_file',
   'ducklake_file_column_stats',
   'ducklake_delete_file',
@@ -40,8 +40,8 @@ export const mergeFiles: OperationMaker = (catalog) => {
   return {
     features: ['merge-files', isAdjacent ? 'merge-adjacent' : 'merge-apart'],
     applies: (newer) =>
-      merged.every((id) => lives('table', id)(newer)) &&
-      sources.every((id) => lives('data_file', id)(newer)),
+      merged.every((id) => requireLive('table', id)(newer)) &&
+      sources.every((id) => requireLive('data_file', id)(newer)),
     prelude: (read) => preludeOf(read, tables, merged),
     write: (draft) => writeMerge(draft, groups),
   }
@@ -97,7 +97,7 @@ function schemaVersionOf(catalog: Catalog, file: MetadataRow): number {
 function writeMerge(draft: Draft, groups: readonly (readonly MetadataRow[])[]): void {
   const { base } = draft
   const [key, sources] = ['data_file_id', groups.flat()]
-  for (const table of HOLDERS) {
+  for (const table of DEPENDENT_TABLES) {
     const gone = deletion(base, table, [key, idsIn(sources, key)])
     draft.statements.push({ section: 'compactionDeletes', ...gone })
   }

@@ -19,7 +19,7 @@ export const migrate: OperationMaker = (catalog) => {
       for (const sql of renamings(draft.base)) change(draft, sql)
       change(draft, MISSING_VERSIONS)
       change(draft, FIELD_DEFAULTS)
-      addWhatIsNew(draft)
+      addNewTablesAndColumns(draft)
       change(draft, "UPDATE {M}.ducklake_metadata SET value = '1.1' WHERE key = 'version'", [
         versionEffect(draft.base),
       ])
@@ -76,7 +76,7 @@ FROM {M}.ducklake_column AS old
 WHERE renamed.parent_column IS NOT NULL AND renamed.initial_default IS NULL AND old.initial_default IS NOT NULL
 AND old.table_id = renamed.table_id AND old.column_id = renamed.column_id AND old.begin_snapshot < renamed.begin_snapshot`
 
-function addWhatIsNew(draft: Draft): void {
+function addNewTablesAndColumns(draft: Draft): void {
   for (const [table, columns] of tablesOf('1.1')) {
     for (const [name, type] of addedTo(table))
       change(draft, `ALTER TABLE {M}.${table} ADD COLUMN ${name} ${type}`)

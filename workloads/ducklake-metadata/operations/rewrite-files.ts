@@ -9,7 +9,7 @@ import {
 } from '../catalog/catalog.js'
 import { type Draft, insert } from '../catalog/draft.js'
 import { replaceInStats } from '../catalog/table-stats.js'
-import { lives, type OperationMaker } from '../operation.js'
+import { type OperationMaker, requireLive } from '../operation.js'
 import { compactionCandidates, statsOfFiles } from '../reads/compaction.js'
 import { tableStats } from '../reads/table-reads.js'
 import { deleteFileOf, inlinedDeletesOf } from './delete-files.js'
@@ -26,7 +26,7 @@ export const rewriteFiles: OperationMaker = (catalog) => {
   return {
     features: ['rewrite-files'],
     applies: (newer) =>
-      changed.every((id) => lives('table', id)(newer)) &&
+      changed.every((id) => requireLive('table', id)(newer)) &&
       files.every((file) => rowsOf(newer, 'ducklake_data_file').includes(file)),
     prelude: (read) => [
       ...tables.flatMap((id) => compactionCandidates(read, id, 'rewrite')),
@@ -42,11 +42,13 @@ function writeRewrite(
   changed: readonly number[],
 ): void {
   const { base } = draft
-  const pairs = files.map((old) => ({ old, file: rewritten(draft, old) }))
+  const pairs = files.map((old) => ({ old, file: buildRewrittenFile(draft, old) }))
   const made = pairs.flatMap(({ old, file }) => (file ? [{ old, file }] : []))
   insert(draft, 'data', {
     ducklake_data_file: made.map(({ file }) => file),
-    ducklake_file_column_stats: made.flatMap(({ old, file }) => remaining(base, file, old)),
+    ducklake_file_column_stats: made.flatMap(({ old, file }) =>
+      buildRewrittenStats(base, file, old),
+    ),
     ducklake_file_partition_value: made.flatMap(({ old, file }) =>
       partitionValues(base, file, old),
     ),
@@ -65,7 +67,7 @@ function writeRewrite(
 }
 
 /** The file without its deleted rows; undefined if no row is left. The new file itself stores the row ids. */
-function rewritten(draft: Draft, old: MetadataRow): MetadataRow | undefined {
+function buildRewrittenFile(draft: Draft, old: MetadataRow): MetadataRow | undefined {
   const deleted = deleteFileOf(draft.base, old)
   const recordCount = Number(old.record_count) - (deleted ? Number(deleted.delete_count) : 0)
   if (recordCount <= 0) return undefined
@@ -74,7 +76,11 @@ function rewritten(draft: Draft, old: MetadataRow): MetadataRow | undefined {
 }
 
 /** The statistics of the new file. The old minimum and maximum still include all rows that are left; the counts are reduced. */
-function remaining(catalog: Catalog, file: MetadataRow, old: MetadataRow): readonly MetadataRow[] {
+function buildRewrittenStats(
+  catalog: Catalog,
+  file: MetadataRow,
+  old: MetadataRow,
+): readonly MetadataRow[] {
   const records = Number(file.record_count)
   return mergedStats(catalog, file, [old]).map((row) => {
     const values = Math.min(Number(row.value_count), records)

@@ -91,7 +91,7 @@ export function changeTexts(
   const parts = splitStatements(postgres).map(({ text }) => text)
   const changed = parts.map((text) => created(text) ?? inserted(text, tables) ?? text)
   const [first = ''] = changed
-  const text = parts.length === 1 ? (byPlaces(first) ?? first) : `${changed.join(';')};`
+  const text = parts.length === 1 ? (toDeleteByCtid(first) ?? first) : `${changed.join(';')};`
   const isSame = postgres === sql && (text === parts[0] || changed.join() === parts.join())
   return isSame ? { sql } : { sql, postgres: text }
 }
@@ -105,7 +105,7 @@ function created(text: string): string | undefined {
   return text.replace(/\(.*\)/s, () => `(${list.join(', ')})`)
 }
 
-function byPlaces(text: string): string | undefined {
+function toDeleteByCtid(text: string): string | undefined {
   const [, table, rows] = DELETE.exec(text.replace(/;\s*$/, '')) ?? []
   return table && `DELETE FROM ${table} WHERE ctid = ANY (ARRAY(SELECT ctid FROM ${table}${rows}))`
 }
@@ -123,11 +123,11 @@ function inserted(text: string, tables: CreatedTables): string | undefined {
 
 function literal(value: string, type: string): string {
   if (value === 'NULL') return value
-  const there = postgresType(type)
+  const targetType = postgresType(type)
   const text = textOf(value)
-  if (there === 'BYTEA') return bytesOf(text ?? value, type)
-  if (there === 'VARCHAR') return print(text ?? value)
-  return text === undefined ? value : `CAST(${print(text)} AS ${there})`
+  if (targetType === 'BYTEA') return bytesOf(text ?? value, type)
+  if (targetType === 'VARCHAR') return print(text ?? value)
+  return text === undefined ? value : `CAST(${print(text)} AS ${targetType})`
 }
 
 /**

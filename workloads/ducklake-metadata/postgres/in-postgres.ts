@@ -9,11 +9,11 @@ import {
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
 import { BAG, ORDERED } from '../read.js'
-import { commit, say } from '../steps.js'
+import { commit, statementStep } from '../steps.js'
 import { KNOWN } from '../upkeep/cleanup.js'
 import { type CreatedTables, changeTexts, tablesAfter } from './changes.js'
 import { comparisonOf, type Scan, type StatementTexts, scanTexts } from './scan.js'
-import { materialisedIn, scansOf } from './scans-of.js'
+import { listMaterializedCtes, scansOf } from './scans-of.js'
 
 type FetchMode = 'copy-binary' | 'select'
 
@@ -129,7 +129,7 @@ const ENDS = /^(?:COMMIT|ROLLBACK)\b/i
 /** Each transaction of the client reads one snapshot. DuckDB always does so; PostgreSQL needs REPEATABLE READ. */
 function begin(session: string): Step {
   const postgres = 'BEGIN TRANSACTION ISOLATION LEVEL REPEATABLE READ'
-  return say(session, 'BEGIN TRANSACTION', { postgres })
+  return statementStep(session, 'BEGIN TRANSACTION', { postgres })
 }
 
 /**
@@ -171,11 +171,12 @@ function readSteps(
   const whole = (text: string) => fetch(client, session, { sql: text.replace(/;$/, '') })
   if (WHOLE.test(sql)) return [whole(sql)]
   const table = PROBE.exec(sql)?.[1]
-  const lookup = table === undefined ? [] : [say(session, lookupText(table), { compare: ORDERED })]
+  const lookup =
+    table === undefined ? [] : [statementStep(session, lookupText(table), { compare: ORDERED })]
   if (expect === 'catalog') return lookup
   const tables = tablesAfter(client.tables, transaction?.sql ?? '')
   const scans = scansOf(sql, tables).map((scan) => scanStep({ ...client, tables }, session, scan))
-  return [...lookup, ...materialisedIn(sql).map(whole), ...scans]
+  return [...lookup, ...listMaterializedCtes(sql).map(whole), ...scans]
 }
 
 function lookupText(table: string): string {
@@ -191,5 +192,5 @@ function scanStep(client: Client, session: string, scan: Scan): Step {
 function fetch({ fetching }: Client, session: string, asked: StatementTexts & Partial<Statement>) {
   const copy = { delivery: 'copy', wire: { results: 'binary' } } as const
   const how = fetching === 'select' ? {} : copy
-  return say(session, asked.sql, { compare: BAG, ...asked, ...how })
+  return statementStep(session, asked.sql, { compare: BAG, ...asked, ...how })
 }

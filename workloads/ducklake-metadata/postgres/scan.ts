@@ -24,7 +24,9 @@ export function scanTexts(scan: Scan, tables: CreatedTables): StatementTexts {
       postgres: selectText(scan, ['NULL']),
     }
   const types = holdsUserRows(scan.table) ? tables.get(scan.table) : undefined
-  const mapped = scan.columns.map((name) => inReference(quoteIdentifier(name), types?.get(name)))
+  const mapped = scan.columns.map((name) =>
+    toReferenceExpression(quoteIdentifier(name), types?.get(name)),
+  )
   const sql = selectText(scan, mapped)
   const postgres = selectText(scan, scan.columns.map(quoteIdentifier))
   return sql === postgres ? { sql } : { sql, postgres }
@@ -40,13 +42,14 @@ function selectText({ table, conditions, limit }: Scan, columns: readonly string
  * The expression that makes the reference return a user column the way PostgreSQL does. `type` is
  * undefined for system columns.
  */
-function inReference(column: string, type: string | undefined): string {
+function toReferenceExpression(column: string, type: string | undefined): string {
   if (type === undefined) return column
-  const there = postgresType(type)
-  if (there === 'BYTEA')
+  const targetType = postgresType(type)
+  if (targetType === 'BYTEA')
     return type.toUpperCase() === 'BLOB' ? column : `encode(${column}) AS ${column}`
-  if (there === type || there === 'DOUBLE PRECISION' || there === 'REAL') return column
-  return `CAST(${column} AS ${there}) AS ${column}`
+  if (targetType === type || targetType === 'DOUBLE PRECISION' || targetType === 'REAL')
+    return column
+  return `CAST(${column} AS ${targetType}) AS ${column}`
 }
 
 /** PostgreSQL stores nested values as text in the client's own format, so they are compared only for NULL. */

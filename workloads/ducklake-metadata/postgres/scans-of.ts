@@ -3,11 +3,11 @@ import type { CreatedTables } from './changes.js'
 import type { Scan } from './scan.js'
 
 const TABLE = /"\$\{schema:lake\}"\."?(\w+)"?(?:\s+(?:AS\s+)?(\w+))?/g
-const MATERIALISED = /\w+ AS MATERIALIZED \(([^()]*)\)/g
+const MATERIALIZED_CTE = /\w+ AS MATERIALIZED \(([^()]*)\)/g
 
 /** The common table expressions that the client sends to the server as a whole. */
-export function materialisedIn(sql: string): readonly string[] {
-  return [...sql.matchAll(MATERIALISED)].map(([, body = '']) => body.trim())
+export function listMaterializedCtes(sql: string): readonly string[] {
+  return [...sql.matchAll(MATERIALIZED_CTE)].map(([, body = '']) => body.trim())
 }
 
 /**
@@ -15,7 +15,7 @@ export function materialisedIn(sql: string): readonly string[] {
  * evaluates the rest locally.
  */
 export function scansOf(sql: string, made: CreatedTables): readonly Scan[] {
-  const text = sql.replaceAll(MATERIALISED, '')
+  const text = sql.replaceAll(MATERIALIZED_CTE, '')
   const words = new Set(significantTokens(text).map((token) => identifierName(token.text)))
   const comparisons = comparisonsIn(text)
   return [...text.matchAll(TABLE)].map(([, table = '', alias]) => {

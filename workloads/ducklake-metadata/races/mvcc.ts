@@ -1,4 +1,9 @@
-import { type Catalog, collide, meet, type RowEffect } from '../catalog/catalog.js'
+import {
+  type Catalog,
+  conflictsImmediately,
+  type RowEffect,
+  touchesSameObjects,
+} from '../catalog/catalog.js'
 import type { SnapshotChange } from '../catalog/change.js'
 import type { Commit } from '../commit.js'
 import type { ExpectedFailure } from '../steps.js'
@@ -17,11 +22,11 @@ export interface TransactionSnapshot {
   readonly catalog: Catalog
 }
 
-export function openWorld(base: Catalog): MvccState {
+export function createMvccState(base: Catalog): MvccState {
   return { commits: [], newest: base, held: new Map() }
 }
 
-export function look(world: MvccState, session: string): TransactionSnapshot {
+export function takeSnapshot(world: MvccState, session: string): TransactionSnapshot {
   return { session, seen: world.commits.length, catalog: world.newest }
 }
 
@@ -66,7 +71,7 @@ export function isConflicting(
   const others = [...world.held].filter(([session]) => session !== view.session)
   const unseen = world.commits.slice(view.seen).map((one) => one.effects)
   return [...others.map(([, theirs]) => theirs), ...unseen].some((theirs) =>
-    collide(theirs, effects),
+    conflictsImmediately(theirs, effects),
   )
 }
 
@@ -76,19 +81,23 @@ export function isConflictingInPostgres(
   view: TransactionSnapshot,
   effects: readonly RowEffect[],
 ): boolean {
-  const unseen = world.commits.slice(view.seen).some((one) => meet(one.effects, effects))
+  const unseen = world.commits
+    .slice(view.seen)
+    .some((one) => touchesSameObjects(one.effects, effects))
   return unseen || heldBy(world, view.session, effects)
 }
 
 export function heldBy(world: MvccState, session: string, effects: readonly RowEffect[]): boolean {
-  return [...world.held].some(([other, theirs]) => other !== session && meet(theirs, effects))
+  return [...world.held].some(
+    ([other, theirs]) => other !== session && touchesSameObjects(theirs, effects),
+  )
 }
 
 /**
  * Predicts where a batch fails. A snapshot id that is already committed fails the INSERT, even if
  * the transaction cannot see it. One that is still uncommitted only fails the COMMIT.
  */
-export function failureOf(
+export function predictBatchFailure(
   world: MvccState,
   view: TransactionSnapshot,
   made: Commit,

@@ -1,6 +1,6 @@
-import { afterAll, type Catalog } from '../catalog/catalog.js'
-import { ask, type PlanFragment, rollback, styleFeature } from '../steps.js'
-import { heldBy, openWorld, release } from './mvcc.js'
+import { applyCatalogChanges, type Catalog } from '../catalog/catalog.js'
+import { type PlanFragment, queryStep, rollback, styleFeature } from '../steps.js'
+import { createMvccState, heldBy, release } from './mvcc.js'
 import { type Race, type RacePlan, type RunningWriter, startWriter, takeTurn } from './writer.js'
 
 /**
@@ -9,7 +9,7 @@ import { type Race, type RacePlan, type RunningWriter, startWriter, takeTurn } f
  */
 type Block = 'waits' | 'yields'
 
-interface Course extends Race {
+interface RaceState extends Race {
   readonly writers: readonly RunningWriter[]
   /** The blocked writers, in the order in which they became blocked. */
   readonly blocked: Map<RunningWriter, Block>
@@ -22,46 +22,51 @@ interface Course extends Race {
  */
 export function race(base: Catalog, plan: RacePlan): PlanFragment {
   const started: Race = {
-    ...{ plan, world: openWorld(base), steps: [], features: ['race', styleFeature(plan.style)] },
+    ...{
+      plan,
+      world: createMvccState(base),
+      steps: [],
+      features: ['race', styleFeature(plan.style)],
+    },
   }
   const writers = plan.writers.map((writer) => startWriter(started, writer))
-  const course: Course = Object.assign(started, { writers, blocked: new Map() })
+  const course: RaceState = Object.assign(started, { writers, blocked: new Map() })
   const numbers = [...plan.turns]
   for (let [open] = openOf(course); open; [open] = openOf(course)) {
     const free = openOf(course).filter((writer) => !course.blocked.has(writer))
     const writer = free[(numbers.shift() ?? 0) % free.length]
-    if (writer) goOn(course, writer)
-    else endByUser(course, open)
+    if (writer) advanceWriter(course, writer)
+    else breakDeadlock(course, open)
   }
   // Send each operation's follow-up statements, outside any transaction.
   let catalog = course.world.newest
   for (const { session, operation } of plan.writers) {
-    const said = operation.aftermath?.(catalog) ?? []
-    catalog = afterAll(catalog, said)
-    course.steps.push(...said.map((read) => ask(session, read)))
+    const followUps = operation.aftermath?.(catalog) ?? []
+    catalog = applyCatalogChanges(catalog, followUps)
+    course.steps.push(...followUps.map((read) => queryStep(session, read)))
   }
   const features = [...course.features, `race-of-${plan.writers.length}`]
   return { steps: course.steps, features, catalog }
 }
 
-function openOf({ writers }: Course): readonly RunningWriter[] {
+function openOf({ writers }: RaceState): readonly RunningWriter[] {
   return writers.filter(({ next }) => next !== undefined)
 }
 
 /** Breaks a deadlock by rolling back a writer, as if its user had canceled it. */
-function endByUser(course: Course, writer: RunningWriter): void {
+function breakDeadlock(course: RaceState, writer: RunningWriter): void {
   writer.next = undefined
   course.world = release(course.world, writer.session)
   course.blocked.clear()
   course.steps.push(rollback(writer.session))
 }
 
-function goOn(course: Course, writer: RunningWriter): void {
+function advanceWriter(course: RaceState, writer: RunningWriter): void {
   if (course.plan.waits) {
     const at = firstHeld(course, writer)
     if (writer.next === 'prelude' && at > 0) {
       const sent = writer.prelude.slice(0, at)
-      course.steps.push(...sent.map((read) => ask(writer.session, read)))
+      course.steps.push(...sent.map((read) => queryStep(writer.session, read)))
       writer.prelude = writer.prelude.slice(at)
     }
     const block = blockOf(course, writer)
@@ -72,15 +77,15 @@ function goOn(course: Course, writer: RunningWriter): void {
   }
   const before = course.world.commits.length
   takeTurn(writer)
-  if (course.world.commits.length > before) answerWaiting(course)
+  if (course.world.commits.length > before) resumeBlockedWriters(course)
   else if (writer.next === 'begin' || writer.next === undefined) unblock(course)
 }
 
-function firstHeld({ world }: Course, { session, prelude }: RunningWriter): number {
+function firstHeld({ world }: RaceState, { session, prelude }: RunningWriter): number {
   return prelude.findIndex(({ effects = [] }) => heldBy(world, session, effects))
 }
 
-function blockOf(course: Course, writer: RunningWriter): Block | undefined {
+function blockOf(course: RaceState, writer: RunningWriter): Block | undefined {
   const { next, seen, session, effects } = writer
   if (next === 'prelude') return firstHeld(course, writer) === 0 ? 'waits' : undefined
   if (next !== 'batch' || course.world.commits.length !== seen) return undefined
@@ -89,7 +94,7 @@ function blockOf(course: Course, writer: RunningWriter): Block | undefined {
 }
 
 /** Statements that wait for a COMMIT are sent before it, and fail after it, one after the other. */
-function answerWaiting(course: Course): void {
+function resumeBlockedWriters(course: RaceState): void {
   const later = unblock(course).flatMap(([writer, block]) => {
     if (block === 'yields') return []
     const start = course.steps.length
@@ -103,7 +108,7 @@ function answerWaiting(course: Course): void {
   course.steps.push(...later)
 }
 
-function unblock(course: Course): readonly (readonly [RunningWriter, Block])[] {
+function unblock(course: RaceState): readonly (readonly [RunningWriter, Block])[] {
   const free = [...course.blocked].filter(([writer]) => blockOf(course, writer) === undefined)
   for (const [writer] of free) course.blocked.delete(writer)
   return free

@@ -1,33 +1,37 @@
 import type { DuckLakeVersion, Step } from '../../../src/building-blocks.js'
 import type { RowEffect } from '../catalog/catalog.js'
-import { bothDelete, givesUp, holesBetween } from '../catalog/change.js'
+import {
+  abortsOnConflict,
+  deleteFromSameTable,
+  findUndetectedConflicts,
+} from '../catalog/change.js'
 import { systemColumns } from '../catalog/inlining.js'
-import { type Commit, commitOf, firstAttempt } from '../commit.js'
+import { buildCommit, type Commit, firstAttempt } from '../commit.js'
 import type { Operation } from '../operation.js'
 import type { ClientQuery } from '../read.js'
 import { latestSnapshot, retryQuery } from '../reads/snapshots.js'
 import { touchedFiles } from '../reads/table-reads.js'
 import {
-  ask,
   begin,
   type CommitDelivery,
   commit,
   countSnapshots,
+  queryStep,
   rollback,
-  say,
   sendBatch,
+  statementStep,
 } from '../steps.js'
 import {
   committed,
-  failureOf,
   hold,
   isConflicting,
   isConflictingInPostgres,
   isTaken,
-  look,
   type MvccState,
+  predictBatchFailure,
   release,
   type TransactionSnapshot,
+  takeSnapshot,
   unseenChanges,
 } from './mvcc.js'
 
@@ -102,8 +106,8 @@ function* write(race: Race, writer: RunningWriter): Generator<RunningWriter['nex
   yield 'begin'
   race.steps.push(begin(session))
   yield 'read'
-  race.steps.push(ask(session, latestSnapshot))
-  const first = look(race.world, session)
+  race.steps.push(queryStep(session, latestSnapshot))
+  const first = takeSnapshot(race.world, session)
   if (isStale(race, writer, first)) {
     race.steps.push(rollback(session))
     return
@@ -126,7 +130,7 @@ function* write(race: Race, writer: RunningWriter): Generator<RunningWriter['nex
       if (finishCommit(race, writer, attempt)) return
       if (count > 1) race.features.push('race-lost-again')
       if (race.plan.rollsBackAlways) {
-        race.steps.push(say(session, 'ROLLBACK', { expect: 'transaction' }))
+        race.steps.push(statementStep(session, 'ROLLBACK', { expect: 'transaction' }))
         race.features.push('rollback-after-failed-commit')
       }
     }
@@ -151,7 +155,7 @@ function isStale(
   if (seen === 0) return false
   if (!operation.applies(catalog)) return true
   const theirs = unseenChanges(world, 0, seen)
-  return givesUp(commitOf(operation, catalog, number).changes, theirs, catalog.spec)
+  return abortsOnConflict(buildCommit(operation, catalog, number).changes, theirs, catalog.spec)
 }
 
 /**
@@ -164,14 +168,14 @@ function sendPrelude(race: Race, writer: RunningWriter, view: TransactionSnapsho
   const at = prelude.findIndex(({ effects = [] }) => conflicts(race.world, view, effects))
   const failing = prelude[at]
   const sent = failing ? prelude.slice(0, at) : prelude
-  race.steps.push(...sent.map((read) => ask(session, read)))
+  race.steps.push(...sent.map((read) => queryStep(session, read)))
   if (!failing) {
     const effects = prelude.flatMap((one) => one.effects ?? [])
     race.world = hold(race.world, session, effects)
     return true
   }
   const failed = isConflicting(race.world, view, failing.effects ?? [])
-    ? say(session, failing.sql, { expect: 'transaction' })
+    ? statementStep(session, failing.sql, { expect: 'transaction' })
     : failingInBoth(session, failing, view)
   race.steps.push(failed, rollback(session))
   race.features.push('conflict-before-commit')
@@ -189,7 +193,7 @@ function failingInBoth(
 ): Step {
   const { end } = systemColumns(catalog.spec)
   const update = sql.replace(/DELETE FROM (\S+)/, `UPDATE $1 SET ${end} = ${end}`)
-  return say(session, update, { postgres: sql, expect: 'transaction' })
+  return statementStep(session, update, { postgres: sql, expect: 'transaction' })
 }
 
 /**
@@ -198,7 +202,7 @@ function failingInBoth(
  */
 function sendCommit(race: Race, { session }: RunningWriter, { view, made }: Attempt): boolean {
   const { style, reader } = race.plan
-  const failure = failureOf(race.world, view, made)
+  const failure = predictBatchFailure(race.world, view, made)
   race.steps.push(...sendBatch(session, { statements: made.statements, style, failure }))
   if (failure) {
     race.features.push(failure.at === 0 ? 'race-lost-at-insert' : 'race-lost-at-statement')
@@ -207,7 +211,7 @@ function sendCommit(race: Race, { session }: RunningWriter, { view, made }: Atte
     return false
   }
   if (reader && race.world.held.size === 0) {
-    race.steps.push(ask(reader, latestSnapshot))
+    race.steps.push(queryStep(reader, latestSnapshot))
     race.features.push('read-between-batch-and-commit')
   }
   race.world = hold(race.world, session, made.effects)
@@ -218,7 +222,7 @@ function sendCommit(race: Race, { session }: RunningWriter, { view, made }: Atte
 function finishCommit(race: Race, writer: RunningWriter, { view, made }: Attempt): boolean {
   const { session, operation } = writer
   if (isTaken(race.world, view)) {
-    race.steps.push(say(session, 'COMMIT', { expect: 'transaction' }))
+    race.steps.push(statementStep(session, 'COMMIT', { expect: 'transaction' }))
     race.features.push('race-lost-at-commit')
     race.world = release(race.world, session)
     return false
@@ -239,21 +243,24 @@ function retry(
   before: { readonly first: TransactionSnapshot; readonly made: Commit },
 ): Attempt | undefined {
   const { first, made } = before
-  const view = look(race.world, session)
+  const view = takeSnapshot(race.world, session)
   const theirs = unseenChanges(race.world, first.seen, view.seen)
   const since = first.catalog.snapshotId
   const reads = [
     retryQuery(view.catalog.spec, since, view.seen - first.seen),
-    ...(bothDelete(made.changes, theirs) ? [touchedFiles(since)] : []),
+    ...(deleteFromSameTable(made.changes, theirs) ? [touchedFiles(since)] : []),
     latestSnapshot,
   ]
-  race.steps.push(...reads.map((read) => ask(session, read)))
+  race.steps.push(...reads.map((read) => queryStep(session, read)))
   race.features.push(...reads.flatMap(({ features = [] }) => features))
-  if (givesUp(made.changes, theirs, view.catalog.spec) || !operation.applies(view.catalog)) {
+  if (
+    abortsOnConflict(made.changes, theirs, view.catalog.spec) ||
+    !operation.applies(view.catalog)
+  ) {
     race.steps.push(rollback(session), countSnapshots(session))
     race.features.push('loser-gives-up')
     return undefined
   }
-  race.features.push('loser-retries', ...holesBetween(made.changes, theirs))
-  return { view, made: commitOf(operation, view.catalog, number) }
+  race.features.push('loser-retries', ...findUndetectedConflicts(made.changes, theirs))
+  return { view, made: buildCommit(operation, view.catalog, number) }
 }

@@ -3,7 +3,7 @@ import { livePartition } from '../catalog/add-files.js'
 import { type Catalog, rowsOf } from '../catalog/catalog.js'
 import { rootScalarsOf, type ScalarColumn } from '../catalog/columns.js'
 import { fileList } from '../catalog/encryption.js'
-import { aboutTable, choose } from '../operation.js'
+import { choose, queriesOnTable } from '../operation.js'
 import { BAG, bag, type ClientQuery, type ClientQueryMaker, ordered, visible } from '../read.js'
 import { statsOfFiles } from './compaction.js'
 
@@ -31,14 +31,14 @@ function digit(value: number, base: number): number {
 }
 
 /** The inputs of a file query. `value` selects the query's form and its filter column. */
-interface Wanted {
+interface FileQueryInputs {
   readonly catalog: Catalog
   readonly tableId: number
   readonly value: number
 }
 
 /** The files that a scan reads. In most queries the statistics of a column exclude some of them. */
-export const scanFiles = aboutTable((wanted) => [
+export const scanFiles = queriesOnTable((wanted) => [
   digit(wanted.value, 12) % 2 === 1 ? planning(wanted) : scan(wanted),
 ])
 
@@ -52,16 +52,20 @@ export function deletePlanning(
   return [planning(wanted), scan(wanted)]
 }
 
-function scan(wanted: Wanted): ClientQuery {
+function scan(wanted: FileQueryInputs): ClientQuery {
   return files(wanted, scanned(wanted.catalog), 'ON del.data_file_id = data.data_file_id')
 }
 
-function planning(wanted: Wanted): ClientQuery {
+function planning(wanted: FileQueryInputs): ClientQuery {
   const { features = [], ...read } = files(wanted, planned(wanted.catalog), 'USING (data_file_id)')
   return { ...read, features: [...features, 'plan-delete'] }
 }
 
-function files({ catalog, tableId, value }: Wanted, columns: string, on: string): ClientQuery {
+function files(
+  { catalog, tableId, value }: FileQueryInputs,
+  columns: string,
+  on: string,
+): ClientQuery {
   const version = catalog.snapshotId
   const scalar = choose(rootScalarsOf(catalog, tableId), digit(value, 4))
   const prune = value % 4 === 0 || !scalar ? undefined : pruning(scalar, tableId, value)
@@ -101,7 +105,7 @@ WHERE (value_count IS NULL OR value_count > 0) AND (${nulls} OR (${condition.sql
 
 function partitionPruning(
   catalog: Catalog,
-  { tableId, value }: Pick<Wanted, 'tableId' | 'value'>,
+  { tableId, value }: Pick<FileQueryInputs, 'tableId' | 'value'>,
 ): string | undefined {
   const partition = livePartition(catalog, tableId)
   if (!partition) return undefined
@@ -132,7 +136,7 @@ function predicate(ddl: string, constant: string, value: number) {
 }
 
 /** Top-N: the files in descending order of a column's maximum. Files with equal statistics are tied. */
-export const topFiles = aboutTable(({ catalog, tableId, value }) => {
+export const topFiles = queriesOnTable(({ catalog, tableId, value }) => {
   const scalar = choose(rootScalarsOf(catalog, tableId), value)
   if (!scalar) return []
   const sql = `
@@ -186,7 +190,7 @@ WHERE ${visible(version)}
 }
 
 /** The paths of the schema and the table, to which the paths of files are relative. */
-export const paths = aboutTable(({ table }) => {
+export const paths = queriesOnTable(({ table }) => {
   const sql = `
 SELECT
 	s.path AS s_path,
@@ -203,10 +207,10 @@ WHERE schema_id = ${Number(table.schema_id)};`
   return [bag(sql, 'paths'), bag(schemaPath, 'paths')]
 })
 
-export const fileStats = aboutTable(({ catalog, tableId }) => [statsOfFiles(catalog, tableId)])
+export const fileStats = queriesOnTable(({ catalog, tableId }) => [statsOfFiles(catalog, tableId)])
 
 /** The queries of SET NOT NULL and of ADD COLUMN, which needs the largest column id. */
-export const columnChecks = aboutTable(({ catalog, table, tableId, value }) => {
+export const columnChecks = queriesOnTable(({ catalog, table, tableId, value }) => {
   const scalar = choose(rootScalarsOf(catalog, tableId), value)
   if (!scalar) return []
   const notNull = `

@@ -17,7 +17,7 @@ export function listed(columns: readonly string[]): string {
 
 /** The names of a table's columns at a schema version, as its inlined table has them. */
 export function namesAt(catalog: Catalog, tableId: number, schemaVersion: number): string[] {
-  const born = bornAt(catalog, tableId, schemaVersion)
+  const born = findVersionStart(catalog, tableId, schemaVersion)
   const versions = rowsOf(catalog, 'ducklake_column').filter(
     (row) =>
       row.table_id === tableId &&
@@ -32,7 +32,7 @@ export function namesAt(catalog: Catalog, tableId: number, schemaVersion: number
  * The snapshot at which a schema version began. Falls back to the newest snapshot if the table has
  * no row for such a version.
  */
-function bornAt(catalog: Catalog, tableId: number, schemaVersion: number): number {
+function findVersionStart(catalog: Catalog, tableId: number, schemaVersion: number): number {
   const version = rowsOf(catalog, 'ducklake_schema_versions').findLast(
     (row) => row.table_id === tableId && Number(row.schema_version) <= schemaVersion,
   )

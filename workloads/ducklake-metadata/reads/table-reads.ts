@@ -6,7 +6,7 @@ import {
   systemColumns,
 } from '../catalog/inlining.js'
 import { tableStatistics } from '../catalog/tables.js'
-import { aboutTable, choose } from '../operation.js'
+import { choose, queriesOnTable } from '../operation.js'
 import { bag, type ClientQuery, type ClientQueryMaker, oneRow, probe, visible } from '../read.js'
 import { SUPERSEDED_TABLES } from './compaction.js'
 
@@ -20,7 +20,9 @@ ORDER BY table_id;`
   return bag(sql, 'table-stats')
 }
 
-export const anyTableStats = aboutTable(({ catalog, tableId }) => [tableStats(catalog, tableId)])
+export const anyTableStats = queriesOnTable(({ catalog, tableId }) => [
+  tableStats(catalog, tableId),
+])
 
 export function probeInlinedDeletes(catalog: Catalog, tableId: number): ClientQuery {
   const exists = hasInlinedDeletes(catalog, tableId)
@@ -29,7 +31,7 @@ export function probeInlinedDeletes(catalog: Catalog, tableId: number): ClientQu
 }
 
 /** COUNT(*) from the statistics, without a scan, at the newest or an older version. */
-export const countFromMetadata = aboutTable(({ catalog, tableId, value }) => {
+export const countFromMetadata = queriesOnTable(({ catalog, tableId, value }) => {
   const version = value % 3 === 0 ? value % (catalog.snapshotId + 1) : catalog.snapshotId
   const inlined = inlinedTablesOf(catalog, tableId).map((row) => {
     const sql = `
@@ -89,7 +91,7 @@ export const pushedDown: ClientQueryMaker = (_, { target, value }) => {
   return [value % COPIED_EVERY === 0 ? { ...read, delivery: 'copy' } : read]
 }
 
-export const upkeepReads = aboutTable(({ table, tableId, value }) => {
+export const upkeepReads = queriesOnTable(({ table, tableId, value }) => {
   const forms = [
     'SELECT DISTINCT table_id FROM {M}.ducklake_table_stats',
     'SELECT DISTINCT schema_version FROM {M}.ducklake_snapshot',

@@ -1,5 +1,5 @@
 import {
-  afterAll,
+  applyCatalogChanges,
   type Catalog,
   type Change,
   deletion,
@@ -46,8 +46,8 @@ export function expireScene(
   // detect its conflicts.
   const tables = base.spec === '1.0' ? ['snapshot', 'snapshot_changes'] : ['snapshot']
   const removed = tables.map((name) => deletion(base, `ducklake_${name}`, ['snapshot_id', ids]))
-  const thinned = afterAll(base, removed)
-  const dead = deadIn(thinned)
+  const thinned = applyCatalogChanges(base, removed)
+  const dead = findExpiredObjects(thinned)
   const condition = isByTime
     ? `snapshot_time < '${timeOf(base.snapshotId)}'`
     : `snapshot_id IN (${ids})`
@@ -65,7 +65,7 @@ export function expireScene(
     ...(dead.tables.length > 0 ? ['expire-table'] : []),
     ...(dead.files.length > 0 ? ['expire-files'] : []),
   ]
-  const rest = uncoveredRows(afterAll(base, said))
+  const rest = uncoveredRows(applyCatalogChanges(base, said))
   return transaction(base, session, { said: [...said, ...rest], features })
 }
 
@@ -103,7 +103,7 @@ interface Dead {
  * Finds the tables and files that no remaining snapshot can see. Delete files expire with their
  * data files.
  */
-function deadIn(catalog: Catalog): Dead {
+function findExpiredObjects(catalog: Catalog): Dead {
   const dead = uncovered(catalog)
   const versions = rowsOf(catalog, 'ducklake_table')
   const alive = new Set(versions.filter((row) => !dead(row)).map((row) => row.table_id))
@@ -199,7 +199,7 @@ WHERE end_snapshot IS NOT NULL AND NOT EXISTS(
     const rows = rowsOf(catalog, table).filter(uncovered(catalog))
     return { sql, effects: [{ kind: 'delete', table, rows }] }
   })
-  const left = afterAll(catalog, definitions)
+  const left = applyCatalogChanges(catalog, definitions)
   return [
     ...definitions,
     withoutOwner(left, 'macro_impl', ['macro', 'macro_id']),

@@ -1,5 +1,5 @@
 import { basename, dirname, join, resolve } from 'node:path'
-import { isTitled } from '../plain-sql.js'
+import { hasCaseTitle } from '../plain-sql.js'
 import { readHead } from '../read-input.js'
 import { UP_MARKER } from './sections.js'
 
@@ -82,7 +82,7 @@ async function orderByContent(
     if (!/^[^/]*\.sql$/i.test(name) || DOWN.test(name) || name.endsWith('.case.sql')) continue
     // If a file is unreadable, loading it reports the reason.
     const head = await readHead(join(folder, file)).catch(() => '')
-    if (!isTitled(head)) heads.set(file, head)
+    if (!hasCaseTitle(head)) heads.set(file, head)
   }
   const numbered = [...heads.keys()].filter((file) => NUMBERED.test(toPlainName(file)))
   const isMigrationFolder =

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import { UsageError } from '../../../model/errors.js'
-import { limitText, TEXT_LENGTH_MAX } from '../../../model/limits.js'
+import { formatLimit, TEXT_LENGTH_MAX } from '../../../model/limits.js'
 import type { LoadedCase, LoadOptions } from '../load.js'
 import { readInput } from '../read-input.js'
-import { refuseUnsendable } from '../refuse-unsendable.js'
+import { rejectUnsendable } from '../reject-unsendable.js'
 import { ScriptSteps } from '../stream/script-steps.js'
 import type { Migrations } from './layout.js'
 
@@ -18,7 +18,7 @@ export async function loadMigrations(
   const parts = [...texts].map(([path, text], index) => {
     script.openFile({ path, head: text, isDownMigration: index >= up.length })
     const part = script.read(text, true)
-    refuseUnsendable(part, path)
+    rejectUnsendable(part, path)
     return { ...part, includes: script.includes }
   })
   const plan = {
@@ -50,7 +50,7 @@ async function readAll(
     length += text.length
     if (length > TEXT_LENGTH_MAX)
       throw new UsageError(
-        `${folder}: these migrations have more than ${limitText(TEXT_LENGTH_MAX)} characters, which is the limit.`,
+        `${folder}: these migrations have more than ${formatLimit(TEXT_LENGTH_MAX)} characters, which is the limit.`,
         'Join them into one file in version order, and replay that file.',
       )
   }

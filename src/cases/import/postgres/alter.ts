@@ -15,7 +15,7 @@ import {
 } from './sequences.js'
 import {
   as,
-  type BothTexts,
+  type DialectTexts,
   joinTexts,
   type Range,
   type Source,
@@ -41,7 +41,7 @@ interface ActionPlace extends Range {
 }
 
 type Change = Pick<Redefinition, 'method' | 'values'> & {
-  readonly statements?: readonly BothTexts[]
+  readonly statements?: readonly DialectTexts[]
 }
 
 const TEXT_TYPE = /^(?:character varying|varchar|text)\b[^[]*$/i
@@ -279,11 +279,11 @@ class Action {
       : statements
   }
 
-  private printAsWritten(): BothTexts {
+  private printAsWritten(): DialectTexts {
     return this.print(this.source.written(this.place))
   }
 
-  private print(...action: Parameters<typeof joinTexts>[0]): BothTexts {
+  private print(...action: Parameters<typeof joinTexts>[0]): DialectTexts {
     return joinTexts([
       'ALTER TABLE',
       this.place.node.missing_ok && 'IF EXISTS',

@@ -4,7 +4,7 @@ import type { Context } from './context.js'
 import { editDefault } from './defaults.js'
 import { namesIn } from './names.js'
 import { nextValue, type Sequence, sequenceName, sequenceOptions } from './sequences.js'
-import { as, type BothTexts, joinTexts, type Range, type Source } from './source.js'
+import { as, type DialectTexts, joinTexts, type Range, type Source } from './source.js'
 import { endOfType } from './types.js'
 
 interface ColumnType {
@@ -21,9 +21,9 @@ export interface Column extends ColumnType {
   readonly written: string
   readonly isRequired?: boolean
   readonly collation?: string
-  readonly default?: BothTexts
+  readonly default?: DialectTexts
   /** The whole GENERATED clause. */
-  readonly generated?: BothTexts
+  readonly generated?: DialectTexts
   readonly sequence?: Sequence
 }
 
@@ -101,7 +101,7 @@ export function readType(source: Source, type: TypeName): ColumnType {
   }
 }
 
-export function printColumn(column: Column): BothTexts {
+export function printColumn(column: Column): DialectTexts {
   const { written, type, collation, generated, isRequired } = column
   const preset = column.default && joinTexts(['DEFAULT', column.default])
   return joinTexts([written, type, collation, preset, generated, isRequired && 'NOT NULL'])

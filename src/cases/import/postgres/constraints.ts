@@ -2,7 +2,7 @@ import type { Constraint, RangeVar } from 'libpg-query'
 import { closingBracket } from '../../../sql/brackets.js'
 import type { Context } from './context.js'
 import { columnsIn, identifier, namesIn } from './names.js'
-import { type BothTexts, has, joinTexts, type Range, type Source } from './source.js'
+import { type DialectTexts, joinTexts, type Range, type Source, treeHas } from './source.js'
 import { findUnsupported } from './unsupported.js'
 
 export interface TableConstraint {
@@ -11,7 +11,7 @@ export interface TableConstraint {
   readonly kind: 'PRIMARY KEY' | 'UNIQUE' | 'CHECK' | 'FOREIGN KEY'
   readonly columns: readonly string[]
   /** The condition of a CHECK, or the REFERENCES clause of a foreign key. */
-  readonly clause?: BothTexts
+  readonly clause?: DialectTexts
   /** The key of the table that a foreign key references. */
   readonly references?: string
   /** Whether it exists only in the input. */
@@ -58,7 +58,7 @@ export function readConstraint(
   return { ...common, clause, references: context.tables.keyOf(constraint.pktable) }
 }
 
-export function printConstraint({ kind, columns, clause }: TableConstraint): BothTexts {
+export function printConstraint({ kind, columns, clause }: TableConstraint): DialectTexts {
   return joinTexts([kind, kind !== 'CHECK' && printColumnList(columns), clause])
 }
 
@@ -100,7 +100,7 @@ function hasActions({ fk_del_action: onDelete, fk_upd_action: onUpdate, deferrab
 
 /** DuckDB allows no `= ANY (...)` in a CHECK, which is how PostgreSQL writes IN. */
 function comparesWithList(expression: unknown): boolean {
-  return has(expression, (name, value) => name === 'kind' && /^AEXPR_OP_A/.test(String(value)))
+  return treeHas(expression, (name, value) => name === 'kind' && /^AEXPR_OP_A/.test(String(value)))
 }
 
 /**
@@ -108,7 +108,7 @@ function comparesWithList(expression: unknown): boolean {
  * call would fail.
  */
 export function callsOwnFunction(expression: unknown): boolean {
-  return has(expression, (name, value) => {
+  return treeHas(expression, (name, value) => {
     const names = name === 'funcname' && Array.isArray(value) ? namesIn(value) : []
     return names.length > 1 && names[0] !== 'pg_catalog'
   })

@@ -11,7 +11,7 @@ import type { Context } from './context.js'
 import { createSequence } from './sequences.js'
 import {
   as,
-  type BothTexts,
+  type DialectTexts,
   findNodes,
   joinTexts,
   type Source,
@@ -76,7 +76,7 @@ export function defineView(
 }
 
 /** The parenthesized list of a CREATE TABLE. */
-export function printElements({ columns, constraints }: Elements): BothTexts {
+export function printElements({ columns, constraints }: Elements): DialectTexts {
   const kept = constraints.filter(({ isOmitted }) => !isOmitted)
   return joinTexts(
     ['(', joinTexts([...columns.map(printColumn), ...kept.map(printConstraint)], ', '), ')'],

@@ -3,7 +3,7 @@ import { closingBracket } from '../../../sql/brackets.js'
 import type { Column } from './columns.js'
 import { callsOwnFunction } from './constraints.js'
 import type { Context } from './context.js'
-import { literalFor } from './expressions.js'
+import { rewriteLiteral } from './expressions.js'
 import { namesIn } from './names.js'
 import { nextValue, type Sequence } from './sequences.js'
 import { as, findNodes, type Range, type Source } from './source.js'
@@ -72,7 +72,7 @@ export function editDefault(
   }
   const text = as('A_Const', expression)?.sval?.sval
   const list =
-    text && literalFor(text, { isList: type.endsWith(']'), isBytes: false, hasZone: false })
+    text && rewriteLiteral(text, { isList: type.endsWith(']'), isBytes: false, hasZone: false })
   if (list) source.replace(value, `${list.text}::${type}`)
   return {
     default: source.written(value),

@@ -1,14 +1,14 @@
 import type { A_Const, Node, RangeFunction, SelectStmt, TypeCast } from 'libpg-query'
 import { quoteString } from '../../../sql/identifiers.js'
 import { namesIn } from './names.js'
-import { as, has, type Source } from './source.js'
+import { as, type Source, treeHas } from './source.js'
 import type { Types } from './types.js'
 
 /** Rewrites types, array and bytea literals, `unnest(a, b)` and `FOR UPDATE` so that DuckDB accepts them. */
 export function editExpressions(source: Source, types: Types, tree: unknown = source.tree): void {
   if (typeof tree !== 'object' || tree === null) return
   for (const [name, value] of Object.entries(tree)) {
-    if (name === 'TypeCast' && dropsRegclass(source, value)) continue
+    if (name === 'TypeCast' && removeRegclassCast(source, value)) continue
     if (name === 'TypeCast') editCast(source, value)
     if (name === 'typeName' || name === 'TypeName')
       if (!Array.isArray(value)) types.edit(source, value)
@@ -24,7 +24,7 @@ export function editExpressions(source: Source, types: Types, tree: unknown = so
  * Removes the cast in `nextval('s'::regclass)`, because DuckDB takes a plain string. Returns
  * whether it did.
  */
-function dropsRegclass(source: Source, { typeName, location }: TypeCast): boolean {
+function removeRegclassCast(source: Source, { typeName, location }: TypeCast): boolean {
   const from = source.at(location)
   if (namesIn(typeName?.names).at(-1) !== 'regclass' || source.word(from) !== '::') return false
   source.replace({ from, to: source.nameEnd(from + 1) }, '')
@@ -36,7 +36,7 @@ function editCast(source: Source, { arg, typeName }: TypeCast): void {
   const constant = as('A_Const', arg)
   if (constant?.sval === undefined) return
   const from = source.at(constant.location)
-  const value = literalFor(constant.sval.sval ?? '', {
+  const value = rewriteLiteral(constant.sval.sval ?? '', {
     isList: typeName?.arrayBounds !== undefined,
     isBytes: name === 'bytea',
     hasZone: name === 'timestamptz',
@@ -51,7 +51,8 @@ function editCast(source: Source, { arg, typeName }: TypeCast): void {
 export function editBytes(source: Source): void {
   for (const [from, { kind, text }] of source.tokens.entries()) {
     const isCast = source.word(from + 1) === '::' || source.word(from - 2) === 'CAST'
-    const bytes = kind === 'string' && !isCast ? literalFor(text.slice(1, -1), BYTES) : undefined
+    const bytes =
+      kind === 'string' && !isCast ? rewriteLiteral(text.slice(1, -1), BYTES) : undefined
     if (bytes) source.replace({ from, to: from + 1 }, bytes.text, bytes.side)
   }
 }
@@ -72,8 +73,8 @@ interface ValueKind {
 }
 
 /** Rewrites an array, bytea or timestamptz literal for DuckDB. Returns undefined if no change is needed. */
-export function literalFor(text: string, { isList, isBytes, hasZone }: ValueKind) {
-  const list = isList ? arrayOf(text) : undefined
+export function rewriteLiteral(text: string, { isList, isBytes, hasZone }: ValueKind) {
+  const list = isList ? toArrayConstructor(text) : undefined
   if (list !== undefined) return { text: list, side: 'both' } as const
   // SQL editors write `2026-01-02 03:04:05 +00:00`, but DuckDB allows no space before the offset.
   const zoned = hasZone ? /^(.*:[\d.]+) ([+-]\d\d(?::?\d\d)?)$/.exec(text) : null
@@ -88,7 +89,7 @@ export function literalFor(text: string, { isList, isBytes, hasZone }: ValueKind
  * Converts `{a,"b c",NULL}` to `ARRAY['a','b c',NULL]`. Returns undefined unless it is a
  * one-dimensional array.
  */
-export function arrayOf(text: string): string | undefined {
+export function toArrayConstructor(text: string): string | undefined {
   const inside = /^\{([\s\S]*)\}$/.exec(text)?.[1]
   if (inside === undefined) return undefined
   const elements: string[] = []
@@ -136,7 +137,7 @@ function editGroups(source: Source, { groupClause = [], targetList = [] }: Selec
   const isInSet = (at: number) => {
     const target = as('ResTarget', targetList[at])
     const names: unknown[] = [target?.name, namesIn(as('ColumnRef', target?.val)?.fields).at(-1)]
-    return has(sets, (key, value) =>
+    return treeHas(sets, (key, value) =>
       key === 'ival' ? value === at + 1 : key === 'sval' && names.includes(value),
     )
   }

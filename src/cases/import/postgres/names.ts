@@ -1,7 +1,7 @@
 import type { Node } from 'libpg-query'
 import { identifierName, quoteIdentifier } from '../../../sql/identifiers.js'
 import { tokenize } from '../../../sql/lexer.js'
-import { type BothTexts, bothTexts, findNodes, Source } from './source.js'
+import { type DialectTexts, findNodes, Source, toDialectTexts } from './source.js'
 
 /** Keywords of DuckDB that are ordinary names in PostgreSQL. */
 const ONLY_DUCKDB =
@@ -49,10 +49,10 @@ export function columnsIn(tree: unknown): readonly string[] {
 
 /** Replaces a column's name in a fragment. Functions and types with the same name stay. */
 export function renameColumnIn(
-  { sql, postgres = sql }: BothTexts,
+  { sql, postgres = sql }: DialectTexts,
   from: string,
   to: string,
-): BothTexts {
+): DialectTexts {
   const rename = (fragment: string): string =>
     tokenize(fragment)
       .map(({ kind, text }, at, tokens) => {
@@ -61,5 +61,5 @@ export function renameColumnIn(
         return name === from && isColumn ? identifier(to) : text
       })
       .join('')
-  return bothTexts(rename(sql), rename(postgres))
+  return toDialectTexts(rename(sql), rename(postgres))
 }

@@ -1,7 +1,7 @@
 import type { Context } from './context.js'
 import { printElements } from './create.js'
 import { identifier } from './names.js'
-import { type BothTexts, joinTexts } from './source.js'
+import { type DialectTexts, joinTexts } from './source.js'
 import { type Index, qualifierOf, type Table } from './tables.js'
 
 /** A change to a table's definition. */
@@ -9,17 +9,17 @@ export interface Redefinition {
   readonly before: Table
   readonly after: Table
   /** The statements that make the change in place. */
-  readonly statements: readonly BothTexts[]
+  readonly statements: readonly DialectTexts[]
   /** What DuckDB requires: nothing, that the table has no indexes, or a new table. */
   readonly method: 'direct' | 'without-indexes' | 'rebuild'
   /** For a rebuild: the expressions that fill changed columns from an old row, by the new column's name. */
-  readonly values?: ReadonlyMap<string, BothTexts>
+  readonly values?: ReadonlyMap<string, DialectTexts>
   /** For a rebuild: statements to run while the table does not exist. */
-  readonly meanwhile?: readonly BothTexts[]
+  readonly meanwhile?: readonly DialectTexts[]
 }
 
 /** Records the new definition, and returns statements that lead to it within DuckDB's limits on ALTER TABLE. */
-export function redefineTable(change: Redefinition, context: Context): readonly BothTexts[] {
+export function redefineTable(change: Redefinition, context: Context): readonly DialectTexts[] {
   const { before, after, statements, method } = change
   const { tables, session } = context
   if (session.isFailing) return statements
@@ -45,7 +45,7 @@ export function redefineTable(change: Redefinition, context: Context): readonly 
 function rebuildTable(
   { before, after, values, meanwhile = [] }: Redefinition,
   context: Context,
-): readonly BothTexts[] {
+): readonly DialectTexts[] {
   context.note('changes that DuckDB cannot make in place rebuild the table')
   const copy = `${qualifierOf(before)}goldeneye_rebuild`
   const create = `CREATE ${before.isTemporary ? 'TEMP ' : ''}TABLE`
@@ -76,12 +76,12 @@ function rebuildTable(
 export function printCreateIndex(
   { written }: Pick<Table, 'written'>,
   { name, isUnique, keys }: Index,
-): readonly BothTexts[] {
+): readonly DialectTexts[] {
   return keys
     ? [joinTexts(['CREATE', isUnique && 'UNIQUE', `INDEX ${identifier(name)} ON ${written}`, keys])]
     : []
 }
 
-export function printDropIndex(table: Table, { name, keys }: Index): readonly BothTexts[] {
+export function printDropIndex(table: Table, { name, keys }: Index): readonly DialectTexts[] {
   return keys ? [{ sql: `DROP INDEX ${qualifierOf(table)}${identifier(name)}` }] : []
 }

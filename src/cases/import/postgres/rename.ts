@@ -4,7 +4,7 @@ import { renameEnum } from './enums.js'
 import { OMITTED_OBJECT } from './indexes.js'
 import { identifier, renameColumnIn } from './names.js'
 import { printCreateIndex, printDropIndex, redefineTable } from './redefine.js'
-import type { BothTexts, Source, Translation } from './source.js'
+import type { DialectTexts, Source, Translation } from './source.js'
 import { changeColumn, qualifierOf, type Table } from './tables.js'
 
 /** Translates ALTER ... RENAME. DuckDB renames only tables, views and columns. */
@@ -46,7 +46,7 @@ export function renameObject(source: Source, node: RenameStmt, context: Context)
 }
 
 function renameUses(table: Table, from: string, to: string): Table {
-  const inText = (text: BothTexts | undefined) => text && renameColumnIn(text, from, to)
+  const inText = (text: DialectTexts | undefined) => text && renameColumnIn(text, from, to)
   const inList = (names: readonly string[]) => names.map((name) => (name === from ? to : name))
   return {
     ...table,

@@ -1,7 +1,7 @@
 import type { Constraint, RangeVar } from 'libpg-query'
 import { quoteString } from '../../../sql/identifiers.js'
 import { identifier, namesIn } from './names.js'
-import { as, type BothTexts, type Source } from './source.js'
+import { as, type DialectTexts, type Source } from './source.js'
 
 /** The sequence that backs a serial column, an identity column or a random default. */
 export interface Sequence {
@@ -25,7 +25,7 @@ export function sequenceName(
 
 const NOT_IN_DUCKDB = /^(?:as|cache|owned_by|sequence_name|restart)$/
 
-export function createSequence({ name, options }: Sequence): BothTexts {
+export function createSequence({ name, options }: Sequence): DialectTexts {
   return { sql: `CREATE SEQUENCE IF NOT EXISTS ${name} ${options}`.trim() }
 }
 
@@ -50,7 +50,7 @@ export function sequenceOptions(
     .trim()
 }
 
-export function dropSequence({ name }: Sequence): BothTexts {
+export function dropSequence({ name }: Sequence): DialectTexts {
   return { sql: `DROP SEQUENCE IF EXISTS ${name}` }
 }
 

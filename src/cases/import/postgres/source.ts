@@ -7,13 +7,13 @@ import { type TextEdit, withEdits } from '../../../sql/text-edits.js'
 await loadModule()
 
 /** A statement in DuckDB's dialect, plus its PostgreSQL form if that differs. */
-export interface BothTexts {
+export interface DialectTexts {
   readonly sql: string
   readonly postgres?: string
 }
 
 /** The statements to run in place of one input statement, and the reasons why it or a part of it is skipped. */
-export type Translation = readonly (BothTexts | string)[]
+export type Translation = readonly (DialectTexts | string)[]
 
 export type Tag = Node extends infer One ? (One extends unknown ? keyof One : never) : never
 export type NodeOf<T extends Tag> = Extract<Node, Readonly<Record<T, unknown>>>[T]
@@ -137,7 +137,7 @@ export class Source {
   }
 
   /** Returns the statement, or a range of it, with all edits so far applied. */
-  written(range?: Range): BothTexts {
+  written(range?: Range): DialectTexts {
     const [first, last] = range ? [this.tokens[range.from], this.tokens[range.to - 1]] : []
     if (range && (!first || !last || range.to <= range.from)) return { sql: '' }
     const [start, end] = [first?.start ?? 0, last ? endOf(last) : this.sql.length]
@@ -148,23 +148,23 @@ export class Source {
       .map((edit) => ({ ...edit, start: edit.start - start, end: edit.end - start }))
     const text = this.sql.slice(start, end)
     const without = (other: Side) => inside.filter(({ side }) => side !== other)
-    return bothTexts(withEdits(text, without('postgres')), withEdits(text, without('duckdb')))
+    return toDialectTexts(withEdits(text, without('postgres')), withEdits(text, without('duckdb')))
   }
 }
 
-export function bothTexts(sql: string, postgres: string): BothTexts {
+export function toDialectTexts(sql: string, postgres: string): DialectTexts {
   return sql === postgres ? { sql } : { sql, postgres }
 }
 
 /** Joins fragments for each dialect. A plain string is the same in both. */
 export function joinTexts(
-  parts: readonly (BothTexts | string | false | undefined)[],
+  parts: readonly (DialectTexts | string | false | undefined)[],
   separator = ' ',
-): BothTexts {
-  const texts = parts.flatMap((part): BothTexts[] =>
+): DialectTexts {
+  const texts = parts.flatMap((part): DialectTexts[] =>
     part ? [typeof part === 'string' ? { sql: part } : part] : [],
   )
-  return bothTexts(
+  return toDialectTexts(
     texts.map(({ sql }) => sql).join(separator),
     texts.map(({ sql, postgres = sql }) => postgres).join(separator),
   )
@@ -173,7 +173,7 @@ export function joinTexts(
 /** All nodes of one kind in a tree. */
 export function findNodes<T extends Tag>(tag: T, tree: unknown): readonly NodeOf<T>[] {
   const found: NodeOf<T>[] = []
-  has(tree, (name, value) => {
+  treeHas(tree, (name, value) => {
     if (name === tag) found.push(value as NodeOf<T>)
     return false
   })
@@ -185,7 +185,12 @@ function endOf({ start, text }: Token): number {
 }
 
 /** Whether any property in the tree, at any depth, satisfies the predicate. */
-export function has(tree: unknown, isIt: (name: string, value: unknown) => boolean): boolean {
+export function treeHas(
+  tree: unknown,
+  predicate: (name: string, value: unknown) => boolean,
+): boolean {
   if (typeof tree !== 'object' || tree === null) return false
-  return Object.entries(tree).some(([name, value]) => isIt(name, value) || has(value, isIt))
+  return Object.entries(tree).some(
+    ([name, value]) => predicate(name, value) || treeHas(value, predicate),
+  )
 }

@@ -6,7 +6,7 @@ import type { Column } from './columns.js'
 import type { TableConstraint } from './constraints.js'
 import { identifier } from './names.js'
 import type { SessionState } from './session-state.js'
-import { type BothTexts, has } from './source.js'
+import { type DialectTexts, treeHas } from './source.js'
 
 /** An index, or a unique constraint that was added to an existing table. */
 export interface Index {
@@ -14,7 +14,7 @@ export interface Index {
   readonly isUnique: boolean
   readonly columns: readonly string[]
   /** The parenthesized key list. Undefined if the index exists only in the input. */
-  readonly keys: BothTexts | undefined
+  readonly keys: DialectTexts | undefined
 }
 
 export interface Table {
@@ -27,7 +27,7 @@ export interface Table {
   readonly constraints: readonly TableConstraint[]
   readonly indexes: readonly Index[]
   /** Set for a view: its CREATE statement, and the keys of the tables that it reads. */
-  readonly view?: { readonly create: BothTexts; readonly reads: readonly string[] }
+  readonly view?: { readonly create: DialectTexts; readonly reads: readonly string[] }
 }
 
 /** The definitions of the tables and views that an input has created so far. */
@@ -72,7 +72,7 @@ export class Tables {
   /** The columns of all known tables that a statement names. */
   findColumnsIn(tree: unknown): readonly Column[] {
     const columns: Column[] = []
-    has(tree, (name, value) => {
+    treeHas(tree, (name, value) => {
       if (name === 'RangeVar' || name === 'relation')
         columns.push(...(this.all.get(this.keyOf(value as RangeVar))?.columns ?? []))
       return false

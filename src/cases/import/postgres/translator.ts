@@ -2,14 +2,13 @@ import type { TransactionStmt, VariableSetStmt } from 'libpg-query'
 import { cachedByText } from '../../../sql/cached-by-text.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { splitStatements } from '../../../sql/split.js'
-import { isOnlyOfPostgres } from '../../../targets/containment/settings.js'
+import { isPostgresOnlySetting } from '../../../targets/containment/settings.js'
 import { alterTable } from './alter.js'
 import { Context } from './context.js'
 import { createTable, defineView } from './create.js'
 import { dropObjects, PUBLIC_EXISTS, truncateTables } from './drop.js'
 import { alterEnum, createEnum } from './enums.js'
 import { editBytes, editExpressions } from './expressions.js'
-import { formOf } from './form.js'
 import { createIndex } from './indexes.js'
 import { namesIn, quoteNames } from './names.js'
 import type { Origin } from './origin.js'
@@ -17,14 +16,15 @@ import { renameObject } from './rename.js'
 import { editResults, keepPostgresSemantics } from './semantics.js'
 import { sequenceOptions } from './sequences.js'
 import { SessionState } from './session-state.js'
-import { as, type BothTexts, type NodeOf, Source, type Tag, type Translation } from './source.js'
+import { as, type DialectTexts, type NodeOf, Source, type Tag, type Translation } from './source.js'
+import { toStatementTemplate } from './statement-template.js'
 import { findUnsupported, writesRandomRows } from './unsupported.js'
-import { editInsert, meansBytes } from './values.js'
+import { editInsert, hasByteaLiteral } from './values.js'
 
 type Rules = { readonly [T in Tag]?: (source: Source, node: NodeOf<T>) => Translation }
 
 /** Statements that both dialects have. Only their expressions and types need translation. */
-const SHARED: ReadonlySet<string> = new Set([
+const SHARED_STATEMENTS: ReadonlySet<string> = new Set([
   ...['UpdateStmt', 'DeleteStmt', 'MergeStmt', 'ExplainStmt', 'ExecuteStmt', 'CallStmt'],
   ...['CheckPointStmt', 'VacuumStmt', 'DeallocateStmt', 'LoadStmt', 'AlterObjectSchemaStmt'],
 ])
@@ -39,7 +39,7 @@ export class Translator {
   private readonly sessions = new Map<string, SessionState>()
 
   /** Caches, per statement template, whether translation changes anything. Any DDL resets it. */
-  private forms = newForms()
+  private templates = createTemplateCache()
 
   constructor(private readonly origin: Origin) {
     this.context = new Context(origin)
@@ -66,11 +66,12 @@ export class Translator {
 
   /** An application sends few distinct statement templates, and most of them need no translation. */
   private translateCached(sql: string): Translation {
-    const text = formOf(sql)
-    if (text === undefined && /\b(?:create|alter|drop)\b/i.test(sql)) this.forms = newForms()
-    const form = text === undefined ? undefined : this.forms(text)
+    const text = toStatementTemplate(sql)
+    if (text === undefined && /\b(?:create|alter|drop)\b/i.test(sql))
+      this.templates = createTemplateCache()
+    const form = text === undefined ? undefined : this.templates(text)
     if (form?.staysAsItIs) return [{ sql }]
-    const all = this.statement(sql)
+    const all = this.translateStatement(sql)
     const [only] = all
     if (form && all.length === 1 && typeof only === 'object')
       form.staysAsItIs = only.sql === sql && only.postgres === undefined
@@ -89,7 +90,7 @@ export class Translator {
       reasons.length === 0 &&
       texts.every(({ sql, postgres }, at) => sql === slices[at]?.text && postgres === undefined)
     if (isSame) return [{ sql }]
-    const joined = (side: (one: BothTexts) => string) => `${texts.map(side).join(';\n')};`
+    const joined = (side: (one: DialectTexts) => string) => `${texts.map(side).join(';\n')};`
     const [duckdb, postgres] = [joined((one) => one.sql), joined((one) => one.postgres ?? one.sql)]
     const text = duckdb === postgres ? { sql: duckdb } : { sql: duckdb, postgres }
     return texts.length === 0 ? reasons : [text, ...reasons]
@@ -100,7 +101,7 @@ export class Translator {
     return this.context.remarks()
   }
 
-  private statement(sql: string): Translation {
+  private translateStatement(sql: string): Translation {
     const source = Source.read(sql)
     const { tables, types } = this.context
     if (!source) {
@@ -122,9 +123,9 @@ export class Translator {
     if (this.origin.isPostgres || !this.origin.isScript) quoteNames(source, this.origin.isPostgres)
     editExpressions(source, types)
     if (this.origin.isPostgres) keepPostgresSemantics(source, tables)
-    if (meansBytes(source, tables)) editBytes(source)
+    if (hasByteaLiteral(source, tables)) editBytes(source)
     if (rule) return rule(source, node)
-    if (SHARED.has(tag)) return [source.written()]
+    if (SHARED_STATEMENTS.has(tag)) return [source.written()]
     const words = /^(?:CREATE(?: OR REPLACE)?|ALTER|DROP) \w+|^\w+/i.exec(
       source.tokens.map(({ text }) => text).join(' '),
     )
@@ -155,10 +156,10 @@ export class Translator {
       const other = names.find((name) => /^(?:ON_ERROR|DEFAULT)$/.test(name))
       return [other ? `only PostgreSQL has COPY with ${other}` : source.written()]
     },
-    TransactionStmt: transaction,
-    VariableSetStmt: (source, node) => this.setting(source, node),
+    TransactionStmt: translateTransaction,
+    VariableSetStmt: (source, node) => this.translateSetting(source, node),
     VariableShowStmt: (source, { name = '' }) =>
-      this.origin.isPostgres || isOnlyOfPostgres(name)
+      this.origin.isPostgres || isPostgresOnlySetting(name)
         ? ['only PostgreSQL shows these settings']
         : [source.written()],
     PrepareStmt: (source, { argtypes }) => {
@@ -216,9 +217,17 @@ export class Translator {
     },
   }
 
-  private setting(source: Source, { kind, name = '', args = [] }: VariableSetStmt): Translation {
+  private translateSetting(
+    source: Source,
+    { kind, name = '', args = [] }: VariableSetStmt,
+  ): Translation {
     const isOther = this.origin.isPostgres && !/^(?:search_path|timezone)$/i.test(name)
-    if (kind === 'VAR_SET_MULTI' || kind === 'VAR_RESET_ALL' || isOther || isOnlyOfPostgres(name))
+    if (
+      kind === 'VAR_SET_MULTI' ||
+      kind === 'VAR_RESET_ALL' ||
+      isOther ||
+      isPostgresOnlySetting(name)
+    )
       return ['only PostgreSQL has these settings']
     const values = args.map((one) => as('A_Const', one)?.sval?.sval ?? '')
     const schemas = values.filter((schema) => schema !== '' && schema !== 'pg_catalog')
@@ -232,12 +241,12 @@ export class Translator {
 }
 
 /** Computing a statement's template is much cheaper than translating it. */
-function newForms() {
+function createTemplateCache() {
   return cachedByText((_): { staysAsItIs: boolean } => ({ staysAsItIs: false }))
 }
 
 /** Translates transaction control. DuckDB has one isolation level and no savepoints. */
-function transaction(
+function translateTransaction(
   source: Source,
   { kind = 'TRANS_STMT_BEGIN', options = [] }: TransactionStmt,
 ): Translation {

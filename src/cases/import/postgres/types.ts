@@ -6,7 +6,7 @@ import { namesIn } from './names.js'
 import type { Range, Source } from './source.js'
 
 /** PostgreSQL types that DuckDB also has, under the names that PostgreSQL's parser reports. */
-const SHARED: ReadonlySet<string> = new Set([
+const SHARED_TYPES: ReadonlySet<string> = new Set([
   ...['int2', 'int4', 'int8', 'float4', 'float8', 'bool', 'text', 'varchar', 'bpchar', 'char'],
   ...['bytea', 'uuid', 'json', 'date', 'time', 'timetz', 'timestamp', 'timestamptz', 'interval'],
   // DuckDB's aliases, in case a user has appended DuckDB SQL to a dump.
@@ -25,7 +25,7 @@ const SHARED: ReadonlySet<string> = new Set([
   ...SCALAR_SPELLINGS.map((name) => name.toLowerCase()),
 ])
 /** Types for which DuckDB accepts no precision. */
-const WITHOUT_DIGITS = wordTable<string>({
+const WITHOUT_PRECISION = wordTable<string>({
   time: 'time',
   timetz: 'time with time zone',
   timestamptz: 'timestamp with time zone',
@@ -40,16 +40,16 @@ const RENAMED = wordTable<string>({
 /** Types that always become text. If the input is known to be for PostgreSQL, all unknown types do too. */
 const ONLY_POSTGRES =
   /^(?:inet|cidr|macaddr8?|money|xml|name|ts(?:vector|query|range)|tstzrange|(?:int[48]|num|date)range|\w+multirange|point|line|lseg|box|path|polygon|circle|pg_lsn|citext|hstore|ltree|varbit)$/
-const FURTHER = wordTable<readonly string[]>({
+const TYPE_NAME_SUFFIXES = wordTable<readonly string[]>({
   DOUBLE: ['PRECISION'],
   NATIONAL: ['CHARACTER', 'CHAR', 'VARYING'],
   ...{ CHARACTER: ['VARYING'], CHAR: ['VARYING'], NCHAR: ['VARYING'], BIT: ['VARYING'] },
   ...{ TIME: ['WITH', 'WITHOUT', 'TIME', 'ZONE'], TIMESTAMP: ['WITH', 'WITHOUT', 'TIME', 'ZONE'] },
   INTERVAL: ['YEAR', 'MONTH', 'DAY', 'HOUR', 'MINUTE', 'SECOND', 'TO'],
 })
-const DIGITS_MAX = 38
+const PRECISION_MAX = 38
 /** Replaces a bare `numeric`, which is unbounded in PostgreSQL but has a scale of 3 in DuckDB. */
-const ANY_NUMBER = 'numeric(38,10)'
+const UNBOUNDED_NUMERIC = 'numeric(38,10)'
 
 export interface EnumType {
   /** The name that is sent. DuckDB cannot alter a type, so each version has its own. */
@@ -60,7 +60,7 @@ export interface EnumType {
 /** Tracks the types that an input defines, and the types that were substituted. */
 export class Types {
   /** The substitute for each domain and composite type. */
-  private readonly own = new Map<string, string>()
+  private readonly substitutes = new Map<string, string>()
   /** The current version of each enum, by its name in the input. */
   readonly enums = new Map<string, EnumType>()
   readonly changed = new Map<string, string>()
@@ -68,18 +68,18 @@ export class Types {
   constructor(readonly isPostgres: boolean) {}
 
   define(names: readonly string[], becomes: string): void {
-    this.own.set(nameOf(names), becomes)
+    this.substitutes.set(nameOf(names), becomes)
   }
 
   /** Whether the type is a domain or composite type that has been replaced by a substitute. */
   isOther(name: string): boolean {
-    return this.own.get(name) !== undefined
+    return this.substitutes.get(name) !== undefined
   }
 
   /** Rewrites a type name to one that both dialects have. */
   edit(source: Source, type: TypeName): void {
     const version = this.enums.get(nameOf(namesIn(type.names)))?.written
-    const text = version ?? this.textFor(type)
+    const text = version ?? this.findSubstitute(type)
     if (text === undefined) return
     const range = rangeOf(source, type)
     const { sql: written } = source.written(range)
@@ -92,30 +92,30 @@ export class Types {
   }
 
   /** Returns a substitute that both dialects have, or undefined if none is needed. */
-  private textFor({ names, typmods = [] }: TypeName): string | undefined {
+  private findSubstitute({ names, typmods = [] }: TypeName): string | undefined {
     const parts = namesIn(names)
     const key = nameOf(parts)
-    if (this.own.has(key)) return this.own.get(key)
+    if (this.substitutes.has(key)) return this.substitutes.get(key)
     const name = parts.at(-1) ?? ''
     if (name === 'numeric') return this.numeric(typmods.map(numberIn))
     // With up to three digits, DuckDB would choose TIMESTAMP_S or TIMESTAMP_MS, which PostgreSQL does not have.
     if (name === 'timestamp' && this.isPostgres && typmods.length > 0) return name
-    if (SHARED.has(name)) return typmods.length > 0 ? WITHOUT_DIGITS[name] : undefined
+    if (SHARED_TYPES.has(name)) return typmods.length > 0 ? WITHOUT_PRECISION[name] : undefined
     if (RENAMED[name]) return RENAMED[name]
     return this.isPostgres || ONLY_POSTGRES.test(name) ? 'text' : undefined
   }
 
   private numeric([digits, scale = 0]: readonly number[]): string | undefined {
-    if (digits === undefined) return this.isPostgres ? ANY_NUMBER : undefined
-    if (digits <= DIGITS_MAX && scale >= 0 && scale <= digits) return undefined
-    return `numeric(${DIGITS_MAX},${Math.min(Math.max(scale, 0), DIGITS_MAX)})`
+    if (digits === undefined) return this.isPostgres ? UNBOUNDED_NUMERIC : undefined
+    if (digits <= PRECISION_MAX && scale >= 0 && scale <= digits) return undefined
+    return `numeric(${PRECISION_MAX},${Math.min(Math.max(scale, 0), PRECISION_MAX)})`
   }
 }
 
 /** Returns the token range of a type name, without array brackets. */
 function rangeOf(source: Source, { location }: TypeName): Range {
   const from = source.at(location)
-  const further = FURTHER[source.word(from)] ?? []
+  const further = TYPE_NAME_SUFFIXES[source.word(from)] ?? []
   let to = source.nameEnd(from)
   while (source.word(to) === '(' || further.includes(source.word(to)))
     to = source.word(to) === '(' ? closingBracket(source.tokens, to) + 1 : to + 1

@@ -1,7 +1,7 @@
 import type { InsertStmt } from 'libpg-query'
 import { closingBracket } from '../../../sql/brackets.js'
 import { identifierName } from '../../../sql/identifiers.js'
-import { literalFor } from './expressions.js'
+import { rewriteLiteral } from './expressions.js'
 import { as, type Source } from './source.js'
 import { hasKey, type Tables } from './tables.js'
 
@@ -9,7 +9,7 @@ import { hasKey, type Tables } from './tables.js'
  * Whether a statement has a `'\x` literal and names bytea or a bytea column. `INSERT ... VALUES` is
  * left to editInsert.
  */
-export function meansBytes({ tokens, tree }: Source, tables: Tables): boolean {
+export function hasByteaLiteral({ tokens, tree }: Source, tables: Tables): boolean {
   if (!tokens.some(({ text }) => text.startsWith("'\\x"))) return false
   if (as('SelectStmt', as('InsertStmt', tree)?.selectStmt)?.valuesLists) return false
   const columns = tables.list().flatMap((table) => table.columns)
@@ -60,7 +60,7 @@ export function editInsert(source: Source, node: InsertStmt, tables: Tables): vo
     for (const [at, item] of items.entries()) {
       const [column, part] = [columns[at], parts[at]]
       const constant = as('A_Const', item)?.sval?.sval
-      const value = column && constant !== undefined ? literalFor(constant, column) : undefined
+      const value = column && constant !== undefined ? rewriteLiteral(constant, column) : undefined
       const cast = column?.isList ? `::${column.type}` : ''
       if (value && part) source.replace(part, value.text + cast, value.side)
     }

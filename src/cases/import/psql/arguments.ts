@@ -28,7 +28,7 @@ function readWord(text: string, start: number, variables: Variables) {
       if ('because' in variable) because = variable.because
       else read += variable.text
     } else if (sign === '`') because = 'which a program of the shell gives'
-    else read += sign === "'" && quote ? unescaped(quote) : (quote ?? sign)
+    else read += sign === "'" && quote ? unescapeArgument(quote) : (quote ?? sign)
     at += variable?.length ?? quote?.length ?? 1
   }
   const value: Substitute = because === undefined ? { text: read } : { because }
@@ -48,12 +48,14 @@ function quotedAt(text: string, start: number): string {
 }
 
 /** Decodes a single-quoted argument, which may lack its closing quote. */
-function unescaped(quoted: string): string {
+function unescapeArgument(quoted: string): string {
   const isClosed = quoted.length > 1 && quoted.endsWith("'")
   return stringValue(isClosed ? `E${quoted}` : `E${quoted}'`)
 }
 
-export function knownWords(words: readonly Substitute[]): readonly string[] | { because: string } {
+export function resolveWords(
+  words: readonly Substitute[],
+): readonly string[] | { because: string } {
   const unknown = words.find((word) => 'because' in word)
   if (unknown && 'because' in unknown) return { because: unknown.because }
   return words.flatMap((word) => ('text' in word ? [word.text] : []))

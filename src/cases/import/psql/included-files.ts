@@ -3,15 +3,15 @@ import { realpathSync } from 'node:fs'
 import { isAbsolute, relative, resolve } from 'node:path'
 import { readBytes } from '../../../files/read-bytes.js'
 import { UsageError } from '../../../model/errors.js'
-import { INCLUDED_FILES_MAX, limitText, TEXT_LENGTH_MAX } from '../../../model/limits.js'
+import { formatLimit, INCLUDED_FILES_MAX, TEXT_LENGTH_MAX } from '../../../model/limits.js'
 
 export type IncludedFile =
   | { readonly path: string; readonly bytes: Buffer }
   | { readonly because: string }
 
-export const NOT_THERE = 'names a file that is not there'
+export const FILE_MISSING = 'names a file that is not there'
 
-export interface IncludePlaces {
+export interface IncludeSearchPath {
   readonly folders: readonly string[]
   /** Only files in this folder and below it are read. */
   readonly root: string
@@ -30,12 +30,12 @@ export class IncludedFiles {
   constructor(private readonly scriptName: string) {}
 
   /** Throws UsageError if the path is not a regular file, or if a limit on included files is exceeded. */
-  read(name: string, { folders, root }: IncludePlaces): IncludedFile {
-    let because: string = NOT_THERE
+  read(name: string, { folders, root }: IncludeSearchPath): IncludedFile {
+    let because: string = FILE_MISSING
     for (const path of new Set(folders.map((folder) => resolve(folder, name)))) {
       try {
         const real = realpathSync(path)
-        if (!isAbove(relative(realpathSync(root), real))) {
+        if (!escapesFolder(relative(realpathSync(root), real))) {
           const bytes = this.bytesOf(real)
           this.paths.push(path)
           return { path, bytes }
@@ -55,8 +55,8 @@ export class IncludedFiles {
     this.length += bytes.length
     const limit =
       this.count > INCLUDED_FILES_MAX
-        ? `${limitText(INCLUDED_FILES_MAX)} files`
-        : `${limitText(TEXT_LENGTH_MAX)} characters`
+        ? `${formatLimit(INCLUDED_FILES_MAX)} files`
+        : `${formatLimit(TEXT_LENGTH_MAX)} characters`
     if (this.count <= INCLUDED_FILES_MAX && this.length <= TEXT_LENGTH_MAX) return bytes
     throw new UsageError(
       `${this.scriptName}: this script includes more than ${limit}, which is the limit.`,
@@ -70,6 +70,6 @@ export function utf8Text(bytes: Buffer): string | undefined {
 }
 
 /** Whether a relative path leaves its folder. On Windows, a path on another drive stays absolute. */
-function isAbove(path: string): boolean {
+function escapesFolder(path: string): boolean {
   return /^\.\.(?:[/\\]|$)/.test(path) || isAbsolute(path)
 }

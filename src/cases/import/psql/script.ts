@@ -1,5 +1,5 @@
 import { dirname, join, relative } from 'node:path'
-import { tooLong } from '../../../files/stream-text.js'
+import { recordTooLongError } from '../../../files/stream-text.js'
 import type { SourcePlace } from '../../../model/input.js'
 import { TEXT_LENGTH_MAX } from '../../../model/limits.js'
 import type { CopyData } from '../../../model/statement.js'
@@ -9,22 +9,27 @@ import { quoteString } from '../../../sql/identifiers.js'
 import { isSignificant, type Token, tokenAt } from '../../../sql/lexer.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
 import {
-  endlessData,
-  endOfRows,
-  hasLinesBehind,
-  isCutAtLines,
+  findLastRowEnd,
+  hasLinesAfter,
+  hasOneRowPerLine,
+  quoteEndMarkers,
   readCopyLines,
-  withQuotedEnds,
+  unterminatedCopyError,
 } from '../../copy-data.js'
 import { readDirective } from '../../directives.js'
 import { LineCounter } from '../../line-counter.js'
-import { type Manner, type Place, type PlanBuilder, readBatch } from '../../plan-builder.js'
+import {
+  type Place,
+  type PlanBuilder,
+  readBatch,
+  type StatementOptions,
+} from '../../plan-builder.js'
 import { MigrationSections } from '../migrations/sections.js'
 import type { SkipCount } from '../skips.js'
-import { knownWords, readArguments } from './arguments.js'
+import { readArguments, resolveWords } from './arguments.js'
 import { Conditions } from './conditions.js'
 import { readCopyCommand } from './copy-command.js'
-import { IncludedFiles, type IncludePlaces, NOT_THERE, utf8Text } from './included-files.js'
+import { FILE_MISSING, IncludedFiles, type IncludeSearchPath, utf8Text } from './included-files.js'
 import { isPgbenchScript, Pgbench } from './pgbench.js'
 import { SemicolonRule } from './semicolons.js'
 import { Transcript } from './transcript.js'
@@ -64,13 +69,13 @@ interface OpenCopy {
   readonly sql: string
   readonly place: Place
   /** Undefined if the statement is skipped. */
-  readonly manner: Manner | undefined
+  readonly manner: StatementOptions | undefined
   readonly isBegun: boolean
   /** Whether the file may end without any data, which `\copy` does not allow. */
   readonly mayLack: boolean
 }
 
-const SENDING = wordTable<Manner>({
+const SEND_COMMANDS = wordTable<StatementOptions>({
   g: {},
   gx: {},
   gset: {},
@@ -149,12 +154,12 @@ export class ScriptReader {
     const { taken, at, lines } = source
     this.rest = { text: source.text.slice(taken), line: lines.lineAt(taken), at: at - taken }
     if (this.rest.text.length + this.buffer.sql.length > TEXT_LENGTH_MAX)
-      throw tooLong(`${mainFile}:${this.rest.line}`)
+      throw recordTooLongError(`${mainFile}:${this.rest.line}`)
   }
 
   private source(source: Source): void {
     while (source.at < source.text.length) {
-      const isRead = this.copying ? this.data(source, this.copying) : this.token(source)
+      const isRead = this.copying ? this.readCopyData(source, this.copying) : this.token(source)
       if (!isRead) return
     }
     if (source.isWhole) this.endStatement(source)
@@ -192,7 +197,7 @@ export class ScriptReader {
     }
     const end = token.start + token.text.length
     if (token.kind === 'unterminated' && !source.isWhole) return false
-    if (!isSignificant(token)) return this.between(source, token)
+    if (!isSignificant(token)) return this.skipTrivia(source, token)
     const isOfDuckDB = token.text === '.' && /[a-z]/i.test(source.text[end] ?? '')
     if (token.text === '\\') this.backslash(source)
     else if (isOfDuckDB && !this.isBegun()) this.dotCommand(source)
@@ -228,7 +233,7 @@ export class ScriptReader {
   }
 
   /** Skips whitespace or a comment. Between statements, a comment may be a directive. */
-  private between(source: Source, token: Token): boolean {
+  private skipTrivia(source: Source, token: Token): boolean {
     const { text } = source
     source.at += token.text.length
     if (this.isBegun() || (source.taken !== token.start && token.kind !== 'comment')) return true
@@ -300,9 +305,9 @@ export class ScriptReader {
     if (WHOLE_LINE.has(word)) {
       const line = this.restOfLine(source)
       const reason = this.explainSkip()
-      if (reason !== undefined) this.leave(reason, line, this.placeAt(source, at))
+      if (reason !== undefined) this.skip(reason, line, this.placeAt(source, at))
       else if (word === 'copy') this.copy(line.slice(word.length + 1), this.placeAt(source, at))
-      else this.leaveCommand(line, this.placeAt(source, at))
+      else this.skipCommand(line, this.placeAt(source, at))
       return
     }
     const { words, end } = readArguments(text, at + 1 + word.length, this.variables)
@@ -310,18 +315,18 @@ export class ScriptReader {
     source.taken = end
     if (CONDITIONS.has(word)) this.conditions.follow(word, words[0])
     else if (this.explainSkip() === undefined)
-      this.obey(
+      this.runCommand(
         { word, words, written: text.slice(at, end), place: this.placeAt(source, at) },
         source,
       )
   }
 
-  private obey(command: Command, source: Source): void {
+  private runCommand(command: Command, source: Source): void {
     const { word, words, written } = command
-    if (SENDING[word]) this.sendBy(word, words, source)
+    if (SEND_COMMANDS[word]) this.runSendCommand(word, words, source)
     else if (INCLUDES.has(word)) this.include(command)
     else if (word === 'c' || word === 'connect') this.connect(words)
-    else if (!this.setBy(word, words)) this.leaveCommand(written, command.place)
+    else if (!this.applyStateCommand(word, words)) this.skipCommand(written, command.place)
   }
 
   /**
@@ -335,15 +340,15 @@ export class ScriptReader {
   }
 
   /** Runs a command that changes a variable or the query buffer. Returns false for any other command. */
-  private setBy(word: string, words: Command['words']): boolean {
-    const known = knownWords(words)
+  private applyStateCommand(word: string, words: Command['words']): boolean {
+    const known = resolveWords(words)
     const variable = word === 'prompt' ? words.at(-1) : words[0]
     const name = variable && 'text' in variable ? variable.text : undefined
     if (word === 'r' || word === 'reset') this.buffer = emptyBuffer()
     else if (word === 'bind' && 'because' in known) this.buffer.because ??= known.because
     else if (word === 'bind' && !('because' in known)) this.bound = known
     else if (name === undefined) return false
-    else if (word === 'set') this.variables.set(name, joined(knownWords(words.slice(1))))
+    else if (word === 'set') this.variables.set(name, joinValues(resolveWords(words.slice(1))))
     else if (word === 'unset') this.variables.unset(name)
     else if (word === 'getenv' || word === 'prompt')
       this.variables.set(name, { because: `which \\${word} sets` })
@@ -357,7 +362,7 @@ export class ScriptReader {
     const written = this.restOfLine(source)
     const [, name] = /^\.read\s+(['"]?.*?['"]?)\s*;?\s*$/i.exec(written) ?? []
     const isRead = name !== undefined && this.explainSkip() === undefined
-    if (!isRead) this.leaveCommand(written, place)
+    if (!isRead) this.skipCommand(written, place)
     else
       this.include({
         word: 'i',
@@ -368,22 +373,26 @@ export class ScriptReader {
   }
 
   private include({ word, words, written, place }: Command): void {
-    const known = knownWords(words)
+    const known = resolveWords(words)
     // `\ir` resolves its path relative to the including file.
     const folder = dirname(
       word.startsWith('ir') || word.endsWith('relative') ? place.file : this.mainFile,
     )
     const found =
-      'because' in known ? known : this.includes.read(known[0] ?? '', this.placesFrom(folder))
+      'because' in known ? known : this.includes.read(known[0] ?? '', this.searchPathFrom(folder))
     // Fail here: otherwise later statements would fail on missing tables, with no hint at the cause.
-    if ('because' in found && found.because === NOT_THERE)
-      this.plan.fail(place, `${written.trim()} ${NOT_THERE}`, 'Put it there, or take the line out.')
-    if ('because' in found) this.leave(found.because, written, place)
-    else if (this.including.includes(found.path)) this.leave('includes itself', written, place)
+    if ('because' in found && found.because === FILE_MISSING)
+      this.plan.fail(
+        place,
+        `${written.trim()} ${FILE_MISSING}`,
+        'Put it there, or take the line out.',
+      )
+    if ('because' in found) this.skip(found.because, written, place)
+    else if (this.including.includes(found.path)) this.skip('includes itself', written, place)
     else {
       const text = utf8Text(found.bytes)
       if (text === undefined) {
-        this.leave('names a file that is not UTF-8', written, place)
+        this.skip('names a file that is not UTF-8', written, place)
         return
       }
       this.including.push(found.path)
@@ -395,51 +404,51 @@ export class ScriptReader {
   /** Converts `\copy t from 'file'` to the COPY that psql sends, with the file's contents as data. */
   private copy(line: string, place: Place): void {
     const command = readCopyCommand(line)
-    if ('because' in command) this.leave(command.because, `\\copy${line}`, place)
+    if ('because' in command) this.skip(command.because, `\\copy${line}`, place)
     else if (command.file === undefined)
       this.copying = { sql: command.sql, place, manner: {}, isBegun: false, mayLack: false }
     else {
       const folder = dirname(this.mainFile)
-      const file = this.includes.read(command.file, this.placesFrom(folder))
-      if ('because' in file) this.leave(file.because, `\\copy${line}`, place)
+      const file = this.includes.read(command.file, this.searchPathFrom(folder))
+      if ('because' in file) this.skip(file.because, `\\copy${line}`, place)
       else {
-        const copyData = withQuotedEnds(command.sql, dataIn(file.bytes))
+        const copyData = quoteEndMarkers(command.sql, dataIn(file.bytes))
         this.plan.push(command.sql, place, { copyData })
       }
     }
   }
 
   /** psql resolves relative paths against its working directory, which is often the script's folder. */
-  private placesFrom(folder: string): IncludePlaces {
+  private searchPathFrom(folder: string): IncludeSearchPath {
     return { folders: [folder, '.'], root: dirname(this.mainFile) }
   }
 
-  private sendBy(word: string, words: Command['words'], source: Source): void {
+  private runSendCommand(word: string, words: Command['words'], source: Source): void {
     if (!this.isBegun() && this.last) this.buffer = this.last
     const { sql, place, because } = this.buffer
     if (!place) return
-    this.send(source, SENDING[word])
+    this.send(source, SEND_COMMANDS[word])
     if (/^[ga]set$/.test(word) && because === undefined) {
       const [prefix] = words
       this.variables.setByQuery(sql, prefix && 'text' in prefix ? prefix.text : '')
     }
-    if (word === 'gexec') this.leave('are made by \\gexec while the script runs', sql, place)
+    if (word === 'gexec') this.skip('are made by \\gexec while the script runs', sql, place)
   }
 
   /** Adds the buffered statement to the plan, or starts reading its inline COPY data. */
-  private send(source: Source, how: Manner = {}): void {
+  private send(source: Source, how: StatementOptions = {}): void {
     const { bound, buffer } = this
     const { place = this.placeAt(source, source.at), because, semicolons } = buffer
-    const sql = bound ? withValues(buffer.sql, bound) : buffer.sql
+    const sql = bound ? inlineBindValues(buffer.sql, bound) : buffer.sql
     this.sections.followStatement(sql)
     const reason = this.explainSkip() ?? this.transcript.explainSkip(sql) ?? because
-    const manner: Manner = bound ? { ...how, delivery: 'extended' } : how
+    const manner: StatementOptions = bound ? { ...how, delivery: 'extended' } : how
     this.buffer = emptyBuffer()
     this.bound = undefined
     if (reason === undefined) this.last = buffer
-    else this.leave(reason, sql, place)
+    else this.skip(reason, sql, place)
     const readsLines = !this.plan.hasData && isCopyFromStdin(sql)
-    if (readsLines && hasLinesBehind(source.text, source.at))
+    if (readsLines && hasLinesAfter(source.text, source.at))
       this.copying = {
         sql,
         place,
@@ -452,7 +461,7 @@ export class ScriptReader {
     else this.write(sql, place, manner)
   }
 
-  private write(sql: string, place: Place, manner: Manner): void {
+  private write(sql: string, place: Place, manner: StatementOptions): void {
     const lines = new LineCounter(sql, place.line)
     const placeAt = (offset: number) => ({ ...place, line: lines.lineAt(offset) })
     let start = 0
@@ -472,16 +481,17 @@ export class ScriptReader {
    * Adds a COPY with its inline data up to `\.`, or with the rows read so far. Returns false if it
    * needs more input.
    */
-  private data(source: Source, copy: OpenCopy): boolean {
+  private readCopyData(source: Source, copy: OpenCopy): boolean {
     const { text, at } = source
     const { sql, place, manner, isBegun, mayLack } = copy
     const lines = readCopyLines(text, at)
     const lineEnd = text.indexOf('\n', at)
     const isMissing = mayLack && text.slice(lineEnd).trim() === ''
-    if (!lines && source.isWhole && !isMissing) throw endlessData(`${place.file}:${place.line}`)
+    if (!lines && source.isWhole && !isMissing)
+      throw unterminatedCopyError(`${place.file}:${place.line}`)
     const isCut = !lines && !source.isWhole
-    if (isCut && (isMissing || !isCutAtLines(sql))) return false
-    const end = lines?.end ?? (isCut ? endOfRows(text) : at)
+    if (isCut && (isMissing || !hasOneRowPerLine(sql))) return false
+    const end = lines?.end ?? (isCut ? findLastRowEnd(text) : at)
     if (isCut && end <= lineEnd) return false
     const rows = lines?.text ?? (isCut ? text.slice(lineEnd + 1, end + 1) : undefined)
     const copyData = rows === undefined ? {} : { copyData: { text: rows } }
@@ -493,11 +503,11 @@ export class ScriptReader {
     return !isCut
   }
 
-  private leaveCommand(text: string, place: Place): void {
-    this.leave('is a command of a shell', text, place)
+  private skipCommand(text: string, place: Place): void {
+    this.skip('is a command of a shell', text, place)
   }
 
-  private leave(because: string, text: string, place: Place): void {
+  private skip(because: string, text: string, place: Place): void {
     this.skips.add(because, text, this.locate(place))
   }
 
@@ -523,7 +533,7 @@ interface Command {
 }
 
 /** `\set a b c` joins the values without a space. */
-function joined(values: ReturnType<typeof knownWords>): Substitute {
+function joinValues(values: ReturnType<typeof resolveWords>): Substitute {
   return 'because' in values ? values : { text: values.join('') }
 }
 
@@ -532,7 +542,7 @@ function emptyBuffer(): QueryBuffer {
 }
 
 /** Inlines `\bind` values as string literals, since both are untyped. */
-function withValues(sql: string, values: readonly string[]): string {
+function inlineBindValues(sql: string, values: readonly string[]): string {
   const literals = values.map(quoteString)
   return replaceNumbered(sql, (number) => literals[number - 1])
 }

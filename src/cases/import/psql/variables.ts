@@ -1,4 +1,4 @@
-import { limitText, NESTING_MAX, SETTINGS_LENGTH_MAX } from '../../../model/limits.js'
+import { formatLimit, NESTING_MAX, SETTINGS_LENGTH_MAX } from '../../../model/limits.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { significantTokens, tokenAt } from '../../../sql/lexer.js'
 
@@ -11,7 +11,7 @@ const NAME = '[A-Za-z0-9_\\u0080-\\uffff]+'
 const VARIABLE = new RegExp(`:(?:'(${NAME})'|"(${NAME})"|\\{\\?(${NAME})\\}|(${NAME}))`, 'y')
 
 /** Variables that psql sets itself, from the connection or the last result. */
-const OF_PSQL =
+const BUILT_IN_VARIABLES =
   /^(?:AUTOCOMMIT|DBNAME|ENCODING|ERROR|HOST|LAST_ERROR_\w+|PORT|ROW_COUNT|SERVER_VERSION_\w+|SHELL_\w+|SQLSTATE|USER|VERSION\w*)$/
 
 /**
@@ -77,7 +77,7 @@ export class Variables {
   private valueOf(name: string): Substitute | undefined {
     const value = this.values.get(name)
     if (value) return value
-    if (OF_PSQL.test(name)) return { because: 'which psql sets while the script runs' }
+    if (BUILT_IN_VARIABLES.test(name)) return { because: 'which psql sets while the script runs' }
     const isMade = this.openPrefixes.some((prefix) => name.startsWith(prefix))
     return isMade && !/^\d/.test(name) ? { because: BY_GSET } : undefined
   }
@@ -96,5 +96,5 @@ export class Variables {
   }
 }
 
-const TOO_LONG = `uses variables with more than ${limitText(SETTINGS_LENGTH_MAX)} characters, or more than ${NESTING_MAX} inside each other`
+const TOO_LONG = `uses variables with more than ${formatLimit(SETTINGS_LENGTH_MAX)} characters, or more than ${NESTING_MAX} inside each other`
 const BY_GSET = 'which \\gset sets while the script runs'

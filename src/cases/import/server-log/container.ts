@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util'
-import { objectIn } from './entries.js'
+import { parseJsonObject } from './entries.js'
 
 /** From docker compose and `kubectl logs --prefix`: `db-1  | `, `[pod/db-0/postgres] `. */
 const SERVICE = /^(?:[\w.-]+ +\| ?|\[pod\/\S+\] )/
@@ -64,7 +64,7 @@ export function endOfWholeLines(log: string): number {
 
 function unwrapLine(line: string): ContainerLine {
   // Docker's json-file driver.
-  const log = line.startsWith('{"log"') ? objectIn(line)?.log : undefined
+  const log = line.startsWith('{"log"') ? parseJsonObject(line)?.log : undefined
   if (typeof log === 'string')
     return { text: log.replace(/\r?\n$/, ''), isPartial: !log.endsWith('\n') }
   const plain = line.startsWith('\x1b') ? stripVTControlCharacters(line) : line

@@ -1,5 +1,5 @@
 import { CsvError, parse } from 'csv-parse/sync'
-import { countOf } from '../../../files/count-of.js'
+import { countSubstring } from '../../../files/count-substring.js'
 
 export interface CsvRecord {
   readonly line: number
@@ -14,7 +14,7 @@ export function readCsv(text: string, delimiter = ',') {
     const isEmpty = fields.length === 1 && fields[0] === ''
     if (!isEmpty) records.push({ line, fields })
     // The parser's own line count is wrong: it counts CR LF inside a field as two lines.
-    line += 1 + fields.reduce((sum, field) => sum + countOf('\n', field), 0)
+    line += 1 + fields.reduce((sum, field) => sum + countSubstring('\n', field), 0)
     return null
   }
   try {

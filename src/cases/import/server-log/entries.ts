@@ -37,14 +37,14 @@ export interface LogEntries {
 }
 
 /** The state that carries over from one chunk of a log to the next. */
-export interface LogPlace {
+export interface LogPosition {
   readonly linesBefore: number
   readonly clock: LogClock
   readonly sessions: ProcessSessions
   readonly usualPrefix?: string
 }
 
-export function logBegin(): LogPlace {
+export function startOfLog(): LogPosition {
   return { linesBefore: 0, clock: new LogClock(), sessions: new ProcessSessions() }
 }
 
@@ -58,7 +58,7 @@ const COLUMNS_MAX = 26
 /** A record with fewer columns has no message. Spreadsheets drop trailing empty columns. */
 const COLUMNS_MIN = 14
 
-const NOT_CHANGED =
+const ORIGINAL_LOG_HINT =
   'Name a csvlog as PostgreSQL wrote it, or read the jsonlog or the .log file of the same time.'
 
 /**
@@ -68,7 +68,7 @@ const NOT_CHANGED =
 export function readCsvLog(
   text: string,
   fileName: string,
-  { linesBefore, clock }: LogPlace = logBegin(),
+  { linesBefore, clock }: LogPosition = startOfLog(),
 ): LogEntries {
   const named = /^sep=(.)\r?\n/.exec(text)
   const body = text.slice(named?.[0].length ?? 0)
@@ -121,13 +121,13 @@ function checkRecord(
   if (isSaved && fields.some(({ length }) => length === CELL_LENGTH_MAX)) {
     throw new UsageError(
       `${place}: a spreadsheet has cut off a text after ${CELL_LENGTH_MAX} characters.`,
-      NOT_CHANGED,
+      ORIGINAL_LOG_HINT,
     )
   }
   if (/^[+-]?\d(?:[.,]\d+)?E[+-]?\d+$/i.test(fields[5] ?? '')) {
     throw new UsageError(
       `${place}: a spreadsheet has rounded the session id to ${fields[5]}.`,
-      NOT_CHANGED,
+      ORIGINAL_LOG_HINT,
     )
   }
 }
@@ -154,7 +154,7 @@ function entryOf(line: number, clock: LogClock, field: (column: number, name: st
 export function readJsonLog(
   text: string,
   fileName: string,
-  { linesBefore, clock }: LogPlace = logBegin(),
+  { linesBefore, clock }: LogPosition = startOfLog(),
 ): LogEntries {
   const lines = text.split('\n')
   const entries: LogEntry[] = []
@@ -162,7 +162,7 @@ export function readJsonLog(
   for (const [index, content] of lines.entries()) {
     if (content.trim() === '') continue
     const line = linesBefore + index + 1
-    const fields = objectIn(content)
+    const fields = parseJsonObject(content)
     if (!fields && index === lastLine && !text.endsWith('\n')) return { entries, isTorn: true }
     if (typeof fields?.error_severity !== 'string' || typeof fields.session_id !== 'string') {
       throw new UsageError(
@@ -178,7 +178,7 @@ export function readJsonLog(
 
 export type Fields = Readonly<Record<string, unknown>>
 
-export function objectIn(line: string): Fields | undefined {
+export function parseJsonObject(line: string): Fields | undefined {
   try {
     const value = parseJson(line)
     const isObject = typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -35,7 +35,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 }
 
 /** The escapes whose values are captured, with their group names. */
-const READ: Readonly<Record<string, string>> = {
+const CAPTURE_GROUPS: Readonly<Record<string, string>> = {
   ...{ t: 'time', m: 'time', n: 'time', p: 'pid', c: 'id', s: 'start', r: 'remote', e: 'sqlstate' },
   ...{ d: 'database', l: 'number' },
 }
@@ -55,7 +55,7 @@ export interface PrefixedLine {
 
 export type LineReader = (line: string) => PrefixedLine | undefined
 
-export function lineReader(prefix: string): LineReader {
+export function createLineReader(prefix: string): LineReader {
   const pattern = new RegExp(
     `^${patternOf(prefix)}(?<label>${ANY_LABEL}) ?: {0,2}(?<text>.*)$`,
     's',
@@ -80,7 +80,7 @@ function patternOf(prefix: string): string {
   const named = new Set<string>()
   let isOptional = false
   const parts = [...prefix.matchAll(/%(-?\d*)(.)|%$|[^%]+/gs)].map(([whole, width, sign]) => {
-    if (sign === undefined) return whole === '%' ? '' : literal(whole)
+    if (sign === undefined) return whole === '%' ? '' : escapeRegExp(whole)
     if (sign === '%') return '%'
     if (sign === 'q') {
       if (isOptional) return ''
@@ -94,7 +94,7 @@ function patternOf(prefix: string): string {
         "Give it as SHOW log_line_prefix prints it, in quotes: --log-line-prefix '%m [%p] '",
       )
     }
-    const name = READ[sign]
+    const name = CAPTURE_GROUPS[sign]
     const isNew = name !== undefined && !named.has(name)
     if (isNew) named.add(name)
     const group = isNew ? `(?<${name}>${pattern})` : `(?:${pattern})`
@@ -104,7 +104,7 @@ function patternOf(prefix: string): string {
   return `${parts.join('')}${isOptional ? ')??' : ''}`
 }
 
-function literal(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&')
 }
 
@@ -112,7 +112,7 @@ function literal(text: string): string {
  * Common prefixes of distributions and cloud providers. If two match the same lines, the more
  * informative one is first.
  */
-const USUAL = [
+const COMMON_PREFIXES = [
   '%m [%p] %q%u@%d ',
   '%t [%p]: [%l-1] user=%u,db=%d,app=%a,client=%h ',
   '%t [%p]: user=%u,db=%d,app=%a,client=%h ',
@@ -136,11 +136,11 @@ const USUAL = [
 const SAMPLE_LINES = 200
 
 /** Returns the common prefix that matches the most lines, or undefined if none matches. */
-export function usualPrefix(lines: readonly string[]): string | undefined {
+export function detectLinePrefix(lines: readonly string[]): string | undefined {
   const sample = lines.filter((line) => line !== '' && !/^\s/.test(line)).slice(0, SAMPLE_LINES)
   let best: { readonly prefix: string; readonly count: number } | undefined
-  for (const prefix of USUAL) {
-    const read = lineReader(prefix)
+  for (const prefix of COMMON_PREFIXES) {
+    const read = createLineReader(prefix)
     const count = sample.filter((line) => read(line) !== undefined).length
     if (count > (best?.count ?? 0)) best = { prefix, count }
   }

@@ -11,7 +11,7 @@ const OFFSET_MINUTES: Readonly<Record<string, number>> = {
 }
 
 /** A larger backward jump is not treated as a daylight saving change. */
-const CHANGE_MS_MAX = 3 * 60 * MINUTE_MS
+const CLOCK_CHANGE_MS_MAX = 3 * 60 * MINUTE_MS
 /** Entries of different sessions may be out of order by up to this much. */
 const DISORDER_MS_MAX = 5 * MINUTE_MS
 
@@ -45,7 +45,7 @@ export class LogClock {
     const plainMs = localMs - (OFFSET_MINUTES[zone] ?? 0) * MINUTE_MS
     const timeMs = plainMs + (this.corrections.get(zone) ?? 0)
     const backMs = (this.lastMs ?? timeMs) - timeMs
-    if (zone === 'UTC' || backMs <= DISORDER_MS_MAX || backMs > CHANGE_MS_MAX) return timeMs
+    if (zone === 'UTC' || backMs <= DISORDER_MS_MAX || backMs > CLOCK_CHANGE_MS_MAX) return timeMs
     const setBackMs = Math.ceil(backMs / HALF_HOUR_MS) * HALF_HOUR_MS
     this.corrections.set(zone, (this.corrections.get(zone) ?? 0) + setBackMs)
     return timeMs + setBackMs

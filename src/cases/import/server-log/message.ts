@@ -11,12 +11,12 @@ export interface LoggedText {
  * Builds a pattern for the start of a message. It allows leading spaces, and the no-break spaces of
  * a log copied from a web page.
  */
-function beginning(source: string): RegExp {
+function startPattern(source: string): RegExp {
   return new RegExp(`^ *${source}`.replaceAll(' ', '[ \\u00a0]'), 'iu')
 }
 
 /** `duration: 1.5 ms  `; the unit is translated, too. */
-const DURATION = beginning(
+const DURATION = startPattern(
   `(?:${anyOf('duration')}) ?:? ?(\\d{1,12}(?:\\.\\d+)?) ?[^\\s\\d]{1,12}\\s*`,
 )
 
@@ -30,7 +30,7 @@ const TEXTS = (
     ['fastpath', `(?:${anyOf('fastpath')}) ?: `],
     ['statement', `(?:${anyOf('statement')}) ?: `],
   ] as const
-).map(([what, pattern]) => ({ what, pattern: beginning(pattern) }))
+).map(([what, pattern]) => ({ what, pattern: startPattern(pattern) }))
 
 /**
  * Parses `duration: 1.5 ms execute S_1: SELECT ...`. Either half may be missing. Ignores `parse`

@@ -1,7 +1,7 @@
 import type { RecordSource } from '../format.js'
 import { endOfCsv, endOfEntries, endOfLines, type RecordReader } from '../stream/record-ends.js'
 import { readCsvLog, readJsonLog } from './entries.js'
-import { usualPrefix } from './line-prefix.js'
+import { detectLinePrefix } from './line-prefix.js'
 import { type LogFormat, LogReader } from './statements.js'
 import { readStderrLog } from './stderr-log.js'
 
@@ -20,7 +20,7 @@ export function openJsonLog({ path, skips }: RecordSource): RecordReader {
 }
 
 export function openStderrLog({ path, head, skips, logLinePrefix }: RecordSource): RecordReader {
-  const prefix = logLinePrefix ?? usualPrefix(head.split('\n'))
+  const prefix = logLinePrefix ?? detectLinePrefix(head.split('\n'))
   const entriesIn: LogFormat['entriesIn'] = (text, at) =>
     readStderrLog(text, path, logLinePrefix, { ...at, usualPrefix: prefix })
   return new LogReader({ endOf: endOfEntries(prefix ?? ''), entriesIn }, skips)

@@ -9,7 +9,7 @@ type SentText = Pick<TraceRecord, 'connection' | 'sql' | 'failed' | 'waits'>
  * If a transaction updates a table that another one wrote in the meantime, moves all its statements
  * to where it ends. DuckDB would otherwise report a conflict.
  */
-export function withoutOverlaps<T extends SentText>(texts: readonly T[]): readonly T[] {
+export function serializeOverlaps<T extends SentText>(texts: readonly T[]): readonly T[] {
   const late = new Overlaps()
   for (const [index, text] of texts.entries()) late.add(text, index)
   if (late.byEnd.size === 0) return texts

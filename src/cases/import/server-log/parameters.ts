@@ -27,7 +27,7 @@ export function readParameters(text: string): LoggedParameters {
 }
 
 /** PostgreSQL's suffix for a value truncated at `log_parameter_max_length`. */
-const CUT = '...'
+const TRUNCATION_MARK = '...'
 /** PostgreSQL truncates at a character boundary, so up to this many bytes before the limit. */
 const CHARACTER_BYTES_MAX = 4
 
@@ -35,17 +35,17 @@ const CHARACTER_BYTES_MAX = 4
  * Whether a value may be truncated. A value of `longestBytes` was logged in full, so the limit is
  * at least that.
  */
-export function mayBeCut(value: string | null, longestBytes: number): boolean {
-  if (!value?.endsWith(CUT)) return false
-  return longestBytes < Buffer.byteLength(value) - CUT.length + CHARACTER_BYTES_MAX
+export function mayBeTruncated(value: string | null, longestBytes: number): boolean {
+  if (!value?.endsWith(TRUNCATION_MARK)) return false
+  return longestBytes < Buffer.byteLength(value) - TRUNCATION_MARK.length + CHARACTER_BYTES_MAX
 }
 
 /** Returns the length in bytes of the longest value that was certainly not truncated. */
-export function longestWhole(lists: Iterable<LoggedParameters>): number {
+export function findLongestUntruncated(lists: Iterable<LoggedParameters>): number {
   let longest = 0
   for (const list of lists) {
     for (const value of list.values()) {
-      if (value !== null && !value.endsWith(CUT))
+      if (value !== null && !value.endsWith(TRUNCATION_MARK))
         longest = Math.max(longest, Buffer.byteLength(value))
     }
   }
@@ -56,7 +56,10 @@ export function longestWhole(lists: Iterable<LoggedParameters>): number {
  * Inlines the parameters as untyped literals, since the log has no types. Returns undefined if a
  * value is missing.
  */
-export function inlined(sql: string, parameters: LoggedParameters): string | undefined {
+export function inlineLoggedParameters(
+  sql: string,
+  parameters: LoggedParameters,
+): string | undefined {
   let isComplete = true
   const text = replaceNumbered(sql, (number, tokens, at) => {
     const value = parameters.get(number)

@@ -1,4 +1,4 @@
-import { ownCopy } from '../../../files/own-copy.js'
+import { copyString } from '../../../files/copy-string.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { splitStatements } from '../../../sql/split.js'
 import type { SkipCount } from '../skips.js'
@@ -35,7 +35,7 @@ export class AuditEntries {
     const isFinished = message.durationMs !== undefined
     const isRepeat = isFinished && containsStatement(message.sql, state.audited)
     state.audited = undefined
-    state.logged = isFinished ? undefined : ownCopy(message.sql)
+    state.logged = isFinished ? undefined : copyString(message.sql)
     return isRepeat ? this.skipRepeat(entry) : entry
   }
 
@@ -72,7 +72,7 @@ export class AuditEntries {
   private findSession(session: string): SessionState {
     const state = this.sessions.get(session) ?? { repeatsLeft: 0 }
     this.sessions.delete(session)
-    this.sessions.set(ownCopy(session), state)
+    this.sessions.set(copyString(session), state)
     if (this.sessions.size > SESSIONS_MAX)
       this.sessions.delete(this.sessions.keys().next().value ?? '')
     return state

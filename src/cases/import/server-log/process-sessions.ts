@@ -1,4 +1,4 @@
-import { ownCopy } from '../../../files/own-copy.js'
+import { copyString } from '../../../files/copy-string.js'
 import { anyOf } from './log-words.js'
 
 const RECEIVED = new RegExp(`^(?:${anyOf('received')}) ?:`, 'iu')
@@ -25,13 +25,13 @@ export class ProcessSessions {
   of({ session, number = 0, text }: LoggedLine): { readonly session: string; database: string } {
     if (session === '') return { session, database: '' }
     const last = this.last.get(session) ?? { turn: 1, number: 0, database: '' }
-    if (!this.last.has(session)) this.last.set(ownCopy(session), last)
+    if (!this.last.has(session)) this.last.set(copyString(session), last)
     const isAgain = last.number > 0 && number > 0 && number <= last.number
     if (isAgain || (number === 0 && RECEIVED.test(text)))
       Object.assign(last, { turn: last.turn + 1, database: '' })
     last.number = number
     const database = AUTHORIZED.exec(text)?.[1]
-    if (database !== undefined) last.database = ownCopy(database)
+    if (database !== undefined) last.database = copyString(database)
     const name = last.turn === 1 ? session : `${session} #${last.turn}`
     return { session: name, database: last.database }
   }

@@ -1,21 +1,26 @@
-import { countOf } from '../../../files/count-of.js'
-import { ownCopy } from '../../../files/own-copy.js'
+import { copyString } from '../../../files/copy-string.js'
+import { countSubstring } from '../../../files/count-substring.js'
 import type { ErrorClass } from '../../../model/error-class.js'
 import type { Delivery } from '../../../model/statement.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import type { SkipCount } from '../skips.js'
 import type { RecordEnd, RecordReader } from '../stream/record-ends.js'
 import { classOfSqlstate, type TraceRecord } from '../trace/trace-records.js'
-import { type LogEntries, type LogEntry, type LogPlace, logBegin } from './entries.js'
+import { type LogEntries, type LogEntry, type LogPosition, startOfLog } from './entries.js'
 import { readMessage, severityOf } from './message.js'
-import { withoutOverlaps } from './overlaps.js'
-import { inlined, longestWhole, mayBeCut, readParameters } from './parameters.js'
+import { serializeOverlaps } from './overlaps.js'
+import {
+  findLongestUntruncated,
+  inlineLoggedParameters,
+  mayBeTruncated,
+  readParameters,
+} from './parameters.js'
 import { AuditEntries } from './pgaudit.js'
 import { endsTransaction, HEAD_LENGTH, markWaits } from './waits.js'
 
 export interface LogFormat {
   readonly endOf: RecordEnd
-  readonly entriesIn: (text: string, place: LogPlace) => LogEntries
+  readonly entriesIn: (text: string, place: LogPosition) => LogEntries
 }
 
 /** `logged` is the text as it is in the log, before parameters were inserted. */
@@ -26,7 +31,7 @@ interface LoggedRecord extends TraceRecord {
 }
 
 /** A logged statement. Later entries may add its duration or error. */
-interface Sent {
+interface PendingStatement {
   record: LoggedRecord
   /** Whether the previous call of `take` has already returned it. */
   isOld: boolean
@@ -43,9 +48,9 @@ export class LogReader implements RecordReader {
   readonly endOf: RecordEnd
   hasOneSession = true
   private readonly audit: AuditEntries
-  private place = logBegin()
-  private texts: Sent[] = []
-  private readonly last = new Map<string, Sent>()
+  private place = startOfLog()
+  private texts: PendingStatement[] = []
+  private readonly last = new Map<string, PendingStatement>()
   private readonly open = new Map<string, LoggedRecord[]>()
   /** The time of the last entry, in milliseconds since 1970; 0 in a log without times. */
   private lastMs = 0
@@ -65,7 +70,7 @@ export class LogReader implements RecordReader {
   read(text: string): void {
     const read = this.format.entriesIn(text, this.place)
     const { entries, isTorn, foreign = [], hasOneSession = false } = read
-    const linesBefore = this.place.linesBefore + countOf('\n', text)
+    const linesBefore = this.place.linesBefore + countSubstring('\n', text)
     this.place = { ...this.place, linesBefore }
     this.hasOneSession &&= hasOneSession
     this.settledMs = this.lastMs
@@ -95,7 +100,7 @@ export class LogReader implements RecordReader {
     const sorted = this.texts
       .map((sent) => ({ ...sent.record, of: sent }))
       .sort((a, b) => a.startMs - b.startMs)
-    const marked = withoutOverlaps(markWaits([...before, ...sorted]))
+    const marked = serializeOverlaps(markWaits([...before, ...sorted]))
     const later = marked.findIndex(({ of, startMs }) => of !== undefined && startMs > untilMs)
     const taken = marked
       .slice(0, later < 0 ? marked.length : later)
@@ -108,7 +113,7 @@ export class LogReader implements RecordReader {
     })
   }
 
-  private forget(taken: ReadonlySet<Sent>): void {
+  private forget(taken: ReadonlySet<PendingStatement>): void {
     this.texts = this.texts.filter((sent) => !taken.has(sent))
     for (const [session, sent] of this.last) {
       if (sent.isOld) this.last.delete(session)
@@ -123,7 +128,7 @@ export class LogReader implements RecordReader {
   private follow(record: LoggedRecord): void {
     const kind = statementKind(record.sql.slice(0, HEAD_LENGTH))
     const texts = this.open.get(record.connection)
-    const sql = ownCopy(record.sql.slice(0, HEAD_LENGTH))
+    const sql = copyString(record.sql.slice(0, HEAD_LENGTH))
     if (kind === 'BEGIN') this.open.set(record.connection, [{ ...record, sql, logged: sql }])
     else if (endsTransaction(sql, kind)) this.open.delete(record.connection)
     else if (texts && texts.length < REMEMBERED_MAX) texts.push({ ...record, sql, logged: sql })
@@ -137,7 +142,7 @@ export class LogReader implements RecordReader {
       return
     }
     const { what, sql, durationMs } = message
-    if (what === undefined) this.ended(entry)
+    if (what === undefined) this.recordEnd(entry)
     else if (what === 'fastpath') this.skips.add('calls a function without SQL', sql, entry)
     else if (what === 'fetch')
       this.skips.add('fetches more rows of what was asked before', sql, entry)
@@ -145,7 +150,7 @@ export class LogReader implements RecordReader {
   }
 
   /** Records the end time of the session's previous statement, to which a duration without SQL refers. */
-  private ended(entry: LogEntry, failed?: ErrorClass): boolean {
+  private recordEnd(entry: LogEntry, failed?: ErrorClass): boolean {
     const sent = this.last.get(entry.session)
     if (!sent) return false
     const { record } = sent
@@ -158,12 +163,12 @@ export class LogReader implements RecordReader {
     const before = this.last.get(entry.session)?.record
     const isSame =
       before?.failed === undefined && [before?.logged, `${before?.logged};`].includes(entry.query)
-    if (isSame) this.ended(entry, failed)
+    if (isSame) this.recordEnd(entry, failed)
     else this.push(entry, entry.query, { durationMs: undefined, delivery: 'simple', failed })
   }
 
   private push(entry: LogEntry, logged: string, how: Sending): void {
-    const sql = this.withValues(entry, logged)
+    const sql = this.inlineValues(entry, logged)
     if (sql === undefined) {
       this.skips.add('has parameters whose values are not in the log', logged, entry)
       return
@@ -187,23 +192,25 @@ export class LogReader implements RecordReader {
   }
 
   /** Inlines the parameters as literals. Returns undefined if a value is missing or truncated. */
-  private withValues({ detail, context }: LogEntry, logged: string): string | undefined {
+  private inlineValues({ detail, context }: LogEntry, logged: string): string | undefined {
     if (!logged.includes('$')) return logged
     // The `$1` in a PREPARE is only given a value by EXECUTE.
     if (statementKind(logged) === 'PREPARE') return logged
     const inDetail = readParameters(detail)
     const parameters = inDetail.size > 0 ? inDetail : readParameters(context)
-    const cut = [...parameters].filter(([, value]) => mayBeCut(value, this.longest(value)))
-    if (cut.length === 0) return inlined(logged, parameters)
+    const cut = [...parameters].filter(([, value]) => mayBeTruncated(value, this.longest(value)))
+    if (cut.length === 0) return inlineLoggedParameters(logged, parameters)
     const known = new Map(parameters)
     for (const [number] of cut) known.delete(number)
-    return inlined(logged, known)
+    return inlineLoggedParameters(logged, known)
   }
 
   /** Computed only for a value that may be truncated, because it takes another pass over the chunk. */
   private longest(value: string | null): number {
     if (!value?.endsWith('...')) return 0
-    this.longestBytes ??= longestWhole(this.entries.map(({ detail }) => readParameters(detail)))
+    this.longestBytes ??= findLongestUntruncated(
+      this.entries.map(({ detail }) => readParameters(detail)),
+    )
     return this.longestBytes
   }
 }

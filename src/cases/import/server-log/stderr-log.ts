@@ -5,10 +5,10 @@ import {
   type ForeignLine,
   type LogEntries,
   type LogEntry,
-  type LogPlace,
-  logBegin,
+  type LogPosition,
+  startOfLog,
 } from './entries.js'
-import { lineReader, type PrefixedLine, usualPrefix } from './line-prefix.js'
+import { createLineReader, detectLinePrefix, type PrefixedLine } from './line-prefix.js'
 import { type Label, labelOf, readMessage, sqlstateOfMessage } from './message.js'
 
 /** Reads a stderr log, in which lines start with `log_line_prefix` and continuation lines with a tab. */
@@ -16,12 +16,12 @@ export function readStderrLog(
   text: string,
   fileName: string,
   prefix?: string,
-  place: LogPlace = logBegin(),
+  place: LogPosition = startOfLog(),
 ): LogEntries {
   const lines = text.split('\n')
-  const used = prefix ?? place.usualPrefix ?? usualPrefix(lines)
+  const used = prefix ?? place.usualPrefix ?? detectLinePrefix(lines)
   const reader = new EntryReader(place, prefix === undefined)
-  const read = lineReader(used ?? '')
+  const read = createLineReader(used ?? '')
   const { foreign } = reader
   for (const [index, text] of lines.entries()) {
     const line = place.linesBefore + index + 1
@@ -71,7 +71,7 @@ class EntryReader {
   private open: { readonly draft: Draft; readonly name: TextName } | undefined
 
   constructor(
-    private readonly place: LogPlace,
+    private readonly place: LogPosition,
     private readonly isGuessed: boolean,
   ) {}
 

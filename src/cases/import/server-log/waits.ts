@@ -17,7 +17,7 @@ export interface TimedText {
 export function markWaits<T extends TimedText>(
   texts: readonly T[],
 ): readonly (T & { readonly waits?: true })[] {
-  const released = releases(texts)
+  const released = findLockReleases(texts)
   if (released.size === 0) return texts
   const waiters = new Map<number, T[]>()
   for (const [index, end] of released) {
@@ -38,7 +38,7 @@ interface OpenTransaction {
   readonly written: Set<string>
 }
 
-function releases(texts: readonly TimedText[]): ReadonlyMap<number, number> {
+function findLockReleases(texts: readonly TimedText[]): ReadonlyMap<number, number> {
   const found = new Map<number, number>()
   if (new Set(texts.map(({ connection }) => connection)).size < 2) return found
   const kinds = texts.map(({ sql }) => statementKind(sql.slice(0, HEAD_LENGTH)))

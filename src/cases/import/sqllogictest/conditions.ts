@@ -18,7 +18,7 @@ const COMPARE = wordTable<(current: string | undefined, value: string) => boolea
  * Evaluates `threadid>=1&&threadid<=10`. All parts must hold, or any for `skipif`. Returns
  * undefined for an engine name and null if malformed.
  */
-export function compares(
+export function evaluateComparison(
   text: string,
   variables: LoopVariables,
   isSkip: boolean,
@@ -66,7 +66,7 @@ const COLLECTIONS = wordTable<readonly string[]>({
 })
 
 /** Expands the values of a `foreach`: a list name becomes its members, and `!word` removes a word. */
-export function foreachWords(words: readonly string[]): readonly string[] {
+export function expandForeachValues(words: readonly string[]): readonly string[] {
   const all: string[] = []
   for (const word of words) {
     const collection = COLLECTIONS[word.toLowerCase()]

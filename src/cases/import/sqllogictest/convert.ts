@@ -7,7 +7,7 @@ import { significantTokens, tokenize } from '../../../sql/lexer.js'
 import { splitStatements } from '../../../sql/split.js'
 import { IncludedFiles } from '../psql/included-files.js'
 import { SkipCount } from '../skips.js'
-import { LakeStatements, type Suited } from './lake-statements.js'
+import { type AdaptedStatement, LakeStatements } from './lake-statements.js'
 import { testNameOf } from './repository.js'
 import { BUILD_DIRECTORY, UNKNOWN_REPOSITORY } from './substitute.js'
 import { TestFile } from './test-file.js'
@@ -15,13 +15,13 @@ import { TestRun, type UnrolledStep } from './test-run.js'
 
 const SCOPES = new Set(['GLOBAL', 'SESSION', 'LOCAL'])
 /** Settings that belong to a connection and end with it. */
-const OF_SESSIONS = new Set(['VARIABLE', 'SCHEMA', 'SEARCH_PATH', 'TRANSACTION'])
+const SESSION_SETTINGS = new Set(['VARIABLE', 'SCHEMA', 'SEARCH_PATH', 'TRANSACTION'])
 
 /**
  * Builds statements that undo the file's settings. DuckDB keeps most settings process-wide, so they
  * would leak into the next case.
  */
-function puttingBack(statements: readonly string[]): readonly string[] {
+function buildResetStatements(statements: readonly string[]): readonly string[] {
   const texts = statements.flatMap((sql) => {
     if (!/^\s*(?:set|pragma|call)\b|;/i.test(sql)) return []
     return splitStatements(sql).flatMap(({ text }) => {
@@ -41,7 +41,7 @@ function changedSetting(sql: string): string | undefined {
   const [name = '', operator = ''] = words
   const isChange =
     verb === 'SET' ? /^(?:=|to)$/i.test(operator) : verb === 'PRAGMA' && operator === '='
-  if (!isChange || OF_SESSIONS.has(name.toUpperCase()) || !/^\w+$/.test(name)) return undefined
+  if (!isChange || SESSION_SETTINGS.has(name.toUpperCase()) || !/^\w+$/.test(name)) return undefined
   return name.toLowerCase()
 }
 
@@ -55,7 +55,7 @@ const SHOWS =
  * Relaxes the comparison for a statement that reads server-wide state, which includes other users'
  * objects. Undefined for other statements.
  */
-function aboutEndpoint(sql: string): Comparison | undefined {
+function chooseCatalogComparison(sql: string): Comparison | undefined {
   if (/\b(?:ducklake_)?settings\s*\(/i.test(sql))
     return { rows: 'count', because: 'the lakes have different kinds of catalog' }
   if (!(SHOWS.test(sql) || CATALOG.test(sql))) return undefined
@@ -95,11 +95,11 @@ export function convertSqlLogicTest(
   file.follow()
   const usesLake = run.extensions.has('ducklake') || /'ducklake:/i.test(text)
   const lake = usesLake ? new LakeStatements() : undefined
-  const adapt = (sql: string): Suited => {
-    const one = suitedStatement(sql, repository)
+  const adapt = (sql: string): AdaptedStatement => {
+    const one = adaptStatement(sql, repository)
     return lake && one.kind === 'send' ? lake.adapt(one.sql) : one
   }
-  const suited = suitedSteps(run.steps, adapt, skips)
+  const suited = adaptSteps(run.steps, adapt, skips)
   const texts = suited.flatMap((step) => (step.kind === 'statement' ? step.sql : []))
   const needs = {
     extensions: [...run.extensions],
@@ -145,7 +145,7 @@ function planOf(unrolled: readonly UnrolledStep[], isSqlite: boolean) {
     if (isFresh && isSqlite) send(session, INTEGER_DIVISION)
     if (step.kind !== 'statement') continue
     line = step.line
-    const compare = aboutEndpoint(step.sql)
+    const compare = chooseCatalogComparison(step.sql)
     const { expect, mayFail } = step
     sources.set(steps.length, { line, mayFail })
     send(session, withoutSemicolon(step.sql), {
@@ -154,14 +154,14 @@ function planOf(unrolled: readonly UnrolledStep[], isSqlite: boolean) {
     })
   }
   const texts = unrolled.flatMap((step) => (step.kind === 'statement' ? step.sql : []))
-  for (const sql of puttingBack(texts)) send(LAST_SESSION, sql)
+  for (const sql of buildResetStatements(texts)) send(RESET_SESSION, sql)
   const specs = [...sessions].map((name) => ({ name, node: 'any' }) as const)
   const plan: Plan = { sessions: specs, steps, features: [] }
   return { plan, lines, sources: steps.map((_, index) => sources.get(index)) }
 }
 
 /** Settings are reset in a new session, because the file's sessions may be in a failed transaction. */
-const LAST_SESSION = 'settings_back'
+const RESET_SESSION = 'settings_back'
 
 /** In SQLite, `/` on integers is integer division. */
 const INTEGER_DIVISION = 'SET integer_division = true'
@@ -196,9 +196,9 @@ const IMPORTS = /^\s*IMPORT\s+DATABASE\b/i
  * Skips statements that cannot be sent. If later statements depend on one, skips the rest of the
  * file too.
  */
-function suitedSteps(
+function adaptSteps(
   steps: readonly UnrolledStep[],
-  adapt: (sql: string) => Suited,
+  adapt: (sql: string) => AdaptedStatement,
   skips: SkipCount,
 ): readonly UnrolledStep[] {
   const kept: UnrolledStep[] = []
@@ -208,7 +208,8 @@ function suitedSteps(
       if (left === undefined) kept.push(step)
       continue
     }
-    const suited: Suited = left === undefined ? adapt(step.sql) : { kind: 'skip', because: left }
+    const suited: AdaptedStatement =
+      left === undefined ? adapt(step.sql) : { kind: 'skip', because: left }
     if (suited.kind === 'leave') left = suited.because
     if (suited.kind === 'send') kept.push({ ...step, sql: suited.sql })
     else skips.add(suited.because, step.sql, { line: step.line })
@@ -216,7 +217,7 @@ function suitedSteps(
   return kept
 }
 
-function suitedStatement(sql: string, repository: string | undefined): Suited {
+function adaptStatement(sql: string, repository: string | undefined): AdaptedStatement {
   const skipped = SKIPPED.find(([pattern]) => pattern.test(sql))
   if (skipped) return { kind: 'skip', because: skipped[1] }
   if (sql.includes(BUILD_DIRECTORY)) {
@@ -224,10 +225,10 @@ function suitedStatement(sql: string, repository: string | undefined): Suited {
   }
   if (IMPORTS.test(sql)) return { kind: 'leave', because: 'imports a whole database into another' }
   if (!sql.includes('/')) return { kind: 'send', sql }
-  return withRepository(sql, repository)
+  return resolveRepositoryPaths(sql, repository)
 }
 
-function withRepository(sql: string, repository: string | undefined): Suited {
+function resolveRepositoryPaths(sql: string, repository: string | undefined): AdaptedStatement {
   const tokens = tokenize(sql)
   const paths = tokens.filter(({ text }) => REPOSITORY_PATH.test(text))
   const isAbsolute = repository !== undefined && sql.includes(`${repository}/`)

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { type IncludedFiles, type IncludePlaces, utf8Text } from '../psql/included-files.js'
+import { type IncludedFiles, type IncludeSearchPath, utf8Text } from '../psql/included-files.js'
 
 interface NamedFile {
   readonly path: string
@@ -8,12 +8,12 @@ interface NamedFile {
 }
 
 /** Reads the files that an `include` names, or returns why it cannot. The file name may contain `*`. */
-export function filesNamed(
+export function readIncludes(
   name: string,
-  places: IncludePlaces,
+  places: IncludeSearchPath,
   includes: IncludedFiles,
 ): readonly NamedFile[] | { readonly because: string } {
-  const names = name.includes('*') ? matching(name, places) : [name]
+  const names = name.includes('*') ? expandWildcard(name, places) : [name]
   const files: NamedFile[] = []
   for (const one of names) {
     const found = includes.read(one, places)
@@ -25,7 +25,7 @@ export function filesNamed(
   return files.length === 0 ? { because: 'names a file that is not there' } : files
 }
 
-function matching(name: string, { folders }: IncludePlaces): readonly string[] {
+function expandWildcard(name: string, { folders }: IncludeSearchPath): readonly string[] {
   const parts = basename(name).split('*')
   const pattern = new RegExp(`^${parts.map((part) => part.replaceAll(/\W/g, '\\$&')).join('.*')}$`)
   for (const folder of folders) {

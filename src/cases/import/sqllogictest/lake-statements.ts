@@ -7,7 +7,7 @@ import { type TextEdit, withEdits } from '../../../sql/text-edits.js'
 import { ownDatabase } from '../../../targets/containment/case-names.js'
 
 /** `skip` skips only this statement. `leave` also skips the rest of the file. */
-export type Suited =
+export type AdaptedStatement =
   | { readonly kind: 'send'; readonly sql: string }
   | { readonly kind: 'skip' | 'leave'; readonly because: string }
 
@@ -38,7 +38,7 @@ export class LakeStatements {
       : ['only the first lake has its catalog on the subject; the others use local files']
   }
 
-  adapt(sql: string): Suited {
+  adapt(sql: string): AdaptedStatement {
     const edits: TextEdit[] = []
     for (const { text, start, end } of splitStatements(sql)) {
       const tokens = significantTokens(text)

@@ -6,7 +6,7 @@ export interface Requirement {
   readonly missing?: string
 }
 
-const OF_EVERY_RELEASE = new Set([
+const MET_BY_EVERY_RELEASE = new Set([
   ...['notmusl', 'notmingw', 'notwindows', 'longdouble', '64bit', 'nothreadsan', 'strinline'],
   ...['noforcestorage', 'no_force_storage', 'skip_reload', 'no_alternative_verify'],
   ...['no_latest_storage', 'no_vector_verification'],
@@ -29,11 +29,11 @@ const BLOCK_SIZE = 262_144
  * Evaluates `require <words>` for a release build of DuckDB. An unknown word is taken as an
  * extension name.
  */
-export function requirement([word = '', value]: readonly string[]): Requirement {
+export function evaluateRequirement([word = '', value]: readonly string[]): Requirement {
   const name = word.toLowerCase()
   const missing = MISSING[name]
   if (missing !== undefined) return { missing }
-  if (OF_EVERY_RELEASE.has(name)) return {}
+  if (MET_BY_EVERY_RELEASE.has(name)) return {}
   switch (name) {
     case 'vector_size':
       return size(Number(value) <= VECTOR_SIZE, `needs vectors of ${value} values`)

@@ -1,9 +1,9 @@
-const OWN_WORDS =
+const RUST_DIRECTIVES =
   /^(?:control|subtest|connection|system|statement count|query error)[ \t]|^(?:statement|query)\b.* retry \d/m
 
 /** Whether a file is in the dialect of sqllogictest-rs, which DataFusion, RisingWave and Databend use. */
 export function isRustDialect(text: string, fileName: string): boolean {
-  return /\.slt(?:\.part)?(?:\.(?:gz|zstd?|zip))?$/i.test(fileName) || OWN_WORDS.test(text)
+  return /\.slt(?:\.part)?(?:\.(?:gz|zstd?|zip))?$/i.test(fileName) || RUST_DIRECTIVES.test(text)
 }
 
 export function isRustHead(record: string, [first = '', second = '']: readonly string[]): boolean {

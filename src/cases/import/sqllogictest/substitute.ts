@@ -24,7 +24,7 @@ export function replaceKeywords(text: string, surroundings: SqlLogicEnvironment)
   const { testName, environment } = surroundings
   const repository = surroundings.repository ?? UNKNOWN_REPOSITORY
   let replaced = text
-  for (const [name, value] of [...environment, ...builtIn(surroundings, repository)]) {
+  for (const [name, value] of [...environment, ...listBuiltInVariables(surroundings, repository)]) {
     replaced = replaceVariable(replaced, name, value)
   }
   if (replaced.includes('{UUID}')) replaced = replaced.replaceAll('{UUID}', surroundings.nextUuid())
@@ -35,7 +35,7 @@ export function replaceKeywords(text: string, surroundings: SqlLogicEnvironment)
     .replaceAll('__WORKING_DIRECTORY__', repository)
 }
 
-function builtIn(
+function listBuiltInVariables(
   { testName }: SqlLogicEnvironment,
   repository: string,
 ): readonly [string, string][] {

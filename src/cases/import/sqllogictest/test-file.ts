@@ -2,13 +2,19 @@ import { UsageError } from '../../../model/errors.js'
 import { NESTING_MAX } from '../../../model/limits.js'
 import { wordTable } from '../../../model/word-table.js'
 import { classOfDuckDBError } from '../../../sql/duckdb-error.js'
-import type { IncludedFiles, IncludePlaces } from '../psql/included-files.js'
+import type { IncludedFiles, IncludeSearchPath } from '../psql/included-files.js'
 import type { SkipCount } from '../skips.js'
-import { compares, foreachWords } from './conditions.js'
-import { filesNamed } from './includes.js'
+import { evaluateComparison, expandForeachValues } from './conditions.js'
+import { readIncludes } from './includes.js'
 import { isRustDialect, isRustHead, RustSettings } from './rust-dialect.js'
 import { splitVariables } from './substitute.js'
-import { Left, OUTSIDE, type TestRun, type Turn, type UnrolledStep } from './test-run.js'
+import {
+  type LoopIteration,
+  OUTSIDE_LOOP,
+  SkipRestOfFile,
+  type TestRun,
+  type UnrolledStep,
+} from './test-run.js'
 
 /** `sqlite`: in SQLite's own suite `/` divides integers. `rust`: sqllogictest-rs, as DataFusion and RisingWave use it. */
 type SqlLogicDialect = 'duckdb' | 'sqlite' | 'rust'
@@ -39,7 +45,7 @@ interface Shared {
   readonly run: TestRun
   readonly skips: SkipCount
   readonly files: IncludedFiles
-  readonly places: IncludePlaces
+  readonly places: IncludeSearchPath
   readonly around: string[]
 }
 
@@ -74,9 +80,9 @@ export class TestFile {
     while (this.at < this.lines.length) {
       const [at, before] = [this.at, run.steps.length]
       try {
-        this.next(OUTSIDE)
+        this.next(OUTSIDE_LOOP)
       } catch (error) {
-        if (!(error instanceof Left)) throw error
+        if (!(error instanceof SkipRestOfFile)) throw error
         run.steps.length = error.isWhole ? 0 : before
         this.at = error.isWhole ? 0 : at
         this.countRest(error.reason)
@@ -92,8 +98,8 @@ export class TestFile {
    * Interprets the next record, or skips a blank line or comment. Returns false if it ends the loop
    * iteration.
    */
-  private next(turn: Turn): boolean {
-    if (isBetween(this.lineAt())) {
+  private next(turn: LoopIteration): boolean {
+    if (isBlankOrComment(this.lineAt())) {
       this.at += 1
       return true
     }
@@ -101,40 +107,42 @@ export class TestFile {
     if (!head) return true
     this.shared.run.count()
     this.at += 1
-    return this.obey(head, turn)
+    return this.runRecord(head, turn)
   }
 
   /**
    * Reads the next record's first line. Returns undefined if `skipif`, `onlyif` or `mode skip`
    * excludes the record.
    */
-  private head({ variables }: Turn): Head | undefined {
+  private head({ variables }: LoopIteration): Head | undefined {
     for (;;) {
       const line = this.at + 1
       const [word = '', ...words] = this.lineAt().split(/\s+/).filter(Boolean)
       if (word !== 'onlyif' && word !== 'skipif') {
         if (this.skipLevel === 0 || word === 'mode') return { line, word, words }
-        return this.passOver('stands behind "mode skip"')
+        return this.skipLines('stands behind "mode skip"')
       }
       const subject = words[0]?.toLowerCase()
       if (subject === undefined) this.fail(line, 'nothing says for which engine', CONDITION_HINT)
       const compared =
-        this.dialect === 'sqlite' ? undefined : compares(subject, variables, word === 'skipif')
+        this.dialect === 'sqlite'
+          ? undefined
+          : evaluateComparison(subject, variables, word === 'skipif')
       if (compared === null) this.fail(line, `"${subject}" is no comparison`, CONDITION_HINT)
       this.at += 1
-      if ((compared ?? this.isOurs(subject)) === (word === 'onlyif')) continue
+      if ((compared ?? this.isOwnEngine(subject)) === (word === 'onlyif')) continue
       if (/^(?:concurrent)?(?:loop|foreach)\b/.test(this.lineAt())) this.at = this.endOfLoop() + 1
-      else this.passOver(compared === undefined ? `is for other engines (${word} ${subject})` : '')
+      else this.skipLines(compared === undefined ? `is for other engines (${word} ${subject})` : '')
       return undefined
     }
   }
 
   /** In SQLite's suite `postgresql` means DuckDB, too, because DuckDB uses PostgreSQL's dialect. */
-  private isOurs(engine: string): boolean {
+  private isOwnEngine(engine: string): boolean {
     return engine === 'duckdb' || (this.dialect === 'sqlite' && engine === 'postgresql')
   }
 
-  private passOver(reason: string): undefined {
+  private skipLines(reason: string): undefined {
     const [word] = this.lineAt().split(/\s/)
     if (reason !== '' && (word === 'statement' || word === 'query')) this.skipRecord(reason)
     while (this.at < this.lines.length && !endsText(this.lineAt())) this.at += 1
@@ -151,7 +159,7 @@ export class TestFile {
       if (/^(?:statement|query)\s/.test(this.lineAt())) this.skipRecord(reason)
   }
 
-  private obey(head: Head, turn: Turn): boolean {
+  private runRecord(head: Head, turn: LoopIteration): boolean {
     const { line, word, words } = head
     const { run, skips } = this.shared
     if (this.dialect === 'rust' && this.settings.take(word, words)) return true
@@ -174,7 +182,7 @@ export class TestFile {
         this.include(head, turn)
         return true
       case 'halt':
-        throw new Left('stands behind "halt"')
+        throw new SkipRestOfFile('stands behind "halt"')
       case 'mode':
         // The other modes control what DuckDB's runner prints.
         if (words[0] === 'skip') this.skipLevel += 1
@@ -194,7 +202,7 @@ export class TestFile {
   }
 
   /** Adds a statement or query. The file's expected rows are ignored, because the reference supplies them. */
-  private statement({ line, word, words }: Head, turn: Turn): void {
+  private statement({ line, word, words }: Head, turn: LoopIteration): void {
     const [first = '', second] = words
     const isRust = this.dialect === 'rust'
     const isQuery = word === 'query'
@@ -255,14 +263,14 @@ export class TestFile {
   }
 
   /** Interprets an included file. Its records are reported at the line of the `include`. */
-  private include({ line, words: [name = ''] }: Head, turn: Turn): void {
+  private include({ line, words: [name = ''] }: Head, turn: LoopIteration): void {
     const { places, files, around } = this.shared
-    const found = filesNamed(name, places, files)
+    const found = readIncludes(name, places, files)
     if ('because' in found) this.fail(line, `"include ${name}" ${found.because}`, INCLUDE_HINT)
     for (const { path, text } of found) {
       if (around.includes(path)) this.fail(line, `"include ${name}" includes itself`, INCLUDE_HINT)
       const file = new TestFile(text, path, this.shared, this.mainLine ?? line)
-      this.inside(path, line, () => file.until(file.lines.length, turn))
+      this.inside(path, line, () => file.runUntil(file.lines.length, turn))
     }
   }
 
@@ -275,23 +283,23 @@ export class TestFile {
     around.pop()
   }
 
-  private until(end: number, turn: Turn): void {
+  private runUntil(end: number, turn: LoopIteration): void {
     while (this.at < end && this.next(turn));
   }
 
-  private loop(head: Head, turn: Turn): void {
+  private loop(head: Head, turn: LoopIteration): void {
     const { line, word, words } = head
     const { run } = this.shared
     const [variable = ''] = words
     const values = word.endsWith('loop') ? this.range(head) : this.words(head)
     const begin = this.at
     const end = this.endOfLoop(begin - 1)
-    const follow = (index: number, around: Turn) => {
+    const follow = (index: number, around: LoopIteration) => {
       run.count()
       const value = typeof values === 'number' ? String(values + index) : (values[index] ?? '')
       const assigned = splitVariables(variable, run.text(value, turn))
       this.at = begin
-      this.until(end, { ...around, variables: new Map([...turn.variables, ...assigned]) })
+      this.runUntil(end, { ...around, variables: new Map([...turn.variables, ...assigned]) })
     }
     const turns = Math.max(
       1,
@@ -300,14 +308,18 @@ export class TestFile {
     this.inside(word, line, () => {
       if (!word.startsWith('concurrent'))
         for (let index = 0; index < turns; index += 1) follow(index, turn)
-      else if (turn.isConcurrent) throw new Left('nests concurrent loops')
-      else this.concurrently(variable.replaceAll(',', '_'), turns, follow)
+      else if (turn.isConcurrent) throw new SkipRestOfFile('nests concurrent loops')
+      else this.runConcurrently(variable.replaceAll(',', '_'), turns, follow)
     })
     this.at = end + 1
   }
 
   /** Alternates between the sessions step by step, always in the same order. */
-  private concurrently(name: string, turns: number, follow: (index: number, turn: Turn) => void) {
+  private runConcurrently(
+    name: string,
+    turns: number,
+    follow: (index: number, turn: LoopIteration) => void,
+  ) {
     const { run } = this.shared
     for (let from = 0; from < turns; from += CONCURRENT_MAX) {
       const count = Math.min(CONCURRENT_MAX, turns - from)
@@ -318,12 +330,12 @@ export class TestFile {
         for (const [index, session] of sessions.entries()) {
           run.steps = []
           lanes.push(run.steps)
-          follow(from + index, { ...OUTSIDE, session, isConcurrent: true })
+          follow(from + index, { ...OUTSIDE_LOOP, session, isConcurrent: true })
         }
       } finally {
         run.steps = steps
       }
-      steps.push(...interleaved(lanes))
+      steps.push(...interleave(lanes))
       for (const session of sessions) run.close(session)
     }
   }
@@ -347,7 +359,7 @@ export class TestFile {
   }
 
   private words({ line, words }: Head): readonly string[] {
-    const all = foreachWords(words.slice(1))
+    const all = expandForeachValues(words.slice(1))
     if (all.length === 0) this.fail(line, '"foreach" needs a name and some words', LOOP_HINT)
     return all
   }
@@ -357,7 +369,7 @@ export class TestFile {
   }
 }
 
-function interleaved(lanes: readonly (readonly UnrolledStep[])[]): readonly UnrolledStep[] {
+function interleave(lanes: readonly (readonly UnrolledStep[])[]): readonly UnrolledStep[] {
   const longest = Math.max(0, ...lanes.map(({ length }) => length))
   return Array.from({ length: longest }, (_, at) =>
     lanes.flatMap((lane) => lane.slice(at, at + 1)),
@@ -369,7 +381,7 @@ function endsText(line: string): boolean {
   return line === '' || line.startsWith('#')
 }
 
-function isBetween(line: string): boolean {
+function isBlankOrComment(line: string): boolean {
   return line.trim() === '' || line.startsWith('#')
 }
 

@@ -1,9 +1,9 @@
 import type { ErrorClass } from '../../../model/error-class.js'
-import { limitText, STATEMENTS_MAX, TEXT_LENGTH_MAX } from '../../../model/limits.js'
+import { formatLimit, STATEMENTS_MAX, TEXT_LENGTH_MAX } from '../../../model/limits.js'
 import { wordTable } from '../../../model/word-table.js'
 import type { SkipCount } from '../skips.js'
 import type { LoopVariables } from './conditions.js'
-import { requirement } from './requirements.js'
+import { evaluateRequirement } from './requirements.js'
 import { replaceKeywords, replaceVariables, type SqlLogicEnvironment } from './substitute.js'
 
 export type UnrolledStep =
@@ -17,7 +17,7 @@ export type UnrolledStep =
     }
   | { readonly kind: 'open' | 'close'; readonly session: string }
 
-export interface Turn {
+export interface LoopIteration {
   readonly variables: LoopVariables
   /**
    * The session for records that name no connection: the main one, or one per iteration of a
@@ -28,10 +28,14 @@ export interface Turn {
 }
 
 const MAIN_SESSION = 'a'
-export const OUTSIDE: Turn = { variables: new Map(), session: MAIN_SESSION, isConcurrent: false }
+export const OUTSIDE_LOOP: LoopIteration = {
+  variables: new Map(),
+  session: MAIN_SESSION,
+  isConcurrent: false,
+}
 
 /** Thrown to skip the rest of a file, or all of it with `isWhole`. The skipped statements are counted. */
-export class Left extends Error {
+export class SkipRestOfFile extends Error {
   constructor(
     readonly reason: string,
     readonly isWhole = false,
@@ -40,7 +44,7 @@ export class Left extends Error {
   }
 }
 
-type Control = (words: readonly string[], line: number, turn: Turn) => void
+type Control = (words: readonly string[], line: number, turn: LoopIteration) => void
 
 /** The state of a file's interpretation: its steps so far, its sessions and its requirements. */
 export class TestRun {
@@ -63,11 +67,11 @@ export class TestRun {
 
   count(): void {
     this.recordCount += 1
-    if (this.recordCount > STATEMENTS_MAX) throw new Left(TOO_MANY)
+    if (this.recordCount > STATEMENTS_MAX) throw new SkipRestOfFile(TOO_MANY)
   }
 
   /** Adds a statement. `connection` is the name used in the file. */
-  statement({ sql, connection, ...more }: SentStatement, turn: Turn): void {
+  statement({ sql, connection, ...more }: SentStatement, turn: LoopIteration): void {
     const session =
       connection === undefined
         ? turn.session
@@ -76,7 +80,7 @@ export class TestRun {
           : connection.replaceAll(',', '_')
     const text = this.text(sql, turn)
     this.length += text.length
-    if (this.length > TEXT_LENGTH_MAX) throw new Left(TOO_LONG)
+    if (this.length > TEXT_LENGTH_MAX) throw new SkipRestOfFile(TOO_LONG)
     this.used.add(session)
     if (this.closed.delete(session)) this.steps.push({ kind: 'open', session })
     this.steps.push({ kind: 'statement', session, sql: text, ...more })
@@ -88,7 +92,7 @@ export class TestRun {
     this.steps.push({ kind: 'close', session })
   }
 
-  text(text: string, { variables }: Turn): string {
+  text(text: string, { variables }: LoopIteration): string {
     const surroundings = { ...this.surroundings, environment: this.environment }
     return replaceVariables(replaceKeywords(text, surroundings), variables)
   }
@@ -99,15 +103,15 @@ export class TestRun {
    */
   readonly controls = wordTable<Control>({
     require: (words) => {
-      const { extension, missing } = requirement(words)
+      const { extension, missing } = evaluateRequirement(words)
       if (extension !== undefined) this.extensions.add(extension)
-      if (missing !== undefined) throw new Left(missing, true)
+      if (missing !== undefined) throw new SkipRestOfFile(missing, true)
     },
     'require-env': ([name = '', ...wanted]) => this.requireEnvironment(name, wanted),
     'require-env-not': ([name = '', ...refused]) => {
       const value = this.valueOf(name)
       if (refused.length === 0 ? value !== undefined : refused.includes(value ?? ''))
-        throw new Left(`is not for this value of the environment variable ${name}`, true)
+        throw new SkipRestOfFile(`is not for this value of the environment variable ${name}`, true)
     },
     'test-env': ([name = '', value = ''], _, turn) => this.set(name, value, turn),
     set: ([what, name = '', value = ''], line, turn) => {
@@ -118,12 +122,12 @@ export class TestRun {
     load: ([path = '', mode], _, turn) => this.load(this.text(path, turn), mode),
     restart: () => {
       // A database file survives a restart, so clients only notice that their connections are new.
-      if (!this.isStored) throw new Left('restarts a database that is only in memory')
+      if (!this.isStored) throw new SkipRestOfFile('restarts a database that is only in memory')
       for (const session of this.used) this.close(session)
     },
     reconnect: () => this.close(MAIN_SESSION),
     unzip: () => {
-      throw new Left('unpacks a database file that an older DuckDB has written')
+      throw new SkipRestOfFile('unpacks a database file that an older DuckDB has written')
     },
     sleep: (words, line) =>
       this.skips.add('waits for a time', `sleep ${words.join(' ')}`, { line }),
@@ -132,7 +136,7 @@ export class TestRun {
     tags: () => undefined,
   })
 
-  private set(name: string, value: string, turn: Turn): void {
+  private set(name: string, value: string, turn: LoopIteration): void {
     this.environment.set(name, this.text(value, turn))
   }
 
@@ -142,20 +146,26 @@ export class TestRun {
 
   private requireEnvironment(name: string, wanted: readonly string[]): void {
     const value = this.valueOf(name)
-    if (value === undefined) throw new Left(`needs the environment variable ${name}`, true)
+    if (value === undefined)
+      throw new SkipRestOfFile(`needs the environment variable ${name}`, true)
     if (wanted.length > 0 && !wanted.includes(value))
-      throw new Left(`needs the environment variable ${name} to be ${wanted.join(' or ')}`, true)
-    if (SECRET.test(name)) throw new Left(`needs the secret ${name} in its statements`, true)
+      throw new SkipRestOfFile(
+        `needs the environment variable ${name} to be ${wanted.join(' or ')}`,
+        true,
+      )
+    if (SECRET.test(name))
+      throw new SkipRestOfFile(`needs the secret ${name} in its statements`, true)
     this.environment.set(name, value)
   }
 
   /** Every case starts with an empty database, so a `load` of a new one at the beginning of a file needs no step. */
   private load(file: string, mode?: string): void {
-    if (mode?.toLowerCase() === 'readonly') throw new Left('opens its database for reading only')
+    if (mode?.toLowerCase() === 'readonly')
+      throw new SkipRestOfFile('opens its database for reading only')
     this.isStored = file.startsWith('${dir:')
     if (file !== '' && file !== ':memory:' && !this.isStored)
-      throw new Left('opens a database file that another DuckDB has written')
-    if (this.used.size > 0) throw new Left('opens another database as its main one')
+      throw new SkipRestOfFile('opens a database file that another DuckDB has written')
+    if (this.used.size > 0) throw new SkipRestOfFile('opens another database as its main one')
   }
 }
 
@@ -166,5 +176,5 @@ interface SentStatement
 
 /** Names of variables whose values must not appear in cases or reports. */
 const SECRET = /secret|passw|token|credential|private|(?:access|api)_?key/i
-const TOO_MANY = `its loops have more than ${limitText(STATEMENTS_MAX)} statements and turns`
-const TOO_LONG = `its loops give more than ${limitText(TEXT_LENGTH_MAX)} characters`
+const TOO_MANY = `its loops have more than ${formatLimit(STATEMENTS_MAX)} statements and turns`
+const TOO_LONG = `its loops give more than ${formatLimit(TEXT_LENGTH_MAX)} characters`

@@ -9,7 +9,7 @@ import { withoutFileSecrets, withPlaceholders } from '../../file-secrets.js'
 import { DatabaseChoice } from '../databases.js'
 import { chooseReader, isStandardInput } from '../format.js'
 import { readHead } from '../read-input.js'
-import { refuseUnsendable } from '../refuse-unsendable.js'
+import { rejectUnsendable } from '../reject-unsendable.js'
 import { SkipCount, type SkippedInput } from '../skips.js'
 import { countRecords, openRecords, type StreamOptions } from './records.js'
 import type { ScriptSteps } from './script-steps.js'
@@ -39,7 +39,7 @@ export interface StepsPart {
   readonly share: number
 }
 
-export interface StreamWatch {
+export interface StreamObserver {
   readonly tell: (share: number) => void
   /**
    * Called in the first pass with a script's steps, and may throw UsageError. Not called for logs
@@ -65,7 +65,7 @@ export interface CaseStream {
 export async function openCaseStream(
   path: string,
   options: StreamOptions = {},
-  watch: Partial<StreamWatch> = {},
+  watch: Partial<StreamObserver> = {},
 ): Promise<CaseStream> {
   const { tell = () => undefined, see = () => undefined } = watch
   const head = await readHead(path, options)
@@ -116,7 +116,11 @@ export async function openCaseStream(
 }
 
 /** Opens a large script or dump. Throws UsageError with the line before it yields any chunk. */
-async function openScriptStream(path: string, options: StreamOptions, { tell, see }: StreamWatch) {
+async function openScriptStream(
+  path: string,
+  options: StreamOptions,
+  { tell, see }: StreamObserver,
+) {
   const head = await readHead(path, options)
   const { size } = statSync(path)
   const reader = await import('./script-steps.js')
@@ -130,8 +134,8 @@ async function openScriptStream(path: string, options: StreamOptions, { tell, se
     let share = 0
     const part = (text: string, isLast: boolean) => {
       const read = steps.read(text, isLast)
-      refuseClients(steps, path)
-      refuseUnsendable(read, path)
+      rejectClients(steps, path)
+      rejectUnsendable(read, path)
       const withoutSecrets = withoutFileSecrets(read.steps, options.environment)
       return { ...read, steps: withoutSecrets, sessions: steps.sessions, share }
     }
@@ -166,7 +170,7 @@ async function openScriptStream(path: string, options: StreamOptions, { tell, se
   }
 }
 
-function refuseClients({ clients }: ScriptSteps, path: string): void {
+function rejectClients({ clients }: ScriptSteps, path: string): void {
   if (clients.length === 0) return
   throw new UsageError(
     `${path}: a file of this size cannot have \`-- @client\`.`,

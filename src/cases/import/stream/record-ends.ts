@@ -1,5 +1,5 @@
-import { countOf } from '../../../files/count-of.js'
-import { type LineReader, lineReader } from '../server-log/line-prefix.js'
+import { countSubstring } from '../../../files/count-substring.js'
+import { createLineReader, type LineReader } from '../server-log/line-prefix.js'
 import { labelOf } from '../server-log/message.js'
 import type { TraceRecord } from '../trace/trace-records.js'
 
@@ -23,7 +23,7 @@ export const endOfLines: RecordEnd = (text) => text.length
 
 /** A csvlog record ends at a line feed outside quotes. */
 export const endOfCsv: RecordEnd = (text) => {
-  let isQuoted = countOf('"', text) % 2 === 1
+  let isQuoted = countSubstring('"', text) % 2 === 1
   let end = text.length
   while (end > 0) {
     const quote = text.lastIndexOf('"', end - 1)
@@ -38,7 +38,7 @@ export const endOfCsv: RecordEnd = (text) => {
 
 /** A stderr log entry ends where the next one begins, so the last entry always counts as incomplete. */
 export function endOfEntries(prefix: string): RecordEnd {
-  const read = lineReader(prefix)
+  const read = createLineReader(prefix)
   return (text) => {
     let end = text.length - 1
     while (end > 0) {

@@ -1,6 +1,6 @@
-import { countOf } from '../../../files/count-of.js'
-import { ownCopy } from '../../../files/own-copy.js'
-import { tooLong } from '../../../files/stream-text.js'
+import { copyString } from '../../../files/copy-string.js'
+import { countSubstring } from '../../../files/count-substring.js'
+import { recordTooLongError } from '../../../files/stream-text.js'
 import { TEXT_LENGTH_MAX } from '../../../model/limits.js'
 import type { Environment } from '../../file-secrets.js'
 import type { LogFormatReader, RecordSource } from '../format.js'
@@ -35,7 +35,7 @@ export async function openRecords(format: LogFormatReader, source: RecordSource)
   // Copy connection names: a substring would keep its whole chunk in memory.
   const names = new Map<string, string>()
   const copyName = (record: TraceRecord): TraceRecord => {
-    const connection = names.get(record.connection) ?? ownCopy(record.connection)
+    const connection = names.get(record.connection) ?? copyString(record.connection)
     names.set(connection, connection)
     return { ...record, connection }
   }
@@ -43,7 +43,7 @@ export async function openRecords(format: LogFormatReader, source: RecordSource)
   const read = (piece: string, isLast: boolean): readonly TraceRecord[] => {
     wrapped += piece
     const ready = isWrapped && !isLast ? endOfWholeLines(wrapped) : wrapped.length
-    const linesBefore = lines + countOf('\n', rest)
+    const linesBefore = lines + countSubstring('\n', rest)
     const skipLine = (line: number) =>
       source.skips.add('is the output of another container', '', {
         line: linesBefore + line,
@@ -55,9 +55,10 @@ export async function openRecords(format: LogFormatReader, source: RecordSource)
     if (format.format === 'csvlog' && lines === 0) text = skipPartialRecord(text, source.skips)
     const end = isLast ? text.length : text.endsWith('\n') ? reader.endOf(text) : 0
     rest = text.slice(end)
-    if (rest.length + wrapped.length > TEXT_LENGTH_MAX) throw tooLong(`${source.path}:${lines + 1}`)
+    if (rest.length + wrapped.length > TEXT_LENGTH_MAX)
+      throw recordTooLongError(`${source.path}:${lines + 1}`)
     const whole = text.slice(0, end)
-    lines += countOf('\n', whole)
+    lines += countSubstring('\n', whole)
     if (end > 0) reader.read(whole)
     return end > 0 || isLast ? reader.take(isLast).map(copyName) : []
   }
@@ -74,5 +75,5 @@ function skipPartialRecord(text: string, skips: SkipCount): string {
   const before = text.slice(0, Math.max(0, text.search(CSVLOG)))
   if (before.trim() === '' || /^"?(?:sep=|log_time)/i.test(text)) return text
   skips.add('is cut off at the beginning of the log', before, { line: 1 })
-  return '\n'.repeat(countOf('\n', before)) + text.slice(before.length)
+  return '\n'.repeat(countSubstring('\n', before)) + text.slice(before.length)
 }

@@ -65,7 +65,7 @@ export class ScriptSteps {
       .select(read, this.skips)
       .flatMap(({ step, mainLine, line, file }) => {
         const source = { line, file }
-        return this.translated(step, source).map((one) => ({ step: one, mainLine, source }))
+        return this.translateStep(step, source).map((one) => ({ step: one, mainLine, source }))
       })
     return {
       steps: placed.map(({ step }) => step),
@@ -95,7 +95,7 @@ export class ScriptSteps {
   }
 
   /** Translates one step into zero or more steps that both sides can run. */
-  private translated(step: Step, place: SourcePlace): readonly Step[] {
+  private translateStep(step: Step, place: SourcePlace): readonly Step[] {
     if (step.kind === 'close') this.translator.forget(step.session)
     if (step.kind !== 'statement' || step.statement.postgres !== undefined) return [step]
     const { statement } = step

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { significantTokens } from '../../../sql/lexer.js'
-import { type Fields, objectIn } from '../server-log/entries.js'
+import { type Fields, parseJsonObject } from '../server-log/entries.js'
 import { endOfLines, type RecordReader } from '../stream/record-ends.js'
 import type { TraceRecord } from '../trace/trace-records.js'
 import { explainMissingValues } from './parameters.js'
@@ -24,7 +24,7 @@ export function isDbtLog(head: string): boolean {
 
 function parseEntry(line: string): DbtEntry | undefined {
   if (line.startsWith('{')) {
-    const event = objectIn(line)
+    const event = parseJsonObject(line)
     const { msg, thread_name, thread = thread_name } = (event?.info ?? event ?? {}) as Fields
     return typeof msg === 'string' && typeof thread === 'string'
       ? { thread, message: msg }

@@ -1,7 +1,7 @@
-import { countOf } from '../../../files/count-of.js'
+import { countSubstring } from '../../../files/count-substring.js'
 import { UsageError } from '../../../model/errors.js'
 import { readCsv } from '../server-log/csv.js'
-import { type Fields, objectIn } from '../server-log/entries.js'
+import { type Fields, parseJsonObject } from '../server-log/entries.js'
 import { LogClock } from '../server-log/log-clock.js'
 import type { SkipCount } from '../skips.js'
 import { endOfCsv, type RecordEnd, type RecordReader } from '../stream/record-ends.js'
@@ -40,7 +40,7 @@ function findHeader(head: string) {
 
 /** DuckDB writes one object per line, in a JSON array too. */
 function parseJsonRow(line: string): Fields | undefined {
-  return objectIn(
+  return parseJsonObject(
     line
       .trim()
       .replace(/^\[/, '')
@@ -70,7 +70,7 @@ export class DuckDBLogReader implements RecordReader {
     else
       for (const [index, row] of text.split('\n').entries())
         if (/[^\s[\]]/.test(row)) this.add(parseJsonRow(row) ?? this.fail(index + 1), index + 1)
-    this.linesBefore += countOf('\n', text)
+    this.linesBefore += countSubstring('\n', text)
   }
 
   take(): readonly TraceRecord[] {
@@ -87,7 +87,7 @@ export class DuckDBLogReader implements RecordReader {
       if (fields.slice(header.names.length).some(Boolean)) this.fail(line)
       this.add(Object.fromEntries(header.names.map((name, at) => [name, fields[at] ?? ''])), line)
     }
-    const line = this.linesBefore + countOf('\n', text.trimEnd()) + 1
+    const line = this.linesBefore + countSubstring('\n', text.trimEnd()) + 1
     if (isTorn) this.skips.add('is cut off at the end of the log', '', { line })
   }
 

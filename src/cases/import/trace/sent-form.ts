@@ -1,5 +1,5 @@
 import { UsageError } from '../../../model/errors.js'
-import { limitText } from '../../../model/limits.js'
+import { formatLimit } from '../../../model/limits.js'
 import type { Delivery, Parameter, Statement, WireForm } from '../../../model/statement.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
 import { untypedLiteral } from '../untyped-value.js'
@@ -23,7 +23,7 @@ export function readSentForm(fields: Fields, place: string): SentForm {
   const params = readParameters(fields.params, place)
   const unknown = params.find(({ hex, oid }) => hex !== undefined && oid !== undefined)
   const why = unknown && `has a binary parameter of a type that is not known (OID ${unknown.oid})`
-  const bound = withLiterals(sql, params)
+  const bound = inlineUntypedParameters(sql, params)
   const wire = wireOf(fields, bound.params, place)
   const sent = { params: bound.params, ...(wire && { wire }) }
   return { sql: bound.sql, delivery, sent, leftOut: leftOut ?? why }
@@ -52,16 +52,16 @@ function isParameter(value: unknown): value is TracedParameter {
 /** A case file allows nine digits for the fetch size, which is within the protocol's limit. */
 const FETCH_ROWS_MAX = 999_999_999
 
-function isPage(value: unknown): value is number {
+function isFetchSize(value: unknown): value is number {
   const isWhole = typeof value === 'number' && Number.isInteger(value)
   return isWhole && value >= 0 && value <= FETCH_ROWS_MAX
 }
 
 function wireOf(fields: Fields, params: readonly Parameter[], place: string): WireForm | undefined {
   const { fetch_rows: fetchRows } = fields
-  if (fetchRows !== undefined && !isPage(fetchRows))
+  if (fetchRows !== undefined && !isFetchSize(fetchRows))
     throw new UsageError(
-      `${place}: "fetch_rows" is no whole number from 0 to ${limitText(FETCH_ROWS_MAX)}.`,
+      `${place}: "fetch_rows" is no whole number from 0 to ${formatLimit(FETCH_ROWS_MAX)}.`,
       'It is the number of rows that each Execute asks for, as in "fetch_rows":100.',
     )
   // The two sides write lists differently in text format, so list parameters are sent in binary.
@@ -76,7 +76,7 @@ function wireOf(fields: Fields, params: readonly Parameter[], place: string): Wi
 }
 
 /** Inlines untyped parameters into the SQL, and renumbers the rest. */
-function withLiterals(sql: string, traced: readonly TracedParameter[]) {
+function inlineUntypedParameters(sql: string, traced: readonly TracedParameter[]) {
   const typed = traced.map(typedParameter)
   if (typed.every((one) => one !== undefined)) return { sql, params: typed }
   const params = typed.filter((one) => one !== undefined)

@@ -45,7 +45,7 @@ export interface StatementLine extends TracedForm {
 }
 
 /** Information about statement number `of` that arrived after its line was written. */
-export type LaterLine =
+export type FollowUpLine =
   | {
       readonly kind: 'error'
       readonly session: string
@@ -55,9 +55,9 @@ export type LaterLine =
       /** Set if a client sent a cancel request: the milliseconds from the statement to the request. */
       readonly cancel_after_ms?: number
     }
-  | ({ readonly kind: 'client'; readonly session: string; readonly of: number } & Later)
+  | ({ readonly kind: 'client'; readonly session: string; readonly of: number } & FollowUp)
 
-type Later =
+type FollowUp =
   /** The response arrived at this point, after other lines had been written. */
   | { readonly done: true }
   | { readonly copy: CopyData }
@@ -75,4 +75,4 @@ export interface ClientLine {
 }
 
 /** A line that `goldeneye record` writes. Older versions read these lines, too, and ignore the fields they do not know. */
-export type TraceLine = StatementLine | LaterLine | ClientLine
+export type TraceLine = StatementLine | FollowUpLine | ClientLine

@@ -1,11 +1,11 @@
-import { parseJson, whyNoJson } from '../../../files/json.js'
+import { describeJsonError, parseJson } from '../../../files/json.js'
 import type { ErrorClass } from '../../../model/error-class.js'
 import { UsageError } from '../../../model/errors.js'
 import { wordTable } from '../../../model/word-table.js'
 import { classOfDuckDBError } from '../../../sql/duckdb-error.js'
-import { withoutOverlaps } from '../server-log/overlaps.js'
+import { serializeOverlaps } from '../server-log/overlaps.js'
 import { endOfLines, type RecordReader } from '../stream/record-ends.js'
-import { RecordsInOrder } from './later-lines.js'
+import { RecordsInOrder } from './follow-up-lines.js'
 import { readSentForm, type SentForm } from './sent-form.js'
 
 /** One SQL text that a client sent, as recorded. Without a delivery it is sent as a simple query. */
@@ -73,7 +73,7 @@ export class TraceReader implements RecordReader {
   }
 
   take(isLast: boolean): readonly TraceRecord[] {
-    return withoutOverlaps(this.records.take(isLast ? undefined : this.settledLine))
+    return serializeOverlaps(this.records.take(isLast ? undefined : this.settledLine))
   }
 }
 
@@ -85,7 +85,7 @@ function parseLine(line: string, place: string): Fields {
     value = parseJson(line)
   } catch (error) {
     throw new UsageError(
-      `${place}: this line ${whyNoJson(error)}.`,
+      `${place}: this line ${describeJsonError(error)}.`,
       'A trace has one JSON object a line.',
     )
   }

@@ -23,7 +23,7 @@ export function rewrite(sql: string, values: BoundValues): string {
     if (!token) break
     const call = isClock(token) ? callEnd(tokens, index) : undefined
     const bound = boundValue(token, call !== undefined, values)
-    text += bound ?? renamed(token, tokens[index + 1]?.text === '.')
+    text += bound ?? mapNames(token, tokens[index + 1]?.text === '.')
     if (bound !== undefined && call !== undefined) index = call
   }
   return text
@@ -47,7 +47,7 @@ function callEnd(tokens: readonly Token[], index: number): number | undefined {
   return tokens[open]?.text === '(' && tokens[close]?.text === ')' ? close : undefined
 }
 
-function renamed(token: Token, isQualifier: boolean): string {
+function mapNames(token: Token, isQualifier: boolean): string {
   if (token.kind === 'string') return token.text.replaceAll(METADATA, (_, lake) => database(lake))
   if (token.kind !== 'word' && token.kind !== 'quoted-identifier') return token.text
   const name = identifierName(token.text)
@@ -70,7 +70,7 @@ export function timestampText(timeUs: bigint): string {
 }
 
 /** Rewrites COPY ... TO STDOUT as the equivalent query. Other statements are unchanged. */
-export function queryOfCopy(sql: string): string {
+export function rewriteCopyToStdout(sql: string): string {
   const tokens = tokenize(sql).filter(isSignificant)
   const to = tokens.findLastIndex((token) => /^STDOUT$/i.test(token.text)) - 1
   const last = tokens[to - 1]
@@ -84,16 +84,16 @@ export function queryOfCopy(sql: string): string {
   return `SELECT ${open ? sql.slice(open.start + 1, last.start).trim() : '*'} FROM ${table}`
 }
 
-const UNSUITED_CALLS: readonly (readonly [RegExp, string])[] = [
+const UNREPLAYABLE_CALLS: readonly (readonly [RegExp, string])[] = [
   [/^duckdb_secrets$/i, 'reads the client’s secrets'],
   [/^(?:read_\w+|parquet_\w+|glob)$/i, 'reads data files that are not in the recording'],
   [/^(?:version|to_regclass|pg_\w+)$/i, 'asks PostgreSQL about itself'],
 ]
-const UNSUITED_WORDS: readonly (readonly [RegExp, string])[] = [
+const UNREPLAYABLE_WORDS: readonly (readonly [RegExp, string])[] = [
   [/^ctid$/i, 'uses PostgreSQL’s row addresses (ctid)'],
   [/^(?:pg_\w+|information_schema)$/i, 'asks PostgreSQL about itself'],
 ]
-const UNSUITED_KINDS: Readonly<Record<string, string>> = {
+const UNREPLAYABLE_KINDS: Readonly<Record<string, string>> = {
   COPY: 'copies rows or files that are not in the recording',
   DISCARD: 'is connection handling of PostgreSQL',
   LOAD: 'loads an extension of the client',
@@ -102,18 +102,18 @@ const UNSUITED_KINDS: Readonly<Record<string, string>> = {
 /** Objects that belong to the whole server. A replay must neither create nor drop them. */
 const SERVER_WIDE =
   /^(?:create|drop|alter) (?:database|role|user|group|tablespace|system|extension|server|publication|subscription)$/i
-const BEYOND_ITS_PLACE = 'changes what is beyond the place of the case'
+const OUTSIDE_THE_CASE = 'changes what is beyond the place of the case'
 
 /** Why this statement cannot be replayed without its original client. `hasData`: the rows of a COPY were recorded. */
-export function unsuited(sql: string, { hasData = false } = {}): string | undefined {
+export function explainUnreplayable(sql: string, { hasData = false } = {}): string | undefined {
   const tokens = tokenize(sql).filter(isSignificant)
-  const byKind = hasData ? undefined : UNSUITED_KINDS[statementKind(sql)]
+  const byKind = hasData ? undefined : UNREPLAYABLE_KINDS[statementKind(sql)]
   if (byKind !== undefined) return byKind
   const [first, second] = tokens.map(({ text }) => text)
-  if (SERVER_WIDE.test(`${first} ${second}`)) return BEYOND_ITS_PLACE
+  if (SERVER_WIDE.test(`${first} ${second}`)) return OUTSIDE_THE_CASE
   for (const [index, token] of tokens.entries()) {
     if (token.kind !== 'word') continue
-    const rules = tokens[index + 1]?.text === '(' ? UNSUITED_CALLS : UNSUITED_WORDS
+    const rules = tokens[index + 1]?.text === '(' ? UNREPLAYABLE_CALLS : UNREPLAYABLE_WORDS
     const reason = rules.find(([pattern]) => pattern.test(token.text))?.[1]
     if (reason !== undefined) return reason
   }

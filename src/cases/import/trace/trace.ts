@@ -2,14 +2,14 @@ import type { SourceStatement } from '../../../model/input.js'
 import type { Plan, SessionSpec, Step } from '../../../model/plan.js'
 import { statement } from '../../../model/statement.js'
 import { statementKind } from '../../../sql/statement-kind.js'
-import type { BothTexts } from '../postgres/source.js'
+import type { DialectTexts } from '../postgres/source.js'
 import { Translator } from '../postgres/translator.js'
 import { endsTransaction } from '../server-log/waits.js'
 import { SkipCount, type SkippedInput } from '../skips.js'
 import { OnCommitActions } from './on-commit.js'
 import { isConnectionReset, SessionPool } from './session-pool.js'
 import type { TraceRecord } from './trace-records.js'
-import { queryOfCopy, rewrite, statementsIn, unsuited } from './trace-rewrite.js'
+import { explainUnreplayable, rewrite, rewriteCopyToStdout, statementsIn } from './trace-rewrite.js'
 
 export interface TracePlan {
   readonly plan: Plan
@@ -83,7 +83,7 @@ export class TraceConverter {
     const { connection, line } = record
     // A waiting statement must directly follow its blocker, with no close and open steps in between.
     const { session, isUsed } = this.pool.take(connection, record.waits === true)
-    if (isUsed) this.renew(session, line)
+    if (isUsed) this.reopen(session, line)
     const texts = this.textsOf(record, session)
     if (record.kind === 'statement') this.statements += 1
     const source = { line, mayFail: record.failed !== undefined }
@@ -97,7 +97,7 @@ export class TraceConverter {
     if (left === 0) this.release(record, session)
   }
 
-  private push(session: string, text: BothTexts, record: TraceRecord): void {
+  private push(session: string, text: DialectTexts, record: TraceRecord): void {
     const { connection, failed, delivery = 'simple', sent, waits } = record
     const isAlone = [...this.transactionUs.keys()].every((other) => other === connection)
     const isSure = isAlone || (failed !== 'transaction' && failed !== 'constraint')
@@ -123,7 +123,7 @@ export class TraceConverter {
   }
 
   /** Closes and reopens the session, to discard its settings and other state. */
-  private renew(session: string, line: number): void {
+  private reopen(session: string, line: number): void {
     this.steps.push({ kind: 'close', session }, { kind: 'open', session })
     this.lines.push(line, line)
     this.pool.renewed(session)
@@ -138,10 +138,10 @@ export class TraceConverter {
     this.pool.release(connection)
     this.translator.forget(connection)
     this.onCommit.forget(connection)
-    if (this.transactionUs.delete(connection)) this.renew(session, line)
+    if (this.transactionUs.delete(connection)) this.reopen(session, line)
   }
 
-  private textsOf(record: TraceRecord, session: string): readonly BothTexts[] {
+  private textsOf(record: TraceRecord, session: string): readonly DialectTexts[] {
     const { connection, line, leftOut } = record
     if (leftOut !== undefined) {
       this.skips.add(leftOut, record.sql, { line })
@@ -150,7 +150,7 @@ export class TraceConverter {
     const originals = statementsIn(record.sql)
     if (!this.transactionUs.has(connection) && isConnectionReset(originals)) {
       this.skips.add('gives a connection back to its pool', record.sql, { line })
-      if (this.pool.isUsed(session)) this.renew(session, line)
+      if (this.pool.isUsed(session)) this.reopen(session, line)
       this.onCommit.forget(connection)
       this.translator.forget(connection)
       return []
@@ -164,9 +164,9 @@ export class TraceConverter {
     const kept: string[] = []
     const reasons: string[] = []
     for (const original of originals) {
-      const sql = queryOfCopy(original)
+      const sql = rewriteCopyToStdout(original)
       const hasData = record.sent?.copyData !== undefined
-      const reason = unsuited(sql, { hasData })
+      const reason = explainUnreplayable(sql, { hasData })
       if (reason !== undefined) reasons.push(reason)
       else {
         kept.push(this.onCommit.withoutClause(connection, sql))

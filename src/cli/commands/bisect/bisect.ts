@@ -13,15 +13,15 @@ import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import type { Trial } from '../../../trial/trial.js'
 import { whyUnreadable } from '../../../trial/unreadable.js'
 import { EXIT } from '../../exit.js'
-import { oneFile } from '../../one-case.js'
+import { resolveSingleFile } from '../../one-case.js'
 import { noteLine, printLine } from '../../output/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
 import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import { versionsFolder } from '../../sides/duckdb-side.js'
 import { bundledVersion } from '../../sides/own-version.js'
 import type { GivenFlags } from '../flags.js'
+import { changesSearch, findVersionChanges } from '../upgrade/report-upgrade.js'
 import { compareVersions } from '../upgrade/silent-changes.js'
-import { changesOf, changesSearch } from '../upgrade/tell-upgrade.js'
 
 type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
 
@@ -32,10 +32,10 @@ const TIMEOUT = '30s'
  * Returns 1 if there is one.
  */
 export async function bisect(word: string, flags: GivenFlags): Promise<number> {
-  const file = oneFile(word, reportsFolder(flags))
+  const file = resolveSingleFile(word, reportsFolder(flags))
   const { case: whole, lines } = await loadCase(file, { ...flags, environment: process.env })
   const timeoutMs = parseDuration(flags.timeout ?? TIMEOUT, '--timeout', 1)
-  const versions = await versionsOf(flags)
+  const versions = await listVersionRange(flags)
   const [from] = versions as [DuckDBSpec]
   const say = (text: string) => void (flags.quiet || noteLine(text))
   const trials = new Map<DuckDBSpec, Trial>()
@@ -43,7 +43,7 @@ export async function bisect(word: string, flags: GivenFlags): Promise<number> {
     const specs = { reference: from, subject: version, passwords: new Map(), isQuiet: flags.quiet }
     return withBothSides({ ...specs, timeoutMs }, work)
   }
-  const found = await firstChanged(versions, async (version) => {
+  const found = await findFirstChanged(versions, async (version) => {
     const trial = await comparedWith(version, ({ tryCase }) => tryCase(whole))
     trials.set(version, trial)
     const isOther = differs(trial)
@@ -70,10 +70,10 @@ export async function bisect(word: string, flags: GivenFlags): Promise<number> {
   const trial = trials.get(first) as Trial
   const known = new KnownDifferences([])
   const changes = await comparedWith(first, (both) =>
-    changesOf(whole.plan, changesSearch({ ...both, known }), lines),
+    findVersionChanges(whole.plan, changesSearch({ ...both, known }), lines),
   )
   for (const { because } of changes) print(because)
-  for (const { summary } of summariesOf(trial)) print(summary)
+  for (const { summary } of listFinalStateMismatches(trial)) print(summary)
   print(
     `npx --no-install goldeneye replay ${caseName(word)} --reference ${before.name} --subject ${first.name}`,
   )
@@ -103,7 +103,7 @@ function differs({ verdicts }: Trial): boolean {
 }
 
 /** Mismatches in the final state, which belong to no single statement. */
-function summariesOf({ verdicts }: Trial) {
+function listFinalStateMismatches({ verdicts }: Trial) {
   return verdicts
     .flatMap(({ verdict }) => mismatchesIn(verdict))
     .filter(({ stepIndex }) => stepIndex === undefined)
@@ -113,10 +113,10 @@ function summariesOf({ verdicts }: Trial) {
  * The versions from --from to --to, inclusive. If --from is a library path, its version is unknown
  * and only the two ends are returned.
  */
-async function versionsOf({ from, to }: GivenFlags): Promise<readonly DuckDBSpec[]> {
+async function listVersionRange({ from, to }: GivenFlags): Promise<readonly DuckDBSpec[]> {
   const known = [...(await knownVersions(versionsFolder()))].sort(compareVersions)
-  const first = duckdbNamed(from ?? known[0] ?? bundledVersion(), '--from')
-  const last = duckdbNamed(to ?? bundledVersion(), '--to')
+  const first = parseDuckDBVersion(from ?? known[0] ?? bundledVersion(), '--from')
+  const last = parseDuckDBVersion(to ?? bundledVersion(), '--to')
   const isBetween = (version: string) =>
     first.version !== undefined &&
     compareVersions(first.version, version) < 0 &&
@@ -126,11 +126,11 @@ async function versionsOf({ from, to }: GivenFlags): Promise<readonly DuckDBSpec
       `--from ${first.version} is not older than --to ${last.version}`,
       'name the older version with --from',
     )
-  const between = known.filter(isBetween).map((version) => duckdbNamed(version, '--from'))
+  const between = known.filter(isBetween).map((version) => parseDuckDBVersion(version, '--from'))
   return [first, ...between, last]
 }
 
-function duckdbNamed(text: string, flag: string): DuckDBSpec {
+function parseDuckDBVersion(text: string, flag: string): DuckDBSpec {
   const spec = parseTargetSpec(duckdbTarget(text), flag)
   if (spec.kind === 'duckdb') return spec
   throw new UsageError(
@@ -143,7 +143,7 @@ function duckdbNamed(text: string, flag: string): DuckDBSpec {
  * Bisects to the index of the first item that differs from item 0. Returns undefined if the last
  * item does not differ.
  */
-export async function firstChanged<T>(
+export async function findFirstChanged<T>(
   items: readonly T[],
   differs: (item: T) => Promise<boolean>,
 ): Promise<number | undefined> {

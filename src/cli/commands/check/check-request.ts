@@ -11,7 +11,7 @@ import {
 import { UsageError } from '../../../model/errors.js'
 import { reportersOf } from '../../output/record.js'
 import { allOracles, allWorkloads, pick } from '../../registry.js'
-import { areForClients, withClients } from '../../sides/lake-run.js'
+import { allNeedLakeClient, withClients } from '../../sides/lake-run.js'
 import { bundledVersion } from '../../sides/own-version.js'
 import type { GivenFlags } from '../flags.js'
 
@@ -35,7 +35,7 @@ export function resolveCheckRequest(given: CheckFlags) {
   const workloads = kept
     ? allWorkloads().filter(({ name }) => kept.workloads.includes(name))
     : pick(allWorkloads(), given.workload ?? [], 'workload')
-  const needsClient = workloads.length > 0 && areForClients(workloads)
+  const needsClient = workloads.length > 0 && allNeedLakeClient(workloads)
   const flags = applyRecordedTargets(needsClient ? withClients(given) : given, kept)
   const { config, baseline: _, ...specs } = resolveSides(flags)
   if (specs.reference.kind === 'none')

@@ -11,7 +11,7 @@ import type { RunRecord } from '../../output/record.js'
 import { trialSettings } from '../../registry.js'
 import type { OpenedSides } from '../../sides/sides.js'
 import { clock } from '../../surroundings.js'
-import { Opening } from '../run/opening.js'
+import { RunOpener } from '../run/opening.js'
 import { TimeLimit } from '../run/time-limit.js'
 import { type CheckFlags, type CheckRequest, resolveCheckRequest } from './check-request.js'
 import { prepareUpdate } from './update-suite.js'
@@ -32,7 +32,7 @@ export async function check(given: CheckFlags): Promise<number> {
     : prepareUpdate(request))
   const interrupt = new Interrupt()
   const limit = new TimeLimit(interrupt.signal)
-  const opening = new Opening(flags, specs, limit, (facts) => ({
+  const opening = new RunOpener(flags, specs, limit, (facts) => ({
     ...facts,
     ...{ config, verb: 'check', seed: search.seed, budget: {} },
     workloads: request.workloads.map(({ name }) => name),

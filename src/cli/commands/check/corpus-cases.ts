@@ -4,7 +4,7 @@ import { type LoadedCase, loadCase } from '../../../cases/import/load.js'
 import { toFileName } from '../../../expectations/suite/generate-cases.js'
 import type { SuiteCase } from '../../../expectations/suite/suite-folder.js'
 import { anyCasesIn } from '../../case-files.js'
-import { refuseWithoutSecret } from '../../one-case.js'
+import { requireSecrets } from '../../one-case.js'
 import { CORPUS, corpusFiles } from '../corpus/corpus-folder.js'
 
 /** The folder in the suite that holds the copies of the user's cases. */
@@ -29,7 +29,7 @@ export function listCorpusFiles(paths: readonly string[] | undefined): string[] 
 export async function loadCorpusCase(file: string): Promise<CorpusCase> {
   const loaded = await loadCase(file, { environment: process.env })
   const { plan } = loaded.case
-  refuseWithoutSecret(file, plan.steps, loaded.lines)
+  requireSecrets(file, plan.steps, loaded.lines)
   const name = CORPUS_PREFIX + toFileName(file)
   return { name, id: { workload: file, seed: '0', index: 0 }, plan, loaded }
 }

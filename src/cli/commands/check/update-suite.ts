@@ -15,13 +15,13 @@ import {
   writeSuite,
 } from '../../../expectations/suite/suite-folder.js'
 import { UsageError } from '../../../model/errors.js'
-import { withoutCapabilities } from '../../../model/without-capability.js'
-import { questionPlans } from '../../../probe/questions.js'
+import { describeMissingCapabilities } from '../../../model/missing-capabilities.js'
 import { probeSharedSql } from '../../../probe/shared-sql.js'
+import { buildSmokeChecks } from '../../../probe/smoke-checks.js'
 import { createMasker, type Masker } from '../../../report/mask.js'
 import { plural } from '../../../report/numbers.js'
-import { needsOf } from '../../../runner/needs.js'
-import { supportsOf } from '../../../runner/requirements.js'
+import { createNeedsChecker } from '../../../runner/needs.js'
+import { createCapabilityChecker } from '../../../runner/requirements.js'
 import { isProfilePath } from '../../../targets/profile/profile-file.js'
 import { supportedOracles } from '../../sides/supported.js'
 import { STEPS_MAX } from '../run/run.js'
@@ -104,7 +104,7 @@ async function selectGenerated(
   { sides, settings }: CheckContext,
 ): Promise<Selection> {
   const { profile, subject } = sides
-  const { has, divide } = supportsOf(profile)
+  const { has, divide } = createCapabilityChecker(profile)
   const { able, unable } = divide(workloads)
   const context = {
     supports: has,
@@ -113,13 +113,13 @@ async function selectGenerated(
     nodeActions: subject.control?.actions,
     nodeCount: subject.control?.nodes.length,
   }
-  const smoke = nameSmokeCases(flags.workload ? [] : questionPlans(has), seed)
+  const smoke = nameSmokeCases(flags.workload ? [] : buildSmokeChecks(has), seed)
   const generated = able.flatMap((workload) => generateCases(workload, { seed, context, count }))
   const reasons = unable.map(({ name, missing }) => [
     name,
     missing.includes('ducklake-client')
       ? `it needs its own suite: add --workload ${name} --expected FOLDER`
-      : withoutCapabilities(missing),
+      : describeMissingCapabilities(missing),
   ])
   return {
     cases: [
@@ -135,7 +135,7 @@ async function selectCorpus(
   { sides, settings }: CheckContext,
   { flags, kept }: CheckRequest,
 ): Promise<Selection> {
-  const findUnmetNeed = await needsOf(
+  const findUnmetNeed = await createNeedsChecker(
     corpus.map(({ loaded }) => loaded.needs),
     sides,
     settings.nextScope,

@@ -7,7 +7,7 @@ import {
   type SuiteCase,
 } from '../../../expectations/suite/suite-folder.js'
 import { UsageError } from '../../../model/errors.js'
-import { refuseWithoutSecret } from '../../one-case.js'
+import { requireSecrets } from '../../one-case.js'
 import type { CheckJob } from './check.js'
 import type { CheckRequest } from './check-request.js'
 import { listCorpusFiles, loadCorpusCase } from './corpus-cases.js'
@@ -22,7 +22,7 @@ export async function prepareVerification(
     ...one,
     expectations: readExpectations(source, one.name, manifest.cases[one.name]?.checks),
   }))
-  for (const { name, plan } of all) refuseWithoutSecret(name, plan.steps)
+  for (const { name, plan } of all) requireSecrets(name, plan.steps)
   const { part = 1, of = 1 } = search.shard ?? {}
   const selected = all.filter((_, at) => (at + 1) % of === part % of)
   const skipped = { ...manifest.skipped, ...(await findUnrecordedFiles(all, manifest)) }

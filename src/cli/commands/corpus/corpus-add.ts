@@ -6,10 +6,10 @@ import { isFolder, loadCase } from '../../../cases/import/load.js'
 import { reportsFolder } from '../../../config/settings.js'
 import type { Case } from '../../../model/case.js'
 import type { Step } from '../../../model/plan.js'
-import { slugged, slugOf } from '../../../triage/identity/case-name.js'
+import { slugify, slugOf } from '../../../triage/identity/case-name.js'
 import { anyCasesIn } from '../../case-files.js'
 import { EXIT } from '../../exit.js'
-import { confirmedMismatch, oneFile } from '../../one-case.js'
+import { confirmedMismatch, resolveSingleFile } from '../../one-case.js'
 import { noteLine, printLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { CORPUS, writeCase } from './corpus-folder.js'
@@ -31,7 +31,7 @@ export async function corpusAdd(word: string, flags: GivenFlags): Promise<number
   const text = source.text ?? printCase(kept)
   const file = writeCase(folder, text, { name: flags.name, otherwise: source.name, flag: '--to' })
   printLine(file)
-  for (const note of notesOn(text)) noteLine(`${file}: ${note}`)
+  for (const note of warnAboutAbsolutePaths(text)) noteLine(`${file}: ${note}`)
   return EXIT.agree
 }
 
@@ -43,7 +43,7 @@ interface Source {
 }
 
 async function sourceOf(word: string, flags: GivenFlags): Promise<Source> {
-  const file = oneFile(word, reportsFolder(flags))
+  const file = resolveSingleFile(word, reportsFolder(flags))
   const { case: loaded } = await loadCase(file)
   const finding = confirmedMismatch(file)
   if (!finding) {
@@ -52,17 +52,19 @@ async function sourceOf(word: string, flags: GivenFlags): Promise<Source> {
     return {
       case: loaded,
       text,
-      name: ownName(file) ?? slugOf(loaded, { kind: loaded.header.kind }),
+      name: slugFromFileName(file) ?? slugOf(loaded, { kind: loaded.header.kind }),
     }
   }
-  const answers = loaded.plan.steps.map((step, index) => answerTo(step, finding.steps[index]))
+  const answers = loaded.plan.steps.map((step, index) =>
+    findRecordedResult(step, finding.steps[index]),
+  )
   const { mismatch: kind, stepIndex } = finding.mismatch
   const plan = withExpectations(loaded.plan, answers)
   const name = slugOf(loaded, { kind, stepIndex })
   return { case: { ...loaded, plan }, text: undefined, name }
 }
 
-function answerTo(
+function findRecordedResult(
   step: Step,
   recorded: { readonly text: string; readonly reference: string } | undefined,
 ): string | undefined {
@@ -71,9 +73,9 @@ function answerTo(
 }
 
 /** The slug of the user's file name, or undefined for the generic `case.sql`. */
-function ownName(word: string): string | undefined {
+function slugFromFileName(word: string): string | undefined {
   if (!existsSync(word)) return undefined
-  const slug = slugged(
+  const slug = slugify(
     basename(word)
       .replace(/\.[^.]+$/, '')
       .replace(/\.case$/, ''),
@@ -91,7 +93,7 @@ function fileOfFinding(id: string | undefined, corpus: string): string | undefin
   return anyCasesIn(corpus).find((file) => header.test(readFileSync(file, 'utf8')))
 }
 
-function notesOn(text: string): readonly string[] {
+function warnAboutAbsolutePaths(text: string): readonly string[] {
   const path = /'(\/(?:[\w.-]+\/)[^'\n]*|[A-Za-z]:\\[^'\n]*)'/.exec(text)?.[1]
   return path === undefined
     ? []

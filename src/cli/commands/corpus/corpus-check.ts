@@ -4,19 +4,19 @@ import type { LoadedCase } from '../../../cases/import/load.js'
 import { parseCount } from '../../../config/duration.js'
 import { givenSecret } from '../../../config/secret.js'
 import { flagOr } from '../../../config/settings.js'
-import { withoutCapabilities } from '../../../model/without-capability.js'
+import { describeMissingCapabilities } from '../../../model/missing-capabilities.js'
 import type { EventBody, EventOf } from '../../../report/events.js'
-import { elsewhereText } from '../../../report/findings.js'
+import { describeExternalBlame } from '../../../report/findings.js'
 import { formatCount } from '../../../report/numbers.js'
-import { lacking, missingSecret } from '../../../runner/asks-of-endpoint.js'
-import { eachInLanes } from '../../../runner/each-in-lanes.js'
 import { exclusiveReason } from '../../../runner/exclusive-access.js'
-import { needsOf } from '../../../runner/needs.js'
-import { vacuousAgreement } from '../../../runner/vacuous-agreement.js'
+import { createNeedsChecker } from '../../../runner/needs.js'
+import { findMissingCapability, findMissingSecret } from '../../../runner/required-capabilities.js'
+import { findVacuousAgreement } from '../../../runner/vacuous-agreement.js'
+import { runInWorkerPool } from '../../../runner/worker-pool.js'
 import type { Investigation } from '../../../triage/investigate/investigate.js'
 import { repeatCase } from '../../../trial/repeat.js'
 import { mismatchOf, type Sides, type Trial, tryPlan } from '../../../trial/trial.js'
-import { brokenFile } from '../../case-files.js'
+import { describeBrokenFile } from '../../case-files.js'
 import { printLine } from '../../output/lines.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
@@ -51,7 +51,7 @@ export async function corpusCheck(names: readonly string[], flags: GivenFlags): 
   const exitCode = await replayRun(settings, plan, (run) =>
     checkCases(entries, { ...run, workers, tell }),
   )
-  printLine(checkedSentence(checked, entries.length))
+  printLine(formatCheckTotals(checked, entries.length))
   return exitCode
 }
 
@@ -61,7 +61,7 @@ function workersOf(flags: GivenFlags): number {
   return parseCount(text, '--workers', { min: 1, max: WORKERS_MAX })
 }
 
-const WORDS: readonly (readonly [CorpusCaseResult['kind'], string])[] = [
+const RESULT_LABELS: readonly (readonly [CorpusCaseResult['kind'], string])[] = [
   ['differs', 'differ'],
   ['cannot-run', 'cannot run'],
   ['undecided', 'undecided'],
@@ -74,8 +74,8 @@ const WORDS: readonly (readonly [CorpusCaseResult['kind'], string])[] = [
  * Formats counts such as `0 differ, 2 cannot run, 113 agree`, plus the cases not reached. `count`
  * is the total number of cases.
  */
-export function checkedSentence(checked: readonly CorpusCaseResult[], count: number): string {
-  const parts = WORDS.flatMap(([kind, words]) => {
+export function formatCheckTotals(checked: readonly CorpusCaseResult[], count: number): string {
+  const parts = RESULT_LABELS.flatMap(([kind, words]) => {
     const number = checked.filter((one) => one.kind === kind).length
     return number > 0 || kind === 'differs' || kind === 'agrees'
       ? [`${formatCount(number)} ${words}`]
@@ -100,7 +100,7 @@ interface CheckRun extends ReplayRun {
   readonly tell: (checked: CorpusCaseResult) => void
 }
 
-interface Ready {
+interface RunnableCase {
   readonly index: number
   readonly one: NamedCase
 }
@@ -110,23 +110,23 @@ interface Ready {
  * only that result counts, so the events are the same for any number of workers. Throws TargetLost.
  */
 export async function checkCases(entries: readonly CorpusEntry[], run: CheckRun): Promise<void> {
-  const out = inOrder<readonly EventBody[]>((events) => {
+  const out = createOrderedEmitter<readonly EventBody[]>((events) => {
     run.tell(resultOf(events))
     for (const event of events) run.record.emit(event)
   })
   try {
     const { sides } = run.opened
     const needs = entries.map(({ loaded }) => loaded?.needs)
-    const unmet = await needsOf(needs, sides, run.investigation.settings.nextScope)
-    const ready = entries.flatMap(({ file, loaded, broken }, index): readonly Ready[] => {
+    const unmet = await createNeedsChecker(needs, sides, run.investigation.settings.nextScope)
+    const ready = entries.flatMap(({ file, loaded, broken }, index): readonly RunnableCase[] => {
       const refused = loaded
-        ? refusal(loaded, sides.profile, unmet)
-        : { isLeftOut: false, ...brokenFile(file, broken) }
+        ? findNotRunReason(loaded, sides.profile, unmet)
+        : { isLeftOut: false, ...describeBrokenFile(file, broken) }
       if (refused) out.put(index, [notRun(file, index, refused)])
       if (!loaded || refused) return []
       return [{ index, one: withoutKnownReads({ name: file, loaded }, run.known) }]
     })
-    const agreed = await inCompany(ready, run, out.put)
+    const agreed = await checkConcurrently(ready, run, out.put)
     for (const one of ready.filter(({ index }) => !agreed.has(index))) {
       if (run.interrupt.signal.aborted) return
       out.put(one.index, await checkAlone(one, run))
@@ -137,7 +137,7 @@ export async function checkCases(entries: readonly CorpusEntry[], run: CheckRun)
 }
 
 /** Emits items in index order. `flush` emits the remaining items, skipping indices that never arrived. */
-function inOrder<T>(pass: (item: T) => void) {
+function createOrderedEmitter<T>(pass: (item: T) => void) {
   const waiting = new Map<number, T>()
   let next = 0
   const take = (index: number): boolean => {
@@ -154,8 +154,8 @@ function inOrder<T>(pass: (item: T) => void) {
   }
 }
 
-async function inCompany(
-  ready: readonly Ready[],
+async function checkConcurrently(
+  ready: readonly RunnableCase[],
   { opened, investigation, record, interrupt, workers: most }: CheckRun,
   put: (index: number, events: readonly EventBody[]) => void,
 ): Promise<ReadonlySet<number>> {
@@ -164,9 +164,9 @@ async function inCompany(
   const workers = Math.min(most, shareable.length)
   if (workers < 2) return agreed
   const lanes = await opened.lanes(workers)
-  await eachInLanes(shareable, { lanes, signal: interrupt.signal }, async (next, sides) => {
+  await runInWorkerPool(shareable, { lanes, signal: interrupt.signal }, async (next, sides) => {
     record.within(`${next.one.name} and others`)
-    const done = await agreement(next, sides, investigation)
+    const done = await tryForAgreement(next, sides, investigation)
     if (!done) return
     agreed.add(next.index)
     put(next.index, done)
@@ -175,8 +175,8 @@ async function inCompany(
 }
 
 /** Returns the events of a case that agrees, or undefined if the case must be rerun alone. */
-async function agreement(
-  { one, index }: Ready,
+async function tryForAgreement(
+  { one, index }: RunnableCase,
   sides: Sides,
   { oracles, settings, signal }: Investigation,
 ): Promise<readonly EventBody[] | undefined> {
@@ -188,14 +188,17 @@ async function agreement(
 }
 
 function agrees(trial: Trial, sides: Sides): boolean {
-  if (mismatchOf(trial) || vacuousAgreement(trial, sides)) return false
+  if (mismatchOf(trial) || findVacuousAgreement(trial, sides)) return false
   return trial.verdicts.some(({ verdict }) => verdict.kind === 'agree')
 }
 
-async function checkAlone({ one, index }: Ready, run: CheckRun): Promise<readonly EventBody[]> {
+async function checkAlone(
+  { one, index }: RunnableCase,
+  run: CheckRun,
+): Promise<readonly EventBody[]> {
   run.record.within(one.name)
   const { one: judged, trial, events } = await replayCase(one, { run, index })
-  const vacuous = mismatchOf(trial) ? undefined : vacuousAgreement(trial, run.opened.sides)
+  const vacuous = mismatchOf(trial) ? undefined : findVacuousAgreement(trial, run.opened.sides)
   if (!vacuous) return events
   const { stepIndex, because } = vacuous
   const line = judged.loaded.lines?.[stepIndex]
@@ -207,7 +210,7 @@ function resultOf(events: readonly EventBody[]): CorpusCaseResult {
   const sure = events.filter(
     (event) => event.type === 'finding-closed' && event.status !== 'unconfirmed',
   )
-  if (sure.some((event) => event.type === 'finding-closed' && !elsewhereText(event))) {
+  if (sure.some((event) => event.type === 'finding-closed' && !describeExternalBlame(event))) {
     const line = events.find((event) => event.type === 'finding-opened')?.line
     return { file, kind: 'differs', line }
   }
@@ -224,26 +227,26 @@ function resultOf(events: readonly EventBody[]): CorpusCaseResult {
   return { file, kind: agrees ? 'agrees' : 'undecided' }
 }
 
-type Refusal = Pick<EventOf<'case-not-run'>, 'isLeftOut' | 'line' | 'because'>
+type NotRunReason = Pick<EventOf<'case-not-run'>, 'isLeftOut' | 'line' | 'because'>
 
-function refusal(
+function findNotRunReason(
   { case: { plan }, lines, needs }: LoadedCase,
   profile: Sides['profile'],
-  unmet: Awaited<ReturnType<typeof needsOf>>,
-): Refusal | undefined {
-  const secret = missingSecret(plan, (name) => givenSecret(name) !== undefined)
+  unmet: Awaited<ReturnType<typeof createNeedsChecker>>,
+): NotRunReason | undefined {
+  const secret = findMissingSecret(plan, (name) => givenSecret(name) !== undefined)
   if (secret) {
     const because = `the secret ${secret.name} is not set: export ${secretVariable(secret.name)}`
     return { isLeftOut: false, line: lines?.[secret.stepIndex], because }
   }
   const because = unmet(needs)
   if (because !== undefined) return { isLeftOut: true, because }
-  const need = lacking(plan, profile)
+  const need = findMissingCapability(plan, profile)
   if (!need) return undefined
-  const lacks = withoutCapabilities([need.capability])
+  const lacks = describeMissingCapabilities([need.capability])
   return { isLeftOut: true, line: lines?.[need.stepIndex], because: lacks }
 }
 
-function notRun(workload: string, index: number, refused: Refusal): EventBody {
+function notRun(workload: string, index: number, refused: NotRunReason): EventBody {
   return { type: 'case-not-run', workload, index, ...refused }
 }

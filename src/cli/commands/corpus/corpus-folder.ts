@@ -3,10 +3,10 @@ import { basename, dirname, join, resolve } from 'node:path'
 import pLimit from 'p-limit'
 import { isFolder, type LoadedCase, loadCase } from '../../../cases/import/load.js'
 import { UsageError } from '../../../model/errors.js'
-import { writeOrRefuse } from '../../../model/not-written.js'
-import { slugged } from '../../../triage/identity/case-name.js'
+import { writeOrThrowUsageError } from '../../../model/write-errors.js'
+import { slugify } from '../../../triage/identity/case-name.js'
 import { casesIn, looksLikeFolder } from '../../case-files.js'
-import { freeName } from '../../new-files.js'
+import { findUnusedPath } from '../../new-files.js'
 
 export const CORPUS = 'corpus'
 
@@ -26,17 +26,17 @@ const OPEN_FILES_MAX = 32
 export function corpusFiles(names: readonly string[]): readonly string[] {
   const asked = names.length > 0 ? names : [CORPUS]
   const files = asked.flatMap((name) => {
-    if (!existsSync(name)) throw missing(name)
+    if (!existsSync(name)) throw missingPathError(name)
     return isFolder(name) ? casesIn(name) : [name]
   })
-  return [...eachOnce([...new Set(files)])].sort()
+  return [...dedupeByRealPath([...new Set(files)])].sort()
 }
 
 /**
  * Keeps one path per file, preferring the real path: `--delete` must not mistake two paths to one
  * file for two copies.
  */
-function eachOnce(files: readonly string[]): readonly string[] {
+function dedupeByRealPath(files: readonly string[]): readonly string[] {
   const names = new Map<string, string>()
   for (const file of files) {
     const real = realPath(file)
@@ -50,7 +50,7 @@ function realPath(file: string): string {
   return existsSync(file) ? realpathSync(file) : join(realpathSync(dirname(file)), basename(file))
 }
 
-function missing(name: string): UsageError {
+function missingPathError(name: string): UsageError {
   return new UsageError(
     `there is no ${looksLikeFolder(name) ? 'folder' : 'file'} ${name}`,
     name === CORPUS
@@ -108,18 +108,18 @@ export function writeCase(
   text: string,
   { name, otherwise, flag }: CaseFileName,
 ): string {
-  if (name !== undefined && slugged(name) !== name)
+  if (name !== undefined && slugify(name) !== name)
     throw new UsageError(
       `--name "${name}" is no name of a case`,
-      `use lower-case letters, digits and dashes: --name ${slugged(name) || otherwise}`,
+      `use lower-case letters, digits and dashes: --name ${slugify(name) || otherwise}`,
     )
   const wanted = join(folder, `${name ?? otherwise}.case.sql`)
-  const file = freeName(wanted)
+  const file = findUnusedPath(wanted)
   if (name !== undefined && file !== wanted) {
     const next = 'name the case otherwise with --name'
     throw new UsageError(`${wanted} exists, and nothing is overwritten`, next)
   }
-  writeOrRefuse(file, `name another folder with ${flag}`, () => {
+  writeOrThrowUsageError(file, `name another folder with ${flag}`, () => {
     mkdirSync(folder, { recursive: true })
     writeFileSync(file, text, { flag: 'wx' })
   })

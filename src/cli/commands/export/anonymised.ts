@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import type { LoadedCase } from '../../../cases/import/load.js'
-import { type AnonymisedCase, anonymiseCase } from '../../../corpus/anonymise/case.js'
+import { type AnonymizedCase, anonymizeCase } from '../../../corpus/anonymise/case.js'
 import { isReadableCopy } from '../../../corpus/anonymise/copied-rows.js'
-import { swapBy } from '../../../corpus/anonymise/swap.js'
+import { createNumberReplacer } from '../../../corpus/anonymise/swap.js'
 import type { Case } from '../../../model/case.js'
 import { UsageError } from '../../../model/errors.js'
 import { statementsOf } from '../../../model/plan.js'
@@ -21,7 +21,7 @@ export function checkAnonymise(flag: string | undefined): void {
  * Replaces the case's values using a random key that is then discarded. Without the flag, returns
  * the case unchanged.
  */
-export function anonymised(whole: Case, flag: string | undefined): AnonymisedCase {
+export function applyAnonymiseFlag(whole: Case, flag: string | undefined): AnonymizedCase {
   checkAnonymise(flag)
   if (flag === undefined) return { case: whole, kept: [] }
   const unread = statementsOf(whole.plan).find((one) => one.copyData && !isReadableCopy(one))
@@ -30,18 +30,22 @@ export function anonymised(whole: Case, flag: string | undefined): AnonymisedCas
       `the data of this COPY cannot be anonymised, because they are not read as text or CSV: ${unread.sql.trim()}`,
       'write the rows as INSERT statements (pg_dump --inserts), or copy them as text',
     )
-  return anonymiseCase(whole, swapBy(randomBytes(KEY_BYTES)), { names: flag === 'names' })
+  return anonymizeCase(whole, createNumberReplacer(randomBytes(KEY_BYTES)), {
+    names: flag === 'names',
+  })
 }
 
-export function anonymisedLoad(loaded: LoadedCase, flag: string | undefined): LoadedCase {
-  return flag === undefined ? loaded : { ...loaded, case: anonymised(loaded.case, flag).case }
+export function anonymiseLoadedCase(loaded: LoadedCase, flag: string | undefined): LoadedCase {
+  return flag === undefined
+    ? loaded
+    : { ...loaded, case: applyAnonymiseFlag(loaded.case, flag).case }
 }
 
 /**
  * Formats a line such as `kept as they are: widths of types (2), settings (1)`. Returns undefined
  * if nothing was kept.
  */
-export function keptSentence({ kept }: AnonymisedCase): string | undefined {
+export function formatKeptValues({ kept }: AnonymizedCase): string | undefined {
   if (kept.length === 0) return undefined
   return `kept as they are: ${kept.map(({ what, count }) => `${what} (${count})`).join(', ')}`
 }

@@ -1,8 +1,8 @@
 import { basename } from 'node:path'
 import { encodeBlob } from '../../../cases/blob.js'
 import { printCase } from '../../../cases/case-file.js'
-import type { ReferenceAnswers } from '../../../cases/export/places.js'
 import { exportScript } from '../../../cases/export/script.js'
+import type { ReferenceAnswers } from '../../../cases/export/shared.js'
 import { exportSql } from '../../../cases/export/sql.js'
 import { exportTest } from '../../../cases/export/test.js'
 import { caseName } from '../../../cases/import/load.js'
@@ -14,20 +14,20 @@ import { createMasker, maskDeep } from '../../../report/mask.js'
 import { summarize } from '../../../report/summary.js'
 import { findingMarkdown } from '../../../report/writers/markdown.js'
 import { agreementText } from '../../../targets/absent.js'
-import { findingEvents } from '../../../triage/finding-events.js'
+import { buildFindingEvents } from '../../../triage/finding-events.js'
 import { investigate } from '../../../triage/investigate/investigate.js'
 import { referenceAnswers } from '../../../triage/reference-answers.js'
 import { execute, mismatchOf, type Trial } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
 import { refuseToOverwrite, writeNewFile } from '../../new-files.js'
-import { findingRecord, oneCase } from '../../one-case.js'
+import { findingRecord, loadSingleCase } from '../../one-case.js'
 import { writeCaseText } from '../../output/guard.js'
 import { noteLine } from '../../output/lines.js'
 import { firstEvents } from '../../output/record.js'
 import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import { clock, nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
-import { anonymised, checkAnonymise, keptSentence } from './anonymised.js'
+import { applyAnonymiseFlag, checkAnonymise, formatKeptValues } from './anonymised.js'
 
 type ExportFormat = 'case' | 'sql' | 'test' | 'script' | 'issue' | 'blob'
 
@@ -41,8 +41,8 @@ export async function exportCase(word: string, flags: GivenFlags): Promise<numbe
   const target = flags.output === undefined ? undefined : { path: flags.output, flag: '--output' }
   if (target) refuseToOverwrite([target])
   const request = await requestOf(word, flags)
-  const { whole, exitCode } = await withoutValues(request)
-  const text = await inFormat({ ...request, case: whole })
+  const { whole, exitCode } = await anonymiseIfRequested(request)
+  const text = await renderExport({ ...request, case: whole })
   if (text === undefined) return EXIT.inconclusive
   if (target) writeNewFile(target, text, false)
   else writeCaseText(text)
@@ -55,9 +55,9 @@ async function requestOf(word: string, asked: GivenFlags) {
   checkAnonymise(anonymise)
   if (asked.check && anonymise === undefined)
     throw new UsageError('--check is for a case with other values', 'add --anonymise')
-  const one = await oneCase(word, { ...asked, anonymise: undefined })
+  const one = await loadSingleCase(word, { ...asked, anonymise: undefined })
   const { file, loaded } = one
-  if (loaded.case.plan.clients && !AS_IT_IS.has(format))
+  if (loaded.case.plan.clients && !LOSSLESS_FORMATS.has(format))
     throw new UsageError(
       `${file} has clients that run at once, which ${format} cannot say`,
       'export it as case or blob; npx --no-install goldeneye replay runs it',
@@ -67,7 +67,7 @@ async function requestOf(word: string, asked: GivenFlags) {
 }
 
 /** The formats that can represent any case, including one with concurrent clients. */
-const AS_IT_IS: ReadonlySet<ExportFormat> = new Set(['case', 'blob', 'issue'])
+const LOSSLESS_FORMATS: ReadonlySet<ExportFormat> = new Set(['case', 'blob', 'issue'])
 
 function nameOf(file: string, { header }: Case): string {
   const stem = basename(caseName(file)).replace(/(?:\.case)?\.[^.]+$/, '')
@@ -75,27 +75,27 @@ function nameOf(file: string, { header }: Case): string {
 }
 
 /** Anonymizes the case if --anonymise is given, and reports on stderr which values were kept. */
-async function withoutValues(
+async function anonymiseIfRequested(
   request: ExportRequest,
 ): Promise<{ readonly whole: Case; readonly exitCode: number }> {
   const { flags, case: whole } = request
   if (flags.anonymise === undefined) return { whole, exitCode: EXIT.agree }
   const say = (text: string | undefined) => void (text && noteLine(text))
   if (!flags.check) {
-    const other = anonymised(whole, flags.anonymise)
-    say(keptSentence(other))
+    const other = applyAnonymiseFlag(whole, flags.anonymise)
+    say(formatKeptValues(other))
     return { whole: other.case, exitCode: EXIT.agree }
   }
-  const checked = await checkedAnonymised(whole, flags.anonymise, request)
-  say(keptSentence(checked.anonymised))
+  const checked = await anonymiseAndVerify(whole, flags.anonymise, request)
+  say(formatKeptValues(checked.anonymised))
   say(checked.says)
   const exitCode = checked.isSame ? EXIT.agree : EXIT.inconclusive
   return { whole: checked.anonymised.case, exitCode }
 }
 
-async function inFormat(request: ExportRequest): Promise<string | undefined> {
+async function renderExport(request: ExportRequest): Promise<string | undefined> {
   const { case: whole, name, format } = request
-  const answers = () => askReference(request)
+  const answers = () => runOnReferenceOnly(request)
   switch (format) {
     case 'case':
       return printCase(whole)
@@ -128,7 +128,7 @@ async function commonOids(): Promise<ReadonlyMap<string, readonly number[]>> {
   return new Map([...spellings(COMMON_TYPES)].map(([type, { oids }]) => [type, oids]))
 }
 
-function askReference(request: ExportRequest): Promise<ReferenceAnswers> {
+function runOnReferenceOnly(request: ExportRequest): Promise<ReferenceAnswers> {
   const { specs, timeoutMs, case: whole } = request
   const { plan } = whole
   const subject = { kind: 'none', name: 'none' } as const
@@ -149,29 +149,29 @@ const ATTEMPTS_MAX = 5
  * Retries anonymization until the case reproduces the same mismatch. Some mismatches depend on the
  * order or the sum of the values.
  */
-export function checkedAnonymised(
+export function anonymiseAndVerify(
   whole: Case,
   flag: string | undefined,
   { specs, timeoutMs }: { readonly specs: SideSpecs; readonly timeoutMs: number },
 ) {
   return withBothSides({ ...specs, timeoutMs }, async ({ tryCase }) => {
-    const shown = shownBy(await tryCase(whole))
-    let last = anonymised(whole, flag)
+    const shown = describeTrialResult(await tryCase(whole))
+    let last = applyAnonymiseFlag(whole, flag)
     for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt += 1) {
-      if (shownBy(await tryCase(last.case)) === shown)
+      if (describeTrialResult(await tryCase(last.case)) === shown)
         return {
           anonymised: last,
           isSame: true,
           says: `with other values it shows the same: ${shown}`,
         }
-      if (attempt < ATTEMPTS_MAX) last = anonymised(whole, flag)
+      if (attempt < ATTEMPTS_MAX) last = applyAnonymiseFlag(whole, flag)
     }
     const says = `with other values, ${ATTEMPTS_MAX} times, it does not show the same: ${shown}`
     return { anonymised: last, isSame: false, says }
   })
 }
 
-function shownBy(trial: Trial): string {
+function describeTrialResult(trial: Trial): string {
   const found = mismatchOf(trial)
   if (!found) return agreementText(trial.evidence.reference.target)
   const { stepIndex, mismatch } = found.mismatch
@@ -196,11 +196,11 @@ export async function issueText(
   const record = source.file === undefined ? undefined : findingRecord(source.file)
   if (record) return { text: findingMarkdown(record.finding, record.run, undefined), because: '' }
   return withBothSides({ ...source.specs, timeoutMs: source.timeoutMs }, (both) =>
-    ofTrial(source, both),
+    buildIssueFromTrial(source, both),
   )
 }
 
-async function ofTrial(source: IssueSource, both: BothSides) {
+async function buildIssueFromTrial(source: IssueSource, both: BothSides) {
   const { opened, investigation } = both
   const trial = await both.tryCase(source.case)
   const found = mismatchOf(trial)
@@ -227,7 +227,7 @@ async function ofTrial(source: IssueSource, both: BothSides) {
   const { reference, subject } = opened.sides
   const bodies = [
     ...firstEvents(run, { reference: reference.facts, subject: subject.facts }),
-    ...findingEvents(
+    ...buildFindingEvents(
       { ...conclusion, case: { ...source.case, header: conclusion.case.header } },
       'F1',
       where,

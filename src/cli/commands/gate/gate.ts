@@ -3,24 +3,24 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { flagOr, reportsFolder, resolveSides, targetFlags } from '../../../config/settings.js'
 import { parseSeed } from '../../../generate/seed.js'
-import { shellWord } from '../../../model/shell-word.js'
-import { LOOKS, verdictOf } from '../../../report/conclusion.js'
-import { painter } from '../../../report/console/paint.js'
+import { quoteShellWord } from '../../../model/shell-word.js'
+import { VERDICT_STYLES, verdictOf } from '../../../report/conclusion.js'
+import { createPainter } from '../../../report/console/paint.js'
 import { terminalOf } from '../../../report/console/terminal.js'
 import type { Claim } from '../../../report/events.js'
-import { changesSince } from '../../../report/gate/compare.js'
-import { gatePage, type Since } from '../../../report/gate/page.js'
+import { compareGates } from '../../../report/gate/compare.js'
+import { type ChangesSince, renderGatePage } from '../../../report/gate/page.js'
 import {
   type GateCommand,
   type GateGroup,
   type GateRecord,
   gateRecord,
-  gateRun,
   readGate,
+  summarizeGateRun,
 } from '../../../report/gate/record.js'
-import { gateSentence, verdictText, worstOf } from '../../../report/gate/verdicts.js'
+import { formatGateConclusion, verdictText, worstExitCode } from '../../../report/gate/verdicts.js'
 import { createMasker } from '../../../report/mask.js'
-import { shownPath, writeWhole } from '../../../report/render.js'
+import { shownPath, writeFileAtomically } from '../../../report/render.js'
 import { visible } from '../../../report/visible.js'
 import { EXIT } from '../../exit.js'
 import { noteLine, printLine } from '../../output/lines.js'
@@ -28,22 +28,22 @@ import { requireEvidence } from '../../output/verdict.js'
 import { clock, version } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { VERBS } from '../verbs/verbs.js'
-import { type CheckGroup, groupsOf, verbOf } from './groups.js'
+import { type CheckGroup, selectGroups, subcommandOf } from './groups.js'
 import { imagesOf } from './images.js'
 import { runCommand } from './run-command.js'
 
 /** `goldeneye gate`: runs groups of commands and records their results. Returns the worst exit code. */
 export async function gate(names: readonly string[], flags: GivenFlags): Promise<number> {
   const { config, ...specs } = resolveSides(flags)
-  const groups = groupsOf(config, specs, names)
+  const groups = selectGroups(config, specs, names)
   const { against } = flags
-  const before = against === undefined ? undefined : earlierGate(against, names)
+  const before = against === undefined ? undefined : readEarlierGate(against, names)
   const startedMs = clock.nowMs()
   const out = reportsFolder(flags)
   const seed = flagOr(flags.seed, 'seed', config.seed) ?? '1'
   parseSeed(seed) // Reject an invalid seed before anything runs.
   const given = [...targetFlags(flags, config), '--seed', seed]
-  const place = { out, given, env: environment({ ...flags, out, seed }) }
+  const place = { out, given, env: buildChildEnvironment({ ...flags, out, seed }) }
   const images = await imagesOf(config, flags)
   const done: GateGroup[] = []
   for (const group of groups) {
@@ -58,14 +58,14 @@ export async function gate(names: readonly string[], flags: GivenFlags): Promise
     images,
     groups: done,
   })
-  const since = before && against ? { file: against, ...changesSince(before, record) } : undefined
+  const since = before && against ? { file: against, ...compareGates(before, record) } : undefined
   const change = since?.worse.length ? EXIT.findings : EXIT.agree
-  const worst = worstOf([...done.map((group) => group.exitCode), change])
+  const worst = worstExitCode([...done.map((group) => group.exitCode), change])
   const exitCode = requireEvidence(worst, [claimCommands(groups, done)])
   const page = join(out, 'gate.html')
-  writeWhole(join(out, 'gate.json'), `${JSON.stringify(record, null, 1)}\n`)
-  writeWhole(page, gatePage(record, exitCode, since))
-  tell(record, since)
+  writeFileAtomically(join(out, 'gate.json'), `${JSON.stringify(record, null, 1)}\n`)
+  writeFileAtomically(page, renderGatePage(record, exitCode, since))
+  printGateSummary(record, since)
   printLine(`report ${shownPath(page)}`)
   return exitCode
 }
@@ -75,7 +75,7 @@ const VERDICT_WITHOUT_REPORT = /^(?:probe|bisect|check|known check)\b/
 
 /** A command such as `list` or `run --dry-run` exits 0 and tests nothing. */
 function claimCommands(groups: readonly CheckGroup[], done: readonly GateGroup[]): Claim {
-  const verbs = groups.flatMap(({ commands }) => commands.map(verbOf))
+  const verbs = groups.flatMap(({ commands }) => commands.map(subcommandOf))
   const hasVerdict = ({ run, exitCode }: GateCommand, at: number) =>
     exitCode <= EXIT.findings && (run !== undefined || VERDICT_WITHOUT_REPORT.test(verbs[at] ?? ''))
   return {
@@ -89,7 +89,7 @@ function claimCommands(groups: readonly CheckGroup[], done: readonly GateGroup[]
 }
 
 /** Reads an earlier gate record, keeping only the selected groups. */
-function earlierGate(file: string, names: readonly string[]): GateRecord {
+function readEarlierGate(file: string, names: readonly string[]): GateRecord {
   const before = readGate(file)
   const isAsked = ({ name }: GateGroup) => names.length === 0 || names.includes(name)
   return { ...before, groups: before.groups.filter(isAsked) }
@@ -99,7 +99,7 @@ function isStopped(exitCode = 0): boolean {
   return exitCode >= EXIT.interrupted
 }
 
-interface Place {
+interface GateContext {
   readonly out: string
   /** The target and seed flags, as command-line arguments. */
   readonly given: readonly string[]
@@ -110,7 +110,7 @@ interface Place {
  * Passes the gate's flags as environment variables, so that a command's own flags win and passwords
  * stay out of its arguments.
  */
-function environment(flags: GivenFlags): NodeJS.ProcessEnv {
+function buildChildEnvironment(flags: GivenFlags): NodeJS.ProcessEnv {
   const { subject, reference, profile, config, wait, serverLog, out, seed } = flags
   const given = { subject, reference, profile, config, wait, server_log: serverLog, out, seed }
   const entries = Object.entries(given).filter(([, value]) => value !== undefined)
@@ -118,14 +118,14 @@ function environment(flags: GivenFlags): NodeJS.ProcessEnv {
   return { ...process.env, ...Object.fromEntries(named) }
 }
 
-async function runGroup({ name, commands }: CheckGroup, place: Place): Promise<GateGroup> {
+async function runGroup({ name, commands }: CheckGroup, place: GateContext): Promise<GateGroup> {
   const done: GateCommand[] = []
   for (const words of commands) {
-    noteLine(`\n${name}: goldeneye ${words.map(shellWord).join(' ')}`)
+    noteLine(`\n${name}: goldeneye ${words.map(quoteShellWord).join(' ')}`)
     done.push(await runOne(words, name, place))
     if (isStopped(done.at(-1)?.exitCode)) break
   }
-  return { name, exitCode: worstOf(done.map(({ exitCode }) => exitCode)), commands: done }
+  return { name, exitCode: worstExitCode(done.map(({ exitCode }) => exitCode)), commands: done }
 }
 
 const ID_BYTES = 4
@@ -133,10 +133,10 @@ const ID_BYTES = 4
 async function runOne(
   words: readonly string[],
   group: string,
-  { out, given, env }: Place,
+  { out, given, env }: GateContext,
 ): Promise<GateCommand> {
   const startedMs = clock.nowMs()
-  const again = againText(words, given)
+  const again = formatRerunCommand(words, given)
   const hasReports = flagsOf(words).has('--reporter')
   // The unique name is used to find the run's folder afterwards.
   const name = `gate-${randomBytes(ID_BYTES).toString('hex')}`
@@ -148,33 +148,33 @@ async function runOne(
     const conclusion = lastLine || verdictText(exitCode)
     return { again, exitCode, elapsedMs, conclusion }
   }
-  return { again, exitCode, elapsedMs, ...gateRun(join(out, folder), folder) }
+  return { again, exitCode, elapsedMs, ...summarizeGateRun(join(out, folder), folder) }
 }
 
 /** The equivalent command to run outside the gate. `given` holds alternating flags and values. */
-function againText(words: readonly string[], given: readonly string[]): string {
+function formatRerunCommand(words: readonly string[], given: readonly string[]): string {
   const flags = flagsOf(words)
   const more = given.filter((_, at) => {
     const flag = given[at - (at % 2)] ?? ''
     // A recorded suite has its own seed.
-    if (flag === '--seed' && verbOf(words) === 'check') return false
+    if (flag === '--seed' && subcommandOf(words) === 'check') return false
     return flags.has(flag) && !words.some((word) => word.split('=')[0] === flag)
   })
-  const typed = ['npx --no-install goldeneye', ...[...words, ...more].map(shellWord)].join(' ')
+  const typed = ['npx --no-install goldeneye', ...[...words, ...more].map(quoteShellWord)].join(' ')
   return createMasker([])(typed)
 }
 
 function flagsOf(words: readonly string[]): ReadonlySet<string> {
-  const typed = Object.keys(VERBS[verbOf(words)]?.flags ?? {})
+  const typed = Object.keys(VERBS[subcommandOf(words)]?.flags ?? {})
   return new Set(typed.map((flag) => flag.replace(/ .*/, '')))
 }
 
-function tell(record: GateRecord, since: Since | undefined): void {
-  const paint = painter(terminalOf(process.stdout, process.env).color)
+function printGateSummary(record: GateRecord, since: ChangesSince | undefined): void {
+  const paint = createPainter(terminalOf(process.stdout, process.env).color)
   const width = Math.max(...record.groups.map(({ name }) => name.length))
-  printLine(`\n${paint('strong', visible(gateSentence(record)))}`)
+  printLine(`\n${paint('strong', visible(formatGateConclusion(record)))}`)
   for (const { name, exitCode, commands } of record.groups) {
-    const { tone, glyph } = LOOKS[verdictOf(exitCode)]
+    const { tone, glyph } = VERDICT_STYLES[verdictOf(exitCode)]
     for (const { conclusion } of commands)
       printLine(`  ${paint(tone, glyph)} ${visible(name).padEnd(width)}  ${visible(conclusion)}`)
   }

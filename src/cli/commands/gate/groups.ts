@@ -1,7 +1,7 @@
 import type { Config } from '../../../config/config.js'
 import { flagWords, type SideSpecs } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
-import { unknownName } from '../../../model/nearest.js'
+import { unknownNameError } from '../../../model/nearest.js'
 import { WORKLOADS } from '../../registry.js'
 import { VERBS } from '../verbs/verbs.js'
 
@@ -12,14 +12,17 @@ export interface CheckGroup {
 }
 
 /** Selects groups from the config file, or from defaults that suit any server. Throws UsageError. */
-export function groupsOf(
+export function selectGroups(
   { gates }: Pick<Config, 'gates'>,
   specs: Pick<SideSpecs, 'subject' | 'faults'>,
   names: readonly string[],
 ): readonly CheckGroup[] {
   const all = gates
-    ? Object.entries(gates).map(([name, commands]) => ({ name, commands: commands.map(wordsOf) }))
-    : usualGroups(specs)
+    ? Object.entries(gates).map(([name, commands]) => ({
+        name,
+        commands: commands.map(toArguments),
+      }))
+    : buildDefaultGroups(specs)
   if (all.length === 0)
     throw new UsageError(
       '"gates" in the config file has no groups, so nothing would be checked',
@@ -27,16 +30,17 @@ export function groupsOf(
     )
   const known = all.map(({ name }) => name)
   const unknown = names.find((name) => !known.includes(name))
-  if (unknown !== undefined) throw unknownName('there is no group', unknown, known)
+  if (unknown !== undefined) throw unknownNameError('there is no group', unknown, known)
   const chosen = names.length === 0 ? all : all.filter(({ name }) => names.includes(name))
-  for (const { name, commands } of chosen) for (const words of commands) checkVerb(words, name)
+  for (const { name, commands } of chosen)
+    for (const words of commands) checkSubcommand(words, name)
   return chosen
 }
 
 /** Cases per workload in the default group. */
 const ROUNDS = 3
 
-function usualGroups({ subject, faults }: Pick<SideSpecs, 'subject' | 'faults'>) {
+function buildDefaultGroups({ subject, faults }: Pick<SideSpecs, 'subject' | 'faults'>) {
   const isOwn = ({ name, isShownOnce }: (typeof WORKLOADS)[number]) =>
     !isShownOnce && name !== 'drivers' && name !== 'ducklake-client'
   const workloads = WORKLOADS.filter(isOwn).map(({ name }) => name)
@@ -52,7 +56,7 @@ function usualGroups({ subject, faults }: Pick<SideSpecs, 'subject' | 'faults'>)
 type Command = NonNullable<Config['gates']>[string][number]
 
 /** Converts `run types --cases 40`, or the equivalent `{ "run": ["types"], "cases": 40 }`, to arguments. */
-function wordsOf(command: Command): readonly string[] {
+function toArguments(command: Command): readonly string[] {
   if (typeof command === 'string') {
     const words = command.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []
     return words.map((word) => word.replaceAll(/["']/g, ''))
@@ -65,12 +69,12 @@ function wordsOf(command: Command): readonly string[] {
   return [...verb.split(' '), ...[given].flat().map(String), ...typed]
 }
 
-export function verbOf([first = '', second = '']: readonly string[]): string {
+export function subcommandOf([first = '', second = '']: readonly string[]): string {
   return `${first} ${second}` in VERBS ? `${first} ${second}` : first
 }
 
-function checkVerb(words: readonly string[], group: string): void {
-  const verb = verbOf(words)
+function checkSubcommand(words: readonly string[], group: string): void {
+  const verb = subcommandOf(words)
   if (VERBS[verb]?.run && verb !== 'gate') return
   throw new UsageError(
     `the group ${group} has "${words.join(' ')}", which is no command that a gate can run`,

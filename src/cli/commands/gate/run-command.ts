@@ -16,7 +16,7 @@ export async function runCommand(words: readonly string[], env: NodeJS.ProcessEn
     process.stdout.write(text)
     printed = (printed + text).slice(-LAST_LENGTH)
   })
-  const forget = passOn(child)
+  const forget = forwardSignals(child)
   const exitCode = await new Promise<number>((resolve) => {
     child.on('close', (code, signal) => {
       resolve(code ?? 128 + (signal ? constants.signals[signal] : 0))
@@ -29,7 +29,7 @@ export async function runCommand(words: readonly string[], env: NodeJS.ProcessEn
 const LAST_LENGTH = 1_000
 
 /** Forwards SIGINT and SIGTERM to the child. On a terminal, Ctrl-C already reaches it directly. */
-function passOn(child: ChildProcess): () => void {
+function forwardSignals(child: ChildProcess): () => void {
   const interrupt = () => void (process.stdin.isTTY || child.kill('SIGINT'))
   const terminate = () => void child.kill('SIGTERM')
   process.on('SIGINT', interrupt).on('SIGTERM', terminate)

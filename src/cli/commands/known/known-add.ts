@@ -8,21 +8,30 @@ import { loadConfig } from '../../../config/config.js'
 import { reportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { OUTAGE_ORACLE } from '../../../model/verdict.js'
-import { titleOf } from '../../../report/words.js'
+import { titleOf } from '../../../report/format.js'
 import { agreementText } from '../../../targets/absent.js'
 import { covers } from '../../../triage/accepted/covers.js'
-import { isOfHistory, KnownDifferences } from '../../../triage/accepted/known-differences.js'
+import {
+  KnownDifferences,
+  mayDependOnEarlierSteps,
+} from '../../../triage/accepted/known-differences.js'
 import { isExpired } from '../../../triage/accepted/known-events.js'
 import { type KnownCase, loadKnown } from '../../../triage/accepted/load.js'
-import { differencesIn } from '../../../triage/differences.js'
-import { slugged, slugOf } from '../../../triage/identity/case-name.js'
+import { listCaseDifferences } from '../../../triage/differences.js'
+import { slugify, slugOf } from '../../../triage/identity/case-name.js'
 import { EXIT } from '../../exit.js'
-import { confirmedMismatch, findingRecord, oneFile } from '../../one-case.js'
+import { confirmedMismatch, findingRecord, resolveSingleFile } from '../../one-case.js'
 import { noteLine, printLine } from '../../output/lines.js'
 import { withBothSides } from '../../sides/both-sides.js'
 import { writeCase } from '../corpus/corpus-folder.js'
 import type { GivenFlags } from '../flags.js'
-import { isUpgrade, knownCase, type Observed, recorded, type Said } from './known-case.js'
+import {
+  buildKnownCase,
+  isUpgrade,
+  type KnownMetadata,
+  type ObservedDifference,
+  readRecordedDifference,
+} from './known-case.js'
 import { knownFolder, today } from './known-folder.js'
 
 /** Marks several differences as known with the same reason. Returns the highest exit code. */
@@ -30,7 +39,7 @@ export async function knownAddAll(words: readonly string[], flags: GivenFlags): 
   if (words.length > 1 && flags.name !== undefined)
     throw new UsageError('--name is for one difference', 'leave it out, or accept them one by one')
   // Validate all arguments first, so that a mistyped id does not leave half of them accepted.
-  const files = words.map((word) => oneFile(word, reportsFolder(flags)))
+  const files = words.map((word) => resolveSingleFile(word, reportsFolder(flags)))
   for (const file of files) confirmedMismatch(file)
   let exitCode: number = EXIT.agree
   for (const word of words) exitCode = Math.max(exitCode, await knownAdd(word, flags))
@@ -49,18 +58,18 @@ export async function knownAddAll(words: readonly string[], flags: GivenFlags): 
  * record is run first.
  */
 export async function knownAdd(word: string, flags: GivenFlags): Promise<number> {
-  const said = saidBy(flags)
+  const said = parseKnownMetadata(flags)
   const folder = knownFolder(flags, loadConfig(flags.config).knownDifferences)
   const accepted = existsSync(folder) ? await loadKnown(folder) : []
-  const file = oneFile(word, reportsFolder(flags))
+  const file = resolveSingleFile(word, reportsFolder(flags))
   confirmedMismatch(file)
   const record = findingRecord(file)
-  const found = (record && recorded(record)) ?? (await observe(file, flags, accepted))
+  const found = (record && readRecordedDifference(record)) ?? (await observe(file, flags, accepted))
   if (typeof found === 'string') {
     noteLine(`${caseName(word)}: ${found}`)
     return EXIT.inconclusive
   }
-  const known = knownCase(found, said, flags)
+  const known = buildKnownCase(found, said, flags)
   const { change, skeleton, shows, after, edge } = known.header.known.match
   const there = accepted.find(
     ({ known: { match } }) =>
@@ -77,7 +86,7 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
   }
   const cause = found.cause ?? change ?? (skeleton === ANY_STATEMENT ? shows : undefined)
   const otherwise =
-    (cause && slugged(cause)) ||
+    (cause && slugify(cause)) ||
     slugOf(known, { kind: found.sighting.kind, stepIndex: found.stepIndex })
   const names = { name: flags.name, otherwise, flag: '--known' } as const
   printLine(writeCase(folder, printCase(known), names))
@@ -85,7 +94,7 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
   if (edge !== undefined) noteLine(`it accepts only values of this class: ${edge}`)
   if (found.cause) noteLine(`it accepts every difference with this cause: ${found.cause}`)
   const isOfQuery = !after && !cause && !known.plan.clients && found.stepIndex !== undefined
-  if (isOfQuery && isOfHistory(known.header.known.match, known.plan))
+  if (isOfQuery && mayDependOnEarlierSteps(known.header.known.match, known.plan))
     noteLine(`it accepts "${shows ?? 'wrong rows'}" at every ${skeleton}, also from another fault`)
   if (found.sighting.oracle === OUTAGE_ORACLE)
     noteLine(`whatever statements are running, it accepts that ${shows}`)
@@ -98,7 +107,7 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
   return EXIT.agree
 }
 
-function saidBy({ issue, reason, owner, expires, applies }: GivenFlags): Said {
+function parseKnownMetadata({ issue, reason, owner, expires, applies }: GivenFlags): KnownMetadata {
   const conditions = applies === undefined ? undefined : readConditions(applies.trim())
   if (expires !== undefined && !isDay(expires))
     throw new UsageError(`--expires "${expires}" is no day`, 'write it as 2027-02-01')
@@ -129,14 +138,14 @@ async function observe(
   file: string,
   flags: GivenFlags,
   accepted: readonly KnownCase[],
-): Promise<Observed | string> {
+): Promise<ObservedDifference | string> {
   const { config, ...specs } = resolveSides(flags)
   const { timeoutMs } = resolveSearch({ ...flags, seed: '0' }, config)
   const { case: loaded } = await loadCase(file)
   return withBothSides({ ...specs, timeoutMs, isQuiet: flags.quiet }, async (both) => {
     const { reference, subject, profile } = both.opened.sides
     const trial = await both.tryCase(loaded)
-    const { all } = differencesIn(trial, profile, new KnownDifferences(accepted))
+    const { all } = listCaseDifferences(trial, profile, new KnownDifferences(accepted))
     const open = all.find(({ known }) => !known)
     if (open) {
       const { key: sighting, mismatch } = open

@@ -5,14 +5,14 @@ import type { Known, KnownMatch } from '../../../model/known.js'
 import type { TargetFacts } from '../../../model/target.js'
 import { MISMATCH_KINDS } from '../../../model/verdict.js'
 import type { FindingSummary } from '../../../report/findings.js'
+import { titleOf } from '../../../report/format.js'
 import { seenKnown } from '../../../report/known.js'
 import { readRun } from '../../../report/render.js'
 import type { RunSummary } from '../../../report/summary.js'
-import { titleOf } from '../../../report/words.js'
 import { skeleton } from '../../../sql/skeleton.js'
-import { causeMatch } from '../../../triage/accepted/cause-match.js'
-import { habitMatch } from '../../../triage/accepted/habit-match.js'
+import { buildCauseMatch } from '../../../triage/accepted/cause-match.js'
 import type { KnownCase } from '../../../triage/accepted/load.js'
+import { buildSystematicMatch } from '../../../triage/accepted/systematic-match.js'
 import type { DifferenceKey } from '../../../triage/identity/difference-key.js'
 import { WriteKind } from '../../../triage/identity/write-kind.js'
 
@@ -31,18 +31,18 @@ export function knownOfRun(folder: string): readonly KnownCase[] {
   })
   const found = run.findings.flatMap((finding) => {
     const { id, status, observed } = finding
-    const observation = recorded({ finding, run })
+    const observation = readRecordedDifference({ finding, run })
     // A mismatch that did not reproduce is not evidence.
     if (!observation || (status === 'unconfirmed' && observed === undefined)) return []
     const said = { issue: `in ${folder}, too`, reason: titleOf(finding), applies: [] }
-    const whole = knownCase(observation, said)
+    const whole = buildKnownCase(observation, said)
     const { known } = whole.header
     return [{ name: id, file: `${folder}/findings/${id}/case.sql`, known, case: whole }]
   })
   return [...accepted, ...found]
 }
 
-export interface Observed {
+export interface ObservedDifference {
   readonly case: Case
   readonly sighting: DifferenceKey
   readonly stepIndex: number | undefined
@@ -61,25 +61,25 @@ export interface Observed {
   readonly isUpgrade: boolean
 }
 
-export type Said = Pick<Known, 'issue' | 'reason' | 'owner' | 'expires'> & {
+export type KnownMetadata = Pick<Known, 'issue' | 'reason' | 'owner' | 'expires'> & {
   readonly applies: Known['applies'] | undefined
 }
 
 /** Turns an observed difference into a case with a `known` header that matches it. */
-export function knownCase(
-  found: Observed,
-  said: Said,
+export function buildKnownCase(
+  found: ObservedDifference,
+  said: KnownMetadata,
   flags: { readonly anyTypes?: boolean } = {},
 ) {
   const { case: whole, sighting, profile, isUpgrade, answers } = found
   const { oracle, kind, types, shows, format, limit, edge } = sighting
   // For mismatches of the kinds `type` and `value`, `shows` contains the names of types.
   const hasShows = !flags.anyTypes || (kind !== 'type' && kind !== 'value')
-  const habit = habitMatch(sighting, found.hasRightRows)
+  const habit = buildSystematicMatch(sighting, found.hasRightRows)
   // Accepting "UUID is described as text" must not accept that for INTEGER.
   const isExact = kind === 'tag' || (kind === 'type' && !flags.anyTypes)
   const everywhere =
-    (isUpgrade && causeMatch(sighting)) || (habit && isExact ? { ...habit, shows } : habit)
+    (isUpgrade && buildCauseMatch(sighting)) || (habit && isExact ? { ...habit, shows } : habit)
   const seen: KnownMatch = everywhere ?? {
     oracle,
     kinds: [kind],
@@ -106,7 +106,10 @@ export function knownCase(
  * Sets `after` only for a distinctive write. Accepting wrong rows after any plain INSERT would hide
  * almost every bug.
  */
-function afterOf({ case: { plan }, writeIndex = -1 }: Observed): Pick<KnownMatch, 'after'> {
+function afterOf({
+  case: { plan },
+  writeIndex = -1,
+}: ObservedDifference): Pick<KnownMatch, 'after'> {
   const step = plan.steps[writeIndex]
   const isTelling = step?.kind === 'statement' && new WriteKind(plan, writeIndex, true).isTelling
   return isTelling ? { after: skeleton(step.statement.sql) } : {}
@@ -116,7 +119,10 @@ function afterOf({ case: { plan }, writeIndex = -1 }: Observed): Pick<KnownMatch
  * Reads a finding from its run's record. Returns undefined if the log, from an older version, lacks
  * the needed fields.
  */
-export function recorded({ finding, run }: RecordedFinding): Observed | undefined {
+export function readRecordedDifference({
+  finding,
+  run,
+}: RecordedFinding): ObservedDifference | undefined {
   const kind = MISMATCH_KINDS.find((one) => one === finding.mismatch.mismatch)
   if (!finding.sighting || !run.subject || !kind) return undefined
   const isStateJudged = run.oracles.some(

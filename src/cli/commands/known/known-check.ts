@@ -7,36 +7,36 @@ import { reportsFolder, resolveSearch, resolveSides } from '../../../config/sett
 import { TargetLost, UsageError } from '../../../model/errors.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { RunEvent } from '../../../report/events.js'
-import { type KnownUse, knownUse } from '../../../report/known.js'
+import { countKnownUse, type KnownUse } from '../../../report/known.js'
 import { plural } from '../../../report/numbers.js'
 import { readEvents } from '../../../report/read-events.js'
 import { visible } from '../../../report/visible.js'
 import { covers } from '../../../triage/accepted/covers.js'
 import {
-  complaintsOf,
   type KnownDifferenceHealth,
+  listReviewReasons,
   type ReviewReason,
 } from '../../../triage/accepted/health.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import { isExpired, notHere } from '../../../triage/accepted/known-events.js'
 import type { KnownCase } from '../../../triage/accepted/load.js'
-import { differencesIn } from '../../../triage/differences.js'
+import { listCaseDifferences } from '../../../triage/differences.js'
 import { mismatchOf, tryPlan } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
 import { requireEvidence } from '../../output/verdict.js'
 import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import type { GivenFlags } from '../flags.js'
-import { knownFolder, knownIn, today } from './known-folder.js'
+import { knownFolder, loadKnownIfPresent, today } from './known-folder.js'
 
 const RUNS_READ_MAX = 500
 
-function usesIn(reports: string, runsMax: number): ReadonlyMap<string, KnownUse> {
+function countKnownUses(reports: string, runsMax: number): ReadonlyMap<string, KnownUse> {
   const runs = existsSync(reports) ? readdirSync(reports).sort().reverse() : []
   const logs = runs
     .filter((run) => run !== 'latest') // An alias of another run, which would count twice.
     .map((run) => join(reports, run, EVENTS_FILE))
     .filter((log) => existsSync(log))
-  return knownUse(read(logs.slice(0, RUNS_READ_MAX)), runsMax)
+  return countKnownUse(read(logs.slice(0, RUNS_READ_MAX)), runsMax)
 }
 
 /** Reads one log at a time, so that only one is in memory. A log that cannot be read is skipped. */
@@ -52,7 +52,7 @@ function* read(logs: readonly string[]): Iterable<readonly RunEvent[]> {
 
 const RUNS_DEFAULT = '10'
 
-type Checked = ReturnType<typeof checkedOne>
+type Checked = ReturnType<typeof reviewKnownDifference>
 
 const NEVER: KnownUse = { counted: 0, seen: 0, shows: [] }
 
@@ -63,13 +63,13 @@ const NEVER: KnownUse = { counted: 0, seen: 0, shows: [] }
 export async function knownCheck(flags: GivenFlags): Promise<number> {
   const { config } = resolveSides(flags)
   const wanted = parseCount(flags.runs ?? RUNS_DEFAULT, '--runs', { min: 1 })
-  const all = await knownIn(knownFolder(flags, config.knownDifferences))
-  const uses = usesIn(reportsFolder(flags), wanted)
+  const all = await loadKnownIfPresent(knownFolder(flags, config.knownDifferences))
+  const uses = countKnownUses(reportsFolder(flags), wanted)
   const replayed =
     all.length === 0 ? new Map<string, KnownReplayResult>() : await replayKnown(all, flags)
   const checked = all.map((known) => {
     const use = uses.get(known.name) ?? NEVER
-    return checkedOne(known, replayed.get(known.name), { use, wanted })
+    return reviewKnownDifference(known, replayed.get(known.name), { use, wanted })
   })
   process.stdout.write(flags.json ? `${JSON.stringify(checked, null, 2)}\n` : textOf(checked))
   const isClean = checked.every(({ complaints }) => complaints.length === 0)
@@ -83,12 +83,12 @@ export async function knownCheck(flags: GivenFlags): Promise<number> {
   ])
 }
 
-function checkedOne(
+function reviewKnownDifference(
   { name, file, known: { issue, expires } }: KnownCase,
   replayed: KnownReplayResult | undefined,
   { use, wanted }: { readonly use: KnownUse; readonly wanted: number },
 ) {
-  const complaints = complaintsOf({
+  const complaints = listReviewReasons({
     shows: replayed?.shows,
     isExpired: isExpired(expires, today()),
     runs: { ...use, wanted },
@@ -97,7 +97,7 @@ function checkedOne(
   return { name, file, issue, complaints, detail: replayed?.detail ?? 'not run', use }
 }
 
-const WORDS: Readonly<Record<ReviewReason, string>> = {
+const REVIEW_MESSAGES: Readonly<Record<ReviewReason, string>> = {
   stale: 'stale: it agrees now, so the file can go',
   changed: 'changed: what it covers is not what it shows',
   expired: 'expired: look at its issue, and give it another day or let it go',
@@ -108,19 +108,21 @@ const WORDS: Readonly<Record<ReviewReason, string>> = {
 function textOf(checked: readonly Checked[]): string {
   const lines = checked.flatMap(({ name, detail, complaints, issue, use }) => [
     `${complaints.length > 0 ? '!' : ' '} ${[name, detail, issue].map((text) => visible(text)).join('  ')}`,
-    ...complaints.map((complaint) => `    ${WORDS[complaint]}${moreOf(complaint, use)}`),
+    ...complaints.map(
+      (complaint) => `    ${REVIEW_MESSAGES[complaint]}${formatComplaintDetail(complaint, use)}`,
+    ),
   ])
-  return `${[...lines, sentence(checked)].join('\n')}\n`
+  return `${[...lines, formatReviewTotals(checked)].join('\n')}\n`
 }
 
-function moreOf(complaint: ReviewReason, { counted, shows }: KnownUse): string {
+function formatComplaintDetail(complaint: ReviewReason, { counted, shows }: KnownUse): string {
   if (complaint === 'unused') return ` (${plural(counted, 'run')})`
   return complaint === 'too-broad' ? ` (${plural(shows.length, 'way')})` : ''
 }
 
 /** Formats a line such as `3 known differences: 1 stale, 1 expired`. */
-function sentence(checked: readonly Checked[]): string {
-  const kinds = Object.keys(WORDS) as ReviewReason[]
+function formatReviewTotals(checked: readonly Checked[]): string {
+  const kinds = Object.keys(REVIEW_MESSAGES) as ReviewReason[]
   const parts = kinds.flatMap((kind) => {
     const number = checked.filter(({ complaints }) => complaints.includes(kind)).length
     return number > 0 ? [`${number} ${kind.replace('-', ' ')}`] : []
@@ -137,7 +139,7 @@ export interface KnownReplayResult {
 type ByName = ReadonlyMap<string, KnownReplayResult>
 
 /** Some differences are flaky, so a case counts as agreeing only after this many runs. */
-const AGREES_TIMES = { steps: 3, clients: 10 }
+const RUNS_TO_AGREE = { steps: 3, clients: 10 }
 
 /**
  * Replays each known difference on the subject or, failing that, on a configured target with the
@@ -146,7 +148,9 @@ const AGREES_TIMES = { steps: 3, clients: 10 }
 export async function replayKnown(all: readonly KnownCase[], flags: GivenFlags): Promise<ByName> {
   let done = await replayOn(all, flags)
   for (const [target, profile] of configuredTargets(resolveSides(flags).config)) {
-    const remaining = all.filter((known) => isFor(known, profile) && !done.get(known.name)?.shows)
+    const remaining = all.filter(
+      (known) => appliesToProfile(known, profile) && !done.get(known.name)?.shows,
+    )
     if (remaining.length > 0)
       done = new Map([...done, ...(await replayElsewhere(remaining, flags, target))])
   }
@@ -160,7 +164,7 @@ function configuredTargets({ targets }: Config): readonly (readonly [string, str
   })
 }
 
-function isFor({ known }: KnownCase, profile: string): boolean {
+function appliesToProfile({ known }: KnownCase, profile: string): boolean {
   return known.applies.some((one) => one.about === 'profile' && one.names.includes(profile))
 }
 
@@ -205,21 +209,21 @@ async function replayOne(
   differences: KnownDifferences,
 ): Promise<KnownReplayResult> {
   const { header, plan } = known.case
-  const times = Math.max(header.repeat ?? 1, AGREES_TIMES[plan.clients ? 'clients' : 'steps'])
+  const times = Math.max(header.repeat ?? 1, RUNS_TO_AGREE[plan.clients ? 'clients' : 'steps'])
   for (let time = 1; ; time += 1) {
-    const last = await lookOnce(known, both, differences)
+    const last = await replayKnownOnce(known, both, differences)
     if (time === times || last.shows === 'differs') return last
   }
 }
 
-async function lookOnce(
+async function replayKnownOnce(
   { case: whole, known }: KnownCase,
   { opened: { sides }, investigation: { oracles, settings } }: BothSides,
   differences: KnownDifferences,
 ): Promise<KnownReplayResult> {
   const trial = await tryPlan(whole.plan, sides, oracles, settings)
   const on = `on ${sides.subject.facts.name} ${sides.subject.facts.version}`.trim()
-  const { all } = differencesIn(trial, sides.profile, differences)
+  const { all } = listCaseDifferences(trial, sides.profile, differences)
   // With concurrent clients, the same bug can appear in a different statement on each run.
   const anywhere = whole.plan.clients && { skeleton: ANY_STATEMENT, types: undefined }
   if (all.some(({ key }) => covers({ ...known.match, ...anywhere }, key)))

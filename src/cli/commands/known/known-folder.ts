@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
-import { earlierRun, flagOr } from '../../../config/settings.js'
+import { findBaselineRun, flagOr } from '../../../config/settings.js'
 import type { Oracle } from '../../../model/verdict.js'
 import type { EventBody } from '../../../report/events.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
-import { knownHere } from '../../../triage/accepted/known-events.js'
+import { selectApplicableKnown } from '../../../triage/accepted/known-events.js'
 import { KNOWN_FOLDER, type KnownCase, loadKnown } from '../../../triage/accepted/load.js'
 import type { OpenedSides } from '../../sides/sides.js'
 import { clock } from '../../surroundings.js'
@@ -21,18 +21,18 @@ export function knownFolder(flags: GivenFlags, configured: string | undefined): 
  * Loads a folder's known differences. The default folder, corpus/known, may be missing. Throws
  * UsageError with file and line.
  */
-export async function knownIn(folder: string): Promise<readonly KnownCase[]> {
+export async function loadKnownIfPresent(folder: string): Promise<readonly KnownCase[]> {
   return folder === KNOWN_FOLDER && !existsSync(folder) ? [] : loadKnown(folder)
 }
 
 /** Loads all known differences for a run: those in the folder, plus the findings of the baseline run. */
 export async function readKnownFolder(flags: GivenFlags, configured: string | undefined) {
-  const earlier = earlierRun(flags)
+  const earlier = findBaselineRun(flags)
   const before = earlier === undefined ? [] : knownOfRun(earlier)
   if (flags.known === false)
     return earlier === undefined ? undefined : { folder: earlier, all: before }
   const folder = knownFolder(flags, configured)
-  return { folder, all: [...(await knownIn(folder)), ...before] }
+  return { folder, all: [...(await loadKnownIfPresent(folder)), ...before] }
 }
 
 export function startKnown(
@@ -45,7 +45,7 @@ export function startKnown(
 ): KnownDifferences {
   if (!read || read.all.length === 0) return new KnownDifferences([])
   const place = { subject: sides.subject.facts, oracles: oracles.map(({ name }) => name) }
-  const { differences, event } = knownHere({ ...read, place, today: today() })
+  const { differences, event } = selectApplicableKnown({ ...read, place, today: today() })
   emit(event)
   return differences
 }

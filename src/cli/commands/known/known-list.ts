@@ -7,12 +7,12 @@ import type { KnownCase } from '../../../triage/accepted/load.js'
 import { EXIT } from '../../exit.js'
 import { printLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
-import { knownFolder, knownIn, today } from './known-folder.js'
+import { knownFolder, loadKnownIfPresent, today } from './known-folder.js'
 
 /** `goldeneye known list`: prints the known differences. Returns the exit code. */
 export async function knownList(flags: GivenFlags): Promise<number> {
   const folder = knownFolder(flags, loadConfig(flags.config).knownDifferences)
-  const all = await knownIn(folder)
+  const all = await loadKnownIfPresent(folder)
   const text = flags.json
     ? JSON.stringify(
         all.map(({ name, file, known }) => ({ name, file, ...known })),

@@ -16,14 +16,14 @@ import type { GivenFlags } from '../flags.js'
 import { pinDependencies, resolveDependencies } from './dependencies.js'
 import {
   copyCases,
+  deleteIfUnchanged,
   isBelow,
-  isDeleted,
   type MinimizedFile,
   minimizedFiles,
   minimizedFilesIfAny,
 } from './minimize-files.js'
+import { formatMergeResult, formatMinimizeResult, minimizedJson } from './minimize-format.js'
 import { candidatesOf, type ObservedCorpus, withObserved } from './minimize-observe.js'
-import { mergedText, minimizedJson, minimizedText } from './minimize-words.js'
 
 /**
  * `goldeneye corpus minimize`: selects the cheapest cases that cover all features of the corpus.
@@ -38,7 +38,7 @@ interface RunningTask extends MinimizeTask {
   readonly signal: AbortSignal
 }
 
-function observing(
+function observeAndConclude(
   files: readonly MinimizedFile[],
   task: MinimizeTask,
   conclude: (observed: ObservedCorpus, signal: AbortSignal) => Promise<void>,
@@ -73,11 +73,13 @@ function observing(
 
 async function minimize(task: MinimizeTask): Promise<number> {
   const found = await resolveDependencies(minimizedFiles(task.roots))
-  return observing(found, task, async (observed, signal) => {
+  return observeAndConclude(found, task, async (observed, signal) => {
     const { choice, files } = chooseWithDependencies(found, observed)
-    remember(choice, files, observed)
+    storeSelection(choice, files, observed)
     const minimized = { ...observed, choice, files: new Map(files.map((one) => [one.file, one])) }
-    process.stdout.write(task.flags.json ? minimizedJson(minimized) : minimizedText(minimized))
+    process.stdout.write(
+      task.flags.json ? minimizedJson(minimized) : formatMinimizeResult(minimized),
+    )
     await apply(choice, files, { ...task, signal })
   })
 }
@@ -111,7 +113,7 @@ function selectFiles(
  * Stores the selection in the index. If several files have the same contents, these count as kept
  * if any of the files is.
  */
-function remember(
+function storeSelection(
   { kept }: CorpusSelection,
   files: readonly MinimizedFile[],
   { index }: ObservedCorpus,
@@ -146,15 +148,15 @@ async function remove(
   if (files.length === 0) return noteLine('there is nothing to delete')
   const count = plural(files.length, 'file')
   noteLine(`${count} would be deleted, named above`)
-  if (!flags.yes && !(await confirmed(`Delete ${count}?`, signal)))
+  if (!flags.yes && !(await askForConfirmation(`Delete ${count}?`, signal)))
     return noteLine('nothing was deleted')
-  const left = files.filter((file) => !isDeleted(file))
+  const left = files.filter((file) => !deleteIfUnchanged(file))
   noteLine(`deleted ${plural(files.length - left.length, 'file')}`)
   for (const { file } of left) noteLine(`${file} was left: it has changed, or may not be deleted`)
 }
 
 /** Whether the user types `yes`. Ctrl-C and the end of the input mean no. */
-async function confirmed(question: string, signal: AbortSignal): Promise<boolean> {
+async function askForConfirmation(question: string, signal: AbortSignal): Promise<boolean> {
   const dialogue = new Dialogue(process.stdin, process.stderr, signal)
   const answer = await dialogue.ask(`${question} Type yes: `)
   dialogue.close()
@@ -173,7 +175,7 @@ async function merge(
     ({ key }) => !has.has(key),
   )
   const incoming = fresh.filter((file) => !isKnown(file))
-  return observing([...corpus, ...incoming], { roots, ...task }, async ({ index }) => {
+  return observeAndConclude([...corpus, ...incoming], { roots, ...task }, async ({ index }) => {
     const inCorpus = new Set(corpus)
     const all = candidatesOf([...corpus, ...incoming], index, (file) => inCorpus.has(file))
     const before = chooseCases(all.filter(({ isPinned }) => isPinned))
@@ -192,7 +194,7 @@ async function merge(
       featuresAfter,
     }
     const json = () => `${JSON.stringify(merged, null, 2)}\n`
-    process.stdout.write(task.flags.json ? json() : mergedText(merged, into))
+    process.stdout.write(task.flags.json ? json() : formatMergeResult(merged, into))
   })
 }
 
@@ -207,9 +209,9 @@ const WORKERS_MAX = 64
 
 export function minimizeTask(folders: readonly string[], flags: GivenFlags) {
   const roots = folders.length > 0 ? folders : [CORPUS]
-  refuseTogether(flags)
-  if (flags.to !== undefined) refuseUsedFolder(flags.to, roots)
-  if (flags.merge) refuseSeveral(roots)
+  rejectConflictingFlags(flags)
+  if (flags.to !== undefined) validateDestinationFolder(flags.to, roots)
+  if (flags.merge) requireSingleMergeFolder(roots)
   if (flags.delete && !flags.yes && !process.stdin.isTTY)
     throw new UsageError(
       '--delete asks before it deletes, and there is no terminal to ask',
@@ -225,7 +227,7 @@ export function minimizeTask(folders: readonly string[], flags: GivenFlags) {
   }
 }
 
-function refuseTogether({ to, merge, yes, ...flags }: GivenFlags): void {
+function rejectConflictingFlags({ to, merge, yes, ...flags }: GivenFlags): void {
   const given = [to && '--to', flags.delete && '--delete', merge && '--merge'].filter(Boolean)
   if (given.length > 1)
     throw new UsageError(`${given.join(' and ')} do not go together`, 'say one of them at a time')
@@ -237,7 +239,7 @@ function refuseTogether({ to, merge, yes, ...flags }: GivenFlags): void {
  * Rejects a --to folder that is not empty, or that is inside a minimized folder, where the copies
  * would be found as cases.
  */
-function refuseUsedFolder(to: string, roots: readonly string[]): void {
+function validateDestinationFolder(to: string, roots: readonly string[]): void {
   if (existsSync(to) && !(isFolder(to) && readdirSync(to).length === 0))
     throw new UsageError(
       `${to} exists and is not an empty folder, and nothing is overwritten`,
@@ -251,7 +253,7 @@ function refuseUsedFolder(to: string, roots: readonly string[]): void {
   )
 }
 
-function refuseSeveral([into = '', ...others]: readonly string[]): void {
+function requireSingleMergeFolder([into = '', ...others]: readonly string[]): void {
   if (others.length === 0 && (!existsSync(into) || isFolder(into))) return
   throw new UsageError(
     '--merge takes cases into one folder',

@@ -4,9 +4,9 @@ import { isFolder } from '../../../cases/import/load.js'
 import { keyOf } from '../../../corpus/minimize/feature-index.js'
 import { pinnedBy } from '../../../corpus/minimize/pinned.js'
 import { UsageError } from '../../../model/errors.js'
-import { writeOrRefuse } from '../../../model/not-written.js'
+import { writeOrThrowUsageError } from '../../../model/write-errors.js'
 import { anyCasesIn } from '../../case-files.js'
-import { freeName } from '../../new-files.js'
+import { findUnusedPath } from '../../new-files.js'
 import { noteLine } from '../../output/lines.js'
 import { corpusFiles } from '../corpus/corpus-folder.js'
 
@@ -84,12 +84,12 @@ export function copyCases(
   for (const [to, from] of needed) if (!existsSync(to)) copy(from, to)
   return cases.map(({ file }) => {
     const to = join(folder, relative(rootOf(file), file))
-    return needed.get(to) === resolve(file) ? to : copy(file, freeName(to))
+    return needed.get(to) === resolve(file) ? to : copy(file, findUnusedPath(to))
   })
 }
 
 function copy(from: string, to: string): string {
-  writeOrRefuse(to, 'name a writable folder', () => {
+  writeOrThrowUsageError(to, 'name a writable folder', () => {
     mkdirSync(dirname(to), { recursive: true })
     copyFileSync(from, to, constants.COPYFILE_EXCL)
   })
@@ -100,7 +100,7 @@ function copy(from: string, to: string): string {
  * Deletes a file. Returns false if its contents changed since it was analyzed, or if it cannot be
  * deleted.
  */
-export function isDeleted({ file, hash }: MinimizedFile): boolean {
+export function deleteIfUnchanged({ file, hash }: MinimizedFile): boolean {
   try {
     if (keyOf(file, readFileSync(file)) !== hash) return false
     unlinkSync(file)

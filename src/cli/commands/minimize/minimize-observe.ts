@@ -4,19 +4,19 @@ import { FEATURE_VERSION, featuresOf } from '../../../corpus/features/case-featu
 import type { FunctionNames } from '../../../corpus/features/reading.js'
 import type { Candidate } from '../../../corpus/minimize/candidate.js'
 import { FeatureIndex } from '../../../corpus/minimize/feature-index.js'
-import { middleMsEach, seemsSlow, weightsOf } from '../../../corpus/minimize/weight.js'
+import { medianMsPerStatement, seemsSlow, weightsOf } from '../../../corpus/minimize/weight.js'
 import { assert, UsageError } from '../../../model/errors.js'
 import { isTimeout } from '../../../model/outcome.js'
 import { statementsOf } from '../../../model/plan.js'
 import type { Target } from '../../../model/target.js'
-import { inTenths } from '../../../report/numbers.js'
-import { eachInLanes } from '../../../runner/each-in-lanes.js'
+import { roundToTenths } from '../../../report/numbers.js'
 import {
   functionNames,
   type ObserveSettings,
   observePlan,
   timePlan,
 } from '../../../runner/observe.js'
+import { runInWorkerPool } from '../../../runner/worker-pool.js'
 import { installedDuckDB } from '../../../targets/duckdb/installed.js'
 import { probeProgress } from '../../output/probe-progress.js'
 import { type OpenedSides, openSides } from '../../sides/sides.js'
@@ -46,7 +46,7 @@ export async function withObserved<T>(
 ): Promise<T> {
   const duckdb = installedDuckDB()
   const index = new FeatureIndex(path, { duckdb, version: FEATURE_VERSION, timeoutMs })
-  const references = referenceLanes(workers)
+  const references = createReferencePool(workers)
   try {
     const print = probeProgress(isQuiet)
     const progress = (done: number, all: number) =>
@@ -67,7 +67,7 @@ const DUCKDB_ALONE: SideSpecs = {
 }
 
 /** A lazily started pool of standalone DuckDB instances, each of which runs one case at a time. */
-export function referenceLanes(workers: number) {
+export function createReferencePool(workers: number) {
   let opened: Promise<OpenedSides> | undefined
   return {
     open: async (): Promise<readonly Target[]> => {
@@ -106,7 +106,7 @@ export async function collectFeatures(
   const functions = await functionNames(first, settings)
   const errors = new Map<string, UsageError>()
   let done = 0
-  await eachInLanes(fresh, { lanes, signal }, async ({ file, key }, target) => {
+  await runInWorkerPool(fresh, { lanes, signal }, async ({ file, key }, target) => {
     try {
       // Another file may have had the same contents.
       if (!index.get(key)) index.add({ key, ...(await observe(file, target, settings, functions)) })
@@ -126,11 +126,11 @@ export async function collectFeatures(
     return cost ? [{ ...cost, file }] : []
   })
   // A case may have been slow only because the machine was busy, so time slow cases again.
-  const middle = middleMsEach(costs)
+  const middle = medianMsPerStatement(costs)
   const slow = costs.filter((cost) => cost.ms <= TIMED_AGAIN_MS_MAX && seemsSlow(cost, middle))
-  await eachInLanes(slow, { lanes, signal }, async ({ file, ...before }, target) => {
+  await runInWorkerPool(slow, { lanes, signal }, async ({ file, ...before }, target) => {
     const { plan } = (await loadCase(file)).case
-    const ms = inTenths(await timePlan(plan, target, settings))
+    const ms = roundToTenths(await timePlan(plan, target, settings))
     if (ms < before.ms) index.add({ ...before, ms })
   })
   const broken = fresh.flatMap(({ file }) => {
@@ -150,7 +150,7 @@ async function observe(
   const seen = await observePlan(plan, target, settings)
   const isLate = seen.records.some(({ outcomes }) => outcomes.some(isTimeout))
   return {
-    ms: inTenths(seen.ms),
+    ms: roundToTenths(seen.ms),
     statements: statementsOf(plan).length,
     features: featuresOf(plan, seen, functions),
     ...(isLate && { timedOutMs: settings.timeoutMs }),

@@ -1,14 +1,14 @@
 import { differential } from '../../../../oracles/differential/differential.js'
 import { DRIVERS, recordingOf } from '../../../../workloads/drivers/recordings.js'
-import { wholeRecording } from '../../../../workloads/drivers/world.js'
+import { buildRecordingPlan } from '../../../../workloads/drivers/world.js'
 import { probePage, probeText } from '../../../probe/document.js'
-import { HABITS } from '../../../probe/driver-habits.js'
+import { DRIVER_TRAITS } from '../../../probe/driver-traits.js'
 import { driversDocument, driversJson, probeDrivers } from '../../../probe/drivers.js'
 import { EXIT } from '../../exit.js'
 import { requireEvidence } from '../../output/verdict.js'
 import { clock, nextScope, version } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
-import { probe, refuseWithoutWire } from './probe.js'
+import { probe, requireWireProtocol } from './probe.js'
 import { applyClaim, claimDrivers } from './probe-claims.js'
 
 const TIMEOUT_MS = 10_000
@@ -18,14 +18,14 @@ const TIMEOUT_MS = 10_000
  * Returns the exit code.
  */
 export async function probeDriversOf(flags: GivenFlags): Promise<number> {
-  refuseWithoutWire(flags)
+  requireWireProtocol(flags)
   return probe(flags, async ({ reference, subject, profile, ...opened }) => {
     const { print, write, progress, signal, date, hasColours } = opened
     const supports = profile.capabilities.has.bind(profile.capabilities)
     const isUtc = subject.target.reported?.get('TimeZone') === 'UTC'
     const recorded = DRIVERS.map((name) => {
-      const [recording, habits = {}] = [recordingOf(name), HABITS[name]]
-      const plan = wholeRecording(recording, supports, isUtc ? undefined : habits.setsZone)
+      const [recording, habits = {}] = [recordingOf(name), DRIVER_TRAITS[name]]
+      const plan = buildRecordingPlan(recording, supports, isUtc ? undefined : habits.setsZone)
       return { name: recording.driver.name, plan, habits }
     })
     const drivers = await probeDrivers(recorded, {

@@ -1,6 +1,6 @@
 import { type Form, type Forms, vocabulary } from '../../../../workloads/queries/functions/forms.js'
 import { CONSTANTS, literalOf, QUERY_TYPES } from '../../../../workloads/queries/functions/types.js'
-import { changesText, contractChanges } from '../../../probe/changes.js'
+import { contractChanges, formatProbeChanges } from '../../../probe/changes.js'
 import { contractDocument, contractJson } from '../../../probe/contract/contract-document.js'
 import { contractOf, printContract, readContract } from '../../../probe/contract/contract-file.js'
 import { probeContract } from '../../../probe/contract/probe-contract.js'
@@ -48,7 +48,7 @@ export async function probeSql(flags: GivenFlags): Promise<number> {
     const all = contractChanges(before, after, report.features)
     const changes = all.filter((change) => feature === undefined || change.after !== undefined)
     const versions = `${visible(before.endpoint)} → ${visible(after.endpoint)}`
-    print(changesText(changes, `${against}: ${versions}`))
+    print(formatProbeChanges(changes, `${against}: ${versions}`))
     const exitCode = changes.some(({ isWorse }) => isWorse) ? EXIT.findings : EXIT.agree
     return requireEvidence(exitCode, [claim], flags)
   })

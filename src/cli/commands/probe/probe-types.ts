@@ -1,7 +1,7 @@
 import { parseCount } from '../../../config/duration.js'
 import { resolveSearch, resolveSides } from '../../../config/settings.js'
-import { unknownName } from '../../../model/nearest.js'
-import { changesText, profileChanges } from '../../../probe/changes.js'
+import { unknownNameError } from '../../../model/nearest.js'
+import { formatProbeChanges, profileChanges } from '../../../probe/changes.js'
 import { probePage, probeText } from '../../../probe/document.js'
 import { learnProfile } from '../../../probe/learn.js'
 import { probeMatrix } from '../../../probe/matrix.js'
@@ -16,7 +16,7 @@ import { EXIT } from '../../exit.js'
 import { requireEvidence } from '../../output/verdict.js'
 import { version } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
-import { probe, refuseWithoutWire } from './probe.js'
+import { probe, requireWireProtocol } from './probe.js'
 import { applyClaim, claimTypes } from './probe-claims.js'
 
 function probedTypes({ type: names }: GivenFlags): readonly ProbedType[] | undefined {
@@ -25,7 +25,7 @@ function probedTypes({ type: names }: GivenFlags): readonly ProbedType[] | undef
     if (types.length > 0) return types
     const known = PROBED_TYPES.flatMap(({ type }) => [type.name, typeKey(type)])
     const next = 'for example --type DATE, or --type LIST'
-    throw unknownName('there is no type', name.toUpperCase(), known, next)
+    throw unknownNameError('there is no type', name.toUpperCase(), known, next)
   })
   return found && [...new Set(found)]
 }
@@ -37,7 +37,7 @@ const VALUES_DEFAULT = '20'
  * the exit code.
  */
 export async function probeTypes(flags: GivenFlags): Promise<number> {
-  refuseWithoutWire(flags)
+  requireWireProtocol(flags)
   const values = parseCount(flags.values ?? VALUES_DEFAULT, '--values', { min: 0 })
   const { seed } = resolveSearch({ seed: flags.seed }, resolveSides(flags).config)
   const types = probedTypes(flags)
@@ -68,7 +68,7 @@ export async function probeTypes(flags: GivenFlags): Promise<number> {
  * changed. Returns the exit code.
  */
 export async function probeProfile(flags: GivenFlags): Promise<number> {
-  refuseWithoutWire(flags)
+  requireWireProtocol(flags)
   const types = probedTypes(flags)
   const before = flags.against === undefined ? undefined : readProfileFile(flags.against)
   return probe(flags, async ({ progress, print, write, ...sides }) => {
@@ -90,7 +90,7 @@ export async function probeProfile(flags: GivenFlags): Promise<number> {
     const shared = Object.entries(before.types).filter(([name]) => !types || name in after.types)
     const changes = profileChanges({ ...before, types: Object.fromEntries(shared) }, after)
     const versions = `${visible(before.endpoint)} → ${visible(after.endpoint)}`
-    print(changesText(changes, `${flags.against}: ${versions}`))
+    print(formatProbeChanges(changes, `${flags.against}: ${versions}`))
     const claim = {
       what: `the profile of ${sides.subject.target.facts.name} is unchanged`,
       unit: 'type',

@@ -34,10 +34,10 @@ type Ask = (opened: Probe) => Promise<number>
  * UsageError and TargetLost.
  */
 export function probe(flags: GivenFlags, ask: Ask): Promise<number> {
-  return interruptible((signal) => openedFor(ask, flags, signal))
+  return interruptible((signal) => runProbeOnSides(ask, flags, signal))
 }
 
-async function openedFor(ask: Ask, flags: GivenFlags, signal: AbortSignal): Promise<number> {
+async function runProbeOnSides(ask: Ask, flags: GivenFlags, signal: AbortSignal): Promise<number> {
   const { config: _, ...specs } = resolveSides({ ...flags, reference: 'duckdb' })
   const files = (['html', 'json', 'output'] as const).flatMap((name) => {
     const path = flags[name]
@@ -76,7 +76,7 @@ async function openedFor(ask: Ask, flags: GivenFlags, signal: AbortSignal): Prom
   }
 }
 
-export function refuseWithoutWire(flags: TargetFlags): void {
+export function requireWireProtocol(flags: TargetFlags): void {
   if (resolveSides({ ...flags, reference: 'duckdb' }).subject.kind !== 'duckdb') return
   throw new UsageError(
     'DuckDB in process has no wire to probe',
@@ -89,7 +89,7 @@ export function refuseWithoutWire(flags: TargetFlags): void {
  * exit code.
  */
 export async function probeDucklake(flags: GivenFlags): Promise<number> {
-  refuseWithoutWire(flags)
+  requireWireProtocol(flags)
   return probe(flags, async ({ subject: { target, scope }, print, hasColours }) => {
     const fitness = await fitnessOf(target, scope)
     print(fitnessText(fitness, target.facts, hasColours))

@@ -1,6 +1,6 @@
 import { withoutPassword } from '../../../config/target-spec.js'
-import { whyNotWritten, writeOrRefuse } from '../../../model/not-written.js'
-import { shellWord } from '../../../model/shell-word.js'
+import { quoteShellWord } from '../../../model/shell-word.js'
+import { describeWriteError, writeOrThrowUsageError } from '../../../model/write-errors.js'
 import { plural } from '../../../report/numbers.js'
 import { addressOf } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import { SessionProxy } from '../../../traffic/proxy/session-proxy.js'
@@ -9,7 +9,7 @@ import { TraceFile } from '../../../traffic/proxy/trace-file.js'
 import { TraceLog } from '../../../traffic/proxy/trace-log.js'
 import { EXIT } from '../../exit.js'
 import { Interrupt } from '../../interrupt.js'
-import { freeName, refuseToOverwrite } from '../../new-files.js'
+import { findUnusedPath, refuseToOverwrite } from '../../new-files.js'
 import { noteLine, printLine } from '../../output/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
 import { clock } from '../../surroundings.js'
@@ -19,9 +19,9 @@ import {
   endpointsFor,
   isLoopback,
   listenAddress,
-  notListening,
-  refuseWithoutServer,
-} from './between.js'
+  listenError,
+  requireReachableServer,
+} from './proxy-options.js'
 
 /**
  * `goldeneye record`: runs a proxy that writes application traffic to a trace file until Ctrl-C.
@@ -32,26 +32,26 @@ export async function record(flags: GivenFlags): Promise<number> {
   const address = listenAddress(listen)
   const endpoints = endpointsFor(to)
   const certificate = certificateOf(flags)
-  const path = flags.out ?? freeName(`recorded-${timeForName()}.jsonl`)
+  const path = flags.out ?? findUnusedPath(`recorded-${timeForName()}.jsonl`)
   refuseToOverwrite([{ path, flag: '--out' }])
-  await refuseWithoutServer(endpoints)
+  await requireReachableServer(endpoints)
   if (!isLoopback(address.host))
     noteLine(`warning: whoever can reach ${address.host} also reaches ${endpoints.map(addressOf)}`)
   let isWhole = true
   const onFailure = (error: unknown) => {
     isWhole = false
     noteLine(
-      `${path} cannot be written (${whyNotWritten(error)}): nothing more is recorded, and the application goes on`,
+      `${path} cannot be written (${describeWriteError(error)}): nothing more is recorded, and the application goes on`,
     )
   }
   const open = () => new TraceFile(path, onFailure)
-  const file = writeOrRefuse(path, 'name another file with --out', open)
+  const file = writeOrThrowUsageError(path, 'name another file with --out', open)
   const log = new TraceLog((line) => file.write(line), clock.microseconds())
   try {
     const follow = (startup: Readonly<Record<string, string>>) => recordSession(log, startup)
     const options = { endpoints, follow, say: noteLine, certificate }
     const proxy = await SessionProxy.listen(address, options).catch((error: unknown) => {
-      throw notListening(address, error)
+      throw listenError(address, error)
     })
     const place = addressOf({ host: address.host, port: proxy.port })
     // Ctrl-C is the normal way to end a recording, not a failure.
@@ -91,12 +91,14 @@ function summary({ counts }: TraceLog, file: TraceFile, to: string): readonly st
   const { sessions, statements, unfollowed } = counts
   if (file.isEmpty) return ['nobody connected, and no file was written']
   const what = `${plural(sessions, 'session')} and ${plural(statements, 'statement')}`
-  const subject = shellWord(withoutPassword(to))
+  const subject = quoteShellWord(withoutPassword(to))
   return [
     `${what} in ${file.path}`,
     ...[...new Set(unfollowed)].map((why) => `  ${why}`),
     ...(statements === 0
       ? []
-      : [`  next: npx --no-install goldeneye replay ${shellWord(file.path)} --subject ${subject}`]),
+      : [
+          `  next: npx --no-install goldeneye replay ${quoteShellWord(file.path)} --subject ${subject}`,
+        ]),
   ]
 }

@@ -1,8 +1,8 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { UsageError } from '../../../model/errors.js'
-import { writeOrRefuse } from '../../../model/not-written.js'
 import { shortHash } from '../../../model/short-hash.js'
+import { writeOrThrowUsageError } from '../../../model/write-errors.js'
 import type { CandidateResult } from '../../../reduce/search.js'
 import type { ReductionJournal } from '../../../triage/investigate/shrink.js'
 
@@ -42,9 +42,9 @@ export function openJournal(
 ): ReduceJournal {
   const of = shortHash(JSON.stringify(what), 32)
   const before = readSection(file, isOwn)
-  const unused = !before || before.isFinished || before.of === of ? undefined : OF_ANOTHER
+  const unused = !before || before.isFinished || before.of === of ? undefined : KEY_MISMATCH_REASON
   const isSame = before !== undefined && unused === undefined && !before.isFinished
-  mendEnd(file)
+  terminateLastLine(file)
   if (!isSame) append(file, { format: FORMAT, of })
   const known = isSame ? before.known : new Map<string, CandidateResult>()
   return {
@@ -72,14 +72,14 @@ export function openJournal(
  * Throws UsageError if the file is not a journal. Call it before reducing, so that the command
  * fails early.
  */
-export function refuseForeignJournal(file: string): void {
+export function validateJournalFile(file: string): void {
   readSection(file, false)
 }
 
-const OF_ANOTHER = 'it is of another case, target or version'
+const KEY_MISMATCH_REASON = 'it is of another case, target or version'
 
 /** Terminates a partially written last line, so that the next entry starts on its own line. */
-function mendEnd(file: string): void {
+function terminateLastLine(file: string): void {
   const text = existsSync(file) ? textOf(file) : ''
   if (text !== '' && !text.endsWith('\n')) write(file, '\n')
 }
@@ -89,7 +89,7 @@ function append(file: string, line: unknown): void {
 }
 
 function write(file: string, text: string): void {
-  writeOrRefuse(file, 'name another file with --journal', () => {
+  writeOrThrowUsageError(file, 'name another file with --journal', () => {
     mkdirSync(dirname(file), { recursive: true })
     appendFileSync(file, text)
   })
@@ -101,7 +101,7 @@ function readSection(file: string, isOwn: boolean): JournalSection | undefined {
   for (const line of text.split('\n').map(parsed)) {
     if (!line) continue
     if (line.format !== undefined) section = sectionOf(file, line)
-    else if (!section) throw noJournal(file)
+    else if (!section) throw notAJournalError(file)
     else if (line.finished === true) section.isFinished = true
     else if (typeof line.key === 'string' && typeof line.fails === 'boolean') {
       const instead = typeof line.instead === 'string' ? { instead: line.instead } : {}
@@ -109,12 +109,12 @@ function readSection(file: string, isOwn: boolean): JournalSection | undefined {
     }
   }
   // A default journal can lack a section only if its first line was partially written, which is harmless.
-  if (!section && text !== '' && !isOwn) throw noJournal(file)
+  if (!section && text !== '' && !isOwn) throw notAJournalError(file)
   return section
 }
 
 function sectionOf(file: string, { format, of }: Line): JournalSection {
-  if (format !== FORMAT || typeof of !== 'string') throw noJournal(file)
+  if (format !== FORMAT || typeof of !== 'string') throw notAJournalError(file)
   return { of, known: new Map(), isFinished: false }
 }
 
@@ -138,7 +138,7 @@ function textOf(file: string): string {
   }
 }
 
-function noJournal(file: string): UsageError {
+function notAJournalError(file: string): UsageError {
   return new UsageError(
     `${file} is no journal of a reduction of this version`,
     'name another file with --journal; this one is left as it is',

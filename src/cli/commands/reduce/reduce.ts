@@ -18,17 +18,17 @@ import { StepResults } from '../../../runner/input/step-results.js'
 import { agreementText } from '../../../targets/absent.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
-import { type FoundMismatch, signatureText } from '../../../triage/identity/signature.js'
+import { type FoundMismatch, serializeSignature } from '../../../triage/identity/signature.js'
 import { FLAKY_RUNS } from '../../../triage/investigate/confirm.js'
 import { type InvestigationResult, investigate } from '../../../triage/investigate/investigate.js'
 import type { ShrinkOptions } from '../../../triage/investigate/shrink.js'
-import { type Isolated, isolated } from '../../../triage/isolate.js'
+import { type IsolatedMismatch, isolateDifference } from '../../../triage/isolate.js'
 import { findRecordedMismatch } from '../../../triage/unreduced.js'
 import { mismatchOf } from '../../../trial/trial.js'
 import { whyUnreadable } from '../../../trial/unreadable.js'
 import { EXIT } from '../../exit.js'
 import { refuseToOverwrite, writeNewFile } from '../../new-files.js'
-import { oneCase, refuseWithoutSecret } from '../../one-case.js'
+import { loadSingleCase, requireSecrets } from '../../one-case.js'
 import { writeCaseText } from '../../output/guard.js'
 import { noteLine } from '../../output/lines.js'
 import { allOracles, pick } from '../../registry.js'
@@ -36,14 +36,14 @@ import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import type { OpenedSides } from '../../sides/sides.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
-import { openJournal, type ReduceJournal, refuseForeignJournal } from './reduce-journal.js'
 import {
-  commandOf,
+  formatCaseCommand,
+  formatUnconfirmedReason,
   reduceProgress,
   resultLines,
   resumeCommand,
-  unseenText,
-} from './reduce-words.js'
+} from './reduce-format.js'
+import { openJournal, type ReduceJournal, validateJournalFile } from './reduce-journal.js'
 
 const CONFIRM = 3
 /** With more concurrent candidates, most of their runs are wasted. */
@@ -52,7 +52,7 @@ const WORKERS_MAX = 4
  * The version in the journal key. Later releases resume these journals, so change it only if old
  * results would be wrong.
  */
-const ANSWERS_SINCE = '0.1.0'
+const JOURNAL_KEY_VERSION = '0.1.0'
 /** High enough that the time budget is the effective limit, because a user is waiting. */
 const EXECUTIONS_MAX = 1_000_000
 
@@ -65,7 +65,11 @@ type ReduceRequest = Awaited<ReturnType<typeof requestOf>>
 export async function reduce(word: string, flags: GivenFlags): Promise<number> {
   const request = await requestOf(word, flags)
   const { specs, timeoutMs, loaded } = request
-  const oracles = pick(allOracles(), flags.oracle ?? questionersOf(loaded.case.plan), 'oracle')
+  const oracles = pick(
+    allOracles(),
+    flags.oracle ?? listQueryingOracles(loaded.case.plan),
+    'oracle',
+  )
   const options = { ...specs, timeoutMs, oracles, isQuiet: flags.quiet, stopsItself: true }
   return withBothSides(options, (both) => reduceOn(both, request))
 }
@@ -81,22 +85,22 @@ async function requestOf(word: string, flags: GivenFlags) {
     say: (text: string) => void (flags.quiet || noteLine(text)),
   }
   if (flags.output !== undefined) refuseToOverwrite([{ path: flags.output, flag: '--output' }])
-  if (flags.journal !== undefined) refuseForeignJournal(flags.journal)
-  const one = await oneCase(word, flags)
+  if (flags.journal !== undefined) validateJournalFile(flags.journal)
+  const one = await loadSingleCase(word, flags)
   const { plan } = one.loaded.case
   if (plan.clients)
     throw new UsageError(
       `${one.name} has clients that run at once, of which none can be left out step by step`,
-      `replay reduces it where their order alone shows the difference: ${commandOf('replay', one.file, one.flags)}`,
+      `replay reduces it where their order alone shows the difference: ${formatCaseCommand('replay', one.file, one.flags)}`,
     )
   if (plan.steps.length === 0)
     throw new UsageError(`${one.name} has no step to run`, 'its file says why it is skipped')
-  refuseWithoutSecret(one.name, plan.steps, one.loaded.lines)
+  requireSecrets(one.name, plan.steps, one.loaded.lines)
   return { ...one, ...request }
 }
 
 /** The oracles whose check queries appear in the plan. The case reproduces a finding of one of them. */
-function questionersOf(plan: Plan): readonly string[] {
+function listQueryingOracles(plan: Plan): readonly string[] {
   const asked = statementsOf(plan).flatMap(({ sql }) => questionIn(sql)?.oracle ?? [])
   return [...new Set(asked)]
 }
@@ -104,9 +108,9 @@ function questionersOf(plan: Plan): readonly string[] {
 async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number> {
   const { opened, investigation } = both
   const { loaded, name, say } = request
-  if (investigation.signal.aborted) return endWith(`${name}: ${unshownText(0, '')}`)
+  if (investigation.signal.aborted) return endInconclusive(`${name}: ${formatNotReproduced(0, '')}`)
   const first = await firstMismatch(request, both)
-  if (typeof first === 'string') return endWith(`${name}: ${first}`)
+  if (typeof first === 'string') return endInconclusive(`${name}: ${first}`)
   const kept: KeptJournal = {}
   const target = await selectMismatch(first, loaded.case, both)
   const result = await investigate(target, loaded.case.header.from, opened.sides, {
@@ -116,11 +120,11 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number
     patientRuns: Math.max(FLAKY_RUNS, loaded.case.header.repeat ?? 0),
     reduceBudgetMs: request.reduceBudgetMs,
     grammar: duckdbGrammar,
-    shrinking: await shrinking(opened, request, kept),
+    shrinking: await buildShrinkOptions(opened, request, kept),
     // `onProgress` already reports the size of the case.
     tell: (phase) => phase.startsWith('making it smaller') || say(phase),
   })
-  return tell(result, request, kept)
+  return printReduction(result, request, kept)
 }
 
 /** Selects the mismatch that the case's finding names, or else the first one. */
@@ -128,10 +132,10 @@ async function selectMismatch(
   first: FoundMismatch,
   saved: Case,
   { opened: { sides }, investigation }: BothSides,
-): Promise<Isolated> {
+): Promise<IsolatedMismatch> {
   const recorded = findRecordedMismatch(saved, first.trial, sides)
   if (!recorded || recorded.others.length === 1) return { ...first, oracles: investigation.oracles }
-  return isolated(recorded, { sides, known: new KnownDifferences([]), investigation })
+  return isolateDifference(recorded, { sides, known: new KnownDifferences([]), investigation })
 }
 
 /** Holds the journal, which is opened only if there is something to reduce. */
@@ -139,7 +143,7 @@ interface KeptJournal {
   journal?: ReduceJournal
 }
 
-async function shrinking(
+async function buildShrinkOptions(
   opened: OpenedSides,
   request: ReduceRequest,
   kept: KeptJournal,
@@ -155,7 +159,7 @@ async function shrinking(
     ...(flags.anonymise === undefined && {
       journal: (signature) => {
         kept.journal ??= journalOf(opened, request)
-        return kept.journal.about(signatureText(signature))
+        return kept.journal.about(serializeSignature(signature))
       },
     }),
     onProgress: reduceProgress(say, clock.nowMs),
@@ -166,7 +170,7 @@ function journalOf({ sides, secrets }: OpenedSides, request: ReduceRequest): Red
   const { flags, specs, loaded, say } = request
   const key = candidateKey(loaded.case.plan)
   const said = {
-    tool: ANSWERS_SINCE,
+    tool: JOURNAL_KEY_VERSION,
     case: key,
     sides: [specs.reference, specs.subject].map(withoutUrlPassword),
     versions: [sides.reference, sides.subject].map(({ facts }) => facts.version),
@@ -186,18 +190,18 @@ function withoutUrlPassword(spec: TargetSpec): unknown {
 }
 
 /** Prints why there is no smaller case. That is the result, so --quiet does not suppress it. */
-function endWith(text: string): number {
+function endInconclusive(text: string): number {
   noteLine(text)
   return EXIT.inconclusive
 }
 
-function tell(
+function printReduction(
   result: InvestigationResult,
   { word, name, loaded, flags, say }: ReduceRequest,
   { journal }: KeptJournal,
 ): number {
-  if (result.kind === 'doubtful') return endWith(`${name}: ${result.because}`)
-  if (!result.reduction) return endWith(`${name}: ${unseenText(result)}`)
+  if (result.kind === 'doubtful') return endInconclusive(`${name}: ${result.because}`)
+  if (!result.reduction) return endInconclusive(`${name}: ${formatUnconfirmedReason(result)}`)
   for (const line of resultLines(result, loaded.case)) say(line)
   const text = printCase(result.case)
   if (flags.output === undefined) writeCaseText(text)
@@ -234,7 +238,7 @@ async function firstMismatch(
     noteLine(visible(createMasker(opened.secrets)(`first failure: ${formatFailure(firstFailure)}`)))
   const unclear = trial.verdicts.find(({ verdict }) => verdict.kind === 'inconclusive')?.verdict
   if (unclear?.kind !== 'inconclusive')
-    return unshownText(trial.runs ?? 1, agreementText(opened.sides.reference.facts), repeat)
+    return formatNotReproduced(trial.runs ?? 1, agreementText(opened.sides.reference.facts), repeat)
   const where = unclear.stepIndex === undefined ? '' : ` at step ${unclear.stepIndex + 1}`
   return `nothing can be said${where}, so there is nothing to reduce: ${unclear.because}`
 }
@@ -243,7 +247,7 @@ async function firstMismatch(
  * Explains why there is no mismatch after `tries` runs. `agreement` is a phrase such as `both sides
  * agree`. Fewer runs than planned mean that the user interrupted.
  */
-export function unshownText(tries: number, agreement: string, planned = TRIES): string {
+export function formatNotReproduced(tries: number, agreement: string, planned = TRIES): string {
   if (tries === 0) return 'interrupted before it was run, so nothing can be said'
   if (tries < planned) return `interrupted; ${agreement} so far (${tries} of ${planned} runs)`
   return `${agreement}, there is nothing to reduce (${tries} runs)`

@@ -1,7 +1,7 @@
 import {
   type CaseStream,
   openCaseStream,
-  type StreamWatch,
+  type StreamObserver,
 } from '../../../cases/import/stream/case-stream.js'
 import type { StreamOptions } from '../../../cases/import/stream/records.js'
 import { Interrupted, TargetLost, UsageError } from '../../../model/errors.js'
@@ -14,7 +14,7 @@ import { Totals } from '../../../runner/windows/totals.js'
 import { noteLine } from '../../output/lines.js'
 import { clock } from '../../surroundings.js'
 import { ChangedLines } from '../upgrade/changes.js'
-import { type ReplayRun, remark } from './replay-run.js'
+import { emitSubjectNote, type ReplayRun } from './replay-run.js'
 
 export interface LargeFile {
   readonly name: string
@@ -31,15 +31,15 @@ export interface WindowOptions extends StreamOptions {
   readonly upgrade?: { readonly speed: boolean }
 }
 
-const SAY_EVERY_MS = 10_000
+const PROGRESS_INTERVAL_MS = 10_000
 
 export async function openLargeFile(
   name: string,
-  options: WindowOptions & Pick<StreamWatch, 'see'> & { readonly quiet?: boolean },
+  options: WindowOptions & Pick<StreamObserver, 'see'> & { readonly quiet?: boolean },
 ): Promise<LargeFile> {
   let saidMs = clock.nowMs()
   const tell = (share: number) => {
-    if (options.quiet || clock.nowMs() - saidMs < SAY_EVERY_MS) return
+    if (options.quiet || clock.nowMs() - saidMs < PROGRESS_INTERVAL_MS) return
     saidMs = clock.nowMs()
     noteLine(`reading ${name}: ${percent(share, 1)}`)
   }
@@ -63,7 +63,7 @@ export async function replayLargeFile(
   const ledger = new InputLedger(name)
   let isCutShort = false
   const id = { workload: name, index }
-  const say = (detail: string) => remark(run, `${name}: ${detail}`)
+  const say = (detail: string) => emitSubjectNote(run, `${name}: ${detail}`)
   const changed = upgrade ? new ChangedLines(run) : undefined
   const emit = (event: EventBody) => {
     changed?.learn([event])

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { newestRun, reportsFolder } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
-import { withCause } from '../../../report/findings.js'
+import { listFailingWithDuplicates } from '../../../report/findings.js'
 import { readRun } from '../../../report/render.js'
 import { EXIT } from '../../exit.js'
 import { printLine } from '../../output/lines.js'
@@ -20,7 +20,7 @@ export async function replayLastFailed(flags: GivenFlags): Promise<number> {
     throw new UsageError(`there is no run below ${reports}`, 'run it without --last-failed first')
   const { workload: names = [] } = flags
   const { findings, verdict, reason } = readRun(folder)
-  const failed = withCause(findings).filter(
+  const failed = listFailingWithDuplicates(findings).filter(
     ({ workload }) => names.length === 0 || names.includes(workload),
   )
   if (failed.length > 0)

@@ -3,23 +3,26 @@ import type { SourcePlace } from '../../../model/input.js'
 import type { CaseId, Plan, Step } from '../../../model/plan.js'
 import type { Profile } from '../../../model/profile.js'
 import type { EventBody } from '../../../report/events.js'
+import { kindText } from '../../../report/format.js'
 import { summarizeInput } from '../../../report/input/input-summary.js'
-import { kindText } from '../../../report/words.js'
-import type { BehindAccepted } from '../../../runner/changes/all-changes.js'
-import { caseFinished, countParts } from '../../../runner/events/case-events.js'
-import { lossIncidents } from '../../../runner/events/indeterminate-events.js'
+import type { PlanWithoutKnown } from '../../../runner/changes/all-changes.js'
+import { buildCaseFinishedEvent, countParts } from '../../../runner/events/case-events.js'
+import { listLossIncidents } from '../../../runner/events/indeterminate-events.js'
 import { accountForCase } from '../../../runner/input/input-ledger.js'
 import { StepResults } from '../../../runner/input/step-results.js'
-import { brokenExpectation } from '../../../runner/vacuous-agreement.js'
+import { findBrokenExpectation } from '../../../runner/vacuous-agreement.js'
 import type { KnownDifferences } from '../../../triage/accepted/known-differences.js'
-import { knownMatched, skippedAsKnown } from '../../../triage/accepted/known-events.js'
-import { endStateLoss, goneAfterCase } from '../../../triage/ends-after-answer.js'
+import {
+  buildKnownMatchedEvent,
+  describeKnownSkips,
+} from '../../../triage/accepted/known-events.js'
+import { checkCrashAfterCase, findEndStateLoss } from '../../../triage/delayed-crash.js'
 import { FindingsLog } from '../../../triage/findings-log.js'
 import type { Investigation } from '../../../triage/investigate/investigate.js'
 import type { CaseInParts } from '../../../triage/rest-of-case.js'
 import { unanswered } from '../../../triage/unanswered.js'
 import { findUpstreamBugs } from '../../../triage/upstream.js'
-import { lookIntoCase } from '../../../triage/whole-case.js'
+import { triageCase } from '../../../triage/whole-case.js'
 import { isCutShort } from '../../../trial/cut-short.js'
 import { type SharedTrial, tryWhatBothHave } from '../../../trial/one-sided.js'
 import { repeatCase } from '../../../trial/repeat.js'
@@ -41,7 +44,7 @@ export interface NamedCase {
   readonly original?: LoadedCase
 }
 
-export interface CasePlace {
+export interface ReplayCaseOptions {
   readonly run: ReplayRun
   readonly index: number
   /**
@@ -53,11 +56,11 @@ export interface CasePlace {
   readonly isOnce?: boolean
   readonly watches?: TrialSettings['watches']
   /** For cases with many known differences: returns the plan without them. */
-  readonly behindAccepted?: (trial: Trial) => Promise<BehindAccepted>
+  readonly behindAccepted?: (trial: Trial) => Promise<PlanWithoutKnown>
 }
 
 /** Runs one case on both sides and triages its mismatches. Throws TargetLost and Interrupted. */
-export async function replayCase(whole: NamedCase, place: CasePlace) {
+export async function replayCase(whole: NamedCase, place: ReplayCaseOptions) {
   const startedMs = clock.nowMs()
   const { opened, investigation } = place.run
   const original = whole.original ?? whole.loaded
@@ -67,10 +70,10 @@ export async function replayCase(whole: NamedCase, place: CasePlace) {
   const { trial: asSent, one } = await tryCase(whole, place, results)
   const { trial: asRun, accepted } = await withoutAccepted(asSent, one, place)
   const isLong = clock.nowMs() - startedMs > LONG_CASE_MS
-  const looked = await look(asRun, one, { ...place, investigation, isLong })
+  const looked = await triageReplayedTrial(asRun, one, { ...place, investigation, isLong })
   const { trial, because } = looked
-  const mended = place.isNamed ? mendedBy(trial, one) : undefined
-  const lost = lossIncidents(trial, opened.sides, one.name)
+  const mended = place.isNamed ? findFixedMismatchKind(trial, one) : undefined
+  const lost = listLossIncidents(trial, opened.sides, one.name)
   const { profile } = opened.sides
   const first = finishedEvent(trial, one, { ...place, because, mended, startedMs, profile })
   const inParts = looked.whole ? countParts(looked.whole).executedOnBoth : 0
@@ -92,7 +95,7 @@ export async function replayCase(whole: NamedCase, place: CasePlace) {
     ...looked.events,
     ...(place.isNamed ? [account] : []),
     ended,
-    ...mistakeIn(trial, one, place),
+    ...reportBrokenExpectation(trial, one, place),
   ]
   // Return the trial of the whole case, because the file's line numbers refer to that.
   return { one, trial: accepted.length > 0 ? asSent : trial, events }
@@ -101,17 +104,21 @@ export async function replayCase(whole: NamedCase, place: CasePlace) {
 async function withoutAccepted(
   trial: Trial,
   { name: workload }: NamedCase,
-  { behindAccepted, run, index }: CasePlace,
+  { behindAccepted, run, index }: ReplayCaseOptions,
 ): Promise<{ readonly trial: Trial; readonly accepted: readonly EventBody[] }> {
   const found = await behindAccepted?.(trial)
   if (!found || found.seen.length === 0) return { trial, accepted: [] }
-  const accepted = found.seen.map((one) => knownMatched(one, { workload, index }))
+  const accepted = found.seen.map((one) => buildKnownMatchedEvent(one, { workload, index }))
   const { oracles, settings } = run.investigation
   return { trial: await tryPlan(found.plan, run.opened.sides, oracles, settings), accepted }
 }
 
-function mistakeIn(trial: Trial, one: NamedCase, { index }: CasePlace): readonly EventBody[] {
-  const broken = brokenExpectation(trial)
+function reportBrokenExpectation(
+  trial: Trial,
+  one: NamedCase,
+  { index }: ReplayCaseOptions,
+): readonly EventBody[] {
+  const broken = findBrokenExpectation(trial)
   if (!broken) return []
   const { stepIndex, because } = broken
   const line = lineOf(one, trial.evidence.plan.steps[stepIndex])
@@ -125,7 +132,7 @@ function mistakeIn(trial: Trial, one: NamedCase, { index }: CasePlace): readonly
  */
 async function tryCase(
   whole: NamedCase,
-  { run: { opened, investigation, interrupt }, watches, isOnce }: CasePlace,
+  { run: { opened, investigation, interrupt }, watches, isOnce }: ReplayCaseOptions,
   results: StepResults,
 ): Promise<{ readonly trial: Trial; readonly one: NamedCase }> {
   const { header, plan } = whole.loaded.case
@@ -148,14 +155,14 @@ async function tryCase(
  * If the case is fixed, returns the kind of mismatch that it used to reproduce. Fixed means that
  * every applicable oracle now agrees.
  */
-function mendedBy(
+function findFixedMismatchKind(
   { verdicts, evidence, runs = 1 }: Trial,
   { loaded }: NamedCase,
 ): string | undefined {
   const { kind, oracle, repeat = 1 } = loaded.case.header
   const now = verdicts.find((one) => oracle === undefined || one.oracle.name === oracle)
   const isClean = verdicts.every(({ verdict }) => verdict.kind !== 'mismatch')
-  const agrees = isClean && !endStateLoss(evidence.subject) && now?.verdict.kind === 'agree'
+  const agrees = isClean && !findEndStateLoss(evidence.subject) && now?.verdict.kind === 'agree'
   return agrees && runs >= repeat ? kind : undefined
 }
 
@@ -167,16 +174,16 @@ export function finishedEvent(
     readonly mended?: string
     readonly startedMs: number
     readonly profile: Profile
-  } & Pick<CasePlace, 'index' | 'isNamed'>,
+  } & Pick<ReplayCaseOptions, 'index' | 'isNamed'>,
 ) {
   const id: CaseId = { workload: name, seed: '0', index: more.index }
-  return caseFinished(id, trial, {
+  return buildCaseFinishedEvent(id, trial, {
     elapsedMs: clock.nowMs() - more.startedMs,
     newFeatures: [],
     because: more.because,
     mended: more.mended,
     hashed: { profile: more.profile },
-    mayFail: !more.isNamed || isKept(loaded),
+    mayFail: !more.isNamed || allowsErrorsOnBothSides(loaded),
     skipped: loaded.skipped.map(({ reason, unit, count }) => ({
       what: unit,
       because: reason,
@@ -186,11 +193,11 @@ export function finishedEvent(
 }
 
 /** Whether the case is a saved finding or a test file, in which errors on both sides may be intended. */
-function isKept({ case: { header }, isTest = false }: LoadedCase): boolean {
+function allowsErrorsOnBothSides({ case: { header }, isTest = false }: LoadedCase): boolean {
   return header.finding !== undefined || isTest
 }
 
-interface Looked {
+interface CaseTriageResult {
   /** The trial, judged without the reference's nondeterministic results. */
   readonly trial: Trial
   readonly whole?: CaseInParts
@@ -205,25 +212,29 @@ interface Looked {
  */
 const LONG_CASE_MS = 3_000
 
-interface LookPlace extends CasePlace {
+interface CaseTriageOptions extends ReplayCaseOptions {
   readonly investigation: Investigation
   readonly isLong: boolean
 }
 
-async function look(trial: Trial, one: NamedCase, place: LookPlace): Promise<Looked> {
+async function triageReplayedTrial(
+  trial: Trial,
+  one: NamedCase,
+  place: CaseTriageOptions,
+): Promise<CaseTriageResult> {
   const [upstream] = findUpstreamBugs(trial, place.run.opened.sides.profile)
   const found = mismatchOf(trial) ?? (upstream && mismatchOf(upstream))
-  if (found) return lookAt(found, trial, one, place)
+  if (found) return triageReplayedMismatch(found, trial, one, place)
   // A statement that gets no response is a finding, whichever oracles were selected.
   const { run, investigation } = place
   const { sides } = run.opened
   const ofAnswers =
-    (await goneAfterCase(trial, sides, investigation.settings)) ??
+    (await checkCrashAfterCase(trial, sides, investigation.settings)) ??
     judged(trial.evidence, sides, [unanswered])
   const grave = mismatchOf(ofAnswers)
   // Failures among concurrent clients are left to the concurrency oracles.
   if (!grave || trial.evidence.concurrent) return { trial, because: undefined, events: [] }
-  const looked = await lookAt(grave, ofAnswers, one, {
+  const looked = await triageReplayedMismatch(grave, ofAnswers, one, {
     ...place,
     investigation: { ...investigation, oracles: [unanswered] },
   })
@@ -231,12 +242,12 @@ async function look(trial: Trial, one: NamedCase, place: LookPlace): Promise<Loo
   return { ...looked, trial: { ...looked.trial, verdicts } }
 }
 
-async function lookAt(
+async function triageReplayedMismatch(
   found: JudgedMismatch,
   trial: Trial,
   one: NamedCase,
-  place: LookPlace,
-): Promise<Looked> {
+  place: CaseTriageOptions,
+): Promise<CaseTriageResult> {
   const { investigation, isLong, index, run } = place
   const { known, opened } = run
   const tell = (phase: string) => run.record.within(`${one.name}: ${phase}`)
@@ -248,7 +259,7 @@ async function lookAt(
   const from = { workload: one.name, seed: '0', index }
   const options = { ...investigation, settings, tell, known, isFile: true }
   try {
-    const looked = await lookIntoCase(trial, from, {
+    const looked = await triageCase(trial, from, {
       sides: { ...opened.sides },
       options,
       record,
@@ -264,7 +275,7 @@ class CaseLog extends FindingsLog {
   readonly events: EventBody[]
   private doubt: string | undefined
 
-  constructor(one: NamedCase, { run: { opened, record }, index, isNamed }: CasePlace) {
+  constructor(one: NamedCase, { run: { opened, record }, index, isNamed }: ReplayCaseOptions) {
     const events: EventBody[] = []
     // The log asks for the line of a finding just before it emits the finding.
     let source: SourcePlace | undefined
@@ -304,7 +315,7 @@ function lineOf({ loaded }: NamedCase, step: Step | undefined): number | undefin
 export function withoutKnownReads(one: NamedCase, known: KnownDifferences): NamedCase {
   const { plan, kept, notSent } = known.withoutKnownReads(one.loaded.case.plan)
   if (notSent.length === 0) return one
-  return withSteps(one, plan, { kept, leftOut: skippedAsKnown(notSent) })
+  return withSteps(one, plan, { kept, leftOut: describeKnownSkips(notSent) })
 }
 
 function withSteps(

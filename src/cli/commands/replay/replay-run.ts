@@ -3,7 +3,7 @@ import { Interrupted, TargetLost } from '../../../model/errors.js'
 import type { TargetFacts } from '../../../model/target.js'
 import { stoppedBy } from '../../../report/conclusion.js'
 import type { EventBody } from '../../../report/events.js'
-import { tellLateReports } from '../../../runner/late-reports.js'
+import { emitLateServerReports } from '../../../runner/late-reports.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
 import type { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import type { Investigation } from '../../../triage/investigate/investigate.js'
@@ -45,7 +45,7 @@ export interface ReplayRun {
 }
 
 /** Logs a note about the subject. */
-export function remark({ record, opened }: ReplayRun, detail: string): void {
+export function emitSubjectNote({ record, opened }: ReplayRun, detail: string): void {
   const target = opened.sides.subject.facts.name
   record.emit({ type: 'incident', kind: 'other', target, detail })
 }
@@ -79,13 +79,13 @@ export async function replayRun(
     openRestartedSides(specs, onIncident, interrupt.signal),
   )
   try {
-    record = openRecord(settings.flags, factsOf(settings, plan, opened))
+    record = openRecord(settings.flags, buildRunFacts(settings, plan, opened))
     early.forEach(onIncident)
-    const investigation = investigationOf(settings, { opened, record, interrupt }, plan)
+    const investigation = buildInvestigation(settings, { opened, record, interrupt }, plan)
     const emit = (event: EventBody) => record?.emit(event)
     const known = startKnown(folder, opened, { oracles: investigation.oracles, emit })
     await work({ opened, record, investigation, known, interrupt })
-    await tellLateReports(opened.sides.subject, record.emit)
+    await emitLateServerReports(opened.sides.subject, record.emit)
     return record.finish(interrupt.signal.aborted ? interrupt.ending : { kind: 'budget' })
   } catch (error) {
     if (error instanceof Interrupted && record) return record.finish(interrupt.ending)
@@ -98,7 +98,7 @@ export async function replayRun(
   }
 }
 
-function factsOf(
+function buildRunFacts(
   { config, specs, search, oracles }: ReplaySettings,
   { verb, cases, reference }: ReplayPlan,
   { sides, secrets }: OpenedSides,
@@ -122,7 +122,7 @@ function factsOf(
   }
 }
 
-function investigationOf(
+function buildInvestigation(
   { search, oracles }: ReplaySettings,
   { opened, record, interrupt }: Omit<ReplayRun, 'investigation' | 'known'>,
   { reference }: ReplayPlan,

@@ -2,32 +2,36 @@ import { caseName, EmptyLogError, type LoadedCase, loadCase } from '../../../cas
 import { isLargeFile, type StepsPart } from '../../../cases/import/stream/case-stream.js'
 import { reportsFolder } from '../../../config/settings.js'
 import type { EventBody } from '../../../report/events.js'
-import { missingSecret } from '../../../runner/asks-of-endpoint.js'
-import { behindAccepted } from '../../../runner/changes/all-changes.js'
+import { removeKnownDifferences } from '../../../runner/changes/all-changes.js'
 import { accountForCase, accountForFiles } from '../../../runner/input/input-ledger.js'
 import { StepResults } from '../../../runner/input/step-results.js'
-import { needsOf } from '../../../runner/needs.js'
-import { causesIn } from '../../../triage/accepted/cause-match.js'
+import { createNeedsChecker } from '../../../runner/needs.js'
+import { findMissingSecret } from '../../../runner/required-capabilities.js'
+import { listCauseMatches } from '../../../triage/accepted/cause-match.js'
 import { Duplicates } from '../../../triage/duplicates.js'
 import type { Trial } from '../../../trial/trial.js'
-import { brokenFile, findInputs } from '../../case-files.js'
+import { describeBrokenFile, findInputs } from '../../case-files.js'
 import { Dialogue } from '../../dialogue.js'
-import { onTargetsOf, refuseWithoutSecret } from '../../one-case.js'
+import { requireSecrets, withOriginalTargets } from '../../one-case.js'
 import { printLine } from '../../output/lines.js'
 import { readCorpus } from '../corpus/corpus-folder.js'
-import { anonymisedLoad } from '../export/anonymised.js'
+import { anonymiseLoadedCase } from '../export/anonymised.js'
 import type { GivenFlags } from '../flags.js'
-import { changesSearch, tellChanges, tellSpeed } from '../upgrade/tell-upgrade.js'
+import {
+  changesSearch,
+  reportSpeedChanges,
+  reportVersionChanges,
+} from '../upgrade/report-upgrade.js'
 import { type LargeFile, openLargeFile, replayLargeFile, type WindowOptions } from './large-file.js'
 import { type NamedCase, replayCase, withoutKnownReads } from './replay-case.js'
-import { type ReplayRun, remark, replayRun, replaySettings } from './replay-run.js'
-import { keptText } from './step/step-text.js'
+import { emitSubjectNote, type ReplayRun, replayRun, replaySettings } from './replay-run.js'
+import { formatKeptState } from './step/step-text.js'
 import {
-  checkLooking,
+  createInspectionObservers,
   hasOwnLab,
   type InspectionFlags,
   type InspectionObservers,
-  watching,
+  validateInspectionFlags,
 } from './step/watches.js'
 
 /**
@@ -40,7 +44,7 @@ export async function replay(
   windows: WindowOptions = {},
 ): Promise<number> {
   const { files, skipped } = await findInputs(words, reportsFolder(asked))
-  const flags = onTargetsOf(files, asked)
+  const flags = withOriginalTargets(files, asked)
   const looking = { step: flags.step === true, keep: flags.keep === true }
   const settings = replaySettings(
     looking.step ? { reduceBudget: '0', ...flags, quiet: true } : flags,
@@ -52,7 +56,10 @@ export async function replay(
     if (await isLargeFile(file, { ...flags, ...windows })) largeFiles.push(file)
   const small = files.filter((file) => !largeFiles.includes(file))
   const entries = await readCorpus(small, async (file) =>
-    anonymisedLoad(await loadCase(file, { ...flags, environment: process.env }), flags.anonymise),
+    anonymiseLoadedCase(
+      await loadCase(file, { ...flags, environment: process.env }),
+      flags.anonymise,
+    ),
   )
   const failed = entries.flatMap(({ file, broken }) => (broken ? [{ file, error: broken }] : []))
   // A broken file in a folder does not stop the others.
@@ -67,19 +74,22 @@ export async function replay(
   )
   const large: LargeFile[] = []
   for (const file of largeFiles) {
-    const see = ({ steps, lines }: StepsPart) => refuseWithoutSecret(file, steps, lines)
+    const see = ({ steps, lines }: StepsPart) => requireSecrets(file, steps, lines)
     large.push(await openLargeFile(file, { ...flags, ...windows, environment: process.env, see }))
   }
-  for (const { name, loaded } of cases)
-    refuseWithoutSecret(name, loaded.case.plan.steps, loaded.lines)
-  checkLooking(looking, { cases, specs: settings.specs, isTerminal: process.stdin.isTTY === true })
+  for (const { name, loaded } of cases) requireSecrets(name, loaded.case.plan.steps, loaded.lines)
+  validateInspectionFlags(looking, {
+    cases,
+    specs: settings.specs,
+    isTerminal: process.stdin.isTTY === true,
+  })
   const plan = { verb: 'replay', cases: [...cases, ...large].map(({ name }) => name) }
   const isHeld = looking.keep && hasOwnLab(settings.specs)
   return replayRun(settings, plan, async (opened) => {
-    const run = withOneFindingForEachCause(opened)
+    const run = withDuplicateGrouping(opened)
     for (const [at, { file, error }] of broken.entries()) {
       const about = { workload: file, index: cases.length + large.length + at, isLeftOut: false }
-      run.record.emit({ type: 'case-not-run', ...about, ...brokenFile(file, error) })
+      run.record.emit({ type: 'case-not-run', ...about, ...describeBrokenFile(file, error) })
     }
     if (skipped.length > 0)
       run.record.emit(
@@ -94,9 +104,11 @@ export async function replay(
       isHeld,
       isUpgrade: upgrade !== undefined,
     })
-    const causes = trials.flatMap(([, , events]) => causesIn(events))
-    for (const [one, trial] of upgrade ? trials : []) await tellChanges(one, trial, { run, causes })
-    for (const [one, trial] of upgrade?.speed ? trials : []) await tellSpeed(one, trial, run)
+    const causes = trials.flatMap(([, , events]) => listCauseMatches(events))
+    for (const [one, trial] of upgrade ? trials : [])
+      await reportVersionChanges(one, trial, { run, causes })
+    for (const [one, trial] of upgrade?.speed ? trials : [])
+      await reportSpeedChanges(one, trial, run)
     for (const [index, file] of large.entries()) {
       if (run.interrupt.signal.aborted) return
       await replayLargeFile(file, cases.length + index, { ...windows, run })
@@ -108,7 +120,7 @@ export async function replay(
  * Groups duplicate findings as they are logged. Each file is still triaged separately, because each
  * needs its own verdict.
  */
-function withOneFindingForEachCause(run: ReplayRun): ReplayRun {
+function withDuplicateGrouping(run: ReplayRun): ReplayRun {
   const duplicates = new Duplicates()
   const emit = (event: EventBody) => {
     duplicates.learn(event)
@@ -119,7 +131,7 @@ function withOneFindingForEachCause(run: ReplayRun): ReplayRun {
 
 type CaseTrial = readonly [NamedCase, Trial, readonly EventBody[]]
 
-interface ReplayLooking extends InspectionFlags {
+interface ReplayAllOptions extends InspectionFlags {
   /** Whether the command must wait for the user, because the kept state is lost when it exits. */
   readonly isHeld: boolean
   readonly isUpgrade: boolean
@@ -129,28 +141,28 @@ interface ReplayLooking extends InspectionFlags {
 async function replayAll(
   cases: readonly NamedCase[],
   run: ReplayRun,
-  looking: ReplayLooking,
+  looking: ReplayAllOptions,
 ): Promise<readonly CaseTrial[]> {
   const trials: CaseTrial[] = []
   const isOnce = looking.step || looking.keep
   const { nextScope } = run.investigation.settings
   const needs = cases.map(({ loaded }) => loaded.needs)
-  const unmet = await needsOf(needs, run.opened.sides, nextScope)
+  const unmet = await createNeedsChecker(needs, run.opened.sides, nextScope)
   for (const [index, named] of cases.entries()) {
     const one = withoutKnownReads(named, run.known)
     if (run.interrupt.signal.aborted) return trials
-    const because = unmet(one.loaded.needs) ?? leftOutAsAWhole(one.loaded)
+    const because = unmet(one.loaded.needs) ?? findEmptyCaseReason(one.loaded)
     if (because !== undefined) {
       const workload = one.name
       run.record.emit({ type: 'case-not-run', workload, index, because, isLeftOut: true })
       run.record.emit(accountForCase(workload, named.loaded, new StepResults(because)))
       continue
     }
-    for (const detail of one.loaded.remarks ?? []) remark(run, `${one.name}: ${detail}`)
-    const watched = watching(one, run, looking)
+    for (const detail of one.loaded.remarks ?? []) emitSubjectNote(run, `${one.name}: ${detail}`)
+    const watched = createInspectionObservers(one, run, looking)
     const { watches } = watched
     const hasAccepted = looking.isUpgrade && !run.known.isEmpty
-    const skip = (trial: Trial) => behindAccepted(trial, changesSearch(run))
+    const skip = (trial: Trial) => removeKnownDifferences(trial, changesSearch(run))
     const place = { run, index, watches, isOnce, behindAccepted: hasAccepted ? skip : undefined }
     try {
       const { events, one: asJudged, trial } = await replayCase(one, { ...place, isNamed: true })
@@ -164,18 +176,18 @@ async function replayAll(
   return trials
 }
 
-function leftOutAsAWhole({ case: { plan }, skipped }: LoadedCase): string | undefined {
+function findEmptyCaseReason({ case: { plan }, skipped }: LoadedCase): string | undefined {
   return plan.steps.length === 0 ? (skipped[0]?.reason ?? 'holds no statement') : undefined
 }
 
 async function showKept(
   { loaded }: NamedCase,
   { kept, close }: InspectionObservers,
-  { interrupt, isHeld }: ReplayRun & ReplayLooking,
+  { interrupt, isHeld }: ReplayRun & ReplayAllOptions,
 ): Promise<void> {
-  for (const [side, what] of kept) printLine(keptText(side, what).join('\n'))
+  for (const [side, what] of kept) printLine(formatKeptState(side, what).join('\n'))
   // The statements contain only placeholders, but the tables that they created may contain the secrets.
-  if (missingSecret(loaded.case.plan, () => false))
+  if (findMissingSecret(loaded.case.plan, () => false))
     printLine('  ! this case uses secrets, and what is kept may hold them')
   if (!isHeld) return
   close()

@@ -2,11 +2,11 @@ import { join, relative } from 'node:path'
 import { reportsFolder } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
-import { type PastRun, pastRun } from '../../../report/history/past-run.js'
-import { historyPage, historyText } from '../../../report/html/history-page.js'
+import { type PastRun, toPastRun } from '../../../report/history/past-run.js'
+import { historyText, renderHistoryPage } from '../../../report/html/history-page.js'
 import { readEvents } from '../../../report/read-events.js'
-import { shownPath, writeWhole } from '../../../report/render.js'
-import { runsIn } from '../../../report/runs.js'
+import { shownPath, writeFileAtomically } from '../../../report/render.js'
+import { findRunFolders } from '../../../report/runs.js'
 import { summarize } from '../../../report/summary.js'
 import { noteLine, printLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
@@ -14,7 +14,7 @@ import type { GivenFlags } from '../flags.js'
 /** `goldeneye report history`: writes one page that summarizes all runs in a folder. */
 export async function reportHistory(named: string | undefined, flags: GivenFlags): Promise<number> {
   const folder = named ?? reportsFolder(flags)
-  const runs = runsIn(folder).flatMap((run) => readPast(run, folder))
+  const runs = findRunFolders(folder).flatMap((run) => readPast(run, folder))
   // Sort by start time, not by folder name: a merged run's folder is created after the run.
   runs.sort((one, other) => one.startedAt.localeCompare(other.startedAt))
   if (runs.length === 0)
@@ -23,7 +23,7 @@ export async function reportHistory(named: string | undefined, flags: GivenFlags
       'name the folder of the reports; the shards of a run count once they are merged: npx --no-install goldeneye report merge',
     )
   const file = join(folder, 'history.html')
-  writeWhole(file, historyPage(runs))
+  writeFileAtomically(file, renderHistoryPage(runs))
   printLine(`${historyText(runs)}\n${shownPath(file)}`)
   return 0
 }
@@ -33,7 +33,7 @@ function readPast(run: string, folder: string): readonly PastRun[] {
   try {
     const summary = summarize(readEvents(join(run, EVENTS_FILE)))
     const isShard = summary.started.config.shard !== undefined
-    return isShard ? [] : [pastRun(summary, join(relative(folder, run), 'index.html'))]
+    return isShard ? [] : [toPastRun(summary, join(relative(folder, run), 'index.html'))]
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     noteLine(`left out: ${error.message}`)

@@ -5,9 +5,9 @@ import { exitCodeOf } from '../../../report/conclusion.js'
 import { EVENTS_FILE, EventLog } from '../../../report/event-log.js'
 import { createMasker } from '../../../report/mask.js'
 import { readEvents } from '../../../report/read-events.js'
-import { runsIn } from '../../../report/runs.js'
+import { findRunFolders } from '../../../report/runs.js'
 import { summarize } from '../../../report/summary.js'
-import { mergedLog } from '../../../runner/merged-log.js'
+import { mergeShardLogs } from '../../../runner/merged-log.js'
 import { reportersOf, reportRun } from '../../output/record.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
@@ -18,8 +18,8 @@ import type { GivenFlags } from '../flags.js'
  */
 export async function reportMerge(folders: readonly string[], flags: GivenFlags): Promise<number> {
   const reporters = reportersOf(flags)
-  const runs = new Map(folders.flatMap(runsIn).map((folder) => [basename(folder), folder]))
-  const { started, events, missing } = mergedLog(
+  const runs = new Map(folders.flatMap(findRunFolders).map((folder) => [basename(folder), folder]))
+  const { started, events, missing } = mergeShardLogs(
     [...runs.values()].map((folder) => readEvents(join(folder, EVENTS_FILE))),
   )
   const startedMs = clock.nowMs()

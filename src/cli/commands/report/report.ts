@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs'
+import { formatEvidence, formatUntriaged } from '../../../report/format.js'
 import { renderRun, shownPath } from '../../../report/render.js'
 import { visible } from '../../../report/visible.js'
-import { formatEvidence, leftOpenTexts } from '../../../report/words.js'
 import { printLine } from '../../output/lines.js'
 
 /** `goldeneye report <run>`: regenerates a run's reports from its event log. */
@@ -9,7 +9,7 @@ export async function report(folder: string): Promise<number> {
   // `latest` moves with every run, so the reports use the folder's real path.
   const run = existsSync(folder) ? realpathSync(folder) : folder
   const summary = renderRun(run)
-  const seen = leftOpenTexts(summary).map((text) => `! ${text}`)
+  const seen = formatUntriaged(summary).map((text) => `! ${text}`)
   const lines = [
     visible(summary.conclusion),
     ...seen,

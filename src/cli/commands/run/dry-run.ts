@@ -7,16 +7,16 @@ import { planOf } from '../../../generate/sample.js'
 import { caseSeed } from '../../../generate/seed.js'
 import { LAB_ACTIONS } from '../../../lab/lab-control.js'
 import { clip } from '../../../model/clip.js'
+import { describeMissingCapabilities } from '../../../model/missing-capabilities.js'
 import { type CaseId, type Plan, type Step, statementsOf } from '../../../model/plan.js'
-import { shellWord } from '../../../model/shell-word.js'
+import { quoteShellWord } from '../../../model/shell-word.js'
 import type { Statement } from '../../../model/statement.js'
 import type { Scope } from '../../../model/target.js'
 import type { Oracle } from '../../../model/verdict.js'
-import { withoutCapabilities } from '../../../model/without-capability.js'
 import { plural } from '../../../report/numbers.js'
-import { weighing } from '../../../runner/guidance/weights.js'
-import { supportsOf } from '../../../runner/requirements.js'
-import { numberedQuestions, Schedule } from '../../../runner/schedule.js'
+import { createStatementScorer } from '../../../runner/guidance/weights.js'
+import { createCapabilityChecker } from '../../../runner/requirements.js'
+import { numberSmokeChecks, Schedule } from '../../../runner/schedule.js'
 import type { StatementReader } from '../../../sql/names/statement-facts.js'
 import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
@@ -30,20 +30,20 @@ import { duckdb } from '../../../targets/profile/duckdb.js'
 import { ducklake } from '../../../targets/profile/ducklake.js'
 import { generic } from '../../../targets/profile/generic.js'
 import { lab } from '../../../targets/profile/lab.js'
-import { profileNamed } from '../../../targets/profile/named.js'
+import { resolveProfile } from '../../../targets/profile/named.js'
 import { postgres } from '../../../targets/profile/postgres.js'
 import { quack } from '../../../targets/profile/quack.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
-import { knownHere } from '../../../triage/accepted/known-events.js'
+import { selectApplicableKnown } from '../../../triage/accepted/known-events.js'
 import { EXIT } from '../../exit.js'
 import { printLine } from '../../output/lines.js'
 import { containmentRules } from '../../sides/containment-rules.js'
-import { asFarAsFilesGo, endpointsOf, filesOf } from '../../sides/pg-side.js'
+import { endpointsOf, filesOf, restrictFileCapability } from '../../sides/pg-side.js'
 import { nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { type KnownFolder, readKnownFolder, today } from '../known/known-folder.js'
 import { STEPS_MAX } from './run.js'
-import { questionsOf, runRequest } from './run-request.js'
+import { listSmokeChecks, runRequest } from './run-request.js'
 
 /**
  * `goldeneye run --dry-run`: prints what a run with the same flags would send to the subject,
@@ -53,10 +53,10 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
   const request = runRequest(asked)
   const { flags, config, specs, search, workloads, oracles, guidance } = request
   const subject = unopenedSubject(specs.subject)
-  const supports = supportsOf(subject.profile)
+  const supports = createCapabilityChecker(subject.profile)
   const { able, unable } = supports.divide(workloads)
   const read = await readKnownFolder(flags, config.knownDifferences)
-  const known = knownOf(read, oracles, subject)
+  const known = selectKnownDifferences(read, oracles, subject)
   const context = {
     supports: supports.has,
     maxSteps: STEPS_MAX,
@@ -69,7 +69,7 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
       specs.subject.kind === 'lab'
         ? specs.subject.nodes
         : specs.faults && Object.keys(specs.faults.nodes).length,
-    wanted: guidance && weighing(guidance),
+    wanted: guidance && createStatementScorer(guidance),
   }
   // Without --cases, print one case per workload. The count in the config file is meant for real
   // runs and is too many to read.
@@ -77,19 +77,23 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
 
   const sending = { subject, reader: await statementReader(), rules: containmentRules(specs) }
   await sending.rules.functions?.learnFrom(undefined, sending.reader)
-  const counted = new Counted()
+  const counted = new StatementCounter()
   const tickets = new Schedule(able, search.seed, cases, search).take(cases)
   const show = (id: CaseId, drawn: Plan) => {
-    const { plan, text } = shownCase(id, known.withoutKnownReads(drawn), sending)
+    const { plan, text } = formatDryRunCase(id, known.withoutKnownReads(drawn), sending)
     counted.add(plan)
-    printLine(readable(text))
+    printLine(clipLongLines(text))
   }
-  const questions = numberedQuestions(questionsOf(request, subject.profile), search.seed, search)
+  const questions = numberSmokeChecks(
+    listSmokeChecks(request, subject.profile),
+    search.seed,
+    search,
+  )
   for (const { id, plan } of questions) show(id, plan)
   for (const { workload, id } of tickets)
     show(id, planOf(workload, context, caseSeed(search.seed, workload.name, id.index)))
   for (const { name, missing } of unable)
-    printLine(`-- ${name} is left out: ${withoutCapabilities(missing)}`)
+    printLine(`-- ${name} is left out: ${describeMissingCapabilities(missing)}`)
   printLine(counted.text(tickets.length, questions.length))
   printLine(sending.rules.isOff ? UNPROTECTED : CONTAINED)
   if (subject.isAssumed) printLine(ASSUMED)
@@ -98,7 +102,7 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
   const again = [...flagWords({ seed: search.seed, cases, ...shape }), ...targetFlags(asked)]
   const names = flags.workload ?? []
   printLine(
-    `-- nothing was sent; this does: npx --no-install goldeneye run ${[...names, ...again].map(shellWord).join(' ')}`,
+    `-- nothing was sent; this does: npx --no-install goldeneye run ${[...names, ...again].map(quoteShellWord).join(' ')}`,
   )
   return EXIT.agree
 }
@@ -113,7 +117,7 @@ const ASSUMED = `-- these are the plans for --profile duckdb, which can do every
 /** Longer lines are clipped, because a single value can be a megabyte. */
 const LINE_MAX = 10_000
 
-function readable(text: string): string {
+function clipLongLines(text: string): string {
   return text
     .split('\n')
     .map((line) => clip(line, LINE_MAX))
@@ -124,20 +128,20 @@ function readable(text: string): string {
  * Selects the applicable known differences, because a real run skips reads that could only
  * reproduce one of them.
  */
-function knownOf(
+function selectKnownDifferences(
   read: KnownFolder,
   oracles: readonly Oracle[],
   { profile, version }: UnopenedSubject,
 ): KnownDifferences {
   if (!read) return new KnownDifferences([])
-  const judging = supportsOf(profile)
+  const judging = createCapabilityChecker(profile)
     .divide(oracles)
     .able.map(({ name }) => name)
   const place = { subject: { profile: profile.name, version }, oracles: judging }
-  return knownHere({ ...read, place, today: today() }).differences
+  return selectApplicableKnown({ ...read, place, today: today() }).differences
 }
 
-function shownCase(
+function formatDryRunCase(
   id: CaseId,
   { plan, notSent }: ReturnType<KnownDifferences['withoutKnownReads']>,
   sending: SentTextRules,
@@ -153,7 +157,7 @@ function shownCase(
   return { plan: sent.plan, text: text.join('') }
 }
 
-class Counted {
+class StatementCounter {
   private readonly kinds = new Map<string, number>()
   private clients = 0
 
@@ -236,19 +240,19 @@ function unopenedSubject(spec: TargetSpec) {
     case 'ducklake':
       return { ...bundled, profile: ducklake }
     case 'quack':
-      return { ...bundled, profile: quack, version: '', files: BELOW_ITSELF }
+      return { ...bundled, profile: quack, version: '', files: ENDPOINT_WORKING_DIRECTORY }
     case 'lab':
-      return { ...bundled, profile: lab, files: BELOW_ITSELF }
+      return { ...bundled, profile: lab, files: ENDPOINT_WORKING_DIRECTORY }
     case 'postgres':
-      return { ...bundled, profile: postgres, version: '', files: BELOW_ITSELF }
+      return { ...bundled, profile: postgres, version: '', files: ENDPOINT_WORKING_DIRECTORY }
     case 'pg': {
       // Called only to validate the URL.
       endpointsOf(spec, { passwords: new Map(), onSecret: () => undefined })
       const isAssumed = (spec.profile ?? generic.name) === generic.name
       const files = filesOf(spec)
-      const profile = isAssumed ? duckdb : profileNamed(spec.profile ?? '')
+      const profile = isAssumed ? duckdb : resolveProfile(spec.profile ?? '')
       return {
-        profile: asFarAsFilesGo(profile, files),
+        profile: restrictFileCapability(profile, files),
         isAssumed,
         version: '',
         files: { kind: 'endpoint', directory: files?.directory ?? '.' } as const,
@@ -257,7 +261,7 @@ function unopenedSubject(spec: TargetSpec) {
   }
 }
 
-const BELOW_ITSELF: FilesDirectory = { kind: 'endpoint', directory: '.' }
+const ENDPOINT_WORKING_DIRECTORY: FilesDirectory = { kind: 'endpoint', directory: '.' }
 /** A placeholder: the folder that a real run creates has a random suffix. */
 const IN_PROCESS: FilesDirectory = {
   kind: 'endpoint',

@@ -3,12 +3,12 @@ import type { TargetSpec } from '../../../config/target-spec.js'
 import type { LostConnection } from '../../../execute/execute.js'
 import { TargetLost } from '../../../model/errors.js'
 import type { TargetFacts } from '../../../model/target.js'
-import { EARLY_WORKLOAD } from '../../../report/case-tables.js'
+import { PROBE_WORKLOAD } from '../../../report/case-tables.js'
 import { targetDescription } from '../../../report/events.js'
 import { absentTarget } from '../../../targets/absent.js'
 import { generic } from '../../../targets/profile/generic.js'
-import { lossMismatch, lostStatement } from '../../../triage/loss.js'
-import { earlyFindings, lossOfOwn, OwnLosses } from '../../../triage/own-losses.js'
+import { buildLossMismatch, getLostSql } from '../../../triage/loss.js'
+import { buildEarlyFindings, buildInternalLoss, OwnLosses } from '../../../triage/own-losses.js'
 import { unanswered } from '../../../triage/unanswered.js'
 import type { Sides } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
@@ -29,7 +29,7 @@ const REFERENCE_TIMEOUT_MS = 5_000
  * Opens a run's sides. If the endpoint crashes during the initial probes, opens the run record
  * early to log the crash.
  */
-export class Opening {
+export class RunOpener {
   readonly losses = new OwnLosses(
     (lost, index) => this.seen(lost, index),
     () => this.limit.end.aborted,
@@ -59,7 +59,7 @@ export class Opening {
           untimed: (work) => limit.untimed(work),
           onSecret: (secret) => this.secrets.push(secret),
           onUnanswered: ({ statements, outcome }) =>
-            this.losses.add(lossOfOwn(statements, outcome)),
+            this.losses.add(buildInternalLoss(statements, outcome)),
         }),
       )
       return { sides, exitCode: EXIT.agree }
@@ -90,15 +90,15 @@ export class Opening {
   }
 
   private seen(lost: LostConnection, index: number): void {
-    const facts = { reference: notReached(this.specs.reference), subject: this.subject }
+    const facts = { reference: placeholderFacts(this.specs.reference), subject: this.subject }
     this.opened ??= openRecord(this.flags, this.factsOf({ facts, secrets: this.secrets }))
-    const mismatch = lossMismatch(lost, generic)
-    const seen = { workload: EARLY_WORKLOAD, index, oracle: unanswered.name, mismatch }
-    this.opened.emit({ type: 'mismatch-seen', ...seen, statement: lostStatement(lost) })
+    const mismatch = buildLossMismatch(lost, generic)
+    const seen = { workload: PROBE_WORKLOAD, index, oracle: unanswered.name, mismatch }
+    this.opened.emit({ type: 'mismatch-seen', ...seen, statement: getLostSql(lost) })
   }
 
   private get subject(): TargetFacts {
-    return notReached(this.specs.subject)
+    return placeholderFacts(this.specs.subject)
   }
 
   private async end(record: RunRecord, error: unknown): Promise<number> {
@@ -108,7 +108,7 @@ export class Opening {
     const subject = { ...absentTarget, facts: this.subject }
     const sides = { reference: absentTarget, subject, profile: generic }
     const settings = { timeoutMs: REFERENCE_TIMEOUT_MS, nowNs: clock.nowNs, nextScope }
-    for (const event of await earlyFindings(this.losses.early, lost, { sides, settings }))
+    for (const event of await buildEarlyFindings(this.losses.early, lost, { sides, settings }))
       record.emit(event)
     return record.finish({ kind: 'lost', target: lost.target, reason: lost.reason })
   }
@@ -122,6 +122,6 @@ function mayCancel(names: readonly string[] = []): boolean {
   return names.length === 0 || !names.every((name) => without.some((one) => one.name === name))
 }
 
-function notReached({ name }: TargetSpec): TargetFacts {
+function placeholderFacts({ name }: TargetSpec): TargetFacts {
   return { name, version: '', profile: '', address: '', nodes: [] }
 }

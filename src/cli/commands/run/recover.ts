@@ -3,7 +3,7 @@ import { UsageError } from '../../../model/errors.js'
 import type { FaultState } from '../../../model/node-control.js'
 import { EVENT_VERSION, type RunEvent } from '../../../report/events.js'
 import { createMasker } from '../../../report/mask.js'
-import { of } from '../../../report/summary.js'
+import { eventsOfType } from '../../../report/summary.js'
 import { runCommand } from '../../../targets/processes/user-command.js'
 import {
   describeFault,
@@ -11,9 +11,9 @@ import {
   printRepairCommands,
 } from '../../output/fault-journal.js'
 import { noteLine } from '../../output/lines.js'
-import { runNamed } from '../../sides/own-run.js'
+import { lookUpRunState } from '../../sides/own-run.js'
 import { removeLeftoversOf } from '../clean.js'
-import { isOver, type ResumedRun } from './resume.js'
+import { isRunComplete, type ResumedRun } from './resume.js'
 import type { RunRequest } from './run-request.js'
 
 /** Runs the repair commands for the faults that a killed run left. Returns the request with the repairs added to its log. */
@@ -23,8 +23,8 @@ export async function repairFaults(request: RunRequest): Promise<RunRequest> {
   if (!resumed) return request
   const { unrepaired } = resumed.summary
   printRepairCommands(unrepaired, specs.faults)
-  const isAlive = listOwners(resumed).some((owner) => runNamed(owner).kind === 'alive')
-  if (isAlive || isOver(resumed, search.durationMs)) return request
+  const isAlive = listOwners(resumed).some((owner) => lookUpRunState(owner).kind === 'alive')
+  if (isAlive || isRunComplete(resumed, search.durationMs)) return request
   const events: RunEvent[] = [...resumed.events]
   for (const fault of unrepaired) {
     const command = findRepairCommand(fault, specs.faults)
@@ -60,5 +60,5 @@ export async function removeLeftovers({ flags, specs }: RunRequest): Promise<voi
 }
 
 function listOwners({ events }: ResumedRun): readonly string[] {
-  return of(events, 'target-described').flatMap(({ owner }) => owner ?? [])
+  return eventsOfType(events, 'target-described').flatMap(({ owner }) => owner ?? [])
 }

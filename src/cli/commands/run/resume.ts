@@ -5,22 +5,22 @@ import { configFromEnvironment } from '../../../config/find-config.js'
 import { flagOr, reportsFolder } from '../../../config/settings.js'
 import { type TargetSpec, withoutPassword } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
-import { isQuestion } from '../../../report/case-tables.js'
+import { isSmokeCheck } from '../../../report/case-tables.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { EventOf } from '../../../report/events.js'
 import { plural } from '../../../report/numbers.js'
 import { readEvents } from '../../../report/read-events.js'
 import { shownPath } from '../../../report/render.js'
-import { runsIn } from '../../../report/runs.js'
+import { findRunFolders } from '../../../report/runs.js'
 import { type RunSummary, summarize } from '../../../report/summary.js'
-import { type RunSoFar, soFar } from '../../../runner/so-far.js'
+import { type RunProgress, readRunProgress } from '../../../runner/run-progress.js'
 import { flagsOfTargets } from '../../one-case.js'
 import { noteLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { type RunRequest, runRequest } from './run-request.js'
 
 /** A killed run that this process resumes. */
-export interface ResumedRun extends RunSoFar {
+export interface ResumedRun extends RunProgress {
   readonly folder: string
   readonly started: EventOf<'run-started'>
   readonly summary: RunSummary
@@ -32,12 +32,17 @@ export interface ResumedRun extends RunSoFar {
  */
 export function runToResume(flags: GivenFlags): ResumedRun | undefined {
   const named = typeof flags.resume === 'string' ? flags.resume : undefined
-  const folders = runsIn(named ?? reportsFolder(flags)).toReversed()
+  const folders = findRunFolders(named ?? reportsFolder(flags)).toReversed()
   for (const folder of folders) {
     const log = readEvents(join(folder, EVENTS_FILE))
     const [started] = log
     if (started?.type !== 'run-started' || !isSearch(started)) continue
-    return { ...soFar(log), folder: realpathSync(folder), started, summary: summarize(log) }
+    return {
+      ...readRunProgress(log),
+      folder: realpathSync(folder),
+      started,
+      summary: summarize(log),
+    }
   }
   if (named === undefined) return undefined
   throw new UsageError(
@@ -55,7 +60,7 @@ function isSearch({ config }: EventOf<'run-started'>): boolean {
  * Merges the original run's flags with the current ones. Throws UsageError if that would generate
  * different cases.
  */
-export function requestAgain(resumed: ResumedRun, given: GivenFlags): RunRequest {
+export function buildResumeRequest(resumed: ResumedRun, given: GivenFlags): RunRequest {
   const { started, summary } = resumed
   const had = flagsOf(started)
   const now = Object.fromEntries(Object.entries(given).filter(([, value]) => isGiven(value)))
@@ -67,9 +72,9 @@ export function requestAgain(resumed: ResumedRun, given: GivenFlags): RunRequest
     'unprotected',
     'scratch',
   ] as const) {
-    const [other, before] = [given[name], had[name] ?? USUAL[name]]
+    const [other, before] = [given[name], had[name] ?? DEFAULT_TARGETS[name]]
     if (other !== undefined && withoutPassword(other) !== before)
-      throw contradiction(name, withoutPassword(other), before)
+      throw resumeConflictError(name, withoutPassword(other), before)
   }
   // Keep the original baseline run: a folder of runs would now resolve to the resumed run itself.
   const earlier = typeof started.config.baseline === 'string' && { baseline: had.baseline }
@@ -80,7 +85,7 @@ export function requestAgain(resumed: ResumedRun, given: GivenFlags): RunRequest
     ...earlier,
     resumed,
   })
-  refuseOtherCases(started, request)
+  requireSameCases(started, request)
   const { durationMs } = request.search
   const leftMs = durationMs && Math.max(0, durationMs - summary.elapsedMs)
   return { ...request, search: { ...request.search, durationMs: leftMs } }
@@ -107,7 +112,7 @@ function isGiven(value: unknown): boolean {
   return value !== undefined && !(Array.isArray(value) && value.length === 0)
 }
 
-const USUAL: Readonly<Record<string, string>> = { reference: 'duckdb', subject: 'lab' }
+const DEFAULT_TARGETS: Readonly<Record<string, string>> = { reference: 'duckdb', subject: 'lab' }
 
 /** Reconstructs a run's flags, without passwords. */
 function flagsOf({
@@ -151,38 +156,38 @@ const MAY_CHANGE: ReadonlySet<string> = new Set([
   ...['durationMs', 'maxFindings', 'timeoutMs', 'confirm', 'reduceBudgetMs', 'workers'],
 ])
 
-function refuseOtherCases(started: EventOf<'run-started'>, request: RunRequest): void {
+function requireSameCases(started: EventOf<'run-started'>, request: RunRequest): void {
   const names = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name)
   const { search } = request
   const now = { ...search, workloads: names(request.workloads), oracles: names(request.oracles) }
   const { workloads, oracles, config } = started
   const before: Readonly<Record<string, unknown>> = { ...config, workloads, oracles }
   for (const [name, value] of Object.entries(now)) {
-    const [other, had] = [said(value), said(before[name])]
-    if (!MAY_CHANGE.has(name) && other !== had) throw contradiction(name, other, had)
+    const [other, had] = [formatSettingValue(value), formatSettingValue(before[name])]
+    if (!MAY_CHANGE.has(name) && other !== had) throw resumeConflictError(name, other, had)
   }
 }
 
-function said(value: unknown): string | undefined {
+function formatSettingValue(value: unknown): string | undefined {
   if (Array.isArray(value)) return value.join(', ')
   // Format a shard as on the command line: `3/8`.
   return value && typeof value === 'object' ? Object.values(value).join('/') : value?.toString()
 }
 
-function contradiction(name: string, now = 'none', before = 'none'): UsageError {
+function resumeConflictError(name: string, now = 'none', before = 'none'): UsageError {
   return new UsageError(
     `the run that is to go on has other cases: ${name} ${before}, and not ${now}`,
     'leave the flag out, or begin a new run without --resume',
   )
 }
 
-export function tellResumed({ folder, finished }: ResumedRun): void {
-  const cases = [...finished].filter((key) => !isQuestion(key.replace(/ \d+$/, ''))).length
+export function printResumeNote({ folder, finished }: ResumedRun): void {
+  const cases = [...finished].filter((key) => !isSmokeCheck(key.replace(/ \d+$/, ''))).length
   noteLine(`going on with ${shownPath(folder)}: ${plural(cases, 'case')} finished so far`)
 }
 
 /** Whether the run is complete, with nothing left to resume. */
-export function isOver({ summary }: ResumedRun, leftMs: number | undefined): boolean {
+export function isRunComplete({ summary }: ResumedRun, leftMs: number | undefined): boolean {
   const { finished, verdict, lost, open, unfollowed } = summary
   const isWhole = finished && ['agree', 'findings', 'inconclusive'].includes(verdict)
   return isWhole && lost.length + open.length + unfollowed.length === 0 && !leftMs

@@ -7,7 +7,7 @@ import { UsageError } from '../../../model/errors.js'
 import type { Plan } from '../../../model/plan.js'
 import type { Profile } from '../../../model/profile.js'
 import type { Workload } from '../../../model/workload.js'
-import { questionPlans } from '../../../probe/questions.js'
+import { buildSmokeChecks } from '../../../probe/smoke-checks.js'
 import {
   type Guidance,
   NO_GUIDANCE,
@@ -15,10 +15,10 @@ import {
   readGuidance,
 } from '../../../runner/guidance/guidance-file.js'
 import type { Learned } from '../../../runner/guidance/learned.js'
-import { supportsOf } from '../../../runner/requirements.js'
+import { createCapabilityChecker } from '../../../runner/requirements.js'
 import type { RunRecord } from '../../output/record.js'
 import { allOracles, allWorkloads, pick } from '../../registry.js'
-import { areForClients, withClientsForRun } from '../../sides/lake-run.js'
+import { allNeedLakeClient, withClientsForRun } from '../../sides/lake-run.js'
 import type { GivenFlags } from '../flags.js'
 
 export type RunRequest = ReturnType<typeof runRequest>
@@ -27,11 +27,11 @@ export function runRequest(asked: GivenFlags) {
   const { workloads: configured = [] } = loadConfig(asked.config ?? configFromEnvironment())
   const names = asked.workload?.length ? asked.workload : configured
   const named = pick(allWorkloads(), names, 'workload')
-  const flags = areForClients(named) ? withClientsForRun(asked) : asked
+  const flags = allNeedLakeClient(named) ? withClientsForRun(asked) : asked
   const { config, ...specs } = resolveSides(flags)
   const search = resolveSearch(flags, config)
   const oracles = pick(allOracles(), flags.oracle ?? [], 'oracle')
-  refuseWithoutEffect(search, named)
+  rejectIneffectiveFlags(search, named)
   const workloads =
     search.sessions === undefined ? named : named.map((workload) => workload.atOnce ?? workload)
   return { flags, config, specs, search, workloads, oracles, guidance: guidanceOf(flags) }
@@ -42,7 +42,7 @@ const FIXED_STORM = 'attach-storm-concurrent'
 const hasClients = ({ name, programs = [] }: Workload) =>
   programs.length > 0 && name !== FIXED_STORM
 
-const OF_SOME: readonly (readonly [
+const WORKLOAD_SPECIFIC_FLAGS: readonly (readonly [
   setting: keyof SearchSettings,
   flag: string,
   what: string,
@@ -65,8 +65,8 @@ const OF_SOME: readonly (readonly [
   ],
 ]
 
-function refuseWithoutEffect(search: SearchSettings, workloads: readonly Workload[]): void {
-  for (const [setting, flag, what, isAble] of OF_SOME) {
+function rejectIneffectiveFlags(search: SearchSettings, workloads: readonly Workload[]): void {
+  for (const [setting, flag, what, isAble] of WORKLOAD_SPECIFIC_FLAGS) {
     if (search[setting] === undefined || workloads.some(isAble)) continue
     const able = allWorkloads()
       .filter(isAble)
@@ -82,11 +82,14 @@ function refuseWithoutEffect(search: SearchSettings, workloads: readonly Workloa
 const LEARNED_GUIDANCE = 'guidance.json'
 
 /** The smoke checks of the run. There are none if the user has chosen workloads. */
-export function questionsOf({ workloads, specs }: RunRequest, profile: Profile): readonly Plan[] {
+export function listSmokeChecks(
+  { workloads, specs }: RunRequest,
+  profile: Profile,
+): readonly Plan[] {
   // A run resumed from an older version lists every workload except FIXED_STORM, so do not count that one.
   const count = (all: readonly Workload[]) => all.filter(({ name }) => name !== FIXED_STORM).length
   if (count(workloads) < count(allWorkloads())) return []
-  return questionPlans(supportsOf(profile).has, specs.reference.kind !== 'none')
+  return buildSmokeChecks(createCapabilityChecker(profile).has, specs.reference.kind !== 'none')
 }
 
 export function guidanceOf({ guidance }: { readonly guidance?: string }): Guidance | undefined {
@@ -94,7 +97,7 @@ export function guidanceOf({ guidance }: { readonly guidance?: string }): Guidan
   return guidance === 'none' ? NO_GUIDANCE : readGuidance(guidance)
 }
 
-export function keepGuidance(
+export function saveGuidance(
   learned: Learned,
   workloads: readonly Workload[],
   record: RunRecord,

@@ -2,7 +2,7 @@ import { realpathSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { additions } from '../../../config/find-config.js'
-import { earlierRun, isByUrl } from '../../../config/settings.js'
+import { findBaselineRun, isByUrl } from '../../../config/settings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
 import { probeSharedSql } from '../../../probe/shared-sql.js'
 import { stoppedBy } from '../../../report/conclusion.js'
@@ -10,13 +10,13 @@ import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { EventBody } from '../../../report/events.js'
 import { readEvents } from '../../../report/read-events.js'
 import { shownPath } from '../../../report/render.js'
-import { endsAsIn } from '../../../runner/as-in-baseline.js'
+import { createBaselineStateMatcher } from '../../../runner/baseline-state.js'
 import { type CampaignEnd, runCampaign } from '../../../runner/campaign.js'
 import { Learned } from '../../../runner/guidance/learned.js'
-import { weighing } from '../../../runner/guidance/weights.js'
-import { tellLateReports } from '../../../runner/late-reports.js'
+import { createStatementScorer } from '../../../runner/guidance/weights.js'
+import { emitLateServerReports } from '../../../runner/late-reports.js'
 import { Refusals } from '../../../runner/refusals/refusals.js'
-import { supportsOf } from '../../../runner/requirements.js'
+import { createCapabilityChecker } from '../../../runner/requirements.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
 import { profileAsFile } from '../../../targets/profile/as-file.js'
 import { generic } from '../../../targets/profile/generic.js'
@@ -27,7 +27,7 @@ import {
 } from '../../../targets/profile/profile-file.js'
 import type { Sides } from '../../../trial/trial.js'
 import { Interrupt } from '../../interrupt.js'
-import { longCases } from '../../output/long-cases.js'
+import { watchLongCases } from '../../output/long-cases.js'
 import { type RunRecord, reportersOf, reportRun } from '../../output/record.js'
 import { trialSettings } from '../../registry.js'
 import type { LakeRunSides } from '../../sides/lake-run.js'
@@ -36,10 +36,10 @@ import { clock, nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-folder.js'
 import { applyBaselineRules, createBaselineJudge } from './baseline.js'
-import { Opening } from './opening.js'
+import { RunOpener } from './opening.js'
 import { removeLeftovers, repairFaults } from './recover.js'
-import { isOver, requestAgain, runToResume, tellResumed } from './resume.js'
-import { keepGuidance, questionsOf, type RunRequest, runRequest } from './run-request.js'
+import { buildResumeRequest, isRunComplete, printResumeNote, runToResume } from './resume.js'
+import { listSmokeChecks, type RunRequest, runRequest, saveGuidance } from './run-request.js'
 import { TimeLimit } from './time-limit.js'
 
 const LEARNED_PROFILE = 'profile.json'
@@ -48,7 +48,7 @@ const LEARNED_PROFILE = 'profile.json'
  * Saves the features that the endpoint rejected, so that a later run with `--profile` need not
  * learn them again.
  */
-function keepLearned(
+function saveLearnedProfile(
   folder: string,
   spec: TargetSpec,
   { sides, refusals }: { readonly sides: Sides; readonly refusals: Refusals | undefined },
@@ -72,14 +72,16 @@ export const STEPS_MAX = 80
 export async function run(given: GivenFlags): Promise<number> {
   const startedMs = performance.now()
   const resumed = given.resume === undefined ? undefined : runToResume(given)
-  const request = resumed ? await repairFaults(requestAgain(resumed, given)) : runRequest(given)
+  const request = resumed
+    ? await repairFaults(buildResumeRequest(resumed, given))
+    : runRequest(given)
   const { flags, config, specs, search, workloads, oracles } = request
-  if (resumed && isOver(resumed, search.durationMs))
+  if (resumed && isRunComplete(resumed, search.durationMs))
     return reportRun(resumed.folder, reportersOf(flags))
-  if (resumed) tellResumed(resumed)
+  if (resumed) printResumeNote(resumed)
   reportersOf(flags) // Reject an unknown reporter before anything starts.
   const known = await readKnownFolder(flags, config.knownDifferences)
-  const named = earlierRun(flags)
+  const named = findBaselineRun(flags)
   // Resolve the path now, because `latest` is about to point to this run.
   const earlier = named && shownPath(realpathSync(named))
   const interrupt = new Interrupt()
@@ -87,7 +89,7 @@ export async function run(given: GivenFlags): Promise<number> {
     interrupt.signal,
     (known?.all.length ?? 0) > 0 || specs.baseline !== undefined,
   )
-  const opening = new Opening(flags, specs, limit, (facts) => ({
+  const opening = new RunOpener(flags, specs, limit, (facts) => ({
     ...facts,
     config,
     verb: 'run',
@@ -132,7 +134,7 @@ export async function run(given: GivenFlags): Promise<number> {
     record = opening.record(opened.sides)
     const parts = { ...request, ...sides, known, earlier, record, interrupt, limit, opening }
     const end = await campaign(parts)
-    await tellLateReports(opened.sides.subject, record.emit)
+    await emitLateServerReports(opened.sides.subject, record.emit)
     return record.finish(end.kind === 'interrupted' ? interrupt.ending : end)
   } catch (error) {
     record?.finish(stoppedBy(error))
@@ -153,7 +155,7 @@ type Parts = RunRequest &
     readonly earlier: string | undefined
     readonly interrupt: Interrupt
     readonly limit: TimeLimit
-    readonly opening: Opening
+    readonly opening: RunOpener
   }
 
 async function campaign(parts: Parts): Promise<CampaignEnd> {
@@ -176,7 +178,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
     {
       ...search,
       refusals,
-      questions: questionsOf(parts, sides.profile),
+      questions: listSmokeChecks(parts, sides.profile),
       workloads: able,
       ownWorkloads: new Set(additions().workloads.map(({ name }) => name)),
       oracles: judges,
@@ -184,9 +186,11 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
         search.workers === undefined ? undefined : (await opened.lanes(search.workers)).map(asking),
       learned,
       known: startKnown(known, opened, { oracles: judges, emit }),
-      endsAsBefore: earlier ? endsAsIn(readEvents(join(earlier, EVENTS_FILE))) : undefined,
+      endsAsBefore: earlier
+        ? createBaselineStateMatcher(readEvents(join(earlier, EVENTS_FILE)))
+        : undefined,
       context: {
-        supports: supportsOf(sides.profile).has,
+        supports: createCapabilityChecker(sides.profile).has,
         sql,
         maxSteps: STEPS_MAX,
         clients: search,
@@ -194,7 +198,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
         faults: search.faults,
         nodeActions: sides.subject.control?.actions,
         nodeCount: sides.subject.control?.nodes.length,
-        wanted: guidance && weighing(guidance),
+        wanted: guidance && createStatementScorer(guidance),
       },
       budget: search,
       leftMs: limit.leftMs,
@@ -202,7 +206,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
       before: parts.flags.resumed,
       settings: {
         ...trialSettings(search.timeoutMs, limit.cut),
-        watches: longCases((text) => record.within(text)),
+        watches: watchLongCases((text) => record.within(text)),
       },
       nowMs: clock.nowMs,
       signal: interrupt.signal,
@@ -220,7 +224,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
     },
     emit,
   )
-  keepLearned(record.folder, specs.subject, { sides, refusals })
-  if (learned) keepGuidance(learned, able, record)
+  saveLearnedProfile(record.folder, specs.subject, { sides, refusals })
+  if (learned) saveGuidance(learned, able, record)
   return end
 }

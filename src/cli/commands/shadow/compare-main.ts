@@ -14,7 +14,7 @@ process.on('disconnect', () => {
 const signals = { gone: gone.signal, disconnected: disconnected.signal }
 
 process.once('message', async (task) => {
-  const { explain } = await import('../../exit.js')
+  const { reportCommandError: explain } = await import('../../exit.js')
   const { endProcess } = await import('../../end-process.js')
   try {
     const { compare } = await import('./compare.js')

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { parseTargetSpec, type TargetSpec } from '../../../config/target-spec.js'
-import { anonymiseCase } from '../../../corpus/anonymise/case.js'
-import { swapBy } from '../../../corpus/anonymise/swap.js'
+import { anonymizeCase } from '../../../corpus/anonymise/case.js'
+import { createNumberReplacer } from '../../../corpus/anonymise/swap.js'
 import { startLab } from '../../../lab/lab.js'
 import { UsageError } from '../../../model/errors.js'
 import type { EventBody } from '../../../report/events.js'
@@ -14,18 +14,21 @@ import type { ConnectionSettings } from '../../../targets/postgres-protocol/sett
 import { findPostgres } from '../../../targets/postgres-server/binaries.js'
 import { Doubts } from '../../../traffic/shadow/doubts.js'
 import { Footprints } from '../../../traffic/shadow/footprints.js'
-import { MADE, MadeValues } from '../../../traffic/shadow/made-values.js'
+import {
+  GENERATED_VALUES_DIFFER,
+  GeneratedValues,
+} from '../../../traffic/shadow/generated-values.js'
+import { Latencies } from '../../../traffic/shadow/latencies.js'
 import { Shadow } from '../../../traffic/shadow/shadow.js'
-import { Speeds } from '../../../traffic/shadow/speeds.js'
 import { compareAtStart } from '../../../traffic/shadow/table-contents.js'
-import { userTables } from '../../../traffic/shadow/user-tables.js'
+import { listUserTables } from '../../../traffic/shadow/user-tables.js'
 import type { WriteGuard } from '../../../traffic/shadow/write-guard.js'
 import { noteLine } from '../../output/lines.js'
 import { libraryFor } from '../../sides/duckdb-side.js'
 import { bundledVersion } from '../../sides/own-version.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
-import { type ReplayRun, remark, replayRun, replaySettings } from '../replay/replay-run.js'
+import { emitSubjectNote, type ReplayRun, replayRun, replaySettings } from '../replay/replay-run.js'
 import {
   findCandidateHost,
   openGuard,
@@ -34,17 +37,17 @@ import {
   type Production,
 } from './servers.js'
 import { describeExcuses, listClaims } from './summary.js'
-import { BEGUN, type ShadowSignals, type ShadowTask, shareOf } from './task.js'
+import { BEGUN, parseSampleShare, type ShadowSignals, type ShadowTask } from './task.js'
 
 const NAME = 'shadow'
 const KEY_BYTES = 32
-const TOLD_MAX = 20
+const NOTES_MAX = 20
 
 /** Compares the candidate with the production server until the traffic ends. Returns the exit code. */
 export async function compare(task: ShadowTask, signals: ShadowSignals): Promise<number> {
   const { flags } = task
   const today = await openProduction(flags.to ?? '').catch(throwAsUsageError)
-  const candidate = await candidateFor(flags)
+  const candidate = await prepareCandidate(flags)
   try {
     const reference = flags.reference ?? (today.link ? referenceFor(today.facts.duckdb) : 'none')
     const oracle = ['differential']
@@ -78,7 +81,7 @@ function throwAsUsageError(error: unknown): never {
   throw error instanceof ConnectFailure ? error.asUsageError() : error
 }
 
-interface Comparing extends ShadowTask, ShadowSignals {
+interface ComparisonContext extends ShadowTask, ShadowSignals {
   readonly today: Production
   /** The candidate's host, unless goldeneye has started it. */
   readonly host: ConnectionSettings | undefined
@@ -92,7 +95,7 @@ function referenceFor(duckdb: string | undefined): string {
 }
 
 /** If the candidate is a DuckDB version, starts it as an empty one-node lab server. */
-async function candidateFor(flags: GivenFlags) {
+async function prepareCandidate(flags: GivenFlags) {
   const text = flags.compare ?? ''
   const spec = /^duckdb[@:]/.test(text) ? parseTargetSpec(text, '--compare') : undefined
   if (spec?.kind !== 'duckdb')
@@ -110,7 +113,7 @@ async function candidateFor(flags: GivenFlags) {
 
 async function compareTraffic(
   run: ReplayRun,
-  { flags, traffic, isAgain, gone, disconnected, today, host, guard }: Comparing,
+  { flags, traffic, isAgain, gone, disconnected, today, host, guard }: ComparisonContext,
 ): Promise<void> {
   const { opened, record, investigation, known } = run
   const { sides } = opened
@@ -125,22 +128,22 @@ async function compareTraffic(
   const isSameEngine = !link.duckdb === !today.facts.duckdb
   const servers = today.link && { production: today.link.ask, candidate: ask, isSameEngine }
   const catalog = today.link ?? link
-  const say = (detail: string) => remark(run, detail)
+  const say = (detail: string) => emitSubjectNote(run, detail)
   const doubts = new Doubts()
-  const made = new MadeValues(ask, doubts)
+  const made = new GeneratedValues(ask, doubts)
   if (isAgain) doubts.add('the comparison began again, and what had waited was not sent')
   const differing = servers ? await compareAtStart(servers, doubts) : []
-  for (const detail of differing.slice(0, TOLD_MAX)) {
+  for (const detail of differing.slice(0, NOTES_MAX)) {
     noteLine(`not the same at the start: ${detail}`)
     say(`not the same at the start: ${detail}`)
   }
   const startedMs = clock.nowMs()
-  const [totals, speeds] = [new Totals(), new Speeds()]
+  const [totals, speeds] = [new Totals(), new Latencies()]
   const key = randomBytes(KEY_BYTES)
-  const [redactor, swap] = [new Redactor(key), swapBy(key)]
+  const [redactor, swap] = [new Redactor(key), createNumberReplacer(key)]
   const privacy = { isPrivate: true }
   const emit = (event: EventBody) =>
-    record.emit(privacy.isPrivate ? withheld(redactor, event) : event)
+    record.emit(privacy.isPrivate ? redactShadowEvent(redactor, event) : event)
   const log = new FileLog(sides, emit, {
     withholding: {
       finding: (events, evidence) =>
@@ -158,16 +161,16 @@ async function compareTraffic(
       perturbed: async () =>
         (await investigation.perturbed()).filter(({ path }) => path !== 'version'),
     },
-    anonymise: (plan) => anonymiseCase({ header: {}, plan }, swap).case.plan,
+    anonymise: (plan) => anonymizeCase({ header: {}, plan }, swap).case.plan,
     ...{ traffic, candidate, copied: today.host.database, gone, disconnected, guard, say },
     warn: noteLine,
     servers: flags.reads ? undefined : servers,
     loadFootprints: () => Footprints.load(catalog.ask, catalog.duckdb !== undefined),
-    tables: () => userTables(ask),
+    tables: () => listUserTables(ask),
     askCandidate: ask,
     timeoutMs: investigation.settings.timeoutMs,
     isReadOnly: flags.reads === true,
-    sample: shareOf(flags.sample),
+    sample: parseSampleShare(flags.sample),
     nowMs: clock.nowMs,
     nowUs: clock.microseconds(),
     tell: (statements) =>
@@ -180,8 +183,9 @@ async function compareTraffic(
     record.emit({ type: 'claim', ...claim })
   for (const [found, { count }] of log.shown)
     if (count > 1) say(`${found} shows in ${plural(count, 'statement')} of the applications`)
-  for (const doubt of doubts.all.slice(0, TOLD_MAX)) say(`differences prove nothing in ${doubt}`)
-  if (made.all.length > 0) say(`not compared, because ${MADE}: ${made.all.join(', ')}`)
+  for (const doubt of doubts.all.slice(0, NOTES_MAX)) say(`differences prove nothing in ${doubt}`)
+  if (made.all.length > 0)
+    say(`not compared, because ${GENERATED_VALUES_DIFFER}: ${made.all.join(', ')}`)
   for (const change of speeds.changes()) record.emit({ type: 'version-change', ...change })
   const elapsedMs = clock.nowMs() - startedMs
   record.emit(totals.finished(from, { elapsedMs, notJudgedBy: [], skipped: [] }))
@@ -189,7 +193,7 @@ async function compareTraffic(
 }
 
 /** Redacts an event, but keeps a finding's `observed` text, which contains no data values. */
-function withheld(redactor: Redactor, event: EventBody): EventBody {
+function redactShadowEvent(redactor: Redactor, event: EventBody): EventBody {
   const said = redactor.event(event)
   return event.type === 'finding-closed' && said.type === 'finding-closed'
     ? { ...said, observed: event.observed }

@@ -17,7 +17,7 @@ import { noteLine } from '../../output/lines.js'
 import { awaitEndpoints } from '../../sides/await-endpoints.js'
 import { endpointsOf } from '../../sides/pg-side.js'
 import { clock } from '../../surroundings.js'
-import { endpointsFor } from '../record/between.js'
+import { endpointsFor } from '../record/proxy-options.js'
 
 const LIMITS = { timeoutMs: 10_000, cancelGraceMs: 1_000 }
 

@@ -5,9 +5,12 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { parseDuration } from '../../../config/duration.js'
 import { UsageError } from '../../../model/errors.js'
-import { whyNotWritten } from '../../../model/not-written.js'
+import { describeWriteError } from '../../../model/write-errors.js'
 import { addressOf } from '../../../targets/postgres-protocol/settings/connection-settings.js'
-import { type OwnFolder, ownFolder } from '../../../targets/processes/own-folder.js'
+import {
+  createManagedFolder,
+  type ManagedFolder,
+} from '../../../targets/processes/managed-folder.js'
 import { programFile } from '../../../targets/processes/package-folder.js'
 import { type ProxyOptions, SessionProxy } from '../../../traffic/proxy/session-proxy.js'
 import { FollowedSession } from '../../../traffic/stream/followed-session.js'
@@ -23,17 +26,17 @@ import {
   endpointsFor,
   isLoopback,
   listenAddress,
-  notListening,
-  refuseWithoutServer,
-} from '../record/between.js'
+  listenError,
+  requireReachableServer,
+} from '../record/proxy-options.js'
 import { setGroupPriority } from './priority.js'
-import { BEGUN, type ShadowTask, STOPPING, shareOf } from './task.js'
+import { BEGUN, parseSampleShare, type ShadowTask, STOPPING } from './task.js'
 
-const DISK_USUAL = '1GB'
+const DISK_DEFAULT = '1GB'
 const UNITS: Readonly<Record<string, number>> = { KB: 1 << 10, MB: 1 << 20, GB: 1 << 30 }
 /** The comparing process is started at most this many times. After that, traffic is only forwarded. */
-const BEGINNINGS_MAX = 10
-const LOOK_MS = 200
+const STARTS_MAX = 10
+const POLL_MS = 200
 const TICK_MS = 250
 
 /**
@@ -46,10 +49,10 @@ export async function shadow(flags: GivenFlags): Promise<number> {
   const endpoints = endpointsFor(to)
   const certificate = certificateOf(flags)
   const forMs = flags.for === undefined ? undefined : parseDuration(flags.for, '--for', 1)
-  const bytesMax = bytesIn(flags.disk ?? DISK_USUAL)
-  shareOf(flags.sample)
-  await refuseWithoutServer(endpoints)
-  const folder = ownFolder('goldeneye-traffic-')
+  const bytesMax = parseDiskSize(flags.disk ?? DISK_DEFAULT)
+  parseSampleShare(flags.sample)
+  await requireReachableServer(endpoints)
+  const folder = createManagedFolder('goldeneye-traffic-')
   const interrupt = new Interrupt('ending the comparison')
   const comparison = new Comparison(folder, flags, { bytesMax, signal: interrupt.signal })
   try {
@@ -68,7 +71,7 @@ export async function shadow(flags: GivenFlags): Promise<number> {
     })
     const options = { endpoints, follow, ready, say: noteLine, certificate }
     const proxy = await SessionProxy.listen(address, options).catch((error: unknown) => {
-      throw notListening(address, error)
+      throw listenError(address, error)
     })
     const refused = await comparison.begin()
     if (refused !== undefined) {
@@ -88,7 +91,7 @@ export async function shadow(flags: GivenFlags): Promise<number> {
       noteLine(
         'applications are still connected, and are forwarded until they leave; Ctrl-C ends it',
       )
-      while (proxy.isUsed && !signal.aborted) await pause(LOOK_MS)
+      while (proxy.isUsed && !signal.aborted) await pause(POLL_MS)
     }
     await proxy.close()
     return exitCode
@@ -113,7 +116,7 @@ class Comparison {
   private ended: Promise<number> | undefined
 
   constructor(
-    private readonly folder: OwnFolder,
+    private readonly folder: ManagedFolder,
     private readonly flags: GivenFlags,
     private readonly options: { readonly bytesMax: number; readonly signal: AbortSignal },
   ) {}
@@ -137,7 +140,7 @@ class Comparison {
         this.hasWriteFailed = true
         if (this.isEnding) this.stopChild()
         noteLine(
-          `the traffic cannot be written (${whyNotWritten(error)}): nothing more is compared, and the applications go on`,
+          `the traffic cannot be written (${describeWriteError(error)}): nothing more is compared, and the applications go on`,
         )
       },
     })
@@ -188,14 +191,14 @@ class Comparison {
   }
 
   private async after(code: number, hasBegun: boolean): Promise<number> {
-    if (this.isEnding || !hasBegun || this.beginnings >= BEGINNINGS_MAX) return code
+    if (this.isEnding || !hasBegun || this.beginnings >= STARTS_MAX) return code
     noteLine(`the comparison ended with code ${code}, and begins again; the applications go on`)
     const refused = await this.begin().catch(() => code)
     return refused ?? (await this.ended) ?? code
   }
 }
 
-function bytesIn(text: string): number {
+function parseDiskSize(text: string): number {
   const [, number = '', unit = ''] = /^(\d+)\s*([KMG]B)$/i.exec(text.trim()) ?? []
   const bytes = Number(number) * (UNITS[unit.toUpperCase()] ?? 0)
   if (bytes > 0) return bytes

@@ -1,11 +1,11 @@
 import { UsageError } from '../../../model/errors.js'
-import type { TrafficPlace } from '../../../traffic/stream/format.js'
+import type { TrafficSpool } from '../../../traffic/stream/format.js'
 import type { GivenFlags } from '../flags.js'
 
 /** The first message from the forwarding process to the comparing process. */
 export interface ShadowTask {
   readonly flags: GivenFlags
-  readonly traffic: TrafficPlace
+  readonly traffic: TrafficSpool
   /** Whether this is a restart after a crash, which lost the queued traffic. */
   readonly isAgain: boolean
 }
@@ -24,7 +24,7 @@ export interface ShadowSignals {
 }
 
 /** Parses a percentage as a fraction: `10%` is 0.1. */
-export function shareOf(text = '100%'): number {
+export function parseSampleShare(text = '100%'): number {
   const percent = Number(/^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim())?.[1] ?? Number.NaN)
   if (percent > 0 && percent <= 100) return percent / 100
   throw new UsageError(`--sample ${text} is no share`, 'write it like --sample 10%')

@@ -2,7 +2,7 @@ import type { KnownMatch } from '../../../model/known.js'
 import type { EventBody } from '../../../report/events.js'
 import type { ChangedStep } from '../../../runner/changes/all-changes.js'
 import type { WindowDifference } from '../../../runner/windows/replay-windows.js'
-import { causesIn, causeText } from '../../../triage/accepted/cause-match.js'
+import { describeChangeCause, listCauseMatches } from '../../../triage/accepted/cause-match.js'
 import { differenceKeyOf } from '../../../triage/identity/difference-key.js'
 import type { ReplayRun } from '../replay/replay-run.js'
 
@@ -74,14 +74,14 @@ export class ChangedLines {
   constructor(private readonly run: Pick<ReplayRun, 'opened' | 'known'>) {}
 
   learn(events: readonly EventBody[]): void {
-    this.causes.push(...causesIn(events))
+    this.causes.push(...listCauseMatches(events))
   }
 
   see({ oracle, mismatch, evidence, line }: WindowDifference): void {
     const { types } = this.run.opened.sides.profile
     const sighting = differenceKeyOf(oracle.name, mismatch, { evidence, types })
     const known = this.run.known.find(sighting)
-    const what = causeText(sighting, known ? [known.known.match] : this.causes)
+    const what = describeChangeCause(sighting, known ? [known.known.match] : this.causes)
     this.changes.add(known ? `accepted: ${what}` : what, line)
   }
 

@@ -3,7 +3,7 @@ import { UsageError } from '../../../model/errors.js'
 import { noteLine } from '../../output/lines.js'
 import { bundledVersion } from '../../sides/own-version.js'
 import type { GivenFlags } from '../flags.js'
-import { inOwnFlags } from './own-flags.js'
+import { withVersionFlagNames } from './own-flags.js'
 
 /**
  * `goldeneye upgrade [file...]`: replays files, or runs generated cases, on two DuckDB versions.
@@ -45,7 +45,7 @@ async function runOnVersions(
   { reference, subject }: { readonly reference: string; readonly subject: string },
   compare: () => Promise<number>,
 ): Promise<number> {
-  const exitCode = await inOwnFlags(compare)
+  const exitCode = await withVersionFlagNames(compare)
   const version = versionOf(reference)
   if (version !== undefined && version === versionOf(subject))
     noteLine(`both sides were DuckDB ${version}, so no change of versions could show`)

@@ -13,16 +13,16 @@ import {
   TIMEOUT,
 } from '../flags.js'
 
-import { CASE_OR_ID, type Verbs } from './verb.js'
+import { CASE_OR_ID, type Subcommands } from './verb.js'
 
 /** Flags of the proxy commands, `record` and `shadow`. */
-const BETWEEN: Flags = {
+const PROXY_FLAGS: Flags = {
   '--listen <address>': { says: 'where the application connects', usual: '127.0.0.1:6543' },
   '--cert <file>': 'a certificate in PEM, to offer TLS to the application',
   '--key <file>': 'the key to the certificate',
 }
 
-export const CASES: Verbs = {
+export const CASES: Subcommands = {
   run: {
     says: 'search: generate plans, run them on both sides, compare, reduce what differs',
     takes: { '[workload...]': 'the workloads (default: all)' },
@@ -134,7 +134,7 @@ export const CASES: Verbs = {
       ...READING,
     },
     run: async (word, options) => {
-      const { inOwnFlags } = await import('../upgrade/own-flags.js')
+      const { withVersionFlagNames: inOwnFlags } = await import('../upgrade/own-flags.js')
       const { bisect } = await import('../bisect/bisect.js')
       return inOwnFlags(() => bisect(word, options))
     },
@@ -143,7 +143,7 @@ export const CASES: Verbs = {
     says: 'stand between an application and its server, and write what it sends as a trace',
     flags: {
       '--to <url>': { says: 'the server, such as postgres://host:5432', isNeeded: true },
-      ...BETWEEN,
+      ...PROXY_FLAGS,
       '--out <file>': 'the trace (default: recorded-<time>.jsonl)',
     },
     run: async (options) => (await import('../record/record.js')).record(options),
@@ -156,7 +156,7 @@ export const CASES: Verbs = {
         says: 'the candidate, which gets the same statements: the URL of a copy, duckdb@VERSION, lab, postgres',
         isNeeded: true,
       },
-      ...BETWEEN,
+      ...PROXY_FLAGS,
       '--for <time>': 'how long to compare, like 24h (default: until Ctrl-C)',
       '--reads': 'send only reads to the candidate',
       '--sample <share>': 'compare the reads of a part of the sessions, like 10% (default: all)',

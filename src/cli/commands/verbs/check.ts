@@ -1,7 +1,7 @@
 import { OUTPUT, TARGETS } from '../flags.js'
-import type { Verbs } from './verb.js'
+import type { Subcommands } from './verb.js'
 
-export const CHECK: Verbs = {
+export const CHECK: Subcommands = {
   check: {
     says: 'run a recorded suite, and fail only if something got worse',
     flags: {

@@ -13,11 +13,11 @@ import {
   TIMEOUT,
 } from '../flags.js'
 
-import { CASE_OR_ID, type Verbs } from './verb.js'
+import { CASE_OR_ID, type Subcommands } from './verb.js'
 
 const CORPUS: Flags = { '[folder...]': 'folders and case files (default: corpus)' }
 
-export const COLLECTIONS: Verbs = {
+export const COLLECTIONS: Subcommands = {
   corpus: {
     says: 'the cases that are kept: add a finding, replay them all, browse, minimize',
   },

@@ -1,6 +1,6 @@
 import { CONFIG, EXTENSIONS, type Flags, QUIET, WAIT } from '../flags.js'
 
-import type { Verbs } from './verb.js'
+import type { Subcommands } from './verb.js'
 
 const PROBED: Flags = {
   '--subject <target>': 'what is probed: lab, a URL, a configured name (default: lab)',
@@ -22,7 +22,7 @@ const ONLY_TYPE: Flags = {
 }
 
 /** The reference of a probe is always standalone DuckDB. */
-export const PROBES: Verbs = {
+export const PROBES: Subcommands = {
   probe: {
     says: 'what an endpoint is: its types as a matrix, its SQL contract, its drivers, its profile, its fitness for a DuckLake catalog',
   },

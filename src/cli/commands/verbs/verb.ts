@@ -2,7 +2,7 @@ import type { Command } from 'commander'
 import type { Flags } from '../flags.js'
 
 /** A subcommand. Its module is loaded only when it runs, so that `--help` is fast. */
-export interface Verb {
+export interface Subcommand {
   readonly says: string
   readonly takes?: Flags
   readonly flags?: Flags
@@ -11,6 +11,6 @@ export interface Verb {
 }
 
 /** Subcommands by name. A nested subcommand has a two-word name, such as `corpus add`. */
-export type Verbs = Readonly<Record<string, Verb>>
+export type Subcommands = Readonly<Record<string, Subcommand>>
 
 export const CASE_OR_ID = 'a finding (GE-...), a case, a .sql file, a trace or a blob (ge1:...)'

@@ -3,9 +3,9 @@ import { CASES } from './cases.js'
 import { CHECK } from './check.js'
 import { COLLECTIONS } from './collections.js'
 import { PROBES } from './probes.js'
-import type { Verbs } from './verb.js'
+import type { Subcommands } from './verb.js'
 
-const OTHERS: Verbs = {
+const OTHERS: Subcommands = {
   gate: {
     says: 'run groups of commands that must agree before a release, and write down what they have shown',
     takes: {
@@ -84,4 +84,4 @@ const OTHERS: Verbs = {
   },
 }
 
-export const VERBS: Verbs = { ...CHECK, ...CASES, ...COLLECTIONS, ...PROBES, ...OTHERS }
+export const VERBS: Subcommands = { ...CHECK, ...CASES, ...COLLECTIONS, ...PROBES, ...OTHERS }

@@ -4,15 +4,15 @@ import type { UnstableFunctions } from '../../../model/profile.js'
 import type { Statement } from '../../../model/statement.js'
 import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
-import { notAllowed, unlistedRows } from '../../rows/allowed-rows.js'
-import { nondeterministicColumns } from '../nondeterminism.js'
+import { diffAgainstValueLists, findDisallowedRow } from '../../rows/allowed-rows.js'
+import { findNondeterministicColumns } from '../nondeterminism.js'
 import { type QueryShape, queryShape } from '../query-shape.js'
 import { hasOnlyEqualTies } from './equal-ties.js'
-import { type AskReference, rowsAroundCut, rowsOfDistinctOn } from './ties.js'
-import { valuesToChooseFrom } from './values.js'
+import { type AskReference, fetchDistinctOnCandidates, fetchRowsAroundLimit } from './ties.js'
+import { fetchAllowedValues } from './values.js'
 
 /** Whether the query can be rerun: it is a single SELECT whose result was read completely. */
-function mayAskAgain({ sql, compare, wire }: Statement): boolean {
+function canRerun({ sql, compare, wire }: Statement): boolean {
   const isPart = wire?.abandon || wire?.describeOnly || wire?.cancelAfterMs !== undefined
   return !compare && !isPart && statementKind(sql) === 'SELECT' && splitStatements(sql).length === 1
 }
@@ -21,33 +21,37 @@ function mayAskAgain({ sql, compare, wire }: Statement): boolean {
  * Asks the reference which other results would be correct for a nondeterministic query. Returns
  * undefined if that cannot be determined.
  */
-export async function allowedRows(
+export async function findAllowedRows(
   statement: Statement,
   reference: Outcome | undefined,
   by: { readonly ask: AskReference; readonly functions?: UnstableFunctions },
 ): Promise<AllowedRows | undefined> {
   if (reference?.kind !== 'rows' || reference.rows.length === 0) return undefined
-  if (!mayAskAgain(statement)) return undefined
+  if (!canRerun(statement)) return undefined
   const { sql } = statement
   const shape = queryShape(sql)
-  const { whole, columns } = nondeterministicColumns(shape, reference, by.functions)
+  const { whole, columns } = findNondeterministicColumns(shape, reference, by.functions)
   if (whole) return undefined
   const query = { sql, shape, reference }
   if (typeof shape.distinct !== 'string') {
-    const parts = await rowsOfDistinctOn(query, by.ask)
-    return parts && checked(parts, reference)
+    const parts = await fetchDistinctOnCandidates(query, by.ask)
+    return parts && validateParts(parts, reference)
   }
   if (columns.length === 0) {
-    const parts = isCut(shape, reference) ? await rowsAroundCut(query, by.ask) : undefined
-    return parts && checked(parts, reference)
+    const parts = isCut(shape, reference) ? await fetchRowsAroundLimit(query, by.ask) : undefined
+    return parts && validateParts(parts, reference)
   }
   const only = columns.length === 1 ? columns[0] : undefined
   if (only?.isWindow && (await hasOnlyEqualTies(query, only.index, by.ask)))
     return { parts: [{ from: 0, to: reference.rows.length, rows: reference.rows }] }
   const loose = new Set(columns.map(({ index }) => index))
-  const values = await valuesToChooseFrom(query, loose, by.ask)
+  const values = await fetchAllowedValues(query, loose, by.ask)
   if (!values) return undefined
-  const diff = unlistedRows(values, { columns: reference.columns, rows: reference.rows }, columns)
+  const diff = diffAgainstValueLists(
+    values,
+    { columns: reference.columns, rows: reference.rows },
+    columns,
+  )
   return diff.kind === 'same' ? { values } : undefined
 }
 
@@ -59,15 +63,15 @@ function isCut({ limit }: QueryShape, { rows }: Rows): boolean {
  * Returns undefined if the reference's own result is not among the allowed rows, for example
  * because a view returns random values.
  */
-function checked(parts: readonly AllowedPart[], reference: Rows): AllowedRows | undefined {
-  return notAllowed(reference.rows, parts) ? undefined : { parts }
+function validateParts(parts: readonly AllowedPart[], reference: Rows): AllowedRows | undefined {
+  return findDisallowedRow(reference.rows, parts) ? undefined : { parts }
 }
 
 /**
- * Binds `allowedRows` to the functions that either side reports as unstable, for use while
+ * Binds `findAllowedRows` to the functions that either side reports as unstable, for use while
  * executing a plan.
  */
-export function allowedRowsFinder(functions: UnstableFunctions | undefined) {
+export function createAllowedRowsFinder(functions: UnstableFunctions | undefined) {
   return (statement: Statement, reference: Outcome | undefined, ask: AskReference) =>
-    allowedRows(statement, reference, { ask, functions })
+    findAllowedRows(statement, reference, { ask, functions })
 }

@@ -1,7 +1,7 @@
 import type { Rows } from '../../../model/outcome.js'
 import type { QueryShape } from '../query-shape.js'
 import { closingOf, type PlacedToken } from '../query-tokens.js'
-import { unorderedCalls, windowBehind } from '../unordered-calls.js'
+import { findUnorderedCalls, findWindowAfter } from '../unordered-calls.js'
 import { textOf } from './query-text.js'
 import { ALLOWED_ROWS_MAX, type AskReference } from './ties.js'
 
@@ -36,10 +36,10 @@ export async function hasOnlyEqualTies(
 
 /** Replaces the window call with the text `<number of the tie group>:<arguments>`. */
 function buildProbe(sql: string, item: Tokens): string | undefined {
-  const [call, ...others] = unorderedCalls(item, () => false)
+  const [call, ...others] = findUnorderedCalls(item, () => false)
   if (call?.kind !== 'window' || !call.isWhole || others.length > 0) return undefined
   const close = closingOf(item, 1)
-  const window = windowBehind(item, close)
+  const window = findWindowAfter(item, close)
   const keys = window?.specification && readSortKeys(sql, window.specification)
   const [first, last] = [item[0], window && item[window.end]]
   if (!keys || !first || !last || item[close + 1]?.word !== 'OVER') return undefined

@@ -43,7 +43,7 @@ export function asSubquery(
   })
   if (hidden.length > 0 && !canAddColumns(sql, shape, terms)) return undefined
   const columns = Array.from({ length: width + hidden.length }, (_, at) => `c${at + 1}`)
-  const text = body(sql, shape, hidden)
+  const text = buildSubqueryBody(sql, shape, hidden)
   return { sql: `(${text}\n) AS goldeneye_q(${columns.join(', ')})`, terms: names }
 }
 
@@ -51,7 +51,7 @@ export function asSubquery(
  * Returns the text before ORDER BY or LIMIT, without DISTINCT ON and with extra columns after the
  * SELECT items.
  */
-function body(sql: string, shape: QueryShape, hidden: readonly string[]): string {
+function buildSubqueryBody(sql: string, shape: QueryShape, hidden: readonly string[]): string {
   const { tokens } = shape
   const start = tokens[0]?.start ?? 0
   const end = startOfTail(shape) ?? sql.length

@@ -22,7 +22,7 @@ interface Cut {
  * Returns the rows that LIMIT and OFFSET may choose from, grouped by equal sort keys, or undefined
  * if there are too many.
  */
-export async function rowsAroundCut(
+export async function fetchRowsAroundLimit(
   cut: Cut,
   ask: AskReference,
 ): Promise<readonly AllowedPart[] | undefined> {
@@ -30,7 +30,7 @@ export async function rowsAroundCut(
   const offset = shape.limit?.offset
   const last = (offset ?? 0) + reference.rows.length
   if (offset === undefined || last > ALLOWED_ROWS_MAX) return undefined
-  if (await isBetweenTies(cut, offset, ask)) return ownTies(cut)
+  if (await isBetweenTies(cut, offset, ask)) return groupResultTies(cut)
   const terms = isOrderByAll(shape) ? [] : (shape.order ?? [])
   const from = asSubquery(sql, shape, { reference, terms })
   if (!from) return undefined
@@ -70,7 +70,7 @@ async function isBetweenTies({ sql, shape, reference }: Cut, offset: number, ask
 }
 
 /** Groups the result's own rows. No tie group is split, so the result contains each group completely. */
-function ownTies({ shape, reference }: Cut): readonly AllowedPart[] {
+function groupResultTies({ shape, reference }: Cut): readonly AllowedPart[] {
   const groups = tieGroups(reference, orderKeys(shape, reference)?.keys ?? [])
   return groups.map(({ from, to }) => ({ from, to, rows: reference.rows.slice(from, to) }))
 }
@@ -89,7 +89,7 @@ function partsByRank(
 }
 
 /** Returns the rows that DISTINCT ON may choose from: those tied for first place in their group. */
-export async function rowsOfDistinctOn(
+export async function fetchDistinctOnCandidates(
   { sql, shape, reference }: Cut,
   ask: AskReference,
 ): Promise<readonly AllowedPart[] | undefined> {

@@ -1,6 +1,6 @@
 import { CHOOSING_ANY } from '../function-classes.js'
 import { closingOf, type PlacedToken, splitAtCommas } from '../query-tokens.js'
-import { windowBehind } from '../unordered-calls.js'
+import { findWindowAfter } from '../unordered-calls.js'
 import { textOf } from './query-text.js'
 
 type Tokens = readonly PlacedToken[]
@@ -16,11 +16,11 @@ export interface ValueList {
 }
 
 /** Returns undefined if the item does not start with a supported call. */
-export function valueListOf(sql: string, item: Tokens): ValueList | undefined {
+export function buildValueList(sql: string, item: Tokens): ValueList | undefined {
   const name = item[0]?.text.toLowerCase() ?? ''
   if (item[1]?.text !== '(') return undefined
   const close = closingOf(item, 1)
-  const window = windowBehind(item, close)
+  const window = findWindowAfter(item, close)
   if (window) {
     if (name !== 'row_number' || !window.specification) return undefined
     const call = item.slice(0, window.end + 1)
@@ -31,13 +31,17 @@ export function valueListOf(sql: string, item: Tokens): ValueList | undefined {
   const filter = item[close + 1]?.word === 'FILTER' ? closingOf(item, close + 2) : undefined
   const condition = filter === undefined ? '' : textOf(sql, item.slice(close + 4, filter))
   const values = splitAtCommas(inside).map((argument) => textOf(sql, argument))
-  const list = listOf(name, values, condition)
+  const list = buildListExpression(name, values, condition)
   const size = `count(*)${where([condition])}`
   if (list === undefined) return undefined
   return { sql: list, call: item.slice(0, (filter ?? close) + 1), size }
 }
 
-function listOf(name: string, values: readonly string[], condition: string): string | undefined {
+function buildListExpression(
+  name: string,
+  values: readonly string[],
+  condition: string,
+): string | undefined {
   const [value = '', key = ''] = values
   const isExtreme = /^arg_?(min|max)(_null)?$|^(min|max)_by$/.test(name)
   if (isExtreme && values.length === 2) {

@@ -4,7 +4,7 @@ import { MATCHED_ROWS_MAX } from '../../rows/row-match.js'
 import type { QueryShape } from '../query-shape.js'
 import { columnsOfItems } from '../select-items.js'
 import { ALLOWED_ROWS_MAX, type AskReference } from './ties.js'
-import { type ValueList, valueListOf } from './value-lists.js'
+import { buildValueList, type ValueList } from './value-lists.js'
 
 interface ListedColumn extends ValueList {
   readonly index: number
@@ -14,7 +14,7 @@ interface ListedColumn extends ValueList {
  * Reruns the query with each nondeterministic column replaced by the list of its allowed values.
  * Returns undefined if that is unsupported or too expensive.
  */
-export async function valuesToChooseFrom(
+export async function fetchAllowedValues(
   { sql, shape, reference }: { sql: string; shape: QueryShape; reference: Rows },
   loose: ReadonlySet<number>,
   ask: AskReference,
@@ -25,13 +25,13 @@ export async function valuesToChooseFrom(
   const places = columnsOfItems(items, reference.columns.length)
   const listed = items.flatMap((item, at): readonly ListedColumn[] => {
     const [index, ...more] = places?.[at] ?? []
-    const list = index !== undefined && loose.has(index) ? valueListOf(sql, item) : undefined
+    const list = index !== undefined && loose.has(index) ? buildValueList(sql, item) : undefined
     return list && index !== undefined && more.length === 0 ? [{ ...list, index }] : []
   })
   if (listed.length === 0) return undefined
   const body = withoutOrder(sql, shape)
   if (!(await isAffordable(body, listed, ask))) return undefined
-  const answer = await ask(replaced(body, listed, ({ sql: list }) => list))
+  const answer = await ask(replaceCalls(body, listed, ({ sql: list }) => list))
   if (!answer || answer.rows.length !== reference.rows.length) return undefined
   return {
     columns: answer.columns,
@@ -54,12 +54,12 @@ function withoutOrder(sql: string, { tokens, order }: QueryShape): string {
 async function isAffordable(sql: string, listed: readonly ListedColumn[], ask: AskReference) {
   const sized = listed.filter(({ size }) => size !== undefined)
   if (sized.length === 0) return true
-  const answer = await ask(replaced(sql, listed, ({ size }) => size ?? 'NULL'))
+  const answer = await ask(replaceCalls(sql, listed, ({ size }) => size ?? 'NULL'))
   const counts = answer?.rows.flatMap((row) => sized.map(({ index }) => Number(row[index])))
   return counts !== undefined && counts.reduce((sum, count) => sum + count, 0) <= ALLOWED_ROWS_MAX
 }
 
-function replaced(
+function replaceCalls(
   sql: string,
   listed: readonly ListedColumn[],
   write: (list: ValueList) => string,

@@ -3,7 +3,7 @@ import {
   clockText,
   floatText,
   intervalParts,
-  shortened,
+  trimFractionZeros,
   withShortOffset,
 } from '../../../values/duckdb/duckdb-scalar-text.js'
 
@@ -15,10 +15,10 @@ export const PG_TEXT: Readonly<Partial<Record<PgKind, (canonical: string) => str
   bool: (cell) => cell.slice(0, 1),
   float4: (cell) => numberText(cell, 5),
   float8: (cell) => numberText(cell, 14),
-  time: shortened,
+  time: trimFractionZeros,
   timetz: withShortOffset,
-  timestamp: shortened,
-  timestamptz: shortened,
+  timestamp: trimFractionZeros,
+  timestamptz: trimFractionZeros,
   interval: intervalText,
 }
 

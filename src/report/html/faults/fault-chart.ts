@@ -1,19 +1,19 @@
 import { clip } from '../../../model/clip.js'
-import { type CaseFaults, type Fault, faultText } from '../../faults.js'
+import { type CaseFaults, type Fault, formatFault } from '../../faults.js'
 import { visible } from '../../visible.js'
 import { type Html, html } from '../template.js'
 import { chart, leftLabel, RIGHT_EDGE, type Scale, timeAxis, timeScale } from '../waits/axes.js'
-import { type Lane, nodeLanes, type Stretch, sessionLanes } from './lanes.js'
+import { type Lane, type LaneSegment, nodeLanes, sessionLanes } from './lanes.js'
 
 /** Bar styles in drawing order, so that rare states are on top. They differ in height as well as in color. */
-export const LOOKS = {
+export const BAR_STYLES = {
   up: { name: 'node is up', colour: '#98A1AD', height: 3 },
   leads: { name: 'node leads', colour: '#1F9E84', height: 9 },
   down: { name: 'node has a fault', colour: '#DB2F86', height: 2 },
   acknowledged: { name: 'writes acknowledged', colour: '#4A9FF0', height: 9 },
   refused: { name: 'refused', colour: '#F39A11', height: 4 },
   unknown: { name: 'without an answer', colour: '#DB2F86', height: 14 },
-} as const satisfies Record<Stretch['kind'], unknown>
+} as const satisfies Record<LaneSegment['kind'], unknown>
 
 /** A lane of this height has room for labels. With many sessions, lanes shrink to fit on a screen. */
 const LANE_HEIGHT = 28
@@ -30,7 +30,7 @@ const NAME_LENGTH_MAX = 9
  * Draws a timeline with a lane per node and per writing session. Faults are vertical lines across
  * all lanes.
  */
-export function faultChart(one: CaseFaults): Html {
+export function drawFaultChart(one: CaseFaults): Html {
   const { faults, elapsedMs } = one
   const [nodes, sessions] = [nodeLanes(one), sessionLanes(one)]
   const sessionHeight = Math.min(LANE_HEIGHT, SESSIONS_HEIGHT_MAX / sessions.length)
@@ -49,8 +49,8 @@ export function faultChart(one: CaseFaults): Html {
       return html`<rect class="silent" x="${from}" y="${middle}" width="${to - from}" height="${height - middle}"/>`
     })}
 ${timeAxis(elapsedMs, height)}
-${drawn(nodes, { top, laneHeight: LANE_HEIGHT, x })}
-${drawn(sessions, { top: middle, laneHeight: sessionHeight, x })}
+${drawLanes(nodes, { top, laneHeight: LANE_HEIGHT, x })}
+${drawLanes(sessions, { top: middle, laneHeight: sessionHeight, x })}
 ${marks.map(({ text, at, row, side }) => {
   const y = row * ROW_HEIGHT
   return html`<path class="mark" d="M${at} ${y}V${height}"/>
@@ -59,47 +59,50 @@ ${marks.map(({ text, at, row, side }) => {
   )
 }
 
-interface LanePlace {
+interface LaneLayout {
   readonly top: number
   readonly laneHeight: number
   readonly x: Scale
 }
 
-function drawn(lanes: readonly Lane[], { top, laneHeight, x }: LanePlace): readonly Html[] {
+function drawLanes(lanes: readonly Lane[], { top, laneHeight, x }: LaneLayout): readonly Html[] {
   const labelEvery = Math.ceil(LABEL_HEIGHT / laneHeight)
   return lanes.map(({ name, title, stretches }, at) => {
     const laneTop = Math.round(top + at * laneHeight)
     const y = Math.round(laneTop + laneHeight * BAR_Y)
     const wordY = Math.round(laneTop + laneHeight * WORD_Y)
-    const said = laneHeight === LANE_HEIGHT ? words(stretches, x) : []
+    const said = laneHeight === LANE_HEIGHT ? placeLabels(stretches, x) : []
     return html`${at % labelEvery === 0 && leftLabel(y, clip(visible(name), NAME_LENGTH_MAX))}
-${bars(stretches, { y, x, laneHeight })}
+${drawBars(stretches, { y, x, laneHeight })}
 ${said.map((word) => html`<text x="${word.at}" y="${wordY}">${word.text}</text>`)}
 <rect class="lane" x="0" y="${laneTop}" width="100%" height="${laneHeight}"><title>${visible(title)}</title></rect>
 `
   })
 }
 
-interface BarPlace extends Omit<LanePlace, 'top'> {
+interface BarLayout extends Omit<LaneLayout, 'top'> {
   readonly y: number
 }
 
 /** Draws one path per kind of bar. A `down` bar first erases the `up` bar beneath it. */
-function bars(stretches: readonly Stretch[], { y, x, laneHeight }: BarPlace): readonly Html[] {
-  return Object.entries(LOOKS).flatMap(([kind, { colour, height }]) => {
+function drawBars(
+  stretches: readonly LaneSegment[],
+  { y, x, laneHeight }: BarLayout,
+): readonly Html[] {
+  return Object.entries(BAR_STYLES).flatMap(([kind, { colour, height }]) => {
     const own = stretches.filter((one) => one.kind === kind)
     if (own.length === 0) return []
     const line = own
       .map(({ fromMs, toMs }) => `M${x(fromMs)} ${y}h${Math.max(2, x(toMs) - x(fromMs))}`)
       .join('')
     const thickness = Math.max(1, Math.round((height * laneHeight) / LANE_HEIGHT))
-    return html`${kind === 'down' && html`<path class="gap" stroke-width="${LOOKS.leads.height}" d="${line}"/>`}
+    return html`${kind === 'down' && html`<path class="gap" stroke-width="${BAR_STYLES.leads.height}" d="${line}"/>`}
 <path class="${kind}" stroke="${colour}" stroke-width="${thickness}" d="${line}"/>`
   })
 }
 
 /** Places a label wherever the text changes and there is room. */
-function words(stretches: readonly Stretch[], x: Scale) {
+function placeLabels(stretches: readonly LaneSegment[], x: Scale) {
   const shown: { readonly text: string; readonly at: number }[] = []
   for (const { word, fromMs } of stretches.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const last = shown.at(-1)
@@ -116,7 +119,7 @@ function marksOf(faults: readonly Fault[], elapsedMs: number) {
   const ends: number[] = []
   return faults.map((fault) => {
     const at = timeScale(elapsedMs)(fault.atMs)
-    const text = faultText(fault)
+    const text = formatFault(fault)
     const width = (text.length + 1) * LETTER_WIDTH
     const side = at + width > RIGHT_EDGE ? 'end' : 'start'
     const from = side === 'end' ? at - width : at

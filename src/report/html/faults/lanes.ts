@@ -1,11 +1,11 @@
 import { groupBy } from '../../../model/group-by.js'
 import { wordTable } from '../../../model/word-table.js'
 import { sum } from '../../case-tables.js'
-import { type CaseFaults, isHarm, leadersOf } from '../../faults.js'
+import { type CaseFaults, disruptsNode, listLeaderPeriods } from '../../faults.js'
 import { formatCount } from '../../numbers.js'
 
 /** A period in which a node or session was in one state. */
-export interface Stretch {
+export interface LaneSegment {
   readonly kind: 'leads' | 'up' | 'down' | 'acknowledged' | 'refused' | 'unknown'
   readonly fromMs: number
   readonly toMs: number
@@ -16,7 +16,7 @@ export interface Stretch {
 export interface Lane {
   readonly name: string
   readonly title: string
-  readonly stretches: readonly Stretch[]
+  readonly stretches: readonly LaneSegment[]
 }
 
 const STATES = wordTable({
@@ -26,30 +26,34 @@ const STATES = wordTable({
 
 export function nodeLanes(one: CaseFaults): readonly Lane[] {
   const { faults, leaders, sessions } = one
-  const named = [...faults.filter(isHarm), ...leaders, ...sessions.flatMap(({ writes }) => writes)]
+  const named = [
+    ...faults.filter(disruptsNode),
+    ...leaders,
+    ...sessions.flatMap(({ writes }) => writes),
+  ]
   const names = new Set(named.flatMap(({ node }) => node ?? []))
   return [...names].sort(byName).map((name) => {
-    const stretches = [...upIn(one, name), ...downIn(one, name)]
+    const stretches = [...listUptime(one, name), ...listDowntime(one, name)]
     const words = stretches.filter(({ word }) => word !== '').map(({ word }) => word)
     return { name, title: [name, ...new Set(words)].join(', '), stretches }
   })
 }
 
 /** Lists a node's downtime: from each fault until the next one, or until it is undone. */
-function downIn({ faults, elapsedMs }: CaseFaults, name: string): readonly Stretch[] {
+function listDowntime({ faults, elapsedMs }: CaseFaults, name: string): readonly LaneSegment[] {
   const own = faults.filter(({ node, action }) => node === name || action === 'repair')
   return own.flatMap((fault, at) => {
-    if (!isHarm(fault)) return []
+    if (!disruptsNode(fault)) return []
     const { action, atMs, ms } = fault
     const next = own[at + 1]
-    const undoneMs = next ? next.atMs + (isHarm(next) ? 0 : next.ms) : elapsedMs
+    const undoneMs = next ? next.atMs + (disruptsNode(next) ? 0 : next.ms) : elapsedMs
     const toMs = action === 'upgrade' ? atMs + ms : undoneMs
     return [{ kind: 'down', fromMs: atMs, toMs, word: STATES[action] ?? 'down' }]
   })
 }
 
-function upIn(one: CaseFaults, name: string): readonly Stretch[] {
-  const leading = leadersOf(one).filter(({ node }) => node === name)
+function listUptime(one: CaseFaults, name: string): readonly LaneSegment[] {
+  const leading = listLeaderPeriods(one).filter(({ node }) => node === name)
   return [
     { kind: 'up', fromMs: 0, toMs: one.elapsedMs, word: '' },
     ...leading.map(({ fromMs, toMs }) => ({ kind: 'leads', fromMs, toMs, word: 'leads' }) as const),

@@ -9,13 +9,13 @@ const HEIGHT = 240
 const MS_MIN = 1
 
 /** The percentiles that are drawn as lines, computed per time window. */
-const SHARES = [0.5, 0.9] as const
+const PERCENTILES = [0.5, 0.9] as const
 const WINDOWS_MAX = 40
 /** A percentile of fewer waits is meaningless. An average window has several times as many. */
 const WINDOW_WAITS_MIN = 5
 const WINDOW_WAITS = 4 * WINDOW_WAITS_MIN
 
-export function latencyChart(kinds: readonly WaitKind[], elapsedMs: number): Html {
+export function drawLatencyChart(kinds: readonly WaitKind[], elapsedMs: number): Html {
   const waits = kinds.flatMap((kind) => kind.waits)
   const longestMs = waits.reduce((most, { ms }) => Math.max(most, ms), 10 * MS_MIN)
   const decades = Math.ceil(Math.log10(longestMs / MS_MIN))
@@ -30,7 +30,7 @@ export function latencyChart(kinds: readonly WaitKind[], elapsedMs: number): Htm
     html`${timeAxis(elapsedMs, HEIGHT)}
 ${levels.map((ms) => html`${levelLine(y(ms))}${leftLabel(y(ms), formatDuration(ms))}`)}
 ${kinds.map((kind) => dots(kind, timeScale(elapsedMs), y))}
-${SHARES.map((share) => shareLine(share, { waits, elapsedMs, y }))}`,
+${PERCENTILES.map((share) => drawPercentileLine(share, { waits, elapsedMs, y }))}`,
   )
 }
 
@@ -47,7 +47,7 @@ interface Plotted {
 }
 
 /** Draws a percentile line, with gaps at windows that have too few waits. */
-function shareLine(share: number, { waits, elapsedMs, y }: Plotted): Html {
+function drawPercentileLine(share: number, { waits, elapsedMs, y }: Plotted): Html {
   const x = timeScale(elapsedMs)
   const count = Math.min(WINDOWS_MAX, Math.ceil(waits.length / WINDOW_WAITS))
   const windowMs = Math.max(elapsedMs, 1) / count
@@ -62,5 +62,5 @@ function shareLine(share: number, { waits, elapsedMs, y }: Plotted): Html {
     isDrawing = isDrawn
     return isDrawn ? point : ''
   })
-  return html`<path class="share${share === SHARES[0] && ' half'}" d="${points.join('')}"/>\n`
+  return html`<path class="share${share === PERCENTILES[0] && ' half'}" d="${points.join('')}"/>\n`
 }

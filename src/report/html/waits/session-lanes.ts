@@ -1,5 +1,5 @@
 import { groupBy } from '../../../model/group-by.js'
-import { formatDuration, inTenths, plural } from '../../numbers.js'
+import { formatDuration, plural, roundToTenths } from '../../numbers.js'
 import { visible } from '../../visible.js'
 import type { Wait } from '../../waited.js'
 import { type Html, html } from '../template.js'
@@ -20,10 +20,10 @@ export function sessionLanes(kinds: readonly WaitKind[], elapsedMs: number): Htm
   const laneHeight = Math.min(LANE_HEIGHT_MAX, HEIGHT_MAX / names.length)
   const height = Math.ceil(names.length * laneHeight)
   const x = timeScale(elapsedMs)
-  const lanes = new Map(names.map((name, at) => [name, inTenths((at + 0.5) * laneHeight)]))
+  const lanes = new Map(names.map((name, at) => [name, roundToTenths((at + 0.5) * laneHeight)]))
   const labelEvery = Math.ceil(LABEL_HEIGHT / laneHeight)
   const labels = names.filter((_, at) => at % labelEvery === 0)
-  const thickness = inTenths(laneHeight > 3 ? laneHeight * FILLED : laneHeight)
+  const thickness = roundToTenths(laneHeight > 3 ? laneHeight * FILLED : laneHeight)
   return chart(
     'When each session waited for the endpoint',
     height,
@@ -31,8 +31,8 @@ export function sessionLanes(kinds: readonly WaitKind[], elapsedMs: number): Htm
 ${labels.map((name) => leftLabel(lanes.get(name) ?? 0, visible(name)))}
 ${kinds.map((kind) => bars(kind, { lanes, x, thickness }))}
 ${[...sessions].map(([name, waits], at) => {
-  const y = inTenths(at * laneHeight)
-  return html`<rect class="lane" x="0" y="${y}" width="100%" height="${inTenths(laneHeight)}">
+  const y = roundToTenths(at * laneHeight)
+  return html`<rect class="lane" x="0" y="${y}" width="100%" height="${roundToTenths(laneHeight)}">
 <title>${laneText(name, waits)}</title></rect>`
 })}`,
   )

@@ -3,9 +3,9 @@ import { loadTable, loadText, ownLoadText } from '../../loads.js'
 import { formatDuration } from '../../numbers.js'
 import type { RunSummary } from '../../summary.js'
 import type { Wait, WaitedGroup } from '../../waited.js'
-import { card, section, seen, table } from '../parts.js'
+import { card, section, table, visibleHtml } from '../parts.js'
 import { type Html, type HtmlFragment, html } from '../template.js'
-import { latencyChart } from './latency-chart.js'
+import { drawLatencyChart } from './latency-chart.js'
 import { sessionLanes } from './session-lanes.js'
 
 /** The maximum number of cases with charts. A case with 500 sessions takes a third of a megabyte. */
@@ -17,7 +17,7 @@ export function waits({ loads, waited }: RunSummary): HtmlFragment {
   const drawn = waited.toSorted((a, b) => longestMs(b) - longestMs(a)).slice(0, CHARTS_MAX)
   const cases = loads.map((load) => {
     const group = drawn.find((one) => one.workload === load.workload && one.index === load.index)
-    return html`<p>${seen(loadText(load))}</p>
+    return html`<p>${visibleHtml(loadText(load))}</p>
 ${table(loadTable(load))}
 <p class="soft small">${ownLoadText(load)}</p>
 ${group && group.waits.length > 0 && charts(group)}`
@@ -33,7 +33,7 @@ function charts({ waits: all, load }: WaitedGroup): Html {
   const kinds = kindsOf(all)
   return html`<h4>How long each wait took, by the time when it began</h4>
 ${legend(kinds)}
-${latencyChart(kinds, load.elapsedMs)}
+${drawLatencyChart(kinds, load.elapsedMs)}
 <h4>The sessions, and when each of them waited</h4>
 ${sessionLanes(kinds, load.elapsedMs)}
 <h4>The longest waits</h4>
@@ -43,7 +43,7 @@ ${longestTable(all)}`
 function legend(kinds: readonly WaitKind[]): Html {
   const entries = kinds.toReversed().map(
     ({ name, colour }) => html`<span><svg width="10" height="10" aria-hidden="true">
-<rect width="10" height="10" rx="2" fill="${colour}"/></svg> ${seen(name)}</span>\n`,
+<rect width="10" height="10" rx="2" fill="${colour}"/></svg> ${visibleHtml(name)}</span>\n`,
   )
   return html`<p class="legend">${entries}
 <span><svg width="22" height="10" aria-hidden="true"><path class="share half" d="M0 5h22"/></svg>
@@ -81,12 +81,19 @@ const FAILED_COLOUR = '#DB2F86'
  */
 export function kindsOf(waits: readonly Wait[]) {
   const done = waits.filter(({ because }) => because === undefined)
-  const named = longest(done.filter(({ what }) => what !== CONNECT)).slice(0, COLOURS.length)
+  const named = sortByTotalWait(done.filter(({ what }) => what !== CONNECT)).slice(
+    0,
+    COLOURS.length,
+  )
   const colourOf = (what: string) => COLOURS[named.indexOf(what)]
   const kinds = [
     { name: 'others', colour: OTHERS_COLOUR, waits: done.filter(isOther) },
-    ...named.map((what) => ({ name: what, colour: colourOf(what) ?? '', waits: of(done, what) })),
-    { name: CONNECT, colour: CONNECT_COLOUR, waits: of(done, CONNECT) },
+    ...named.map((what) => ({
+      name: what,
+      colour: colourOf(what) ?? '',
+      waits: filterByKind(done, what),
+    })),
+    { name: CONNECT, colour: CONNECT_COLOUR, waits: filterByKind(done, CONNECT) },
     { name: 'not done', colour: FAILED_COLOUR, waits: waits.filter((one) => !done.includes(one)) },
   ]
   return kinds.filter((kind) => kind.waits.length > 0)
@@ -96,11 +103,11 @@ export function kindsOf(waits: readonly Wait[]) {
   }
 }
 
-function of(waits: readonly Wait[], what: string): readonly Wait[] {
+function filterByKind(waits: readonly Wait[], what: string): readonly Wait[] {
   return waits.filter((one) => one.what === what)
 }
 
-function longest(waits: readonly Wait[]): readonly string[] {
+function sortByTotalWait(waits: readonly Wait[]): readonly string[] {
   const total = new Map<string, number>()
   for (const { what, ms } of waits) total.set(what, (total.get(what) ?? 0) + ms)
   return [...total].toSorted(([, one], [, other]) => other - one).map(([what]) => what)

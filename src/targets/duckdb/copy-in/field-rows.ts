@@ -1,13 +1,13 @@
 import type { Cell } from '../../../model/outcome.js'
 import { COPY_ESCAPES } from '../../../sql/copy-data.js'
 import type { ColumnChoice, CopyFromStdin } from '../../../sql/copy-from-stdin.js'
-import { writtenRows } from '../../../wire/client/copy-pieces.js'
+import { splitRawRows } from '../../../wire/client/copy-pieces.js'
 import { CopyDataError, fieldText } from './copy-data-error.js'
 
 /** `\.` ends the data where it stands unquoted on a line of its own. The first end of a line decides how all lines end. */
 function rowsBeforeEnd(data: string, copy: CopyFromStdin) {
   let first: string | undefined
-  const rows = writtenRows(data, copy, (end) => {
+  const rows = splitRawRows(data, copy, (end) => {
     first ??= end
     if (end === first) return
     const name = end === '\n' ? 'newline' : 'carriage return'

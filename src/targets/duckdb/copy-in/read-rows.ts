@@ -2,7 +2,7 @@ import type { Cell } from '../../../model/outcome.js'
 import type { CopyData } from '../../../model/statement.js'
 import { copyBytes } from '../../../sql/copy-data.js'
 import { quoteString } from '../../../sql/identifiers.js'
-import { copyBinaryRows } from '../../../wire/client/copy-binary.js'
+import { parseBinaryCopy } from '../../../wire/client/copy-binary.js'
 import { WireViolation } from '../../../wire/client/wire-violation.js'
 import { binaryCellReader, fieldReader } from './cell-readers.js'
 import { CopyDataError } from './copy-data-error.js'
@@ -14,7 +14,7 @@ function readRows(data: Buffer, target: CopyTarget): readonly (readonly Cell[])[
   const isBinary = copy.format === 'binary'
   const readers = columns.map(({ type }) => (isBinary ? binaryCellReader(type) : fieldReader(type)))
   const rows = isBinary
-    ? copyBinaryRows(data, columns.length, { mayLackMarker: true })
+    ? parseBinaryCopy(data, columns.length, { mayLackMarker: true })
     : fieldRows(data, target)
   return rows.map((row) => {
     checkCount(row, columns)

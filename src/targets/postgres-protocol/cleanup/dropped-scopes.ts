@@ -1,7 +1,7 @@
 import type { Profile } from '../../../model/profile.js'
 import { OWN_PREFIX } from '../../own-names.js'
 import { reasonOf } from '../pg-node.js'
-import { type Asked, dropLeftovers, leftoversQuery } from './leftovers.js'
+import { dropLeftovers, leftoversQuery, type QueryableNode } from './leftovers.js'
 
 /** Drops the scopes of one target, and checks at the end that they are gone. */
 export class DroppedScopes {
@@ -18,7 +18,7 @@ export class DroppedScopes {
   }
 
   /** Returns true if the whole scope was dropped. */
-  async drop(node: Asked, schema: string, hasAltered: boolean): Promise<boolean> {
+  async drop(node: QueryableNode, schema: string, hasAltered: boolean): Promise<boolean> {
     const isRisky = hasAltered || this.all.get(schema) === true
     const { kept } = await dropLeftovers(node, schema, { profile: this.profile, isRisky })
     this.all.set(schema, isRisky)
@@ -33,7 +33,7 @@ export class DroppedScopes {
    * transaction, which was later rolled back. Stops at the first failure, because each attempt can
    * be slow.
    */
-  async finish(homes: () => Promise<readonly Asked[]>): Promise<void> {
+  async finish(homes: () => Promise<readonly QueryableNode[]>): Promise<void> {
     if (this.all.size === 0) return
     for (const node of await homes()) {
       const found = await node.query(leftoversQuery(this.profile, OWN_PREFIX))

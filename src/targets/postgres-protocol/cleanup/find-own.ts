@@ -2,7 +2,7 @@ import type { Outcome, Row } from '../../../model/outcome.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
 import { OWN_PREFIX } from '../../own-names.js'
 import { generic } from '../../profile/generic.js'
-import { askUntil } from '../agreement.js'
+import { pollUntil } from '../agreement.js'
 import { Checkpointer } from '../checkpoints.js'
 import { ConnectFailure } from '../connection/connect-failure.js'
 import { findDefaultCatalogs } from '../default-catalog.js'
@@ -10,7 +10,7 @@ import { needsCheckpoints } from '../deployment.js'
 import { PgNode, reasonOf } from '../pg-node.js'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { dropTablesOf } from './drop-tables.js'
-import { type Asked, detach, refusalOf } from './leftovers.js'
+import { detach, type QueryableNode, tryExecute } from './leftovers.js'
 
 /** A schema or an attached database whose name has goldeneye's prefix. */
 export interface LeftoverObject {
@@ -41,7 +41,7 @@ export class OwnNamesOnEndpoint {
   readonly warnings: string[] = []
   private hasDropped = false
 
-  constructor(private readonly nodes: readonly (Asked & Pick<PgNode, 'close'>)[]) {}
+  constructor(private readonly nodes: readonly (QueryableNode & Pick<PgNode, 'close'>)[]) {}
 
   /** Throws UsageError if no node is reachable. */
   static async open(endpoints: readonly ConnectionSettings[]): Promise<OwnNamesOnEndpoint> {
@@ -56,7 +56,7 @@ export class OwnNamesOnEndpoint {
 
   /** Searches all nodes. Throws if nothing was found and at least one node could not be searched. */
   async find(): Promise<readonly LeftoverObject[]> {
-    const tried = await Promise.allSettled(this.nodes.map((node) => findOn(node)))
+    const tried = await Promise.allSettled(this.nodes.map((node) => findLeftoversOn(node)))
     const found = tried.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
     const failure = tried.find((one) => one.status === 'rejected')
     if (failure && found.length === 0) throw failure.reason
@@ -66,7 +66,7 @@ export class OwnNamesOnEndpoint {
   /** Returns the reason if the object could not be dropped. */
   async drop(found: LeftoverObject): Promise<string | undefined> {
     this.hasDropped = true
-    const refused: { readonly node: Asked; readonly reason: string }[] = []
+    const refused: { readonly node: QueryableNode; readonly reason: string }[] = []
     for (const node of this.nodes) {
       const reason = await dropOn(node, found)
       if (reason !== undefined) refused.push({ node, reason })
@@ -96,19 +96,21 @@ export class OwnNamesOnEndpoint {
 }
 
 /** Lists databases first, and omits their schemas, which disappear with the database. */
-async function findOn(node: Asked): Promise<readonly LeftoverObject[]> {
+async function findLeftoversOn(node: QueryableNode): Promise<readonly LeftoverObject[]> {
   const databases = rowsOf(await node.query(DATABASES)) ?? []
   const current = rowsOf(await node.query('SELECT current_database()'))?.[0]?.[0]
   const attached = databases.flatMap(([name]) => (isOurs(name) ? [name] : []))
-  const schemas = (await schemasOn(node)).flatMap(([database, name]): readonly LeftoverObject[] => {
-    if (!isOurs(name) || attached.includes(database ?? '')) return []
-    const inDatabase = database === current ? undefined : (database ?? undefined)
-    return [{ kind: 'schema', name, inDatabase }]
-  })
+  const schemas = (await listSchemas(node)).flatMap(
+    ([database, name]): readonly LeftoverObject[] => {
+      if (!isOurs(name) || attached.includes(database ?? '')) return []
+      const inDatabase = database === current ? undefined : (database ?? undefined)
+      return [{ kind: 'schema', name, inDatabase }]
+    },
+  )
   return [...attached.map((name): LeftoverObject => ({ kind: 'database', name })), ...schemas]
 }
 
-async function schemasOn(node: Asked): Promise<readonly Row[]> {
+async function listSchemas(node: QueryableNode): Promise<readonly Row[]> {
   let refusal = ''
   for (const question of SCHEMAS) {
     const answer = await node.query(question)
@@ -120,7 +122,7 @@ async function schemasOn(node: Asked): Promise<readonly Row[]> {
 }
 
 async function dropOn(
-  node: Asked,
+  node: QueryableNode,
   { kind, name, inDatabase }: LeftoverObject,
 ): Promise<string | undefined> {
   const quoted = quoteIdentifier(name)
@@ -131,23 +133,23 @@ async function dropOn(
 }
 
 async function dropSchema(
-  node: Asked,
+  node: QueryableNode,
   quoted: string,
   inDatabase: string | undefined,
 ): Promise<string | undefined> {
-  const plainly = () => refusalOf(node, `DROP SCHEMA ${quoted} CASCADE`)
-  if (inDatabase === undefined) return plainly()
-  const place = quoteIdentifier(inDatabase)
-  const refusal = await refusalOf(node, `DROP SCHEMA ${place}.${quoted} CASCADE`)
+  const dropUnqualified = () => tryExecute(node, `DROP SCHEMA ${quoted} CASCADE`)
+  if (inDatabase === undefined) return dropUnqualified()
+  const quotedDatabase = quoteIdentifier(inDatabase)
+  const refusal = await tryExecute(node, `DROP SCHEMA ${quotedDatabase}.${quoted} CASCADE`)
   // Some endpoints have a single database, which their catalog lists under a different name.
-  return refusal === undefined || (await plainly()) === undefined ? undefined : refusal
+  return refusal === undefined || (await dropUnqualified()) === undefined ? undefined : refusal
 }
 
 /** Polls, because a replica may still list a dropped object for a while. */
-async function isStillOn(node: Asked, gone: LeftoverObject): Promise<boolean> {
+async function isStillOn(node: QueryableNode, gone: LeftoverObject): Promise<boolean> {
   const isThere = async () =>
-    (await findOn(node).catch(() => [])).some((one) => keyOf(one) === keyOf(gone))
-  return askUntil(isThere, (isStill) => !isStill)
+    (await findLeftoversOn(node).catch(() => [])).some((one) => keyOf(one) === keyOf(gone))
+  return pollUntil(isThere, (isStill) => !isStill)
 }
 
 function keyOf({ kind, name, inDatabase }: LeftoverObject): string {

@@ -24,7 +24,7 @@ WHERE ${isOurs('schema_name')} AND NOT ${isOurs('database_name')}`
 }
 
 /** A node, or any other server that can run goldeneye's internal statements. */
-export type Asked = Pick<PgNode, 'query'>
+export type QueryableNode = Pick<PgNode, 'query'>
 
 /** The result of dropping the schemas and databases with a given prefix. */
 export interface Removal {
@@ -40,7 +40,7 @@ export interface RemovalOptions {
 }
 
 export async function dropLeftovers(
-  node: Asked,
+  node: QueryableNode,
   prefix: string,
   { profile, isRisky }: RemovalOptions,
 ): Promise<Removal> {
@@ -54,7 +54,7 @@ export async function dropLeftovers(
     const refusal =
       verb === 'DETACH'
         ? await detach(node, quoted)
-        : (blocked ?? (await refusalOf(node, `DROP SCHEMA ${quoted} CASCADE`)))
+        : (blocked ?? (await tryExecute(node, `DROP SCHEMA ${quoted} CASCADE`)))
     tried.push({ name, refusal })
   }
   // A DROP may have succeeded even if its response was lost, or if a retry of it failed.
@@ -71,7 +71,7 @@ export async function dropLeftovers(
  * Switches away from a goldeneye database, because the current database cannot be detached. A
  * killed run may have left a shared session in one.
  */
-async function leaveOwnDatabase(node: Asked): Promise<void> {
+async function leaveOwnDatabase(node: QueryableNode): Promise<void> {
   const current = firstCell(await node.query('SELECT current_database()'))
   if (!current?.startsWith(OWN_PREFIX)) return
   const others = await node.query(
@@ -83,15 +83,15 @@ WHERE NOT internal AND NOT starts_with(database_name, ${quoteString(OWN_PREFIX)}
 }
 
 /** Returns the reason if the database could not be detached. */
-export async function detach(node: Asked, quoted: string): Promise<string | undefined> {
+export async function detach(node: QueryableNode, quoted: string): Promise<string | undefined> {
   await leaveOwnDatabase(node)
-  const refusal = await refusalOf(node, `DETACH ${quoted}`)
+  const refusal = await tryExecute(node, `DETACH ${quoted}`)
   // A server with its own parser may accept only one of the two spellings.
   if (refusal === undefined) return undefined
-  return (await refusalOf(node, `DETACH DATABASE ${quoted}`)) === undefined ? undefined : refusal
+  return (await tryExecute(node, `DETACH DATABASE ${quoted}`)) === undefined ? undefined : refusal
 }
 
-export async function refusalOf(node: Asked, sql: string): Promise<string | undefined> {
+export async function tryExecute(node: QueryableNode, sql: string): Promise<string | undefined> {
   const outcome = await node.query(sql)
   return isSuccess(outcome) ? undefined : reasonOf(outcome)
 }

@@ -1,8 +1,8 @@
-import { shellWord } from '../../../model/shell-word.js'
+import { quoteShellWord } from '../../../model/shell-word.js'
 import type { Shell } from '../../../model/target.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { addressOf, type ConnectionSettings, socketOf } from '../settings/connection-settings.js'
-import { libpqWords } from '../settings/libpq-words.js'
+import { toLibpqParameters } from '../settings/libpq-parameters.js'
 
 /** The psql command for an endpoint, and the statement that selects the scope's schema. Never contains a password. */
 export function psqlShell(settings: ConnectionSettings, schema: string): Shell {
@@ -15,11 +15,17 @@ export function psqlShell(settings: ConnectionSettings, schema: string): Shell {
 /** Builds a psql command line that removes an object. `verb` is a command such as `DROP SCHEMA`. */
 export function psqlRemoval(settings: ConnectionSettings, verb: string, name: string): string {
   const cascade = verb === 'DROP SCHEMA' ? ' CASCADE' : ''
-  return `${psqlCommand(settings)} -c ${shellWord(`${verb} ${quoteIdentifier(name)}${cascade}`)}`
+  return `${psqlCommand(settings)} -c ${quoteShellWord(`${verb} ${quoteIdentifier(name)}${cascade}`)}`
 }
 
 function psqlCommand(settings: ConnectionSettings): string {
-  const { host: _, port: _port, user: _user, dbname: _database, ...more } = libpqWords([settings])
+  const {
+    host: _,
+    port: _port,
+    user: _user,
+    dbname: _database,
+    ...more
+  } = toLibpqParameters([settings])
   const places = [settings, ...(settings.others ?? [])].map((place) =>
     socketOf(place) === undefined
       ? addressOf({ ...place, others: [] })
@@ -30,5 +36,5 @@ function psqlCommand(settings: ConnectionSettings): string {
     value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`],
   )
   const path = `${places.join(',')}/${encodeURIComponent(settings.database)}?${query.join('&')}`
-  return `psql ${shellWord(`postgres://${encodeURIComponent(settings.user)}@${path}`)}`
+  return `psql ${quoteShellWord(`postgres://${encodeURIComponent(settings.user)}@${path}`)}`
 }

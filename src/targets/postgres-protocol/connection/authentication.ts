@@ -4,7 +4,7 @@ import type { Socket } from 'node:net'
 import { serialize } from 'pg-protocol/dist/serializer.js'
 import { addressOf, type ConnectionSettings } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
-import { asksFor } from './explain.js'
+import { unsupportedAuthFailure } from './explain.js'
 
 interface ScramSession {
   readonly mechanism: string
@@ -25,7 +25,7 @@ interface Scram {
   finalizeSession(session: ScramSession, proof: string): void
 }
 
-const library = () => createRequire(import.meta.url)('pg/lib/crypto/sasl.js') as Scram
+const loadScram = () => createRequire(import.meta.url)('pg/lib/crypto/sasl.js') as Scram
 const NO_LIMIT = 0
 
 /**
@@ -35,25 +35,25 @@ const NO_LIMIT = 0
 export class Authentication {
   private isAsked = false
   private scram: ScramSession | undefined
-  private readonly bound: Socket | undefined
+  private readonly channelSocket: Socket | undefined
 
   constructor(
     private readonly settings: ConnectionSettings,
     encrypted: Socket | undefined,
   ) {
     const { channelBinding = 'disable' } = settings
-    this.bound = channelBinding === 'disable' ? undefined : encrypted
+    this.channelSocket = channelBinding === 'disable' ? undefined : encrypted
   }
 
   startup(): Buffer {
     const { user, database, applicationName = 'goldeneye', options, startup } = this.settings
-    const said = startup ?? { application_name: applicationName }
-    return serialize.startup({ user, database, ...said, ...(options && { options }) })
+    const startupParameters = startup ?? { application_name: applicationName }
+    return serialize.startup({ user, database, ...startupParameters, ...(options && { options }) })
   }
 
   /** Returns undefined if the request needs no response. */
   async answer(request: Buffer): Promise<Buffer | undefined> {
-    const { settings, bound } = this
+    const { settings, channelSocket: bound } = this
     const { user, password = '' } = settings
     const kind = request.readInt32BE()
     const content = request.toString('utf8', 4)
@@ -72,20 +72,20 @@ export class Authentication {
       case 10: {
         const mechanisms = content.split('\0').filter(Boolean)
         this.allow('scram-sha-256', mechanisms)
-        this.scram = library().startSession(mechanisms, bound, NO_LIMIT)
+        this.scram = loadScram().startSession(mechanisms, bound, NO_LIMIT)
         const { mechanism, response } = this.scram
         return serialize.sendSASLInitialResponseMessage(mechanism, response)
       }
       case 11:
         if (!this.scram) break
-        await library().continueSession(this.scram, password, content, bound)
+        await loadScram().continueSession(this.scram, password, content, bound)
         return serialize.sendSCRAMClientFinalMessage(this.scram.response)
       case 12:
         if (!this.scram) break
-        library().finalizeSession(this.scram, content)
+        loadScram().finalizeSession(this.scram, content)
         return undefined
     }
-    throw asksFor(settings, kind)
+    throw unsupportedAuthFailure(settings, kind)
   }
 
   /** Throws ConnectFailure if the user's settings forbid the method. */

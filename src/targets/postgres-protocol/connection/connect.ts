@@ -1,9 +1,9 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
 import { addressOf, type ConnectionSettings, socketOf } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
-import { demandsTls, endedByClient, wantsDirectTls } from './explain.js'
+import { demandsTls, exitedOnConnectFailure, wantsDirectTls } from './explain.js'
 import { hangUp } from './limits.js'
-import { logIn, type Welcome } from './log-in.js'
+import { type LoggedInConnection, logIn } from './log-in.js'
 import { type Encryption, openTransport } from './transport.js'
 
 export const CONNECT_TIMEOUT_MS = 10_000
@@ -19,7 +19,7 @@ interface ConnectAttempt {
  * Connects and logs in, using TLS if the settings ask for it and the endpoint supports it. Throws
  * ConnectFailure.
  */
-export async function connectEndpoint(settings: ConnectionSettings): Promise<Welcome> {
+export async function connectEndpoint(settings: ConnectionSettings): Promise<LoggedInConnection> {
   const attempts: ConnectAttempt[] = []
   for (const encryption of encryptionsFor(settings)) {
     try {
@@ -27,23 +27,23 @@ export async function connectEndpoint(settings: ConnectionSettings): Promise<Wel
     } catch (failure) {
       if (!(failure instanceof ConnectFailure)) throw failure
       attempts.push({ failure, encryption })
-      if (!mayDependOn(encryption, failure)) break
+      if (!mayBeEncryptionFailure(encryption, failure)) break
     }
   }
   if (attempts.length > 1 && attempts.at(-1)?.failure.obstacle === 'absent')
-    throw endedByClient(settings)
-  const { failure, encryption } = mostTelling(attempts)
+    throw exitedOnConnectFailure(settings)
+  const { failure, encryption } = pickFailureToReport(attempts)
   const mayDemandTls = encryption === 'plain' && failure.obstacle === 'encryption'
-  if (mayDemandTls && settings.sslMode === 'disable' && (await takesTls(settings)))
+  if (mayDemandTls && settings.sslMode === 'disable' && (await acceptsTls(settings)))
     throw demandsTls(settings)
   const mayBeDirect = encryption !== 'plain' && settings.sslNegotiation !== 'direct'
-  if (mayBeDirect && failure.isQuestionUnknown && (await takesDirectTls(settings)))
+  if (mayBeDirect && failure.isQuestionUnknown && (await acceptsDirectTls(settings)))
     throw wantsDirectTls(settings)
   throw failure
 }
 
 /** Whether the endpoint accepts direct TLS, without an SSLRequest. */
-async function takesDirectTls(settings: ConnectionSettings): Promise<boolean> {
+async function acceptsDirectTls(settings: ConnectionSettings): Promise<boolean> {
   const direct = { ...settings, sslMode: 'no-verify', sslNegotiation: 'direct' } as const
   try {
     const { socket } = await openTransport(direct, 'tls', DIRECT_TIMEOUT_MS)
@@ -56,7 +56,7 @@ async function takesDirectTls(settings: ConnectionSettings): Promise<boolean> {
 }
 
 /** Picks the failure to report. A failed TLS attempt explains more than a rejected plaintext attempt. */
-function mostTelling(attempts: readonly ConnectAttempt[]): ConnectAttempt {
+function pickFailureToReport(attempts: readonly ConnectAttempt[]): ConnectAttempt {
   const known = attempts.filter(({ failure }) => failure.obstacle !== 'no-tls')
   const encrypted = known.find(
     ({ failure, encryption }) => encryption !== 'plain' && failure.obstacle !== 'crowded',
@@ -68,7 +68,7 @@ function mostTelling(attempts: readonly ConnectAttempt[]): ConnectAttempt {
  * Whether the same user might be accepted over TLS. PostgreSQL's message says "no encryption"
  * whatever its reason for rejecting a client.
  */
-async function takesTls(settings: ConnectionSettings): Promise<boolean> {
+async function acceptsTls(settings: ConnectionSettings): Promise<boolean> {
   const asked: ConnectionSettings = { ...settings, sslMode: 'no-verify', password: undefined }
   if (socketOf(asked) !== undefined) return false
   try {
@@ -103,20 +103,23 @@ function encryptionsFor(settings: ConnectionSettings): readonly Encryption[] {
  * Whether a different encryption mode may succeed. Some servers respond to an SSLRequest with an
  * error or by disconnecting.
  */
-function mayDependOn(encryption: Encryption, { obstacle }: ConnectFailure): boolean {
+function mayBeEncryptionFailure(encryption: Encryption, { obstacle }: ConnectFailure): boolean {
   const isNoAnswer = obstacle === 'crowded' || obstacle === 'no-tls'
   return obstacle === 'encryption' || (encryption === 'offered' && isNoAnswer)
 }
 
-async function connectOnce(settings: ConnectionSettings, encryption: Encryption): Promise<Welcome> {
+async function connectOnce(
+  settings: ConnectionSettings,
+  encryption: Encryption,
+): Promise<LoggedInConnection> {
   const { over, connectTimeoutMs: timeoutMs = CONNECT_TIMEOUT_MS } = settings
-  if (over?.aborted) throw timeIsOver(settings)
+  if (over?.aborted) throw deadlineFailure(settings)
   const untilMs = performance.now() + timeoutMs
   const transport = await openTransport(settings, encryption, timeoutMs)
   return logIn(settings, transport, untilMs)
 }
 
-function timeIsOver(settings: ConnectionSettings): ConnectFailure {
+function deadlineFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
     `The time of the run is over, and ${addressOf(settings)} is not asked any more.`,
     'Give it more time with --duration.',

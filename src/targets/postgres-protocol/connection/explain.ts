@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { NOT_LISTENING } from '../../../compat/outcomes.js'
-import { withoutSecret } from '../../../model/secret.js'
+import { maskEchoedSecret } from '../../../model/secret.js'
 import { addressOf, type ConnectionSettings, socketOf } from '../settings/connection-settings.js'
 import { ConnectFailure, type ConnectFailureReason } from './connect-failure.js'
 import { NoAnswer } from './limits.js'
@@ -41,7 +41,7 @@ export function unreachableEndpoint(settings: ConnectionSettings, code: string):
 }
 
 /** The server accepted a connection and then exited. */
-export function endedByClient(settings: ConnectionSettings): ConnectFailure {
+export function exitedOnConnectFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
     `The server on ${addressOf(settings)} ends when a client connects: it closed the connection, and now nothing listens there.`,
     'Look into the log of the server for the reason.',
@@ -69,7 +69,7 @@ const OBSTACLE_OF = {
  * Something listens at the address, but it is not a PostgreSQL server. `text` is what it sent
  * before `error`, and may be empty.
  */
-export function foreignEndpoint(
+export function notPostgresFailure(
   settings: ConnectionSettings,
   text: string,
   error?: unknown,
@@ -103,21 +103,21 @@ export function noTls(settings: ConnectionSettings): ConnectFailure {
   )
 }
 
-type Trouble = Partial<NodeJS.ErrnoException> & {
+type SocketError = Partial<NodeJS.ErrnoException> & {
   readonly message: string
   readonly reason?: string
 }
 
 /** Prefers OpenSSL's short reason to its message, which contains source code positions. */
-function wordsOf({ code = '', reason, message }: Trouble): string {
+function readableMessage({ code = '', reason, message }: SocketError): string {
   return code.startsWith('ERR_SSL_') ? (reason ?? message) : message
 }
 
-export function handshakeFailed(settings: ConnectionSettings, error: Trouble): ConnectFailure {
+export function handshakeFailed(settings: ConnectionSettings, error: SocketError): ConnectFailure {
   const address = addressOf(settings)
-  const message = wordsOf(error)
+  const message = readableMessage(error)
   if (/\balert\b/i.test(message) && /certificate|unknown ca/i.test(message))
-    return ownCertificateRefused(settings, message)
+    return clientCertificateFailure(settings, message)
   if (/certificate|self-signed|altnames/i.test(`${message} ${error.code}`))
     return new ConnectFailure(
       `The certificate of ${address} is not trusted: ${message}.`,
@@ -147,7 +147,7 @@ export function demandsTls(settings: ConnectionSettings): ConnectFailure {
   )
 }
 
-function ownCertificateRefused(settings: ConnectionSettings, message: string): ConnectFailure {
+function clientCertificateFailure(settings: ConnectionSettings, message: string): ConnectFailure {
   const { sslCert } = settings
   const address = addressOf(settings)
   if (sslCert === undefined || !existsSync(sslCert))
@@ -172,7 +172,10 @@ const METHODS: Readonly<Record<number, string>> = {
   9: 'SSPI',
 }
 
-export function asksFor(settings: ConnectionSettings, method: number): ConnectFailure {
+export function unsupportedAuthFailure(
+  settings: ConnectionSettings,
+  method: number,
+): ConnectFailure {
   return new ConnectFailure(
     `${addressOf(settings)} asks for ${METHODS[method] ?? 'a way to log in'}, which goldeneye does not speak.`,
     `Let user "${settings.user}" log in with a password (in PostgreSQL: scram-sha-256 in pg_hba.conf).`,
@@ -180,7 +183,7 @@ export function asksFor(settings: ConnectionSettings, method: number): ConnectFa
 }
 
 /** The run's deadline passed before the endpoint responded to the login. */
-export function loginCut(settings: ConnectionSettings): ConnectFailure {
+export function loginDeadlineFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
     `The time of the run was over before ${addressOf(settings)} had answered the login.`,
     'Give it more time with --duration.',
@@ -203,10 +206,14 @@ export function findBan(settings: ConnectionSettings, message: string): ConnectF
   )
 }
 
-export function loginFailed(settings: ConnectionSettings, error: Trouble): ConnectFailure {
+export function loginFailed(settings: ConnectionSettings, error: SocketError): ConnectFailure {
   const { user, database } = settings
   const address = addressOf(settings)
-  const message = withoutSecret(wordsOf(error), settings.password, [user, database, settings.host])
+  const message = maskEchoedSecret(readableMessage(error), settings.password, [
+    user,
+    database,
+    settings.host,
+  ])
   const ban = findBan(settings, message)
   if (ban) return ban
   if (error.code === '28P01' || /password authentication failed/i.test(message))
@@ -219,7 +226,7 @@ export function loginFailed(settings: ConnectionSettings, error: Trouble): Conne
       `${address} asks for a password of user "${user}", and none was given.`,
       'Set PGPASSWORD, a line in ~/.pgpass, or the password in the URL.',
     )
-  if (/no pg_hba.conf entry/i.test(message)) return noLine(settings, message)
+  if (/no pg_hba.conf entry/i.test(message)) return noHbaEntryFailure(settings, message)
   if (/SSL required|requires? (?:SSL|TLS)|insecure/i.test(message)) return demandsTls(settings)
   if (error.code === '3D000')
     return new ConnectFailure(
@@ -227,7 +234,7 @@ export function loginFailed(settings: ConnectionSettings, error: Trouble): Conne
       'Check the database at the end of the URL.',
     )
   if (/client certificate|\balert\b.*(?:certificate|unknown ca)/i.test(message))
-    return ownCertificateRefused(settings, message)
+    return clientCertificateFailure(settings, message)
   return new ConnectFailure(
     `${address} does not accept the connection: ${message}.`,
     'Check user and database, and what the server writes in its log.',
@@ -241,7 +248,7 @@ export function loginFailed(settings: ConnectionSettings, error: Trouble): Conne
  * PostgreSQL always mentions whether the connection was encrypted, even if that is not why it was
  * rejected.
  */
-function noLine(settings: ConnectionSettings, message: string): ConnectFailure {
+function noHbaEntryFailure(settings: ConnectionSettings, message: string): ConnectFailure {
   const { user, database } = settings
   const how = /no encryption|SSL off/i.test(message) ? 'without TLS' : 'with TLS'
   return new ConnectFailure(

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 
 /** The deadline for a socket's response, on the `performance.now` clock. `over` can end the wait earlier. */
-export interface TimeToAnswer {
+export interface SocketDeadline {
   readonly untilMs: number
   readonly over?: AbortSignal
 }
@@ -18,9 +18,9 @@ const CLOSE_TIMEOUT_MS = 1000
  * Waits for `answer` until the deadline, then throws NoAnswer. Every wait during connection setup
  * uses this, because socket events may never arrive.
  */
-export async function inTime<T>(
+export async function awaitWithDeadline<T>(
   socket: Socket,
-  { untilMs, over }: TimeToAnswer,
+  { untilMs, over }: SocketDeadline,
   answer: Promise<T>,
 ): Promise<T> {
   let giveUp: () => void = () => undefined

@@ -4,8 +4,8 @@ import { type BufferedMessage, FrameReader } from '../../../wire/client/frame-re
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { Authentication } from './authentication.js'
 import { ConnectFailure } from './connect-failure.js'
-import { foreignEndpoint, loginCut, loginFailed } from './explain.js'
-import { inTime } from './limits.js'
+import { loginDeadlineFailure, loginFailed, notPostgresFailure } from './explain.js'
+import { awaitWithDeadline } from './limits.js'
 import type { Transport } from './transport.js'
 
 /** The key for cancel requests, which the server sends at startup. */
@@ -15,7 +15,7 @@ export interface CancelKey {
 }
 
 /** A connection on which the endpoint has sent its first ReadyForQuery. */
-export interface Welcome {
+export interface LoggedInConnection {
   readonly socket: Socket
   /** Holds any bytes that arrived after ReadyForQuery. */
   readonly reader: FrameReader
@@ -33,18 +33,18 @@ export async function logIn(
   settings: ConnectionSettings,
   { socket, isTls, isKnown }: Transport,
   untilMs: number,
-): Promise<Welcome> {
+): Promise<LoggedInConnection> {
   const { over } = settings
   const messages = new LoginMessages(socket)
   const authentication = new Authentication(settings, isTls ? socket : undefined)
   try {
-    return await inTime(socket, { untilMs, over }, messages.untilReady(authentication))
+    return await awaitWithDeadline(socket, { untilMs, over }, messages.untilReady(authentication))
   } catch (error) {
     if (error instanceof ConnectFailure) throw error
-    if (over?.aborted) throw loginCut(settings)
+    if (over?.aborted) throw loginDeadlineFailure(settings)
     if (isKnown || messages.hasOne) throw loginFailed(settings, error as NodeJS.ErrnoException)
     // Without an SSLRequest exchange, nothing has shown that this is a PostgreSQL server.
-    throw foreignEndpoint(settings, messages.reader.pendingBytes().toString('latin1'), error)
+    throw notPostgresFailure(settings, messages.reader.pendingBytes().toString('latin1'), error)
   }
 }
 
@@ -60,7 +60,7 @@ class LoginMessages {
     socket.on('data', this.receive).on('error', this.fail).on('close', this.fail)
   }
 
-  async untilReady(authentication: Authentication): Promise<Welcome> {
+  async untilReady(authentication: Authentication): Promise<LoggedInConnection> {
     const { socket, reader } = this
     let key: CancelKey | undefined
     const reported = new Map<string, string>()
@@ -70,7 +70,7 @@ class LoginMessages {
       const { type, buffer, body, end } = message
       const content = buffer.subarray(body, end)
       const letter = String.fromCharCode(type)
-      if (letter === 'E') throw errorIn(message)
+      if (letter === 'E') throw toLoginError(message)
       if (letter === 'K' && content.length === 8)
         key = { processId: content.readInt32BE(), secretKey: content.readInt32BE(4) }
       if (letter === 'S') {
@@ -113,7 +113,7 @@ class LoginMessages {
   }
 }
 
-function errorIn(frame: BufferedMessage): Error {
+function toLoginError(frame: BufferedMessage): Error {
   const message = readMessage(frame)
   const { message: said, sqlstate } = 'report' in message ? message.report : { message: '' }
   return Object.assign(new Error(said), { code: sqlstate })

@@ -7,7 +7,7 @@ import {
 import { ConnectFailure } from './connect-failure.js'
 
 /** A connection on which a server can be asked for its role. */
-interface Askable {
+interface QueryableConnection {
   query(
     sql: string,
     limits: { readonly timeoutMs: number; readonly cancelGraceMs: number },
@@ -21,7 +21,7 @@ const LIMITS = { timeoutMs: 10_000, cancelGraceMs: 1000 }
  * The query for each attribute and its expected result. A server that rejects the query is assumed
  * to accept writes.
  */
-const QUESTIONS = {
+const ROLE_QUERIES = {
   'read-write': { sql: 'SHOW transaction_read_only', answer: 'off', isUsual: true },
   'read-only': { sql: 'SHOW transaction_read_only', answer: 'on', isUsual: false },
   primary: { sql: 'SELECT pg_is_in_recovery()', answer: 'f', isUsual: true },
@@ -29,34 +29,34 @@ const QUESTIONS = {
 } as const
 
 /** Connects to the first server that has the wanted target_session_attrs. Throws ConnectFailure. */
-export async function openFitting<T extends Askable>(
+export async function openMatchingHost<T extends QueryableConnection>(
   settings: ConnectionSettings,
-  open: (place: ConnectionSettings) => Promise<T>,
+  open: (candidate: ConnectionSettings) => Promise<T>,
 ): Promise<T> {
   const { sessionAttributes: wanted, others = [], ...first } = settings
   if (wanted === undefined) return open(settings)
-  const places = [first, ...others.map(({ sessionAttributes: _, ...place }) => place)]
-  if (wanted !== 'prefer-standby') return firstThat(wanted, places, open)
+  const candidates = [first, ...others.map(({ sessionAttributes: _, ...candidate }) => candidate)]
+  if (wanted !== 'prefer-standby') return openFirstMatch(wanted, candidates, open)
   try {
-    return await firstThat('standby', places, open)
+    return await openFirstMatch('standby', candidates, open)
   } catch (error) {
     if (!(error instanceof ConnectFailure)) throw error
-    return firstThat('any', places, open)
+    return openFirstMatch('any', candidates, open)
   }
 }
 
-async function firstThat<T extends Askable>(
+async function openFirstMatch<T extends QueryableConnection>(
   wanted: Exclude<SessionAttributes, 'prefer-standby'>,
-  places: readonly ConnectionSettings[],
-  open: (place: ConnectionSettings) => Promise<T>,
+  candidates: readonly ConnectionSettings[],
+  open: (candidate: ConnectionSettings) => Promise<T>,
 ): Promise<T> {
   const failures: ConnectFailure[] = []
-  for (const place of places) {
+  for (const candidate of candidates) {
     try {
-      const connection = await open(place)
+      const connection = await open(candidate)
       if (wanted === 'any' || (await isWanted(connection, wanted))) return connection
       await connection.close()
-      failures.push(other(wanted, place))
+      failures.push(wrongRoleFailure(wanted, candidate))
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       failures.push(error)
@@ -70,15 +70,21 @@ async function firstThat<T extends Askable>(
   throw new ConnectFailure(said, only.hint, obstacle)
 }
 
-async function isWanted(connection: Askable, wanted: keyof typeof QUESTIONS): Promise<boolean> {
-  const { sql, answer, isUsual } = QUESTIONS[wanted]
+async function isWanted(
+  connection: QueryableConnection,
+  wanted: keyof typeof ROLE_QUERIES,
+): Promise<boolean> {
+  const { sql, answer, isUsual } = ROLE_QUERIES[wanted]
   const outcome = await connection.query(sql, LIMITS)
   return outcome.kind === 'rows' ? outcome.rows[0]?.[0] === answer : isUsual
 }
 
-function other(wanted: SessionAttributes, place: ConnectionSettings): ConnectFailure {
+function wrongRoleFailure(
+  wanted: SessionAttributes,
+  candidate: ConnectionSettings,
+): ConnectFailure {
   return new ConnectFailure(
-    `${addressOf(place)} is not what target_session_attrs=${wanted} asks for.`,
+    `${addressOf(candidate)} is not what target_session_attrs=${wanted} asks for.`,
     'Add the server that is to the hosts of the URL, or leave target_session_attrs out.',
   )
 }

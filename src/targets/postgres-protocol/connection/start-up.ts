@@ -2,10 +2,10 @@ import type { Socket } from 'node:net'
 import { TLSSocket } from 'node:tls'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { connectEndpoint } from './connect.js'
-import type { Welcome } from './log-in.js'
+import type { LoggedInConnection } from './log-in.js'
 import { WireConnection } from './wire-connection.js'
 
-export interface StartedConnection extends Pick<Welcome, 'key' | 'reported'> {
+export interface StartedConnection extends Pick<LoggedInConnection, 'key' | 'reported'> {
   readonly connection: WireConnection
   readonly isTls: boolean
 }
@@ -14,11 +14,15 @@ export interface StartedConnection extends Pick<Welcome, 'key' | 'reported'> {
 export async function startUp(settings: ConnectionSettings): Promise<StartedConnection> {
   const { socket, reader, ...said } = await connectEndpoint(settings)
   const connection = new WireConnection(socket, reader)
-  cutWhenOver(connection, socket, settings)
+  abandonAtDeadline(connection, socket, settings)
   return { connection, ...said, isTls: socket instanceof TLSSocket }
 }
 
-function cutWhenOver(wire: WireConnection, socket: Socket, { over }: ConnectionSettings): void {
+function abandonAtDeadline(
+  wire: WireConnection,
+  socket: Socket,
+  { over }: ConnectionSettings,
+): void {
   if (!over) return
   const detail = 'the time of the run is over'
   const cut = () => wire.abandon({ reason: 'timeout', detail })

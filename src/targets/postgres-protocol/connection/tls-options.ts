@@ -21,37 +21,45 @@ export function tlsOptions(settings: ConnectionSettings): ConnectionOptions {
     ...(sslNegotiation === 'direct' && { ALPNProtocols: [ALPN] }),
     ...(tlsMin && { minVersion: tlsMin }),
     ...(tlsMax && { maxVersion: tlsMax }),
-    ...trust(settings),
-    ...ownCertificate(settings),
+    ...verificationOptions(settings),
+    ...clientCertificateOptions(settings),
   }
 }
 
 /** As in libpq, modes weaker than verify-ca check the certificate only if a root certificate file exists. */
-function trust({ sslMode, sslRootCert, sslCrl }: ConnectionSettings): ConnectionOptions {
+function verificationOptions({
+  sslMode,
+  sslRootCert,
+  sslCrl,
+}: ConnectionSettings): ConnectionOptions {
   const mustCheck = sslMode === 'verify-ca' || sslMode === 'verify-full'
   const canCheck = sslRootCert !== undefined && existsSync(sslRootCert)
   if (sslMode === 'no-verify' || !(mustCheck || canCheck)) return { rejectUnauthorized: false }
   return {
     rejectUnauthorized: true,
     // Without a root certificate file, Node.js's bundled CAs are trusted.
-    ...(sslRootCert !== undefined && { ca: contents(sslRootCert, 'sslrootcert') }),
-    ...(sslCrl !== undefined && existsSync(sslCrl) && { crl: contents(sslCrl, 'sslcrl') }),
+    ...(sslRootCert !== undefined && { ca: readTlsFile(sslRootCert, 'sslrootcert') }),
+    ...(sslCrl !== undefined && existsSync(sslCrl) && { crl: readTlsFile(sslCrl, 'sslcrl') }),
     // Only verify-full checks the host name.
     ...(sslMode !== 'verify-full' && { checkServerIdentity: () => undefined }),
   }
 }
 
-function ownCertificate({ sslCert, sslKey, sslPassword }: ConnectionSettings): ConnectionOptions {
+function clientCertificateOptions({
+  sslCert,
+  sslKey,
+  sslPassword,
+}: ConnectionSettings): ConnectionOptions {
   if (sslCert === undefined || !existsSync(sslCert)) return {}
   if (sslKey === undefined)
     throw new ConnectFailure(
       `There is a certificate in ${sslCert} and no key to it.`,
       'Name the file with the key in sslkey.',
     )
-  refuseOpenKey(sslKey)
+  checkKeyPermissions(sslKey)
   return {
-    cert: contents(sslCert, 'sslcert'),
-    key: contents(sslKey, 'sslkey'),
+    cert: readTlsFile(sslCert, 'sslcert'),
+    key: readTlsFile(sslKey, 'sslkey'),
     ...(sslPassword !== undefined && { passphrase: sslPassword }),
   }
 }
@@ -60,7 +68,7 @@ function ownCertificate({ sslCert, sslKey, sslPassword }: ConnectionSettings): C
  * Enforces libpq's rule: a key owned by root may be group-readable, and any other key only
  * owner-readable.
  */
-function refuseOpenKey(path: string): void {
+function checkKeyPermissions(path: string): void {
   if (platform() === 'win32' || !existsSync(path)) return
   const { mode, uid } = statSync(path)
   if ((mode & (uid === 0 ? 0o037 : 0o077)) === 0) return
@@ -70,7 +78,7 @@ function refuseOpenKey(path: string): void {
   )
 }
 
-function contents(path: string, parameter: string): string {
+function readTlsFile(path: string, parameter: string): string {
   try {
     return readFileSync(path, 'utf8')
   } catch {

@@ -4,8 +4,14 @@ import { connect as connectTls } from 'node:tls'
 import { serialize } from 'pg-protocol/dist/serializer.js'
 import { type ConnectionSettings, socketOf } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
-import { findBan, foreignEndpoint, handshakeFailed, noTls, unreachableEndpoint } from './explain.js'
-import { inTime, NoAnswer } from './limits.js'
+import {
+  findBan,
+  handshakeFailed,
+  noTls,
+  notPostgresFailure,
+  unreachableEndpoint,
+} from './explain.js'
+import { awaitWithDeadline, NoAnswer } from './limits.js'
 import { ALPN, tlsOptions } from './tls-options.js'
 
 /** Whether a connection is encrypted: never, always, or if the endpoint offers it. */
@@ -33,19 +39,19 @@ export async function openTransport(
   timeoutMs: number,
 ): Promise<Transport> {
   const untilMs = performance.now() + timeoutMs
-  const socket = await reached(settings, untilMs)
+  const socket = await openSocket(settings, untilMs)
   if (encryption === 'plain') return { socket, isTls: false, isKnown: false }
   const isDirect = settings.sslNegotiation === 'direct'
-  const answer = isDirect ? 'S' : await answerAboutTls(socket, settings, untilMs)
+  const answer = isDirect ? 'S' : await sendSslRequest(socket, settings, untilMs)
   // A server sends only `S` and then waits. More bytes indicate a different protocol, such as SSH.
   if (answer === 'S')
-    return { socket: await encrypted(socket, settings, untilMs), isTls: true, isKnown: true }
+    return { socket: await upgradeToTls(socket, settings, untilMs), isTls: true, isKnown: true }
   if (answer === 'N' && encryption === 'offered') return { socket, isTls: false, isKnown: true }
   socket.destroy()
   // `E` is an error: the endpoint is not accepting clients, or does not support SSLRequest.
   if (answer === 'N' || answer.startsWith('E'))
     throw findBan(settings, readErrorText(answer)) ?? noTls(settings)
-  throw foreignEndpoint(settings, answer)
+  throw notPostgresFailure(settings, answer)
 }
 
 /** The message field of an ErrorResponse. The server is not authenticated yet, so only short, printable text is kept. */
@@ -58,7 +64,7 @@ function readErrorText(answer: string): string {
   return field.slice(1, 200).replaceAll(/[^ -~]/g, '?')
 }
 
-async function reached(settings: ConnectionSettings, untilMs: number): Promise<Socket> {
+async function openSocket(settings: ConnectionSettings, untilMs: number): Promise<Socket> {
   const path = socketOf(settings)
   const { host, port, hostAddress = host, over } = settings
   // A leading @ denotes a Linux abstract socket, whose real name starts with NUL.
@@ -66,10 +72,10 @@ async function reached(settings: ConnectionSettings, untilMs: number): Promise<S
     path === undefined ? { host: hostAddress, port } : { path: path.replace(/^@/, '\0') }
   const socket = connect({ ...place, noDelay: true })
   try {
-    await inTime(socket, { untilMs, over }, once(socket, 'connect'))
+    await awaitWithDeadline(socket, { untilMs, over }, once(socket, 'connect'))
   } catch (error) {
     const { code = 'unknown' } = error as NodeJS.ErrnoException
-    if (code === 'ECONNRESET' || code === 'EPIPE') throw foreignEndpoint(settings, '')
+    if (code === 'ECONNRESET' || code === 'EPIPE') throw notPostgresFailure(settings, '')
     throw unreachableEndpoint(settings, error instanceof NoAnswer ? 'ETIMEDOUT' : code)
   }
   socket.on('error', () => undefined) // The socket's user notices when it closes.
@@ -80,7 +86,7 @@ async function reached(settings: ConnectionSettings, untilMs: number): Promise<S
  * Sends an SSLRequest. The response distinguishes a PostgreSQL server from other programs before
  * any credentials are sent.
  */
-async function answerAboutTls(
+async function sendSslRequest(
   socket: Socket,
   settings: ConnectionSettings,
   untilMs: number,
@@ -89,7 +95,7 @@ async function answerAboutTls(
   const said = new Promise<string>((resolve) => {
     const receive = (bytes: Buffer) => {
       text += bytes.toString('latin1')
-      if (isPartOfError(text)) return
+      if (isIncompleteError(text)) return
       socket.off('data', receive)
       resolve(text)
     }
@@ -98,30 +104,30 @@ async function answerAboutTls(
   const ended = once(socket, 'end').then(() => Promise.reject(new Error('it ended')))
   socket.write(serialize.requestSsl())
   const limit = { untilMs, over: settings.over }
-  return inTime(socket, limit, Promise.race([said, ended])).catch((error) => {
+  return awaitWithDeadline(socket, limit, Promise.race([said, ended])).catch((error) => {
     if (text !== '') return text
-    throw foreignEndpoint(settings, '', error)
+    throw notPostgresFailure(settings, '', error)
   })
 }
 
 const ERROR_BYTES_MAX = 4096
 
 /** A server may write the type, the length and the fields of an ErrorResponse separately. */
-function isPartOfError(text: string): boolean {
+function isIncompleteError(text: string): boolean {
   if (!text.startsWith('E')) return false
   if (text.length < 5) return true
   const length = Buffer.from(text, 'latin1').readUInt32BE(1)
   return length < ERROR_BYTES_MAX && text.length <= length
 }
 
-async function encrypted(
+async function upgradeToTls(
   socket: Socket,
   settings: ConnectionSettings,
   untilMs: number,
 ): Promise<Socket> {
   try {
     const secure = connectTls({ ...tlsOptions(settings), socket })
-    await inTime(secure, { untilMs, over: settings.over }, once(secure, 'secureConnect'))
+    await awaitWithDeadline(secure, { untilMs, over: settings.over }, once(secure, 'secureConnect'))
     secure.on('error', () => undefined) // The socket's user notices when it closes.
     // Without this check, a server for a different protocol could receive the password.
     if (settings.sslNegotiation === 'direct' && secure.alpnProtocol !== ALPN)

@@ -6,12 +6,12 @@ import {
   type BufferedMessage,
   bytesOf,
   type FrameReader,
-  shown,
+  formatMessageType,
 } from '../../../wire/client/frame-reader.js'
 import { TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
-import { Answers } from './answers.js'
 import { hangUp } from './limits.js'
-import type { MessageBatch, WireReply } from './script.js'
+import type { MessageBatch, WireReply } from './message-batch.js'
+import { ResponseCollector } from './response-collector.js'
 
 /** If an endpoint pauses this long in the middle of a message, it is assumed to have sent a wrong length. */
 const PAUSE_IN_MESSAGE_MS = 5_000
@@ -24,7 +24,7 @@ const NOTICE_BYTES_MAX = 64 << 20
 const NOT_FOR_CLIENTS = new Set(['DEBUG', 'LOG', 'INFO'])
 
 /** Messages that may come at any time: notices, parameter changes, notifications. */
-const ANY_TIME = new Set([...'NSA'].map((type) => type.charCodeAt(0)))
+const ASYNC_MESSAGES = new Set([...'NSA'].map((type) => type.charCodeAt(0)))
 const ERROR = 'E'.charCodeAt(0)
 
 /** Errors after which the endpoint closes the connection. */
@@ -32,7 +32,7 @@ const ENDS_CONNECTION = new Set(['FATAL', 'PANIC'])
 
 /** A message batch that was sent, and the responses received so far. */
 interface Exchange {
-  readonly answers: Answers
+  readonly answers: ResponseCollector
   readonly notices: Notice[]
   noticeBytes: number
   readonly settle: (reply: WireReply) => void
@@ -89,7 +89,7 @@ export class WireConnection {
     if (stray) return Promise.resolve({ outcomes: [stray.asOutcome()], status: undefined })
     if (this.death !== undefined) return Promise.resolve(unknownReply(this.death))
     return new Promise((settle) => {
-      const answers = new Answers(owed, copyData)
+      const answers = new ResponseCollector(owed, copyData)
       this.exchange = { answers, notices: [], noticeBytes: 0, settle }
       this.socket.write(bytes)
     })
@@ -106,7 +106,7 @@ export class WireConnection {
    */
   abandonSilent(unknown: Pick<Unknown, 'reason' | 'detail'>): void {
     if (this.reader.pending === 0) this.abandon(unknown)
-    else this.violated(this.truncated('and nothing more'))
+    else this.failWithViolation(this.truncated('and nothing more'))
   }
 
   /** Sends Terminate, and destroys the socket if the endpoint takes too long to close it. */
@@ -128,7 +128,7 @@ export class WireConnection {
     clearTimeout(this.pause)
     if (this.death !== undefined || this.reader.pending === 0) return
     this.pause = setTimeout(
-      () => this.violated(this.truncated('and nothing more')),
+      () => this.failWithViolation(this.truncated('and nothing more')),
       PAUSE_IN_MESSAGE_MS,
     )
   }
@@ -141,7 +141,7 @@ export class WireConnection {
         if (this.death !== undefined) return
       }
     } catch (error) {
-      if (error instanceof WireViolation) this.violated(error)
+      if (error instanceof WireViolation) this.failWithViolation(error)
       else if (error instanceof TooLarge)
         this.abandon({ reason: 'connection-lost', detail: error.message, isTooLarge: true })
       else throw error
@@ -150,8 +150,8 @@ export class WireConnection {
   }
 
   private take(frame: BufferedMessage): void {
-    if (ANY_TIME.has(frame.type)) {
-      this.takeAnyTime(frame)
+    if (ASYNC_MESSAGES.has(frame.type)) {
+      this.takeAsyncMessage(frame)
       return
     }
     if (frame.type === ERROR && this.endedByError(frame)) return
@@ -159,19 +159,19 @@ export class WireConnection {
     if (!answers || answers.isFinished)
       throw new WireViolation(
         // Known differences and finding ids contain this text.
-        `a message of type ${shown(frame.type)} that nobody asked for`,
+        `a message of type ${formatMessageType(frame.type)} that nobody asked for`,
         bytesOf(frame),
       )
     const next = answers.take(frame)
     if (next) this.socket.write(next)
   }
 
-  private takeAnyTime(frame: BufferedMessage): void {
-    this.holdBytes(frame)
+  private takeAsyncMessage(frame: BufferedMessage): void {
+    this.countNoticeBytes(frame)
     const message = readMessage(frame)
     if (message.hasBrokenText)
       throw new WireViolation(
-        `a message of type ${shown(frame.type)} has text that is not UTF-8`,
+        `a message of type ${formatMessageType(frame.type)} has text that is not UTF-8`,
         bytesOf(frame),
       )
     if (message.kind !== 'notice') return
@@ -183,7 +183,7 @@ export class WireConnection {
   }
 
   /** Limits the total size of notices. An endpoint that sends them endlessly would never appear silent. */
-  private holdBytes({ start, end }: BufferedMessage): void {
+  private countNoticeBytes({ start, end }: BufferedMessage): void {
     const { exchange } = this
     if (!exchange) return
     exchange.noticeBytes += end - start
@@ -200,7 +200,7 @@ export class WireConnection {
 
   private ended(): void {
     if (this.death === undefined && this.reader.pending > 0)
-      this.violated(this.truncated('and then the connection was closed'))
+      this.failWithViolation(this.truncated('and then the connection was closed'))
     else this.die('the connection was closed')
   }
 
@@ -210,7 +210,7 @@ export class WireConnection {
     return new WireViolation(what, this.reader.pendingBytes())
   }
 
-  private violated(violation: WireViolation): void {
+  private failWithViolation(violation: WireViolation): void {
     if (!this.exchange) this.stray = violation
     this.cut(violation.asOutcome(), `the endpoint broke the protocol: ${violation.what}`)
   }

@@ -1,14 +1,18 @@
 import { join } from 'node:path'
 import { UsageError } from '../../../model/errors.js'
-import type { EndpointCare } from '../endpoint-care.js'
+import type { EndpointHooks } from '../endpoint-hooks.js'
 import { type HostPort, hostList } from './host-list.js'
-import { type ConnectionParameters, fromEnvironment, refuseWhatCannotBe } from './parameters.js'
+import {
+  type ConnectionParameters,
+  fromEnvironment,
+  rejectUnsupportedValues,
+} from './parameters.js'
 import { type PgpassKey, passwordFrom, readPgpass } from './pgpass.js'
 import { fromService } from './service-file.js'
 import { oneOf, type TlsSettings, tlsSettings } from './tls-settings.js'
 import { fromUrl } from './url-parameters.js'
 
-export interface ConnectionSettings extends HostPort, TlsSettings, Partial<EndpointCare> {
+export interface ConnectionSettings extends HostPort, TlsSettings, Partial<EndpointHooks> {
   readonly user: string
   readonly database: string
   readonly password?: string
@@ -59,10 +63,10 @@ export function addressOf({
   others = [],
   ...first
 }: HostPort & { readonly others?: readonly HostPort[] }): string {
-  return [first, ...others].map(placeOf).join(',')
+  return [first, ...others].map(formatHostPort).join(',')
 }
 
-function placeOf(place: HostPort): string {
+function formatHostPort(place: HostPort): string {
   const { host, port, standsFor } = place
   return (
     standsFor ?? socketOf(place) ?? (host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`)
@@ -83,13 +87,13 @@ export function socketOf({ host, port }: HostPort): string | undefined {
  * one endpoint. A UsageError never includes the URL.
  */
 export function parsePgUrl(url: string, defaults: ConnectionDefaults): ConnectionSettings[] {
-  const given = allGiven(fromUrl(url), defaults)
-  refuseWhatCannotBe(given)
+  const given = mergeParameters(fromUrl(url), defaults)
+  rejectUnsupportedValues(given)
   const hosts = hostList(given, { looksForSocket: defaults.home !== undefined })
   const user = given.get('user') || defaults.systemUser || 'postgres'
   const database = given.get('dbname') || user
   const common = { user, database, ...tlsSettings(given, defaults), ...sessionOf(given) }
-  const passwordOf = passwords(given, defaults)
+  const passwordOf = createPasswordLookup(given, defaults)
   const endpoints = hosts.map((place) => ({
     ...place,
     ...common,
@@ -107,24 +111,24 @@ export function parsePgUrl(url: string, defaults: ConnectionDefaults): Connectio
 const SYSTEM_FOLDER = '/etc/postgresql-common'
 
 /** Merges all sources. The URL overrides the service, and the service overrides the environment. */
-function allGiven(
-  said: ConnectionParameters,
+function mergeParameters(
+  urlParameters: ConnectionParameters,
   { environment, home }: ConnectionDefaults,
 ): ConnectionParameters {
-  const around = fromEnvironment(environment)
+  const envParameters = fromEnvironment(environment)
   const [service, named] = (['service', 'servicefile'] as const).map(
-    (name) => said.get(name) || around.get(name),
+    (name) => urlParameters.get(name) || envParameters.get(name),
   )
-  if (!service) return new Map([...around, ...said])
+  if (!service) return new Map([...envParameters, ...urlParameters])
   const { PGSYSCONFDIR } = environment
   const files = [
     named || (home && join(home, '.pg_service.conf')),
     join(PGSYSCONFDIR || SYSTEM_FOLDER, 'pg_service.conf'),
   ].flatMap((file) => file || [])
-  return new Map([...around, ...fromService(service, files), ...said])
+  return new Map([...envParameters, ...fromService(service, files), ...urlParameters])
 }
 
-function passwords(
+function createPasswordLookup(
   given: ConnectionParameters,
   { pgpass, home, onWarning }: ConnectionDefaults,
 ): (key: PgpassKey) => string | undefined {

@@ -1,5 +1,5 @@
 import { UsageError } from '../../../model/errors.js'
-import { nearest } from '../../../model/nearest.js'
+import { findNearestWord } from '../../../model/nearest.js'
 
 /** How goldeneye treats a parameter of libpq. */
 interface ParameterSupport {
@@ -84,11 +84,11 @@ export function isParameter(name: string): name is ConnectionParameter {
 }
 
 /** Validates a parameter name. Throws UsageError if libpq does not know it either. */
-export function parameterNamed(name: string, source: Source): ConnectionParameter {
+export function parseParameterName(name: string, source: Source): ConnectionParameter {
   if (isParameter(name)) return name
   // A name that is not a plain word may be part of a password, so it is not shown.
   const shown = /^\w{1,40}$/.test(name) ? `"${name}"` : 'what it has there'
-  const close = nearest(name.toLowerCase(), Object.keys(KNOWN))
+  const close = findNearestWord(name.toLowerCase(), Object.keys(KNOWN))
   throw new UsageError(
     `${source} has a parameter that PostgreSQL's clients do not know: ${shown}.`,
     close === undefined
@@ -111,7 +111,7 @@ export function fromEnvironment(
 }
 
 /** Throws UsageError for a parameter with a value that goldeneye does not support. */
-export function refuseWhatCannotBe(given: ConnectionParameters): void {
+export function rejectUnsupportedValues(given: ConnectionParameters): void {
   for (const [name, value] of given) {
     const { only }: ParameterSupport = KNOWN[name]
     if (only === undefined || value === '' || only.includes(value.toLowerCase())) continue

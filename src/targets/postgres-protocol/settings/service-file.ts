@@ -3,7 +3,7 @@ import { UsageError } from '../../../model/errors.js'
 import {
   type ConnectionParameter,
   type ConnectionParameters,
-  parameterNamed,
+  parseParameterName,
 } from './parameters.js'
 
 /**
@@ -51,7 +51,7 @@ function sectionOf(text: string, service: string, file: string): ConnectionParam
     if (name === undefined || name === 'service')
       throw new UsageError(`${source} is no parameter=value.`, `Correct the service "${service}".`)
     // If a parameter appears twice, libpq uses the first value.
-    const parameter = parameterNamed(name, source)
+    const parameter = parseParameterName(name, source)
     if (!found.has(parameter)) found.set(parameter, value)
   }
   return found

@@ -44,7 +44,7 @@ export interface TlsSettings {
 }
 
 /** Inputs other than the connection parameters. */
-interface Around {
+interface TlsContext {
   readonly environment: Readonly<Record<string, string | undefined>>
   readonly home?: string
 }
@@ -52,7 +52,7 @@ interface Around {
 const ENCRYPTED: readonly SslMode[] = ['require', 'no-verify', 'verify-ca', 'verify-full']
 
 /** Throws UsageError for a value that libpq does not accept, and for values that contradict each other. */
-export function tlsSettings(given: ConnectionParameters, around: Around): TlsSettings {
+export function tlsSettings(given: ConnectionParameters, context: TlsContext): TlsSettings {
   const isSystem = given.get('sslrootcert') === 'system'
   const sslMode =
     oneOf(given, 'sslmode', SSL_MODES) ?? (isSystem ? ('verify-full' as const) : 'prefer')
@@ -71,7 +71,7 @@ export function tlsSettings(given: ConnectionParameters, around: Around): TlsSet
   return {
     sslMode,
     sslNegotiation,
-    ...(sslMode === 'disable' ? {} : filesOf(given, { ...around, isAnonymous, isSystem })),
+    ...(sslMode === 'disable' ? {} : filesOf(given, { ...context, isAnonymous, isSystem })),
     sslPassword: given.get('sslpassword') || undefined,
     sslSni: given.get('sslsni') === '0' ? false : undefined,
     tlsMin: oneOf(given, 'ssl_min_protocol_version', TLS_VERSIONS),
@@ -100,16 +100,16 @@ type Files = Pick<TlsSettings, 'sslRootCert' | 'sslCert' | 'sslKey' | 'sslCrl'>
 /** Resolves certificate and key files: the given ones, or else libpq's default locations. */
 function filesOf(
   given: ConnectionParameters,
-  around: Around & { readonly isAnonymous: boolean; readonly isSystem: boolean },
+  context: TlsContext & { readonly isAnonymous: boolean; readonly isSystem: boolean },
 ): Files {
-  const { home, environment } = around
+  const { home, environment } = context
   const usual = (name: string) => {
     const path = home === undefined ? undefined : join(home, '.postgresql', name)
     return path !== undefined && existsSync(path) ? path : undefined
   }
-  const sslCert = around.isAnonymous ? undefined : given.get('sslcert') || usual('postgresql.crt')
+  const sslCert = context.isAnonymous ? undefined : given.get('sslcert') || usual('postgresql.crt')
   const isUnchecked = given.get('sslmode') === 'no-verify'
-  const sslRootCert = around.isSystem
+  const sslRootCert = context.isSystem
     ? systemCertificates(environment)
     : given.get('sslrootcert') || usual('root.crt')
   return {
@@ -128,7 +128,7 @@ const SYSTEM_CERTIFICATES = [
   '/etc/ssl/cert.pem',
 ]
 
-function systemCertificates({ SSL_CERT_FILE }: Around['environment']): string {
+function systemCertificates({ SSL_CERT_FILE }: TlsContext['environment']): string {
   const found = SSL_CERT_FILE || SYSTEM_CERTIFICATES.find(existsSync)
   return (
     found ??

@@ -3,7 +3,7 @@ import {
   type ConnectionParameter,
   type ConnectionParameters,
   isParameter,
-  parameterNamed,
+  parseParameterName,
 } from './parameters.js'
 
 const EXAMPLE = 'postgres://user@host:5432/database'
@@ -71,7 +71,7 @@ function queryOf(query: string): readonly (readonly [ConnectionParameter, string
         'Write / as %2F, ? as %3F, & as %26 and @ as %40.',
       )
     before = name
-    return [[parameterNamed(name, 'The URL'), decode(value)] as const]
+    return [[parseParameterName(name, 'The URL'), decode(value)] as const]
   })
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parseCase } from '../../../../src/cases/case-file.js'
 import { exportTest } from '../../../../src/cases/export/test.js'
-import { recordText, resultLines } from '../../../../src/cases/export/test-result.js'
+import { formatRecordSql, formatResultLines } from '../../../../src/cases/export/test-result.js'
 import { convertSqlLogicTest } from '../../../../src/cases/import/sqllogictest/convert.js'
 import { executePlan } from '../../../../src/execute/execute.js'
 import { planOf } from '../../../../src/generate/sample.js'
@@ -66,7 +66,7 @@ function wrongIn(text: string, answers: readonly StepRecord[]): readonly string[
     if (head.startsWith('statement ok')) return outcome?.kind === 'error'
     const lines =
       outcome?.kind === 'rows'
-        ? resultLines(outcome, /^query \w+ rowsort/.test(head))
+        ? formatResultLines(outcome, /^query \w+ rowsort/.test(head))
         : [outcome?.kind === 'done' ? String(outcome.affected) : undefined]
     return lines.join('\n') !== result
   })
@@ -243,7 +243,7 @@ describe('the SQL of a record', () => {
     ["SELECT E'a\n\nb'", undefined],
     ['', undefined],
   ])('%j', (sql, lines) => {
-    expect(recordText(sql)).toBe(lines)
+    expect(formatRecordSql(sql)).toBe(lines)
   })
 
   test('sorts results as text like the runner, and hashes values that do not fit on a line', () => {
@@ -258,10 +258,10 @@ describe('the SQL of a record', () => {
       ['false', 'Z'],
     ]
     const result = { kind: 'rows' as const, columns, rows }
-    expect(resultLines(result, true)).toEqual(['0\tZ', '1\t(empty)', 'NULL\tz'])
-    expect(resultLines(result, false)[0]).toBe('1\t(empty)')
+    expect(formatResultLines(result, true)).toEqual(['0\tZ', '1\t(empty)', 'NULL\tz'])
+    expect(formatResultLines(result, false)[0]).toBe('1\t(empty)')
     const awkward = { ...result, rows: [['true', 'a\tb']] }
-    expect(resultLines(awkward, false)).toEqual([
+    expect(formatResultLines(awkward, false)).toEqual([
       expect.stringMatching(/^2 values hashing to \w{32}$/),
     ])
   })

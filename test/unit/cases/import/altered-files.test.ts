@@ -8,7 +8,7 @@ import { LOG_FORMATS, writeServerLog } from '../../../../bench/parts/server-log.
 import { encodeText } from '../../../../src/cases/blob.js'
 import { loadCase } from '../../../../src/cases/import/load.js'
 import { openCaseStream } from '../../../../src/cases/import/stream/case-stream.js'
-import { refuseForeignJournal } from '../../../../src/cli/commands/reduce/reduce-journal.js'
+import { validateJournalFile } from '../../../../src/cli/commands/reduce/reduce-journal.js'
 import { loadConfig } from '../../../../src/config/config.js'
 import { UsageError } from '../../../../src/model/errors.js'
 import { statementsOf } from '../../../../src/model/plan.js'
@@ -89,7 +89,7 @@ const READERS: readonly (readonly [string, readonly string[], (path: string) => 
   ['contracts', filesIn('promises/stored/profiles'), readContract],
   ['guidance', [written('guidance.json', GUIDANCE)], readGuidance],
   ['config files', filesIn('promises/stored/settings'), loadConfig],
-  ['journals', filesIn('promises/stored/reductions'), refuseForeignJournal],
+  ['journals', filesIn('promises/stored/reductions'), validateJournalFile],
   ['events', filesIn('promises/stored/runs').map((run) => join(run, 'events.ndjson')), readEvents],
 ]
 

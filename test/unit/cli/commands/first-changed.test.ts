@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { firstChanged } from '../../../../src/cli/commands/bisect/bisect.js'
+import { findFirstChanged } from '../../../../src/cli/commands/bisect/bisect.js'
 
 test('finds the first differing item in a logarithmic number of checks', () =>
   fc.assert(
@@ -8,7 +8,7 @@ test('finds the first differing item in a logarithmic number of checks', () =>
       const first = 1 + (random % (count - 1))
       const items = Array.from({ length: count }, (_, index) => index)
       let asked = 0
-      const found = await firstChanged(items, async (item) => {
+      const found = await findFirstChanged(items, async (item) => {
         asked += 1
         return item >= first
       })
@@ -18,6 +18,6 @@ test('finds the first differing item in a logarithmic number of checks', () =>
   ))
 
 test('returns undefined if the last item does not differ or there is only one item', async () => {
-  expect(await firstChanged([1, 2, 3], async () => false)).toBeUndefined()
-  expect(await firstChanged([1], async () => true)).toBeUndefined()
+  expect(await findFirstChanged([1, 2, 3], async () => false)).toBeUndefined()
+  expect(await findFirstChanged([1], async () => true)).toBeUndefined()
 })

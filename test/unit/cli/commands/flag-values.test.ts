@@ -1,6 +1,6 @@
 import { Command } from 'commander'
 import { expect, test } from 'vitest'
-import { addVerbs, refuseFlagsAsValues } from '../../../../src/cli/commands/commands.js'
+import { addSubcommands, rejectFlagsAsValues } from '../../../../src/cli/commands/commands.js'
 import { UsageError } from '../../../../src/model/errors.js'
 
 /** Lists every flag that takes a value, in every subcommand: `run --out`, `corpus minimize --merge`. */
@@ -14,7 +14,7 @@ function flagsWithValues(command: Command, path: readonly string[] = []): readon
 
 function allVerbs(): Command {
   const program = new Command('goldeneye').exitOverride()
-  addVerbs(program, () => undefined)
+  addSubcommands(program, () => undefined)
   return program
 }
 
@@ -42,7 +42,7 @@ test.each([
     .option('--maybe [what]')
     .option('--flag')
     .option('--count <n>', '', (text) => Number(text) * 2)
-  refuseFlagsAsValues(command)
+  rejectFlagsAsValues(command)
   command.parse(words, { from: 'user' })
   expect(command.opts()).toEqual(options)
 })

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { knownOfRun } from '../../../../src/cli/commands/known/known-case.js'
 import type { EventBody } from '../../../../src/report/events.js'
-import { knownHere } from '../../../../src/triage/accepted/known-events.js'
+import { selectApplicableKnown } from '../../../../src/triage/accepted/known-events.js'
 import type { KnownCase } from '../../../../src/triage/accepted/load.js'
 import { findingEvents, numbered, started } from '../../report/synthetic-run.js'
 
@@ -26,7 +26,7 @@ function runWith(...bodies: readonly EventBody[]): string {
 /** The events of a run that uses these known differences as its baseline and matches the first one. */
 function next(all: readonly KnownCase[]): readonly EventBody[] {
   const place = { subject: facts, oracles: ['differential'] }
-  const { event } = knownHere({ folder: 'x', all, place, today: '2026-11-22' })
+  const { event } = selectApplicableKnown({ folder: 'x', all, place, today: '2026-11-22' })
   const [one] = all
   const seen = { workload: 'types', index: 0, oracle: 'differential', mismatch: 'value' }
   const about = {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { inOwnFlags } from '../../../../src/cli/commands/upgrade/own-flags.js'
+import { withVersionFlagNames } from '../../../../src/cli/commands/upgrade/own-flags.js'
 import { UsageError } from '../../../../src/model/errors.js'
 
 test('messages name the flags that the user typed', async () => {
   const mistake = new UsageError('--subject "duckdb@1.5" names no version', 'see --subject-files')
-  const told = inOwnFlags(() => Promise.reject(mistake))
+  const told = withVersionFlagNames(() => Promise.reject(mistake))
   await expect(told).rejects.toMatchObject({
     message: '--to "1.5" names no version',
     hint: 'see --subject-files',

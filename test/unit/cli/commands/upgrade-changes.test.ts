@@ -4,7 +4,7 @@ import { silentChangesBetween } from '../../../../src/cli/commands/upgrade/silen
 import type { Evidence } from '../../../../src/model/history.js'
 import type { Outcome } from '../../../../src/model/outcome.js'
 import type { Mismatch } from '../../../../src/model/verdict.js'
-import { changeText } from '../../../../src/triage/identity/change-text.js'
+import { describeVersionChange } from '../../../../src/triage/identity/change-text.js'
 
 const row: Outcome = { kind: 'rows', columns: [], rows: [['1']] }
 const error = (message: string): Outcome => ({ kind: 'error', errorClass: 'binder', message })
@@ -16,7 +16,10 @@ function changed(...steps: readonly Answers[]) {
   const records = (side: 1 | 2) => steps.map((step) => ({ outcomes: [step[side]] }))
   const evidence = { reference: { records: records(1) }, subject: { records: records(2) } }
   return steps.map(([mismatch], stepIndex) => {
-    const what = changeText({ mismatch, stepIndex } as Mismatch, evidence as unknown as Evidence)
+    const what = describeVersionChange(
+      { mismatch, stepIndex } as Mismatch,
+      evidence as unknown as Evidence,
+    )
     return { what, stepIndex }
   })
 }

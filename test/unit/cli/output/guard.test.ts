@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { printable } from '../../../../src/cli/output/guard.js'
-import { liveBlock } from '../../../../src/report/console/block.js'
-import { finalSummary } from '../../../../src/report/console/final.js'
+import { renderLiveBlock } from '../../../../src/report/console/block.js'
+import { formatFinalSummary } from '../../../../src/report/console/final.js'
 import { eventLine } from '../../../../src/report/console/logfmt.js'
 import { LiveState } from '../../../../src/report/console/state.js'
 import type { EventBody } from '../../../../src/report/events.js'
+import { formatUntriaged } from '../../../../src/report/format.js'
 import { summarize } from '../../../../src/report/summary.js'
-import { leftOpenTexts } from '../../../../src/report/words.js'
 import { numbered, syntheticRun } from '../../report/synthetic-run.js'
 
 afterEach(() => void vi.unstubAllEnvs())
@@ -86,10 +86,10 @@ test('console lines contain no control characters, whatever the events contain',
       const state = new LiveState()
       for (const event of events) state.add(event)
       const lines = [
-        ...finalSummary(summary, { color: false, folder: 'reports/a' }),
-        ...liveBlock(state, { elapsedMs: 1000, columns: 100, color: false }),
+        ...formatFinalSummary(summary, { color: false, folder: 'reports/a' }),
+        ...renderLiveBlock(state, { elapsedMs: 1000, columns: 100, color: false }),
         ...events.flatMap((event) => eventLine(event) ?? []),
-        ...leftOpenTexts(summary),
+        ...formatUntriaged(summary),
       ]
       expect(lines.filter((line) => /\p{Cc}/u.test(line))).toEqual([])
     }),

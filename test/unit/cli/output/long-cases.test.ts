@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { longCases } from '../../../../src/cli/output/long-cases.js'
+import { watchLongCases } from '../../../../src/cli/output/long-cases.js'
 import type { ExecutionState } from '../../../../src/execute/execute.js'
 
 function told() {
   const texts: string[] = []
-  return { texts, watches: longCases((text) => texts.push(text)) }
+  return { texts, watches: watchLongCases((text) => texts.push(text)) }
 }
 
 function momentAfter(count: number): ExecutionState {

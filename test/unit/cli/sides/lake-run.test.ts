@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { WORKLOADS } from '../../../../src/cli/registry.js'
 import {
-  areForClients,
+  allNeedLakeClient,
   withClients,
   withClientsForRun,
 } from '../../../../src/cli/sides/lake-run.js'
@@ -28,9 +28,9 @@ function configFile(config: unknown): string {
 
 test('uses the DuckLake client on both sides only if every workload needs it', () => {
   const named = (name: string) => WORKLOADS.filter((workload) => workload.name === name)
-  expect(areForClients(named('ducklake-client'))).toBe(true)
-  expect(areForClients([...named('ducklake-client'), ...named('queries')])).toBe(false)
-  expect(areForClients(WORKLOADS)).toBe(false)
+  expect(allNeedLakeClient(named('ducklake-client'))).toBe(true)
+  expect(allNeedLakeClient([...named('ducklake-client'), ...named('queries')])).toBe(false)
+  expect(allNeedLakeClient(WORKLOADS)).toBe(false)
 })
 
 test.each([

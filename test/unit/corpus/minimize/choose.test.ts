@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Candidate, numbered } from '../../../../src/corpus/minimize/candidate.js'
+import { type Candidate, indexCandidates } from '../../../../src/corpus/minimize/candidate.js'
 import { type CorpusSelection, chooseCases } from '../../../../src/corpus/minimize/choose.js'
-import { completed } from '../../../../src/corpus/minimize/cover.js'
+import { completeCover } from '../../../../src/corpus/minimize/cover.js'
 import { diceOf } from '../../../../src/generate/dice.js'
 import { exactWeight } from './exact-cover.js'
 
@@ -165,8 +165,8 @@ describe('a large corpus', () => {
   })
 
   test('beats a plain greedy choice, and stays stable when cases are added', () => {
-    const { items, names } = numbered(corpus)
-    const greedy = completed(items, { items: [], counts: new Int32Array(names.length) })
+    const { items, names } = indexCandidates(corpus)
+    const greedy = completeCover(items, { items: [], counts: new Int32Array(names.length) })
     const greedyWeight = greedy?.items.reduce((sum, { candidate: one }) => sum + one.weight, 0)
     expect(weightOf(choice)).toBeLessThan(greedyWeight ?? 0)
 

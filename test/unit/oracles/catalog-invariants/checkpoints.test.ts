@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { checkpointsOf } from '../../../../oracles/catalog-invariants/catalogs.js'
-import { checksOf, spread } from '../../../../oracles/catalog-invariants/checks.js'
+import { checksOf, pickEvenlySpaced } from '../../../../oracles/catalog-invariants/checks.js'
 import { metadataStatements } from '../../../../oracles/catalog-invariants/statements.js'
 import type { ErrorClass } from '../../../../src/model/error-class.js'
 import type { Plan, Step } from '../../../../src/model/plan.js'
@@ -161,7 +161,9 @@ describe('what is asked', () => {
       ),
     )
     const asked = (most: number) =>
-      spread(between, most).map(({ after, written }) => `${after} ${[...written].join(' ')}`)
+      pickEvenlySpaced(between, most).map(
+        ({ after, written }) => `${after} ${[...written].join(' ')}`,
+      )
     expect(asked(2)).toEqual(['5 snapshot tag view', '11 snapshot column table'])
     expect(asked(9)).toHaveLength(4)
     expect(asked(0)).toEqual([])

@@ -1,8 +1,11 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { invariantsOf } from '../../../../oracles/catalog-invariants/inlined.js'
 import type { Invariant } from '../../../../oracles/catalog-invariants/invariant.js'
-import { INVARIANTS, OF_CATALOG } from '../../../../oracles/catalog-invariants/invariants/all.js'
-import { queryOf } from '../../../../oracles/catalog-invariants/query.js'
+import {
+  CATALOG_INVARIANTS,
+  INVARIANTS,
+} from '../../../../oracles/catalog-invariants/invariants/all.js'
+import { buildInvariantQuery } from '../../../../oracles/catalog-invariants/query.js'
 import type { DuckLakeVersion } from '../../../../src/index.js'
 import { CORRUPTIONS, type Corruption } from './corruptions.js'
 import { makeSoundCatalog, PREFIX } from './sound-catalog.js'
@@ -34,11 +37,11 @@ function corruptedCatalog(
     const { tables } = await makeSoundCatalog(send, spec)
     inlined = await inlinedTables([...tables.keys()], send)
     const has = ({ since = '1.0' }: Invariant) => since <= spec
-    asked = [...OF_CATALOG.filter(has), ...Object.values(inlined).flatMap(invariantsOf)]
+    asked = [...CATALOG_INVARIANTS.filter(has), ...Object.values(inlined).flatMap(invariantsOf)]
   })
 
   test('a sound catalog breaks none', async () => {
-    expect(await engine()(queryOf(asked, catalog))).toEqual([])
+    expect(await engine()(buildInvariantQuery(asked, catalog))).toEqual([])
   })
 
   test.each(corruptions)('%s finds %s', async (id, sql) => {
@@ -48,7 +51,7 @@ function corruptedCatalog(
     await send('BEGIN')
     try {
       await send(text.replaceAll('{M}', PREFIX))
-      const rows = await send(queryOf(own, catalog))
+      const rows = await send(buildInvariantQuery(own, catalog))
       expect(rows.map(([invariant]) => invariant)).toContain(id)
     } finally {
       await send('ROLLBACK')

@@ -4,7 +4,7 @@ import {
   createdCatalog,
   creationText,
 } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
-import { commitOf } from '../../../../workloads/ducklake-metadata/commit.js'
+import { buildCommit } from '../../../../workloads/ducklake-metadata/commit.js'
 import type { OperationMaker } from '../../../../workloads/ducklake-metadata/operation.js'
 import { comment } from '../../../../workloads/ducklake-metadata/operations/alter.js'
 import {
@@ -84,7 +84,7 @@ export async function makeSoundCatalog(
   for (const [number, [make, target, value, flag]] of COMMITS.entries()) {
     const operation = make(catalog, { target, value, flag })
     if (!operation) throw new Error(`commit ${number} has nothing to work on`)
-    const { statements, after } = commitOf(operation, catalog, number + 1)
+    const { statements, after } = buildCommit(operation, catalog, number + 1)
     await run(statements.map(({ sql }) => `${sql};`).join('\n'))
     catalog = after
   }

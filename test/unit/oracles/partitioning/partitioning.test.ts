@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { queryOf } from '../../../../oracles/contradictions/contradiction-oracle.js'
-import { queryParts } from '../../../../oracles/contradictions/query-parts.js'
+import { splitQuery } from '../../../../oracles/contradictions/query-parts.js'
 import { partitioning } from '../../../../oracles/partitioning/partitioning.js'
 import { where } from '../../../../oracles/partitioning/rules.js'
 import { parseCase } from '../../../../src/cases/case-file.js'
@@ -78,7 +78,7 @@ test.each([
     'a IN (SELECT b FROM v WHERE c)',
   ],
 ])('%s has the filter %s, %s', (sql, from, condition) => {
-  expect(queryParts(sql)).toMatchObject({ ctes: '', from, condition })
+  expect(splitQuery(sql)).toMatchObject({ ctes: '', from, condition })
 })
 
 test.each([

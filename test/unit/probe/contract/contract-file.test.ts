@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { UsageError } from '../../../../src/model/errors.js'
-import { changesText, contractChanges } from '../../../../src/probe/changes.js'
+import { contractChanges, formatProbeChanges } from '../../../../src/probe/changes.js'
 import {
   type ContractFile,
   printContract,
@@ -93,7 +93,9 @@ test('distinguishes regressed features from other changes', () => {
     UNION: { is: 'refused' },
     WINDOW: { is: 'refused' },
   })
-  expect(changesText(contractChanges(before, after, [REFUSAL]), 'old.json')).toMatchInlineSnapshot(`
+  expect(
+    formatProbeChanges(contractChanges(before, after, [REFUSAL]), 'old.json'),
+  ).toMatchInlineSnapshot(`
     "· clause CUBE
       - refused
       + same

@@ -2,12 +2,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { isSuccess } from '../../../../src/model/outcome.js'
 import { scriptOf } from '../../../../src/probe/contract/feature.js'
 import { OWN_CALLS, OWN_TABLE_CALLS } from '../../../../src/probe/contract/own-calls.js'
-import { play, Side } from '../../../../src/probe/contract/play.js'
+import { runExample, Side } from '../../../../src/probe/contract/play.js'
 import { HAND_WRITTEN } from '../../../../src/probe/contract/probe-contract.js'
-import { referenceLane } from '../sides.js'
+import { sharedReferenceSession } from '../sides.js'
 import { nextScope } from './place.js'
 
-const reference = referenceLane()
+const reference = sharedReferenceSession()
 let side: Side
 
 beforeAll(() => {
@@ -28,7 +28,7 @@ describe('the reference executes every example', () => {
       const refused: string[] = []
       for (const example of examples) {
         if ('notAsked' in example) continue
-        const { answer } = await side.in(example, (place) => play(example, place))
+        const { answer } = await side.in(example, (place) => runExample(example, place))
         if (!isSuccess(answer)) refused.push(`${scriptOf(example)} ${JSON.stringify(answer)}`)
       }
       expect(refused).toEqual([])

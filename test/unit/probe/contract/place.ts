@@ -10,7 +10,7 @@ export function nextScope(): Scope {
 }
 
 /** How a fake endpoint rejects some statements. */
-export interface Manners {
+export interface RejectionStyle {
   readonly refuses: RegExp
   readonly failure: Omit<Failure, 'kind'>
   /** Whether it executes the statement despite the error. */
@@ -20,9 +20,9 @@ export interface Manners {
 }
 
 /** Wraps a target so that it rejects some statements. */
-export function withManners(target: Target, manners: Manners): Target {
+export function withRejections(target: Target, manners: RejectionStyle): Target {
   const open: Target['open'] = async (node, scope) =>
-    withMannersIn(await target.open(node, scope), manners)
+    withRejectionsInSession(await target.open(node, scope), manners)
   return new Proxy(target, {
     get: (real, name) => {
       if (name === 'open') return open
@@ -37,7 +37,10 @@ const GONE: Reply = {
   status: undefined,
 }
 
-function withMannersIn(session: Session, { refuses, failure, doesIt, endsSession }: Manners) {
+function withRejectionsInSession(
+  session: Session,
+  { refuses, failure, doesIt, endsSession }: RejectionStyle,
+) {
   let isOver = false
   return {
     cancel: () => session.cancel(),

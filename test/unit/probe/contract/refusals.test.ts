@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { probeContract } from '../../../../src/probe/contract/probe-contract.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
-import { onServer, referenceLane } from '../sides.js'
-import { type Manners, nextScope, withManners } from './place.js'
+import { onServer, sharedReferenceSession } from '../sides.js'
+import { nextScope, type RejectionStyle, withRejections } from './place.js'
 
-const reference = referenceLane()
+const reference = sharedReferenceSession()
 
 const NOT_SUPPORTED = {
   errorClass: 'not-implemented',
@@ -12,9 +12,9 @@ const NOT_SUPPORTED = {
   message: 'not here',
 } as const
 
-async function answersOf(manners: Manners, names: readonly string[]) {
+async function answersOf(manners: RejectionStyle, names: readonly string[]) {
   const { target } = reference()
-  const subject = withManners(target, manners)
+  const subject = withRejections(target, manners)
   const { features } = await probeContract(
     { reference: target, subject, profile: duckdb, nextScope },
     { date: '2026-11-22', names },
@@ -22,7 +22,7 @@ async function answersOf(manners: Manners, names: readonly string[]) {
   return features.map(({ name, behaviour, because }) => ({ name, behaviour, because }))
 }
 
-test.each<[string, Partial<Manners>, string, string | undefined]>([
+test.each<[string, Partial<RejectionStyle>, string, string | undefined]>([
   ['says no and nothing else', {}, 'refused', undefined],
   [
     'blames the data',

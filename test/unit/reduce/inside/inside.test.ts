@@ -6,7 +6,7 @@ import { type Statement, statement } from '../../../../src/model/statement.js'
 import { columnRemovals } from '../../../../src/reduce/inside/columns.js'
 import { layOut } from '../../../../src/reduce/inside/edits.js'
 import { insideRemovals } from '../../../../src/reduce/inside/inside.js'
-import { sensibleAfter } from '../../../../src/reduce/inside/sensible.js'
+import { buildSanityCheck } from '../../../../src/reduce/inside/sensible.js'
 import { withSql } from '../../../../src/reduce/with-text.js'
 import type { Grammar } from '../../../../src/sql/peg/grammar.js'
 import { parseText } from '../../../../src/sql/peg/parse.js'
@@ -159,7 +159,7 @@ describe('whether an edited statement is worth running', () => {
     ['DROP SCHEMA IF EXISTS "${schema:lake}" CASCADE', 'DROP SCHEMA "${schema:lake}"', true],
   ])('%s → %s: %s', (before, after, isWorth) => {
     const tree = parseText(before, grammar)
-    expect(tree && sensibleAfter(tree, grammar)(after)).toBe(isWorth)
+    expect(tree && buildSanityCheck(tree, grammar)(after)).toBe(isWorth)
   })
 })
 

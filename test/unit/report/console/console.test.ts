@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { liveBlock } from '../../../../src/report/console/block.js'
-import { finalSummary } from '../../../../src/report/console/final.js'
+import { renderLiveBlock } from '../../../../src/report/console/block.js'
+import { formatFinalSummary } from '../../../../src/report/console/final.js'
 import { LiveConsole } from '../../../../src/report/console/live-console.js'
 import { eventLine, logfmt, progressLine } from '../../../../src/report/console/logfmt.js'
 import { LiveState } from '../../../../src/report/console/state.js'
@@ -28,7 +28,7 @@ const opened = syntheticRun().findIndex((event) => event.type === 'finding-opene
 
 describe('the live block', () => {
   test('shows progress, execution rate, findings and current activity', () => {
-    const lines = liveBlock(stateOf(syntheticRun()), {
+    const lines = renderLiveBlock(stateOf(syntheticRun()), {
       elapsedMs: 60_000,
       columns: 100,
       color: false,
@@ -45,23 +45,23 @@ describe('the live block', () => {
 
   test('shows the mismatch that is being triaged', () => {
     const state = stateOf(syntheticRun().slice(0, opened + 1))
-    const lines = liveBlock(state, { elapsedMs: 40_000, columns: 100, color: false })
+    const lines = renderLiveBlock(state, { elapsedMs: 40_000, columns: 100, color: false })
     expect(lines.at(-1)).toBe('now        following up a type mismatch in typed-mutations #1817')
   })
 
   test('renders before the first event, and warns if few statements run on both sides', () => {
     const options = { elapsedMs: 0, columns: 100, color: false }
-    expect(liveBlock(new LiveState(), options)[0]).toBe('goldeneye  starting')
+    expect(renderLiveBlock(new LiveState(), options)[0]).toBe('goldeneye  starting')
     const poor = Array.from({ length: 5 }, (_, index) =>
       finishedCase(index, { executedOnBoth: 10 }),
     )
-    expect(liveBlock(stateOf(numbered([started, ...poor])), options).at(-1)).toMatch(
+    expect(renderLiveBlock(stateOf(numbered([started, ...poor])), options).at(-1)).toMatch(
       /^! fewer than/,
     )
   })
 
   test.each([40, 60, 100])('is never wider than %i columns', (columns) => {
-    const lines = liveBlock(stateOf(syntheticRun()), { elapsedMs: 1, columns, color: false })
+    const lines = renderLiveBlock(stateOf(syntheticRun()), { elapsedMs: 1, columns, color: false })
     expect(Math.max(...lines.map((line) => Array.from(line).length))).toBeLessThan(columns)
   })
 })
@@ -110,7 +110,7 @@ describe('the final summary', () => {
   ] as const)('prints an incident of the kind %s', (kind, line) => {
     const incident = { type: 'incident', kind, target: 'lab', detail: 'it was full' } as const
     const summary = summarize(numbered([started, incident]))
-    expect(finalSummary(summary, { color: false, folder }).join('\n')).toMatch(line)
+    expect(formatFinalSummary(summary, { color: false, folder }).join('\n')).toMatch(line)
   })
 
   test('many remarks of one kind do not hide the only one of another', () => {
@@ -128,13 +128,13 @@ describe('the final summary', () => {
       detail: 'no schema',
     } as const
     const summary = summarize(numbered([started, ...lost, ...notRun, incident]))
-    const lines = finalSummary(summary, { color: false, folder })
+    const lines = formatFinalSummary(summary, { color: false, folder })
     expect(lines.filter((line) => line.startsWith('! and 6 more'))).toHaveLength(2)
     expect(lines).toContainEqual(expect.stringMatching(/lab, no schema$/))
   })
 
   test('begins with the conclusion and shows each finding with its command', () => {
-    const lines = finalSummary(summarize(syntheticRun()), { color: false, folder })
+    const lines = formatFinalSummary(summarize(syntheticRun()), { color: false, folder })
     expect(withoutBlobs(lines.slice(0, 22).join('\n'))).toMatchInlineSnapshot(`
       "3 findings after 30 cases, 1 200 statements (83 % executed on both), 30 features, 5 inconclusive verdicts
         next: mend them, or accept them until then: npx --no-install goldeneye known add GE-00c0ffee GE-deadbeef GE-7f3a9c21 --issue URL --reason "..."
@@ -172,20 +172,20 @@ describe('the final summary', () => {
   })
 
   test('escapes control characters in values', () => {
-    const text = finalSummary(summarize(syntheticRun()), { color: false, folder }).join('\n')
+    const text = formatFinalSummary(summarize(syntheticRun()), { color: false, folder }).join('\n')
     expect(HOSTILE).toContain('\u001b')
     expect(text.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u)
   })
 
   test('prints the reduce command for a case whose reduction was cut short', () => {
     const cut = syntheticRun().map((one) => ('minimal' in one ? { ...one, minimal: false } : one))
-    expect(finalSummary(summarize(cut), { color: false, folder })).toContain(
+    expect(formatFinalSummary(summarize(cut), { color: false, folder })).toContain(
       "    reduce     npx --no-install goldeneye reduce reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'  # not minimal yet",
     )
   })
 
   test('uses color if asked', () => {
-    const [first] = finalSummary(summarize(syntheticRun()), { color: true, folder })
+    const [first] = formatFinalSummary(summarize(syntheticRun()), { color: true, folder })
     expect(first?.startsWith(`${ESCAPE}[35m3 findings`)).toBe(true)
   })
 })

@@ -16,7 +16,7 @@ import { UsageError } from '../../../../src/model/errors.js'
 import { EventLog } from '../../../../src/report/event-log.js'
 import type { RunEvent } from '../../../../src/report/events.js'
 import { createMasker } from '../../../../src/report/mask.js'
-import { rememberRun, renderRun, writeWhole } from '../../../../src/report/render.js'
+import { rememberRun, renderRun, writeFileAtomically } from '../../../../src/report/render.js'
 import { summarize } from '../../../../src/report/summary.js'
 import { junitXml } from '../../../../src/report/writers/junit.js'
 import { findingMarkdown, summaryMarkdown } from '../../../../src/report/writers/markdown.js'
@@ -314,7 +314,7 @@ describe('Markdown', () => {
 
 test('a failed write leaves no temporary file behind', () => {
   mkdirSync(join(out, 'taken'))
-  expect(() => writeWhole(join(out, 'taken'), 'x')).toThrow()
+  expect(() => writeFileAtomically(join(out, 'taken'), 'x')).toThrow()
   expect(readdirSync(out)).toEqual(['taken'])
   expect(existsSync(join(out, 'taken'))).toBe(true)
 })

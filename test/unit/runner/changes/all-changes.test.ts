@@ -5,7 +5,10 @@ import { expect, onTestFinished, test } from 'vitest'
 import { differential } from '../../../../oracles/differential/differential.js'
 import type { Plan } from '../../../../src/model/plan.js'
 import { statement } from '../../../../src/model/statement.js'
-import { allChanges, behindAccepted } from '../../../../src/runner/changes/all-changes.js'
+import {
+  findAllChanges,
+  removeKnownDifferences,
+} from '../../../../src/runner/changes/all-changes.js'
 import { openDuckDBTarget } from '../../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../../src/triage/accepted/known-differences.js'
@@ -56,7 +59,7 @@ test('finds changes that an earlier change masks, and lists mere consequences se
     'SELECT count(*) FROM u',
     'SELECT i / 2 IN (SELECT 3) FROM (VALUES (7)) AS v(i)',
   )
-  expect(await allChanges(plan, await searchOn())).toEqual({
+  expect(await findAllChanges(plan, await searchOn())).toEqual({
     changed: [
       { stepIndex: 1, what: 'another number of changed rows' },
       { stepIndex: 6, what: 'other values' },
@@ -72,7 +75,7 @@ test('removes all known differences from a case', async () => {
   const plan = planOf('CREATE TABLE t AS SELECT 2 * i + 1 AS i FROM range(3) AS r(i)', ...deletes)
   const search = await searchOn(accepted('kind=affected-rows skeleton=any uses="/"'))
   const first = await tryPlan(plan, search.sides, search.oracles, search.settings)
-  const behind = await behindAccepted(first, search)
+  const behind = await removeKnownDifferences(first, search)
   expect(behind.seen).toHaveLength(1)
   const last = await tryPlan(behind.plan, search.sides, search.oracles, search.settings)
   expect(last.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree'])

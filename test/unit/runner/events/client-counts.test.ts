@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { ClientEvent, ExpectedWrite } from '../../../../src/model/client.js'
 import type { Outcome } from '../../../../src/model/outcome.js'
 import { statement } from '../../../../src/model/statement.js'
-import { clientCounts } from '../../../../src/runner/events/client-counts.js'
+import { countClientActivity } from '../../../../src/runner/events/client-counts.js'
 
 const DONE: Outcome = { kind: 'done', affected: 1 }
 const CLOSED: Outcome = {
@@ -31,7 +31,7 @@ function pipeline(length: number, outcomes: readonly Outcome[]): readonly Client
 
 function counted(events: readonly ClientEvent[]): readonly string[] {
   const plan = { sessions: [], steps: [], features: [] }
-  const counts = clientCounts({ plan, clients: [events], positions: [], leftOut: [] })
+  const counts = countClientActivity({ plan, clients: [events], positions: [], leftOut: [] })
   return counts.map(({ what, because, count }) => `${what}: ${count} ${because}`)
 }
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import type { ClientEvent, Note } from '../../../../src/model/client.js'
 import type { Outcome } from '../../../../src/model/outcome.js'
 import { statement } from '../../../../src/model/statement.js'
-import { lostWrites } from '../../../../src/runner/events/client-writes.js'
-import { faultsCaused } from '../../../../src/runner/events/faults-caused.js'
+import { countLostWrites } from '../../../../src/runner/events/client-writes.js'
+import { buildFaultsCausedEvent } from '../../../../src/runner/events/faults-caused.js'
 
 const DONE: Outcome = { kind: 'done', affected: 1 }
 const LOST: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: 'it was closed' }
@@ -67,7 +67,7 @@ test("reports the write outage around each fault, and merges each session's writ
     ...write({ at: 990, node: 'n2' }),
     ...write({ at: 1_000, node: 'n2' }),
   ]
-  expect(faultsCaused(id, { at: 2, events })).toEqual({
+  expect(buildFaultsCausedEvent(id, { at: 2, events })).toEqual({
     type: 'faults-caused',
     ...{ workload: 'failover', index: 3, at: 2, elapsedMs: 1_000 },
     leaders: [
@@ -105,12 +105,14 @@ test("reports the write outage around each fault, and merges each session's writ
       },
     ],
   })
-  expect(faultsCaused(id, { at: 2, events: [...write({ at: 1 })] })).toBeUndefined()
+  expect(buildFaultsCausedEvent(id, { at: 2, events: [...write({ at: 1 })] })).toBeUndefined()
 })
 
 test('the outage has no end if no write follows the fault', () => {
   const events = [...write({ at: 1 }), ...write({ at: 20 }), fault('kill', 50, 60)]
-  expect(faultsCaused(id, { at: 0, events })).toMatchObject({ faults: [{ silence: { atMs: 20 } }] })
+  expect(buildFaultsCausedEvent(id, { at: 0, events })).toMatchObject({
+    faults: [{ silence: { atMs: 20 } }],
+  })
 })
 
 test('reports acknowledged writes as lost if their rows still have an earlier value', () => {
@@ -125,7 +127,7 @@ test('reports acknowledged writes as lost if their rows still have an earlier va
     ...write({ at: 34, row: ['4', null, '1'], outcome: REFUSED }),
   ]
   const found = (...rows: readonly (readonly [string, string])[]) =>
-    lostWrites([clients, read(rows)])
+    countLostWrites([clients, read(rows)])
   expect(found(['1', '7'], ['2', '5'], ['3', '1'])).toEqual({ count: 0 })
   expect(found(['1', '7'], ['2', '9'], ['3', '1'])).toEqual({ count: 0 })
   expect(found(['1', '5'], ['2', '5'])).toEqual({
@@ -133,7 +135,7 @@ test('reports acknowledged writes as lost if their rows still have an earlier va
     first: { session: 'a', what: 'row 1', atMs: 30 },
     last: { session: 'a', what: 'row 3', atMs: 33 },
   })
-  expect(lostWrites([clients])).toBeUndefined()
+  expect(countLostWrites([clients])).toBeUndefined()
 })
 
 test('reports acknowledged transactions that are missing from the commit order', () => {
@@ -146,12 +148,14 @@ test('reports acknowledged transactions that are missing from the commit order',
   const order = note('r', 99, { kind: 'order', commits: [{ position: 1, key: 'k1' }] })
   const clients = [...transaction('k1', 1), fault('kill', 2, 3), ...transaction('k2', 4), order]
   const lost = { session: 'a', what: 'commit k2', atMs: 4 }
-  expect(lostWrites([clients])).toEqual({ count: 1, first: lost, last: lost })
+  expect(countLostWrites([clients])).toEqual({ count: 1, first: lost, last: lost })
 })
 
 test('keeps the full error message of a failed fault action', () => {
   const message = 'both 10.0.0.1:5432 and 10.0.0.2:5432 lead'
   const outcome: Outcome = { kind: 'error', errorClass: 'other', message }
   const events = [{ ...fault('repair', 100, 110), outcome } as ClientEvent]
-  expect(faultsCaused(id, { at: 0, events })).toMatchObject({ faults: [{ because: message }] })
+  expect(buildFaultsCausedEvent(id, { at: 0, events })).toMatchObject({
+    faults: [{ because: message }],
+  })
 })

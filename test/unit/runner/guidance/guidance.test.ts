@@ -14,7 +14,7 @@ import {
 } from '../../../../src/runner/guidance/guidance-file.js'
 import { Learned } from '../../../../src/runner/guidance/learned.js'
 import { operatorsOf } from '../../../../src/runner/guidance/query-plans.js'
-import { weighing, wordsOf } from '../../../../src/runner/guidance/weights.js'
+import { createStatementScorer, wordsOf } from '../../../../src/runner/guidance/weights.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../../src/trial/trial.js'
 import { queries } from '../../../../workloads/queries/queries.js'
@@ -62,20 +62,20 @@ test('accepts comments and trailing commas', () => {
 })
 
 test('scores rise with new query plans, fall with failures, and follow user weights', () => {
-  const wanted = weighing(LEARNED)
+  const wanted = createStatementScorer(LEARNED)
   const usual = wanted('SELECT x')
   expect(wanted('SELECT ASOF')).toBeGreaterThan(usual)
   expect(wanted('SELECT never_tried(x)')).toBeGreaterThan(usual)
   expect(wanted('SELECT abs(x)')).toBeLessThan(usual / 10)
-  expect(weighing({ ...NO_GUIDANCE, weights: { PIVOT: 0 } })('PIVOT t')).toBe(0)
-  expect(weighing(NO_GUIDANCE)('SELECT x')).toBe(1)
+  expect(createStatementScorer({ ...NO_GUIDANCE, weights: { PIVOT: 0 } })('PIVOT t')).toBe(0)
+  expect(createStatementScorer(NO_GUIDANCE)('SELECT x')).toBe(1)
 })
 
 test('a guided plan is deterministic and differs from the unguided plan', () => {
   const context = { supports: () => true, maxSteps: 80 }
   const guided = {
     ...context,
-    wanted: weighing({ ...NO_GUIDANCE, weights: { PIVOT: 0, ASOF: 9 } }),
+    wanted: createStatementScorer({ ...NO_GUIDANCE, weights: { PIVOT: 0, ASOF: 9 } }),
   }
   const texts = (of: typeof context) => statementsOf(planOf(queries, of, 1n)).map(({ sql }) => sql)
   expect(texts({ ...guided })).toEqual(texts({ ...guided }))
@@ -87,7 +87,7 @@ test('a word with weight 0 appears in no view, macro or write', () => {
   const context = {
     supports: () => true,
     maxSteps: 80,
-    wanted: weighing({ ...NO_GUIDANCE, weights: { abs: 0, ASOF: 0 } }),
+    wanted: createStatementScorer({ ...NO_GUIDANCE, weights: { abs: 0, ASOF: 0 } }),
   }
   const texts = Array.from({ length: 30 }, (_, seed) => planOf(queries, context, BigInt(seed)))
     .flatMap(statementsOf)

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { madeColumns, type TableColumn } from '../../../../src/traffic/shadow/made-columns.js'
+import {
+  findGeneratedColumns,
+  type TableColumn,
+} from '../../../../src/traffic/shadow/generated-columns.js'
 
 const columns: readonly TableColumn[] = [
   { name: 'id', made: 'number' },
@@ -15,6 +18,6 @@ test.each([
   ['UPDATE t SET n = f(1, 2), "Born" = STATEMENT_TIMESTAMP() WHERE id = 1', ['Born'], false],
   ['DELETE FROM t WHERE "Born" < now()', [], true],
 ])('%s', (sql, names, isElsewhere) => {
-  const found = madeColumns(sql, columns)
+  const found = findGeneratedColumns(sql, columns)
   expect([found.made.map(({ name }) => name), found.isElsewhere]).toEqual([names, isElsewhere])
 })

@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest'
-import { Order, type Turn } from '../../../../src/traffic/shadow/order.js'
+import {
+  ReplayScheduler,
+  type ReplayTask,
+} from '../../../../src/traffic/shadow/replay-scheduler.js'
 
 /** Creates an Order whose turns record their names as they finish. */
 function newOrder(nowMs = () => performance.now()) {
   const done: string[] = []
-  const order = new Order(nowMs)
-  const add = (name: string, turn: Partial<Turn>, act: () => unknown = () => undefined) =>
+  const order = new ReplayScheduler(nowMs)
+  const add = (name: string, turn: Partial<ReplayTask>, act: () => unknown = () => undefined) =>
     order.push({
       ...{ session: 1, sentAt: 0, answeredAt: 0, onlyReads: false, ...turn },
       run: async () => {

@@ -4,7 +4,7 @@ import { listClaims } from '../../../../src/cli/commands/shadow/summary.js'
 import { findMissingEvidence } from '../../../../src/report/claims.js'
 import { Doubts } from '../../../../src/traffic/shadow/doubts.js'
 import { Footprints } from '../../../../src/traffic/shadow/footprints.js'
-import { MadeValues } from '../../../../src/traffic/shadow/made-values.js'
+import { GeneratedValues } from '../../../../src/traffic/shadow/generated-values.js'
 import { QuietPoints } from '../../../../src/traffic/shadow/quiet-points.js'
 import type { Ask } from '../../../../src/traffic/shadow/user-tables.js'
 import { startServer } from '../../targets/lab-server.js'
@@ -28,7 +28,7 @@ test('a scan counts only for the tables that nobody wrote while it ran', async (
   let now = 0
   const points = new QuietPoints(
     servers,
-    new MadeValues(servers.candidate, new Doubts()),
+    new GeneratedValues(servers.candidate, new Doubts()),
     () => now,
   )
   points.markWritten(['busy', 'quiet'])

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { hasFailed, isBrokenOff, isSameAnswer } from '../../../../src/traffic/shadow/same-answer.js'
+import {
+  hasFailed,
+  isSameResponse,
+  wasInterrupted,
+} from '../../../../src/traffic/shadow/same-response.js'
 import { done, error, message, pack, ready } from '../../traffic/exchanges.js'
 
 const described = (name: string, table: number, type: number) =>
@@ -13,10 +17,10 @@ const notice = message('N', (writer) => writer.uint8(0))
 const answer = pack(described('a', 16_385, 23), row('1'), done, ready)
 
 test('ignores table OIDs and notices', () => {
-  expect(isSameAnswer(answer, pack(notice, described('a', 99, 23), row('1'), done, ready))).toBe(
+  expect(isSameResponse(answer, pack(notice, described('a', 99, 23), row('1'), done, ready))).toBe(
     true,
   )
-  expect(isSameAnswer(answer, pack(answer, notice))).toBe(true)
+  expect(isSameResponse(answer, pack(answer, notice))).toBe(true)
 })
 
 test.each([
@@ -26,13 +30,15 @@ test.each([
   ['a row more', pack(described('a', 1, 23), row('1'), row('1'), done, ready)],
   ['nothing', Buffer.alloc(0)],
 ])('detects a different response: %s', (_, other) => {
-  expect(isSameAnswer(answer, other)).toBe(false)
-  expect(isSameAnswer(other, answer)).toBe(false)
+  expect(isSameResponse(answer, other)).toBe(false)
+  expect(isSameResponse(other, answer)).toBe(false)
 })
 
 test('compares errors by SQLSTATE', () => {
-  expect(isSameAnswer(pack(error('42P01'), ready), pack(error('42P01'), notice, ready))).toBe(true)
-  expect(isSameAnswer(pack(error('42P01'), ready), pack(error('42703'), ready))).toBe(false)
+  expect(isSameResponse(pack(error('42P01'), ready), pack(error('42P01'), notice, ready))).toBe(
+    true,
+  )
+  expect(isSameResponse(pack(error('42P01'), ready), pack(error('42703'), ready))).toBe(false)
   expect([answer, pack(error('42P01'), ready)].map(hasFailed)).toEqual([false, true])
 })
 
@@ -41,5 +47,5 @@ test.each([
   ['40P01', true],
   ['22012', false],
 ])('%s is an external interruption: %s', (sqlstate, does) => {
-  expect(isBrokenOff(pack(error(sqlstate), ready))).toBe(does)
+  expect(wasInterrupted(pack(error(sqlstate), ready))).toBe(does)
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Talk } from '../../../../src/traffic/shadow/talk.js'
+import { ProtocolTracker } from '../../../../src/traffic/shadow/protocol-tracker.js'
 import { exchanges, pack } from '../../traffic/exchanges.js'
 
 const all = Object.values(exchanges)
@@ -8,7 +8,7 @@ const all = Object.values(exchanges)
 test('a connection is idle after each complete response, and not before', () => {
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...all)), (chosen) => {
-      const talk = new Talk()
+      const talk = new ProtocolTracker()
       for (const exchange of chosen) {
         for (const [client, server] of exchange) {
           talk.client(client)
@@ -23,7 +23,7 @@ test('a connection is idle after each complete response, and not before', () => 
 
 test('a pipelined connection is idle only after the last byte of its response', () => {
   for (const exchange of all) {
-    const talk = new Talk()
+    const talk = new ProtocolTracker()
     talk.client(pack(...exchange.map(([client]) => client)))
     const answer = pack(...exchange.map(([, server]) => server))
     talk.server(answer.subarray(0, -1))

@@ -4,11 +4,11 @@ import { Doubts } from '../../../../src/traffic/shadow/doubts.js'
 import {
   changesNoTable,
   type Exchange,
+  extractNamedParses,
   isAboutServer,
-  preparationIn,
   SessionMemory,
 } from '../../../../src/traffic/shadow/exchange.js'
-import { Speeds, withoutValues } from '../../../../src/traffic/shadow/speeds.js'
+import { Latencies, withoutValues } from '../../../../src/traffic/shadow/latencies.js'
 
 test.each([
   ["SELECT * FROM a1 WHERE x = 'it''s' AND y=12.5", 'SELECT * FROM a1 WHERE x = ? AND y=?'],
@@ -28,7 +28,7 @@ test('marks only the tables that a statement writes as uncertain', () => {
 })
 
 test('reports only clear latency changes', () => {
-  const speeds = new Speeds()
+  const speeds = new Latencies()
   for (let i = 0; i < 30; i += 1) {
     speeds.add(`SELECT ${i}`, 1000, 1900)
     speeds.add(`SELECT a FROM t WHERE b = ${i}`, 5_000, 20_000)
@@ -75,6 +75,6 @@ test('a skipped request still prepares its named statements', () => {
   const parse = (name: string) => serialize.parse({ name, text: 'SELECT 1', types: [] })
   const rest = [serialize.bind({ statement: 'a' }), serialize.execute({}), serialize.sync()]
   const whole = Buffer.concat([parse('a'), ...rest])
-  expect(preparationIn(whole)).toEqual(Buffer.concat([parse('a'), serialize.sync()]))
-  expect(preparationIn(Buffer.concat([parse(''), ...rest]))).toBeUndefined()
+  expect(extractNamedParses(whole)).toEqual(Buffer.concat([parse('a'), serialize.sync()]))
+  expect(extractNamedParses(Buffer.concat([parse(''), ...rest]))).toBeUndefined()
 })

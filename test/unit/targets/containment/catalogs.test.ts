@@ -3,10 +3,10 @@ import { beforeAll, expect, test } from 'vitest'
 import { withPostgresStatements } from '../../../../src/sql/dialect-grammar.js'
 import { significantTokens } from '../../../../src/sql/lexer.js'
 import { statementKinds } from '../../../../src/sql/names/statement-facts.js'
-import { usableGrammar } from '../../../../src/sql/peg/usable.js'
+import { readUsableGrammar } from '../../../../src/sql/peg/usable.js'
 import { FunctionCatalog } from '../../../../src/targets/containment/functions.js'
 import { statementReader } from '../../../../src/targets/containment/reader.js'
-import { settingRefusal } from '../../../../src/targets/containment/settings.js'
+import { checkSettingStatement } from '../../../../src/targets/containment/settings.js'
 import { STATEMENT_KINDS } from '../../../../src/targets/containment/statement-kinds.js'
 import { duckdbGrammarText } from '../../../../src/targets/duckdb/grammar-text.js'
 
@@ -53,7 +53,7 @@ function words(text: string): readonly string[] {
 }
 
 function isRefused(sql: string): boolean {
-  return settingRefusal(significantTokens(sql)) !== undefined
+  return checkSettingStatement(significantTokens(sql)) !== undefined
 }
 
 const functions = new FunctionCatalog()
@@ -67,7 +67,7 @@ async function column(sql: string): Promise<readonly string[]> {
 }
 
 test('every statement kind of the installed DuckDB is allowed or explicitly rejected', async () => {
-  const grammar = usableGrammar(withPostgresStatements((await duckdbGrammarText()) ?? ''))
+  const grammar = readUsableGrammar(withPostgresStatements((await duckdbGrammarText()) ?? ''))
   const kinds = grammar ? statementKinds(grammar) : []
   expect(kinds).toEqual(
     expect.arrayContaining([

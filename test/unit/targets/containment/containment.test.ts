@@ -7,11 +7,11 @@ import {
 } from '../../../../src/targets/containment/containment.js'
 import { FunctionCatalog } from '../../../../src/targets/containment/functions.js'
 import { statementReader } from '../../../../src/targets/containment/reader.js'
-import { NEW_SESSION } from '../../../../src/targets/containment/session-place.js'
+import { NEW_SESSION } from '../../../../src/targets/containment/session-namespace.js'
 
 const functions = new FunctionCatalog()
-const SOMEBODYS: ContainmentRules = { isOwnServer: false, hasFiles: false, functions }
-const WITH_FILES: ContainmentRules = { ...SOMEBODYS, hasFiles: true }
+const SHARED_SERVER: ContainmentRules = { isOwnServer: false, hasFiles: false, functions }
+const WITH_FILES: ContainmentRules = { ...SHARED_SERVER, hasFiles: true }
 const OWN: ContainmentRules = { isOwnServer: true, hasFiles: true }
 
 let reader: StatementReader
@@ -21,7 +21,7 @@ beforeAll(async () => {
 })
 
 /** Returns one session's statements as they would be sent, assuming that each succeeds. */
-function sent(statements: readonly string[], rules = SOMEBODYS): readonly string[] {
+function sent(statements: readonly string[], rules = SHARED_SERVER): readonly string[] {
   const containment = new Containment(reader, rules)
   let place = NEW_SESSION
   return statements.map((sql) => {

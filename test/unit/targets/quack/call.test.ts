@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest'
 import type { Outcome } from '../../../../src/model/outcome.js'
-import { answerTo, callOf } from '../../../../src/targets/quack/call.js'
+import { buildQuackCall, unwrapQuackOutcome } from '../../../../src/targets/quack/call.js'
 
 test("a statement cannot escape the call's quoting", () => {
-  expect(callOf('c', "SELECT '${schema}'")).toBe(
+  expect(buildQuackCall('c', "SELECT '${schema}'")).toBe(
     "FROM quack_query_by_name('c', $quack$SELECT '${schema}'$quack$)",
   )
-  expect(callOf('c', 'SELECT $quack$x$quack$')).toMatch(/, \$quackk\$SELECT .*\$quackk\$\)$/)
-  expect(callOf('c', 'SELECT 1 AS $quack')).toMatch(/, \$quackk\$SELECT .*\$quackk\$\)$/)
+  expect(buildQuackCall('c', 'SELECT $quack$x$quack$')).toMatch(
+    /, \$quackk\$SELECT .*\$quackk\$\)$/,
+  )
+  expect(buildQuackCall('c', 'SELECT 1 AS $quack')).toMatch(/, \$quackk\$SELECT .*\$quackk\$\)$/)
 })
 
 const table = (name: string, ...rows: string[]): Outcome => ({
@@ -25,7 +27,7 @@ test.each([
   ['SELECT 1 AS "Count"', table('Count', '1'), { kind: 'rows', rows: [['1']] }],
   ['INSERT INTO t VALUES (1) RETURNING i', table('i', '1'), { kind: 'rows', rows: [['1']] }],
 ])("recovers the server's outcome for %s", (sql, answer, expected) => {
-  expect(answerTo(sql, answer)).toMatchObject(expected)
+  expect(unwrapQuackOutcome(sql, answer)).toMatchObject(expected)
 })
 
 test.each([
@@ -42,5 +44,5 @@ test.each([
     { kind: 'unknown', reason: 'connection-lost' },
   ],
 ])("recovers the server's error from the client's", (message, expected) => {
-  expect(answerTo('FROM t', failed(message))).toMatchObject(expected)
+  expect(unwrapQuackOutcome('FROM t', failed(message))).toMatchObject(expected)
 })

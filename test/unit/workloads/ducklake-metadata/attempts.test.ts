@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest'
 import type { Catalog } from '../../../../workloads/ducklake-metadata/catalog/catalog.js'
 import { createdCatalog } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
-import { commitOf, firstAttempt } from '../../../../workloads/ducklake-metadata/commit.js'
+import { buildCommit, firstAttempt } from '../../../../workloads/ducklake-metadata/commit.js'
 import type { OperationMaker } from '../../../../workloads/ducklake-metadata/operation.js'
 import { createTable } from '../../../../workloads/ducklake-metadata/operations/create.js'
 import { insertFiles } from '../../../../workloads/ducklake-metadata/operations/data.js'
-import { committed, look, openWorld } from '../../../../workloads/ducklake-metadata/races/mvcc.js'
+import {
+  committed,
+  createMvccState,
+  takeSnapshot,
+} from '../../../../workloads/ducklake-metadata/races/mvcc.js'
 import {
   type Race,
   startWriter,
@@ -30,15 +34,15 @@ test.each([
     const plan = { writers: [writer], turns: [], style: 'batch', reader: undefined } as const
     const race: Race = {
       plan: { ...plan, rollsBackAlways: false },
-      ...{ world: openWorld(lake), steps: [], features: [] },
+      ...{ world: createMvccState(lake), steps: [], features: [] },
     }
     const running = startWriter(race, writer)
     let batches = 0
     while (running.next !== undefined) {
       if (running.next === 'batch') {
         batches += 1
-        const { catalog } = look(race.world, 'winner')
-        const won = commitOf(make(insertFiles, catalog), catalog, 100 + batches)
+        const { catalog } = takeSnapshot(race.world, 'winner')
+        const won = buildCommit(make(insertFiles, catalog), catalog, 100 + batches)
         race.world = committed(race.world, 'winner', won)
       }
       takeTurn(running)

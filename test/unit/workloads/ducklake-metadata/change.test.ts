@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import {
+  abortsOnConflict,
   CHANGES_BY_ID,
   CREATIONS,
-  givesUp,
   printChange,
   type SnapshotChange,
 } from '../../../../workloads/ducklake-metadata/catalog/change.js'
@@ -37,7 +37,9 @@ const MATRIX: Readonly<Record<(typeof KINDS)[number], string>> = {
 
 describe('matrix of conflicts: one table', () => {
   test.each(Object.entries(MATRIX))('%s gives up on %s', (mine, theirs) => {
-    const ends = KINDS.filter((kind) => givesUp([byId(mine as 'altered_table')], [byId(kind)]))
+    const ends = KINDS.filter((kind) =>
+      abortsOnConflict([byId(mine as 'altered_table')], [byId(kind)]),
+    )
     expect(ends.sort()).toEqual(theirs.split(' ').sort())
   })
 
@@ -45,7 +47,7 @@ describe('matrix of conflicts: one table', () => {
     const more = KINDS.flatMap((mine) =>
       KINDS.filter((theirs) => {
         const [own, other] = [[byId(mine)], [byId(theirs)]]
-        return givesUp(own, other, '1.1') !== givesUp(own, other, '1.0')
+        return abortsOnConflict(own, other, '1.1') !== abortsOnConflict(own, other, '1.0')
       }).map((theirs) => `${mine} on ${theirs}`),
     )
     expect(more).toEqual(['altered_view on dropped_view'])
@@ -53,7 +55,8 @@ describe('matrix of conflicts: one table', () => {
 
   test('what happened to another table is no conflict', () => {
     for (const mine of KINDS)
-      for (const theirs of KINDS) expect(givesUp([byId(mine, 7)], [byId(theirs, 8)])).toBe(false)
+      for (const theirs of KINDS)
+        expect(abortsOnConflict([byId(mine, 7)], [byId(theirs, 8)])).toBe(false)
   })
 
   test('deletes from one table conflict by their files', () => {
@@ -62,8 +65,8 @@ describe('matrix of conflicts: one table', () => {
       id: 7,
       files: ids,
     })
-    expect(givesUp([files(1, 2)], [files(2, 3)])).toBe(true)
-    expect(givesUp([files(1)], [files(2)])).toBe(false)
+    expect(abortsOnConflict([files(1, 2)], [files(2, 3)])).toBe(true)
+    expect(abortsOnConflict([files(1)], [files(2)])).toBe(false)
   })
 })
 
@@ -77,7 +80,7 @@ describe('matrix of conflicts: names', () => {
 
   test('a table and a view share names, a scalar and a table macro do not', () => {
     const pairs = CREATIONS.flatMap((a) => CREATIONS.map((b) => [a, b] as const))
-    const meet = pairs.filter(([a, b]) => givesUp([made(a, 'x')], [made(b, 'X')]))
+    const meet = pairs.filter(([a, b]) => abortsOnConflict([made(a, 'x')], [made(b, 'X')]))
     expect(meet.map(([a, b]) => `${a} ${b}`).sort()).toEqual([
       'created_scalar_macro created_scalar_macro',
       'created_table created_table',
@@ -89,21 +92,23 @@ describe('matrix of conflicts: names', () => {
   })
 
   test('the same name in another schema is another object', () => {
-    expect(givesUp([made('created_table', 'x')], [made('created_table', 'x', 'other')])).toBe(false)
+    expect(
+      abortsOnConflict([made('created_table', 'x')], [made('created_table', 'x', 'other')]),
+    ).toBe(false)
   })
 
   test('a schema that was dropped takes no new objects; nobody drops one that got a table', () => {
     const dropped: SnapshotChange = { kind: 'dropped_schema', id: 3, name: 's' }
-    for (const kind of CREATIONS) expect(givesUp([made(kind, 'x')], [dropped])).toBe(true)
-    const ends = CREATIONS.filter((kind) => givesUp([dropped], [made(kind, 'x')]))
+    for (const kind of CREATIONS) expect(abortsOnConflict([made(kind, 'x')], [dropped])).toBe(true)
+    const ends = CREATIONS.filter((kind) => abortsOnConflict([dropped], [made(kind, 'x')]))
     expect(ends).toEqual(['created_table', 'created_view'])
   })
 
   test('two schemas of one name, whatever its case', () => {
     const schema = (name: string): SnapshotChange => ({ kind: 'created_schema', name })
-    expect(givesUp([schema('a')], [schema('A')])).toBe(true)
-    expect(givesUp([schema('a')], [schema('b')])).toBe(false)
-    expect(givesUp([schema('s')], [made('created_table', 's')])).toBe(false)
+    expect(abortsOnConflict([schema('a')], [schema('A')])).toBe(true)
+    expect(abortsOnConflict([schema('a')], [schema('b')])).toBe(false)
+    expect(abortsOnConflict([schema('s')], [made('created_table', 's')])).toBe(false)
   })
 })
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createdCatalog } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
-import { commitOf } from '../../../../workloads/ducklake-metadata/commit.js'
+import { buildCommit } from '../../../../workloads/ducklake-metadata/commit.js'
 import type { Operation } from '../../../../workloads/ducklake-metadata/operation.js'
 
 const IDLE: Operation = {
@@ -10,7 +10,7 @@ const IDLE: Operation = {
 }
 
 test('a commit that has nothing to report says NULL, as the client does, and no empty text', () => {
-  const { statements, changes } = commitOf(IDLE, createdCatalog(), 7)
+  const { statements, changes } = buildCommit(IDLE, createdCatalog(), 7)
   expect(changes).toEqual([])
   expect(statements.at(-1)?.sql).toContain('ducklake_snapshot_changes VALUES (1, NULL,')
 })

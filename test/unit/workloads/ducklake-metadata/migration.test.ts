@@ -8,7 +8,7 @@ import {
 } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
 import { MIGRATIONS } from '../../../../workloads/ducklake-metadata/catalog/migration.js'
 import { tablesOf } from '../../../../workloads/ducklake-metadata/catalog/tables.js'
-import { commitOf } from '../../../../workloads/ducklake-metadata/commit.js'
+import { buildCommit } from '../../../../workloads/ducklake-metadata/commit.js'
 import { migrate } from '../../../../workloads/ducklake-metadata/operations/migrate.js'
 
 const COLUMNS = `SELECT table_name, column_name, data_type FROM duckdb_columns()
@@ -38,7 +38,7 @@ test('a lake of 1.0 has after its migration the tables and columns of a new one 
   const pick = { target: 0, value: 0, flag: false }
   const migration = migrate(born, pick)
   if (!migration) throw new Error('a lake of 1.0 can be migrated')
-  const { statements, after } = commitOf(migration, born, 1)
+  const { statements, after } = buildCommit(migration, born, 1)
   const created = await lakeOf([creationText({ spec: '1.1', encrypted: false })])
   const migrated = await lakeOf([creationText(), ...statements.map(({ sql }) => sql)])
   expect(migrated.columns).toEqual(created.columns)

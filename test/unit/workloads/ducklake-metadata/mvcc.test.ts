@@ -5,7 +5,7 @@ import type {
   RowEffect,
 } from '../../../../workloads/ducklake-metadata/catalog/catalog.js'
 import { createdCatalog } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
-import { commitOf, firstAttempt } from '../../../../workloads/ducklake-metadata/commit.js'
+import { buildCommit, firstAttempt } from '../../../../workloads/ducklake-metadata/commit.js'
 import type {
   Operation,
   OperationMaker,
@@ -20,13 +20,13 @@ import {
 } from '../../../../workloads/ducklake-metadata/operations/inlined.js'
 import {
   committed,
-  failureOf,
+  createMvccState,
   hold,
   isConflicting,
   isTaken,
-  look,
-  openWorld,
+  predictBatchFailure,
   release,
+  takeSnapshot,
 } from '../../../../workloads/ducklake-metadata/races/mvcc.js'
 
 const pick = { target: 0, value: 0, flag: false }
@@ -47,34 +47,37 @@ function after(base: Catalog, ...makers: readonly OperationMaker[]): Catalog {
 const table = after(createdCatalog(), createTable)
 
 test('a batch after another commit fails at its first statement, one before it at COMMIT', () => {
-  const [one, two] = [look(openWorld(table), 'a'), look(openWorld(table), 'b')]
-  const first = commitOf(make(insertFiles, table), table, 1)
-  const second = commitOf(make(insertFiles, table), table, 2)
-  const world = committed(hold(openWorld(table), 'a', first.effects), 'a', first)
-  expect(isTaken(openWorld(table), one)).toBe(false)
-  expect(failureOf(world, two, second)).toEqual({ at: 0, expect: 'constraint' })
+  const [one, two] = [
+    takeSnapshot(createMvccState(table), 'a'),
+    takeSnapshot(createMvccState(table), 'b'),
+  ]
+  const first = buildCommit(make(insertFiles, table), table, 1)
+  const second = buildCommit(make(insertFiles, table), table, 2)
+  const world = committed(hold(createMvccState(table), 'a', first.effects), 'a', first)
+  expect(isTaken(createMvccState(table), one)).toBe(false)
+  expect(predictBatchFailure(world, two, second)).toEqual({ at: 0, expect: 'constraint' })
   expect(isTaken(world, two)).toBe(true)
-  expect(isTaken(world, look(world, 'b'))).toBe(false)
+  expect(isTaken(world, takeSnapshot(world, 'b'))).toBe(false)
 })
 
 test('two that end the same row meet at the statement, until the first is rolled back', () => {
-  const first = commitOf(make(dropTable, table), table, 1)
-  const second = commitOf(make(dropTable, table), table, 2)
-  const view = look(openWorld(table), 'b')
-  const world = hold(openWorld(table), 'a', first.effects)
-  expect(failureOf(world, view, second)).toEqual({ at: 1, expect: 'transaction' })
-  expect(failureOf(release(world, 'a'), view, second)).toBeUndefined()
+  const first = buildCommit(make(dropTable, table), table, 1)
+  const second = buildCommit(make(dropTable, table), table, 2)
+  const view = takeSnapshot(createMvccState(table), 'b')
+  const world = hold(createMvccState(table), 'a', first.effects)
+  expect(predictBatchFailure(world, view, second)).toEqual({ at: 1, expect: 'transaction' })
+  expect(predictBatchFailure(release(world, 'a'), view, second)).toBeUndefined()
 })
 
 test('an update and a deletion of one row do not meet, two deletions do', () => {
   const row: MetadataRow = { id: 1 }
   const update: RowEffect = { kind: 'update', table: 't', pairs: [[row, { id: 2 }]] }
   const remove: RowEffect = { kind: 'delete', table: 't', rows: [row] }
-  const world = hold(openWorld(table), 'a', [remove])
-  const view = look(world, 'b')
+  const world = hold(createMvccState(table), 'a', [remove])
+  const view = takeSnapshot(world, 'b')
   expect(isConflicting(world, view, [update])).toBe(false)
   expect(isConflicting(world, view, [remove])).toBe(true)
-  expect(isConflicting(world, look(world, 'a'), [remove])).toBe(false)
+  expect(isConflicting(world, takeSnapshot(world, 'a'), [remove])).toBe(false)
 })
 
 test('a flush takes the rows of its snapshot out of the catalog before its commit, and once more in it', () => {

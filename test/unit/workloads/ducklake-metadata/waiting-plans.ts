@@ -1,6 +1,9 @@
 import type { Plan } from '../../../../src/model/plan.js'
-import { acts, races } from '../../../../workloads/ducklake-metadata/actions.js'
-import { DEFAULT_BIRTH } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
+import {
+  planOperationAction,
+  planRaceAction,
+} from '../../../../workloads/ducklake-metadata/actions.js'
+import { DEFAULT_CREATION } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
 import type { OperationMaker } from '../../../../workloads/ducklake-metadata/operation.js'
 import { createTable } from '../../../../workloads/ducklake-metadata/operations/create.js'
 import { insertFiles } from '../../../../workloads/ducklake-metadata/operations/data.js'
@@ -17,17 +20,17 @@ const wanted = (make: OperationMaker) => ({ make, pick: { target: 0, value: 0, f
 
 /** `0` is a turn of the first writer that can go on, `1` one of the second. */
 function racing(first: OperationMaker, second: OperationMaker, turns: readonly number[]): Plan {
-  const race = races({
+  const race = planRaceAction({
     ...{ wanted: [wanted(first), wanted(second)], turns, style: 'batch' },
     ...{ session: 0, watched: false, rollsBackAlways: false },
   })
   const opening = [createTable, inlinedInsert].map((make) =>
-    acts({ wanted: wanted(make), session: 0 }, commitScene),
+    planOperationAction({ wanted: wanted(make), session: 0 }, commitScene),
   )
   const plan = planOf({
     sessions: ['a', 'b'].map((name) => ({ name, node: 'leader' as const })),
     ...{ actions: [...opening, race], waits: true },
-    ...{ maxSteps: 80, attached: false, hidden: false, birth: DEFAULT_BIRTH },
+    ...{ maxSteps: 80, attached: false, hidden: false, birth: DEFAULT_CREATION },
   })
   return inPostgres(plan, 'copy-binary')
 }

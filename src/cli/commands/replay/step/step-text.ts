@@ -5,7 +5,7 @@ import type { Step } from '../../../../model/plan.js'
 import type { Kept, Session, Shell } from '../../../../model/target.js'
 import type { Mismatch } from '../../../../model/verdict.js'
 import { visible, visibleLines } from '../../../../report/visible.js'
-import { stepText } from '../../../../triage/steps-shown.js'
+import { formatStepText } from '../../../../triage/steps-shown.js'
 
 export interface StepPosition {
   readonly name: string
@@ -18,10 +18,10 @@ export interface StepPosition {
 const INDENT = '    '
 
 /** Formats a header such as `corpus/x.case.sql:7: step 3 of 12`, followed by the step that will be sent. */
-export function nextText({ name, line, index, count }: StepPosition, step: Step | undefined) {
+export function formatNextStep({ name, line, index, count }: StepPosition, step: Step | undefined) {
   const where = `${visible(name)}${line === undefined || !step ? '' : `:${line}`}`
   if (!step) return [`${where}: the end, everything is still there`]
-  const what = stepText(step)
+  const what = formatStepText(step)
   const delivery = step.kind === 'statement' ? `, ${step.statement.delivery}` : ''
   return [
     `${where}: step ${index + 1} of ${count}, session ${visible(step.session)}${delivery}`,
@@ -38,19 +38,19 @@ function paramsText(step: Step): readonly string[] {
   )
 }
 
-export function answersText(
+export function formatStepResults(
   reference: StepRecord | undefined,
   subject: StepRecord | undefined,
   mismatch: Mismatch | undefined,
 ): readonly string[] {
   return [
-    ...answerText('reference', reference),
-    ...answerText('subject', subject),
+    ...formatSideResult('reference', reference),
+    ...formatSideResult('subject', subject),
     ...(mismatch ? [`  ✗ ${visible(mismatch.summary)}`] : []),
   ]
 }
 
-function answerText(side: string, record: StepRecord | undefined): readonly string[] {
+function formatSideResult(side: string, record: StepRecord | undefined): readonly string[] {
   if (!record) return []
   const status = record.status === undefined ? '' : ` (${STATUS[record.status]})`
   const [first, ...rest] = record.outcomes
@@ -86,7 +86,7 @@ function shellText({ command, first }: Shell): readonly string[] {
   return [`${INDENT}${visible(command)}`, `${INDENT}${visible(first)}`]
 }
 
-export function keptText(side: string, { shells, cleanUp, notes }: Kept): readonly string[] {
+export function formatKeptState(side: string, { shells, cleanUp, notes }: Kept): readonly string[] {
   return [
     ...(shells.length > 0 ? [`the state of the ${side} is kept; look at it with`] : []),
     ...shells.flatMap(shellText),

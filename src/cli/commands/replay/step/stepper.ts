@@ -7,7 +7,7 @@ import { isAbsent } from '../../../../targets/absent.js'
 import type { Dialogue } from '../../../dialogue.js'
 import type { NamedCase } from '../replay-case.js'
 import { Barrier, type SideName } from './barrier.js'
-import { answersText, keptText, nextText, sessionsText } from './step-text.js'
+import { formatKeptState, formatNextStep, formatStepResults, sessionsText } from './step-text.js'
 
 export interface StepperOptions {
   readonly dialogue: Dialogue
@@ -22,7 +22,7 @@ const KEYS = 'Enter next · c to the end · ? shells · q quit'
 /** Steps through a case interactively: both sides pause before each step and after the last one. */
 export class Stepper {
   private readonly meeting = new Barrier<ExecutionState>((moments) => this.stop(moments))
-  private isFree = false
+  private runsToEnd = false
   private shells = ''
   private readonly plan: Plan
 
@@ -43,18 +43,18 @@ export class Stepper {
   private async stop(moments: ReadonlyMap<SideName, ExecutionState>): Promise<void> {
     const index = Math.max(...[...moments.values()].map(({ records }) => records.length))
     const { dialogue } = this.options
-    this.sayAnswers(moments, index)
-    if (this.isFree) return
+    this.printStepResults(moments, index)
+    if (this.runsToEnd) return
     const { name, loaded } = this.one
     const place = { name, line: loaded.lines?.[index], index, count: this.plan.steps.length }
-    dialogue.say(nextText(place, this.plan.steps[index]))
-    this.sayShellsOnce(moments)
-    await this.obey(moments)
+    dialogue.say(formatNextStep(place, this.plan.steps[index]))
+    this.printShellsIfChanged(moments)
+    await this.handleUserCommands(moments)
   }
 
-  private async obey(moments: ReadonlyMap<SideName, ExecutionState>): Promise<void> {
+  private async handleUserCommands(moments: ReadonlyMap<SideName, ExecutionState>): Promise<void> {
     const { dialogue } = this.options
-    const canSave = [...moments].filter(([, moment]) => isHidden(moment))
+    const canSave = [...moments].filter(([, moment]) => isUnreachableByShell(moment))
     const more = canSave.length > 0 ? ' · s copy what no shell reaches' : ''
     for (;;) {
       const line = await dialogue.ask(`[${KEYS}${more}] `)
@@ -64,7 +64,7 @@ export class Stepper {
         case 'n':
           return
         case 'c':
-          this.isFree = true
+          this.runsToEnd = true
           return
         case 'q':
           throw new Interrupted()
@@ -80,18 +80,19 @@ export class Stepper {
     }
   }
 
-  private sayAnswers(moments: ReadonlyMap<SideName, ExecutionState>, index: number): void {
+  private printStepResults(moments: ReadonlyMap<SideName, ExecutionState>, index: number): void {
     if (index === 0) return
     const last = (side: SideName) => {
       const moment = moments.get(side)
       return moment && !isAbsent(moment.target.facts) ? moment.records[index - 1] : undefined
     }
     const mismatch = this.mismatchAt(moments, index)
-    if (this.isFree && !mismatch) return
+    if (this.runsToEnd && !mismatch) return
     const { dialogue } = this.options
     const line = this.one.loaded.lines?.[index - 1]
-    if (this.isFree) dialogue.say([`step ${index}${line === undefined ? '' : `, line ${line}`}:`])
-    dialogue.say(answersText(last('reference'), last('subject'), mismatch))
+    if (this.runsToEnd)
+      dialogue.say([`step ${index}${line === undefined ? '' : `, line ${line}`}:`])
+    dialogue.say(formatStepResults(last('reference'), last('subject'), mismatch))
   }
 
   /** The mismatch at the last step, according to the oracles that need no end state. */
@@ -121,7 +122,7 @@ export class Stepper {
     )
   }
 
-  private sayShellsOnce(moments: ReadonlyMap<SideName, ExecutionState>): void {
+  private printShellsIfChanged(moments: ReadonlyMap<SideName, ExecutionState>): void {
     const lines = shellsOf(moments)
     const text = lines.join('\n')
     if (text !== this.shells) this.options.dialogue.say(lines)
@@ -131,12 +132,12 @@ export class Stepper {
   private async save(hidden: readonly (readonly [SideName, ExecutionState])[]): Promise<void> {
     for (const [side, { target, scope }] of hidden) {
       const kept = await target.keep?.(scope, this.options.newFolder(), { isCopy: true })
-      if (kept) this.options.dialogue.say(keptText(side, kept))
+      if (kept) this.options.dialogue.say(formatKeptState(side, kept))
     }
   }
 }
 
-function isHidden({ target, sessions }: ExecutionState): boolean {
+function isUnreachableByShell({ target, sessions }: ExecutionState): boolean {
   return !isAbsent(target.facts) && [...sessions.values()].every(({ shell }) => !shell)
 }
 

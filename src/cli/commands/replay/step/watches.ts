@@ -21,7 +21,7 @@ export interface InspectionObservers {
   close(): void
 }
 
-export function watching(
+export function createInspectionObservers(
   one: NamedCase,
   run: ReplayRun,
   { step, keep }: InspectionFlags,
@@ -34,7 +34,7 @@ export function watching(
   const watch = (side: SideName): ExecutionObserver => ({
     before: stepper?.watch(side).before ?? (() => undefined),
     ended: stepper?.watch(side).ended,
-    keep: keep ? keeper(side, run, kept) : undefined,
+    keep: keep ? createKeepHook(side, run, kept) : undefined,
   })
   const within = progress(one, run)
   const subject = watch('subject')
@@ -61,7 +61,7 @@ function stepperOf(one: NamedCase, run: ReplayRun, dialogue: Dialogue): Stepper 
   })
 }
 
-function keeper(
+function createKeepHook(
   side: SideName,
   run: ReplayRun,
   kept: Map<SideName, Kept>,
@@ -80,18 +80,21 @@ function progress({ name, loaded }: NamedCase, { record }: ReplayRun): Execution
   }
 }
 
-export interface InspectionPlace {
+export interface InspectionContext {
   readonly cases: readonly NamedCase[]
   readonly specs: Pick<SideSpecs, 'reference' | 'subject'>
   readonly isTerminal: boolean
 }
 
 /** Whether this command starts its own lab, which stops when the command exits. */
-export function hasOwnLab({ reference, subject }: InspectionPlace['specs']): boolean {
+export function hasOwnLab({ reference, subject }: InspectionContext['specs']): boolean {
   return reference.kind === 'lab' || subject.kind === 'lab'
 }
 
-export function checkLooking({ step, keep }: InspectionFlags, place: InspectionPlace): void {
+export function validateInspectionFlags(
+  { step, keep }: InspectionFlags,
+  place: InspectionContext,
+): void {
   const flag = step ? '--step' : '--keep'
   if (!step && !keep) return
   if (place.cases.length > 1)

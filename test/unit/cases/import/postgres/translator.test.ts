@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { arrayOf } from '../../../../../src/cases/import/postgres/expressions.js'
+import { toArrayConstructor } from '../../../../../src/cases/import/postgres/expressions.js'
 import { Translator } from '../../../../../src/cases/import/postgres/translator.js'
 import { POSTGRES_FUNCTIONS } from '../../../../../src/cases/import/postgres/unsupported.js'
 import { evaluateInDuckDB } from '../../../../../src/targets/duckdb/evaluate.js'
@@ -136,7 +136,7 @@ test('an array of arbitrary strings keeps its elements', () =>
       const literals = elements.map((one) =>
         one === null ? 'NULL' : `'${one.replaceAll("'", "''")}'`,
       )
-      expect(arrayOf(`{${text}}`)).toBe(`ARRAY[${literals.join(',')}]`)
+      expect(toArrayConstructor(`{${text}}`)).toBe(`ARRAY[${literals.join(',')}]`)
     }),
     { numRuns: 100 },
   ))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withoutOverlaps } from '../../../../../src/cases/import/server-log/overlaps.js'
+import { serializeOverlaps } from '../../../../../src/cases/import/server-log/overlaps.js'
 
 /** Takes statements such as `a: UPDATE t ...` and returns them in replay order. */
 function replayed(...texts: readonly string[]): readonly string[] {
@@ -7,7 +7,7 @@ function replayed(...texts: readonly string[]): readonly string[] {
     const [connection = '', sql = ''] = text.split(': ')
     return { connection, sql, failed: undefined }
   })
-  return withoutOverlaps(sent).map(({ connection, sql }) => `${connection}: ${sql}`)
+  return serializeOverlaps(sent).map(({ connection, sql }) => `${connection}: ${sql}`)
 }
 
 test('moves a transaction to where it ends if another changed its table after its snapshot', () => {

@@ -2,7 +2,10 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readCsv } from '../../../../../src/cases/import/server-log/csv.js'
 import { readCsvLog, readJsonLog } from '../../../../../src/cases/import/server-log/entries.js'
-import { inlined, readParameters } from '../../../../../src/cases/import/server-log/parameters.js'
+import {
+  inlineLoggedParameters,
+  readParameters,
+} from '../../../../../src/cases/import/server-log/parameters.js'
 import { SkipCount } from '../../../../../src/cases/import/skips.js'
 import { UsageError } from '../../../../../src/model/errors.js'
 import { statementsOfLog } from './statements-of-log.js'
@@ -212,14 +215,14 @@ test('skips the incomplete last entry of a log that is still being written', () 
 test('inlines parameters, except inside strings, quoted names and comments', () => {
   const parameters = readParameters("parameters: $1 = 'it''s, $2 = ''x''', $2 = NULL, $10 = ''")
   const sql = `SELECT $1, $2, $10, '$1', "$2", $$ $1 $$ -- $1`
-  expect(inlined(sql, parameters)).toBe(
+  expect(inlineLoggedParameters(sql, parameters)).toBe(
     `SELECT 'it''s, $2 = ''x''', NULL, '', '$1', "$2", $$ $1 $$ -- $1`,
   )
-  expect(inlined('SELECT $3', parameters)).toBeUndefined()
+  expect(inlineLoggedParameters('SELECT $3', parameters)).toBeUndefined()
   const numbers = readParameters("parameters: $1 = '-5', $2 = '2.5', $3 = '2026-01-02'")
-  expect(inlined('SET n = n + $1, m = $2 * m, d = d - $3 WHERE n = $1', numbers)).toBe(
-    "SET n = n + (-5), m = 2.5 * m, d = d - '2026-01-02' WHERE n = '-5'",
-  )
+  expect(
+    inlineLoggedParameters('SET n = n + $1, m = $2 * m, d = d - $3 WHERE n = $1', numbers),
+  ).toBe("SET n = n + (-5), m = 2.5 * m, d = d - '2026-01-02' WHERE n = '-5'")
 })
 
 test.each([

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import {
+  type AdaptedStatement,
   LakeStatements,
-  type Suited,
 } from '../../../../../src/cases/import/sqllogictest/lake-statements.js'
 
-function adaptAfterAttach(sql: string): Suited {
+function adaptAfterAttach(sql: string): AdaptedStatement {
   const lake = new LakeStatements()
   const attach =
     "ATTACH 'ducklake:a.db' AS bay (DATA_PATH '${dir:test}/a', METADATA_CATALOG 'meta', METADATA_SCHEMA 'sales')"

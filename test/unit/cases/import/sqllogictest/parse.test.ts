@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { UsageError } from '../../../../../src/model/errors.js'
-import { parsed } from './parsed.js'
+import { parseTestFile } from './parsed.js'
 
-const steps = (text: string) => parsed(text, 'a.test').steps
+const steps = (text: string) => parseTestFile(text, 'a.test').steps
 
 test('reads statements and queries, and ignores their expected results', () => {
   const text = `# name: a.test
@@ -89,7 +89,7 @@ this is not read
 statement ok
 SELECT 5
 `
-  const { steps: read, skipped } = parsed(text, 'a.test')
+  const { steps: read, skipped } = parseTestFile(text, 'a.test')
   expect(read.map(({ sql }) => sql)).toEqual(['SET integer_division = true', 'SELECT 4'])
   expect(skipped.map(({ reason, examples }) => [reason, ...examples])).toEqual([
     ['is for other engines (skipif duckdb)', 'SELECT 1'],

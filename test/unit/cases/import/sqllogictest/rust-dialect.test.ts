@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { convertSqlLogicTest } from '../../../../../src/cases/import/sqllogictest/convert.js'
 import { statementsOf } from '../../../../../src/model/plan.js'
-import { parsed } from './parsed.js'
+import { parseTestFile } from './parsed.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-slt-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const parsedSlt = (text: string) => parsed(text, join(folder, 'a.slt'))
+const parsedSlt = (text: string) => parseTestFile(text, join(folder, 'a.slt'))
 
 test('reads the records of sqllogictest-rs', () => {
   const text = `control sortmode rowsort
@@ -98,6 +98,6 @@ SELECT '{PLACE}', '{HOME}' FROM {tbl}
 })
 
 test('accepts a trailing space after the result separator', () => {
-  const { steps } = parsed('query I\nSELECT 1\n---- \n1\n', 'a.test')
+  const { steps } = parseTestFile('query I\nSELECT 1\n---- \n1\n', 'a.test')
   expect(steps).toMatchObject([{ sql: 'SELECT 1' }])
 })

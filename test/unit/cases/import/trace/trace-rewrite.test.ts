@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { unsuited } from '../../../../../src/cases/import/trace/trace-rewrite.js'
+import { explainUnreplayable } from '../../../../../src/cases/import/trace/trace-rewrite.js'
 
 test.each([
   'CREATE DATABASE other',
@@ -8,12 +8,12 @@ test.each([
   'DROP /* all */ USER me',
   "ALTER SYSTEM SET log_statement = 'all'",
 ])('skips statements that change server-wide objects: %s', (sql) => {
-  expect(unsuited(sql)).toBe('changes what is beyond the place of the case')
+  expect(explainUnreplayable(sql)).toBe('changes what is beyond the place of the case')
 })
 
 test.each(['CREATE TABLE database (role INT)', 'DROP VIEW database', 'ALTER TABLE role ADD c INT'])(
   'sends statements on the objects of the case: %s',
   (sql) => {
-    expect(unsuited(sql)).toBeUndefined()
+    expect(explainUnreplayable(sql)).toBeUndefined()
   },
 )

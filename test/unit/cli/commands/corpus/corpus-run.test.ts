@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import {
   type CorpusCaseResult,
   checkCases,
-  checkedSentence,
+  formatCheckTotals,
 } from '../../../../../src/cli/commands/corpus/corpus-check.js'
 import { corpusFiles, readCorpus } from '../../../../../src/cli/commands/corpus/corpus-folder.js'
 import { Interrupt } from '../../../../../src/cli/interrupt.js'
@@ -117,7 +117,7 @@ test('reports a result for each case, with the line and reason if it cannot run'
     'secret.case.sql:3 cannot-run the secret of_nobody is not set: export GOLDENEYE_SECRET_OF_NOBODY',
     'agrees-too.case.sql agrees',
   ])
-  expect(checkedSentence(checked, count)).toBe(
+  expect(formatCheckTotals(checked, count)).toBe(
     '1 differ, 3 cannot run, 1 not for this endpoint, 3 agree',
   )
   expect(events.filter(({ type }) => type === 'case-not-run')).toHaveLength(4)

@@ -20,7 +20,7 @@ import { minimizedFiles } from '../../../../../src/cli/commands/minimize/minimiz
 import {
   type CollectOptions,
   collectFeatures,
-  referenceLanes,
+  createReferencePool,
 } from '../../../../../src/cli/commands/minimize/minimize-observe.js'
 import { FeatureIndex } from '../../../../../src/corpus/minimize/feature-index.js'
 import { UsageError } from '../../../../../src/model/errors.js'
@@ -192,7 +192,7 @@ test('--merge adds only cases with new features, and skips duplicates and known 
 test('resumes an interrupted feature collection, and starts no DuckDB once the index is complete', async () => {
   const folder = newFolder({ 'a.sql': 'SELECT 1;', 'b.sql': 'SELECT 2;', 'c.sql': 'SELECT 3;' })
   const files = minimizedFiles([folder])
-  const references = referenceLanes(1)
+  const references = createReferencePool(1)
   onTestFinished(() => references.close())
   const observed = async (how: Partial<CollectOptions>): Promise<number> => {
     const facts = { duckdb: 'any', version: 1, timeoutMs: 10_000 }

@@ -1,0 +1,84 @@
+import {
+  type AnsweredWrite,
+  describeOutcome,
+  describeRow,
+  type Mismatch,
+  type Row,
+} from '../../src/building-blocks.js'
+import { buildWriteMismatch } from './write-mismatch.js'
+
+/** Detects a write that got a different write's count, rows or error. */
+export function checkWriteResponse(write: AnsweredWrite): Mismatch | undefined {
+  const { session, expected, outcome, end } = write
+  if (outcome?.kind === 'violation') {
+    const { what } = outcome
+    return buildWriteMismatch(
+      'protocol',
+      { code: 'invalid-write-response', facts: { detail: what }, summary: what },
+      { right: 'a valid answer', found: what, write },
+    )
+  }
+  if (end === 'unknown' || !outcome) return undefined
+  const found = outcome.kind === 'error' ? outcome.message : describeOutcome(outcome)
+  if (expected.kind === 'violates') {
+    if (end === 'refused') return undefined
+    const summary = `a write that violates a constraint is acknowledged: one of ${session}`
+    return buildWriteMismatch(
+      'outcome',
+      { code: 'missing-error', summary },
+      { right: 'an error of the class constraint', found, write },
+    )
+  }
+  if (end === 'refused') {
+    if (outcome.kind !== 'error' || outcome.errorClass !== 'constraint') return undefined
+    const summary = `a write is refused for a constraint that it does not violate: one of ${session}`
+    return buildWriteMismatch(
+      'outcome',
+      { code: 'unexpected-error', summary },
+      { right: 'the write is done', found, write },
+    )
+  }
+  // Check rows first: a swapped response has both wrong rows and a swapped count, but the counts
+  // may be equal by chance.
+  return checkReturningRows(write) ?? checkAffectedRows(write)
+}
+
+/** Returns the affected-row count that the endpoint reported, if any. */
+function reportedCountOf({ outcome }: AnsweredWrite): number | undefined {
+  if (outcome?.kind === 'rows') return outcome.count ?? outcome.rows.length
+  return outcome?.kind === 'done' ? outcome.affected : undefined
+}
+
+function checkAffectedRows(write: AnsweredWrite): Mismatch | undefined {
+  const { session, expected } = write
+  const reported = reportedCountOf(write)
+  if (expected.kind !== 'changes' || reported === undefined || reported === expected.rows.length)
+    return undefined
+  const summary = `a write has not its own count: one of ${session}`
+  return buildWriteMismatch(
+    'affected-rows',
+    { code: 'wrong-affected-rows', summary },
+    {
+      right: describeOutcome({ kind: 'done', affected: expected.rows.length }),
+      found: describeOutcome({ kind: 'done', affected: reported }),
+      write,
+    },
+  )
+}
+
+function checkReturningRows(write: AnsweredWrite): Mismatch | undefined {
+  const { session, expected, outcome } = write
+  if (expected.kind !== 'changes' || !expected.returns) return undefined
+  const right = expected.rows.map(({ key, before, after }): Row => [key, after ?? before])
+  const said = outcome?.kind === 'rows' ? outcome.rows : []
+  if (textOf(right) === textOf(said)) return undefined
+  const summary = `RETURNING does not give the rows of its own write: one of ${session}`
+  const found = outcome?.kind === 'done' ? 'no result set' : textOf(said) || 'no rows'
+  const code = outcome?.kind === 'done' ? 'missing-result-set' : 'wrong-value'
+  return buildWriteMismatch('value', { code, summary }, { right: textOf(right), found, write })
+}
+
+/** Sorts the rows, because RETURNING has no defined order. */
+function textOf(rows: readonly Row[]): string {
+  return rows.map(describeRow).sort().join('\n')
+}

@@ -1,0 +1,82 @@
+import { readFileSync } from 'node:fs'
+import { createSecureContext } from 'node:tls'
+import { parseTargetSpec, withoutPassword } from '../../../config/target-spec.js'
+import { UsageError } from '../../../model/errors.js'
+import { ConnectFailure } from '../../../targets/postgres-protocol/connection/connect-failure.js'
+import { hangUp } from '../../../targets/postgres-protocol/connection/limits.js'
+import type { ConnectionSettings } from '../../../targets/postgres-protocol/settings/connection-settings.js'
+import type { ProxyOptions } from '../../../traffic/proxy/session-proxy.js'
+import { connectUpstream } from '../../../traffic/proxy/upstream.js'
+import { endpointsOf } from '../../sides/pg-side.js'
+import type { GivenFlags } from '../flags.js'
+
+export function endpointsFor(to: string): readonly ConnectionSettings[] {
+  const spec = /^postgres(?:ql)?:\/\//i.test(to) ? parseTargetSpec(to, '--to') : undefined
+  if (spec?.kind !== 'pg')
+    throw new UsageError(
+      `--to ${withoutPassword(to)} is no URL of a server`,
+      'write it like --to postgres://host:5432; npx --no-install goldeneye lab up prints that of a lab',
+    )
+  return endpointsOf(spec, { passwords: new Map(), onSecret: () => undefined })
+}
+
+export async function requireReachableServer(
+  endpoints: readonly ConnectionSettings[],
+): Promise<void> {
+  try {
+    const { socket } = await connectUpstream(endpoints)
+    await hangUp(socket)
+  } catch (error) {
+    throw error instanceof ConnectFailure ? error.asUsageError() : error
+  }
+}
+
+export function certificateOf({ cert, key }: GivenFlags): ProxyOptions['certificate'] {
+  if (cert === undefined && key === undefined) return undefined
+  const next = 'give both --cert and --key, as files in PEM'
+  if (cert === undefined || key === undefined)
+    throw new UsageError('a certificate and its key belong together', next)
+  try {
+    const certificate = { cert: readFileSync(cert), key: readFileSync(key) }
+    createSecureContext(certificate)
+    return certificate
+  } catch (error) {
+    throw new UsageError(`${cert} and ${key} cannot be used: ${(error as Error).message}`, next)
+  }
+}
+
+export type ListenAddress = ReturnType<typeof listenAddress>
+
+const PORT_MAX = 65_535
+
+/**
+ * Parses `127.0.0.1:6543`, `[::1]:6543`, `:6543` or `6543`. The host defaults to loopback. Throws
+ * UsageError.
+ */
+export function listenAddress(text: string) {
+  const [, bracketed, plain, digits] = /^(?:(?:\[(.+)\]|([^:]*)):)?(\d+)$/.exec(text) ?? []
+  const port = Number(digits)
+  if (digits === undefined || port > PORT_MAX)
+    throw new UsageError(
+      `--listen ${text} is no address`,
+      'write it like --listen 127.0.0.1:6543; with port 0 a free one is taken',
+    )
+  return { host: bracketed || plain || '127.0.0.1', port }
+}
+
+export function isLoopback(host: string): boolean {
+  return host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/.test(host)
+}
+
+export function listenError({ host, port }: ListenAddress, error: unknown): UsageError {
+  const { code = String(error) } = error as NodeJS.ErrnoException
+  const place = `${host}:${port}`
+  const next = 'name another address with --listen, such as 127.0.0.1:0 for a free port'
+  const known: Readonly<Record<string, string>> = {
+    EADDRINUSE: `another program listens on ${place}`,
+    EACCES: `this user may not listen on ${place}`,
+    EADDRNOTAVAIL: `${host} is no address of this machine`,
+    ENOTFOUND: `no host has the name ${host}`,
+  }
+  return new UsageError(known[code] ?? `nobody can listen on ${place} (${code})`, next)
+}

@@ -1,0 +1,109 @@
+import { flagWords, targetFlags } from '../../../config/settings.js'
+import type { Case } from '../../../model/case.js'
+import { type Plan, statementsOf } from '../../../model/plan.js'
+import { quoteShellWord } from '../../../model/shell-word.js'
+import { formatCount, formatDuration, plural } from '../../../report/numbers.js'
+import { visible } from '../../../report/visible.js'
+import { splitStatements } from '../../../sql/split.js'
+import { isAgreement } from '../../../targets/absent.js'
+import type { Finding } from '../../../triage/investigate/finding.js'
+import type { ShrinkProgress } from '../../../triage/investigate/shrink.js'
+import { findUnusedPath } from '../../new-files.js'
+import type { GivenFlags } from '../flags.js'
+
+const MATTERED_SHOWN_MAX = 6
+
+export function resultLines(finding: Finding, original: Case): readonly string[] {
+  const { reduction, id, seen, of } = finding
+  if (!reduction) return []
+  const [before, after] = [sizeOf(original.plan), sizeOf(finding.case.plan)]
+  const change = (key: keyof typeof before, noun: string) =>
+    `${formatCount(before[key])} → ${plural(after[key], noun)}`
+  const sizes = [
+    change('steps', 'step'),
+    change('statements', 'statement'),
+    change('bytes', 'byte'),
+  ]
+  const end = reduction.minimal ? 'nothing more can go' : 'not minimal, it was stopped before'
+  const shown = reduction.mattered.slice(0, MATTERED_SHOWN_MAX)
+  const more = reduction.mattered.length - shown.length
+  const { finding: former = id } = original.header
+  return [
+    `${id}: ${sizes.join(', ')}; ${end}`,
+    `  ${formatReductionEffort(finding)}`,
+    ...(former === id
+      ? []
+      : [`  its file says ${visible(former)}: an id is made from the smallest case`]),
+    ...(finding.status === 'confirmed'
+      ? []
+      : [`  it shows now and then: in ${seen} of ${of} runs`]),
+    ...shown.map(({ what, instead }) => `  ${visible(what)}: ${visible(instead)}`),
+    ...(more > 0 ? [`  and ${formatCount(more)} more`] : []),
+  ]
+}
+
+function formatReductionEffort({ reduction, tiers, reduceMs }: Finding): string {
+  const { executions = 0, recalled = 0, runs = 0 } = reduction ?? {}
+  const parts = [
+    plural(executions, 'execution'),
+    ...(tiers && tiers.reference > 0
+      ? [`${formatCount(tiers.reference)} ended at the reference`]
+      : []),
+    ...(recalled > 0 ? [`${formatCount(recalled)} more known from the journal`] : []),
+    ...(runs > executions ? [`${formatCount(runs - executions)} in vain`] : []),
+  ]
+  return `${parts.join(', ')}, ${formatDuration(reduceMs)}`
+}
+
+export function formatUnconfirmedReason({ of, instead }: Pick<Finding, 'of' | 'instead'>): string {
+  const others = instead.filter((one) => !isAgreement(one))
+  const runs = `${of} more runs`
+  if (others.length === 0) return `the difference was seen once and not again in ${runs}`
+  return `it fails differently each time; the first difference was not seen again in ${runs}, but ${others.join('; ')}`
+}
+
+/** The command that continues a reduction. `--output` gets the name of a file that does not exist yet. */
+export function resumeCommand(name: string, flags: GivenFlags): string {
+  const { timeout, reduceBudget, maxExecutions, workers, journal, out } = flags
+  const output = flags.output === undefined ? undefined : findUnusedPath(flags.output)
+  const given = { timeout, reduceBudget, maxExecutions, workers, journal, out, output }
+  return formatCaseCommand('reduce', name, flags, given)
+}
+
+/** Builds a command line for the same case on the same targets. */
+export function formatCaseCommand(
+  verb: string,
+  name: string,
+  flags: GivenFlags,
+  more = {},
+): string {
+  const words = [name, ...targetFlags(flags), ...flagWords(more)].map(quoteShellWord)
+  return ['npx --no-install goldeneye', verb, ...words].join(' ')
+}
+
+export function sizeOf(plan: Plan) {
+  const statements = statementsOf(plan)
+  const bytes = statements.reduce((sum, { sql, params }) => {
+    const values = params.map(({ type, text }) => type + (text ?? '')).join('')
+    return sum + Buffer.byteLength(sql + values)
+  }, 0)
+  const { length } = statements.flatMap(({ sql }) => splitStatements(sql))
+  return { steps: plan.steps.length, statements: length, bytes }
+}
+
+const PROGRESS_INTERVAL_MS = 1_000
+
+export function reduceProgress(say: (text: string) => void, nowMs: () => number) {
+  const startedMs = nowMs()
+  let lastMs = startedMs
+  return ({ case: { plan }, executions, recalled }: ShrinkProgress): void => {
+    const now = nowMs()
+    if (now - lastMs < PROGRESS_INTERVAL_MS) return
+    lastMs = now
+    const known = recalled > 0 ? ` and ${formatCount(recalled)} from the journal` : ''
+    const { steps, statements, bytes } = sizeOf(plan)
+    const size = `${plural(steps, 'step')}, ${plural(statements, 'statement')}, ${plural(bytes, 'byte')}`
+    const work = `${plural(executions, 'execution')}${known}, ${formatDuration(now - startedMs)}`
+    say(`${size} after ${work}`)
+  }
+}

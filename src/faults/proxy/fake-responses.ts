@@ -1,0 +1,83 @@
+import { statementKind } from '../../sql/statement-kind.js'
+import { insertedRows } from '../../sql/values-rows.js'
+import type { WireMessage } from '../../wire/server/frame-reader.js'
+import {
+  bare,
+  completed,
+  isError,
+  parameterDescription,
+  ready,
+} from '../../wire/server/messages.js'
+import { type ProxyMutant, requestMutant } from './fault.js'
+import type { ClientRequest, ProxiedConnection } from './requests.js'
+
+/** Fakes the success tag of a statement that the server did not execute. */
+export function fakeTag(sql: string): string {
+  const kind = statementKind(sql)
+  if (kind === 'INSERT') return `INSERT 0 ${insertedRows(sql).length}`
+  return kind === 'UPDATE' || kind === 'DELETE' ? `${kind} 1` : kind
+}
+
+/**
+ * Fakes successful responses for the rest of a request. `alreadySent` is what the server has
+ * returned so far.
+ */
+export function fakeSuccess(
+  { frames, statements, isSimple }: ClientRequest,
+  alreadySent: readonly WireMessage[],
+): readonly WireMessage[] {
+  const done = alreadySent.filter(({ type }) => type === 'C').length
+  const tags = statements.slice(done).map(({ sql }) => completed(fakeTag(sql)))
+  if (isSimple) return tags
+  const answered = alreadySent.filter(({ type }) => '123nTCsI'.includes(type)).length
+  return frames.slice(answered).flatMap((frame) => fakeResponse(frame, tags))
+}
+
+/** Fakes the response to one message. An Execute consumes the next of `tags`. */
+function fakeResponse({ type, body }: WireMessage, tags: WireMessage[]): readonly WireMessage[] {
+  switch (type) {
+    case 'P':
+      return [bare('1')]
+    case 'B':
+      return [bare('2')]
+    case 'D':
+      return body[0] === STATEMENT ? [parameterDescription([]), bare('n')] : [bare('n')]
+    case 'E':
+      return tags.splice(0, 1)
+    case 'C':
+      return [bare('3')]
+    default:
+      return []
+  }
+}
+
+const STATEMENT = 'S'.charCodeAt(0)
+
+/**
+ * Defines a mutant that acknowledges some statements without executing them. `before` counts the
+ * transaction's earlier statements, including BEGIN.
+ */
+export function lostStatementMutant(
+  summary: string,
+  isLost: (sql: string, connection: ProxiedConnection, before: number) => boolean,
+): ProxyMutant {
+  return requestMutant(summary, () => () => async (request, connection) => {
+    const { statements, isSimple } = request
+    const lost = statements.map(
+      ({ sql }, at) =>
+        connection.status !== 'E' && isLost(sql, connection, connection.done.length + at + 1),
+    )
+    if (lost.length > 0 && !lost.includes(false))
+      return [...fakeSuccess(request, []), ready(connection.status)]
+    if (!isSimple || !lost.includes(true)) return connection.exchange(request.frames)
+    const answer: WireMessage[] = []
+    for (const [at, { sql }] of statements.entries()) {
+      const alreadySent = lost[at]
+        ? [completed(fakeTag(sql))]
+        : (await connection.ask(sql)).slice(0, -1)
+      answer.push(...alreadySent)
+      if (alreadySent.some(isError)) break
+    }
+    return [...answer, ready(connection.status)]
+  })
+}

@@ -1,6 +1,0 @@
-/** Counts the occurrences of `needle` without splitting the text, which may be many megabytes long. */
-export function countOf(sign: string, text: string): number {
-  let count = 0
-  for (let at = text.indexOf(sign); at >= 0; at = text.indexOf(sign, at + 1)) count += 1
-  return count
-}

@@ -1,0 +1,74 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import type { ClusterFault } from '../faults/cluster-fault.js'
+import type { Entry } from './entry.js'
+import type { Log } from './log.js'
+import type { NodeProcess } from './node-process.js'
+
+/**
+ * With the writes-lost-with-leader mutant: how long the leader acknowledges unreplicated writes
+ * before it is killed.
+ */
+const ISOLATED_MS = 500
+
+interface ReplicatorContext {
+  readonly nodes: readonly NodeProcess[]
+  readonly log: Log
+  readonly fault: () => ClusterFault | undefined
+  readonly isFaulty: (node: NodeProcess) => boolean
+}
+
+/** Replicates log entries to the nodes. */
+export class Replicator {
+  /**
+   * With the writes-lost-with-leader mutant: the only node that currently receives entries, and
+   * until when.
+   */
+  private isolated: { readonly node: NodeProcess; readonly until: Promise<void> } | undefined
+  private faultyCount = 0
+
+  constructor(private readonly context: ReplicatorContext) {}
+
+  send(entry: Entry, from: NodeProcess): void {
+    const { nodes, log, isFaulty } = this.context
+    log.entries.push(entry)
+    for (const node of this.isolated ? [this.isolated.node] : nodes) {
+      const isRight = node === from || !isFaulty(node)
+      node.tell('execute', [isRight ? entry : this.wrong(entry)])
+    }
+  }
+
+  /** Resolves once all acknowledged entries have been sent to this node. */
+  async reached(node: NodeProcess): Promise<void> {
+    if (node !== this.isolated?.node) await this.isolated?.until
+  }
+
+  /**
+   * With the writes-lost-with-leader mutant, isolates the leader briefly and then discards what it
+   * acknowledged. Resolves when it can be killed.
+   */
+  async leaveAlone(node: NodeProcess): Promise<void> {
+    const { nodes, log, fault } = this.context
+    const wrong = fault()
+    if (wrong?.kind !== 'ends' || wrong.writes !== 'lost') return
+    const { lastIndex } = log
+    this.isolated = { node, until: pause(ISOLATED_MS) }
+    await this.isolated.until
+    this.isolated = undefined
+    const count = log.lastIndex - lastIndex
+    const lost = log.entries.slice(log.entries.length - count).map(skipped)
+    log.entries.splice(log.entries.length - count, count, ...lost)
+    for (const other of nodes) if (other !== node) other.tell('execute', lost)
+  }
+
+  private wrong(entry: Entry): Entry {
+    const fault = this.context.fault()
+    if (fault?.kind !== 'executes' || entry.kind !== 'execute') return entry
+    if (!fault.statements.test(entry.sql)) return entry
+    this.faultyCount += 1
+    return this.faultyCount % fault.every === 0 ? { ...entry, times: fault.times } : entry
+  }
+}
+
+function skipped(entry: Entry): Entry {
+  return entry.kind === 'execute' ? { ...entry, times: 0 } : entry
+}

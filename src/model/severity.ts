@@ -1,0 +1,39 @@
+import type { MismatchKind } from './verdict.js'
+
+/**
+ * Mismatch kinds by their impact on a client, most severe first: lost rows, wrong values, no
+ * response, wrong errors, protocol details, types.
+ */
+const KINDS_BY_SEVERITY: readonly (readonly MismatchKind[])[] = [
+  ['lost-commit', 'double-commit', 'stray-commit', 'state', 'invariant', 'nodes', 'stale-read'],
+  ['row-count', 'value', 'order', 'affected-rows'],
+  ['crash', 'server-report', 'hang', 'stall', 'leak'],
+  ['outcome', 'error-class', 'status'],
+  ['protocol', 'tag', 'column-names'],
+  ['type'],
+]
+
+/**
+ * Returns 0 for the most severe kinds of mismatch. An unknown kind, from another goldeneye version,
+ * ranks last.
+ */
+export function severityRank(kind: string): number {
+  const at = KINDS_BY_SEVERITY.findIndex((kinds) => kinds.some((one) => one === kind))
+  return at < 0 ? KINDS_BY_SEVERITY.length : at
+}
+
+/**
+ * Like `severityRank`, except that a wrong tag found by `commit-protocol` ranks as a lost commit:
+ * it tells the client that lost rows were committed.
+ */
+export function severityRankForOracle(oracle: string, kind: string): number {
+  return severityRank(oracle === 'commit-protocol' && kind === 'tag' ? 'lost-commit' : kind)
+}
+
+/** Whether the mismatch is about data: lost rows, or wrong values, row counts or order. */
+export function isDataMismatch(kind: string): boolean {
+  return severityRank(kind) <= severityRank('value')
+}
+
+/** Mismatches of this rank or a less severe one may still be waiting for triage when a run ends. */
+export const FIRST_DEFERRABLE_RANK = 3

@@ -1,0 +1,306 @@
+import { dirname } from 'node:path'
+import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
+import { hasOccurrenceCount } from '../compat/findings.js'
+import { clip } from '../model/clip.js'
+import { groupBy } from '../model/group-by.js'
+import { quoteShellWord } from '../model/shell-word.js'
+import { OUTAGE_ORACLE } from '../model/verdict.js'
+import { wordTable } from '../model/word-table.js'
+import { duckdbVersionIn } from '../targets/duckdb/version.js'
+import type { CaseTables } from './case-tables.js'
+import { formatClaim } from './claims.js'
+import type {
+  CountedReason,
+  EventMismatch,
+  EventOf,
+  EventStep,
+  FactsOf,
+  TargetFactsOfRun,
+} from './events.js'
+import {
+  describeExternalBlame,
+  type FindingGroup,
+  type FindingSummary,
+  findingSeverity,
+  isCounted,
+  type Occurrence,
+} from './findings.js'
+import { type HeadlineInput, headlineOf } from './headline/headline.js'
+import { formatCount, formatDuration, plural } from './numbers.js'
+import type { RunSummary } from './summary.js'
+import { formatRepair, formatUnrepaired } from './unrepaired.js'
+import { visible } from './visible.js'
+
+const STATEMENT_LENGTH_MAX = 160
+
+type Started = Pick<EventOf<'run-started'>, 'targetFlags'>
+
+const KINDS = wordTable({
+  ...{ crash: 'crash', hang: 'hang', nodes: 'nodes disagree', invariant: 'broken invariant' },
+  'server-report': 'the server reports a fault',
+})
+
+/** The kind of a mismatch in words, such as `type mismatch` or `crash`. */
+export function kindText({ mismatch }: Pick<EventMismatch, 'mismatch'>): string {
+  return KINDS[mismatch] ?? `${visible(mismatch)} mismatch`
+}
+
+/** Example: `type mismatch · columns of type DATE, UUID are described as text`, on one line. */
+export function titleOf(finding: HeadlineInput): string {
+  return `${kindText(finding.mismatch)} · ${headlineOf(finding)}`
+}
+
+/** Example: `corpus/x.case.sql:7: the secret "key" is not set`. The line number is omitted if unknown. */
+export function notRunText(event: FactsOf<'case-not-run'>): string {
+  const line = event.line === undefined ? '' : `:${event.line}`
+  return `${visible(event.workload)}${line}: ${visible(event.because)}`
+}
+
+/** Example: `corpus/x.case.sql: agrees now (was type mismatch)`. */
+export function formatFixedCase({ workload, mended = '', runs }: EventOf<'case-finished'>): string {
+  return `${visible(workload)}: agrees now${runs ? ` in ${runs} runs` : ''} (was ${kindText({ mismatch: mended })})`
+}
+
+type LeftOpen = Pick<RunSummary, 'unfollowed' | 'open' | 'finished'>
+
+/** Example: `seen and not followed up: value mismatch · ... in joins #17: SELECT ...`. */
+export function formatUntriaged({ unfollowed, open, finished }: LeftOpen): readonly string[] {
+  const how = finished ? 'ended' : 'was killed'
+  return [
+    ...open.map((event) => {
+      const place = `${titleOf(event)} in ${formatOccurrence(event)}`
+      return `seen, and the run ${how} while it was looked into: ${place}`
+    }),
+    ...unfollowed.map((event) => {
+      const statement = event.statement?.replaceAll(/\s+/g, ' ').trim() ?? ''
+      const text = statement && `: ${clip(visible(statement), STATEMENT_LENGTH_MAX)}`
+      return `seen and not followed up: ${titleOf(event)} in ${formatOccurrence(event)}${text}`
+    }),
+  ]
+}
+
+/** Example: `GE-1 has probable duplicates: GE-2, GE-3`. */
+export function groupText({ id, members }: FindingGroup): string {
+  return `${id} has probable duplicates: ${members.slice(1).join(', ')}`
+}
+
+type WithFiles = Pick<RunSummary, 'findings' | 'started'>
+
+/**
+ * Lists the other replayed files with the same bug. The finding itself is attached only to the
+ * first file.
+ */
+function otherFilesOf(
+  first: FindingSummary,
+  { findings, started }: WithFiles,
+): readonly Occurrence[] {
+  const { files } = started.config
+  if (!Array.isArray(files) || !isCounted(first)) return []
+  const seen = findings
+    .filter(({ id, cause }) => (cause ?? id) === first.id)
+    .flatMap(({ seen }) => seen)
+  const others = seen.filter(({ workload }) => workload !== first.workload)
+  return [...groupBy(others, ({ workload }) => workload).values()].flatMap((all) => all.slice(0, 1))
+}
+
+/** Repeats each finding for every file with the same bug, so that none of these files looks clean in CI. */
+export function repeatPerFile(summary: WithFiles): readonly FindingSummary[] {
+  const further = summary.findings.flatMap((one) =>
+    otherFilesOf(one, summary).map((place) => ({
+      ...one,
+      line: undefined,
+      file: undefined,
+      ...place,
+    })),
+  )
+  // Distinct findings go first, because GitHub shows only ten annotations.
+  return [...summary.findings, ...further]
+}
+
+/** Example: `GE-1 is also in b.sql:3, c.sql:1`. */
+export function otherFilesText(first: FindingSummary, summary: WithFiles): string | undefined {
+  const others = otherFilesOf(first, summary).map(formatOccurrence)
+  return others.length > 0 ? `${first.id} is also in ${others.join(', ')}` : undefined
+}
+
+/** What to do next. `known add` needs `--out` to find a run that is not in the folder `reports`. */
+export function nextText(
+  { next, verdict, checks }: RunSummary,
+  folder: string,
+): string | undefined {
+  const out = dirname(folder)
+  const isElsewhere = next !== undefined && verdict === 'findings' && !checks && out !== 'reports'
+  return isElsewhere ? `${next} --out ${quoteShellWord(out)}` : next
+}
+
+/**
+ * Returns a line for each finding with a more severe duplicate, so that a wrong count cannot hide a
+ * lost commit.
+ */
+export function describeSevereDuplicates(
+  findings: readonly FindingSummary[],
+  causes = findings,
+): readonly string[] {
+  return causes.filter(isCounted).flatMap((first) => {
+    const graver = findings.find(
+      (one) => one.cause === first.id && findingSeverity(one) < findingSeverity(first),
+    )
+    return graver
+      ? `${first.id} also shows as something graver, ${graver.id}: ${titleOf(graver)}`
+      : []
+  })
+}
+
+/**
+ * Examples: `confirmed 5/5`, `flaky 3/5`, `unconfirmed 0/5`, or what was observed if it could not
+ * be rerun.
+ */
+export function statusText(finding: FindingSummary): string {
+  const { status, confirmed, observed } = finding
+  if (observed !== undefined && finding.blame !== 'upstream')
+    return `seen${hasOccurrenceCount(observed) ? '' : ' once'}: ${visible(observed)}`
+  const seen = confirmed ? `${status} ${confirmed.times}/${confirmed.of}` : status
+  return describeExternalBlame(finding) ?? seen
+}
+
+/**
+ * Identifies a generated case, such as `typed-mutations #1817`, or a line of a file, such as
+ * `shop.log:17`.
+ */
+export function formatOccurrence({ workload, index, line, file = workload }: Occurrence): string {
+  if (line !== undefined) return `${visible(file)}:${line}`
+  return `${visible(workload)} #${index}`
+}
+
+/**
+ * Returns the location to link a finding to: the line in the replayed file, or its minimal case in
+ * the run's folder.
+ */
+export function locateFinding(
+  {
+    id,
+    workload,
+    line,
+    file = workload,
+  }: Pick<FindingSummary, 'id' | 'workload' | 'line' | 'file'>,
+  { started }: { readonly started: Pick<RunSummary['started'], 'config'> },
+  folder: string,
+): { readonly file: string; readonly line: number | undefined } {
+  const { files } = started.config
+  if (Array.isArray(files) && files.includes(workload)) return { file, line }
+  return { file: `${folder}/findings/${id}/case.sql`, line: undefined }
+}
+
+/** Formats a statement's protocol mode and parameter values as a trailing SQL comment. */
+export function formatSendComment(step: Pick<EventStep, 'delivery' | 'params'>): string {
+  const text = [step.delivery, step.params].filter(Boolean).join('; ')
+  return text && ` /* ${clip(visible(text), STATEMENT_LENGTH_MAX).replaceAll('*/', '* /')} */`
+}
+
+/** Example: `step 4 of 4, session a`, as far as that is known. */
+export function stepText({ oracle, mismatch, steps }: FindingSummary): string {
+  if (oracle === OUTAGE_ORACLE) return 'while its clients ran'
+  if (mismatch.stepIndex === undefined) return 'the end, in the state that is left'
+  const of = steps.length > 0 ? ` of ${steps.length}` : ''
+  const session = steps[mismatch.stepIndex]?.session
+  const where = session === undefined ? '' : `, session ${visible(session)}`
+  return `step ${mismatch.stepIndex + 1}${of}${where}`
+}
+
+/** Example: `reduced from 41 to 4 steps with 120 executions in 38 s`; undefined if nothing was reduced. */
+export function reducedText({ reduced, status }: FindingSummary): string | undefined {
+  if (!reduced) return undefined
+  const { stepsBefore, stepsAfter, executions, elapsedMs, minimal } = reduced
+  const work = `${plural(executions, 'execution')} in ${formatDuration(elapsedMs)}`
+  const or = status === 'flaky' ? ' or the fault shows too seldom' : ''
+  const open = minimal ? '' : `; not minimal, the budget ended first${or}`
+  return `reduced from ${stepsBefore} to ${plural(stepsAfter, 'step')} with ${work}${open}`
+}
+
+/**
+ * Lists the parts that the minimal case needs, with the result of removing each: `without DELETE
+ * FROM t0: both sides agree`.
+ */
+export function formatRequiredParts({ reduced }: FindingSummary, max: number): readonly string[] {
+  return (reduced?.mattered ?? []).slice(0, max).map(({ what, instead }) => `${what}: ${instead}`)
+}
+
+/** Example: `duckdb 1.5.6`; only the name if the version is unknown. */
+export function targetText(facts: TargetFactsOfRun | undefined): string {
+  if (!facts) return 'not reached'
+  return visible(`${facts.name} ${facts.version}`.trim())
+}
+
+/** Names the subject of a run and its unrepaired nodes, and says how much of each claim was verified. */
+export function formatEvidence({ subject, claims, unrepaired }: RunSummary): readonly string[] {
+  return [
+    `subject ${visible(subject?.name ?? 'not reached')}`,
+    ...unrepaired.map((fault) => `! ${formatUnrepaired(fault)}: ${formatRepair(fault)}`),
+    ...claims.map(formatClaim),
+  ]
+}
+
+/**
+ * Builds the commands that rerun a finding: one for its case file, and one with a `ge1:` token if
+ * that is short enough.
+ */
+export function replayLines(
+  { targetFlags }: Started,
+  finding: Pick<FindingSummary, 'id' | 'case'>,
+  folder: string | undefined,
+  command: 'replay' | 'reduce' = 'replay',
+): readonly string[] {
+  // Encodes the case as it is in the log, so that masked secrets stay masked here.
+  const blob = encodeText(finding.case)
+  const isShort = blob.length <= BLOB_SHOWN_MAX
+  const words = [
+    ...(folder === undefined ? [] : [`${folder}/findings/${finding.id}/case.sql`]),
+    ...(isShort ? [blob] : []),
+  ]
+  const isElsewhere = words.length === 0
+  const lines = (isElsewhere ? ['case.sql'] : words).map((word) =>
+    ['npx --no-install goldeneye', command, ...[word, ...targetFlags].map(quoteShellWord)].join(
+      ' ',
+    ),
+  )
+  return isElsewhere ? ['# with the case below in case.sql', ...lines] : lines
+}
+
+/** Example: `3 × row order: no ORDER BY`. */
+export function reasonText({ what, because, count }: CountedReason): string {
+  return `${formatCount(count)} × ${what}: ${because}`
+}
+
+/** Example: `3 × an error: Division by zero in expression; lines 3, 7, 9 (queries.sql)`. */
+export function changeText({ count, because, what }: CountedReason): string {
+  return `${formatCount(count)} × ${because} (${what})`
+}
+
+/** What concurrent clients did, such as `commits: 24 acknowledged` or `lost-race: 27 at the batch, 2 at COMMIT`. */
+export function clientLines({ clients }: Pick<CaseTables, 'clients'>): readonly string[] {
+  const whats = [...new Set(clients.map(({ what }) => what))].sort()
+  return whats.map((what) => {
+    const counts = clients.filter((one) => one.what === what)
+    const parts = counts.map(({ because, count }) => `${formatCount(count)} ${visible(because)}`)
+    return `${what}: ${parts.join(', ')}`
+  })
+}
+
+/**
+ * Warns if the two sides run different DuckDB versions. Undefined if they match, one is unknown, or
+ * there are no findings.
+ */
+export function versionsText(
+  run: Pick<RunSummary, 'reference' | 'subject'> & { readonly findings: readonly unknown[] },
+): string | undefined {
+  const { findings, reference, subject } = run
+  const [right, other] = [reference, subject].map(
+    (facts) => facts?.duckdb ?? duckdbVersionIn(facts?.version ?? ''),
+  )
+  if (findings.length === 0 || !right || !other || right === other) return undefined
+  const said = `the reference runs DuckDB v${right} and the subject v${other}: a finding may be a difference between these versions`
+  const isServer = subject?.profile !== 'duckdb'
+  return isServer
+    ? `${said}; --reference duckdb@${other} compares with its own, or duckdb:path/to/libduckdb.so where npm does not have it`
+    : said
+}

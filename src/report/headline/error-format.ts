@@ -1,0 +1,109 @@
+import { isServerLost } from '../../compat/findings.js'
+import { decodeMismatch } from '../../compat/mismatches.js'
+import {
+  isProcessCrash,
+  isUnfinished,
+  parseError,
+  parseFatalError,
+  type StoredError,
+} from '../../compat/outcomes.js'
+import { FAULTS } from '../../compat/symptoms.js'
+import { LIVENESS_CHECK, OWN_SESSION } from '../../model/liveness-check.js'
+import { UNFINISHED } from '../../model/outcome.js'
+import type { HeadlineInput } from './headline.js'
+import {
+  afterStep,
+  atStatement,
+  describeContext,
+  describeProtocolMode,
+  isErrorExpected,
+  statementOf,
+  stepOf,
+} from './statement-format.js'
+
+/** Returns the server's message, without the error class that goldeneye added. */
+function messageOf({ message }: StoredError): string {
+  return message || 'it has no message'
+}
+
+const COPY_OPTIONS = /^COPY .* FROM STDIN \S/i
+
+export function describeWrongOutcome(finding: HeadlineInput): string {
+  const { mismatch } = finding
+  // The reference imitates these options, some of which DuckDB itself lacks.
+  const whose = COPY_OPTIONS.test(statementOf(finding)) ? ", whose options are PostgreSQL's" : ''
+  const [expected, actual] = [parseError(mismatch.reference), parseError(mismatch.subject)]
+  if (actual) return `an error comes${describeContext(finding)}${whose}: ${messageOf(actual)}`
+  if (expected)
+    return `no error comes${atStatement(finding)}, where this one is due: ${messageOf(expected)}`
+  return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`
+}
+
+export function describeWrongError(finding: HeadlineInput): string | undefined {
+  const { summary, subject } = finding.mismatch
+  const { code, facts } = decodeMismatch(finding.mismatch)
+  if (code === 'sqlstate-internal' || code === 'sqlstate-unsupported')
+    return summary + atStatement(finding)
+  if (code !== 'wrong-error-class' && code !== 'unexpected-internal-error') return undefined
+  return `an error of class ${facts.expected} is due${atStatement(finding)}, and another comes: ${parseError(subject)?.text ?? subject}`
+}
+
+export function describeLostConnection(finding: HeadlineInput): string {
+  const { summary, subject } = finding.mismatch
+  if (decodeMismatch(finding.mismatch).code === 'connect-failed')
+    return `no session can be opened: ${subject}`
+  // The database may have crashed while the connection stays open.
+  if (isProcessCrash(subject)) return `${summary}: ${statementOf(finding) || 'a statement'}`
+  const closed = isServerLost(finding.observed) ? 'the server is lost' : 'the connection is closed'
+  const error = parseFatalError(stepOf(finding)?.subject)
+  if (error) return `${closed}${describeContext(finding)}, after the error: ${messageOf(error)}`
+  // A process may exit shortly after the statement that crashed it.
+  const before = afterStep(finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1])
+  const isOwn = stepOf(finding)?.session === OWN_SESSION || statementOf(finding) === LIVENESS_CHECK
+  if (isOwn && before) return closed + before
+  const at = describeContext(finding)
+  const isNamed = (finding.observed || finding.reduced) && !at.includes(' after ')
+  return describeCrashAfterError(finding) ?? closed + at + (isNamed ? before : '')
+}
+
+/**
+ * If the server was lost before a rerun, the best lead is an error that only the subject returned
+ * at the previous step.
+ */
+function describeCrashAfterError(finding: HeadlineInput): string | undefined {
+  const { mismatch, steps = [], observed } = finding
+  const stepIndex = (mismatch.stepIndex ?? 0) - 1
+  const { reference = '', subject = '' } = steps[stepIndex] ?? {}
+  const error = parseError(subject)
+  if (!error || parseError(reference) || !isServerLost(observed)) return undefined
+  const at = atStatement({ ...finding, mismatch: { ...mismatch, stepIndex } })
+  return `the server ends one statement after an error${at}: ${messageOf(error)}`
+}
+
+export function describeHang(finding: HeadlineInput): string {
+  const { subject } = finding.mismatch
+  if (finding.sighting?.fault === FAULTS.missingReadyForQuery) {
+    const after = isErrorExpected(finding)
+      ? `an error${describeProtocolMode(stepOf(finding))}`
+      : `the answer${atStatement(finding)}`
+    return `no ReadyForQuery follows ${after}, and the client waits for ever`
+  }
+  const isFlushed = /messages=\w*H/.test(stepOf(finding)?.delivery ?? '')
+  if (isFlushed && isErrorExpected(finding))
+    return `an error does not come to a client that waits for it after a Flush${describeProtocolMode(stepOf(finding))}`
+  return `${isUnfinished(subject) ? UNFINISHED : 'no answer comes'}${describeContext(finding)}`
+}
+
+/** Describes an ignored cancel request: the reference was interrupted, but the subject succeeded or hung. */
+export function describeIgnoredCancel(finding: HeadlineInput): string | undefined {
+  const { mismatch, summary, reference, subject } = finding.mismatch
+  const isOn = mismatch === 'hang' || (mismatch === 'outcome' && !parseError(subject))
+  if (!isOn || parseError(reference)?.errorClass !== 'interrupt') return undefined
+  const step = stepOf(finding)
+  const delivery = step?.delivery?.replace(/ cancel=\S+/, '')
+  const what =
+    decodeMismatch(finding.mismatch).code === 'truncated-by-cancel'
+      ? summary
+      : 'a cancel request does not stop a statement'
+  return `${what}${describeProtocolMode(step && { ...step, delivery })}`
+}

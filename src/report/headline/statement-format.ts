@@ -1,0 +1,160 @@
+import { parseError } from '../../compat/outcomes.js'
+import { clip } from '../../model/clip.js'
+import { wordTable } from '../../model/word-table.js'
+import { splitStatements } from '../../sql/split.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import type { EventStep } from '../events.js'
+import { clientMessages } from '../message-names.js'
+import { withVisibleStrings } from '../visible.js'
+import type { HeadlineInput } from './headline.js'
+
+export const STATEMENT_LENGTH_MAX = 70
+
+/** Returns a phrase with a leading space that locates the mismatch. Empty if the statement is unknown. */
+export function describeContext(finding: HeadlineInput): string {
+  // The reduction uses a query as a stand-in for any failing statement, so do not quote it.
+  const isAny = ['SELECT', ''].includes(statementKind(statementOf(finding)))
+  if (isErrorExpected(finding))
+    return ` in place of an error${isAny ? describeProtocolMode(stepOf(finding)) : atStatement(finding)}`
+  return atStatement(finding)
+}
+
+/** Whether the reference returned an error. goldeneye's own `not-sent` errors do not count. */
+export function isErrorExpected({ mismatch }: HeadlineInput): boolean {
+  const error = parseError(mismatch.reference)
+  return error !== undefined && error.errorClass !== 'not-sent'
+}
+
+/** Phrases for the options of a `-- @delivery` line, in the terms of PostgreSQL's documentation. */
+const PROTOCOL_MODE_PHRASES = wordTable({
+  simple: '',
+  extended: ' in the extended protocol',
+  prepared: ' as a prepared statement',
+  pipeline: ' in a pipeline',
+  copy: ' through COPY TO STDOUT',
+  'results=binary': 'binary results',
+  'params=binary': 'binary parameters',
+  'sync=each': 'a Sync after each statement',
+  abandon: 'a portal that stays open',
+  describe: 'Describe and no Execute',
+})
+
+export function describeProtocolMode(step: Partial<EventStep> | undefined): string {
+  const [kind = 'simple', ...options] = step?.delivery?.split(' ') ?? []
+  const inWords = (option: string) =>
+    PROTOCOL_MODE_PHRASES[option] ??
+    option
+      .replace(/^fetch=/, 'a row limit of ')
+      .replace(/^declared=.*/, '')
+      .replace(/^cancel=.*/, 'a cancel request')
+      .replace(/^messages=(.*)/, (_, letters) => `the messages ${clientMessages(letters)}`)
+  const parameter = step?.hasNull
+    ? 'a NULL parameter'
+    : step?.hasUndeclared && 'a parameter of undeclared type (OID 0)'
+  const all = [...options.map(inWords), parameter].filter(Boolean)
+  return `${PROTOCOL_MODE_PHRASES[kind] ?? ''}${all.length > 0 ? ` with ${all.join(' and ')}` : ''}`
+}
+
+/**
+ * Returns ` at STATEMENT` with its context. With `isAtEnd`, a minimal statement may use the rest of
+ * the headline.
+ */
+export function atStatement(finding: HeadlineInput, isAtEnd = false): string {
+  const text = statementOf(finding)
+  // A plain table read only reveals the effect of an earlier statement, so name that one too.
+  const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text) || isRepeated(finding)
+  // The same holds for an error whose minimal case needs a transaction, a setting, an earlier error
+  // or a cancel request.
+  const isLater =
+    ['outcome', 'error-class'].includes(finding.mismatch.mismatch) &&
+    finding.reduced?.minimal &&
+    (isAfterError(finding) ||
+      finding.steps?.some(
+        ({ text }) => /^(?:BEGIN|SET)\b/.test(statementKind(text)) || SESSION_STEP.test(text),
+      ))
+  const before = (isPlain || isLater) && describeEarlierSteps(finding)
+  const after = before && before !== text ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
+  const { length } = finding.reduced?.minimal ? splitStatements(text) : []
+  const count =
+    length > 1 && !stepOf(finding)?.delivery?.startsWith('pipeline')
+      ? `${length} statements in one text: `
+      : ''
+  const again = isRepeated(finding) ? 'a repeated ' : ''
+  const shown = text ? `${count || again}${text}` : stepOf(finding) && 'an empty statement'
+  const rest = describeProtocolMode(stepOf(finding)) + neededType(finding) + after
+  const isWhole = isAtEnd && !rest && finding.reduced?.minimal
+  return shown ? ` at ${isWhole ? shown : clip(shown, STATEMENT_LENGTH_MAX)}${rest}` : ''
+}
+
+/** Names the type that a failing write depends on. The reduction makes columns and parameters INTEGER where it can, so any other type matters. */
+function neededType(finding: HeadlineInput): string {
+  const { mismatch, reduced, steps = [], sighting } = finding
+  const isWrite = /^(?:INSERT|UPDATE|DELETE|MERGE|COPY)$/.test(statementKind(statementOf(finding)))
+  if (!reduced?.minimal || !isWrite || !FAILS.includes(mismatch.mismatch)) return ''
+  const columns = steps.flatMap(
+    ({ text }) => ONE_COLUMN.exec(text)?.[1]?.replaceAll(' [', '[') ?? [],
+  )
+  const parameters = sighting?.skeleton.includes('?') ? sighting.types : []
+  const [type, ...more] = new Set([...columns, ...parameters].filter((one) => one !== 'INTEGER'))
+  return type && more.length === 0 ? `, for the type ${type}` : ''
+}
+
+const FAILS = ['outcome', 'crash', 'hang']
+
+/** Matches a table with a single, unconstrained column. */
+const ONE_COLUMN = /^CREATE TABLE [^(]+\(\w+ (\w+(?:\(.*\))?(?: ?\[\d*\])*)\)$/
+
+/** Whether the minimal case needs to run the same statement twice, as a stale plan or cache would require. */
+function isRepeated({ steps = [], mismatch: { stepIndex = 0 }, reduced }: HeadlineInput): boolean {
+  const { text, delivery, session } = steps[stepIndex] ?? {}
+  const isSame = (one: EventStep) =>
+    one.text === text && one.delivery === delivery && one.session === session
+  return reduced?.minimal === true && steps.slice(0, stepIndex).some(isSame)
+}
+
+const SESSION_STEP = /^-- (\w+ session \S+)$/
+
+/**
+ * Describes the step before the mismatch. If that is a session step, lists the kinds of all earlier
+ * steps except CREATE.
+ */
+function describeEarlierSteps(finding: HeadlineInput): string | undefined {
+  const { steps = [], mismatch } = finding
+  const before = steps.slice(0, mismatch.stepIndex ?? 0).map(sentText)
+  const last = before.at(-1)
+  if (isAfterError(finding)) return `a failed ${statementKind(last ?? '')}`
+  // The reducer replaces a simple query whose text does not matter with `SELECT 0`.
+  if (last === 'SELECT 0' && !steps[before.length - 1]?.delivery) return 'a simple query'
+  if (last === undefined || statementKind(last) === 'SELECT') return undefined
+  if (!SESSION_STEP.test(last)) return last + describeProtocolMode(steps[before.length - 1])
+  const kinds = before.map((text) => SESSION_STEP.exec(text)?.[1] ?? statementKind(text))
+  return kinds.filter((kind) => !kind.startsWith('CREATE')).join(', ')
+}
+
+function isAfterError({ steps = [], mismatch: { stepIndex = 0 } }: HeadlineInput): boolean {
+  return parseError(steps[stepIndex - 1]?.reference) !== undefined
+}
+
+export function stepOf({ mismatch, steps = [] }: HeadlineInput): EventStep | undefined {
+  return steps[mismatch.stepIndex ?? steps.length - 1]
+}
+
+/** Returns the SQL of the statement with the mismatch, or an empty string if it is unknown. */
+export function statementOf(finding: HeadlineInput): string {
+  return sentText(stepOf(finding) ?? { text: finding.statement ?? '' })
+}
+
+/** Returns the SQL that the subject got. A driver session sends the PostgreSQL form, not the reference's. */
+function sentText({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
+  const sent = driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text
+  return withVisibleStrings(sent.trim().replace(/^;$/, ''))
+}
+
+export function afterStep(step: EventStep | undefined): string {
+  const text = step && sentText(step).replace(SESSION_STEP, '$1')
+  // Leave room for the difference that follows.
+  const sent = describeProtocolMode(step)
+  const room = Math.max(STATEMENT_LENGTH_MAX - sent.length, STATEMENT_LENGTH_MAX / 2)
+  const failed = parseError(step?.reference) ? 'a failed ' : ''
+  return text ? ` after ${failed}${clip(text, room)}${sent}` : ''
+}

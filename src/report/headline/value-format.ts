@@ -1,0 +1,199 @@
+import { decodeMismatch } from '../../compat/mismatches.js'
+import {
+  FAULTS,
+  isUnreadable,
+  isUnspecific,
+  parseReplacement,
+  parseValueSymptom,
+  type ValueSymptom,
+} from '../../compat/symptoms.js'
+import { clip } from '../../model/clip.js'
+import { isSingleValueSelect } from '../../sql/one-value.js'
+import { nameOfOid } from '../../types/sql-types.js'
+import { parseMarked } from '../../values/postgres/column-reader.js'
+import type { HeadlineInput } from './headline.js'
+import {
+  formatNameList,
+  listSameFormatSymptoms,
+  NESTED,
+  TYPES_LENGTH_MAX,
+  typesIn,
+} from './scope.js'
+import { atStatement, describeProtocolMode, statementOf, stepOf } from './statement-format.js'
+
+/** Limits the sent value, so that the protocol mode after it still fits. */
+const SENT_LENGTH_MAX = 45
+
+const NULL_TEXT = 'the text NULL'
+
+export function describeWrongValue(finding: HeadlineInput): string {
+  const { sighting } = finding
+  const cells = wrongCellsOf(finding)
+  const summary = cells
+    ? `(${cells.expected.join(' | ')}) became (${cells.actual.join(' | ')})`
+    : finding.mismatch.summary
+  // If the statement only selects the value, the value says it all.
+  const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
+    ? describeProtocolMode(stepOf(finding))
+    : atStatement(finding, true)
+  const { type, how } = parseValueSymptom(sighting?.shows ?? '') ?? {}
+  const isNestedText = sighting?.fault === FAULTS.nestedText
+  if (type === undefined || how === undefined)
+    return isNestedText
+      ? `lists come as PostgreSQL's arrays and in DuckDB's brackets: ${summary}${where}`
+      : (describeModeDifference(finding) ?? `a wrong value: ${summary}${where}`)
+  if (type === 'UNION' && cells?.expected.join() === NULL_TEXT && cells.actual.join() === 'NULL')
+    return `a UNION whose member is NULL is sent as NULL, although it is not NULL itself${where}`
+  const names = typeNames(finding, { type, how })
+  const types = formatNameList(names, TYPES_LENGTH_MAX)
+  if (sighting?.fault === FAULTS.rawBytes)
+    return `values of type ${types} are sent as raw bytes in place of their text${atStatement(finding)}`
+  if (sighting?.fault === FAULTS.unquotedElements)
+    return `an element of an array is sent without the quotes that it needs: ${summary}${atStatement(finding)}`
+  if (isNestedText && /^VARCHAR.*\[\d+\]/.test(sighting.types.join()) && !findReportedType(finding))
+    return `DuckDB's own text of a ${sighting.types.join()} is passed on, whose elements have no quotes and cannot be read back: ${summary}${where}`
+  const manner = formatSymptomSuffix(finding, { type, how })
+  // The statement comes last, so that clipping a long headline keeps the values.
+  return (
+    describeUnreadable(finding, cells, names) ??
+    `a wrong value of type ${types}${manner}: ${summary}${where}`
+  )
+}
+
+/** Names both protocol modes, because either result may be the wrong one. */
+function describeModeDifference(finding: HeadlineInput): string | undefined {
+  const { modes = [], expectedRow, actualRow } = decodeMismatch(finding.mismatch).facts
+  if (!expectedRow || !actualRow || modes[0] === modes[1]) return undefined
+  const values = [expectedRow, actualRow].map((row) => `(${row.join(' | ')})`)
+  const both = modes.map(
+    (delivery, at) => values[at] + (describeProtocolMode({ delivery }) || ' in a simple query'),
+  )
+  return `a value depends on how it is asked for: ${both.join(', ')}, at ${statementOf(finding)}`
+}
+
+function becameFinite({ sighting }: HeadlineInput): boolean {
+  return (
+    sighting?.fault === FAULTS.finiteInfinity ||
+    parseValueSymptom(sighting?.shows ?? '')?.how === FAULTS.finiteInfinity
+  )
+}
+
+/** Lists the finding's type, and the other types with the same symptom. */
+function typeNames(finding: HeadlineInput, { type, how }: ValueSymptom): readonly string[] {
+  const { sighting } = finding
+  const isAlike = (one: string) => {
+    if (sighting?.fault === FAULTS.rawBytes) return true
+    const other = parseValueSymptom(one)?.how ?? ''
+    if (becameFinite(finding)) return parseReplacement(other)?.expected === 'infinity'
+    return isUnreadable(how) ? isUnreadable(one) : other === how
+  }
+  // If a whole MAP or STRUCT is unreadable, the type of its first member is irrelevant.
+  const named = (one: string) =>
+    (isUnreadable(how) ? one.replace(/^.* in (?=MAP|STRUCT)/, '') : one).replaceAll(
+      ' in LIST',
+      '[]',
+    )
+  // `shows` omits the element type of a list that is compared as a whole, and reports an array as a list.
+  const only = sighting?.types.length === 1 ? sighting.types.join() : ''
+  const isArray = /^\w+\[\d+\]$/.test(only)
+  const own = (type === 'LIST' || isArray ? only : '') || named(type)
+  const others = typesIn(listSameFormatSymptoms(finding).filter(isAlike))
+    .filter((one) => one !== type && !(isArray && one.endsWith(' in LIST')))
+    .map(named)
+  // Only a few types are shown, so plain types go before nested ones.
+  return [...new Set([own, ...others.filter((one) => !NESTED.test(one)), ...others])]
+}
+
+/**
+ * Returns the symptom in parentheses. Omitted if the same type also has wrong values without a
+ * specific pattern.
+ */
+function formatSymptomSuffix(finding: HeadlineInput, { type, how }: ValueSymptom): string {
+  const others = listSameFormatSymptoms(finding).flatMap((one) => parseValueSymptom(one) ?? [])
+  const isVague = [{ type, how }, ...others].some((one) => one.type === type && isUnspecific(one))
+  return isVague || isUnreadable(how) ? '' : ` (${how})`
+}
+
+/**
+ * Describes a single cell that cannot be parsed as its type: `(true) became (not BOOLEAN (psycopg
+ * reads False): true)`.
+ */
+function describeUnreadable(
+  finding: HeadlineInput,
+  cells: WrongCells | undefined,
+  names: readonly string[],
+): string | undefined {
+  const { sighting, reduced } = finding
+  if (!sighting || cells?.expected.length !== 1) return undefined
+  const [right] = cells.expected
+  const [marked] = sighting.types.flatMap(
+    (type) => parseMarked(cells.actual.join(' | '), type) ?? [],
+  )
+  if (!marked) return undefined
+  const { reads, text } = marked
+  const needs = sighting.uses?.length ? atStatement(finding) : describeProtocolMode(stepOf(finding))
+  const sent = `${right} is sent as ${clip(text, SENT_LENGTH_MAX) || 'an empty text'}${needs}`
+  const types = formatNameList(names, TYPES_LENGTH_MAX)
+  const these = names.length > 1 ? `values of type ${types} are` : `a value of type ${types} is`
+  if (becameFinite(finding))
+    return `a wrong value of type ${types} (${FAULTS.finiteInfinity}): ${sent}`
+  if (reads?.startsWith('oid '))
+    return `${these} not in the binary format of the described OID: as ${pgNameOf(reads) ?? reads}, ${sent}`
+  // Claim that clients misread the text only if a client is known to do so.
+  const said = text === right ? `${text} is not PostgreSQL's spelling${needs}` : sent
+  if (reads) return `clients misread values of type ${types}: ${said} (${reads})`
+  // If no literal reproduces it, the engine computed the wrong value: 1 // 2 gives 0.5.
+  const isComputed = reduced?.minimal && sighting.uses?.length && !isSingleValueSelect(sighting)
+  // An ENUM has no text format, so a text that is not one of its labels is a wrong value.
+  if (isComputed || parseValueSymptom(sighting.shows)?.type === 'ENUM')
+    return `a wrong value of type ${types}: ${sent}`
+  const other = findReportedType(finding)
+  if (other) return `${these} described and sent as ${other}: ${sent}`
+  return sighting.types.some((one) => ONLY_IN_DUCKDB.test(one))
+    ? `${these} sent as a text that cannot be read back: ${sent}`
+    : `${these} not in PostgreSQL's text format: ${sent}`
+}
+
+/** PostgreSQL has no text format for these types, so a headline must not ask for one. */
+const ONLY_IN_DUCKDB = /^(?:MAP|UNION)\(|\[\d+\]/
+
+/** Returns the type that the server reports instead. The text may be valid for that type. */
+function findReportedType(finding: HeadlineInput): string | undefined {
+  const { sighting, shows = [] } = finding
+  // goldeneye accepts any OID for a type that only DuckDB has, so `shows` cannot have this one.
+  const own = nameOfOid(stepOf(finding)?.oid ?? 0)
+  if (sighting?.fault === FAULTS.nestedText && /^jsonb?$/.test(own ?? '')) return own
+  const replaced = shows.flatMap((one) => parseReplacement(one) ?? [])
+  return replaced
+    .filter(({ expected }) => expected === sighting?.types.join())
+    .flatMap(({ actual }) => pgNameOf(actual) ?? [])[0]
+}
+
+interface WrongCells {
+  readonly expected: readonly string[]
+  readonly actual: readonly string[]
+}
+
+/** The cells of a wrong row. For a minimal case, only the wrong cells, and opaque values without quotes. */
+function wrongCellsOf({ mismatch, reduced }: HeadlineInput): WrongCells | undefined {
+  const { expectedRow: expected, actualRow: actual, modes } = decodeMismatch(mismatch).facts
+  if (!expected || !actual || modes) return undefined
+  const isWrong = (_: string, at: number) => expected[at] !== actual[at]
+  if (!reduced?.minimal || expected.length !== actual.length || !expected.some(isWrong))
+    return { expected, actual }
+  const plain = (cell: string) =>
+    /^\?"(?!NULL")((?:[^"\\]|\\.)*)"$/s.exec(cell)?.[1]?.replaceAll(/\\(["\\])/g, '$1') ??
+    (cell.replace(/^\?"NULL"/, NULL_TEXT) || 'an empty text')
+  return {
+    expected: expected.filter(isWrong).map(plain),
+    actual: actual.filter(isWrong).map(plain),
+  }
+}
+
+/**
+ * Returns PostgreSQL's type name for `oid 25`, or for `oid 25 modifier 0` from a server that sends
+ * no modifiers.
+ */
+export function pgNameOf(said = ''): string | undefined {
+  return nameOfOid(Number(/^oid (\d+)(?: modifier 0)?$/.exec(said)?.[1]))
+}

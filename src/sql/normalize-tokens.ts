@@ -1,0 +1,144 @@
+import { closingBracket, depthChange, outsideBrackets, splitAtCommas } from './brackets.js'
+import { isKeyword } from './keywords.js'
+import type { Token } from './lexer.js'
+
+/** Maps a token to a mask that all tokens of its kind share. For example, every string has the same mask. */
+export type TokenMask = (tokens: readonly Token[], index: number) => string
+
+/**
+ * Normalizes tokens so that equivalent statements get the same skeleton. The result need not be
+ * valid SQL.
+ */
+export function normalizeTokens(tokens: readonly Token[], mask: TokenMask): readonly Token[] {
+  const steps = [withoutCasts, withoutAliases, withoutSigns, withoutDoubleBrackets]
+  const plain = steps.reduce((current, step) => step(current), withoutEnd(tokens))
+  return shortenClauses(plain, mask)
+}
+
+function withoutEnd(tokens: readonly Token[]): readonly Token[] {
+  return tokens.at(-1)?.text === ';' ? withoutEnd(tokens.slice(0, -1)) : tokens
+}
+
+/** Rewrites `CAST(x AS T)` to `x::T`, or to `(x)::T` if x has more than one token. */
+function withoutCasts(tokens: readonly Token[]): readonly Token[] {
+  const at = tokens.findIndex(
+    (token, index) => /^cast$/i.test(token.text) && tokens[index + 1]?.text === '(',
+  )
+  if (at < 0) return tokens
+  const end = closingBracket(tokens, at + 1)
+  const as = castAs(tokens, at + 2, end)
+  if (as === undefined) return tokens
+  const value = tokens.slice(at + 2, as)
+  const opened =
+    value.length > 1 ? [tokens[at + 1] as Token, ...value, tokens[end] as Token] : value
+  const cast: Token = { kind: 'operator', text: '::', start: tokens[as]?.start ?? 0 }
+  const inside = [...tokens.slice(0, at), ...opened, cast, ...tokens.slice(as + 1, end)]
+  return withoutCasts([...inside, ...tokens.slice(end + 1)])
+}
+
+function castAs(tokens: readonly Token[], from: number, end: number): number | undefined {
+  return [...outsideBrackets(tokens, from, end)].find((at) => /^as$/i.test(tokens[at]?.text ?? ''))
+}
+
+/** Removes aliases. `WITH c AS (...)`, `AS SELECT` and the names in an ATTACH are kept. */
+function withoutAliases(tokens: readonly Token[]): readonly Token[] {
+  const kept: Token[] = []
+  for (let at = 0; at < tokens.length; at += 1) {
+    if (!isAlias(tokens, at)) {
+      kept.push(tokens[at] as Token)
+      continue
+    }
+    at += 1
+    if (tokens[at + 1]?.text === '(') at = closingBracket(tokens, at + 1)
+  }
+  return kept
+}
+
+function isAlias(tokens: readonly Token[], at: number): boolean {
+  const [name, token] = [tokens[at + 1], tokens[at]]
+  if (
+    token?.kind !== 'word' ||
+    !/^as$/i.test(token.text) ||
+    /^attach$/i.test(tokens[0]?.text ?? '')
+  )
+    return false
+  return name?.kind === 'quoted-identifier' || (name?.kind === 'word' && !isKeyword(name.text))
+}
+
+function withoutSigns(tokens: readonly Token[]): readonly Token[] {
+  return tokens.filter(({ text }, at) => {
+    if (text !== '-' && text !== '+') return true
+    const before = tokens[at - 1]
+    const isBinary =
+      before !== undefined &&
+      (before.kind === 'number' ||
+        before.kind === 'quoted-identifier' ||
+        before.kind === 'string' ||
+        before.kind === 'parameter' ||
+        before.text === ')' ||
+        before.text === ']' ||
+        (before.kind === 'word' && !isKeyword(before.text)))
+    return isBinary || tokens[at + 1]?.kind !== 'number'
+  })
+}
+
+/** Rewrites `((x))` to `(x)`. */
+function withoutDoubleBrackets(tokens: readonly Token[]): readonly Token[] {
+  const dropped = new Set<number>()
+  tokens.forEach(({ text }, at) => {
+    if (text !== '(' || tokens[at + 1]?.text !== '(') return
+    const [outer, inner] = [closingBracket(tokens, at), closingBracket(tokens, at + 1)]
+    if (outer !== inner + 1) return
+    dropped.add(at)
+    dropped.add(outer)
+  })
+  return tokens.filter((_, at) => !dropped.has(at))
+}
+
+const CLAUSE_WORDS = new Set(
+  `SELECT DISTINCT FROM WHERE GROUP HAVING ORDER BY LIMIT OFFSET RETURNING QUALIFY WINDOW UNION EXCEPT INTERSECT JOIN ON
+  USING VALUES SET`.split(/\s+/),
+)
+
+function isLead({ kind, text }: Token): boolean {
+  return text === ';' || (kind === 'word' && CLAUSE_WORDS.has(text.toUpperCase()))
+}
+
+/** Shortens each clause, starting with those inside brackets. */
+function shortenClauses(tokens: readonly Token[], mask: TokenMask): readonly Token[] {
+  const clauses: Token[][] = [[]]
+  for (let at = 0; at < tokens.length; at += 1) {
+    const token = tokens[at] as Token
+    if (isLead(token)) clauses.push([])
+    clauses.at(-1)?.push(token)
+    if (depthChange(token) !== 1) continue
+    const end = closingBracket(tokens, at)
+    const inside = shortenClauses(tokens.slice(at + 1, end), mask)
+    clauses.at(-1)?.push(...inside, ...tokens.slice(end, end + 1))
+    at = end
+  }
+  return clauses.flatMap((clause) => shortenedClause(clause, mask))
+}
+
+/** Removes items that have the same shape as the item before them, and sorts the items of a SELECT by their shapes. */
+function shortenedClause(clause: readonly Token[], mask: TokenMask): readonly Token[] {
+  const lead = clause.slice(0, clause[0] && isLead(clause[0]) ? 1 : 0)
+  const items = splitAtCommas(clause.slice(lead.length)).map((item) => ({
+    item,
+    shape: item.map((_, at) => mask(item, at)).join(' '),
+  }))
+  const word = lead[0]?.text ?? ''
+  const ordered = /^(?:select|distinct|returning)$/i.test(word)
+    ? items.toSorted((one, other) => compare(one.shape, other.shape))
+    : items
+  // Keep all tables in a FROM, because two tables are a join even if they have the same shape.
+  const isFrom = /^from$/i.test(word)
+  const kept = ordered.filter(({ shape }, at) => isFrom || shape !== ordered[at - 1]?.shape)
+  return [...lead, ...kept.flatMap(({ item }, at) => (at > 0 ? [COMMA, ...item] : item))]
+}
+
+const COMMA: Token = { kind: 'operator', text: ',', start: 0 }
+
+function compare(one: string, other: string): number {
+  return one < other ? -1 : one > other ? 1 : 0
+}

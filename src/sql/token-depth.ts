@@ -1,0 +1,23 @@
+import { significantTokens, type Token } from './lexer.js'
+
+export interface TokenWithDepth {
+  readonly token: Token
+  /** Upper case for a word, the text itself for anything else. */
+  readonly word: string
+  readonly depth: number
+}
+
+export function tokenizeWithDepth(sql: string): readonly TokenWithDepth[] {
+  let depth = 0
+  return significantTokens(sql).map((token) => {
+    if (token.text === ')') depth -= 1
+    const word = token.kind === 'word' ? token.text.toUpperCase() : token.text
+    const placed = { token, word, depth }
+    if (token.text === '(') depth += 1
+    return placed
+  })
+}
+
+export function hasWord(tokens: readonly TokenWithDepth[], words: ReadonlySet<string>): boolean {
+  return tokens.some(({ token, word }) => token.kind === 'word' && words.has(word))
+}

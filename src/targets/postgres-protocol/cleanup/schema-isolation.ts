@@ -1,0 +1,68 @@
+import { UsageError } from '../../../model/errors.js'
+import { type Failure, isDiskFull, type Outcome } from '../../../model/outcome.js'
+import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
+import { firstCell } from '../../first-cell.js'
+
+type Query = (sql: string) => Promise<Outcome>
+
+/**
+ * Throws UsageError if `--unprotected` names a different database than the one the endpoint is
+ * connected to.
+ */
+export async function verifyUnprotectedDatabase(
+  unprotected: string | undefined,
+  { address, query }: { readonly address: string; readonly query: Query },
+): Promise<void> {
+  if (unprotected === undefined) return
+  const database = firstCell(await query('SELECT current_database()'))
+  if (database !== unprotected)
+    throw new UsageError(
+      `--unprotected ${unprotected} is not the database of ${address}, which is ${database ?? 'not known'}.`,
+      'Name the database in which every statement may change everything.',
+    )
+}
+
+/**
+ * Creates a schema and a table, and checks that the table ends up in that schema: some servers
+ * acknowledge statements that they ignore. Throws UsageError if a case would not get its own
+ * schema. Returns the server's error if a privilege or disk space is missing.
+ */
+export async function verifySchemaIsolation(
+  name: string,
+  address: string,
+  query: Query,
+): Promise<Failure | undefined> {
+  const schema = quoteIdentifier(name)
+  const table = `${name}_mark`
+  const made = await query(`CREATE SCHEMA ${schema}`)
+  if (made.kind === 'error') return made
+  if (made.kind === 'unknown') return undefined
+  const created = await query(`CREATE TABLE ${schema}.${quoteIdentifier(table)} (a INTEGER)`)
+  const found = await query(
+    `SELECT table_schema FROM information_schema.tables WHERE table_name = ${quoteString(table)}`,
+  )
+  const tableSchemas =
+    found.kind === 'rows' ? found.rows.map(([tableSchema]) => tableSchema ?? '') : []
+  const elsewhere = tableSchemas.filter((tableSchema) => tableSchema !== name)
+  // This is safe because the table name is unique to this check.
+  for (const tableSchema of elsewhere)
+    await query(`DROP TABLE ${quoteIdentifier(tableSchema)}.${quoteIdentifier(table)}`)
+  await query(`DROP SCHEMA ${schema} CASCADE`)
+  if (elsewhere.length > 0) {
+    const put = `it puts a table of the schema ${name} into ${elsewhere.join(', ')}`
+    throw noIsolationError(address, put)
+  }
+  if (created.kind === 'error' && isDiskFull(created)) return created
+  if (created.kind === 'error' && tableSchemas.length === 0) {
+    const says = `it answers CREATE SCHEMA, and then says: ${created.message}`
+    throw noIsolationError(address, says)
+  }
+  return undefined
+}
+
+function noIsolationError(address: string, what: string): UsageError {
+  return new UsageError(
+    `On ${address} a case has no place of its own: ${what.replace(/\.$/, '')}.`,
+    'Give each run a database of its own that may be lost, and name it: --unprotected <database>.',
+  )
+}

@@ -1,0 +1,255 @@
+import { serialize } from 'pg-protocol/dist/serializer.js'
+import type { Column, Notice, Outcome, TransactionStatus } from '../../../model/outcome.js'
+import type { Delivery, Statement, WireForm } from '../../../model/statement.js'
+import { asksForCopyData } from '../../../sql/copy-from-stdin.js'
+import { parametersOf } from '../../../sql/parameters.js'
+import { splitStatements } from '../../../sql/split.js'
+import type { WireParameter } from '../parameter-oids.js'
+
+export interface WireStatement {
+  readonly text: string
+  readonly delivery: Delivery
+  readonly parameters: readonly WireParameter[]
+  readonly wire?: WireForm
+  readonly prepared?: PreparedName
+  /** The data for the first COPY FROM STDIN in `text`. */
+  readonly copyData?: Uint8Array
+}
+
+/** A session's named prepared statement. */
+export interface PreparedName {
+  readonly name: string
+  /** Whether the server has already parsed it. */
+  readonly isParsed: boolean
+  /** The columns of its last result, for a driver that does not describe the statement again. */
+  readonly columns?: readonly Column[]
+}
+
+export interface WireReply {
+  readonly outcomes: readonly Outcome[]
+  readonly status: TransactionStatus | undefined
+  readonly notices?: readonly Notice[]
+}
+
+export interface Paging {
+  /** Rows for each Execute, 1 or more. */
+  readonly rowsMax: number
+  /** Whether only the first page is wanted. */
+  readonly isAbandoned: boolean
+}
+
+export type ExpectedResponse =
+  /**
+   * `asRows`: the format of the COPY in which goldeneye wrapped the statement. The COPY's data is
+   * the statement's result.
+   */
+  | { readonly kind: 'query'; readonly asRows: 'text' | 'binary' | undefined }
+  | { readonly kind: 'parse' | 'sync' }
+  /** `columns`: the result columns that a driver has cached and does not request again. */
+  | { readonly kind: 'bind'; readonly formats: string; readonly columns?: readonly Column[] }
+  /** `formats`: one digit per column, or one digit for all columns. 1 means binary. */
+  | { readonly kind: 'describe' | 'describe-only'; readonly formats: string }
+  /** A Describe before Bind. `oids`: the types of the parameters that are sent in binary, or 0 for text. */
+  | { readonly kind: 'describe-first'; readonly oids: readonly number[] }
+  | { readonly kind: 'execute'; readonly paging: Paging | undefined }
+  /**
+   * Messages deferred until all earlier responses have arrived, because a driver would wait here or
+   * a pending COPY would ignore a Sync.
+   */
+  | { readonly kind: 'held'; readonly bytes: Buffer }
+
+/** The bytes to send together for a statement, and the responses that the endpoint must return, in order. */
+export interface MessageBatch {
+  readonly bytes: Buffer
+  readonly owed: readonly ExpectedResponse[]
+  /** The data to send when the endpoint first requests COPY input. */
+  readonly copyData?: Uint8Array
+}
+
+interface Part {
+  readonly bytes: readonly Buffer[]
+  readonly owed: readonly ExpectedResponse[]
+  /** Nothing may be sent after this part until the endpoint has received the COPY data. */
+  readonly isCopyIn?: boolean
+  /** The client waits for the responses to this part before it continues. */
+  readonly isAwaited?: boolean
+}
+
+const SYNC: Part = { bytes: [serialize.sync()], owed: [{ kind: 'sync' }] }
+
+export function buildMessageBatch(statement: WireStatement): MessageBatch {
+  const { copyData } = statement
+  return { ...joinParts(buildParts(statement)), copyData }
+}
+
+/**
+ * Replaces each Sync after the Bind with a Flush, because outside a transaction the Sync would
+ * close the portal. No driver sends that sequence, but a case may have lost its BEGIN.
+ */
+export function keepPortalOpen(statement: WireStatement): WireStatement {
+  const { wire } = statement
+  const messages = wire?.messages?.replaceAll(/(?<=B.*)S/g, 'H')
+  return messages === wire?.messages ? statement : { ...statement, wire: { ...wire, messages } }
+}
+
+/** Whether the client sends a Flush for this statement and waits for responses before its Sync. */
+export function waitsAtFlush({ sql, delivery, wire }: Statement): boolean {
+  if (delivery === 'simple' || delivery === 'copy') return false
+  return wire?.fetchRows !== undefined || !!wire?.messages?.includes('H') || asksForCopyData(sql)
+}
+
+/** Defers everything after a COPY FROM STDIN, or after a point at which a driver waits. */
+function joinParts(parts: readonly Part[]): Pick<MessageBatch, 'bytes' | 'owed'> {
+  const end = parts.findIndex(({ isCopyIn, isAwaited }) => isCopyIn || isAwaited) + 1
+  const first = end === 0 ? parts : parts.slice(0, end)
+  const bytes = Buffer.concat(first.flatMap((part) => part.bytes))
+  const owed = first.flatMap((part) => part.owed)
+  if (end === 0) return { bytes, owed }
+  const rest = joinParts(parts.slice(end))
+  return {
+    bytes: first.at(-1)?.isAwaited ? bytes : Buffer.concat([bytes, serialize.flush()]),
+    owed: [...owed, { kind: 'held', bytes: rest.bytes }, ...rest.owed],
+  }
+}
+
+function buildParts(statement: WireStatement): readonly Part[] {
+  switch (statement.delivery) {
+    case 'simple':
+      return [
+        { bytes: [serialize.query(statement.text)], owed: [{ kind: 'query', asRows: undefined }] },
+      ]
+    case 'copy':
+      return [copy(statement)]
+    case 'pipeline':
+      return pipeline(statement)
+    case 'extended':
+    case 'prepared':
+      return extended(statement, statement.prepared)
+  }
+}
+
+/**
+ * Wraps a statement in COPY TO STDOUT. If the text is not exactly one statement, it is wrapped
+ * whole and the endpoint rejects it.
+ */
+function copy({ text, wire }: WireStatement): Part {
+  const slices = splitStatements(text)
+  const asRows = wire?.results ?? 'text'
+  const format = asRows === 'binary' ? ' (FORMAT "binary")' : ''
+  const words = `COPY (${slices.length === 1 ? slices[0]?.text : text}) TO STDOUT${format}`
+  return { bytes: [serialize.query(words)], owed: [{ kind: 'query', asRows }] }
+}
+
+function pipeline(statement: WireStatement): readonly Part[] {
+  const { text, parameters, wire } = statement
+  const texts = splitStatements(text).map((slice) => slice.text)
+  const parts = (texts.length === 0 ? [''] : texts).flatMap((one) => {
+    const used = texts.length > 1 ? parametersOf(one, parameters) : parameters
+    const messages = oneStatement({ ...statement, text: one, parameters: used })
+    return wire?.sync === 'each' ? [...messages, SYNC] : messages
+  })
+  return wire?.sync === 'each' ? parts : [...parts, SYNC]
+}
+
+/** When paging, the Sync follows the last page, because outside a transaction it would close the portal. */
+function extended(statement: WireStatement, prepared: WireStatement['prepared']): readonly Part[] {
+  const { wire } = statement
+  if (wire?.fetchRows === undefined || wire.describeOnly || asksForCopyData(statement.text))
+    return [...oneStatement(statement, { prepared }), SYNC]
+  const paging = { rowsMax: wire.fetchRows, isAbandoned: wire.abandon === true }
+  return [
+    ...oneStatement(statement, { prepared, paging }),
+    { bytes: [serialize.flush()], owed: [] },
+  ]
+}
+
+interface StatementOptions {
+  readonly prepared?: WireStatement['prepared']
+  readonly paging?: Paging
+}
+
+function oneStatement(statement: WireStatement, options: StatementOptions = {}): readonly Part[] {
+  const letters = messageSequence(statement.wire, options.prepared?.isParsed === true)
+  const groups = letters.match(/[^SH]+[SH]?/g) ?? []
+  let isBound = false
+  return groups.map((group) => {
+    const sent = [...group].map((letter) => {
+      isBound ||= letter === 'B'
+      return buildMessage(letter, { ...statement, ...options, isBound })
+    })
+    return {
+      bytes: sent.flatMap(({ bytes }) => bytes),
+      owed: sent.flatMap(({ owed }) => owed),
+      isCopyIn: group.endsWith('E') && asksForCopyData(statement.text),
+      isAwaited: /[SH]$/.test(group),
+    }
+  })
+}
+
+function messageSequence({ describeOnly, messages }: WireForm = {}, isParsed: boolean): string {
+  if (describeOnly) return isParsed ? 'D' : 'PD'
+  if (messages !== undefined && (isParsed || messages.includes('P'))) return messages
+  return isParsed ? 'BDE' : 'PBDE'
+}
+
+interface MessageContext extends WireStatement, StatementOptions {
+  /** Whether Bind was sent, so that Describe refers to the portal instead of the statement. */
+  readonly isBound: boolean
+}
+
+function buildMessage(letter: string, context: MessageContext): Part {
+  const { text, parameters, wire, prepared, paging, isBound } = context
+  const name = prepared?.name ?? ''
+  const formats = wire?.formats ?? (wire?.results === 'binary' ? '1' : '')
+  switch (letter) {
+    case 'P': {
+      const types = parameters.map(({ oid }, at) => (wire?.declared?.[at] === '0' ? 0 : oid))
+      return { bytes: [serialize.parse({ name, text, types })], owed: [{ kind: 'parse' }] }
+    }
+    case 'B': {
+      const values = parameters.map(({ bytes, text: value }) => bytes ?? value)
+      const bytes = serialize.bind({ statement: name, values, binary: formats === '1' })
+      const owed = { kind: 'bind', formats, columns: prepared?.columns } as const
+      return { bytes: [formats.length > 1 ? withFormats(bytes, formats) : bytes], owed: [owed] }
+    }
+    case 'D': {
+      if (wire?.describeOnly)
+        return {
+          bytes: [serialize.describe({ type: 'S', name })],
+          owed: [{ kind: 'describe-only', formats }],
+        }
+      if (isBound)
+        return {
+          bytes: [serialize.describe({ type: 'P' })],
+          owed: [{ kind: 'describe', formats }],
+        }
+      const oids = parameters.map(({ bytes, oid }) => (bytes ? oid : 0))
+      return {
+        bytes: [serialize.describe({ type: 'S', name })],
+        owed: [{ kind: 'describe-first', oids }],
+      }
+    }
+    case 'E':
+      return {
+        bytes: [serialize.execute({ rows: paging?.rowsMax })],
+        owed: [{ kind: 'execute', paging }],
+      }
+    case 'H':
+      return { bytes: [serialize.flush()], owed: [] }
+    default:
+      return SYNC
+  }
+}
+
+/**
+ * Sets per-column result formats in a Bind message. The library can only write one format for all
+ * columns, at the end of the message.
+ */
+function withFormats(bind: Buffer, formats: string): Buffer {
+  const codes = Buffer.alloc(2 + 2 * formats.length)
+  codes.writeInt16BE(formats.length)
+  for (const [at, format] of [...formats].entries()) codes.writeInt16BE(Number(format), 2 + 2 * at)
+  const message = Buffer.concat([bind.subarray(0, -4), codes])
+  message.writeInt32BE(message.length - 1, 1)
+  return message
+}

@@ -1,0 +1,458 @@
+import { serialize } from 'pg-protocol/dist/serializer.js'
+import type {
+  Cell,
+  Column,
+  DeclaredType,
+  Outcome,
+  Row,
+  TransactionStatus,
+} from '../../../model/outcome.js'
+import { pgTypeOf } from '../../../types/sql-types.js'
+import { holdsBytes } from '../../../values/postgres/cell-encoding.js'
+import {
+  affectedRows,
+  type BackendMessage,
+  countOfTag,
+  type ErrorOrNotice,
+  readMessage,
+  verbOfTag,
+} from '../../../wire/client/backend-message.js'
+import { parseBinaryCopy } from '../../../wire/client/copy-binary.js'
+import { copyMessages } from '../../../wire/client/copy-messages.js'
+import { parseTextCopy } from '../../../wire/client/copy-text.js'
+import { readDataRow } from '../../../wire/client/data-row.js'
+import {
+  type BufferedMessage,
+  bytesOf,
+  formatMessageType,
+} from '../../../wire/client/frame-reader.js'
+import { TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
+import { classOfPgError } from '../sqlstate.js'
+import type { ExpectedResponse, Paging } from './message-batch.js'
+
+/** A larger result closes the connection: it would exhaust this process's memory, and no oracle needs it. */
+export const RESULT_BYTES_MAX = 256 << 20
+
+/** Approximate memory overhead of a row and of a cell, in addition to their text. */
+const ROW_BYTES = 64
+const CELL_BYTES = 16
+
+const DATA_ROW = 'D'.charCodeAt(0)
+
+/** Message names of the requests that get their own response, for reporting that an endpoint omitted it. */
+const UNANSWERED: Readonly<Partial<Record<ExpectedResponse['kind'], string>>> = {
+  parse: 'Parse',
+  bind: 'Bind',
+  describe: 'Describe',
+  'describe-first': 'Describe',
+  'describe-only': 'Describe',
+}
+
+interface OpenResult {
+  readonly columns: readonly Column[]
+  /** For each column: whether its cells are decoded as one character per byte. */
+  readonly isBinary: readonly boolean[]
+  readonly rows: Cell[][]
+  /** Rows since the last Execute. */
+  pageRows: number
+}
+
+/** A COPY TO STDOUT that is being read. */
+interface OpenCopy {
+  readonly columns: number
+  /** Undefined for a COPY that is in the plan itself. That can have any format, so its data is discarded. */
+  readonly format: 'text' | 'binary' | undefined
+  readonly data: Buffer[]
+  /** Set when CopyDone arrives. */
+  rows: readonly Row[] | undefined
+}
+
+/**
+ * A state machine that turns the responses to one message batch into outcomes, and returns what to
+ * send next. An out-of-order message throws WireViolation. A violation inside a message becomes the
+ * outcome of its statement.
+ */
+export class ResponseCollector {
+  readonly outcomes: Outcome[] = []
+  status: TransactionStatus | undefined
+  private readonly owed: ExpectedResponse[]
+  private result: OpenResult | undefined
+  private copy: OpenCopy | undefined
+  /** The columns of a statement that was described before its execution. */
+  private known: readonly Column[] | undefined
+  /** The first violation in the response to the current statement. */
+  private violation: WireViolation | undefined
+  /** After an error, only ReadyForQuery is allowed. */
+  private hasFailed = false
+  /**
+   * Whether a ParameterDescription has arrived. It must start a statement's description, even
+   * without parameters.
+   */
+  private hasParameters = false
+  private bytes = 0
+
+  constructor(
+    owed: readonly ExpectedResponse[],
+    /** The data for the first COPY FROM STDIN. Later ones get no data. */
+    private data: Uint8Array = NO_DATA,
+  ) {
+    this.owed = [...owed]
+  }
+
+  get isFinished(): boolean {
+    return this.owed.length === 0
+  }
+
+  /**
+   * Whether the last response violated the protocol. Extra messages after it are dropped, so that
+   * timing does not change the reply.
+   */
+  get isBroken(): boolean {
+    return this.outcomes.at(-1)?.kind === 'violation'
+  }
+
+  /** Increases with every row and every completed statement. */
+  get progress(): number {
+    return this.bytes + this.outcomes.length
+  }
+
+  /** Handles one message and returns the bytes to send in response. Throws WireViolation and TooLarge. */
+  take(frame: BufferedMessage): Buffer | undefined {
+    if (frame.type === DATA_ROW) return this.takeRow(frame)
+    const message = readMessage(frame)
+    if (message.hasBrokenText) this.recordViolation(frame, 'has text that is not UTF-8')
+    const isOver = this.hasFailed || (this.isBroken && this.head === 'sync')
+    if (isOver && message.kind !== 'ready') throw this.unexpectedMessage(frame)
+    return this.takeMessage(message, frame) ?? this.takeHeld(0)
+  }
+
+  private takeMessage(message: BackendMessage, frame: BufferedMessage): Buffer | undefined {
+    switch (message.kind) {
+      case 'parse-complete':
+        return this.consumeExpected('parse', frame)
+      case 'bind-complete':
+        return this.onBindComplete(frame)
+      case 'parameter-description':
+        return this.onParameterDescription(message.oids, frame)
+      case 'row-description':
+        return this.onDescription(message.columns, frame)
+      case 'no-data':
+        return this.onDescription(undefined, frame)
+      case 'command-complete':
+        return this.onCommandComplete(message.tag, frame)
+      case 'empty-query':
+        return this.onCommandComplete(undefined, frame)
+      case 'portal-suspended':
+        return this.onPortalSuspended(frame)
+      case 'error':
+        return this.onError(message.report)
+      case 'ready':
+        return this.onReadyForQuery(message.status, frame)
+      case 'copy-out':
+        return this.beginCopy(message, frame)
+      case 'copy-data':
+        return this.onCopyData(frame)
+      case 'copy-done':
+        return this.endCopy(frame)
+      case 'copy-in':
+        return this.sendCopy(frame)
+      default:
+        throw this.unexpectedMessage(frame)
+    }
+  }
+
+  private get head(): ExpectedResponse['kind'] | undefined {
+    return this.owed[0]?.kind
+  }
+
+  private get isRunning(): boolean {
+    return this.head === 'query' || this.head === 'execute'
+  }
+
+  private get paging(): Paging | undefined {
+    const head = this.owed[0]
+    return head?.kind === 'execute' ? head.paging : undefined
+  }
+
+  private consumeExpected(kind: ExpectedResponse['kind'], frame: BufferedMessage): undefined {
+    if (this.head !== kind) throw this.unexpectedMessage(frame)
+    this.owed.shift()
+  }
+
+  /** If the portal is not described, rows are decoded with the columns that the client already knows. */
+  private onBindComplete(frame: BufferedMessage): undefined {
+    const head = this.owed[0]
+    if (head?.kind !== 'bind') throw this.unexpectedMessage(frame)
+    this.owed.shift()
+    const columns = this.known ?? head.columns
+    this.known = columns?.map((column, at) => inFormat(column, isBinaryAt(head.formats, at)))
+  }
+
+  /** Starts a result for a portal that was not described. */
+  private openKnown(): void {
+    if (this.head === 'execute' && !this.result && !this.copy && this.known) this.open(this.known)
+  }
+
+  /**
+   * Checks the parameter types: if the endpoint expects different ones, it would misread the bound
+   * binary values.
+   */
+  private onParameterDescription(oids: readonly number[], frame: BufferedMessage): undefined {
+    const head = this.owed[0]
+    this.hasParameters = true
+    if (head?.kind === 'describe-only') return
+    if (head?.kind !== 'describe-first') throw this.unexpectedMessage(frame)
+    const kindOf = (oid = 0) => pgTypeOf(oid)?.kind ?? oid
+    const at = head.oids.findIndex((oid, index) => oid !== 0 && kindOf(oid) !== kindOf(oids[index]))
+    if (at >= 0)
+      this.recordViolation(
+        frame,
+        `expects type ${oids[at]} where parameters of type ${head.oids[at]} are`,
+      )
+  }
+
+  private open(columns: readonly Column[]): void {
+    this.result = {
+      columns,
+      isBinary: columns.map(({ type }) => holdsBytes(type)),
+      rows: [],
+      pageRows: 0,
+    }
+  }
+
+  private onDescription(
+    announced: readonly Column[] | undefined,
+    frame: BufferedMessage,
+  ): undefined {
+    const head = this.owed[0]
+    const formats = head?.kind === 'describe' || head?.kind === 'describe-only' ? head.formats : ''
+    const columns = announced?.map((one, at) =>
+      isBinaryAt(formats, at) ? one : markUnrequestedBinary(one),
+    )
+    if (head?.kind.startsWith('describe-') && !this.hasParameters)
+      this.recordViolation(frame, 'comes without a ParameterDescription before it')
+    this.hasParameters = false
+    if (head?.kind === 'describe-first') {
+      this.known = columns
+      this.owed.shift()
+      return
+    }
+    if (this.head === 'describe-only') {
+      this.push(
+        columns ? { kind: 'rows', columns, rows: [] } : { kind: 'done', affected: undefined },
+      )
+      this.owed.shift()
+      return
+    }
+    // In a simple query RowDescription begins a result, and NoData is not allowed.
+    const isBeginning = this.head === 'query' && columns !== undefined
+    if ((this.head !== 'describe' && !isBeginning) || this.result || this.copy)
+      throw this.unexpectedMessage(frame)
+    if (this.head === 'describe') this.owed.shift()
+    this.known = undefined
+    if (columns) this.open(columns)
+  }
+
+  private takeRow(frame: BufferedMessage): undefined {
+    this.openKnown()
+    const { result, paging } = this
+    if (!result || this.copy || !this.isRunning || this.hasFailed)
+      throw this.unexpectedMessage(frame)
+    result.pageRows += 1
+    this.countBytes(frame, ROW_BYTES + CELL_BYTES * result.columns.length)
+    if (paging && result.pageRows > paging.rowsMax)
+      this.recordViolation(frame, `has a row more than the ${paging.rowsMax} that were asked for`)
+    if (this.violation) return
+    try {
+      result.rows.push(readDataRow(frame, result.isBinary))
+    } catch (error) {
+      this.keepViolation(error)
+    }
+  }
+
+  private onCommandComplete(tag: string | undefined, frame: BufferedMessage): Buffer | undefined {
+    if (tag !== undefined) this.openKnown()
+    const { paging } = this
+    if (!this.isRunning || (this.copy && !this.copy.rows)) throw this.unexpectedMessage(frame)
+    if (tag === undefined && this.result) throw this.unexpectedMessage(frame)
+    const [head] = this.owed
+    if (head?.kind === 'query' && head.asRows && !this.copy)
+      this.recordViolation(frame, 'ends a COPY TO STDOUT that has not begun')
+    this.push(this.outcomeOf(tag, frame))
+    if (this.head === 'execute') this.owed.shift()
+    return paging ? this.endPages() : undefined
+  }
+
+  private outcomeOf(tag: string | undefined, frame: BufferedMessage): Outcome {
+    const result = this.result ?? copyResult(this.copy)
+    if (tag === undefined) return { kind: 'done', affected: undefined }
+    const verb = verbOfTag(tag)
+    if (!result) return { kind: 'done', affected: affectedRows(tag), tag: verb }
+    const { columns, rows } = result
+    if (this.paging) return { kind: 'rows', columns, rows, tag: verb }
+    const count = countOfTag(tag)
+    if (count !== undefined && count !== rows.length)
+      this.recordViolation(frame, `counts ${count} rows where ${rows.length} have come`)
+    return { kind: 'rows', columns, rows, tag: verb, count }
+  }
+
+  /** Handles PortalSuspended. The page must be full; otherwise the endpoint has skipped rows. */
+  private onPortalSuspended(frame: BufferedMessage): Buffer | undefined {
+    const { paging, result } = this
+    if (!paging || !result) throw this.unexpectedMessage(frame)
+    if (result.pageRows < paging.rowsMax)
+      this.recordViolation(frame, `suspends a page of ${result.pageRows} rows of ${paging.rowsMax}`)
+    if (!this.violation && !paging.isAbandoned) {
+      result.pageRows = 0
+      return Buffer.concat([serialize.execute({ rows: paging.rowsMax }), serialize.flush()])
+    }
+    this.push({ kind: 'rows', columns: result.columns, rows: result.rows })
+    this.owed.shift()
+    return this.endPages()
+  }
+
+  private endPages(): Buffer {
+    this.owed.push({ kind: 'sync' })
+    return serialize.sync()
+  }
+
+  private onError({ sqlstate, message }: ErrorOrNotice): Buffer | undefined {
+    this.push({
+      kind: 'error',
+      errorClass: classOfPgError(sqlstate || undefined, message),
+      sqlstate: sqlstate || undefined,
+      message,
+      ...(!sqlstate && { lacksSqlstate: true as const }),
+    })
+    this.hasFailed = true
+    if (this.head === 'query') this.owed[0] = { kind: 'sync' }
+    const next = this.owed.findIndex(({ kind }) => kind === 'sync')
+    const skipped = this.owed.splice(0, next < 0 ? this.owed.length : next)
+    if (next < 0) return this.endPages()
+    // Send the deferred messages now: the endpoint ignores them, but waits for the Sync among them.
+    const held = skipped.flatMap((owed) => (owed.kind === 'held' ? [owed.bytes] : []))
+    return held.length === 0 ? undefined : Buffer.concat(held)
+  }
+
+  /** Removes the deferred messages at this position in the queue and returns them for sending. */
+  private takeHeld(at: number): Buffer | undefined {
+    const held = this.owed[at]
+    if (held?.kind !== 'held') return undefined
+    this.owed.splice(at, 1)
+    return held.bytes
+  }
+
+  private onReadyForQuery(status: TransactionStatus, frame: BufferedMessage): undefined {
+    const isAnswered = this.head === 'query' && this.outcomes.length > 0
+    if ((this.head !== 'sync' && !isAnswered) || this.result || this.copy)
+      throw this.unexpectedMessage(frame)
+    this.owed.shift()
+    // Like a driver, do not send the remaining messages of a failed statement.
+    if (this.hasFailed && this.owed[0]?.kind === 'held') this.owed.length = 0
+    this.hasFailed = false
+    this.status = status
+    if (this.violation) this.outcomes.push(this.violation.asOutcome())
+    this.violation = undefined
+  }
+
+  private beginCopy({ columns, isBinary }: CopyMessage, frame: BufferedMessage): undefined {
+    if (!this.isRunning || this.result || this.copy) throw this.unexpectedMessage(frame)
+    const head = this.owed[0]
+    const asked = head?.kind === 'query' ? head.asRows : undefined
+    const given = isBinary ? 'binary' : 'text'
+    if (asked && asked !== given)
+      this.recordViolation(frame, `begins a COPY in ${given} that was asked for in ${asked}`)
+    this.copy = { columns, format: asked && given, data: [], rows: undefined }
+  }
+
+  private onCopyData(frame: BufferedMessage): undefined {
+    const { copy } = this
+    if (!copy || copy.rows) throw this.unexpectedMessage(frame)
+    this.countBytes(frame, ROW_BYTES + CELL_BYTES * copy.columns)
+    if (copy.format) copy.data.push(frame.buffer.subarray(frame.body, frame.end))
+  }
+
+  private endCopy(frame: BufferedMessage): undefined {
+    const { copy } = this
+    if (!copy || copy.rows) throw this.unexpectedMessage(frame)
+    copy.rows = []
+    if (!copy.format) return
+    const read = copy.format === 'text' ? parseTextCopy : parseBinaryCopy
+    try {
+      copy.rows = read(Buffer.concat(copy.data), copy.columns)
+    } catch (error) {
+      this.keepViolation(error)
+    }
+  }
+
+  /** A server ignores Sync during COPY FROM STDIN, so a Sync that was already sent is sent again. */
+  private sendCopy(frame: BufferedMessage): Buffer {
+    if (!this.isRunning || this.result || this.copy) throw this.unexpectedMessage(frame)
+    const data = copyMessages(this.data)
+    this.data = NO_DATA
+    const held = this.takeHeld(1)
+    if (held) return Buffer.concat([data, held])
+    const wasSynced = this.owed.some(({ kind }) => kind === 'sync')
+    return wasSynced ? Buffer.concat([data, serialize.sync()]) : data
+  }
+
+  /** Finishes the current statement with its outcome, or with the violation found in its response. */
+  private push(outcome: Outcome): void {
+    this.outcomes.push(this.violation?.asOutcome() ?? outcome)
+    this.violation = undefined
+    this.result = undefined
+    this.copy = undefined
+  }
+
+  private keepViolation(error: unknown): void {
+    if (!(error instanceof WireViolation)) throw error
+    this.violation ??= error
+  }
+
+  private recordViolation(frame: BufferedMessage, what: string): void {
+    const sentence = `a message of type ${formatMessageType(frame.type)} ${what}`
+    this.violation ??= new WireViolation(sentence, bytesOf(frame))
+  }
+
+  private unexpectedMessage(frame: BufferedMessage): WireViolation {
+    const what = `a message of type ${formatMessageType(frame.type)} has no place here`
+    return new WireViolation(what, bytesOf(frame), this.head && UNANSWERED[this.head])
+  }
+
+  private countBytes({ start, end }: BufferedMessage, overhead: number): void {
+    this.bytes += end - start + overhead
+    if (this.bytes > RESULT_BYTES_MAX)
+      throw new TooLarge(`a result of more than ${RESULT_BYTES_MAX} bytes`)
+  }
+}
+
+const NO_DATA = new Uint8Array()
+
+/** A single format code applies to all columns. */
+function isBinaryAt(formats: string, at: number): boolean {
+  return (formats.length === 1 ? formats : formats[at]) === '1'
+}
+
+function inFormat(column: Column, isBinary: boolean): Column {
+  if (column.type.kind !== 'pg') return column
+  const { format: _, isUnasked: _unasked, ...type } = column.type
+  return { ...column, type: isBinary ? { ...type, format: 'binary' } : type }
+}
+
+/** Marks a column that is described as binary although the client asked for text. */
+function markUnrequestedBinary(column: Column): Column {
+  const { type } = column
+  const isBinary = type.kind === 'pg' && type.format === 'binary'
+  return isBinary ? { ...column, type: { ...type, isUnasked: true } } : column
+}
+
+type CopyMessage = Extract<BackendMessage, { readonly isBinary: boolean }>
+
+/** COPY does not transmit column names or types. */
+function copyResult(copy: OpenCopy | undefined) {
+  if (!copy?.format) return undefined
+  const format = copy.format === 'binary' ? { format: copy.format } : {}
+  const type: DeclaredType = { kind: 'pg', oid: 0, modifier: -1, ...format }
+  const columns = Array.from({ length: copy.columns }, () => ({ name: '', type }))
+  return { columns, rows: copy.rows ?? [] }
+}

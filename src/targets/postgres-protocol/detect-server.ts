@@ -1,0 +1,52 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import type { Outcome } from '../../model/outcome.js'
+import type { Profile } from '../../model/profile.js'
+import { firstCell } from '../first-cell.js'
+import { postgres } from '../profile/postgres.js'
+import type { PgNode } from './pg-node.js'
+
+/** Only PostgreSQL has this type. No endpoint with DuckDB's SQL was seen to have both this one and HUGEINT. */
+const POSTGRES_ONLY = "SELECT '0/0'::pg_lsn"
+const DUCKDB_ONLY = 'SELECT 1::HUGEINT'
+
+const ASK_AGAIN_MS = 100
+
+/**
+ * Chooses the base profile for probing an unknown endpoint. PostgreSQL needs its session setup and
+ * leader query before the probe.
+ */
+export async function detectBaseProfile(nodes: readonly PgNode[], base: Profile): Promise<Profile> {
+  const [first] = nodes as [PgNode]
+  const returnsRows = async (sql: string) => (await first.query(sql)).kind === 'rows'
+  if (!(await returnsRows(POSTGRES_ONLY)) || (await returnsRows(DUCKDB_ONLY))) return base
+  const { sessionSetup, leaderQuery, followers } = postgres
+  const found = { ...base, sessionSetup, leaderQuery, followers }
+  for (const node of nodes) await node.setUpAs(found)
+  return found
+}
+
+export function isTrueResult(answer: Outcome): boolean {
+  return /^t(rue)?$/.test(firstCell(answer) ?? '')
+}
+
+/** Finds the node for which the profile's leader query returns true, or undefined if there is none. */
+export async function findLeaderAmong(
+  nodes: readonly PgNode[],
+  { leaderQuery }: Pick<Profile, 'leaderQuery'>,
+): Promise<PgNode | undefined> {
+  if (leaderQuery === undefined || nodes.length === 1) return nodes[0]
+  // A paused node may not respond for a long time. Until it does, keep polling the others, because
+  // one may take over.
+  const silent = new Set(nodes)
+  const asked = nodes.map(async (node) => {
+    do {
+      const isLeader = isTrueResult(await node.query(leaderQuery))
+      if (isLeader) silent.clear()
+      if (isLeader) return node
+      silent.delete(node)
+      await pause(ASK_AGAIN_MS)
+    } while (silent.size > 0)
+    throw new Error('it does not lead')
+  })
+  return Promise.any(asked).catch(() => undefined)
+}

@@ -1,0 +1,33 @@
+import type { Unknown, Violation } from '../../model/outcome.js'
+import type { Statement } from '../../model/statement.js'
+import type { RestartReason } from '../retry-until-back.js'
+
+/**
+ * Internal statements of goldeneye. The last one got no response, or a response that violated the
+ * protocol.
+ */
+export interface UnansweredStatements {
+  /** All statements on that connection that may matter for the failure. */
+  readonly statements: readonly Statement[]
+  readonly outcome: Unknown | Violation
+}
+
+/** Deadline, failure reporting and restart hooks for an endpoint in use. */
+export interface EndpointHooks {
+  /**
+   * The run's deadline. Once aborted, all connections to the endpoint are closed and no new ones
+   * are opened.
+   */
+  readonly over: AbortSignal | undefined
+  /** Called as soon as a response is missing, because the endpoint may never come back. */
+  readonly onUnanswered: ((asked: UnansweredStatements) => void) | undefined
+  /** How long an endpoint that was reachable before may stay unreachable. */
+  readonly awayMsMax: number | undefined
+  /** Restarts the endpoint if the problem requires it. Returns whether it restarted. */
+  readonly restart:
+    | ((
+        endpoint: { readonly host: string; readonly port: number },
+        trouble: RestartReason,
+      ) => Promise<boolean>)
+    | undefined
+}

@@ -1,0 +1,230 @@
+import fc from 'fast-check'
+import {
+  type ClientSpec,
+  defineWorkload,
+  type Plan,
+  type SessionSpec,
+  type Step,
+  statement,
+} from '../../../src/building-blocks.js'
+import { stormClock } from './clock.js'
+import { stormGauge } from './gauge.js'
+import { stormLooker } from './looker.js'
+import { stormSession } from './session.js'
+import type { PlaceKind } from './texts.js'
+import { stormWriter } from './writer.js'
+
+const SESSIONS = 20
+/**
+ * The maximum that `--sessions` allows. The other phases number their sessions above it, so that
+ * all numbers are unique.
+ */
+const SESSIONS_MAX = 500
+/** The storm starts no new work after this time. */
+const STORM_MS = 20_000
+const WRITERS = 2
+const LISTING_SESSIONS = 3
+/** The cycles and commits of the uncontended baseline that runs before and after the storm. */
+const BASELINE_CYCLES = 4
+const BASELINE_COMMITS = 4
+/** The time limit for each phase other than the storm. */
+const QUIET_MS = 10_000
+/** After the storm, this many sessions connect and disconnect repeatedly, to reveal leaks. */
+const REPEATED_SESSIONS = 10
+const REPETITIONS = 4
+/** Every fourth session leaves its database attached, so that there is something to list. */
+const KEEPS_EVERY = 4
+/** With more sessions than this, each connects only twice. */
+const MANY_SESSIONS_THRESHOLD = 100
+
+/**
+ * For session `number` out of `sessions`, returns when it first connects and what it waits for
+ * before it reconnects.
+ */
+type LoadShape = (
+  number: number,
+  sessions: number,
+) => { readonly startMs: number; readonly pauseMs: number; readonly meets?: number }
+
+const RAMP_MS = 3_000
+const TEETH = 4
+const TOOTH_MS = 800
+
+const SHAPES: Readonly<Record<string, LoadShape>> = {
+  ramp: (number, sessions) => ({ startMs: Math.floor((number * RAMP_MS) / sessions), pauseMs: 0 }),
+  burst: () => ({ startMs: 0, pauseMs: 0 }),
+  sawtooth: (number) => ({ startMs: (number % TEETH) * TOOTH_MS, pauseMs: TOOTH_MS }),
+  'reconnect-all': (_, sessions) => ({ startMs: 0, pauseMs: 0, meets: sessions }),
+}
+
+/**
+ * Many concurrent sessions, each with its own database. This replaces `attach-storm` if
+ * `--sessions` is set.
+ */
+export const attachStormWithSessions = defineWorkload({
+  name: 'attach-storm',
+  summary: 'Up to 500 sessions connect at once, attach databases, use them and leave.',
+  requires: ['multi-session', 'schemas', 'transactions'],
+  features: Object.keys(SHAPES),
+  programs: [stormSession, stormWriter, stormClock, stormLooker, stormGauge],
+  plan: ({ supports, clients }) =>
+    fc.constantFrom(...Object.keys(SHAPES)).map((shape) =>
+      planOf({
+        shape,
+        sessions: clients?.sessions ?? SESSIONS,
+        kind: {
+          schemas: !(supports('attach-memory') && supports('duckdb-catalog')),
+          files: supports('attach-file'),
+        },
+      }),
+    ),
+})
+
+/** Few enough sessions for a server with a small connection limit. */
+const DEFAULT_RUN_SESSIONS = 10
+
+/** The storm of a default run. Its own name keeps the cases of `attach-storm` independent of the other selected workloads. */
+export const attachStormConcurrent = defineWorkload({
+  ...attachStormWithSessions,
+  name: 'attach-storm-concurrent',
+  summary: 'Ten sessions connect concurrently, attach databases, use them and disconnect.',
+  isShownOnce: true,
+  plan: (context) =>
+    attachStormWithSessions.plan({
+      ...context,
+      clients: { writers: undefined, commits: undefined, sessions: DEFAULT_RUN_SESSIONS },
+    }),
+})
+
+/**
+ * A step that separates client groups so that they run in sequence. It also closes the idle
+ * connection, which a storm could break.
+ */
+export const LEAVE: Step = { kind: 'close', session: 'home' }
+
+type Phase = (at: number, options: StormOptions) => readonly ClientSpec[]
+
+const PHASES: readonly Phase[] = [
+  baselinePhase(1),
+  stormPhase,
+  baselinePhase(2),
+  gaugePhase(0),
+  ...numbers(REPETITIONS).flatMap((number) => [repetitionPhase(number), gaugePhase(number)]),
+  listingPhase,
+]
+
+function planOf(asked: StormOptions): Plan {
+  const texts = ['CREATE TABLE ${schema}.home (i INTEGER)', "SELECT 'before the storm' AS moment"]
+  const steps = [...texts.map(homeSessionStep), ...PHASES.map(() => LEAVE)]
+  const clients = PHASES.flatMap((part, index) => part(texts.length + 1 + index, asked))
+  return { sessions: [HOME, ...clients.map(sessionOf)], steps, clients, features: [asked.shape] }
+}
+
+export const HOME: SessionSpec = { name: 'home', node: 'leader' }
+
+export function homeSessionStep(sql: string): Step {
+  return { kind: 'statement', session: HOME.name, statement: statement(sql, { expect: 'ok' }) }
+}
+
+function sessionOf({ session, program }: ClientSpec): SessionSpec {
+  if (program === stormGauge.name) return { name: session, node: 'leader' }
+  return { name: session, node: program === stormLooker.name ? lookerNode(session) : 'any' }
+}
+
+function lookerNode(session: string): SessionSpec['node'] {
+  return session === 'l1' ? 'leader' : 'reader'
+}
+
+function clock(at: number, args: { readonly sessions: number; readonly timeMs: number }) {
+  return { session: `clock${at}`, program: stormClock.name, args, at }
+}
+
+/** The baseline phase: two clients do the storm's work without contention, to measure normal latency. */
+function baselinePhase(number: number): Phase {
+  return (at, { kind }) => [
+    clock(at, { sessions: 2, timeMs: QUIET_MS }),
+    {
+      session: `c${number}`,
+      program: stormSession.name,
+      args: { number: SESSIONS_MAX + number, cycles: BASELINE_CYCLES, patient: true, ...kind },
+      at,
+    },
+    {
+      session: `d${number}`,
+      program: stormWriter.name,
+      args: { number: WRITERS + number, commits: BASELINE_COMMITS },
+      at,
+    },
+  ]
+}
+
+/** A small storm, after which all resources must return to their previous levels. */
+function repetitionPhase(repeated: number): Phase {
+  return (at, { sessions, kind }) => {
+    const count = Math.min(sessions, REPEATED_SESSIONS)
+    return [
+      clock(at, { sessions: count, timeMs: QUIET_MS }),
+      ...numbers(count).map((number) => ({
+        session: `r${repeated}_${number}`,
+        program: stormSession.name,
+        args: { number: (repeated + 1) * SESSIONS_MAX + number, ...kind },
+        at,
+      })),
+    ]
+  }
+}
+
+function gaugePhase(number: number): Phase {
+  return (at, { kind }) => [
+    clock(at, { sessions: 1, timeMs: QUIET_MS }),
+    { session: `g${number}`, program: stormGauge.name, args: { ...kind }, at },
+  ]
+}
+
+interface StormOptions {
+  readonly shape: string
+  readonly sessions: number
+  readonly kind: PlaceKind
+}
+
+function stormPhase(at: number, { shape, sessions, kind }: StormOptions): readonly ClientSpec[] {
+  const cycles = sessions > MANY_SESSIONS_THRESHOLD ? 2 : 4
+  const times = SHAPES[shape] as LoadShape
+  return [
+    clock(at, { sessions, timeMs: STORM_MS }),
+    ...numbers(WRITERS).map((number) => ({
+      session: `w${number}`,
+      program: stormWriter.name,
+      args: { number, commits: 1_000 },
+      at,
+    })),
+    ...numbers(sessions).map((number) => ({
+      session: `s${number}`,
+      program: stormSession.name,
+      args: {
+        number,
+        cycles,
+        ...times(number, sessions),
+        keeps: number % KEEPS_EVERY === 0,
+        ...kind,
+      },
+      at,
+    })),
+  ]
+}
+
+function listingPhase(at: number, { kind }: StormOptions): readonly ClientSpec[] {
+  return [
+    clock(at, { sessions: LISTING_SESSIONS, timeMs: QUIET_MS }),
+    ...numbers(LISTING_SESSIONS).map((number) => ({
+      session: `l${number}`,
+      program: stormLooker.name,
+      args: { ...kind },
+      at,
+    })),
+  ]
+}
+
+export function numbers(count: number): readonly number[] {
+  return Array.from({ length: count }, (_, index) => index + 1)
+}
