@@ -13,6 +13,7 @@ import { endsSession } from './checks/step-checks.js'
 import { compareResults } from './compare.js'
 import type { Expectations } from './expectation.js'
 import { CaseRecorder } from './record-case.js'
+import { retryFailedLogin } from './retry-login.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import type { RecordedCase, SuiteCase } from './suite/suite-folder.js'
 
@@ -84,8 +85,11 @@ async function startCase(
   let next: Plan | undefined = source.plan
   for (let part = 0; next && part <= CONTINUATIONS_MAX; part += 1) {
     const startedMs = context.nowMs()
+    const planned: Plan = next
     const adapted: SupportedTrial | undefined =
-      origin === 'generated' ? await context.supported.run(next) : undefined
+      origin === 'generated'
+        ? await retryFailedLogin(() => context.supported.run(planned))
+        : undefined
     const run: CheckedRun = adapted
       ? { trial: adapted.trial, results: checkTrial(adapted.trial, context.sides.profile) }
       : await runChecks(next, context)

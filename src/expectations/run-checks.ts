@@ -5,6 +5,7 @@ import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { CheckResults } from './checks/check-result.js'
 import { checkTrial } from './checks/check-trial.js'
+import { retryFailedLogin } from './retry-login.js'
 
 export interface CheckContext
   extends Pick<
@@ -32,7 +33,9 @@ export async function runChecks(
   plan: Plan,
   { sides, oracles, settings, signal }: CheckContext,
 ): Promise<CheckedRun> {
-  const trial = await untilReached(sides, signal, () => tryPlan(plan, sides, oracles, settings))
+  const { trial } = await retryFailedLogin(async () => ({
+    trial: await untilReached(sides, signal, () => tryPlan(plan, sides, oracles, settings)),
+  }))
   return { trial, results: checkTrial(trial, sides.profile) }
 }
 

@@ -187,11 +187,16 @@ export class PgLink {
     this.started.connection.abandon({ reason: 'connection-lost', detail })
   }
 
+  /** Returns the session to its default database, unless the connection is busy or lost. */
+  async resetSearchPath(): Promise<void> {
+    if (this.started.connection.isIdle) await this.query('RESET search_path', CLOSING_LIMITS)
+  }
+
   async close(): Promise<void> {
     const { connection } = this.started
     // A pooler does not reuse a connection that is left in a statement or a transaction.
     if (this.discardsOnClose && connection.isIdle && !this.transaction.isOpen)
-      await this.query('DISCARD ALL', DISCARD_LIMITS)
+      await this.query('DISCARD ALL', CLOSING_LIMITS)
     await connection.close()
   }
 
@@ -202,7 +207,7 @@ export class PgLink {
   }
 }
 
-const DISCARD_LIMITS: RunLimits = { timeoutMs: 5000, cancelGraceMs: 1000 }
+const CLOSING_LIMITS: RunLimits = { timeoutMs: 5000, cancelGraceMs: 1000 }
 
 const NOT_SENT: WireReply = {
   outcomes: [

@@ -33,6 +33,8 @@ export interface PgSessionHost {
   readonly globals?: GlobalSettings
   /** Each transaction may run on a different server connection, which other clients use too. */
   readonly isPooled?: boolean
+  /** Other clients use this server too. */
+  readonly isShared?: boolean
   readonly onClose: () => void
   /** Computed lazily, because a connection storm opens thousands of sessions. */
   readonly shell?: () => Shell
@@ -169,8 +171,13 @@ export class PgSession implements Session {
   }
 
   async close(): Promise<void> {
-    this.host.onClose()
-    if (typeof this.host.link !== 'string') await this.host.link.close()
+    const { link, isShared, onClose } = this.host
+    onClose()
+    if (typeof link === 'string') return
+    // Some servers give a closed session's DuckDB connection to the next client without resetting
+    // it. That client's login would fail once the case's database is detached.
+    if (isShared && this.guard.database !== undefined) await link.resetSearchPath()
+    await link.close()
   }
 
   /** A statement with parameters cannot be a simple query, so it is sent as an extended one. */

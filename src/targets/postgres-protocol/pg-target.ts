@@ -291,6 +291,7 @@ export class PgTarget implements Target {
       checkpoints: open.checkpoints,
       globals: open.globals,
       isPooled: node.isPooled,
+      isShared: !this.options.containment.isOwnServer,
       cancelGraceMs: this.options.cancelGraceMs ?? graceOf(this.profile),
       onClose: () => open.sessions.delete(session),
       shell: () => psqlShell(node.settings, scope.schema),

@@ -1,0 +1,41 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { goldeneye, newPlace } from './cli.js'
+import { startReusingServer } from './reusing-server.js'
+
+function createProject() {
+  const place = newPlace()
+  mkdirSync(join(place.folder, 'corpus'))
+  const write = (name: string, sql: string) =>
+    writeFileSync(join(place.folder, 'corpus', name), `-- goldeneye case 1\n${sql}\n`)
+  write('a.case.sql', "ATTACH ':memory:' AS ${db:moved};\nUSE ${db:moved};\nSELECT 1 AS i;")
+  write('b.case.sql', 'SELECT 2 AS i;')
+  return place
+}
+
+test('a session leaves the database of its case before it closes', async () => {
+  const { url, counts } = await startReusingServer()
+  const { code, stdout, stderr } = await goldeneye(createProject(), [
+    'replay',
+    'corpus',
+    '--subject',
+    url,
+  ])
+  expect(code, stdout + stderr).toBe(0)
+  expect(counts.usedDatabases).toBeGreaterThan(0)
+  expect(counts.staleConnections).toBe(0)
+})
+
+test('a login that fails because of an earlier case is not a regression', async () => {
+  const place = createProject()
+  const small = ['--workload', 'types', '--cases', '1', '--runs', '1']
+  const clean = await startReusingServer()
+  const recorded = await goldeneye(place, ['check', '--subject', clean.url, '--update', ...small])
+  expect(recorded.code, recorded.stdout + recorded.stderr).toBe(0)
+
+  const { url, counts } = await startReusingServer({ ignoresReset: true })
+  const checked = await goldeneye(place, ['check', '--subject', url, '--strict'])
+  expect(checked.code, checked.stdout + checked.stderr).toBe(0)
+  expect(counts.rejectedLogins).toBeGreaterThan(0)
+})
