@@ -6,6 +6,7 @@ import { CLAUSES } from './contract/clauses.js'
 import { DEFINITIONS } from './contract/definitions.js'
 import type { FeatureExample, FeatureExamples } from './contract/feature.js'
 import { SESSIONS } from './contract/sessions.js'
+import { FUNCTION_CALLS } from './function-checks.js'
 import { literal } from './values/literal.js'
 import { PROBED_TYPES } from './values/types.js'
 
@@ -30,7 +31,12 @@ export function buildSmokeChecks(
     ...batchIntoPlans(buildTypeChecks()),
     ...batchIntoPlans(listComparableExamples(CLAUSES).map(({ sql }) => statement(sql))),
   ]
-  const last = [...batchIntoPlans(buildBoundaryChecks()), ...PREPARATIONS.map(planReuse)]
+  const last = [
+    ...batchIntoPlans(buildBoundaryChecks()),
+    ...PREPARATIONS.map(planReuse),
+    planOfStatements(COMMENTS),
+    ...batchIntoPlans(FUNCTION_CALLS.map((call) => statement(`SELECT ${call} AS v`))),
+  ]
   if (!has('schemas') || !hasReference)
     return [planOfStatements(PROTOCOL_CHECKS), ...reads, ...last]
   return [
@@ -48,6 +54,15 @@ export function buildSmokeChecks(
 }
 
 const BINARY = { results: 'binary' } as const
+
+/** pgx checks a connection with a query that has only a comment, and tracing libraries add comments to every statement. */
+const COMMENTS: readonly Statement[] = [
+  statement('-- ping'),
+  statement('/* ping */', { delivery: 'extended' }),
+  statement('-- first\nSELECT 7 AS i'),
+  statement('SELECT 8 AS i; -- last'),
+  statement("SELECT 9 AS i /* route='a;b' */", { delivery: 'extended' }),
+]
 
 const PROTOCOL_CHECKS: readonly Statement[] = [
   statement("SELECT 42 AS i, 'duck' AS v"),
