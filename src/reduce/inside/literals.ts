@@ -102,7 +102,7 @@ export function typeAround(tokens: readonly Token[], at: number): string {
   const here = near.findIndex(({ start }) => start === tokens[at]?.start)
   const [previous, next, afterNext] = [near[here - 1], near[here + 1], near[here + 2]]
   if (next?.text === '::') return afterNext?.text ?? ''
-  if (/^cast|try_cast$/i.test(near[here - 2]?.text ?? '') && /^as$/i.test(next?.text ?? '')) {
+  if (/^(?:try_)?cast$/i.test(near[here - 2]?.text ?? '') && /^as$/i.test(next?.text ?? '')) {
     return near
       .slice(here + 2, near.length)
       .map(({ text }) => text)
