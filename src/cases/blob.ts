@@ -48,20 +48,21 @@ export function decodeText(word: string): string {
   const name = blobName(word)
   if (version !== '1') throw new UsageError(`${name} was made by a newer goldeneye`, UPDATE_HINT)
   const foreign = /[^\w-]/.exec(payload)?.[0]
-  if (foreign !== undefined) throw damagedBlobError(`${name} holds ${JSON.stringify(foreign)}`)
+  if (foreign !== undefined)
+    throw damagedBlobError(`${name} contains the invalid character ${JSON.stringify(foreign)}`)
   const bytes = Buffer.from(payload, 'base64url')
   const text = inflate(bytes.subarray(CHECKSUM_BYTES), name)
   if (bytes.toString('base64url') !== payload)
     throw damagedBlobError(`${name} is damaged at its end`)
   if (checksumOf(text).equals(bytes.subarray(0, CHECKSUM_BYTES))) return text
-  throw damagedBlobError(`${name} is damaged: its checksum is another one`)
+  throw damagedBlobError(`${name} is damaged: its checksum does not match`)
 }
 
 function splitBlob(word: string): { readonly version: string; readonly payload: string } {
   const found = /^ge(\d+):([\s\S]*)$/.exec(word.replaceAll(/\s+/g, ''))
   if (found) return { version: found[1] ?? '', payload: found[2] ?? '' }
   throw new UsageError(
-    `${JSON.stringify(word.slice(0, NAME_PREFIX_LENGTH))} is no blob`,
+    `${JSON.stringify(word.slice(0, NAME_PREFIX_LENGTH))} is not a case blob`,
     COPY_WHOLE_HINT,
   )
 }
@@ -76,15 +77,16 @@ function inflate(bytes: Buffer, name: string): string {
   try {
     const options = { maxOutputLength: BLOB_TEXT_BYTES_MAX, info: true }
     const { buffer, engine } = inflateRawSync(bytes, options) as unknown as Inflated
-    if (engine.bytesWritten < bytes.length) throw damagedBlobError(`${name} goes on behind its end`)
+    if (engine.bytesWritten < bytes.length)
+      throw damagedBlobError(`${name} has extra data after its end`)
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(buffer)
   } catch (error) {
     if (error instanceof UsageError) throw error
     const code = error instanceof Error && 'code' in error ? error.code : undefined
-    if (code === 'Z_BUF_ERROR') throw damagedBlobError(`${name} is cut: its end is missing`)
+    if (code === 'Z_BUF_ERROR') throw damagedBlobError(`${name} is truncated`)
     if (code !== 'ERR_BUFFER_TOO_LARGE') throw damagedBlobError(`${name} is damaged`)
     throw new UsageError(
-      `${name} holds more than ${BLOB_TEXT_BYTES_MAX / 1024 / 1024} MB of text, and no case does`,
+      `${name} contains more than ${BLOB_TEXT_BYTES_MAX / 1024 / 1024} MB of text, which is too large for a case`,
       'ask whoever made it for the case file',
     )
   }
@@ -99,4 +101,4 @@ function checksumOf(text: string): Buffer {
 }
 
 const UPDATE_HINT = `update goldeneye; this one reads ${BLOB_PREFIX}…`
-const COPY_WHOLE_HINT = `copy it whole, from ${BLOB_PREFIX} to its last character, or give the case file`
+const COPY_WHOLE_HINT = `copy the whole blob, from ${BLOB_PREFIX} to its last character, or pass the case file`

@@ -12,7 +12,7 @@ export function secretVariable(name: string): string {
 }
 
 export function missingSecretHint(name: string): string {
-  return `export ${secretVariable(name)}=... with its value, or take the statements that use it out`
+  return `export ${secretVariable(name)}=... with its value, or remove the statements that use it`
 }
 
 /** The secrets found in input files, by placeholder name. They are kept only in this process. */

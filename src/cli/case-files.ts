@@ -51,10 +51,10 @@ export async function findInputs(names: readonly string[], reports: string) {
 function noCaseError(folder: string, skipped: readonly FolderEntry[] = []): UsageError {
   const isAlembic = skipped.some(({ path }) => /\bversions[\\/].*\.py$/.test(path))
   return new UsageError(
-    `${folder} holds no case (.case.sql, .sql, .jsonl, .test)`,
+    `${folder} contains no cases (.case.sql, .sql, .jsonl, .test)`,
     isAlembic
       ? 'write the migrations as SQL: alembic upgrade head --sql | npx --no-install goldeneye replay -'
-      : 'name a case file, or a folder that holds some',
+      : 'pass a case file, or a folder that contains cases',
   )
 }
 
@@ -71,10 +71,7 @@ function noFolderError(name: string): UsageError {
     statSync(name)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
-      return new UsageError(
-        `${name}: ${describeReadError(error)}`,
-        'name a folder that can be read',
-      )
+      return new UsageError(`${name}: ${describeReadError(error)}`, 'pass a readable folder')
   }
   return new UsageError(
     `there is no folder ${name}`,
@@ -93,8 +90,8 @@ export function caseOfFinding(id: string, reports: string): string {
   const [file] = casesOfFinding(id, reports)
   if (file !== undefined) return file
   throw new UsageError(
-    `no run below ${reports} has a finding ${id}`,
-    'name the folder with --out, or give the case file',
+    `no run in ${reports} has the finding ${id}`,
+    'set the reports folder with --out, or pass the case file',
   )
 }
 

@@ -47,7 +47,7 @@ export function reportCommandError(
     write(
       formatErrorWithHint(
         mistake.message,
-        'look why it ended, start it again, and run this once more',
+        'find out why it stopped, restart it, and run this command again',
       ),
     )
     return EXIT.inconclusive
@@ -57,7 +57,7 @@ export function reportCommandError(
     write(
       formatErrorWithHint(
         `the disk is full: there is no room for ${where}`,
-        'make room there, or set TMPDIR and --out to folders that have some',
+        'free up space, or point TMPDIR and --out at folders with free space',
       ),
     )
     return EXIT.inconclusive
@@ -86,8 +86,8 @@ const SUGGESTION = /\s*\(Did you mean (?:one of )?(.+?)\?\)\s*$/s
 function toUsageError({ message, code }: CommanderError, command: string): UsageError {
   if (code === 'commander.help')
     return new UsageError(
-      'this command needs one more word',
-      `use one of those above; npx --no-install ${command} --help lists them, too`,
+      'this command requires a subcommand',
+      `use one of the subcommands above; npx --no-install ${command} --help lists them, too`,
     )
   const close = SUGGESTION.exec(message)?.[1]
   const sentence = message.replace(SUGGESTION, '').replace(/^error: /, '')

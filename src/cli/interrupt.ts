@@ -17,7 +17,7 @@ export class Interrupt {
   private readonly onTerminate = () => this.handleSignal(EXIT.terminated)
 
   /** `how` tells the user what the first signal does. */
-  constructor(private readonly how = 'stopping after the cases that are running') {
+  constructor(private readonly how = 'stopping after the running cases') {
     // Every running statement listens to the signal, and concurrent clients can run hundreds.
     setMaxListeners(0, this.signal)
     process.on('SIGINT', this.onInterrupt)
@@ -48,8 +48,8 @@ export class Interrupt {
   private handleSignal(exitCode: number): void {
     if (this.exitCode !== undefined) process.exit(exitCode)
     this.exitCode = exitCode
-    const after = 'npx --no-install goldeneye clean then removes what is left on an endpoint'
-    noteLine(`${this.how}; once more ends at once, and ${after}`)
+    const after = 'npx --no-install goldeneye clean then removes leftovers from the server'
+    noteLine(`${this.how}; press Ctrl-C again to exit immediately (${after})`)
     this.controller.abort()
   }
 }

@@ -17,8 +17,8 @@ export function refuseToOverwrite(files: readonly NewFile[], isForced?: boolean)
     requireParentFolder(path, flag)
     if (isForced || !existsSync(path)) continue
     throw new UsageError(
-      `${path} exists, and nothing is overwritten`,
-      `name a new file with ${flag}${isForced === undefined ? '' : ', or say --force'}`,
+      `${path} already exists`,
+      `name a new file with ${flag}${isForced === undefined ? '' : ', or pass --force'}`,
     )
   }
 }
@@ -27,8 +27,8 @@ function requireParentFolder(path: string, flag: string): void {
   const folder = dirname(path)
   if (existsSync(folder) && statSync(folder).isDirectory()) return
   throw new UsageError(
-    `${path} cannot be written, as there is no folder ${folder}`,
-    `make the folder, or name another file with ${flag}`,
+    `${path} cannot be written, because the folder ${folder} does not exist`,
+    `create the folder, or choose a different file with ${flag}`,
   )
 }
 
@@ -45,7 +45,7 @@ export function findUnusedPath(path: string): string {
 }
 
 export function writeNewFile({ path, flag }: NewFile, text: string, isForced: boolean): void {
-  writeOrThrowUsageError(path, `name another file with ${flag}`, () =>
+  writeOrThrowUsageError(path, `choose a different file with ${flag}`, () =>
     writeFileSync(path, text, { flag: isForced ? 'w' : 'wx' }),
   )
 }

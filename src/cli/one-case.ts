@@ -47,7 +47,7 @@ export function confirmedMismatch(file: string): z.output<typeof mismatchFile> |
   const record = readMismatch(beside)
   if (record.status !== 'unconfirmed') return record
   throw new UsageError(
-    `${basename(dirname(file))}: this mismatch was seen once and not again`,
+    `${basename(dirname(file))}: this mismatch occurred once and did not reproduce`,
     `run it again first, with the --subject of its run: npx --no-install goldeneye replay ${file}`,
   )
 }
@@ -57,8 +57,8 @@ function readMismatch(file: string): z.output<typeof mismatchFile> {
     return mismatchFile.parse(JSON.parse(readFileSync(file, 'utf8')))
   } catch {
     throw new UsageError(
-      `${file} is not what goldeneye has written`,
-      'copy it again, or write it again from its run: npx --no-install goldeneye report reports/<run>',
+      `${file} is damaged or was not written by goldeneye`,
+      'copy it again, or regenerate it from its run: npx --no-install goldeneye report reports/<run>',
     )
   }
 }

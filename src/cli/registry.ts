@@ -124,7 +124,7 @@ function concatUniqueNames<T extends { readonly name: string }>(
   const all = [...ours, ...theirs]
   const twice = all.find(({ name }, index) => all.findIndex((one) => one.name === name) < index)
   if (!twice) return all
-  throw new UsageError(`there are two ${noun}s with the name "${twice.name}"`, 'rename yours')
+  throw new UsageError(`two ${noun}s are named "${twice.name}"`, 'rename yours')
 }
 
 /**

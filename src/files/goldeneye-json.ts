@@ -18,13 +18,13 @@ export function readGoldeneyeJson(path: string, file: GoldeneyeFile): unknown {
   const marker = (json as { readonly goldeneye?: unknown } | null)?.goldeneye
   const [, kind, format] = /^(\w+) (\d+)$/.exec(typeof marker === 'string' ? marker : '') ?? []
   if (kind !== file.kind) {
-    const begins = `it begins with "goldeneye": "${file.kind} ${file.format}"`
-    throw unusableFileError(`${path} is no ${file.kind} of goldeneye: ${begins}`, file)
+    const begins = `expected it to begin with "goldeneye": "${file.kind} ${file.format}"`
+    throw unusableFileError(`${path} is not a goldeneye ${file.kind} file: ${begins}`, file)
   }
   if (Number(format) <= file.format) return json
   throw new UsageError(
     `${path} was written by a newer goldeneye (format ${format}, this one reads ${file.format})`,
-    `use that goldeneye, or write the file again with ${file.writtenBy}`,
+    `update goldeneye, or regenerate the file with ${file.writtenBy}`,
   )
 }
 
@@ -78,7 +78,7 @@ function parseJson(text: string, path: string, file: GoldeneyeFile): unknown {
   } catch (error) {
     throw new UsageError(
       `${path} ${describeJsonError(error)}`,
-      `mend the file, or write one with ${file.writtenBy}`,
+      `fix the file, or write one with ${file.writtenBy}`,
     )
   }
 }

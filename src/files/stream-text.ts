@@ -77,8 +77,8 @@ export async function* streamText(
 /** Builds the error for a line or record that exceeds the streaming limit. */
 export function recordTooLongError(place: string): UsageError {
   return new UsageError(
-    `${place}: what begins here is longer than ${formatLimit(TEXT_LENGTH_MAX)} characters, which is the limit for one statement of a large file.`,
-    'Take it out, or replay it from a file of its own.',
+    `${place}: this statement is longer than ${formatLimit(TEXT_LENGTH_MAX)} characters, which is the limit in a large file.`,
+    'Remove it, or replay it from a separate file.',
   )
 }
 

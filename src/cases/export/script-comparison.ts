@@ -4,7 +4,7 @@ function compareSteps(left, right, step) {
   // After an error pg gives nothing of what came before it in the same text.
   const isCut = right.at(-1)?.kind === 'error'
   const [one, other] = isCut ? [left.slice(-1), right.slice(-1)] : [left, right]
-  if (one.length !== other.length) return one.length + ' answers and ' + other.length
+  if (one.length !== other.length) return one.length + ' results and ' + other.length
   const rules = step.rows?.slice(left.length - one.length) ?? []
   const differences = one.map((answer, at) => compare(answer, other[at], rules[at]))
   return differences.find((difference) => difference !== undefined)
@@ -90,7 +90,7 @@ function print({ left, right, difference }) {
 
 function linesOf({ kind, affected, code = '', message, columns, rows }) {
   if (kind === 'error') return ['error ' + code + ' ' + message.split('\n')[0]]
-  if (kind === 'unknown') return ['no answer in ' + TIMEOUT_MS / 1000 + ' s']
+  if (kind === 'unknown') return ['no response in ' + TIMEOUT_MS / 1000 + ' s']
   if (kind === 'done') return [affected === undefined ? 'done' : affected + ' rows changed']
   const heads = columns.map(({ name, type, oid }) => name + ' ' + (type ?? 'oid ' + oid))
   const shown = rows.slice(0, ROWS_SHOWN_MAX).map((row) => row.map((cell) => cell ?? 'NULL'))

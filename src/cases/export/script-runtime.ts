@@ -11,14 +11,14 @@ async function main() {
   try {
     const problem = await begin(sides).catch((error) => error)
     if (problem) {
-      console.error('cannot begin: ' + problem.message)
+      console.error('cannot start: ' + problem.message)
       console.error('usage: node <this file> [postgres://user@host:5432/db]')
       console.error('       or set PGHOST, PGPORT, PGUSER, PGDATABASE')
       return 2
     }
     const count = (await runSteps(sides)) + (await compareTables(sides))
     const places = count + (count === 1 ? ' place.' : ' places.')
-    console.log(count === 0 ? '\nBoth answer alike.' : '\nThey differ in ' + places)
+    console.log(count === 0 ? '\nBoth return the same results.' : '\nThey differ in ' + places)
     return count === 0 ? 0 : 1
   } finally {
     for (const side of sides) await side.end()
@@ -41,7 +41,7 @@ async function runSteps(sides) {
   for (const [index, step] of STEPS.entries()) {
     const head = 'step ' + (index + 1) + ' of ' + STEPS.length + ', session ' + step.session + ': '
     console.log('\n' + head + (step.sql ?? step.does) + (step.note ? '   (' + step.note + ')' : ''))
-    if (step.skip) console.log('  left out: ' + step.skip)
+    if (step.skip) console.log('  skipped: ' + step.skip)
     else if (step.does) for (const side of sides) await side[step.does](step.session)
     else if (print(await answersOf(sides, step))) count += 1
   }

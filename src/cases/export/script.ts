@@ -36,7 +36,7 @@ export function exportScript(whole: Case, { answers, oids }: ScriptOptions): str
     '',
     `const TITLE = ${JSON.stringify(formatCaseTitle(whole))}`,
     `const SESSIONS = ${JSON.stringify(plan.sessions.map(({ name }) => name))}`,
-    '/** By DuckDB type: the type OIDs that may stand for it. Types that are not here are not compared. */',
+    '/** The accepted type OIDs for each DuckDB type. Other types are not compared. */',
     `const OIDS = ${JSON.stringify(used)}`,
     'const STEPS = [',
     ...steps.map((text) => `  ${text},`),
@@ -50,14 +50,16 @@ function printIntro(whole: Case): readonly string[] {
     '#!/usr/bin/env node',
     `// ${formatCaseTitle(whole)}`,
     '//',
-    '// Runs the steps below on standalone DuckDB, in this process, and on an endpoint that speaks the PostgreSQL',
-    '// protocol; prints both answers and where they part. Ends with 0 if they agree, 1 if not, 2 if it cannot begin.',
+    '// Runs the steps below on standalone DuckDB, in this process, and on a server that speaks the PostgreSQL',
+    '// protocol; prints both results and their differences. Exits with 0 if they agree, 1 if not, 2 if it cannot start.',
     '//',
     '//     npm install pg @duckdb/node-api',
     '//     node this.mjs postgres://user@host:5432/db       (or PGHOST, PGPORT, PGUSER, PGPASSWORD, PGDATABASE)',
     '//',
-    '// It makes a schema goldeneye_script_<number> on the endpoint and drops it again, and nothing else.',
-    ...(nodes === undefined ? [] : [`// Nodes are not chosen here: ${nodes}.`]),
+    '// It only creates the schema goldeneye_script_<number> on the server, and drops it afterward.',
+    ...(nodes === undefined
+      ? []
+      : [`// This script does not choose nodes. The case runs ${nodes}.`]),
     '',
   ]
 }
@@ -81,7 +83,7 @@ function printScriptStep(step: Step, answers: readonly ReferenceAnswer[]): strin
   return JSON.stringify({
     session,
     does: kind,
-    ...(isKnown ? {} : { skip: 'only goldeneye does it' }),
+    ...(isKnown ? {} : { skip: 'only goldeneye can run this step' }),
   })
 }
 
@@ -114,7 +116,7 @@ function notesOf(statement: Statement): { readonly note?: string; readonly skip?
   const { wire = {}, delivery } = statement
   if (wire.describeOnly) return { skip: 'it is only described, not executed' }
   if (statement.copyData) return { skip: 'pg cannot send the data of COPY FROM STDIN' }
-  if (wire.cancelAfterMs !== undefined) return { skip: 'it is cancelled while it runs' }
+  if (wire.cancelAfterMs !== undefined) return { skip: 'it is canceled while it runs' }
   const isAsInCase = statement.wire === undefined && delivery !== 'pipeline' && delivery !== 'copy'
   return isAsInCase ? {} : { note: `the case sends it as ${printDelivery(statement)}` }
 }

@@ -39,9 +39,7 @@ function nameOf(placeholder: Placeholder): string {
 export function formatCaseTitle({ header }: Case): string {
   const what = header.kind === undefined ? 'a case' : `${header.kind} mismatch`
   const oracle = header.oracle === undefined ? '' : ` (oracle ${header.oracle})`
-  const flaky = header.repeat
-    ? `; it may not show every time: run it up to ${header.repeat} times`
-    : ''
+  const flaky = header.repeat ? `; it may be flaky: run it up to ${header.repeat} times` : ''
   return `${header.finding === undefined ? '' : `${header.finding}: `}${what}${oracle}${flaky}`
 }
 

@@ -58,8 +58,8 @@ function sessionNotes({ plan }: Case): readonly string[] {
   return [
     ...(plan.sessions.length > 1
       ? [
-          `-- It has ${plan.sessions.length} sessions: ${names}. To see what it shows, open a shell for each, and paste`,
-          '-- the statements in their order, each into the shell of its session.',
+          `-- It has ${plan.sessions.length} sessions: ${names}. To reproduce it, open a shell for each, and paste`,
+          '-- the statements in order, each into the shell of its session.',
         ]
       : []),
     ...(nodes === undefined ? [] : [`-- ${nodes}`]),
@@ -68,10 +68,9 @@ function sessionNotes({ plan }: Case): readonly string[] {
 
 function describePlaceholder(placeholder: Placeholder): readonly string[] {
   const { kind, name } = placeholder
-  if (kind === 'dir')
-    return [`-- ${folderOf(name)} is a folder that the server sees: make it first.`]
+  if (kind === 'dir') return [`-- ${folderOf(name)} is a folder on the server: create it first.`]
   if (kind !== 'secret') return []
-  return [`-- ${placeholderText(placeholder)} is a secret: put it in its place.`]
+  return [`-- ${placeholderText(placeholder)} is a secret: replace it with its value.`]
 }
 
 function folderOf(name: string | undefined): string {
@@ -84,7 +83,7 @@ function schemaLines(places: readonly Placeholder[]): readonly string[] {
   return [
     `CREATE SCHEMA ${name};`,
     `SET search_path = '${EXPORTED_SCHEMA}'; -- in every session`,
-    `-- and in the end: DROP SCHEMA ${name} CASCADE;`,
+    `-- to clean up: DROP SCHEMA ${name} CASCADE;`,
     '',
   ]
 }
@@ -104,7 +103,7 @@ function statementLines(statement: Statement): readonly string[] {
     ...(postgres === undefined
       ? []
       : [
-          "-- in PostgreSQL's words, in place of what comes next:",
+          '-- on PostgreSQL, run this instead of the next statement:',
           ...commentOut(
             fillPlaceholders(postgres, () => undefined),
             '--     ',
@@ -112,7 +111,7 @@ function statementLines(statement: Statement): readonly string[] {
         ]),
     ...(asksForCopyData(text)
       ? [
-          '-- the data of this COPY cannot stand in a script; the case file has it:',
+          '-- a script cannot contain the data of this COPY; see the case file:',
           ...commentOut(text),
         ]
       : terminateStatement(text)),
@@ -127,10 +126,10 @@ function commentOut(text: string, mark = '-- '): readonly string[] {
 function terminateStatement(text: string): readonly string[] {
   const tokens = tokenize(text)
   if (tokens.some(({ kind }) => kind === 'unterminated')) {
-    return ['-- a text that is broken on purpose:', ...commentOut(text)]
+    return ['-- an intentionally malformed query:', ...commentOut(text)]
   }
   const last = tokens.findLast(isSignificant)
-  if (last === undefined) return ['-- a text without a statement']
+  if (last === undefined) return ['-- an empty query']
   const endsInComment = tokens.at(-1)?.kind === 'comment'
   if (last.text === ';') return [text]
   return [`${text}${endsInComment ? '\n' : ''};`]

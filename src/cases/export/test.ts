@@ -52,7 +52,7 @@ function header(whole: Case, name: string): readonly string[] {
   const nodes = describeSessionNodes(whole.plan)
   return [
     `# name: ${oneLine(name)}.test\n# description: ${oneLine(formatCaseTitle(whole))}\n# group: [goldeneye]`,
-    ...(nodes === undefined ? [] : [`# not said here: ${nodes}`]),
+    ...(nodes === undefined ? [] : [`# not supported in this format: ${nodes}`]),
   ]
 }
 
@@ -108,7 +108,7 @@ class TestWriter {
 
   step(step: Step, answers: readonly ReferenceAnswer[]): readonly Record[] {
     if (step.kind === 'statement') return this.statement(step.session, step.statement, answers)
-    return [`# not said here: session ${step.session}, ${step.kind}`]
+    return [`# not supported in this format: session ${step.session}, ${step.kind}`]
   }
 
   private statement(session: string, statement: Statement, answers: readonly ReferenceAnswer[]) {
@@ -118,7 +118,7 @@ class TestWriter {
     if (isNotSent(answers))
       return [commentOutWithReason('goldeneye did not send this statement', statement.sql)]
     if (asksForCopyData(statement.sql))
-      return [commentOutWithReason('sends data, which this format cannot say', statement.sql)]
+      return [commentOutWithReason('sends data, which this format cannot express', statement.sql)]
     const whole = this.withPlaces(withLiterals(statement))
     const slices = splitStatements(whole).map(({ text }) => text)
     const isWhole =
@@ -141,7 +141,7 @@ class TestWriter {
     answer: ReferenceAnswer | undefined,
   ): Record {
     const text = formatRecordSql(sql)
-    if (text === undefined) return commentOutWithReason('cannot be written here', sql)
+    if (text === undefined) return commentOutWithReason('cannot be written in this format', sql)
     if (!answer) return this.record('statement maybe', session, text, [''])
     const { outcome, sureness } = answer
     switch (outcome.kind) {
@@ -153,7 +153,7 @@ class TestWriter {
         return this.record('statement error', session, text, [errorText(outcome)])
       case 'violation':
       case 'unknown':
-        return commentOutWithReason('was not answered by the reference', sql)
+        return commentOutWithReason('got no response from the reference', sql)
       default:
         return unreachable(outcome)
     }
@@ -163,7 +163,7 @@ class TestWriter {
     const why = sureness.kind === 'unsure' ? sureness.why : explainUnexportable(rows)
     if (why !== undefined) {
       const record = this.record('statement ok', session, text)
-      return `# its result is not said: ${oneLine(why)}\n${record}`
+      return `# the result is not checked: ${oneLine(why)}\n${record}`
     }
     const letters = typeLetters(rows.columns)
     const isBag = sureness.kind === 'bag' && rows.rows.length > 1
@@ -172,7 +172,7 @@ class TestWriter {
     const lines = formatResultLines(this.bindCells(rows), sort !== '')
     const record = this.record(`query ${letters}${sort}`, session, text, lines)
     return isBag && isLabelled
-      ? `# in any order, which cannot stand beside a connection\n${record}`
+      ? `# row order is undefined, but rowsort cannot be combined with a named connection\n${record}`
       : record
   }
 
@@ -219,7 +219,9 @@ function connectionName(session: string): string {
 
 /** Explains why a result cannot be exported: it contains a path, and the runner uses a different folder. */
 function explainUnexportable({ rows }: Rows): string | undefined {
-  return rows.flat().some((cell) => cell?.includes('${dir:')) ? 'it names a folder' : undefined
+  return rows.flat().some((cell) => cell?.includes('${dir:'))
+    ? 'it contains a folder path'
+    : undefined
 }
 
 /**

@@ -133,12 +133,15 @@ function resolveEndpointToClean(flags: GivenFlags): {
     reference: 'none',
   })
   const next =
-    'name the endpoint: npx --no-install goldeneye clean --subject postgres://user@host:5432/db'
+    'pass the server: npx --no-install goldeneye clean --subject postgres://user@host:5432/db'
   if (flagOr(flags.subject, 'subject', config.subject) === undefined)
-    throw new UsageError('nobody said which endpoint is to be cleaned', next)
+    throw new UsageError('no server to clean was given', next)
   const spec = subject.kind === 'ducklake' ? (subject.catalog ?? subject) : subject
   if (spec.kind === 'pg' || spec.kind === 'quack') return { spec, passwords, extensionDirectory }
-  throw new UsageError(`${subject.name} is started for each run and goes with it`, next)
+  throw new UsageError(
+    `${subject.name} is started and removed with each run, so there is nothing to clean`,
+    next,
+  )
 }
 
 /**
@@ -155,7 +158,7 @@ async function endAbandonedTransaction(
   const isKept = isDry && kind === 'open'
   if (!isKept) await rollBackShared(endpoint)
   const verb = isKept ? 'would end' : 'ended  '
-  say(`${verb}  a transaction that was left open on ${addressOf(endpoint)} to all its clients`)
+  say(`${verb}  an abandoned transaction that all clients of ${addressOf(endpoint)} share`)
 }
 
 async function listLeftovers(
@@ -166,8 +169,8 @@ async function listLeftovers(
   const files = spec.kind === 'pg' ? spec.files : undefined
   const found = await endpoint.find().catch((error: Error) => {
     throw new UsageError(
-      `${name} does not say which schemas it has: ${error.message}`,
-      'drop those whose names begin with goldeneye_ by hand',
+      `cannot list the schemas of ${name}: ${error.message}`,
+      'manually drop the schemas whose names begin with goldeneye_',
     )
   })
   const onEndpoint = found.map((one) => ({ ...one, remove: () => endpoint.drop(one) }))
@@ -211,13 +214,13 @@ async function removeAll(
     say(formatLeftover(leftover, fate, { isDry, refusal }))
   }
   const verb = isDry ? 'would be removed' : 'removed'
-  say(`${plural(removed, 'name')} ${verb}, ${found.length - removed} left`)
+  say(`${plural(removed, 'object')} ${verb}, ${found.length - removed} left`)
   if (fates.some(({ fate }) => fate.isAbandonable)) say(HOW_TO_REMOVE_MORE)
   return refused === 0 ? EXIT.agree : EXIT.inconclusive
 }
 
 const HOW_TO_REMOVE_MORE =
-  '  next: where no run of another machine can be that old, add --older-than 2h; --older-than 0 is whatever age'
+  '  next: add --older-than 2h if no run on another machine lasts that long; --older-than 0 ignores the age'
 
 function formatLeftover(
   { kind, name }: Leftover,

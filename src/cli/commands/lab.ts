@@ -38,7 +38,7 @@ export async function lab(
       return 0
     case 'down':
       await labDown(flags.directory)
-      printLine('the lab is down; its data stays')
+      printLine('the lab is stopped; its data is kept')
       return 0
     default:
       print(
@@ -53,7 +53,7 @@ async function resolveLibraryFlag(text: string): Promise<string | undefined> {
   const spec = parseTargetSpec(duckdbTarget(text), '--duckdb')
   if (spec.kind !== 'duckdb')
     throw new UsageError(
-      `--duckdb "${text}" is no version of DuckDB`,
+      `--duckdb "${text}" is not a DuckDB version`,
       'write a version such as 1.4.4, or the path of a libduckdb.so',
     )
   const say = ({ detail }: { readonly detail: string }) => noteLine(detail)
@@ -68,7 +68,7 @@ async function resolveLibraryFlag(text: string): Promise<string | undefined> {
 function parseLabAction(name: string): LabAction {
   const found = LAB_ACTIONS.find((action) => action === name)
   if (found) return found
-  throw unknownNameError('the lab cannot', name, ['up', 'down', 'status', ...LAB_ACTIONS])
+  throw unknownNameError('unknown lab action', name, ['up', 'down', 'status', ...LAB_ACTIONS])
 }
 
 function requireNodeArgument(action: string, node: string | undefined): string {

@@ -65,7 +65,7 @@ export async function openDuckDBSide(
   const { name: label, threads, perturbation } = spec
   const settings = perturbation ? PERTURBATIONS[perturbation] : {}
   if (perturbation) {
-    const detail = `it is disturbed by ${perturbationText(perturbation)}`
+    const detail = `it is perturbed with ${perturbationText(perturbation)}`
     around.onIncident({ kind: 'other', target: around.role, detail })
   }
   const library = await libraryFor(spec, around)
@@ -100,7 +100,7 @@ export async function libraryFor(
     onIncident({
       kind: 'other',
       target: role,
-      detail: `DuckDB ${version} is installed once, into ${folder}`,
+      detail: `installing DuckDB ${version} into ${folder} (first use only)`,
     })
   const how = { versions: versionsFolder(), onInstall, msMax, flag: `--${role}` }
   return untimed(() => libraryOfVersion(version, how))

@@ -37,7 +37,7 @@ async function startLabOrThrow(
   try {
     return await startLab({ nodes, ...where, mutations })
   } catch (error) {
-    throw new TargetLost(name, `it does not come up: ${(error as Error).message}`)
+    throw new TargetLost(name, `it failed to start: ${(error as Error).message}`)
   }
 }
 
@@ -80,10 +80,10 @@ export class LabKeeper {
     tell('node-killed', reason ?? `node ${name} of the lab died`)
     try {
       await this.lab.restart(name)
-      tell('node-restarted', `node ${name} was started again`)
+      tell('node-restarted', `node ${name} was restarted`)
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error)
-      tell('other', `node ${name} does not start again: ${why}`)
+      tell('other', `node ${name} failed to restart: ${why}`)
     }
   }
 }

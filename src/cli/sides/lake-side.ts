@@ -61,7 +61,10 @@ function catalogIn(opened: OpenedSide | undefined): LakeCatalog {
   const { target, profile, endpoints = [] } = opened
   const [first] = endpoints
   if (first === undefined)
-    throw new UsageError('that target has no endpoint for a client', 'use one with a URL')
+    throw new UsageError(
+      'that target has no address that a client can connect to',
+      'use a target with a URL',
+    )
   // If followers are read-only, the client needs all endpoints to find the writable one.
   const reached = profile.followers === 'read-only' ? endpoints : [first]
   return { kind: 'endpoint', target, endpoints: reached }

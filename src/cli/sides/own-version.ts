@@ -60,7 +60,7 @@ export async function selectMatchingReference(
   around.onIncident({
     kind: 'other',
     target: named.name,
-    detail: `the endpoint runs DuckDB ${version}, and it is compared with ${bundledVersion()}, because ${missing}; --reference ${flag}duckdb:path/to/libduckdb.so compares it with its own version`,
+    detail: `the server runs DuckDB ${version} but is compared with ${bundledVersion()}, because ${missing}; --reference ${flag}duckdb:path/to/libduckdb.so compares it with its own version`,
   })
   return named
 }

@@ -52,6 +52,6 @@ async function startClusterOrThrow(spec: PostgresSpec): Promise<PostgresCluster>
   try {
     return await startPostgresCluster({ programs: found, ...spec })
   } catch (error) {
-    throw new TargetLost(spec.name, `it does not come up: ${(error as Error).message}`)
+    throw new TargetLost(spec.name, `it failed to start: ${(error as Error).message}`)
   }
 }

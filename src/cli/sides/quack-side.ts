@@ -58,8 +58,8 @@ function resolveQuackConnection(spec: QuackSpec, { passwords, onSecret }: Secret
   const token = passwords.get(spec) ?? process.env[TOKEN]?.trim()
   if (!token)
     throw new UsageError(
-      `nobody said the token of ${name}`,
-      `export ${TOKEN}, or name another variable in the config file: "password": {"env": "..."}`,
+      `no token is set for ${name}`,
+      `export ${TOKEN}, or name a different variable in the config file: "password": {"env": "..."}`,
     )
   onSecret(token)
   return { address, token, usesTls: sslMode ? sslMode.toLowerCase() === 'require' : undefined }

@@ -40,7 +40,7 @@ export class Restarter {
     const [first] = endpoints
     const isStuck = trouble === 'stays' || (trouble === 'fails' && this.wasStuck)
     if (isRun || !isStuck || !first) return isRun
-    if (!this.wasStuck) this.say('it listens and serves nobody')
+    if (!this.wasStuck) this.say('the server is listening but does not respond')
     this.wasStuck = true
     await this.start(first, STOP_MS)
     return true
@@ -53,8 +53,8 @@ export class Restarter {
       state.code = code
     })
     const failed = () =>
-      `the command of --restart failed with ${state.code ? `exit code ${state.code}` : 'a signal'}`
-    this.say('the command of --restart was run', 'node-restarted')
+      `the --restart command failed with ${state.code ? `exit code ${state.code}` : 'a signal'}`
+    this.say('ran the --restart command', 'node-restarted')
     await Promise.race([ended, pause(stopMs)])
     const startedMs = performance.now()
     const msMax = Math.max(START_MS_MAX, endpoint.awayMsMax ?? 0)

@@ -52,11 +52,11 @@ const MEASURES = new Set(
 )
 
 function whyNumberKept({ before, after, inside, isTerm, statement }: TokenContext) {
-  if (COUNTS_BEFORE.has(before) || COUNTS_AFTER.has(after)) return 'numbers of rows'
-  if (isTerm) return 'positions of columns'
+  if (COUNTS_BEFORE.has(before) || COUNTS_AFTER.has(after)) return 'row counts'
+  if (isTerm) return 'column positions'
   if (statement === 'CREATE SEQUENCE') return 'settings'
-  if (inside.text === '[' && inside.word !== '') return 'positions in lists'
-  if (TYPES.has(inside.word)) return 'widths of types'
+  if (inside.text === '[' && inside.word !== '') return 'list indexes'
+  if (TYPES.has(inside.word)) return 'type widths'
   if (MEASURES.has(inside.word)) return 'lengths, positions and digits'
   return undefined
 }
@@ -73,8 +73,8 @@ function whyStringKept(around: TokenContext) {
   if (placeholdersIn(token.text).length > 0) return 'placeholders'
   if (FORMATS.has(inside.word) && token.text.includes('%')) return 'formats'
   if (NAMES.has(inside.word)) return 'names'
-  if (before === '->' || before === '->>') return 'paths in JSON'
-  if (/^JSON_/.test(inside.word) && inside.argument > 0) return 'paths in JSON'
+  if (before === '->' || before === '->>') return 'JSON paths'
+  if (/^JSON_/.test(inside.word) && inside.argument > 0) return 'JSON paths'
   if (isStructKey(around)) return 'names'
   return undefined
 }

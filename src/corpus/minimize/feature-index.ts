@@ -52,7 +52,10 @@ export class FeatureIndex {
     try {
       const text = existsSync(path) ? readFileSync(path, 'utf8') : ''
       if (text !== '' && !INDEX.test(text)) {
-        throw new UsageError(`${path} is no index of features`, 'name another file with --index')
+        throw new UsageError(
+          `${path} is not a feature index`,
+          'choose a different file with --index',
+        )
       }
       mkdirSync(dirname(path), { recursive: true })
       this.file = openSync(path, 'a')
@@ -63,7 +66,10 @@ export class FeatureIndex {
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException
       if (code === undefined) throw error
-      throw new UsageError(`${path} cannot be written (${code})`, 'name another file with --index')
+      throw new UsageError(
+        `${path} cannot be written (${code})`,
+        'choose a different file with --index',
+      )
     }
   }
 

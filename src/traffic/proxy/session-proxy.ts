@@ -63,7 +63,9 @@ export class SessionProxy {
   ): Promise<SessionProxy> {
     const proxy = new SessionProxy(options)
     await once(proxy.listener.listen(address), 'listening')
-    proxy.listener.on('error', (error) => options.say(`no client was accepted: ${error.message}`))
+    proxy.listener.on('error', (error) =>
+      options.say(`could not accept a client: ${error.message}`),
+    )
     return proxy
   }
 
@@ -109,7 +111,8 @@ export class SessionProxy {
           isRefused = !certificate || !isPlain
           client.write(isRefused ? 'N' : 'S')
           // Plaintext sent before the TLS handshake may have been injected by a third party.
-          if (!isRefused && opening.hasMore) return this.refuse(client, 'sent more than it may')
+          if (!isRefused && opening.hasMore)
+            return this.refuse(client, 'sent unexpected data during startup')
           if (certificate && isPlain) client = await startTls(client, certificate)
           break
         case 'gss':
@@ -130,7 +133,7 @@ export class SessionProxy {
   }
 
   private refuse(client: Socket, why: string): void {
-    this.options.say(`a client was turned away or left: it ${why}`)
+    this.options.say(`a client was rejected or disconnected: it ${why}`)
     client.destroy()
   }
 
@@ -236,7 +239,7 @@ export class SessionProxy {
 }
 
 const WITHOUT_CERTIFICATE =
-  'wants TLS, which the proxy has only with --cert and --key; or let it connect with sslmode=disable'
+  'requested TLS; start the proxy with --cert and --key, or connect with sslmode=disable'
 
 const BINDING_REMEDY =
   "connect with channel_binding=disable (PGCHANNELBINDING=disable), or give --cert and --key the server's own certificate"

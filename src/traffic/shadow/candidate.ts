@@ -118,7 +118,7 @@ export class Candidate {
         if (attempt > 1) this.isFull = false
         return said
       }
-      if (!this.isFull) say('its disk is full; the traffic waits')
+      if (!this.isFull) say('its disk is full; traffic is queued')
       this.isFull = true
       // Part of the request may have been committed.
       if (/\bcommit\b/i.test(exchange.texts.join())) doubts.add(LOST, exchange.texts)
@@ -234,7 +234,7 @@ export class Candidate {
           session.apart = `the candidate refuses the session: ${error.message}`
           return undefined
         }
-        if (this.awaySinceMs === undefined) say(`it takes no connection: ${error.message}`)
+        if (this.awaySinceMs === undefined) say(`it does not accept connections: ${error.message}`)
         this.awaySinceMs ??= nowMs()
         await this.waitForRetry(attempt)
       }
@@ -247,6 +247,6 @@ export class Candidate {
     const { nowMs, say } = this.options
     const seconds = Math.round((nowMs() - this.awaySinceMs) / 1000)
     this.awaySinceMs = undefined
-    say(`it was away for ${seconds} s; the traffic waited`)
+    say(`it was unavailable for ${seconds} s; traffic was queued`)
   }
 }

@@ -10,7 +10,7 @@ import { type Ask, IN_USER_SCHEMAS } from './user-tables.js'
 import { tablesChanged } from './written-tables.js'
 
 export const GENERATED_VALUES_DIFFER =
-  'each server has stored its own clock, random values or numbers'
+  'each server generated its own timestamps, random values or ids'
 const RETURNING = /^\s*(?:insert\s+into|update)\s+((?:"(?:[^"]|"")+"|[\w$.])+)[\s\S]*\breturning\b/i
 const DEFINES = /^\s*(?:create|alter|drop)\b/i
 const FILLS = /\btable\b.*\b(?:add|select)\b/is

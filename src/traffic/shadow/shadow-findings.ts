@@ -133,9 +133,11 @@ export class ShadowFindings {
       return
     }
     if (found.mismatch.mismatch !== 'outcome' && isAboutServer(sql)) {
-      const ignored = [{ what: 'an answer', because: 'the statement asks a server about itself' }]
+      const ignored = [
+        { what: 'a result', because: 'the statement reads server-specific information' },
+      ]
       totals.addVerdict(found.oracle.name, { kind: 'agree', ignored })
-      if (!isRead(sql)) doubts.add('rows were chosen by what each server numbers by itself', [sql])
+      if (!isRead(sql)) doubts.add('a write selected rows by server-specific ids', [sql])
       return
     }
     const form = this.groupOf(`${found.mismatch.mismatch} ${skeleton(sql)}`)
@@ -143,7 +145,7 @@ export class ShadowFindings {
     await this.settle({ trial, form, doubt: doubt ?? doubts.about(text) ?? own, copied: undefined })
     // Later reads of these tables may differ as a result.
     if (!isRead(sql) && mayHaveDivergedRows(found.mismatch, evidence))
-      doubts.add('an earlier statement has changed something else there', [sql])
+      doubts.add('an earlier write had a different effect on the candidate', [sql])
   }
 
   reportTable({

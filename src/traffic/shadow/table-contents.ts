@@ -35,7 +35,7 @@ export async function compareAtStart(
   const details: string[] = []
   for (const result of await compareTables(servers, await listUserTables(servers.production))) {
     if (result.kind === 'equal') continue
-    doubts.addTable(result.table.name, `it was not the same at the start: ${result.detail}`)
+    doubts.addTable(result.table.name, `it already differed at the start: ${result.detail}`)
     details.push(`${result.table.name}: ${result.detail}`)
   }
   return details

@@ -47,7 +47,7 @@ export async function bisect(word: string, flags: GivenFlags): Promise<number> {
     const trial = await comparedWith(version, ({ tryCase }) => tryCase(whole))
     trials.set(version, trial)
     const isOther = differs(trial)
-    say(`${version.name} ${isOther ? 'gives another answer' : 'answers the same'}`)
+    say(`${version.name} ${isOther ? 'returns different results' : 'returns the same results'}`)
     return isOther
   })
   const last = versions.at(-1)
@@ -59,13 +59,13 @@ export async function bisect(word: string, flags: GivenFlags): Promise<number> {
     return EXIT.inconclusive
   }
   if (found === undefined) {
-    print(`${last?.name} gives the same answers as ${from.name}`)
+    print(`${last?.name} returns the same results as ${from.name}`)
     const claims = [...trials].map(([{ name }, trial]) => claimStatements(name, trial))
     return requireEvidence(EXIT.agree, claims, flags)
   }
   const [before, first] = versions.slice(found - 1, found + 1) as [DuckDBSpec, DuckDBSpec]
   print(
-    `${first.name} is the first version with another answer; ${before.name} answers as ${from.name}`,
+    `${first.name} is the first version with different results; ${before.name} still matches ${from.name}`,
   )
   const trial = trials.get(first) as Trial
   const known = new KnownDifferences([])
@@ -134,7 +134,7 @@ function parseDuckDBVersion(text: string, flag: string): DuckDBSpec {
   const spec = parseTargetSpec(duckdbTarget(text), flag)
   if (spec.kind === 'duckdb') return spec
   throw new UsageError(
-    `${flag} "${text}" is no version of DuckDB`,
+    `${flag} "${text}" is not a DuckDB version`,
     'write a version such as 1.4.4, or the path of a libduckdb.so',
   )
 }

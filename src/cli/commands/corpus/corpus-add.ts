@@ -25,7 +25,7 @@ export async function corpusAdd(word: string, flags: GivenFlags): Promise<number
   const folder = flags.to ?? join(CORPUS, `${kind}s`)
   const there = fileOfFinding(kept.header.finding, flags.to ?? CORPUS)
   if (there !== undefined) {
-    printLine(`${kept.header.finding} is in the corpus already: ${there}`)
+    printLine(`${kept.header.finding} is already in the corpus: ${there}`)
     return EXIT.agree
   }
   const text = source.text ?? printCase(kept)
@@ -97,5 +97,7 @@ function warnAboutAbsolutePaths(text: string): readonly string[] {
   const path = /'(\/(?:[\w.-]+\/)[^'\n]*|[A-Za-z]:\\[^'\n]*)'/.exec(text)?.[1]
   return path === undefined
     ? []
-    : [`it names ${path}, which is not on every machine; \${dir:x} stands for a folder`]
+    : [
+        `the case uses ${path}, which may not exist on other machines; use \${dir:x} as a folder placeholder`,
+      ]
 }

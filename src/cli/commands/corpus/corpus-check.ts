@@ -65,7 +65,7 @@ const RESULT_LABELS: readonly (readonly [CorpusCaseResult['kind'], string])[] = 
   ['differs', 'differ'],
   ['cannot-run', 'cannot run'],
   ['undecided', 'undecided'],
-  ['left-out', 'not for this endpoint'],
+  ['left-out', 'skipped for this server'],
   ['known', 'known'],
   ['agrees', 'agree'],
 ]

@@ -54,7 +54,7 @@ function missingPathError(name: string): UsageError {
   return new UsageError(
     `there is no ${looksLikeFolder(name) ? 'folder' : 'file'} ${name}`,
     name === CORPUS
-      ? 'name a folder of cases, or make one: npx --no-install goldeneye corpus add GE-...'
+      ? 'name a folder of cases, or create one: npx --no-install goldeneye corpus add GE-...'
       : 'name a folder of cases, or a case file',
   )
 }
@@ -110,16 +110,16 @@ export function writeCase(
 ): string {
   if (name !== undefined && slugify(name) !== name)
     throw new UsageError(
-      `--name "${name}" is no name of a case`,
+      `--name "${name}" is not a valid case name`,
       `use lower-case letters, digits and dashes: --name ${slugify(name) || otherwise}`,
     )
   const wanted = join(folder, `${name ?? otherwise}.case.sql`)
   const file = findUnusedPath(wanted)
   if (name !== undefined && file !== wanted) {
-    const next = 'name the case otherwise with --name'
-    throw new UsageError(`${wanted} exists, and nothing is overwritten`, next)
+    const next = 'choose a different name with --name'
+    throw new UsageError(`${wanted} already exists`, next)
   }
-  writeOrThrowUsageError(file, `name another folder with ${flag}`, () => {
+  writeOrThrowUsageError(file, `choose a different folder with ${flag}`, () => {
     mkdirSync(folder, { recursive: true })
     writeFileSync(file, text, { flag: 'wx' })
   })

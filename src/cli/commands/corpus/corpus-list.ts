@@ -72,8 +72,8 @@ function patternOf(text: string, flag: string): RegExp {
     return new RegExp(text, 'iu')
   } catch {
     throw new UsageError(
-      `${flag} "${text}" is no regular expression`,
-      `a word is one; put a backslash before a bracket: ${flag} 'sum\\('`,
+      `${flag} "${text}" is not a valid regular expression`,
+      `use a plain word, or escape brackets with a backslash: ${flag} 'sum\\('`,
     )
   }
 }

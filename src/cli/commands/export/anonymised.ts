@@ -12,7 +12,7 @@ const KEY_BYTES = 32
 export function checkAnonymise(flag: string | undefined): void {
   if (flag === undefined || flag === 'values' || flag === 'names') return
   throw new UsageError(
-    `--anonymise=${flag} is not known`,
+    `--anonymise=${flag} is not a valid mode`,
     'use --anonymise for values, or --anonymise=names for names too',
   )
 }
@@ -27,7 +27,7 @@ export function applyAnonymiseFlag(whole: Case, flag: string | undefined): Anony
   const unread = statementsOf(whole.plan).find((one) => one.copyData && !isReadableCopy(one))
   if (unread)
     throw new UsageError(
-      `the data of this COPY cannot be anonymised, because they are not read as text or CSV: ${unread.sql.trim()}`,
+      `cannot anonymize the data of this COPY, because it is not in text or CSV format: ${unread.sql.trim()}`,
       'write the rows as INSERT statements (pg_dump --inserts), or copy them as text',
     )
   return anonymizeCase(whole, createNumberReplacer(randomBytes(KEY_BYTES)), {
@@ -42,10 +42,10 @@ export function anonymiseLoadedCase(loaded: LoadedCase, flag: string | undefined
 }
 
 /**
- * Formats a line such as `kept as they are: widths of types (2), settings (1)`. Returns undefined
+ * Formats a line such as `not anonymized: type widths (2), settings (1)`. Returns undefined
  * if nothing was kept.
  */
 export function formatKeptValues({ kept }: AnonymizedCase): string | undefined {
   if (kept.length === 0) return undefined
-  return `kept as they are: ${kept.map(({ what, count }) => `${what} (${count})`).join(', ')}`
+  return `not anonymized: ${kept.map(({ what, count }) => `${what} (${count})`).join(', ')}`
 }

@@ -54,12 +54,12 @@ async function requestOf(word: string, asked: GivenFlags) {
   const format = asked.format as ExportFormat
   checkAnonymise(anonymise)
   if (asked.check && anonymise === undefined)
-    throw new UsageError('--check is for a case with other values', 'add --anonymise')
+    throw new UsageError('--check requires --anonymise', 'add --anonymise')
   const one = await loadSingleCase(word, { ...asked, anonymise: undefined })
   const { file, loaded } = one
   if (loaded.case.plan.clients && !LOSSLESS_FORMATS.has(format))
     throw new UsageError(
-      `${file} has clients that run at once, which ${format} cannot say`,
+      `${file} has concurrent clients, which the ${format} format cannot express`,
       'export it as case or blob; npx --no-install goldeneye replay runs it',
     )
   const flags = { ...one.flags, anonymise }
@@ -162,11 +162,11 @@ export function anonymiseAndVerify(
         return {
           anonymised: last,
           isSame: true,
-          says: `with other values it shows the same: ${shown}`,
+          says: `the anonymized case has the same result: ${shown}`,
         }
       if (attempt < ATTEMPTS_MAX) last = applyAnonymiseFlag(whole, flag)
     }
-    const says = `with other values, ${ATTEMPTS_MAX} times, it does not show the same: ${shown}`
+    const says = `after ${ATTEMPTS_MAX} attempts, the anonymized case does not reproduce the original result: ${shown}`
     return { anonymised: last, isSame: false, says }
   })
 }
@@ -206,7 +206,7 @@ async function buildIssueFromTrial(source: IssueSource, both: BothSides) {
   const found = mismatchOf(trial)
   const none = (because: string) => ({ text: undefined, because: `${source.name}: ${because}` })
   if (!found)
-    return none(`${agreementText(opened.sides.reference.facts)}, so there is nothing to tell`)
+    return none(`${agreementText(opened.sides.reference.facts)}, so there is nothing to report`)
   const { header } = source.case
   const conclusion = await investigate(
     { trial, ...found },

@@ -26,7 +26,7 @@ export function selectGroups(
   if (all.length === 0)
     throw new UsageError(
       '"gates" in the config file has no groups, so nothing would be checked',
-      'name some, or leave "gates" out to run what suits every server',
+      'add a group, or remove "gates" to run the default groups',
     )
   const known = all.map(({ name }) => name)
   const unknown = names.find((name) => !known.includes(name))
@@ -77,7 +77,7 @@ function checkSubcommand(words: readonly string[], group: string): void {
   const verb = subcommandOf(words)
   if (VERBS[verb]?.run && verb !== 'gate') return
   throw new UsageError(
-    `the group ${group} has "${words.join(' ')}", which is no command that a gate can run`,
-    'write it as behind npx --no-install goldeneye: "run types --cases 40"',
+    `the group ${group} contains "${words.join(' ')}", which is not a command that a gate can run`,
+    'write the command without the npx --no-install goldeneye prefix: "run types --cases 40"',
   )
 }

@@ -37,7 +37,10 @@ import { knownFolder, today } from './known-folder.js'
 /** Marks several differences as known with the same reason. Returns the highest exit code. */
 export async function knownAddAll(words: readonly string[], flags: GivenFlags): Promise<number> {
   if (words.length > 1 && flags.name !== undefined)
-    throw new UsageError('--name is for one difference', 'leave it out, or accept them one by one')
+    throw new UsageError(
+      '--name applies to a single difference',
+      'omit --name, or add the differences one at a time',
+    )
   // Validate all arguments first, so that a mistyped id does not leave half of them accepted.
   const files = words.map((word) => resolveSingleFile(word, reportsFolder(flags)))
   for (const file of files) confirmedMismatch(file)
@@ -78,10 +81,10 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
       match.cause === found.cause,
   )
   if (there) {
-    printLine(`this is a known difference already: ${there.file}`)
+    printLine(`this is already a known difference: ${there.file}`)
     const { issue, reason } = there.known
     if (issue !== said.issue || reason !== said.reason)
-      noteLine('its issue and reason stay as they are; to change them, edit that file')
+      noteLine('its issue and reason are unchanged; to change them, edit that file')
     return EXIT.agree
   }
   const cause = found.cause ?? change ?? (skeleton === ANY_STATEMENT ? shows : undefined)
@@ -90,34 +93,43 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
     slugOf(known, { kind: found.sighting.kind, stepIndex: found.stepIndex })
   const names = { name: flags.name, otherwise, flag: '--known' } as const
   printLine(writeCase(folder, printCase(known), names))
-  if (after !== undefined) noteLine(`it accepts wrong rows after every write like ${after}`)
-  if (edge !== undefined) noteLine(`it accepts only values of this class: ${edge}`)
-  if (found.cause) noteLine(`it accepts every difference with this cause: ${found.cause}`)
+  if (after !== undefined)
+    noteLine(`this known difference accepts wrong rows after every write like ${after}`)
+  if (edge !== undefined)
+    noteLine(`this known difference accepts only values of this class: ${edge}`)
+  if (found.cause)
+    noteLine(`this known difference accepts every mismatch with this cause: ${found.cause}`)
   const isOfQuery = !after && !cause && !known.plan.clients && found.stepIndex !== undefined
   if (isOfQuery && mayDependOnEarlierSteps(known.header.known.match, known.plan))
-    noteLine(`it accepts "${shows ?? 'wrong rows'}" at every ${skeleton}, also from another fault`)
+    noteLine(
+      `this known difference accepts "${shows ?? 'wrong rows'}" at every ${skeleton}, even if a different bug causes it`,
+    )
   if (found.sighting.oracle === OUTAGE_ORACLE)
-    noteLine(`whatever statements are running, it accepts that ${shows}`)
+    noteLine(
+      `regardless of which statements are running, this known difference accepts that ${shows}`,
+    )
   if (isOfQuery && known.header.repeat)
-    noteLine(`it may be flaky, and at another statement than ${skeleton} it is a new finding`)
+    noteLine(
+      `this difference may be flaky; at any statement other than ${skeleton} it is reported as a new finding`,
+    )
   if (said.issue === 'URL' || said.reason === '...')
     noteLine('URL and ... are placeholders: write the issue and the reason into that file')
   if (isExpired(said.expires, today()))
-    noteLine(`--expires ${said.expires} is over already; known check will say so`)
+    noteLine(`--expires ${said.expires} is in the past; known check will report it as expired`)
   return EXIT.agree
 }
 
 function parseKnownMetadata({ issue, reason, owner, expires, applies }: GivenFlags): KnownMetadata {
   const conditions = applies === undefined ? undefined : readConditions(applies.trim())
   if (expires !== undefined && !isDay(expires))
-    throw new UsageError(`--expires "${expires}" is no day`, 'write it as 2027-02-01')
+    throw new UsageError(`--expires "${expires}" is not a valid date`, 'write it as 2027-02-01')
   if (applies !== undefined && !conditions)
     throw new UsageError(
-      `--applies "${applies}" is no condition`,
+      `--applies "${applies}" is not a valid condition`,
       'write it as "profile=duckgres version<0.32 oracle=wire"',
     )
   return {
-    issue: required(issue, 'issue', '--issue <url>: where it is followed'),
+    issue: required(issue, 'issue', '--issue <url>: the issue that tracks it'),
     reason: required(reason, 'reason', '--reason "...": why it is accepted'),
     ...(owner?.trim() && { owner }),
     ...(expires !== undefined && { expires }),
@@ -158,7 +170,7 @@ async function observe(
     }
     const known = all[0]?.known
     return known
-      ? `all that differs is known already: ${known.file}`
+      ? `every difference is already known: ${known.file}`
       : `${agreementText(reference.facts)} with --subject ${subject.facts.name}, so there is no difference to accept`
   })
 }

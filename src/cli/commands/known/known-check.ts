@@ -98,11 +98,11 @@ function reviewKnownDifference(
 }
 
 const REVIEW_MESSAGES: Readonly<Record<ReviewReason, string>> = {
-  stale: 'stale: it agrees now, so the file can go',
-  changed: 'changed: what it covers is not what it shows',
-  expired: 'expired: look at its issue, and give it another day or let it go',
-  unused: 'unused: the latest runs did not see it',
-  'too-broad': 'too broad: it covers what shows in many ways',
+  stale: 'stale: it no longer reproduces, so you can delete the file',
+  changed: 'changed: the case now produces a mismatch that the file does not match',
+  expired: 'expired: review its issue, then extend the date or delete the file',
+  unused: 'unused: it matched nothing in the latest runs',
+  'too-broad': 'too broad: it matches many different symptoms',
 }
 
 function textOf(checked: readonly Checked[]): string {
@@ -117,7 +117,7 @@ function textOf(checked: readonly Checked[]): string {
 
 function formatComplaintDetail(complaint: ReviewReason, { counted, shows }: KnownUse): string {
   if (complaint === 'unused') return ` (${plural(counted, 'run')})`
-  return complaint === 'too-broad' ? ` (${plural(shows.length, 'way')})` : ''
+  return complaint === 'too-broad' ? ` (${plural(shows.length, 'symptom')})` : ''
 }
 
 /** Formats a line such as `3 known differences: 1 stale, 1 expired`. */
@@ -230,11 +230,11 @@ async function replayKnownOnce(
     return { shows: 'differs', detail: `still differs ${on}` }
   const other = all.find((one) => !one.known)?.mismatch ?? mismatchOf(trial)?.mismatch
   if (other) {
-    const detail = `differs in another way ${on}: ${other.mismatch}, ${other.summary}`
+    const detail = `has a different mismatch ${on}: ${other.mismatch}, ${other.summary}`
     return { shows: 'differs-otherwise', detail }
   }
   const isJudged = trial.verdicts.some(({ verdict }) => verdict.kind === 'agree')
   return isJudged
     ? { shows: 'agrees', detail: `agrees now ${on}` }
-    : notRun('no oracle could judge it')
+    : notRun('no oracle could check it')
 }

@@ -47,7 +47,7 @@ function observeAndConclude(
     withObserved(files, { ...task, signal }, async (observed) => {
       if (signal.aborted) {
         noteLine(
-          'nothing was changed; what was observed is in the index, and the same command goes on there',
+          'nothing was changed; progress is saved in the index, so run the same command to resume',
         )
         return EXIT.interrupted
       }
@@ -147,12 +147,13 @@ async function remove(
 ): Promise<void> {
   if (files.length === 0) return noteLine('there is nothing to delete')
   const count = plural(files.length, 'file')
-  noteLine(`${count} would be deleted, named above`)
+  noteLine(`${count} would be deleted (listed above)`)
   if (!flags.yes && !(await askForConfirmation(`Delete ${count}?`, signal)))
     return noteLine('nothing was deleted')
   const left = files.filter((file) => !deleteIfUnchanged(file))
   noteLine(`deleted ${plural(files.length - left.length, 'file')}`)
-  for (const { file } of left) noteLine(`${file} was left: it has changed, or may not be deleted`)
+  for (const { file } of left)
+    noteLine(`${file} was not deleted: it has changed, or permission was denied`)
 }
 
 /** Whether the user types `yes`. Ctrl-C and the end of the input mean no. */
@@ -214,8 +215,8 @@ export function minimizeTask(folders: readonly string[], flags: GivenFlags) {
   if (flags.merge) requireSingleMergeFolder(roots)
   if (flags.delete && !flags.yes && !process.stdin.isTTY)
     throw new UsageError(
-      '--delete asks before it deletes, and there is no terminal to ask',
-      'look at what it would delete without --delete, then say --delete --yes',
+      '--delete needs a terminal to ask for confirmation',
+      'run without --delete to see what would be deleted, then pass --delete --yes',
     )
   return {
     flags,
@@ -230,9 +231,9 @@ export function minimizeTask(folders: readonly string[], flags: GivenFlags) {
 function rejectConflictingFlags({ to, merge, yes, ...flags }: GivenFlags): void {
   const given = [to && '--to', flags.delete && '--delete', merge && '--merge'].filter(Boolean)
   if (given.length > 1)
-    throw new UsageError(`${given.join(' and ')} do not go together`, 'say one of them at a time')
+    throw new UsageError(`${given.join(' and ')} cannot be used together`, 'pass only one of them')
   if (yes && !flags.delete)
-    throw new UsageError('--yes confirms --delete, which is not there', 'leave it out')
+    throw new UsageError('--yes requires --delete', 'add --delete, or omit --yes')
 }
 
 /**
@@ -242,21 +243,21 @@ function rejectConflictingFlags({ to, merge, yes, ...flags }: GivenFlags): void 
 function validateDestinationFolder(to: string, roots: readonly string[]): void {
   if (existsSync(to) && !(isFolder(to) && readdirSync(to).length === 0))
     throw new UsageError(
-      `${to} exists and is not an empty folder, and nothing is overwritten`,
+      `${to} already exists and is not an empty folder`,
       'name a new folder with --to',
     )
   const root = roots.find((name) => isBelow(to, name))
   if (root === undefined) return
   throw new UsageError(
-    `${to} is inside of ${root}, whose cases would be found twice`,
-    'name a folder beside it with --to',
+    `${to} is inside ${root}, so its cases would be found twice`,
+    'choose a folder outside it with --to',
   )
 }
 
 function requireSingleMergeFolder([into = '', ...others]: readonly string[]): void {
   if (others.length === 0 && (!existsSync(into) || isFolder(into))) return
   throw new UsageError(
-    '--merge takes cases into one folder',
-    'name it first: npx --no-install goldeneye corpus minimize corpus --merge other',
+    '--merge requires exactly one destination folder',
+    'pass the destination first: npx --no-install goldeneye corpus minimize corpus --merge other',
   )
 }

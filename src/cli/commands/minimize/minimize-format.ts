@@ -21,15 +21,15 @@ export function formatMinimizeResult(minimized: MinimizeResult): string {
       .filter(Boolean)
       .join('  ')
   }
-  const stay = `${plural(kept.length, 'case')} ${kept.length === 1 ? 'stays' : 'stay'}`
-  const go = `${plural(gone.length, 'case')} could go, others bring all that they bring:`
+  const stay = `${plural(kept.length, 'case')} ${kept.length === 1 ? 'is kept' : 'are kept'}`
+  const go = `${plural(gone.length, 'case')} can be removed without losing any feature:`
   return [
     ...formatMinimizeTotals(minimized),
     '',
-    `${stay}, each with what it alone brings:`,
+    `${stay}, each with its unique features:`,
     ...kept.map(keptLine),
     '',
-    gone.length === 0 ? 'no case could go' : go,
+    gone.length === 0 ? 'no case can be removed' : go,
     ...gone.map(line),
     '',
   ].join('\n')
@@ -52,8 +52,8 @@ function formatMinimizeTotals(minimized: MinimizeResult): readonly string[] {
     `features  ${choice.featuresBefore} before = ${choice.featuresAfter} after`,
     `cases     ${all.length} → ${kept.length}${pinned > 0 ? `, ${pinned} of them pinned` : ''}`,
     `run time  ${seconds(all)} → ${seconds(kept)} on DuckDB ${duckdb}`,
-    `index     ${all.length - observed} known, ${observed} observed now`,
-    ...(broken.length > 0 ? [`broken    ${plural(broken.length, 'file')}, left alone`] : []),
+    `index     ${all.length - observed} cached, ${observed} analyzed now`,
+    ...(broken.length > 0 ? [`broken    ${plural(broken.length, 'file')}, left unchanged`] : []),
   ]
 }
 
@@ -103,8 +103,8 @@ export function formatMergeResult(merged: Merged, into: string): string {
   const known = `${plural(refused, 'known difference')}; npx --no-install goldeneye known add accepts one`
   return [
     `features  ${featuresBefore} → ${featuresAfter}`,
-    `taken     ${taken.length} of ${plural(incoming, 'new case')} into ${into}`,
-    ...(refused > 0 ? [`not taken ${known}`] : []),
+    `merged    ${taken.length} of ${plural(incoming, 'new case')} into ${into}`,
+    ...(refused > 0 ? [`skipped   ${known}`] : []),
     ...taken.map(({ from, to, alone }) => `  ${from} → ${to}  ${formatUniqueFeatures(alone)}`),
     '',
   ].join('\n')

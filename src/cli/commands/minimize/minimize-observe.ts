@@ -50,7 +50,7 @@ export async function withObserved<T>(
   try {
     const print = probeProgress(isQuiet)
     const progress = (done: number, all: number) =>
-      print(`observed ${done} of ${all} cases`, done === all)
+      print(`analyzed ${done} of ${all} cases`, done === all)
     const how = { index, open: references.open, timeoutMs, signal, progress }
     return await use({ ...(await collectFeatures(files, how)), index, duckdb })
   } finally {
@@ -102,7 +102,7 @@ export async function collectFeatures(
   const lanes = await open()
   const settings = { timeoutMs, nowNs: clock.nowNs, nextScope }
   const [first] = lanes
-  assert(first, 'there is no lane')
+  assert(first, 'there is no worker')
   const functions = await functionNames(first, settings)
   const errors = new Map<string, UsageError>()
   let done = 0

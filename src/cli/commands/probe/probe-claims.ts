@@ -34,7 +34,7 @@ export function claimDrivers({ endpoint, drivers }: DriversReport): Claim {
     unit: 'driver',
     asked: drivers.length,
     verified: drivers.filter(({ fails, unsent }) => fails || unsent === undefined).length,
-    because: 'the guard withheld a statement',
+    because: 'the statement guard blocked a statement',
   }
 }
 

@@ -40,7 +40,8 @@ export async function probeSql(flags: GivenFlags): Promise<number> {
     write('html', () => probePage(document, version()))
     write('json', () => contractJson(report))
     if (report.ended === undefined) write('output', () => printContract(after))
-    else if (output !== undefined) noteLine(`${output} is not written, as not all was asked`)
+    else if (output !== undefined)
+      noteLine(`${output} was not written, because the probe is incomplete`)
     if (!before || report.ended !== undefined) {
       print(probeText(document, hasColours))
       return requireEvidence(EXIT[document.verdict], [claim], flags)

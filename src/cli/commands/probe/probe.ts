@@ -79,7 +79,7 @@ async function runProbeOnSides(ask: Ask, flags: GivenFlags, signal: AbortSignal)
 export function requireWireProtocol(flags: TargetFlags): void {
   if (resolveSides({ ...flags, reference: 'duckdb' }).subject.kind !== 'duckdb') return
   throw new UsageError(
-    'DuckDB in process has no wire to probe',
+    'in-process DuckDB has no wire protocol to probe',
     'give --subject lab, a URL such as postgres://user@host:5432/db, or a name from the config file',
   )
 }

@@ -14,8 +14,8 @@ export function endpointsFor(to: string): readonly ConnectionSettings[] {
   const spec = /^postgres(?:ql)?:\/\//i.test(to) ? parseTargetSpec(to, '--to') : undefined
   if (spec?.kind !== 'pg')
     throw new UsageError(
-      `--to ${withoutPassword(to)} is no URL of a server`,
-      'write it like --to postgres://host:5432; npx --no-install goldeneye lab up prints that of a lab',
+      `--to ${withoutPassword(to)} is not a server URL`,
+      'write it like --to postgres://host:5432; npx --no-install goldeneye lab up prints the URL of a lab',
     )
   return endpointsOf(spec, { passwords: new Map(), onSecret: () => undefined })
 }
@@ -33,9 +33,9 @@ export async function requireReachableServer(
 
 export function certificateOf({ cert, key }: GivenFlags): ProxyOptions['certificate'] {
   if (cert === undefined && key === undefined) return undefined
-  const next = 'give both --cert and --key, as files in PEM'
+  const next = 'pass both --cert and --key, as PEM files'
   if (cert === undefined || key === undefined)
-    throw new UsageError('a certificate and its key belong together', next)
+    throw new UsageError('--cert and --key must be used together', next)
   try {
     const certificate = { cert: readFileSync(cert), key: readFileSync(key) }
     createSecureContext(certificate)
@@ -58,8 +58,8 @@ export function listenAddress(text: string) {
   const port = Number(digits)
   if (digits === undefined || port > PORT_MAX)
     throw new UsageError(
-      `--listen ${text} is no address`,
-      'write it like --listen 127.0.0.1:6543; with port 0 a free one is taken',
+      `--listen ${text} is not a valid address`,
+      'write it like --listen 127.0.0.1:6543; port 0 picks a free port',
     )
   return { host: bracketed || plain || '127.0.0.1', port }
 }
@@ -71,12 +71,12 @@ export function isLoopback(host: string): boolean {
 export function listenError({ host, port }: ListenAddress, error: unknown): UsageError {
   const { code = String(error) } = error as NodeJS.ErrnoException
   const place = `${host}:${port}`
-  const next = 'name another address with --listen, such as 127.0.0.1:0 for a free port'
+  const next = 'choose a different address with --listen, such as 127.0.0.1:0 for a free port'
   const known: Readonly<Record<string, string>> = {
-    EADDRINUSE: `another program listens on ${place}`,
-    EACCES: `this user may not listen on ${place}`,
-    EADDRNOTAVAIL: `${host} is no address of this machine`,
-    ENOTFOUND: `no host has the name ${host}`,
+    EADDRINUSE: `${place} is already in use`,
+    EACCES: `no permission to listen on ${place}`,
+    EADDRNOTAVAIL: `${host} is not an address of this machine`,
+    ENOTFOUND: `cannot resolve the host name ${host}`,
   }
-  return new UsageError(known[code] ?? `nobody can listen on ${place} (${code})`, next)
+  return new UsageError(known[code] ?? `cannot listen on ${place} (${code})`, next)
 }

@@ -36,16 +36,18 @@ export async function record(flags: GivenFlags): Promise<number> {
   refuseToOverwrite([{ path, flag: '--out' }])
   await requireReachableServer(endpoints)
   if (!isLoopback(address.host))
-    noteLine(`warning: whoever can reach ${address.host} also reaches ${endpoints.map(addressOf)}`)
+    noteLine(
+      `warning: anyone who can reach ${address.host} can also reach ${endpoints.map(addressOf)}`,
+    )
   let isWhole = true
   const onFailure = (error: unknown) => {
     isWhole = false
     noteLine(
-      `${path} cannot be written (${describeWriteError(error)}): nothing more is recorded, and the application goes on`,
+      `${path} cannot be written (${describeWriteError(error)}): recording has stopped, but traffic is still forwarded`,
     )
   }
   const open = () => new TraceFile(path, onFailure)
-  const file = writeOrThrowUsageError(path, 'name another file with --out', open)
+  const file = writeOrThrowUsageError(path, 'choose a different file with --out', open)
   const log = new TraceLog((line) => file.write(line), clock.microseconds())
   try {
     const follow = (startup: Readonly<Record<string, string>>) => recordSession(log, startup)
@@ -55,9 +57,9 @@ export async function record(flags: GivenFlags): Promise<number> {
     })
     const place = addressOf({ host: address.host, port: proxy.port })
     // Ctrl-C is the normal way to end a recording, not a failure.
-    const interrupt = new Interrupt('\nending the recording')
+    const interrupt = new Interrupt('\nstopping the recording')
     noteLine(
-      `recording to ${path}: connect to ${place} in place of ${endpoints.map(addressOf)}; Ctrl-C ends it`,
+      `recording to ${path}: connect to ${place} instead of ${endpoints.map(addressOf)}; press Ctrl-C to stop`,
     )
     await interrupt.wait().finally(() => interrupt.close())
     await proxy.close()
@@ -75,7 +77,7 @@ export async function record(flags: GivenFlags): Promise<number> {
       verified: statements,
       ...(statements === 0 && {
         because: 'no application sent a statement',
-        next: 'connect the application to the address of --listen',
+        next: 'connect the application to the --listen address',
       }),
     },
   ])
@@ -89,7 +91,7 @@ function timeForName(): string {
 
 function summary({ counts }: TraceLog, file: TraceFile, to: string): readonly string[] {
   const { sessions, statements, unfollowed } = counts
-  if (file.isEmpty) return ['nobody connected, and no file was written']
+  if (file.isEmpty) return ['no client connected, so no file was written']
   const what = `${plural(sessions, 'session')} and ${plural(statements, 'statement')}`
   const subject = quoteShellWord(withoutPassword(to))
   return [

@@ -24,7 +24,7 @@ export function resultLines(finding: Finding, original: Case): readonly string[]
     change('statements', 'statement'),
     change('bytes', 'byte'),
   ]
-  const end = reduction.minimal ? 'nothing more can go' : 'not minimal, it was stopped before'
+  const end = reduction.minimal ? 'the case is minimal' : 'not minimal, the reduction stopped early'
   const shown = reduction.mattered.slice(0, MATTERED_SHOWN_MAX)
   const more = reduction.mattered.length - shown.length
   const { finding: former = id } = original.header
@@ -33,10 +33,8 @@ export function resultLines(finding: Finding, original: Case): readonly string[]
     `  ${formatReductionEffort(finding)}`,
     ...(former === id
       ? []
-      : [`  its file says ${visible(former)}: an id is made from the smallest case`]),
-    ...(finding.status === 'confirmed'
-      ? []
-      : [`  it shows now and then: in ${seen} of ${of} runs`]),
+      : [`  the input file has the id ${visible(former)}; ids are computed from the minimal case`]),
+    ...(finding.status === 'confirmed' ? [] : [`  flaky: reproduced in ${seen} of ${of} runs`]),
     ...shown.map(({ what, instead }) => `  ${visible(what)}: ${visible(instead)}`),
     ...(more > 0 ? [`  and ${formatCount(more)} more`] : []),
   ]
@@ -47,10 +45,10 @@ function formatReductionEffort({ reduction, tiers, reduceMs }: Finding): string 
   const parts = [
     plural(executions, 'execution'),
     ...(tiers && tiers.reference > 0
-      ? [`${formatCount(tiers.reference)} ended at the reference`]
+      ? [`${formatCount(tiers.reference)} ruled out on the reference`]
       : []),
-    ...(recalled > 0 ? [`${formatCount(recalled)} more known from the journal`] : []),
-    ...(runs > executions ? [`${formatCount(runs - executions)} in vain`] : []),
+    ...(recalled > 0 ? [`${formatCount(recalled)} more reused from the journal`] : []),
+    ...(runs > executions ? [`${formatCount(runs - executions)} discarded`] : []),
   ]
   return `${parts.join(', ')}, ${formatDuration(reduceMs)}`
 }
@@ -58,8 +56,8 @@ function formatReductionEffort({ reduction, tiers, reduceMs }: Finding): string 
 export function formatUnconfirmedReason({ of, instead }: Pick<Finding, 'of' | 'instead'>): string {
   const others = instead.filter((one) => !isAgreement(one))
   const runs = `${of} more runs`
-  if (others.length === 0) return `the difference was seen once and not again in ${runs}`
-  return `it fails differently each time; the first difference was not seen again in ${runs}, but ${others.join('; ')}`
+  if (others.length === 0) return `the difference occurred once and did not reproduce in ${runs}`
+  return `the case fails differently each time; the first difference did not reproduce in ${runs}; instead: ${others.join('; ')}`
 }
 
 /** The command that continues a reduction. `--output` gets the name of a file that does not exist yet. */

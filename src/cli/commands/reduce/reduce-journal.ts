@@ -76,7 +76,7 @@ export function validateJournalFile(file: string): void {
   readSection(file, false)
 }
 
-const KEY_MISMATCH_REASON = 'it is of another case, target or version'
+const KEY_MISMATCH_REASON = 'it belongs to a different case, target or version'
 
 /** Terminates a partially written last line, so that the next entry starts on its own line. */
 function terminateLastLine(file: string): void {
@@ -89,7 +89,7 @@ function append(file: string, line: unknown): void {
 }
 
 function write(file: string, text: string): void {
-  writeOrThrowUsageError(file, 'name another file with --journal', () => {
+  writeOrThrowUsageError(file, 'choose a different file with --journal', () => {
     mkdirSync(dirname(file), { recursive: true })
     appendFileSync(file, text)
   })
@@ -134,13 +134,16 @@ function textOf(file: string): string {
     return readFileSync(file, 'utf8')
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code
-    throw new UsageError(`${file} cannot be read (${code})`, 'name another file with --journal')
+    throw new UsageError(
+      `${file} cannot be read (${code})`,
+      'choose a different file with --journal',
+    )
   }
 }
 
 function notAJournalError(file: string): UsageError {
   return new UsageError(
-    `${file} is no journal of a reduction of this version`,
-    'name another file with --journal; this one is left as it is',
+    `${file} is not a reduction journal that this version can read`,
+    'choose a different file with --journal; this file was not changed',
   )
 }

@@ -90,8 +90,8 @@ async function requestOf(word: string, flags: GivenFlags) {
   const { plan } = one.loaded.case
   if (plan.clients)
     throw new UsageError(
-      `${one.name} has clients that run at once, of which none can be left out step by step`,
-      `replay reduces it where their order alone shows the difference: ${formatCaseCommand('replay', one.file, one.flags)}`,
+      `${one.name} has concurrent clients, which cannot be reduced step by step`,
+      `replay reduces the case if the order of their statements is enough to reproduce the difference: ${formatCaseCommand('replay', one.file, one.flags)}`,
     )
   if (plan.steps.length === 0)
     throw new UsageError(`${one.name} has no step to run`, 'its file says why it is skipped')
@@ -151,7 +151,7 @@ async function buildShrinkOptions(
   const { say, maxExecutions, loaded, flags } = request
   // Concurrent candidates would see each other's changes to global state.
   const why = request.workers === 1 ? undefined : exclusiveReason(loaded.case.plan)
-  if (why !== undefined) say(`one candidate at a time, because of the case: ${why}`)
+  if (why !== undefined) say(`this case cannot be reduced in parallel: ${why}`)
   return {
     maxExecutions,
     lanes: await opened.lanes(why === undefined ? request.workers : 1),
@@ -179,7 +179,7 @@ function journalOf({ sides, secrets }: OpenedSides, request: ReduceRequest): Red
   const mask = createMasker(secrets)
   const journal = openJournal(file, said, { isOwn: flags.journal === undefined, mask })
   if (journal.unused) say(`${file} is not used: ${journal.unused}`)
-  if (journal.size > 0) say(`goes on where ${file} ends: ${journal.size} answers are known`)
+  if (journal.size > 0) say(`resuming from ${file}: ${journal.size} results are cached`)
   return journal
 }
 
@@ -209,15 +209,15 @@ function printReduction(
   // Do this after writing: the journal must survive a failed write, and the resume command needs an
   // unused output name.
   if (result.reduction.minimal) journal?.finish()
-  else if (journal) say(`to go on: ${resumeCommand(word, flags)}`)
-  else say('to go on: reduce the case that is printed')
+  else if (journal) say(`to resume: ${resumeCommand(word, flags)}`)
+  else say('to resume: reduce the printed case')
   return EXIT.findings
 }
 
 /** Some differences are flaky, so a case counts as agreeing only after this many runs. */
 const TRIES = 10
 
-const NOTHING_TO_JUDGE = 'no oracle has anything to judge in it, so there is nothing to reduce'
+const NOTHING_TO_JUDGE = 'no oracle can check this case, so there is nothing to reduce'
 
 async function firstMismatch(
   { name, loaded }: ReduceRequest,
@@ -240,7 +240,7 @@ async function firstMismatch(
   if (unclear?.kind !== 'inconclusive')
     return formatNotReproduced(trial.runs ?? 1, agreementText(opened.sides.reference.facts), repeat)
   const where = unclear.stepIndex === undefined ? '' : ` at step ${unclear.stepIndex + 1}`
-  return `nothing can be said${where}, so there is nothing to reduce: ${unclear.because}`
+  return `the result is inconclusive${where}, so there is nothing to reduce: ${unclear.because}`
 }
 
 /**
@@ -248,7 +248,7 @@ async function firstMismatch(
  * agree`. Fewer runs than planned mean that the user interrupted.
  */
 export function formatNotReproduced(tries: number, agreement: string, planned = TRIES): string {
-  if (tries === 0) return 'interrupted before it was run, so nothing can be said'
+  if (tries === 0) return 'interrupted before the case ran, so there is no result'
   if (tries < planned) return `interrupted; ${agreement} so far (${tries} of ${planned} runs)`
   return `${agreement}, there is nothing to reduce (${tries} runs)`
 }

@@ -47,7 +47,7 @@ export async function openLargeFile(
   if (stream.statements > 0) return { name, stream }
   throw new UsageError(
     `${name}: there is no statement to run in it.`,
-    'In a server log they are with log_statement = all.',
+    'PostgreSQL logs statements with log_statement = all.',
   )
 }
 
@@ -90,11 +90,11 @@ export async function replayLargeFile(
     // Report how many statements of the file reproduce each finding.
     for (const [found, { count, firstLine }] of log.shown)
       if (count > 1)
-        say(`${found} shows in ${plural(count, 'statement')}, first at line ${firstLine}`)
+        say(`${found} occurs in ${plural(count, 'statement')}, first at line ${firstLine}`)
   } catch (error) {
     isCutShort = true
     if (error instanceof Interrupted || error instanceof TargetLost)
-      say(`stopped behind line ${at?.line ?? 0}; everything up to there was compared`)
+      say(`stopped after line ${at?.line ?? 0}; everything up to there was compared`)
     throw error
   } finally {
     stream.remarks().forEach(say)

@@ -17,7 +17,7 @@ export async function replayLastFailed(flags: GivenFlags): Promise<number> {
   const reports = reportsFolder(flags)
   const folder = newestRun(reports)
   if (folder === undefined)
-    throw new UsageError(`there is no run below ${reports}`, 'run it without --last-failed first')
+    throw new UsageError(`there are no runs in ${reports}`, 'run it without --last-failed first')
   const { workload: names = [] } = flags
   const { findings, verdict, reason } = readRun(folder)
   const failed = listFailingWithDuplicates(findings).filter(
@@ -28,7 +28,7 @@ export async function replayLastFailed(flags: GivenFlags): Promise<number> {
       failed.map(({ id }) => join(folder, 'findings', id, 'case.sql')),
       flags,
     )
-  printLine(`nothing to run: the last run, ${folder}, has no finding`)
+  printLine(`nothing to run: the last run, ${folder}, has no findings`)
   const claim = {
     what: 'the last run left nothing to fix',
     unit: 'run',

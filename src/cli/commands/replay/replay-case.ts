@@ -251,7 +251,7 @@ async function triageReplayedMismatch(
   const { investigation, isLong, index, run } = place
   const { known, opened } = run
   const tell = (phase: string) => run.record.within(`${one.name}: ${phase}`)
-  tell(`looking into a ${kindText(found.mismatch)}`)
+  tell(`investigating a ${kindText(found.mismatch)}`)
   const { signal } = investigation
   // With --restart, each execution may wait for the server, so Ctrl-C must stop a short case, too.
   const settings = { ...investigation.settings, ...((isLong || opened.restart) && { signal }) }

@@ -70,7 +70,7 @@ export async function replayRun(
 ): Promise<number> {
   const folder = await readKnownFolder(settings.flags, settings.config.knownDifferences)
   let record: RunRecord | undefined
-  const interrupt = new Interrupt('stopping in the midst of the case')
+  const interrupt = new Interrupt('stopping in the middle of the case')
   const early: TargetIncident[] = []
   const onIncident = (incident: TargetIncident) =>
     record ? record.emit({ type: 'incident', ...incident }) : void early.push(incident)

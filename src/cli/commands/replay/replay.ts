@@ -188,10 +188,10 @@ async function showKept(
   for (const [side, what] of kept) printLine(formatKeptState(side, what).join('\n'))
   // The statements contain only placeholders, but the tables that they created may contain the secrets.
   if (findMissingSecret(loaded.case.plan, () => false))
-    printLine('  ! this case uses secrets, and what is kept may hold them')
+    printLine('  ! this case uses secrets, and the kept state may contain them')
   if (!isHeld) return
   close()
   const dialogue = new Dialogue(process.stdin, process.stderr, interrupt.signal)
-  await dialogue.ask('the lab ends with this command: Enter ends both ')
+  await dialogue.ask('the lab stops when this command exits; press Enter to exit ')
   dialogue.close()
 }

@@ -20,7 +20,7 @@ export async function reportHistory(named: string | undefined, flags: GivenFlags
   if (runs.length === 0)
     throw new UsageError(
       `there are no runs in ${folder}`,
-      'name the folder of the reports; the shards of a run count once they are merged: npx --no-install goldeneye report merge',
+      'pass the reports folder; shards must be merged first: npx --no-install goldeneye report merge',
     )
   const file = join(folder, 'history.html')
   writeFileAtomically(file, renderHistoryPage(runs))
@@ -36,7 +36,7 @@ function readPast(run: string, folder: string): readonly PastRun[] {
     return isShard ? [] : [toPastRun(summary, join(relative(folder, run), 'index.html'))]
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    noteLine(`left out: ${error.message}`)
+    noteLine(`skipped: ${error.message}`)
     return []
   }
 }

@@ -37,7 +37,7 @@ export async function reportMerge(folders: readonly string[], flags: GivenFlags)
     return log.append(body)
   })
   for (const target of missing)
-    log.append({ type: 'target-lost', target, reason: 'its log is missing or has no end' })
+    log.append({ type: 'target-lost', target, reason: 'its log is missing or incomplete' })
   // If shards are missing, omit `run-finished`, so that `run --resume` can run the missing cases.
   if (missing.length === 0)
     log.append({ type: 'run-finished', ...exitCodeOf(summarize(written), { kind: 'budget' }) })

@@ -93,7 +93,7 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
   for (const { workload, id } of tickets)
     show(id, planOf(workload, context, caseSeed(search.seed, workload.name, id.index)))
   for (const { name, missing } of unable)
-    printLine(`-- ${name} is left out: ${describeMissingCapabilities(missing)}`)
+    printLine(`-- ${name} is skipped: ${describeMissingCapabilities(missing)}`)
   printLine(counted.text(tickets.length, questions.length))
   printLine(sending.rules.isOff ? UNPROTECTED : CONTAINED)
   if (subject.isAssumed) printLine(ASSUMED)
@@ -102,17 +102,17 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
   const again = [...flagWords({ seed: search.seed, cases, ...shape }), ...targetFlags(asked)]
   const names = flags.workload ?? []
   printLine(
-    `-- nothing was sent; this does: npx --no-install goldeneye run ${[...names, ...again].map(quoteShellWord).join(' ')}`,
+    `-- nothing was sent; to run these cases: npx --no-install goldeneye run ${[...names, ...again].map(quoteShellWord).join(' ')}`,
   )
   return EXIT.agree
 }
 
 const CONTAINED =
-  '-- what they make and change is in schemas and databases whose names begin with goldeneye_, which are dropped after each case'
+  '-- these cases only change schemas and databases whose names begin with goldeneye_, which are dropped after each case'
 const UNPROTECTED =
-  '-- with --unprotected they are sent as they are written, and may change everything in that database'
-const ASSUMED = `-- these are the plans for --profile duckdb, which can do everything: without --profile a run first asks the endpoint what
--- it can do, and its plans ask for no more`
+  '-- with --unprotected the statements are sent as written, and may change anything in the database'
+const ASSUMED = `-- these are the plans for --profile duckdb, which supports everything. Without --profile, a real run first probes
+-- the server and generates only what the server supports`
 
 /** Longer lines are clipped, because a single value can be a megabyte. */
 const LINE_MAX = 10_000
@@ -175,8 +175,8 @@ class StatementCounter {
     const most = [...this.kinds].sort(([, one], [, other]) => other - one)
     const all = most.reduce((sum, [, count]) => sum + count, 0)
     const kinds = most.map(([kind, count]) => `${count} ${kind}`).join(', ')
-    const clients = `-- ${plural(this.clients, 'client')} not shown: what they send depends on the answers\n`
-    const asked = questions > 0 ? `${plural(questions, 'small question')}, ` : ''
+    const clients = `-- ${plural(this.clients, 'client')} not shown: their statements depend on the server's responses\n`
+    const asked = questions > 0 ? `${plural(questions, 'smoke check')}, ` : ''
     return `${this.clients > 0 ? clients : ''}-- ${plural(cases, 'case')}, ${asked}${plural(all, 'statement')}: ${kinds}`
   }
 }

@@ -46,8 +46,8 @@ export function runToResume(flags: GivenFlags): ResumedRun | undefined {
   }
   if (named === undefined) return undefined
   throw new UsageError(
-    `${named} holds no search that could go on`,
-    'name the folder of a run, such as reports/2026-11-22T102407Z-run-a1b2; without a name it is the last one',
+    `${named} contains no run that can be resumed`,
+    'name the folder of a run, such as reports/2026-11-22T102407Z-run-a1b2; the default is the latest run',
   )
 }
 
@@ -176,14 +176,14 @@ function formatSettingValue(value: unknown): string | undefined {
 
 function resumeConflictError(name: string, now = 'none', before = 'none'): UsageError {
   return new UsageError(
-    `the run that is to go on has other cases: ${name} ${before}, and not ${now}`,
-    'leave the flag out, or begin a new run without --resume',
+    `cannot resume a run with different cases: expected ${name} ${before}, got ${now}`,
+    'omit the flag, or start a new run without --resume',
   )
 }
 
 export function printResumeNote({ folder, finished }: ResumedRun): void {
   const cases = [...finished].filter((key) => !isSmokeCheck(key.replace(/ \d+$/, ''))).length
-  noteLine(`going on with ${shownPath(folder)}: ${plural(cases, 'case')} finished so far`)
+  noteLine(`resuming ${shownPath(folder)}: ${plural(cases, 'case')} finished so far`)
 }
 
 /** Whether the run is complete, with nothing left to resume. */

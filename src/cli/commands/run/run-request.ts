@@ -48,9 +48,9 @@ const WORKLOAD_SPECIFIC_FLAGS: readonly (readonly [
   what: string,
   isAble: (workload: Workload) => boolean,
 ])[] = [
-  ['sessions', '--sessions', 'sessions that connect at once', ({ atOnce }) => atOnce !== undefined],
-  ['writers', '--writers', 'clients that run at once', hasClients],
-  ['commits', '--commits', 'clients that run at once', hasClients],
+  ['sessions', '--sessions', 'concurrent sessions', ({ atOnce }) => atOnce !== undefined],
+  ['writers', '--writers', 'concurrent clients', hasClients],
+  ['commits', '--commits', 'concurrent clients', hasClients],
   [
     'faults',
     '--faults',
@@ -60,7 +60,7 @@ const WORKLOAD_SPECIFIC_FLAGS: readonly (readonly [
   [
     'ducklake',
     '--ducklake-version',
-    'DuckLake catalogs that a workload makes itself',
+    'DuckLake catalogs that a workload creates itself',
     ({ makesLakes }) => makesLakes === true,
   ],
 ]
@@ -73,7 +73,7 @@ function rejectIneffectiveFlags(search: SearchSettings, workloads: readonly Work
       .map(({ name }) => name)
     throw new UsageError(
       `${flag} is for ${what}, which these workloads do not have`,
-      `name ${able.join(' or ')}, or leave ${flag} out`,
+      `name ${able.join(' or ')}, or omit ${flag}`,
     )
   }
 }

@@ -120,7 +120,7 @@ async function compareTraffic(
   const candidate = host ?? opened.endpoints?.[0]
   if (!candidate)
     throw new UsageError(
-      `--compare ${flags.compare} is no server that applications could use`,
+      `--compare ${flags.compare} is not a server that applications can connect to`,
       'name a URL, lab, postgres, duckdb@VERSION or duckdb:path/to/libduckdb.so',
     )
   const link = await openOwnLink(candidate).catch(throwAsUsageError)
@@ -131,11 +131,11 @@ async function compareTraffic(
   const say = (detail: string) => emitSubjectNote(run, detail)
   const doubts = new Doubts()
   const made = new GeneratedValues(ask, doubts)
-  if (isAgain) doubts.add('the comparison began again, and what had waited was not sent')
+  if (isAgain) doubts.add('the comparison restarted, and queued traffic was not sent')
   const differing = servers ? await compareAtStart(servers, doubts) : []
   for (const detail of differing.slice(0, NOTES_MAX)) {
-    noteLine(`not the same at the start: ${detail}`)
-    say(`not the same at the start: ${detail}`)
+    noteLine(`the servers differ at the start: ${detail}`)
+    say(`the servers differ at the start: ${detail}`)
   }
   const startedMs = clock.nowMs()
   const [totals, speeds] = [new Totals(), new Latencies()]
@@ -182,8 +182,9 @@ async function compareTraffic(
   for (const claim of listClaims(result, totals.statements))
     record.emit({ type: 'claim', ...claim })
   for (const [found, { count }] of log.shown)
-    if (count > 1) say(`${found} shows in ${plural(count, 'statement')} of the applications`)
-  for (const doubt of doubts.all.slice(0, NOTES_MAX)) say(`differences prove nothing in ${doubt}`)
+    if (count > 1) say(`${found} occurs in ${plural(count, 'application statement')}`)
+  for (const doubt of doubts.all.slice(0, NOTES_MAX))
+    say(`differences are inconclusive in ${doubt}`)
   if (made.all.length > 0)
     say(`not compared, because ${GENERATED_VALUES_DIFFER}: ${made.all.join(', ')}`)
   for (const change of speeds.changes()) record.emit({ type: 'version-change', ...change })

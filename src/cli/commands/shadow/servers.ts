@@ -105,8 +105,8 @@ export async function openGuard(
     )
   if (proof.kind === 'same')
     throw new UsageError(
-      '--compare is the database of --to, and every change would be made there twice',
-      'name a copy of it',
+      '--compare and --to are the same database, so every write would be applied twice',
+      'point --compare at a copy of the database',
     )
   return guard
 }

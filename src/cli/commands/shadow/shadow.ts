@@ -53,7 +53,7 @@ export async function shadow(flags: GivenFlags): Promise<number> {
   parseSampleShare(flags.sample)
   await requireReachableServer(endpoints)
   const folder = createManagedFolder('goldeneye-traffic-')
-  const interrupt = new Interrupt('ending the comparison')
+  const interrupt = new Interrupt('stopping the comparison')
   const comparison = new Comparison(folder, flags, { bytesMax, signal: interrupt.signal })
   try {
     let sessions = 0
@@ -82,14 +82,14 @@ export async function shadow(flags: GivenFlags): Promise<number> {
     const place = addressOf({ host: address.host, port: proxy.port })
     const there = endpoints.map(addressOf)
     if (!isLoopback(address.host))
-      noteLine(`warning: whoever can reach ${address.host} also reaches ${there}`)
-    noteLine(`connect to ${place} in place of ${there}; Ctrl-C ends it`)
+      noteLine(`warning: anyone who can reach ${address.host} can also reach ${there}`)
+    noteLine(`connect to ${place} instead of ${there}; press Ctrl-C to stop`)
     const { signal } = interrupt
     await interrupt.wait(forMs)
     const exitCode = await comparison.end()
     if (proxy.isUsed && !signal.aborted) {
       noteLine(
-        'applications are still connected, and are forwarded until they leave; Ctrl-C ends it',
+        'applications are still connected, and their traffic is forwarded until they disconnect; press Ctrl-C to stop',
       )
       while (proxy.isUsed && !signal.aborted) await pause(POLL_MS)
     }
@@ -140,7 +140,7 @@ class Comparison {
         this.hasWriteFailed = true
         if (this.isEnding) this.stopChild()
         noteLine(
-          `the traffic cannot be written (${describeWriteError(error)}): nothing more is compared, and the applications go on`,
+          `the traffic cannot be written (${describeWriteError(error)}): the comparison has stopped, but traffic is still forwarded`,
         )
       },
     })
@@ -192,7 +192,9 @@ class Comparison {
 
   private async after(code: number, hasBegun: boolean): Promise<number> {
     if (this.isEnding || !hasBegun || this.beginnings >= STARTS_MAX) return code
-    noteLine(`the comparison ended with code ${code}, and begins again; the applications go on`)
+    noteLine(
+      `the comparison exited with code ${code} and is restarting; traffic is still forwarded`,
+    )
     const refused = await this.begin().catch(() => code)
     return refused ?? (await this.ended) ?? code
   }
@@ -202,5 +204,8 @@ function parseDiskSize(text: string): number {
   const [, number = '', unit = ''] = /^(\d+)\s*([KMG]B)$/i.exec(text.trim()) ?? []
   const bytes = Number(number) * (UNITS[unit.toUpperCase()] ?? 0)
   if (bytes > 0) return bytes
-  throw new UsageError(`--disk ${text} is no size`, 'write it like --disk 500MB or --disk 2GB')
+  throw new UsageError(
+    `--disk ${text} is not a valid size`,
+    'write it like --disk 500MB or --disk 2GB',
+  )
 }

@@ -24,7 +24,7 @@ export function listClaims(result: ShadowResult, compared: number): readonly Cla
       verified: compared - excused,
       shareMin: 0.5,
       because:
-        compared === 0 ? 'no statement of an application was compared' : 'differences were excused',
+        compared === 0 ? 'no application statement was compared' : 'differences were excused',
     },
   ]
   if (missed > 0)

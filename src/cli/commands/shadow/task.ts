@@ -27,5 +27,5 @@ export interface ShadowSignals {
 export function parseSampleShare(text = '100%'): number {
   const percent = Number(/^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim())?.[1] ?? Number.NaN)
   if (percent > 0 && percent <= 100) return percent / 100
-  throw new UsageError(`--sample ${text} is no share`, 'write it like --sample 10%')
+  throw new UsageError(`--sample ${text} is not a valid percentage`, 'write it like --sample 10%')
 }

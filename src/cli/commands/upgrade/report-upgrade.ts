@@ -21,7 +21,7 @@ export async function reportVersionChanges(
   { evidence: { plan } }: Trial,
   { run, causes }: { readonly run: ReplayRun; readonly causes: readonly KnownMatch[] },
 ): Promise<void> {
-  run.record.within(`${name}: looking for all lines that change`)
+  run.record.within(`${name}: finding all lines whose results change`)
   const { sides } = run.opened
   const silent = silentChangesBetween(sides.reference.facts.duckdb, sides.subject.facts.duckdb)
   const hidden = plan.steps.flatMap((step, stepIndex) =>
@@ -67,7 +67,7 @@ export async function reportSpeedChanges(
 ): Promise<void> {
   const { plan } = evidence
   if (plan.clients || plan.steps.length === 0 || run.interrupt.signal.aborted) return
-  run.record.within(`${name}: comparing how long its statements take`)
+  run.record.within(`${name}: comparing statement timings`)
   const { sides } = run.opened
   const settings = { ...run.investigation.settings, signal: run.interrupt.signal }
   for (const change of await compareSpeed(evidence, sides, settings)) {
@@ -86,7 +86,7 @@ function placeOf({ name, lines }: FileLines, step: number): string {
 function speedText({ referenceMs, subjectMs }: SpeedChange): string {
   const isSlower = subjectMs > referenceMs
   const factor = isSlower ? subjectMs / referenceMs : referenceMs / subjectMs
-  const change = `${referenceMs.toFixed(1)} ms became ${subjectMs.toFixed(1)} ms`
+  const change = `${referenceMs.toFixed(1)} ms → ${subjectMs.toFixed(1)} ms`
   const how = isSlower ? 'times as long' : 'times as fast'
   return `${isSlower ? 'takes' : 'is'} ${factor.toFixed(1)} ${how}: ${change}, medians of ${SPEED_RUNS} runs`
 }

@@ -16,7 +16,7 @@ const S3_PARAMETERS = /^'s3:\/\/[^']*\?[^']*s3_/i
 const SILENT_CHANGES: readonly SilentChange[] = [
   {
     since: '2.0.0',
-    says: 'settings in an S3 URL belong to the name of the object; use a secret, or SET s3_enable_deprecated_url_parameters = true',
+    says: 'settings in an S3 URL are treated as part of the object name; use a secret, or SET s3_enable_deprecated_url_parameters = true',
     isIn: (sql) => significantTokens(sql).some(({ text }) => S3_PARAMETERS.test(text)),
   },
   {

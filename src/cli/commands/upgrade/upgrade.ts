@@ -16,7 +16,7 @@ export async function upgrade(
   if (from === 'none')
     throw new UsageError(
       '--from none leaves nothing to compare with',
-      'Name a version, or leave it out.',
+      'Pass a version, or omit --from.',
     )
   const sides = {
     reference: from === undefined ? 'duckdb' : duckdbTarget(from),
@@ -30,8 +30,8 @@ export async function upgrade(
   const unused = duration !== undefined ? '--duration' : seed !== undefined ? '--seed' : undefined
   if (unused)
     throw new UsageError(
-      `${unused} is for generated queries, and files were given`,
-      'Leave it out, or leave the files out.',
+      `${unused} applies only to generated queries, but files were given`,
+      'Omit either the flag or the files.',
     )
   const { replay } = await import('../replay/replay.js')
   return runOnVersions(sides, () => replay(files, { ...flags, ...sides }, { upgrade: { speed } }))
@@ -48,7 +48,7 @@ async function runOnVersions(
   const exitCode = await withVersionFlagNames(compare)
   const version = versionOf(reference)
   if (version !== undefined && version === versionOf(subject))
-    noteLine(`both sides were DuckDB ${version}, so no change of versions could show`)
+    noteLine(`both sides were DuckDB ${version}, so no version difference could be detected`)
   return exitCode
 }
 

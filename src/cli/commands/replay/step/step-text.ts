@@ -20,7 +20,7 @@ const INDENT = '    '
 /** Formats a header such as `corpus/x.case.sql:7: step 3 of 12`, followed by the step that will be sent. */
 export function formatNextStep({ name, line, index, count }: StepPosition, step: Step | undefined) {
   const where = `${visible(name)}${line === undefined || !step ? '' : `:${line}`}`
-  if (!step) return [`${where}: the end, everything is still there`]
+  if (!step) return [`${where}: end of the case, nothing is cleaned up yet`]
   const what = formatStepText(step)
   const delivery = step.kind === 'statement' ? `, ${step.statement.delivery}` : ''
   return [
@@ -88,7 +88,7 @@ function shellText({ command, first }: Shell): readonly string[] {
 
 export function formatKeptState(side: string, { shells, cleanUp, notes }: Kept): readonly string[] {
   return [
-    ...(shells.length > 0 ? [`the state of the ${side} is kept; look at it with`] : []),
+    ...(shells.length > 0 ? [`the state of the ${side} is kept; inspect it with`] : []),
     ...shells.flatMap(shellText),
     ...(cleanUp.length > 0 ? ['  and remove it with'] : []),
     ...cleanUp.map((command) => `${INDENT}${visible(command)}`),

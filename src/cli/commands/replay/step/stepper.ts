@@ -17,7 +17,7 @@ export interface StepperOptions {
   readonly newFolder: () => string
 }
 
-const KEYS = 'Enter next · c to the end · ? shells · q quit'
+const KEYS = 'Enter next · c continue · ? shells · q quit'
 
 /** Steps through a case interactively: both sides pause before each step and after the last one. */
 export class Stepper {
@@ -55,7 +55,7 @@ export class Stepper {
   private async handleUserCommands(moments: ReadonlyMap<SideName, ExecutionState>): Promise<void> {
     const { dialogue } = this.options
     const canSave = [...moments].filter(([, moment]) => isUnreachableByShell(moment))
-    const more = canSave.length > 0 ? ' · s copy what no shell reaches' : ''
+    const more = canSave.length > 0 ? ' · s save a copy to inspect' : ''
     for (;;) {
       const line = await dialogue.ask(`[${KEYS}${more}] `)
       if (line === undefined) throw new Interrupted()
@@ -75,7 +75,7 @@ export class Stepper {
           dialogue.say(shellsOf(moments))
           break
         default:
-          dialogue.say([`there is no "${line.trim()}"`])
+          dialogue.say([`unknown command "${line.trim()}"`])
       }
     }
   }

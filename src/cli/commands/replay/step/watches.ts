@@ -99,23 +99,23 @@ export function validateInspectionFlags(
   if (!step && !keep) return
   if (place.cases.length > 1)
     throw new UsageError(
-      `${flag} is for one case, and these are ${place.cases.length}`,
+      `${flag} requires a single case, got ${place.cases.length}`,
       `name one file: npx --no-install goldeneye replay ${place.cases[0]?.name} ${flag}`,
     )
   const [one] = place.cases
   if (one?.loaded.case.plan.clients)
     throw new UsageError(
-      `${flag} is for steps in one order, and ${one.name} has clients that run at once`,
-      `leave ${flag} out`,
+      `${flag} requires sequential steps, but ${one.name} has concurrent clients`,
+      `omit ${flag}`,
     )
   if (step && !place.isTerminal)
     throw new UsageError(
-      '--step asks before each step, and there is no terminal',
-      'run it in a terminal, or leave --step out',
+      '--step requires an interactive terminal',
+      'run it in a terminal, or omit --step',
     )
   if (keep && hasOwnLab(place.specs) && !place.isTerminal)
     throw new UsageError(
-      'the lab of this command ends with it, so there is nothing to keep',
-      'npx --no-install goldeneye lab up starts one that stays; give its URL with --subject',
+      'the temporary lab is removed when this command exits, so there is nothing to keep',
+      'start a persistent lab with npx --no-install goldeneye lab up, and pass its URL with --subject',
     )
 }
