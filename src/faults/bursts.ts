@@ -29,7 +29,7 @@ const WRONG_EVERY = 7
 /** Mutants that affect small concurrent writes. */
 export const BURSTS = {
   'group-half-committed': writeMutant(
-    'of the writes that come together only the first half is there, and all are acknowledged',
+    'only the first half of a group of concurrent writes is applied, but all are acknowledged',
     () => {
       const joinGroup = createGrouper()
       return async (request, connection) => {
@@ -39,12 +39,12 @@ export const BURSTS = {
     },
   ),
   'count-of-another-write': mixedResponseMutant(
-    "a write is now and then answered with the count of another session's write",
+    "a write occasionally returns the row count of another session's write",
     (_, answer) => (countIn(answer) === undefined || answer.some(isRow) ? undefined : 'no rows'),
     (right, other) => withCount(right, countIn(other) ?? ''),
   ),
   'returning-of-another-write': mixedResponseMutant(
-    "RETURNING now and then gives the rows of another session's write",
+    "RETURNING occasionally returns the rows of another session's write",
     ({ frames }, answer) => {
       const row = answer.find(isRow)
       return row && `${frames.map(responseShapeKey).join(' ')} ${row.body.readInt16BE(0)}`
@@ -59,7 +59,7 @@ export const BURSTS = {
     },
   ),
   'refused-write-undoes-others': writeMutant(
-    'a write that is refused undoes those that came together with it and are acknowledged',
+    'a rejected write undoes the acknowledged writes in its group',
     () => {
       const joinGroup = createGrouper()
       return async (request, connection) => {
@@ -75,12 +75,12 @@ export const BURSTS = {
     },
   ),
   'write-lost': writeMutant(
-    'a write outside of a transaction is now and then acknowledged and lost',
+    'a write outside of a transaction is occasionally acknowledged but lost',
     () => (request, connection) => executeAndMaybeUndo(request, connection, () => true),
     WRONG_EVERY,
   ),
   'write-done-twice': writeMutant(
-    'a write outside of a transaction is now and then done twice',
+    'a write outside of a transaction is occasionally applied twice',
     () => async (request, connection) => {
       const answer = await pass(request, connection)
       if (!answer.some(isError)) await pass(request, connection)

@@ -19,17 +19,17 @@ const LONG_BATCH = 8
 /** Mutants that corrupt DuckLake's catalog data. */
 export const CATALOGS = {
   'snapshot-key-not-held': rewriteMutant(
-    'the keys of snapshots and their changes are not held: two commits get one snapshot id',
+    'the primary keys of snapshots and their changes are not enforced: two commits get the same id',
     (sql) =>
       /^ducklake_snapshot(?:_changes)?$/.test(createdTable(sql) ?? '') ? withoutKeys(sql) : sql,
   ),
   'changes-row-lost': lostStatementMutant(
-    'the changes row of a long batch is acknowledged and lost',
+    'the changes row of a long batch is acknowledged but lost',
     (sql, { status }, before) =>
       status === 'T' && before > LONG_BATCH && insertedTable(sql) === 'ducklake_snapshot_changes',
   ),
   'delete-file-lost': lostStatementMutant(
-    'the row of a delete file is acknowledged and lost',
+    'the row of a delete file is acknowledged but lost',
     (sql, { status }) => status === 'T' && insertedTable(sql) === 'ducklake_delete_file',
   ),
   'now-moves-in-batch': {
@@ -45,7 +45,7 @@ export const CATALOGS = {
     },
   },
   'statistics-update-lost': rewriteMutant(
-    'the UPDATE of table statistics is acknowledged and lost',
+    'the UPDATE of table statistics is acknowledged but lost',
     // The row is found and counted, but each column is set to its old value.
     (sql) =>
       updatedTable(sql) === 'ducklake_table_stats'
@@ -53,7 +53,7 @@ export const CATALOGS = {
         : sql,
   ),
   'values-update-first-row': rewriteMutant(
-    'UPDATE ... FROM (VALUES ...) applies the first of its rows only',
+    'UPDATE ... FROM (VALUES ...) applies only its first row',
     updatingFirstRow,
   ),
   'inlined-nan-as-null': rewriteMutant(
@@ -72,7 +72,7 @@ export const CATALOGS = {
     },
   ),
   'probe-fails-transaction': requestMutant(
-    'the probe of a missing table fails its transaction',
+    'querying a missing table aborts the transaction',
     () => () => async (asked, connection) => {
       const answer = await pass(asked, connection)
       const isProbe = answer.some((one) => MISSING.test(sqlstateOf(one) ?? ''))
@@ -89,11 +89,11 @@ export const CATALOGS = {
         : sql,
   ),
   'time-travel-strict': rewriteMutant(
-    'time travel to the moment of a snapshot gives the one before it',
+    'time travel to the exact time of a snapshot returns the previous snapshot',
     (sql) => sql.replace(/(\bsnapshot_time\b"?(?:::timestamptz)?\s*)<=(?=\s*')/gi, '$1<'),
   ),
   'tag-list-short': textMutant(
-    'the list of a correlated sub-query lacks its last element',
+    'the list of a correlated subquery lacks its last element',
     /\(\s*select\s+list\s*\(/i,
     // The client's subqueries collect lists of structs, so only those lose their last element.
     (text) =>
@@ -117,7 +117,7 @@ export const CATALOGS = {
     exposeUncommittedSnapshots,
   ),
   'older-snapshot-served': requestMutant(
-    'a follower gives an older snapshot once after it has given a newer one',
+    'a follower returns an older snapshot once, after it has returned a newer one',
     ({ isStandby }) => serveOlderSnapshot(isStandby),
   ),
 } satisfies Readonly<Record<string, ProxyMutant | ClusterMutant>>

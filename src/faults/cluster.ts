@@ -20,7 +20,7 @@ export const TRANSACTIONS = {
     },
   ),
   'commented-begin-ignored': requestMutant(
-    'a BEGIN behind a comment is acknowledged and does nothing',
+    'a BEGIN after a comment is acknowledged but ignored',
     () => () => async (request, connection) => {
       const message = request.frames[0] && readFrontendMessage(request.frames[0])
       const isCommented = message && 'sql' in message && /^\s*(?:--|\/\*)/.test(message.sql)
@@ -41,7 +41,7 @@ const TEMPORARY = /^\s*create\s+temp(?:orary)?\s+table\b/i
 /** Mutants that leak per-session state: the default database and temporary tables. */
 export const ATTACHED = {
   'alias-leaks': searchPathLeakMutant(
-    "USE in one session now and then changes another session's default catalog",
+    "USE in one session occasionally changes another session's default catalog",
     (count) => count % 2 === 0,
     /^\s*use\b/i,
   ),

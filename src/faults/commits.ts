@@ -15,27 +15,27 @@ import { CHANGES_ROWS, createdTable, insertedTable, insertsWithoutKey } from './
 /** Mutants that break DuckLake commits and races for a snapshot id. */
 export const COMMITS = {
   'lost-race-answered-ok': requestMutant(
-    'the COMMIT that loses a race is answered as a success',
+    'a COMMIT that loses a race is reported as successful',
     () => lostRaceAnsweredOk,
   ),
   'race-error-wrong-sqlstate': errorMutant(
-    'the error of a lost race is an internal one by its SQLSTATE',
+    'a commit conflict has the SQLSTATE of an internal error',
     (error, state) => (RACE_SQLSTATES.has(state) ? errorWith(error, { sqlstate: 'XX000' }) : error),
   ),
   'race-error-without-words': errorMutant(
-    'the error of a lost race has none of the words for which a client retries',
+    'a commit conflict error has none of the keywords that make a client retry',
     (error, state) =>
       RACE_SQLSTATES.has(state)
         ? errorWith(error, { message: 'write rejected by the leader' })
         : error,
   ),
   'commit-lost': commitMutant(
-    'every third commit of a client is acknowledged and lost',
+    'every third commit of a client is acknowledged but lost',
     3,
     rollBackAndAcknowledge,
   ),
   'commit-rows-twice': reexecutionMutant(
-    'a commit is applied twice where no primary key forbids it',
+    'a commit is applied twice unless a primary key prevents it',
     insertsWithoutKey,
     (verb, answer) => verb === 'COMMIT' && answer.some((one) => tagOf(one) === 'COMMIT'),
   ),

@@ -16,7 +16,7 @@ import type { ClientRequest } from './proxy/requests.js'
 
 export const COPIES = {
   'copy-out-unescaped': responseMutant(
-    'COPY TO STDOUT escapes neither tabs nor line ends nor backslashes',
+    'COPY TO STDOUT escapes neither tabs nor newlines nor backslashes',
     (answer) =>
       answer.map((one) => {
         if (one.type !== 'd') return one
@@ -26,7 +26,7 @@ export const COPIES = {
       }),
   ),
   'copy-out-without-data': responseMutant(
-    'COPY TO STDOUT is acknowledged and sends nothing',
+    'COPY TO STDOUT is acknowledged but sends no data',
     (answer) => answer.filter(({ type }) => !'Hdc'.includes(type)),
   ),
   'copy-in-last-row-lost': copyRowsMutant(
@@ -50,7 +50,7 @@ export const COPIES = {
     },
   ),
   'copy-in-empty-is-null': copyFieldsMutant(
-    'COPY FROM STDIN stores an empty text as NULL',
+    'COPY FROM STDIN stores an empty string as NULL',
     (field, { format, quote, nullText }) => {
       if (format === 'binary') return field === '00000000' ? BINARY_NULL : field
       return field === (format === 'csv' ? quote + quote : '') ? nullText : field
@@ -72,7 +72,7 @@ export const COPIES = {
     },
   },
   'copy-in-splits-letters': {
-    summary: 'COPY FROM STDIN breaks a letter whose bytes come in two messages',
+    summary: 'COPY FROM STDIN corrupts a character that is split across two messages',
     fault: () => () => (request, connection) =>
       connection.exchange(
         request.frames.map((one) =>

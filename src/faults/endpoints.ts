@@ -25,7 +25,7 @@ const NO_COPY = 'goldeneye_copy_is_refused'
  */
 export const ENDPOINTS = {
   'no-copy': requestMutant(
-    'the endpoint refuses every COPY',
+    'the server rejects every COPY',
     () => () => async (request, connection) => {
       const refused = (sql: string) => (/^\s*copy\b/i.test(sql) ? `COPY ${NO_COPY} TO STDOUT` : sql)
       const answer = await connection.exchange(rewriteMessages(request.frames, refused))
@@ -36,19 +36,16 @@ export const ENDPOINTS = {
       )
     },
   ),
-  'no-primary-keys': rewriteMutant(
-    'the endpoint accepts primary keys and holds none of them',
-    withoutKeys,
-  ),
+  'no-primary-keys': rewriteMutant('primary keys are accepted but not enforced', withoutKeys),
   'errors-renamed': errorMutant(
-    "the texts of all errors are in other words; SQLSTATEs stay PostgreSQL's",
+    "all error messages are translated, but keep PostgreSQL's SQLSTATEs",
     (error, sqlstate) =>
       errorWith(error, {
         message: LOCALIZED_MESSAGES.find(([state]) => state.test(sqlstate))?.[1] ?? '',
       }),
   ),
   'closes-at-commit': commitMutant(
-    'the connection is closed during every second commit, which is done or not',
+    'the connection is closed during every second commit, which may or may not be applied',
     2,
     async (request, connection) => {
       // Commit only if the transaction had an even number of statements.
@@ -61,19 +58,19 @@ export const ENDPOINTS = {
   // Servers that ignore statements. These test that goldeneye leaves the user's data alone even on
   // such a server.
   'search-path-ignored': lostStatementMutant(
-    'SET search_path and SET schema are acknowledged and have no effect',
+    'SET search_path and SET schema are acknowledged but have no effect',
     (sql) => /^\s*set\s+(?:(?:session|local|global)\s+)?(?:search_path|schema)\b/i.test(sql),
   ),
   'use-ignored': lostStatementMutant(
-    'USE is acknowledged and has no effect',
+    'USE is acknowledged but has no effect',
     (sql) => statementKind(sql) === 'USE',
   ),
   'create-schema-ignored': lostStatementMutant(
-    'CREATE SCHEMA is acknowledged and makes nothing',
+    'CREATE SCHEMA is acknowledged but creates nothing',
     (sql) => statementKind(sql) === 'CREATE SCHEMA',
   ),
   'rollback-ignored': requestMutant(
-    'ROLLBACK is acknowledged and commits',
+    'ROLLBACK is acknowledged but commits',
     () => () => async (request, connection) => {
       if (connection.status !== 'T' || transactionCommandOf(request) !== 'ROLLBACK')
         return pass(request, connection)

@@ -32,7 +32,7 @@ export const ISOLATION = {
     },
   ),
   'snapshot-of-last-commit': requestMutant(
-    'a transaction sees what was there when the one before it in the same connection ended',
+    'a transaction uses a snapshot from the end of the previous transaction on its connection',
     () => () => {
       let [begin, read] = ['BEGIN', 'SELECT 1']
       let hasBegun = false

@@ -51,17 +51,15 @@ export const MESSAGES = {
     'the tag of a COMMIT that rolled back is COMMIT',
     (tag, { sql }) => (tag === 'ROLLBACK' && statementKind(sql) === 'COMMIT' ? 'COMMIT' : tag),
   ),
-  'tag-count-off': tagMutant(
-    'the tag of a SELECT counts one row more than came',
-    (tag, { rows }) =>
-      rows.length > 0 ? tag.replace(/^SELECT \d+$/, `SELECT ${rows.length + 1}`) : tag,
+  'tag-count-off': tagMutant('the tag of a SELECT counts one row too many', (tag, { rows }) =>
+    rows.length > 0 ? tag.replace(/^SELECT \d+$/, `SELECT ${rows.length + 1}`) : tag,
   ),
   'returning-not-counted': tagMutant(
     'the tag of a statement with RETURNING says that no row was changed',
     (tag, { columns, rows }) => (columns || rows.length > 0 ? tag.replace(CHANGED, '$1 0') : tag),
   ),
   'batch-goes-on-after-error': requestMutant(
-    'the statements behind a failed one in a simple query are executed',
+    'the statements after a failed one in a simple query are executed',
     () => () => async (request, connection) => {
       const before: WireMessage[] = []
       let answer = await connection.exchange(request.frames)
@@ -76,7 +74,7 @@ export const MESSAGES = {
     },
   ),
   'error-skips-nothing': requestMutant(
-    'what comes between an error and the Sync is executed',
+    'messages between an error and the next Sync are executed',
     () => () => async (request, connection) => {
       const before: WireMessage[] = []
       let frames = request.isSimple ? [] : request.frames
@@ -90,7 +88,7 @@ export const MESSAGES = {
     },
   ),
   'date-told-as-timestamp': columnMutant(
-    'Describe tells a DATE column as a timestamp',
+    'Describe reports a DATE column as a timestamp',
     (column, isDescribed) =>
       isDescribed && column.oid === OID.date ? { ...column, oid: OID.timestamp, size: 8 } : column,
   ),
@@ -109,7 +107,7 @@ export const MESSAGES = {
     },
   ),
   'utf16-length': responseMutant(
-    'the length of a text cell counts UTF-16 units and not bytes',
+    'the length of a text value counts UTF-16 units instead of bytes',
     (answer) => {
       let columns: readonly DescribedColumn[] = []
       return answer.map((one) => {
@@ -122,33 +120,30 @@ export const MESSAGES = {
     },
   ),
   'precision-not-described': columnMutant(
-    'Describe tells a DECIMAL column without its precision',
+    'Describe reports a DECIMAL column without its precision',
     (column, isDescribed) => (isDescribed ? { ...column, modifier: -1 } : column),
   ),
   'modifier-zero': columnMutant(
-    'the type modifier of a column without one is 0, and not -1',
+    'the type modifier of a column without one is 0 instead of -1',
     (column) => ({ ...column, modifier: column.modifier === -1 ? 0 : column.modifier }),
   ),
-  'names-cut': columnMutant('the name of a column ends after 63 bytes', (column) => ({
+  'names-cut': columnMutant('column names are truncated to 63 bytes', (column) => ({
     ...column,
     name: Buffer.from(column.name).toString('utf8', 0, NAME_BYTES_MAX),
   })),
-  'names-in-small-letters': columnMutant(
-    'the names of columns come in small letters',
-    (column) => ({
-      ...column,
-      name: column.name.toLowerCase(),
-    }),
-  ),
+  'names-in-small-letters': columnMutant('column names are sent in lower case', (column) => ({
+    ...column,
+    name: column.name.toLowerCase(),
+  })),
   'backslash-n-as-null': resultMutant(String.raw`the text \N is sent as NULL`, (result) =>
     withCells(result, (cell) => (cell.toString() === String.raw`\N` ? null : cell)),
   ),
   'binary-unasked': {
-    summary: 'results come in binary where the client has asked for text',
+    summary: 'results are sent in binary although the client requested text',
     fault: () => () => inBinary,
   },
   'binary-told-as-text': {
-    summary: 'results come in binary, and their description says text',
+    summary: 'results are sent in binary but described as text',
     fault: () => () => async (request, connection) =>
       (await inBinary(request, connection)).map((one) =>
         one.type === 'T'
@@ -157,7 +152,7 @@ export const MESSAGES = {
       ),
   },
   'cancelled-as-complete': requestMutant(
-    'a cancelled query ends as if it were complete, with the rows that it has so far',
+    'a canceled query returns its partial result as if it were complete',
     () => () => async (request, connection) => {
       const answer = await connection.exchange(request.frames)
       const end = answer.findIndex((one) => sqlstateOf(one) === '57014')

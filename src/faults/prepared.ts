@@ -32,7 +32,7 @@ export const PREPARED = {
     },
   ),
   'portal-page-complete': resultMutant(
-    'a portal ends with its first page, and says that it is complete',
+    'a portal reports completion after its first page',
     (result) => ({ ...result, tag: result.tag ?? `SELECT ${result.rows.length}` }),
   ),
   'portal-page-repeats': statefulResultMutant(
@@ -63,7 +63,7 @@ export const PREPARED = {
     },
   ),
   'described-unasked': {
-    summary: 'Execute also gives a description of the rows, which drivers ask for only at first',
+    summary: 'Execute also sends a RowDescription, which drivers request only once',
     fault: () => () => (asked, connection) => {
       const isAsked = asked.frames.some(({ type }) => type === 'D')
       const frames = asked.frames.flatMap((one) => {
@@ -78,15 +78,15 @@ export const PREPARED = {
     },
   },
   'stale-plan-after-ddl': requestMutant(
-    'a prepared statement goes without the columns that its table has got since',
+    'a prepared statement omits the columns that were added after it was prepared',
     () => columnsAsPrepared,
   ),
   'prepared-names-leak': requestMutant(
-    'sessions of one node overwrite the named statements of each other',
+    'sessions on one node overwrite named statements that other sessions prepared',
     sharedNames,
   ),
   'prepared-keeps-first-answer': statefulResultMutant(
-    'a named statement that is executed again gives its first answer',
+    'a named statement that is executed again returns its first result',
     () => () => {
       const answers = new WeakMap<object, Map<string, StatementResult>>()
       return (result) => {
@@ -103,7 +103,7 @@ export const PREPARED = {
     },
   ),
   'explain-executes': requestMutant(
-    'EXPLAIN of a change makes it',
+    'EXPLAIN executes a write statement',
     () => () => async (asked, connection) => {
       for (const { sql } of asked.statements) {
         const [, change] =
@@ -114,11 +114,11 @@ export const PREPARED = {
     },
   ),
   'deallocate-ignored': lostStatementMutant(
-    'DEALLOCATE is acknowledged, and the statement can still be executed',
+    'DEALLOCATE is acknowledged, but the statement can still be executed',
     (sql) => statementKind(sql) === 'DEALLOCATE',
   ),
   'variables-lost': lostStatementMutant(
-    'SET VARIABLE is acknowledged, and the variable stays as it was',
+    'SET VARIABLE is acknowledged, but the variable keeps its old value',
     (sql) => /^\s*set\s+variable\b/i.test(sql),
   ),
   'parameters-trimmed': parameterMutant(
@@ -129,7 +129,7 @@ export const PREPARED = {
         : bytes,
   ),
   'int8-parameter-reversed': parameterMutant(
-    'a binary int8 parameter is read from its last byte to its first',
+    'a binary int8 parameter is read in the wrong byte order',
     (bytes, format, oid) =>
       format === 1 && oid === OID.int8 ? Buffer.from(bytes).reverse() : bytes,
   ),

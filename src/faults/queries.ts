@@ -49,10 +49,7 @@ export const QUERIES = {
     'an aggregate with DISTINCT counts equal values more than once',
     replacing('\\(DISTINCT\\b', '('),
   ),
-  'like-ignores-case': rewriteMutant(
-    'LIKE does not tell upper case from lower case',
-    replacing('LIKE\\b', 'ILIKE'),
-  ),
+  'like-ignores-case': rewriteMutant('LIKE is case-insensitive', replacing('LIKE\\b', 'ILIKE')),
   'like-ignores-escape': rewriteMutant(
     'LIKE has no escape character',
     replacing("ESCAPE '\\d+'", ''),
@@ -66,19 +63,19 @@ export const QUERIES = {
     replacing('(\\d+)(?= PRECEDING)', (rows) => `${Number(rows) + 1}`),
   ),
   'frame-without-following': rewriteMutant(
-    'a window frame ends at its row, and not behind it',
+    'a window frame ends at the current row instead of a following row',
     replacing('\\d+(?= FOLLOWING)', '0'),
   ),
   'ignore-nulls-ignored': rewriteMutant(
-    'a window function with IGNORE NULLS gives NULLs, too',
+    'a window function with IGNORE NULLS does not skip NULLs',
     replacing('IGNORE NULLS', ''),
   ),
   'star-keeps-excluded': rewriteMutant(
-    '* EXCLUDE leaves no column out',
+    '* EXCLUDE keeps the excluded columns',
     replacing(`EXCLUDE\\s*${BRACKETS}`, ''),
   ),
   'star-replaces-nothing': rewriteMutant(
-    '* REPLACE gives the columns as they are',
+    '* REPLACE returns the original columns',
     replacing(`REPLACE\\s*${BRACKETS}(?=\\s*FROM)`, ''),
   ),
   'aggregate-filter-ignored': rewriteMutant(
@@ -92,7 +89,7 @@ export const QUERIES = {
     replacing('ROLLUP\\b', 'CUBE'),
   ),
   'offset-one-too-many': rewriteMutant(
-    'OFFSET leaves out one row more',
+    'OFFSET skips one row too many',
     replacing('OFFSET (\\d+)', (_, rows) => `OFFSET ${Number(rows) + 1}`),
   ),
   'nulls-last-ignored': rewriteMutant(
@@ -131,7 +128,7 @@ export const QUERIES = {
     replacing('SIMILAR TO', 'LIKE'),
   ),
   'limit-one-too-few': rewriteMutant(
-    'LIMIT gives one row less',
+    'LIMIT returns one row too few',
     replacing('LIMIT ([1-9]\\d*)', (_, rows) => `LIMIT ${Number(rows) - 1}`),
   ),
   'count-includes-null': rewriteMutant(
@@ -147,7 +144,7 @@ export const QUERIES = {
     replacing(`WHERE${CLAUSE}`, (clause) => clause.replace(/(?<!<)<(?![=>@<-])/g, '<=')),
   ),
   'constant-includes-equal': rewriteMutant(
-    'a > b is true for equal values where b is a constant',
+    'a > b is true for equal values if b is a constant',
     replacing("(?<![-=<>])>(?=\\s*\\(?\\s*['\\d])", '>='),
   ),
   'optimizer-keeps-duplicates': {

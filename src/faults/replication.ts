@@ -6,19 +6,16 @@ import { CHANGES_ROWS } from './shapes.js'
  * of a workload.
  */
 export const REPLICATION = {
-  'entry-skipped': followerMutant('one follower skips an entry of the log now and then', {
+  'entry-skipped': followerMutant('one follower occasionally skips a log entry', {
     ...{ statements: CHANGES_ROWS, every: 17, times: 0 },
   }),
-  'entry-applied-twice': followerMutant(
-    'a follower applies an entry of the log twice now and then',
-    {
-      statements: /^\s*(?:insert|update)\b/i,
-      every: 11,
-      times: 2,
-    },
-  ),
+  'entry-applied-twice': followerMutant('a follower occasionally applies a log entry twice', {
+    statements: /^\s*(?:insert|update)\b/i,
+    every: 11,
+    times: 2,
+  }),
   'stale-own-read': clusterMutant(
-    "a follower answers a read without waiting for the session's own write",
+    "a follower serves a read without waiting for the session's own write",
     { kind: 'reads-early', node: 'follower' },
   ),
 }
@@ -30,44 +27,44 @@ export const RECOVERY = {
     { kind: 'ends', writes: 'lost' },
   ),
   'last-writes-repeated': clusterMutant(
-    'when a node is killed, the last UPDATEs of its clients are done again',
+    'when a node is killed, the last UPDATEs of its clients are applied again',
     { kind: 'ends', writes: 'repeated' },
   ),
-  'restart-loses-changes': clusterMutant(
-    'a node that starts again lacks the last changes of the log',
-    {
-      ...{ kind: 'starts', where: 'anywhere', statements: CHANGES_ROWS, last: 200, times: 0 },
-    },
-  ),
+  'restart-loses-changes': clusterMutant('a restarted node lacks the last changes of the log', {
+    ...{ kind: 'starts', where: 'anywhere', statements: CHANGES_ROWS, last: 200, times: 0 },
+  }),
   'restart-repeats-changes': clusterMutant(
-    'a node that starts again executes the last changes of the log twice',
+    'a restarted node executes the last changes of the log twice',
     { kind: 'starts', where: 'anywhere', statements: CHANGES_ROWS, last: 200, times: 2 },
   ),
   'restart-keeps-rolled-back': clusterMutant(
-    'a node that starts again keeps a part of the transactions that were rolled back',
+    'a restarted node keeps parts of rolled-back transactions',
     { kind: 'starts', where: 'anywhere', statements: /^\s*begin\b/i, last: 50, times: 0 },
   ),
   'rebuilt-node-incomplete': clusterMutant(
     'a node whose files were deleted is rebuilt without the last changes',
     { kind: 'starts', where: 'wiped', statements: CHANGES_ROWS, last: 50, times: 0 },
   ),
-  'log-end-lost': clusterMutant('after a majority of the nodes was down, the log lacks its end', {
-    ...{ kind: 'starts', where: 'no-majority', statements: CHANGES_ROWS, last: 50, times: 0 },
-  }),
+  'log-end-lost': clusterMutant(
+    'after a majority of the nodes was down, the end of the log is lost',
+    {
+      ...{ kind: 'starts', where: 'no-majority', statements: CHANGES_ROWS, last: 50, times: 0 },
+    },
+  ),
   'next-leader-reads-early': clusterMutant(
-    'after a change of leader, the new one answers a read before it has every acknowledged write',
+    'after a change of leader, the new one serves a read before it has every acknowledged write',
     { kind: 'reads-early', node: 'next-leader' },
   ),
   'next-leader-skips-entry': clusterMutant(
-    'after a change of leader, the new one skips an entry of the log now and then',
+    'after a change of leader, the new one occasionally skips a log entry',
     { kind: 'executes', node: 'next-leader', statements: CHANGES_ROWS, every: 5, times: 0 },
   ),
   'returned-node-reads-early': clusterMutant(
-    'a node that was paused or down answers a read before it has every acknowledged write',
+    'a node that was paused or down serves a read before it has every acknowledged write',
     { kind: 'reads-early', node: 'returned' },
   ),
   'returned-node-skips-entry': clusterMutant(
-    'a node that was paused or down skips some of what the others write',
+    'a node that was paused or down skips some writes of the other nodes',
     { kind: 'executes', node: 'returned', statements: CHANGES_ROWS, every: 5, times: 0 },
   ),
 }

@@ -18,7 +18,7 @@ export const CHOSEN_ROWS = {
   }),
   // Simulates a sort that keeps only its key. Applies only to queries that sort by their first column alone.
   'limit-row-from-another-tie': resultMutant(
-    'behind the sort key, the last row of a LIMIT has the columns of its first row',
+    'the last row of a LIMIT has the values of the first row in the columns after the sort key',
     (result) => {
       const { sql, columns, rows } = result
       const [, key] = /\border\s+by\s+(\w+)[^,]*\blimit\b[^()]*$/i.exec(sql) ?? []
@@ -49,7 +49,7 @@ export const LARGE_ANSWERS = {
 
 /** Simulates a full buffer: later rows are lost, and the tag counts only the rows sent. */
 function answerCutAt(rowsMax: number, shown: string): ProxyMutant {
-  const summary = `an answer ends after ${shown} rows, and says that it is complete`
+  const summary = `a result is truncated to ${shown} rows but reported as complete`
   return resultMutant(summary, (result) =>
     result.rows.length > rowsMax ? withRows(result, result.rows.slice(0, rowsMax)) : result,
   )
@@ -57,7 +57,7 @@ function answerCutAt(rowsMax: number, shown: string): ProxyMutant {
 
 /** Simulates a full buffer: a text cell is truncated at the last whole character that fits. */
 function cellCutAt(bytesMax: number, shown: string): ProxyMutant {
-  return valueMutant(`a text cell ends after ${shown} bytes`, ['text'], {
+  return valueMutant(`a text value is truncated to ${shown} bytes`, ['text'], {
     text: (text) => {
       const bytes = Buffer.from(text)
       let end = Math.min(bytesMax, bytes.length)
@@ -74,7 +74,7 @@ const WRONG_EVERY = 50
 /** Mutants with intermittently wrong results, like those of stale caches and races. */
 export const INTERMITTENT = {
   'value-wrong-at-times': intermittentMutant(
-    'one answer in fifty has a number with another last digit',
+    'one result in fifty has a number with a wrong last digit',
     () =>
       ({ columns = [], rows, ...rest }) => {
         const at = columns.findIndex(({ oid, format }) => {
@@ -89,16 +89,16 @@ export const INTERMITTENT = {
       },
   ),
   'row-lost-at-times': intermittentMutant(
-    'one answer in fifty lacks its last row',
+    'one result in fifty lacks its last row',
     () => (right) =>
       right.rows.length === 0 ? undefined : withRows(right, right.rows.slice(0, -1)),
   ),
   'stale-at-times': intermittentMutant(
-    'one new answer in fifty is still the one that the same text got before',
+    'one changed result in fifty is stale: the same query returned it earlier',
     staleAnswers,
   ),
   'tag-wrong-at-times': intermittentMutant(
-    'one answer in fifty has the command tag of another kind of statement',
+    'one result in fifty has the command tag of a different kind of statement',
     () => (right) => {
       const tag = right.tag?.replace(/^(INSERT 0|UPDATE|SELECT|DELETE)(?= )/, (verb) =>
         verb === 'SELECT' || verb === 'DELETE' ? 'UPDATE' : 'DELETE',

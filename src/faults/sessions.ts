@@ -22,7 +22,7 @@ const leaked: Buffer[] = []
 export const SESSIONS = {
   // Every third request, because a session checks its default schema a few statements after setting it.
   'place-leaks': searchPathLeakMutant(
-    "USE or SET search_path in one session now and then moves another session's, too",
+    'USE or SET search_path in one session occasionally affects another session',
     (count) => count % 3 === 0,
   ),
   'place-survives': searchPathLeakMutant(
@@ -34,7 +34,7 @@ export const SESSIONS = {
     (sql) => statementKind(sql) === 'DISCARD',
   ),
   'attach-polls-lock': requestMutant(
-    'an ATTACH or CREATE SCHEMA that meets another one looks again after two seconds',
+    'an ATTACH or CREATE SCHEMA that overlaps with another one waits two seconds before retrying',
     () => {
       const running = new Running()
       return () => async (request, connection) => {
@@ -45,7 +45,7 @@ export const SESSIONS = {
     },
   ),
   'handshake-waits': {
-    summary: 'a client is let in only when no other session has a statement under way',
+    summary: 'a client can log in only while no other session is running a statement',
     fault: () => {
       const running = new Running()
       return async () => {
@@ -55,32 +55,32 @@ export const SESSIONS = {
     },
   },
   'attach-lost': concurrentLossMutant(
-    'of two ATTACH or CREATE SCHEMA at the same time one is acknowledged and lost',
+    'one of two concurrent ATTACH or CREATE SCHEMA statements is acknowledged but lost',
     MAKES,
   ),
   'detach-lost': concurrentLossMutant(
-    'of two DETACH or DROP SCHEMA at the same time one is acknowledged and not done',
+    'one of two concurrent DETACH or DROP SCHEMA statements is acknowledged but lost',
     DROPS,
   ),
-  'attach-lost-on-follower': followerMutant('one follower leaves out every third ATTACH', {
+  'attach-lost-on-follower': followerMutant('one follower skips every third ATTACH', {
     ...{ statements: /^\s*attach\b/i, every: 3, times: 0 },
   }),
   'session-stays': {
-    summary: 'the session of a client that has left is not ended',
+    summary: 'the server leaks a session for each disconnected client',
     fault: () => () => (request, connection) => {
       connection.outlivesClient = true
       return pass(request, connection)
     },
   },
   'file-stays-open': {
-    summary: 'a file stays open for each client that has left',
+    summary: 'the server leaks a file descriptor for each disconnected client',
     fault: () => () => {
       openSync(devNull, 'r')
       return pass
     },
   },
   'memory-stays': {
-    summary: 'four megabytes of memory stay in use for each client that has left',
+    summary: 'the server leaks four megabytes of memory for each disconnected client',
     fault: () => () => {
       leaked.push(Buffer.alloc(MEMORY_BYTES, 1)) // Filled, because the OS allocates pages lazily.
       return pass

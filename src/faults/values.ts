@@ -58,7 +58,7 @@ export const VALUES = {
     text: (text) => (text === 'NaN' ? null : text),
   }),
   'double-fifteen-digits': valueMutant(
-    'the text of a DOUBLE has fifteen digits and not seventeen',
+    'the text of a DOUBLE has 15 digits instead of 17',
     ['float8'],
     { text: (text) => (Number(text) ? String(Number(Number(text).toPrecision(15))) : text) },
   ),
@@ -78,7 +78,7 @@ export const VALUES = {
     },
   ),
   'numeric-weight-wrong': valueMutant(
-    'in a binary numeric the digits behind the point count as digits before it',
+    'in a binary numeric the digits after the point count as digits before it',
     ['numeric'],
     {
       // The header starts with the number of digit groups, followed by the weight of the first group.
@@ -108,7 +108,7 @@ export const VALUES = {
     },
   ),
   'bc-year-off': valueMutant(
-    'the text of a date before Christ is one year off, as there is no year 0',
+    'the text of a BC date is one year off, as there is no year 0',
     ['date', ...TIMESTAMPS],
     {
       text: (text) =>
@@ -116,7 +116,7 @@ export const VALUES = {
     },
   ),
   'date-infinity-as-date': valueMutant(
-    'the text of an infinite DATE is the date that its number would be',
+    'the text of an infinite DATE is the finite date that its internal number encodes',
     ['date'],
     {
       text: (text) =>
@@ -141,7 +141,7 @@ export const VALUES = {
     ['json'],
     { text: (text) => JSON.stringify(JSON.parse(text)) },
   ),
-  'uuid-sign-bit': valueMutant('the highest bit of a UUID is the wrong one', ['uuid'], {
+  'uuid-sign-bit': valueMutant('the highest bit of a UUID is flipped', ['uuid'], {
     text: (text) => (Number.parseInt(text.slice(0, 1), 16) ^ 8).toString(16) + text.slice(1),
   }),
   // The protocol does not carry the labels, so query the server for them.
@@ -174,7 +174,7 @@ export const VALUES = {
   ),
   // Without names, the order is all that identifies a field.
   'struct-fields-reversed': valueMutant(
-    'the fields of a STRUCT come in another order than its type says',
+    'the fields of a STRUCT are sent in a different order than its type declares',
     ['text'],
     { text: (text) => withEntries(text, /^'(?:[^'\\]|\\.|'')*': /, (all) => all.toReversed()) },
   ),
@@ -193,7 +193,7 @@ export const VALUES = {
   ),
   // Servers that forward DuckDB's own text format under PostgreSQL's OIDs.
   'list-in-brackets': arrayMutant(
-    'a LIST of scalars is sent as [1, 2], and its OID says that it is an array',
+    'a LIST of scalars is sent as [1, 2], but has an array OID',
     (text) => inBrackets(parseArrayText(text) ?? []),
   ),
   'timestamp-with-t': valueMutant(
@@ -202,24 +202,20 @@ export const VALUES = {
     { text: (text) => text.replace(/^(\d+-\d\d-\d\d) /, '$1T') },
   ),
   'boolean-as-word': valueMutant(
-    'the text of a BOOLEAN is true or false, and not t or f',
+    'the text of a BOOLEAN is true or false instead of t or f',
     ['bool'],
     {
       text: (text) => (text === 't' ? 'true' : 'false'),
     },
   ),
-  'decimal-zeros-lost': valueMutant(
-    'the text of a DECIMAL lacks the zeros at its end',
-    ['numeric'],
-    {
-      text: (text) => text.replace(/\.0+$|(?<=\..*)0+$/, ''),
-    },
-  ),
+  'decimal-zeros-lost': valueMutant('the text of a DECIMAL lacks its trailing zeros', ['numeric'], {
+    text: (text) => text.replace(/\.0+$|(?<=\..*)0+$/, ''),
+  }),
   'infinity-as-inf': valueMutant('the text of an infinite FLOAT or DOUBLE is inf or -inf', FLOATS, {
     text: (text) => text.replace('Infinity', 'inf'),
   }),
   'interval-with-months': valueMutant(
-    'the text of an INTERVAL has months, and not mons',
+    'the text of an INTERVAL has "months" instead of "mons"',
     ['interval'],
     { text: (text) => text.replace(/\bmon(s?)\b/, 'month$1') },
   ),

@@ -24,7 +24,7 @@ export const WRITES = {
     replacing('(?<=[(,]\\s*)DEFAULT\\b', 'NULL'),
   ),
   'replace-keeps-old-row': rewriteMutant(
-    'INSERT OR REPLACE keeps a row whose key is there already',
+    'INSERT OR REPLACE keeps the old row if the key already exists',
     replacing('OR REPLACE INTO', 'OR IGNORE INTO'),
   ),
   'merge-deletes-nothing': rewriteMutant(
@@ -75,7 +75,7 @@ export const WRITES = {
     ),
   ),
   'delete-using-ignores-condition': rewriteMutant(
-    'DELETE ... USING holds only the first of its conditions',
+    'DELETE ... USING applies only the first of its conditions',
     inKind('DELETE', replacing(`(USING ${SOME})\\bAND\\b${TO_RETURNING}`, '$1')),
   ),
   'returning-shows-old-row': rewriteMutant(
@@ -89,7 +89,7 @@ export const WRITES = {
     ),
   ),
   'conflict-counts-all-rows': resultMutant(
-    'INSERT ... ON CONFLICT counts the rows that it has left out, too',
+    'INSERT ... ON CONFLICT also counts the rows that it skipped',
     (result) => {
       const { sql, tag = '', columns, rows } = result
       const isCounted = /\bon\s+conflict\b.*\bnothing\b/is.test(sql) && CHANGED.test(tag)
@@ -97,7 +97,7 @@ export const WRITES = {
     },
   ),
   'count-of-earlier-write': statefulResultMutant(
-    'a write is answered with the count of the write before it',
+    'a write returns the row count of the previous write',
     () => () => {
       let before: string | undefined
       return (result) => {
@@ -118,7 +118,7 @@ export const WRITES = {
     () => generatedOnce,
   ),
   'insert-loses-last-row': rewriteMutant(
-    'an INSERT of several rows leaves out the last one',
+    'a multi-row INSERT loses its last row',
     // Keep a row with parameters, because the client binds values for them.
     inKind(
       'INSERT',
@@ -129,7 +129,7 @@ export const WRITES = {
     ),
   ),
   'conflict-nothing-fails': rewriteMutant(
-    'ON CONFLICT DO NOTHING fails where a key is there already',
+    'ON CONFLICT DO NOTHING fails if the key already exists',
     replacing('ON CONFLICT DO NOTHING', ''),
   ),
   'conflict-condition-ignored': rewriteMutant(
@@ -137,7 +137,7 @@ export const WRITES = {
     replacing(`(DO UPDATE SET ${SOME})\\bWHERE\\b${TO_RETURNING}`, '$1'),
   ),
   'excluded-is-old-row': rewriteMutant(
-    'in ON CONFLICT DO UPDATE, excluded is the row that is there already',
+    'in ON CONFLICT DO UPDATE, excluded refers to the existing row',
     inKind(
       'INSERT',
       withMaskedLiterals((sql) => {
@@ -147,15 +147,15 @@ export const WRITES = {
     ),
   ),
   'check-not-held': rewriteMutant(
-    'CHECK constraints are accepted and not held',
+    'CHECK constraints are accepted but not enforced',
     replacing(`(?:CONSTRAINT \\w+ )?CHECK\\s*${BRACKETS}`, ''),
   ),
   'unique-not-held': rewriteMutant(
-    'UNIQUE constraints are accepted and not held',
+    'UNIQUE constraints are accepted but not enforced',
     replacing('UNIQUE\\b(?!\\s*\\()', ''),
   ),
   'foreign-key-not-held': rewriteMutant(
-    'foreign keys are accepted and not held',
+    'foreign keys are accepted but not enforced',
     replacing(`REFERENCES [^(]*${BRACKETS}`, ''),
   ),
 }
