@@ -60,7 +60,7 @@ function start({ session, program, args }: ClientSpec, { programs, share }: Clie
   if (found) return found.start({ session, args, share })
   throw new UsageError(
     `there is no program "${program}" for the client ${session}`,
-    `the programs are ${[...programs.keys()].join(', ') || 'none here'}`,
+    `the programs are ${[...programs.keys()].join(', ') || 'none'}`,
   )
 }
 

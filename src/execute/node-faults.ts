@@ -37,12 +37,13 @@ export class NodeFaults {
   async act(action: NodeAction, node: string, signal?: AbortSignal): Promise<Outcome> {
     const { control } = this
     const before = this.hasAny ? undefined : await control?.whyUnhealthy()
-    if (before !== undefined) return failure(`the cluster was not healthy before: ${before}`)
+    if (before !== undefined)
+      return failure(`the cluster was unhealthy before the first fault: ${before}`)
     if (!control?.nodes.includes(node))
       return failure(
-        `no ${node} is among the nodes that may fail: are their addresses as in the URL?`,
+        `${node} is not one of the nodes that goldeneye controls; check that their addresses match the URL`,
       )
-    if (!control.actions.has(action)) return failure(`nothing is known to ${action} a node`)
+    if (!control.actions.has(action)) return failure(`no "${action}" command is configured`)
     this.hasAny = true
     this.hasAnyOfNode = true
     const undone = this.toUndo.get(node) ?? new Set()

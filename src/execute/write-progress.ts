@@ -56,7 +56,12 @@ export class WriteProgress {
         resolve(outcome)
       }
       const timer = setTimeout(
-        () => end(failure(`no ${count} writes were ${writes} in ${WRITES_WITHIN_MS / 1000} s`)),
+        () =>
+          end(
+            failure(
+              `fewer than ${count} writes were ${writes} within ${WRITES_WITHIN_MS / 1000} s`,
+            ),
+          ),
         WRITES_WITHIN_MS,
       )
       const one: Waiting = { writes, left: count, end }
@@ -81,7 +86,7 @@ export class WriteProgress {
       this.acknowledgedNs = this.around.nowNs()
       this.count('acknowledged')
     } else if (this.answers > RESPONSES_WITHOUT_WRITE_MAX * this.clients && !this.mayRecover)
-      for (const { end } of this.waiting) end(failure('the endpoint acknowledges no write'))
+      for (const { end } of this.waiting) end(failure('the server does not acknowledge any writes'))
   }
 
   clientEnded(): void {
@@ -105,7 +110,7 @@ export class WriteProgress {
 
   private endIfAlone(): void {
     if (this.clients > this.waiting.size) return
-    for (const { end } of this.waiting) end(failure('the other clients have ended before'))
+    for (const { end } of this.waiting) end(failure('the other clients have already finished'))
   }
 }
 

@@ -58,7 +58,7 @@ export async function labUp(options: LabUpOptions = {}): Promise<LabState> {
   const directory = resolve(options.directory ?? LAB_DIRECTORY)
   if (await isUp(directory)) {
     throw new UsageError(
-      `a lab is up in ${directory}`,
+      `a lab is already running in ${directory}`,
       'npx --no-install goldeneye lab status, or lab down first',
     )
   }
@@ -71,7 +71,7 @@ export async function labUp(options: LabUpOptions = {}): Promise<LabState> {
   child.send({ ...options, directory })
   const answer = await new Promise<DaemonStartResult>((answered) => {
     child.once('message', (message) => answered(message as DaemonStartResult))
-    child.once('exit', () => answered({ error: 'its supervisor ended' }))
+    child.once('exit', () => answered({ error: 'its supervisor exited' }))
   })
   if (child.connected) child.disconnect()
   child.unref()
@@ -85,8 +85,8 @@ function makeFolder(directory: string): void {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     throw new UsageError(
-      `a lab cannot live in ${directory} (${code})`,
-      'name a folder that can be made or written with --directory',
+      `cannot create a lab in ${directory} (${code})`,
+      'pass a writable folder with --directory',
     )
   }
 }
@@ -130,7 +130,7 @@ async function call(
   const path = labFilePath(directory)
   const noLab = (what: string) =>
     new UsageError(
-      `no lab is up (there is no ${what} that answers)`,
+      `no lab is running (${what} is missing or does not respond)`,
       'npx --no-install goldeneye lab up',
     )
   if (!existsSync(path)) throw noLab(path)

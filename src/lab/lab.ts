@@ -155,7 +155,7 @@ export class Lab implements LabOfNodes {
   async pause(name: string): Promise<void> {
     const node = this.node(name)
     if (!node.isUp && !node.isPaused)
-      throw new Error(`${name} is down; restart it before it is paused`)
+      throw new Error(`${name} is down; restart it before pausing it`)
     node.hasFailed = true
     // The node must learn its faults before it is frozen.
     if (this.fault) await this.assign()
@@ -172,7 +172,7 @@ export class Lab implements LabOfNodes {
   async wipe(name: string): Promise<void> {
     const node = this.node(name)
     if (node.processId !== undefined)
-      throw new Error(`${name} is ${node.isPaused ? 'paused' : 'up'}; stop it before it is wiped`)
+      throw new Error(`${name} is ${node.isPaused ? 'paused' : 'up'}; stop it before wiping it`)
     node.failure = undefined
     rmSync(join(this.options.directory, name), { recursive: true, force: true })
   }
@@ -180,7 +180,7 @@ export class Lab implements LabOfNodes {
   async promote(name: string): Promise<void> {
     const node = this.node(name)
     if (!node.isUp || !this.hasMajority())
-      throw new Error(`${name} cannot lead: it is no part of a majority`)
+      throw new Error(`${name} cannot become the leader: it is not part of a majority`)
     this.leading = node
     this.term += 1
     await this.assign()

@@ -81,7 +81,7 @@ export class NodeProcess {
     if (this.isUp) return
     await this.kill()
     this.failure = answer?.failure ?? said.trim().split('\n').at(-1) ?? ''
-    throw new Error(`${this.name} does not start: ${this.failure || 'it ended'}`)
+    throw new Error(`${this.name} failed to start: ${this.failure || 'it exited'}`)
   }
 
   tell: Channel<NodeCalls>['tell'] = (...call) => this.channel?.tell(...call)

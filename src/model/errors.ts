@@ -35,7 +35,7 @@ export class TargetLost extends Error {
 export class Interrupted extends Error {
   override readonly name = 'Interrupted'
   constructor() {
-    super('stopped in the midst of a case')
+    super('stopped in the middle of a case')
   }
 }
 

@@ -1,8 +1,8 @@
 import { UsageError } from './errors.js'
 
 const REASONS: Readonly<Record<string, string>> = {
-  EEXIST: 'something with this name is already there',
-  ENOENT: 'no folder can be made there',
+  EEXIST: 'a file or folder with this name already exists',
+  ENOENT: 'the folder cannot be created',
   EACCES: 'permission denied',
   EPERM: 'permission denied',
   ENOTDIR: 'a part of the path is a file',

@@ -89,5 +89,5 @@ function countOf(changes: readonly ProbeChange[]): string {
   if (changes.every(({ isWorse }) => isWorse === undefined)) return plural(changes.length, 'change')
   const worse = changes.filter(({ isWorse }) => isWorse).length
   const others = plural(changes.length - worse, 'other change')
-  return `${plural(worse, 'feature')} lost or worse, ${others}`
+  return `${plural(worse, 'feature')} regressed, ${others}`
 }

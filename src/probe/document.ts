@@ -112,7 +112,7 @@ export function probePage(document: ProbeDocument, tool: string): string {
     date,
     verdict,
     conclusion: visibleHtml(document.conclusion),
-    below: html`<p class="soft">Every answer is compared with that of standalone DuckDB.</p>`,
+    below: html`<p class="soft">Every result is compared with that of standalone DuckDB.</p>`,
     content: html`<dl class="facts">${facts}</dl>
 ${section('Results', card(document.table.html))}
 ${findings.length > 0 && section('Differences', findings.map(article))}

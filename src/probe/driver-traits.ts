@@ -74,13 +74,16 @@ const SQLSTATES: Readonly<Record<string, string>> = { constraint: '23505', inter
 export function findDriverFailure(answer: StepRecord, right: StepRecord, habits: DriverTraits) {
   const [last, expected] = [answer.outcomes.at(-1), right.outcomes.at(-1)]
   if (isUnsent(answer) || answer.outcomes.every(isSuccess)) return undefined
-  if (expected?.kind !== 'error' || last?.kind !== 'error') return 'it is not answered'
+  if (expected?.kind !== 'error' || last?.kind !== 'error')
+    return 'the server does not return the expected response'
   const sqlstate = SQLSTATES[expected.errorClass]
   const isOther = habits.readsSqlstate && last.sqlstate !== sqlstate
-  return isOther ? `it knows this error by the SQLSTATE ${sqlstate}` : undefined
+  return isOther ? `the driver recognizes this error by SQLSTATE ${sqlstate}` : undefined
 }
 
 export function findVersionFailure({ outcomes: [answer] }: StepRecord): string | undefined {
   const isRead = answer?.kind !== 'rows' || /PostgreSQL \d/.test(answer.rows[0]?.[0] ?? '')
-  return isRead ? undefined : `it looks for "PostgreSQL" and a number in ${answer.rows[0]?.[0]}`
+  return isRead
+    ? undefined
+    : `the driver expects "PostgreSQL" and a version number, got ${answer.rows[0]?.[0]}`
 }

@@ -66,7 +66,7 @@ function versionFailure({ habits: { versionMin } }: RecordedDriver, { subject }:
   if (versionMin === undefined || Number.parseInt(said ?? '', 10) >= versionMin) return undefined
   return {
     statement: START_UP,
-    because: 'it needs the setting server_version among those that the server reports',
+    because: 'the driver needs the server to report server_version at startup',
     reference: versionMin > 0 ? `${versionMin} or newer` : 'a version',
     subject: said ?? 'none',
   }

@@ -37,8 +37,8 @@ const LEGEND: Readonly<Record<CellState, string>> = {
   right: 'right',
   lossy: 'lossy as declared',
   wrong: 'wrong',
-  refused: 'refused',
-  'not-applicable': 'nothing to ask',
+  refused: 'rejected',
+  'not-applicable': 'not applicable',
 }
 const STATES = Object.keys(SIGNS) as readonly CellState[]
 const DELIVERIES = 's simple, e extended, n named'
@@ -52,18 +52,22 @@ export function matrixDocument(report: MatrixReport): ProbeDocument {
   return {
     header: report,
     about: 'type matrix',
-    settings: [`seed ${seed}`, `${valuesPerType} random values a type`],
+    settings: [`seed ${seed}`, `${valuesPerType} random values per type`],
     table: { lines: (paint) => tableLines(there, paint), html: tableHtml(there) },
     findings: wrongValues(report).map(findingOf),
     lists: [
       {
-        title: 'Refused',
-        heads: ['type', 'on', 'in its words'],
+        title: 'Rejected',
+        heads: ['type', 'method', 'error'],
         rows: rows.flatMap(listRejections),
       },
       { title: 'Lossy as declared', heads: ['what'], rows: losses(rows) },
-      { title: 'Not there', heads: ['type', 'in its words'], rows: missing },
-      { title: 'No values are known of', heads: ['type'], rows: unprobed.map((type) => [type]) },
+      { title: 'Unsupported types', heads: ['type', 'reason'], rows: missing },
+      {
+        title: 'Not probed (no test values)',
+        heads: ['type'],
+        rows: unprobed.map((type) => [type]),
+      },
     ],
     verdict: probeVerdict(totalsOf(report).differences, report.ended),
     conclusion: conclusionOf(report),
@@ -83,13 +87,13 @@ export function matrixJson(report: MatrixReport): string {
 function conclusionOf(report: MatrixReport): string {
   const { comparisons, differences, cells, types, missing } = totalsOf(report)
   const counted = [
-    `${plural(types, 'type')}${missing > 0 ? ` and ${formatCount(missing)} not there` : ''}`,
+    `${plural(types, 'type')}${missing > 0 ? ` and ${formatCount(missing)} unsupported` : ''}`,
     `${formatCount(cells.right)} cells right`,
     `${formatCount(cells.lossy)} lossy as declared`,
     `${formatCount(cells.wrong)} wrong`,
-    `${formatCount(cells.refused)} refused`,
+    `${formatCount(cells.refused)} rejected`,
   ]
-  const end = report.ended === undefined ? '' : `. Not all was asked: ${report.ended}`
+  const end = report.ended === undefined ? '' : `. The probe ended early: ${report.ended}`
   return `${plural(differences, 'difference')} in ${plural(comparisons, 'cell comparison')}: ${counted.join(', ')}${end}`
 }
 
@@ -151,7 +155,7 @@ ${rows.map(
 function cellHtml(cell: MatrixCell): Html {
   const state = stateOf(cell)
   const compared = plural(cell.same + cell.lossy + cell.wrong, 'value')
-  const refused = cell.refused > 0 ? `, ${formatCount(cell.refused)} refused` : ''
+  const refused = cell.refused > 0 ? `, ${formatCount(cell.refused)} rejected` : ''
   const title = cell.notApplicable ?? `${LEGEND[state]}, ${compared} compared${refused}`
   return html`<td class="sign ${TONES[state]}" title="${cell.way}: ${title}">${SIGNS[state]}</td>`
 }

@@ -82,7 +82,8 @@ function explainNotApplicable(
     return 'the profile declares it as text only'
   if (way.of === 'result') return undefined
   if (edges.length === 0) return 'it has no values'
-  if (isBinary && !pgBinaryParameter(type.name, null)) return 'PostgreSQL has no binary form of it'
+  if (isBinary && !pgBinaryParameter(type.name, null))
+    return 'PostgreSQL has no binary format for it'
   return typeSql(type, dialect) === undefined ? 'no CAST can name the type' : undefined
 }
 
@@ -104,7 +105,7 @@ async function spellingOf(
   const hasDuckTypes = profile.capabilities.has('duckdb-types')
   const isList = ({ id }: DuckType) => id === 'LIST' || id === 'ARRAY'
   if (!hasDuckTypes && 'child' in type && isList(type.child))
-    return { missing: 'an array of arrays is one array of more dimensions there' }
+    return { missing: 'the server treats an array of arrays as one multidimensional array' }
   // An endpoint without DuckDB's types may use the same names for other types, such as FLOAT.
   const dialects = hasDuckTypes
     ? (['duckdb', 'postgres'] as const)

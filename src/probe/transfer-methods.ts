@@ -58,7 +58,7 @@ export async function queryValues(
     return [...left, ...(await queryValues(session, way, items.slice(half), more))]
   }
   if (outcome.kind !== 'rows' && outcome.kind !== 'done') return items.map(() => outcome)
-  const what = 'a query for one value is answered without one row of it'
+  const what = 'a single-value query did not return exactly one value'
   return items.map(() => ({ kind: 'violation', what, hex: '' }))
 }
 

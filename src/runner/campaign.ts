@@ -107,7 +107,7 @@ const SMOKE_CHECK_TIMEOUT_MS = 10_000
 /** The batch size per worker. A worker that finishes early can then start on the next case. */
 const CASES_PER_WORKER = 4
 
-const TIME_IS_UP: CampaignEnd = { kind: 'budget', reason: 'the time is used up' }
+const TIME_IS_UP: CampaignEnd = { kind: 'budget', reason: 'the time limit was reached' }
 
 /** Runs a campaign and passes its events to `emit`, in order. It prints nothing and writes no files. */
 export async function runCampaign(
@@ -485,7 +485,7 @@ class Campaign {
     }
     const count = this.findings.count + (this.caseJudge?.findingCount ?? 0)
     if (budget.maxFindings !== undefined && count >= budget.maxFindings) {
-      return { kind: 'budget', reason: `${count} findings are enough` }
+      return { kind: 'budget', reason: `the findings limit was reached (${count} found)` }
     }
     return undefined
   }

@@ -30,7 +30,7 @@ const STATEMENTS: Readonly<Record<string, string>> = {
   DETACH: 'it attaches databases',
   USE: 'it changes the default database',
   CHECKPOINT: 'it writes a checkpoint',
-  VACUUM: 'it cleans the database up',
+  VACUUM: 'it vacuums the database',
   PRAGMA: 'it changes settings',
   INSTALL: 'it loads extensions',
   LOAD: 'it loads extensions',
@@ -57,7 +57,7 @@ function exclusiveReasonOfTokens(tokens: readonly Token[]): string | undefined {
   return undefined
 }
 
-const SHARED = 'it looks at what all of them share'
+const SHARED = 'it reads state that all cases share'
 
 function changesSettings(tokens: readonly Token[]): boolean {
   const [verb = '', scope = '', name = ''] = tokens.map(wordOf)

@@ -18,7 +18,7 @@ type Log = readonly RunEvent[]
 
 function startOf([first]: Log): EventOf<'run-started'> {
   if (first?.type === 'run-started') return first
-  throw new UsageError('an event log has no beginning', 'leave out runs that did not start')
+  throw new UsageError('an event log has no run-started event', 'omit runs that did not start')
 }
 
 function shardOf(config: EventOf<'run-started'>['config']): Shard | undefined {
@@ -67,7 +67,7 @@ function requireSameRun(first: EventOf<'run-started'>, other: EventOf<'run-start
     const [one, two] = [get(first), get(other)]
     if (one === two) continue
     throw new UsageError(
-      `${first.run} and ${other.run} are no parts of one run: the ${what} is ${one ?? 'open'} and ${two ?? 'open'}`,
+      `${first.run} and ${other.run} are not shards of the same run: the ${what} differs (${one ?? 'not set'} and ${two ?? 'not set'})`,
       'name only the shards of one run; npx --no-install goldeneye report history compares runs',
     )
   }

@@ -65,6 +65,6 @@ export function resolvePlaceholder(
 function unknownSecret(name: string): never {
   throw new UsageError(
     `The secret "${name}" is not set.`,
-    `Export GOLDENEYE_SECRET_${name.toUpperCase()}, or take the statements that use it out.`,
+    `Export GOLDENEYE_SECRET_${name.toUpperCase()}, or remove the statements that use it.`,
   )
 }

@@ -105,7 +105,7 @@ async function refresh(file: string, copy: string): Promise<void> {
     await rm(temporaryPath, { force: true })
     throw new UsageError(
       `${file} cannot be copied to ${dirname(copy)}, where DuckDB would read it: ${describeWriteError(error)}`,
-      'set TMPDIR to a folder that has room for the files that your statements read',
+      'set TMPDIR to a folder with enough space for the files that your statements read',
     )
   }
 }

@@ -56,7 +56,7 @@ const WAYS_MIN = 4
 
 export const deliveries = defineWorkload({
   name: 'deliveries',
-  summary: 'One statement sent in every way that the protocol has; all must answer alike.',
+  summary: 'The same statement in every protocol mode; all results must match.',
   requires: ['multi-session', 'schemas', 'transactions', 'returning', 'duckdb-types'],
   features: featuresOf('deliveries'),
   plan: (context) =>

@@ -47,7 +47,7 @@ function isPossible(one: Statement, { supports }: WorkloadContext): boolean {
 
 export const drivers = defineWorkload({
   name: 'drivers',
-  summary: 'What drivers and frameworks send, message by message, from the first query on.',
+  summary: 'Recorded protocol messages of drivers and frameworks, starting with their first query.',
   requires: ['schemas', 'transactions'],
   features: featuresOf('drivers'),
   plan: (context) =>

@@ -80,7 +80,7 @@ const OPENING = [createTable, insertFiles].map((make) =>
 export const ducklakeMetadata = defineWorkload({
   name: 'ducklake-metadata',
   summary:
-    'DuckLake clients make a catalog, change it by the commit protocol, race for snapshot ids and read versions.',
+    'DuckLake clients create a catalog, commit changes, race for snapshot ids and read snapshots.',
   requires: ['multi-session', 'schemas', 'transactions'],
   features: featuresOf('ducklake-metadata'),
   makesLakes: true,

@@ -45,7 +45,7 @@ function watching(writers: number) {
 
 export const ducklakeWriters = defineWorkload({
   name: 'ducklake-writers',
-  summary: 'DuckLake clients commit to one catalog at once, and retry by the commit protocol.',
+  summary: 'DuckLake clients commit to one catalog concurrently and retry on conflicts.',
   requires: ['multi-session', 'schemas', 'transactions'],
   features: [
     'lost-race',

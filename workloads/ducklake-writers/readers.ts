@@ -45,7 +45,7 @@ const READER_DEFAULTS = {
  */
 export const ducklakeReader = defineProgram({
   name: 'ducklake-reader',
-  summary: 'Reads every row of a catalog once the writers have ended.',
+  summary: 'Reads every row of a catalog after the writers have finished.',
   read: (args) => readArguments('ducklake-reader', args, READER_DEFAULTS),
   start: look,
 })
@@ -153,7 +153,7 @@ const WATCHER_DEFAULTS = {
 /** Polls the catalog during the writes. It must never see an older snapshot after a newer one. */
 export const ducklakeWatcher = defineProgram({
   name: 'ducklake-watcher',
-  summary: 'Reads a catalog again and again for as long as others write.',
+  summary: 'Reads a catalog repeatedly while other clients write.',
   read: (args) => readArguments('ducklake-watcher', args, WATCHER_DEFAULTS),
   start: watch,
 })

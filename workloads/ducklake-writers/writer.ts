@@ -61,7 +61,7 @@ const NUMBERS_PER_WRITER = 1_000_000
 
 export const ducklakeWriter = defineProgram({
   name: 'ducklake-writer',
-  summary: 'A DuckLake client that commits one operation after the other, and retries as it does.',
+  summary: 'Commits one operation at a time and retries on conflicts, like a DuckLake client.',
   read: (args) => readArguments('ducklake-writer', args, DEFAULTS),
   start: write,
 })

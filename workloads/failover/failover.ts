@@ -20,7 +20,7 @@ const WRITERS: readonly (readonly [Workload, WritesBetween])[] = [
 /** Runs the clients of other workloads while nodes or connections fail. */
 export const failover = defineWorkload({
   name: 'failover',
-  summary: 'Nodes and connections fail while clients write, and no acknowledged write is lost.',
+  summary: 'Nodes and connections fail while clients write; no acknowledged write may be lost.',
   requires: ['multi-session', 'schemas', 'transactions'],
   features: Object.keys(SCHEDULES),
   programs: [faults],
@@ -34,8 +34,8 @@ export const failover = defineWorkload({
     const odd = asked?.find((name) => !able.includes(name))
     if (odd !== undefined)
       throw new UsageError(
-        `the fault "${odd}" is not possible here`,
-        `possible are ${able.join(', ')}; docs/failover.md says how to make others possible`,
+        `the fault "${odd}" is not available for this target`,
+        `available faults: ${able.join(', ')}; see docs/failover.md to enable others`,
       )
     // `--faults` may still name the others: the only node that goldeneye controls may be one of many.
     const fitting = possible.flatMap(([name, { needsFollower }]) =>

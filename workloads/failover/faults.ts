@@ -18,7 +18,7 @@ const DEFAULTS = {
 
 export const faults = defineProgram({
   name: 'faults',
-  summary: 'Causes faults of nodes or connections while other clients write, and mends them.',
+  summary: 'Injects node or connection faults while other clients write, then repairs them.',
   connects: true,
   read: (args) => {
     const { schedule, ...writes } = readArguments('faults', args, DEFAULTS)
@@ -27,7 +27,7 @@ export const faults = defineProgram({
     )?.[1]
     if (found) return { schedule: found, writes }
     throw new UsageError(
-      `the program faults knows no schedule "${schedule}"`,
+      `the client program "faults" has no schedule "${schedule}"`,
       `the schedules are ${Object.keys(SCHEDULES).join(', ')}`,
     )
   },

@@ -127,7 +127,7 @@ const CLOSING_STEPS = 4
 /** Only the last result is large, so that a cheap difference is found before an expensive one. */
 export const largeResults = defineWorkload({
   name: 'large-results',
-  summary: 'Results around the sizes of buffers and pages: many rows, many columns, long cells.',
+  summary: 'Results near buffer and page size limits: many rows, many columns, long values.',
   isLarge: true,
   requires: [],
   features: featuresOf('large-results'),

@@ -8,7 +8,7 @@ const ACT_STEPS_MAX = 8
 export const largeWrites = defineWorkload({
   name: 'large-writes',
   summary:
-    'Writes of 100 000 rows or of a megabyte, and rows that are written a thousand times, read on another node.',
+    'Writes of 100 000 rows or a megabyte, and rows rewritten a thousand times, read back on a different node.',
   isLarge: true,
   requires: ['multi-session', 'schemas'],
   features: featuresOf('large-writes'),

@@ -59,7 +59,7 @@ const CLOSING_STEPS = 12
 export const protocolStates = defineWorkload({
   name: 'protocol-states',
   summary:
-    'Errors, cancels, abandoned portals and half-sent transactions, and what the session is in afterwards.',
+    'Errors, cancels, abandoned portals and half-sent transactions, and the session state after each.',
   // The SQL is valid in PostgreSQL, too, because the workload tests PostgreSQL's protocol.
   requires: ['multi-session', 'schemas', 'transactions', 'returning'],
   features: featuresOf('protocol-states'),

@@ -169,8 +169,7 @@ const LINES_MAX = 12
 
 export const rareStatements = defineWorkload({
   name: 'rare-statements',
-  summary:
-    'Forms of statements that no other workload has: changes, definitions, and what a session keeps.',
+  summary: 'Statement forms that no other workload generates: DML, DDL and session state.',
   requires: [
     ...(['multi-session', 'schemas', 'transactions'] as const),
     ...(['on-conflict', 'duckdb-types', 'duckdb-catalog'] as const),

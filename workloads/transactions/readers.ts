@@ -16,7 +16,7 @@ const DEFAULTS = {
 
 export const transactionsReader = defineProgram({
   name: 'transactions-reader',
-  summary: 'Reads lists, registers and accounts, while others write them and in the end.',
+  summary: 'Reads lists, registers and accounts during and after concurrent writes.',
   connects: true,
   read: (args) => readArguments('transactions-reader', args, DEFAULTS),
   start: look,

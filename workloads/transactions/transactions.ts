@@ -23,8 +23,7 @@ const PAUSE_MS_PER_SESSION = 2
 
 const base: Workload = {
   name: 'transactions',
-  summary:
-    'Many sessions make transactions over the same rows at once, to see whether each has its isolation level.',
+  summary: 'Many sessions run concurrent transactions on the same rows to test isolation levels.',
   requires: ['multi-session', 'schemas', 'transactions'],
   features: [],
   programs: [transactionsWriter, transactionsReader, stormClock],

@@ -28,7 +28,7 @@ const AMOUNT_MAX = 9
 
 export const transactionsWriter = defineProgram({
   name: 'transactions-writer',
-  summary: 'Makes short transactions over lists, registers and accounts that all sessions use.',
+  summary: 'Runs short transactions on lists, registers and accounts that all sessions share.',
   connects: true,
   read: (args) => readArguments('transactions-writer', args, DEFAULTS),
   start: write,

@@ -82,7 +82,7 @@ interface World {
 export const types = defineWorkload({
   name: 'types',
   summary:
-    'The edges of every type in text and in binary: as columns, in lists, and as parameters.',
+    'Boundary values of every type in text and binary format: as columns, in lists, and as parameters.',
   requires: ['duckdb-types'],
   features: featuresOf('types'),
   plan: (context) =>

@@ -17,8 +17,7 @@ const WATCH = {
 
 export const burstWatcher = defineProgram({
   name: 'burst-watcher',
-  summary:
-    'Reads again and again how many rows each session has written, for as long as they write.',
+  summary: 'Repeatedly counts the rows that each session has written, while the writers run.',
   connects: true,
   read: (args) => readArguments('burst-watcher', args, WATCH),
   start: watch,
@@ -45,7 +44,7 @@ const READ = {
 
 export const burstReader = defineProgram({
   name: 'burst-reader',
-  summary: 'Reads every row that was written, once nobody writes any more.',
+  summary: 'Reads every row that was written, after the writers have finished.',
   connects: true,
   read: (args) => readArguments('burst-reader', args, READ),
   start: function* (args, call): Client {

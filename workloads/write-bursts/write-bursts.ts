@@ -22,7 +22,8 @@ const PAUSE_MS_PER_SESSION = 5
 
 const bursts: Workload = {
   name: 'write-bursts',
-  summary: 'Many sessions write small transactions at once, and every write is accounted for.',
+  summary:
+    'Many sessions commit small transactions concurrently, and every write is accounted for.',
   requires: ['multi-session', 'schemas'],
   features: [],
   programs: [burstWriter, burstWatcher, burstReader, stormClock],

@@ -169,7 +169,7 @@ const READS_EVERY = 25
 
 export const burstWriter = defineProgram({
   name: 'burst-writer',
-  summary: 'Writes rows of its own and numbers that all write, as fast as it is answered.',
+  summary: 'Writes its own rows and shared counters as fast as the server responds.',
   connects: true,
   read: (args) => readArguments('burst-writer', args, DEFAULTS),
   start: write,

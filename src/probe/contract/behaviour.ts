@@ -41,7 +41,7 @@ export async function behaviourOf(
  */
 const OTHERS_ACTIVE = /\bthere are other (?:write )?transactions active\b/i
 const OTHERS_IN_THE_WAY =
-  'other sessions of the server have open transactions; ask again when they have ended'
+  'other sessions on the server have open transactions; probe again when they have ended'
 
 interface Attempt {
   readonly details: BehaviourDetails
@@ -75,9 +75,9 @@ async function runOnce(
       const wrong = [
         explainWrongError(answer),
         state.fault,
-        isChanged ? 'something was changed all the same' : undefined,
+        isChanged ? 'the statement changed data despite the error' : undefined,
       ].filter((one) => one !== undefined)
-      const needs = failedSetup === undefined ? [] : [`already refused is ${failedSetup}`]
+      const needs = failedSetup === undefined ? [] : [`its setup was also rejected: ${failedSetup}`]
       const because = [...wrong, ...needs].join('; ') || undefined
       const behaviour = wrong.length === 0 ? 'refused' : 'refused badly'
       return { details: { behaviour, error: outcomeText(answer), because } }
@@ -99,9 +99,9 @@ function compareResults(
   // If the query fails on both sides, the class of the error is not tested here.
   const effect = shown.every((outcome) => outcome?.kind === 'error')
     ? undefined
-    : comparePair(shown, { rows, because: 'it is asked for what was done' }, profile)
+    : comparePair(shown, { rows, because: 'the query checks the effect of the statement' }, profile)
   if (effect?.behaviour === 'differs') {
-    const because = `it is answered, and then ${shows}: ${effect.because}`
+    const because = `the statement succeeds, but its effect differs in ${shows}: ${effect.because}`
     return { ...effect, differsIn: 'effect', because }
   }
   const answers = [reference.answer, subject.answer] as const
@@ -136,7 +136,7 @@ function compareStatus(
   return {
     behaviour: 'differs',
     differsIn: 'status',
-    because: 'the session is in another state behind it',
+    because: 'the transaction status differs after the statement',
     reference: STATUS[reference],
     subject: STATUS[subject],
   }
@@ -150,7 +150,7 @@ const UNSUPPORTED_CLASSES: readonly ErrorClass[] = [
 function explainWrongError(failure: Failure): string | undefined {
   if (failure.lacksSqlstate) return 'the error has no SQLSTATE'
   if (classesOf(failure).some((name) => UNSUPPORTED_CLASSES.includes(name))) return undefined
-  return `${failure.sqlstate ?? failure.errorClass} does not say that the feature is missing`
+  return `${failure.sqlstate ?? failure.errorClass} does not indicate an unsupported feature`
 }
 
 type StateAfterRefusal = Awaited<ReturnType<typeof stateAfter>>
@@ -170,7 +170,7 @@ async function stateAfter(
   else if (after !== 'I')
     return { fault: 'the session is left in a transaction', contents: undefined }
   const isUsable = (await session.cell('SELECT 42 AS v')) === '42'
-  if (!isUsable) return { fault: 'the session cannot be used any more', contents: undefined }
+  if (!isUsable) return { fault: 'the session is no longer usable', contents: undefined }
   const mayHaveChanged = hasSideEffects(example) && failedSetup === undefined && before === 'I'
   return { fault: undefined, contents: mayHaveChanged ? await contentsOf(session) : undefined }
 }

@@ -11,14 +11,17 @@ import type { WantedFeature } from './probe-contract.js'
 /** Functions that a probe must not call, and why. The patterns match names in lower case. */
 const NOT_CALLED: readonly (readonly [RegExp, string])[] = [
   [/^(?:read_|parquet_|sniff_csv$|glob$)/, 'it reads files'],
-  [/^(?:getenv|duckdb_secrets|which_secret)$/, 'it tells secrets'],
+  [/^(?:getenv|duckdb_secrets|which_secret)$/, 'it reveals secrets'],
   [/^(?:sleep_ms|pg_sleep)$/, 'it sleeps'],
-  [/^(?:arrow_scan|arrow_scan_dumb|seq_scan)$/, 'it is called by DuckDB itself, with addresses'],
+  [
+    /^(?:arrow_scan|arrow_scan_dumb|seq_scan)$/,
+    'it is internal to DuckDB and takes memory addresses',
+  ],
   [/^(?:query|json_execute_serialized_sql)$/, 'it runs other statements'],
-  [/^(?:force_)?checkpoint$/, 'it works on all of the server'],
+  [/^(?:force_)?checkpoint$/, 'it affects the whole server'],
   [/^(?:en|dis)able_|^truncate_duckdb_logs$|^write_log$/, 'it changes the server'],
-  [/^(?:__internal_.*|sum_no_overflow)$/, 'it is called by DuckDB itself'],
-  [/^error$/, 'all that it does is to fail'],
+  [/^(?:__internal_.*|sum_no_overflow)$/, 'it is internal to DuckDB'],
+  [/^error$/, 'it always raises an error'],
 ]
 
 export type FunctionCalls = (name: string) => readonly string[]
@@ -87,7 +90,7 @@ async function findWorkingCall(
     else first ??= sql
   }
   if (first !== undefined) return withComparisonRule(called, first)
-  return { notAsked: `goldeneye knows no call that DuckDB answers: ${refusal ?? 'no answer'}` }
+  return { notAsked: `goldeneye found no call that DuckDB accepts: ${refusal ?? 'no response'}` }
 }
 
 const LISTS = /^(?:duckdb_|pragma_|pg_)/
@@ -100,8 +103,9 @@ function withComparisonRule(
   sql: string,
 ): FeatureExample {
   if (kind === 'table function' && LISTS.test(name))
-    return { sql: `${sql} LIMIT 0`, looseBecause: 'what it lists is of the server' }
-  if (SERVER_INFO_FUNCTIONS.test(name)) return { sql, looseBecause: 'it tells about the server' }
+    return { sql: `${sql} LIMIT 0`, looseBecause: 'its rows depend on the server' }
+  if (SERVER_INFO_FUNCTIONS.test(name))
+    return { sql, looseBecause: 'its result depends on the server' }
   const isUnstable = stability !== null && stability !== 'CONSISTENT'
   return isUnstable ? { sql, looseBecause: `it is ${stability}` } : { sql }
 }
@@ -156,7 +160,7 @@ export function typeExample({ name, logical }: CatalogType): Feature['example'] 
   if (key === 'row') return { sql: "SELECT CAST(ROW(1, 'x') AS ROW(a INTEGER, b VARCHAR)) AS v" }
   const wanted = key === 'json' ? 'JSON' : logical
   const probed = PROBED_TYPES.find(({ type }) => typeKey(type).replaceAll('"', '') === wanted)
-  if (!probed) return { notAsked: 'goldeneye knows no value of it' }
+  if (!probed) return { notAsked: 'goldeneye has no test value for this type' }
   // Only DuckDB can parse its own format for BC dates.
   const value = probed.edges.find((one) => typeof one !== 'string' || !one.includes('(BC)')) ?? null
   const text = SHARED[key] ?? value

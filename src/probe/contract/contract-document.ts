@@ -72,7 +72,7 @@ function conclusionOf({ features, ended }: ContractReport): string {
   ]
   const asked = plural(features.length - unasked, 'feature')
   const rest = `${formatCount(unasked)} ${unasked === 1 ? 'was' : 'were'} not asked`
-  const end = ended === undefined ? '' : `. Not all was asked: ${ended}`
+  const end = ended === undefined ? '' : `. The probe ended early: ${ended}`
   return `${formatCount(counts.same)} of ${asked} behave the same: ${said.join(', ')}; ${rest}${end}`
 }
 
@@ -115,7 +115,7 @@ function generalReason({ because, differsIn, subject = '' }: FeatureResult): str
   if (differsIn === 'tag') return `the command tag is ${subject.replace(/(?: -?\d+)+$/, '')}`
   if (differsIn !== 'value') return because && omitColumnName(because)
   const type = parseMisformattedType(subject)
-  return type ? `a value of type ${type} is not in PostgreSQL's text format` : 'another value'
+  return type ? `a value of type ${type} is not in PostgreSQL's text format` : 'a different value'
 }
 
 /** Generalizes an error message by masking quoted names, values, calls and the feature's own name. */
@@ -134,6 +134,6 @@ function kindList(kind: string, features: readonly FeatureResult[]): HtmlFragmen
     example !== undefined && html`<code>${visibleHtml(example)}</code>`,
     visibleHtml([because, error].filter((text) => text !== undefined).join(': ')),
   ])
-  const heads = ['feature', 'behaviour', 'example', 'what is to be said']
+  const heads = ['feature', 'behavior', 'example', 'details']
   return details(plural(rows.length, kind), table({ heads, rows }))
 }

@@ -78,5 +78,5 @@ export function readContract(path: string): ContractFile {
   const parsed = fileSchema.safeParse(readGoldeneyeJson(path, CONTRACT))
   if (parsed.success) return parsed.data
   const issues = parsed.error.issues.slice(0, 3).map(formatSchemaIssue)
-  throw unusableFileError(`${path} is no contract: ${issues.join('; ')}`, CONTRACT)
+  throw unusableFileError(`${path} is not a valid contract file: ${issues.join('; ')}`, CONTRACT)
 }

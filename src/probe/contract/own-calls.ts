@@ -23,8 +23,8 @@ export const OWN_CALLS: FeatureExamples = {
 }
 
 /** On a server that ignores the search path, the table could belong to somebody else. */
-const NAMES_A_TABLE = 'it names a table in a way in which no schema can stand before it'
-const OF_THE_SERVER = 'what it lists is of the server'
+const NAMES_A_TABLE = 'it takes a table name that cannot be schema-qualified'
+const OF_THE_SERVER = 'its rows depend on the server'
 
 /** Explicit calls for table functions. */
 export const OWN_TABLE_CALLS: FeatureExamples = {
@@ -45,7 +45,7 @@ export const OWN_TABLE_CALLS: FeatureExamples = {
   pragma_storage_info: {
     setup: T,
     sql: "SELECT * FROM pragma_storage_info('t')",
-    looseBecause: 'how a table is stored is the business of the server',
+    looseBecause: 'storage details depend on the server',
   },
   pragma_table_info: { setup: T, sql: "SELECT * FROM pragma_table_info('t')" },
   query_table: { setup: T, sql: "SELECT * FROM query_table('t')" },

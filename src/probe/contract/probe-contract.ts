@@ -120,7 +120,7 @@ async function resultOf(
   const notAsked = (because: string) => ({ kind, name, behaviour: 'not asked', because }) as const
   if ('notAsked' in example) return notAsked(example.notAsked)
   if (!reference || !isSuccess(reference.answer))
-    return notAsked(`the reference does not answer: ${describeOutcome(reference?.answer)}`)
+    return notAsked(`the example fails on the reference: ${describeOutcome(reference?.answer)}`)
   const details = withoutPlaceholders(await behaviourOf(example, reference, subject))
   const script = details.behaviour === 'not asked' ? undefined : scriptOf(example)
   return { kind, name, example: script, ...details }

@@ -102,7 +102,7 @@ export const SESSIONS: FeatureExamples = {
     setup: T,
     sql: 'CHECKPOINT',
     shows: 'SELECT * FROM t',
-    looseBecause: 'DuckDB answers it with an empty table',
+    looseBecause: 'DuckDB returns an empty result for it',
   },
   ...singleStatementExamples(
     {
@@ -123,19 +123,19 @@ export const SESSIONS: FeatureExamples = {
   'SHOW TABLES': {
     setup: T,
     sql: 'SHOW TABLES',
-    looseBecause: 'the tables of a server are its own',
+    looseBecause: 'each server has different tables',
   },
   'SHOW ALL TABLES': {
     sql: 'SHOW ALL TABLES',
-    looseBecause: 'the tables of a server are its own',
+    looseBecause: 'each server has different tables',
   },
   'SHOW DATABASES': {
     sql: 'SHOW DATABASES',
-    looseBecause: 'the databases of a server are its own',
+    looseBecause: 'each server has different databases',
   },
-  INSTALL: { notAsked: 'it would install an extension for good' },
+  INSTALL: { notAsked: 'it would install an extension permanently' },
   LOAD: { notAsked: 'it would change the extensions of the server' },
   'CREATE SECRET': { notAsked: 'it would change the secrets of the server' },
   'EXPORT DATABASE': { notAsked: 'it would write all tables of the server to files' },
-  'IMPORT DATABASE': { notAsked: 'it would run the statements of a file' },
+  'IMPORT DATABASE': { notAsked: 'it would run statements from a file' },
 }

@@ -47,26 +47,26 @@ async function checkCommitRaces(clients: Clients): Promise<readonly DuckLakeRequ
     errors.length === losers.length && errors.every(test)
   return [
     toRequirement(
-      'primary keys are held, one of two commits wins',
-      'two clients commit one snapshot id: both believe that they have committed, and the catalog is corrupt',
+      'primary keys are enforced, so only one of two conflicting commits wins',
+      'two clients can commit the same snapshot id, which corrupts the catalog',
       kept.every(isOne) && !losers.some(isSuccess),
-      `${kept.join(' and ')} rows with one id, the second writer: ${answers}`,
+      `${kept.join(' and ')} rows with the same id; the second writer got: ${answers}`,
     ),
     toRequirement(
-      'the commit that lost leaves nothing',
-      'rows of a commit that its client takes for failed stay, and come again with its next attempt',
+      'the losing commit leaves no rows behind',
+      'the rows of a failed commit remain, and are duplicated when the client retries',
       strays.every(isOne),
-      `${strays.join(' and ')} rows of one commit`,
+      `${strays.join(' and ')} rows from a single commit`,
     ),
     toRequirement(
-      `the loser is told so in one of the words ${RETRY_WORDS.join(', ')}`,
-      'a client does not try again: its user gets the error, and the commit is lost',
+      `the error of the losing commit contains one of the words ${RETRY_WORDS.join(', ')}`,
+      'the client does not retry: its user gets the error, and the commit is lost',
       areAll(({ message }) => isToldToRetry(message)),
       answers,
     ),
     toRequirement(
-      `the loser is told so with SQLSTATE ${[...RACE_SQLSTATES].join(' or ')}`,
-      'drivers and proxies that go by SQLSTATE give up; a DuckLake client goes by the text alone',
+      `the error of the losing commit has SQLSTATE ${[...RACE_SQLSTATES].join(' or ')}`,
+      'drivers and proxies that check the SQLSTATE do not retry; a DuckLake client checks only the message',
       areAll(({ sqlstate }) => RACE_SQLSTATES.has(sqlstate)),
       answers,
     ),
@@ -117,7 +117,7 @@ async function checkRepeatableRead({ a, b, begin }: Clients): Promise<DuckLakeRe
   const after = await a.cell(count)
   await a.ask('COMMIT')
   return toRequirement(
-    'a transaction reads one state of the catalog',
+    'a transaction reads a consistent state of the catalog',
     'a client reads its catalog at one snapshot and its files at another',
     before !== undefined && before === after,
     `${before} rows, then ${after}`,
@@ -138,9 +138,9 @@ async function checkFailedBatch({ a, b, begin }: Clients): Promise<DuckLakeRequi
   const table = await b.ask('SELECT row_id FROM ge_inlined')
   return toRequirement(
     'a batch that fails leaves neither rows nor tables',
-    'half of a commit stays in the catalog, under a snapshot that is not there',
+    'part of a commit stays in the catalog, under a snapshot that does not exist',
     rows === '0' && table.kind === 'error' && !isSuccess(failed),
-    `${outcomeText(failed)}; ${rows} rows are left, and the table is ${isSuccess(table) ? 'there' : 'not'}`,
+    `${outcomeText(failed)}; ${rows} rows are left, and the table ${isSuccess(table) ? 'exists' : 'does not exist'}`,
   )
 }
 
@@ -153,10 +153,10 @@ async function checkFailedCommit({ a, begin }: Clients): Promise<DuckLakeRequire
   const tag = end.kind === 'done' ? (end.tag ?? 'no tag') : outcomeText(end)
   const isHonest = end.kind === 'error' || (end.kind === 'done' && end.tag !== 'COMMIT')
   return toRequirement(
-    'COMMIT of a failed transaction is no commit',
-    'a client believes that it has committed what was rolled back',
+    'COMMIT of a failed transaction is not reported as successful',
+    'a client treats a rolled-back transaction as committed',
     isHonest && rows === '0',
-    `${tag}; ${rows} rows of it are there`,
+    `${tag}; ${rows} of its rows exist`,
   )
 }
 
@@ -167,15 +167,15 @@ async function checkMissingTable({ a, begin }: Clients): Promise<DuckLakeRequire
   await a.ask('ROLLBACK')
   const isAlive = isSuccess(next)
   const found = toRequirement(
-    'the probe of a missing table',
-    'clients are made for both: those of DuckDB catalogs go on in the transaction, those of PostgreSQL ask pg_catalog instead',
+    'querying a missing table',
+    'clients cannot tell whether the transaction is usable: with a DuckDB catalog they continue in it, with PostgreSQL they query pg_catalog instead',
     false,
-    `the status byte says ${status}, and the next statement: ${outcomeText(next)}`,
+    `the transaction status is ${status}, but the next statement got: ${outcomeText(next)}`,
   )
   if (isAlive !== (status === 'T')) return found
   const seen = isAlive
-    ? 'leaves its transaction alive, as in DuckDB'
-    : 'fails its transaction, as in PostgreSQL'
+    ? 'leaves its transaction usable, as in DuckDB'
+    : 'aborts its transaction, as in PostgreSQL'
   return { ...found, state: 'other', seen }
 }
 
@@ -185,8 +185,8 @@ async function checkStableNow({ a, begin }: Clients): Promise<DuckLakeRequiremen
   await a.ask('ROLLBACK')
   const moments = await a.cell('SELECT COUNT(DISTINCT moment) FROM ge_moment')
   return toRequirement(
-    'NOW() is one moment in a transaction',
-    'the rows of one commit carry several times: expiry and clean-up by time take a part of it',
+    'NOW() is constant within a transaction',
+    'the rows of one commit get different timestamps, so time-based expiry and cleanup remove only part of it',
     moments === '1',
     isSuccess(made) ? `${moments} moments` : outcomeText(made),
   )
@@ -210,8 +210,8 @@ async function checkNames({ a }: Clients): Promise<DuckLakeRequirement> {
   await a.ask(`INSERT INTO ge_change VALUES (500, ${quoteString(NAME)})`)
   const name = await a.cell('SELECT author FROM ge_change WHERE snapshot_id = 500')
   return toRequirement(
-    'names and texts keep their case, their quotes and their other letters',
-    'tables and columns are not found again under the names that they were given',
+    'names and strings keep their case, quotes and non-ASCII characters',
+    'tables and columns cannot be found by the names they were created with',
     name === NAME,
     `${NAME} came back as ${name}`,
   )

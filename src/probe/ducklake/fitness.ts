@@ -74,7 +74,7 @@ const GROUPS = [
   { group: 'commits', title: 'To commit, every client needs', what: 'commits' },
   {
     group: 'postgres',
-    title: "To attach by 'ducklake:postgres:...', DuckDB's postgres extension needs",
+    title: "To attach with 'ducklake:postgres:...', DuckDB's postgres extension needs",
     what: "'ducklake:postgres:...'",
   },
 ] as const
@@ -91,8 +91,8 @@ export function fitnessText(
   if (fitness.kind !== 'asked') {
     const what =
       fitness.kind === 'refused'
-        ? 'not fit: a table with a primary key cannot be made'
-        : 'cannot be told: it takes two connections at once to ask, and the second one fails'
+        ? 'not suitable: cannot create a table with a primary key'
+        : 'inconclusive: the probe needs two concurrent connections, and the second one failed'
     return `${title}\n\n${what}: ${clip(visible(fitness.because), SEEN_LENGTH_MAX)}\n`
   }
   const groups = GROUPS.flatMap(({ group, title }) => [
@@ -114,8 +114,8 @@ function linesOf(
   if (state !== 'missing') return [state === 'there' ? line : `${line} ${shown}`]
   return [
     line,
-    `    seen    ${shown}`,
-    `    so      ${consequence}`,
+    `    got     ${shown}`,
+    `    impact  ${consequence}`,
     ...(setting === undefined ? [] : [`    unless  the client runs ${setting}`]),
   ]
 }
@@ -124,10 +124,10 @@ export function conclusions(needs: readonly DuckLakeRequirement[]): readonly str
   return GROUPS.map(({ group, what }) => {
     const all = needs.filter((need) => need.group === group)
     const missing = all.filter(({ state }) => state === 'missing')
-    if (missing.length === 0) return `fit for ${what}: nothing is missing of ${all.length} needs`
-    const said = `${missing.length} of ${all.length} needs are missing`
+    if (missing.length === 0) return `suitable for ${what}: all ${all.length} requirements are met`
+    const said = `${missing.length} of ${all.length} requirements are not met`
     const settings = new Set(missing.map(({ setting }) => setting))
-    if (settings.has(undefined)) return `not fit for ${what}: ${said}`
-    return `fit for ${what} only after ${[...settings].join('; ')}: ${said} without it`
+    if (settings.has(undefined)) return `not suitable for ${what}: ${said}`
+    return `suitable for ${what} only after ${[...settings].join('; ')}: ${said} without it`
   })
 }

@@ -40,7 +40,7 @@ const TEMPORARY = (name: string) =>
 const CATALOGS: readonly ExtensionNeed[] = [
   {
     what: 'pg_class, pg_namespace, pg_attribute, pg_type',
-    consequence: `${CANNOT_ATTACH}: it finds no table`,
+    consequence: `${CANNOT_ATTACH}: it finds no tables`,
     asks: [
       `SELECT pg_class.oid, relpages, attname, typname, atttypmod, attnotnull
 FROM pg_class
@@ -76,7 +76,7 @@ WHERE attnum > 0 AND relkind IN ('r', 'v', 'm', 'f', 'p') AND nspname = '\${sche
 const NEEDS: readonly ExtensionNeed[] = [
   {
     what: 'REPEATABLE READ',
-    consequence: `${CANNOT_ATTACH} at its first commit: it begins so`,
+    consequence: `${CANNOT_ATTACH} at its first commit, which uses this isolation level`,
     asks: ['BEGIN TRANSACTION ISOLATION LEVEL REPEATABLE READ'],
   },
   {
@@ -84,11 +84,11 @@ const NEEDS: readonly ExtensionNeed[] = [
     consequence: CANNOT_ATTACH,
     asks: ["SELECT version(), (SELECT COUNT(*) FROM pg_settings WHERE name LIKE 'rds%')"],
     rowsMin: 1,
-    instead: 'the extension goes on without a version',
+    instead: 'the extension continues without a version',
   },
   {
-    what: 'several queries in one text',
-    consequence: `${CANNOT_ATTACH}: it reads all of a catalog so`,
+    what: 'several statements in one query',
+    consequence: `${CANNOT_ATTACH}: it reads the catalog this way`,
     asks: ['SELECT 1; SELECT 2'],
     rowsMin: 2,
   },
@@ -98,7 +98,8 @@ const NEEDS: readonly ExtensionNeed[] = [
     consequence: 'the extension cannot look for stored secrets',
     asks: ["SELECT to_regclass('duckdb_secrets')"],
     rowsMin: 1,
-    instead: 'the extension looks for stored secrets in information_schema, or does without',
+    instead:
+      'the extension looks for stored secrets in information_schema, or continues without them',
   },
   {
     what: 'COPY TO STDOUT in binary',
@@ -111,7 +112,7 @@ const NEEDS: readonly ExtensionNeed[] = [
   },
   {
     what: 'ctid',
-    consequence: 'the first UPDATE or DELETE of set_option, flush, expire or clean-up fails',
+    consequence: 'the first UPDATE or DELETE of set_option, flush, expire or cleanup fails',
     asks: ['SELECT ctid FROM ge_snapshot LIMIT 1'],
     rowsMin: 1,
   },
@@ -140,13 +141,13 @@ const NEEDS: readonly ExtensionNeed[] = [
     asks: [`SELECT ${LONG}2 FROM (SELECT 1 AS ${LONG}1, 2 AS ${LONG}2) AS t`],
     rowsMin: 1,
     instead:
-      'newer clients inline no rows of a table with such a column, and older ones cannot read those that they have inlined',
+      'newer clients do not inline rows of a table with such a column, and older ones cannot read the rows they inlined',
   },
   {
     what: 'DISCARD ALL',
-    consequence: 'a connection cannot go back to the pool of a client',
+    consequence: 'a client cannot return a connection to its pool',
     asks: ['DISCARD ALL'],
-    instead: 'a client connects anew in place of it',
+    instead: 'the client opens a new connection instead',
   },
 ]
 

@@ -16,7 +16,7 @@ export function listLossIncidents(
   )
   const again = lost.map((reason) => ({
     target: reference.facts.name,
-    detail: `${reason}; what the clients did is done again here, they are not run again`,
+    detail: `${reason}; replaying the recorded client statements on the reference, without rerunning the clients`,
   }))
   return [...told, ...again].map(({ target, detail }) => ({
     type: 'incident',
@@ -34,7 +34,7 @@ function describeCommitsAtRisk(evidence: Evidence): string | undefined {
     warnings.length === 1 ? ['1 commit was', 'it'] : [`${warnings.length} commits were`, 'they']
   return (
     `${many} acknowledged with a warning (${first.sqlstate}: ${first.message}): ${they} may be lost; ` +
-    'a DuckLake client never sees a warning, and believes that it has committed'
+    'a DuckLake client never sees warnings, so it assumes that the commit succeeded'
   )
 }
 

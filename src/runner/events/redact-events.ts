@@ -151,7 +151,7 @@ export class Redactor {
       kind: 'mismatch',
       mismatch: mismatch.mismatch,
       stepIndex: mismatch.stepIndex,
-      summary: 'the answers differ; their values are withheld',
+      summary: 'the results differ; their values are withheld',
       reference: this.digest(mismatch.reference),
       subject: this.digest(mismatch.subject),
       ignored: [],

@@ -60,7 +60,7 @@ export class WaitRecorder {
     const because = findSilenceReason(waits)
     if (because === undefined) return false
     if (this.silentIn !== where)
-      this.emitIncident(`in ${where} it stopped answering anybody: ${because}`)
+      this.emitIncident(`in ${where} the server stopped responding to all clients: ${because}`)
     this.silentIn = where
     return true
   }
@@ -82,7 +82,7 @@ export class WaitRecorder {
     this.refusing = { where, sessions }
     const because = [...new Set(refused)].join('; ')
     this.emitIncident(
-      `in ${where} ${refused.length} of ${connects.length} connections were not opened, so there were fewer than ${sessions} sessions at once: ${because}`,
+      `in ${where} ${refused.length} of ${connects.length} connection attempts failed, so there were fewer than ${sessions} concurrent sessions: ${because}`,
     )
   }
 

@@ -47,8 +47,8 @@ export function readGuidance(path: string): Guidance {
       ? findNearestWord(issue.keys[0] ?? '', Object.keys(schema.shape))
       : undefined
   throw new UsageError(
-    `${path} is no guidance file${issue ? `: ${formatSchemaIssue(issue)}` : ''}`,
-    close ? `did you mean ${close}?` : `mend the file, or write one with ${GUIDANCE.writtenBy}`,
+    `${path} is not a valid guidance file${issue ? `: ${formatSchemaIssue(issue)}` : ''}`,
+    close ? `did you mean ${close}?` : `fix the file, or generate one with ${GUIDANCE.writtenBy}`,
   )
 }
 

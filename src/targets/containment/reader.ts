@@ -20,7 +20,7 @@ async function createReader(): Promise<StatementReader> {
   const grammar = text === undefined ? undefined : readUsableGrammar(withPostgresStatements(text))
   if (grammar) return new StatementReader(grammar)
   throw new UsageError(
-    'The installed DuckDB carries no grammar, so that nobody can tell what a statement changes.',
-    'Install the version of @duckdb/node-api that package-lock.json names.',
+    'The installed DuckDB does not include its SQL grammar, which goldeneye needs to tell what a statement changes.',
+    'Install the version of @duckdb/node-api listed in package-lock.json.',
   )
 }

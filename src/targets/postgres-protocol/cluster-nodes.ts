@@ -59,7 +59,7 @@ export class ClusterNodes {
     if (needsLeader) {
       const leader = await this.waitForLeader()
       if (leader || !this.hasLeader) return leader ?? (all[0] as PgNode)
-      throw new ConnectFailure('No node takes writes.', 'Look into the log of the cluster.')
+      throw new ConnectFailure('No node takes writes.', 'Check the cluster logs.')
     }
     if (typeof choice === 'number') return all[choice % all.length] as PgNode
     if (choice === 'any') return all[opened % all.length] as PgNode
@@ -108,8 +108,9 @@ export class ClusterNodes {
     if (this.behavior.leaderQuery === undefined) return undefined
     // A leader that was paused still reports itself as the leader until it learns of its successor.
     const [leader, second] = answers.filter(({ answer }) => isTrueResult(answer))
-    if (!leader) return 'no node leads'
-    if (second) return `both ${leader.node.address} and ${second.node.address} lead`
+    if (!leader) return 'no node is the leader'
+    if (second)
+      return `both ${leader.node.address} and ${second.node.address} claim to be the leader`
     // Only PostgreSQL has this function.
     const flushed = await leader.node.query('SELECT pg_current_wal_flush_lsn()')
     if (flushed.kind === 'error') return undefined

@@ -52,7 +52,9 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
   const runLeaderCommand = async (command: string) => {
     const name = await runCommand(command)
     if (nodes.has(name)) return name
-    throw new Error(`"leader" printed ${name}, which is none of ${[...nodes.keys()].join(', ')}`)
+    throw new Error(
+      `the "leader" command printed ${name}, expected one of ${[...nodes.keys()].join(', ')}`,
+    )
   }
   const findEndpoint = (node: string) =>
     cluster.all.find(({ address }) => address === nodes.get(node))?.settings

@@ -64,11 +64,11 @@ export function verifyCatalogs(
       'Check that this is the right server, and that its database is disposable.',
     )
   for (const { name, storage } of catalogs) {
-    const refusal = `goldeneye makes nothing in the database ${name} of ${address}`
+    const refusal = `goldeneye will not create objects in the database ${name} on ${address}`
     if (STREAM_DATABASE.test(name))
       throw new UsageError(
-        `${refusal}: every table in it becomes a stream that feeds others.`,
-        `Name another database at the end of the URL, such as /memory, or say --unprotected ${name}.`,
+        `${refusal}: every table in it becomes a stream that other systems consume.`,
+        `Use a different database in the URL, such as /memory, or pass --unprotected ${name}.`,
       )
     if (storage === 'ducklake' && name !== scratch)
       throw new UsageError(

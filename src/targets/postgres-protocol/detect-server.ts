@@ -46,7 +46,7 @@ export async function findLeaderAmong(
       silent.delete(node)
       await pause(ASK_AGAIN_MS)
     } while (silent.size > 0)
-    throw new Error('it does not lead')
+    throw new Error('it is not the leader')
   })
   return Promise.any(asked).catch(() => undefined)
 }

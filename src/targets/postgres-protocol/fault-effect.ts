@@ -94,7 +94,7 @@ async function chooseEffect(
   if (action === 'wipe') return undefined
   const witness = await open(endpoint)
   if (!witness || !endpoint) return undefined
-  const otherwise = 'the node still answers on a connection that was opened before'
+  const otherwise = 'the node still responds on an existing connection'
   if (action === 'pause') return { isSeen: () => witness.isUnresponsive(STANDSTILL_MS), otherwise }
   if (action === 'drain') {
     const isSeen = async () => (await witness.isUnresponsive()) || !(await acceptsClients(endpoint))
@@ -112,7 +112,8 @@ async function chooseEffect(
       (await witness.isUnresponsive()) ||
       (await isStalled?.()) ||
       (wasLeader && !(await node.isLeader())),
-    otherwise: 'the node still answers in the same role, and replication was not seen to stop',
+    otherwise:
+      'the node still responds in the same role, and replication does not appear to have stopped',
   }
 }
 

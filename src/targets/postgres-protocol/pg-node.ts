@@ -269,7 +269,7 @@ export class PgNode {
       await this.endAborted()
       throw new ConnectFailure(
         `${this.address} accepts the login and then does not answer: ${reasonOf(answer)}.`,
-        'Look into the log of the server.',
+        'Check the server log.',
       )
     }
     for (const setup of this.profile.sessionSetup) {
@@ -278,7 +278,7 @@ export class PgNode {
       await link.close()
       throw new ConnectFailure(
         `${this.address} refuses "${setup}": ${reasonOf(outcome)}.`,
-        `Is it what the profile "${this.profile.name}" is for? Choose another profile.`,
+        `Check that the profile "${this.profile.name}" matches this server, or choose a different one.`,
       )
     }
     return link

@@ -18,10 +18,12 @@ export async function waitForReplay(standby: PgNode, primary: PgNode): Promise<s
   const replayed = await standby.query('SELECT pg_last_wal_replay_lsn()')
   const flushed = await primary.query('SELECT pg_current_wal_flush_lsn()')
   const [before, position] = [firstCell(replayed), firstCell(flushed)]
-  if (before === undefined) return `the standby does not say where it is: ${reasonOf(replayed)}`
-  if (position === undefined) return `the primary does not say where it is: ${reasonOf(flushed)}`
+  if (before === undefined)
+    return `cannot read the WAL position of the standby: ${reasonOf(replayed)}`
+  if (position === undefined)
+    return `cannot read the WAL position of the primary: ${reasonOf(flushed)}`
   if (parseWalPosition(before) > parseWalPosition(position))
-    return `the standby is at ${before}, where its primary at ${position} has not been yet`
+    return `the standby is at ${before}, ahead of its primary at ${position}`
   const question = `SELECT pg_last_wal_replay_lsn() >= ${quoteString(position)}::pg_lsn`
   const answer = await pollUntil(
     () => standby.query(question),

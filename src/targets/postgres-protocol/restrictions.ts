@@ -29,14 +29,14 @@ function describeNoSchema(
 ): string {
   const reason = refusal.message.replace(/\s*\n.*/s, '').replace(/\.$/, '')
   if (isCreated)
-    return `${address} creates a schema and answers with an error (${reason}), so only what creates nothing is run; mend that to run the rest`
+    return `${address} creates the schema but returns an error for CREATE SCHEMA (${reason}), so only statements that create nothing are run; fix the error to run the rest`
   const [what, help] = isDiskFull(refusal)
-    ? [`the disk of ${address} is full`, 'make room there']
+    ? [`the disk of ${address} is full`, 'free up disk space']
     : [
-        `${address} lets user "${user}" create no schema`,
+        `${address} does not allow user "${user}" to create schemas`,
         'let the user create schemas (in PostgreSQL: GRANT CREATE ON DATABASE)',
       ]
-  return `${what} (${reason}), so only what creates nothing is run; to run the rest, ${help}`
+  return `${what} (${reason}), so only statements that create nothing are run; to run the rest, ${help}`
 }
 
 function describeConnectionLimit({

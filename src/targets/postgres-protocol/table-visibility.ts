@@ -70,7 +70,7 @@ async function isTableVisible(
 
 function unsharedTablesError(address: string): UsageError {
   return new UsageError(
-    `${address} leads to several servers, or gives each connection a database of its own: a table that was made on one connection is missing on another.`,
-    'Name each server by an address of its own (postgres://user@n1:5432,n2:5432/db), or let the server keep its database in a file.',
+    `${address} routes to several servers, or gives each connection its own database: a table created on one connection is missing on another.`,
+    'List each server by its own address (postgres://user@n1:5432,n2:5432/db), or configure the server to store its database in a file.',
   )
 }

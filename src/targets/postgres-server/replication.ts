@@ -35,7 +35,9 @@ export async function waitForStreaming(
       await pause(STREAMING_POLL_MS)
     }
     const seen = answer && (firstCell(answer) ?? reasonOf(answer))
-    throw new Error(`of ${standbys} standbys ${seen} stream after ${STREAMING_TIMEOUT_MS} ms`)
+    throw new Error(
+      `only ${seen} of ${standbys} standbys are streaming after ${STREAMING_TIMEOUT_MS} ms`,
+    )
   } finally {
     await node.close()
   }

@@ -73,7 +73,11 @@ export function waitForServer({ process: keeper }: RunningProgram, data: string)
       then()
     }
     const refuse = (why: string) => end(() => reject(new Error(`PostgreSQL ${why}: ${log}`)))
-    const timer = setTimeout(refuse, READY_TIMEOUT_MS, `is not ready in ${READY_TIMEOUT_MS} ms`)
+    const timer = setTimeout(
+      refuse,
+      READY_TIMEOUT_MS,
+      `was not ready within ${READY_TIMEOUT_MS} ms`,
+    )
     const poll = setInterval(() => isReady(data) && end(resolve), READY_POLL_MS)
     keeper.stderr?.setEncoding('utf8').on('data', (text: string) => {
       log = (log + text).slice(-LOG_CHARACTERS_MAX)

@@ -28,8 +28,8 @@ export function temporaryFolder(prefix: string): string {
     return mkdtempSync(join(tmpdir(), prefix))
   } catch (error) {
     throw new UsageError(
-      `no folder for temporary files can be made in ${tmpdir()}: ${describeWriteError(error)}`,
-      'set TMPDIR to a folder that is there and has room',
+      `cannot create a temporary folder in ${tmpdir()}: ${describeWriteError(error)}`,
+      'set TMPDIR to an existing folder with free space',
     )
   }
 }

@@ -33,7 +33,7 @@ export async function runCommand(command: string, msMax = COMMAND_MS_MAX): Promi
     clearTimeout(timer)
     if (code === 0) return textOf(stdoutFile).trim()
     if (isLate) throw new Error(`the command took longer than ${msMax / 1000} s`)
-    const reason = textOf(stderrFile).trim() || `it ended with ${code ?? 'a signal'}`
+    const reason = textOf(stderrFile).trim() || `it exited with ${code ?? 'a signal'}`
     throw new Error(`the command failed: ${clip(reason, REASON_MAX)}`)
   } finally {
     for (const file of [stdoutFile, stderrFile]) closeSync(file)

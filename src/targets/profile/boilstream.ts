@@ -18,7 +18,7 @@ const AWAY_MS_MAX = 180_000
  */
 export const boilstream: Profile = {
   name: 'boilstream',
-  summary: 'BoilStream: a cluster of DuckDB nodes, each with tables of its own.',
+  summary: 'BoilStream: a cluster of DuckDB nodes, each with its own tables.',
   capabilities: new Set([
     ...ENGINE_CAPABILITIES,
     'binary-results',

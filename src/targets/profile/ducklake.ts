@@ -6,7 +6,7 @@ export const ducklake: Profile = {
   ...duckdb,
   name: 'ducklake',
   summary:
-    'The real DuckLake client: DuckDB with its extension, and a catalog in a file or an endpoint.',
+    'The real DuckLake client: DuckDB with its extension, and a catalog in a file or on a server.',
   capabilities: new Set([
     'ducklake-client',
     'duckdb-catalog',

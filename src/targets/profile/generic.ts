@@ -7,7 +7,7 @@ import type { Profile } from '../../model/profile.js'
 export const generic: Profile = {
   name: 'generic',
   summary:
-    'Any endpoint that speaks the PostgreSQL protocol and DuckDB SQL; what it can do is probed.',
+    'Any server that speaks the PostgreSQL protocol and DuckDB SQL; its capabilities are probed.',
   capabilities: new Set(['multi-session', 'schemas', 'transactions']),
   types: new Map(),
   statusAfterError: 'duckdb',

@@ -8,7 +8,7 @@ import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
  */
 export const postgres: Profile = {
   name: 'postgres',
-  summary: 'PostgreSQL, for SQL that both understand.',
+  summary: 'PostgreSQL, for the SQL that it shares with DuckDB.',
   capabilities: new Set([
     'multi-session',
     'schemas',

@@ -98,8 +98,8 @@ async function checkOrder(session: ProfileProbeConnection): Promise<void> {
     const isOther = answer?.kind === 'rows' || answer?.kind === 'done'
     if (isOther && said !== marker)
       throw new UsageError(
-        `The endpoint answers one statement late: SELECT '${marker}' got the answer to a statement before it.`,
-        'Look for a message that it sends twice, or not at all, after one of the first questions.',
+        `The server's responses are out of sync: SELECT '${marker}' returned the result of an earlier statement.`,
+        'Look for a duplicate or missing protocol message in its responses to the first queries.',
       )
   }
 }

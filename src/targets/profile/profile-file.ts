@@ -77,7 +77,7 @@ export function readProfileFile(path: string): ProfileFile {
   const parsed = fileSchema.safeParse(readGoldeneyeJson(path, PROFILE))
   if (!parsed.success)
     throw unusableFileError(
-      `${path} is no profile: ${parsed.error.issues.slice(0, 3).map(formatSchemaIssue).join('; ')}`,
+      `${path} is not a valid profile: ${parsed.error.issues.slice(0, 3).map(formatSchemaIssue).join('; ')}`,
       PROFILE,
     )
   for (const type of Object.keys(parsed.data.types)) checkType(type, path)
@@ -89,7 +89,7 @@ function checkType(type: string, path: string): void {
     parseDuckType(type)
   } catch {
     throw unusableFileError(
-      `${path} is no profile: "${clip(type, 80)}" is no type of DuckDB`,
+      `${path} is not a valid profile: "${clip(type, 80)}" is not a DuckDB type`,
       PROFILE,
     )
   }

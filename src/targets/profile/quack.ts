@@ -5,7 +5,7 @@ import { duckdb } from './duckdb.js'
 export const quack: Profile = {
   ...duckdb,
   name: 'quack',
-  summary: "A DuckDB server, by DuckDB's own protocol.",
+  summary: "A DuckDB server, over DuckDB's own Quack protocol.",
   capabilities: new Set(ENGINE_CAPABILITIES),
 }
 

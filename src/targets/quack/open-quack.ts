@@ -25,7 +25,7 @@ import { QuackTarget } from './quack-target.js'
 const EXTENSIONS = ['httpfs', 'quack']
 
 const HINT =
-  'name the folder that holds httpfs.duckdb_extension and quack.duckdb_extension with --extension-dir, see docs/quack.md'
+  'pass the folder that contains httpfs.duckdb_extension and quack.duckdb_extension with --extension-dir, see docs/quack.md'
 
 export interface QuackClientOptions
   extends Pick<DuckDBTargetOptions, 'name' | 'label' | 'directory' | 'secrets' | 'onReplaced'> {
@@ -66,13 +66,13 @@ export async function connectQuack(options: QuackClientOptions): Promise<QuackSe
     `${place.address} cannot be used: ${refusal}`,
     /\bSSL\b/.test(refusal)
       ? `if the server speaks plain HTTP, use '${place.address}?sslmode=disable', which sends the token unencrypted`
-      : 'check that the server is running there, and its token in GOLDENEYE_QUACK_TOKEN',
+      : 'check that the server is running, and that GOLDENEYE_QUACK_TOKEN is set to its token',
   )
 }
 
 async function openClient({ extensionDirectory, ...options }: QuackClientOptions) {
   if (extensionDirectory === undefined)
-    throw new UsageError('nobody said where the quack extension is', HINT)
+    throw new UsageError('the location of the quack extension is not set', HINT)
   const found = loadableExtensions(extensionDirectory, EXTENSIONS)
   if (found.kind === 'missing')
     throw new UsageError(`the quack extension cannot be loaded: ${found.reason}`, HINT)
@@ -116,7 +116,7 @@ async function verifySchemas({ schema }: Scope, address: string, ask: RunQuery):
   const refusal = await verifySchemaIsolation(`${schema}_place`, address, ask)
   if (refusal === undefined) return
   throw new UsageError(
-    `${address} lets nobody create a schema: ${refusal.message}`,
-    'give goldeneye a server on which cases can have schemas of their own',
+    `${address} does not allow creating schemas: ${refusal.message}`,
+    'use a server that allows CREATE SCHEMA; each case runs in its own schema',
   )
 }

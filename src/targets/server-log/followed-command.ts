@@ -60,8 +60,8 @@ export class FollowedCommand {
     if (failure === undefined) return
     await this.close()
     throw new UsageError(
-      `the command of --server-log failed: ${failure()}`,
-      'try it in a shell; it has to print the log of the server and go on, as docker logs -f --tail 0 NAME does',
+      `the --server-log command failed: ${failure()}`,
+      'try it in a shell; it must print the server log and keep running, like docker logs -f --tail 0 NAME',
     )
   }
 
@@ -114,7 +114,7 @@ export class FollowedCommand {
         resolve()
         setTimeout(() => this.isClosed || this.start(), RESTART_DELAY_MS).unref()
       }
-      child.once('exit', (code) => end(`it ended with ${code ?? 'a signal'}`))
+      child.once('exit', (code) => end(`it exited with ${code ?? 'a signal'}`))
       child.once('error', ({ message }) => end(message))
     })
   }

@@ -17,7 +17,7 @@ export class FollowedFile {
     const now = statSync(path, { throwIfNoEntry: false })
     if (now && !now.isFile())
       throw new UsageError(
-        `--server-log: ${path} is no file`,
+        `--server-log: ${path} is not a file`,
         `give a file, or a command that prints the log, such as 'cat ${path}'`,
       )
     this.open()

@@ -17,7 +17,7 @@ const POLL_MS = 250
 /** Ends a storm phase on time. It opens no connection, and must be the first client of its phase. */
 export const stormClock = defineProgram({
   name: 'storm-clock',
-  summary: 'Ends a part of a storm when its sessions have ended, or when its time is over.',
+  summary: 'Ends a storm phase when its sessions have finished or its time limit is reached.',
   connects: true,
   read: (args) => readArguments('storm-clock', args, DEFAULTS),
   start: tick,

@@ -63,7 +63,7 @@ const SHAPES: Readonly<Record<string, LoadShape>> = {
  */
 export const attachStormWithSessions = defineWorkload({
   name: 'attach-storm',
-  summary: 'Up to 500 sessions connect at once, attach databases, use them and leave.',
+  summary: 'Up to 500 sessions connect concurrently, attach databases, use them and disconnect.',
   requires: ['multi-session', 'schemas', 'transactions'],
   features: Object.keys(SHAPES),
   programs: [stormSession, stormWriter, stormClock, stormLooker, stormGauge],

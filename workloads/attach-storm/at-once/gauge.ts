@@ -18,7 +18,7 @@ const POLL_MS = 100
 
 export const stormGauge = defineProgram({
   name: 'storm-gauge',
-  summary: 'Measures sessions, databases, files and memory when all others have left.',
+  summary: 'Measures sessions, databases, files and memory after all other clients disconnect.',
   connects: true,
   read: (args) => readArguments('storm-gauge', args, DEFAULTS),
   start: gauge,

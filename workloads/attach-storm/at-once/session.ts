@@ -48,7 +48,7 @@ const ZONES = 12
 
 export const stormSession = defineProgram({
   name: 'storm-session',
-  summary: 'Connects, attaches a database, works in it, detaches it and leaves, again and again.',
+  summary: 'Repeatedly connects, attaches a database, uses it, detaches it and disconnects.',
   connects: true,
   read: (args) => readArguments('storm-session', args, DEFAULTS),
   start: runStormSession,

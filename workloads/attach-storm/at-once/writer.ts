@@ -19,7 +19,7 @@ const ROWS_PER_WRITER = 1_000_000
 
 export const stormWriter = defineProgram({
   name: 'storm-writer',
-  summary: 'Commits one row after the other while other sessions come and go.',
+  summary: 'Commits one row at a time while other sessions connect and disconnect.',
   connects: true,
   read: (args) => readArguments('storm-writer', args, DEFAULTS),
   start: write,

@@ -17,8 +17,8 @@ export async function verifyUnprotectedDatabase(
   const database = firstCell(await query('SELECT current_database()'))
   if (database !== unprotected)
     throw new UsageError(
-      `--unprotected ${unprotected} is not the database of ${address}, which is ${database ?? 'not known'}.`,
-      'Name the database in which every statement may change everything.',
+      `--unprotected must name the database of ${address}: expected ${database ?? '(unknown)'}, got ${unprotected}.`,
+      'Check that this is the right server: statements may change or delete anything in that database.',
     )
 }
 
@@ -49,12 +49,12 @@ export async function verifySchemaIsolation(
     await query(`DROP TABLE ${quoteIdentifier(tableSchema)}.${quoteIdentifier(table)}`)
   await query(`DROP SCHEMA ${schema} CASCADE`)
   if (elsewhere.length > 0) {
-    const put = `it puts a table of the schema ${name} into ${elsewhere.join(', ')}`
+    const put = `a table created in the schema ${name} ended up in ${elsewhere.join(', ')}`
     throw noIsolationError(address, put)
   }
   if (created.kind === 'error' && isDiskFull(created)) return created
   if (created.kind === 'error' && tableSchemas.length === 0) {
-    const says = `it answers CREATE SCHEMA, and then says: ${created.message}`
+    const says = `CREATE SCHEMA succeeded, but creating a table in the schema failed: ${created.message}`
     throw noIsolationError(address, says)
   }
   return undefined
@@ -62,7 +62,7 @@ export async function verifySchemaIsolation(
 
 function noIsolationError(address: string, what: string): UsageError {
   return new UsageError(
-    `On ${address} a case has no place of its own: ${what.replace(/\.$/, '')}.`,
-    'Give each run a database of its own that may be lost, and name it: --unprotected <database>.',
+    `Cannot isolate cases in their own schemas on ${address}: ${what.replace(/\.$/, '')}.`,
+    'Give each run its own disposable database, and pass --unprotected <database>.',
   )
 }

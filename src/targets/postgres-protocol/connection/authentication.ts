@@ -96,12 +96,12 @@ export class Authentication {
     if (!isAllowed(method, requireAuth))
       throw new ConnectFailure(
         `${addressOf(settings)} wants ${method === 'none' ? 'no password' : method} where require_auth=${requireAuth} was asked for.`,
-        'Change how the server lets this user in, or leave require_auth out.',
+        'Change the authentication method for this user on the server, or remove require_auth.',
       )
     if (channelBinding === 'require' && !mechanisms.includes('SCRAM-SHA-256-PLUS'))
       throw new ConnectFailure(
         `${addressOf(settings)} does not bind the password to the connection, which channel_binding=require asks for.`,
-        'Use TLS and a user with a password in scram-sha-256, or leave channel_binding out.',
+        'Use TLS and a user with a scram-sha-256 password, or remove channel_binding.',
       )
   }
 }

@@ -122,6 +122,6 @@ async function connectOnce(
 function deadlineFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
     `The time of the run is over, and ${addressOf(settings)} is not asked any more.`,
-    'Give it more time with --duration.',
+    'Increase --duration.',
   )
 }

@@ -34,7 +34,9 @@ export function unreachableEndpoint(settings: ConnectionSettings, code: string):
     default:
       return new ConnectFailure(
         `${address} cannot be reached (${code}).`,
-        isSocket ? 'Check who may use the socket.' : 'Check host, port, network and firewall.',
+        isSocket
+          ? 'Check the permissions of the socket.'
+          : 'Check host, port, network and firewall.',
         obstacleOfCode(code),
       )
   }
@@ -44,7 +46,7 @@ export function unreachableEndpoint(settings: ConnectionSettings, code: string):
 export function exitedOnConnectFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
     `The server on ${addressOf(settings)} ends when a client connects: it closed the connection, and now nothing listens there.`,
-    'Look into the log of the server for the reason.',
+    'Check the server log for the reason.',
     'absent',
   )
 }
@@ -79,7 +81,7 @@ export function notPostgresFailure(
   if (said === 'silence')
     return new ConnectFailure(
       `${addressOf(settings)} accepts connections and says nothing.`,
-      'See whether the server hangs, or give the port on which it speaks the PostgreSQL protocol.',
+      'Check whether the server is hung, and that this is its PostgreSQL protocol port.',
       OBSTACLE_OF[said],
     )
   const what = {
@@ -89,7 +91,7 @@ export function notPostgresFailure(
   }[said]
   return new ConnectFailure(
     `${addressOf(settings)} is not a PostgreSQL server: ${what}.`,
-    'Give the port on which it speaks the PostgreSQL protocol.',
+    'Use the port that serves the PostgreSQL protocol.',
     OBSTACLE_OF[said],
     said === 'closed' || said === 'garbage',
   )
@@ -98,7 +100,7 @@ export function notPostgresFailure(
 export function noTls(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
     `${addressOf(settings)} does not offer TLS, and sslmode=${settings.sslMode} demands it.`,
-    'Switch TLS on in the server, or use sslmode=prefer or sslmode=disable.',
+    'Enable TLS on the server, or use sslmode=prefer or sslmode=disable.',
     'no-tls',
   )
 }
@@ -121,12 +123,12 @@ export function handshakeFailed(settings: ConnectionSettings, error: SocketError
   if (/certificate|self-signed|altnames/i.test(`${message} ${error.code}`))
     return new ConnectFailure(
       `The certificate of ${address} is not trusted: ${message}.`,
-      'Give its authority as sslrootcert=, or use sslmode=no-verify to connect without a check.',
+      'Pass the CA certificate as sslrootcert=, or use sslmode=no-verify to skip verification.',
       'encryption',
     )
   return new ConnectFailure(
     `${address} offers TLS, and then there is none: ${message}.`,
-    'Compare the versions of TLS on both sides, or use sslmode=disable.',
+    'Check that client and server have a TLS version in common, or use sslmode=disable.',
     'encryption',
   )
 }
@@ -134,7 +136,7 @@ export function handshakeFailed(settings: ConnectionSettings, error: SocketError
 export function wantsDirectTls(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
     `${addressOf(settings)} wants TLS from the first byte.`,
-    'Add sslnegotiation=direct to the URL, and sslmode=require where there is no sslmode.',
+    'Add sslnegotiation=direct to the URL, and sslmode=require if it has no sslmode.',
     'encryption',
   )
 }
@@ -153,12 +155,12 @@ function clientCertificateFailure(settings: ConnectionSettings, message: string)
   if (sslCert === undefined || !existsSync(sslCert))
     return new ConnectFailure(
       `${address} asks for a certificate of the client, and there is none.`,
-      'Give it as sslcert= and its key as sslkey=, or put both where psql looks: ~/.postgresql/postgresql.crt and postgresql.key.',
+      'Pass the certificate as sslcert= and its key as sslkey=, or use the default paths: ~/.postgresql/postgresql.crt and postgresql.key.',
       'encryption',
     )
   return new ConnectFailure(
     `${address} does not accept the client's certificate in ${sslCert}: ${message}.`,
-    'Use one from an authority that the server trusts (ssl_ca_file in PostgreSQL).',
+    'Use a certificate from a CA that the server trusts (ssl_ca_file in PostgreSQL).',
     'encryption',
   )
 }
@@ -186,7 +188,7 @@ export function unsupportedAuthFailure(
 export function loginDeadlineFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
     `The time of the run was over before ${addressOf(settings)} had answered the login.`,
-    'Give it more time with --duration.',
+    'Increase --duration.',
   )
 }
 
@@ -219,12 +221,12 @@ export function loginFailed(settings: ConnectionSettings, error: SocketError): C
   if (error.code === '28P01' || /password authentication failed/i.test(message))
     return new ConnectFailure(
       `${address} refuses the password of user "${user}".`,
-      'Set PGPASSWORD, a line in ~/.pgpass, or the password in the URL.',
+      'Provide the password in PGPASSWORD, ~/.pgpass or the URL.',
     )
   if (/password must be|no password/i.test(message))
     return new ConnectFailure(
       `${address} asks for a password of user "${user}", and none was given.`,
-      'Set PGPASSWORD, a line in ~/.pgpass, or the password in the URL.',
+      'Provide the password in PGPASSWORD, ~/.pgpass or the URL.',
     )
   if (/no pg_hba.conf entry/i.test(message)) return noHbaEntryFailure(settings, message)
   if (/SSL required|requires? (?:SSL|TLS)|insecure/i.test(message)) return demandsTls(settings)
@@ -237,7 +239,7 @@ export function loginFailed(settings: ConnectionSettings, error: SocketError): C
     return clientCertificateFailure(settings, message)
   return new ConnectFailure(
     `${address} does not accept the connection: ${message}.`,
-    'Check user and database, and what the server writes in its log.',
+    'Check the user name, the database name and the server log.',
     /terminated unexpectedly|ECONNRESET/.test(message) ? 'crowded' : obstacleOf(error.code),
     false,
     /^[0-9A-Z]{5}$/.test(error.code ?? '') ? error.code : undefined,
@@ -253,7 +255,7 @@ function noHbaEntryFailure(settings: ConnectionSettings, message: string): Conne
   const how = /no encryption|SSL off/i.test(message) ? 'without TLS' : 'with TLS'
   return new ConnectFailure(
     `The pg_hba.conf of ${addressOf(settings)} has no line that lets user "${user}" into database "${database}" from here ${how}.`,
-    'Add such a line in the server, or check user and database.',
+    'Add an entry to pg_hba.conf, or check the user and database names.',
     'encryption',
   )
 }

@@ -85,6 +85,6 @@ function wrongRoleFailure(
 ): ConnectFailure {
   return new ConnectFailure(
     `${addressOf(candidate)} is not what target_session_attrs=${wanted} asks for.`,
-    'Add the server that is to the hosts of the URL, or leave target_session_attrs out.',
+    'Add a matching server to the hosts in the URL, or remove target_session_attrs.',
   )
 }

@@ -53,8 +53,8 @@ function clientCertificateOptions({
   if (sslCert === undefined || !existsSync(sslCert)) return {}
   if (sslKey === undefined)
     throw new ConnectFailure(
-      `There is a certificate in ${sslCert} and no key to it.`,
-      'Name the file with the key in sslkey.',
+      `The client certificate ${sslCert} has no private key.`,
+      'Set sslkey to the path of the key file.',
     )
   checkKeyPermissions(sslKey)
   return {
@@ -73,8 +73,8 @@ function checkKeyPermissions(path: string): void {
   const { mode, uid } = statSync(path)
   if ((mode & (uid === 0 ? 0o037 : 0o077)) === 0) return
   throw new ConnectFailure(
-    `The key in ${path} can be read by others than its owner.`,
-    `Take their rights away: chmod 600 ${path}`,
+    `The private key ${path} is readable by other users.`,
+    `Restrict its permissions: chmod 600 ${path}`,
   )
 }
 

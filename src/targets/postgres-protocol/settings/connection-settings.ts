@@ -161,8 +161,8 @@ function timeoutOf(seconds: string | undefined): number | undefined {
   if (!seconds) return undefined
   if (!/^\s*-?\d+\s*$/.test(seconds))
     throw new UsageError(
-      'connect_timeout is no whole number of seconds.',
-      'Write it like connect_timeout=10.',
+      'connect_timeout must be a whole number of seconds.',
+      'For example: connect_timeout=10.',
     )
   return Number(seconds) > 0 ? Number(seconds) * 1000 : undefined
 }

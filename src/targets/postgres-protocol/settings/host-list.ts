@@ -58,14 +58,14 @@ function listOf(text: string | undefined): readonly string[] {
 function addressOf(text: string | undefined): string | undefined {
   if (!text) return undefined
   if (isIP(text) !== 0) return text
-  return refuse(`hostaddr has "${text}", which is no IP address.`, 'Give names as host.')
+  return refuse(`hostaddr "${text}" is not an IP address.`, 'Use host for host names.')
 }
 
 function portOf(text: string): number {
   const port = text.trim() === '' ? DEFAULT_PORT : Number(text)
   if (/^\s*\d*\s*$/.test(text) && port >= 1 && port <= PORT_MAX) return port
   return refuse(
-    'The URL has a port that is no number from 1 to 65535.',
-    'Write it like postgres://user@host:5432/database.',
+    'The port in the URL must be a number from 1 to 65535.',
+    'For example: postgres://user@host:5432/database.',
   )
 }

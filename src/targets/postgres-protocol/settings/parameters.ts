@@ -87,13 +87,13 @@ export function isParameter(name: string): name is ConnectionParameter {
 export function parseParameterName(name: string, source: Source): ConnectionParameter {
   if (isParameter(name)) return name
   // A name that is not a plain word may be part of a password, so it is not shown.
-  const shown = /^\w{1,40}$/.test(name) ? `"${name}"` : 'what it has there'
+  const shown = /^\w{1,40}$/.test(name) ? `"${name}"` : '(name hidden)'
   const close = findNearestWord(name.toLowerCase(), Object.keys(KNOWN))
   throw new UsageError(
-    `${source} has a parameter that PostgreSQL's clients do not know: ${shown}.`,
+    `${source} has an unknown connection parameter: ${shown}.`,
     close === undefined
-      ? 'Look it up in docs/connecting.md, or leave it out.'
-      : `Did you mean ${close}? All are listed in docs/connecting.md.`,
+      ? 'Remove it, or see docs/connecting.md for the valid parameters.'
+      : `Did you mean ${close}? See docs/connecting.md for the valid parameters.`,
   )
 }
 
@@ -116,10 +116,10 @@ export function rejectUnsupportedValues(given: ConnectionParameters): void {
     const { only }: ParameterSupport = KNOWN[name]
     if (only === undefined || value === '' || only.includes(value.toLowerCase())) continue
     throw new UsageError(
-      `goldeneye cannot do what ${name} asks for.`,
+      `goldeneye does not support this ${name} setting.`,
       only.length === 0
-        ? `Leave ${name} out${variableHint(name)}.`
-        : `Leave ${name} out${variableHint(name)}, or use ${only.join(' or ')}.`,
+        ? `Remove ${name}${variableHint(name)}.`
+        : `Remove ${name}${variableHint(name)}, or use ${only.join(' or ')}.`,
     )
   }
 }

@@ -24,7 +24,7 @@ export function readPgpass(
     const facts = statSync(path)
     if (!facts.isFile()) return undefined
     if (platform() === 'win32' || (facts.mode & OTHERS) === 0) return readTextFile(path)
-    onWarning(`${path} is not read because others than its owner may read it; chmod 600 helps.`)
+    onWarning(`${path} is ignored because other users can read it; restrict it with chmod 600.`)
     return undefined
   } catch (error) {
     if (error instanceof UsageError) onWarning(error.message)

@@ -19,8 +19,8 @@ export function fromService(name: string, files: readonly string[]): ConnectionP
   throw new UsageError(
     `There is no service "${name}".`,
     files.length === 0
-      ? 'Name the file that has it in PGSERVICEFILE.'
-      : `Write it into ${files.join(' or ')}, or name another file in PGSERVICEFILE.`,
+      ? 'Set PGSERVICEFILE to the file that defines it.'
+      : `Add it to ${files.join(' or ')}, or set PGSERVICEFILE to a different file.`,
   )
 }
 
@@ -49,7 +49,10 @@ function sectionOf(text: string, service: string, file: string): ConnectionParam
     const source = `Line ${index + 1} of ${file}`
     const [, name, value = ''] = /^([^=]+)=(.*)$/.exec(line) ?? []
     if (name === undefined || name === 'service')
-      throw new UsageError(`${source} is no parameter=value.`, `Correct the service "${service}".`)
+      throw new UsageError(
+        `${source} is not of the form parameter=value.`,
+        `Correct the service "${service}".`,
+      )
     // If a parameter appears twice, libpq uses the first value.
     const parameter = parseParameterName(name, source)
     if (!found.has(parameter)) found.set(parameter, value)

@@ -59,13 +59,13 @@ export function tlsSettings(given: ConnectionParameters, context: TlsContext): T
   if (isSystem && sslMode !== 'verify-full')
     return refuse(
       `sslmode=${sslMode} is too weak for sslrootcert=system, which trusts many authorities.`,
-      'Use sslmode=verify-full, or leave sslmode out.',
+      'Use sslmode=verify-full, or remove sslmode.',
     )
   const sslNegotiation = oneOf(given, 'sslnegotiation', NEGOTIATIONS)
   if (sslNegotiation === 'direct' && !ENCRYPTED.includes(sslMode))
     return refuse(
       `sslmode=${sslMode} is too weak for sslnegotiation=direct, which begins with TLS.`,
-      'Use sslmode=require or verify-full, or leave sslnegotiation out (it may come from PGSSLNEGOTIATION).',
+      'Use sslmode=require or verify-full, or remove sslnegotiation (it may come from PGSSLNEGOTIATION).',
     )
   const isAnonymous = given.get('sslcertmode') === 'disable'
   return {
@@ -133,8 +133,8 @@ function systemCertificates({ SSL_CERT_FILE }: TlsContext['environment']): strin
   return (
     found ??
     refuse(
-      'The certificates that this system trusts are not found.',
-      'Name the file that has them in SSL_CERT_FILE, or as sslrootcert=.',
+      'Cannot find the system CA certificates.',
+      'Pass the CA bundle in SSL_CERT_FILE or as sslrootcert=.',
     )
   )
 }

@@ -14,7 +14,7 @@ const EXAMPLE = 'postgres://user@host:5432/database'
  */
 export function fromUrl(url: string): ConnectionParameters {
   const [, rest] = /^postgres(?:ql)?:\/\/(.*)$/is.exec(url) ?? []
-  if (rest === undefined) return refuse('That is no PostgreSQL URL.')
+  if (rest === undefined) return refuse('This is not a PostgreSQL URL.')
   const { userInfo, place } = split(rest)
   const parts = /^([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/s.exec(place)
   const [, hosts = '', database = '', query = ''] = parts ?? []
@@ -43,9 +43,9 @@ function split(rest: string): { readonly userInfo: string; readonly place: strin
 function hostsAndPorts(text: string): readonly (readonly [ConnectionParameter, string])[] {
   const read = text.split(',').map((one) => {
     const parts = /^(?:\[([0-9a-fA-F:.%]+)\]|([^:[\]]*))(?::([^:]*))?$/.exec(one)
-    if (!parts) return refuse('The URL has a host that cannot be read.')
+    if (!parts) return refuse('The URL has an invalid host.')
     const [, address, name = '', port = ''] = parts
-    if (!/^\d*$/.test(port)) return refuse('The URL has a port that is no number from 1 to 65535.')
+    if (!/^\d*$/.test(port)) return refuse('The port in the URL must be a number from 1 to 65535.')
     return { host: decode(address ?? name), port }
   })
   return [
@@ -60,14 +60,14 @@ function queryOf(query: string): readonly (readonly [ConnectionParameter, string
     if (text === '') return []
     const [, encoded, value = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? []
     if (encoded === undefined)
-      return refuse('The URL has a parameter without a value.', 'Write it like ?sslmode=require.')
+      return refuse('The URL has a parameter without a value.', 'For example: ?sslmode=require.')
     const name = decode(encoded)
     // JDBC's spelling.
     if (name === 'ssl' && value === 'true') return [['sslmode', 'require'] as const]
     const mayBePassword = before.endsWith('password') || query.includes('@')
     if (mayBePassword && !isParameter(name))
       return refuse(
-        'The URL has a parameter that may be a part of a password.',
+        'The URL has a parameter that may be part of an unescaped password.',
         'Write / as %2F, ? as %3F, & as %26 and @ as %40.',
       )
     before = name
@@ -82,9 +82,9 @@ function decode(text: string): string {
   } catch {
     // An invalid encoding gets the same advice as a NUL.
   }
-  return refuse('The URL has a percent sign that encodes nothing.', 'Write % as %25.')
+  return refuse('The URL has invalid percent-encoding.', 'Write % as %25.')
 }
 
-function refuse(message: string, hint = `Write it like ${EXAMPLE}.`): never {
+function refuse(message: string, hint = `For example: ${EXAMPLE}.`): never {
   throw new UsageError(message, hint)
 }
