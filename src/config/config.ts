@@ -21,54 +21,119 @@ const KNOWN_DIFFERENCES = 'corpus/known'
 const text = z
   .union([z.string(), z.number()])
   .refine((value) => typeof value === 'string' || Math.abs(value) <= Number.MAX_SAFE_INTEGER, {
-    message: 'is too long for a number: write it in quotes',
+    message: 'is too large for a JSON number: write it in quotes',
   })
   .transform(String)
 
-const fromEnvironment = z.strictObject({ env: z.string().min(1) })
+/** Names an environment variable, because a password must not be stored in the file. */
+const password = z
+  .strictObject({ env: z.string().min(1).describe('The name of the environment variable.') })
+  .optional()
+
+const mutant = z.string().optional().describe('A deliberate bug to inject. See `list mutants`.')
+
+const scratch = z
+  .string()
+  .min(1)
+  .optional()
+  .describe('The name of a database on this server that is disposable. Same as `--scratch`.')
 
 const targetSchema = z.discriminatedUnion('kind', [
   z.strictObject({
-    kind: z.literal('duckdb'),
-    threads: z.number().int().min(1).max(64).default(1),
+    kind: z.literal('pg').describe('A server that you run, reached over the PostgreSQL protocol.'),
+    url: z
+      .string()
+      .regex(/^postgres(ql)?:\/\//i, 'must begin with postgres://')
+      .describe(
+        'The connection URL, such as `postgres://me@host:5432/db`. Do not include a password.',
+      ),
+    password: password.describe(
+      'Where to read the password. Default: `PGPASSWORD` or `~/.pgpass`.',
+    ),
+    profile: z
+      .string()
+      .optional()
+      .describe('The server profile: a name, or a file from `probe profile`. Default: detected.'),
+    files: z
+      .string()
+      .optional()
+      .describe(
+        'A folder in which the server may create database files. Same as `--subject-files`.',
+      ),
+    scratch,
+    wait: text
+      .optional()
+      .describe(
+        'How long to wait for the server to accept connections, such as `60s`. Same as `--wait`.',
+      ),
+    restart: z
+      .string()
+      .optional()
+      .describe(
+        'A shell command that restarts the server after a crash or hang. Same as `--restart`.',
+      ),
+    log: z
+      .string()
+      .min(1)
+      .optional()
+      .describe("The server's log file, or a command that prints the log. Same as `--server-log`."),
+    image: z
+      .string()
+      .min(1)
+      .optional()
+      .describe("A shell command that prints the server's container image, which `gate` records."),
+    faults: faultsSchema
+      .optional()
+      .describe(
+        'Shell commands that break and repair the nodes of a cluster. If set, every default run includes a failover case. `{node}`, `{host}` and `{port}` expand to the name and address of a node.',
+      ),
   }),
   z.strictObject({
-    kind: z.literal('lab'),
-    nodes: z.number().int().min(1).max(LAB_NODES_MAX).default(3),
-    mutant: z.string().optional(),
+    kind: z
+      .literal('quack')
+      .describe("A server that you run, reached over Quack, DuckDB's own protocol."),
+    address: z
+      .string()
+      .regex(QUACK_ADDRESS, 'must have the form quack:host:port')
+      .describe('The address, such as `quack:host:9494`.'),
+    scratch,
+    password: password.describe('Where to read the token. Default: `GOLDENEYE_QUACK_TOKEN`.'),
   }),
   z.strictObject({
-    kind: z.literal('postgres'),
-    replication: z.enum(REPLICATIONS).default('async'),
-    reads: z.enum(POSTGRES_READS).default('linearizable'),
+    kind: z.literal('duckdb').describe('Standalone DuckDB.'),
+    threads: z.number().int().min(1).max(64).default(1).describe('The number of DuckDB threads.'),
+  }),
+  z.strictObject({
+    kind: z.literal('lab').describe('A local DuckDB cluster that goldeneye starts.'),
+    nodes: z.number().int().min(1).max(LAB_NODES_MAX).default(3).describe('The number of nodes.'),
+    mutant,
+  }),
+  z.strictObject({
+    kind: z.literal('postgres').describe('A local PostgreSQL cluster that goldeneye starts.'),
+    replication: z
+      .enum(REPLICATIONS)
+      .default('async')
+      .describe('Whether a commit waits for the standbys (`sync`) or not (`async`).'),
+    reads: z
+      .enum(POSTGRES_READS)
+      .default('linearizable')
+      .describe(
+        'With `linearizable`, a read on a standby waits until the standby has caught up. With `local`, every session uses the primary.',
+      ),
     standbys: z
       .number()
       .int()
       .min(1)
       .max(LAB_NODES_MAX - 1)
-      .default(2),
-    directory: z.string().optional(),
-    mutant: z.string().optional(),
-  }),
-  z.strictObject({
-    kind: z.literal('quack'),
-    address: z.string().regex(QUACK_ADDRESS, 'must be like quack:host:port'),
-    scratch: z.string().min(1).optional(),
-    password: fromEnvironment.optional(),
-  }),
-  z.strictObject({
-    kind: z.literal('pg'),
-    url: z.string().regex(/^postgres(ql)?:\/\//i, 'must begin with postgres://'),
-    /** The name of an environment variable, because a password must not be stored in the file. */
-    password: fromEnvironment.optional(),
-    profile: z.string().optional(),
-    files: z.string().optional(),
-    scratch: z.string().min(1).optional(),
-    wait: text.optional(),
-    restart: z.string().optional(),
-    log: z.string().min(1).optional(),
-    image: z.string().min(1).optional(),
-    faults: faultsSchema.optional(),
+      .default(2)
+      .describe('The number of standbys.'),
+    directory: z
+      .string()
+      .optional()
+      .describe(
+        'The PostgreSQL installation folder, which contains `bin/`. Same as `--postgres-dir`.',
+      ),
+    mutant,
   }),
 ])
 
@@ -78,24 +143,72 @@ const commandSchema = z.union([
   z.record(z.string(), z.union([z.string(), z.number(), z.literal(true), z.array(z.string())])),
 ])
 
+const positiveInteger = z.number().int().positive().optional()
+
+/** The descriptions appear in editors and in docs/reference/config.md. */
 const configSchema = z.strictObject({
-  $schema: z.string().optional(),
-  targets: z.record(z.string(), targetSchema).default({}),
-  reference: z.string().optional(),
-  subject: z.string().optional(),
-  workloads: z.array(z.string()).optional(),
-  seed: text.optional(),
-  cases: z.number().int().positive().optional(),
-  workers: z.number().int().positive().optional(),
-  duration: text.optional(),
-  maxFindings: z.number().int().positive().optional(),
-  timeout: text.optional(),
-  out: z.string().optional(),
-  extensionDir: z.string().optional(),
-  knownDifferences: z.string().optional(),
-  /** Named groups of commands that must all pass for `goldeneye gate`. */
-  gates: z.record(z.string().min(1), z.array(commandSchema).min(1)).optional(),
+  $schema: z
+    .string()
+    .optional()
+    .describe('The path of the JSON Schema that editors use for completion. goldeneye ignores it.'),
+  targets: z
+    .record(z.string(), targetSchema)
+    .default({})
+    .describe(
+      'Named targets, for use as the subject, reference or baseline. The `kind` of a target determines its settings.',
+    ),
+  reference: z
+    .string()
+    .optional()
+    .describe(
+      'The target whose results count as correct. Default: the DuckDB version that the server runs.',
+    ),
+  subject: z
+    .string()
+    .optional()
+    .describe(
+      'The target to test: a name from `targets`, a URL or any other value of `--subject`.',
+    ),
+  workloads: z
+    .array(z.string())
+    .optional()
+    .describe('The workloads that `run` uses if you name none. Default: all.'),
+  seed: text
+    .optional()
+    .describe('The seed from which cases are generated. Default: a random seed for `run`.'),
+  cases: positiveInteger.describe('The number of cases after which `run` stops.'),
+  workers: positiveInteger.describe(
+    'The number of cases that `run` executes concurrently. Default: 1.',
+  ),
+  duration: text
+    .optional()
+    .describe(
+      'The time after which `run` stops, such as `90s` or `10m`. A number means seconds. Default: `60s`, or no limit if `cases` is set.',
+    ),
+  maxFindings: positiveInteger.describe('The number of distinct findings after which `run` stops.'),
+  timeout: text.optional().describe('The time limit for each statement. Default: `30s`.'),
+  out: z.string().optional().describe('The folder for reports. Default: `reports`.'),
+  extensionDir: z
+    .string()
+    .optional()
+    .describe('The folder with DuckDB extensions, for Quack and DuckLake targets.'),
+  knownDifferences: z
+    .string()
+    .optional()
+    .describe('The folder of known differences. Default: `corpus/known`, if it exists.'),
+  gates: z
+    .record(z.string().min(1), z.array(commandSchema).min(1))
+    .optional()
+    .describe(
+      'Named groups of commands that must all pass for `gate`. Write a command as `"run types --cases 40"` or as `{ "run": ["types"], "cases": 40 }`.',
+    ),
 })
+
+/** Generates the JSON Schema of goldeneye.config.json. It contains no URL, so editors can use it offline. */
+export function buildConfigJsonSchema(): z.core.JSONSchema.JSONSchema {
+  const { $schema: _, ...schema } = z.toJSONSchema(configSchema, { io: 'input', target: 'draft-7' })
+  return { title: 'goldeneye config', ...schema }
+}
 
 export type Config = z.output<typeof configSchema>
 
@@ -121,8 +234,8 @@ export function loadConfig(path: string | undefined): Config {
   const { issues } = parsed.error
   const close = issues.flatMap((issue) => suggestKey(issue) ?? [])[0]
   throw new UsageError(
-    `${file} is no valid config: ${issues.map(formatIssue).join('; ')}`,
-    close ? `did you mean ${close}?` : 'mend the file, or name another one with --config',
+    `${file} is not a valid config: ${issues.map(formatIssue).join('; ')}`,
+    close ? `did you mean ${close}?` : 'fix the file, or choose a different one with --config',
   )
 }
 
@@ -168,7 +281,7 @@ function readConfig(file: string, asked: boolean): string | undefined {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT' && !asked) return undefined
     throw new UsageError(
       `the config file ${file} cannot be read: ${describeReadError(error)}`,
-      'name another one with --config',
+      'check the path, or choose a different file with --config',
     )
   }
 }
@@ -179,7 +292,7 @@ function parseJson(content: string, file: string): unknown {
   } catch (error) {
     throw new UsageError(
       `${file} ${describeJsonError(error)}`,
-      'mend the file, or name another one with --config',
+      'fix the file, or choose a different one with --config',
     )
   }
 }

@@ -20,7 +20,7 @@ export function parseDuration(text: string, flag: string, minMs = 0): number {
   const sum = millisecondsIn(text.trim().toLowerCase())
   if (sum === undefined)
     throw new UsageError(
-      `${flag} "${text}" is no duration`,
+      `${flag} "${text}" is not a duration`,
       `write it like 90s, 10m or 1h: ${flag} 10m`,
     )
   const ms = Math.round(sum)
@@ -59,7 +59,7 @@ export function parseCount(
     throw new UsageError(`${flag} "${text}" is more than ${max}`, `for example ${flag} 10`)
   const limit = isUnlimited ? `of at least ${min}` : `from ${min} to ${max}`
   throw new UsageError(
-    `${flag} "${text}" is no whole number ${limit}`,
+    `${flag} "${text}" is not a whole number ${limit}`,
     `for example ${flag} ${Math.min(max, Math.max(min, 10))}`,
   )
 }

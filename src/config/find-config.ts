@@ -124,14 +124,14 @@ async function defaultExportOf(path: string): Promise<unknown> {
   } catch (error) {
     throw new UsageError(
       `${path} cannot be loaded: ${loadError(error, path)}`,
-      'mend the file, or name another one with --config',
+      'fix the file, or choose a different one with --config',
     )
   }
 }
 
 function asList(value: unknown, name: string, file: string): readonly unknown[] {
   if (Array.isArray(value)) return value
-  throw new UsageError(`${file}: ${name} is no list`, `write ${name}: [...]`)
+  throw new UsageError(`${file}: ${name} must be an array`, `write ${name}: [...]`)
 }
 
 function checkMembers(one: unknown, members: readonly string[], file: string): void {
@@ -139,7 +139,7 @@ function checkMembers(one: unknown, members: readonly string[], file: string): v
   if (missing === undefined) return
   throw new UsageError(
     `${file}: a workload or an oracle has no "${missing}"`,
-    'docs/extending.md says what they need',
+    'see docs/extending.md for the required properties',
   )
 }
 
@@ -161,7 +161,7 @@ function customOracle(oracle: Oracle): Oracle {
     judge: (evidence, profile) => {
       const verdict: Partial<Verdict> | undefined = oracle.judge(read(evidence), profile)
       if (!VERDICTS.includes(verdict?.kind ?? ''))
-        throw new Error('judge() returns no verdict, such as agree()')
+        throw new Error('judge() must return a verdict, such as agree()')
       return { ignored: [], ...verdict } as Verdict
     },
   })

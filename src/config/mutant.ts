@@ -5,7 +5,7 @@ import { UsageError } from '../model/errors.js'
 export function postgresMutantNamed(text: string): MutantStack {
   const name = parseMutants(text).find((one) => !isProxyMutant(one))
   if (name === undefined) return text as MutantStack
-  throw new UsageError(`the mutant "${name}" needs the lab`, elsewhere(`lab:mutant=${text}`))
+  throw new UsageError(`the mutant "${name}" needs the lab`, suggestTarget(`lab:mutant=${text}`))
 }
 
 export function urlMutantNamed(text: string): MutantStack {
@@ -13,11 +13,11 @@ export function urlMutantNamed(text: string): MutantStack {
   const name = parseMutants(stack).find((one) => !isForAnyServer(one))
   if (name === undefined) return stack
   throw new UsageError(
-    `the mutant "${name}" is only for servers that goldeneye starts, because it executes statements where nobody expects them`,
-    elsewhere(`lab:mutant=${text}`),
+    `the mutant "${name}" is only for servers that goldeneye starts, because it executes statements in unexpected places`,
+    suggestTarget(`lab:mutant=${text}`),
   )
 }
 
-function elsewhere(target: string): string {
-  return `--subject ${target}, or another of npx --no-install goldeneye list mutants`
+function suggestTarget(target: string): string {
+  return `use --subject ${target}, or choose a different mutant from npx --no-install goldeneye list mutants`
 }

@@ -148,13 +148,13 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
   const { unprotected } = flags
   if (unprotected !== undefined && flags.mutant !== undefined)
     throw new UsageError(
-      '--mutant may change statements on their way, which is not safe with --unprotected',
-      'Leave one of them out.',
+      '--mutant can rewrite statements, which is not safe with --unprotected',
+      'remove one of the two flags',
     )
   if (unprotected !== undefined && isExternalServer(endpointOf(reference)))
     throw new UsageError(
-      '--unprotected is for the subject, and the reference is a server, too',
-      'Leave it out, or use standalone DuckDB as the reference.',
+      '--unprotected applies only to the subject, but the reference is also an external server',
+      'remove the flag, or use standalone DuckDB as the reference',
     )
   const waitMs = waitOf(flags, wait, all)
   const serverLog = serverLogOf(flags, log, refined)
@@ -191,7 +191,7 @@ function readReferenceCrashes({
   if (referenceCrashes === 'send') return { sendsCrashes: true }
   throw new UsageError(
     `--reference-crashes must be skip or send, got "${referenceCrashes}"`,
-    'Use send only with a server that may crash.',
+    'use send only if it is safe to crash the server',
   )
 }
 
@@ -222,8 +222,8 @@ function serverLogOf(
   if (serverLog === undefined || kind !== 'duckdb')
     return flagOr(serverLog, 'server-log', configured)
   throw new UsageError(
-    `--server-log is for a server, and ${name} is none`,
-    'leave it out, or give --subject a URL',
+    `--server-log needs a server, but ${name} is not a server`,
+    'remove it, or give --subject a URL',
   )
 }
 
@@ -236,8 +236,8 @@ function restartOf(
   if (!restart?.trim()) return configured
   if (isByUrl(subject)) return restart
   throw new UsageError(
-    `--restart is for an endpoint by URL, and goldeneye looks after ${subject.name} by itself`,
-    'leave it out, or give --subject a URL',
+    `--restart needs a server URL, but goldeneye manages ${subject.name} itself`,
+    'remove it, or give --subject a URL',
   )
 }
 
@@ -252,8 +252,8 @@ function waitOf(
   // The environment variable may be set for other commands, so it is ignored here.
   if (flags.wait === undefined) return undefined
   throw new UsageError(
-    '--wait is for an endpoint by URL, and goldeneye starts these targets by itself',
-    'Leave it out, or give --subject a URL.',
+    '--wait needs a server URL, but goldeneye starts these targets itself',
+    'remove it, or give --subject a URL',
   )
 }
 
@@ -313,13 +313,13 @@ function withFlags(spec: TargetSpec, flags: TargetFlags): TargetSpec {
   if (spec.kind !== 'pg') {
     if (flags.mutant !== undefined)
       throw new UsageError(
-        `--mutant is for an endpoint by URL, and ${spec.name} is none`,
-        `--subject lab:mutant=${flags.mutant} or postgres:mutant=${flags.mutant}`,
+        `--mutant needs a server URL, but the subject is ${spec.name}`,
+        `use --subject lab:mutant=${flags.mutant} or postgres:mutant=${flags.mutant}`,
       )
     if (flags.profile === undefined) return spec
     throw new UsageError(
-      `--profile is for an endpoint by URL, and ${spec.name} has its own`,
-      'leave it out, or give --subject a URL',
+      `--profile needs a server URL, but ${spec.name} has a built-in profile`,
+      'remove it, or give --subject a URL',
     )
   }
   return {
@@ -443,7 +443,7 @@ function lakeVersion(text: string | undefined): DuckLakeVersion | undefined {
   const version = DUCKLAKE_VERSIONS.find((one) => one === text)
   if (text === undefined || version) return version
   throw new UsageError(
-    `--ducklake-version ${text}: goldeneye makes no DuckLake catalogs of this version`,
-    `the versions are ${DUCKLAKE_VERSIONS.join(' and ')}; without the flag both are made`,
+    `--ducklake-version ${text} is not a supported DuckLake version`,
+    `use ${DUCKLAKE_VERSIONS.join(' or ')}, or remove the flag to test both`,
   )
 }

@@ -6,13 +6,13 @@ export function parseShard(text: string, seed: string | undefined) {
   const shard = { part: Number(part), of: Number(of) }
   if (of === '' || shard.of === 0 || shard.part > shard.of)
     throw new UsageError(
-      `--shard "${text}" is no part of a run`,
-      'write it like 3/8; where machines count from 0, 0/8 is the same as 8/8',
+      `--shard "${text}" is not a valid shard`,
+      'write it like 3/8 for the third of eight shards; if your CI counts from 0, 0/8 is the same as 8/8',
     )
   if (seed === undefined)
     throw new UsageError(
-      '--shard without --seed: every machine would have other cases',
-      'give all of them the same one, such as --seed 1',
+      '--shard needs --seed, or each shard would generate different cases',
+      'give every shard the same seed, such as --seed 1',
     )
   return shard
 }

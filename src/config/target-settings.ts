@@ -25,7 +25,7 @@ export function readSettings(text: string, flag: string, of: TargetSettings) {
     const [key, value] = splitOnce(of.short?.[part] ?? part, '=')
     const setting = Object.hasOwn(of.settings, key) ? of.settings[key] : undefined
     if (setting === undefined)
-      throw new UsageError(`${flag}: "${key}" is no setting of ${of.target}`, takes(of))
+      throw new UsageError(`${flag}: "${key}" is not a setting of ${of.target}`, takes(of))
     const problem =
       given[key] === undefined ? explainInvalidValue(setting, value) : 'is given twice'
     if (problem !== undefined) {

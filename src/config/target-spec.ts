@@ -147,7 +147,7 @@ export function parseTargetSpec(text: string, flag: string): TargetSpec {
       return lakeSpec(rest === '' ? undefined : parseTargetSpec(rest, flag), flag)
     default:
       throw new UsageError(
-        `${flag} "${withoutPassword(text)}" is no target${flag === '--baseline' ? ', and no folder with a run' : ''}`,
+        `${flag} "${withoutPassword(text)}" is not a target${flag === '--baseline' ? ' or the folder of a run' : ''}`,
         `use duckdb, lab, lab:mutant=NAME, postgres, postgres:sync, duckdb@1.4.4, a URL such as postgres://user@host:5432/db, or a name from the config file`,
       )
   }
@@ -156,8 +156,8 @@ export function parseTargetSpec(text: string, flag: string): TargetSpec {
 function noSpec(text: string, flag: string): TargetSpec {
   if (text === 'none' && flag === '--reference') return { kind: 'none', name: 'none' }
   throw new UsageError(
-    `${flag} "${text}" is no target`,
-    'there can be no reference (--reference none), but a subject is needed',
+    `${flag} "${text}" is not a target`,
+    'none is valid only as --reference none; name a server or a different target',
   )
 }
 
@@ -175,7 +175,7 @@ function duckdbSpec(text: string, flag: string): DuckDBSpec {
 function versionSpec(version: string, rest: string, flag: string): TargetSpec {
   if (!/^\d+\.\d+\.\d+$/.test(version))
     throw new UsageError(
-      `${flag} "duckdb@${version}" names no version of DuckDB`,
+      `${flag} "duckdb@${version}" is not a DuckDB version`,
       'write all three numbers, as in duckdb@1.4.4',
     )
   const spec = duckdbSpec(rest, flag)
@@ -207,7 +207,7 @@ export const QUACK_ADDRESS =
 function quackSpec(address: string, flag: string): QuackSpec {
   if (QUACK_ADDRESS.test(address)) return { kind: 'quack', name: address, address }
   throw new UsageError(
-    `${flag} names no server that speaks DuckDB's own protocol`,
+    `${flag} is not a valid Quack address`,
     'write quack:host:port or quack:host:port?sslmode=disable, and export the token as GOLDENEYE_QUACK_TOKEN',
   )
 }
@@ -251,7 +251,7 @@ export function lakeSpec(catalog: TargetSpec | undefined, flag: string): LakeSpe
       return { kind: 'ducklake', name: `ducklake:${catalog.name}`, catalog }
     default:
       throw new UsageError(
-        `${flag}: a DuckLake catalog cannot be in ${catalog?.name}`,
+        `${flag}: a DuckLake catalog cannot be stored in ${catalog?.name}`,
         'use ducklake for a DuckDB file, ducklake:lab, ducklake:postgres or ducklake:postgres://...',
       )
   }

@@ -35,7 +35,7 @@ test('a TypeScript config file has settings, custom workloads and names of built
 
 test.each([
   ['export const a = 1', /exports no config/],
-  ['export default { workloads: 1 }', /workloads is no list/],
+  ['export default { workloads: 1 }', /workloads must be an array/],
   [`export default { workloads: [{ name: 'x' }] }`, /has no "plan"/],
   ['export default {', /cannot be loaded/],
   ["throw new Error('no database')", /cannot be loaded: no database/],
@@ -86,7 +86,7 @@ test('a TypeScript config without a default export is rejected', async () => {
 test('an unknown setting is rejected, as in JSON', async () => {
   const file = written('goldeneye.config.mjs', `export default { subjekt: 'duckdb' }`)
   await prepareConfig(file)
-  expect(() => loadConfig(file)).toThrow(/no valid config/)
+  expect(() => loadConfig(file)).toThrow(/not a valid config/)
 })
 
 test('plain objects work as workloads and oracles', async () => {

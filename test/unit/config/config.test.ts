@@ -34,15 +34,18 @@ test('defaults are filled in', () => {
 })
 
 test.each([
-  ['{"case": 5}', 'FILE is no valid config: Unrecognized key: "case"'],
-  ['{"cases": 0}', 'FILE is no valid config: cases: '],
-  ['[]', 'FILE is no valid config: '],
+  ['{"case": 5}', 'FILE is not a valid config: Unrecognized key: "case"'],
+  ['{"cases": 0}', 'FILE is not a valid config: cases: '],
+  ['[]', 'FILE is not a valid config: '],
   ['{"targets": {"p": {"kind": "pgg"}}}', 'targets.p'],
   ['{"targets": {"p": {"kind": "pg", "url": "http://h"}}}', 'targets.p.url: must begin with'],
   ['{"targets": {"l": {"kind": "lab", "nodes": 99}}}', 'targets.l.nodes: '],
   ['', 'FILE is no JSON'],
   ['{\n\n"a" 1}', 'FILE is no JSON (line 3)'],
-  ['{"seed": 12345678901234567890}', 'FILE is no valid config: seed: is too long for a number'],
+  [
+    '{"seed": 12345678901234567890}',
+    'FILE is not a valid config: seed: is too large for a JSON number',
+  ],
 ])('rejects the config %j', (text, says) => {
   expect(refusal(text)).toContain(says)
 })

@@ -41,7 +41,7 @@ test('kill needs no start command, and one command may stop replication for all 
 
 test.each([
   [{ kill: 'k {node}' }, 'faults.nodes: '],
-  [{ nodes: {} }, 'faults.nodes: names no node'],
+  [{ nodes: {} }, 'faults.nodes: must list at least one node'],
   [{ nodes: { n1: 'a' } }, 'faults.nodes.n1: must be an address such as db1:5432'],
   [{ nodes: NODES, kil: 'k {node}' }, 'faults: Unrecognized key: "kil"\ndid you mean kill?'],
   [{ nodes: NODES, kill: 'systemctl kill db' }, 'faults.kill: is the same for several nodes'],

@@ -49,7 +49,7 @@ const AT_URL = { subject: 'postgres://u@127.0.0.1:1/db', mutant: 'nan-as-null' }
 
 test('--mutant requires a URL, and is rejected with --unprotected', () => {
   expect(resolveSides(AT_URL).subject).toMatchObject({ kind: 'pg', mutant: 'nan-as-null' })
-  expect(() => resolveSides({ ...AT_URL, subject: 'lab' })).toThrow('--mutant is for an endpoint')
+  expect(() => resolveSides({ ...AT_URL, subject: 'lab' })).toThrow('--mutant needs a server URL')
   expect(() => resolveSides({ ...AT_URL, unprotected: 'db' })).toThrow(
     'not safe with --unprotected',
   )

@@ -62,7 +62,7 @@ test('workers in the config file have the same limit as the flag', () => {
     resolveSearch(flags, resolveSides({ config: configFile({ workers: count }) }).config).workers
   expect(workers(4)).toBe(4)
   expect(workers(4, { workers: '2' })).toBe(2)
-  expect(() => workers(100)).toThrow('--workers "100" is no whole number from 1 to 64')
+  expect(() => workers(100)).toThrow('--workers "100" is not a whole number from 1 to 64')
 })
 
 test('resolves targets from defaults, flags and names in the config file', () => {
