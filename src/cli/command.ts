@@ -7,15 +7,18 @@ import { guard } from './output/guard.js'
 import { version } from './surroundings.js'
 
 const EXAMPLES = `
-Examples
-  npx --no-install goldeneye run                                       the main job: standalone DuckDB against a lab cluster, one minute
-  npx --no-install goldeneye run --subject postgres://me@host:5432/db  the same job against any endpoint
-  npx --no-install goldeneye run --subject lab:mutant=blob-as-raw-text see it find a bug
-  npx --no-install goldeneye replay session.sql                        run a case, a .sql file or a trace on both sides
-  npx --no-install goldeneye list mutants                              what there is
+Examples:
+  npx --no-install goldeneye init --subject URL     set up a project for your server
+  npx --no-install goldeneye run                    search for bugs for one minute
+  npx --no-install goldeneye check --update         record the server's current behavior
+  npx --no-install goldeneye check                  fail only if something got worse
+  npx --no-install goldeneye replay session.sql     compare the results of your own SQL
 
-Exit codes
-  0 agree · 1 findings · 2 usage · 3 inconclusive · 4 a bug of goldeneye · 130/143 interrupted
+  To see a finding without a server, test a local cluster that has a deliberate bug:
+  npx --no-install goldeneye run --subject lab:mutant=blob-as-raw-text
+
+Exit codes:
+  0 passed · 1 findings · 2 usage error · 3 inconclusive · 4 bug in goldeneye · 130/143 interrupted
 `
 
 /** Runs the command line, prints an error as one sentence, and sets the exit code of this process. */
@@ -45,7 +48,7 @@ function findCommandName(top: Command, [word, ...others]: readonly string[]): st
 
 /**
  * Ignores a closed pipe, as in `goldeneye run | head`, so that the command continues and cleans up
- * the endpoint.
+ * the server.
  */
 function guardOutput(): void {
   for (const stream of [process.stdout, process.stderr]) {
@@ -66,7 +69,9 @@ function exitOnInternalError(error: Error): never {
  * silently.
  */
 function exitOnStall(): never {
-  return exitOnInternalError(new Error('the command waits for something that cannot come any more'))
+  return exitOnInternalError(
+    new Error('the command is waiting for an event that can no longer occur'),
+  )
 }
 
 async function main(top: Command, argv: readonly string[]): Promise<number> {
@@ -93,9 +98,11 @@ function program(): Command {
   return (
     new Command('goldeneye')
       .description(
-        'Finds where a DuckDB-compatible endpoint does not behave like standalone DuckDB.',
+        'Find where a DuckDB-compatible server behaves differently from standalone DuckDB.',
       )
-      .version(version())
+      .version(version(), '-V, --version', 'print the version')
+      .helpOption('-h, --help', 'show help')
+      .helpCommand('help [command]', 'show help for a command')
       .exitOverride()
       // Throw errors instead of printing them, so that all errors are formatted the same way.
       .configureOutput({ outputError: () => undefined })
@@ -115,8 +122,8 @@ export async function suggestRunCommand(
   const message = error.message.replace(/^error: /, '').replace(/\s*\(Did you mean.*$/s, '')
   if (/^postgres(?:ql)?:\/\//.test(word))
     return new UsageError(
-      'a URL is no command',
-      'npx --no-install goldeneye run --subject URL tests it',
+      'expected a command, got a URL',
+      'to test that server, use npx --no-install goldeneye run --subject URL',
     )
   const { WORKLOADS } = await import('./registry.js')
   const isWorkload = WORKLOADS.some(({ name }) => name === word)

@@ -9,11 +9,11 @@ export function addSubcommands(program: Command, done: (exitCode: number) => voi
     const parent = second ? program.commands.find((one) => one.name() === first) : program
     const command = (parent ?? program).command(second ?? first).description(says)
     for (const [typed, text] of Object.entries(takes)) {
-      const { says: about, usual } = partsOf(text)
+      const { says: about, usual } = expandFlagText(text)
       command.argument(typed, about, usual)
     }
     for (const [typed, text] of Object.entries(flags)) {
-      if (typed.startsWith('-')) command.addOption(optionOf(typed, text))
+      if (typed.startsWith('-')) command.addOption(createOption(typed, text))
       else command.optionsGroup(typed)
     }
     if (run) command.action(async (...given) => done(await run(...given)))
@@ -21,12 +21,12 @@ export function addSubcommands(program: Command, done: (exitCode: number) => voi
   rejectFlagsAsValues(program)
 }
 
-function partsOf(text: FlagText): Exclude<FlagText, string> {
+export function expandFlagText(text: FlagText): Exclude<FlagText, string> {
   return typeof text === 'string' ? { says: text } : text
 }
 
-function optionOf(typed: string, text: FlagText): Option {
-  const { says, isNeeded = false, usual, choices, many, excludes = [] } = partsOf(text)
+function createOption(typed: string, text: FlagText): Option {
+  const { says, isNeeded = false, usual, choices, many, excludes = [] } = expandFlagText(text)
   const option = new Option(typed, says).makeOptionMandatory(isNeeded).conflicts([...excludes])
   if (usual !== undefined) option.default(usual)
   if (choices) option.choices(choices)
@@ -65,7 +65,7 @@ function collect(value: string, before: unknown): readonly string[] {
 function missingValueError({ long, flags }: Option, value: string): UsageError {
   const [, what = '<value>'] = flags.split(' ').slice(-2)
   return new UsageError(
-    `${long} has no value: behind it stands the flag ${value}`,
-    `give it one, like ${long} ${what}, or leave it out; what really has such a name is written as ./${value}`,
+    `${long} needs a value, but is followed by the flag ${value}`,
+    `write ${long} ${what}, or remove the flag; for a file with that name, write ./${value}`,
   )
 }

@@ -99,51 +99,52 @@ export interface GivenFlags extends TargetFlags, SearchFlags {
 }
 
 export const CONFIG: Flags = {
-  '--config <file>': 'config file (default: goldeneye.config.json, if there is one)',
+  '--config <file>': 'read this config file (default: goldeneye.config.json, if it exists)',
 }
-export const TIMEOUT: Flags = { '--timeout <time>': 'time limit of a statement (default: 30s)' }
-export const QUIET: Flags = { '--quiet': 'no progress on stderr' }
-export const JSON_TEXT: Flags = { '--json': 'as JSON' }
-export const REPORTS: Flags = { '--out <folder>': 'where the reports are (default: reports)' }
+export const TIMEOUT: Flags = {
+  '--timeout <time>': 'limit the time for each statement (default: 30s)',
+}
+export const QUIET: Flags = { '--quiet': 'hide progress output' }
+export const JSON_TEXT: Flags = { '--json': 'print JSON' }
+export const REPORTS: Flags = { '--out <folder>': 'use this reports folder (default: reports)' }
 export const KNOWN_FOLDER: Flags = {
-  '--known <folder>': 'the folder of accepted differences (default: corpus/known)',
+  '--known <folder>': 'use this folder of known differences (default: corpus/known)',
 }
-export const CASE_NAME: Flags = { '--name <slug>': 'the name of its file, without .case.sql' }
+export const CASE_NAME: Flags = { '--name <slug>': 'name the case file, without .case.sql' }
 
 export const WAIT: Flags = {
   '--wait <time>':
-    'how long a URL is waited for: when it is not there yet (default: 0s), and after a crash (default: 30s)',
+    'wait this long for the server to accept connections (default: 0s at the start, 30s after a crash)',
 }
 
 export const EXTENSIONS: Flags = {
   '--extension-dir <folder>':
-    "where DuckDB's extensions are, for the targets quack:HOST:PORT, ducklake and ducklake:TARGET",
+    'load DuckDB extensions from this folder, for the targets quack:HOST:PORT, ducklake and ducklake:TARGET',
 }
 
 export const TARGETS: Flags = {
   Targets: '',
   '--reference <target>':
-    'what is right: duckdb, any other target, or none (default: DuckDB in the version of the endpoint)',
+    'compare with this target: duckdb, any other target, or none (default: the DuckDB version that the server runs)',
   '--subject <target>':
-    'what is tested: lab, lab:mutant=NAME, postgres, postgres:sync, duckdb:perturbed, a URL, quack:host:port, a configured name (default: lab)',
+    'test this target: a URL, a name from the config file, lab, lab:mutant=NAME, postgres, postgres:sync, duckdb:perturbed or quack:HOST:PORT (default: lab)',
   '--profile <name>':
-    'what kind of endpoint the URL is, or a file of probe profile (default: probed)',
+    'use this server profile for the URL: a name, or a file from probe profile (default: detected)',
   '--mutant <name>':
-    'a deliberate fault in front of the URL, which the run has to find; join several with + (npx --no-install goldeneye list mutants)',
-  '--subject-files <folder>': 'a folder of the endpoint in which it may create database files',
+    'inject a deliberate bug through a proxy in front of the URL, to verify that goldeneye finds it; join several with + (see list mutants)',
+  '--subject-files <folder>': 'let the server create database files in this folder',
   '--postgres-dir <folder>':
-    'the folder with bin/ of the PostgreSQL that is started (default: the newest that is found)',
+    'start PostgreSQL from this folder, which contains bin/ (default: the newest installation)',
   ...EXTENSIONS,
   '--scratch <database>':
     "declare the subject's database disposable: allows a DuckLake, and DDL that can break WAL replay of a DuckDB file",
   '--unprotected <database>':
-    'send statements as they are written, also to tables that goldeneye did not make; names the database of the subject',
+    "send statements unchanged, even if they modify tables that goldeneye did not create; name the subject's database to confirm",
   '--reference-crashes <skip|send>':
-    'whether a case that crashes the reference is sent to the server (default: skip)',
+    'choose whether to send the server a case that crashes the reference (default: skip)',
   '--server-log <file>':
-    "the log of the server, or a command that prints it, like 'docker logs -f --tail 0 db': what sanitizers, panics and assertions say there is a finding",
-  '--restart <command>':
-    'a shell command that starts the endpoint again when a statement has ended or blocked it',
+    "report sanitizer errors, panics and failed assertions in the server's log: a file, or a command such as 'docker logs -f --tail 0 db'",
+  '--restart <command>': 'run this shell command to restart the server after a crash or hang',
   ...CONFIG,
   ...WAIT,
 }
@@ -151,38 +152,45 @@ export const TARGETS: Flags = {
 export const EXECUTION: Flags = {
   Execution: '',
   ...TIMEOUT,
-  '--reduce-budget <time>': 'time limit for making a difference smaller (default: 20s)',
-  '--oracle <name>': { says: 'only this oracle; may be repeated', many: true },
+  '--reduce-budget <time>': 'limit the time spent reducing each finding (default: 20s)',
+  '--oracle <name>': { says: 'use only this oracle; may be repeated', many: true },
 }
 
 export const READING: Flags = {
   '--log-line-prefix <prefix>':
-    'how the lines of a .log file of PostgreSQL begin, as SHOW log_line_prefix prints it (default: the usual ones)',
-  '--encoding <name>': 'of files that are neither UTF-8 nor UTF-16, such as windows-1252',
+    'parse PostgreSQL logs with this prefix, from SHOW log_line_prefix (default: try common prefixes)',
+  '--encoding <name>':
+    'decode files that are neither UTF-8 nor UTF-16 with this encoding, such as windows-1252',
   '--from-database <name>':
-    'of a log or trace with several databases: whose statements to read (default: the one with the most)',
+    "read only this database's statements from a log or trace (default: the database with the most statements)",
 }
 
 export const KNOWN: Flags = {
-  'Accepted differences': '',
-  '--known <folder>': 'the folder that holds them (default: corpus/known, if it is there)',
-  '--no-known': 'nothing is accepted',
+  'Known differences': '',
+  '--known <folder>':
+    'read known differences from this folder (default: corpus/known, if it exists)',
+  '--no-known': 'ignore the known differences, and report every finding',
   '--baseline <what>':
-    'a target such as the last release, or the reports of an earlier run: what that shows, too, does not count',
+    'do not fail on findings that this baseline also has: a target such as the last release, or the reports of an earlier run',
 }
 
 export const OUTPUT: Flags = {
   Output: '',
-  '--out <folder>': 'where reports go (default: reports)',
-  '--reporter <list>': 'console,html,junit,json,markdown,codequality (default: all)',
-  '--name <name>': 'the name of this run',
+  '--out <folder>': 'write reports to this folder (default: reports)',
+  '--reporter <list>':
+    'use these reporters: console,html,junit,json,markdown,codequality (default: all)',
+  '--name <name>': 'name this run',
   ...QUIET,
-  '--log-level <level>': { says: '', choices: ['debug', 'info', 'warn', 'error'], usual: 'info' },
+  '--log-level <level>': {
+    says: 'log messages of this level and above',
+    choices: ['debug', 'info', 'warn', 'error'],
+    usual: 'info',
+  },
 }
 
 export const ANONYMISE: Flags = {
   '--anonymise [what]':
-    'other values of the same types and lengths: values (the default), or names too',
+    'replace values with others of the same type and length; pass names to replace identifiers too (default: values)',
 }
 
 /**

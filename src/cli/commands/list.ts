@@ -10,18 +10,21 @@ interface Entry {
 const LISTS: readonly Entry[] = [
   {
     name: 'workloads',
-    summary: 'where plans come from, for npx --no-install goldeneye run <workload>',
+    summary: 'generators of test cases, for npx --no-install goldeneye run <workload>',
   },
-  { name: 'oracles', summary: 'what judges them, for --oracle' },
+  { name: 'oracles', summary: 'checks that decide whether results are correct, for --oracle' },
   {
     name: 'mutants',
     summary:
-      'deliberate faults, for --subject URL --mutant NAME, lab:mutant=NAME, postgres:mutant=NAME',
+      'deliberate bugs, for --subject URL --mutant NAME, lab:mutant=NAME or postgres:mutant=NAME',
   },
-  { name: 'profiles', summary: 'kinds of endpoints, for --profile' },
-  { name: 'types', summary: 'what npx --no-install goldeneye probe types looks at, for --type' },
-  { name: 'features', summary: 'the situations that plans can reach' },
-  { name: 'invariants', summary: 'what holds in a sound DuckLake catalog' },
+  { name: 'profiles', summary: 'server profiles, for --profile' },
+  {
+    name: 'types',
+    summary: 'data types that npx --no-install goldeneye probe types tests, for --type',
+  },
+  { name: 'features', summary: 'scenarios that generated cases can cover' },
+  { name: 'invariants', summary: 'rules that a valid DuckLake catalog satisfies' },
 ]
 
 /**
@@ -58,7 +61,7 @@ async function entriesOf(what: string): Promise<readonly Entry[]> {
       }))
     case 'features':
       return allWorkloads().flatMap(({ name, features }) =>
-        features.map((feature) => ({ name: feature, summary: `reached by ${name}` })),
+        features.map((feature) => ({ name: feature, summary: `covered by ${name}` })),
       )
     case 'invariants':
       return invariants()
@@ -76,7 +79,7 @@ async function invariants(): Promise<readonly Entry[]> {
   )
   return [...INVARIANTS, ...BEHAVIOUR].map(({ id, severity, says, why, clientBreaks, since }) => {
     const first = since ? `since specification ${since}; ` : ''
-    const known = clientBreaks ? `; the client itself breaks it: ${clientBreaks}` : ''
+    const known = clientBreaks ? `; the DuckLake client itself violates it: ${clientBreaks}` : ''
     return { name: id, severity, summary: `${says} (${first}${why}${known})` }
   })
 }
@@ -107,7 +110,7 @@ function table(entries: readonly Entry[]): string {
 }
 
 function sentenceOf({ summary, targets = ['url'], area = '' }: Entry): string {
-  const only = targets.length > 1 ? 'not by URL' : 'needs the lab'
+  const only = targets.length > 1 ? 'not available for a URL' : 'needs the lab'
   const marks = [targets.includes('url') ? undefined : only, TRIGGER_HINTS[area]].filter(
     (mark) => mark,
   )

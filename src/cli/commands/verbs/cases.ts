@@ -17,52 +17,59 @@ import { CASE_OR_ID, type Subcommands } from './verb.js'
 
 /** Flags of the proxy commands, `record` and `shadow`. */
 const PROXY_FLAGS: Flags = {
-  '--listen <address>': { says: 'where the application connects', usual: '127.0.0.1:6543' },
-  '--cert <file>': 'a certificate in PEM, to offer TLS to the application',
-  '--key <file>': 'the key to the certificate',
+  '--listen <address>': {
+    says: 'accept application connections on this address',
+    usual: '127.0.0.1:6543',
+  },
+  '--cert <file>': 'offer TLS to the application with this PEM certificate',
+  '--key <file>': 'read the private key for --cert from this file',
 }
 
-export const CASES: Subcommands = {
+export const RUN: Subcommands = {
   run: {
-    says: 'search: generate plans, run them on both sides, compare, reduce what differs',
-    takes: { '[workload...]': 'the workloads (default: all)' },
+    says: 'search for bugs: run generated SQL on the subject and the reference, and compare the results',
+    takes: { '[workload...]': 'the workloads to run (default: all)' },
     flags: {
       ...TARGETS,
       Search: '',
-      '--seed <number>': 'the same seed gives the same cases (default: random, printed)',
-      '--workload <name>': { says: 'like the argument; may be repeated', many: true },
-      '--oracle <name>': { says: 'only this oracle; may be repeated', many: true },
+      '--seed <number>':
+        'generate the cases from this seed (default: a random seed, which is printed)',
+      '--workload <name>': {
+        says: 'run this workload, same as the argument; may be repeated',
+        many: true,
+      },
+      '--oracle <name>': { says: 'use only this oracle; may be repeated', many: true },
       '--guidance <file>':
-        'guidance.json of an earlier run, to reach what that did not; none: begin to learn',
-      '--workers <n>': 'cases that run at the same time (default: 1)',
-      '--writers <n>': 'how many clients commit at once (ducklake-writers)',
+        'favor what an earlier run did not cover, using its guidance.json; pass none to start learning from scratch',
+      '--workers <n>': 'run this many cases concurrently (default: 1)',
+      '--writers <n>': 'use this many concurrent writers (ducklake-writers)',
       '--commits <n>':
-        'how many commits they make in all (ducklake-writers, write-bursts, transactions)',
+        'make this many commits in total (ducklake-writers, write-bursts, transactions)',
       '--faults <names>':
-        'only these faults of nodes, such as kill-leader,rolling-restart (docs/failover.md)',
+        'inject only these node faults, such as kill-leader,rolling-restart (failover)',
       '--ducklake-version <version>':
-        'the version of the DuckLake catalogs that are made: 1.0 or 1.1 (default: by the seed)',
+        'create DuckLake catalogs of this version: 1.0 or 1.1 (default: chosen by the seed)',
       '--sessions <n>':
-        'how many sessions connect at once, 2 to 500 (attach-storm, write-bursts, transactions)',
+        'open this many concurrent sessions, 2 to 500 (attach-storm, write-bursts, transactions)',
       '--last-failed': {
-        says: 'only the smallest cases of what the last run has found',
+        says: "rerun only the reduced cases of the last run's findings",
         excludes: ['dryRun', 'resume', 'shard', 'seed', 'cases', 'duration', 'guidance'],
       },
       '--dry-run': {
-        says: 'only print what would be sent to the subject (default: a case of each)',
+        says: 'print the SQL without connecting to the subject (default: one case per workload)',
         excludes: ['resume'],
       },
       '--shard <part>':
-        'only this part of the cases, like 3/8, for eight machines with the same --seed and --cases',
+        'run only this part of the cases, such as 3/8; every shard needs the same --seed and --cases',
       '--resume [run]':
-        'go on with a run that was killed (default: the last one; where there is none, begin)',
+        'resume an interrupted run (default: the last one, or start a new run if there is none)',
       Budget: '',
-      '--duration <time>': 'stop after this time, like 90s or 10m (default: 60s)',
+      '--duration <time>': 'stop after this time, such as 90s or 10m (default: 60s)',
       '--cases <n>': 'stop after this many cases',
-      '--max-findings <n>': 'stop after this many different findings',
+      '--max-findings <n>': 'stop after this many distinct findings',
       ...TIMEOUT,
-      '--confirm <n>': 'how often a mismatch is run again (default: 3)',
-      '--reduce-budget <time>': 'time limit for making one finding smaller (default: 20s)',
+      '--confirm <n>': 'rerun each mismatch this many times to confirm it (default: 3)',
+      '--reduce-budget <time>': 'limit the time spent reducing each finding (default: 20s)',
       ...KNOWN,
       ...OUTPUT,
     },
@@ -75,21 +82,24 @@ export const CASES: Subcommands = {
       return (await import('../run/run.js')).run(asked)
     },
   },
+}
+
+export const CASES: Subcommands = {
   replay: {
-    says: 'run a case, a .sql file or a trace (.jsonl) on both sides and compare',
+    says: 'run SQL files, cases, traces or logs on the subject and the reference, and compare the results',
     takes: {
       '<file...>':
-        'case files, plain .sql, .test files, traces, server logs, folders, findings (GE-...), blobs (ge1:...), - for stdin',
+        'case files, .sql or .test files, traces (.jsonl), server logs, folders, finding ids (GE-...), case tokens (ge1:...), or - for stdin',
     },
     flags: {
       ...TARGETS,
       ...EXECUTION,
       ...ANONYMISE,
-      '--digest': 'no value in the reports: other values in cases, digests for answers',
-      '--step': 'stop before each step, show both answers, and say how to look at the state',
-      '--keep': 'leave the state of both sides, and say how to reach and remove it',
+      '--digest': 'keep data out of the reports: anonymize the cases, and store results as digests',
+      '--step': 'pause before each step, show both results, and print how to inspect the databases',
+      '--keep': 'keep the data on both sides, and print how to inspect and remove it',
       '--test-data <folder>':
-        'where relative paths of .test files begin (default: the folder that holds test/ and data/)',
+        'resolve relative paths in .test files from this folder (default: the folder that contains test/ and data/)',
       ...READING,
       ...KNOWN,
       ...OUTPUT,
@@ -97,23 +107,23 @@ export const CASES: Subcommands = {
     run: async (files, options) => (await import('../replay/replay.js')).replay(files, options),
   },
   upgrade: {
-    says: 'what changes in your queries with another version of DuckDB',
+    says: 'show how a different DuckDB version changes the results of your queries',
     takes: {
       '[file...]':
-        'queries: .sql and .test files, server logs, traces, folders (default: generated ones)',
+        '.sql or .test files, server logs, traces or folders (default: generated queries)',
     },
     flags: {
       Versions: '',
-      '--from <version>':
-        'the version in use, such as 1.4.4 (default: the one that goldeneye brings along)',
+      '--from <version>': 'upgrade from this version, such as 1.4.4 (default: the bundled DuckDB)',
       '--to <version>': {
-        says: 'the new one: a version, path/to/libduckdb.so, or any target, such as the URL of a server',
+        says: 'upgrade to this version, path/to/libduckdb.so, or any target such as a server URL',
         isNeeded: true,
       },
       ...CONFIG,
-      '--duration <time>': 'how long generated queries are tried (default: 60s)',
-      '--seed <number>': 'of generated queries (default: random, printed)',
-      '--no-speed': 'do not compare how long the statements of files take',
+      '--duration <time>': 'run generated queries for this long (default: 60s)',
+      '--seed <number>':
+        'generate the queries from this seed (default: a random seed, which is printed)',
+      '--no-speed': 'skip comparing the execution times of the statements in the files',
       ...EXECUTION,
       ...READING,
       ...KNOWN,
@@ -122,12 +132,12 @@ export const CASES: Subcommands = {
     run: async (files, options) => (await import('../upgrade/upgrade.js')).upgrade(files, options),
   },
   bisect: {
-    says: 'the first version of DuckDB that gives another answer',
+    says: 'find the first DuckDB version that returns a different result',
     takes: { '<case>': CASE_OR_ID },
     flags: {
-      '--from <version>': 'the version whose answers are right (default: the oldest)',
-      '--to <version>':
-        'the last one that is tried: a version or path/to/libduckdb.so (default: the one that goldeneye brings along)',
+      '--from <version>':
+        'start from this version, whose results count as correct (default: the oldest)',
+      '--to <version>': 'end at this version or path/to/libduckdb.so (default: the bundled DuckDB)',
       ...TIMEOUT,
       ...REPORTS,
       ...QUIET,
@@ -140,72 +150,80 @@ export const CASES: Subcommands = {
     },
   },
   record: {
-    says: 'stand between an application and its server, and write what it sends as a trace',
+    says: "record an application's SQL as a trace, through a proxy in front of its server",
     flags: {
-      '--to <url>': { says: 'the server, such as postgres://host:5432', isNeeded: true },
+      '--to <url>': {
+        says: 'forward connections to this server, such as postgres://host:5432',
+        isNeeded: true,
+      },
       ...PROXY_FLAGS,
-      '--out <file>': 'the trace (default: recorded-<time>.jsonl)',
+      '--out <file>': 'write the trace to this file (default: recorded-<time>.jsonl)',
     },
     run: async (options) => (await import('../record/record.js')).record(options),
   },
   shadow: {
-    says: 'stand between an application and its server, and compare another version, cluster or product with it',
+    says: "mirror an application's live traffic to a candidate server, and compare the results",
     flags: {
-      '--to <url>': { says: "today's server, such as postgres://me@host:5432/db", isNeeded: true },
+      '--to <url>': {
+        says: 'forward connections to this production server, such as postgres://me@host:5432/db',
+        isNeeded: true,
+      },
       '--compare <target>': {
-        says: 'the candidate, which gets the same statements: the URL of a copy, duckdb@VERSION, lab, postgres',
+        says: 'send the same statements to this candidate: the URL of a copy, duckdb@VERSION, lab or postgres',
         isNeeded: true,
       },
       ...PROXY_FLAGS,
-      '--for <time>': 'how long to compare, like 24h (default: until Ctrl-C)',
+      '--for <time>': 'stop after this time, such as 24h (default: run until Ctrl-C)',
       '--reads': 'send only reads to the candidate',
-      '--sample <share>': 'compare the reads of a part of the sessions, like 10% (default: all)',
-      '--disk <size>': 'how much may wait while the candidate is behind (default: 1GB)',
+      '--sample <share>':
+        'compare reads for only this share of the sessions, such as 10% (default: all)',
+      '--disk <size>': 'buffer at most this much on disk while the candidate lags (default: 1GB)',
       '--reference <target>':
-        "what a difference is tried on again (default: DuckDB or PostgreSQL as today's server)",
+        'reproduce mismatches on this target (default: DuckDB or PostgreSQL, to match the production server)',
       ...CONFIG,
       ...TIMEOUT,
-      '--reduce-budget <time>': 'time limit for making a difference smaller (default: 20s)',
+      '--reduce-budget <time>': 'limit the time spent reducing each finding (default: 20s)',
       ...KNOWN,
       ...OUTPUT,
     },
     run: async (options) => (await import('../shadow/shadow.js')).shadow(options),
   },
   reduce: {
-    says: 'make one case smaller while it still shows the same difference',
+    says: 'reduce a case to a minimal one that reproduces the same mismatch',
     takes: { '<case>': CASE_OR_ID },
     flags: {
       ...READING,
       ...TARGETS,
       Execution: '',
       '--oracle <name>': {
-        says: 'only this oracle; may be repeated (default: the one that asks in the case, else all)',
+        says: 'use only this oracle; may be repeated (default: the oracle whose queries are in the case, otherwise all)',
         many: true,
       },
       ...TIMEOUT,
-      '--reduce-budget <time>': 'time limit (default: 60s)',
-      '--max-executions <n>': 'the most candidates that are run (default: no limit)',
-      '--workers <n>': 'candidates that run at once (default: a core each, at most 4)',
-      '--journal <file>': 'where answers are kept (default: below the reports, until it ends)',
+      '--reduce-budget <time>': 'stop reducing after this time (default: 60s)',
+      '--max-executions <n>': 'run at most this many candidates (default: no limit)',
+      '--workers <n>': 'run this many candidates concurrently (default: one per core, at most 4)',
+      '--journal <file>':
+        'save progress in this file (default: a file in the reports folder, deleted when the reduction finishes)',
       ...REPORTS,
-      '--output <file>': 'write the case there instead of to stdout; never over an existing file',
+      '--output <file>': 'write the case to this new file instead of stdout',
       ...QUIET,
       ...ANONYMISE,
     },
     run: async (file, options) => (await import('../reduce/reduce.js')).reduce(file, options),
   },
   export: {
-    says: 'write a case in another format: for a shell, for DuckDB, for an issue, anonymised',
+    says: 'convert a case to SQL, a DuckDB test, a script, a bug report or a token',
     takes: { '<case>': CASE_OR_ID },
     flags: {
       '--format <format>': {
-        says: 'what is written',
+        says: 'write this format',
         choices: ['case', 'sql', 'test', 'script', 'issue', 'blob'],
         usual: 'case',
       },
-      '--output <file>': 'write it there instead of to stdout; never over an existing file',
+      '--output <file>': 'write to this new file instead of stdout',
       '--check':
-        'with --anonymise: run it on both sides, to see that it still shows the difference',
+        'verify that the anonymized case still reproduces the mismatch (needs --anonymise)',
       ...TIMEOUT,
       ...REPORTS,
       ...READING,

@@ -7,13 +7,16 @@ export const CHECK: Subcommands = {
     flags: {
       ...TARGETS,
       '--subject <target>':
-        'the server to test: a URL, a configured name or any other target (required)',
+        'test this server: a URL, a name from the config file or any other target (required unless it is configured)',
       Checking: '',
-      '--expected <folder>': { says: 'the folder of the suite', usual: 'corpus/expected' },
-      '--strict': 'also fail on fixes, changed wrong results and flaky failures',
+      '--expected <folder>': {
+        says: 'keep the recorded suite in this folder',
+        usual: 'corpus/expected',
+      },
+      '--strict': 'fail also on fixes, changed wrong results and flaky failures',
       '--shard <part>': 'run only this part of the suite, such as 3/8',
-      '--timeout <time>': 'time limit for each statement (default: as recorded, initially 30s)',
-      '--reduce-budget <time>': 'time limit for reducing each regression (default: 20s)',
+      '--timeout <time>': 'limit the time for each statement (default: as recorded, initially 30s)',
+      '--reduce-budget <time>': 'limit the time spent reducing each regression (default: 20s)',
       Recording: '',
       '--update': {
         says: 'record the current results as the expectations',

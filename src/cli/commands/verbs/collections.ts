@@ -19,16 +19,16 @@ const CORPUS: Flags = { '[folder...]': 'folders and case files (default: corpus)
 
 export const COLLECTIONS: Subcommands = {
   corpus: {
-    says: 'the cases that are kept: add a finding, replay them all, browse, minimize',
+    says: 'manage saved cases: add, check, list and minimize',
   },
   'corpus add': {
-    says: 'keep the smallest case of a finding, under the name of what it shows',
+    says: 'save the reduced case of a finding, named after its symptom',
     takes: { '<case>': CASE_OR_ID },
     flags: {
-      '--to <folder>': 'where it is kept (default: corpus/regressions or corpus/seeds)',
+      '--to <folder>': 'save the case in this folder (default: corpus/regressions or corpus/seeds)',
       ...CASE_NAME,
       '--kind <kind>': {
-        says: 'what it is kept for (default: regression for a finding)',
+        says: 'save the case as this kind (default: regression for a finding)',
         choices: ['regression', 'seed'],
       },
       ...REPORTS,
@@ -38,12 +38,12 @@ export const COLLECTIONS: Subcommands = {
       (await import('../corpus/corpus-add.js')).corpusAdd(word, options),
   },
   'corpus check': {
-    says: 'replay the whole corpus on both sides: seeds and regressions must agree',
+    says: 'replay the corpus, and fail if a seed or regression case has a mismatch',
     takes: CORPUS,
     flags: {
       ...TARGETS,
       ...EXECUTION,
-      '--workers <n>': 'cases at once (default: as many as cores, at most 4)',
+      '--workers <n>': 'run this many cases concurrently (default: one per core, at most 4)',
       ...KNOWN,
       ...OUTPUT,
     },
@@ -51,50 +51,50 @@ export const COLLECTIONS: Subcommands = {
       (await import('../corpus/corpus-check.js')).corpusCheck(names, options),
   },
   'corpus list': {
-    says: 'what the corpus holds, a line a case; needs no database',
+    says: 'list the cases in the corpus, without connecting to a database',
     takes: CORPUS,
     flags: {
-      '--grep <pattern>': 'only cases whose line or SQL matches; upper and lower case alike',
+      '--grep <pattern>': 'list only cases whose summary or SQL matches, ignoring case',
       ...JSON_TEXT,
     },
     run: async (names, options) =>
       (await import('../corpus/corpus-list.js')).corpusList(names, options),
   },
   'corpus minimize': {
-    says: 'the cheapest cases that have all features of all; changes nothing by itself',
+    says: 'find the cheapest set of cases that covers every feature of the corpus; changes nothing by default',
     takes: CORPUS,
     flags: {
-      'What to do with the result': '',
-      '--to <folder>': 'copy the cases that stay into a new folder',
-      '--delete': 'delete the cases that could go; asks first',
-      '--yes': 'do not ask',
-      '--merge <folder...>': 'take new cases of other folders that bring something',
+      Actions: '',
+      '--to <folder>': 'copy the selected cases into a new folder',
+      '--delete': 'delete the redundant cases, after confirmation',
+      '--yes': 'skip the confirmation',
+      '--merge <folder...>': 'add the cases from these folders that cover new features',
       Execution: '',
-      '--workers <n>': 'how many DuckDBs run cases at a time (default: 2)',
+      '--workers <n>': 'run this many DuckDB instances concurrently (default: 2)',
       ...TIMEOUT,
       '--index <file>':
-        'features of cases that are known (default: reports/corpus-features.ndjson)',
+        'cache the features of each case in this file (default: reports/corpus-features.ndjson)',
       Output: '',
-      '--json': 'as JSON, with nothing left out',
+      '--json': 'print the full result as JSON',
       ...QUIET,
     },
     run: async (folders, options) =>
       (await import('../minimize/corpus-minimize.js')).corpusMinimize(folders, options),
   },
-  known: { says: 'accepted differences: accept one, list them, find those that can go' },
+  known: { says: 'manage known differences: add, list and check' },
   'known add': {
     says: 'mark findings as known differences, so that they no longer fail a run',
-    takes: { '<case...>': 'ids of findings (GE-...), case files, or blobs (ge1:...)' },
+    takes: { '<case...>': 'finding ids (GE-...), case files or case tokens (ge1:...)' },
     flags: {
-      'What is said of it': '',
-      '--issue <url>': 'where it is followed (needed)',
-      '--reason <text>': 'why it is accepted (needed)',
-      '--owner <name>': 'who looks after it',
-      '--expires <day>': 'the last day on which nobody has to look, like 2027-02-01',
-      'What it covers': '',
-      '--any-types': 'the same statement with columns of any types',
+      Details: '',
+      '--issue <url>': 'link to the issue that tracks the difference (required)',
+      '--reason <text>': 'explain why the difference is accepted (required)',
+      '--owner <name>': 'name the person or team responsible for it',
+      '--expires <day>': 'mark it as expired after this date, such as 2027-02-01',
+      Scope: '',
+      '--any-types': 'match the same statement with any column types',
       '--applies <conditions>':
-        'where it counts: "profile=duckgres version<0.32 oracle=wire" (default: this profile)',
+        'apply it only under these conditions, such as "profile=duckgres version<0.32 oracle=wire" (default: the current profile)',
       Files: '',
       ...CASE_NAME,
       ...KNOWN_FOLDER,
@@ -107,7 +107,7 @@ export const COLLECTIONS: Subcommands = {
       (await import('../known/known-add.js')).knownAddAll(words, options),
   },
   'known list': {
-    says: 'the accepted differences, a line each; needs no database',
+    says: 'list the known differences, without connecting to a database',
     flags: {
       ...KNOWN_FOLDER,
       ...JSON_TEXT,
@@ -116,10 +116,11 @@ export const COLLECTIONS: Subcommands = {
     run: async (options) => (await import('../known/known-list.js')).knownList(options),
   },
   'known check': {
-    says: 'which of them are stale, expired, unused, too broad, or cannot be run here',
+    says: 'find known differences that are stale, expired, unused, too broad, or cannot run on the subject',
     flags: {
-      '--strict': 'exit code 3 where one is stale, expired, unused or too broad',
-      '--runs <n>': 'unused is what the last n runs did not see (default: 10)',
+      '--strict': 'exit with code 3 if any is stale, expired, unused or too broad',
+      '--runs <n>':
+        'report a difference as unused if this many recent runs did not see it (default: 10)',
       ...KNOWN_FOLDER,
       ...REPORTS,
       ...JSON_TEXT,

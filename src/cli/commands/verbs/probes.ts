@@ -3,8 +3,9 @@ import { CONFIG, EXTENSIONS, type Flags, QUIET, WAIT } from '../flags.js'
 import type { Subcommands } from './verb.js'
 
 const PROBED: Flags = {
-  '--subject <target>': 'what is probed: lab, a URL, a configured name (default: lab)',
-  '--profile <name>': 'a profile, or a file that probe profile has written',
+  '--subject <target>':
+    'probe this target: lab, a URL or a name from the config file (default: lab)',
+  '--profile <name>': 'use this server profile: a name, or a file from probe profile',
   ...EXTENSIONS,
   ...CONFIG,
   ...WAIT,
@@ -14,63 +15,68 @@ const WRITES: Flags = {
   ...QUIET,
 }
 const PAGES: Flags = {
-  '--html <file>': 'write the report as a page',
+  '--html <file>': 'write the report as HTML',
   '--json <file>': 'write the report as JSON',
 }
 const ONLY_TYPE: Flags = {
-  '--type <name>': { says: 'only this type, like DATE or LIST; may be repeated', many: true },
+  '--type <name>': {
+    says: 'probe only this type, such as DATE or LIST; may be repeated',
+    many: true,
+  },
 }
 
 /** The reference of a probe is always standalone DuckDB. */
 export const PROBES: Subcommands = {
   probe: {
-    says: 'what an endpoint is: its types as a matrix, its SQL contract, its drivers, its profile, its fitness for a DuckLake catalog',
+    says: 'find out what a server supports: types, SQL, drivers and DuckLake catalogs',
   },
   'probe types': {
-    says: 'every type, as result and parameter, in text and binary, compared with DuckDB',
+    says: 'compare every type with DuckDB, as a result and as a parameter, in text and binary format',
     flags: {
       ...PROBED,
       ...ONLY_TYPE,
-      '--values <n>': 'random values of each type, beside its edge values (default: 20)',
-      '--seed <number>': 'the same seed gives the same values (default: random, printed)',
+      '--values <n>':
+        'test this many random values per type, besides its edge values (default: 20)',
+      '--seed <number>':
+        'generate the values from this seed (default: a random seed, which is printed)',
       ...PAGES,
       ...WRITES,
     },
     run: async (options) => (await import('../probe/probe-types.js')).probeTypes(options),
   },
   'probe sql': {
-    says: 'what it makes of every statement, clause, type and function of DuckDB: its SQL contract',
+    says: 'test which DuckDB statements, clauses, types and functions the server supports (its SQL contract)',
     flags: {
       ...PROBED,
       '--feature <name>': {
-        says: 'only this feature, like PIVOT or list_sum; may be repeated',
+        says: 'probe only this feature, such as PIVOT or list_sum; may be repeated',
         many: true,
       },
       ...PAGES,
-      '--output <file>': 'write the contract there, for a later --against',
+      '--output <file>': 'write the contract to this file, for use with --against',
       '--against <file>': 'print what changed since that contract was written',
       ...WRITES,
     },
     run: async (options) => (await import('../probe/probe-sql.js')).probeSql(options),
   },
   'probe drivers': {
-    says: 'which drivers work with it: psycopg, pgjdbc, pgx, node-postgres, SQLAlchemy, ...',
+    says: 'test which drivers work with the server: psycopg, pgjdbc, pgx, node-postgres, SQLAlchemy and others',
     flags: { ...PROBED, ...PAGES, ...WRITES },
     run: async (options) => (await import('../probe/probe-drivers.js')).probeDriversOf(options),
   },
   'probe profile': {
-    says: 'learn what an endpoint can do and how it spells every type, as a file',
+    says: "write a profile of the server's capabilities and type formats, for use with --profile",
     flags: {
       ...PROBED,
       ...ONLY_TYPE,
-      '--output <file>': 'write the profile there instead of to stdout',
+      '--output <file>': 'write the profile to this file instead of stdout',
       '--against <file>': 'print what changed since that profile was written',
       ...WRITES,
     },
     run: async (options) => (await import('../probe/probe-types.js')).probeProfile(options),
   },
   'probe ducklake': {
-    says: 'whether an endpoint is fit to hold a DuckLake catalog, need by need',
+    says: 'test whether the server meets each requirement of a DuckLake catalog',
     flags: PROBED,
     run: async (options) => (await import('../probe/probe.js')).probeDucklake(options),
   },

@@ -13,4 +13,5 @@ export interface Subcommand {
 /** Subcommands by name. A nested subcommand has a two-word name, such as `corpus add`. */
 export type Subcommands = Readonly<Record<string, Subcommand>>
 
-export const CASE_OR_ID = 'a finding (GE-...), a case, a .sql file, a trace or a blob (ge1:...)'
+export const CASE_OR_ID =
+  'a finding id (GE-...), a case file, a .sql file, a trace or a case token (ge1:...)'

@@ -1,24 +1,35 @@
 import { CONFIG, EXTENSIONS, JSON_TEXT, REPORTS, WAIT } from '../flags.js'
-import { CASES } from './cases.js'
+import { CASES, RUN } from './cases.js'
 import { CHECK } from './check.js'
 import { COLLECTIONS } from './collections.js'
 import { PROBES } from './probes.js'
 import type { Subcommands } from './verb.js'
 
+const INIT: Subcommands = {
+  init: {
+    says: 'set up a project: test the connection, then write a config file and a GitHub workflow',
+    flags: {
+      '--subject <url>': 'test this server, such as postgres://me@host:5432/db (required)',
+      '--wait <time>': 'wait this long for the server to accept connections (default: 0s)',
+    },
+    run: async (options) => (await import('../init/init.js')).init(options),
+  },
+}
+
 const OTHERS: Subcommands = {
   gate: {
-    says: 'run groups of commands that must agree before a release, and write down what they have shown',
+    says: 'run the groups of commands that must pass before a release, and record the results',
     takes: {
       '[group...]':
-        'groups of the config file (default: all; without any, what suits every server)',
+        'groups from "gates" in the config file (default: all, or built-in groups if none are configured)',
     },
     flags: {
-      '--subject <target>': 'what is tested, where a command does not say it',
-      '--reference <target>': 'what is right, where a command does not say it',
-      '--profile <name>': 'what kind of endpoint the URL is',
-      '--server-log <file>': 'the log of the server, or a command that prints it',
-      '--seed <number>': 'the same seed gives the same cases (default: 1)',
-      '--against <file>': 'name what became worse since this gate.json was written',
+      '--subject <target>': 'test this target, unless a command names its own',
+      '--reference <target>': 'compare with this target, unless a command names its own',
+      '--profile <name>': 'use this server profile for the URL',
+      '--server-log <file>': "watch the server's log: a file, or a command that prints it",
+      '--seed <number>': 'generate the cases from this seed (default: 1)',
+      '--against <file>': 'report what got worse since this gate.json was written',
       ...CONFIG,
       ...WAIT,
       ...REPORTS,
@@ -26,57 +37,61 @@ const OTHERS: Subcommands = {
     run: async (groups, options) => (await import('../gate/gate.js')).gate(groups, options),
   },
   report: {
-    says: 'render the reports of a run again from its event log',
+    says: 'regenerate the reports of a run from its event log',
     takes: { '[run]': { says: 'the folder of the run', usual: 'reports/latest' } },
     run: async (folder) => (await import('../report/report.js')).report(folder),
   },
   'report history': {
-    says: 'one page over many runs: new, gone and flaky findings, speed, what was reached',
-    takes: { '[folder]': 'a folder with runs (default: reports)' },
+    says: 'summarize many runs on one page: new, disappeared and flaky findings, speed and coverage',
+    takes: { '[folder]': 'the folder that contains the runs (default: reports)' },
     flags: CONFIG,
     run: async (folder, options) =>
       (await import('../report/report-history.js')).reportHistory(folder, options),
   },
   'report merge': {
-    says: 'make one run of the shards of a run, with the exit code that one run would have',
-    takes: { '<folder...>': 'the folders of the shards, or a folder that holds them' },
+    says: 'merge shard results into one report and exit code',
+    takes: { '<folder...>': 'the folders of the shards, or a folder that contains them' },
     flags: {
-      '--out <folder>': 'where the run goes (default: reports)',
-      '--name <name>': 'the name of the run (default: merged)',
+      '--out <folder>': 'write the merged run to this folder (default: reports)',
+      '--name <name>': 'name the merged run (default: merged)',
       ...CONFIG,
     },
     run: async (folders, options) =>
       (await import('../report/report-merge.js')).reportMerge(folders, options),
   },
   list: {
-    says: 'what there is: workloads, oracles, mutants, profiles, types, features, invariants',
+    says: 'list the available workloads, oracles, mutants, profiles, types, features or invariants',
     takes: { '[what]': 'workloads | oracles | mutants | profiles | types | features | invariants' },
     flags: JSON_TEXT,
     run: async (what, options) => (await import('../list.js')).list(what, options),
   },
   lab: {
-    says: 'the local cluster that we may break: up, down, status; kill, stop, restart, pause, continue, wipe, promote a node',
+    says: 'start or stop a local test cluster, or inject faults into its nodes',
     takes: {
       '<action>': 'up | down | status | kill | stop | restart | pause | continue | wipe | promote',
-      '[node]': 'n1, n2, ...',
+      '[node]': 'the node to act on: n1, n2, ...',
     },
     flags: {
-      '--nodes <n>': { says: 'how many nodes (up)', usual: '3' },
-      '--mutant <name>': 'a deliberate fault (up)',
-      '--duckdb <version>': 'another DuckDB than the usual one: 1.4.4, or a library (up)',
-      '--directory <folder>': { says: 'where the cluster lives', usual: '.goldeneye/lab' },
-      '--json': 'as JSON (status)',
+      '--nodes <n>': { says: 'start this many nodes (up only)', usual: '3' },
+      '--mutant <name>': 'inject this deliberate bug (up only)',
+      '--duckdb <version>': 'use this DuckDB version, such as 1.4.4, or library (up only)',
+      '--directory <folder>': {
+        says: "keep the cluster's files in this folder",
+        usual: '.goldeneye/lab',
+      },
+      '--json': 'print JSON (status only)',
     },
     run: async (action, node, options) => (await import('../lab.js')).lab(action, node, options),
   },
   clean: {
-    says: 'remove what killed runs have left on an endpoint, and nothing else',
+    says: 'remove the objects that killed runs left on a server',
     flags: {
-      '--subject <target>': 'the endpoint: a URL or a configured name',
+      '--subject <target>': 'clean this server: a URL or a name from the config file',
       '--older-than <time>':
-        'also of runs that this machine does not know, if it is older, like 2h; 0: whatever age',
-      '--dry-run': 'only show what would be removed',
-      '--subject-files <folder>': 'as it was given to run: the folders in it go, too',
+        'include objects from runs that this machine does not know, if they are older than this, such as 2h; 0 means any age',
+      '--dry-run': 'show what would be removed, without removing it',
+      '--subject-files <folder>':
+        'remove leftover folders from this folder too; pass the same value as to run',
       ...EXTENSIONS,
       ...CONFIG,
     },
@@ -84,4 +99,13 @@ const OTHERS: Subcommands = {
   },
 }
 
-export const VERBS: Subcommands = { ...CHECK, ...CASES, ...COLLECTIONS, ...PROBES, ...OTHERS }
+/** All subcommands, in the order of the help text. */
+export const VERBS: Subcommands = {
+  ...INIT,
+  ...RUN,
+  ...CHECK,
+  ...CASES,
+  ...COLLECTIONS,
+  ...PROBES,
+  ...OTHERS,
+}

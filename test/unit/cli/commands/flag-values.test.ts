@@ -25,7 +25,7 @@ test('no subcommand accepts a flag as the value of another flag', async () => {
     const parsed = allVerbs().parseAsync([...words, '--quiet'], { from: 'user' })
     const error = await parsed.catch((thrown: unknown) => thrown)
     expect(error, words.join(' ')).toBeInstanceOf(UsageError)
-    expect((error as UsageError).message).toContain(`${words.at(-1)} has no value`)
+    expect((error as UsageError).message).toContain(`${words.at(-1)} needs a value`)
   }
 })
 
