@@ -123,7 +123,9 @@ function withoutComments(text: string): string {
 }
 
 const PAGES = [
-  ...readdirSync(join(root, 'docs')).map((name) => `docs/${name}`),
+  ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => `docs/${name}`),
   ...['README.md', 'corpus/README.md', 'reports/README.md', 'examples/money/README.md'],
 ]
 const textOf = (page: string) => readFileSync(join(root, page), 'utf8')

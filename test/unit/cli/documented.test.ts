@@ -6,7 +6,9 @@ import { addSubcommands } from '../../../src/cli/commands/commands.js'
 
 const ROOT = join(import.meta.dirname, '../../..')
 const PAGES = [
-  ...readdirSync(join(ROOT, 'docs')).map((name) => `docs/${name}`),
+  ...readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => `docs/${name}`),
   ...['README.md', 'corpus/README.md', 'reports/README.md', 'examples/money/README.md'],
 ]
 
