@@ -10,7 +10,15 @@ import { renderHistoryPage } from '../../src/report/html/history-page.js'
 import { renderReportPage } from '../../src/report/html/page.js'
 import { summarize } from '../../src/report/summary.js'
 import { junitXml } from '../../src/report/writers/junit.js'
-import { interruptedStormRun, syntheticRun } from '../unit/report/synthetic-run.js'
+import {
+  buildChecks,
+  buildFailover,
+  buildFinding,
+  buildRun,
+  CHANGES,
+  formatId,
+} from '../unit/report/html/runs.js'
+import { HOSTILE, interruptedStormRun, syntheticRun } from '../unit/report/synthetic-run.js'
 
 const BROWSERS = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome']
 const executablePath = BROWSERS.find((path) => existsSync(path))
@@ -31,6 +39,9 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
   let url: string
   let stormUrl: string
   let historyUrl: string
+  let filterUrl: string
+  let checkUrl: string
+  let failoverUrl: string
 
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'goldeneye-html-'))
@@ -41,6 +52,21 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
     }
     url = write('index.html', syntheticRun())
     stormUrl = write('storm.html', interruptedStormRun(300))
+    const finding = buildFinding(1, 'lost-commit', 'failover')
+    const checks = buildChecks({ regression: 1, fixed: 1, failedAsExpected: 7 }, CHANGES)
+    checkUrl = write('check.html', buildRun([...checks, ...finding]))
+    failoverUrl = write('failover.html', buildRun([...buildFailover(1, 12), ...finding]))
+    filterUrl = write(
+      'filters.html',
+      buildRun([
+        ...finding,
+        ...buildFinding(2, 'value', 'queries'),
+        { type: 'finding-seen', id: formatId(2), workload: 'failover', index: 9 },
+        ...buildFinding(3, 'crash', `my ${HOSTILE}.sql`),
+        // More findings than the page shows in full.
+        ...Array.from({ length: 40 }, (_, at) => buildFinding(4 + at, 'type', 'types')).flat(),
+      ]),
+    )
     const past = toPastRun(summarize(syntheticRun()), 'index.html')
     const history = join(folder, 'history.html')
     writeFileSync(history, renderHistoryPage(Array.from({ length: 40 }, () => past)))
@@ -101,7 +127,7 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
   test.each([1280, 400])('shows 40 runs at %i pixels', async (width) => {
     const { page, errors } = await visit({ viewport: { width, height: 900 } }, historyUrl)
     expect(errors).toEqual([])
-    expect(await page.locator('h1').textContent()).toBe('findings: 1 flaky, 2 old in 40 runs')
+    expect(await page.locator('h1').textContent()).toBe('Findings in 40 runs: 1 flaky, 2 old')
     expect(await page.locator('.chart').count()).toBe(2)
     const widths = await page.evaluate<number[]>(
       '[document.documentElement.scrollWidth, document.documentElement.clientWidth]',
@@ -129,7 +155,7 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
 
   test('shows the conclusion, both values, invisible characters, and the differences in 5000 rows', async () => {
     const { page } = await visit()
-    expect(await page.locator('h1').textContent()).toMatch(/^3 findings after 30 cases/)
+    expect(await page.locator('h1').textContent()).toBe('3 findings on lab')
     const type = page.locator('#GE-7f3a9c21')
     expect(await type.locator('mark').allTextContents()).toEqual([
       'sum(c0) DECIMAL(38,2)',
@@ -144,6 +170,82 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
     const long = page.locator('#GE-deadbeef .value').first()
     expect((await long.textContent())?.split('\n')).toHaveLength(9)
     expect(await long.locator('mark').allTextContents()).toEqual(['777', '4321'])
+    await page.context().close()
+  })
+
+  test('opens with the findings, a timeline or the checks, and ends with the counters', async () => {
+    const { page, errors } = await visit({ viewport: { width: 400, height: 900 } })
+    for (const [at, first] of [
+      [url, ['Findings', 'Run details']],
+      [failoverUrl, ['Failover timeline', 'Findings', 'Run details']],
+      [checkUrl, ['Checks', 'Findings', 'Run details']],
+    ] as const) {
+      await page.goto(at)
+      const headings = await page.locator('h2').allTextContents()
+      expect(headings.slice(0, first.length)).toEqual(first)
+      expect(headings.slice(-3)).toEqual(['Workloads', 'Oracles', 'Environment'])
+      await page.evaluate('for (const one of document.querySelectorAll("details")) one.open = true')
+      expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(400)
+    }
+    expect(errors).toEqual([])
+    await page.context().close()
+  })
+
+  test('filters findings by severity and by every workload in which they occurred', async () => {
+    const { page, errors } = await visit({}, filterUrl)
+    const listShown = () =>
+      page.locator('[id^=GE-]:visible').evaluateAll((all) => all.map(({ id }) => id))
+    const [severity, workload] = [page.getByLabel('Severity'), page.getByLabel('Workload')]
+    expect(await listShown()).toHaveLength(43)
+    await severity.selectOption({ label: 'high (2)' })
+    expect(await listShown()).toEqual([2, 3].map(formatId))
+    expect(await page.locator('.contents a:visible').allTextContents()).toEqual(
+      [2, 3].map(formatId),
+    )
+    expect(await page.locator('output').textContent()).toBe('Showing 2 of 43')
+    expect(await page.getByText('More findings').isVisible()).toBe(false)
+    await workload.selectOption({ label: 'failover (2)' })
+    expect(await listShown()).toEqual([formatId(2)])
+    await severity.selectOption('')
+    expect(await listShown()).toEqual([1, 2].map(formatId))
+    // The options are: all, failover, the file with the hostile name, queries and types.
+    await workload.selectOption({ index: 2 })
+    expect(await listShown()).toEqual([formatId(3)])
+    await severity.selectOption('low')
+    expect(await page.locator('output').textContent()).toBe('Showing 0 of 43')
+    await workload.selectOption('')
+    expect(await listShown()).toHaveLength(40)
+    expect(errors).toEqual([])
+    await page.context().close()
+  })
+
+  test('a link to a hidden finding resets the filters', async () => {
+    const { page } = await visit({}, filterUrl)
+    await page.getByLabel('Severity').selectOption('low')
+    await page.goto(`${filterUrl}#${formatId(2)}`)
+    await page.locator(`#${formatId(2)}`).waitFor()
+    expect(await page.getByLabel('Severity').inputValue()).toBe('')
+    await page.context().close()
+  })
+
+  test.each([
+    ['available', 'GE-7f3a9c21', ''],
+    ['missing', 'GE-00c0ffee', 'delete Navigator.prototype.clipboard'],
+    ['denied', 'GE-deadbeef', 'navigator.clipboard.writeText = () => Promise.reject(new Error())'],
+  ])('copies the command from a file:// page if the Clipboard API is %s', async (_, id, setup) => {
+    const { page, errors } = await visit()
+    await page.evaluate(`void (() => { ${setup} })()`)
+    const finding = page.locator(`#${id}`)
+    // The label changes back after a timeout, which must not depend on the machine's speed.
+    await page.evaluate('void (window.setTimeout = () => 0)')
+    await finding.getByRole('button', { name: 'Copy' }).first().click()
+    await finding.getByRole('button', { name: 'Copied' }).waitFor()
+    await page.evaluate('document.body.append(document.createElement("textarea"))')
+    await page.locator('textarea').press('ControlOrMeta+V')
+    expect(await page.locator('textarea').inputValue()).toBe(
+      `npx --no-install goldeneye replay reports/a-run/findings/${id}/case.sql --subject 'lab:mutant=blob raw'`,
+    )
+    expect(errors).toEqual([])
     await page.context().close()
   })
 
@@ -163,6 +265,8 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
     expect(errors).toEqual([])
     expect(await page.locator('#GE-7f3a9c21 mark').count()).toBe(4)
     expect(await page.locator('button').count()).toBe(0)
+    expect(await page.locator('.filters').isVisible()).toBe(false)
+    expect(await page.locator('.finding:visible').count()).toBe(3)
     await page.context().close()
   })
 })

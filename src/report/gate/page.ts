@@ -4,6 +4,7 @@ import { renderPage } from '../html/frame.js'
 import { card, command, details, fact, list, section, table, visibleHtml } from '../html/parts.js'
 import { type Html, type HtmlFragment, html } from '../html/template.js'
 import { formatCount, formatDuration, percent, plural } from '../numbers.js'
+import { visible } from '../visible.js'
 import type { GateChanges } from './compare.js'
 import type { GateCommand, GateGroup, GateRecord, GateRun } from './record.js'
 import { chipOf, formatGateConclusion } from './verdicts.js'
@@ -20,38 +21,41 @@ export function renderGatePage(gate: GateRecord, exitCode: number, since?: Chang
     ...new Set(runs.map((run) => targetText(run[side]))),
   ]
   const images = Object.entries(gate.images).map(([name, text]) =>
-    fact(`image of ${name}`, visibleHtml(text)),
+    fact(`Image (${name})`, visibleHtml(text)),
   )
+  const subjects = sides('subject').join(', ')
+  const facts = [
+    fact('Reference', visibleHtml(sides('reference').join(', '))),
+    images,
+    fact('Duration', formatDuration(gate.elapsedMs)),
+  ]
   return renderPage({
-    title: 'release gate',
+    title: 'Release gate',
     tool: gate.tool,
     about: 'release gate',
     date: gate.startedAt,
     verdict: verdictOf(exitCode),
     conclusion: visibleHtml(formatGateConclusion(gate)),
-    below:
-      since &&
-      html`<p>${since.worse.length === 0 ? 'nothing' : plural(since.worse.length, 'thing')} became worse since ${visibleHtml(since.file)}</p>`,
-    content: html`<dl class="facts">
-${fact('reference', visibleHtml(sides('reference').join(', ')))}${fact('subject', visibleHtml(sides('subject').join(', ')))}
-${images}${fact('took', formatDuration(gate.elapsedMs))}</dl>
-${since && sinceSection(since)}
+    below: html`${subjects && html`<p class="soft">Subject: ${visibleHtml(subjects)}</p>`}
+${since && html`<p>${since.worse.length === 0 ? 'No regressions' : plural(since.worse.length, 'regression')} since ${visibleHtml(since.file)}</p>`}`,
+    content: html`${since && sinceSection(since)}
 ${section('Groups', card(html`${groupTable(gate)}<p class="soft small">${LEGEND}</p>`))}
-${gate.groups.map(groupSection)}`,
+${gate.groups.map(groupSection)}
+${section('Gate details', card(html`<dl class="facts">${facts}</dl>`))}`,
   })
 }
 
 function sinceSection({ file, worse, other }: ChangesSince): HtmlFragment {
   const lists = [
-    worse.length > 0 && section(`Worse since ${file}`, card(list(worse))),
-    other.length > 0 && section(`Different since ${file}`, card(list(other))),
+    worse.length > 0 && section(`Regressions since ${visible(file)}`, card(list(worse))),
+    other.length > 0 && section(`Other changes since ${visible(file)}`, card(list(other))),
   ]
   return html`${lists}`
 }
 
-const LEGEND = `The subject is the server under test, and the reference says what is right. A group agrees if the subject did nothing wrong in
-what was executed on both; the rest was not tested. A finding is one thing that it does wrong. Injected faults are nodes and connections
-that were broken on purpose, and the canary is a wrong answer that is put in to prove that it would be noticed.`
+const LEGEND = `goldeneye compares the subject (the server under test) with the reference. A group's verdict covers only the
+statements that executed on both. Injected faults are node and connection failures that goldeneye caused on purpose. A canary is
+a wrong result that goldeneye plants to verify that it detects mismatches.`
 
 const NUMBERS = ['cases', 'statements', 'executed on both', 'injected faults', 'findings']
 
@@ -88,29 +92,33 @@ ${commands.map((one) => card(commandPart(one)))}`
 }
 
 function commandPart({ again, conclusion, exitCode, elapsedMs, run }: GateCommand): Html {
-  const report = run && html` · <a href="${run.folder}/index.html">the whole report</a>`
+  const report = run && html` · <a href="${run.folder}/index.html">full report</a>`
   return html`<p><b>${visibleHtml(conclusion)}</b></p>
 <p class="soft">exit code ${exitCode} · ${formatDuration(elapsedMs)}${report}</p>
-<h4>Run it again</h4>${command(again)}${run && runPart(run)}`
+${run && renderFindingLinks(run)}<h4>Reproduce</h4>${command(again)}${run && runPart(run)}`
 }
 
-function runPart(run: GateRun): Html {
-  const { folder, findings, refused, open, hashes, unequalNodes } = run
+function renderFindingLinks({ folder, findings }: GateRun): HtmlFragment {
   const links = findings.map(
     ({ id, title }) =>
       html`<li id="${id}"><a href="${folder}/index.html#${id}">${id}</a> ${visibleHtml(title)}</li>`,
   )
+  return links.length > 0 && html`<h4>Findings</h4><ul>${links}</ul>`
+}
+
+function runPart(run: GateRun): Html {
+  const { refused, open, hashes, unequalNodes } = run
   const hashOr = (hash: string, isThere: (one: GateRun['cases'][number]) => unknown) =>
     run.cases.some(isThere) ? hash : 'none'
   const answers = hashOr(hashes.answers, (one) => one.answers)
   const nodes =
     unequalNodes.length === 0
       ? hashOr(hashes.states, ({ states }) => states.length)
-      : `different on the nodes after ${unequalNodes.join(', ')}`
-  return html`${links.length > 0 && html`<h4>Findings</h4><ul>${links}</ul>`}
-<h4>Hashes: with this seed, the next release has the same ones unless its answers change</h4>
-<dl class="facts">${fact('seed', html`<code>${run.seed}</code>`)}${fact('plans', html`<code>${hashes.plans}</code>`)}
-${fact('answers', html`<code>${answers}</code>`)}${fact('final states', html`<code>${nodes}</code>`)}</dl>
-${open.length > 0 && html`<h4>Not decided, or not counted</h4>${list(open)}`}
-${refused.length > 0 && details(`${plural(refused.length, 'reason')} why something was left out`, list(refused))}`
+      : `nodes differ after ${unequalNodes.join(', ')}`
+  const digests = html`<p class="soft small">With the same seed, these hashes change only if the generated cases or the results change.</p>
+<dl class="facts">${fact('Seed', html`<code>${run.seed}</code>`)}${fact('Plans', html`<code>${hashes.plans}</code>`)}
+${fact('Results', html`<code>${answers}</code>`)}${fact('Final states', html`<code>${nodes}</code>`)}</dl>`
+  return html`${open.length > 0 && html`<h4>Unresolved or not counted</h4>${list(open)}`}
+${details('Seed and hashes', digests)}
+${refused.length > 0 && details(`Skipped (${plural(refused.length, 'reason')})`, list(refused))}`
 }

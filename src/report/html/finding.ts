@@ -1,4 +1,5 @@
 import { clip } from '../../model/clip.js'
+import { wordTable } from '../../model/word-table.js'
 import type { EventStep } from '../events.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
 import {
@@ -19,16 +20,10 @@ import { findingRemarks } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { attributionTable } from '../tables.js'
 import { statementsOf } from '../writers/finding-text.js'
-import {
-  codeBlock,
-  command,
-  details,
-  list,
-  renderBothResults,
-  table,
-  visibleHtml,
-  visibleHtmlLines,
-} from './parts.js'
+import { renderDiff } from './findings/diff.js'
+import { renderFilterAttributes } from './findings/filters.js'
+import { getSeverity } from './findings/severity.js'
+import { codeBlock, command, details, list, table, visibleHtml, visibleHtmlLines } from './parts.js'
 import { type Html, html } from './template.js'
 
 /** The most characters of one case on the page, so that a page with fifty findings stays below 5 MB. */
@@ -37,6 +32,16 @@ const CASE_LENGTH_MAX = 24_000
 const STEPS_SHOWN_MAX = 60
 const STATEMENT_LENGTH_MAX = 1_500
 
+/** Labels for a finding's `blame`. The status already names a different version, the baseline or an upstream bug. */
+const LIKELY_CAUSES = wordTable({
+  engine: 'DuckDB engine',
+  optimizer: 'DuckDB optimizer',
+  unstable: 'nondeterminism in the subject',
+  node: 'one node',
+  wire: 'protocol layer',
+  genuine: 'the subject',
+})
+
 export function renderFindingArticle(
   finding: FindingSummary,
   summary: RunSummary,
@@ -44,36 +49,48 @@ export function renderFindingArticle(
 ): Html {
   const { id, mismatch, blame } = finding
   const [tone, glyph] = isCounted(finding) ? ['fail', '✗'] : ['info', '?']
-  const right =
-    finding.subjectAlone || blame === 'upstream' || hasNoReference(summary)
-      ? 'expected'
-      : html`<span>reference</span> <b>${targetText(summary.reference)}</b>`
-  const role = blame === 'upstream' ? 'reference' : 'subject'
-  const tested = html`<span>${role}</span> <b>${targetText(summary[role])}</b>`
-  const smallest = caseBlock(finding.case, `findings/${id}/case.sql`)
+  const cause = LIKELY_CAUSES[blame ?? '']
+  const reduced = caseBlock(finding.case, `findings/${id}/case.sql`)
   const original = caseBlock(finding.originalCase, `findings/${id}/original.case.sql`)
   const source = describeExpectedSource(mismatch)
   const votes = attributionTable(finding)
   const headline = headlineOf(finding)
-  return html`<article class="finding ${tone}" id="${id}">
-<p class="chips"><span class="chip tone">${glyph} ${kindText(mismatch)}</span>
-<span class="chip tone">${statusText(finding)}</span>
-${blame !== undefined && html`<span class="chip tone">${visibleHtml(blame)}</span>`}
-<span class="chip">${id}</span> <span class="chip">oracle ${visibleHtml(finding.oracle)}</span>
+  const caseTitle = finding.observed === NOT_TRIAGED ? 'Unreduced case' : 'Reduced case'
+  const [fromFile, fromToken] = replayLines(summary.started, finding, folder).map(command)
+  return html`<article class="finding ${tone}" id="${id}" ${renderFilterAttributes(finding)}>
+<p class="chips"><span class="chip tone">${glyph} ${getSeverity(finding)}</span>
+<span class="chip tone">${kindText(mismatch)}</span>
+<span class="chip">${statusText(finding)}</span>
+${cause && html`<span class="chip">likely cause: ${cause}</span>`}
+<span class="chip">${id}</span> <span class="chip">oracle: ${visibleHtml(finding.oracle)}</span>
 <span class="chip">${visibleHtml(formatOccurrence(finding))}</span></p>
 <h3>${headline}</h3>
 ${headline.endsWith('…') && html`<p class="small">${visibleHtml(mismatch.summary)}</p>`}
-${renderBothResults(mismatch.reference, mismatch.subject, [right, tested])}${source && html`<p class="small">${source}</p>`}
-<h4>${finding.observed === NOT_TRIAGED ? 'Unreduced' : 'Smallest'} case; it shows at ${visibleHtml(stepText(finding))}</h4>
-${finding.steps.length > 0 ? steps(finding, summary) : smallest}
-<h4>Run it again</h4>
-${replayLines(summary.started, finding, folder).map(command)}
+${renderResults(finding, summary)}${source && html`<p class="small">${source}</p>`}
+<h4>${caseTitle} · mismatch: ${visibleHtml(stepText(finding))}</h4>
+${finding.steps.length > 0 ? renderSteps(finding, summary) : reduced}
+<h4>Reproduce</h4>
+${fromFile}${fromToken && html`<p class="soft small">Or, without the report folder:</p>${fromToken}`}
 ${votes && details(votes.title, table(votes))}
 ${findingRemarks(finding, summary).map(({ title, lines }) => details(title, list(lines)))}
-${finding.steps.length > 0 && details('The smallest case', smallest)}
-${details('The original case', original)}
+${finding.steps.length > 0 && details('Case file', reduced)}
+${details('Original case', original)}
 </article>
 `
+}
+
+function renderResults(
+  { mismatch, subjectAlone, blame }: FindingSummary,
+  summary: RunSummary,
+): Html {
+  const nameTarget = (role: 'reference' | 'subject') => `${role}: ${targetText(summary[role])}`
+  // An upstream bug is a wrong result of the reference, so an oracle supplies the expected one.
+  const isUpstream = blame === 'upstream'
+  const isFromOracle = subjectAlone || isUpstream || hasNoReference(summary)
+  return renderDiff(
+    { text: mismatch.reference, source: isFromOracle ? undefined : nameTarget('reference') },
+    { text: mismatch.subject, source: nameTarget(isUpstream ? 'reference' : 'subject') },
+  )
 }
 
 const BRIEF_STATEMENTS_MAX = 4
@@ -82,7 +99,7 @@ const BRIEF_STATEMENTS_MAX = 4
 export function renderFindingItem(finding: FindingSummary): Html {
   const { id } = finding
   const sql = statementsOf(finding).slice(-BRIEF_STATEMENTS_MAX).join('\n')
-  return html`<li id="${id}"><a href="findings/${id}/finding.md">${id}</a>
+  return html`<li id="${id}" ${renderFilterAttributes(finding)}><a href="findings/${id}/finding.md">${id}</a>
 ${titleOf(finding)}${details(`SQL (${statusText(finding)})`, caseBlock(sql, `findings/${id}/case.sql`))}</li>\n`
 }
 
@@ -90,7 +107,7 @@ function caseBlock(text: string, file: string): Html {
   return html`${codeBlock(text, CASE_LENGTH_MAX, file)}<p class="small"><a href="${file}">${file}</a></p>`
 }
 
-function steps({ steps: all, mismatch, id }: FindingSummary, summary: RunSummary): Html {
+function renderSteps({ steps: all, mismatch, id }: FindingSummary, summary: RunSummary): Html {
   const isAlone = hasNoReference(summary)
   const culprit = mismatch.stepIndex ?? -1
   const first = Math.max(0, Math.min(culprit + 1, all.length) - STEPS_SHOWN_MAX)
@@ -99,20 +116,20 @@ function steps({ steps: all, mismatch, id }: FindingSummary, summary: RunSummary
   const file = `findings/${id}/case.sql`
   const rest = html`<p class="soft small">${plural(hidden, 'more step')} in
 <a href="${file}">${file}</a>.</p>`
-  return html`<table class="steps"><thead><tr><th scope="col"></th><th scope="col">statement</th>
+  return html`<table class="steps"><thead><tr><th scope="col">session</th><th scope="col">statement</th>
 ${!isAlone && html`<th scope="col">reference</th>`}<th scope="col">subject</th></tr></thead><tbody>
-${shown.map((step, offset) => stepRow(step, { isCulprit: first + offset === culprit, isAlone }))}</tbody></table>
+${shown.map((step, offset) => renderStep(step, { isCulprit: first + offset === culprit, isAlone }))}</tbody></table>
 ${hidden > 0 && rest}`
 }
 
-function stepRow(
+function renderStep(
   step: EventStep,
   { isCulprit, isAlone }: { readonly isCulprit: boolean; readonly isAlone: boolean },
 ): Html {
   const text = visibleHtmlLines(clip(step.text, STATEMENT_LENGTH_MAX) + formatSendComment(step))
   const [kind, glyph] = isCulprit ? ['culprit', '▶'] : ['step', ' ']
   return html`<tr class="${kind}"><td>${glyph} ${visibleHtml(step.session)}</td>
-<td class="sql">${text}</td>${!isAlone && html`<td class="answer">${visibleHtml(step.reference)}</td>`}
-<td class="answer">${visibleHtml(step.subject)}</td></tr>
+<td class="sql">${text}</td>${!isAlone && html`<td class="result" data-side="reference">${visibleHtml(step.reference)}</td>`}
+<td class="result" data-side="subject">${visibleHtml(step.subject)}</td></tr>
 `
 }

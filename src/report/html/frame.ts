@@ -1,22 +1,8 @@
 import { createHash } from 'node:crypto'
 import { type RunVerdict, VERDICT_STYLES } from '../conclusion.js'
+import { SCRIPT } from './script.js'
 import { STYLE } from './style.js'
 import { Html, type HtmlFragment, html } from './template.js'
-
-export const SCRIPT = `
-for (const text of document.querySelectorAll('pre[data-copy]')) {
-  if (!navigator.clipboard) break
-  const button = document.createElement('button')
-  button.type = 'button'
-  button.textContent = 'copy'
-  button.addEventListener('click', async () => {
-    await navigator.clipboard.writeText(text.textContent)
-    button.textContent = 'copied'
-    setTimeout(() => { button.textContent = 'copy' }, 1500)
-  })
-  text.after(button)
-}
-`
 
 export interface HtmlPageFrame {
   readonly title: HtmlFragment

@@ -19,7 +19,7 @@ const RUNS_DRAWN_MAX = 30
 export function renderHistoryPage(runs: readonly PastRun[]): string {
   const series = [...groupBy(runs, ({ subject }) => subject)]
   const last = runs.at(-1)
-  const conclusion = historyText(runs)
+  const conclusion = `Findings in ${plural(runs.length, 'run')}: ${formatTrendCounts(runs) || 'none'}`
   return renderPage({
     title: conclusion,
     tool: last?.tool ?? '',
@@ -27,30 +27,36 @@ export function renderHistoryPage(runs: readonly PastRun[]): string {
     date: last?.startedAt ?? '',
     verdict: last?.verdict ?? 'inconclusive',
     conclusion,
-    below: html`<p class="soft">the sign is that of the last run</p>`,
-    content: html`${series.map(([subject, own]) => seriesOf(subject, own))}`,
+    below:
+      last &&
+      html`<p class="soft">Latest run: <a href="${last.link}">${VERDICTS[last.verdict] ?? last.verdict}</a></p>`,
+    content: html`${series.map(([subject, own]) => renderSubject(subject, own))}`,
   })
 }
 
-/** Example: `1 new, 2 gone, 0 flaky findings in 12 runs`. */
+/** The terminal's summary. Example: `findings: 1 new, 2 gone in 12 runs`. */
 export function historyText(runs: readonly PastRun[]): string {
-  const trends = [...groupBy(runs, ({ subject }) => subject).values()].flatMap(computeTrends)
-  const counts = TRENDS.map((name) => [name, trends.filter(({ trend }) => trend === name).length])
-  const told = counts.flatMap(([name, count]) => (count === 0 ? [] : `${count} ${name}`))
-  const what = told.length === 0 ? '0 findings' : `findings: ${told.join(', ')}`
-  return `${what} in ${plural(runs.length, 'run')}`
+  const counts = formatTrendCounts(runs)
+  return `${counts ? `findings: ${counts}` : '0 findings'} in ${plural(runs.length, 'run')}`
 }
 
-function seriesOf(subject: string, runs: readonly PastRun[]): Html {
+/** Example: `1 new, 2 gone`. Empty if no run has findings. */
+function formatTrendCounts(runs: readonly PastRun[]): string {
+  const trends = [...groupBy(runs, ({ subject }) => subject).values()].flatMap(computeTrends)
+  const counts = TRENDS.map((name) => [name, trends.filter(({ trend }) => trend === name).length])
+  return counts.flatMap(([name, count]) => (count === 0 ? [] : `${count} ${name}`)).join(', ')
+}
+
+function renderSubject(subject: string, runs: readonly PastRun[]): Html {
   const drawn = runs.slice(-RUNS_DRAWN_MAX)
   const trends = computeTrends(runs)
   const perSecond = (run: PastRun) => (1000 * run.statements) / Math.max(run.elapsedMs, 1)
-  return html`${section(`On ${subject}`, '')}
+  return html`${section(`Subject: ${visible(subject)}`, '')}
 ${trends.length > 0 && card(findingMatrix(trends, drawn))}
 ${
   drawn.length > 1 &&
   card(html`<h4>Statements per second</h4>${drawLineChart(drawn, 'Statements per second, by run', perSecond)}
-<h4>Features reached</h4>${drawLineChart(drawn, 'Features reached, by run', ({ reached }) => reached)}`)
+<h4>Features covered</h4>${drawLineChart(drawn, 'Features covered, by run', ({ reached }) => reached)}`)
 }
 ${card(runTable(runs.toReversed()))}`
 }
@@ -64,7 +70,7 @@ const SIGNS: Readonly<Record<RunStatus, readonly [sign: string, tone: TextColour
 }
 
 const LEGEND =
-  '✗ seen, ~ comes and goes, ? seen and accepted, = not seen, · the run could not show it'
+  '✗ found, ~ flaky, ? found but accepted, = not found, · not tested (the run was incomplete or did not reach the case)'
 
 function findingMatrix(trends: readonly FindingTrend[], drawn: readonly PastRun[]): Html {
   const rows = trends.map(({ id, title, trend, sights }) => {
@@ -78,8 +84,8 @@ function findingMatrix(trends: readonly FindingTrend[], drawn: readonly PastRun[
     })
     return html`<tr><td class="t"><b>${trend}</b></td><td class="t type">${name} ${visibleHtml(title)}</td>${signs}</tr>\n`
   })
-  return html`<div class="scroll"><table class="matrix"><thead><tr><th scope="col"></th>
-<th scope="col">finding</th><th scope="col" colspan="${drawn.length}">runs, the last one on the right</th></tr></thead>
+  return html`<div class="scroll"><table class="matrix"><thead><tr><th scope="col">status</th>
+<th scope="col">finding</th><th scope="col" colspan="${drawn.length}">runs, oldest first</th></tr></thead>
 <tbody>${rows}</tbody></table></div><p class="soft small">${LEGEND}</p>`
 }
 
@@ -104,9 +110,13 @@ function drawLineChart(
   )
 }
 
-const NUMBERS = ['findings', 'cases', 'statements', 'a second', 'features', 'time'] as const
+const NUMBERS = ['findings', 'cases', 'statements', 'per second', 'features', 'duration'] as const
 
-const VERDICTS = wordTable({ 'our-bug': 'a bug in goldeneye' })
+const VERDICTS = wordTable({
+  agree: 'no findings',
+  usage: 'usage error',
+  'our-bug': 'internal error',
+})
 
 const VERSION_LENGTH_MAX = 24
 
@@ -130,6 +140,6 @@ function runTable(runs: readonly PastRun[]): Html {
     run.seed,
     ...run.versions.map(shortenVersion),
   ])
-  const heads = ['run', 'name', 'result', ...NUMBERS, 'seed', 'reference', 'subject']
-  return table({ heads, rows, numbers: ['run', ...NUMBERS] })
+  const heads = ['started', 'name', 'result', ...NUMBERS, 'seed', 'reference', 'subject']
+  return table({ heads, rows, numbers: ['started', ...NUMBERS] })
 }

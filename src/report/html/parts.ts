@@ -2,7 +2,7 @@ import { clip } from '../../model/clip.js'
 import { formatCount } from '../numbers.js'
 import { CELL_SEPARATOR, sideBySide, type ValueLine, type ValueSide } from '../side-by-side.js'
 import type { ReportTable } from '../tables.js'
-import { visibleParts } from '../visible.js'
+import { type VisiblePart, visibleParts } from '../visible.js'
 import { Html, type HtmlFragment, html } from './template.js'
 
 const LINE_LENGTH_MAX = 400
@@ -12,11 +12,11 @@ const LINE_LENGTH_MAX = 400
  * literal backslashes.
  */
 export function visibleHtml(line: string, lengthMax = LINE_LENGTH_MAX): Html {
-  const parts = visibleParts(clip(line, lengthMax))
-  const shown = parts.map(({ text, escaped }) => {
-    return escaped ? html`<span class="esc">${text}</span>` : text
-  })
-  return html`${shown}`
+  return html`${visibleParts(clip(line, lengthMax)).map(renderVisiblePart)}`
+}
+
+export function renderVisiblePart({ text, escaped }: VisiblePart): HtmlFragment {
+  return escaped ? html`<span class="esc">${text}</span>` : text
 }
 
 /** Renders a value's lines. A differing cell is highlighted, and its line ends in `◀`. */
@@ -50,7 +50,8 @@ export function codeBlock(text: string, lengthMax: number, file: string): Html {
   const shown = clip(text, lengthMax)
   const isCut = shown !== text
   const rest =
-    isCut && html`<p class="soft small">The rest is in <a href="${file}">${file}</a>.</p>`
+    isCut &&
+    html`<p class="soft small">Truncated. The full text is in <a href="${file}">${file}</a>.</p>`
   return html`<pre class="tall">${visibleHtmlLines(shown.trimEnd())}</pre>${rest}`
 }
 
@@ -94,19 +95,19 @@ function linkFindingIds(line: string): Html {
   return new Html(text.replaceAll(/(?<![\w/])GE-[0-9a-f]{8}\b(?!\/)/g, '<a href="#$&">$&</a>'))
 }
 
-export function details(summary: HtmlFragment, content: HtmlFragment): Html {
-  return html`<details><summary>${summary}</summary>\n${content}</details>\n`
+export function details(
+  summary: HtmlFragment,
+  content: HtmlFragment,
+  { isOpen = false } = {},
+): Html {
+  return html`<details${isOpen && ' open'}><summary>${summary}</summary>\n${content}</details>\n`
 }
 
-export function renderBothResults(
-  reference: string,
-  subject: string,
-  heads: readonly [HtmlFragment, HtmlFragment] = ['reference', 'subject'],
-): Html {
+export function renderBothResults(reference: string, subject: string): Html {
   const sides = sideBySide(reference, subject)
-  return html`<div class="sides"><section><h4>${heads[0]}</h4>
+  return html`<div class="sides"><section><h4>reference</h4>
 ${valueBlock(sides.reference)}</section>
-<section><h4>${heads[1]}</h4>
+<section><h4>subject</h4>
 ${valueBlock(sides.subject)}</section></div>`
 }
 

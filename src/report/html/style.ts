@@ -8,16 +8,17 @@ export const STYLE = `
   --ok: #6DB6FE; --info: #FFAA26; --fail: #FEB5DA;
   --ok-tint: #eaf4ff; --info-tint: #fff3df; --fail-tint: #fff0f7;
   --page: #faf9f6; --card: #ffffff; --ink: #20242c; --soft: #5c6470; --line: #e5e2da;
-  --mark: #ffd3e9; --mark-ink: #5d0f3b; --code: #f6f5f1;
+  --mark: #ffd3e9; --mark-ink: #5d0f3b; --code: #f6f5f1; --expected-mark: #c4e0ff;
 }
 @media (prefers-color-scheme: dark) {
   :root {
     --ok-tint: #12283d; --info-tint: #35260c; --fail-tint: #351a2a;
     --page: #14161a; --card: #1b1e24; --ink: #e7e8ea; --soft: #9ba3af; --line: #2e333c;
-    --mark: #6d2a50; --mark-ink: #ffe3f2; --code: #15181d;
+    --mark: #6d2a50; --mark-ink: #ffe3f2; --code: #15181d; --expected-mark: #204a75;
   }
 }
 * { box-sizing: border-box; }
+[hidden] { display: none !important; }
 body { margin: 0; background: var(--page); color: var(--ink);
   font: 16px/1.55 system-ui, -apple-system, "Segoe UI", "DejaVu Sans", sans-serif; }
 main { max-width: 70rem; margin: 0 auto; padding: 1.75rem 1.25rem 4rem; }
@@ -26,10 +27,11 @@ code, pre, .value, .sql {
   font-size: .86rem; }
 a { color: inherit; text-decoration-color: var(--ok); text-decoration-thickness: 2px; }
 h1 { font-size: 1.5rem; line-height: 1.3; margin: 0; font-weight: 650; text-wrap: balance; }
-h2 { font-size: 1.05rem; margin: 2.75rem 0 .75rem; font-weight: 650; }
+h1 small { font-size: 1rem; font-weight: 500; }
+h2 { font-size: 1.05rem; margin: 2rem 0 .75rem; font-weight: 650; }
 h3 { font-size: 1.15rem; line-height: 1.35; margin: 0; font-weight: 620; overflow-wrap: anywhere; }
 h4 { font-size: .85rem; margin: 1.4rem 0 .45rem; color: var(--soft); font-weight: 600; }
-p { margin: .35rem 0; }
+p { margin: .35rem 0; overflow-wrap: anywhere; }
 .soft { color: var(--soft); }
 .small { font-size: .87rem; }
 .brand { display: flex; gap: .6rem; align-items: center; justify-content: space-between;
@@ -52,19 +54,40 @@ p { margin: .35rem 0; }
 .finding { border-top: 5px solid var(--tone); }
 .chips { display: flex; flex-wrap: wrap; gap: .4rem .55rem; margin: 0 0 .6rem; font-size: .8rem; }
 .chip { border: 1px solid var(--line); border-radius: 99px; padding: .05rem .65rem;
-  color: var(--soft); white-space: nowrap; }
+  color: var(--soft); }
+h2 .chip, td .chip { white-space: nowrap; }
 .chip.tone { background: var(--tint); border-color: var(--tone); color: var(--ink); }
 .sides { display: grid; grid-template-columns: 1fr 1fr; gap: 1rem; margin-top: 1.1rem; }
 .sides > section { min-width: 0; }
-.sides h4 { margin-top: 0; display: flex; justify-content: space-between; gap: 1rem; }
-.sides h4 b { color: var(--ink); font-weight: 600; }
+.sides h4 { margin-top: 0; }
 pre { margin: 0; padding: .8rem .95rem; background: var(--code); border: 1px solid var(--line);
   border-radius: 8px; white-space: pre-wrap; overflow-wrap: anywhere; line-height: 1.5; }
 pre.tall { max-height: 30rem; overflow: auto; }
 mark { background: var(--mark); color: var(--mark-ink); border-radius: 3px; padding: .05em .2em; }
 .esc { color: var(--mark-ink); background: var(--fail-tint); border: 1px dotted var(--fail);
   border-radius: 3px; padding: 0 .15em; }
-ul.contents { margin-bottom: 1.2rem; }
+.diff { margin-top: .9rem; }
+.diff del, .diff ins { text-decoration: none; }
+.diff del { background: var(--ok-tint); }
+.diff ins { background: var(--fail-tint); }
+.diff .legend del, .diff .legend ins { padding: .1em .45em; border-radius: 4px; font-weight: 600; }
+.diff pre { padding: .4rem 0; }
+.diff pre > * { display: block; padding: .05rem .8rem .05rem calc(.8rem + 2ch); text-indent: -2ch; }
+.diff mark { padding: .05em 0; }
+.diff del mark { background: var(--expected-mark); color: var(--ink); }
+.diff u { font-weight: 700; text-decoration-thickness: 2px; }
+.filters { display: flex; flex-wrap: wrap; gap: .5rem 1.25rem; align-items: center;
+  margin-bottom: .8rem; font-size: .9rem; }
+select { font: inherit; max-width: 14rem; padding: .25rem .4rem; border: 1px solid var(--line);
+  border-radius: 8px; background: var(--card); color: var(--ink); }
+.contents li { display: grid; grid-template-columns: 4.5rem 7.5rem 1fr; gap: 0 .5rem; padding: .15rem 0; }
+.tiles { display: grid; grid-template-columns: repeat(auto-fit, minmax(8.5rem, 1fr)); gap: .7rem;
+  margin: .8rem 0; font-size: .85rem; }
+.tiles > div { padding: .6rem .8rem; border-radius: 8px; background: var(--tint, var(--code));
+  border: 1px solid var(--tone, var(--line)); }
+.tiles dt { font-weight: 600; }
+.tiles dd { margin: 0; }
+.tiles b { display: block; font-size: 1.5rem; line-height: 1.3; }
 .here { color: var(--soft); font-weight: 400; }
 mark .esc { background: transparent; }
 .scroll { overflow-x: auto; }
@@ -78,8 +101,9 @@ th { color: var(--soft); font-weight: 600; font-size: .8rem; white-space: nowrap
 .n:first-child { width: 1%; min-width: 4rem; }
 .card { padding-bottom: .95rem; }
 .sql { white-space: pre-wrap; overflow-wrap: anywhere; min-width: 12rem; }
-.steps td:first-child { width: 3.2rem; white-space: nowrap; color: var(--soft); }
-.steps .answer { width: 17%; font-size: .85rem; overflow-wrap: anywhere; }
+.steps td:first-child { width: 4rem; white-space: nowrap; color: var(--soft); }
+.steps .result { width: 17%; font-size: .85rem; overflow-wrap: anywhere; }
+.steps .sql + .result:last-child { width: 34%; }
 .culprit td { background: var(--fail-tint); }
 .culprit td:first-child { color: var(--ink); box-shadow: -8px 0 0 var(--fail-tint); }
 .chart { display: block; width: 100%; min-width: 50rem; height: auto; margin: .3rem 0;
@@ -119,16 +143,20 @@ li { overflow-wrap: anywhere; }
   h1 { font-size: 1.2rem; }
   .finding, .card { padding: 1rem; }
   .sides { grid-template-columns: 1fr; }
+  .contents li { grid-template-columns: 4.5rem 1fr; padding: .3rem 0; }
+  .contents li > span { grid-column: 1 / 3; }
   .steps thead { display: none; }
   .steps tr { display: grid; grid-template-columns: 3rem 1fr 1fr;
     border-bottom: 1px solid var(--line); padding: .35rem 0; }
   .steps td { border: 0; padding: .15rem .4rem .15rem 0; }
   .steps .sql { grid-column: 2 / 4; min-width: 0; }
-  .steps .answer { width: auto; color: var(--soft); }
-  .steps .answer:nth-child(3) { grid-column: 2; }
+  .steps .result { width: auto; color: var(--soft); }
+  .steps .result:not(:empty)::before { content: attr(data-side) ": "; }
+  .steps .sql + .result:last-child { width: auto; grid-column: 2 / 4; }
+  .steps .result:nth-child(3) { grid-column: 2; }
   .culprit { background: var(--fail-tint); }
   .culprit td:first-child { box-shadow: none; }
 }
-@media print { details > * { display: block; } .finding, .card { break-inside: avoid; } button {
-  display: none; } }
+@media print { details > * { display: block; } .finding, .card { break-inside: avoid; } 
+  button, .filters { display: none; } }
 `

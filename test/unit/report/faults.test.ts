@@ -99,9 +99,9 @@ test('the page has a lane for each node and each session, and a mark for each fa
   const page = renderReportPage(summaryOf(), 'reports/a-run')
   expect(page.match(/class="lane"/g)).toHaveLength(2 + 3)
   expect(page.match(/class="mark"/g)).toHaveLength(3)
-  expect(page).toContain('<title>n1, leads, down</title>')
+  expect(page).toContain('<title>n1, leader, down</title>')
   expect(page).toContain(
-    '<title>s9: 400 acknowledged (n1), 1 unknown (n1), 1 acknowledged (n2)</title>',
+    '<title>s9: 400 acknowledged (n1), 1 without a response (n1), 1 acknowledged (n2)</title>',
   )
   expect(page.indexOf('<title>s9: ')).toBeLessThan(page.indexOf('<title>s10: '))
   expect(page).not.toContain('<img')
@@ -118,7 +118,7 @@ test('many sessions share the chart height, while node lanes keep theirs', () =>
   const sessions = Array.from({ length: 500 }, (_, at) => ({ ...session, session: `s${at}` }))
   const page = renderReportPage(summaryOf({ sessions } as Partial<Caused>), 'reports/a-run')
   expect(page.match(/class="lane"/g)).toHaveLength(2 + 500)
-  expect(page).toContain('>leads</text>')
+  expect(page).toContain('>leader</text>')
   expect(Number(/viewBox="0 -8 1000 (\d+)"/.exec(page)?.[1])).toBeLessThan(800)
 })
 
@@ -140,8 +140,8 @@ test('a case without a count of lost writes reports that, and does not count as 
   expect(findMissingEvidence(summary.claims)?.reason).toContain('could not be read afterwards')
 })
 
-test('the page shows the outage first, and the chart before the oracles', () => {
+test('the page opens with the timeline', () => {
   expect(renderReportPage(summaryOf(), 'r')).toMatch(
-    /nobody could write for 400 ms.*class="facts".*<svg class="chart".*>Oracles</s,
+    /<h2>Failover timeline<.* 400 ms.*<svg class="chart".*class="facts".*>Oracles</s,
   )
 })

@@ -7,12 +7,12 @@ import { type Lane, type LaneSegment, nodeLanes, sessionLanes } from './lanes.js
 
 /** Bar styles in drawing order, so that rare states are on top. They differ in height as well as in color. */
 export const BAR_STYLES = {
-  up: { name: 'node is up', colour: '#98A1AD', height: 3 },
-  leads: { name: 'node leads', colour: '#1F9E84', height: 9 },
-  down: { name: 'node has a fault', colour: '#DB2F86', height: 2 },
-  acknowledged: { name: 'writes acknowledged', colour: '#4A9FF0', height: 9 },
-  refused: { name: 'refused', colour: '#F39A11', height: 4 },
-  unknown: { name: 'without an answer', colour: '#DB2F86', height: 14 },
+  up: { name: 'node up', colour: '#98A1AD', height: 3 },
+  leads: { name: 'leader', colour: '#1F9E84', height: 9 },
+  down: { name: 'node fault', colour: '#DB2F86', height: 2 },
+  acknowledged: { name: 'write acknowledged', colour: '#4A9FF0', height: 9 },
+  refused: { name: 'write rejected', colour: '#F39A11', height: 4 },
+  unknown: { name: 'no response', colour: '#DB2F86', height: 14 },
 } as const satisfies Record<LaneSegment['kind'], unknown>
 
 /** A lane of this height has room for labels. With many sessions, lanes shrink to fit on a screen. */
@@ -40,7 +40,7 @@ export function drawFaultChart(one: CaseFaults): Html {
   const height = Math.ceil(middle + sessions.length * sessionHeight)
   const x = timeScale(elapsedMs)
   const silences = new Map(faults.map(({ silence }) => [silence.atMs, silence.ms]))
-  const label = 'What each node and each session did, and when there were faults'
+  const label = 'Timeline of node states, writes per session and injected faults'
   return chart(
     label,
     height,

@@ -1,23 +1,38 @@
-import { faultTable, formatLostWrites } from '../../faults.js'
+import { type CaseFaults, faultTable, formatLostWrites } from '../../faults.js'
+import { plural } from '../../numbers.js'
 import type { RunSummary } from '../../summary.js'
-import { card, section, table, visibleHtml } from '../parts.js'
+import { card, details, section, table, visibleHtml } from '../parts.js'
 import { type Html, type HtmlFragment, html } from '../template.js'
 import { BAR_STYLES, drawFaultChart } from './fault-chart.js'
 
 /** The maximum number of cases that get a chart. */
 const CHARTS_MAX = 5
 
-export function faults({ faults: cases }: RunSummary): HtmlFragment {
-  if (cases.length === 0) return undefined
-  const shown = cases.map((one, at) => {
-    const faulty = faultTable(one)
-    const lost = formatLostWrites(one)
-    return html`<h3>${visibleHtml(faulty.title)}</h3>
+/** Renders one case's timeline, and the others collapsed so that the findings stay near the top. */
+export function renderFaultTimelines({ faults, findings }: RunSummary): HtmlFragment {
+  const hasFinding = ({ workload, index }: CaseFaults) =>
+    findings.some(({ seen }) =>
+      seen.some((one) => one.workload === workload && one.index === index),
+    )
+  const countLost = ({ lostWrites }: CaseFaults) => lostWrites?.count ?? 0
+  const [first, ...others] = faults
+    .toSorted(
+      (a, b) => countLost(b) - countLost(a) || Number(hasFinding(b)) - Number(hasFinding(a)),
+    )
+    .map((one, at) => renderCase(one, { hasChart: at < CHARTS_MAX }))
+  if (!first) return undefined
+  const more =
+    others.length > 0 && details(`${plural(others.length, 'more case')} with faults`, others)
+  return section('Failover timeline', [first, more])
+}
+
+function renderCase(one: CaseFaults, { hasChart }: { readonly hasChart: boolean }): Html {
+  const faults = faultTable(one)
+  const lost = formatLostWrites(one)
+  return card(html`<p><b>${visibleHtml(faults.title)}</b></p>
 ${lost !== undefined && html`<p class="loss">${lost}</p>`}
-${at < CHARTS_MAX && html`${legend()}${drawFaultChart(one)}`}
-${table(faulty)}`
-  })
-  return section('Faults, and who could write', shown.map(card))
+${hasChart && html`${drawFaultChart(one)}${legend()}`}
+${table(faults)}`)
 }
 
 function legend(): Html {
@@ -27,5 +42,5 @@ function legend(): Html {
   )
   return html`<p class="legend">${entries}
 <span><svg width="16" height="14" aria-hidden="true"><rect class="silent" width="16" height="14"/></svg>
-nobody could write</span></p>`
+write outage</span></p>`
 }

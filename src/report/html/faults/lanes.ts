@@ -21,8 +21,14 @@ export interface Lane {
 
 const STATES = wordTable({
   ...{ pause: 'paused', isolate: 'isolated', upgrade: 'upgraded', wipe: 'wiped' },
-  'stop-replication': 'does not replicate',
+  'stop-replication': 'not replicating',
 })
+
+const WRITE_OUTCOMES = {
+  acknowledged: 'acknowledged',
+  refused: 'rejected',
+  unknown: 'without a response',
+}
 
 export function nodeLanes(one: CaseFaults): readonly Lane[] {
   const { faults, leaders, sessions } = one
@@ -56,7 +62,9 @@ function listUptime(one: CaseFaults, name: string): readonly LaneSegment[] {
   const leading = listLeaderPeriods(one).filter(({ node }) => node === name)
   return [
     { kind: 'up', fromMs: 0, toMs: one.elapsedMs, word: '' },
-    ...leading.map(({ fromMs, toMs }) => ({ kind: 'leads', fromMs, toMs, word: 'leads' }) as const),
+    ...leading.map(
+      ({ fromMs, toMs }) => ({ kind: 'leads', fromMs, toMs, word: 'leader' }) as const,
+    ),
   ]
 }
 
@@ -65,7 +73,9 @@ export function sessionLanes({ sessions }: CaseFaults): readonly Lane[] {
   const sorted = sessions.toSorted((a, b) => byName(a.session, b.session))
   return sorted.map(({ session: name, writes }) => ({
     name,
-    title: `${name}: ${[...groupBy(writes, ({ end, node }) => `${end}${node ? ` (${node})` : ''}`)]
+    title: `${name}: ${[
+      ...groupBy(writes, ({ end, node }) => `${WRITE_OUTCOMES[end]}${node ? ` (${node})` : ''}`),
+    ]
       .map(([end, same]) => `${formatCount(sum(same, ({ count }) => count))} ${end}`)
       .join(', ')}`,
     stretches: writes.map(({ end: kind, node = '', atMs, ms }) => {

@@ -4,7 +4,7 @@ import { type Html, html } from '../template.js'
 /** All charts of a case share a width and a time axis, so that they line up when stacked. */
 const WIDTH = 1000
 const LEFT = 62
-const RIGHT = 12
+const RIGHT = 20
 export const RIGHT_EDGE = WIDTH - RIGHT
 /** Room for the upper half of a label at the top, and for the numbers of the time axis. */
 const ABOVE = 8

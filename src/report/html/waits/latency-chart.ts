@@ -25,7 +25,7 @@ export function drawLatencyChart(kinds: readonly WaitKind[], elapsedMs: number):
   }
   const levels = Array.from({ length: decades + 1 }, (_, at) => MS_MIN * 10 ** at)
   return chart(
-    'How long each connection and statement took, by the time when it began',
+    'Latency of each connection and statement, by start time',
     HEIGHT,
     html`${timeAxis(elapsedMs, HEIGHT)}
 ${levels.map((ms) => html`${levelLine(y(ms))}${leftLabel(y(ms), formatDuration(ms))}`)}

@@ -25,7 +25,7 @@ export function sessionLanes(kinds: readonly WaitKind[], elapsedMs: number): Htm
   const labels = names.filter((_, at) => at % labelEvery === 0)
   const thickness = roundToTenths(laneHeight > 3 ? laneHeight * FILLED : laneHeight)
   return chart(
-    'When each session waited for the endpoint',
+    'When each session waited for the server',
     height,
     html`${timeAxis(elapsedMs, height)}
 ${labels.map((name) => leftLabel(lanes.get(name) ?? 0, visible(name)))}
@@ -68,10 +68,10 @@ function bars({ waits, colour }: WaitKind, { lanes, x, thickness }: Drawn): Html
   return html`<path stroke="${colour}" stroke-width="${thickness}" d="${drawn.join('')}"/>\n`
 }
 
-/** Example: `s17: 24 waits of 3.4 s in all, the longest 1.2 s for ATTACH`. */
+/** Example: `s17: 24 waits, 3.4 s in total, longest 1.2 s (ATTACH)`. */
 function laneText(session: string, waits: readonly Wait[]): string {
   const [longest] = waits.toSorted((a, b) => b.ms - a.ms)
   const total = formatDuration(waits.reduce((sum, { ms }) => sum + ms, 0))
-  const most = longest ? `, the longest ${formatDuration(longest.ms)} for ${longest.what}` : ''
-  return visible(`${session}: ${plural(waits.length, 'wait')} of ${total} in all${most}`)
+  const most = longest ? `, longest ${formatDuration(longest.ms)} (${longest.what})` : ''
+  return visible(`${session}: ${plural(waits.length, 'wait')}, ${total} in total${most}`)
 }

@@ -22,7 +22,7 @@ ${table(loadTable(load))}
 <p class="soft small">${ownLoadText(load)}</p>
 ${group && group.waits.length > 0 && charts(group)}`
   })
-  return section('How long clients waited', card(html`${cases}`))
+  return section('Client latency', card(html`${cases}`))
 }
 
 function longestMs({ load }: WaitedGroup): number {
@@ -31,12 +31,12 @@ function longestMs({ load }: WaitedGroup): number {
 
 function charts({ waits: all, load }: WaitedGroup): Html {
   const kinds = kindsOf(all)
-  return html`<h4>How long each wait took, by the time when it began</h4>
+  return html`<h4>Latency over time</h4>
 ${legend(kinds)}
 ${drawLatencyChart(kinds, load.elapsedMs)}
-<h4>The sessions, and when each of them waited</h4>
+<h4>Waits per session</h4>
 ${sessionLanes(kinds, load.elapsedMs)}
-<h4>The longest waits</h4>
+<h4>Longest waits</h4>
 ${longestTable(all)}`
 }
 
@@ -47,9 +47,9 @@ function legend(kinds: readonly WaitKind[]): Html {
   )
   return html`<p class="legend">${entries}
 <span><svg width="22" height="10" aria-hidden="true"><path class="share half" d="M0 5h22"/></svg>
-half were not longer</span>
+median</span>
 <span><svg width="22" height="10" aria-hidden="true"><path class="share" d="M0 5h22"/></svg>
-90 % were not longer</span></p>`
+90th percentile</span></p>`
 }
 
 function longestTable(all: WaitedGroup['waits']): Html {
@@ -61,10 +61,10 @@ function longestTable(all: WaitedGroup['waits']): Html {
       session,
       what,
       formatDuration(atMs),
-      because ?? 'done',
+      because ?? 'ok',
     ])
-  const heads = ['took', 'session', 'for', 'began at', 'answer']
-  return table({ heads, rows, numbers: ['took', 'began at'] })
+  const heads = ['duration', 'session', 'operation', 'start', 'result']
+  return table({ heads, rows, numbers: ['duration', 'start'] })
 }
 
 export type WaitKind = ReturnType<typeof kindsOf>[number]
@@ -87,14 +87,14 @@ export function kindsOf(waits: readonly Wait[]) {
   )
   const colourOf = (what: string) => COLOURS[named.indexOf(what)]
   const kinds = [
-    { name: 'others', colour: OTHERS_COLOUR, waits: done.filter(isOther) },
+    { name: 'other', colour: OTHERS_COLOUR, waits: done.filter(isOther) },
     ...named.map((what) => ({
       name: what,
       colour: colourOf(what) ?? '',
       waits: filterByKind(done, what),
     })),
     { name: CONNECT, colour: CONNECT_COLOUR, waits: filterByKind(done, CONNECT) },
-    { name: 'not done', colour: FAILED_COLOUR, waits: waits.filter((one) => !done.includes(one)) },
+    { name: 'failed', colour: FAILED_COLOUR, waits: waits.filter((one) => !done.includes(one)) },
   ]
   return kinds.filter((kind) => kind.waits.length > 0)
 
