@@ -23,7 +23,7 @@ import { checkWriteResponse } from './write-responses.js'
 export const acknowledgedWrites = defineOracle({
   name: 'acknowledged-writes',
   summary:
-    'Of many writes at once, each acknowledged one is there exactly once, with its own count and its own rows, and a refused one fails alone.',
+    'Each acknowledged concurrent write is stored exactly once, returns its own count and rows, and is not affected by a rejected one.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   appliesTo: ({ concurrent }) => concurrent?.clients.some(hasWrites) === true,
@@ -33,9 +33,9 @@ export const acknowledgedWrites = defineOracle({
     const asked = askedIn(events).filter(({ outcomes }) => outcomes.at(-1)?.kind === 'rows')
     const reads = (what: string) => asked.filter(({ about }) => about === what)
     if (!writes.some(({ end }) => end === 'done'))
-      return inconclusiveVerdict('the endpoint has acknowledged no write')
+      return inconclusiveVerdict('the server acknowledged no write')
     if (reads('all rows').length === 0)
-      return inconclusiveVerdict('nobody could read the rows afterwards')
+      return inconclusiveVerdict('no session could read the rows afterward')
     const [whole, right] = [wholeReads(asked), computeExpectedRows(writes)]
     // Check the final contents first, because they say the most about the cause.
     const found =
@@ -48,8 +48,7 @@ export const acknowledgedWrites = defineOracle({
     const isOld =
       found?.mismatch === 'stale-read' && concurrent && mayLeaderBeOld(concurrent, profile)
     if (found && !isOld) return verdictOf([found], noteUnansweredWrites(writes))
-    if (whole.length === 0)
-      return inconclusiveVerdict('the endpoint sends fewer rows than it counts')
+    if (whole.length === 0) return inconclusiveVerdict('the server sent fewer rows than it counted')
     return verdictOf([], noteUnansweredWrites(writes))
   },
 })
@@ -70,7 +69,7 @@ function checkReadYourWrites({
   const last = outcomes.at(-1)
   const said = last?.kind === 'rows' ? (last.rows[0] ?? []) : []
   if (describeRow(said) === describeRow(row)) return undefined
-  const summary = `a session does not see what it has written: ${session}`
+  const summary = `a session does not see its own writes: ${session}`
   return buildWriteMismatch(
     'stale-read',
     { code: 'own-write-invisible', summary },
@@ -90,7 +89,12 @@ function rulesOf(concurrent: Concurrent | undefined, { reads, followers }: Profi
 
 function noteUnansweredWrites(writes: readonly AnsweredWrite[]): readonly Ignored[] {
   return writes.some(({ end }) => end === 'unknown')
-    ? [{ what: 'whether writes without an answer are there', because: 'either is right' }]
+    ? [
+        {
+          what: 'whether writes without a response were applied',
+          because: 'both outcomes are valid',
+        },
+      ]
     : []
 }
 

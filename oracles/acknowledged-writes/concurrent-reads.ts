@@ -111,8 +111,8 @@ function describeWrongSums(
   const isOld = states.slice(0, from).some(isShown)
   const right = states.slice(from, end).map(formatSums)
   const summary = isOld
-    ? `a read shows a state that is too old: the rows of ${writer}, read by ${read.session}`
-    : `a read shows what was never there: the rows of ${writer}, read by ${read.session}`
+    ? `stale read: ${read.session} read an old version of the rows of ${writer}`
+    : `a read returns a state that never existed: ${read.session} read the rows of ${writer}`
   return buildWriteMismatch(
     isOld ? 'stale-read' : 'state',
     { code: isOld ? 'stale-read' : 'unwritten-state', summary },

@@ -65,7 +65,7 @@ export function checkFinalRows(
     const own = right.get(key ?? '')
     if (!own) return describeStrayRow(session, row)
     if (found.has(key ?? '')) {
-      const summary = `a write is there twice: one of ${own.by.session}, as ${session} reads it`
+      const summary = `a write was applied twice: written by ${own.by.session}, read by ${session}`
       const sides = { right: `${key} once`, found: `${key} more than once`, write: own.by }
       return buildWriteMismatch('double-commit', { code: 'duplicate-write', summary }, sides)
     }
@@ -79,7 +79,7 @@ export function checkFinalRows(
 }
 
 function describeStrayRow(session: string, row: Row): Mismatch {
-  const summary = `a row is there that nobody has written: ${row[0]}, as ${session} reads it`
+  const summary = `a row exists that no client wrote: ${row[0]}, read by ${session}`
   return buildWriteMismatch(
     'stray-commit',
     { code: 'unwritten-value', summary },
@@ -112,12 +112,12 @@ function describeWrongValue({ key, value, session }: FoundValue, row: ExpectedRo
   const isTwice = value !== null && right !== null && Number(value) > Number(right)
   const [kind, code, what] =
     by.end === 'refused'
-      ? (['stray-commit', 'rejected-write-visible', 'a write that was refused is there'] as const)
+      ? (['stray-commit', 'rejected-write-visible', 'a rejected write was applied'] as const)
       : isTwice
-        ? (['double-commit', 'duplicate-write', 'a write is done twice'] as const)
+        ? (['double-commit', 'duplicate-write', 'a write was applied twice'] as const)
         : (['lost-commit', 'lost-write', 'an acknowledged write is lost'] as const)
   const text = (one: string | null) => (one === null ? `no row ${key}` : `${key} | ${one}`)
-  const summary = `${what}: one of ${by.session}, as ${session} reads it`
+  const summary = `${what}: written by ${by.session}, read by ${session}`
   return buildWriteMismatch(
     kind,
     { code, summary },

@@ -59,18 +59,18 @@ function checkCounterOrder(
   for (const [at, one] of counts.entries()) {
     const next = counts[at - 1]
     if (next?.number === one.number) {
-      const summary = `two writes add to counter ${counter} and are given the same number: ${one.write.session} and ${next.write.session}`
+      const summary = `two increments of counter ${counter} returned the same number: ${one.write.session} and ${next.write.session}`
       return buildWriteMismatch(
         'value',
         { code: 'duplicate-counter-value', summary },
         {
-          right: 'each write sees those before it',
+          right: 'each increment sees the earlier ones',
           found: `${one.number} for both`,
         },
       )
     }
     if (earliest && earliest.write.request.completedNs < one.write.request.invokedNs) {
-      const summary = `a later write to counter ${counter} is given an earlier number: ${one.write.session} after ${earliest.write.session}`
+      const summary = `a later increment of counter ${counter} returned a lower number: ${one.write.session} after ${earliest.write.session}`
       return buildWriteMismatch(
         'order',
         { code: 'real-time-order', summary },
@@ -107,8 +107,8 @@ function checkCounterTotal(
     const [kind, code, what] =
       total < done
         ? (['lost-commit', 'lost-write', 'an acknowledged write is lost'] as const)
-        : (['double-commit', 'duplicate-write', 'a write is done twice'] as const)
-    const summary = `${what}: one to counter ${counter}, as ${session} reads it`
+        : (['double-commit', 'duplicate-write', 'a write was applied twice'] as const)
+    const summary = `${what}: an increment of counter ${counter}, read by ${session}`
     return buildWriteMismatch(
       kind,
       { code, summary },

@@ -22,20 +22,20 @@ export function checkWriteResponse(write: AnsweredWrite): Mismatch | undefined {
   const found = outcome.kind === 'error' ? outcome.message : describeOutcome(outcome)
   if (expected.kind === 'violates') {
     if (end === 'refused') return undefined
-    const summary = `a write that violates a constraint is acknowledged: one of ${session}`
+    const summary = `a write that violates a constraint was acknowledged: session ${session}`
     return buildWriteMismatch(
       'outcome',
       { code: 'missing-error', summary },
-      { right: 'an error of the class constraint', found, write },
+      { right: 'a constraint error', found, write },
     )
   }
   if (end === 'refused') {
     if (outcome.kind !== 'error' || outcome.errorClass !== 'constraint') return undefined
-    const summary = `a write is refused for a constraint that it does not violate: one of ${session}`
+    const summary = `a valid write was rejected with a constraint error: session ${session}`
     return buildWriteMismatch(
       'outcome',
       { code: 'unexpected-error', summary },
-      { right: 'the write is done', found, write },
+      { right: 'the write succeeds', found, write },
     )
   }
   // Check rows first: a swapped response has both wrong rows and a swapped count, but the counts
@@ -54,7 +54,7 @@ function checkAffectedRows(write: AnsweredWrite): Mismatch | undefined {
   const reported = reportedCountOf(write)
   if (expected.kind !== 'changes' || reported === undefined || reported === expected.rows.length)
     return undefined
-  const summary = `a write has not its own count: one of ${session}`
+  const summary = `a write returned the wrong row count: session ${session}`
   return buildWriteMismatch(
     'affected-rows',
     { code: 'wrong-affected-rows', summary },
@@ -72,7 +72,7 @@ function checkReturningRows(write: AnsweredWrite): Mismatch | undefined {
   const right = expected.rows.map(({ key, before, after }): Row => [key, after ?? before])
   const said = outcome?.kind === 'rows' ? outcome.rows : []
   if (textOf(right) === textOf(said)) return undefined
-  const summary = `RETURNING does not give the rows of its own write: one of ${session}`
+  const summary = `RETURNING did not return the rows that the statement wrote: session ${session}`
   const found = outcome?.kind === 'done' ? 'no result set' : textOf(said) || 'no rows'
   const code = outcome?.kind === 'done' ? 'missing-result-set' : 'wrong-value'
   return buildWriteMismatch('value', { code, summary }, { right: textOf(right), found, write })

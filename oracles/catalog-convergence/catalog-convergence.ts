@@ -22,7 +22,7 @@ const SHOWN_MAX = 5
 export const catalogConvergence = defineOracle({
   name: 'catalog-convergence',
   summary:
-    'After many sessions have attached databases at once, every node lists those that the acknowledged statements explain.',
+    'After concurrent ATTACH and DETACH statements, every node lists exactly the databases that were acknowledged.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   appliesTo: ({ concurrent }) =>
@@ -64,7 +64,7 @@ function findMissingAfterAttach(events: readonly ClientEvent[]): Mismatch | unde
     if (last?.kind !== 'error' || !/not exist|not found|no catalog/i.test(last.message)) continue
     const name = /\$\{(?:db|schema):\w+\}/.exec(sql)?.[0]
     if (name === undefined || there.get(name) !== true) continue
-    const summary = `an acknowledged database is not there: ${event.session} at ${sql}`
+    const summary = `an acknowledged database is missing: ${event.session} at ${sql}`
     return buildMismatch(
       'state',
       { code: 'database-missing', summary },
@@ -85,8 +85,8 @@ function findUnexplainedListing(
       const own = byName.get(name) ?? []
       if (listPossibleFinalStates(own).has(list.has(name))) continue
       const [what, right, said] = list.has(name)
-        ? ['a database is there that must not be', 'not listed', 'listed']
-        : ['an acknowledged database is not there', 'listed', 'not listed']
+        ? ['an unexpected database is listed', 'not listed', 'listed']
+        : ['an acknowledged database is missing', 'listed', 'not listed']
       const last = own.at(-1)
       const by = last ? `, last ${last.makes ? 'made' : 'dropped'} by ${last.session}` : ''
       const summary = `${what}: ${name} in the list of ${session}${by}`
@@ -119,7 +119,7 @@ function findDivergentLists(lists: Lists): Mismatch | undefined {
     const only = [without(first[1], other[1]), without(other[1], first[1])]
     if (only.every(({ length }) => length === 0)) continue
     const [left, right] = only.map((names) => names.slice(0, SHOWN_MAX).join(', ') || 'no more')
-    const summary = `nodes list different databases: those of ${first[0]} and ${other[0]}`
+    const summary = `nodes list different databases: ${first[0]} and ${other[0]}`
     return buildMismatch(
       'nodes',
       { code: 'database-lists-diverge', summary },

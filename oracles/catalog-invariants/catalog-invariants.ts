@@ -22,7 +22,7 @@ import { type CheckResults, type InvariantViolation, readChecks } from './violat
 export const catalogInvariants = defineOracle({
   name: ORACLE,
   summary:
-    'Behind commits and at the end, on every node, a DuckLake catalog is sound: snapshots, ids, versions, references, files, rows; and old versions show what they showed.',
+    'A DuckLake catalog is consistent on every node after commits (snapshots, ids, versions, references, files and rows), and old snapshots do not change.',
   judgesSubjectAlone: true,
   checks: checksOf,
   askInPlan: (evidence) => {
@@ -53,7 +53,7 @@ function judgeCatalogs(evidence: Evidence): Verdict {
   const shown = findSubjectFailure(evidence, sides)
   const apart = shown && findEarlierDivergence(evidence, shown)
   if (apart !== undefined) {
-    const because = `step ${apart + 1} failed on the subject alone, and an unsound catalog may follow from that`
+    const because = `step ${apart + 1} failed only on the subject, which may have left the catalog inconsistent`
     return { kind: 'inconclusive', because, ignored }
   }
   if (shown?.kind === 'violation')
@@ -66,7 +66,7 @@ function judgeCatalogs(evidence: Evidence): Verdict {
   if (subject.answered > 0 || !silent) {
     return agree(distinctIgnored([...ignored, ...both.map(ignoredOnBoth)]))
   }
-  const because = `no check was answered by the subject: ${silent.because}`
+  const because = `the subject returned a result for no check: ${silent.because}`
   return { kind: 'inconclusive', because, ignored }
 }
 
@@ -75,8 +75,8 @@ function knownClientCause({ invariant }: InvariantViolation): string | undefined
 }
 
 function ignoredOnBoth(one: InvariantViolation): Ignored {
-  const because = `the client itself breaks it: ${knownClientCause(one)}`
-  return { what: `${one.invariant}, which does not hold`, because }
+  const because = `the DuckLake client causes this violation: ${knownClientCause(one)}`
+  return { what: `a violation of ${one.invariant}`, because }
 }
 
 /**
@@ -179,7 +179,7 @@ function listIgnoredChecks({ plan, subject }: Evidence, judged: CheckResults): r
     ...(skipped ? [SKIPPED] : []),
     ...(atEnd.some(({ hasExpired }) => hasExpired) ? [EXPIRED] : []),
     ...judged.unanswered.map(({ record, because }) => ({
-      what: `the check "${record.check.label}" of a catalog`,
+      what: `the catalog check "${record.check.label}"`,
       because,
     })),
     ...listSoftViolations(judged),
@@ -187,15 +187,15 @@ function listIgnoredChecks({ plan, subject }: Evidence, judged: CheckResults): r
 }
 
 const BY_ITSELF: Ignored = {
-  what: 'every other rule of a catalog',
-  because: 'the case asks for one of them by itself',
+  what: 'the other catalog invariants',
+  because: 'the case checks one invariant itself',
 }
 const SKIPPED: Ignored = {
-  what: 'the catalog behind some commits',
-  because: 'it is asked about at a few places of each plan, and at the end',
+  what: 'the catalog after some commits',
+  because: 'the catalog is checked at a few points of each case and at its end',
 }
 const EXPIRED: Ignored = {
-  what: 'S2, snapshot ids without a gap',
+  what: 'S2, consecutive snapshot ids',
   because: 'snapshots may have expired',
 }
 
@@ -203,6 +203,6 @@ function listSoftViolations({ violations }: CheckResults): readonly Ignored[] {
   return violations.flatMap(({ invariant }) => {
     const known = BY_ID.get(invariant)
     if (known?.severity !== 'soft') return []
-    return [{ what: `${invariant}, which does not hold`, because: known.why }]
+    return [{ what: `a violation of ${invariant}`, because: known.why }]
   })
 }

@@ -19,14 +19,14 @@ export const BEHAVIOR: readonly Omit<Invariant, 'sql'>[] = [
   {
     id: 'B1',
     severity: 'hard',
-    says: 'a version shows the same tables with the same rows as long as it has not expired',
-    why: 'time travel would tell a past that never was',
+    says: 'a snapshot keeps the same tables and rows until it expires',
+    why: 'time travel would return data that never existed',
   },
   {
     id: 'B2',
     severity: 'hard',
     says: 'the counters of a snapshot never change',
-    why: 'a commit that lost its race, or was rolled back, has left a trace',
+    why: 'a commit that lost a race or was rolled back has left changes behind',
   },
 ]
 
@@ -44,7 +44,7 @@ export function buildViolationMismatch(
   ignored: readonly Ignored[],
 ): Mismatch {
   const [first] = violations
-  if (!first) throw new Error('nothing is broken')
+  if (!first) throw new Error('expected at least one violation')
   const { invariant, after } = first
   const alike = violations.filter((one) => one.invariant === invariant && one.after === after)
   const rows = [...new Set(alike.map(rowText))]
@@ -89,7 +89,7 @@ export function buildSharedViolationVerdict(
   ignored: readonly Ignored[],
 ): Inconclusive {
   const where = describePosition(plan, first)
-  const because = `the plan itself makes an unsound catalog: ${first.invariant} does not hold on either side, seen ${where}: ${rowText(first)}`
+  const because = `the case itself makes the catalog inconsistent: both sides violate ${first.invariant} ${where}: ${rowText(first)}`
   return { kind: 'inconclusive', because, ignored }
 }
 
@@ -106,7 +106,7 @@ function describePosition(
   plan: Plan,
   { after, session }: { readonly after: number; readonly session: string },
 ): string {
-  const afterStep = after === plan.steps.length ? 'at the end' : `behind step ${after + 1}`
+  const afterStep = after === plan.steps.length ? 'at the end' : `after step ${after + 1}`
   const where = stepOf(plan, after) === undefined ? afterStep : `by step ${after + 1}`
   return `${where} in session ${session}`
 }

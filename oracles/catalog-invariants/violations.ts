@@ -60,11 +60,11 @@ function toUnansweredCheck(record: CheckRecord): UnansweredCheck | undefined {
 function explainMissingRows(outcome: Outcome): string {
   switch (outcome.kind) {
     case 'error':
-      return `it was refused with an error of class ${outcome.errorClass}`
+      return `it failed with a ${outcome.errorClass} error`
     case 'unknown':
-      return `there was no answer: ${outcome.reason}`
+      return `it got no response: ${outcome.reason}`
     default:
-      return 'the answer has no rows'
+      return 'the response has no rows'
   }
 }
 

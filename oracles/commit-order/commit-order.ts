@@ -30,7 +30,7 @@ import { findFirstDivergence } from './prefix.js'
 export const commitOrder = defineOracle({
   name: 'commit-order',
   summary:
-    'What clients at once committed is there once, in an order that agrees with time, and gives the same when it is done again in that order.',
+    'Concurrent commits are each stored once, in an order that is consistent with real time, and a serial replay in that order gives the same results.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   appliesTo: ({ concurrent }) => concurrent !== undefined && hasAttempts(concurrent.clients),
@@ -64,7 +64,7 @@ function judgeRun(run: Run, profile: Profile): Verdict {
 }
 
 function leftOut({ leftOut }: Concurrent): readonly Ignored[] {
-  return leftOut.map(({ because }) => ({ what: because, because: 'they prove nothing' }))
+  return leftOut.map(({ because }) => ({ what: because, because: 'they provide no evidence' }))
 }
 
 /** An undefined order means that no node could report one. */
@@ -92,8 +92,8 @@ function findStaleRead({ concurrent }: Run, attempts: readonly Attempt[], profil
 }
 
 const NOT_REPLAYED: Ignored = {
-  what: 'whether the order gives the same when it is done again',
-  because: 'there is no reference to do it on',
+  what: 'whether a serial replay gives the same results',
+  because: 'there is no reference',
 }
 
 function wasReplayed({ reference }: Run): boolean {

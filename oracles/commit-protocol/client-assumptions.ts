@@ -20,7 +20,7 @@ function checkFailedCommits({ hollow }: CommitProtocolTrace): readonly Mismatch[
     facts: { postgresRule: 'command-tag' },
     stepIndex,
     summary:
-      'the COMMIT of a transaction that had failed is answered as a commit: the client believes that it has committed',
+      'COMMIT of a failed transaction reports success, so the client believes that it committed',
     reference: `ROLLBACK, behind ${describeOutcome(because)}`,
     subject: tag ?? '',
     ignored: [],

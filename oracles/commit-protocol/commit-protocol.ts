@@ -20,7 +20,7 @@ import { checkSessionReads, checkSnapshotReads } from './reads.js'
 export const commitProtocol = defineOracle({
   name: 'commit-protocol',
   summary:
-    'What a DuckLake client needs to commit: of racing commits one wins, the loser is told so in its words, nothing uncommitted shows.',
+    'Of concurrent DuckLake commits exactly one wins, the others get an error that makes the client retry, and uncommitted changes are never visible.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   appliesTo: (evidence, profile) => !isEmptyTrace(protocolOf(evidence, profile)),
@@ -54,8 +54,7 @@ function agreeIfChecked({ attempts, skippedCount }: CommitProtocolTrace): Verdic
 function withRisks(verdict: Verdict, { atRisk }: CommitProtocolTrace): Verdict {
   const told = atRisk.map(({ warning }) => ({
     what: `a COMMIT that was acknowledged with a warning (${warning.sqlstate}: ${warning.message})`,
-    because:
-      'it may be lost; a DuckLake client never sees a warning, and believes that it has committed',
+    because: 'the commit may be lost, and a DuckLake client ignores warnings',
   }))
   return { ...verdict, ignored: distinctIgnored([...verdict.ignored, ...told]) }
 }

@@ -35,8 +35,8 @@ function findMultipleWinners(group: readonly CommitAttempt[]): readonly Mismatch
       code: 'duplicate-snapshot',
       stepIndex: Math.max(first.end.stepIndex, second.end.stepIndex),
       summary:
-        `two commits of snapshot ${first.id} were acknowledged: both DuckLake clients believe that they have committed, ` +
-        'and the changes of one are lost or stand under the snapshot of the other',
+        `two commits of snapshot ${first.id} were acknowledged: both DuckLake clients believe that they committed, ` +
+        'and the changes of one are lost or belong to the snapshot of the other',
       reference: 'one COMMIT succeeds, the other fails with 23505 or 40001',
       subject: [first, second].map(describeWinner).join('\n'),
       ignored: [],
@@ -62,8 +62,8 @@ function findRaceWithoutWinner(group: readonly CommitAttempt[]): readonly Mismat
       code: 'race-without-winner',
       stepIndex: last.end.stepIndex,
       summary:
-        `nobody has won snapshot ${last.id}: every DuckLake client tries again, at most ten times, ` +
-        'and then its user gets the error',
+        `no commit of snapshot ${last.id} succeeded: each DuckLake client retries up to ten times ` +
+        'and then reports the error to its user',
       reference: 'one COMMIT succeeds',
       subject: refused.map(({ end }) => describeOutcome(end.failure)).join('\n'),
       ignored: [],
@@ -133,8 +133,8 @@ function checkLostRaceError({ id, beganAt, end }: RefusedAttempt): readonly Mism
   if (beganAt === end.stepIndex && /transaction is aborted/i.test(end.failure.message)) return []
   if (!hasRetryWord(end)) {
     const summary =
-      `the error of the lost race for snapshot ${id} has none of the words for which a DuckLake client retries: ` +
-      'it does not retry, its user gets the error and the commit is lost'
+      `the error for the lost race for snapshot ${id} contains none of the words that make a DuckLake client retry, ` +
+      'so the commit fails'
     return [
       {
         ...common,
@@ -146,8 +146,8 @@ function checkLostRaceError({ id, beganAt, end }: RefusedAttempt): readonly Mism
   }
   if (end.failure.sqlstate === undefined || isRaceState(end)) return []
   const summary =
-    `the lost race for snapshot ${id} has SQLSTATE ${end.failure.sqlstate}: a DuckLake client retries by the text alone, ` +
-    'while drivers, proxies and other clients, which go by SQLSTATE, give up'
+    `the lost race for snapshot ${id} has SQLSTATE ${end.failure.sqlstate}: a DuckLake client retries based on the message, ` +
+    'but drivers, proxies and other clients rely on the SQLSTATE and give up'
   return [
     {
       ...common,

@@ -55,8 +55,8 @@ function checkRepeatableRead(
   const [due, got] = [first?.id, read.id]
   if (!isBound || due === undefined || got === undefined || due === got) return undefined
   const summary =
-    'the newest snapshot changes inside of a transaction that only reads: a DuckLake client reads its catalog at one ' +
-    'snapshot and its files at another, and commits on top of what it has not seen'
+    'the newest snapshot changes within a read-only transaction: a DuckLake client reads its catalog at one ' +
+    'snapshot and its files at another, and commits on top of changes that it has not seen'
   return mismatch(read, 'value', {
     code: 'non-repeatable-read',
     summary,
@@ -71,8 +71,8 @@ function checkMonotonicRead(read: LatestRead, before: readonly LatestRead[]): Mi
   const newest = greatest(seen.map(({ id }) => id))
   if (newest === undefined || read.id === undefined || read.id >= newest) return undefined
   const summary =
-    'an older snapshot comes after a newer one in the same session: what a DuckLake client has seen is gone for its next ' +
-    'transaction, and its next commit takes an id that is taken'
+    'a session reads an older snapshot after a newer one: a DuckLake client loses changes in its next ' +
+    'transaction, and its next commit uses an id that is already taken'
   return mismatch(read, 'value', {
     code: 'non-monotonic-read',
     summary,
@@ -94,7 +94,7 @@ function checkCommittedRead(
       end.kind !== 'rolled-back' && end.kind !== 'refused' && end.stepIndex < read.stepIndex,
   )
   if (begun.length === 0 || isCommitted) return undefined
-  const summary = `snapshot ${read.id} is read that nobody has committed: a DuckLake client builds on tables and files which may never be`
+  const summary = `uncommitted snapshot ${read.id} is visible: a DuckLake client builds on tables and files that may never exist`
   return mismatch(read, 'value', {
     code: 'uncommitted-read',
     summary,
@@ -115,8 +115,8 @@ function checkFreshRead(
   const newest = greatest(acknowledged.map(({ id }) => id))
   if (newest === undefined || read.id === undefined || read.id >= newest) return undefined
   const summary =
-    `snapshot ${newest} was acknowledged and is not there: its DuckLake client believes that it has committed, ` +
-    'and the next one takes the same id'
+    `snapshot ${newest} was acknowledged but is missing: its DuckLake client believes that it committed, ` +
+    'and the next client uses the same id'
   return mismatch(read, 'value', {
     code: 'stale-read',
     summary,

@@ -22,7 +22,7 @@ const columns: Rule = {
   },
   wrongIn: failOnAnyRow(
     'constant-folding',
-    'a query has other rows when its constants are columns',
+    'a query returns different rows if its constants are replaced with columns',
   ),
 }
 
@@ -51,6 +51,7 @@ function buildChecksumQuery([list, condition]: readonly string[], from: string):
 
 export const constants = defineContradictionOracle({
   name: 'constants',
-  summary: 'Without a reference: a query has the same rows when its constants are columns.',
+  summary:
+    'Without a reference: a query returns the same rows if its constants are replaced with columns.',
   rules: [columns],
 })

@@ -174,7 +174,7 @@ function findCrash(answers: readonly Outcome[]): (Contradiction & { isCrash: tru
   const hasEnded = last?.kind === 'unknown' && last.reason === 'crash'
   // If the process had already died, it never received this check.
   if (!hasEnded || last.isSent === false) return undefined
-  const summary = 'a question about this query ends the process'
+  const summary = 'an oracle query derived from this query crashes the process'
   return { code: 'process-died', summary, details: describeOutcome(last), isCrash: true }
 }
 
@@ -198,8 +198,8 @@ function mismatchOf(
 /** The reference contradicts itself in the same way, so the subject is not at fault. */
 function ignoredOnBoth({ check }: Wrong): Ignored {
   return {
-    what: `the rows of ${check.about}, whose parts do not fit together`,
-    because: 'the reference counts them in the same way: run it with --reference none',
+    what: `the inconsistent row counts of ${check.about}`,
+    because: 'the reference returns the same counts; use --reference none to report them',
   }
 }
 

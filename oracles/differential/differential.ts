@@ -32,7 +32,7 @@ const AS_BAG: Determined = { rows: 'bag', because: 'no total order is known' }
 export const differential = defineOracle({
   name: 'differential',
   summary:
-    'Reference and subject give the same outcome for every statement: columns, types, rows, counts, error class, status.',
+    'The reference and the subject return the same columns, types, rows, counts, error class and transaction status for every statement.',
   judge: (evidence, profile) => judgeSteps(evidence, profile),
   judgeEachStep: (evidence, profile) => {
     const rules = { profile, hasPrecisions: sendsPrecisions(evidence.subject, profile) }
@@ -172,7 +172,7 @@ function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRules): V
         ? waitsForAnother(evidence, stepIndex, profile)
         : undefined
     if (holder !== undefined) {
-      const because = `a statement was not answered while the transaction of session ${holder} was open`
+      const because = `a statement got no response while session ${holder} had an open transaction`
       return { kind: 'inconclusive', because, stepIndex, ignored }
     }
     if (compared.kind !== 'different') continue
@@ -181,7 +181,7 @@ function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRules): V
       !isAbortedFirst(evidence, stepIndex, answer)
     )
       return { kind: 'mismatch', ...compared.difference, stepIndex, ignored }
-    ignored.push({ what: 'error class', because: 'the transaction was aborted before' })
+    ignored.push({ what: 'error class', because: 'the transaction was already aborted' })
   }
   return profile.status === 'untold' ? agree(ignored) : compareStatus(reference, subject, ignored)
 }
@@ -227,8 +227,8 @@ function findMissingResults({ outcomes: right }: StepRecord, subject: StepRecord
 function ignoreOracleQuery({ plan }: Evidence, stepIndex: number): Ignored | undefined {
   const question = questionIn(statementAt(plan, stepIndex)?.sql ?? '')
   if (!question) return undefined
-  const because = `the oracle ${question.oracle} judges it`
-  return { what: `the answer to the question ${question.rule}`, because }
+  const because = `the oracle ${question.oracle} checks it`
+  return { what: `the result of the oracle query ${question.rule}`, because }
 }
 
 /**
@@ -254,7 +254,7 @@ function findTruncationByCancel(
     mismatch: 'outcome',
     stepIndex,
     code: 'truncated-by-cancel',
-    summary: 'a cancelled query ends as if it were complete, and its answer is not the whole one',
+    summary: 'a cancelled query ends as if it were complete, but its result is truncated',
     reference: describeOutcome(reference.outcomes.at(-1)),
     subject: describeOutcome(answer),
     ignored: [],
@@ -276,7 +276,7 @@ function findCancelRace({ plan, ...sides }: Evidence, stepIndex: number): Verdic
   if (afterMs === undefined || !isCut || !ended) return undefined
   const nsMax = BigInt(afterMs + CANCEL_ARRIVES_MS) * 1_000_000n
   if (ended.completedNs - ended.invokedNs > nsMax) return undefined
-  const because = 'one side was done before its cancel request came'
+  const because = 'one side finished before its cancel request arrived'
   return { kind: 'inconclusive', because, stepIndex, ignored: [] }
 }
 
@@ -304,7 +304,7 @@ function isUndetermined({ unrepeated }: Evidence, stepIndex: number, answer: num
 }
 
 function ignoreNondeterministic({ because }: Determined): Ignored {
-  return { what: 'the answer to a statement', because }
+  return { what: 'the result of a statement', because }
 }
 
 function listIgnoredParts(
@@ -324,7 +324,7 @@ const IGNORED_PARTS: Readonly<Record<Determined['rows'], string | undefined>> = 
   ties: undefined,
   bag: 'row order',
   count: 'row contents',
-  columns: 'the rows, their number included',
+  columns: 'the rows and the row count',
   none: 'the whole result',
 }
 

@@ -32,7 +32,7 @@ interface Write {
 
 export const failover = defineOracle({
   name: 'failover',
-  summary: 'Clients wrote when a node failed, and could write again afterwards.',
+  summary: 'Clients were writing when a node failed, and could write again afterward.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   appliesTo: ({ concurrent }) => faultsIn(concurrent?.clients.flat() ?? []).length > 0,
@@ -60,7 +60,11 @@ export const failover = defineOracle({
       const silent = findFaultWithoutTakeover(episode, writes)
       if (silent)
         return verdictOf([
-          buildFailoverMismatch('no-takeover', silent, 'only when the fault was undone'),
+          buildFailoverMismatch(
+            'no-takeover',
+            silent,
+            'writes resumed only after the fault was undone',
+          ),
         ])
       if (!writes.some((one) => one.isAcknowledged && one.invokedNs > last.completedNs))
         return verdictOf([
@@ -113,7 +117,7 @@ function explainIdleClients(fault: FaultEvent, writes: readonly Write[]): string
   const isUnderWay = (one: Write) => one.invokedNs < completedNs && one.completedNs > invokedNs
   if (!writes.some(isBefore))
     return `no write was acknowledged in the second before ${describeFault(fault)}`
-  return writes.some(isUnderWay) ? undefined : `no write was under way at ${describeFault(fault)}`
+  return writes.some(isUnderWay) ? undefined : `no write was in progress at ${describeFault(fault)}`
 }
 
 /** A fault's error comes from a shell command, so it has no class or SQLSTATE. */
@@ -127,8 +131,8 @@ function describeFault({ action, node }: FaultEvent): string {
 
 const SUMMARIES = {
   'no-recovery': 'the cluster does not recover',
-  'no-takeover': 'nobody can write',
-  'writes-not-resumed': 'clients cannot write any more',
+  'no-takeover': 'no client can write',
+  'writes-not-resumed': 'writes do not resume',
 } as const
 
 function buildFailoverMismatch(

@@ -14,7 +14,7 @@ import { findOrderAnomaly, type Visibility } from './wrong-order.js'
 
 export const isolation = defineOracle({
   name: 'isolation',
-  summary: 'Transactions at once keep the isolation level that they asked for, on every node.',
+  summary: 'Concurrent transactions get the isolation level that they requested, on every node.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   appliesTo: ({ concurrent }) => concurrent?.clients.some(hasTransactions) === true,

@@ -11,7 +11,7 @@ const GROWTHS_MIN = 4
 export const leaks = defineOracle({
   name: 'leaks',
   summary:
-    'Sessions, databases, open files and memory are back at their level whenever many sessions have left.',
+    'The numbers of sessions, databases and open files, and the memory use, return to their earlier level after sessions disconnect.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   needsRepetition: true,
@@ -54,8 +54,8 @@ function leakOf(what: string, series: readonly MeasuredLevel[]): Mismatch | unde
     code: 'resource-leak',
     facts: { variant: what },
     stepIndex: undefined,
-    summary: `${what} grow each time that sessions come and leave`,
-    reference: `${what}: ${first}, and the same whenever the sessions have left`,
+    summary: `${what} grow with each round of connections`,
+    reference: `${what}: ${first} after every round`,
     subject: `${what}: ${[first, ...others].join(', then ')}`,
     ignored: [],
   }

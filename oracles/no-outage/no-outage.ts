@@ -2,7 +2,7 @@ import { agree, defineOracle, outageIn } from '../../src/building-blocks.js'
 
 export const noOutage = defineOracle({
   name: 'no-outage',
-  summary: 'No server crashes or freezes while clients run at once.',
+  summary: 'The server does not crash or freeze under concurrent clients.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   appliesTo: ({ concurrent }) => concurrent !== undefined,

@@ -25,7 +25,7 @@ const FEW = 2
 export const noStall = defineOracle({
   name: 'no-stall',
   summary:
-    'Of many sessions at once, none waits much longer than the endpoint needs for those who came before.',
+    'No concurrent session waits much longer than the server needs for the requests ahead of it.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   needsRepetition: true,
@@ -39,7 +39,7 @@ export const noStall = defineOracle({
       ({ outcome, invokedNs }) => outcome?.kind === 'unknown' && invokedNs > silentNs,
     )
     if (unanswered?.outcome?.kind === 'unknown') {
-      const because = `the endpoint answers nobody any more: ${unanswered.outcome.detail}`
+      const because = `the server stopped responding: ${unanswered.outcome.detail}`
       return { kind: 'inconclusive', because, ignored: [] }
     }
     const alone = measureUncontended(calm)
@@ -49,7 +49,7 @@ export const noStall = defineOracle({
       ({ wait }) => lost === undefined || wait.completedNs <= lost.completedNs,
     )
     if (lost?.outcome?.kind === 'unknown' && before.length === 0 && stalls.length > 0) {
-      const because = `sessions waited long after others had lost their connections: ${lost.outcome.detail}`
+      const because = `sessions stalled after others had lost their connections: ${lost.outcome.detail}`
       return { kind: 'inconclusive', because, ignored: [] }
     }
     return verdictOf(mismatchOf(before, alone))
@@ -146,9 +146,9 @@ function mismatchOf(
       code: 'stall',
       facts: { name: wait.what },
       stepIndex: undefined,
-      summary: `${wait.what} stalls: ${wait.session} waited ${seconds(wait.ms)} s, and ${others.length} other waits are like it`,
+      summary: `${wait.what} stalls: ${wait.session} waited ${seconds(wait.ms)} s, with ${others.length} similar waits`,
       reference: `${wait.what} with ${FEW} sessions: ${right}`,
-      subject: `${wait.what} in the storm: ${seconds(wait.ms)} s; the ${count} that came before and were answered meanwhile take ${seconds(workMs)} s one after the other`,
+      subject: `${wait.what} in the storm: ${seconds(wait.ms)} s; the ${count} requests ahead of it take ${seconds(workMs)} s if run sequentially`,
       ignored: [],
     },
   ]

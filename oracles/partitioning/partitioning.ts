@@ -19,7 +19,7 @@ const STEPS_PER_CHECK = 40
 export const partitioning = defineContradictionOracle({
   name: ORACLE,
   summary:
-    'The rows for which the condition of a query is true, false and NULL are all of its rows, and a filter keeps as many as the condition is true for. Without a reference the same for groups, aggregates and different rows.',
+    'The rows for which a condition is true, false and NULL add up to all rows, and a filter keeps exactly the true ones. Without a reference, this also covers HAVING, aggregates and DISTINCT.',
   rules: [where, having, distinct, aggregate],
   besideReference: filtersOf,
 })

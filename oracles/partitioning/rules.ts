@@ -35,7 +35,7 @@ export const where: Rule = {
     const parts = `true for ${whenTrue}, false for ${whenFalse} and NULL for ${whenNull} of ${all} rows`
     const isWhole = Number(all) === Number(whenTrue) + Number(whenFalse) + Number(whenNull)
     if (isWhole) {
-      const summary = `a filter keeps ${whenTrue} rows, and its condition is true for ${found}`
+      const summary = `a filter keeps ${whenTrue} rows, but its condition is true for ${found}`
       const facts = { expected: String(found), actual: String(whenTrue) }
       return { code: 'filter-count', facts, summary, details: parts }
     }
@@ -59,7 +59,7 @@ export const having: Rule = {
   ],
   wrongIn: failOnAnyRow(
     'having-partition',
-    'the groups that HAVING keeps and leaves out are not all groups',
+    'the groups that HAVING keeps and removes do not add up to all groups',
   ),
   question: ({ parts: query }) => {
     if (!query) return undefined
@@ -96,7 +96,7 @@ export const distinct: Rule = {
   ],
   wrongIn: failOnAnyRow(
     'distinct-partition',
-    'the different rows of a query are not those of its parts',
+    'the distinct rows of a query differ from those of its partitions',
   ),
   question: ({ parts: query }) => {
     if (!query) return undefined
@@ -154,7 +154,10 @@ export const aggregate: Rule = {
   (SELECT ${both} FROM (${parts.join('\n    UNION ALL ')}) AS each_part) AS parts
 WHERE ${wrong.join('\n  OR ')}`
   },
-  wrongIn: failOnAnyRow('aggregate-partition', 'an aggregate of all rows is not that of its parts'),
+  wrongIn: failOnAnyRow(
+    'aggregate-partition',
+    'an aggregate over all rows differs from the combined aggregates of its partitions',
+  ),
 }
 
 interface Call {

@@ -17,7 +17,7 @@ import {
  */
 export const serverLog = defineOracle({
   name: 'server-log',
-  summary: 'The log of the server has no report of a sanitizer, no panic and no failed assertion.',
+  summary: 'The server log contains no sanitizer report, panic or failed assertion.',
   judgesSubjectAlone: true,
   readsLog: true,
   mayMissCanary: true,
@@ -62,8 +62,8 @@ function explainIgnoredReport(
   { outcomes }: StepRecord,
   texts: readonly string[],
 ): string | undefined {
-  if (texts.some((sql) => sql.includes(line))) return 'a statement that the server logs has it'
+  if (texts.some((sql) => sql.includes(line))) return 'it is part of a logged statement'
   // Standalone DuckDB raises internal errors too. Other oracles compare the errors that reach the client.
   const isTold = line.startsWith('INTERNAL Error') && outcomes.some((one) => !isSuccess(one))
-  return isTold ? 'the client was told the same' : undefined
+  return isTold ? 'the client received the same message' : undefined
 }

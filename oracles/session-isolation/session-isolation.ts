@@ -17,12 +17,18 @@ const NEW = 'new session'
  * leaked in.
  */
 const CLEAN_SESSION_CHECKS: ReadonlyMap<string, Described> = new Map([
-  [NEW, { code: 'session-state-inherited', summary: 'a new session has what another has set' }],
+  [
+    NEW,
+    {
+      code: 'session-state-inherited',
+      summary: 'a new session inherits the state of another session',
+    },
+  ],
   [
     'discarded session',
     {
       code: 'session-state-not-discarded',
-      summary: 'a session still has after DISCARD ALL what was set before',
+      summary: 'session state survives DISCARD ALL',
     },
   ],
 ])
@@ -30,7 +36,7 @@ const CLEAN_SESSION_CHECKS: ReadonlyMap<string, Described> = new Map([
 export const sessionIsolation = defineOracle({
   name: 'session-isolation',
   summary:
-    'The default database, settings and temporary tables of one session never show in another.',
+    'The default database, settings and temporary tables of a session are never visible in another session.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   appliesTo: ({ concurrent }) =>
@@ -76,7 +82,7 @@ function findForeignObject(event: ClientEvent): readonly Mismatch[] {
   if (event.kind !== 'statement') return []
   const failure = failureIn(event)
   if (!failure || !/already exists/i.test(failure)) return []
-  const summary = `what a session makes for itself is there already: ${event.session} at ${event.statement.sql}`
+  const summary = `a session-local object already exists in a new session: ${event.session} at ${event.statement.sql}`
   return [leak({ code: 'session-object-exists', summary }, ['done'], [failure])]
 }
 

@@ -21,7 +21,7 @@ const PATHS = {
 export const settings = defineContradictionOracle({
   name: 'settings',
   summary:
-    'Without a reference: a query has the same rows with its optimizers off, and with other threads, joins and orders of rows inside.',
+    'Without a reference: a query returns the same rows with optimizers disabled, and with different thread, join and ordering settings.',
   rules: [
     defineSettingsRule('optimizers', 'PRAGMA disable_optimizer', 'PRAGMA enable_optimizer'),
     defineSettingsRule(
@@ -54,7 +54,7 @@ function defineSettingsRule(name: string, set: string, reset: string): Rule {
         return {
           code: 'setting-causes-error',
           facts: { variant: name },
-          summary: `a query ends with an internal error under other settings (${name})`,
+          summary: `a query fails with an internal error under different settings (${name})`,
           details: other.message,
         }
       return other?.kind === 'rows' ? difference(first, other, { sql, name }) : undefined

@@ -15,7 +15,7 @@ import { isSameDefinition } from './definitions.js'
 export const state = defineOracle({
   name: 'state',
   summary:
-    'After the plan, catalog and contents are the same on the reference and on every node of the subject.',
+    'After a case, the catalog and table contents are the same on the reference and on every node of the subject.',
   requires: ['duckdb-catalog', 'schemas'],
   readsState: true,
   // Without an order of their commits, nobody knows which state is right.
@@ -28,7 +28,7 @@ function judgeStates(evidence: Evidence): Verdict {
   if (decided) return decided
   const [reference] = reports(evidence.reference.state)
   const [first, ...others] = reports(evidence.subject.state)
-  if (!reference || !first) return inconclusive('no end state was read')
+  if (!reference || !first) return inconclusive('the final state was not read')
   const moved = new Set(evidence.unrepeated?.objects)
   const mismatches = [
     ...others.map((node) => compare(first, node, 'nodes', new Set())),
@@ -40,21 +40,22 @@ function judgeStates(evidence: Evidence): Verdict {
   )
 }
 
-const NOT_REPEATED = 'the reference itself ends in another state when it runs the same again'
+const NOT_REPEATED = 'the final state of the reference is nondeterministic'
 
 /** A statement without an answer, one that only the subject refused, or a node that could not be queried. */
 function undecided(evidence: Evidence): Verdict | undefined {
   const refused = evidence.subject.records.find((record) => isRefused(record, evidence.reference))
   if (refused) return inconclusive(`the subject does not support step ${refused.stepIndex + 1}`)
   const kept = evidence.reference.records.find((record) => isKept(record, evidence.subject))
-  if (kept) return inconclusive(`step ${kept.stepIndex + 1} was sent to one side alone`)
+  if (kept) return inconclusive(`step ${kept.stepIndex + 1} was sent to only one side`)
   for (const side of ['reference', 'subject'] as const) {
     const history = evidence[side]
     const lost = history.records.find(
       (record) =>
         !record.isReopened && record.outcomes.some((outcome) => outcome.kind === 'unknown'),
     )
-    if (lost) return inconclusive(`step ${lost.stepIndex + 1} on the ${side} is unknown`)
+    if (lost)
+      return inconclusive(`the outcome of step ${lost.stepIndex + 1} on the ${side} is unknown`)
     for (const report of history.state) {
       if (report.kind === 'unavailable') {
         return inconclusive(`${side} ${report.node}: ${report.reason}`)

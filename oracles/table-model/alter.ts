@@ -30,7 +30,7 @@ export async function alterTable(
   const table = knownTable(moment.tables, before)
   const [item, ...others] = alter.children.find(({ kind }) => kind === 'list')?.children ?? []
   const what = item?.children[0]?.children[0]
-  if (!what || others.length > 0) throw new NotPredicted('it changes several things of a table')
+  if (!what || others.length > 0) throw new NotPredicted('it makes several changes to a table')
   return { before, after: await altered(command, { table, what }, moment) }
 }
 
@@ -63,7 +63,7 @@ async function altered(
     case 'AlterColumn':
       return alterColumn(command, { table, what }, moment)
     default:
-      throw new NotPredicted('it changes a table in a way that the model does not know')
+      throw new NotPredicted('the model does not support this ALTER TABLE')
   }
 }
 
@@ -153,7 +153,7 @@ async function alterColumn(
     case 'AlterType':
       return withType(command, { table, at, change }, moment)
     default:
-      throw new NotPredicted('it changes a column in a way that the model does not know')
+      throw new NotPredicted('the model does not support this ALTER COLUMN')
   }
 }
 

@@ -50,7 +50,7 @@ function endOf(token: SyntaxTree['tokens'][number] | undefined): number {
 
 function givenValue(place: string, params: readonly Parameter[]): string {
   const given = params[Number(place.slice(1)) - 1]
-  if (!given) throw new NotPredicted('its parameters have names')
+  if (!given) throw new NotPredicted('it has named parameters')
   return `CAST(${stringLiteral(given.text)} AS ${given.type})`
 }
 
@@ -76,6 +76,6 @@ export function tablesIn({ tree }: Command, node: SyntaxNode): readonly string[]
 /** The name of a table. One with a schema in front of it may be another table than the model's. */
 export function tableName({ tree }: Command, node: SyntaxNode | undefined): string {
   if (!node || node.end - node.start !== 1)
-    throw new NotPredicted('it names a table with its schema')
+    throw new NotPredicted('it uses a schema-qualified table name')
   return lastName(tree, node)
 }

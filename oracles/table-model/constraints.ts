@@ -96,7 +96,7 @@ export function keyValue(table: ModelTable, key: readonly string[], row: Row): s
     const type = table.columns[at]?.type ?? ''
     const isPlainFloat = /^(?:FLOAT|DOUBLE)$/.test(type) && row[at] !== '-0'
     if (!isPlainFloat && !COMPARED.test(type))
-      throw new NotPredicted('the type of a key has several texts for one value')
+      throw new NotPredicted('equal values of the key type can have different text forms')
     return row[at] ?? null
   })
   return cells.includes(null) ? undefined : JSON.stringify(cells)

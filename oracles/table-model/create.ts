@@ -25,7 +25,7 @@ async function fromQuery(
   const as = partOf(create, 'CreateTableAs')
   const query = partOf(as, 'Statement')
   if (!query || partOf(as, 'IdentifierList', 'WithData', 'WithList', 'PartitionSortedOptions'))
-    throw new NotPredicted('it creates a table in a way that the model does not know')
+    throw new NotPredicted('the model does not support this CREATE TABLE')
   const before = withTables(tables, tablesIn(command, query), neededIn(command, query))
   const answer = await ask(evaluate, `${before}SELECT * FROM (${textIn(command, query)})`)
   const columns = answer.columns.map((column) => ({ name: column.name, type: nameOfType(column) }))
@@ -172,7 +172,7 @@ export function constraintIn(command: Command, element: SyntaxNode): Draft {
       return { foreignKeys: references ? [foreignKeyIn(command, references, columns ?? [])] : [] }
     }
     default:
-      throw new NotPredicted('a constraint is of a kind that the model does not know')
+      throw new NotPredicted('the model does not support this kind of constraint')
   }
 }
 

@@ -60,10 +60,10 @@ const HARMLESS = new Set([
 const SETTINGS = new Set(['SetStatement', 'ResetStatement', 'UseStatement', 'PragmaStatement'])
 const DEFINITIONS = new Set(['CreateStatement', 'AlterStatement', 'DropStatement'])
 const CHANGES_ROWS = /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE|COPY)\b/
-const NOT_RUN = 'the endpoint refuses it before it runs it'
+const NOT_RUN = 'the server rejected it before execution'
 const FOREIGN_KEY_LIMITS =
   'DuckDB rejects some valid changes of a table that a foreign key references'
-const IN_OTHER_ORDER = 'another transaction has changed the table as well'
+const IN_OTHER_ORDER = 'another transaction also changed the table'
 
 class Follower {
   readonly tables = new SessionTables()
@@ -178,7 +178,7 @@ class Follower {
       if (isSuccess(outcome)) this.tables.put(session, name, change.table)
       said = due
         ? this.due(due, session)
-        : { because: 'DuckDB itself is known to answer it wrongly' }
+        : { because: 'DuckDB is known to return a wrong result for it' }
     } catch (error) {
       said = saidBy(error)
       if (isSuccess(outcome)) this.tables.forget(session, [name])
@@ -271,7 +271,7 @@ type Said =
   | { readonly outcome: Outcome; readonly compare?: Comparison }
   | { readonly because: string }
 
-const NO_ORDER: Comparison = { rows: 'bag', because: 'the model of the tables has no order' }
+const NO_ORDER: Comparison = { rows: 'bag', because: 'the table model has no row order' }
 
 /** What an error of the model means. Throws any other error. */
 function saidBy(error: unknown): Said {
@@ -291,5 +291,5 @@ const OF_SESSION =
 /** Throws NotPredicted for a statement with such a function, or with a volatile one. */
 function checkCalls(sql: string): void {
   if (volatileCall(sql) !== undefined || OF_SESSION.test(sql))
-    throw new NotPredicted('it calls a function whose value is not determined')
+    throw new NotPredicted('it calls a nondeterministic function')
 }

@@ -113,7 +113,8 @@ function conflictOf(command: Command, table: ModelTable): OnConflict {
   if (or && /ignore$/i.test(textIn(command, or))) return { kind: 'nothing' }
   const [key, ...others] = table.keys
   if (or) {
-    if (!key || others.length > 0) throw new NotPredicted('it replaces rows by one of several keys')
+    if (!key || others.length > 0)
+      throw new NotPredicted('it replaces rows in a table with several keys')
     const named = listIn(partOf(node, 'InsertColumnList'))?.children.map((one) =>
       textIn(command, one),
     )
@@ -132,7 +133,7 @@ function conflictOf(command: Command, table: ModelTable): OnConflict {
   const update = nodeOf(clause, 'OnConflictUpdate')
   if (!update && !columns) return { kind: 'nothing' }
   if (!chosen || (!columns && others.length > 0))
-    throw new NotPredicted('it does not say which key it means')
+    throw new NotPredicted('its conflict target is ambiguous')
   if (!update) return { kind: 'nothing', key: chosen }
   return { kind: 'update', key: chosen, set: assignmentsIn(command, update) }
 }

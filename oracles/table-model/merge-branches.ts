@@ -47,7 +47,7 @@ export function branchesOf(command: Command, table: ModelTable, names: Names): r
 }
 
 /** DuckDB takes such a branch last: https://github.com/duckdb/duckdb/issues/22624 */
-const WITHOUT_CONDITION = 'other branches follow one that has no condition'
+const WITHOUT_CONDITION = 'a MERGE branch follows an unconditional one'
 
 function kindOf(branch: SyntaxNode): string {
   const clause = nodeOf(branch, 'MatchedClause', 'NotMatchedClause')

@@ -109,7 +109,7 @@ async function applied(
     if (!branch || branch.does === 'nothing') continue
     const number = key === null ? moment.nextRow() : Number(key)
     if (changed.has(number) || gone.has(number))
-      throw new NotPredicted('several rows of another table change one row')
+      throw new NotPredicted('several source rows match one target row')
     const old = table.rows.get(number) ?? []
     const first = branches.slice(0, Number(chosen)).reduce((sum, { set }) => sum + set.length, 0)
     if (branch.does === 'delete') gone.set(number, old)

@@ -31,7 +31,7 @@ export async function ask(evaluate: Evaluate, query: string): Promise<Answer> {
   if (outcome.kind === 'rows') return outcome
   if (outcome.kind === 'error' && OF_VALUES.has(outcome.errorClass))
     throw new Refused(outcome.errorClass)
-  throw new NotPredicted('an expression needs more than the tables that the model knows')
+  throw new NotPredicted('an expression uses objects that the model does not have')
 }
 
 /** The column with the number of each row, by which the model finds it again in the answer. */
@@ -45,7 +45,7 @@ export function relation(
 ): string {
   const types = columns.map(({ type }) => parseDuckType(type))
   if (types.some((type) => lostOnWire(type) !== undefined))
-    throw new NotPredicted('it reads a column of a type whose values have no text of their own')
+    throw new NotPredicted('it reads a column whose values have no unique text form')
   const values = rows.map(
     (row) => `(${row.map((cell, at) => literal(cell, types[at])).join(', ')})`,
   )

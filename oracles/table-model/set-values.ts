@@ -26,7 +26,7 @@ export function assignmentsIn(command: Command, node: SyntaxNode): readonly Assi
   return list.children.map((item) => {
     const [target, value] = item.children[0]?.children ?? []
     if (!target || !value || target.end - target.start !== 1)
-      throw new NotPredicted('it sets a part of a value')
+      throw new NotPredicted('it updates part of a nested value')
     return toAssignment(command, target, value)
   })
 }
@@ -37,7 +37,8 @@ function readTuple(command: Command, tuple: SyntaxNode | undefined): readonly As
   const right = partOf(tuple, 'Expression')
   const row = right && nodeOf(right, 'ParenthesisExpression')
   const values = row?.start === right?.start ? listIn(row)?.children : undefined
-  if (values?.length !== targets.length) throw new NotPredicted('it sets several columns at once')
+  if (values?.length !== targets.length)
+    throw new NotPredicted('it assigns several columns from one expression')
   return targets.map((target, at) => toAssignment(command, target, values[at] as SyntaxNode))
 }
 
@@ -81,7 +82,7 @@ export async function setRows(
   const changed = new Map<number, Row>()
   for (const [key, ...values] of found) {
     const number = Number(key)
-    if (changed.has(number)) throw new NotPredicted('several rows of another table change one row')
+    if (changed.has(number)) throw new NotPredicted('several source rows match one target row')
     const row = [...(table.rows.get(number) ?? [])]
     places.forEach((at, index) => {
       const from = copied[index]

@@ -21,7 +21,7 @@ const ORACLE = 'table-model'
 export const tableModel = defineOracle({
   name: ORACLE,
   summary:
-    'Every statement that changes rows answers as a model of the tables does, and leaves the rows that the model has.',
+    'Every write returns the same result as a model of the tables, and leaves the same rows.',
   judgesSubjectAlone: true,
   standsForReference: true,
   mayMissCanary: true,
@@ -56,8 +56,7 @@ function judge(evidence: Evidence, profile: Profile): Verdict {
       )
       records[stepIndex] = { ...record, outcomes }
       steps[stepIndex] = comparedAs(plan.steps[stepIndex] as Step, prediction.compare)
-    } else if (prediction.isWrite)
-      unchecked.push({ what: 'a change of rows', because: prediction.because })
+    } else if (prediction.isWrite) unchecked.push({ what: 'a write', because: prediction.because })
   }
   const reference = { ...subject, records }
   const verdict = differential.judge({ plan: { ...plan, steps }, reference, subject }, profile)

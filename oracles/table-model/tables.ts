@@ -47,9 +47,9 @@ export const ROWS_MAX = 10_000
 
 export function knownTable(tables: Tables, name: string): ModelTable & { rows: RowsByNumber } {
   const table = tables.get(name)
-  if (!table) throw new NotPredicted('it changes or reads what is not a table of the model')
+  if (!table) throw new NotPredicted('it uses a table that the model does not have')
   const { rows } = table
-  if (!rows) throw new NotPredicted('the rows of a table were not known before it')
+  if (!rows) throw new NotPredicted('the earlier contents of a table are unknown')
   if (rows.size > ROWS_MAX) throw new NotPredicted('a table has too many rows')
   return { ...table, rows }
 }

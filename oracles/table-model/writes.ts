@@ -67,7 +67,7 @@ export async function copyIn(
           (one) => table.columns[columnAt(table, identifierName(one))] as ModelColumn,
         )
   const texts = copiedRows({ copy, columns }, data)
-  if (!texts) throw new NotPredicted('the data of a COPY are refused')
+  if (!texts) throw new NotPredicted('the COPY data is invalid')
   const given = { names: columns.map(({ name }) => name), rows: await cast(columns, texts, moment) }
   const change = await insertNew(table, await filled(table, given, moment), moment)
   return { change, due: { kind: 'done', affected: change.affected } }

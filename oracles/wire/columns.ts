@@ -8,14 +8,14 @@ export function diffColumns(
 ): FirstDifference | undefined {
   const names = [left, right].map((columns) => columns.map(({ name }) => name).join(', '))
   if (names[0] !== names[1]) {
-    return firstDifference('column-names', 'the columns have other names', names)
+    return firstDifference('column-names', 'the column names differ', names)
   }
   const types = [left, right].map((columns) =>
     columns.map(({ name, type }) => `${name} ${typeText(type)}`).join(', '),
   )
   return types[0] === types[1]
     ? undefined
-    : firstDifference('type', 'the columns have other types', types)
+    : firstDifference('type', 'the column types differ', types)
 }
 
 export function typeText(type: DeclaredType): string {

@@ -46,7 +46,7 @@ function explainInconclusive(
 ): string | undefined {
   const all = [...first.record.outcomes, ...other.record.outcomes]
   return all.some((outcome) => outcome.kind === 'unknown' && outcome.reason === 'timeout')
-    ? 'a statement took too long'
+    ? 'a statement timed out'
     : undefined
 }
 
@@ -76,7 +76,9 @@ function compareOne(
   if (left?.kind === right?.kind || isDescribed || stoppedBeforeError(left, right, pair.other))
     return ALIKE
   const isLost = left?.kind === 'unknown' || right?.kind === 'unknown'
-  const summary = isLost ? 'one way lost the connection' : 'one way succeeds, another does not'
+  const summary = isLost
+    ? 'one protocol mode lost the connection'
+    : 'one protocol mode succeeds and another fails'
   return only(
     firstDifference(isLost ? 'crash' : 'outcome', summary, [
       describeOutcome(left),
@@ -141,7 +143,7 @@ function diffErrors(left: Failure, right: Failure): FirstDifference | undefined 
   const hasBoth = left.sqlstate !== undefined && right.sqlstate !== undefined
   const isSame = hasBoth ? left.sqlstate === right.sqlstate : left.errorClass === right.errorClass
   if (isSame) return undefined
-  return firstDifference('error-class', 'the error has another code', [
+  return firstDifference('error-class', 'the error codes differ', [
     describeOutcome(left),
     describeOutcome(right),
   ])

@@ -68,7 +68,7 @@ const SKIPPED: CellReader = () => '(not compared)'
 const INEXACT: CellReaders = [SKIPPED, SKIPPED]
 const INEXACT_COLUMNS: Ignored = {
   what: 'columns that are not compared exactly',
-  because: 'their values are not determined',
+  because: 'their values are nondeterministic',
 }
 
 function listSkippedColumns(
@@ -79,7 +79,7 @@ function listSkippedColumns(
     readers[at] === undefined
       ? [
           {
-            what: `values of ${typeText(type)} in text against binary`,
+            what: `text versus binary values of ${typeText(type)}`,
             because: 'the binary form of this type is not known',
           },
         ]

@@ -21,7 +21,7 @@ export function explainAllowedDifference(
   if (left && right && hasAnswer(left.record) && hasAnswer(right.record))
     return (
       compareSent(left, right).firstDifference &&
-      'the reference answers these two differently as well'
+      'the reference also returns different results for these two'
     )
   const [first, other] = pair.map((one) => listWritesBefore(evidence, one).join('\n'))
   return first === other ? undefined : 'they follow different writes'

@@ -18,7 +18,7 @@ import { explainAllowedDifference } from './same-state.js'
 export const wire = defineOracle({
   name: 'wire',
   summary:
-    'The subject keeps to the protocol, and answers a statement alike however it is sent: columns, types, rows, counts, tags, errors, status.',
+    'The subject follows the protocol, and returns the same columns, types, rows, counts, tags, errors and status in every protocol mode.',
   judgesSubjectAlone: true,
   // It notices a lost row only if the statement was sent in two protocol modes.
   mayMissCanary: true,
@@ -50,14 +50,14 @@ function explainSkippedPair(
   { reads }: Profile,
 ): Ignored | undefined {
   if (reads === 'local' && first.node !== other.node) {
-    const because = 'reads are local, so that another node may be behind'
-    return { what: 'answers of another node', because }
+    const because = 'reads are local, so another node may lag'
+    return { what: 'results from another node', because }
   }
   const refused = [first, other].filter(isRefused)
   const [one] = refused
   if (!one || refused.length === 2 || hasAccepted([first, ...others], one)) return undefined
   const { delivery } = one.statement
-  return { what: 'a way to send', because: `the endpoint does not support ${delivery} here` }
+  return { what: 'a protocol mode', because: `the server does not support ${delivery} here` }
 }
 
 /**
@@ -99,7 +99,7 @@ function firstWithoutSqlstate({ subject }: Evidence): Mismatch | undefined {
   for (const { stepIndex, outcomes } of subject.records) {
     const failure = outcomes.find((outcome) => outcome.kind === 'error' && outcome.lacksSqlstate)
     if (failure?.kind !== 'error') continue
-    const summary = 'an error of the endpoint has no SQLSTATE, by which clients tell errors apart'
+    const summary = 'an error has no SQLSTATE, so clients cannot classify it'
     const subject = describeOutcome(failure)
     const reference = 'an error with five characters of SQLSTATE'
     return buildProtocolMismatch({
@@ -128,7 +128,7 @@ function judgePair(
   const because = explainAllowedDifference(evidence, [first, other])
   if (because) {
     const pair = `steps ${first.stepIndex + 1} and ${other.stepIndex + 1}`
-    return agree([...ignored, { what: `${pair}, said to be one statement`, because }])
+    return agree([...ignored, { what: `${pair}, declared to be the same statement`, because }])
   }
   return mismatch(firstDifference, first, { other, ignored })
 }

@@ -15,7 +15,7 @@ export function customWorkload(workload: Workload, file: string): Workload {
       if (error instanceof UsageError) throw error
       throw new UsageError(
         `the workload ${workload.name} failed: ${messageOf(error)}${placeOf(error, file)}`,
-        'mend the workload; docs/extending.md describes what one does',
+        'fix the workload; docs/extending.md explains how to write one',
       )
     }
   }
@@ -68,7 +68,7 @@ function checkRequired({ name, requires, leavesOut }: Workload, file: string): v
   if (unknown === undefined) return
   const [how, capability] = unknown
   throw new UsageError(
-    `${file}: the workload ${name} ${how} "${capability}", which is no capability`,
+    `${file}: the workload ${name} ${how} "${capability}", which is not a capability`,
     `the capabilities are ${known.join(', ')}`,
   )
 }
@@ -78,7 +78,7 @@ function checkedArbitrary(plans: unknown): fc.Arbitrary<Plan> {
   // The config file may have another copy of fast-check.
   if (typeof plans === 'object' && plans !== null && 'generate' in plans)
     return plans as fc.Arbitrary<Plan>
-  throw new Error('plan() returns no fast-check arbitrary')
+  throw new Error('plan() did not return a fast-check arbitrary')
 }
 
 /** The plan with what `statement` and `story` would have added. */

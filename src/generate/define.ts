@@ -51,8 +51,8 @@ export function readArguments<T extends Readonly<Record<string, number | boolean
   throw new UsageError(
     `the program ${program} cannot be started with ${JSON.stringify(args)}`,
     what === undefined
-      ? `give it a JSON object such as ${JSON.stringify(defaults)}`
-      : `"${what}" is not right; the arguments are ${JSON.stringify(defaults)}`,
+      ? `pass a JSON object such as ${JSON.stringify(defaults)}`
+      : `"${what}" is invalid; the arguments are ${JSON.stringify(defaults)}`,
   )
 }
 

@@ -12,7 +12,7 @@ export interface Dice {
 export function diceOf(salt: number): Dice {
   let state = salt | 0
   const below = (limit: number): number => {
-    assert(limit > 0, 'dice with no side')
+    assert(limit > 0, 'the limit of a random draw must be positive')
     state = (state + 0x6d2b79f5) | 0
     let bits = Math.imul(state ^ (state >>> 15), 1 | state)
     bits = (bits + Math.imul(bits ^ (bits >>> 7), 61 | bits)) ^ bits

@@ -45,6 +45,6 @@ export function compiled(
 
 function asTyped(value: unknown): Parameter {
   const parameter = value as Parameter
-  assert(typeof parameter?.type === 'string', 'a value came in without its type')
+  assert(typeof parameter?.type === 'string', 'a parameter has no type')
   return parameter
 }

@@ -11,7 +11,7 @@ export function parseSeed(text: string): bigint {
   if (seed === undefined || seed > SEED_MAX) {
     throw new UsageError(
       `"${clip(text, 80)}" is not a seed`,
-      'a seed is a whole number from 0 to 18446744073709551615, or 0x and up to 16 hexadecimal digits',
+      'use an integer from 0 to 18446744073709551615, or 0x and up to 16 hexadecimal digits',
     )
   }
   return seed

@@ -47,12 +47,12 @@ export function compareOutcomes(
   const kept = [reference, subject].find(isNotSent)
   if (kept) return compareUnsent(kept, { reference, subject })
   if (isInternal(reference) && !isInternal(subject)) {
-    const because = `the reference itself fails with an internal error: ${describeOutcome(reference)}`
+    const because = `the reference fails with an internal error: ${describeOutcome(reference)}`
     return { kind: 'undecided', because }
   }
   for (const [side, outcome] of Object.entries({ reference, subject })) {
     if (!isDiskFull(outcome)) continue
-    const because = `the disk of the ${side} is full, make room there: ${describeOutcome(outcome)}`
+    const because = `the disk of the ${side} is full; free some space: ${describeOutcome(outcome)}`
     return { kind: 'undecided', because }
   }
   if (reference?.kind === 'error' && subject?.kind === 'error')
@@ -73,8 +73,12 @@ export function compareOutcomes(
   }
   if (reference?.kind === subject?.kind) return SAME
   if (reference?.kind === 'error' && ONLY_WARNS.test(reference.message)) {
-    const because = 'PostgreSQL warns where DuckDB fails, and clients rely on that'
-    return { kind: 'ignored', what: 'a BEGIN or an end without its transaction', because }
+    const because = 'PostgreSQL only warns in this case, and clients rely on that'
+    return {
+      kind: 'ignored',
+      what: 'a nested BEGIN, or COMMIT or ROLLBACK outside a transaction',
+      because,
+    }
   }
   return buildDifferentVerdict(
     'outcome',
@@ -91,14 +95,17 @@ function describeWrongOutcome(
   if (reference?.kind === 'done' && subject?.kind === 'rows')
     return {
       code: 'unexpected-result-set',
-      summary: 'a result set came for a statement without one',
+      summary: 'expected no result set, got one',
     }
   if (reference?.kind === 'rows' && subject?.kind === 'done')
-    return { code: 'missing-result-set', summary: 'no result set came for a statement with one' }
+    return { code: 'missing-result-set', summary: 'expected a result set, got none' }
   if (subject?.kind === 'error')
-    return { code: 'unexpected-error', summary: 'the subject refuses what the reference answers' }
+    return {
+      code: 'unexpected-error',
+      summary: 'the statement succeeds on the reference but fails on the subject',
+    }
   const code = reference?.kind === 'error' ? 'missing-error' : 'wrong-outcome'
-  return { code, summary: 'the subject answers what the reference refuses' }
+  return { code, summary: 'the statement fails on the reference but succeeds on the subject' }
 }
 
 /** DuckDB's errors for a BEGIN in a transaction, and for a COMMIT or ROLLBACK outside of one. */
@@ -113,9 +120,9 @@ function compareUnknownOutcomes(
   subject: Outcome | undefined,
 ): OutcomeVerdict {
   if (reference?.kind === 'unknown' && reference.reason === 'crash' && reference.isSent === false)
-    return { kind: 'undecided', because: `there is no answer any more: ${reference.detail}` }
+    return { kind: 'undecided', because: `no further response arrived: ${reference.detail}` }
   if (subject?.kind === 'unknown' && subject.isInvalidated && subject.isSent === false)
-    return { kind: 'undecided', because: `there is no answer any more: ${subject.detail}` }
+    return { kind: 'undecided', because: `no further response arrived: ${subject.detail}` }
   const sides = [reference, subject].flatMap((one) => (one?.kind === 'unknown' ? [one] : []))
   const isLate = sides.every(({ reason, isTooLarge }) => reason === 'timeout' || isTooLarge)
   const isLarge = subject?.kind === 'unknown' && subject.isTooLarge === true
@@ -124,13 +131,13 @@ function compareUnknownOutcomes(
   }
   if (isLate && reference && reference.kind !== 'unknown') {
     const summary = isLarge
-      ? 'the answer of the subject does not end, and that of the reference does'
-      : 'the reference answers, and the subject does not'
+      ? 'the response of the subject never ends'
+      : 'the subject does not respond'
     const code = isLarge ? 'endless-response' : 'no-response'
     return buildDifferentVerdict('hang', { code, summary }, reference, subject)
   }
   if (isLate) {
-    return { kind: 'undecided', because: 'a statement took too long and may have happened or not' }
+    return { kind: 'undecided', because: 'a statement timed out, so its outcome is unknown' }
   }
   return buildDifferentVerdict('crash', describeCrash(reference, subject), reference, subject)
 }
@@ -181,14 +188,14 @@ function compareUnsent(
   if (kept.isUnread) return { kind: 'ignored', what: 'an answer', because: kept.message }
   return {
     kind: 'undecided',
-    because: `a statement was sent to one side alone: ${kept.message}`,
+    because: `a statement was sent to only one side: ${kept.message}`,
   }
 }
 
 function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
   const same = sameClass(reference, subject)
   if (same !== false && subject.lacksSqlstate) {
-    const summary = 'an error of the endpoint has no SQLSTATE, by which clients tell errors apart'
+    const summary = 'an error has no SQLSTATE, so clients cannot classify it'
     return buildDifferentVerdict(
       'protocol',
       { code: 'sqlstate-missing', summary },
@@ -197,7 +204,7 @@ function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
     )
   }
   if (same && hasFalseInternalSqlstate(subject)) {
-    const summary = `SQLSTATE ${subject.sqlstate}, by which clients tell errors apart, says that this is an internal error`
+    const summary = `SQLSTATE ${subject.sqlstate} marks an ordinary error as internal`
     return buildDifferentVerdict(
       'error-class',
       { code: 'sqlstate-internal', summary },
@@ -227,7 +234,7 @@ function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
     return { kind: 'undecided', because: `the subject does not support it: ${subject.message}` }
   }
   if (hasUnsupportedSqlstate(subject)) {
-    const summary = `SQLSTATE 0A000 says that a feature is not supported, and the text of the error does not: ${reference.errorClass} error`
+    const summary = `SQLSTATE 0A000 marks a ${reference.errorClass} error as an unsupported feature`
     return buildDifferentVerdict(
       'error-class',
       { code: 'sqlstate-unsupported', summary },

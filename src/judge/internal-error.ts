@@ -7,7 +7,7 @@ import { describeOutcome } from './describe.js'
 /** For runs without a reference. With one, `differential` compares both sides' errors. */
 export const internalErrors = defineOracle({
   name: 'internal-errors',
-  summary: 'No statement fails with an internal error of DuckDB.',
+  summary: 'No statement fails with an internal DuckDB error.',
   judgesSubjectAlone: true,
   standsForReference: true,
   mayMissCanary: true,

@@ -61,7 +61,7 @@ function mismatchOf(before: Failed, failed: Failed): Mismatch {
     mismatch: 'error-class',
     code: 'sqlstate-shared',
     stepIndex: failed.stepIndex,
-    summary: `one SQLSTATE stands for errors of different classes: ${failed.subject.sqlstate} for ${classes.join(' and ')}`,
+    summary: `errors of different classes share one SQLSTATE: ${failed.subject.sqlstate} for ${classes.join(' and ')}`,
     reference: shown('reference'),
     subject: shown('subject'),
     ignored: [],

@@ -43,7 +43,7 @@ export function comparisonAt(
 
 const READS_SEARCH_PATH = /\b(?:current_schema|(?:in_)?search_path)\b/i
 
-const NOT_REPEATED = 'the reference itself answers otherwise when it runs the same again'
+const NOT_REPEATED = 'the result of the reference is nondeterministic'
 
 /**
  * Relaxes a comparison to exclude nondeterministic parts. `none` means that not even the

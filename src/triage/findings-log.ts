@@ -109,7 +109,7 @@ export class FindingsLog implements FindingsRecord {
   }
 
   nothing(because: string, { workload, index }: CaseId): void {
-    const detail = `a mismatch of ${workload} #${index} proved nothing: ${because}`
+    const detail = `a mismatch of ${workload} #${index} was inconclusive: ${because}`
     this.emit({ type: 'incident', kind: 'other', target: this.target, detail, workload, index })
   }
 
@@ -122,7 +122,7 @@ export class FindingsLog implements FindingsRecord {
     const seconds = Math.round(Number(completedNs - invokedNs) / 1e9)
     const text = clipLine(getLostSql(cut), STATEMENT_SHOWN_MAX)
     if (seconds === 0) return
-    const detail = `when the run was ended, it had not answered for ${seconds} s: ${text}`
+    const detail = `when the run ended, it had not responded for ${seconds} s: ${text}`
     this.emit({ type: 'incident', kind: 'other', target: this.target, detail })
   }
 

@@ -52,7 +52,7 @@ export async function confirmLaggingResponses(
     mismatch: 'protocol',
     code: 'late-responses',
     stepIndex,
-    summary: 'from here on each answer is that of the statement before: the endpoint answers late',
+    summary: 'from this step on, each response belongs to the previous statement',
     reference: `SELECT '${MARKERS[1]}' gives ${MARKERS[1]}`,
     subject: `SELECT '${MARKERS[1]}' gives ${said}`,
     ignored: [],

@@ -32,7 +32,7 @@ export function buildLossMismatch(
 }
 
 function describeNoResponse(outcome: Outcome | undefined): Difference {
-  const summary = 'the statement was not answered'
+  const summary = 'the statement got no response'
   return {
     mismatch: 'hang',
     code: 'no-response',
@@ -81,10 +81,10 @@ export function describeObservation(
   isLast = true,
 ): string {
   if (!(because instanceof TargetLost))
-    return `${summary}; the time was over before it could be run again`
+    return `${summary}; the time limit was reached before it could be repeated`
   return isLast
     ? `${summary}${LOST_SINCE}${lowerFirst(because.reason)}`
-    : `${summary}; the endpoint went on, and was lost before this could be run again`
+    : `${summary}; the server continued, and was lost before the statement could be repeated`
 }
 
 /**

@@ -125,7 +125,7 @@ export class Losses {
     const lost = this.times.get(getCulpritSql(mismatch, evidence.plan)) ?? 0
     const times = mismatch.mismatch === 'hang' ? this.hangs : lost
     if (!isUnanswered(mismatch) || times < LOST_OFTEN) return undefined
-    return `${mismatch.summary}; ${times} times in this run, and not when it was run again`
+    return `${mismatch.summary}; ${times} times in this run, but it did not reproduce`
   }
 
   /**

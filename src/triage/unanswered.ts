@@ -18,7 +18,7 @@ const ANY = { rows: 'none', because: 'there is no answer' } as const
  */
 export const unanswered = defineOracle({
   name: 'differential',
-  summary: 'The subject answers every statement that the reference answers.',
+  summary: 'The subject responds to every statement that the reference responds to.',
   judge: judgeEach,
 })
 

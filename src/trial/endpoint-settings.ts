@@ -125,8 +125,8 @@ export function differingSettings(
   return pairs.map(({ name, left, right }) => {
     const fact = `the setting ${name} is "${left}" on the reference and "${right}" on the subject`
     return QUIET.some((quiet) => quiet === name)
-      ? `${fact}; it decides only between answers that are all right`
-      : `warning: ${fact}; answers that hang on it are reported as differences`
+      ? `${fact}; it only selects among valid results`
+      : `warning: ${fact}; results that depend on it are reported as mismatches`
   })
 }
 

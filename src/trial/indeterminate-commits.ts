@@ -143,9 +143,9 @@ export function lostCommitsText(commits: readonly DecidedCommit[]): string | und
   const read = commits.filter(({ found }) => found !== 'unread')
   const by =
     read.length === 0
-      ? `and nothing that came later depends on ${isOne ? 'it' : 'them'}`
+      ? `and no later result depends on ${isOne ? 'it' : 'them'}`
       : `decided by ${isOne ? 'a later read' : 'later reads'}: ${countsText(commits)}`
-  return `${many} unknown, ${by}; the client gets an error, whether the commit is there or not`
+  return `${many} unknown, ${by}; the client gets an error whether or not the commit was applied`
 }
 
 function countsText(commits: readonly DecidedCommit[]): string {

@@ -71,11 +71,11 @@ export function leftOutAt(
   const feature = findPostgresFeature(sql, left)
   if (isSuccess(right)) {
     const more = feature ?? (readsPostgresCatalog(sql, left) ? CATALOG : undefined)
-    return more && `the subject has it and DuckDB does not: ${more}`
+    return more && `the subject supports it and DuckDB does not: ${more}`
   }
   const isSame = compareOutcomes(left, right, rules).kind !== 'different'
   return isSame && expect === undefined && feature !== undefined
-    ? `only PostgreSQL has it, and neither side: ${feature}`
+    ? `it is specific to PostgreSQL, and neither side supports it: ${feature}`
     : undefined
 }
 

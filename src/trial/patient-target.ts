@@ -53,7 +53,7 @@ export class PatientTarget implements AllMembers<Target> {
   get frozen(): TargetLost | undefined {
     const ms = this.times.longSilenceMs
     if (ms === undefined) return undefined
-    const reason = `it answered nothing in the last ${Math.round(ms / 1000)} s of the run`
+    const reason = `it did not respond in the last ${Math.round(ms / 1000)} s of the run`
     return new TargetLost(this.facts.name, reason)
   }
 

@@ -15,14 +15,14 @@ export function describeOutcomeOf(trial: Trial): string {
   if (shown) {
     const { mismatch, summary, stepIndex } = shown.mismatch
     const where = stepIndex === undefined ? 'at the end' : `at step ${stepIndex + 1}`
-    return clipLine(`another difference ${where}: ${mismatch}, ${summary}`, SHOWN_MAX)
+    return clipLine(`a different mismatch ${where}: ${mismatch}, ${summary}`, SHOWN_MAX)
   }
   const unclear = trial.verdicts.find(({ verdict }) => verdict.kind === 'inconclusive')?.verdict
   if (unclear?.kind === 'inconclusive')
-    return clipLine(`nothing can be said: ${unclear.because}`, SHOWN_MAX)
+    return clipLine(`inconclusive: ${unclear.because}`, SHOWN_MAX)
   return trial.verdicts.length > 0
     ? agreementText(trial.evidence.reference.target)
-    : 'no oracle has anything to judge'
+    : 'no oracle applies'
 }
 
 /**
@@ -42,7 +42,7 @@ export function refusedByReference(
     if (kinds && !kinds.has(statementKind(sql))) continue
     const kind = statementKind(splitStatements(sql)[outcomes.indexOf(error)]?.text ?? sql)
     const [said] = error.message.trimStart().split('\n', 1)
-    return clipLine(`the reference refuses ${kind}: ${said}`, SHOWN_MAX)
+    return clipLine(`the reference rejects ${kind}: ${said}`, SHOWN_MAX)
   }
-  return 'no statement is left that could show it'
+  return 'no remaining statement could reproduce it'
 }

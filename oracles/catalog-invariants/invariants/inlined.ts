@@ -2,14 +2,14 @@ import { type Invariant, invariant } from '../invariant.js'
 
 export const REGISTRY: readonly Invariant[] = [
   invariant('I1', {
-    says: 'the name of an inlined table tells its table and its schema_version',
-    why: 'a client makes the name by itself, and would not find the rows',
+    says: 'the name of an inlined table contains its table id and schema_version',
+    why: 'a client derives the name itself, and would not find the rows',
     sql: `SELECT CAST(NULL AS BIGINT), concat('table ', table_id, ' at schema_version ', schema_version, ' has its rows in ', table_name)
 FROM {M}ducklake_inlined_data_tables WHERE table_name IS NULL
 OR table_name <> concat('ducklake_inlined_data_', table_id, '_', schema_version)`,
   }),
   invariant('I2', {
-    says: 'an inlined table is registered once, for a table that is there',
+    says: 'an inlined table is registered once, for a table that exists',
     why: 'its rows would be read twice, or never removed',
     sql: `SELECT CAST(NULL AS BIGINT), concat('table ', table_id, ' at schema_version ', schema_version, ' is registered ', COUNT(*), ' times')
 FROM {M}ducklake_inlined_data_tables GROUP BY table_id, schema_version HAVING COUNT(*) > 1
@@ -26,15 +26,15 @@ export const ROWS = '{M}{T} r(ge_id, ge_begin, ge_end)'
 
 export const INLINED_ROWS: readonly Invariant[] = [
   invariant('I3', {
-    says: 'an inlined row begins at a snapshot from 0 to the newest, and ends later than it begins and not behind the newest',
-    why: 'what begins behind the newest snapshot is left by a commit that was rolled back or lost',
+    says: 'an inlined row begins and ends at existing snapshots, and ends after it begins',
+    why: 'a row beyond the newest snapshot was left by a commit that was rolled back or lost',
     sql: `SELECT COALESCE(ge_begin, ge_end), concat('{T} row ', ge_id, ' from ', ge_begin, ' to ', ge_end, ' where the newest is ', n.snapshot_id)
 FROM ${ROWS} CROSS JOIN ge_newest n WHERE ge_begin IS NULL OR ge_begin < 0 OR ge_begin > n.snapshot_id
 OR ge_end <= ge_begin OR ge_end > n.snapshot_id`,
   }),
   invariant('I4', {
-    says: 'the row ids of live inlined rows are different, and smaller than next_row_id of their table',
-    why: 'two rows of a table would have one row id: a delete of one deletes both',
+    says: 'the row ids of live inlined rows are unique and less than next_row_id of their table',
+    why: 'two rows would share a row id, so deleting one would delete both',
     sql: `SELECT MAX(ge_begin), concat('{T} row ', ge_id, ' is there ', COUNT(*), ' times') FROM ${ROWS} WHERE ge_end IS NULL
 GROUP BY ge_id HAVING COUNT(*) > 1 OR ge_id IS NULL OR ge_id < 0
 UNION ALL SELECT ge_begin, concat('{T} row ', ge_id, ' where next_row_id is ', s.next_row_id) FROM ${ROWS}
@@ -46,8 +46,8 @@ WHERE NOT EXISTS (SELECT 1 FROM {M}ducklake_table_stats s WHERE s.table_id = {t}
 
 export const INLINED_DELETES: readonly Invariant[] = [
   invariant('I5', {
-    says: 'a position of a data file is deleted once, by a delete that begins no earlier than the file and not behind the newest snapshot',
-    why: 'a count from metadata subtracts the row twice, or shows what was rolled back',
+    says: 'a position in a data file is deleted only once, between the first snapshot of the file and the newest snapshot',
+    why: 'a count computed from metadata would subtract the row twice, or include a delete that was rolled back',
     sql: `SELECT MAX(begin_snapshot), concat('{T} file ', file_id, ' row ', row_id, ' is deleted ', COUNT(*), ' times') FROM {M}{T}
 GROUP BY file_id, row_id HAVING COUNT(*) > 1
 UNION ALL SELECT d.begin_snapshot, concat('{T} file ', d.file_id, ' row ', d.row_id, ' from ', d.begin_snapshot) FROM {M}{T} d
@@ -55,18 +55,18 @@ CROSS JOIN ge_newest n LEFT JOIN {M}ducklake_data_file f ON f.data_file_id = d.f
 WHERE d.begin_snapshot IS NULL OR d.begin_snapshot > n.snapshot_id OR d.begin_snapshot < f.begin_snapshot`,
   }),
   invariant('I6', {
-    says: 'a deleted position is one of a data file of the table',
-    why: 'a count from metadata subtracts a row that is not there',
+    says: 'a deleted position exists in a data file of the table',
+    why: 'a count computed from metadata would subtract a row that does not exist',
     clientBreaks:
-      'its conflict check does not see that a compaction has replaced the file whose rows another client deletes',
+      'its conflict check misses a compaction that replaces a file while another client deletes rows from it',
     sql: `SELECT d.begin_snapshot, concat('{T} file ', d.file_id, ' row ', d.row_id, ', a file of ', COALESCE(CAST(f.record_count AS VARCHAR), 'no'), ' rows')
 FROM {M}{T} d LEFT JOIN {M}ducklake_data_file f ON f.data_file_id = d.file_id AND f.table_id = {t}
 WHERE f.data_file_id IS NULL OR d.row_id IS NULL OR d.row_id < 0 OR d.row_id >= f.record_count`,
   }),
   invariant('I7', {
     severity: 'soft',
-    says: 'delete file and inlined deletes of a live data file together take no more rows than it has',
-    why: 'soft: the client does not see a conflict between the two ways to delete (ducklake #1084, #1215)',
+    says: 'the delete file and inlined deletes of a live data file together remove at most its number of rows',
+    why: 'soft: the client detects no conflict between the two kinds of delete (ducklake #1084, #1215)',
     sql: `SELECT CAST(NULL AS BIGINT), concat('data file ', f.data_file_id, ' has ', f.record_count, ' rows, of which a delete file takes ',
 x.delete_count, ' and {T} ', COUNT(*)) FROM {M}{T} d
 JOIN {M}ducklake_data_file f ON f.data_file_id = d.file_id AND f.end_snapshot IS NULL

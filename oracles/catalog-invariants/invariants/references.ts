@@ -2,8 +2,8 @@ import { type Invariant, invariant } from '../invariant.js'
 
 export const REFERENCES: readonly Invariant[] = [
   invariant('R1', {
-    says: 'a table, view or macro lives inside the lifetime of its schema',
-    why: 'a client that loads the catalog does not find the schema, and fails',
+    says: 'a table, view or macro exists only while its schema exists',
+    why: 'a client would fail to load the catalog, because the schema is missing',
     sql: `SELECT t.b, concat(t.kind, ' ', t.id, ' from ', t.b, ' to ', t.e, ' is in schema ', t.schema_id)
 FROM (SELECT 'table' AS kind, table_id AS id, schema_id, begin_snapshot AS b, end_snapshot AS e FROM {M}ducklake_table
 UNION ALL SELECT 'view', view_id, schema_id, begin_snapshot, end_snapshot FROM {M}ducklake_view
@@ -13,8 +13,8 @@ WHERE s.schema_id IS NULL OR s.begin_snapshot > t.b
 OR (s.end_snapshot IS NOT NULL AND (t.e IS NULL OR t.e > s.end_snapshot))`,
   }),
   invariant('R2', {
-    says: 'columns, files, partitionings and sortings live inside the lifetime of their table',
-    why: 'what outlives its table is never read and never cleaned up; what comes before it belongs to another',
+    says: 'columns, files, partition keys and sort orders exist only while their table exists',
+    why: 'an entry that outlives its table is never read or cleaned up, and an earlier one belongs to a different table',
     sql: `SELECT v.b, concat(v.kind, ' ', v.id, ' from ', v.b, ' to ', v.e, ' is of table ', v.table_id)
 FROM (SELECT 'column' AS kind, column_id AS id, table_id, begin_snapshot AS b, end_snapshot AS e FROM {M}ducklake_column
 UNION ALL SELECT 'data file', data_file_id, table_id, begin_snapshot, end_snapshot FROM {M}ducklake_data_file
@@ -25,7 +25,7 @@ LEFT JOIN ge_lives l ON l.table_id = v.table_id
 WHERE l.table_id IS NULL OR l.b > v.b OR (l.e IS NOT NULL AND (v.e IS NULL OR v.e > l.e))`,
   }),
   invariant('R3', {
-    says: 'a live table has a live column at its top level',
+    says: 'a live table has at least one live top-level column',
     why: 'a client cannot load a table without columns',
     sql: `SELECT t.begin_snapshot, concat('table ', t.table_id, ' has no column') FROM {M}ducklake_table t
 WHERE t.end_snapshot IS NULL AND NOT EXISTS (SELECT 1 FROM {M}ducklake_column c
@@ -33,15 +33,15 @@ WHERE c.table_id = t.table_id AND c.end_snapshot IS NULL AND c.parent_column IS 
   }),
   invariant('R4', {
     says: 'the parent of a live column is a live column of the same table',
-    why: 'a client fails to put the nested type together',
+    why: 'a client would fail to build the nested type',
     sql: `SELECT c.begin_snapshot, concat('column ', c.column_id, ' of table ', c.table_id, ' is in column ', c.parent_column)
 FROM {M}ducklake_column c WHERE c.end_snapshot IS NULL AND c.parent_column IS NOT NULL
 AND NOT EXISTS (SELECT 1 FROM {M}ducklake_column p WHERE p.table_id = c.table_id AND p.column_id = c.parent_column
 AND p.end_snapshot IS NULL AND p.column_id <> c.column_id)`,
   }),
   invariant('R5', {
-    says: 'a live tag is of a live schema, table, view or macro, and a live column tag of a column that its live table has had',
-    why: 'a comment would come back with an object that takes the id; DROP COLUMN leaves its tags, and no column id comes twice',
+    says: 'a live tag references a live schema, table, view or macro, and a live column tag references a current or former column of a live table',
+    why: 'a comment would reappear on an object that reuses the id; DROP COLUMN keeps its tags, and column ids are never reused',
     sql: `SELECT t.begin_snapshot, concat('tag ', t.key, ' is of ', t.object_id) FROM {M}ducklake_tag t
 WHERE t.end_snapshot IS NULL AND NOT EXISTS (SELECT 1 FROM ge_versions v
 WHERE v.id = t.object_id AND v.e IS NULL AND v.kind IN ('schema', 'table', 'view', 'macro'))
@@ -53,14 +53,14 @@ OR NOT EXISTS (SELECT 1 FROM ge_versions v WHERE v.id = t.table_id AND v.e IS NU
   invariant('R6', {
     severity: 'soft',
     says: 'the data file of a live delete file is live',
-    why: 'soft: TRUNCATE and the deletion of a whole file end the data file and leave its delete file',
+    why: 'soft: TRUNCATE and deleting all rows of a file end the data file but keep its delete file',
     sql: `SELECT d.begin_snapshot, concat('delete file ', d.delete_file_id, ' is of data file ', d.data_file_id, ', which has ended')
 FROM {M}ducklake_delete_file d JOIN {M}ducklake_data_file f ON f.data_file_id = d.data_file_id
 WHERE d.end_snapshot IS NULL AND f.end_snapshot IS NOT NULL`,
   }),
   invariant('R7', {
-    says: 'a macro has an implementation, every implementation and parameter has its macro, and none is there twice',
-    why: 'a client fails to load the macro, or loads it with what belongs to another',
+    says: 'every macro has an implementation, and every implementation and parameter is unique and references a macro',
+    why: 'a client would fail to load the macro, or load parts of a different one',
     sql: `SELECT m.begin_snapshot, concat('macro ', m.macro_id, ' has no implementation') FROM {M}ducklake_macro m
 WHERE NOT EXISTS (SELECT 1 FROM {M}ducklake_macro_impl i WHERE i.macro_id = m.macro_id)
 UNION ALL SELECT CAST(NULL AS BIGINT), concat('implementation ', i.impl_id, ' is of macro ', i.macro_id) FROM {M}ducklake_macro_impl i
@@ -74,7 +74,7 @@ UNION ALL SELECT CAST(NULL AS BIGINT), concat('parameter ', column_id, ' of macr
 FROM {M}ducklake_macro_parameters GROUP BY macro_id, impl_id, column_id HAVING COUNT(*) > 1`,
   }),
   invariant('R8', {
-    says: 'a column of a partitioning belongs to a partitioning of its table and stands at a place of its own',
+    says: 'a partition column references a partitioning of its table and has a unique index',
     why: 'files would be pruned by a key that they do not have',
     sql: `SELECT CAST(NULL AS BIGINT), concat('column ', c.column_id, ' is of partitioning ', c.partition_id, ' of table ', c.table_id)
 FROM {M}ducklake_partition_column c WHERE NOT EXISTS (SELECT 1 FROM {M}ducklake_partition_info i
@@ -84,8 +84,8 @@ UNION ALL SELECT CAST(NULL AS BIGINT), concat('key ', partition_key_index, ' of 
 FROM {M}ducklake_partition_column GROUP BY partition_id, partition_key_index HAVING COUNT(*) > 1`,
   }),
   invariant('R9', {
-    says: 'an expression of a sorting belongs to a sorting of its table and stands at a place of its own, and a sorting has one',
-    why: 'files would be written in another order than the table asks for',
+    says: 'a sort order has at least one expression, and each expression references a sort order of its table and has a unique index',
+    why: 'files would be written in a different order than the table specifies',
     sql: `SELECT CAST(NULL AS BIGINT), concat('expression ', e.sort_key_index, ' is of sorting ', e.sort_id, ' of table ', e.table_id)
 FROM {M}ducklake_sort_expression e WHERE NOT EXISTS (SELECT 1 FROM {M}ducklake_sort_info i
 WHERE i.sort_id = e.sort_id AND i.table_id = e.table_id)
@@ -95,8 +95,8 @@ UNION ALL SELECT i.begin_snapshot, concat('sorting ', i.sort_id, ' has no expres
 WHERE i.end_snapshot IS NULL AND NOT EXISTS (SELECT 1 FROM {M}ducklake_sort_expression e WHERE e.sort_id = i.sort_id)`,
   }),
   invariant('R10', {
-    says: 'the mapping of a file and of a source name is there, once, and that of a file is of its table',
-    why: 'the columns of a file that was added from outside could not be told',
+    says: 'the mapping of a file or source name exists exactly once, and the mapping of a file belongs to its table',
+    why: 'the columns of an externally added file could not be identified',
     sql: `SELECT f.begin_snapshot, concat('data file ', f.data_file_id, ' of table ', f.table_id, ' has mapping ', f.mapping_id)
 FROM {M}ducklake_data_file f WHERE f.mapping_id IS NOT NULL AND NOT EXISTS (SELECT 1 FROM {M}ducklake_column_mapping m
 WHERE m.mapping_id = f.mapping_id AND m.table_id = f.table_id)
@@ -108,16 +108,16 @@ FROM {M}ducklake_name_mapping GROUP BY mapping_id, column_id HAVING COUNT(*) > 1
   }),
   invariant('R11', {
     since: '1.1',
-    says: 'a live tag of a column of a view is of a live view',
-    why: 'a comment would come back with a view that takes the id',
+    says: 'a live tag on a view column references a live view',
+    why: 'a comment would reappear on a view that reuses the id',
     sql: `SELECT t.begin_snapshot, concat('tag ', t.key, ' is of column ', t.column_name, ' of view ', t.view_id)
 FROM {M}ducklake_view_column_tag t WHERE t.end_snapshot IS NULL AND NOT EXISTS (SELECT 1 FROM {M}ducklake_view v
 WHERE v.view_id = t.view_id AND v.end_snapshot IS NULL)`,
   }),
   invariant('R12', {
     since: '1.1',
-    says: 'a schema lives inside the lifetime of the schema that it is in',
-    why: 'a client that loads the catalog does not find the path of the schema, and fails',
+    says: 'a nested schema exists only while its parent schema exists',
+    why: 'a client would fail to load the catalog, because the path of the schema is missing',
     sql: `SELECT s.begin_snapshot, concat('schema ', s.schema_id, ' from ', s.begin_snapshot, ' to ', s.end_snapshot, ' is in schema ',
 s.parent_schema_id) FROM {M}ducklake_schema s LEFT JOIN {M}ducklake_schema p ON p.schema_id = s.parent_schema_id
 WHERE s.parent_schema_id IS NOT NULL AND (p.schema_id IS NULL OR p.schema_id = s.schema_id OR p.begin_snapshot > s.begin_snapshot

@@ -75,7 +75,7 @@ function refineWithAllowedParts(order: Determined): Determined {
 function determineAffectedRows(sql: string, functions: UnstableFunctions | undefined): Determined {
   const call = findVolatileInCondition(placedTokens(sql), unstableFunctions(functions))
   if (!call) return AS_BAG
-  return { rows: 'columns', because: `${call.text} gives another value each time` }
+  return { rows: 'columns', because: `${call.text} is nondeterministic` }
 }
 
 function orderOf(shape: QueryShape, reference: Rows, hazards: Nondeterminism): Determined {
@@ -87,7 +87,7 @@ function orderOf(shape: QueryShape, reference: Rows, hazards: Nondeterminism): D
   const exact = firstLoose < 0 ? keys : keys.slice(0, firstLoose)
   if (exact.length > 0) return determineTies({ keys: exact, cut }, reference)
   if (!cut.first && !cut.last) return AS_BAG
-  return { rows: 'count', because: 'LIMIT without a total order takes any rows' }
+  return { rows: 'count', because: 'LIMIT without a total order may return any rows' }
 }
 
 /**
@@ -100,7 +100,7 @@ function cutOf({ limit }: QueryShape, { rows }: Rows): Ties['cut'] {
   return { first: limit.hasOffset, last: isFull }
 }
 
-const AT_CUT = 'contents of the rows at the cut, but for their keys'
+const AT_CUT = 'non-key values of the rows at the LIMIT or OFFSET boundary'
 
 function determineTies(ties: Ties, reference: Rows): Determined {
   const groups = tieGroups(reference, ties.keys)
@@ -108,10 +108,10 @@ function determineTies(ties: Ties, reference: Rows): Determined {
   const isAllKeys = ties.keys.length === reference.columns.length
   const ignored: Ignored[] = []
   if (hasTies) {
-    ignored.push({ what: 'row order among ties', because: 'ORDER BY does not tell them apart' })
+    ignored.push({ what: 'row order among ties', because: 'ORDER BY does not order them' })
   }
   if ((ties.cut.first || ties.cut.last) && reference.rows.length > 0 && !isAllKeys) {
-    const because = 'LIMIT or OFFSET may cut through equal keys, and any of those rows is right'
+    const because = 'LIMIT or OFFSET may split a group of ties, and any of those rows is valid'
     ignored.push({ what: AT_CUT, because })
   }
   return { rows: 'ties', because: 'ORDER BY', ties, ignored }
@@ -126,8 +126,8 @@ function ignoredColumn(
 
 function describeIgnoredPart(rule: CellRule): string {
   if (rule === 'any') return 'values of column'
-  if (rule === 'bag') return 'order inside of column'
-  if (rule === 'presence') return 'values other than NULL of column'
+  if (rule === 'bag') return 'element order in column'
+  if (rule === 'presence') return 'non-NULL values of column'
   return 'the last digits of column'
 }
 

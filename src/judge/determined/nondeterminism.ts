@@ -98,11 +98,11 @@ function itemHazards(
 
 function itemHazard(item: Tokens, { unstable, isProven }: UnstableCallSearch): Hazard | undefined {
   const call = findUnstableCall(item, unstable)
-  if (call) return { rule: 'any', because: `${call.text} gives another value each time` }
+  if (call) return { rule: 'any', because: `${call.text} is nondeterministic` }
   if (hasUnorderedInnerLimit(item))
-    return { rule: 'any', because: 'a LIMIT inside of it takes any rows' }
+    return { rule: 'any', because: 'a nested LIMIT may return any rows' }
   if (item.some(({ word }) => word === 'ROWID')) {
-    return { rule: 'any', because: 'rowid says where a row is stored' }
+    return { rule: 'any', because: 'rowid depends on physical storage' }
   }
   const calls = findUnorderedCalls(item, isProven)
   const [first] = calls.toSorted((one, other) => weight(other) - weight(one))
@@ -168,7 +168,7 @@ function distinctOnHazards(shape: QueryShape, reference: Rows): readonly Nondete
   if (typeof shape.distinct === 'string') return []
   const terms = [...shape.distinct.on, ...(shape.order ?? []).map(withoutDirection)]
   const known = new Set(terms.map((term) => columnOf(term, shape, reference)))
-  const because = 'DISTINCT ON takes any row of a group'
+  const because = 'DISTINCT ON may return any row of a group'
   return reference.columns.flatMap((_, index) =>
     known.has(index) ? [] : [{ index, rule: 'any' as const, because }],
   )

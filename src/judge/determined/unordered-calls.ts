@@ -142,12 +142,12 @@ function isOnlyAlias(tokens: Tokens, end: number): boolean {
 export function reasonOf({ kind, name }: UnorderedCall): string {
   switch (kind) {
     case 'float':
-      return `${name}() of floating-point numbers hangs on the order of additions`
+      return `${name}() of floating-point numbers depends on the order of addition`
     case 'estimate':
       return `${name}() is an estimate`
     case 'window':
-      return `${name}() over rows whose order leaves ties`
+      return `${name}() over an order with ties`
     default:
-      return `${name}() without an ORDER BY of its values inside`
+      return `${name}() without an ORDER BY on its arguments`
   }
 }

@@ -26,13 +26,13 @@ export function findQueryNondeterminism(
   isProven: IsProvenWindow,
 ): Determined | undefined {
   const keyword = shape.tokens[0]?.word
-  if (keyword === 'EXPLAIN') return onlyColumns('a plan is told in the words of its engine')
+  if (keyword === 'EXPLAIN') return onlyColumns('query plans are specific to each engine')
   if (keyword === 'SUMMARIZE') return onlyCount('SUMMARIZE estimates')
   const limit = findUnstableCall(shape.limit?.tokens ?? [], unstable)
-  if (limit) return onlyColumns(`${limit.text} in LIMIT gives another value each time`)
+  if (limit) return onlyColumns(`${limit.text} in LIMIT is nondeterministic`)
   const call = findUnstableCall(shape.elsewhere, unstable)
   if (call?.kind === 'volatile') {
-    const because = `${call.text} gives another value each time`
+    const because = `${call.text} is nondeterministic`
     // A volatile value written by INSERT or UPDATE does not change how many rows are returned, but
     // one in a condition does.
     const isOnlyWritten =
@@ -42,11 +42,11 @@ export function findQueryNondeterminism(
   const sample = sampleOf(shape.tokens)
   if (sample) return sample
   const inner = hasUnorderedInnerLimit(shape.elsewhere)
-  if (inner) return onlyColumns('a LIMIT inside of it takes any rows')
+  if (inner) return onlyColumns('a nested LIMIT may return any rows')
   if (shape.elsewhere.some(({ word }) => word === 'ROWID')) {
-    return onlyColumns('rowid says where a row is stored')
+    return onlyColumns('rowid depends on physical storage')
   }
-  if (call) return onlyCount(`${call.text} gives another value each time`)
+  if (call) return onlyCount(`${call.text} is nondeterministic`)
   const unordered = findUnorderedCalls(shape.elsewhere, isProven).find(
     ({ kind }) => kind !== 'float',
   )
@@ -65,7 +65,7 @@ function sampleOf(tokens: Tokens): Determined | undefined {
       word === 'TABLESAMPLE' || (word === 'SAMPLE' && tokens[index - 1]?.word === 'USING'),
   )
   if (at < 0) return undefined
-  const because = 'a sample takes any rows'
+  const because = 'a sample may return any rows'
   const words = tokens.slice(at + 1, at + 6).map(({ word, text }) => word || text)
   const isPercentage = words.includes('%') || words.includes('PERCENT')
   const isWholeResult = tokens[at]?.word === 'SAMPLE' && tokens[at]?.depth === tokens[0]?.depth

@@ -85,11 +85,11 @@ function describeDisallowedRow(
   if (!found) return undefined
   const { row, part } = found
   const count = part.rows.length
-  const wrong = count === 1 ? 'is not the one row' : `is none of the ${count} rows`
+  const wrong = count === 1 ? 'is not the only row' : `is none of the ${count} rows`
   return {
     mismatch: 'value',
     code: 'wrong-value',
-    summary: `(${describeRow(row)}) ${wrong} that may stand there`,
+    summary: `(${describeRow(row)}) ${wrong} that can appear at this position`,
     reference: `${part.to - part.from} of these rows:\n${describeRows(columns, part.rows)}`,
     subject: describeRows(columns, [row]),
   }
@@ -153,7 +153,7 @@ function compareRowNumbers(
     return {
       mismatch: 'value',
       code: 'wrong-value',
-      summary: `column ${column[0]?.name} numbers the rows in another way`,
+      summary: `column ${column[0]?.name} numbers the rows differently`,
       reference: describeRows(column, diff.onlyReference),
       subject: describeRows(column, diff.onlySubject),
     }

@@ -86,7 +86,7 @@ function compareColumns(reference: readonly Column[], subject: readonly Column[]
     const other = subject[index] as Column
     if (isUndescribed(other)) continue
     if (isWrittenName(column.name) && column.name !== other.name) {
-      const summary = `column ${index + 1} has another name`
+      const summary = `column ${index + 1} has the wrong name`
       return difference('column-names', { code: 'wrong-column-name', summary }, [
         column.name,
         other.name,
@@ -129,7 +129,7 @@ function describeWrongType(
   subject: Column,
   rules: RowRules,
 ): Described | undefined {
-  const summary = `column ${reference.name} has another type`
+  const summary = `column ${reference.name} has the wrong type`
   const wrong: Described = { code: 'wrong-column-type', summary }
   const [left, right] = [reference.type, subject.type]
   if (left.kind === 'duckdb' && right.kind === 'duckdb') {
@@ -184,7 +184,7 @@ function findWrongFormat(subject: Rows, sent: Rows): Difference | undefined {
   return undefined
 }
 
-const BINARY_UNASKED = 'results come in binary where the client has asked for text'
+const BINARY_UNASKED = 'results are sent in binary although the client requested text'
 
 function compareContents(reference: Rows, subject: Rows, rules: RowRules) {
   const { comparison, profile } = rules
@@ -224,7 +224,7 @@ function differenceOf(diff: RowDiff, { columns, left, right, tolerant }: RowsOfB
   const shown = (sides: readonly (readonly Row[])[]) =>
     sides.map((rows) => describeRows(columns, rows))
   if (diff.kind === 'order') {
-    const summary = `the rows are the same but row ${diff.rowIndex + 1} stands elsewhere`
+    const summary = `the rows are the same, but row ${diff.rowIndex + 1} is in the wrong position`
     return difference('order', { code: 'wrong-order', summary }, shown([left, right]))
   }
   if (left.length !== right.length) {

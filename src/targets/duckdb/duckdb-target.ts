@@ -79,10 +79,10 @@ export async function openDuckDBTarget(options: DuckDBTargetOptions): Promise<Du
     })
   } catch (error) {
     throw new UsageError(
-      `DuckDB does not start: ${(error as Error).message}`,
+      `DuckDB failed to start: ${(error as Error).message}`,
       options.library === undefined
         ? 'Check the settings of the reference.'
-        : `Check that ${options.library} is a library of DuckDB for this machine.`,
+        : `Check that ${options.library} is a DuckDB library for this platform.`,
     )
   }
 }
@@ -335,6 +335,6 @@ export class DuckDBTarget implements Target {
         reason = (error as Error).message
       }
     }
-    throw new TargetLost(this.options.name, `the process does not start again: ${reason}`)
+    throw new TargetLost(this.options.name, `the process could not be restarted: ${reason}`)
   }
 }

@@ -46,7 +46,7 @@ export async function keepAsFiles(
 }
 
 export function nothingKept(why: string): Kept {
-  return { shells: [], cleanUp: [], notes: [`nothing is left of its state: ${why}`] }
+  return { shells: [], cleanUp: [], notes: [`its state could not be saved: ${why}`] }
 }
 
 async function attachedBy(schema: string, run: RunQuery): Promise<readonly string[]> {

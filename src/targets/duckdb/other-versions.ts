@@ -59,8 +59,8 @@ export async function libraryOfVersion(
   const made = library()
   if (made !== undefined) return made
   throw new UsageError(
-    `npm has installed DuckDB ${version} without a library for this machine`,
-    `look into ${folder}, or ${libraryHint(flag)}`,
+    `npm installed DuckDB ${version} without a library for this platform`,
+    `check ${folder}, or ${libraryHint(flag)}`,
   )
 }
 
@@ -136,12 +136,12 @@ function notInstalled(
   if (/No matching version/.test(stderr) && !/with a date before/.test(stderr))
     return new UsageError(
       `npm has no DuckDB ${version}`,
-      `\`npm view ${bindings} versions\` lists those that there are; or ${library}`,
+      `\`npm view ${bindings} versions\` lists the available versions; or ${library}`,
     )
   const said = /^npm (?:error|ERR!) (?!(?:code|errno|syscall|path) )(.+)$/m.exec(stderr)?.[1]
   return new UsageError(
     `DuckDB ${version} cannot be installed: ${said ?? message.split('\n')[0]}`,
-    `npm needs the network for that, once; without it, ${library}`,
+    `npm needs network access for the first install; to work offline, ${library}`,
   )
 }
 
@@ -180,7 +180,7 @@ function libraryHere(): LibraryFile {
   const here = LIBRARY[process.platform]
   if (here) return here
   throw new UsageError(
-    'another DuckDB than the one that goldeneye brings along can be used on Linux and macOS only',
+    'a DuckDB version other than the bundled one is supported only on Linux and macOS',
     'use duckdb',
   )
 }
@@ -194,7 +194,7 @@ export function libraryEnvironment(
   if (!existsSync(path) || !statSync(path).isFile())
     throw new UsageError(
       `there is no library ${file}`,
-      'give the path of a libduckdb.so, as DuckDB has it among its releases',
+      'give the path of a libduckdb.so from a DuckDB release',
     )
   const { name, searched } = libraryHere()
   if (basename(path) === name) return { [searched]: dirname(path) }

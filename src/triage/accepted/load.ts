@@ -20,8 +20,8 @@ export interface KnownCase {
 export async function loadKnown(folder: string): Promise<readonly KnownCase[]> {
   if (!existsSync(folder) || !statSync(folder).isDirectory()) {
     throw new UsageError(
-      `there is no folder ${folder} of known differences`,
-      'name one with --known, or leave it out; known add makes it with its first file',
+      `the known differences folder ${folder} does not exist`,
+      'name an existing folder with --known, or omit the flag; known add creates the folder',
     )
   }
   const names = readdirSync(folder)
@@ -35,14 +35,14 @@ async function loadOne(file: string, name: string): Promise<KnownCase> {
   const { known } = loaded.header
   if (!known) {
     throw new UsageError(
-      `${file}:1: this case lies with the known differences and names no issue`,
-      'give it the lines `-- known: <issue>`, `-- reason: ...` and `-- match: ...`, or move it',
+      `${file}:1: this file is in the known differences folder but names no issue`,
+      'add the lines `-- known: <issue>`, `-- reason: ...` and `-- match: ...`, or move the file',
     )
   }
   const one = { name: name.slice(0, -EXTENSION.length), file, known, case: loaded }
   if (known.match.after !== undefined && findAfterStep(one) === undefined) {
     throw new UsageError(
-      `${file}: no statement of this case has the skeleton that \`after\` names`,
+      `${file}: no statement of this case matches the skeleton in \`after\``,
       'put the write back into the case, or remove after="..." from the line `-- match:`',
     )
   }

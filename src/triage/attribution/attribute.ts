@@ -152,7 +152,7 @@ async function executeAttributionRun(
       : { voter, about, says: 'unclear', detail: verdict.because }
   } catch (error) {
     if (!isCutShort(error)) throw error
-    const detail = error instanceof TargetLost ? error.reason : 'the time was over'
+    const detail = error instanceof TargetLost ? error.reason : 'the time limit was reached'
     return { voter, about, says: 'unclear', detail }
   }
 }

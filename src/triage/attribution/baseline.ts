@@ -32,7 +32,7 @@ export async function tryOnBaseline(
     const shown = findReproducedMismatch(there, signature)
     if (!shown) continue
     const last = { ...vote, says: 'differs', detail: shown.summary } as const
-    const sentence = `baseline: ${baseline.subject.facts.name} shows it, too`
+    const sentence = `baseline: it also reproduces on ${baseline.subject.facts.name}`
     return { ...finding, attribution: { blame: 'baseline', sentence, votes: [...votes, last] } }
   }
   if (!attribution) return finding

@@ -69,13 +69,13 @@ export function decideBlame(
     sentence: `${blame}: ${why}`,
     votes,
   })
-  const right = suspect.isAlone ? 'does not show it' : 'agrees with the reference'
+  const right = suspect.isAlone ? 'does not reproduce it' : 'agrees with the reference'
   const self = find(['again', 'engine', 'prepared'], 'differs')
-  if (self) return conclude('engine', `${self.voter} answers otherwise as well`)
+  if (self) return conclude('engine', `${self.voter} also returns a different result`)
   const optimizer = find(['optimizer'], 'differs')
-  if (optimizer) return conclude('optimizer', `${optimizer.voter} answers otherwise as well`)
-  if (suspect.isViolation) return conclude('wire', 'the endpoint broke the protocol itself')
-  if (suspect.isFlaky) return conclude('unstable', 'it showed only in some of the repetitions')
+  if (optimizer) return conclude('optimizer', `${optimizer.voter} also returns a different result`)
+  if (suspect.isViolation) return conclude('wire', 'the server violated the protocol')
+  if (suspect.isFlaky) return conclude('unstable', 'it reproduced only in some runs')
   if (suspect.isBetweenNodes)
     return conclude('node', 'nodes of the subject disagree with each other')
   const node = find(['node'], 'agrees')
@@ -83,7 +83,7 @@ export function decideBlame(
   const wire = find(['wire'], 'agrees')
   if (wire) return conclude('wire', `${wire.voter} ${right}`)
   const version = find(['version'], 'agrees')
-  if (version) return conclude('version', `${version.voter} answers as the subject does`)
+  if (version) return conclude('version', `${version.voter} returns the same result as the subject`)
   const asText = findCorrectAsTextRun(votes)
   if (asText) return conclude('wire', `${asText.voter} ${right}`)
   return conclude('genuine', summarizeRuns(votes))
@@ -95,8 +95,8 @@ function summarizeRuns(votes: readonly AttributionRun[]): string {
   const count = (list: readonly AttributionRun[], says: AttributionRun['says']) =>
     `${list.filter((vote) => vote.says === says).length} of ${list.length}`
   if (ofReference.length === 0)
-    return `the subject shows it in ${count(ofSubject, 'differs')} votes`
-  const right = `the reference agrees with itself in ${count(ofReference, 'agrees')} votes`
+    return `the subject reproduces it in ${count(ofSubject, 'differs')} attribution runs`
+  const right = `the reference agrees with itself in ${count(ofReference, 'agrees')} attribution runs`
   return ofSubject.length === 0
     ? right
     : `${right}, and the subject differs in ${count(ofSubject, 'differs')}`

@@ -81,7 +81,7 @@ export function createCandidateRunner(
     const reference = await execute(candidate.plan, sides.reference, side)
     const isWireOracle = options.signature.oracle === 'wire'
     if (isWireOracle && haveVariantsDiverged(candidate.plan, options.original.plan, reference))
-      return { fails: false, instead: 'its ways are no longer one statement' }
+      return { fails: false, instead: 'its protocol modes no longer send the same statement' }
     const refused = findRejectionReason(candidate.plan, reference, options)
     tiers[refused === undefined ? 'subject' : 'reference'] += 1
     if (refused !== undefined) return { fails: false, instead: refused }
@@ -93,7 +93,7 @@ export function createCandidateRunner(
   return { stillFails, tiers, shown: (candidate) => shown.get(candidate) }
 }
 
-const NOT_RUN: CandidateResult = { fails: false, instead: 'it could not be run any more' }
+const NOT_RUN: CandidateResult = { fails: false, instead: 'it could not be run' }
 
 /**
  * Plans for which a healthy server may legitimately differ from the reference. Reduction must not
@@ -148,7 +148,7 @@ function findRejectionReason(
   for (const [because, mayDiffer] of Object.entries(MAY_DIFFER))
     if (mayDiffer(plan, signature.mismatch) && !mayDiffer(original.plan, signature.mismatch))
       return because
-  if (signature.blamesReference?.(plan, reference)) return 'the reference shows it, too'
+  if (signature.blamesReference?.(plan, reference)) return 'it also reproduces on the reference'
   const anew = findNewFailures(plan, reference, signature)
   if (anew) return refusedByReference(plan, reference, anew)
   if (mayReproduce(plan, reference, signature)) return undefined

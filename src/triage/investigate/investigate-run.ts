@@ -26,8 +26,8 @@ export async function investigateConcurrentRun(
   if (oracle.needsRepetition && (runs.of === 1 || runs.seen < runs.of)) {
     const doubt =
       runs.of === 1
-        ? 'there was no time to run it again, which --duration gives'
-        : `it showed in ${runs.seen} of ${runs.of} runs, which may be chance`
+        ? 'no time was left to repeat it; increase --duration'
+        : `it reproduced in only ${runs.seen} of ${runs.of} runs`
     return { kind: 'doubtful', because: `${mismatch.summary}; ${doubt}` }
   }
   const excerpt = extractConcurrentExcerpt(found, concurrent)

@@ -108,7 +108,7 @@ export async function investigate(
   const first = await confirmUndisturbed(found.trial.evidence.plan, signature, sides, investigation)
   const original: Case = { header: { from }, plan: whole.trial.evidence.plan }
   const upToHere: Case = { ...original, plan: found.trial.evidence.plan }
-  tell('looking for it in simpler cases')
+  tell('trying simpler cases')
   const startedMs = all.nowMs()
   const seen = { original: upToHere, signature, first, deadlineMs: startedMs + all.reduceBudgetMs }
   const easy = await reproduceInTrivialCase(found, seen, { sides, all })
@@ -226,11 +226,11 @@ async function reduceConfirmed(
   const shouldStop = () => signal.aborted || nowMs() > deadlineMs
   const limited = { ...settings, timeoutMs: candidateTimeoutMs(settings.timeoutMs, first) }
   const task = { original, signature, runs: first, oracles, grammar, shouldStop, settings: limited }
-  tell?.('making it smaller')
+  tell?.('reducing')
   const onProgress = (progress: ShrinkProgress) => {
     shrinking?.onProgress?.(progress)
     const { steps } = progress.case.plan
-    tell?.(`making it smaller: ${steps.length} steps after ${progress.executions} executions`)
+    tell?.(`reducing: ${steps.length} steps after ${progress.executions} executions`)
   }
   return shrink(task, sides, { ...shrinking, onProgress })
 }
@@ -259,7 +259,7 @@ async function conclude(
   const plan = reduction ? { ...reduction.case.plan, features } : found.trial.evidence.plan
   const runs = { ...counted, instead: first.instead }
   const finding = buildFinding(shown, { sides, from: original.header.from, plan, runs, reduction })
-  investigation.tell?.('asking whose fault it is')
+  investigation.tell?.('finding the component at fault')
   const isUnseen = !shrunk && isUnconfirmed(first)
   const attribution =
     isUnseen || investigation.reduceBudgetMs === 0 || found.oracle.readsLog

@@ -122,7 +122,7 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number
     grammar: duckdbGrammar,
     shrinking: await buildShrinkOptions(opened, request, kept),
     // `onProgress` already reports the size of the case.
-    tell: (phase) => phase.startsWith('making it smaller') || say(phase),
+    tell: (phase) => phase.startsWith('reducing') || say(phase),
   })
   return printReduction(result, request, kept)
 }
