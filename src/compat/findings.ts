@@ -36,5 +36,5 @@ export function isAboutSkipping(detail: string): boolean {
 
 /** Generalizes the stored reason of a contract difference, so that it is the same for every column. */
 export function omitColumnName(reason: string): string {
-  return reason.replace(/^column \S+ has another /, 'a column has another ')
+  return reason.replace(/^column \S+ has (?:another|the wrong) /, 'a column has the wrong ')
 }
