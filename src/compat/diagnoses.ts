@@ -28,13 +28,24 @@ export const DIAGNOSES = {
   binaryParameter: 'a binary parameter is read as another value',
 } as const
 
-/** Headline replacements for stored diagnoses that claim more than goldeneye has tested. */
+/** How headlines show the stored diagnoses that are unclear, or that claim more than goldeneye has tested. */
 const IN_HEADLINE: Readonly<Record<string, string>> = {
   // A pool that assigns a connection per statement gives the same result in this experiment.
-  [DIAGNOSES.sharedConnection]: 'sessions have no connection of their own',
+  [DIAGNOSES.sharedConnection]: 'sessions do not have a dedicated connection',
   // goldeneye closes sessions with Terminate, like drivers do. The server may handle a broken
   // socket differently.
   [DIAGNOSES.commitsAtEnd]: 'an open transaction is committed when its client sends Terminate',
+  [DIAGNOSES.node]: 'a node returns stale reads',
+  [DIAGNOSES.repeated]: 'a prepared statement keeps returning its first result',
+  [DIAGNOSES.onlyFirst]: 'only the first statement of a batch is executed',
+  [DIAGNOSES.onlyLast]: 'only the last statement of a batch is executed',
+  [DIAGNOSES.keyword]: 'a keyword inside a statement is mistaken for its command',
+  [DIAGNOSES.searchPath]: 'the search path leaks between sessions',
+  [DIAGNOSES.olderTransaction]: "the server behaves as if another client's transaction were open",
+  [DIAGNOSES.earlySnapshot]: 'the snapshot is taken at BEGIN instead of at the first read',
+  [DIAGNOSES.nullParameter]: 'a NULL parameter is treated as an empty string',
+  [DIAGNOSES.parameterText]: 'the text of a parameter is altered',
+  [DIAGNOSES.binaryParameter]: 'a binary parameter is decoded incorrectly',
 }
 
 export function diagnosisText(diagnosis: string): string {

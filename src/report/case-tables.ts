@@ -17,6 +17,11 @@ export const SMOKE_CHECK_WORKLOAD = 'questions'
 /** The workload name for capability probes that got no valid response. */
 export const PROBE_WORKLOAD = 'probe'
 
+/** Returns the name to show for a stored workload name. */
+export function formatWorkloadName(workload: string): string {
+  return workload === SMOKE_CHECK_WORKLOAD ? 'smoke checks' : workload
+}
+
 /** Smoke checks and probes are the same in every run, so they do not count as cases. */
 export function isSmokeCheck(workload: string): boolean {
   return workload === SMOKE_CHECK_WORKLOAD || workload === PROBE_WORKLOAD

@@ -107,7 +107,9 @@ function nextStep(evidence: ConclusionFacts, verdict: RunVerdict): string | unde
     return suggestNextStep(evidence.checks)
   if (verdict === 'findings') return howToAccept(evidence.findings)
   if (verdict !== 'inconclusive') return undefined
-  return whyInconclusive(evidence)?.next ?? 'run it again: what the log holds would agree'
+  return (
+    whyInconclusive(evidence)?.next ?? 'run the command again; the incomplete log has no findings'
+  )
 }
 
 /**
@@ -120,7 +122,7 @@ function howToAccept(findings: readonly FindingSummary[]): string | undefined {
   if (ids.length === 0) return undefined
   const what = ids.length === 1 ? 'it' : 'them'
   const command = `npx --no-install goldeneye known add ${ids.join(' ')} --issue URL --reason "..."`
-  return `mend ${what}, or accept ${what} until then: ${command}`
+  return `fix ${what}, or mark ${what} as known: ${command}`
 }
 
 function concludeUnfinished(evidence: ConclusionFacts) {
@@ -128,7 +130,7 @@ function concludeUnfinished(evidence: ConclusionFacts) {
   const open = evidence.open.length + evidence.unfollowed.length
   const what = open === 1 ? 'a mismatch' : plural(open, 'mismatch', 'mismatches')
   const reason =
-    open > 0 ? `the run was killed while it looked into ${what}` : 'the log ends before the run did'
+    open > 0 ? `the run was killed during triage of ${what}` : 'the event log is incomplete'
   return { exitCode: exitCode === 1 ? 1 : 3, reason }
 }
 
@@ -147,8 +149,8 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
   if (broken) return { reason: formatUnrepaired(broken), next: formatRepair(broken) }
   const [first] = lost
   if (first) {
-    const next = `look why ${first.target} ended, start it again, and run this once more`
-    return { reason: `${first.target} is lost: ${first.reason}`, next }
+    const next = `find out why ${first.target} stopped, restart it, and run the command again`
+    return { reason: `${first.target} is unreachable: ${first.reason}`, next }
   }
   if (evidence.checks && notRun.every(({ isLeftOut }) => isLeftOut))
     return findMissingEvidence(evidence.claims)
@@ -156,24 +158,24 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
     const { executedOnBoth, statements } = evidence.totals
     if (executedOnBoth < statements * EXECUTED_MIN) {
       const reason = `only ${percent(executedOnBoth, statements)} of the statements were executed${onBoth(evidence)}`
-      const next = 'see below what became of the others; --timeout gives each more time'
+      const next = 'see the report for why the others failed, or raise --timeout'
       return { reason, next }
     }
     const next =
-      'judge with more oracles (npx --no-install goldeneye list oracles); with all of them, report it'
+      'enable more oracles (npx --no-install goldeneye list oracles); if all are enabled, report this as a goldeneye bug'
     return { reason: 'the canary was not caught, so the oracles prove nothing', next }
   }
   const open = evidence.open.length + evidence.unfollowed.length
   if (open > 0) {
-    const reason = `${plural(open, 'mismatch', 'mismatches')} not followed up`
+    const reason = `${plural(open, 'mismatch', 'mismatches')} not triaged`
     return {
       reason,
-      next: 'run it again with the same --seed, and with --cases in place of --duration, so that it takes the time that it needs',
+      next: 'rerun with the same --seed, and with --cases instead of --duration so that triage can finish',
     }
   }
   const unable = notRun.filter(({ isLeftOut }) => !isLeftOut).length
   if (unable > 0) {
-    const next = 'mend the cases that are named below, or leave them out'
+    const next = 'fix or remove the cases that cannot be run'
     return { reason: `${plural(unable, 'case')} cannot be run`, next }
   }
   // A command that runs no cases has only the claims in its log as evidence.
@@ -190,10 +192,10 @@ function howToCreateFirst(files: readonly string[]): string {
     ? files.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     : files
   if (files.length > 1 && files.every((file) => file.endsWith('.sql')))
-    return `each file has a place of its own; as one case: cat ${inOrder.join(' ')} | npx --no-install goldeneye replay -`
+    return `each file runs in isolation; to run them as one case: cat ${inOrder.join(' ')} | npx --no-install goldeneye replay -`
   if (files.length === 1 && /\.(?:csv|jsonl?|log)$/.test(first))
-    return `have a script create what it needs: (cat schema.sql; npx --no-install goldeneye export ${first}) | npx --no-install goldeneye replay -`
-  return 'have the file create what its statements need; -- @expect catalog, above a statement, says that it shall fail so'
+    return `create the missing tables first: (cat schema.sql; npx --no-install goldeneye export ${first}) | npx --no-install goldeneye replay -`
+  return 'create the missing objects in the file, or put -- @expect catalog above each statement that should fail'
 }
 
 function hasOnlyTransactionControl({ input }: ConclusionFacts): boolean {
@@ -207,10 +209,10 @@ function whyNothingJudged(evidence: ConclusionFacts) {
   if (workloads.every(({ workload }) => isSmokeCheck(workload))) {
     const next =
       notRun.length > 0
-        ? 'see below what was left out and why, or name another workload'
+        ? 'see the report for what was skipped and why, or choose a different workload'
         : incidents.length > 0
-          ? 'see below what keeps goldeneye from running cases there, or give it more time with --duration'
-          : 'give it more time with --duration; a shard may also need more --cases to get one'
+          ? 'see the report for what prevented cases from running, or raise --duration'
+          : 'raise --duration, or raise --cases if this shard got none'
     return { reason: 'no case was finished', next }
   }
   const failed = failures.reduce((sum, { count }) => sum + count, 0)
@@ -218,7 +220,7 @@ function whyNothingJudged(evidence: ConclusionFacts) {
     const first = evidence.input?.firstFailures[0]
     const isDefinition = first !== undefined && /^create table\b/i.test(first.sql)
     const next = isUnreadable(evidence)
-      ? 'see whether it is SQL for DuckDB, which cannot parse it'
+      ? 'check that the input is DuckDB SQL; DuckDB cannot parse it'
       : isDefinition
         ? `fix or remove the statement at ${first.file}:${first.line}; later failures usually follow from it`
         : howToCreateFirst(workloads.map(({ workload }) => workload))
@@ -232,25 +234,26 @@ function whyNothingJudged(evidence: ConclusionFacts) {
   if (totals.executedOnBoth === 0 && !isMeant) {
     const next =
       seenKnown(evidence.known).length > 0
-        ? 'what was sent shows known differences only; --no-known reports them again'
-        : 'look into index.html for the answers; is it the right endpoint?'
+        ? 'the statements only hit known differences; pass --no-known to report them'
+        : 'see the responses in index.html, and check that this is the right server'
     return { reason: `no statement was executed${onBoth(evidence, ' on both sides')}`, next }
   }
   if (hasOnlyTransactionControl(evidence)) {
     const next =
-      'see below why the others failed or were skipped; the input must create the tables that it uses'
+      'see the report for why the others failed or were skipped; the input must create the tables that it uses'
     return { reason: 'only statements that begin or end a transaction were compared', next }
   }
   const unconnected = explainRejectedConnections(evidence)
   if (unconnected) return unconnected
   if (oracles.length === 0) {
-    const next = 'see below which were left out and why, or name others with --oracle'
+    const next =
+      'see the report for which oracles were skipped and why, or choose others with --oracle'
     return { reason: 'there was no oracle to judge any case', next }
   }
   const idle = oracles.filter((one) => one.agree + one.mismatch + one.inconclusive === 0)
   if (idle.length === oracles.length) {
     const next =
-      'name another one with --oracle, or a workload that it judges; some judge only with --reference none'
+      'choose a different --oracle, or a workload that it applies to; some oracles need --reference none'
     const names = idle.map(({ oracle }) => oracle).join(' and ')
     return { reason: `there was nothing to judge for ${names}`, next }
   }
@@ -261,7 +264,7 @@ function whyNothingJudged(evidence: ConclusionFacts) {
   return (
     silent && {
       reason: `${silent.oracle} could not judge any case: ${silent.because[0]?.because}`,
-      next: 'run it again once that reason is gone, or choose other oracles with --oracle',
+      next: 'fix the cause and run the command again, or choose other oracles with --oracle',
     }
   )
 }
@@ -285,8 +288,8 @@ function explainRejectedConnections({ clients }: ConclusionFacts) {
   const refused = connections.filter(({ because }) => because !== 'opened')
   if (count(refused) <= REFUSED_SHARE_MAX * count(connections)) return undefined
   return {
-    reason: `${formatCount(count(refused))} of ${plural(count(connections), 'connection')} of clients at once ${count(refused) === 1 ? 'was' : 'were'} not opened`,
-    next: 'let the endpoint take more connections, or run it with fewer --sessions',
+    reason: `${formatCount(count(refused))} of ${plural(count(connections), 'concurrent connection')} could not be opened`,
+    next: "raise the server's connection limit, or use fewer --sessions",
   }
 }
 
@@ -300,11 +303,11 @@ function failureText({ because, count }: CountedReason): string {
 
 function whyAgree({ findings, oracles, known }: ConclusionFacts): string {
   const [elsewhere] = findings.flatMap((one) => describeExternalBlame(one) ?? [])
-  if (elsewhere) return `all that differs is ${elsewhere}`
-  if (findings.length > 0) return 'no mismatch was seen a second time'
+  if (elsewhere) return `every mismatch is ${elsewhere}`
+  if (findings.length > 0) return 'no mismatch was reproduced'
   const seen = seenKnown(known).length
-  if (seen > 0) return `every verdict agrees but for ${plural(seen, 'known difference')}`
-  if (inconclusiveCount(oracles) > 0) return 'every verdict that could be given agrees'
+  if (seen > 0) return `every verdict agrees except for ${plural(seen, 'known difference')}`
+  if (inconclusiveCount(oracles) > 0) return 'every conclusive verdict agrees'
   return 'every verdict agrees'
 }
 
@@ -314,7 +317,7 @@ function inconclusiveCount(oracles: CaseTables['oracles']): number {
 
 function formatTotals(evidence: ConclusionFacts): string {
   const { totals, workloads, findings, oracles } = evidence
-  const questions = countSmokeChecks(workloads)
+  const smokeChecks = countSmokeChecks(workloads)
   const causes = findings.filter(({ cause }) => cause === undefined)
   const blamed = (blame: string) => causes.filter((one) => one.blame === blame).length
   const [versions, before] = [blamed('version'), blamed('baseline')]
@@ -324,19 +327,19 @@ function formatTotals(evidence: ConclusionFacts): string {
   const seen = seenKnown(evidence.known).length
   const done = percent(totals.executedOnBoth, totals.statements)
   return [
-    `${plural(findings.filter(isCounted).length, 'finding')} after ${plural(totals.cases - questions, 'case')}`,
-    ...(questions > 0 ? [plural(questions, 'small question')] : []),
+    `${plural(findings.filter(isCounted).length, 'finding')} after ${plural(totals.cases - smokeChecks, 'case')}`,
+    ...(smokeChecks > 0 ? [plural(smokeChecks, 'smoke check')] : []),
     plural(totals.statements, 'statement') +
       (totals.statements > 0 ? ` (${done} executed${onBoth(evidence)})` : ''),
     ...(totals.clientStatements > 0
-      ? [`${plural(totals.clientStatements, 'statement')} of clients at once`]
+      ? [plural(totals.clientStatements, 'concurrent statement')]
       : []),
     ...(totals.features > 0 ? [plural(totals.features, 'feature')] : []),
     ...(seen > 0 ? [plural(seen, 'known difference')] : []),
     ...(versions > 0 ? [`${plural(versions, 'difference')} between versions of DuckDB`] : []),
     ...(before > 0 ? [`${formatCount(before)} also in the baseline`] : []),
     ...(upstream > 0 ? [plural(upstream, 'upstream bug')] : []),
-    ...(once > 0 ? [`${plural(once, 'mismatch', 'mismatches')} not seen again`] : []),
+    ...(once > 0 ? [`${plural(once, 'mismatch', 'mismatches')} not reproduced`] : []),
     ...(evidence.canary === true ? ['canary caught'] : []),
     ...(inconclusive > 0 ? [`${plural(inconclusive, 'inconclusive verdict')}`] : []),
   ].join(', ')

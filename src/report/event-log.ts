@@ -90,7 +90,7 @@ export class EventLog {
   }
 
   #write(line: string, shouldSync: boolean): void {
-    const next = `make room there; what was found so far: npx --no-install goldeneye report ${this.folder}`
+    const next = `free up disk space; to see the findings so far: npx --no-install goldeneye report ${this.folder}`
     writeOrThrowUsageError(`the event log in ${this.folder}`, next, () => {
       appendFileSync(this.descriptor, line)
       if (shouldSync) fsyncSync(this.descriptor)
@@ -125,7 +125,7 @@ function openInNewFolder(out: string, folder: string): number {
     if (made !== undefined) rmSync(made, { recursive: true, force: true })
     throw new UsageError(
       `the report folder ${folder} cannot be written: ${describeWriteError(error)}`,
-      'name another one with --out',
+      'choose a different folder with --out',
     )
   }
 }

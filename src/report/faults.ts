@@ -64,20 +64,20 @@ export function listLeaderPeriods({ leaders, faults, elapsedMs }: CaseFaults) {
   })
 }
 
-/** Example: `failover #0: n1 (leader) killed after 203 writes, nobody could write for 400 ms, 1 204 writes acknowledged, none lost`. */
+/** Example: `failover #0: n1 (leader) killed after 203 writes, writes unavailable for 400 ms, 1,204 writes acknowledged, none lost`. */
 export function formatCaseFaults(one: CaseFaults): string {
   const { workload, index, faults, sessions, lostWrites } = one
   const writes = sessions.flatMap((session) => session.writes)
   const isAcknowledged = ({ end }: (typeof writes)[number]) => end === 'acknowledged'
   const acknowledged = sum(writes.filter(isAcknowledged), ({ count }) => count)
   const caused = `${visible(workload)} #${index}: ${formatDisruptions(one)}`
-  if (acknowledged === 0) return `${caused}, which shows nothing: no write was ever acknowledged`
+  if (acknowledged === 0) return `${caused}, which proves nothing: no write was ever acknowledged`
   const lost = lostWrites?.count === 0 ? 'none' : formatCount(lostWrites?.count ?? 0)
   return [
     `${caused} after ${plural(faults[0]?.acknowledged ?? 0, 'write')}`,
     formatWriteOutage(faults),
     `${plural(acknowledged, 'write')} acknowledged`,
-    lostWrites ? `${lost} lost` : 'losses unknown: the data was not read afterwards',
+    lostWrites ? `${lost} lost` : 'losses unknown: the data was not read afterward',
   ].join(', ')
 }
 
@@ -112,8 +112,8 @@ function formatWriteOutage(faults: readonly Fault[]): string {
   const times = faults.map(({ silence }) => silence.ms ?? Number.POSITIVE_INFINITY)
   const longest = Math.max(...times)
   return Number.isFinite(longest)
-    ? `nobody could write for ${formatDuration(longest)}`
-    : 'nobody could write any more'
+    ? `writes unavailable for ${formatDuration(longest)}`
+    : 'writes never resumed'
 }
 
 /** Example: `12 acknowledged writes are lost: the first is row 7 of s3 at 12 s, the last row 9 of s1 at 14 s`. */
@@ -130,11 +130,11 @@ export function faultTable(one: CaseFaults): ReportTable {
   const rows = one.faults.map((fault) => [
     formatDuration(fault.atMs),
     formatFault(fault) + (fault.because === undefined ? '' : `: ${fault.because}`),
-    fault.silence.ms === undefined ? 'the rest' : formatDuration(fault.silence.ms),
+    fault.silence.ms === undefined ? 'until the end' : formatDuration(fault.silence.ms),
     formatCount(fault.acknowledged),
     formatDuration(fault.ms),
   ])
-  const heads = ['at', 'fault', 'nobody could write for', 'writes before', 'took']
+  const heads = ['at', 'fault', 'write outage', 'writes before', 'took']
   return {
     title: formatCaseFaults(one),
     heads,

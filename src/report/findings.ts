@@ -61,7 +61,7 @@ export function explainUncountedFinding(finding: FindingSummary): string {
   const { cause } = finding
   return (
     describeExternalBlame(finding) ??
-    (cause ? `probably a duplicate of ${cause}` : 'not seen again')
+    (cause ? `probably a duplicate of ${cause}` : 'not reproduced')
   )
 }
 

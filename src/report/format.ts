@@ -7,7 +7,7 @@ import { quoteShellWord } from '../model/shell-word.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { wordTable } from '../model/word-table.js'
 import { duckdbVersionIn } from '../targets/duckdb/version.js'
-import type { CaseTables } from './case-tables.js'
+import { type CaseTables, formatWorkloadName } from './case-tables.js'
 import { formatClaim } from './claims.js'
 import type {
   CountedReason,
@@ -26,6 +26,7 @@ import {
   type Occurrence,
 } from './findings.js'
 import { type HeadlineInput, headlineOf } from './headline/headline.js'
+import { translateObserved } from './headline/stored-text.js'
 import { formatCount, formatDuration, plural } from './numbers.js'
 import type { RunSummary } from './summary.js'
 import { formatRepair, formatUnrepaired } from './unrepaired.js'
@@ -37,7 +38,7 @@ type Started = Pick<EventOf<'run-started'>, 'targetFlags'>
 
 const KINDS = wordTable({
   ...{ crash: 'crash', hang: 'hang', nodes: 'nodes disagree', invariant: 'broken invariant' },
-  'server-report': 'the server reports a fault',
+  'server-report': 'server-reported error',
 })
 
 /** The kind of a mismatch in words, such as `type mismatch` or `crash`. */
@@ -45,7 +46,7 @@ export function kindText({ mismatch }: Pick<EventMismatch, 'mismatch'>): string 
   return KINDS[mismatch] ?? `${visible(mismatch)} mismatch`
 }
 
-/** Example: `type mismatch · columns of type DATE, UUID are described as text`, on one line. */
+/** Example: `type mismatch · Wrong column type: expected DATE, got text`, on one line. */
 export function titleOf(finding: HeadlineInput): string {
   return `${kindText(finding.mismatch)} · ${headlineOf(finding)}`
 }
@@ -53,7 +54,7 @@ export function titleOf(finding: HeadlineInput): string {
 /** Example: `corpus/x.case.sql:7: the secret "key" is not set`. The line number is omitted if unknown. */
 export function notRunText(event: FactsOf<'case-not-run'>): string {
   const line = event.line === undefined ? '' : `:${event.line}`
-  return `${visible(event.workload)}${line}: ${visible(event.because)}`
+  return `${visible(formatWorkloadName(event.workload))}${line}: ${visible(event.because)}`
 }
 
 /** Example: `corpus/x.case.sql: agrees now (was type mismatch)`. */
@@ -63,18 +64,18 @@ export function formatFixedCase({ workload, mended = '', runs }: EventOf<'case-f
 
 type LeftOpen = Pick<RunSummary, 'unfollowed' | 'open' | 'finished'>
 
-/** Example: `seen and not followed up: value mismatch · ... in joins #17: SELECT ...`. */
+/** Example: `not triaged: value mismatch · ... in joins #17: SELECT ...`. */
 export function formatUntriaged({ unfollowed, open, finished }: LeftOpen): readonly string[] {
   const how = finished ? 'ended' : 'was killed'
   return [
     ...open.map((event) => {
       const place = `${titleOf(event)} in ${formatOccurrence(event)}`
-      return `seen, and the run ${how} while it was looked into: ${place}`
+      return `the run ${how} during triage of: ${place}`
     }),
     ...unfollowed.map((event) => {
       const statement = event.statement?.replaceAll(/\s+/g, ' ').trim() ?? ''
       const text = statement && `: ${clip(visible(statement), STATEMENT_LENGTH_MAX)}`
-      return `seen and not followed up: ${titleOf(event)} in ${formatOccurrence(event)}${text}`
+      return `not triaged: ${titleOf(event)} in ${formatOccurrence(event)}${text}`
     }),
   ]
 }
@@ -142,12 +143,10 @@ export function describeSevereDuplicates(
   causes = findings,
 ): readonly string[] {
   return causes.filter(isCounted).flatMap((first) => {
-    const graver = findings.find(
+    const worse = findings.find(
       (one) => one.cause === first.id && findingSeverity(one) < findingSeverity(first),
     )
-    return graver
-      ? `${first.id} also shows as something graver, ${graver.id}: ${titleOf(graver)}`
-      : []
+    return worse ? `${first.id} has a more severe duplicate, ${worse.id}: ${titleOf(worse)}` : []
   })
 }
 
@@ -158,7 +157,7 @@ export function describeSevereDuplicates(
 export function statusText(finding: FindingSummary): string {
   const { status, confirmed, observed } = finding
   if (observed !== undefined && finding.blame !== 'upstream')
-    return `seen${hasOccurrenceCount(observed) ? '' : ' once'}: ${visible(observed)}`
+    return `seen${hasOccurrenceCount(observed) ? '' : ' once'}: ${visible(translateObserved(observed))}`
   const seen = confirmed ? `${status} ${confirmed.times}/${confirmed.of}` : status
   return describeExternalBlame(finding) ?? seen
 }
@@ -169,7 +168,7 @@ export function statusText(finding: FindingSummary): string {
  */
 export function formatOccurrence({ workload, index, line, file = workload }: Occurrence): string {
   if (line !== undefined) return `${visible(file)}:${line}`
-  return `${visible(workload)} #${index}`
+  return `${visible(formatWorkloadName(workload))} #${index}`
 }
 
 /**
@@ -199,8 +198,8 @@ export function formatSendComment(step: Pick<EventStep, 'delivery' | 'params'>):
 
 /** Example: `step 4 of 4, session a`, as far as that is known. */
 export function stepText({ oracle, mismatch, steps }: FindingSummary): string {
-  if (oracle === OUTAGE_ORACLE) return 'while its clients ran'
-  if (mismatch.stepIndex === undefined) return 'the end, in the state that is left'
+  if (oracle === OUTAGE_ORACLE) return 'under concurrent load'
+  if (mismatch.stepIndex === undefined) return 'the final state'
   const of = steps.length > 0 ? ` of ${steps.length}` : ''
   const session = steps[mismatch.stepIndex]?.session
   const where = session === undefined ? '' : `, session ${visible(session)}`
@@ -212,8 +211,8 @@ export function reducedText({ reduced, status }: FindingSummary): string | undef
   if (!reduced) return undefined
   const { stepsBefore, stepsAfter, executions, elapsedMs, minimal } = reduced
   const work = `${plural(executions, 'execution')} in ${formatDuration(elapsedMs)}`
-  const or = status === 'flaky' ? ' or the fault shows too seldom' : ''
-  const open = minimal ? '' : `; not minimal, the budget ended first${or}`
+  const or = status === 'flaky' ? ' or the bug reproduces too rarely' : ''
+  const open = minimal ? '' : `; not minimal, because the budget ran out${or}`
   return `reduced from ${stepsBefore} to ${plural(stepsAfter, 'step')} with ${work}${open}`
 }
 
@@ -232,12 +231,16 @@ export function targetText(facts: TargetFactsOfRun | undefined): string {
 }
 
 /** Names the subject of a run and its unrepaired nodes, and says how much of each claim was verified. */
-export function formatEvidence({ subject, claims, unrepaired }: RunSummary): readonly string[] {
+export function formatEvidence(summary: RunSummary): readonly string[] {
   return [
-    `subject ${visible(subject?.name ?? 'not reached')}`,
-    ...unrepaired.map((fault) => `! ${formatUnrepaired(fault)}: ${formatRepair(fault)}`),
-    ...claims.map(formatClaim),
+    `subject ${visible(summary.subject?.name ?? 'not reached')}`,
+    ...formatUnrepairedLines(summary),
+    ...summary.claims.map(formatClaim),
   ]
+}
+
+export function formatUnrepairedLines({ unrepaired }: RunSummary): readonly string[] {
+  return unrepaired.map((fault) => `! ${formatUnrepaired(fault)}: ${formatRepair(fault)}`)
 }
 
 /**
@@ -301,6 +304,6 @@ export function versionsText(
   const said = `the reference runs DuckDB v${right} and the subject v${other}: a finding may be a difference between these versions`
   const isServer = subject?.profile !== 'duckdb'
   return isServer
-    ? `${said}; --reference duckdb@${other} compares with its own, or duckdb:path/to/libduckdb.so where npm does not have it`
+    ? `${said}; --reference duckdb@${other} compares with the same version (or duckdb:path/to/libduckdb.so if it is not on npm)`
     : said
 }

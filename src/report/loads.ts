@@ -4,7 +4,7 @@ import type { ReportTable } from './tables.js'
 
 type CaseLoad = CaseTables['loads'][number]
 
-/** Example: `attach-storm #0: 302 sessions in 12 s, 600 connections (50/s), 6 402 statements (534/s)`. */
+/** Example: `attach-storm #0: 302 sessions in 12 s, 600 connections (50/s), 6,402 statements (534/s)`. */
 export function loadText(load: CaseLoad): string {
   const { workload, index, sessions, elapsedMs, connections, statements } = load
   const rate = (count: number, noun: string) =>
@@ -16,7 +16,7 @@ export function loadText(load: CaseLoad): string {
 /** Describes goldeneye's own load, so that its slowness is not mistaken for the endpoint's. */
 export function ownLoadText({ own }: CaseLoad): string {
   const { memoryBytesMax, pausedMs, pauseMsMax } = own
-  const paused = `busy with itself for ${formatDuration(pausedMs)} in all and ${formatDuration(pauseMsMax)} at most, which is taken off these times`
+  const paused = `paused for ${formatDuration(pausedMs)} in total (longest pause ${formatDuration(pauseMsMax)}), which is subtracted from these latencies`
   return `goldeneye: ${formatCount(memoryBytesMax / 2 ** 20)} MB of memory, ${paused}`
 }
 
@@ -26,6 +26,6 @@ export function loadTable(load: CaseLoad): ReportTable {
     ...[wait.count, wait.failed].map(formatCount),
     ...[wait.p50Ms, wait.p90Ms, wait.p99Ms, wait.maxMs].map(formatDuration),
   ])
-  const numbers = ['times', 'failed', 'half within', '90 %', '99 %', 'longest']
-  return { title: loadText(load), heads: ['wait for', ...numbers], rows, numbers }
+  const numbers = ['count', 'failed', 'p50', 'p90', 'p99', 'max']
+  return { title: loadText(load), heads: ['operation', ...numbers], rows, numbers }
 }

@@ -36,5 +36,5 @@ export function suggestMoreWorkers(
   const useful = Math.min(WORKERS_MAX, filling, roomFor)
   if (useful <= workers) return undefined
   const waited = percent(Math.round((1 - busy) * 100), 100)
-  return `goldeneye waited for the endpoint for ${waited} of the time: --workers ${useful} runs up to ${useful} cases at once, with the same verdicts`
+  return `goldeneye spent ${waited} of the time waiting for the server: --workers ${useful} runs up to ${useful} cases concurrently, with the same verdicts`
 }

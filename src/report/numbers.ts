@@ -1,6 +1,6 @@
-/** A count with spaces between thousands: `31 402`. */
+/** A count with commas between thousands: `31,402`. */
 export function formatCount(count: number): string {
-  return String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, ' ')
+  return String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, ',')
 }
 
 /** Example: `1 case`, `2 cases`. */
@@ -8,11 +8,11 @@ export function plural(count: number, noun: string, many = `${noun}s`): string {
   return `${formatCount(count)} ${count === 1 ? noun : many}`
 }
 
-/** Example: `83 %`. Shows 0 or 100 only if that is exact, and `–` if the whole is 0. */
+/** Example: `83%`. Shows 0 or 100 only if that is exact, and `–` if the whole is 0. */
 export function percent(part: number, whole: number): string {
   if (whole === 0) return '–'
-  if (part === 0 || part === whole) return part === 0 ? '0 %' : '100 %'
-  return `${Math.min(99, Math.max(1, Math.round((100 * part) / whole)))} %`
+  if (part === 0 || part === whole) return part === 0 ? '0%' : '100%'
+  return `${Math.min(99, Math.max(1, Math.round((100 * part) / whole)))}%`
 }
 
 /** Examples: `450 ms`, `3.2 s`, `38 s`, `8m12s`, `1h02m`. */

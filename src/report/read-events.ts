@@ -20,7 +20,7 @@ function readText(file: string): string {
     const code = (error as NodeJS.ErrnoException).code ?? String(error)
     throw new UsageError(
       `the event log ${file} cannot be read (${code})`,
-      'give the folder of a run, such as reports/latest',
+      'pass the folder of a run, such as reports/latest',
     )
   }
 }
@@ -32,7 +32,7 @@ function parseLine(line: string, where: string): readonly RunEvent[] {
   if (version > EVENT_VERSION)
     throw new UsageError(
       `the events have version ${version}, and this goldeneye reads up to version ${EVENT_VERSION}`,
-      'update goldeneye to the version that wrote the run (tool in its run.json)',
+      'update goldeneye to the version that wrote the run (see "tool" in its run.json)',
     )
   if (!EVENT_TYPES.has(type)) return []
   const parsed = eventSchema.safeParse(raw.data)
@@ -44,13 +44,13 @@ function parseJson(line: string, where: string): unknown {
   try {
     return JSON.parse(line)
   } catch {
-    throw damaged(where, 'it is no JSON')
+    throw damaged(where, 'invalid JSON')
   }
 }
 
 function damaged(where: string, why: string): UsageError {
   return new UsageError(
-    `${where} is no event of version ${EVENT_VERSION}: ${why}`,
+    `${where} is not a valid version ${EVENT_VERSION} event: ${why}`,
     'the log was changed after it was written; restore it, or run again',
   )
 }

@@ -25,6 +25,7 @@ import {
   stepText,
   versionsText,
 } from './format.js'
+import { translateSymptom } from './headline/stored-text.js'
 import { formatFailure, formatGroups, formatInputTotals } from './input/input-summary.js'
 import { expiredText, knownText, seenKnown, unseenText } from './known.js'
 import { suggestMoreWorkers } from './more-workers.js'
@@ -72,7 +73,12 @@ export function listRemarks(
   return dropEmpty([
     ['Workloads that did not run', [describeIdleWorkloads(summary)], '! ', 'info'],
     // Report files show every finding in full.
-    ['Graver', isShort ? describeSevereDuplicates(summary.findings) : [], '! ', 'fail'],
+    [
+      'More severe duplicates',
+      isShort ? describeSevereDuplicates(summary.findings) : [],
+      '! ',
+      'fail',
+    ],
     ['Other files', summary.findings.map((one) => otherFilesText(one, summary)), '! ', 'fail'],
     ...listCheckRemarks(summary.checks).map(({ title, lines, mark }): Row => [title, lines, mark]),
     [
@@ -89,17 +95,12 @@ export function listRemarks(
     ['Versions', [versionsText(summary)], ''],
     // Report files have a table for each case with faults.
     ['Faults', isShort ? summary.faults.map(formatCaseFaults) : [], ''],
-    ['Lost', summary.lost.map((one) => lostText(one, summary)), '! ', 'info'],
-    [
-      'Mismatches that were not followed up',
-      formatUntriaged(summary),
-      summary.checks ? undefined : '! ',
-      'info',
-    ],
+    ['Unreachable', summary.lost.map((one) => lostText(one, summary)), '! ', 'info'],
+    ['Untriaged mismatches', formatUntriaged(summary), summary.checks ? undefined : '! ', 'info'],
     ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(notRunText), '! ', 'info'],
     ['Incidents', summary.incidents.map(incidentText), '! '],
-    ['Left out', notRun.filter((one) => one.isLeftOut).map(notRunText), 'left out: '],
-    ['Hardly executed', describeMostlyFailing(summary), '! ', 'info'],
+    ['Skipped', notRun.filter((one) => one.isLeftOut).map(notRunText), 'skipped: '],
+    ['Mostly failing', describeMostlyFailing(summary), '! ', 'info'],
     [
       'Inconclusive',
       formatInconclusiveReasons(summary.oracles, isShort ? REASONS_ON_TERMINAL : REASONS_ON_PAGE),
@@ -109,7 +110,7 @@ export function listRemarks(
     ['Known differences', seenKnown(known).map(knownText), 'known: '],
     ['Expired', [expiredText(known)], '! ', 'info'],
     ['Not seen', [unseenText(known)]],
-    ['Mended', summary.mended.map(formatFixedCase), '', 'ok'],
+    ['Fixed', summary.mended.map(formatFixedCase), '', 'ok'],
     [`Failed${bothSides}`, formatGroups(input, 'failed', placesMax)],
     ['Failed as expected', formatGroups(input, 'failed-as-expected', placesMax)],
     [
@@ -129,10 +130,10 @@ export function listRemarks(
       isUnchecked ? [`${WITHOUT_PROFILE.what}: ${WITHOUT_PROFILE.because}`] : [],
       'not checked: ',
     ],
-    ['More cases at once', [suggestMoreWorkers(summary)], '', 'soft'],
+    ['Performance tip', [suggestMoreWorkers(summary)], '', 'soft'],
     ['Changes', summary.changes.map(changeText)],
     ['Ignored by the oracles', summary.ignored.map(reasonText)],
-    ['Clients at once', clientLines(summary)],
+    ['Concurrent clients', clientLines(summary)],
   ])
 }
 
@@ -143,13 +144,21 @@ function dropEmpty(rows: readonly Row[]): readonly Remarks[] {
   })
 }
 
-/** Names the selected workloads that finished no case. Those that need a run of their own are listed as left out. */
-function describeIdleWorkloads(summary: RunSummary): string | undefined {
+/** Whether the command was `run`. Only `run` has a seed setting; other commands list their files as workloads. */
+export function isWorkloadRun({ started }: RunSummary): boolean {
+  return started.config.seed !== undefined
+}
+
+/** Lists the selected workloads that finished no case. Those that need a run of their own count as skipped instead. */
+export function listIdleWorkloads(summary: RunSummary): readonly string[] {
   const { started, finished, workloads, notRun } = summary
-  // Only `run` has this setting. Other commands list their files as workloads.
-  if (started.config.seed === undefined || !finished) return undefined
+  if (!isWorkloadRun(summary) || !finished) return []
   const listed = new Set([...workloads, ...notRun].map(({ workload }) => workload))
-  const idle = started.workloads.filter((name) => !listed.has(name))
+  return started.workloads.filter((name) => !listed.has(name))
+}
+
+function describeIdleWorkloads(summary: RunSummary): string | undefined {
+  const idle = listIdleWorkloads(summary)
   return idle.length > 0
     ? `${plural(idle.length, 'workload')} finished no case: ${idle.join(', ')}`
     : undefined
@@ -163,12 +172,12 @@ function describeMostlyFailing(summary: RunSummary): readonly string[] {
   // A generated case creates its own tables, so its failures come from statements skipped after a finding.
   const isCut = summary.findings.length > 0 && !summary.started.config.files
   const needed = isCut
-    ? 'a statement that was left out for its finding'
-    : 'tables that are not created there'
+    ? 'a statement that was skipped because of a finding'
+    : 'tables that the input does not create'
   const advice = isUnreadable(summary)
-    ? 'is it SQL for DuckDB?'
+    ? 'is the input DuckDB SQL?'
     : summary.failures.length === 0
-      ? 'see below why they were not executed'
+      ? 'see "not executed" for the reasons'
       : `do they need ${needed}?`
   // Without unexpected failures or skips, the statements were meant to fail.
   if (summary.failures.length + summary.skipped.length === 0) return []
@@ -216,8 +225,8 @@ export function findingRemarks(
   const where = finding.seen.slice(0, CASES_MAX).map(formatOccurrence).join(', ')
   const group = groups.find(({ members }) => members.includes(id))
   return dropEmpty([
-    ['What mattered', formatRequiredParts(finding, MATTERED_MAX)],
-    ['How far it reaches', listScope(finding)],
+    ['Required to reproduce', formatRequiredParts(finding, MATTERED_MAX)],
+    ['Also affected', listScope(finding)],
     ['Occurrences', listOccurrences(finding)],
     [
       'Ignored by the oracle',
@@ -230,8 +239,8 @@ export function findingRemarks(
         `seed ${started.seed}, first seen ${formatDuration(openedMs)} into the run`,
         `seen in ${plural(finding.seen.length, 'case')}: ${where}`,
         reducedText(finding),
-        attribution && `votes: ${attribution}`,
-        signature.length > 0 ? `named by: ${signature.join(' | ')}` : undefined,
+        attribution && `attribution: ${attribution}`,
+        signature.length > 0 ? `signature: ${signature.join(' | ')}` : undefined,
         group && (group.id === id ? groupText(group) : `probably a duplicate of ${group.id}`),
         `goldeneye ${started.tool}, node ${started.node}, ${started.platform}`,
       ],
@@ -257,9 +266,11 @@ function listScope({ shows, seenAt }: FindingSummary): readonly string[] {
   const ways = [...all]
     .filter((one) => one === parseValueSymptom(one).shows || !all.has(parseValueSymptom(one).shows))
     .sort()
-  const at = seenAt.length > 1 ? [`in some statements: ${seenAt.join(', ')}`] : []
+  const at = seenAt.length > 1 ? [`statements: ${seenAt.join(', ')}`] : []
   const rest = ways.length > SYMPTOMS_MAX ? ['and more, all in report.json'] : []
-  return ways.length > 1 ? [...at, ...ways.slice(0, SYMPTOMS_MAX), ...rest] : at
+  return ways.length > 1
+    ? [...at, ...ways.slice(0, SYMPTOMS_MAX).map(translateSymptom), ...rest]
+    : at
 }
 
 /** Why oracles were inconclusive, the most frequent reason first. Reasons that differ only in numbers are counted together. */
@@ -293,7 +304,7 @@ function lostText(
   { incidents }: RunSummary,
 ): string {
   const next = incidents.some(({ kind }) => kind === 'node-restarted')
-    ? 'does the command of --restart end the old process and start a new one?'
-    : 'with --restart COMMAND, goldeneye starts it again and goes on'
-  return `${target} is lost: ${reason}${target.includes('://') ? `; ${next}` : ''}`
+    ? 'check that the --restart command stops the old process and starts a new one'
+    : 'pass --restart COMMAND to restart it and continue'
+  return `${target} is unreachable: ${reason}${target.includes('://') ? `; ${next}` : ''}`
 }

@@ -80,7 +80,7 @@ function writeFinding(finding: FindingSummary, summary: RunSummary, folder: stri
 }
 
 function freeSpaceHint(folder: string): string {
-  return `make room there, then: npx --no-install goldeneye report ${folder}`
+  return `free up disk space, then run: npx --no-install goldeneye report ${folder}`
 }
 
 function runJson({ started, elapsedMs, finished, exitCode, reason, ...summary }: RunSummary) {

@@ -19,8 +19,8 @@ export function summarize(events: readonly RunEvent[]) {
   const started = eventsOfType(events, 'run-started')[0]
   if (!started)
     throw new UsageError(
-      'the event log has no beginning: it holds no run-started event',
-      'the run ended before it started; run again',
+      'the event log has no run-started event',
+      'the run stopped during startup; run it again',
     )
   const finish = eventsOfType(events, 'run-finished').at(-1)
   const waited = largestGroups(eventsOfType(events, 'clients-waited'))

@@ -1,4 +1,5 @@
 import { clip } from '../model/clip.js'
+import { formatWorkloadName } from './case-tables.js'
 import type { FindingSummary } from './findings.js'
 import { formatCount, formatDuration, percent } from './numbers.js'
 import { onBoth } from './on-both.js'
@@ -24,10 +25,10 @@ export function oracleTable({ oracles }: RunSummary): ReportTable {
 
 export function workloadTable(summary: RunSummary): ReportTable {
   const both = onBoth(summary, 'both ')
-  const shares = [`${both}executed`, `${both}refused`]
-  const numbers = ['cases', 'statements', ...shares, 'of clients at once', 'features', 'time']
+  const shares = [`${both}executed`, `${both}rejected`]
+  const numbers = ['cases', 'statements', ...shares, 'concurrent statements', 'features', 'time']
   const rows = summary.workloads.map((one) => [
-    one.workload,
+    formatWorkloadName(one.workload),
     formatCount(one.cases),
     formatCount(one.statements),
     percent(one.executedOnBoth, one.statements),
@@ -43,8 +44,8 @@ export function workloadTable(summary: RunSummary): ReportTable {
 export function attributionTable({ votes }: FindingSummary): ReportTable | undefined {
   if (votes.length === 0) return undefined
   return {
-    title: 'Votes: does the smallest case, run again, agree with the first right answer?',
-    heads: ['who was asked', 'says', 'what differs'],
+    title: 'Attribution: does a rerun of the minimal case return the expected result?',
+    heads: ['rerun on', 'result', 'difference'],
     rows: votes.map(({ voter, says, detail }) => [voter, says, clip(detail, VOTE_LENGTH_MAX)]),
   }
 }

@@ -65,7 +65,7 @@ export function writeCaseText(text: string): void {
   else writeUnescaped(stdout, text)
   if (isInLog && printable(text) !== text)
     stderr.write(
-      'a part was changed so that the job does not take it for a command; --output FILE writes the exact text\n',
+      'some text was escaped so that GitHub Actions does not run it as a command; --output FILE writes the exact text\n',
     )
 }
 

@@ -5,7 +5,7 @@ import type { TrialSettings } from '../../trial/trial.js'
 /** Cases with fewer statements finish too quickly for progress to be useful. */
 const SHOWN_FROM = 500
 
-/** Shows the progress of long cases, such as `subject: 4 012 statements of clients`. */
+/** Shows the progress of long cases, such as `subject: 4,012 concurrent statements`. */
 export function watchLongCases(within: (text: string) => void): TrialSettings['watches'] {
   return {
     reference: createProgressObserver('reference', within),
@@ -22,7 +22,7 @@ function createProgressObserver(side: string, within: (text: string) => void): E
     before: ({ records }) => tell(records.length, 'statements'),
     sends: () => {
       sent += 1
-      tell(sent, 'statements of clients')
+      tell(sent, 'concurrent statements')
     },
     ended: () => {
       sent = 0

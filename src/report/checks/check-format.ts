@@ -42,7 +42,7 @@ export function suggestNextStep(checks: CheckSummary): string | undefined {
   const { mode, source, counts } = checks
   if (mode === 'update') return `review and commit ${source}`
   if (mode === 'baseline') return hasFailed(checks) ? 'fix the regressions' : undefined
-  if (checks.death !== undefined) return 'look for the crash in the log of the server'
+  if (checks.death !== undefined) return 'look for the crash in the server log'
   if (counts.regression > 0)
     return 'fix the regressions, or accept them by running this command with --update'
   return counts.fixed + counts.changed > 0

@@ -1,5 +1,5 @@
 import { clip } from '../../model/clip.js'
-import { kindText, targetText } from '../format.js'
+import { formatOccurrence, kindText, targetText } from '../format.js'
 import { formatCount, formatDuration, formatRate, percent, plural } from '../numbers.js'
 import { onBoth } from '../on-both.js'
 import { visible } from '../visible.js'
@@ -62,15 +62,15 @@ function formatProgress(
 ): string {
   const counts = `${formatCount(cases)}  ${formatRate(cases, elapsedMs)}`
   const sent = `${formatCount(statements)}  ${formatRate(statements, elapsedMs)}`
-  const atOnce =
-    clientStatements > 0 ? `   of clients at once ${formatCount(clientStatements)}` : ''
-  return `cases      ${counts}   statements ${sent}${atOnce}`
+  const concurrent =
+    clientStatements > 0 ? `   concurrent statements ${formatCount(clientStatements)}` : ''
+  return `cases      ${counts}   statements ${sent}${concurrent}`
 }
 
 function formatQuality(state: LiveState, elapsedMs: number): string {
   const { statements, executedOnBoth, failedOnBoth, features, lastFeatureMs } = state
   const done = `executed${onBoth(state)} ${percent(executedOnBoth, statements)}`
-  const refused = `refused${onBoth(state, ' by both')} ${percent(failedOnBoth, statements)}`
+  const refused = `rejected${onBoth(state, ' by both')} ${percent(failedOnBoth, statements)}`
   const last =
     lastFeatureMs === undefined ? '' : `, last new ${formatAgo(lastFeatureMs, elapsedMs)}`
   return `quality    ${done}   ${refused}   features ${formatCount(features)}${last}`
@@ -82,8 +82,8 @@ function findings(state: LiveState, elapsedMs: number): Line {
   const known = [
     `${count('confirmed')} confirmed`,
     ...(count('flaky') > 0 ? [`${count('flaky')} flaky`] : []),
-    ...(count('observed') > 0 ? [`${count('observed')} not run again`] : []),
-    ...(count('unconfirmed') > 0 ? [`${count('unconfirmed')} not seen again`] : []),
+    ...(count('observed') > 0 ? [`${count('observed')} not rerun`] : []),
+    ...(count('unconfirmed') > 0 ? [`${count('unconfirmed')} not reproduced`] : []),
     ...(state.known.size > 0 ? [`${state.known.size} known`] : []),
     ...(state.inconclusive > 0 ? [plural(state.inconclusive, 'inconclusive verdict')] : []),
     ...(state.incidents > 0 ? [plural(state.incidents, 'incident')] : []),
@@ -97,11 +97,11 @@ function findings(state: LiveState, elapsedMs: number): Line {
 function formatActivity({ open, current, within }: LiveState): string {
   const opened = [...open.values()].at(-1)
   if (opened) {
-    const where = `${visible(opened.workload)} #${opened.index}`
-    return `now        following up a ${kindText(opened.mismatch)} in ${where}`
+    const where = formatOccurrence({ workload: opened.workload, index: opened.index })
+    return `now        triaging: ${kindText(opened.mismatch)} in ${where}`
   }
   if (within !== undefined) return `now        ${visible(within)}`
-  const cases = [...current].map(([workload, index]) => `${visible(workload)} #${index}`)
+  const cases = [...current].map(([workload, index]) => formatOccurrence({ workload, index }))
   return `now        ${cases.join('   ')}`
 }
 

@@ -1,20 +1,19 @@
-import { VERDICT_STYLES } from '../conclusion.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
 import {
   changeText,
-  formatEvidence,
   formatOccurrence,
-  nextText,
+  formatUnrepairedLines,
   replayLines,
   statusText,
   titleOf,
 } from '../format.js'
-import { formatCount, formatDuration, plural } from '../numbers.js'
+import { formatCount, plural } from '../numbers.js'
 import { listRemarks, type Remarks } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { visible } from '../visible.js'
 import { findingText } from '../writers/finding-text.js'
 import { createPainter, type Paint, type TextColour } from './paint.js'
+import { formatSummaryRows } from './summary-rows.js'
 
 const FINDINGS_SHOWN_MAX = 5
 const FINDINGS_LISTED_MAX = 20
@@ -24,6 +23,7 @@ export interface FinalOptions {
   readonly folder: string
 }
 
+/** Formats the final output of a run: the findings, the remarks, and last the summary rows. */
 export function formatFinalSummary(summary: RunSummary, options: FinalOptions): readonly string[] {
   const paint = createPainter(options.color)
   const groups = summary.findings.filter(({ cause }) => cause === undefined)
@@ -33,25 +33,22 @@ export function formatFinalSummary(summary: RunSummary, options: FinalOptions): 
   const others = groups.filter((one) => !shown.includes(one))
   const rest = others.slice(0, FINDINGS_LISTED_MAX)
   const [hidden, waiting] = [others.length - rest.length, groups.length - triaged.length]
-  const next = nextText(summary, options.folder)
-  return [
-    paint(VERDICT_STYLES[summary.verdict].tone, visible(summary.conclusion)),
-    ...(next === undefined ? [] : [`  next: ${visible(next)}`]),
-    ...summary.changes.map((one) => `  ${visible(changeText(one))}`),
-    ...shown.flatMap((finding) => ['', ...formatFindingBlock(finding, summary, options)]),
-    ...(rest.length > 0 ? ['', ...rest.map((finding) => formatFindingLine(finding, paint))] : []),
-    ...(hidden > 0 ? [`and ${plural(hidden, 'more finding')} in the report`] : []),
-    ...(waiting > 0
-      ? [
-          `${plural(waiting, 'finding')} not reduced yet; reduce one with: npx --no-install goldeneye reduce ID`,
-        ]
-      : []),
-    ...(summary.findings.length > 0 ? [''] : []),
-    ...remarkLines(summary, paint),
-    ...formatEvidence(summary),
-    paint('soft', `seed ${summary.started.seed}   ${formatDuration(summary.elapsedMs)}`),
-    `report ${options.folder}`,
+  const sections = [
+    summary.changes.map((one) => `  ${visible(changeText(one))}`),
+    ...shown.map((finding) => formatFindingBlock(finding, summary, options)),
+    [
+      ...rest.map((finding) => formatFindingLine(finding, paint)),
+      ...(hidden > 0 ? [`and ${plural(hidden, 'more finding')} in the report`] : []),
+      ...(waiting > 0
+        ? [
+            `${plural(waiting, 'finding')} not reduced yet; reduce one with: npx --no-install goldeneye reduce ID`,
+          ]
+        : []),
+    ],
+    [...remarkLines(summary, paint), ...formatUnrepairedLines(summary)],
+    formatSummaryRows(summary, options.folder, paint),
   ]
+  return sections.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []))
 }
 
 /** Limits on the remarks printed after the findings, in total and per kind. The report has all of them. */

@@ -96,7 +96,7 @@ export class LiveConsole {
       return paint('info', clip(visible(text), columns - 1))
     }
     if (event.type === 'target-lost')
-      return paint('info', visible(`! ${event.target} is lost: ${event.reason}`))
+      return paint('info', visible(`! ${event.target} is unreachable: ${event.reason}`))
     return this.#findingLine(event)
   }
 

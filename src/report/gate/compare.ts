@@ -1,5 +1,5 @@
-import { isSmokeCheck } from '../case-tables.js'
-import { plural } from '../numbers.js'
+import { formatWorkloadName, isSmokeCheck } from '../case-tables.js'
+import { formatCount, plural } from '../numbers.js'
 import { visible } from '../visible.js'
 import type { GateGroup, GateRecord, GateRun } from './record.js'
 import { verdictText } from './verdicts.js'
@@ -30,10 +30,10 @@ function compareGroups(was: GateGroup, now: GateGroup): GateChanges {
   const [old, recent] = [was, now].map(({ commands }) => commands.flatMap(({ run }) => run ?? []))
   const runs = { old: old ?? [], recent: recent ?? [] }
   const idsBefore = new Set(runs.old.flatMap(({ findings }) => findings.flatMap(idsOf)))
-  const refusedBefore = new Set(runs.old.flatMap(({ refused }) => refused.map(withoutNumbers)))
+  const refusedBefore = new Set(runs.old.flatMap(({ refused }) => refused.map(normalizeSkipLine)))
   const isRed = was.exitCode === 0 && now.exitCode !== 0
   const worse = [
-    ...(isRed ? [`it agreed before, and now: ${verdictText(now.exitCode)}`] : []),
+    ...(isRed ? [`agreed before, now: ${verdictText(now.exitCode)}`] : []),
     ...runs.recent.flatMap(({ findings }) =>
       findings
         .filter((one) => !idsOf(one).some((id) => idsBefore.has(id)))
@@ -41,8 +41,8 @@ function compareGroups(was: GateGroup, now: GateGroup): GateChanges {
     ),
     ...runs.recent.flatMap(({ refused }) =>
       refused
-        .filter((one) => !refusedBefore.has(withoutNumbers(one)))
-        .map((one) => `now left out: ${one}`),
+        .filter((one) => !refusedBefore.has(normalizeSkipLine(one)))
+        .map((one) => `now skipped: ${one}`),
     ),
     ...describeFewerStatements(runs.old, runs.recent),
   ]
@@ -55,9 +55,9 @@ function idsOf({ id, alsoAs = [] }: GateRun['findings'][number]): readonly strin
   return [id, ...alsoAs]
 }
 
-/** Masks numbers, because counts and durations vary between runs. */
-function withoutNumbers(text: string): string {
-  return text.replaceAll(/\d+/g, 'n')
+/** Masks numbers, because counts and durations vary between runs. Older records separate thousands with spaces, and use the stored name of the smoke checks. */
+function normalizeSkipLine(text: string): string {
+  return text.replace(/^[^:]+/, formatWorkloadName).replaceAll(/\d+(?:[ ,]\d{3}\b)*/g, 'n')
 }
 
 type Cases = GateRun['cases']
@@ -85,7 +85,9 @@ function describeFewerStatements(
   ) as [number, number]
   if (now >= was) return []
   const cases = plural(pairs.length, 'case')
-  return [`in the same ${cases} both sides executed ${plural(now, 'statement')}, and ${was} before`]
+  return [
+    `both sides executed ${plural(now, 'statement')} in the same ${cases}, down from ${formatCount(was)}`,
+  ]
 }
 
 function describeChangedHashes(
@@ -104,8 +106,8 @@ function describeChangedHashes(
     return [`${what} in ${names.slice(0, CASES_NAMED).join(', ')}${more}`]
   }
   return [
-    ...(isUnlike ? ['no case is the same as before, so their answers were not compared'] : []),
-    ...differing('other answers', ([was, now]) => was.answers !== now.answers),
-    ...differing('another final state', ([was, now]) => was.states.join() !== now.states.join()),
+    ...(isUnlike ? ['no case is the same as before, so results were not compared'] : []),
+    ...differing('different results', ([was, now]) => was.answers !== now.answers),
+    ...differing('different final state', ([was, now]) => was.states.join() !== now.states.join()),
   ]
 }

@@ -92,16 +92,14 @@ export function readGate(file: string): GateRecord {
     if (error instanceof UsageError) throw error
     const isRead = error instanceof SyntaxError || error instanceof z.ZodError
     throw new UsageError(
-      `${file} is not what a gate has written${isRead ? '' : `: ${describeReadError(error)}`}`,
-      'give the gate.json of an earlier npx --no-install goldeneye gate',
+      `${file} is not a gate record${isRead ? '' : `: ${describeReadError(error)}`}`,
+      'pass the gate.json from an earlier run of npx --no-install goldeneye gate',
     )
   }
 }
 
-const REFUSED = ['Cannot be run', 'Left out', 'Not executed']
-const OPEN = [
-  ...['Lost', 'Mismatches that were not followed up', 'Inconclusive', 'Known differences'],
-]
+const REFUSED = ['Cannot be run', 'Skipped', 'Not executed']
+const OPEN = [...['Unreachable', 'Untriaged mismatches', 'Inconclusive', 'Known differences']]
 
 /** Builds a run's gate summary from its event log. `name` is the name of its folder. */
 export function summarizeGateRun(folder: string, name: string) {

@@ -22,7 +22,7 @@ const WORDS: Readonly<Record<RunVerdict, string>> = {
   agree: 'agrees',
   findings: 'findings',
   inconclusive: 'inconclusive',
-  usage: 'cannot be run as it is written',
+  usage: 'usage error',
   'our-bug': 'stopped by a bug in goldeneye',
   interrupted: 'interrupted',
 }

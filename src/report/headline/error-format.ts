@@ -9,7 +9,7 @@ import {
 } from '../../compat/outcomes.js'
 import { FAULTS } from '../../compat/symptoms.js'
 import { LIVENESS_CHECK, OWN_SESSION } from '../../model/liveness-check.js'
-import { UNFINISHED } from '../../model/outcome.js'
+
 import type { HeadlineInput } from './headline.js'
 import {
   afterStep,
@@ -23,7 +23,7 @@ import {
 
 /** Returns the server's message, without the error class that goldeneye added. */
 function messageOf({ message }: StoredError): string {
-  return message || 'it has no message'
+  return message || '(no message)'
 }
 
 const COPY_OPTIONS = /^COPY .* FROM STDIN \S/i
@@ -31,11 +31,11 @@ const COPY_OPTIONS = /^COPY .* FROM STDIN \S/i
 export function describeWrongOutcome(finding: HeadlineInput): string {
   const { mismatch } = finding
   // The reference imitates these options, some of which DuckDB itself lacks.
-  const whose = COPY_OPTIONS.test(statementOf(finding)) ? ", whose options are PostgreSQL's" : ''
+  const whose = COPY_OPTIONS.test(statementOf(finding)) ? ' (PostgreSQL options)' : ''
   const [expected, actual] = [parseError(mismatch.reference), parseError(mismatch.subject)]
-  if (actual) return `an error comes${describeContext(finding)}${whose}: ${messageOf(actual)}`
+  if (actual) return `unexpected error${describeContext(finding)}${whose}: ${messageOf(actual)}`
   if (expected)
-    return `no error comes${atStatement(finding)}, where this one is due: ${messageOf(expected)}`
+    return `missing error${atStatement(finding)}: expected "${messageOf(expected)}", got success`
   return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`
 }
 
@@ -45,16 +45,16 @@ export function describeWrongError(finding: HeadlineInput): string | undefined {
   if (code === 'sqlstate-internal' || code === 'sqlstate-unsupported')
     return summary + atStatement(finding)
   if (code !== 'wrong-error-class' && code !== 'unexpected-internal-error') return undefined
-  return `an error of class ${facts.expected} is due${atStatement(finding)}, and another comes: ${parseError(subject)?.text ?? subject}`
+  return `wrong error class${atStatement(finding)}: expected ${facts.expected}, got ${parseError(subject)?.text ?? subject}`
 }
 
 export function describeLostConnection(finding: HeadlineInput): string {
   const { summary, subject } = finding.mismatch
   if (decodeMismatch(finding.mismatch).code === 'connect-failed')
-    return `no session can be opened: ${subject}`
+    return `cannot open a session: ${subject}`
   // The database may have crashed while the connection stays open.
   if (isProcessCrash(subject)) return `${summary}: ${statementOf(finding) || 'a statement'}`
-  const closed = isServerLost(finding.observed) ? 'the server is lost' : 'the connection is closed'
+  const closed = isServerLost(finding.observed) ? 'server went down' : 'connection closed'
   const error = parseFatalError(stepOf(finding)?.subject)
   if (error) return `${closed}${describeContext(finding)}, after the error: ${messageOf(error)}`
   // A process may exit shortly after the statement that crashed it.
@@ -77,7 +77,7 @@ function describeCrashAfterError(finding: HeadlineInput): string | undefined {
   const error = parseError(subject)
   if (!error || parseError(reference) || !isServerLost(observed)) return undefined
   const at = atStatement({ ...finding, mismatch: { ...mismatch, stepIndex } })
-  return `the server ends one statement after an error${at}: ${messageOf(error)}`
+  return `server went down one statement after an error${at}: ${messageOf(error)}`
 }
 
 export function describeHang(finding: HeadlineInput): string {
@@ -85,13 +85,13 @@ export function describeHang(finding: HeadlineInput): string {
   if (finding.sighting?.fault === FAULTS.missingReadyForQuery) {
     const after = isErrorExpected(finding)
       ? `an error${describeProtocolMode(stepOf(finding))}`
-      : `the answer${atStatement(finding)}`
-    return `no ReadyForQuery follows ${after}, and the client waits for ever`
+      : `the response${atStatement(finding)}`
+    return `missing ReadyForQuery after ${after}, so the client hangs`
   }
   const isFlushed = /messages=\w*H/.test(stepOf(finding)?.delivery ?? '')
   if (isFlushed && isErrorExpected(finding))
-    return `an error does not come to a client that waits for it after a Flush${describeProtocolMode(stepOf(finding))}`
-  return `${isUnfinished(subject) ? UNFINISHED : 'no answer comes'}${describeContext(finding)}`
+    return `error is not sent after a Flush${describeProtocolMode(stepOf(finding))}`
+  return `${isUnfinished(subject) ? 'incomplete response' : 'no response'}${describeContext(finding)}`
 }
 
 /** Describes an ignored cancel request: the reference was interrupted, but the subject succeeded or hung. */

@@ -16,7 +16,7 @@ import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { EventMismatch, EventOf, EventStep } from '../events.js'
 import { withMessageNames } from '../message-names.js'
-import { plural } from '../numbers.js'
+import { formatCount, plural } from '../numbers.js'
 import { oneLine, visible } from '../visible.js'
 import {
   describeHang,
@@ -29,6 +29,7 @@ import { describeProtocol } from './protocol-format.js'
 import { describeScope, formatNameList } from './scope.js'
 import {
   afterStep,
+  appendContext,
   atStatement,
   describeContext,
   describeProtocolMode,
@@ -36,6 +37,7 @@ import {
   statementOf,
   stepOf,
 } from './statement-format.js'
+import { formatExpected, translateChange } from './stored-text.js'
 import { describeWrongValue, pgNameOf } from './value-format.js'
 
 const HEADLINE_LENGTH_MAX = 200
@@ -69,8 +71,13 @@ export interface HeadlineInput {
   readonly reduced?: { readonly minimal: boolean }
 }
 
-/** Builds a one-line sentence that describes the bug as a client sees it. */
-export function headlineOf(asLogged: HeadlineInput): string {
+/** Builds a one-line sentence that describes the bug as a client sees it: what is wrong, the expected and actual result, and where. */
+export function headlineOf(finding: HeadlineInput): string {
+  // Only a plain word is capitalized, so that a name such as `n1` or `sum(c0)` keeps its spelling.
+  return buildSentence(finding).replace(/^[a-z](?=[a-z]*[ :,])/, (first) => first.toUpperCase())
+}
+
+function buildSentence(asLogged: HeadlineInput): string {
   if (asLogged.headline !== undefined) return visible(asLogged.headline)
   // The summary of `commit-order` names the commit first, which would leave no room for what is wrong.
   const { snapshot, summary = asLogged.mismatch.summary } =
@@ -78,7 +85,7 @@ export function headlineOf(asLogged: HeadlineInput): string {
   const finding = { ...asLogged, mismatch: { ...asLogged.mismatch, summary } }
   const { mismatch, oracle = '' } = finding
   const stale = staleCause(finding.diagnosis)
-  if (stale) return `${stale}; a short case written for this fault shows it`
+  if (stale) return `${diagnosisText(stale)} (reproduced by a dedicated test case)`
   const ofKind = GUARANTEE_ORACLES.includes(oracle)
     ? withRequiredMode
     : DESCRIBERS[mismatch.mismatch]
@@ -89,20 +96,17 @@ export function headlineOf(asLogged: HeadlineInput): string {
     ofKind?.(finding) ??
     mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
-  const said = [
+  const said = [describeEngineBug(finding), diagnosisOf(finding), words].filter(Boolean).join(': ')
+  const conditions = [
+    finding.status === 'flaky' && 'intermittent',
     causeOf(finding.diagnosis) ? undefined : driverOf(finding),
-    describeEngineBug(finding),
-    finding.status === 'flaky' && 'at times',
     snapshot !== undefined
       ? `with concurrent writers, from snapshot ${snapshot} on`
       : sessionsOf(finding),
-    diagnosisOf(finding),
-    words,
-  ]
-    .filter(Boolean)
-    .join(': ')
+  ].filter(Boolean)
+  const suffix = conditions.length > 0 ? ` (${oneLine(conditions.join(', '))})` : ''
   const clipped = clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX)
-  return clipped + rewriteOf(finding) + describeScope(finding, said)
+  return clipped + suffix + rewriteOf(finding) + describeScope(finding, said)
 }
 
 /** A write that a failover loses looks like a lost update to the next transaction, so the headline leads with the loss. */
@@ -111,7 +115,7 @@ function describeDataLoss({ mismatch, sighting }: HeadlineInput): string | undef
   if (!faults) return undefined
   const how =
     decodeMismatch(mismatch).code === 'lost-update'
-      ? 'an acknowledged commit is lost, and another transaction continues from the value before it'
+      ? 'an acknowledged commit is lost, and a later transaction uses the old value'
       : mismatch.summary
   return `data loss under injected faults (${faults}): ${how}`
 }
@@ -128,7 +132,7 @@ function withRequiredMode(finding: HeadlineInput): string | undefined {
 /** The headline does not claim that the real client fails. It may ignore the error, or send other messages for the reduced statement. */
 function driverOf(finding: HeadlineInput): string | undefined {
   const { driver } = (finding.mismatch.stepIndex !== undefined && stepOf(finding)) || {}
-  return driver && `in a session like that of the client ${driver}`
+  return driver && `in a simulated ${driver} session`
 }
 
 /** If standalone DuckDB differs under other settings, the bug is in DuckDB rather than in the server. */
@@ -136,7 +140,7 @@ function describeEngineBug({ votes = [] }: HeadlineInput): string | undefined {
   const [settings] = votes
     .filter(({ says }) => says === 'differs')
     .flatMap(({ voter }) => parseReferenceSettings(voter) ?? [])
-  return settings && `DuckDB itself differs with ${settings}`
+  return settings && `DuckDB itself returns a different result with ${settings}`
 }
 
 /** The rewritten text is added after the headline is clipped, so that a long error does not cut it off. */
@@ -163,11 +167,16 @@ function diagnosisOf({ diagnosis, steps = [], mismatch }: HeadlineInput): string
 
 const SETTING = /^SET (?:SESSION |LOCAL |GLOBAL )?(TIME ZONE|\w+)/i
 
-/** Formats a row count mismatch without naming the sides: `0 rows in place of 1`. */
+/** Formats a row count mismatch without naming the sides: `expected 1 row, got 0`. */
 function formatRowCounts(mismatch: AnyMismatch): string {
   const { code, facts } = decodeMismatch(mismatch)
-  if (code !== 'wrong-row-count' || facts.actual === undefined) return mismatch.summary
-  return `${facts.actual} row${facts.actual === '1' ? '' : 's'} in place of ${facts.expected}`
+  if (code !== 'wrong-row-count' || facts.actual === undefined)
+    return translateChange(mismatch.summary)
+  const format = (count = '') => (/^\d+$/.test(count) ? formatCount(Number(count)) : count)
+  return formatExpected(
+    `${format(facts.expected)} row${facts.expected === '1' ? '' : 's'}`,
+    format(facts.actual),
+  )
 }
 
 /**
@@ -193,8 +202,8 @@ function describeWrongWrite({ write, steps = [], mismatch }: HeadlineInput): str
   const after = afterStep(step && { ...step, text })
   const presence = parseTablePresence(write.summary)
   if (presence)
-    return `the table ${table} ${presence === 'missing' ? 'is missing' : 'should not exist'}${where}${after}`
-  return `the rows of ${table} are wrong${where}${after}: ${formatRowCounts(write)}`
+    return `table ${table} ${presence === 'missing' ? 'is missing' : 'should not exist'}${where}${after}`
+  return `wrong rows in ${table}${where}${after}: ${formatRowCounts(write)}`
 }
 
 /**
@@ -223,15 +232,12 @@ function describeFinalState({ mismatch, steps = [], reduced }: HeadlineInput): s
   // The last step is known to matter only in a minimal case.
   const after = reduced?.minimal ? afterStep(steps.at(-1)) : ''
   const isNodes = mismatch.mismatch === 'nodes'
-  const how =
-    ours === theirs
-      ? 'other values'
-      : clipAroundDifference(ours || 'present', theirs || 'present').join(
-          isNodes ? ' and ' : ' became ',
-        )
+  const [one = '', other = ''] = clipAroundDifference(ours || 'present', theirs || 'present')
+  const change = isNodes ? `${one} vs. ${other}` : formatExpected(one, other)
+  const how = ours === theirs ? 'different values' : change
   return isNodes
-    ? `${left} and ${right} differ in ${what}${after}: ${how}`
-    : `the subject ends with a difference in ${what}${after}: ${how}`
+    ? `nodes ${left} and ${right} differ in ${what}${after}: ${how}`
+    : `wrong final state of ${what}${after}: ${how}`
 }
 
 /** Clips two long texts to the region around their first difference. */
@@ -259,19 +265,27 @@ type Describer = (finding: HeadlineInput) => string | undefined
 const DESCRIBERS: Readonly<Record<string, Describer>> = {
   value: describeWrongValue,
   'row-count': (finding) =>
-    `the number of rows is wrong${describeContext(finding)}: ${formatRowCounts(finding.mismatch)}`,
+    appendContext(
+      `wrong row count: ${formatRowCounts(finding.mismatch)}`,
+      describeContext(finding),
+    ),
   'affected-rows': (finding) =>
-    `the number of changed rows is wrong${describeContext(finding)}: ${finding.mismatch.summary}`,
-  order: (finding) =>
-    `${describeMovedNulls(finding) ?? 'the rows come in the wrong order'}${describeContext(finding)}`,
+    appendContext(
+      `wrong affected-row count: ${translateChange(finding.mismatch.summary)}`,
+      describeContext(finding),
+    ),
+  order: (finding) => {
+    const nulls = describeMovedNulls(finding)
+    const context = describeContext(finding)
+    return nulls ? appendContext(nulls, context) : `wrong row order${context}`
+  },
   'column-names': (finding) => {
     const { summary, reference, subject } = finding.mismatch
+    const [expected = '', actual = ''] = clipAroundDifference(reference, subject)
     const { code, facts } = decodeMismatch(finding.mismatch)
     const how =
-      code === 'wrong-column-name' && !facts.modes
-        ? clipAroundDifference(reference, subject).join(' became ')
-        : summary
-    return `a column has the wrong name${atStatement(finding)}: ${how}`
+      code === 'wrong-column-name' && !facts.modes ? formatExpected(expected, actual) : summary
+    return appendContext(`wrong column name: ${how}`, atStatement(finding))
   },
   crash: describeLostConnection,
   hang: describeHang,
@@ -280,9 +294,9 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
   status: (finding) => {
     const hasFailed = parseError(stepOf(finding)?.subject)
     const { expected, actual } = decodeMismatch(finding.mismatch).facts
-    const due = expected ? `, where it should be ${expected}` : ''
-    const how = actual ? `it is ${actual}${due}` : finding.mismatch.summary
-    return `the wrong transaction status is reported${hasFailed ? ' after an error' : ''}${atStatement(finding)}: ${how}`
+    const change = actual && (expected ? formatExpected(expected, actual) : `got ${actual}`)
+    const what = `wrong transaction status${hasFailed ? ' after an error' : ''}`
+    return appendContext(`${what}: ${change || finding.mismatch.summary}`, atStatement(finding))
   },
   tag: (finding) => {
     const [said = '', kinds] = changesOf(finding)
@@ -291,20 +305,24 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
       kinds.every((one) => one.startsWith('ROLLBACK')) &&
       statementKind(statementOf(finding)) === 'COMMIT'
     )
-      return `the command tag is ${said} where a transaction has failed, and clients take it for committed`
+      return `wrong command tag: expected ROLLBACK, got ${said}, so clients treat a failed transaction as committed`
     // The tag may be wrong only for some statements of this kind, so show the statement.
     const only = kinds.length === 1 && clip(statementOf(finding), STATEMENT_LENGTH_MAX)
-    return `the command tag is ${said} after ${only || formatNameList(kinds.map(withoutNumbers))}`
+    const change = formatExpected(formatNameList(kinds.map(withoutNumbers)), said)
+    return `wrong command tag: ${change}${only ? `, at ${only}` : ''}`
   },
   type: (finding) => {
     const [said = '', types] = changesOf(finding)
     if (said === '') return `${finding.mismatch.summary}${atStatement(finding)}`
     if (decodeMismatch(finding.mismatch).code === 'lost-precision')
-      return `columns of type ${formatNameList(types)} are described without their precision${describeProtocolMode(stepOf(finding))}`
+      return `missing precision in the column type: expected ${formatNameList(types)}${describeProtocolMode(stepOf(finding))}`
     // The minimal case needs the function, so other columns of that type are correct.
     if (finding.sighting?.uses?.length)
-      return `a column of type ${formatNameList(types)} is described as ${said}${atStatement(finding)}`
-    return `columns of type ${formatNameList(types)} are described as ${said}`
+      return appendContext(
+        `wrong column type: ${formatExpected(formatNameList(types), said)}`,
+        atStatement(finding),
+      )
+    return `wrong column type: ${formatExpected(formatNameList(types), said)}`
   },
   protocol: describeProtocol,
   state: describeFinalState,
@@ -326,7 +344,7 @@ function describeMovedNulls(finding: HeadlineInput): string | undefined {
   if (!isMoved) return undefined
   // A server may follow PostgreSQL on purpose. Say so, so that its developers can mark the finding as known.
   const isAsPostgres = said === 'first' && /\bDESC$/.test(statementOf(finding))
-  return `NULLs are sorted ${said}${isAsPostgres ? ', as in PostgreSQL and unlike DuckDB,' : ` in place of ${right}`}`
+  return `wrong NULL order: expected NULLs ${right}, got NULLs ${said}${isAsPostgres ? " (PostgreSQL's default)" : ''}`
 }
 
 /** Returns the wrong tag or type that the subject reports, and the distinct expected ones. */

@@ -15,8 +15,13 @@ export function describeContext(finding: HeadlineInput): string {
   // The reduction uses a query as a stand-in for any failing statement, so do not quote it.
   const isAny = ['SELECT', ''].includes(statementKind(statementOf(finding)))
   if (isErrorExpected(finding))
-    return ` in place of an error${isAny ? describeProtocolMode(stepOf(finding)) : atStatement(finding)}`
+    return ` instead of an error${isAny ? describeProtocolMode(stepOf(finding)) : atStatement(finding)}`
   return atStatement(finding)
+}
+
+/** Appends a location such as ` at SELECT 1`, with a comma that separates it from the value before it. */
+export function appendContext(sentence: string, context: string): string {
+  return `${sentence}${/^ (?:at|after) /.test(context) ? ',' : ''}${context}`
 }
 
 /** Whether the reference returned an error. goldeneye's own `not-sent` errors do not count. */
@@ -77,7 +82,7 @@ export function atStatement(finding: HeadlineInput, isAtEnd = false): string {
   const { length } = finding.reduced?.minimal ? splitStatements(text) : []
   const count =
     length > 1 && !stepOf(finding)?.delivery?.startsWith('pipeline')
-      ? `${length} statements in one text: `
+      ? `${length} statements in one batch: `
       : ''
   const again = isRepeated(finding) ? 'a repeated ' : ''
   const shown = text ? `${count || again}${text}` : stepOf(finding) && 'an empty statement'
@@ -96,7 +101,7 @@ function neededType(finding: HeadlineInput): string {
   )
   const parameters = sighting?.skeleton.includes('?') ? sighting.types : []
   const [type, ...more] = new Set([...columns, ...parameters].filter((one) => one !== 'INTEGER'))
-  return type && more.length === 0 ? `, for the type ${type}` : ''
+  return type && more.length === 0 ? `, with type ${type}` : ''
 }
 
 const FAILS = ['outcome', 'crash', 'hang']

@@ -19,19 +19,26 @@ import {
   TYPES_LENGTH_MAX,
   typesIn,
 } from './scope.js'
-import { atStatement, describeProtocolMode, statementOf, stepOf } from './statement-format.js'
+import {
+  appendContext,
+  atStatement,
+  describeProtocolMode,
+  statementOf,
+  stepOf,
+} from './statement-format.js'
+import { formatExpected, translateChange, translateSymptom } from './stored-text.js'
 
 /** Limits the sent value, so that the protocol mode after it still fits. */
 const SENT_LENGTH_MAX = 45
 
-const NULL_TEXT = 'the text NULL'
+const NULL_TEXT = "the string 'NULL'"
 
 export function describeWrongValue(finding: HeadlineInput): string {
   const { sighting } = finding
   const cells = wrongCellsOf(finding)
   const summary = cells
-    ? `(${cells.expected.join(' | ')}) became (${cells.actual.join(' | ')})`
-    : finding.mismatch.summary
+    ? formatExpected(formatCells(cells.expected), formatCells(cells.actual))
+    : translateChange(finding.mismatch.summary)
   // If the statement only selects the value, the value says it all.
   const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
     ? describeProtocolMode(stepOf(finding))
@@ -40,35 +47,47 @@ export function describeWrongValue(finding: HeadlineInput): string {
   const isNestedText = sighting?.fault === FAULTS.nestedText
   if (type === undefined || how === undefined)
     return isNestedText
-      ? `lists come as PostgreSQL's arrays and in DuckDB's brackets: ${summary}${where}`
-      : (describeModeDifference(finding) ?? `a wrong value: ${summary}${where}`)
+      ? appendContext(`lists are sent in both PostgreSQL and DuckDB syntax: ${summary}`, where)
+      : (describeModeDifference(finding) ?? appendContext(`wrong value: ${summary}`, where))
   if (type === 'UNION' && cells?.expected.join() === NULL_TEXT && cells.actual.join() === 'NULL')
-    return `a UNION whose member is NULL is sent as NULL, although it is not NULL itself${where}`
+    return appendContext('wrong UNION value: expected a UNION with a NULL member, got NULL', where)
   const names = typeNames(finding, { type, how })
   const types = formatNameList(names, TYPES_LENGTH_MAX)
   if (sighting?.fault === FAULTS.rawBytes)
-    return `values of type ${types} are sent as raw bytes in place of their text${atStatement(finding)}`
+    return appendContext(
+      `wrong ${types} format: expected text, got raw bytes`,
+      atStatement(finding),
+    )
   if (sighting?.fault === FAULTS.unquotedElements)
-    return `an element of an array is sent without the quotes that it needs: ${summary}${atStatement(finding)}`
+    return appendContext(`missing quotes around an array element: ${summary}`, atStatement(finding))
   if (isNestedText && /^VARCHAR.*\[\d+\]/.test(sighting.types.join()) && !findReportedType(finding))
-    return `DuckDB's own text of a ${sighting.types.join()} is passed on, whose elements have no quotes and cannot be read back: ${summary}${where}`
+    return appendContext(
+      `unparsable ${sighting.types.join()} value (DuckDB's text format, with unquoted elements): ${summary}`,
+      where,
+    )
   const manner = formatSymptomSuffix(finding, { type, how })
   // The statement comes last, so that clipping a long headline keeps the values.
   return (
     describeUnreadable(finding, cells, names) ??
-    `a wrong value of type ${types}${manner}: ${summary}${where}`
+    appendContext(`wrong ${types} value${manner}: ${summary}`, where)
   )
+}
+
+/** Parentheses delimit a row of several cells, and a value whose ends would otherwise be invisible. */
+function formatCells(cells: readonly string[]): string {
+  const text = cells.join(' | ')
+  return cells.length === 1 && /^\S(?:.*\S)?$/s.test(text) ? text : `(${text})`
 }
 
 /** Names both protocol modes, because either result may be the wrong one. */
 function describeModeDifference(finding: HeadlineInput): string | undefined {
   const { modes = [], expectedRow, actualRow } = decodeMismatch(finding.mismatch).facts
   if (!expectedRow || !actualRow || modes[0] === modes[1]) return undefined
-  const values = [expectedRow, actualRow].map((row) => `(${row.join(' | ')})`)
+  const values = [expectedRow, actualRow].map(formatCells)
   const both = modes.map(
     (delivery, at) => values[at] + (describeProtocolMode({ delivery }) || ' in a simple query'),
   )
-  return `a value depends on how it is asked for: ${both.join(', ')}, at ${statementOf(finding)}`
+  return `value depends on the protocol mode: ${both.join(', ')}, at ${statementOf(finding)}`
 }
 
 function becameFinite({ sighting }: HeadlineInput): boolean {
@@ -111,7 +130,9 @@ function typeNames(finding: HeadlineInput, { type, how }: ValueSymptom): readonl
 function formatSymptomSuffix(finding: HeadlineInput, { type, how }: ValueSymptom): string {
   const others = listSameFormatSymptoms(finding).flatMap((one) => parseValueSymptom(one) ?? [])
   const isVague = [{ type, how }, ...others].some((one) => one.type === type && isUnspecific(one))
-  return isVague || isUnreadable(how) ? '' : ` (${how})`
+  // "expected 0, got NULL" already says that a value was replaced with NULL, or the reverse.
+  const isObvious = /^NULL became | became NULL$/.test(how)
+  return isVague || isObvious || isUnreadable(how) ? '' : ` (${translateSymptom(how)})`
 }
 
 /**
@@ -132,26 +153,28 @@ function describeUnreadable(
   if (!marked) return undefined
   const { reads, text } = marked
   const needs = sighting.uses?.length ? atStatement(finding) : describeProtocolMode(stepOf(finding))
-  const sent = `${right} is sent as ${clip(text, SENT_LENGTH_MAX) || 'an empty text'}${needs}`
+  const sent = appendContext(
+    formatExpected(right ?? '', clip(text, SENT_LENGTH_MAX) || 'an empty string'),
+    needs,
+  )
   const types = formatNameList(names, TYPES_LENGTH_MAX)
-  const these = names.length > 1 ? `values of type ${types} are` : `a value of type ${types} is`
   if (becameFinite(finding))
-    return `a wrong value of type ${types} (${FAULTS.finiteInfinity}): ${sent}`
+    return `wrong ${types} value (${translateSymptom(FAULTS.finiteInfinity)}): ${sent}`
   if (reads?.startsWith('oid '))
-    return `${these} not in the binary format of the described OID: as ${pgNameOf(reads) ?? reads}, ${sent}`
+    return `wrong binary format for ${types} described as ${pgNameOf(reads) ?? reads}: ${sent}`
   // Claim that clients misread the text only if a client is known to do so.
   const said = text === right ? `${text} is not PostgreSQL's spelling${needs}` : sent
-  if (reads) return `clients misread values of type ${types}: ${said} (${reads})`
+  if (reads) return `clients misread ${types} values: ${said} (${reads})`
   // If no literal reproduces it, the engine computed the wrong value: 1 // 2 gives 0.5.
   const isComputed = reduced?.minimal && sighting.uses?.length && !isSingleValueSelect(sighting)
   // An ENUM has no text format, so a text that is not one of its labels is a wrong value.
   if (isComputed || parseValueSymptom(sighting.shows)?.type === 'ENUM')
-    return `a wrong value of type ${types}: ${sent}`
+    return `wrong ${types} value: ${sent}`
   const other = findReportedType(finding)
-  if (other) return `${these} described and sent as ${other}: ${sent}`
+  if (other) return `${types} is described and sent as ${other}: ${sent}`
   return sighting.types.some((one) => ONLY_IN_DUCKDB.test(one))
-    ? `${these} sent as a text that cannot be read back: ${sent}`
-    : `${these} not in PostgreSQL's text format: ${sent}`
+    ? `unparsable ${types} value: ${sent}`
+    : `${types} value is not in PostgreSQL's text format: ${sent}`
 }
 
 /** PostgreSQL has no text format for these types, so a headline must not ask for one. */
@@ -183,7 +206,7 @@ function wrongCellsOf({ mismatch, reduced }: HeadlineInput): WrongCells | undefi
     return { expected, actual }
   const plain = (cell: string) =>
     /^\?"(?!NULL")((?:[^"\\]|\\.)*)"$/s.exec(cell)?.[1]?.replaceAll(/\\(["\\])/g, '$1') ??
-    (cell.replace(/^\?"NULL"/, NULL_TEXT) || 'an empty text')
+    (cell.replace(/^\?"NULL"/, NULL_TEXT) || 'an empty string')
   return {
     expected: expected.filter(isWrong).map(plain),
     actual: actual.filter(isWrong).map(plain),

@@ -9,6 +9,7 @@ import {
   titleOf,
 } from '../format.js'
 import { describeExpectedSource } from '../headline/expected-source.js'
+import { plural } from '../numbers.js'
 import { hasNoReference, type WithReference } from '../on-both.js'
 import { sideBySide, type ValueSide } from '../side-by-side.js'
 import type { RunSummary } from '../summary.js'
@@ -56,7 +57,7 @@ function valueLines({ lines, hidden }: ValueSide): readonly string[] {
     const line = clip(visible(text), LINE_LENGTH_MAX)
     return `    ${line === '' ? '(empty)' : line}${differs ? '  ◀' : ''}`
   })
-  return hidden > 0 ? [...shown, `    … ${hidden} more lines`] : shown
+  return hidden > 0 ? [...shown, `    … ${plural(hidden, 'more line')}`] : shown
 }
 
 /** Returns the minimal case's statements up to the mismatch, as runnable SQL. */
@@ -83,5 +84,5 @@ function stepLines({ steps, mismatch }: FindingSummary, summary: WithReference):
     const said = answers.some(Boolean) ? `  [${answers.map((one) => one || '–').join(' | ')}]` : ''
     return `  ${culprit} ${visible(step.session)}  ${sql}${said}`
   })
-  return first > 0 ? [`    … ${first} steps before`, ...lines] : lines
+  return first > 0 ? [`    … ${plural(first, 'earlier step')}`, ...lines] : lines
 }

@@ -25,7 +25,7 @@ const SUMMARY_BYTES_MAX = 900 * 1024
 
 const CASE_LENGTH_MAX = 20_000
 
-const CUT = '\n\n*The rest does not fit here; index.html and findings/ have it all.*\n'
+const CUT = '\n\n*Truncated. See index.html and findings/ for the full report.*\n'
 
 /**
  * Renders summary.md. It starts with what the reader of a failed job needs: each finding with its
@@ -85,7 +85,7 @@ export function findingMarkdown(
   return `${[
     `# ${finding.id}: ${escapeMarkdown(titleOf(finding))}`,
     ...answersAndCommand(finding, summary, folder),
-    finding.reduced ? 'Smallest case:' : 'The case:',
+    finding.reduced ? 'Minimal case:' : 'Case:',
     fence(clip(finding.case, CASE_LENGTH_MAX), 'sql'),
     ...(votes ? [table(votes)] : []),
     ...findingRemarks(finding, summary).map(list),

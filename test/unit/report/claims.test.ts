@@ -50,7 +50,7 @@ test('every summary names the subject and the evidence', () => {
     terminal,
     ...[renderReportPage, summaryMarkdown, junitXml].map((write) => write(summary, 'r')),
   ]) {
-    expect(text).toContain('subject staging')
+    expect(text).toMatch(/subject {1,2}staging/)
     expect(text).toContain('7 of 10 results')
   }
 })

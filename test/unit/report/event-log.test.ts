@@ -59,7 +59,7 @@ test('ignores an incomplete last line, but rejects a complete damaged one', () =
   appendFileSync(file, '{"v":1,"seq":1,"t":3,"type":"checkp')
   expect(readEvents(file)).toHaveLength(1)
   appendFileSync(file, '\n')
-  expect(() => readEvents(file)).toThrow(/line 2 is no event/)
+  expect(() => readEvents(file)).toThrow(/line 2 is not a valid version 1 event/)
 })
 
 test('a run folder is never overwritten', () => {

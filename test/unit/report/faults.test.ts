@@ -55,7 +55,7 @@ const fault = (action: string, more: Partial<Caused['faults'][number]> = {}) => 
 
 test('a terminal gets one line for each case with faults', () => {
   expect(said()).toBe(
-    'n1 (leader) killed after 203 writes, nobody could write for 400 ms, 1 203 writes acknowledged, none lost',
+    'n1 (leader) killed after 203 writes, writes unavailable for 400 ms, 1,203 writes acknowledged, none lost',
   )
   const lost = { session: 's9', what: 'row 7', atMs: 1_900 }
   expect(said({}, { count: 12, first: lost, last: lost })).toMatch(/acknowledged, 12 lost$/)
@@ -63,7 +63,7 @@ test('a terminal gets one line for each case with faults', () => {
 
 test('draws no conclusion about faults if no write was ever acknowledged', () => {
   expect(said({ sessions: [] })).toBe(
-    'n1 (leader) killed, which shows nothing: no write was ever acknowledged',
+    'n1 (leader) killed, which proves nothing: no write was ever acknowledged',
   )
 })
 
@@ -71,17 +71,17 @@ test.each([
   [
     'several nodes',
     [fault('pause', { node: 'n2' }), fault('pause', { node: 'n3' }), fault('repair')],
-    'n2, n3 paused after 7 writes, nobody could write for 30 ms',
+    'n2, n3 paused after 7 writes, writes unavailable for 30 ms',
   ],
   [
     'connections only',
     [fault('cut'), fault('cut', { silence: { atMs: 9 } })],
-    'connections cut 2 times after 7 writes, nobody could write any more',
+    'connections cut 2 times after 7 writes, writes never resumed',
   ],
   [
     'a fault that could not be caused',
     [fault('kill', { node: 'leader', because: 'no node leads' })],
-    'kill of leader failed after 7 writes, nobody could write for 30 ms',
+    'kill of leader failed after 7 writes, writes unavailable for 30 ms',
   ],
 ])('names the faults: %s', (_what, faults, text) => {
   expect(said({ faults })).toContain(text)

@@ -38,18 +38,24 @@ test('an identical gate has no changes, whatever its skip counts', () => {
   expect(compareGates(gateOf({}), again)).toEqual({ worse: [], other: [] })
 })
 
+test('a skip line in the format of an older release is not a change', () => {
+  const before = gateOf({ refused: ['1 204 statements, no MERGE', 'questions: no time'] })
+  const now = gateOf({ refused: ['1,204 statements, no MERGE', 'smoke checks: no time'] })
+  expect(compareGates(before, now)).toEqual({ worse: [], other: [] })
+})
+
 test('separates regressions from results that only changed', () => {
   const finding = { id: 'GE-00000001', title: 'crash' }
   const cases = [{ ...CASE, executedOnBoth: 7, answers: 'b' }]
   const now = gateOf({ findings: [finding], refused: ['1 statement, no PIVOT'], cases }, 1)
   expect(compareGates(gateOf({}), now)).toEqual({
     worse: [
-      'answers: it agreed before, and now: findings',
+      'answers: agreed before, now: findings',
       'answers: GE-00000001  crash',
-      'answers: now left out: 1 statement, no PIVOT',
-      'answers: in the same 1 case both sides executed 7 statements, and 9 before',
+      'answers: now skipped: 1 statement, no PIVOT',
+      'answers: both sides executed 7 statements in the same 1 case, down from 9',
     ],
-    other: ['answers: other answers in queries #0'],
+    other: ['answers: different results in queries #0'],
   })
   expect(formatGateConclusion(now)).toBe('0 of 1 group agree; answers: findings')
 })
@@ -58,7 +64,7 @@ test('a case with a different plan is reported as not compared', () => {
   const cases = [{ ...CASE, plan: 'q', executedOnBoth: 1, answers: 'b' }]
   expect(compareGates(gateOf({}), gateOf({ cases }))).toEqual({
     worse: [],
-    other: ['answers: no case is the same as before, so their answers were not compared'],
+    other: ['answers: no case is the same as before, so results were not compared'],
   })
 })
 
@@ -70,8 +76,8 @@ test('matching smoke checks do not hide that no case matches', () => {
     { ...CASE, plan: 'q' },
   ]
   expect(compareGates(before, gateOf({ cases })).other).toEqual([
-    'answers: no case is the same as before, so their answers were not compared',
-    'answers: other answers in questions #0',
+    'answers: no case is the same as before, so results were not compared',
+    'answers: different results in questions #0',
   ])
 })
 
@@ -83,6 +89,6 @@ test('a finding that returns under the id of a duplicate is not a regression', (
 })
 
 test.each([
-  ['nowhere/gate.json', 'has written: there is no such file'],
-  ['package.json', 'is not what a gate has written'],
+  ['nowhere/gate.json', 'is not a gate record: there is no such file'],
+  ['package.json', 'is not a gate record'],
 ])('%s is rejected as a gate record', (file, why) => expect(() => readGate(file)).toThrow(why))

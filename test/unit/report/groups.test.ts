@@ -39,7 +39,7 @@ test('on the page, a finding and its duplicates link to each other', () => {
 
 test('the terminal mentions a duplicate that is more severe than its finding', () => {
   const summary = 'an acknowledged commit is lost'
-  const graverLines = (kind: string) => {
+  const severeLines = (kind: string) => {
     const events = syntheticRun().map((event) =>
       event.type === 'finding-closed' && event.id === 'GE-deadbeef'
         ? {
@@ -50,12 +50,12 @@ test('the terminal mentions a duplicate that is more severe than its finding', (
         : event,
     )
     const lines = formatFinalSummary(summarize(events), { color: false, folder: 'reports/x' })
-    return lines.filter((line) => line.includes('graver'))
+    return lines.filter((line) => line.includes('more severe duplicate'))
   }
-  expect(graverLines('lost-commit')).toEqual([
-    expect.stringMatching(/^! GE-7f3a9c21 .* GE-deadbeef: .*an acknowledged commit is lost/),
+  expect(severeLines('lost-commit')).toEqual([
+    expect.stringMatching(/^! GE-7f3a9c21 .* GE-deadbeef: .*An acknowledged commit is lost/),
   ])
-  expect(graverLines('type')).toEqual([])
+  expect(severeLines('type')).toEqual([])
 })
 
 test('a group sorts by its most severe member', () => {
@@ -81,7 +81,9 @@ test('CI reports name a lost commit that is counted as a duplicate', () => {
   })
   const summary = summarize(events)
   for (const write of [junitXml, summaryMarkdown, listProblems])
-    expect(JSON.stringify(write(summary, 'x'))).toContain('graver, GE-deadbeef: lost-commit')
+    expect(JSON.stringify(write(summary, 'x'))).toContain(
+      'more severe duplicate, GE-deadbeef: lost-commit',
+    )
   expect(junitXml(summary, 'x')).toContain('probably a duplicate of GE-7f3a9c21')
   expect(JSON.parse(codeQuality(summary, 'x'))).toContainEqual(
     expect.objectContaining({ fingerprint: 'GE-deadbeef', severity: 'critical' }),
@@ -130,7 +132,9 @@ test('only statements with the same error extend the scope, and the page lists e
   ]
   const summary = summarize([...run, ...more.map(seen)])
   expect(summary.findings.find((one) => one.id === id)?.seenAt).toEqual(['ROLLBACK'])
-  expect(renderReportPage(summary, 'reports/x')).toContain(`<li>${other}</li>`)
+  expect(renderReportPage(summary, 'reports/x')).toContain(
+    '<li>expected rows, got error parser</li>',
+  )
 })
 
 test('the terminal lists the first groups, and the page has the SQL of every unreduced finding', () => {

@@ -23,25 +23,25 @@ test('a text that clients misread is shown with its value', () => {
     shows: 'BOOLEAN: misread by clients',
   }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
-    "clients misread values of type BOOLEAN: true is not PostgreSQL's spelling (psycopg reads False)",
+    "Clients misread BOOLEAN values: true is not PostgreSQL's spelling (psycopg reads False)",
   )
   const other = { mismatch: 'value', summary: summary.replace(': true)', ': yes)') }
   expect(headline(other, {}, { sighting })).toBe(
-    'clients misread values of type BOOLEAN: true is sent as yes (psycopg reads False)',
+    'Clients misread BOOLEAN values: expected true, got yes (psycopg reads False)',
   )
 })
 
 test('a lost connection names the statement and its protocol mode', () => {
   const step = { text: 'SELECT 1', delivery: 'extended results=binary' }
   expect(headline({ mismatch: 'crash' }, step)).toBe(
-    'the connection is closed at SELECT 1 in the extended protocol with binary results',
+    'Connection closed at SELECT 1 in the extended protocol with binary results',
   )
 })
 
 test('a finding in a driver session names the SQL that the driver sent', () => {
   const step = { driver: 'pgx 5', text: "SELECT 1\n-- in PostgreSQL's words:\nDISCARD ALL" }
   expect(headline({ mismatch: 'outcome', subject: 'error parser' }, step)).toBe(
-    'in a session like that of the client pgx 5: an error comes at DISCARD ALL: parser',
+    'Unexpected error at DISCARD ALL: parser (in a simulated pgx 5 session)',
   )
 })
 
@@ -50,28 +50,28 @@ test('a plain table read also names the statement before it', () => {
   const steps = ['SET x = 1', 'SELECT 0 FROM t'].map((text) => ({ ...sides, text }))
   const mismatch = { mismatch: 'order', stepIndex: 1 }
   expect(headline(mismatch, {}, { steps, diagnosis: 'SET has no effect' })).toBe(
-    'SET has no effect: the rows come in the wrong order at SELECT 0 FROM t after SET x = 1',
+    'SET has no effect: wrong row order at SELECT 0 FROM t after SET x = 1',
   )
 })
 
 test('the wrong tag of a COMMIT that rolls back is not attributed to ROLLBACK', () => {
   const sighting = { skeleton: 'COMMIT', types: [], shows: 'ROLLBACK became COMMIT' }
   expect(headline({ mismatch: 'tag' }, { text: 'COMMIT' }, { sighting })).toBe(
-    'the command tag is COMMIT where a transaction has failed, and clients take it for committed',
+    'Wrong command tag: expected ROLLBACK, got COMMIT, so clients treat a failed transaction as committed',
   )
 })
 
 test('a wrong error class is reported with its statement and message', () => {
   const mismatch = { mismatch: 'error-class', summary: 'constraint became conversion' }
   expect(headline({ ...mismatch, subject: 'error conversion: no' }, { text: 'SELECT 1' })).toBe(
-    'an error of class constraint is due at SELECT 1, and another comes: conversion: no',
+    'Wrong error class at SELECT 1: expected constraint, got conversion: no',
   )
 })
 
 test('the empty statement of a driver is named', () => {
   const step = { driver: 'HikariCP 6', text: "SELECT 1\n-- in PostgreSQL's words:\n" }
   expect(headline({ mismatch: 'outcome', subject: 'error other' }, step)).toBe(
-    'in a session like that of the client HikariCP 6: an error comes at an empty statement: other',
+    'Unexpected error at an empty statement: other (in a simulated HikariCP 6 session)',
   )
 })
 
@@ -80,8 +80,8 @@ test('a type that is only wrong for one function names the function', () => {
   const said = (text: string, uses: readonly string[]) =>
     headline({ mismatch: 'type' }, { text }, { sighting: { ...sighting, uses } })
   expect([said('SELECT xor(0, 0)', ['xor']), said('SELECT NULL::BIGINT', [])]).toEqual([
-    'a column of type BIGINT is described as bool at SELECT xor(0, 0)',
-    'columns of type BIGINT are described as bool',
+    'Wrong column type: expected BIGINT, got bool, at SELECT xor(0, 0)',
+    'Wrong column type: expected BIGINT, got bool',
   ])
 })
 
@@ -89,14 +89,14 @@ test('bytes that only look like a message are not reported as that message', () 
   const summary = "the endpoint broke the protocol: a message of type '2' cannot have the length 9"
   const mismatch = { mismatch: 'protocol', summary, subject: '(bytes 32)' }
   expect(headline(mismatch, { text: "SELECT '-inf'::DATE", delivery: 'extended' })).toBe(
-    "the answer to SELECT '-inf'::DATE in the extended protocol breaks the protocol: a message of type '2' cannot have the length 9",
+    "Protocol violation at SELECT '-inf'::DATE in the extended protocol: a message of type '2' cannot have the length 9",
   )
 })
 
 test('a protocol message is called by its name', () => {
   const summary = "the endpoint broke the protocol: a message of type 'n' has no place here"
   expect(headline({ mismatch: 'protocol', summary, subject: '(bytes 6e)' }, { text: 'END' })).toBe(
-    'the answer to END breaks the protocol: the message NoData has no place here',
+    'Protocol violation at END: the message NoData is not allowed here',
   )
 })
 
@@ -108,15 +108,15 @@ test('two sessions are mentioned only if the case is minimal', () => {
   ]
   const said = (minimal: boolean) =>
     headline({ mismatch: 'crash', stepIndex: 1 }, {}, { steps, reduced: { minimal } })
-  expect(said(true)).toBe(`with 2 sessions: ${said(false)}`)
-  expect(said(false)).toBe('the connection is closed at SELECT 0 FROM t after USE m')
+  expect(said(true)).toBe(`${said(false)} (with 2 sessions)`)
+  expect(said(false)).toBe('Connection closed at SELECT 0 FROM t after USE m')
 })
 
 test('a text that no client is known to misread is reported as a format error', () => {
   const summary = '(0.00) became (not DECIMAL(4,2): 0E-2)'
   const sighting = { types: ['DECIMAL(4,2)'], shows: 'DECIMAL: a value became no value' }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
-    "a value of type DECIMAL is not in PostgreSQL's text format: 0.00 is sent as 0E-2",
+    "DECIMAL value is not in PostgreSQL's text format: expected 0.00, got 0E-2",
   )
 })
 
@@ -125,7 +125,7 @@ test('binary bytes that do not fit the described type are not blamed on the text
     '([1]) became (not INTEGER[] (oid 25): bytes 000000010000000000000017000000010000)'
   const sighting = { types: ['INTEGER[]'], shows: 'INTEGER in LIST: a value became no value' }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
-    'a value of type INTEGER[] is not in the binary format of the described OID: as text, [1] is sent as bytes 000000010000000000000017000000010000',
+    'Wrong binary format for INTEGER[] described as text: expected [1], got bytes 000000010000000000000017000000010000',
   )
 })
 
@@ -135,7 +135,7 @@ test('an unreadable MAP is not named after its value type', () => {
   const sighting = { types: ['MAP(VARCHAR, INTEGER)'], shows: `INTEGER in MAP: ${how}` }
   const shows = [`DATE in MAP: ${how}`, `VARCHAR in MAP in LIST: ${how}`]
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toMatch(
-    /^values of type MAP, MAP\[\] are sent as a text that cannot be read back/,
+    /^Unparsable MAP, MAP\[\] value: /,
   )
 })
 
@@ -143,7 +143,7 @@ test('an unknown ENUM label is a wrong value, not a format error', () => {
   const summary = "(ok) became (not ENUM('ok'): OK)"
   const sighting = { types: ["ENUM('ok')"], shows: 'ENUM: a value became no value' }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
-    'a wrong value of type ENUM: ok is sent as OK',
+    'Wrong ENUM value: expected ok, got OK',
   )
 })
 
@@ -151,12 +151,12 @@ test('a wrong value comes before its statement, which may be clipped', () => {
   const sighting = { skeleton: 'SELECT a', types: [], shows: 'INTEGER: another number' }
   const mismatch = { mismatch: 'value', summary: '(1) became (2)' }
   expect(headline(mismatch, { text: 'SELECT abs(1)' }, { sighting })).toBe(
-    'a wrong value of type INTEGER: (1) became (2) at SELECT abs(1)',
+    'Wrong INTEGER value: expected 1, got 2, at SELECT abs(1)',
   )
 })
 
 test('an empty statement is named without a driver, too', () => {
-  expect(headline({ mismatch: 'hang' }, {})).toBe('no answer comes at an empty statement')
+  expect(headline({ mismatch: 'hang' }, {})).toBe('No response at an empty statement')
 })
 
 test('a query in a newly opened session lists the steps before it', () => {
@@ -165,14 +165,14 @@ test('a query in a newly opened session lists the steps before it', () => {
     ...['-- close session a', '-- open session a', 'SELECT 0 FROM t'],
   ].map((text) => ({ session: 'a', reference: '', subject: '', text }))
   expect(headline({ mismatch: 'order', stepIndex: 5 }, {}, { steps })).toBe(
-    'the rows come in the wrong order at SELECT 0 FROM t after BEGIN, INSERT, close session a, open session a',
+    'Wrong row order at SELECT 0 FROM t after BEGIN, INSERT, close session a, open session a',
   )
 })
 
 test('a wrong format names the statement and its protocol mode', () => {
   const mismatch = { mismatch: 'protocol', summary: 'results come as text', subject: 'text' }
   expect(headline(mismatch, { text: 'SELECT 1.50', delivery: 'extended results=binary' })).toBe(
-    'results come as text at SELECT 1.50 in the extended protocol with binary results',
+    'Results come as text at SELECT 1.50 in the extended protocol with binary results',
   )
 })
 
@@ -183,24 +183,24 @@ test('a query that only reads wrong rows is not blamed for them', () => {
   const steps = [UPDATE.text, 'SELECT max(c) FROM t'].map((text) => ({ ...sides, text }))
   const write = { stepIndex: 0, table: '${schema}.t', summary: '(1) became (2)' }
   expect(headline({ mismatch: 'value', stepIndex: 1 }, {}, { steps, write })).toBe(
-    'the rows of t are wrong after UPDATE t SET c = c + 1: (1) became (2)',
+    'Wrong rows in t after UPDATE t SET c = c + 1: expected (1), got (2)',
   )
   const left = { stepIndex: 0, table: '${db:m2}.main.t', summary: 'the table is missing' }
   expect(headline({ mismatch: 'state', stepIndex: undefined }, UPDATE, { write: left })).toBe(
-    'the table m2.main.t is missing after UPDATE t SET c = c + 1',
+    'Table m2.main.t is missing after UPDATE t SET c = c + 1',
   )
 })
 
 test.each([
-  ['state', 'rows', '2 rows 1:2', '1 rows 3:4', 'the rows of t: 2 rows became 1 row'],
-  ['state', 'rows', '1 rows 1:2', '1 rows 3:4', 'the rows of t: other values'],
-  ['state', 'view', 'absent', 'SELECT 1', 'the view t: absent became SELECT 1'],
+  ['state', 'rows', '2 rows 1:2', '1 rows 3:4', 'the rows of t: expected 2 rows, got 1 row'],
+  ['state', 'rows', '1 rows 1:2', '1 rows 3:4', 'the rows of t: different values'],
+  ['state', 'view', 'absent', 'SELECT 1', 'the view t: expected absent, got SELECT 1'],
   [
     'nodes',
     'rows',
     '2 rows 1:2',
     '0 rows ',
-    'n1 and n2 differ in the rows of t: 2 rows and 0 rows',
+    'n1 and n2 differ in the rows of t: 2 rows vs. 0 rows',
   ],
 ] as const)(
   'a final state is reported without digests: %s, %s, %s, %s',
@@ -220,15 +220,15 @@ test.each([
 test('a wrong column name is reported with both names and its statement', () => {
   const names = { summary: 'column 2 has another name', reference: 'a', subject: 'a_1' }
   expect(headline({ mismatch: 'column-names', ...names }, { text: 'SELECT 0 a, 1 a' })).toBe(
-    'a column has the wrong name at SELECT 0 a, 1 a: a became a_1',
+    'Wrong column name: expected a, got a_1, at SELECT 0 a, 1 a',
   )
 })
 
 test('an oracle that checks a guarantee keeps its own summary', () => {
   const mismatch = { mismatch: 'outcome', summary: 'nobody has won snapshot 5', subject: 'error x' }
   const step = { text: 'COMMIT' }
-  expect(headline(mismatch, step, { oracle: 'commit-protocol' })).toBe('nobody has won snapshot 5')
-  expect(headline(mismatch, step, { oracle: 'differential' })).toBe('an error comes at COMMIT: x')
+  expect(headline(mismatch, step, { oracle: 'commit-protocol' })).toBe('Nobody has won snapshot 5')
+  expect(headline(mismatch, step, { oracle: 'differential' })).toBe('Unexpected error at COMMIT: x')
 })
 
 test('two long definitions are clipped around their difference', () => {
@@ -237,7 +237,7 @@ test('two long definitions are clipped around their difference', () => {
   const summary = 'view:${schema}.v differs between reference and node'
   const sides = { reference: view('LEFT'), subject: view('INNER') }
   expect(headline({ mismatch: 'state', summary, ...sides }, {})).toBe(
-    'the subject ends with a difference in the view v: … 0 FROM t LEFT JOIN u ON (0); became … 0 FROM t INNER JOIN u ON (0);',
+    'Wrong final state of the view v: expected … 0 FROM t LEFT JOIN u ON (0);, got … 0 FROM t INNER JOIN u ON (0);',
   )
 })
 
@@ -245,7 +245,7 @@ test('a wrong write is named with its protocol mode', () => {
   const write = { stepIndex: 0, table: 't', summary: '1 row became 2' }
   const step = { text: 'DELETE FROM t', delivery: 'extended' }
   expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
-    'the rows of t are wrong after DELETE FROM t in the extended protocol: 1 row became 2',
+    'Wrong rows in t after DELETE FROM t in the extended protocol: expected 1 row, got 2',
   )
 })
 
@@ -255,14 +255,14 @@ test('in a batch, the write to the affected table is named', () => {
     text: 'CREATE TABLE s.file (i INT); INSERT INTO s.file_stats VALUES (4); DELETE FROM s.file',
   }
   expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
-    'the rows of s.file are wrong after …; DELETE FROM s.file: 1 row became 2',
+    'Wrong rows in s.file after …; DELETE FROM s.file: expected 1 row, got 2',
   )
 })
 
 test('a wrong column count is reported with its statement', () => {
   const mismatch = { mismatch: 'type', summary: 'the number of columns differs' }
   expect(headline(mismatch, { text: 'SELECT * EXCLUDE (c) FROM (SELECT 0 c, 1)' })).toBe(
-    'the number of columns differs at SELECT * EXCLUDE (c) FROM (SELECT 0 c, 1)',
+    'The number of columns differs at SELECT * EXCLUDE (c) FROM (SELECT 0 c, 1)',
   )
 })
 
@@ -270,7 +270,7 @@ test('long column names are clipped around their difference', () => {
   const [reference, subject] = [70, 63].map((length) => `${'a'.repeat(length - 1)}z`)
   const mismatch = { mismatch: 'column-names', summary: 'column 1', reference, subject }
   expect(headline(mismatch, { text: 'SELECT 0' })).toBe(
-    'a column has the wrong name at SELECT 0: …aaaaaaaaaaaaaaaaaz became …aaaaaaaaaaz',
+    'Wrong column name: expected …aaaaaaaaaaaaaaaaaz, got …aaaaaaaaaaz, at SELECT 0',
   )
 })
 
@@ -286,7 +286,7 @@ test('many long types leave room for the wrong value', () => {
     (type) => `${type} in LIST in MAP in LIST: ${how}`,
   )
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toMatch(
-    / is sent as OrderedMap\{a: 1\}$/,
+    /, got OrderedMap\{a: 1\}$/,
   )
 })
 
@@ -296,7 +296,7 @@ test('an extra ReadyForQuery names the paged query before it', () => {
   expect(
     headline({ mismatch: 'protocol', summary, subject: 'bytes 5a', stepIndex: 1 }, {}, { steps }),
   ).toBe(
-    'a ReadyForQuery comes in place of the next answer after FROM t in the extended protocol with a row limit of 2',
+    'Unexpected message after FROM t in the extended protocol with a row limit of 2: expected the next response, got ReadyForQuery',
   )
 })
 
@@ -317,7 +317,7 @@ test.each([
     { mismatch: 'value', summary: '(0) became (not INTEGER: false)' },
     { text: 'SELECT xor(0, 0)' },
     { sighting: { types: ['INTEGER'], shows: 'INTEGER: a value became no value', uses: ['xor'] } },
-    '0 is sent as false at SELECT xor(0, 0)',
+    'expected 0, got false, at SELECT xor(0, 0)',
   ],
   [
     {
@@ -327,13 +327,13 @@ test.each([
     },
     { text: 'COPY t FROM STDIN' },
     {},
-    'at COPY t FROM STDIN, and another comes: internal XX000: unknown type',
+    'at COPY t FROM STDIN: expected constraint, got internal XX000: unknown type',
   ],
   [
     { mismatch: 'protocol', subject: '(bytes 43); Describe is not answered' },
     { text: 'SELECT 1' },
     {},
-    '; Describe is not answered',
+    '; no response to Describe',
   ],
 ] as const)(
   'the headline of %j names what its minimal case needs',
@@ -345,7 +345,7 @@ test.each([
 test('a rejected COPY FROM STDIN option is attributed to PostgreSQL, not DuckDB', () => {
   const mismatch = { mismatch: 'outcome', subject: 'error parser: no' } as const
   expect(headline(mismatch, { text: 'COPY t FROM STDIN CSV FORCE NULL c' })).toBe(
-    "an error comes at COPY t FROM STDIN CSV FORCE NULL c, whose options are PostgreSQL's: no",
+    'Unexpected error at COPY t FROM STDIN CSV FORCE NULL c (PostgreSQL options): no',
   )
 })
 
@@ -357,27 +357,27 @@ test.each(['BEGIN', 'CHECKPOINT'])('an error after %s names the failure before i
   }))
   const mismatch = { mismatch: 'outcome', subject: 'error transaction', stepIndex: 2 } as const
   expect(headline(mismatch, {}, { steps, reduced: { minimal: true } })).toBe(
-    'an error comes at ROLLBACK after a failed INSERT: transaction',
+    'Unexpected error at ROLLBACK after a failed INSERT: transaction',
   )
 })
 
 const SMALLEST = { reduced: { minimal: true } }
 
 test.each([
-  ['(1 | a) became (1 | b)', '(a) became (b)'],
-  ['(?"[{\\"a\\":1}]") became (?"{1}")', '([{"a":1}]) became ({1})'],
-  ['(?"NULL") became (NULL)', '(the text NULL) became (NULL)'],
-  ['(a | b) became (a)', '(a | b) became (a)'],
+  ['(1 | a) became (1 | b)', 'expected a, got b'],
+  ['(?"[{\\"a\\":1}]") became (?"{1}")', 'expected [{"a":1}], got {1}'],
+  ['(?"NULL") became (NULL)', "expected the string 'NULL', got NULL"],
+  ['(a | b) became (a)', 'expected (a | b), got a'],
 ])('for %s, a minimal case shows %s', (summary, shown) => {
   expect(headline({ mismatch: 'value', summary }, { text: 'FROM t' }, SMALLEST)).toBe(
-    `a wrong value: ${shown} at FROM t`,
+    `Wrong value: ${shown}, at FROM t`,
   )
 })
 
 test('a wrong status mentions that its statement failed', () => {
   const step = { text: 'COMMIT', subject: 'error constraint' }
   expect(headline({ mismatch: 'status', summary: 'the transaction is open' }, step)).toBe(
-    'the wrong transaction status is reported after an error at COMMIT: it is open',
+    'Wrong transaction status after an error: got open, at COMMIT',
   )
 })
 
@@ -386,14 +386,14 @@ test('a query that is wrong only when repeated names the statement in between', 
     ...{ session: 'a', reference: '', subject: '', text },
   }))
   expect(headline({ mismatch: 'hang', stepIndex: 2 }, {}, { steps, ...SMALLEST })).toBe(
-    'no answer comes at a repeated SELECT max(c) FROM t after DELETE FROM t',
+    'No response at a repeated SELECT max(c) FROM t after DELETE FROM t',
   )
 })
 
 test('a clipped batch still shows its number of statements', () => {
   const text = `SELECT ${'1, '.repeat(30)}1; SELECT 2`
   expect(headline({ mismatch: 'hang' }, { text }, SMALLEST)).toContain(
-    'at 2 statements in one text: ',
+    'at 2 statements in one batch: ',
   )
 })
 
@@ -401,14 +401,14 @@ test('a wrong tag does not list differences of other kinds as statements', () =>
   const sighting = { skeleton: '', types: [], shows: 'CREATE TABLE became BEGIN' }
   const shows = ['UPDATE n became BEGIN', 'I (idle) became T (open)', 'BIGINT: another value']
   expect(headline({ mismatch: 'tag' }, {}, { sighting, shows })).toBe(
-    'the command tag is BEGIN after CREATE TABLE, UPDATE',
+    'Wrong command tag: expected CREATE TABLE, UPDATE, got BEGIN',
   )
 })
 
 test.each([
-  ['value', FAULTS.rawBytes, 'values of type UUID are sent as raw bytes'],
-  ['value', FAULTS.unquotedElements, 'an element of an array is sent without the quotes'],
-  ['protocol', FAULTS.continuesAfterError, 'the endpoint goes on answering after an error'],
+  ['value', FAULTS.rawBytes, 'Wrong UUID format: expected text, got raw bytes'],
+  ['value', FAULTS.unquotedElements, 'Missing quotes around an array element'],
+  ['protocol', FAULTS.continuesAfterError, 'Extra messages after an error'],
 ])('a %s mismatch describes the bug pattern "%s"', (mismatch, fault, words) => {
   const sighting = { skeleton: '', types: ['UUID'], shows: 'UUID: another text', fault }
   expect(headline({ mismatch, subject: 'bytes 31' }, {}, { sighting })).toContain(words)
@@ -423,7 +423,7 @@ test.each([
   const more = { sighting: { skeleton, types: ['BIT'] }, shows }
   const mismatch = { mismatch: 'row-count', summary: 'the reference has 1 row, the subject 0' }
   expect(headline(mismatch, { text: skeleton }, more)).toBe(
-    `the number of rows is wrong at ${skeleton}: 0 rows in place of 1${reach}`,
+    `Wrong row count: expected 1 row, got 0, at ${skeleton}${reach}`,
   )
 })
 
@@ -435,18 +435,18 @@ test.each([
   ['extended messages=PBE', ' in the extended protocol with the messages Parse, Bind, Execute'],
 ])('the protocol mode %s is spelled out', (delivery, words) => {
   expect(headline({ mismatch: 'hang' }, { text: 'SELECT 1', delivery })).toBe(
-    `no answer comes at SELECT 1${words}`,
+    `No response at SELECT 1${words}`,
   )
 })
 
 test("the server's error message is quoted, even before a closed connection", () => {
   const error = 'error other without SQLSTATE: index: out of range'
   expect(headline({ mismatch: 'outcome', subject: error }, { text: ';' })).toBe(
-    'an error comes at an empty statement: index: out of range',
+    'Unexpected error at an empty statement: index: out of range',
   )
   const step = { text: 'SELECT 1', subject: `${error}; unknown (connection-lost): closed` }
   expect(headline({ mismatch: 'crash' }, step)).toBe(
-    'the connection is closed at SELECT 1, after the error: index: out of range',
+    'Connection closed at SELECT 1, after the error: index: out of range',
   )
 })
 
@@ -454,7 +454,7 @@ test('a statement that fails and still leaves rows is called failed', () => {
   const write = { stepIndex: 0, table: 't', summary: 'the reference has 0 rows, the subject 1' }
   const step = { text: 'INSERT INTO t VALUES (1), (1)', reference: 'error constraint' }
   expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
-    'the rows of t are wrong after a failed INSERT INTO t VALUES (1), (1): 1 row in place of 0',
+    'Wrong rows in t after a failed INSERT INTO t VALUES (1), (1): expected 0 rows, got 1',
   )
 })
 
@@ -470,7 +470,7 @@ test('a hang instead of an error names its protocol mode, and that the response 
   const subject = lateAnswer({ timeoutMs: 5 }, true).detail
   const hang = { mismatch: 'hang', reference: 'error catalog', subject }
   expect(headline(hang, { delivery: 'extended fetch=2' })).toBe(
-    'the answer begins and does not end in place of an error in the extended protocol with a row limit of 2',
+    'Incomplete response instead of an error in the extended protocol with a row limit of 2',
   )
 })
 
@@ -478,32 +478,32 @@ test('an error that needs a setting names it as the driver sent it', () => {
   const texts = ["SET VARIABLE a = 1\n-- in PostgreSQL's words:\nSET ROLE NONE", 'ROLLBACK']
   const steps = texts.map((text) => ({ reference: '', subject: '', driver: 'pgx 5', text }))
   const error = { mismatch: 'error-class', summary: 'transaction became internal', stepIndex: 1 }
-  expect(headline(error, {}, { steps, ...SMALLEST })).toContain('at ROLLBACK after SET ROLE NONE,')
+  expect(headline(error, {}, { steps, ...SMALLEST })).toContain('at ROLLBACK after SET ROLE NONE:')
 })
 
 test('a DECIMAL with the right OID reports its lost precision', () => {
   const lost = { mismatch: 'type', summary: 'column a has another type: it has lost its precision' }
   expect(headline(lost, {}, { sighting: { shows: 'DECIMAL(9,4) became oid 1700' } })).toBe(
-    'columns of type DECIMAL(9,4) are described without their precision',
+    'Missing precision in the column type: expected DECIMAL(9,4)',
   )
 })
 
 test('a hang instead of an error names the statement unless it is a query', () => {
   const hang = { mismatch: 'hang', reference: 'error catalog', subject: '' } as const
   expect(headline(hang, { text: 'COPY t FROM STDIN' })).toBe(
-    'no answer comes in place of an error at COPY t FROM STDIN',
+    'No response instead of an error at COPY t FROM STDIN',
   )
 })
 
 test('a flaky finding is marked as intermittent', () => {
   expect(headline({ mismatch: 'hang' }, { text: 'SELECT 1' }, { status: 'flaky' })).toBe(
-    'at times: no answer comes at SELECT 1',
+    'No response at SELECT 1 (intermittent)',
   )
 })
 
 test('a tab in a string is escaped, and a line break between words becomes a space', () => {
   expect(headline({ mismatch: 'hang' }, { text: "SELECT\n  'a\tb  c'" })).toBe(
-    "no answer comes at SELECT 'a\\tb  c'",
+    "No response at SELECT 'a\\tb  c'",
   )
 })
 
@@ -511,7 +511,7 @@ test('a long commit name does not crowd out the mismatch of concurrent writers',
   const summary =
     'at snapshot 2 (create-table-as {"op":"w2.2"} by w2) it parts from its serial replay: the reference has 4 rows, the subject 5'
   expect(headline({ mismatch: 'row-count', summary }, { text: 'SELECT a FROM t' })).toBe(
-    'with concurrent writers, from snapshot 2 on: the number of rows is wrong at SELECT a FROM t: 5 rows in place of 4',
+    'Wrong row count: expected 4 rows, got 5, at SELECT a FROM t (with concurrent writers, from snapshot 2 on)',
   )
 })
 
@@ -519,8 +519,8 @@ test('a skipped pipeline statement is not reported as a stray message', () => {
   const summary = "the endpoint broke the protocol: a message of type '1' has no place here"
   const step = { text: 'SELECT 1; SELECT 2; SELECT 3', delivery: 'pipeline' }
   const said = (subject: string) => headline({ mismatch: 'protocol', summary, subject }, step)
-  expect(said('(bytes 31)')).toMatch(/^an Execute is not answered, .* in a pipeline$/)
-  expect(said('(bytes 31); Bind is not answered')).toMatch(/; Bind is not answered$/)
+  expect(said('(bytes 31)')).toMatch(/^Missing response to Execute: .* in a pipeline$/)
+  expect(said('(bytes 31); Bind is not answered')).toMatch(/; no response to Bind$/)
 })
 
 test('an error that needs an earlier cancel request names it', () => {
@@ -528,13 +528,13 @@ test('an error that needs an earlier cancel request names it', () => {
   const steps = ['-- cancel session a', 'SELECT 0'].map((text) => ({ ...sides, text }))
   const mismatch = { mismatch: 'outcome', subject: 'error interrupt: canceled', stepIndex: 1 }
   expect(headline(mismatch, {}, { steps, reduced: { minimal: true } })).toBe(
-    'an error comes at SELECT 0 after cancel session a: canceled',
+    'Unexpected error at SELECT 0 after cancel session a: canceled',
   )
 })
 
 test('a statement after a line comment does not look like part of it', () => {
   expect(headline({ mismatch: 'crash' }, { text: '-- web\nBEGIN' })).toBe(
-    'the connection is closed at -- web\\n BEGIN',
+    'Connection closed at -- web\\n BEGIN',
   )
 })
 
@@ -549,15 +549,15 @@ test('rows that survive a ROLLBACK only after an error mention that error', () =
     return headline({ mismatch: 'state', stepIndex: undefined }, {}, { steps, write })
   }
   expect([said('error constraint: no'), said('1 row changed')]).toEqual([
-    'the rows of t are wrong after an error and ROLLBACK: 1 row in place of 0',
-    'the rows of t are wrong after ROLLBACK: 1 row in place of 0',
+    'Wrong rows in t after an error and ROLLBACK: expected 0 rows, got 1',
+    'Wrong rows in t after ROLLBACK: expected 0 rows, got 1',
   ])
 })
 
 test('an ignored cancel request is reported with its protocol mode', () => {
   const mismatch = { mismatch: 'outcome', reference: 'error interrupt: x', subject: '9 rows' }
   expect(headline(mismatch, { text: 'SELECT 1', delivery: 'extended cancel=50' })).toBe(
-    'a cancel request does not stop a statement in the extended protocol',
+    'A cancel request does not stop a statement in the extended protocol',
   )
 })
 
@@ -581,7 +581,7 @@ test('infinity sent as an unparsable year is a wrong value, listed with all affe
   const sighting = ofValue('TIMESTAMP_MS', { shows: shown, fault: FAULTS.finiteInfinity })
   const shows = ['DATE: infinity became a moment', 'TIME: a value became no value']
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toBe(
-    'a wrong value of type TIMESTAMP_MS, DATE (infinity became a moment): infinity is sent as 292278994-08-17 07:12:55.807',
+    'Wrong TIMESTAMP_MS, DATE value (infinity sent as a finite value): expected infinity, got 292278994-08-17 07:12:55.807',
   )
 })
 
@@ -590,7 +590,7 @@ test('a misspelled infinity is a format error', () => {
   const sighting = ofValue('DOUBLE', { shows: 'DOUBLE: infinity became no value', fault: '+Inf' })
   const shows = ['FLOAT: infinity became no value']
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toBe(
-    "values of type DOUBLE, FLOAT are not in PostgreSQL's text format: inf is sent as +Inf",
+    "DOUBLE, FLOAT value is not in PostgreSQL's text format: expected inf, got +Inf",
   )
 })
 
@@ -599,7 +599,7 @@ test('a value that matches its reported type is not a format error', () => {
   const sighting = ofValue('BIT', { shows: 'BIT: a value became no value' })
   const shows = ['BIT became oid 17']
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toBe(
-    'a value of type BIT is described and sent as bytea: 0 is sent as \\x07fe',
+    'BIT is described and sent as bytea: expected 0, got \\x07fe',
   )
 })
 
@@ -608,7 +608,7 @@ test('raw bytes that were first seen in a list name the plain type, too', () => 
   const shows = ['UUID: results are described as text and come as binary']
   const more = { sighting: ofValue('UUID[]', shown), shows }
   expect(headline({ mismatch: 'value' }, { text: 'SELECT x' }, more)).toBe(
-    'values of type UUID[], UUID are sent as raw bytes in place of their text at SELECT x',
+    'Wrong UUID[], UUID format: expected text, got raw bytes, at SELECT x',
   )
 })
 
@@ -630,7 +630,7 @@ test('an error lists the other statement kinds that had it', () => {
   const mismatch = { mismatch: 'outcome', subject: 'error transaction XX000: it is aborted' }
   const more = { sighting, seenAt: ['COMMIT', 'ROLLBACK'] }
   expect(headline(mismatch, { text: 'COMMIT' }, more)).toBe(
-    'an error comes at COMMIT: it is aborted; also in some statements: ROLLBACK',
+    'Unexpected error at COMMIT: it is aborted; also in some statements: ROLLBACK',
   )
 })
 
@@ -640,7 +640,7 @@ test('a setting without effect is named, and no placeholder is shown', () => {
   const steps = texts.map((text) => ({ ...sides, text }))
   const more = { steps, diagnosis: 'an earlier SET has no effect' }
   expect(headline({ mismatch: 'order', stepIndex: 1 }, {}, more)).toBe(
-    'an earlier SET TimeZone has no effect: the rows come in the wrong order at SELECT count(*) FROM crm.t',
+    'An earlier SET TimeZone has no effect: wrong row order at SELECT count(*) FROM crm.t',
   )
 })
 
@@ -648,7 +648,7 @@ test('a headline that applies to all statements lists none of them', () => {
   const sighting = { skeleton: 'SELECT i1', types: [], shows: 'unknown where error any was right' }
   const mismatch = { mismatch: 'crash', reference: 'error catalog' }
   expect(headline(mismatch, { text: 'SELECT nothing' }, { sighting, seenAt: ['INSERT'] })).toBe(
-    'the connection is closed in place of an error',
+    'Connection closed instead of an error',
   )
 })
 
@@ -660,7 +660,7 @@ test('a prepared statement that breaks after any simple query mentions that', ()
     reduced: { minimal: true },
   }
   expect(headline({ mismatch: 'outcome', subject: 'error closed', stepIndex: 2 }, {}, more)).toBe(
-    'an error comes at a repeated SELECT 1 as a prepared statement after a simple query: closed',
+    'Unexpected error at a repeated SELECT 1 as a prepared statement after a simple query: closed',
   )
 })
 
@@ -677,13 +677,13 @@ test.each([
 test('a type from a server that sends no modifiers is still named', () => {
   const sighting = { skeleton: '', types: [], shows: 'UUID became oid 1043 modifier 0' }
   expect(headline({ mismatch: 'type' }, {}, { sighting })).toBe(
-    'columns of type UUID are described as varchar',
+    'Wrong column type: expected UUID, got varchar',
   )
 })
 
 test.each([
-  ['c INTEGER []', 'COPY t FROM STDIN', [], ', for the type INTEGER[]'],
-  ['c INTEGER', 'INSERT INTO t VALUES ($1)', ['BOOLEAN'], ', for the type BOOLEAN'],
+  ['c INTEGER []', 'COPY t FROM STDIN', [], ', with type INTEGER[]'],
+  ['c INTEGER', 'INSERT INTO t VALUES ($1)', ['BOOLEAN'], ', with type BOOLEAN'],
   ['c INTEGER', 'COPY t FROM STDIN', [], ''],
   ['c INTEGER UNIQUE', 'COPY t FROM STDIN', [], ''],
 ])('a failed write names the type that it depends on: %s, %s', (column, text, types, said) => {
@@ -692,7 +692,7 @@ test.each([
   const sighting = { skeleton: text.replace('$1', '?'), types, shows: '' }
   const more = { steps, sighting, reduced: { minimal: true } }
   expect(headline({ mismatch: 'outcome', subject: 'error no', stepIndex: 1 }, {}, more)).toBe(
-    `an error comes at ${text}${said}: no`,
+    `Unexpected error at ${text}${said}: no`,
   )
 })
 
@@ -710,7 +710,7 @@ test('a bug in fixed-size arrays is not claimed for lists, which look the same i
   const sighting = ofValue('VARCHAR[2]', { shows: 'VARCHAR in LIST: a value became no value' })
   const shows = ['VARCHAR in LIST in LIST: a value became no value']
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toMatch(
-    /^a value of type VARCHAR\[2\] is sent as /,
+    /^Unparsable VARCHAR\[2\] value: /,
   )
 })
 
@@ -721,16 +721,18 @@ test('misplaced NULLs are named, unless other rows are out of order too', () => 
       { text: 'FROM t' },
     )
   expect(order('1\n2\nNULL', 'NULL\n1\n2')).toBe(
-    'NULLs are sorted first in place of last at FROM t',
+    'Wrong NULL order: expected NULLs last, got NULLs first, at FROM t',
   )
-  expect(order('NULL\n1', '1\nNULL')).toBe('NULLs are sorted last in place of first at FROM t')
-  expect(order('1\n2\nNULL', 'NULL\n2\n1')).toBe('the rows come in the wrong order at FROM t')
+  expect(order('NULL\n1', '1\nNULL')).toBe(
+    'Wrong NULL order: expected NULLs first, got NULLs last, at FROM t',
+  )
+  expect(order('1\n2\nNULL', 'NULL\n2\n1')).toBe('Wrong row order at FROM t')
 })
 
 test("NULLs that sort first under DESC are described as PostgreSQL's behavior", () => {
   const mismatch = { mismatch: 'order', reference: 'i\n1\nNULL', subject: 'i\nNULL\n1' }
   expect(headline(mismatch, { text: 'FROM t ORDER BY 1 DESC' })).toBe(
-    'NULLs are sorted first, as in PostgreSQL and unlike DuckDB, at FROM t ORDER BY 1 DESC',
+    "Wrong NULL order: expected NULLs last, got NULLs first (PostgreSQL's default), at FROM t ORDER BY 1 DESC",
   )
 })
 
@@ -742,9 +744,9 @@ test('a server crash right after an unexpected error is not blamed on the next s
   const lost = (observed?: string) =>
     headline({ mismatch: 'crash', stepIndex: 1 }, {}, { steps, observed })
   expect(lost(`closed${LOST_SINCE}nothing listens`)).toBe(
-    'the server ends one statement after an error at COPY t TO STDOUT: pipe',
+    'Server went down one statement after an error at COPY t TO STDOUT: pipe',
   )
-  expect(lost()).toBe('the connection is closed at SELECT 1')
+  expect(lost()).toBe('Connection closed at SELECT 1')
 })
 
 test('a type that PostgreSQL lacks is not blamed for its format', () => {
@@ -760,29 +762,29 @@ test('a type that PostgreSQL lacks is not blamed for its format', () => {
       },
     )
   expect([sent(25), sent(114)]).toEqual([
-    'a value of type INTERVAL[1] is sent as a text that cannot be read back: [1] is sent as [[0, 1]]',
-    'a value of type INTERVAL[1] is described and sent as json: [1] is sent as [[0, 1]]',
+    'Unparsable INTERVAL[1] value: expected [1], got [[0, 1]]',
+    'INTERVAL[1] is described and sent as json: expected [1], got [[0, 1]]',
   ])
 })
 
 test('a diagnosis claims only what its experiment showed, and no placeholder is printed', () => {
   const mismatch = { mismatch: 'outcome', subject: 'error catalog: no ${schema}' }
   expect(headline(mismatch, { text: 'ROLLBACK' }, { diagnosis: DIAGNOSES.sharedConnection })).toBe(
-    'sessions have no connection of their own: an error comes at ROLLBACK: no goldeneye_…',
+    'Sessions do not have a dedicated connection: unexpected error at ROLLBACK: no goldeneye_…',
   )
 })
 
 test("the server's rewrite of a statement follows even a long error", () => {
   const mismatch = { mismatch: 'outcome', subject: `error parser: ${'no '.repeat(100)}` }
   expect(headline(mismatch, { text: 'DETACH a' }, { rewritten: 'DETACH AS ${db:a}' })).toMatch(
-    /^an error comes at DETACH a: no .*…; the server rewrites the statement to DETACH AS a$/,
+    /^Unexpected error at DETACH a: no .*…; the server rewrites the statement to DETACH AS a$/,
   )
 })
 
 test('a driver is not claimed to send the messages of the minimal case', () => {
   const step = { driver: 'pgx 5', text: 'SELECT 1', delivery: 'extended messages=PHBE' }
   expect(headline({ mismatch: 'hang' }, step)).toBe(
-    'in a session like that of the client pgx 5: no answer comes at SELECT 1 in the extended protocol with the messages Parse, Flush, Bind, Execute',
+    'No response at SELECT 1 in the extended protocol with the messages Parse, Flush, Bind, Execute (in a simulated pgx 5 session)',
   )
 })
 
@@ -793,15 +795,15 @@ test('a difference that standalone DuckDB also has is not blamed on the server',
   ]
   const order = (more: object) => headline({ mismatch: 'order' }, { text: 'FROM t' }, more)
   expect([order({ votes }), order({ votes: votes.slice(1) })]).toEqual([
-    'DuckDB itself differs with its optimizers off: the rows come in the wrong order at FROM t',
-    'the rows come in the wrong order at FROM t',
+    'DuckDB itself returns a different result with its optimizers off: wrong row order at FROM t',
+    'Wrong row order at FROM t',
   ])
 })
 
 test('a server bug is not blamed on the driver that hit it', () => {
   const step = { driver: 'pgx 5', text: 'FROM t' }
   expect(headline({ mismatch: 'order' }, step, { diagnosis: DIAGNOSES.inherited })).toMatch(
-    /^a new session/,
+    /^A new session/,
   )
 })
 
@@ -812,7 +814,7 @@ test("DuckDB's own ARRAY text is identified as such", () => {
     fault: 'JSON',
   })
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toMatch(
-    /^DuckDB's own text of a VARCHAR\[2\] is passed on/,
+    /^Unparsable VARCHAR\[2\] value \(DuckDB's text format/,
   )
 })
 
@@ -820,14 +822,14 @@ test('a list that comes in two notations is not called a wrong value', () => {
   const mismatch = { mismatch: 'value', summary: 'sent in two ways, ({}) became ([])' }
   const sighting = { skeleton: '', types: [], shows: 'another value', fault: 'JSON' }
   expect(headline(mismatch, { text: 'FROM t' }, { sighting })).toBe(
-    "lists come as PostgreSQL's arrays and in DuckDB's brackets: sent in two ways, ({}) became ([]) at FROM t",
+    'Lists are sent in both PostgreSQL and DuckDB syntax: between protocol modes, expected ({}), got ([]), at FROM t',
   )
 })
 
 test('says so if an error is not delivered after a Flush', () => {
   const step = { text: 'FROM none', delivery: 'extended messages=PDHBE' }
   expect(headline({ mismatch: 'hang', reference: 'error catalog: no' }, step)).toBe(
-    'an error does not come to a client that waits for it after a Flush in the extended protocol with the messages Parse, Describe, Flush, Bind, Execute',
+    'Error is not sent after a Flush in the extended protocol with the messages Parse, Describe, Flush, Bind, Execute',
   )
 })
 
@@ -843,18 +845,18 @@ function history(...lines: readonly string[]) {
 
 test.each([
   [
-    'the server is lost after INSERT INTO t VALUES (1)',
+    'Server went down after INSERT INTO t VALUES (1)',
     ['a: INSERT INTO t VALUES (1)', `${OWN_SESSION}: DROP SCHEMA s`],
     { observed: `closed${LOST_SINCE}gone` },
   ],
   [
-    'the connection is closed at SELECT 0 after a failed SELECT x',
+    'Connection closed at SELECT 0 after a failed SELECT x',
     ['a: SELECT x -> error binder: no', 'a: SELECT 0'],
     { reduced: { minimal: true } },
   ],
-  ['the connection is closed at COMMIT', ['a: DROP TABLE t', 'a: COMMIT'], {}],
+  ['Connection closed at COMMIT', ['a: DROP TABLE t', 'a: COMMIT'], {}],
   [
-    'the server is lost at COMMIT after DROP TABLE t',
+    'Server went down at COMMIT after DROP TABLE t',
     ['a: DROP TABLE t', 'a: COMMIT'],
     { observed: `closed${LOST_SINCE}gone` },
   ],
@@ -870,8 +872,8 @@ test('reports a failed statement without effect as a transaction that was not ab
     return headline({ mismatch: 'order', stepIndex }, {}, { steps, diagnosis }).split(': ')[0]
   }
   expect([said('error catalog: no'), said('done')]).toEqual([
-    'an error does not abort its transaction',
-    'an earlier DROP TABLE has no effect',
+    'An error does not abort its transaction',
+    'An earlier DROP TABLE has no effect',
   ])
 })
 
@@ -880,7 +882,7 @@ test('names the statement before a plain query with its protocol mode', () => {
   const sent = steps.map((one, at) => (at === 0 ? { ...one, delivery: 'extended' } : one))
   const mismatch = { mismatch: 'outcome', stepIndex, subject: 'error internal XX000: ' }
   expect(headline(mismatch, {}, { steps: sent })).toBe(
-    'an error comes at SELECT 0 FROM t after CREATE TABLE t (c INT) in the extended protocol: it has no message',
+    'Unexpected error at SELECT 0 FROM t after CREATE TABLE t (c INT) in the extended protocol: (no message)',
   )
 })
 
@@ -892,7 +894,7 @@ test('blames neither protocol mode if a value differs between two', () => {
     subject: 'extended results=binary, step 2, session a on any\n0.00',
   }
   expect(headline(mismatch, { text: 'FROM t' })).toBe(
-    'a value depends on how it is asked for: (0) in a simple query, (0.00) in the extended protocol with binary results, at FROM t',
+    'Value depends on the protocol mode: 0 in a simple query, 0.00 in the extended protocol with binary results, at FROM t',
   )
 })
 
@@ -900,7 +902,7 @@ test('does not describe a UNION with a NULL member as text', () => {
   const mismatch = { mismatch: 'value', summary: '(?"NULL") became (NULL)' }
   const sighting = { skeleton: '', types: [], shows: 'UNION: a value became NULL' }
   expect(headline(mismatch, { text: 'FROM t' }, { sighting, ...SMALLEST })).toBe(
-    'a UNION whose member is NULL is sent as NULL, although it is not NULL itself at FROM t',
+    'Wrong UNION value: expected a UNION with a NULL member, got NULL, at FROM t',
   )
 })
 
@@ -911,8 +913,8 @@ test("adds the protocol mode that the minimal case needs to an oracle's own summ
       { text: 'COMMIT', delivery },
       { oracle: 'commit-protocol', ...more },
     )
-  expect(said('prepared', SMALLEST)).toBe('it lies, at COMMIT as a prepared statement')
-  expect([said('prepared', {}), said(undefined, SMALLEST)]).toEqual(['it lies', 'it lies'])
+  expect(said('prepared', SMALLEST)).toBe('It lies, at COMMIT as a prepared statement')
+  expect([said('prepared', {}), said(undefined, SMALLEST)]).toEqual(['It lies', 'It lies'])
 })
 
 test.each(['lost-update', undefined])(
@@ -924,8 +926,8 @@ test.each(['lost-update', undefined])(
     const showing = (shows: string) =>
       headline(mismatch, {}, { oracle: 'isolation', sighting: { skeleton: '', types: [], shows } })
     expect(showing('lost-commit after stop-replication, kill')).toBe(
-      'data loss under injected faults (stop-replication, kill): an acknowledged commit is lost, and another transaction continues from the value before it',
+      'Data loss under injected faults (stop-replication, kill): an acknowledged commit is lost, and a later transaction uses the old value',
     )
-    expect(showing('lost-commit')).toBe(summary)
+    expect(showing('lost-commit')).toBe(summary.replace('one', 'One'))
   },
 )

@@ -14,7 +14,7 @@ function textOf(busy: number | undefined, config: object = { subject: endpoint }
 
 test('suggests a worker count for a run that mostly waited for the endpoint', () => {
   expect(textOf(0.09)).toBe(
-    'goldeneye waited for the endpoint for 91 % of the time: --workers 4 runs up to 4 cases at once, with the same verdicts',
+    'goldeneye spent 91% of the time waiting for the server: --workers 4 runs up to 4 cases concurrently, with the same verdicts',
   )
   expect(textOf(0)).toContain('--workers 8')
   expect(textOf(0.16, { subject: endpoint, workers: 2 })).toContain('--workers 4')

@@ -41,6 +41,6 @@ test('reports mention both sides only if there is a reference', () => {
   for (const [where, text] of Object.entries(reports(beside))) expect(text, where).toMatch(OF_TWO)
   for (const [where, text] of Object.entries(reports(alone)))
     expect(text, where).not.toMatch(OF_TWO)
-  expect(reports(alone).final).toContain('83 % executed)')
+  expect(reports(alone).final).toContain('83% executed)')
   expect(reports(alone).final).toMatch(/^ +expected$/m)
 })

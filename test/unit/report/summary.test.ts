@@ -48,7 +48,7 @@ describe('the conclusion', () => {
       numbered([started, ...cases, { type: 'run-finished', exitCode: 0, reason: 'done' }]),
     )
     expect(conclusion).toBe(
-      '0 findings after 1 284 cases, 51 360 statements (83 % executed on both), 1 284 features',
+      '0 findings after 1,284 cases, 51,360 statements (83% executed on both), 1,284 features',
     )
   })
 
@@ -73,7 +73,7 @@ describe('the conclusion', () => {
     const one = finishedCase(1, { statements: 4, executedOnBoth: 4, clients })
     const end: EventBody = { type: 'run-finished', exitCode: 0, reason: 'done' }
     expect(summarize(numbered([started, one, end])).conclusion).toBe(
-      '0 findings after 1 case, 4 statements (100 % executed on both), 213 statements of clients at once, 1 feature',
+      '0 findings after 1 case, 4 statements (100% executed on both), 213 concurrent statements, 1 feature',
     )
   })
 
@@ -82,15 +82,15 @@ describe('the conclusion', () => {
     const { exitCode, reason } = exitOf(finishedCase(1), lost)
     const end: EventBody = { type: 'run-finished', exitCode, reason }
     expect(summarize(numbered([started, finishedCase(1), lost, end])).conclusion).toBe(
-      'inconclusive: lab is lost: n1 is gone; ' +
-        '0 findings after 1 case, 40 statements (83 % executed on both), 1 feature',
+      'inconclusive: lab is unreachable: n1 is gone; ' +
+        '0 findings after 1 case, 40 statements (83% executed on both), 1 feature',
     )
   })
 
   test('is inconclusive for a log without an end', () => {
     const { verdict, exitCode, conclusion } = summarize(numbered([started, finishedCase(1)]))
     expect({ verdict, exitCode }).toEqual({ verdict: 'inconclusive', exitCode: 3 })
-    expect(conclusion).toMatch(/^inconclusive: the log ends before the run did; 0 findings/)
+    expect(conclusion).toMatch(/^inconclusive: the event log is incomplete; 0 findings/)
   })
 })
 
@@ -106,7 +106,7 @@ test('if most statements fail on both sides, the conclusion names the errors', (
 })
 
 test.each([
-  [{ totals: 1, because: 'Parser Error: x' }, '1 of 1 statement fails', 'is it SQL for DuckDB?'],
+  [{ totals: 1, because: 'Parser Error: x' }, '1 of 1 statement fails', 'is the input DuckDB SQL?'],
   [{ totals: 2, because: 'Catalog Error: x' }, '2 of 2 statements fail', 'do they need tables'],
 ])('failures on both sides are counted, with advice: %j', ({ totals, because }, count, advice) => {
   const failures = [{ what: 'statement', because, count: totals }]
@@ -132,7 +132,7 @@ test('findings that fail the run come before unconfirmed ones', () => {
 test('a run with only smoke checks and probes is inconclusive', () => {
   const questions = ['probe', 'questions'].map((workload) => finishedCase(1, { workload }))
   expect(summarize(numbered([started, ...questions])).conclusion).toContain(
-    'after 0 cases, 2 small questions',
+    'after 0 cases, 2 smoke checks',
   )
   expect(exitOf(...questions)).toEqual({ exitCode: 3, reason: 'no case was finished' })
 })
@@ -155,11 +155,11 @@ test('a run that was killed during triage lists its pending mismatches', () => {
   const events = numbered([started, finishedCase(1), mismatchSeen(2), ...finding().slice(0, 2)])
   const summary = summarize(events)
   expect(summary.conclusion).toMatch(
-    /^inconclusive: the run was killed while it looked into 2 mismatches/,
+    /^inconclusive: the run was killed during triage of 2 mismatches/,
   )
   const lines = formatFinalSummary(summary, { color: false, folder: 'reports/a' })
-  expect(lines.filter((line) => line.startsWith('! seen'))).toHaveLength(2)
-  expect(lines.join('\n')).toContain('seen, and the run was killed while it was looked into: ')
+  expect(lines.filter((line) => /^! (?:not triaged|the run was killed)/.test(line))).toHaveLength(2)
+  expect(lines.join('\n')).toContain('! the run was killed during triage of: ')
 })
 
 describe('the exit code', () => {
@@ -278,11 +278,11 @@ test('an inconclusive run suggests a next step', () => {
     nextOf({ type: 'case-not-run', workload: 'a', index: 0, because: 'no', isLeftOut: true }),
     nextOf(finishedCase(1, { verdicts: [], notJudgedBy: ['constants'] })),
   ]).toEqual([
-    'look why lab ended, start it again, and run this once more',
-    'give it more time with --duration; a shard may also need more --cases to get one',
-    'run it again once that reason is gone, or choose other oracles with --oracle',
-    'see below what was left out and why, or name another workload',
-    'name another one with --oracle, or a workload that it judges; some judge only with --reference none',
+    'find out why lab stopped, restart it, and run the command again',
+    'raise --duration, or raise --cases if this shard got none',
+    'fix the cause and run the command again, or choose other oracles with --oracle',
+    'see the report for what was skipped and why, or choose a different workload',
+    'choose a different --oracle, or a workload that it applies to; some oracles need --reference none',
   ])
   const agreed = summarize(
     numbered([started, finishedCase(1), { type: 'run-finished', exitCode: 0, reason: 'x' }]),
@@ -294,13 +294,13 @@ test('a missed canary does not blame the oracles if almost nothing was executed'
   const missed: EventBody = { type: 'canary', workload: 'a', index: 1, caught: false }
   const reasonWith = (executedOnBoth: number) =>
     exitOf(finishedCase(1, { statements: 200, executedOnBoth }), missed).reason
-  expect(reasonWith(2)).toBe('only 1 % of the statements were executed on both')
+  expect(reasonWith(2)).toBe('only 1% of the statements were executed on both')
   expect(reasonWith(150)).toContain('the oracles prove nothing')
 })
 
 test.each([
-  ['Parser Error: syntax error at or near ...', /SQL for DuckDB/],
-  ['Catalog Error: Table with name ... does not exist!', /create what its statements need/],
+  ['Parser Error: syntax error at or near ...', /DuckDB SQL/],
+  ['Catalog Error: Table with name ... does not exist!', /create the missing objects in the file/],
 ])('suggests a next step if most statements fail with %s', (because, next) => {
   const failures = [{ what: 'failure', because, count: 40 }]
   const end: EventBody = { type: 'run-finished', exitCode: 3, reason: 'x' }
@@ -335,7 +335,7 @@ test('counts by workload, by oracle and by ignore reason', () => {
 })
 
 test('rejects a log without a run-started event', () => {
-  expect(() => summarize([])).toThrow(/has no beginning/)
+  expect(() => summarize([])).toThrow(/has no run-started event/)
 })
 
 test('warns about different DuckDB versions if there are findings', () => {

@@ -30,9 +30,9 @@ test('lines keep their indent', () => {
 })
 
 test('formats numbers with units', () => {
-  expect([0, 999, 1284, 1234567].map(formatCount)).toEqual(['0', '999', '1 284', '1 234 567'])
+  expect([0, 999, 1284, 1234567].map(formatCount)).toEqual(['0', '999', '1,284', '1,234,567'])
   const parts = [0, 1, 995, 999, 1000].map((part) => percent(part, 1000))
-  expect(parts).toEqual(['0 %', '1 %', '99 %', '99 %', '100 %'])
+  expect(parts).toEqual(['0%', '1%', '99%', '99%', '100%'])
   expect(percent(0, 0)).toBe('–')
   const durations = [0, 450, 3210, 9990, 59_400, 59_600, 492_000, 3_720_000].map(formatDuration)
   expect(durations).toEqual(['0 ms', '450 ms', '3.2 s', '10 s', '59 s', '1m00s', '8m12s', '1h02m'])

@@ -18,7 +18,7 @@ describe('progress of long cases', () => {
     await lookOn?.(momentAfter(499))
     expect(texts).toEqual([])
     await lookOn?.(momentAfter(1234))
-    expect(texts).toEqual(['reference: 1 234 statements'])
+    expect(texts).toEqual(['reference: 1,234 statements'])
   })
 
   test('sums the statements of all clients, and resets for the next case', () => {
@@ -27,7 +27,7 @@ describe('progress of long cases', () => {
     for (let n = 0; n < 501; n += 1) sends?.()
     ended?.()
     sends?.()
-    expect(texts.at(-1)).toBe('subject: 501 statements of clients')
+    expect(texts.at(-1)).toBe('subject: 501 concurrent statements')
     expect(texts).toHaveLength(2)
   })
 })

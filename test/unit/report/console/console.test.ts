@@ -36,8 +36,8 @@ describe('the live block', () => {
     expect(lines.join('\n')).toMatchInlineSnapshot(`
       "goldeneye 0.1.0  main  seed 42  1m00s of 1m00s
       reference  duckdb 1.5.6   subject lab 0.1.0 (3 nodes)
-      cases      30  0.5/s   statements 1 200  20/s
-      quality    executed on both 83 %   refused by both 15 %   features 30, last new 28 s ago
+      cases      30  0.5/s   statements 1,200  20/s
+      quality    executed on both 83%   rejected by both 15%   features 30, last new 28 s ago
       findings   2 confirmed   1 flaky   5 inconclusive verdicts   1 incident   last 15 s ago
       now        attach-storm #27   typed-mutations #29"
     `)
@@ -46,7 +46,7 @@ describe('the live block', () => {
   test('shows the mismatch that is being triaged', () => {
     const state = stateOf(syntheticRun().slice(0, opened + 1))
     const lines = renderLiveBlock(state, { elapsedMs: 40_000, columns: 100, color: false })
-    expect(lines.at(-1)).toBe('now        following up a type mismatch in typed-mutations #1817')
+    expect(lines.at(-1)).toBe('now        triaging: type mismatch in typed-mutations #1817')
   })
 
   test('renders before the first event, and warns if few statements run on both sides', () => {
@@ -133,13 +133,11 @@ describe('the final summary', () => {
     expect(lines).toContainEqual(expect.stringMatching(/lab, no schema$/))
   })
 
-  test('begins with the conclusion and shows each finding with its command', () => {
+  test('shows each finding with its command, then the remarks, then the summary', () => {
     const lines = formatFinalSummary(summarize(syntheticRun()), { color: false, folder })
     expect(withoutBlobs(lines.slice(0, 22).join('\n'))).toMatchInlineSnapshot(`
-      "3 findings after 30 cases, 1 200 statements (83 % executed on both), 30 features, 5 inconclusive verdicts
-        next: mend them, or accept them until then: npx --no-install goldeneye known add GE-00c0ffee GE-deadbeef GE-7f3a9c21 --issue URL --reason "..."
-
-      ✗ GE-00c0ffee  value mismatch · at times: a wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]> at SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0
+      "
+      ✗ GE-00c0ffee  value mismatch · Wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>, at SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0 (intermittent)
           typed-mutations #2001  step 2 of 2, session a  flaky 3/5
           reference  duckdb 1.5.6
               v VARCHAR | d DOUBLE
@@ -153,21 +151,32 @@ describe('the final summary', () => {
             ▶ a  SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0  [2 rows | </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>]
           replay     npx --no-install goldeneye replay reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'
 
-      ✗ GE-deadbeef  row-count mismatch · the number of rows is wrong: 5000 rows, and 4998 rows
-          typed-mutations #2100  the end, in the state that is left  confirmed 5/5
+      ✗ GE-deadbeef  row-count mismatch · Wrong row count: 5000 rows, and 4998 rows
+          typed-mutations #2100  the final state  confirmed 5/5
           reference  duckdb 1.5.6
               i INTEGER
-              777  ◀"
+              777  ◀
+              4321  ◀
+              0"
     `)
-    expect(lines.slice(-8).join('\n')).toMatchInlineSnapshot(`
+    expect(lines.slice(-17).join('\n')).toMatchInlineSnapshot(`
       "
-      the reference runs DuckDB v1.5.6 and the subject v0.1.0: a finding may be a difference between these versions; --reference duckdb@0.1.0 compares with its own, or duckdb:path/to/libduckdb.so where npm does not have it
+      the reference runs DuckDB v1.5.6 and the subject v0.1.0: a finding may be a difference between these versions; --reference duckdb@0.1.0 compares with the same version (or duckdb:path/to/libduckdb.so if it is not on npm)
       ! 37 s  target died: duckdb, killed by SIGKILL while it ran SELECT 1
       inconclusive: 5 × state: node n3 did not answer in time
-      subject lab
-      checked whether the results are correct: 30 of 30 cases
-      seed 42   47 s
-      report reports/a-run"
+
+                verdict  3 findings after 30 cases, 1,200 statements (83% executed on both), 30 features, 5 inconclusive verdicts
+                subject  lab
+      ducklake-metadata  not selected
+           attach-storm  10 cases, 400 statements, 0 findings
+        typed-mutations  20 cases, 800 statements, 3 findings
+            by severity  2 wrong results, 1 wrong type
+             not tested  5 inconclusive verdicts
+               evidence  checked whether the results are correct: 30 of 30 cases
+                         3 of 3 findings reproduced
+               duration  47 s, seed 42
+                 report  reports/a-run
+                   next  fix them, or mark them as known: npx --no-install goldeneye known add GE-00c0ffee GE-deadbeef GE-7f3a9c21 --issue URL --reason "...""
     `)
   })
 
@@ -185,8 +194,8 @@ describe('the final summary', () => {
   })
 
   test('uses color if asked', () => {
-    const [first] = formatFinalSummary(summarize(syntheticRun()), { color: true, folder })
-    expect(first?.startsWith(`${ESCAPE}[35m3 findings`)).toBe(true)
+    const lines = formatFinalSummary(summarize(syntheticRun()), { color: true, folder })
+    expect(lines.find((line) => line.includes('verdict'))).toContain(`${ESCAPE}[35m3 findings`)
   })
 })
 
@@ -242,8 +251,8 @@ describe('the live console', () => {
       [
         "✗ GE-7f3a9c21  type mismatch · sum(c0) is DOUBLE where DuckDB gives DECIMAL(38,2) at SELECT sum(c0) FROM t0  typed-mutations #1817  confirmed 5/5",
         "! target died: duckdb, killed by SIGKILL while it ran SELECT 1",
-        "✗ GE-00c0ffee  value mismatch · at times: a wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]> at SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0  typed-mutations #2001  flaky 3/5",
-        "✗ GE-deadbeef  row-count mismatch · the number of rows is wrong: 5000 rows, and 4998 rows  typed-mutations #2100  confirmed 5/5",
+        "✗ GE-00c0ffee  value mismatch · Wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>, at SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0 (intermittent)  typed-mutations #2001  flaky 3/5",
+        "✗ GE-deadbeef  row-count mismatch · Wrong row count: 5000 rows, and 4998 rows  typed-mutations #2100  confirmed 5/5",
       ]
     `)
   })

@@ -38,8 +38,8 @@ test('a finding without attribution runs has no table', () => {
   const summary = runWithVotes([])
   const finding = summary.findings[0]
   if (!finding) throw new Error('no finding')
-  expect(findingMarkdown(finding, summary, 'reports/run')).not.toContain('**Votes')
-  expect(renderFindingArticle(finding, summary, 'reports/run').text).not.toContain('who was asked')
+  expect(findingMarkdown(finding, summary, 'reports/run')).not.toContain('**Attribution')
+  expect(renderFindingArticle(finding, summary, 'reports/run').text).not.toContain('rerun on')
 })
 
 test('an older event without attribution runs is read as having none', () => {

@@ -242,7 +242,7 @@ describe('Markdown', () => {
     const [finding] = summary.findings
     const text = finding ? findingMarkdown(finding, summary, 'reports/a-run') : ''
     expect(withoutBlobs(text)).toMatchInlineSnapshot(`
-      "# GE-00c0ffee: value mismatch · at times: a wrong value: the text is \\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\> at SELECT '\\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\>', -0.0
+      "# GE-00c0ffee: value mismatch · Wrong value: the text is \\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\>, at SELECT '\\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\>', -0.0 (intermittent)
 
       \`\`\`text
       reference  duckdb 1.5.6
@@ -260,7 +260,7 @@ describe('Markdown', () => {
       npx --no-install goldeneye replay ge1:... --subject 'lab:mutant=blob raw'
       \`\`\`
 
-      Smallest case:
+      Minimal case:
 
       \`\`\`sql
       -- goldeneye case 1
@@ -282,7 +282,7 @@ describe('Markdown', () => {
       - seed 42, first seen 38 s into the run
       - seen in 1 case: typed-mutations \\#2001
       - reduced from 41 to 4 steps with 120 executions in 38 s
-      - votes: the reference agrees with itself; every node of the subject differs: genuine
+      - attribution: the reference agrees with itself; every node of the subject differs: genuine
       - goldeneye 0.1.0, node v20.20.2, linux x64
       "
     `)
@@ -308,7 +308,7 @@ describe('Markdown', () => {
     )
     const text = summaryMarkdown(summarize(numbered([started, ...many.flat()])), 'r')
     expect(Buffer.byteLength(text)).toBeLessThan(901 * 1024)
-    expect(text).toMatch(/The rest does not fit here/)
+    expect(text).toMatch(/Truncated. See index.html/)
   })
 })
 

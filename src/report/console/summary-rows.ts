@@ -1,0 +1,176 @@
+import { isAboutSkipping } from '../../compat/findings.js'
+import { groupBy } from '../../model/group-by.js'
+import { countSmokeChecks, isSmokeCheck, sum } from '../case-tables.js'
+import { formatClaim } from '../claims.js'
+import { VERDICT_STYLES } from '../conclusion.js'
+import { type FindingSummary, findingSeverity, isCounted } from '../findings.js'
+import { nextText } from '../format.js'
+import { formatCount, formatDuration, plural } from '../numbers.js'
+import { isWorkloadRun, listIdleWorkloads } from '../remarks.js'
+import type { RunSummary } from '../summary.js'
+import { visible } from '../visible.js'
+import type { Paint, TextColour } from './paint.js'
+
+/** A label with one value per line. A row without values is not printed. */
+type Row = readonly [label: string, values: readonly string[], tone?: TextColour]
+
+/** The workloads that get a row of their own. */
+const MAIN_WORKLOADS = ['ducklake-metadata', 'attach-storm', 'typed-mutations']
+
+/** Formats the aligned label/value rows that end the output of a run. */
+export function formatSummaryRows(
+  summary: RunSummary,
+  folder: string,
+  paint: Paint,
+): readonly string[] {
+  const next = nextText(summary, folder) ?? suggestFallbackStep(summary)
+  const all: readonly Row[] = [
+    ['verdict', [summary.conclusion], VERDICT_STYLES[summary.verdict].tone],
+    ['subject', [summary.subject?.name ?? 'not reached']],
+    ...listWorkloadRows(summary),
+    ['by severity', joinCounts(countBySeverity(summary.findings)), 'fail'],
+    ['not tested', joinCounts(countUntested(summary)), 'info'],
+    ['evidence', [...summary.claims.map(formatClaim), ...describeReproduced(summary)]],
+    ['duration', [`${formatDuration(summary.elapsedMs)}, seed ${summary.started.seed}`]],
+    ['report', [folder]],
+    ['next', next === undefined ? [] : [next]],
+  ]
+  const rows = all.filter(([, values]) => values.length > 0)
+  const width = Math.max(...rows.map(([label]) => label.length))
+  return rows.flatMap(([label, values, tone]) =>
+    values.map(visible).map((value, at) => {
+      const head = paint('soft', (at === 0 ? label : '').padStart(width))
+      return `${head}  ${tone ? paint(tone, value) : value}`
+    }),
+  )
+}
+
+/** `run` always lists the main workloads. Other commands list those that they ran, if any. */
+function listWorkloadRows(summary: RunSummary): readonly Row[] {
+  const { workloads, started, findings } = summary
+  const active = [...workloads, ...findings].map(({ workload }) => workload)
+  const main = MAIN_WORKLOADS.filter((name) => isWorkloadRun(summary) || active.includes(name))
+  const isOther = (name: string) => !main.includes(name)
+  const mainRows = main.map((name): Row => {
+    if (active.includes(name)) return [name, [formatWorkloadCounts(summary, (one) => one === name)]]
+    return [name, [started.workloads.includes(name) ? 'no case finished' : 'not selected'], 'soft']
+  })
+  if (!active.some(isOther)) return mainRows
+  const label = main.length > 0 ? 'other workloads' : 'tested'
+  return [...mainRows, [label, [formatWorkloadCounts(summary, isOther)]]]
+}
+
+/** A finding counts in every row in which it or one of its duplicates occurred. */
+function formatWorkloadCounts(summary: RunSummary, isInRow: (name: string) => boolean): string {
+  const workloads = summary.workloads.filter(({ workload }) => isInRow(workload))
+  const smokeChecks = countSmokeChecks(workloads)
+  const concurrent = sum(workloads, ({ clientStatements }) => clientStatements)
+  const groups = listFailingGroups(summary.findings).filter((members) =>
+    members.some(({ seen }) => seen.some(({ workload }) => isInRow(workload))),
+  )
+  return [
+    plural(sum(workloads, ({ cases }) => cases) - smokeChecks, 'case'),
+    ...(smokeChecks > 0 ? [plural(smokeChecks, 'smoke check')] : []),
+    plural(
+      sum(workloads, ({ statements }) => statements),
+      'statement',
+    ),
+    ...(concurrent > 0 ? [plural(concurrent, 'concurrent statement')] : []),
+    plural(groups.length, 'finding'),
+  ].join(', ')
+}
+
+/** Returns each finding that fails the run, together with its duplicates. */
+function listFailingGroups(findings: readonly FindingSummary[]) {
+  return findings
+    .filter(isCounted)
+    .map((first) => findings.filter(({ id, cause }) => (cause ?? id) === first.id))
+}
+
+type Count = readonly [count: number, singular: string, plural?: string]
+
+/** Joins the counts above zero into one line, or returns no line if there are none. */
+function joinCounts(counts: readonly Count[]): readonly string[] {
+  const parts = counts.filter(([count]) => count > 0).map((one) => plural(...one))
+  return parts.length > 0 ? [parts.join(', ')] : []
+}
+
+/** The names of the ranks in model/severity.ts, most severe first. */
+const SEVERITY_NAMES: readonly (readonly [singular: string, plural?: string])[] = [
+  ['data integrity error'],
+  ['wrong result'],
+  ['availability problem'],
+  ['wrong error or status', 'wrong errors or statuses'],
+  ['protocol error'],
+  ['wrong type'],
+]
+
+/** A group is as severe as its most severe member. */
+function countBySeverity(findings: readonly FindingSummary[]): readonly Count[] {
+  const ranks = listFailingGroups(findings).map((all) => Math.min(...all.map(findingSeverity)))
+  const sorted = ranks.toSorted((a, b) => a - b)
+  return [...groupBy(sorted, (rank) => rank)].map(([rank, same]): Count => {
+    const [singular, many] = SEVERITY_NAMES[rank] ?? ['other finding']
+    return [same.length, singular, many]
+  })
+}
+
+/** Counts the work that was skipped or has no verdict. The remarks above the summary give the reasons. */
+function countUntested(summary: RunSummary): readonly Count[] {
+  const { notRun, input, checks, oracles, incidents, open, unfollowed } = summary
+  const skippedRuns = notRun.filter(({ isLeftOut }) => isLeftOut)
+  const smokeChecks = skippedRuns.filter(({ workload }) => isSmokeCheck(workload)).length
+  const skipped =
+    input.groups.length > 0
+      ? input.groups
+          .filter(({ status }) => status === 'skipped')
+          .map(({ unit, count }) => ({ what: unit, count }))
+      : summary.skipped
+  const skippedByUnit = [
+    ...groupBy<{ what: string; count: number }, string>(skipped, ({ what }) => what),
+  ]
+  const unit = isWorkloadRun(summary) || checks ? 'workload' : 'case'
+  return [
+    [
+      listIdleWorkloads(summary).length,
+      'workload without a finished case',
+      'workloads without a finished case',
+    ],
+    [skippedRuns.length - smokeChecks, `skipped ${unit}`],
+    [smokeChecks, 'skipped group of smoke checks', 'skipped groups of smoke checks'],
+    [notRun.length - skippedRuns.length, 'case that cannot be run', 'cases that cannot be run'],
+    ...skippedByUnit.map(
+      ([what, same]): Count => [sum(same, ({ count }) => count), `skipped ${what}`],
+    ),
+    [
+      incidents.filter(({ detail }) => isAboutSkipping(detail)).length,
+      'warning about skipped work',
+      'warnings about skipped work',
+    ],
+    [sum(oracles, ({ inconclusive }) => inconclusive), 'inconclusive verdict'],
+    [checks?.counts.unverified ?? 0, 'unverified check'],
+    [checks?.counts.nondeterministic ?? 0, 'nondeterministic check'],
+    [open.length + unfollowed.length, 'untriaged mismatch', 'untriaged mismatches'],
+  ]
+}
+
+function describeReproduced({ findings }: RunSummary): readonly string[] {
+  const counted = findings.filter(isCounted)
+  if (counted.length === 0) return []
+  const reproduced = counted.filter(({ status }) => status !== 'unconfirmed').length
+  const rest = counted.length - reproduced
+  const unconfirmed = rest > 0 ? `, ${formatCount(rest)} observed but not confirmed` : ''
+  return [
+    `${formatCount(reproduced)} of ${plural(counted.length, 'finding')} reproduced${unconfirmed}`,
+  ]
+}
+
+/** Suggests a next step if the conclusion has none. An unconfirmed finding cannot be marked as known. */
+function suggestFallbackStep(summary: RunSummary): string | undefined {
+  const first = summary.findings.find(isCounted)
+  if (summary.verdict === 'findings' && first)
+    return `reproduce ${first.id} with its replay command above`
+  return summary.verdict === 'agree' && isWorkloadRun(summary)
+    ? 'test more cases with a longer --duration or a different --seed'
+    : undefined
+}
