@@ -70,7 +70,7 @@ function assertPrintable(plan: Plan): void {
   assert(names.size === plan.sessions.length, 'a session is declared twice')
   for (const { program, at } of plan.clients ?? []) {
     assert(readName(program) === program, `a program cannot be named ${JSON.stringify(program)}`)
-    assert(at >= 0 && at <= plan.steps.length, `clients begin at step ${at}, which there is not`)
+    assert(at >= 0 && at <= plan.steps.length, `clients begin at step ${at}, which does not exist`)
   }
   for (const { session } of [...plan.steps, ...(plan.clients ?? [])]) {
     assert(names.has(session), `a step names the session ${session}, which the plan does not have`)
@@ -220,7 +220,7 @@ class CaseReader {
       if (title[1] !== '1')
         this.plan.fail(
           this.placeAt(token.start),
-          `case format ${title[1]} is not known`,
+          `case format ${title[1]} is not supported`,
           NEWER_FORMAT_HINT,
         )
       this.plan.isTitled = true
@@ -242,7 +242,7 @@ class CaseReader {
     if (!declaresKnown(known)) return rest
     const missing = findMissingKnownField(known)
     if (missing) {
-      const message = `a known difference with ${missing.what}`
+      const message = `this known difference has ${missing.what}`
       this.plan.fail(this.placeAt(this.knownAt), message, `Write ${missing.write}.`)
     }
     return { ...rest, known: { applies: [], ...known } as Known }

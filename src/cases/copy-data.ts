@@ -45,8 +45,8 @@ export function findLastRowEnd(text: string): number {
 /** The error for COPY data without a `\.` line. Reading on would send rows as SQL, or SQL as rows. */
 export function unterminatedCopyError(place: string): UsageError {
   return new UsageError(
-    `${place}: the data of a COPY has no end.`,
-    'It ends with a line that has only `\\.` in it; the file may have been cut off.',
+    `${place}: the COPY data is not terminated.`,
+    'It must end with a line that contains only `\\.`; the file may be truncated.',
   )
 }
 

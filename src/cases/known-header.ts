@@ -23,19 +23,19 @@ type LineName = (typeof LINES)[number]
 export type PartialKnown = Partial<Known>
 
 const HINTS: Readonly<Record<LineName, string>> = {
-  known: '`-- known: https://github.com/you/it/issues/7`, the issue in which it is followed',
+  known: '`-- known: https://github.com/you/it/issues/7`, the issue that tracks it',
   reason: '`-- reason: why this difference is accepted`',
-  owner: '`-- owner: who looks after it`',
-  expires: '`-- expires: 2027-02-01`, the last day on which nobody has to look',
+  owner: '`-- owner: who is responsible for it`',
+  expires: '`-- expires: 2027-02-01`, the last day before it needs a review',
   applies: '`-- applies: profile=duckgres version<0.32 oracle=wire`, all of which must hold',
   match:
-    '`-- match: oracle=differential kind=type,value skeleton="SELECT sum(i1) FROM i2" types="DECIMAL(38,2)"`; kind=any is every kind, and a format is binary or copy',
+    '`-- match: oracle=differential kind=type,value skeleton="SELECT sum(i1) FROM i2" types="DECIMAL(38,2)"`; kind=any matches every kind, and a format is binary or copy',
   answers: '`-- answers: 0f3a9c21b7de`, which `known add` writes',
   also: '`-- also: ["DATE: a value became no value (copy)"]`, which `known add` writes',
 }
 
 const CAUSE_HINT =
-  'the cause exactly as `known add` does, such as `cause="an earlier SET has no effect"`, or leave it out'
+  'the cause exactly as `known add` does, such as `cause="an earlier SET has no effect"`, or omit it'
 
 /**
  * Parses one header line of a known difference. Returns a syntax hint if it is malformed, and
@@ -89,7 +89,7 @@ export function findMissingKnownField(
 ): { readonly what: string; readonly write: string } | undefined {
   if (partial.issue === undefined) return { what: 'no issue', write: HINTS.known }
   if (partial.reason === undefined) return { what: 'no reason', write: HINTS.reason }
-  if (partial.match === undefined) return { what: 'nothing that it covers', write: HINTS.match }
+  if (partial.match === undefined) return { what: 'no match line', write: HINTS.match }
   return undefined
 }
 

@@ -95,8 +95,8 @@ export class PlanBuilder {
     if (text.slice(lineStart, start).trim() !== '')
       this.fail(
         placeAt(start),
-        'a directive behind a statement',
-        'Put it on a line of its own, before.',
+        'a directive follows a statement on the same line',
+        'Put it on its own line, before the statement.',
       )
     const end = start + comment.length
     const batch = directive.name === 'batch' ? readBatch(text, end) : undefined
@@ -136,10 +136,15 @@ export class PlanBuilder {
 
   private obey({ name, value }: DirectiveText, place: Place): void {
     if (!isDirectiveName(name)) {
-      this.fail(place, `@${name} is not a directive`, `Known are @${DIRECTIVES.join(', @')}.`)
+      this.fail(
+        place,
+        `@${name} is not a directive`,
+        `Valid directives are @${DIRECTIVES.join(', @')}.`,
+      )
     }
     const read = <T>(reader: (value: string) => T | undefined, hint: string): T =>
-      reader(value) ?? this.fail(place, `"${value}" is no value of @${name}`, `Write ${hint}.`)
+      reader(value) ??
+      this.fail(place, `"${value}" is not a valid value for @${name}`, `Write ${hint}.`)
     const obey: Readonly<Record<DirectiveName, () => void>> = {
       session: () => this.switchTo(read(readName, '`-- @session a`')),
       node: () => {
@@ -164,7 +169,7 @@ export class PlanBuilder {
       postgres: () => this.addToNext(place, { postgres: read(readWords, POSTGRES_HINT) }),
       data: () => this.data(place, read(readData, DATA_HINT)),
       waits: () =>
-        this.addToNext(place, { waits: read(readNothing, '`-- @waits`, with nothing behind it') }),
+        this.addToNext(place, { waits: read(readNothing, '`-- @waits`, with nothing after it') }),
       expect: () => this.addToNext(place, { expect: read(readExpect, EXPECT_HINT) }),
       compare: () => this.addToNext(place, { compare: read(readCompare, COMPARE_HINT) }),
       batch: () => this.fail(place, '@batch without its text and @end', BATCH_HINT),
@@ -189,7 +194,7 @@ export class PlanBuilder {
     const session = this.session()
     if (this.steps.some((step) => step.session === session)) {
       const message = `${directive} after a step of its session`
-      this.fail(place, message, 'Put it behind the first @session line.')
+      this.fail(place, message, 'Put it after the first @session line.')
     }
     return session
   }
@@ -232,7 +237,7 @@ export class PlanBuilder {
   private assertNothingPending(where: string): void {
     if (!this.pendingAt) return
     const message = `this directive has no statement before ${where}`
-    this.fail(this.pendingAt, message, 'Put it right before the statement that it is about.')
+    this.fail(this.pendingAt, message, 'Put it right before the statement that it applies to.')
   }
 }
 
@@ -277,19 +282,19 @@ const BATCH_HINT = 'Close it with a line `-- @end`.'
 const INSIDE_HINT =
   'End the statement before it with a semicolon, or put it between `-- @batch` and `-- @end`.'
 const DRIVER_HINT =
-  '`-- @driver pgjdbc 42.7.15 {"DateStyle":"ISO"}`: a name, and what it says at start-up'
+  '`-- @driver pgjdbc 42.7.15 {"DateStyle":"ISO"}`: a name and its startup parameters'
 const CLIENT_HINT = '`-- @client a ducklake-writer {"seed":7}`: a session, a program, its arguments'
 const DELIVERY_HINT =
-  '`-- @delivery simple|extended|prepared|pipeline|copy`, and behind it results=binary, params=binary, fetch=2, messages=PDHBE, ...'
+  '`-- @delivery simple|extended|prepared|pipeline|copy`, optionally followed by results=binary, params=binary, fetch=2, messages=PDHBE, ...'
 const PARAMS_HINT =
   "`-- @params DECIMAL(18,2) '1.50', INTEGER NULL`: a type and a quoted value each"
 const POSTGRES_HINT =
-  "`-- @postgres SELECT 1`: the statement in PostgreSQL's words, as JSON where it has several lines"
+  '`-- @postgres SELECT 1`: the PostgreSQL version of the statement, as JSON if it has several lines'
 const DATA_HINT =
   '`-- @data hex 00ff`, `-- @data "a text as JSON"` or `-- @data none` before COPY ... FROM STDIN'
-const CANCEL_HINT = 'Name a session whose statements stand behind `-- @session`.'
+const CANCEL_HINT = 'Name a session that a `-- @session` line declares.'
 const EXPECT_HINT = '`-- @expect ok` or an error class such as `catalog`, `binder`, `constraint`'
 const COMPARE_HINT =
   '`-- @compare rows=ordered|bag|count|none columns=2:bag,3:ulps=64 because <why>`, columns being optional'
 const UNTERMINATED_HINT =
-  'Close it; text that is broken on purpose goes between `-- @batch` and `-- @end`.'
+  'Close it; intentionally malformed SQL goes between `-- @batch` and `-- @end`.'

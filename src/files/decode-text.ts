@@ -112,8 +112,8 @@ function labelOf(encoding: string): string {
     return new TextDecoder(label).encoding
   } catch {
     throw new UsageError(
-      `The encoding "${encoding}" is not known.`,
-      'Known are utf-8, utf-16le, windows-1252, latin1, shift_jis, gb18030 and others of the web.',
+      `Unknown encoding "${encoding}".`,
+      'Use utf-8, utf-16le, windows-1252, latin1, shift_jis, gb18030 or any other WHATWG encoding.',
     )
   }
 }

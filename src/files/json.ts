@@ -27,7 +27,7 @@ export function parseEditedJson(text: string): unknown {
 export function describeJsonError(error: unknown): string {
   if (error instanceof NestingTooDeep) return `is nested more than ${NESTING_MAX} levels deep`
   const { lineNumber: line } = error as { readonly lineNumber?: number }
-  return `is no JSON${line ? ` (line ${line})` : ''}`
+  return `is not valid JSON${line ? ` (line ${line})` : ''}`
 }
 
 class NestingTooDeep extends Error {}

@@ -41,8 +41,8 @@ const WORDS: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file',
   ENOTDIR: 'a part of this path is a file, not a folder',
   EISDIR: 'this is a folder',
-  EACCES: 'this file may not be read',
-  EPERM: 'this file may not be read',
+  EACCES: 'permission denied',
+  EPERM: 'permission denied',
   ELOOP: 'this is a symbolic link that leads back to itself',
   ENAMETOOLONG: 'this name is too long',
 }
@@ -62,8 +62,8 @@ function rejectSpecialFile(path: string, facts: Stats): void {
   const kind = facts.isFIFO() ? 'named pipe' : facts.isSocket() ? 'socket' : 'device'
   if (facts.isFile() || facts.isDirectory() || SHELL_PIPE_PATH.test(path)) return
   throw new UsageError(
-    `${path}: this is a ${kind}, and no file.`,
-    'Name a file, or write what it gives into one.',
+    `${path}: this is a ${kind}, not a regular file.`,
+    'Pass a regular file, or save the data to one first.',
   )
 }
 
@@ -71,8 +71,8 @@ function rejectTooLarge(name: string, bytes: number, bytesMax: number): void {
   if (bytes <= bytesMax) return
   const inMegabytes = (count: number) => Math.ceil(count / 1024 / 1024)
   throw new UsageError(
-    `${name}: this file has ${inMegabytes(bytes)} MB or more, and the limit is ${inMegabytes(bytesMax)} MB.`,
-    'Split it, or take out what is not needed.',
+    `${name}: this file is ${inMegabytes(bytes)} MB or more, and the limit is ${inMegabytes(bytesMax)} MB.`,
+    'Split it, or remove what is not needed.',
   )
 }
 

@@ -44,15 +44,15 @@ export function rejectPacked(bytes: Uint8Array, name: string): void {
   if (packing === undefined) return
   if (packing === 'pg_dump')
     throw new UsageError(
-      `${name}: this is a dump in PostgreSQL's own format, and not SQL.`,
-      `Write it as SQL: pg_restore -f dump.sql ${name}`,
+      `${name}: this is a PostgreSQL custom-format dump, not SQL.`,
+      `Convert it to SQL: pg_restore -f dump.sql ${name}`,
     )
   const hint =
     packing === 'tar'
       ? 'Extract it with tar -xf, and name the folder. For pg_dump -Ft, use pg_restore -f dump.sql.'
       : ['bzip2', 'xz', 'lz4'].includes(packing)
         ? `Unpack it: ${packing} -dc FILE | npx --no-install goldeneye replay -`
-        : 'It is packed twice. Unpack it once, and name the result.'
+        : 'It is compressed twice. Unpack it once, and name the result.'
   throw new UsageError(`${name}: cannot unpack this ${packing} file.`, hint)
 }
 
@@ -136,7 +136,7 @@ function unzipOnlyFile(bytes: Uint8Array, name: string): Uint8Array {
 
 function tooLarge(name: string, packing: Packing): UsageError {
   return new UsageError(
-    `${name}: this ${packing} file holds more than ${formatLimit(TEXT_LENGTH_MAX)} characters, which is the limit.`,
+    `${name}: this ${packing} file contains more than ${formatLimit(TEXT_LENGTH_MAX)} characters, which is the limit.`,
     'Unpack it first. The replay command reads scripts and logs of any size from a file.',
   )
 }

@@ -34,7 +34,9 @@ export class DatabaseChoice {
     const known = all.slice(0, NAMED_MAX).map(([name]) => name)
     throw new UsageError(
       `${this.fileName}: no statement in it was sent to the database ${this.asked}.`,
-      known.length > 0 ? `It has those for ${known.join(', ')}.` : 'It names no database at all.',
+      known.length > 0
+        ? `It has statements for ${known.join(', ')}.`
+        : 'It names no database at all.',
     )
   }
 

@@ -62,8 +62,8 @@ export async function loadCase(path: string, options: LoadOptions = {}): Promise
   if (isBlob(path)) return withoutSecrets(loadBlob(path), options)
   if (/^GE-[^./]*$/.test(path) && !existsSync(path))
     throw new UsageError(
-      `${path} is no id of a finding.`,
-      'An id is GE- and eight digits of 0-9 and a-f, as in the reports.',
+      `${path} is not a valid finding id.`,
+      'An id is GE- followed by eight lowercase hexadecimal digits, as in the reports.',
     )
   const name = caseName(path)
   const files = isStandardInput(path) ? undefined : listFiles(path)
@@ -74,10 +74,7 @@ export async function loadCase(path: string, options: LoadOptions = {}): Promise
   }
   const text = await readInput(path, options)
   if (text.trim() === '')
-    throw new UsageError(
-      `${name}: the file is empty, there is no statement to run in it.`,
-      KNOWN_FORMATS,
-    )
+    throw new UsageError(`${name}: no statements to run: the file is empty.`, KNOWN_FORMATS)
   const reader = chooseReader(text, path, options)
   const loaded = await loadText(text, name, { ...options, reader })
   return withoutSecrets(validate(loaded, name, 'open' in reader ? reader : undefined), options)
@@ -90,11 +87,11 @@ function validate(loaded: LoadedCase, name: string, log?: LogFormatReader): Load
   rejectUnsendable({ steps: loaded.case.plan.steps, lines: loaded.lines }, name)
   if (statementsOf(loaded.case.plan).length > 0 || loaded.isTest) return loaded
   const skipped = loaded.skipped.find(({ unit }) => unit === 'statement')
-  const message = `${name}: there is no statement to run in it.`
+  const message = `${name}: no statements to run.`
   if (!skipped)
     throw log ? new EmptyLogError(message, log.howToLog) : new UsageError(message, KNOWN_FORMATS)
   throw new UsageError(
-    `${name}: there is no statement to run in it: all are skipped (line ${skipped.places[0]?.line}: ${skipped.reason}).`,
+    `${name}: no statements to run: all are skipped (line ${skipped.places[0]?.line}: ${skipped.reason}).`,
     'Name an input with statements that both sides can run. docs/formats.md lists what is skipped.',
   )
 }

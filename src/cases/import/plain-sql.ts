@@ -34,7 +34,7 @@ function withoutShellLines(step: Step, firstLine: number, skips: SkipCount): rea
   if (step.kind !== 'statement') return [step]
   let { sql } = step.statement
   for (let line = SHELL_LINE.exec(sql); line; line = SHELL_LINE.exec(sql)) {
-    skips.add('is a command of a shell', line[0], { line: firstLine })
+    skips.add('is a shell command', line[0], { line: firstLine })
     sql = sql.slice(line[0].length)
   }
   return sql === '' ? [] : [{ ...step, statement: { ...step.statement, sql } }]

@@ -14,8 +14,8 @@ export function rejectUnsendable({ steps, lines }: StepsWithLines, fileName: str
     const place = `${fileName}:${lines?.[index] ?? 1}`
     if (sql.includes('\0') || postgres.includes('\0'))
       throw new UsageError(
-        `${place}: a NUL byte stands in this statement.`,
-        "Take it out; a value with NUL is written as 'a' || chr(0).",
+        `${place}: this statement contains a NUL byte.`,
+        "Remove it; write a value that contains NUL as 'a' || chr(0).",
       )
     // Each column takes at least two characters, including its comma.
     const columns = sql.length > 2 * COLUMNS_MAX ? countWidestColumnList(sql) : 0

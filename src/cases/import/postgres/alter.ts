@@ -235,7 +235,7 @@ class Action {
     })
     if (isOmitted) {
       if (table) context.tables.save(add(table))
-      return [`only PostgreSQL adds ${kind} to a table that is there`]
+      return [`only PostgreSQL adds ${kind} to an existing table`]
     }
     if (kind !== 'UNIQUE')
       return this.apply(add, { method: kind === 'CHECK' ? 'rebuild' : 'without-indexes' })

@@ -9,7 +9,7 @@ import type { Table } from './tables.js'
 import { nameOf } from './types.js'
 
 /** The case's own schema takes the place of `public`. */
-export const PUBLIC_EXISTS = 'is about the schema public, which is there'
+export const PUBLIC_EXISTS = 'refers to the schema public, which always exists'
 
 /** Translates DROP into one statement per object, as DuckDB requires. */
 export function dropObjects(source: Source, node: DropStmt, context: Context): Translation {

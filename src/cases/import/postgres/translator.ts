@@ -191,11 +191,11 @@ export class Translator {
     },
     CreateDomainStmt: (source, { domainname, typeName = {} }) => {
       this.context.types.define(namesIn(domainname), this.context.types.written(source, typeName))
-      return ['only PostgreSQL has domains; columns have the type below it']
+      return ['only PostgreSQL has domains; columns use the base type']
     },
     CompositeTypeStmt: (_, { typevar }) => {
       this.context.types.define([typevar?.schemaname ?? 'public', typevar?.relname ?? ''], 'text')
-      return ['only PostgreSQL has such types; columns have text']
+      return ['only PostgreSQL has such types; columns use text instead']
     },
     ViewStmt: (source, { options, view }) => {
       const from = source.find(/^WITH$/)

@@ -45,7 +45,7 @@ export function findUnsupported(tree: unknown, context: Context): string | undef
       !sign.startsWith('->') &&
       [operation.lexpr, operation.rexpr].some((one) => isJsonb(one, columns))
     )
-      return 'only PostgreSQL has operators of jsonb'
+      return 'only PostgreSQL has jsonb operators'
     // In DuckDB's dialect, `?` is a parameter.
     if (!context.origin.isPostgres || !operation.lexpr) continue
     if (POSTGRES_OPERATORS.test(sign)) return `only PostgreSQL has the operator ${sign}`

@@ -27,7 +27,7 @@ function readWord(text: string, start: number, variables: Variables) {
     if (variable) {
       if ('because' in variable) because = variable.because
       else read += variable.text
-    } else if (sign === '`') because = 'which a program of the shell gives'
+    } else if (sign === '`') because = 'which comes from a shell command'
     else read += sign === "'" && quote ? unescapeArgument(quote) : (quote ?? sign)
     at += variable?.length ?? quote?.length ?? 1
   }

@@ -14,8 +14,8 @@ export class Conditions {
     const branch = this.open.find((one) => one !== 'taken')
     if (branch === undefined) return undefined
     return branch === 'unknown'
-      ? 'stands behind \\if, whose condition is known only while the script runs'
-      : 'stands in a branch of \\if that is not taken'
+      ? 'is inside an \\if whose condition is known only at run time'
+      : 'is in an \\if branch that is not taken'
   }
 
   follow(command: string, condition: Substitute | undefined): void {

@@ -15,9 +15,9 @@ export function readCopyCommand(line: string): CopyCommand | { readonly because:
   const at = outer.find((index) => /^(?:from|to)$/i.test(tokens[index]?.text ?? '')) ?? -1
   const direction = tokens[at]
   const source = tokens[at + 1]
-  if (!direction || !source) return { because: 'is a \\copy that psql does not understand either' }
-  if (!/^from$/i.test(direction.text)) return { because: 'writes a file of the client' }
-  if (/^program$/i.test(source.text)) return { because: 'reads what a program of the shell gives' }
+  if (!direction || !source) return { because: 'is a malformed \\copy' }
+  if (!/^from$/i.test(direction.text)) return { because: 'writes a file on the client' }
+  if (/^program$/i.test(source.text)) return { because: 'reads the output of a shell command' }
   const isQuoted = source.kind === 'string'
   const written = isQuoted ? source.text : (/^\S+/.exec(line.slice(source.start))?.[0] ?? '')
   const name = isQuoted ? stringValue(source.text) : written.replace(/;$/, '')

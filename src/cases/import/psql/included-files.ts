@@ -9,7 +9,7 @@ export type IncludedFile =
   | { readonly path: string; readonly bytes: Buffer }
   | { readonly because: string }
 
-export const FILE_MISSING = 'names a file that is not there'
+export const FILE_MISSING = 'names a file that does not exist'
 
 export interface IncludeSearchPath {
   readonly folders: readonly string[]
@@ -60,7 +60,7 @@ export class IncludedFiles {
     if (this.count <= INCLUDED_FILES_MAX && this.length <= TEXT_LENGTH_MAX) return bytes
     throw new UsageError(
       `${this.scriptName}: this script includes more than ${limit}, which is the limit.`,
-      'Replay the included files by themselves.',
+      'Replay the included files separately.',
     )
   }
 }

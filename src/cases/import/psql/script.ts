@@ -385,7 +385,7 @@ export class ScriptReader {
       this.plan.fail(
         place,
         `${written.trim()} ${FILE_MISSING}`,
-        'Put it there, or take the line out.',
+        'Add the file, or remove the line.',
       )
     if ('because' in found) this.skip(found.because, written, place)
     else if (this.including.includes(found.path)) this.skip('includes itself', written, place)
@@ -432,7 +432,7 @@ export class ScriptReader {
       const [prefix] = words
       this.variables.setByQuery(sql, prefix && 'text' in prefix ? prefix.text : '')
     }
-    if (word === 'gexec') this.skip('are made by \\gexec while the script runs', sql, place)
+    if (word === 'gexec') this.skip('generates statements with \\gexec at run time', sql, place)
   }
 
   /** Adds the buffered statement to the plan, or starts reading its inline COPY data. */
@@ -504,7 +504,7 @@ export class ScriptReader {
   }
 
   private skipCommand(text: string, place: Place): void {
-    this.skip('is a command of a shell', text, place)
+    this.skip('is a shell command', text, place)
   }
 
   private skip(because: string, text: string, place: Place): void {

@@ -122,7 +122,7 @@ export class Transcript {
   /** Why the shell did not run this input, or undefined if it did. */
   explainSkip(sql: string): string | undefined {
     const isCancelled = this.prompt !== undefined && /\^C[ \r]*\n\s*$/.test(sql)
-    return isCancelled ? 'was cancelled with Ctrl+C' : undefined
+    return isCancelled ? 'was canceled with Ctrl+C' : undefined
   }
 
   /** Removes continuation prompts from a string literal of several lines. */

@@ -96,5 +96,5 @@ export class Variables {
   }
 }
 
-const TOO_LONG = `uses variables with more than ${formatLimit(SETTINGS_LENGTH_MAX)} characters, or more than ${NESTING_MAX} inside each other`
+const TOO_LONG = `uses variables with more than ${formatLimit(SETTINGS_LENGTH_MAX)} characters, or nested more than ${NESTING_MAX} levels deep`
 const BY_GSET = 'which \\gset sets while the script runs'

@@ -59,7 +59,7 @@ const COLUMNS_MAX = 26
 const COLUMNS_MIN = 14
 
 const ORIGINAL_LOG_HINT =
-  'Name a csvlog as PostgreSQL wrote it, or read the jsonlog or the .log file of the same time.'
+  'Pass the unmodified csvlog, or the jsonlog or .log file for the same period.'
 
 /**
  * Reads a csvlog of PostgreSQL 9.5 to 18, even if a spreadsheet has re-saved it. Throws UsageError
@@ -77,8 +77,8 @@ export function readCsvLog(
   const lineOf = (line: number) => linesBefore + line + (named ? 1 : 0)
   if (brokenLine !== undefined) {
     throw new UsageError(
-      `${fileName}:${lineOf(brokenLine)}: a quote stands inside of a field that is not quoted.`,
-      'A csvlog is written by PostgreSQL with log_destination = csvlog; name one as it is.',
+      `${fileName}:${lineOf(brokenLine)}: an unquoted field contains a quote.`,
+      'Pass the unmodified file that PostgreSQL writes with log_destination = csvlog.',
     )
   }
   const kept = records.filter(({ fields }) => !isHeading(fields) && fields.some(Boolean))
@@ -115,12 +115,12 @@ function checkRecord(
   if (!isKnown) {
     throw new UsageError(
       `${place}: this record has ${fields.length} columns.`,
-      `A csvlog of PostgreSQL has ${COLUMN_COUNTS.join(', ')} columns. An export of duckdb_logs needs its header row.`,
+      `A PostgreSQL csvlog has ${COLUMN_COUNTS.join(', ')} columns. An export of duckdb_logs needs its header row.`,
     )
   }
   if (isSaved && fields.some(({ length }) => length === CELL_LENGTH_MAX)) {
     throw new UsageError(
-      `${place}: a spreadsheet has cut off a text after ${CELL_LENGTH_MAX} characters.`,
+      `${place}: a spreadsheet has truncated a field after ${CELL_LENGTH_MAX} characters.`,
       ORIGINAL_LOG_HINT,
     )
   }
@@ -166,8 +166,8 @@ export function readJsonLog(
     if (!fields && index === lastLine && !text.endsWith('\n')) return { entries, isTorn: true }
     if (typeof fields?.error_severity !== 'string' || typeof fields.session_id !== 'string') {
       throw new UsageError(
-        `${fileName}:${line}: this line is no entry of PostgreSQL's jsonlog.`,
-        'A jsonlog has one JSON object a line, with "session_id", "error_severity" and "message".',
+        `${fileName}:${line}: this line is not a PostgreSQL jsonlog entry.`,
+        'A jsonlog has one JSON object per line, with "session_id", "error_severity" and "message".',
       )
     }
     const textOf = (name: string) => (typeof fields[name] === 'string' ? String(fields[name]) : '')

@@ -90,7 +90,7 @@ function patternOf(prefix: string): string {
     const pattern = Object.hasOwn(ESCAPES, sign) ? ESCAPES[sign] : undefined
     if (pattern === undefined) {
       throw new UsageError(
-        `--log-line-prefix: %${sign} is no escape of PostgreSQL.`,
+        `--log-line-prefix: %${sign} is not a PostgreSQL log_line_prefix escape.`,
         "Give it as SHOW log_line_prefix prints it, in quotes: --log-line-prefix '%m [%p] '",
       )
     }

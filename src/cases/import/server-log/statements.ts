@@ -144,8 +144,7 @@ export class LogReader implements RecordReader {
     const { what, sql, durationMs } = message
     if (what === undefined) this.recordEnd(entry)
     else if (what === 'fastpath') this.skips.add('calls a function without SQL', sql, entry)
-    else if (what === 'fetch')
-      this.skips.add('fetches more rows of what was asked before', sql, entry)
+    else if (what === 'fetch') this.skips.add('fetches more rows of an earlier query', sql, entry)
     else this.push(entry, sql, { durationMs, delivery: DELIVERED_BY[what] })
   }
 

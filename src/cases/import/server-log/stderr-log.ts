@@ -46,7 +46,7 @@ function nameIn(text: string): string {
 function notRecognized(fileName: string, prefix: string | undefined): UsageError {
   const next = "Give it as SHOW log_line_prefix prints it: --log-line-prefix '%m [%p] '"
   return prefix === undefined
-    ? new UsageError(`${fileName}: the lines of this log begin with no usual prefix.`, next)
+    ? new UsageError(`${fileName}: cannot detect the line prefix of this log.`, next)
     : new UsageError(`${fileName}: no line of this log begins with "${prefix}".`, next)
 }
 

@@ -178,7 +178,7 @@ const REPOSITORY_PATH = /^(['"])(?:\.\/)?((?:data|test|third_party|extension)\/[
 const SKIPPED: readonly (readonly [RegExp, string])[] = [
   [
     /^\s*PRAGMA\s+(?:enable_verification|disable_verification|verify_\w+|enable_optimizer_verification)\b/i,
-    'is about how DuckDB verifies itself',
+    'configures the internal verification of DuckDB',
   ],
   // The statements that open a new session may then fail to parse.
   [
@@ -221,7 +221,7 @@ function adaptStatement(sql: string, repository: string | undefined): AdaptedSta
   const skipped = SKIPPED.find(([pattern]) => pattern.test(sql))
   if (skipped) return { kind: 'skip', because: skipped[1] }
   if (sql.includes(BUILD_DIRECTORY)) {
-    return { kind: 'leave', because: 'reads what only a build of DuckDB has' }
+    return { kind: 'leave', because: 'reads files that exist only in a DuckDB build' }
   }
   if (IMPORTS.test(sql)) return { kind: 'leave', because: 'imports a whole database into another' }
   if (!sql.includes('/')) return { kind: 'send', sql }
@@ -233,11 +233,11 @@ function resolveRepositoryPaths(sql: string, repository: string | undefined): Ad
   const paths = tokens.filter(({ text }) => REPOSITORY_PATH.test(text))
   const isAbsolute = repository !== undefined && sql.includes(`${repository}/`)
   if (sql.includes(UNKNOWN_REPOSITORY) || (paths.length > 0 && repository === undefined)) {
-    return { kind: 'leave', because: 'reads files beside the tests, which --test-data can name' }
+    return { kind: 'leave', because: 'reads test data files; pass their folder with --test-data' }
   }
   if (paths.length === 0 && !isAbsolute) return { kind: 'send', sql }
   if (WRITES.test(sql)) {
-    return { kind: 'leave', because: 'would write to the files beside the tests' }
+    return { kind: 'leave', because: 'would write to the test data files' }
   }
   const full = tokens.map(({ text }) => {
     const [, quote, path] = REPOSITORY_PATH.exec(text) ?? []

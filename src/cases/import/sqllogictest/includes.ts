@@ -22,7 +22,7 @@ export function readIncludes(
     if (text === undefined) return { because: 'is not UTF-8 text' }
     files.push({ path: found.path, text })
   }
-  return files.length === 0 ? { because: 'names a file that is not there' } : files
+  return files.length === 0 ? { because: 'names a file that does not exist' } : files
 }
 
 function expandWildcard(name: string, { folders }: IncludeSearchPath): readonly string[] {

@@ -15,11 +15,11 @@ const MET_BY_EVERY_RELEASE = new Set([
 const MISSING = wordTable<string>({
   windows: 'is for Windows',
   mingw: 'is for Windows',
-  no_extension_autoloading: 'needs a DuckDB that loads no extension by itself',
+  no_extension_autoloading: 'needs a DuckDB without extension autoloading',
   allow_unsigned_extensions: 'needs a DuckDB that loads unsigned extensions',
   vacuum_rebuild_indexes: 'needs the setting vacuum_rebuild_indexes',
-  ram: 'needs much memory',
-  disk_space: 'needs much space on a disk',
+  ram: 'needs a lot of memory',
+  disk_space: 'needs a lot of disk space',
 })
 
 const VECTOR_SIZE = 2048

@@ -120,15 +120,17 @@ export class TestFile {
       const [word = '', ...words] = this.lineAt().split(/\s+/).filter(Boolean)
       if (word !== 'onlyif' && word !== 'skipif') {
         if (this.skipLevel === 0 || word === 'mode') return { line, word, words }
-        return this.skipLines('stands behind "mode skip"')
+        return this.skipLines('comes after "mode skip"')
       }
       const subject = words[0]?.toLowerCase()
-      if (subject === undefined) this.fail(line, 'nothing says for which engine', CONDITION_HINT)
+      if (subject === undefined)
+        this.fail(line, 'this condition does not name an engine', CONDITION_HINT)
       const compared =
         this.dialect === 'sqlite'
           ? undefined
           : evaluateComparison(subject, variables, word === 'skipif')
-      if (compared === null) this.fail(line, `"${subject}" is no comparison`, CONDITION_HINT)
+      if (compared === null)
+        this.fail(line, `"${subject}" is not a valid comparison`, CONDITION_HINT)
       this.at += 1
       if ((compared ?? this.isOwnEngine(subject)) === (word === 'onlyif')) continue
       if (/^(?:concurrent)?(?:loop|foreach)\b/.test(this.lineAt())) this.at = this.endOfLoop() + 1
@@ -182,21 +184,21 @@ export class TestFile {
         this.include(head, turn)
         return true
       case 'halt':
-        throw new SkipRestOfFile('stands behind "halt"')
+        throw new SkipRestOfFile('comes after "halt"')
       case 'mode':
         // The other modes control what DuckDB's runner prints.
         if (words[0] === 'skip') this.skipLevel += 1
         if (words[0] === 'unskip') this.skipLevel = Math.max(0, this.skipLevel - 1)
         return true
       case 'system':
-        skips.add('runs a program of the shell', this.text(line), { line: this.mainLine ?? line })
+        skips.add('runs a shell command', this.text(line), { line: this.mainLine ?? line })
         this.result(this.dialect === 'rust')
         return true
     }
     const control = run.controls[word]
-    if (!control) this.fail(line, `"${word}" is no directive of sqllogictest`, KNOWN_HINT)
+    if (!control) this.fail(line, `"${word}" is not a sqllogictest directive`, KNOWN_HINT)
     if (words.length < (WORDS_MIN[word] ?? 0))
-      this.fail(line, `"${word}" says too little`, KNOWN_HINT)
+      this.fail(line, `"${word}" is missing an argument`, KNOWN_HINT)
     control(words, this.mainLine ?? line, turn)
     return true
   }
@@ -209,7 +211,7 @@ export class TestFile {
     const isKnown = isQuery ? /^[TIR]+$/.test(first) : EXPECTED.has(first)
     if (!(isRust ? isRustHead(word, words) : isKnown)) {
       const hint = isQuery ? QUERY_HINT : STATEMENT_HINT
-      this.fail(line, `"${[word, ...words].join(' ')}" is not known`, hint)
+      this.fail(line, `"${[word, ...words].join(' ')}" is not recognized`, hint)
     }
     const named = SORT_MODES.has(second ?? '') ? undefined : second
     const connection = isRust ? this.settings.next() : named
@@ -398,11 +400,11 @@ const WORDS_MIN = wordTable<number>({
   ...{ set: 1, require: 1, 'require-env': 1, 'require-env-not': 1, 'test-env': 2 },
 })
 
-const INCLUDE_HINT = 'Name a file in the folder of this one, or in that of the test suite.'
+const INCLUDE_HINT = 'Name a file in the folder of this one, or in the folder of the test suite.'
 const LOOP_HINT =
   'Write `loop i 0 10` or `foreach x a b`, and close it with a line `endloop` between empty lines.'
 const CONDITION_HINT = 'Write `onlyif duckdb`, or in a loop `skipif i=2`.'
 const STATEMENT_HINT = 'Write `statement ok`, `statement error` or `statement maybe` above the SQL.'
 const QUERY_HINT = 'Write `query IRT rowsort` above the SQL: one of I, R, T for each column.'
 const KNOWN_HINT =
-  'Known are statement, query, loop, foreach, endloop, onlyif, skipif, halt, include, mode, require and others of DuckDB.'
+  'Valid directives include statement, query, loop, foreach, endloop, onlyif, skipif, halt, include, mode and require.'

@@ -111,7 +111,10 @@ export class TestRun {
     'require-env-not': ([name = '', ...refused]) => {
       const value = this.valueOf(name)
       if (refused.length === 0 ? value !== undefined : refused.includes(value ?? ''))
-        throw new SkipRestOfFile(`is not for this value of the environment variable ${name}`, true)
+        throw new SkipRestOfFile(
+          `does not apply to this value of the environment variable ${name}`,
+          true,
+        )
     },
     'test-env': ([name = '', value = ''], _, turn) => this.set(name, value, turn),
     set: ([what, name = '', value = ''], line, turn) => {
@@ -129,8 +132,7 @@ export class TestRun {
     unzip: () => {
       throw new SkipRestOfFile('unpacks a database file that an older DuckDB has written')
     },
-    sleep: (words, line) =>
-      this.skips.add('waits for a time', `sleep ${words.join(' ')}`, { line }),
+    sleep: (words, line) => this.skips.add('only sleeps', `sleep ${words.join(' ')}`, { line }),
     'hash-threshold': () => undefined,
     reset: () => undefined,
     tags: () => undefined,
@@ -160,11 +162,10 @@ export class TestRun {
 
   /** Every case starts with an empty database, so a `load` of a new one at the beginning of a file needs no step. */
   private load(file: string, mode?: string): void {
-    if (mode?.toLowerCase() === 'readonly')
-      throw new SkipRestOfFile('opens its database for reading only')
+    if (mode?.toLowerCase() === 'readonly') throw new SkipRestOfFile('opens its database read-only')
     this.isStored = file.startsWith('${dir:')
     if (file !== '' && file !== ':memory:' && !this.isStored)
-      throw new SkipRestOfFile('opens a database file that another DuckDB has written')
+      throw new SkipRestOfFile('opens a database file that a different DuckDB has written')
     if (this.used.size > 0) throw new SkipRestOfFile('opens another database as its main one')
   }
 }
@@ -176,5 +177,5 @@ interface SentStatement
 
 /** Names of variables whose values must not appear in cases or reports. */
 const SECRET = /secret|passw|token|credential|private|(?:access|api)_?key/i
-const TOO_MANY = `its loops have more than ${formatLimit(STATEMENTS_MAX)} statements and turns`
-const TOO_LONG = `its loops give more than ${formatLimit(TEXT_LENGTH_MAX)} characters`
+const TOO_MANY = `its loops have more than ${formatLimit(STATEMENTS_MAX)} statements and iterations`
+const TOO_LONG = `its loops expand to more than ${formatLimit(TEXT_LENGTH_MAX)} characters`

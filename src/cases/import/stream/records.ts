@@ -10,7 +10,7 @@ import type { SkipCount } from '../skips.js'
 import type { TraceRecord } from '../trace/trace-records.js'
 
 const ONE_SESSION =
-  'the log does not tell one session from another, so all statements run in one: a prefix with %p or %c does'
+  'the log does not identify sessions, so all statements run in one session; add %p or %c to log_line_prefix'
 
 export interface StreamOptions {
   /** PostgreSQL's `log_line_prefix`, for a stderr log. By default, common prefixes are tried. */

@@ -22,7 +22,7 @@ export function readSentForm(fields: Fields, place: string): SentForm {
   if (delivery === undefined) return leftOut === undefined ? { sql } : { sql, leftOut }
   const params = readParameters(fields.params, place)
   const unknown = params.find(({ hex, oid }) => hex !== undefined && oid !== undefined)
-  const why = unknown && `has a binary parameter of a type that is not known (OID ${unknown.oid})`
+  const why = unknown && `has a binary parameter of an unknown type (OID ${unknown.oid})`
   const bound = inlineUntypedParameters(sql, params)
   const wire = wireOf(fields, bound.params, place)
   const sent = { params: bound.params, ...(wire && { wire }) }
@@ -33,7 +33,7 @@ function readParameters(value: unknown, place: string): readonly TracedParameter
   if (value === undefined) return []
   if (Array.isArray(value) && value.every(isParameter)) return value
   throw new UsageError(
-    `${place}: "params" is no list of parameters.`,
+    `${place}: "params" is not a list of parameters.`,
     'A parameter is written like {"type":"INTEGER","text":"5"}.',
   )
 }
@@ -61,7 +61,7 @@ function wireOf(fields: Fields, params: readonly Parameter[], place: string): Wi
   const { fetch_rows: fetchRows } = fields
   if (fetchRows !== undefined && !isFetchSize(fetchRows))
     throw new UsageError(
-      `${place}: "fetch_rows" is no whole number from 0 to ${formatLimit(FETCH_ROWS_MAX)}.`,
+      `${place}: "fetch_rows" is not a whole number from 0 to ${formatLimit(FETCH_ROWS_MAX)}.`,
       'It is the number of rows that each Execute asks for, as in "fetch_rows":100.',
     )
   // The two sides write lists differently in text format, so list parameters are sent in binary.

@@ -24,7 +24,7 @@ export interface TraceRecord extends SentForm {
 }
 
 const KNOWN_FORMS =
-  'Known are {"kind":"sql","connection":1,"sql":"..."} and {"kind":"simple","session":"s", ...}.'
+  'Expected {"kind":"sql","connection":1,"sql":"..."} or {"kind":"simple","session":"s", ...}.'
 
 /**
  * Reads a JSON Lines trace of a DuckLake client (keyed by `connection`) or a PostgreSQL server
@@ -86,17 +86,17 @@ function parseLine(line: string, place: string): Fields {
   } catch (error) {
     throw new UsageError(
       `${place}: this line ${describeJsonError(error)}.`,
-      'A trace has one JSON object a line.',
+      'A trace has one JSON object per line.',
     )
   }
   if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Fields
-  throw new UsageError(`${place}: this line is no JSON object.`, KNOWN_FORMS)
+  throw new UsageError(`${place}: this line is not a JSON object.`, KNOWN_FORMS)
 }
 
 function readRecord(fields: Fields, line: number, place: string): Omit<TraceRecord, 'connection'> {
   const kind = KINDS.get(String(fields.kind))
   if (!kind) {
-    throw new UsageError(`${place}: a record of kind "${fields.kind}" is not known.`, KNOWN_FORMS)
+    throw new UsageError(`${place}: unknown record kind "${fields.kind}".`, KNOWN_FORMS)
   }
   if (typeof fields.sql !== 'string' || (fields.connection ?? fields.session) === undefined) {
     throw new UsageError(
@@ -124,7 +124,7 @@ function timeOf({ ts_us: microseconds, ts }: Fields, place: string): bigint | un
   if (typeof microseconds === 'number') {
     if (Math.abs(microseconds) <= Number.MAX_SAFE_INTEGER) return BigInt(Math.trunc(microseconds))
     throw new UsageError(
-      `${place}: "ts_us" is outside of the years that can be.`,
+      `${place}: "ts_us" is out of range.`,
       'It counts the microseconds since 1970, as in "ts_us":1790000000000000.',
     )
   }

@@ -87,22 +87,22 @@ export function rewriteCopyToStdout(sql: string): string {
 const UNREPLAYABLE_CALLS: readonly (readonly [RegExp, string])[] = [
   [/^duckdb_secrets$/i, 'reads the client’s secrets'],
   [/^(?:read_\w+|parquet_\w+|glob)$/i, 'reads data files that are not in the recording'],
-  [/^(?:version|to_regclass|pg_\w+)$/i, 'asks PostgreSQL about itself'],
+  [/^(?:version|to_regclass|pg_\w+)$/i, 'reads PostgreSQL system information'],
 ]
 const UNREPLAYABLE_WORDS: readonly (readonly [RegExp, string])[] = [
   [/^ctid$/i, 'uses PostgreSQL’s row addresses (ctid)'],
-  [/^(?:pg_\w+|information_schema)$/i, 'asks PostgreSQL about itself'],
+  [/^(?:pg_\w+|information_schema)$/i, 'reads PostgreSQL system information'],
 ]
 const UNREPLAYABLE_KINDS: Readonly<Record<string, string>> = {
   COPY: 'copies rows or files that are not in the recording',
-  DISCARD: 'is connection handling of PostgreSQL',
-  LOAD: 'loads an extension of the client',
-  INSTALL: 'loads an extension of the client',
+  DISCARD: 'resets a PostgreSQL connection',
+  LOAD: 'loads an extension on the client',
+  INSTALL: 'loads an extension on the client',
 }
 /** Objects that belong to the whole server. A replay must neither create nor drop them. */
 const SERVER_WIDE =
   /^(?:create|drop|alter) (?:database|role|user|group|tablespace|system|extension|server|publication|subscription)$/i
-const OUTSIDE_THE_CASE = 'changes what is beyond the place of the case'
+const OUTSIDE_THE_CASE = 'changes objects outside the schema of the case'
 
 /** Why this statement cannot be replayed without its original client. `hasData`: the rows of a COPY were recorded. */
 export function explainUnreplayable(sql: string, { hasData = false } = {}): string | undefined {

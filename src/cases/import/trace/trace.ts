@@ -149,7 +149,7 @@ export class TraceConverter {
     }
     const originals = statementsIn(record.sql)
     if (!this.transactionUs.has(connection) && isConnectionReset(originals)) {
-      this.skips.add('gives a connection back to its pool', record.sql, { line })
+      this.skips.add('returns a connection to its pool', record.sql, { line })
       if (this.pool.isUsed(session)) this.reopen(session, line)
       this.onCommit.forget(connection)
       this.translator.forget(connection)
