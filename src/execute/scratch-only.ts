@@ -24,7 +24,7 @@ export function withholdOutsideScratch(
   )
   if (move && isSuccess(move.outcomes[0]) && getSql(move.stepIndex).includes('${db:'))
     return undefined
-  const message = 'it builds an index, and its session is not in the scratch database'
+  const message = 'it builds an index, but its session is not in the scratch database'
   return {
     outcomes: [{ kind: 'error', errorClass: 'not-sent', message }],
     status: own.at(-1)?.status,

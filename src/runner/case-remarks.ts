@@ -61,7 +61,7 @@ export class CaseRemarks {
     const key = skeleton(step.statement.sql)
     if (this.mistakes.has(key)) return
     this.mistakes.add(key)
-    const because = `${broken.because}; it was sent ${clipLine(formatStepText(step), STATEMENT_SHOWN_MAX)}`
+    const because = `${broken.because}; the statement was ${clipLine(formatStepText(step), STATEMENT_SHOWN_MAX)}`
     this.emit({ type: 'case-not-run', workload, index, because, isLeftOut: false })
   }
 

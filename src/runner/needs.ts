@@ -67,5 +67,5 @@ export function findUnmetNeed(
   }
   // A DuckLake client runs on this machine, wherever its catalog is.
   if (!files || isClient || profile.capabilities.has('attach-file')) return undefined
-  return 'uses files, and nobody said where both sides see the same ones (--subject-files)'
+  return 'uses files, which needs a folder that both sides can access (--subject-files)'
 }

@@ -52,7 +52,7 @@ export function findBrokenExpectation({ evidence }: Trial): VacuousAgreement | u
     if (!isRefused || theirs?.kind !== 'error') continue
     return {
       stepIndex,
-      because: `it expects no error, and both sides give ${describeOutcome(ours)}`,
+      because: `expected no error, but both sides returned ${describeOutcome(ours)}`,
     }
   }
   return undefined
@@ -63,7 +63,7 @@ function describeMissingResponse(
 ) {
   for (const side of ['reference', 'subject'] as const) {
     const unknown = records[side]?.outcomes.find(({ kind }) => kind === 'unknown')
-    if (unknown) return `the ${side} does not answer: ${describeOutcome(unknown)}`
+    if (unknown) return `the ${side} did not respond: ${describeOutcome(unknown)}`
   }
   return undefined
 }
@@ -81,7 +81,7 @@ function describeUnmetExpectation(
   const isFailedBefore = last?.kind === 'error' && last.errorClass === 'transaction'
   if (isFailedBefore && statusAfterError === 'postgres') return undefined
   const wanted = expect === 'ok' ? 'no error' : `an error of class ${expect}`
-  return `the reference gives ${describeOutcome(last)}, and the case expects ${wanted}`
+  return `expected ${wanted}, but the reference returned ${describeOutcome(last)}`
 }
 
 function isAsExpected(expect: string, outcome: Outcome | undefined): boolean {

@@ -136,7 +136,7 @@ export class Refusals {
     const times = count(this.lost, needs.join())
     if (times !== LOSSES_PER_MODE_MAX) return
     const how = forms.length > 0 ? ` with ${forms.map(([, words]) => words).join(' and ')}` : ''
-    const because = `${times} statements had no proper answer at the delivery ${delivery}${how}`
+    const because = `${times} statements got no valid response in protocol mode ${delivery}${how}`
     this.refusals.unshift({ needs: new Set(needs), because, times: 0, trust: 'sure' })
   }
 
@@ -178,7 +178,7 @@ function listModeVariants(delivery: Delivery): readonly (readonly [need: string,
     [`delivery:${delivery} with parameters`, 'parameters'],
     [`wire:${delivery} parameters`, 'binary parameters'],
     [`wire:${delivery} fetchRows`, 'a row limit'],
-    [`wire:${delivery} messages`, 'the messages of a driver'],
+    [`wire:${delivery} messages`, 'driver-specific messages'],
     [FAILS, 'a statement that fails'],
   ]
 }
@@ -221,7 +221,7 @@ function reasonText(because: string, needs: Iterable<string>): string {
 }
 
 export function describeRefusal(what: string, message: string): string {
-  return `the endpoint refuses ${what}: ${firstLine(message).replaceAll('%', '')}`
+  return `the server rejects ${what}: ${firstLine(message).replaceAll('%', '')}`
 }
 
 /** Whether a statement with the features `all` needs every one of `needs`. An empty set matches no statement. */

@@ -79,17 +79,17 @@ function listBinaryFeatures(step: Step, needs: ReadonlySet<string>): readonly st
 const KINDS: readonly (readonly [RegExp, string])[] = [
   [/^function:(.*)$/, 'the function $1'],
   [/^call:(.*) over$/, '$1 as a window function'],
-  [/^call:(.*)$/, 'a call of $1'],
-  [/^binary result:(.*)$/, 'results of the type $1 in binary'],
-  [/^binary parameter:(.*)$/, 'parameters of the type $1 in binary'],
-  [/^parameter:(.*)$/, 'parameters of the type $1'],
+  [/^call:(.*)$/, 'a call to $1'],
+  [/^binary result:(.*)$/, 'results of type $1 in binary'],
+  [/^binary parameter:(.*)$/, 'parameters of type $1 in binary'],
+  [/^parameter:(.*)$/, 'parameters of type $1'],
   [/^(?:column|cast):(.*)$/, 'the type $1'],
-  [/^result:(.*)$/, 'results of the type $1'],
+  [/^result:(.*)$/, 'results of type $1'],
   [/^operator:(.*)$/, 'the operator $1'],
   [/^clause:(\S+) (.*)$/, '$2 in $1'],
   [/^statement:(.*)$/, '$1'],
-  [/^delivery:(.*)$/, 'the delivery $1'],
-  [/^wire:(.*)$/, 'the delivery $1'],
+  [/^delivery:(.*)$/, 'protocol mode $1'],
+  [/^wire:(.*)$/, 'protocol mode $1'],
 ]
 
 /**
@@ -103,7 +103,7 @@ export function describeLikelyCause(needs: ReadonlySet<string>): string {
     if (names.size === 0) continue
     // The feature may work in another protocol mode, so an unproven mode is part of the reason.
     const mode = [...needs].find((need) => need.startsWith('delivery:'))
-    if (mode) names.add(mode.replace('delivery:', 'the delivery '))
+    if (mode) names.add(mode.replace('delivery:', 'protocol mode '))
     return [...names].join(' with ')
   }
   return 'it'

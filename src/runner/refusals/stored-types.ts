@@ -71,8 +71,7 @@ export class StoredTypes {
     // If the control fails too, the endpoint rejects the probe itself and not its types.
     if (refused.length === 0 || (await isRefused(buildProbe([CONTROL_TYPE]))) !== false)
       return false
-    for (const type of refused)
-      this.refused.set(type, `the endpoint does not store the type ${type}`)
+    for (const type of refused) this.refused.set(type, `the server cannot store the type ${type}`)
     return true
   }
 }

@@ -208,7 +208,7 @@ class LongReplay {
     return kept.filter((index) => {
       const step = plan.steps[index]
       const isRefused = step?.kind === 'statement' && this.refused.has(skeleton(step.statement.sql))
-      if (isRefused) this.skip(step, 'one side does not have it')
+      if (isRefused) this.skip(step, 'one side does not support it')
       return !isRefused
     })
   }

@@ -136,7 +136,7 @@ export class Containment {
         current: to.database,
       })
       if (!homeDatabase && to.database && move?.edits.size && !move.to.database)
-        return refuse("it goes back to the server's own database, whose name is not known")
+        return refuse("it switches back to the server's default database, whose name is unknown")
       for (const [at, text] of [...files.edits, ...(move?.edits ?? [])]) edits.set(at, text)
       to = move?.to ?? to
     }
@@ -261,7 +261,7 @@ function checkUnparsed(
   )
   if (!isQuery || !isPlain)
     return refuse(
-      `DuckDB's grammar does not take this ${first?.text.toUpperCase()}, so nobody knows what it changes`,
+      `DuckDB's grammar does not take this ${first?.text.toUpperCase()}, so its effects are unknown`,
     )
   return { edits: new Map(), bareEdits: new Map(), changes: false, after: session }
 }

@@ -36,7 +36,7 @@ export function redirectFiles(
   if (at === undefined) return { edits }
   const token = tokens[at]
   if (token?.kind !== 'string')
-    return { refused: 'the file that it writes is known only when it runs' }
+    return { refused: 'it writes to a path that is only known at run time' }
   const path = stringValue(token.text)
   const isAttached = statement.rule === 'AttachStatement'
   const isInMemory = isAttached && IN_MEMORY.test(path)
@@ -44,14 +44,14 @@ export function redirectFiles(
   const isCopied = isOwnServer && isAttached && isReadOnly(tokens) && !REMOTE_PATH.test(path)
   if (!isInMemory && !isCopied && !OWN_PATH.test(path)) {
     if (REMOTE_PATH.test(path)) return { refused: `it writes to ${path.split(/[:?]/)[0]}:` }
-    if (!hasFiles)
-      return { refused: 'it writes a file where the endpoint runs; --subject-files allows it' }
+    if (!hasFiles) return { refused: 'it writes a file on the server (--subject-files allows it)' }
     const own = `${OWN_FOLDER}/${basename(path).replaceAll(/^\.+|[^\w.-]/g, '_')}`
     names.files.set(path, own)
     edits.set(at, `'${own}'`)
   }
   const option = findUnsafeOption(statement.rule, tokens.slice(at + 1, statement.end))
-  if (option !== undefined) return { refused: `nobody knows where ${option} leads` }
+  if (option !== undefined)
+    return { refused: `goldeneye cannot tell which files ${option} affects` }
   if (isAttached) setDatabaseAlias(at, tokens, { edits, names })
   return { edits }
 }

@@ -105,10 +105,10 @@ export class FunctionCatalog {
     if (TAKES_OBJECT_NAME.test(called))
       return hasLiteralNameArgument(following)
         ? undefined
-        : `what ${called} names is known only when it runs`
-    if (this.harmful.has(called)) return `${called} may change more than the case`
+        : `the object name passed to ${called} is only known at run time`
+    if (this.harmful.has(called)) return `${called} may change state outside the case`
     const isKnown = isOwn || isListed(called) || this.harmless.has(called)
-    return isKnown ? undefined : `nobody knows what the function ${called} changes`
+    return isKnown ? undefined : `the side effects of the function ${called} are unknown`
   }
 }
 

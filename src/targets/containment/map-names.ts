@@ -56,10 +56,12 @@ function mapString(
   const inside = /^u/i.test(text) ? [] : tokenize(stringValue(text)).filter(isSignificant)
   const isName = inside.every(({ text }, index) => (index % 2 === 0 ? isPart(text) : text === '.'))
   if (inside.length === 0 || !isName)
-    return name.use === 'reads' ? { text } : { text, refused: `nobody knows what ${text} names` }
+    return name.use === 'reads'
+      ? { text }
+      : { text, refused: `goldeneye cannot tell what ${text} refers to` }
   const parts = inside.filter((_, index) => index % 2 === 0)
   if (name.kind === 'database' && !isAttached(parts[0] as Token, context))
-    return { text, refused: `no statement of the case has attached ${text}` }
+    return { text, refused: `${text} was not attached by this case` }
   const mapped = mapParts({ ...name, isString: undefined }, parts, context)
   return { ...mapped, text: quoteString(mapped.text) }
 }
@@ -93,7 +95,7 @@ function mapParts(name: Naming, tokens: readonly Token[], context: NameMappingCo
 }
 
 function rejectSystemWrite({ use }: Naming, whole: string): Pick<MappedName, 'refused'> {
-  return use === 'reads' ? {} : { refused: `${whole} belongs to the server` }
+  return use === 'reads' ? {} : { refused: `${whole} belongs to the server, not to this case` }
 }
 
 /**

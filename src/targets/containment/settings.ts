@@ -69,11 +69,11 @@ export function checkSettingStatement(statement: readonly Token[]): string | und
     /^(?:GLOBAL|SESSION|LOCAL)$/.test(scope) && !/^(?:=|to)$/i.test(following[1] ?? '=')
   const name = identifierName(following[isScoped ? 1 : 0] ?? '').toLowerCase()
   const isSessionOnly = SESSION_SETTINGS.has(name) || (isScoped && NEEDS_SESSION_SCOPE.has(name))
-  if (scope === 'GLOBAL' || !isSessionOnly) return `it sets ${name} for everybody`
+  if (scope === 'GLOBAL' || !isSessionOnly) return `it sets ${name} for all sessions`
   const value = statement.at(-1)
   const written = value?.kind === 'string' ? stringValue(value.text) : (value?.text ?? '')
   const isReset = /^reset$/i.test(statement[0]?.text ?? '')
   return isReset || (SAFE_LEXER_VALUES[name]?.test(written) ?? true)
     ? undefined
-    : `with ${name} = ${written} the server reads strings in another way than goldeneye`
+    : `with ${name} = ${written} the server parses string literals differently from goldeneye`
 }

@@ -10,7 +10,7 @@ type Check = (tokens: readonly Token[], names: readonly ObjectName[]) => string 
 const alwaysReject = (because: string) => () => because
 
 const requireTable: Check = (_, names) =>
-  names.some(({ kind }) => kind === 'table') ? undefined : 'it works on all tables of the server'
+  names.some(({ kind }) => kind === 'table') ? undefined : 'it affects all tables on the server'
 
 function allSent(rules: string): Readonly<Record<string, 'sent'>> {
   return Object.fromEntries(rules.split(/\s+/).map((rule) => [rule, 'sent'] as const))
@@ -42,14 +42,14 @@ export const STATEMENT_KINDS: Readonly<Record<string, 'sent' | Check>> = {
   VacuumStatement: requireTable,
   AnalyzeStatement: requireTable,
   CheckpointStatement: ([first]) =>
-    /^force$/i.test(first?.text ?? '') ? 'it ends the transactions of others' : undefined,
-  ResetAllStatement: alwaysReject('it puts the session into a schema that is not of the case'),
+    /^force$/i.test(first?.text ?? '') ? 'it aborts the transactions of other sessions' : undefined,
+  ResetAllStatement: alwaysReject('it moves the session to a schema outside the case'),
   LoadStatement: alwaysReject('it changes the extensions of the server'),
   UpdateExtensionsStatement: alwaysReject('it changes the extensions of the server'),
-  ImportStatement: alwaysReject('it runs the statements of a file'),
+  ImportStatement: alwaysReject('it runs statements from a file'),
   CreateSecretStmt: alwaysReject('it changes the secrets of the server'),
   DropSecret: alwaysReject('it changes the secrets of the server'),
-  DropCollation: alwaysReject('it drops a collation, and no case makes one'),
+  DropCollation: alwaysReject('it drops a collation that the case did not create'),
 }
 
 /**
@@ -57,11 +57,11 @@ export const STATEMENT_KINDS: Readonly<Record<string, 'sent' | Check>> = {
  * owns the server.
  */
 const PERMANENT_KINDS: Readonly<Record<string, (first: readonly Token[]) => string | undefined>> = {
-  InstallStatement: alwaysReject('it installs an extension for good'),
+  InstallStatement: alwaysReject('it installs an extension permanently'),
   CreateStatement: (first) => {
     const words = first.map(({ text }) => text.toUpperCase())
     const isKept = words.includes('PERSISTENT') && words.includes('SECRET')
-    return isKept ? 'it keeps a secret for good' : undefined
+    return isKept ? 'it stores a secret permanently' : undefined
   },
 }
 
@@ -75,7 +75,7 @@ export function checkStatementKind(
   const because = PERMANENT_KINDS[rule]?.(tokens.slice(start, start + 5))
   if (because !== undefined) return because
   const check = STATEMENT_KINDS[rule]
-  if (!check) return `nobody knows what ${rule} changes`
+  if (!check) return `the effects of ${rule} are unknown`
   if (isOwnServer || check === 'sent') return undefined
   if (rule === 'CheckpointStatement' && traits?.has('postgres'))
     return 'CHECKPOINT affects the whole PostgreSQL cluster'

@@ -69,7 +69,7 @@ export interface DiskSpace {
 
 const NO_SCHEMA = {
   kind: 'refuse',
-  because: 'it needs a schema of the case, and the endpoint lets this user create none',
+  because: 'it needs a schema for the case, but this user cannot create schemas',
 } as const
 
 /**

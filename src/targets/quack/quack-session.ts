@@ -128,10 +128,12 @@ function findUnsupportedReason({ sql, wire, copyData }: Statement): string | und
   const isCopied = splitStatements(sql).some(
     ({ text }) => statementKind(text) === 'COPY' && /\bstd(?:in|out)\b/i.test(text),
   )
-  if (isCopied || copyData) return "DuckDB's own protocol carries no data for a COPY"
-  if (wire?.cancelAfterMs !== undefined) return "DuckDB's own protocol has no cancel"
+  if (isCopied || copyData) return 'the Quack protocol cannot transfer COPY data'
+  if (wire?.cancelAfterMs !== undefined) return 'the Quack protocol cannot cancel a statement'
   const canDescribe = !wire?.describeOnly || !isQuery(sql) || statementKind(sql) === 'SELECT'
-  return canDescribe ? undefined : "DuckDB's own protocol tells these columns only with the rows"
+  return canDescribe
+    ? undefined
+    : 'the Quack protocol cannot describe this statement without executing it'
 }
 
 function notOpened(detail: string): Reply {
