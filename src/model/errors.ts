@@ -26,7 +26,7 @@ export class TargetLost extends Error {
     readonly target: string,
     reason: string,
   ) {
-    super(`${target} is lost: ${reason.replace(/\.$/, '')}`)
+    super(`${target} is unreachable: ${reason.replace(/\.$/, '')}`)
     this.reason = reason.replace(/\.$/, '')
   }
 }

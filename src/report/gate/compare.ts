@@ -1,4 +1,4 @@
-import { formatWorkloadName, isSmokeCheck } from '../case-tables.js'
+import { isSmokeCheck } from '../case-tables.js'
 import { formatCount, plural } from '../numbers.js'
 import { visible } from '../visible.js'
 import type { GateGroup, GateRecord, GateRun } from './record.js'
@@ -18,7 +18,8 @@ export function compareGates(before: GateRecord, after: GateRecord): GateChanges
     was,
     now: after.groups.find(({ name }) => name === was.name),
   }))
-  const all = pairs.flatMap(({ was, now }) => (now ? [compareGroups(was, now)] : []))
+  const isReworded = before.wording !== after.wording
+  const all = pairs.flatMap(({ was, now }) => (now ? [compareGroups(was, now, isReworded)] : []))
   const gone = pairs.flatMap(({ was, now }) => (now ? [] : [`${was.name} was not run`]))
   return {
     worse: [...gone, ...all.flatMap(({ worse }) => worse)],
@@ -26,11 +27,11 @@ export function compareGates(before: GateRecord, after: GateRecord): GateChanges
   }
 }
 
-function compareGroups(was: GateGroup, now: GateGroup): GateChanges {
+function compareGroups(was: GateGroup, now: GateGroup, isReworded: boolean): GateChanges {
   const [old, recent] = [was, now].map(({ commands }) => commands.flatMap(({ run }) => run ?? []))
   const runs = { old: old ?? [], recent: recent ?? [] }
   const idsBefore = new Set(runs.old.flatMap(({ findings }) => findings.flatMap(idsOf)))
-  const refusedBefore = new Set(runs.old.flatMap(({ refused }) => refused.map(normalizeSkipLine)))
+  const skips = (isReworded ? compareSkipCounts : compareSkipReasons)(runs.old, runs.recent)
   const isRed = was.exitCode === 0 && now.exitCode !== 0
   const worse = [
     ...(isRed ? [`agreed before, now: ${verdictText(now.exitCode)}`] : []),
@@ -39,14 +40,10 @@ function compareGroups(was: GateGroup, now: GateGroup): GateChanges {
         .filter((one) => !idsOf(one).some((id) => idsBefore.has(id)))
         .map(({ id, title }) => `${id}  ${title}`),
     ),
-    ...runs.recent.flatMap(({ refused }) =>
-      refused
-        .filter((one) => !refusedBefore.has(normalizeSkipLine(one)))
-        .map((one) => `now skipped: ${one}`),
-    ),
+    ...skips.worse,
     ...describeFewerStatements(runs.old, runs.recent),
   ]
-  const other = describeChangedHashes(runs.old, runs.recent)
+  const other = [...skips.other, ...describeChangedHashes(runs.old, runs.recent)]
   const named = (text: string) => visible(`${now.name}: ${text}`)
   return { worse: worse.map(named), other: other.map(named) }
 }
@@ -55,9 +52,24 @@ function idsOf({ id, alsoAs = [] }: GateRun['findings'][number]): readonly strin
   return [id, ...alsoAs]
 }
 
-/** Masks numbers, because counts and durations vary between runs. Older records separate thousands with spaces, and use the stored name of the smoke checks. */
-function normalizeSkipLine(text: string): string {
-  return text.replace(/^[^:]+/, formatWorkloadName).replaceAll(/\d+(?:[ ,]\d{3}\b)*/g, 'n')
+function compareSkipReasons(old: readonly GateRun[], recent: readonly GateRun[]): GateChanges {
+  const before = listSkipReasons(old)
+  const added = [...listSkipReasons(recent)].filter(([key]) => !before.has(key))
+  return { worse: added.map(([, line]) => `now skipped: ${line}`), other: [] }
+}
+
+/** If the two records word their reasons differently, only the number of reasons can be compared. */
+function compareSkipCounts(old: readonly GateRun[], recent: readonly GateRun[]): GateChanges {
+  const [before, now] = [listSkipReasons(old).size, listSkipReasons(recent).size]
+  if (now === 0) return { worse: [], other: [] }
+  const text = `${plural(now, 'skip reason')}, and ${before} before (compared by number, because the earlier gate uses different wording)`
+  return now > before ? { worse: [text], other: [] } : { worse: [], other: [text] }
+}
+
+/** The distinct skip lines. The keys have no numbers, because counts and durations vary between runs. */
+function listSkipReasons(runs: readonly GateRun[]): ReadonlyMap<string, string> {
+  const lines = runs.flatMap(({ refused }) => refused)
+  return new Map(lines.map((line) => [line.replaceAll(/\d+(?:[ ,]\d{3}\b)*/g, 'n'), line]))
 }
 
 type Cases = GateRun['cases']

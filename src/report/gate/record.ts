@@ -15,6 +15,8 @@ import { eventsOfType, summarize } from '../summary.js'
 import { formatUnrepaired } from '../unrepaired.js'
 
 const SCHEMA = 'goldeneye.gate/1'
+/** Increment this when skip reasons are reworded. Gates compare them as text only within one version. */
+const WORDING = 2
 const count = z.number().int().nonnegative()
 const texts = z.array(z.string()).readonly()
 
@@ -65,6 +67,8 @@ const commandSchema = z.object({
 const gateSchema = z.object({
   schema: z.literal(SCHEMA),
   tool: z.string(),
+  /** The version of the sentences in `refused`. */
+  wording: count.default(1),
   platform: z.string(),
   startedAt: z.string(),
   elapsedMs: count,
@@ -80,8 +84,8 @@ export type GateGroup = GateRecord['groups'][number]
 export type GateCommand = GateGroup['commands'][number]
 export type GateRun = z.output<typeof runSchema>
 
-export function gateRecord(facts: Omit<GateRecord, 'schema'>): GateRecord {
-  return { schema: SCHEMA, ...facts }
+export function gateRecord(facts: Omit<GateRecord, 'schema' | 'wording'>): GateRecord {
+  return { schema: SCHEMA, wording: WORDING, ...facts }
 }
 
 /** Reads a gate.json. Throws UsageError if the file is not a gate record. */
@@ -99,7 +103,7 @@ export function readGate(file: string): GateRecord {
 }
 
 const REFUSED = ['Cannot be run', 'Skipped', 'Not executed']
-const OPEN = [...['Unreachable', 'Untriaged mismatches', 'Inconclusive', 'Known differences']]
+const OPEN = ['Unreachable', 'Untriaged mismatches', 'Inconclusive', 'Known differences']
 
 /** Builds a run's gate summary from its event log. `name` is the name of its folder. */
 export function summarizeGateRun(folder: string, name: string) {

@@ -1,4 +1,7 @@
-import { expect, test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
 import { compareGates } from '../../../src/report/gate/compare.js'
 import { type GateRun, gateRecord, readGate } from '../../../src/report/gate/record.js'
 import { formatGateConclusion, worstExitCode } from '../../../src/report/gate/verdicts.js'
@@ -38,10 +41,22 @@ test('an identical gate has no changes, whatever its skip counts', () => {
   expect(compareGates(gateOf({}), again)).toEqual({ worse: [], other: [] })
 })
 
-test('a skip line in the format of an older release is not a change', () => {
-  const before = gateOf({ refused: ['1 204 statements, no MERGE', 'questions: no time'] })
-  const now = gateOf({ refused: ['1,204 statements, no MERGE', 'smoke checks: no time'] })
-  expect(compareGates(before, now)).toEqual({ worse: [], other: [] })
+test('the skip reasons of a record with older wording are compared by their number', () => {
+  const { wording: _, ...stored } = gateOf({
+    refused: ['1 204 statements, the endpoint refuses MERGE', 'questions: no time'],
+  })
+  const file = join(mkdtempSync(join(tmpdir(), 'goldeneye-gate-')), 'gate.json')
+  onTestFinished(() => rmSync(dirname(file), { recursive: true }))
+  writeFileSync(file, JSON.stringify(stored))
+  const refused = ['1,204 statements, the server rejects MERGE', 'smoke checks: no time']
+  expect(compareGates(readGate(file), gateOf({ refused }))).toEqual({
+    worse: [],
+    other: [expect.stringContaining('2 skip reasons, and 2 before')],
+  })
+  const more = gateOf({ refused: [...refused, '1 statement, the server rejects PIVOT'] })
+  expect(compareGates(readGate(file), more).worse).toEqual([
+    expect.stringContaining('3 skip reasons, and 2 before'),
+  ])
 })
 
 test('separates regressions from results that only changed', () => {

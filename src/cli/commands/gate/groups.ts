@@ -59,7 +59,7 @@ type Command = NonNullable<Config['gates']>[string][number]
 function toArguments(command: Command): readonly string[] {
   if (typeof command === 'string') {
     const words = command.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []
-    return words.map((word) => word.replaceAll(/["']/g, ''))
+    return words.map((word) => word.replaceAll(/(["'])(.*?)\1/gs, '$2'))
   }
   const [[verb, given] = ['', []], ...flags] = Object.entries(command)
   const typed = flags.flatMap(([name, value]) => {
@@ -75,7 +75,7 @@ export function subcommandOf([first = '', second = '']: readonly string[]): stri
 
 function checkSubcommand(words: readonly string[], group: string): void {
   const verb = subcommandOf(words)
-  if (VERBS[verb]?.run && verb !== 'gate') return
+  if (VERBS[verb]?.run && verb !== 'gate' && verb !== 'init') return
   throw new UsageError(
     `the group ${group} contains "${words.join(' ')}", which is not a command that a gate can run`,
     'write the command without the npx --no-install goldeneye prefix: "run types --cases 40"',
