@@ -69,14 +69,14 @@ describe.skipIf(!shared)("a server that behaves as BoilStream's documentation de
     const boilstream = shared as BoilStream
     const args = ['run', '--cases', '1', '--subject', boilstream.url(database)]
     const { code, stderr } = await goldeneye(newPlace(), args, { PGPASSWORD: PASSWORD })
-    expect(stderr).toContain(`goldeneye makes nothing in the database ${database}`)
+    expect(stderr).toContain(`goldeneye will not create objects in the database ${database}`)
     expect(code).toBe(2)
     expect(boilstream.nodes.flatMap((node) => node.otherWrites)).toEqual([])
   })
 
   test.each([
     { more: '', says: 'wants TLS from the first byte', next: 'sslnegotiation=direct' },
-    { more: '&sslnegotiation=direct', says: 'leads to several servers', next: 'n1:5432,n2:5432' },
+    { more: '&sslnegotiation=direct', says: 'routes to several servers', next: 'n1:5432,n2:5432' },
   ])('explains that the gateway address $says', LONG_TIMEOUT, async ({ more, says, next }) => {
     const boilstream = shared as BoilStream
     const url = boilstream.url('memory', boilstream.gateway) + more

@@ -24,12 +24,12 @@ export function ducklakeFitness(postgres: Postgres): void {
     const needs = await needsOn(await openTarget(postgres))
     expect(needs.filter(({ state }) => state === 'missing')).toEqual([])
     expect(needs.filter(({ state }) => state === 'other').map(({ seen }) => seen)).toEqual([
-      'fails its transaction, as in PostgreSQL',
-      expect.stringContaining('older ones cannot read those that they have inlined'),
+      'aborts its transaction, as in PostgreSQL',
+      expect.stringContaining('older ones cannot read the rows they inlined'),
     ])
     expect(conclusions(needs)).toEqual([
-      'fit for commits: nothing is missing of 11 needs',
-      "fit for 'ducklake:postgres:...': nothing is missing of 15 needs",
+      'suitable for commits: all 11 requirements are met',
+      "suitable for 'ducklake:postgres:...': all 15 requirements are met",
     ])
   })
 
@@ -48,7 +48,7 @@ export function ducklakeFitness(postgres: Postgres): void {
       'pg_enum: 42501 permission denied for table pg_enum',
     ])
     expect(conclusions(needs)[1]).toBe(
-      "fit for 'ducklake:postgres:...' only after SET pg_use_information_schema_introspection = true: 2 of 15 needs are missing without it",
+      "suitable for 'ducklake:postgres:...' only after SET pg_use_information_schema_introspection = true: 2 of 15 requirements are not met without it",
     )
   })
 }

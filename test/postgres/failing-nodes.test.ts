@@ -80,6 +80,6 @@ if (found.kind === 'none') {
     await ask(first, 'CREATE TABLE further AS SELECT 1')
     await expect
       .poll(() => target.control?.whyUnhealthy(), { timeout: 20_000 })
-      .toContain('not been yet')
+      .toContain('ahead of its primary')
   })
 }

@@ -81,7 +81,7 @@ function configure(place: Place, { last, nodes }: Cluster, commands: Commands): 
 const RUN = 'run failover --cases 1 --seed 2 --reference none --faults'.split(' ')
 
 describe.skipIf(programs.kind === 'none')('fault commands', () => {
-  test('a pause and a kill count once the node stops answering', async () => {
+  test('a pause and a kill count once the node stops responding', async () => {
     const cluster = await startCluster()
     const { signal } = cluster
     expect(
@@ -117,7 +117,9 @@ describe.skipIf(programs.kind === 'none')('fault commands', () => {
       '--guidance',
       'none',
     ]).ended
-    expect(stdout).toMatch(/^inconclusive: could not verify .*the node still answers/)
+    expect(stdout).toMatch(
+      /^ *verdict {2}inconclusive: could not verify .*the node still responds/m,
+    )
     expect(stdout).toMatch(/kill of n1 failed .* none lost/)
     expect(stderr).not.toContain('to repair it')
     expect(code).toBe(3)

@@ -92,7 +92,7 @@ else {
 
     test('reports nothing between identical databases', async () => {
       const { code, stdout } = await benchmark('identical', 'SELECT 1')
-      expect(stdout).toContain('0 findings')
+      expect(stdout).toContain('verdict  0 findings')
       expect(stdout).toContain('excused 0 of')
       expect(stdout).toContain('4 of 4 tables')
       expect(code).toBe(0)
@@ -139,7 +139,7 @@ else {
         shadowArgs(url('postgres'), pooled),
       ]) {
         const { code, stderr } = await start(newPlace(), [...args, '--listen', '0']).ended
-        expect(stderr).toContain('--compare is the database of --to')
+        expect(stderr).toContain('--compare and --to are the same database')
         expect(code).toBe(2)
       }
     })
@@ -192,7 +192,7 @@ CREATE SCHEMA other; BEGIN; SET LOCAL search_path = other; COMMIT; SELECT v FROM
     writeFileSync(join(place.folder, 'app.log'), lines.join(''))
     const { code, stdout } = await start(place, ['replay', 'app.log', '--subject', url('postgres')])
       .ended
-    expect(stdout).toMatch(/0 findings.*100 % executed on both/)
+    expect(stdout).toMatch(/verdict {2}0 findings.*100% executed on both/)
     expect(code).toBe(0)
   })
 

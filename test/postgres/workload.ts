@@ -21,7 +21,7 @@ const MAX_STEPS = 60
 const OPEN = new Set(['named-after-change', 'cancel-running', 'cancel-in-transaction'])
 const UNDECIDED = {
   kind: 'inconclusive',
-  because: expect.stringMatching(/0A000: cached plan must not|before its cancel request came/),
+  because: expect.stringMatching(/0A000: cached plan must not|before its cancel request arrived/),
   stepIndex: expect.any(Number),
 }
 

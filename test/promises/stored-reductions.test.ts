@@ -39,7 +39,7 @@ test('an interrupted reduction resumes from its stored results', async () => {
   expect(existsSync(journal)).toBe(true)
   // A different DuckDB version may give different results, so the reduction starts over and reports that.
   if (installedDuckDB().startsWith(`${DUCKDB}-`)) {
-    expect(stderr).toContain(`${ANSWERS} answers are known`)
-    expect(stderr).toContain(`${ANSWERS} more known from the journal`)
-  } else expect(stderr).toContain('is not used: it is of another case, target or version')
+    expect(stderr).toContain(`${ANSWERS} results are cached`)
+    expect(stderr).toContain(`${ANSWERS} more reused from the journal`)
+  } else expect(stderr).toContain('is not used: it belongs to a different case, target or version')
 })

@@ -21,10 +21,10 @@ const program =
 
 if (program.kind === 'missing' || 'missing' in extensions) {
   const why = program.kind === 'missing' ? program.reason : ''
-  process.stderr.write(`SKIPPED: DuckDB's own protocol; ${why}\n`)
-  test.skip(`DuckDB's own protocol: ${why}`)
+  process.stderr.write(`SKIPPED: the Quack protocol; ${why}\n`)
+  test.skip(`the Quack protocol: ${why}`)
 } else {
-  describe("DuckDB's own protocol", async () => {
+  describe('the Quack protocol', async () => {
     const server = await startQuack(program, TOKEN)
     const directory = mkdtempSync(join(tmpdir(), 'goldeneye-quack-'))
     const target = await openQuackTarget({

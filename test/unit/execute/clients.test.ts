@@ -90,9 +90,9 @@ test('stops every client when the signal is aborted', async () => {
 
 test.each<[what: unknown, message: string, hint: string]>([
   [{ program: 'talker' }, 'there is no program "talker"', 'the programs are teller'],
-  [{ args: { times: -1 } }, 'cannot be started with {"times":-1}', '"times" is not right'],
-  [{ args: { tmes: 1 } }, 'cannot be started with {"tmes":1}', '"tmes" is not right'],
-  [{ args: { fails: 1 } }, 'cannot be started with', '"fails" is not right'],
+  [{ args: { times: -1 } }, 'cannot be started with {"times":-1}', '"times" is invalid'],
+  [{ args: { tmes: 1 } }, 'cannot be started with {"tmes":1}', '"tmes" is invalid'],
+  [{ args: { fails: 1 } }, 'cannot be started with', '"fails" is invalid'],
   [{ args: 'x' }, 'cannot be started with "x"', 'a JSON object such as {"times":2'],
 ])('rejects the client spec %j before sending anything', async (what, message, hint) => {
   const at = place()

@@ -19,8 +19,10 @@ function twoWritesAmong(answers: readonly Outcome[], { eachMs = 1n, hasAnyOfNode
   return waited
 }
 
-test('stops waiting if the endpoint rejects every write', async () => {
-  expect(await twoWritesAmong(REFUSED)).toEqual(failure('the endpoint acknowledges no write'))
+test('stops waiting if the server rejects every write', async () => {
+  expect(await twoWritesAmong(REFUSED)).toEqual(
+    failure('the server does not acknowledge any writes'),
+  )
 })
 
 test('keeps waiting after one acknowledged write, however many fail in the meantime', async () => {
@@ -31,5 +33,5 @@ test('waits through a long run of rejected writes only after a node fault', asyn
   const after = (hasAnyOfNode: boolean) =>
     twoWritesAmong([DONE, ...REFUSED, DONE], { eachMs: 100n, hasAnyOfNode })
   expect(await after(true)).toMatchObject({ kind: 'done' })
-  expect(await after(false)).toEqual(failure('the endpoint acknowledges no write'))
+  expect(await after(false)).toEqual(failure('the server does not acknowledge any writes'))
 })

@@ -106,7 +106,7 @@ const ABORT = { kind: 'abort', session: 'a', undoes: false } as const
 
 test.each([
   ['a read', false],
-  ['a change of rows', true],
+  ['a write', true],
 ])('after %s is interrupted, every node holds the same row locks', async (_, undoes) => {
   machine = start()
   await apply('a', 'CREATE TABLE t AS SELECT 1 AS i')

@@ -37,13 +37,13 @@ async function fitnessWith(...mutants: readonly MutantName[]) {
   return fitness
 }
 
-test('the lab is fit without to_regclass, because the extension has a fallback', async () => {
+test('the lab is suitable without to_regclass, because the extension has a fallback', async () => {
   const { needs } = await fitnessWith()
   expect(needs.find(({ what }) => what === 'to_regclass')).toMatchObject({ state: 'other' })
   expect(needs.find(({ what }) => what.includes('63'))).toMatchObject({ state: 'there' })
   expect(conclusions(needs)).toEqual([
-    'fit for commits: nothing is missing of 11 needs',
-    "fit for 'ducklake:postgres:...': nothing is missing of 15 needs",
+    'suitable for commits: all 11 requirements are met',
+    "suitable for 'ducklake:postgres:...': all 15 requirements are met",
   ])
 })
 
@@ -52,5 +52,7 @@ test('without COPY, a setting allows reading tables but not updating them', asyn
   const text = fitnessText(fitness, { name: 'lab', version: 'v1' }, false)
   expect(text).toContain('unless  the client runs SET pg_use_text_protocol = true')
   expect(text).toContain('✗ COPY FROM STDIN')
-  expect(text).toContain("not fit for 'ducklake:postgres:...': 2 of 15 needs are missing")
+  expect(text).toContain(
+    "not suitable for 'ducklake:postgres:...': 2 of 15 requirements are not met",
+  )
 })

@@ -104,7 +104,7 @@ test('if the server is lost, keeps the earlier types and names the last statemen
   })
   expect(signs(report)).toEqual({ TIME: expect.stringContaining('✗') })
   expect(matrixDocument(report).conclusion).toMatch(
-    /Not all was asked: at UUID, type 2 of 3, subject is lost: .*; the last statement was SELECT .* AS UUID/,
+    /The probe ended early: at UUID, type 2 of 3, subject is unreachable: .*; the last statement was SELECT .* AS UUID/,
   )
 })
 
@@ -118,5 +118,5 @@ test('an interrupted probe reports that it is incomplete', async () => {
     ),
   )
   expect(Object.keys(signs(report))).toEqual(['TIME'])
-  expect(matrixDocument(report).conclusion).toContain('Not all was asked: it was interrupted')
+  expect(matrixDocument(report).conclusion).toContain('The probe ended early: it was interrupted')
 })

@@ -7,7 +7,7 @@ import { REPORT } from './synthetic.js'
 test('prints the type matrix for a terminal', () => {
   expect(probeText(matrixDocument(REPORT), false)).toMatchInlineSnapshot(`
     "acme <v2> against DuckDB v1.5.6
-    profile generic · 2026-11-22 · seed 42 · 20 random values a type
+    profile generic · 2026-11-22 · seed 42 · 20 random values per type
 
                                              result            parameter
                                              text    binary    text    binary
@@ -17,27 +17,27 @@ test('prints the type matrix for a terminal', () => {
     DATE                              1082   = = =   · = =   · = =   · = =
     UNION(a INTEGER)                  25     ~ = =   · = =   · r =   · = =
 
-    = right   ~ lossy as declared   ✗ wrong   r refused   · nothing to ask   s simple, e extended, n named
+    = right   ~ lossy as declared   ✗ wrong   r rejected   · not applicable   s simple, e extended, n named
 
     ✗ VARCHAR  result text simple; parameter binary named  4 wrong values
         reference  <b>
         subject    b\\u0000
         run        SELECT CAST('<b>' AS VARCHAR) AS v;
 
-    Refused
+    Rejected
         DATE  result binary extended  1 of 10 values: out of range
         UNION(a INTEGER)  parameter text extended  no such cast
 
     Lossy as declared
         a UNION's text has no tag: UNION(a INTEGER)
 
-    Not there
+    Unsupported types
         HUGEINT  type "hugeint" does not exist
 
-    No values are known of
+    Not probed (no test values)
         TYPE
 
-    4 differences in 350 cell comparisons: 4 types and 1 not there, 32 cells right, 1 lossy as declared, 2 wrong, 1 refused
+    4 differences in 350 cell comparisons: 4 types and 1 unsupported, 32 cells right, 1 lossy as declared, 2 wrong, 1 rejected
     "
   `)
 })
@@ -87,6 +87,6 @@ test('a contract groups features by cause, and keeps wrong values apart from mis
   expect(findings.map(({ title, details }) => `${title}: ${details}`)).toEqual([
     'the command tag is UPDATE: 2 features',
     "a value of type BOOLEAN is not in PostgreSQL's text format: 2 features",
-    'another value: 1 feature',
+    'a different value: 1 feature',
   ])
 })

@@ -37,7 +37,7 @@ test('uses commands to find the leader and check cluster health', async () => {
 })
 
 test.each([
-  ['echo pod/n1', '"leader" printed pod/n1, which is none of n1, it\'s'],
+  ['echo pod/n1', 'the "leader" command printed pod/n1, expected one of n1, it\'s'],
   ['echo no leader yet >&2; exit 1', 'no leader yet'],
 ])('reports the cluster as unhealthy without a leader: %s', async (leader, says) => {
   const control = createCommandControl({ nodes: NODES, leader, healed: 'true' }, NOBODY)

@@ -51,9 +51,9 @@ const FIRST = Buffer.from(
 ).toString('latin1')
 
 test.each<[string, readonly Buffer[]]>([
-  ['at once', [Buffer.concat([LET_IN, ...READY])]],
-  ['in messages', [LET_IN, ...READY]],
-  ['in pieces', [...Buffer.concat([LET_IN, ...READY])].map((byte) => Buffer.of(byte))],
+  ['in one packet', [Buffer.concat([LET_IN, ...READY])]],
+  ['message by message', [LET_IN, ...READY]],
+  ['byte by byte', [...Buffer.concat([LET_IN, ...READY])].map((byte) => Buffer.of(byte))],
 ])('logs in without a password when the response arrives %s', async (_, answer) => {
   const { heard, key } = await connected([answer])
   expect(heard.map((bytes) => bytes.slice(8))).toEqual([FIRST])

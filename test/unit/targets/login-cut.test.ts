@@ -14,6 +14,6 @@ test("a login interrupted by the run's deadline is not reported as a rejection",
   const place = { host: '127.0.0.1', port, user: 'u', database: 'd', sslMode: 'disable' } as const
   await expect(startUp({ ...place, over: over.signal })).rejects.toMatchObject({
     message: `The time of the run was over before 127.0.0.1:${port} had answered the login.`,
-    hint: 'Give it more time with --duration.',
+    hint: 'Increase --duration.',
   })
 })

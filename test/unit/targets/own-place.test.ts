@@ -43,7 +43,7 @@ test('rejects an endpoint that acknowledges CREATE SCHEMA but ignores it', async
     sql.startsWith('CREATE SCHEMA') ? 'SELECT 1' : sql,
   )
   await expect(verifySchemaIsolation('goldeneye_1', 'db:1', query)).rejects.toThrow(
-    'On db:1 a case has no place of its own',
+    'Cannot isolate cases in their own schemas on db:1',
   )
   expect(await countLeft()).toMatchObject(NOTHING_LEFT)
 })
@@ -52,7 +52,9 @@ test('rejects an endpoint that puts a table in the wrong schema, and drops the t
   const { query, countLeft } = await endpoint((sql) =>
     sql.startsWith('CREATE TABLE') ? sql.replace('"goldeneye_1".', '') : sql,
   )
-  await expect(verifySchemaIsolation('goldeneye_1', 'db:1', query)).rejects.toThrow('into main')
+  await expect(verifySchemaIsolation('goldeneye_1', 'db:1', query)).rejects.toThrow(
+    'ended up in main',
+  )
   expect(await countLeft()).toMatchObject(NOTHING_LEFT)
 })
 

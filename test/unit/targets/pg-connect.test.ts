@@ -52,7 +52,7 @@ test('explains a server that exits as soon as a client connects', async () => {
   await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve))
   const { port } = server.address() as AddressInfo
   expect(await refusal(`postgres://u@127.0.0.1:${port}/db`)).toMatch(
-    /ends when a client connects: .* Look into the log of the server/,
+    /ends when a client connects: .* Check the server log/,
   )
 })
 

@@ -94,13 +94,17 @@ test('merges types by key and keeps only the losses that they all share', () => 
 })
 
 test.each([
-  ['no JSON', '{', 'is no JSON'],
-  ['something else', '{"name": "x"}', 'is no profile of goldeneye'],
+  ['invalid JSON', '{', 'is not valid JSON'],
+  ['unrelated JSON', '{"name": "x"}', 'is not a goldeneye profile file'],
   ['a newer format', '{"goldeneye": "profile 3"}', 'by a newer goldeneye (format 3'],
-  ['a list', '[]', 'is no profile of goldeneye'],
+  ['a list', '[]', 'is not a goldeneye profile file'],
   ['an unknown member', printProfileFile(FILE).replace('"reads"', '"raeds"'), 'raeds'],
   ['an unknown capability', printProfileFile(FILE).replace('"cancel"', '"fly"'), 'capabilities.0'],
-  ['no type', printProfileFile(FILE).replace('"BLOB"', '"BL OB("'), '"BL OB(" is no type'],
+  [
+    'an invalid type',
+    printProfileFile(FILE).replace('"BLOB"', '"BL OB("'),
+    '"BL OB(" is not a DuckDB type',
+  ],
 ])('rejects a file with %s and explains why', (name, text, says) => {
   const path = written(`${name}.json`, text)
   const read = () => readProfileFile(path)
@@ -127,7 +131,7 @@ test('lists changes line by line and ignores the version', () => {
       + "each"
     capabilities.cancel
       - yes
-      + no: a running statement cannot be cancelled
+      + no: a running statement cannot be canceled
     capabilities.portals
       - no: a result cannot be fetched in pages
       + yes

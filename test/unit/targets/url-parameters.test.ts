@@ -41,22 +41,28 @@ test.each<[string, string]>([
 })
 
 test.each<[string, string]>([
-  ['sslmod=verify-full', 'that PostgreSQL\'s clients do not know: "sslmod". Did you mean sslmode?'],
+  ['sslmod=verify-full', 'an unknown connection parameter: "sslmod". Did you mean sslmode?'],
   ['SSLMODE=require', '"SSLMODE". Did you mean sslmode?'],
   ['aplication_name=x', '"aplication_name". Did you mean application_name?'],
-  ['colour=red', '"colour". Look it up in docs/connecting.md'],
-  ['sslmode', 'a parameter without a value. Write it like ?sslmode=require.'],
+  ['colour=red', '"colour". Remove it, or see docs/connecting.md'],
+  ['sslmode', 'a parameter without a value. For example: ?sslmode=require.'],
   ['sslmode=strict', '"strict" is no sslmode. There are disable, allow, prefer, require'],
-  ['hostaddr=localhost', 'hostaddr has "localhost", which is no IP address. Give names as host.'],
+  ['hostaddr=localhost', 'hostaddr "localhost" is not an IP address. Use host for host names.'],
   ['port=1,2', 'There are 2 ports for one host. Give one port for all hosts'],
   ['hostaddr=::1,::1', 'There are 1 hosts and 2 addresses in hostaddr.'],
-  ['connect_timeout=soon', 'connect_timeout is no whole number of seconds.'],
-  ['gssencmode=require', 'cannot do what gssencmode asks for. Leave gssencmode out (it may come'],
-  ['requirepeer=postgres', 'cannot do what requirepeer asks for.'],
+  ['connect_timeout=soon', 'connect_timeout must be a whole number of seconds.'],
+  [
+    'gssencmode=require',
+    'does not support this gssencmode setting. Remove gssencmode (it may come',
+  ],
+  ['requirepeer=postgres', 'does not support this requirepeer setting.'],
   ['sslnegotiation=direct', 'sslmode=prefer is too weak for sslnegotiation=direct'],
   ['sslrootcert=system&sslmode=require', 'sslmode=require is too weak for sslrootcert=system'],
-  ['application_name=50%', 'a percent sign that encodes nothing. Write % as %25.'],
-  ['password=se&cret=1', 'may be a part of a password. Write / as %2F, ? as %3F, & as %26'],
+  ['application_name=50%', 'invalid percent-encoding. Write % as %25.'],
+  [
+    'password=se&cret=1',
+    'may be part of an unescaped password. Write / as %2F, ? as %3F, & as %26',
+  ],
 ])('rejects ?%s and names the problem: %s', (query, said) => {
   expect(refusalOf(`postgres://h/db?${query}`)).toContain(said)
 })

@@ -7,8 +7,8 @@ test("returns the command's output and gives it no input", async () => {
 
 test.each([
   ['echo no such pod >&2; exit 1', 'the command failed: no such pod'],
-  ['exit 3', 'the command failed: it ended with 3'],
-  ['kill -9 $$', 'the command failed: it ended with a signal'],
+  ['exit 3', 'the command failed: it exited with 3'],
+  ['kill -9 $$', 'the command failed: it exited with a signal'],
 ])('reports why a command failed: %s', async (command, reason) => {
   await expect(runCommand(command)).rejects.toThrow(reason)
 })

@@ -94,13 +94,13 @@ export const earlyRows: Readonly<Record<string, readonly Exchange[]>> = {
     [pack(query('COPY b FROM STDIN'), copyData('b')), copyIn],
     [rowsOf('\n'), pack(done, ready)],
   ],
-  'both before the first answer': [
+  'both before the first response': [
     [
       pack(query('COPY a FROM STDIN'), rowsOf('a\n'), query('COPY b FROM STDIN'), rowsOf('b\n')),
       pack(copied, copied),
     ],
   ],
-  'by the extended protocol': [
+  'over the extended protocol': [
     [
       pack(
         ...['a', 'b'].flatMap((t) => [extended(`COPY ${t} FROM STDIN`), rowsOf(`${t}\n`), sync()]),
@@ -108,7 +108,7 @@ export const earlyRows: Readonly<Record<string, readonly Exchange[]>> = {
       pack(prepared, copied, prepared, copied),
     ],
   ],
-  'behind a COPY that is refused': [
+  'after a rejected COPY': [
     [pack(query('COPY nosuch FROM STDIN'), rowsOf('lost\n')), pack(error('42P01'), ready)],
     [pack(query('COPY a FROM STDIN'), rowsOf('a\n')), copied],
     [pack(query('COPY b FROM STDIN'), rowsOf('b\n')), copied],

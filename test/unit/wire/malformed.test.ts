@@ -97,13 +97,13 @@ describe('an unparsable or unexpected message is a violation that closes the con
       all(T, complete('SELECT 0'), ready(), complete('SELECT 0')),
       "a message of type 'C' that nobody asked for",
     ],
-    ['of a second description', all(T, T), "a message of type 'T' has no place here"],
+    ['a second RowDescription', all(T, T), "a message of type 'T' has no place here"],
     [
       'ReadyForQuery in the middle of a result',
       all(T, ROW, ready()),
       "a message of type 'Z' has no place here",
     ],
-    ['of readiness without an answer', ready(), "a message of type 'Z' has no place here"],
+    ['ReadyForQuery without a result', ready(), "a message of type 'Z' has no place here"],
     ['of the extended protocol', message('1'), "a message of type '1' has no place here"],
     [
       'a second ErrorResponse',
@@ -115,7 +115,7 @@ describe('an unparsable or unexpected message is a violation that closes the con
       message('R', int32(0)),
       "a message of type 'R' belongs to the start of a connection or to replication",
     ],
-    ['of data without COPY', message('d', '1\n'), "a message of type 'd' has no place here"],
+    ['CopyData outside a COPY', message('d', '1\n'), "a message of type 'd' has no place here"],
   ])('%s', async (_, answer, what) => {
     const link = await answeredBy(answer)
     const { outcomes, status } = await run(link)
@@ -392,9 +392,9 @@ describe('portal pages', () => {
       all(ROW, message('s')),
       "violation: a message of type 's' suspends a page of 1 rows of 2",
     ],
-    ['that is the last', all(ROW, complete('SELECT 1')), 'SELECT [["1"]]'],
-    ['that is full and the last', all(ROW, ROW, complete('SELECT 2')), 'SELECT [["1"],["1"]]'],
-    ['with an error', all(ROW, failure('x')), 'error 22P02'],
+    ['a partial last page', all(ROW, complete('SELECT 1')), 'SELECT [["1"]]'],
+    ['a full last page', all(ROW, ROW, complete('SELECT 2')), 'SELECT [["1"],["1"]]'],
+    ['a page with an error', all(ROW, failure('x')), 'error 22P02'],
   ])('%s', async (_, page, line) => {
     const backend = await startBackend((type) => {
       if (type === 'H') return all(opening, page)

@@ -62,7 +62,7 @@ describe('startup', () => {
     ['no user', startupPacket(3 << 16, {}), '28000'],
     ['a length that is too large', Buffer.from([0x7f, 0, 0, 0, 0, 3, 0, 0]), '08P01'],
     ['a length that is too small', Buffer.from([0, 0, 0, 1, 0, 3, 0, 0]), '08P01'],
-    ['no end of the parameters', Buffer.from([0, 0, 0, 9, 0, 3, 0, 0, 65]), '08P01'],
+    ['unterminated parameters', Buffer.from([0, 0, 0, 9, 0, 3, 0, 0, 65]), '08P01'],
   ])('%s closes the connection with an error', async (_name, packet, sqlstate) => {
     const raw = await RawClient.open(server.port)
     raw.send(packet)
@@ -213,7 +213,7 @@ describe('extended query', () => {
       [parse('select 1'), bind({ portal: 'x' }), bind({ portal: 'x' })],
       '42P03',
     ],
-    ['a format that is none', [parse('select 1'), bind({ resultFormats: [2] })], '22023'],
+    ['an unknown format code', [parse('select 1'), bind({ resultFormats: [2] })], '22023'],
     ['too many formats', [parse('select 1'), bind({ resultFormats: [0, 0] })], '08P01'],
     ['a DML portal run twice', [parse('delete from t'), bind(), execute(), execute()], '55000'],
     [
@@ -373,11 +373,11 @@ describe('a malformed message closes only its own connection', () => {
     ['an unknown type', message('z', () => undefined)],
     ['a length that is too large', Buffer.from([81, 0x7f, 0xff, 0xff, 0xff])],
     ['a negative length', Buffer.from([81, 0xff, 0xff, 0xff, 0xff])],
-    ['a string without end', message('Q', (w) => w.utf8('select 1'))],
+    ['an unterminated string', message('Q', (w) => w.utf8('select 1'))],
     ['bytes left over', message('S', (w) => w.int32(1))],
-    ['a string that is no UTF-8', message('Q', (w) => w.bytes(Buffer.of(0xff, 0xfe)).uint8(0))],
+    ['a string with invalid UTF-8', message('Q', (w) => w.bytes(Buffer.of(0xff, 0xfe)).uint8(0))],
     ['a Bind that is cut off', message('B', (w) => w.cstring('').cstring('').uint16(9))],
-    ['a Describe of nothing', message('D', (w) => w.uint8(88).cstring(''))],
+    ['a Describe with an invalid target', message('D', (w) => w.uint8(88).cstring(''))],
   ])('%s', async (_name, bytes) => {
     const raw = await RawClient.ready(server.port)
     raw.send(bytes)

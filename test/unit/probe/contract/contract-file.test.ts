@@ -45,11 +45,15 @@ test('a contract survives printing and reading', () =>
   ))
 
 test.each([
-  ['{', 'is no JSON', '--output'],
-  ['[]', 'is no contract of goldeneye', '--output'],
-  ['{"goldeneye": "profile 1"}', 'is no contract of goldeneye', '--output'],
-  ['{"goldeneye": "contract 9"}', 'was written by a newer goldeneye (format 9', 'write the file'],
-  ['{"goldeneye": "contract 1"}', 'is no contract: endpoint: ', '--output'],
+  ['{', 'is not valid JSON', '--output'],
+  ['[]', 'is not a goldeneye contract file', '--output'],
+  ['{"goldeneye": "profile 1"}', 'is not a goldeneye contract file', '--output'],
+  [
+    '{"goldeneye": "contract 9"}',
+    'was written by a newer goldeneye (format 9',
+    'regenerate the file',
+  ],
+  ['{"goldeneye": "contract 1"}', 'is not a valid contract file: endpoint: ', '--output'],
 ])('%s is rejected with a hint', (text, says, next) => {
   const read = () => readContract(written(text))
   expect(read).toThrow(UsageError)
@@ -116,7 +120,7 @@ test('distinguishes regressed features from other changes', () => {
       + refused
     · clause WINDOW
       + refused
-    3 features lost or worse, 3 other changes since old.json
+    3 features regressed, 3 other changes since old.json
     "
   `)
 })

@@ -23,12 +23,12 @@ async function answersOf(manners: RejectionStyle, names: readonly string[]) {
 }
 
 test.each<[string, Partial<RejectionStyle>, string, string | undefined]>([
-  ['says no and nothing else', {}, 'refused', undefined],
+  ['rejects a statement cleanly', {}, 'refused', undefined],
   [
     'blames the data',
     { failure: { ...NOT_SUPPORTED, sqlstate: '22023' } },
     'refused badly',
-    '22023 does not say that the feature is missing',
+    '22023 does not indicate an unsupported feature',
   ],
   [
     'gives no SQLSTATE',
@@ -36,12 +36,7 @@ test.each<[string, Partial<RejectionStyle>, string, string | undefined]>([
     'refused badly',
     'the error has no SQLSTATE',
   ],
-  [
-    'ends the session',
-    { endsSession: true },
-    'refused badly',
-    'the session cannot be used any more',
-  ],
+  ['ends the session', { endsSession: true }, 'refused badly', 'the session is no longer usable'],
   [
     'is busy with other sessions',
     {
@@ -52,10 +47,15 @@ test.each<[string, Partial<RejectionStyle>, string, string | undefined]>([
       },
     },
     'not asked',
-    'other sessions of the server have open transactions; ask again when they have ended',
+    'other sessions on the server have open transactions; probe again when they have ended',
   ],
-  ['does it all the same', { doesIt: true }, 'refused badly', 'something was changed all the same'],
-])('classifies an endpoint that %s', async (_, manners, behaviour, because) => {
+  [
+    'executes the statement despite its error',
+    { doesIt: true },
+    'refused badly',
+    'the statement changed data despite the error',
+  ],
+])('classifies a server that %s', async (_, manners, behaviour, because) => {
   const all = { refuses: /^TRUNCATE/, failure: NOT_SUPPORTED, ...manners }
   expect(await answersOf(all, ['TRUNCATE', 'DELETE'])).toEqual([
     { name: 'DELETE', behaviour: 'same' },
@@ -66,7 +66,11 @@ test.each<[string, Partial<RejectionStyle>, string, string | undefined]>([
 test('a feature counts as rejected if its setup is, and names that statement', async () => {
   const manners = { refuses: /^CREATE SEQUENCE/, failure: NOT_SUPPORTED }
   expect(await answersOf(manners, ['nextval'])).toEqual([
-    { name: 'nextval', behaviour: 'refused', because: 'already refused is CREATE SEQUENCE ids' },
+    {
+      name: 'nextval',
+      behaviour: 'refused',
+      because: 'its setup was also rejected: CREATE SEQUENCE ids',
+    },
   ])
 })
 
