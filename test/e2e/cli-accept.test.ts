@@ -75,7 +75,7 @@ test(
     }
     const first = await replay(INCREMENTS)
     const [id = ''] = suggestedIds(first.stdout)
-    const headline = 'the rows of t are wrong after UPDATE t SET c = c + 1: (1) became (2)'
+    const headline = 'Wrong rows in t after UPDATE t SET c = c + 1: expected (1), got (2)'
     expect([first.code, first.stdout]).toEqual([1, expect.stringContaining(headline)])
     const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')
     expect(page).toContain(`<h3>${headline}</h3>`)
@@ -91,6 +91,9 @@ test(
     const file = join(place.folder, added.stdout.trim())
     writeFileSync(file, readFileSync(file, 'utf8').replace(/^UPDATE.*\n/m, ''))
     const broken = await replay(INCREMENTS)
-    expect([broken.code, broken.stderr]).toEqual([2, expect.stringContaining('`after` names')])
+    expect([broken.code, broken.stderr]).toEqual([
+      2,
+      expect.stringContaining('the skeleton in `after`'),
+    ])
   },
 )

@@ -45,7 +45,7 @@ test('check passes with old bugs and fixes, and fails for a new bug in the same 
   await expectExit(place, ['check', ...lab(OLD), ...SMALL], 0)
   const recorded = readSuite(place)
   expect(await expectExit(place, ['check', ...lab(OLD), '--strict'], 0)).toMatch(
-    /^no regressions; 2 cases, .* failed as expected/,
+    /^ *verdict {2}no regressions; 2 cases, .* failed as expected/m,
   )
 
   const worse = lab(`${OLD}+plus-inf`)
@@ -85,7 +85,7 @@ test('shards add up, a gate can run check, and a damaged suite is a usage error'
   await expectExit(place, ['report', 'merge', 'shards'], 3)
   await expectExit(place, [...check, '--shard', '2/2', '--out', 'shards'], 0)
   expect(await expectExit(place, ['report', 'merge', 'shards'], 0)).toMatch(
-    /^no regressions; 2 cases/,
+    /^ *verdict {2}no regressions; 2 cases/m,
   )
   await expectExit(place, [...check, '--shard', '3/3'], 3)
   writeFileSync(

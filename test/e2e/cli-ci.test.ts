@@ -55,7 +55,7 @@ test(
     const again = await goldeneye(place, ['run', '--last-failed', '--reduce-budget', '0'])
     expect([again.code, again.stdout]).toEqual([
       1,
-      expect.stringMatching(/^1 finding after 1 case/),
+      expect.stringMatching(/^ *verdict {2}1 finding after 1 case/m),
     ])
 
     const green = await act(subject, 'green.md')
@@ -85,7 +85,10 @@ test("the GitHub action rejects an empty subject, and keeps the job's own", asyn
     expect.stringContaining('GOLDENEYE_SUBJECT is empty'),
   ])
   const inherited = await job(place, steps, { ...env, GOLDENEYE_SUBJECT: 'duckdb' })
-  expect([inherited.code, inherited.stdout]).toEqual([0, expect.stringMatching(/^subject duckdb/m)])
+  expect([inherited.code, inherited.stdout]).toEqual([
+    0,
+    expect.stringMatching(/^ *subject {2}duckdb/m),
+  ])
 })
 
 test('the GitLab template merges the code quality reports of several runs', async () => {

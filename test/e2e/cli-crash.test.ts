@@ -41,7 +41,7 @@ test('reports a server crash in a replay without a reference', { timeout: 900_00
   const args = ['replay', 'a.sql', '--reference', 'none', '--wait', '1s']
   const { code, stdout } = await goldeneye(place, [...args, '--subject', server.url])
   expect(code).toBe(1)
-  expect(stdout).toMatch(/crash · the server is lost at SELECT 42 after SELECT 1\n +a\.sql:2 /)
+  expect(stdout).toMatch(/crash · Server went down at SELECT 42 after SELECT 1\n +a\.sql:2 /)
 })
 
 /** In DuckDB 1.5.6, the ALTER causes an internal error that invalidates the database. */
@@ -107,7 +107,7 @@ test('confirms and reduces a crash if the server comes back', {
 const LAST_OF_CASE = /SELECT 4\0/
 
 test.each([
-  ['stays away', [], undefined, /crash · the server is lost after SELECT 4\b/],
+  ['stays down', [], undefined, /crash · Server went down after SELECT 4\b/],
   ['comes back', LONG_WAIT, 100, /✗ \S+ +crash · .* after SELECT 4\b/],
 ])(
   'names the statement if a server crashes after responding to it and %s',
@@ -140,7 +140,7 @@ test('reports the line if a server crashes after the last response of a file', a
   const args = ['replay', 'a.sql', '--wait', '1s', '--subject', server.url]
   const { code, stdout } = await goldeneye(place, args)
   expect(stdout).not.toContain('agrees now')
-  expect(stdout).toMatch(/crash · the server is lost after SELECT 4\n +a\.sql:3 /)
+  expect(stdout).toMatch(/crash · Server went down after SELECT 4\n +a\.sql:3 /)
   expect(code).toBe(1)
 })
 
@@ -166,7 +166,7 @@ test('a delayed crash has the same id whichever statement it hits, and accepting
   }
   const late = { does: 'answers and ends', at: /DELETE FROM/, endsAfterMs: 20 } as const
   const first = await replayed(late, 'SELECT 1')
-  expect(first.stdout).toMatch(/crash · the connection is closed after DELETE FROM t\n +a\.sql:2 /)
+  expect(first.stdout).toMatch(/crash · Connection closed after DELETE FROM t\n +a\.sql:2 /)
   const id = String(ofType(place, 'finding-closed')[0]?.id)
   const second = await replayed(late, 'INSERT INTO t VALUES (1)')
   expect(second.stdout.match(/^✗ \S+/gm)).toEqual([`✗ ${id}`])
@@ -188,7 +188,7 @@ test('reports a hang if only the reference responds to a statement', {
   expect(closed).toMatchObject({ status: 'confirmed', mismatch: { mismatch: 'hang' } })
 })
 
-test('reports a hang if an endpoint stops responding altogether', {
+test('reports a hang if a server stops responding altogether', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -202,9 +202,9 @@ test('reports a hang if an endpoint stops responding altogether', {
 
 test.each([
   ['the version', /SELECT version/],
-  ['the setting of the time zone', /SET TimeZone/],
-  ['a question of the probe', /pg_lsn|VALUES \(1\) RETURNING/],
-  ['what both sides are asked', /duckdb_settings/],
+  ['the time zone setting', /SET TimeZone/],
+  ['a probe query', /pg_lsn|VALUES \(1\) RETURNING/],
+  ['the settings query', /duckdb_settings/],
 ])('reports a permanent crash during startup, at %s', async (_, at) => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'ends', at })
@@ -243,8 +243,8 @@ test('restarts a server that is listening but unresponsive after a probe stateme
   const args = [...SEARCH, '--wait', '10s', '--restart', restart, '--subject', server.url]
   const { code, stdout } = await goldeneye(place, args)
   expect(code).toBe(1)
-  expect(stdout).toContain('it listens and serves nobody')
-  expect(stdout).toMatch(/the command of --restart was run \(\d+ times\)/)
+  expect(stdout).toContain('the server is listening but does not respond')
+  expect(stdout).toMatch(/ran the --restart command \(\d+ times\)/)
   expect(ofType(place, 'target-lost')).toEqual([])
   const crash = ofType(place, 'finding-closed').find(isCrash)
   expect(crash).toMatchObject({ status: 'confirmed' })
@@ -289,7 +289,10 @@ test('after SIGINT during a restart, replay does not crash the server again', {
   const running = start(place, ['replay', 'a.sql', ...args])
   await until(running, () => existsSync(asked) || undefined)
   running.kill('SIGINT')
-  await until(running, () => running.printed().includes('once more ends at once') || undefined)
+  await until(
+    running,
+    () => running.printed().includes('press Ctrl-C again to exit immediately') || undefined,
+  )
   writeFileSync(go, '')
   expect((await running.ended).code).toBe(130)
   expect(server.times).toBe(1)
@@ -317,14 +320,14 @@ test('points to the --restart command if it fails', {
   const server = await unrulyServer({ does: 'ends', at: /VALUES \(1\) RETURNING/ })
   const args = [...SEARCH, '--restart', 'exit 7', '--subject', server.url]
   const { stdout } = await goldeneye(newPlace(), args)
-  expect(stdout).toContain('the command of --restart failed with exit code 7')
-  expect(stdout).toContain('does the command of --restart end the old process')
+  expect(stdout).toContain('the --restart command failed with exit code 7')
+  expect(stdout).toContain('check that the --restart command stops the old process')
 })
 
 test.each([
-  ['answers late', INSERT, 'answers late'],
+  ['answers late', INSERT, 'each response belongs to the previous statement'],
   ['sends errors without SQLSTATE', /SET search_path|SELECT version/, 'has no SQLSTATE'],
-] as const)('reports an endpoint that %s', async (does, at, says) => {
+] as const)('reports a server that %s', async (does, at, says) => {
   const place = newPlace()
   const server = await unrulyServer({ does, at })
   const { code, stdout, stderr } = await goldeneye(place, [...SEARCH, '--subject', server.url])

@@ -20,7 +20,7 @@ const MANNERS: readonly Misbehavior[] = [
 ]
 
 test.each(MANNERS)(
-  'a run ends on time if, in the middle of a case, the endpoint %s',
+  'a run ends on time if, in the middle of a case, the server %s',
   TIMEOUT,
   async (does) => {
     const server = await unrulyServer({ does, at: INSERT })
@@ -76,7 +76,7 @@ test.each([
   { command: 'clean', servers: FROM_THE_START },
   { command: 'probe types', servers: FROM_THE_START },
 ])(
-  '$command exits and names the endpoint if that misbehaves from the start',
+  '$command exits and names the server if that misbehaves from the start',
   TIMEOUT,
   async ({ command, servers }) => {
     const startedMs = Date.now()
@@ -94,7 +94,7 @@ test.each([
   },
 )
 
-test('writes the reports on SIGTERM while the endpoint is unresponsive', TIMEOUT, async () => {
+test('writes the reports on SIGTERM while the server is unresponsive', TIMEOUT, async () => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'falls silent', at: INSERT })
   const args = ['run', 'typed-mutations', '--seed', '1', '--duration', '10m']
@@ -103,5 +103,5 @@ test('writes the reports on SIGTERM while the endpoint is unresponsive', TIMEOUT
   running.kill('SIGTERM')
   const { code, stdout } = await running.ended
   expect(code).toBe(143)
-  expect(stdout).toContain('it had not answered')
+  expect(stdout).toContain('it had not responded')
 })

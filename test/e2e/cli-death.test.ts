@@ -76,7 +76,7 @@ test('restarts the leader and then a follower after kill -9, and continues the r
   expect(first).toMatchObject({ target: 'n1' })
   expect(second?.target).toBe('n1')
   expect(incidents(place, 'node-restarted')).toHaveLength(2)
-  expect(stdout).toContain('node n1 was started again')
+  expect(stdout).toContain('node n1 was restarted')
 })
 
 /** Kills a replay during triage. Retries if the signal arrives too late. */
@@ -94,8 +94,10 @@ test('reports the logged mismatch after kill -9 of a replay during triage', asyn
   const place = await killedAtMismatch()
   const { stdout, code } = await start(place, ['report', runFolder(place) ?? '']).ended
   expect(code).toBe(0)
-  expect(stdout).toContain('the run was killed while it looked into a mismatch')
-  expect(stdout).toMatch(/^! seen[^\n]+ mismatch[^\n]+blob\.sql/m)
+  expect(stdout).toContain('the run was killed during triage of a mismatch')
+  expect(stdout).toMatch(
+    /^! (?:not triaged|the run was killed during triage of): [^\n]+ mismatch[^\n]+blob\.sql/m,
+  )
   const page = readFileSync(join(runFolder(place) ?? '', 'index.html'), 'utf8')
-  expect(page).toContain('Mismatches that were not followed up')
+  expect(page).toContain('Untriaged mismatches')
 })

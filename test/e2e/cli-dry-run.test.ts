@@ -84,7 +84,9 @@ test('counts concurrent clients, and reports the same usage errors as a real run
   ]
   const { stdout } = await goldeneye(place, writers)
   expect(stdout).toContain('-- @client w4 ')
-  expect(stdout).toMatch(/^-- \d+ clients not shown: what they send depends on the answers$/m)
+  expect(stdout).toMatch(
+    /^-- \d+ clients not shown: their statements depend on the server's responses$/m,
+  )
   writeFileSync(join(place.folder, 'empty.json'), '{}')
   const ended = await goldeneye(place, ['run', 'typos', '--dry-run', '--config', 'empty.json'])
   expectUsageError(place, ended, {
@@ -108,9 +110,9 @@ test('prints the smoke checks only if a real run would send them', async () => {
   const shown = async (...more: readonly string[]) =>
     (await goldeneye(newPlace(), ['run', ...more, '--dry-run', '--cases', '1'])).stdout
   const all = await shown()
-  expect(all).toMatch(/^-- 1 case, \d+ small questions, \d[\d ]* statements: /m)
+  expect(all).toMatch(/^-- 1 case, \d+ smoke checks, \d[\d,]* statements: /m)
   expect(all).toMatch(/^CREATE SEQUENCE "?goldeneye_/m)
-  expect(await shown('--reference', 'none')).toMatch(/small questions, \d+ statements: \d+ SELECT/)
+  expect(await shown('--reference', 'none')).toMatch(/smoke checks, \d+ statements: \d+ SELECT/)
   expect(await shown('--reference', 'none')).not.toContain('CREATE SEQUENCE')
-  expect(await shown('types')).not.toContain('questions')
+  expect(await shown('types')).not.toMatch(/questions|smoke check/)
 })

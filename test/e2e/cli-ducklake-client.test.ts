@@ -11,7 +11,7 @@ test('without the extension, the workload is reported as skipped and the run is 
   const args = ['run', 'ducklake-client', '--subject', 'duckdb', '--extension-dir', place.folder]
   const { code, stdout } = await goldeneye(place, [...args, '--cases', '1'])
   expect(code).toBe(3)
-  expect(stdout).toMatch(/^inconclusive: no case was finished/)
-  expect(stdout).toMatch(/left out: ducklake-client: the ducklake extension cannot be loaded: \S+/)
+  expect(stdout).toMatch(/^ *verdict {2}inconclusive: no case was finished/m)
+  expect(stdout).toMatch(/skipped: ducklake-client: the ducklake extension cannot be loaded: \S+/)
   expect(stdout).toContain('--extension-dir, see docs/ducklake-client.md')
 })

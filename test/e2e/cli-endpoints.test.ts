@@ -34,7 +34,7 @@ test('reports a port on which nothing listens', async () => {
   await expectRefused(port, `Nothing listens on 127.0.0.1:${port}`, 'Start the server')
 })
 
-test('--wait waits for an endpoint that is not up yet', async () => {
+test('--wait waits for a server that is not up yet', async () => {
   const { port: upstream } = await startServer()
   const server = createServer((socket) => {
     const behind = connect(upstream, '127.0.0.1')
@@ -50,7 +50,7 @@ test('--wait waits for an endpoint that is not up yet', async () => {
   expect(await running.ended).toMatchObject({ code: 0 })
 })
 
-test('reports a usage error if the endpoint is not up when --wait expires', async () => {
+test('reports a usage error if the server is not up when --wait expires', async () => {
   const [port = 0] = await freePorts(1)
   const place = newPlace()
   const args = ['run', '--subject', `postgres://u@127.0.0.1:${port}/db`, '--wait', '1s']
@@ -90,7 +90,7 @@ test('reports a server that closes the connection at the first query', async () 
       })
     }),
   )
-  await expectRefused(port, 'accepts the login and then does not answer', 'log of the server')
+  await expectRefused(port, 'accepts the login and then does not answer', 'Check the server log')
 })
 
 test('reports a server that never responds, and one that stops after its first response', async () => {
@@ -105,7 +105,7 @@ test('reports a server that never responds, and one that stops after its first r
   )
   await Promise.all([
     expectRefused(deaf, 'accepts connections and says nothing', 'PostgreSQL protocol'),
-    expectRefused(mute, 'does not accept the connection', 'what the server writes in its log'),
+    expectRefused(mute, 'does not accept the connection', 'the database name and the server log'),
   ])
 })
 
@@ -134,7 +134,7 @@ test('rejects --subject none', async () => {
   const place = newPlace()
   const ended = await goldeneye(place, ['run', '--subject', 'none'])
   expectUsageError(place, ended, {
-    says: '--subject "none" is no target',
-    next: 'a subject is needed',
+    says: '--subject "none" is not a target',
+    next: 'none is valid only as --reference none',
   })
 })

@@ -24,7 +24,7 @@ const SECRET = /hush-\d{3}|687573682d3\d/i
 const MUTANT = ['--subject', 'lab:mutant=blob-as-raw-text', '--reduce-budget', '0']
 
 test.each([
-  ['as it is', []],
+  ['by default', []],
   ['with --anonymise', ['--anonymise']],
 ])('no output contains a secret from a replayed file, %s', async (_, flags) => {
   const place = newPlace()

@@ -13,7 +13,7 @@ test('a gate continues after a failed group, writes both reports, and a rerun sh
   writeFileSync(join(place.folder, 'goldeneye.config.json'), JSON.stringify(config))
   writeFileSync(join(place.folder, 'a.sql'), 'SELECT 1 AS x;\n')
   const first = await goldeneye(place, ['gate'])
-  expect(first.stdout).toContain('1 of 2 groups agrees; broken: cannot be run as it is written')
+  expect(first.stdout).toContain('1 of 2 groups agrees; broken: usage error')
   expect(first.code).toBe(2)
   const record = JSON.parse(readFileSync(join(place.folder, 'reports/gate.json'), 'utf8'))
   const [types, replayed] = record.groups[1].commands

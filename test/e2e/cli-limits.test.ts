@@ -23,7 +23,9 @@ test('runs on a server that rejects connections while another client logs in', a
   const subject = await narrowServer('while one logs in')
   const { code, stdout } = await goldeneye(place, ['run', 'queries', ...ONE, '--subject', subject])
   // A few generated queries fail on some row, whatever the server.
-  expect(stdout).toMatch(/^0 findings after 1 case, .* \((?:98|99|100) % executed on both\)/)
+  expect(stdout).toMatch(
+    /^ *verdict {2}0 findings after 1 case, .* \((?:98|99|100)% executed on both\)/m,
+  )
   expect(code).toBe(0)
 })
 
@@ -32,7 +34,7 @@ test('runs on a server that accepts only one client at a time', async () => {
   const subject = await narrowServer('while one is there')
   const args = ['run', 'types', 'queries', ...TWO, '--subject', subject]
   const { code, stdout } = await goldeneye(place, args)
-  expect(stdout).toMatch(/^0 findings after 2 cases, /)
+  expect(stdout).toMatch(/^ *verdict {2}0 findings after 2 cases, /m)
   expect(code).toBe(0)
   expect(incidentsOf(place)).toContain('takes few connections at once of user "u"')
 })
@@ -45,9 +47,13 @@ test('runs with a read-only login', async () => {
   const subject = `postgres://u@127.0.0.1:${port}/orders`
   const args = ['run', 'types', 'queries', ...TWO, '--subject', subject]
   const { code, stdout } = await goldeneye(place, args)
-  expect(stdout).toMatch(/^0 findings after 2 cases, .* \((?:98|99|100) % executed on both\)/)
+  expect(stdout).toMatch(
+    /^ *verdict {2}0 findings after 2 cases, .* \((?:98|99|100)% executed on both\)/m,
+  )
   expect(code).toBe(0)
-  expect(incidentsOf(place)).toMatch(/lets user "u" create no schema \(.*read-only mode.*\)/)
+  expect(incidentsOf(place)).toMatch(
+    /does not allow user "u" to create schemas \(.*read-only mode.*\)/,
+  )
 })
 
 test('leaves no schema behind on a server that creates it but returns an error', async () => {
@@ -58,7 +64,9 @@ test('leaves no schema behind on a server that creates it but returns an error',
   })
   const { code } = await goldeneye(place, ['run', 'types', ...ONE, '--subject', url])
   expect(code).toBe(0)
-  expect(incidentsOf(place)).toContain('creates a schema and answers with an error (no result)')
+  expect(incidentsOf(place)).toContain(
+    'creates the schema but returns an error for CREATE SCHEMA (no result)',
+  )
   const client = new pg.Client({ connectionString: url })
   await client.connect()
   const { rows } = await client.query("FROM duckdb_schemas() WHERE schema_name LIKE 'goldeneye%'")
@@ -75,7 +83,7 @@ test('reports a crash under a read-only login as one finding with its statement'
   const { code, stdout } = await goldeneye(place, ['run', ...TWO, '--wait', '1s', '--subject', url])
   expect(code).toBe(1)
   expect(stdout).toMatch(
-    /^1 finding .*crash · the server is lost at [^\n]*TINYINT\) AS v after .* is lost/s,
+    /crash · Server went down at [^\n]*TINYINT\) AS v after .* is unreachable.*\n *verdict {2}1 finding /s,
   )
 })
 
@@ -92,7 +100,7 @@ test('runs on a server with many user tables, and leaves them in place', async (
   const subject = `postgres://u@127.0.0.1:${port}/orders`
   const args = ['run', 'queries', 'typed-mutations', ...TWO, '--subject', subject]
   const { code, stdout } = await goldeneye(place, args)
-  expect(stdout).toMatch(/^0 findings after 2 cases, /)
+  expect(stdout).toMatch(/^ *verdict {2}0 findings after 2 cases, /m)
   expect(code).toBe(0)
   const client = new pg.Client({ connectionString: subject })
   await client.connect()

@@ -59,12 +59,12 @@ const FAULTS = [
   {
     text: "-- @delivery extended\nSELECT 'duck'::INTEGER;",
     lost: /^E.*duck.*\nZ$/s,
-    headline: 'hang · no ReadyForQuery follows an error, and the client waits for ever',
+    headline: 'hang · Missing ReadyForQuery after an error, so the client hangs',
   },
   {
     text: 'CREATE TABLE t (i INTEGER);\nINSERT INTO t FROM range(77);',
     lost: /^CINSERT 0 77.*\nZ$/s,
-    headline: 'hang · no ReadyForQuery follows the answer at INSERT INTO t',
+    headline: 'hang · Missing ReadyForQuery after the response at INSERT INTO t',
   },
   {
     text: '-- @delivery extended messages=PDHBE\nSELECT 1;',
@@ -74,7 +74,7 @@ const FAULTS = [
   {
     text: '-- @batch\n;\n-- @end',
     lost: /\nI$/,
-    headline: 'ReadyForQuery has no place here',
+    headline: 'ReadyForQuery is not allowed here',
   },
 ]
 
@@ -102,6 +102,6 @@ test('a known missing ReadyForQuery does not hide a missing response', {
   expect((await goldeneye(place, ['known', 'add', id, ...why])).code).toBe(0)
   const silent = await unrulyServer({ does: 'does not answer', at: /SELECT 77/ })
   const { code, stdout } = await replay(silent.url)
-  expect(stdout).toContain('hang · no answer comes at SELECT 77')
+  expect(stdout).toContain('hang · No response at SELECT 77')
   expect(code).toBe(1)
 })

@@ -21,7 +21,7 @@ test('a run writes its event log and all reports, and the same seed gives the sa
   const [one, two] = [newPlace(), newPlace()]
   const [first, second] = await Promise.all([goldeneye(one, RUN), goldeneye(two, RUN)])
   expect([first.code, second.code]).toEqual([0, 0])
-  expect(first.stdout).toMatch(/^0 findings after 4 cases, /)
+  expect(first.stdout).toMatch(/^ *verdict {2}0 findings after 4 cases, /m)
   expect(first.stderr).toBe('')
   expect(casesOf(one)).toHaveLength(WORKLOADS.length)
   expect(casesOf(two)).toEqual(casesOf(one))

@@ -91,8 +91,6 @@ test('both sides read files by relative and absolute paths', PATIENT, async () =
   ] as const) {
     writeFileSync(script, sql)
     const { stdout } = await goldeneye(place, ['replay', script, '--subject', subject])
-    expect(stdout).toContain(
-      `0 findings after 1 case, ${count} statements (100 % executed on both)`,
-    )
+    expect(stdout).toContain(`0 findings after 1 case, ${count} statements (100% executed on both)`)
   }
 })

@@ -54,12 +54,12 @@ cluster(
     // With this seed, all sessions connect at the same time.
     const storm = ['run', 'attach-storm', '--sessions', '40', '--cases', '1', '--seed', '1']
     const { code, stdout } = await goldeneye(place, [...storm, '--subject', subject])
-    expect(stdout).toMatch(/^0 findings after 1 case, /)
+    expect(stdout).toMatch(/^ *verdict {2}0 findings after 1 case, /m)
     expect(code).toBe(0)
     const refused = '53300: sorry, too many clients already'
     const counted = new RegExp(`connections: .*\\b(\\d+) not opened \\(${refused}\\)`)
     const incident = new RegExp(
-      `attach-storm #0 (\\d+) of \\d+ connections were not opened, so there were fewer than 42 sessions at once: ${refused}`,
+      `attach-storm #0 (\\d+) of \\d+ connection attempts failed, so there were fewer than 42 concurrent sessions: ${refused}`,
     )
     const summary = readFileSync(join(place.folder, 'reports/latest/summary.md'), 'utf8')
     expect(Number(counted.exec(summary.replaceAll('\\', ''))?.[1])).toBeGreaterThan(0)
@@ -74,6 +74,6 @@ test('rejects a --postgres-dir without PostgreSQL', async () => {
   const args = ['run', '--subject', 'postgres:sync', '--postgres-dir', place.folder, '--cases', '1']
   expectUsageError(place, await goldeneye(place, args), {
     says: 'The target postgres:sync cannot be started: there is no PostgreSQL in ',
-    next: 'give the folder that holds bin/initdb and bin/postgres',
+    next: 'pass the folder that contains bin/initdb and bin/postgres',
   })
 })

@@ -6,7 +6,7 @@ import { expectUsageError, goldeneye, newPlace } from './cli.js'
 
 const FEW = ['PIVOT', 'MERGE INTO', 'list_sum', 'read_csv'].flatMap((name) => ['--feature', name])
 
-test('writes the SQL contract of an endpoint, and reports changes with --against', async () => {
+test('writes the SQL contract of a server, and reports changes with --against', async () => {
   const place = newPlace()
   const { port } = await startServer()
   const subject = ['--subject', `postgres://u@127.0.0.1:${port}/d`]
@@ -33,8 +33,8 @@ test('writes the SQL contract of an endpoint, and reports changes with --against
 test.each([
   [['--feature', 'PIVOTT'], 'DuckDB has no feature "PIVOTT"', 'did you mean PIVOT?'],
   [['--against', 'none.json'], 'there is no contract file none.json', '--output'],
-  [['--against', 'newer.json'], 'by a newer goldeneye (format 9', 'write the file again'],
-  [['--output', 'newer.json'], 'newer.json exists', '--force'],
+  [['--against', 'newer.json'], 'by a newer goldeneye (format 9', 'regenerate the file'],
+  [['--output', 'newer.json'], 'newer.json already exists', '--force'],
 ])('%j is a usage error', async (args, says, next) => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'newer.json'), '{"goldeneye": "contract 9"}')

@@ -63,14 +63,26 @@ const NEWER = '{"goldeneye": "profile 9"}'
 
 test.each([
   [['probe', 'types', '--type', 'DAET'], 'there is no type "DAET"', 'did you mean DATE?'],
-  [['probe', 'types', '--values', 'x'], '--values "x" is no whole number', '--values 10'],
-  [['probe', 'types', '--subject', 'duckdb'], 'has no wire to probe', 'give --subject lab'],
-  [['probe', 'types', '--html', 'newer.json'], 'newer.json exists', '--force'],
+  [['probe', 'types', '--values', 'x'], '--values "x" is not a whole number', '--values 10'],
+  [
+    ['probe', 'types', '--subject', 'duckdb'],
+    'has no wire protocol to probe',
+    'give --subject lab',
+  ],
+  [['probe', 'types', '--html', 'newer.json'], 'newer.json already exists', '--force'],
   [['probe', 'profile', '--against', 'none.json'], 'there is no profile file', '--output'],
-  [['probe', 'profile', '--against', 'broken.json'], 'broken.json is no JSON', '--output'],
-  [['probe', 'profile', '--against', 'newer.json'], 'by a newer goldeneye (format 9', 'write the'],
-  [['probe', 'profile', '--output', 'newer.json'], 'nothing is overwritten', '--output'],
-  [['run', '--subject', URL, '--profile', './broken.json'], 'broken.json is no JSON', '--output'],
+  [['probe', 'profile', '--against', 'broken.json'], 'broken.json is not valid JSON', '--output'],
+  [
+    ['probe', 'profile', '--against', 'newer.json'],
+    'by a newer goldeneye (format 9',
+    'regenerate the file',
+  ],
+  [['probe', 'profile', '--output', 'newer.json'], 'newer.json already exists', '--output'],
+  [
+    ['run', '--subject', URL, '--profile', './broken.json'],
+    'broken.json is not valid JSON',
+    '--output',
+  ],
   [['probe', 'type'], "unknown command 'type'", 'did you mean types?'],
 ])('%j is a usage error', async (args, says, next) => {
   const place = newPlace()

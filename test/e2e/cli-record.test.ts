@@ -72,8 +72,8 @@ test('rejects an address in use, an unreachable server and an invalid URL', asyn
   const record = (to: string, listen: string) =>
     goldeneye(place, ['record', '--to', to, '--listen', listen])
   expectUsageError(place, await record(`postgres://127.0.0.1:${server}`, `127.0.0.1:${port}`), {
-    says: `another program listens on 127.0.0.1:${port}`,
-    next: 'name another address with --listen',
+    says: `127.0.0.1:${port} is already in use`,
+    next: 'choose a different address with --listen',
   })
   await new Promise((resolve) => taken.close(resolve))
   expectUsageError(place, await record(`postgres://127.0.0.1:${port}`, '127.0.0.1:0'), {
@@ -81,7 +81,7 @@ test('rejects an address in use, an unreachable server and an invalid URL', asyn
     next: '',
   })
   expectUsageError(place, await record('shop', '127.0.0.1:0'), {
-    says: '--to shop is no URL of a server',
+    says: '--to shop is not a server URL',
     next: 'postgres://host:5432',
   })
 })

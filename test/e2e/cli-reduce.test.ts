@@ -26,9 +26,9 @@ test('an interrupted reduce prints the smallest case so far and keeps its journa
   const first = await running.ended
   expect(first.code).toBe(130)
   expect(first.stdout).toContain(SHOWS)
-  expect(first.stderr).toContain('not minimal, it was stopped before')
+  expect(first.stderr).toContain('not minimal, the reduction stopped early')
   expect(first.stderr).toContain(
-    `to go on: npx --no-install goldeneye reduce long.sql ${ON_VECTORS.join(' ')}`,
+    `to resume: npx --no-install goldeneye reduce long.sql ${ON_VECTORS.join(' ')}`,
   )
   const known = answers().length
   // test/unit/reduce/speculation.test.ts checks that resuming from these results gives the same case.
@@ -42,5 +42,5 @@ test('reduce names the previous finding id, and counts the statements of a batch
   writeFileSync(join(place.folder, 'a.case.sql'), header + batch)
   const { stderr } = await start(place, ['reduce', 'a.case.sql', ...ON_VECTORS]).ended
   expect(stderr).toContain('1 → 1 step, 3 → 1 statement')
-  expect(stderr).toContain('its file says GE-00c0ffee')
+  expect(stderr).toContain('the input file has the id GE-00c0ffee')
 })

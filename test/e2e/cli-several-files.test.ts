@@ -18,7 +18,9 @@ test('one mismatch in several files is one finding, which fails each of them unt
   const { code, stdout } = await replay()
   expect(code).toBe(1)
   expect(stdout).toContain('2 findings after 4 cases')
-  expect(stdout).toMatch(/DATE.* described as text.*DOUBLE.* described as text/s)
+  expect(stdout).toMatch(
+    /Wrong column type: expected DATE, got text.*Wrong column type: expected DOUBLE, got text/s,
+  )
   expect(stdout).toContain(' is also in days.sql:2\n')
   expect(stdout).toMatch(/ replay .*case\.sql --subject \S+ --timeout 5m\n/)
   const junit = readFileSync(join(place.folder, 'o/latest/junit.xml'), 'utf8')

@@ -68,7 +68,7 @@ test('reports a wrong candidate once, without application data', async () => {
   running.kill('SIGINT')
   const { code, stdout } = await running.ended
   expect(stdout).toContain('1 finding after 1 case')
-  expect(stdout).toContain('shows in 7 statements')
+  expect(stdout).toContain('occurs in 7 application statements')
   expect(stdout).toMatch(/confirmed 2\/2/)
   expect(stdout).not.toContain('5.5')
   expect(code).toBe(1)
@@ -81,16 +81,16 @@ test('rejects the production database as the candidate, a busy port and an inval
   const shadow = (...more: readonly string[]) =>
     goldeneye(place, ['shadow', '--to', to, '--listen', '127.0.0.1:0', ...more])
   const same = await shadow('--compare', to)
-  expect(same.stderr).toContain('--compare is the database of --to')
+  expect(same.stderr).toContain('--compare and --to are the same database')
   expect(same.code).toBe(2)
   const alias = await shadow('--compare', `postgres://app@localhost:${port}/alias`)
-  expect(alias.stderr).toContain('--compare is the database of --to')
+  expect(alias.stderr).toContain('--compare and --to are the same database')
   // The busy port is reported because shadow listens first, so that applications can connect during
   // the table comparison.
   const taken = await shadow('--compare', to, '--listen', `${port}`)
-  expect(taken.stderr).toContain('another program listens')
+  expect(taken.stderr).toContain('is already in use')
   expectUsageError(newPlace(), await shadow('--compare', 'lab', '--sample', '0%'), {
-    says: '--sample 0% is no share',
+    says: '--sample 0% is not a valid percentage',
     next: '--sample 10%',
   })
 })
@@ -162,7 +162,7 @@ test('server-generated values are copied to the candidate or excluded from compa
   running.kill('SIGINT')
   const { stdout } = await running.ended
   expect(stdout).toContain('0 findings')
-  expect(stdout).toMatch(/random values or numbers: page\.seen$/m)
+  expect(stdout).toMatch(/random values or ids: page\.seen$/m)
   expect((await copy.query(made)).rows).toEqual(today.rows)
 })
 
@@ -182,7 +182,7 @@ CREATE TRIGGER fill BEFORE INSERT ON b FOR EACH ROW EXECUTE FUNCTION fill()`)
   const both = async () => (await copy.query('SELECT a.n + b.n AS n FROM a, b')).rows
   await expect.poll(both, { timeout: 600_000 }).toEqual([{ n: 3 }])
   running.kill('SIGINT')
-  expect((await running.ended).stdout).toMatch(/0 findings.*its disk is full/s)
+  expect((await running.ended).stdout).toMatch(/its disk is full.*\n *verdict {2}0 findings/s)
 })
 
 test('Ctrl-C before the comparison starts exits 130, not as an internal error', async () => {

@@ -153,7 +153,7 @@ test('clean detaches a leftover database that all clients are using', TIMEOUT, a
   await ask(server, `ATTACH ':memory:' AS ${name}`)
   await ask(server, `USE ${name}`)
   const { stdout } = await clean(server)
-  expect(stdout).toContain('1 name removed, 0 left')
+  expect(stdout).toContain('1 object removed, 0 left')
   expect(await ask(server, 'SELECT current_database() AS place')).toEqual([{ place: 'memory' }])
 })
 
@@ -181,6 +181,6 @@ test(
     const { code, stdout, stderr } = await goldeneye(newPlace(), run)
     expect(code, stdout + stderr).toBe(0)
     expect(stdout).toContain('0 findings after 1 case')
-    expect(stdout + stderr).toMatch(/transactions.* there cannot be several sessions at once/)
+    expect(stdout + stderr).toMatch(/transactions.* concurrent sessions are not supported/)
   },
 )

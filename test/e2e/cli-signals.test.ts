@@ -45,7 +45,7 @@ test.each([
   const ended = await running.ended
   expect(ended.code).toBe(code)
   expect(ended.stdout).toContain(`stopped by ${signal}`)
-  expect(ended.stderr).toContain('once more ends at once')
+  expect(ended.stderr).toContain('press Ctrl-C again to exit immediately')
   expect(eventsOf(place).at(-1)).toMatchObject({ type: 'run-finished', exitCode: code })
   expect(readdirSync(runFolder(place) ?? '')).toEqual(expect.arrayContaining(REPORTS))
   expect(children.length).toBeGreaterThan(1)
@@ -79,7 +79,7 @@ test.each([
   'known check --known known',
   'known add known/a.case.sql --known other --issue https://example.com/1 --reason flaky',
   'export known/a.case.sql --format issue',
-])('SIGINT in `%s` ends the statement, and leaves nothing on the endpoint', async (line) => {
+])('SIGINT in `%s` ends the statement, and leaves nothing on the server', async (line) => {
   const place = newPlace()
   mkdirSync(join(place.folder, 'known'))
   writeFileSync(join(place.folder, 'known', 'a.case.sql'), ACCEPTED)
@@ -88,7 +88,7 @@ test.each([
   await until(running, () => isSent(place) || undefined)
   running.kill('SIGINT')
   const { code, stdout, stderr } = await running.ended
-  expect(stderr).toMatch(/^[^\n]*once more ends at once[^\n]*\n$/)
+  expect(stderr).toMatch(/^[^\n]*press Ctrl-C again to exit immediately[^\n]*\n$/)
   expect([code, stdout]).toEqual([130, ''])
   const left = await goldeneye(place, ['clean', '--dry-run', ...subject])
   expect([left.code, left.stdout]).toEqual([0, expect.stringMatching(/^nothing on /)])
@@ -101,14 +101,17 @@ test('a second SIGINT exits immediately, even in the middle of a statement', asy
   await until(running, () => (isSent(place) ? true : undefined))
   const children = duckdbChildren(running.pid)
   running.kill('SIGINT')
-  await until(running, () => running.printed().includes('once more ends at once') || undefined)
+  await until(
+    running,
+    () => running.printed().includes('press Ctrl-C again to exit immediately') || undefined,
+  )
   running.kill('SIGINT')
   expect((await running.ended).code).toBe(130)
   expect(children).toHaveLength(2)
   await untilGone(children)
 })
 
-test('kill -9 of the command: no child and no folder is left behind, also in the middle of a statement', async () => {
+test('kill -9 in the middle of a statement leaves no child process or folder behind', async () => {
   const place = newPlace()
   writeEndlessCase(place)
   const running = start(place, ['replay', 'endless.sql', '--timeout', '10m', '--subject', 'lab'])

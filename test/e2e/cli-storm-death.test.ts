@@ -16,10 +16,14 @@ test('reports a server that crashes in a storm and stays down, along with the wa
     await lab.kill('n1')
     const { code, stdout } = await running.ended
     expect(code).toBe(1)
-    expect(stdout).toMatch(/^1 finding .* crash · the server ends under concurrent clients\n/s)
+    expect(stdout).toMatch(
+      / crash · The server ends under concurrent clients\n.*\n *verdict {2}1 finding /s,
+    )
     const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')
     expect(page).toMatch(/attach-storm #0: 6 sessions in /)
-    expect(stdout).toMatch(/it stopped answering anybody: .*(?:refused|closed|RESET)/)
+    expect(stdout).toMatch(
+      /the server stopped responding to all clients: .*(?:refused|closed|RESET)/,
+    )
     expect(groups().length).toBeGreaterThan(1)
   } finally {
     await lab.close()
@@ -38,7 +42,7 @@ test('names the one of three servers that dies in a storm, and does not blame th
     await lab.kill('n2')
     const { stdout } = await running.ended
     expect(stdout).toContain('0 findings after 1 case')
-    expect(stdout).toMatch(/in attach-storm #0 \d+ of \d+ connections were not opened/)
+    expect(stdout).toMatch(/in attach-storm #0 \d+ of \d+ connection attempts failed/)
     expect(stdout).toContain(`Nothing listens on ${addresses[1]}`)
   } finally {
     await lab.close()

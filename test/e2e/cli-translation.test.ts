@@ -32,7 +32,7 @@ SELECT color, tails[2] FROM kites;`
 
 test('a migration with a clock default and an indexed table runs on the default targets', async () => {
   const { code, stdout } = await runOn(MIGRATION, ['replay', 'boats.sql'])
-  expect(stdout).toContain('100 % executed')
+  expect(stdout).toContain('100% executed')
   expect(code).toBe(0)
 })
 
@@ -114,7 +114,7 @@ if ('reason' in postgres) {
       const sides = ['--reference', 'ducklake', '--subject', `ducklake:${url}`]
       const flags = ['--extension-dir', extensions.folder, '--timeout', '5m']
       const { code, stdout } = await runOn(LAKE_TEST, ['replay', 'bay.test', ...sides, ...flags])
-      expect(stdout).toContain('3 statements (100 % executed')
+      expect(stdout).toContain('3 statements (100% executed')
       expect(code).toBe(0)
       const stray = `${LAKE_TEST}\n\nstatement maybe\nDELETE FROM meta.public.orders`
       expect((await runOn(stray, ['replay', 'bay.test', ...sides, ...flags])).stdout).toContain(

@@ -15,7 +15,7 @@ test('compares with a library file of a different version', async () => {
   const place = newPlace()
   const file = queries(place, 'CREATE TABLE t AS SELECT 1 AS i;', 'FROM t;')
   const { code, stdout, stderr } = await goldeneye(place, ['upgrade', '--to', OTHER_LIBRARY, file])
-  expect(stdout).toContain('0 findings after 1 case, 2 statements (100 % executed on both)')
+  expect(stdout).toContain('0 findings after 1 case, 2 statements (100% executed on both)')
   expect(stderr).toMatch(/role=reference name=duckdb version=v1\.5\.6/)
   expect(stderr).toMatch(/role=subject name=\S+ version=v1\.5\.5/)
   expect(code).toBe(0)
@@ -28,11 +28,11 @@ test('installs a version from npm only once', async ({ skip }) => {
   const upgrade = ['upgrade', '--from', '1.4.4', '--to', '1.5.6', file]
   const first = await goldeneye(place, upgrade, cache)
   if (/cannot be installed/.test(first.stderr)) skip(first.stderr)
-  expect(first.stdout).toContain('1 finding after 1 case, 2 statements (50 % executed on both)')
-  expect(first.stdout).toContain('DuckDB 1.4.4 is installed once')
+  expect(first.stdout).toContain('1 finding after 1 case, 2 statements (50% executed on both)')
+  expect(first.stdout).toMatch(/installing DuckDB 1\.4\.4 into .* \(first use only\)/)
   const second = await goldeneye(place, upgrade, cache)
   expect(second.stdout).toContain('1 finding after 1 case')
-  expect(second.stdout).not.toContain('is installed once')
+  expect(second.stdout).not.toContain('installing DuckDB')
 })
 
 test('bisect finds the first version with a different result', async () => {
@@ -44,7 +44,7 @@ test('bisect finds the first version with a different result', async () => {
   const offline = { XDG_CACHE_HOME: cache, npm_config_offline: 'true' }
   const changed = queries(place, 'SELECT 1;', 'SELECT library_version FROM pragma_version();')
   const found = await goldeneye(place, ['bisect', changed, '--from', '1.5.5'], offline)
-  expect(found.stdout).toContain('duckdb@1.5.6 is the first version with another answer')
+  expect(found.stdout).toContain('duckdb@1.5.6 is the first version with different results')
   expect(found.stdout).toContain('other values; line 2')
   expect(found.code).toBe(1)
   const same = await goldeneye(
@@ -52,7 +52,7 @@ test('bisect finds the first version with a different result', async () => {
     ['bisect', queries(place, 'SELECT 1;'), '--from', '1.5.5'],
     offline,
   )
-  expect(same.stdout).toContain('duckdb@1.5.6 gives the same answers as duckdb@1.5.5')
+  expect(same.stdout).toContain('duckdb@1.5.6 returns the same results as duckdb@1.5.5')
   expect(same.code).toBe(0)
 })
 
@@ -65,9 +65,13 @@ test('counts how often each change occurs in a file', async () => {
 })
 
 test.each([
-  [['--to', '1.5'], 'names no version of DuckDB', 'write all three numbers'],
+  [['--to', '1.5'], 'is not a DuckDB version', 'write all three numbers'],
   [['--to', 'no/libduckdb.so'], 'there is no library no/libduckdb.so', 'libduckdb.so'],
-  [['--to', '1.5.6', '--seed', '1', 'q.sql'], '--seed is for generated queries', 'Leave it out'],
+  [
+    ['--to', '1.5.6', '--seed', '1', 'q.sql'],
+    '--seed applies only to generated queries',
+    'Omit either the flag',
+  ],
 ])('%j is a usage error', async (args, says, next) => {
   const place = newPlace()
   expectUsageError(place, await goldeneye(place, ['upgrade', ...args]), { says, next })

@@ -40,5 +40,5 @@ USE memory; DETACH crm;`
   writeFileSync(join(place.folder, 'use.sql'), script)
   const url = `postgres://u@127.0.0.1:${server.port}/db`
   const { stdout } = await goldeneye(place, ['replay', 'use.sql', '--subject', url])
-  expect(stdout).toContain('0 findings after 1 case, 41 statements (100 % executed on both)')
+  expect(stdout).toContain('0 findings after 1 case, 41 statements (100% executed on both)')
 })

@@ -38,13 +38,13 @@ test('a custom workload and oracle work in a separate project', () => {
 
   expect(goldeneye('list', 'workloads').stdout).toMatch(/^money +Transfers between accounts/m)
   const clean = goldeneye('run', 'money', '--subject', 'duckdb', '--cases', '5', '--seed', '1')
-  expect(clean.stdout).toMatch(/^0 findings after 5 cases, /)
+  expect(clean.stdout).toMatch(/^ *verdict {2}0 findings after 5 cases, /m)
   expect(clean.code).toBe(0)
 
   const mutant = 'lab:mutant=rollback-ignored,nodes=1'
   const only = ['--oracle', 'no-money-lost', '--max-findings', '1', '--seed', '1', '--cases', '20']
   const found = goldeneye('run', 'money', '--subject', mutant, ...only)
-  expect(found.stdout).toMatch(/broken invariant · the accounts hold \d+, and not 1000/)
+  expect(found.stdout).toMatch(/broken invariant · The accounts hold \d+, and not 1000/)
   expect(found.code).toBe(1)
 
   const program = node('campaign.js')

@@ -21,7 +21,7 @@ test('a lab in the background: up, status, kill, pause, down', async () => {
   const up = await labUp({ directory, nodes: 3, mutants: ['entry-skipped'] })
   expect(up.mutants).toEqual(['entry-skipped'])
   expect(statSync(join(directory, 'lab.json')).mode & 0o777).toBe(0o600)
-  await expect(labUp({ directory })).rejects.toThrow('a lab is up')
+  await expect(labUp({ directory })).rejects.toThrow('a lab is already running')
   const killed = await labAct('kill', up.leader ?? '', directory)
   expect(killed.leader).not.toBe(up.leader)
   expect(killed.nodes.map(({ state }) => state).sort()).toEqual(['down', 'up', 'up'])

@@ -352,7 +352,7 @@ test('a node that cannot load the snapshot fails to start with an error', async 
   const file = join(place, name)
   const right = readFileSync(file)
   writeFileSync(file, 'something else')
-  await expect(lab.restart(first)).rejects.toThrow(/n\d does not start: .*not a valid DuckDB/)
+  await expect(lab.restart(first)).rejects.toThrow(/n\d failed to start: .*not a valid DuckDB/)
   expect((await lab.status()).find(({ name: node }) => node === first)?.state).toBe('damaged')
   writeFileSync(file, right)
   await lab.restart(first)

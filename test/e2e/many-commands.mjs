@@ -1,18 +1,19 @@
-// Runs the compiled command for one command line after the other. Most commands of the tests end within milliseconds once the
-// program is loaded, and loading it takes a second of processor time.
+// Runs the compiled CLI for many command lines, one at a time. Loading it takes a second of CPU time,
+// while most commands in the tests finish within milliseconds.
 import { pathToFileURL } from 'node:url'
 
 const main = pathToFileURL(process.argv[2]).href
 const WATCHED = [process, process.stdout, process.stderr]
 const EVENTS = ['uncaughtException', 'SIGINT', 'SIGTERM', 'error']
 
-/** The code with which Node ends a program that waits for what never comes. */
+/** Node's exit code for a top-level await that never settles. */
 const UNSETTLED = 13
 
 let count = 0
 let running
 
-// The last line of the command ends its process, whatever is open. Here only a command that has closed everything ends.
+// The CLI ends with process.exit(), even if handles are open. Ignore that call, so that a command
+// finishes only after it has closed everything.
 const { exit } = process
 process.exit = (...code) => (code.length > 0 ? exit(...code) : undefined)
 
@@ -24,14 +25,14 @@ process.on('message', ({ cwd, args, env }) => {
   process.exitCode = undefined
   count += 1
   running = { listeners: listeners(), isSettled: false }
-  // Nothing but the command itself keeps this process going now.
+  // From now on, only the command keeps this process alive.
   process.channel.unref()
   void import(`${main}?${count}`).then(() => {
     running.isSettled = true
   })
 })
 
-// Here a process of its own would end: the command has closed and stopped all that it has opened and started.
+// A dedicated process would exit here, because the command has closed all its handles.
 process.on('beforeExit', () => {
   if (running === undefined) return
   const code = running.isSettled ? (process.exitCode ?? 0) : UNSETTLED
@@ -42,7 +43,7 @@ process.on('beforeExit', () => {
   process.channel.ref()
   process.chdir('/')
   for (const stream of [process.stdout, process.stderr]) {
-    delete stream.write // The command's own: it changes what is written.
+    delete stream.write // Remove the CLI's output filter.
     stream.write('\0')
   }
   process.send(code)
