@@ -63,11 +63,15 @@ test('rejects truncated, altered and extended blobs', () => {
 
 test.each([
   ['ge2:AAAA', 'was made by a newer goldeneye', 'update'],
-  [encodeText(SMALL).slice(0, -9), 'is cut', 'copy it whole'],
-  [`${encodeText(SMALL).slice(0, 40)}…`, 'holds "…"', 'copy it whole'],
-  ['GE1:AAAA', 'is no blob', 'copy it whole'],
-  ['ge1:', 'is cut', 'copy it whole'],
-  [encodeText(SMALL).replace(/^ge1:..../, 'ge1:AAAA'), 'checksum', 'copy it whole'],
+  [encodeText(SMALL).slice(0, -9), 'is truncated', 'copy the whole blob'],
+  [
+    `${encodeText(SMALL).slice(0, 40)}…`,
+    'contains the invalid character "…"',
+    'copy the whole blob',
+  ],
+  ['GE1:AAAA', 'is not a case blob', 'copy the whole blob'],
+  ['ge1:', 'is truncated', 'copy the whole blob'],
+  [encodeText(SMALL).replace(/^ge1:..../, 'ge1:AAAA'), 'checksum', 'copy the whole blob'],
 ])('%s: %s', (blob, says, next) => {
   expect.assertions(2)
   try {

@@ -118,22 +118,25 @@ test('CRLF line endings parse like LF', () => {
 })
 
 test.each([
-  ['-- goldeneye case 2\nSELECT 1;', 'x:1: case format 2 is not known.'],
+  ['-- goldeneye case 2\nSELECT 1;', 'x:1: case format 2 is not supported.'],
   ['-- goldeneye case 1\n-- from: nowhere\nSELECT 1;', 'x:2: this header line is malformed.'],
   [
     '-- goldeneye case 1\n-- also: ["DATE: lost (csv)"]\nSELECT 1;',
     'x:2: this header line is malformed.',
   ],
   ['-- goldeneye case 1\n-- @sesion b\nSELECT 1;', 'x:2: @sesion is not a directive.'],
-  ['-- @session\nSELECT 1;', 'x:1: "" is no value of @session.'],
-  ['-- @node near\nSELECT 1;', 'x:1: "near" is no value of @node.'],
+  ['-- @session\nSELECT 1;', 'x:1: "" is not a valid value for @session.'],
+  ['-- @node near\nSELECT 1;', 'x:1: "near" is not a valid value for @node.'],
   ['SELECT 1;\n-- @node leader', 'x:2: @node after a step of its session.'],
-  ['-- @params INTEGER\nSELECT 1;', 'x:1: "INTEGER" is no value of @params.'],
-  ["-- @params 'x'\nSELECT 1;", `x:1: "'x'" is no value of @params.`],
-  ['-- @expect failure\nSELECT 1;', 'x:1: "failure" is no value of @expect.'],
-  ['-- @compare rows=some\nSELECT 1;', 'x:1: "rows=some" is no value of @compare.'],
-  ['-- @delivery fast\nSELECT 1;', 'x:1: "fast" is no value of @delivery.'],
-  ['-- @delivery extended fetch=0\nSELECT 1;', 'x:1: "extended fetch=0" is no value of @delivery.'],
+  ['-- @params INTEGER\nSELECT 1;', 'x:1: "INTEGER" is not a valid value for @params.'],
+  ["-- @params 'x'\nSELECT 1;", `x:1: "'x'" is not a valid value for @params.`],
+  ['-- @expect failure\nSELECT 1;', 'x:1: "failure" is not a valid value for @expect.'],
+  ['-- @compare rows=some\nSELECT 1;', 'x:1: "rows=some" is not a valid value for @compare.'],
+  ['-- @delivery fast\nSELECT 1;', 'x:1: "fast" is not a valid value for @delivery.'],
+  [
+    '-- @delivery extended fetch=0\nSELECT 1;',
+    'x:1: "extended fetch=0" is not a valid value for @delivery.',
+  ],
   [
     'SELECT 1;\n-- @expect ok\n',
     'x:2: this directive has no statement before the end of the file.',
@@ -143,7 +146,7 @@ test.each([
     'x:1: this directive has no statement before @session.',
   ],
   ['SELECT 1\n-- @session b\n;', 'x:2: a directive inside a statement.'],
-  ['SELECT 1; -- @expect ok\nSELECT 2;', 'x:1: a directive behind a statement.'],
+  ['SELECT 1; -- @expect ok\nSELECT 2;', 'x:1: a directive follows a statement on the same line.'],
   ['SELECT 1;\n-- @batch\nSELECT 2;', 'x:2: @batch without its text and @end.'],
   ['SELECT 1;\n-- @end', 'x:2: @end without @batch.'],
   ["SELECT 1;\nSELECT 'a;\n", 'x:2: a quote or comment opens here and never ends.'],

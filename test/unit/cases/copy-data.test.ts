@@ -87,6 +87,6 @@ test('an older case file without an end marker has no COPY data', () => {
 
 test.each(['hex 0', 'hex xx', 'text', '"open'])('-- @data %s is rejected', (value) => {
   expect(() => parseCase(`SELECT 1;\n-- @data ${value}\nCOPY t FROM STDIN;`, 'x.sql')).toThrow(
-    `x.sql:2: "${value}" is no value of @data`,
+    `x.sql:2: "${value}" is not a valid value for @data`,
   )
 })

@@ -15,6 +15,6 @@ test.runIf(process.platform === 'linux')(
       })
     }
     expect(exitCode).toBe(EXIT.inconclusive)
-    expect(said).toMatch(/^goldeneye: the disk is full: [^\n]+\n {2}next: make room there[^\n]+\n$/)
+    expect(said).toMatch(/^goldeneye: the disk is full: [^\n]+\n {2}next: free up space[^\n]+\n$/)
   },
 )

@@ -67,7 +67,7 @@ test.each([
   writeFileSync(script, text)
   const flags = { ...targets, known: `${script}.known`, issue: '#7', reason: 'no', quiet: true }
   const { code, stderr } = await printedBy(() => knownAdd(script, flags))
-  expect([code, stderr.includes('also from another fault')]).toEqual([0, isWarned])
+  expect([code, stderr.includes('even if a different bug causes it')]).toEqual([0, isWarned])
 })
 
 test('a known difference is counted instead of reported, and becomes stale after a fix', async () => {
@@ -93,7 +93,7 @@ test('a known difference is counted instead of reported, and becomes stale after
   expect(accepted).toMatch(/^SELECT '' AS empty;$/m)
   expect(await add({ issue: '#8', reason: 'again' })).toEqual([
     0,
-    `this is a known difference already: ${path}`,
+    `this is already a known difference: ${path}`,
   ])
   expect(readdirSync(known)).toHaveLength(1)
 

@@ -41,11 +41,11 @@ test.each([
   ["throw new Error('no database')", /cannot be loaded: no database/],
   [
     `export default { workloads: [{ name: 'x', requires: ['schemmas'], features: [], plan() {} }] }`,
-    /the workload x requires "schemmas", which is no capability/,
+    /the workload x requires "schemmas", which is not a capability/,
   ],
   [
     `export default { workloads: [{ name: 'x', leavesOut: { portal: 'pages' }, plan() {} }] }`,
-    /the workload x names in leavesOut "portal", which is no capability/,
+    /the workload x names in leavesOut "portal", which is not a capability/,
   ],
 ])('a config file with %s is rejected with a reason', async (text, reason) => {
   await expect(prepareConfig(written('goldeneye.config.mjs', text))).rejects.toThrow(reason)
@@ -57,7 +57,7 @@ test.each([
     "plan: () => { throw new Error('no table') }",
     /own-a failed: no table \(own\.config\.ts, line 2\)/,
   ],
-  ['own-b', 'plan: () => 1', /own-b failed: plan\(\) returns no fast-check arbitrary/],
+  ['own-b', 'plan: () => 1', /own-b failed: plan\(\) did not return a fast-check arbitrary/],
   [
     'own-c',
     'plan: () => fc.constant({ steps: [] })',

@@ -40,8 +40,8 @@ test.each([
   ['{"targets": {"p": {"kind": "pgg"}}}', 'targets.p'],
   ['{"targets": {"p": {"kind": "pg", "url": "http://h"}}}', 'targets.p.url: must begin with'],
   ['{"targets": {"l": {"kind": "lab", "nodes": 99}}}', 'targets.l.nodes: '],
-  ['', 'FILE is no JSON'],
-  ['{\n\n"a" 1}', 'FILE is no JSON (line 3)'],
+  ['', 'FILE is not valid JSON'],
+  ['{\n\n"a" 1}', 'FILE is not valid JSON (line 3)'],
   [
     '{"seed": 12345678901234567890}',
     'FILE is not a valid config: seed: is too large for a JSON number',

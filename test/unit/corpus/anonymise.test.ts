@@ -163,7 +163,7 @@ SELECT $1, $2, $3;`
   test('reports which literals it kept', () => {
     const { kept } = anonymizeCase(parseCase('SELECT 22 LIMIT 33;\nSET threads = 2;', 'x'), swap)
     expect(kept).toEqual([
-      { what: 'numbers of rows', count: 1 },
+      { what: 'row counts', count: 1 },
       { what: 'settings', count: 1 },
     ])
   })

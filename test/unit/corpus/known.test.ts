@@ -25,9 +25,9 @@ function text(...lines: readonly string[]): string {
 }
 
 test.each([
-  ['without an issue', [REASON, MATCH], 2, 'a known difference with no issue'],
-  ['without a reason', ['-- from: w seed=1 index=0', KNOWN, MATCH], 3, 'with no reason'],
-  ['without a match', [KNOWN, REASON], 2, 'with nothing that it covers'],
+  ['without an issue', [REASON, MATCH], 2, 'this known difference has no issue'],
+  ['without a reason', ['-- from: w seed=1 index=0', KNOWN, MATCH], 3, 'has no reason'],
+  ['without a match', [KNOWN, REASON], 2, 'has no match line'],
   ['with an empty reason', [KNOWN, '-- reason:', MATCH], 3, 'malformed'],
   ['with an empty issue', ['-- known: " "', REASON, MATCH], 2, 'malformed'],
   ['with an invalid expiry date', [KNOWN, REASON, MATCH, '-- expires: 2027-02-30'], 5, 'malformed'],
@@ -54,7 +54,7 @@ test('loads a folder of known differences, rejecting other cases and a missing f
   expect((await loadKnown(folder)).map(({ name }) => name)).toEqual(['b'])
   writeFileSync(join(folder, 'a.case.sql'), text())
   await expect(loadKnown(folder)).rejects.toThrow('a.case.sql:1: ')
-  await expect(loadKnown(join(folder, 'none'))).rejects.toThrow('there is no folder')
+  await expect(loadKnown(join(folder, 'none'))).rejects.toThrow(/folder .*none does not exist/)
 })
 
 test('round-trips the result ids in `answers`, and treats any other text there as a comment', () => {

@@ -34,7 +34,7 @@ test('uses another encoding only if the file or the user names it', () => {
   expect(decodeText(plain, 'a.sql', { encoding: 'cp1252' })).toContain("'caf\u00e9'")
   expect(decodeText(plain, 'a.sql', { encoding: 'WIN1251' })).toContain("'caf\u0439'")
   expect(() => decodeText(plain, 'a.sql')).toThrow('a.sql:2: this is not UTF-8 text')
-  expect(() => decodeText(plain, 'a.sql', { encoding: 'x' })).toThrow('"x" is not known')
+  expect(() => decodeText(plain, 'a.sql', { encoding: 'x' })).toThrow('Unknown encoding "x"')
   expect(() => decodeText(Buffer.from('PK\u0003\u0004'), 'a.csv')).toThrow('ZIP archive')
 })
 

@@ -79,7 +79,7 @@ test('a folder that cannot be written is a usage error that leaves nothing behin
 })
 
 test.skipIf(process.platform !== 'linux')('rejects a folder in /proc without hanging', () => {
-  expect(() => open('/proc/goldeneye/reports')).toThrow(/no folder can be made there/)
+  expect(() => open('/proc/goldeneye/reports')).toThrow(/the folder cannot be created/)
 })
 
 test('creates missing parent folders', () => {

@@ -9,7 +9,7 @@ const past = toPastRun(summarize(syntheticRun()), 'a-run/index.html')
 
 /**
  * Builds one run per character: the finding is seen (x), flaky (~), known (a) or not seen (-), or
- * the endpoint is lost (?).
+ * the server is unreachable (?).
  */
 function runsThat(sights: string, seed = '42'): readonly PastRun[] {
   const [finding] = past.findings

@@ -12,7 +12,7 @@ function textOf(busy: number | undefined, config: object = { subject: endpoint }
   return suggestMoreWorkers({ busy, started, ...run })
 }
 
-test('suggests a worker count for a run that mostly waited for the endpoint', () => {
+test('suggests a worker count for a run that mostly waited for the server', () => {
   expect(textOf(0.09)).toBe(
     'goldeneye spent 91% of the time waiting for the server: --workers 4 runs up to 4 cases concurrently, with the same verdicts',
   )

@@ -4,7 +4,7 @@ import { loadText } from '../../../src/report/loads.js'
 import { summarize } from '../../../src/report/summary.js'
 import { HOSTILE, interruptedStormRun } from './synthetic-run.js'
 
-test('reports wait times and connection failures even if the endpoint was lost', () => {
+test('reports wait times and connection failures even if the server became unreachable', () => {
   const summary = summarize(interruptedStormRun(20))
   expect(summary.loads.map(loadText)).toEqual([
     'attach-storm #0: 21 sessions in 7.0 s, 20 connections (2.9/s), 120 statements (17/s)',

@@ -92,7 +92,7 @@ test('a commit that loses its changes is reported at that step, also in a smalle
   const trial = await tryPlan(PLAN, sides, [catalogInvariants], everywhere)
   const found = mismatchOf(trial)
   if (!found) throw new Error('nothing was found')
-  expect(found.mismatch.summary).toMatch(/^S5 does not hold: .*; seen behind step 10 in session a$/)
+  expect(found.mismatch.summary).toMatch(/^S5 does not hold: .*; seen after step 10 in session a$/)
   const smaller = planOf(...CREATION, ...commit(2).slice(2, 3))
   const signature = signatureOf({ trial, ...found }, duckdb)
   const again = await tryPlan(smaller, sides, [catalogInvariants], everywhere)
@@ -142,8 +142,8 @@ test('a failed check becomes the last statement of the reduced case', async () =
     perturbed: async () => [],
   })
   if (conclusion.kind !== 'finding') throw new Error(conclusion.because)
-  const phases = ['confirming', 'looking for it in simpler cases', 'making it smaller']
-  expect([...new Set(told)]).toEqual([...phases, 'asking whose fault it is'])
+  const phases = ['confirming', 'trying simpler cases', 'reducing']
+  expect([...new Set(told)]).toEqual([...phases, 'finding the component at fault'])
   const { plan } = conclusion.case
   const last = plan.steps.at(-1)
   const sql = last?.kind === 'statement' ? last.statement.sql : ''

@@ -42,7 +42,7 @@ const client = defineProgram({
 async function findingsOf(sent: Plan, lanes = 1, mode?: 'alone' | 'screened') {
   const { port } = await startServer()
   const subjects: PgTarget[] = []
-  // Open them sequentially, because each probes the endpoint under the same name.
+  // Open them sequentially, because each probes the server under the same name.
   while (subjects.length < lanes)
     subjects.push(
       await openPgTarget({
@@ -93,7 +93,7 @@ async function findingsOf(sent: Plan, lanes = 1, mode?: 'alone' | 'screened') {
 }
 
 test.each([1, 2])(
-  "a statement that invalidates the endpoint's database is a finding, with %i workers",
+  "a statement that invalidates the server's database is a finding, with %i workers",
   async (lanes) => {
     expect(await findingsOf(plan, lanes, 'alone')).toMatchObject([
       {

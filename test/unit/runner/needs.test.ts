@@ -27,7 +27,7 @@ test.each([
     { extensions: [], files: true },
     has,
     seesNot,
-    'uses files, and nobody said where both sides see the same ones (--subject-files)',
+    'uses files, which needs a folder that both sides can access (--subject-files)',
   ],
 ])('checks the requirements %j', (needs, extensions, sides, because) => {
   expect(findUnmetNeed(needs, extensions, sides)).toBe(because)

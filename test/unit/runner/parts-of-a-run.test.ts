@@ -141,5 +141,5 @@ test('merged shards match a single run, even if one shard ran twice', async () =
   expect(shown(all).cases).toEqual(shown(numbered(whole)).cases)
   expect(shown(all).causes).toHaveLength(shown(numbered(whole)).causes.length)
   const other = numbered([{ ...started, seed: '7' }])
-  expect(() => mergeShardLogs([one, other])).toThrow(/no parts of one run: the seed is/)
+  expect(() => mergeShardLogs([one, other])).toThrow(/not shards of the same run: the seed differs/)
 })

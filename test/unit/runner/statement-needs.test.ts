@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { statement } from '../../../src/model/statement.js'
 import { needsOfSteps } from '../../../src/runner/refusals/statement-needs.js'
 
-/** The functions that an endpoint needs for a statement. */
+/** The functions that a server needs for a statement. */
 function functionsOf(sql: string): readonly string[] {
   const step = { kind: 'statement', session: 'a', statement: statement(sql) } as const
   const plan = { sessions: [{ name: 'a', node: 'any' }], steps: [step], features: [] } as const

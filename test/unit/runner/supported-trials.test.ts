@@ -23,7 +23,7 @@ const NO_FUNCTION: Outcome = {
   message: 'Catalog Error: Scalar Function with name list_sum does not exist!',
 }
 
-/** An endpoint that returns this error for matching statements, and records the texts that it receives. */
+/** A server that returns this error for matching statements, and records the texts that it receives. */
 function createRejectingRunner(what: RegExp, answer: Outcome, profile = generic) {
   return createRunner((sql) => (what.test(sql) ? answer : undefined), profile)
 }
@@ -52,9 +52,9 @@ function createRunner(lie: Lie, profile = generic) {
   return run
 }
 
-const REASON = `the endpoint refuses the function list_sum: ${NO_FUNCTION.message}`
+const REASON = `the server rejects the function list_sum: ${NO_FUNCTION.message}`
 
-describe('a statement that an unknown endpoint rejects', () => {
+describe('a statement that an unknown server rejects', () => {
   test('is skipped in its case, and not sent again', async () => {
     const run = createRejectingRunner(/list_sum/, NO_FUNCTION)
     const first = await run('SELECT 1; SELECT list_sum([1, 2]); SELECT [3];')
@@ -85,7 +85,7 @@ describe('a statement that an unknown endpoint rejects', () => {
     expect((await run('SELECT 2.5; SELECT 2;')).sent).toEqual(['SELECT 2'])
   })
 
-  test('loses a column whose type the endpoint cannot store', async () => {
+  test('loses a column whose type the server cannot store', async () => {
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'no maps' }
     const run = createRejectingRunner(/MAP\(/, answer)
     const sql = `CREATE TABLE t (a INTEGER, m MAP(VARCHAR, INTEGER));
@@ -94,7 +94,7 @@ SELECT a FROM t;`
     const { found, reasons, sent } = await run(sql)
     expect({ found, reasons, last: sent.slice(-3) }).toEqual({
       found: undefined,
-      reasons: ['1 the endpoint does not store the type MAP(VARCHAR, INTEGER)'],
+      reasons: ['1 the server cannot store the type MAP(VARCHAR, INTEGER)'],
       last: ['CREATE TABLE t (a INTEGER)', 'INSERT INTO t VALUES (1)', 'SELECT a FROM t'],
     })
     expect((await run(sql)).sent).toHaveLength(3)
@@ -112,7 +112,7 @@ SELECT a FROM t;`
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'not yet' }
     const { reasons } = await createRejectingRunner(refused, answer)(sql)
     expect(reasons).not.toEqual([])
-    expect(reasons.join()).not.toContain('does not store')
+    expect(reasons.join()).not.toContain('cannot store')
   })
 
   const lost: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: '' }
@@ -129,7 +129,7 @@ SELECT a FROM t;`
     const run = losingAt(at)
     for (const text of ['1', '2', '32', '42']) await run(before + prepared(text))
     const { found, simplified } = await run(prepared('1'))
-    const because = '3 statements had no proper answer at the delivery prepared'
+    const because = '3 statements got no valid response in protocol mode prepared'
     expect({ found, simplified }).toEqual({
       found: undefined,
       simplified: [{ what: 'statement', because, count: 1 }],
@@ -139,14 +139,14 @@ SELECT a FROM t;`
   test.each([
     ['a statement that fails', 'prepared', 'nothing'],
     ['a row limit', 'prepared fetch=2', '2'],
-    ['the messages of a driver and a statement that fails', 'prepared messages=PDHBE', 'nothing'],
+    ['driver-specific messages and a statement that fails', 'prepared messages=PDHBE', 'nothing'],
   ])(
     'disables its protocol mode only with %s, if only that loses connections',
     async (how, delivery, text) => {
       const run = losingAt(text)
       const lossy = `BEGIN;\n-- @delivery ${delivery}\nSELECT ${text};`
       for (const one of [prepared('1'), lossy, lossy, lossy]) await run(one)
-      const because = `3 statements had no proper answer at the delivery prepared with ${how}`
+      const because = `3 statements got no valid response in protocol mode prepared with ${how}`
       expect((await run(lossy)).simplified).toEqual([{ what: 'statement', because, count: 1 }])
       expect((await run(prepared('1'))).simplified).toEqual([])
     },
@@ -168,7 +168,7 @@ SELECT a FROM t;`
     expect(await run(prepared('1'))).toMatchObject({ simplified: [] })
   })
 
-  test("is a finding if the endpoint lost an argument's type", async () => {
+  test("is a finding if the server lost an argument's type", async () => {
     const message = 'Binder Error: Could not choose a best candidate function for the function call'
     const run = createRejectingRunner(/\+/, { kind: 'error', errorClass: 'binder', message })
     expect(await run('SELECT 1 + 1;')).toMatchObject({ found: 'outcome', reasons: [] })
@@ -207,13 +207,13 @@ describe('learning from isolated statements', () => {
     )(
       `CREATE TABLE t (n INTEGER, v VARCHAR); INSERT INTO t (n, v) VALUES (1, 'a') RETURNING n; SELECT v FROM t;`,
     )
-    expect(reasons).toEqual(['1 the endpoint refuses RETURNING in INSERT: not yet'])
+    expect(reasons).toEqual(['1 the server rejects RETURNING in INSERT: not yet'])
   })
 
   test('blames only the unsupported one of several new functions', async () => {
     const run = createRejectingRunner(/reverse/, unsupported)
     const { reasons } = await run("SELECT upper('a'), lower(reverse('b')), abs(1);")
-    expect(reasons).toEqual(['1 the endpoint refuses the function reverse: not yet'])
+    expect(reasons).toEqual(['1 the server rejects the function reverse: not yet'])
     expect((await run("SELECT reverse('c'); SELECT upper('d');")).sent).toEqual([
       "SELECT upper('d')",
     ])
@@ -239,7 +239,7 @@ describe('learning from isolated statements', () => {
   test('skips only the statement if no edit isolates a feature', async () => {
     const run = createRejectingRunner(/99/, unsupported)
     const { reasons } = await run('SELECT 1; SELECT abs(1), abs(2), abs(3), 99;')
-    expect(reasons).toEqual(['1 the endpoint refuses a statement: not yet'])
+    expect(reasons).toEqual(['1 the server rejects a statement: not yet'])
     expect((await run('SELECT abs(4);')).sent).toEqual(['SELECT abs(4)'])
   })
 
@@ -248,7 +248,7 @@ describe('learning from isolated statements', () => {
       'Catalog Error: Type with name "JSON" is not in the catalog, but it exists in the json extension.'
     const run = createRejectingRunner(/JSON/, { kind: 'error', errorClass: 'catalog', message })
     const { reasons } = await run('CREATE TABLE t (a INTEGER, j JSON); SELECT a FROM t;')
-    expect(reasons).toEqual(['1 the endpoint does not store the type JSON'])
+    expect(reasons).toEqual(['1 the server cannot store the type JSON'])
   })
 
   const functions = ['abs', 'sign', 'floor', 'ceil', 'sqrt']

@@ -12,5 +12,5 @@ test('names the statement in a batch that the reference rejects', async () => {
   const { reference, settings } = two
   const side = { scope: settings.nextScope(), settings, oracles: [], profile: undefined }
   const history = await execute(plan, reference, side)
-  expect(refusedByReference(plan, history)).toMatch(/^the reference refuses COMMIT: /)
+  expect(refusedByReference(plan, history)).toMatch(/^the reference rejects COMMIT: /)
 })

@@ -20,7 +20,7 @@ function constantWorkload(name: string, sql: string): Workload {
   return { name, summary: '', requires: [], features: [], plan }
 }
 
-/** Summarizes the events of a run against an endpoint that returns 6 for 7, and `xx` for `x`. */
+/** Summarizes the events of a run against a server that returns 6 for 7, and `xx` for `x`. */
 async function summarizeRun(
   { questions, ...budget }: Budget & { readonly questions?: readonly string[] },
   workloads = [constantWorkload('numbers', 'SELECT 7;'), constantWorkload('texts', "SELECT 'x';")],

@@ -26,9 +26,9 @@ describe('which cases must run alone', () => {
     ['-- @batch\nSELECT 1; use x;\n-- @end', 'it changes the default database'],
     ['SET GLOBAL TimeZone = 1;', 'it changes settings'],
     ["SET SESSION memory_limit = '1GB';", 'it changes settings'],
-    ['FORCE CHECKPOINT;', 'it looks at what all of them share'],
-    ['SELECT count(*) FROM duckdb_databases();', 'it looks at what all of them share'],
-    ['FROM information_schema.tables;', 'it looks at what all of them share'],
+    ['FORCE CHECKPOINT;', 'it reads state that all cases share'],
+    ['SELECT count(*) FROM duckdb_databases();', 'it reads state that all cases share'],
+    ['FROM information_schema.tables;', 'it reads state that all cases share'],
     ['-- @cancel a\nSELECT 1;', 'it cancels'],
     ['-- @delivery extended cancel=5\nSELECT 1;', 'it cancels'],
   ])('%j: %s', (sql, why) => expect(exclusiveReason(planOf(sql))).toBe(why))
@@ -92,9 +92,9 @@ describe('vacuous agreement', () => {
   test('reports an unexpected error, a missing error, and the wrong error class', () => {
     expect(findVacuousAgreement(trialOf({ expect: 'ok' }, failed('42P01')), sides)).toEqual({
       stepIndex: 1,
-      because: 'the reference gives error other 42P01: no, and the case expects no error',
+      because: 'expected no error, but the reference returned error other 42P01: no',
     })
-    const expects = 'and the case expects an error of class binder'
+    const expects = 'expected an error of class binder, but the reference returned'
     expect(findVacuousAgreement(trialOf({ expect: 'binder' }), sides)?.because).toContain(expects)
     expect(findVacuousAgreement(trialOf({ expect: 'binder' }, refusal), sides)?.because).toContain(
       expects,
@@ -106,7 +106,7 @@ describe('vacuous agreement', () => {
   test('reports a statement that should succeed but fails on both sides as a mistake in the case', () => {
     expect(findBrokenExpectation(trialOf({ expect: 'ok' }, failed('42P01')))).toEqual({
       stepIndex: 1,
-      because: 'it expects no error, and both sides give error other 42P01: no',
+      because: 'expected no error, but both sides returned error other 42P01: no',
     })
     for (const fine of [
       trialOf({ expect: 'ok' }),
@@ -121,7 +121,7 @@ describe('vacuous agreement', () => {
     const evidence = evidenceOf({ answers: [answered] }, { answers: [late] })
     expect(findVacuousAgreement({ evidence, verdicts: [] }, sides)).toEqual({
       stepIndex: 0,
-      because: 'the subject does not answer: unknown (timeout): no answer in 5 ms',
+      because: 'the subject did not respond: unknown (timeout): no answer in 5 ms',
     })
   })
 })

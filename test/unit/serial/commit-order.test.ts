@@ -75,7 +75,7 @@ test('without a reference, checks commit guarantees and reports the skipped seri
     expect(alone({ seed, faults: { misreads: true } })).toMatchObject({
       kind: 'agree',
       ignored: expect.arrayContaining([
-        expect.objectContaining({ because: 'there is no reference to do it on' }),
+        expect.objectContaining({ because: 'there is no reference' }),
       ]),
     })
   }

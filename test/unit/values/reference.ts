@@ -9,7 +9,7 @@ import { type DuckDBTarget, openDuckDBTarget } from '../../../src/targets/duckdb
 
 const SCOPE = { schema: 'goldeneye_values' }
 
-/** A real DuckDB for the tests of one file: `select` gives the rows of a query in canonical text. */
+/** Opens a real DuckDB for one test file. `select` returns a query's rows as canonical text. */
 export function useReference(): { select: (sql: string) => Promise<Rows> } {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-values-'))
   let target: DuckDBTarget

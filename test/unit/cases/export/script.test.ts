@@ -70,7 +70,7 @@ async function runAgainst(
 
 test('the script runs a case on both sides and reports that they agree', async () => {
   const { code, text } = await runAgainst()
-  expect(text).toContain('Both answer alike.')
+  expect(text).toContain('Both return the same results.')
   expect(text).toContain('step 13 of 13, session b: SELECT i FROM t ORDER BY i')
   expect(text.match(/ {2}endpoint {2}error 42703 Binder Error/)).toHaveLength(1)
   expect(code).toBe(0)
@@ -83,7 +83,7 @@ test('the script reports where the sides differ', async () => {
   expect(code).toBe(1)
 })
 
-test('the script prints its usage if the endpoint is unreachable', async () => {
+test('the script prints its usage if the server is unreachable', async () => {
   const file = join(folder, 'nobody.mjs')
   writeFileSync(
     file,

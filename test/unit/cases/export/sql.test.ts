@@ -28,15 +28,15 @@ SELECT '\${secret:key}';
   expect(sqlOf(text)).toMatchInlineSnapshot(`
     "-- GE-7f3a9c21: value mismatch (oracle differential)
     -- In a shell: duckdb < this.sql, or psql -f this.sql
-    -- It has 2 sessions: a, b. To see what it shows, open a shell for each, and paste
-    -- the statements in their order, each into the shell of its session.
+    -- It has 2 sessions: a, b. To reproduce it, open a shell for each, and paste
+    -- the statements in order, each into the shell of its session.
     -- session a on node leader
-    -- goldeneye_case_lake is a folder that the server sees: make it first.
-    -- \${secret:key} is a secret: put it in its place.
+    -- goldeneye_case_lake is a folder on the server: create it first.
+    -- \${secret:key} is a secret: replace it with its value.
 
     CREATE SCHEMA "goldeneye_case";
     SET search_path = 'goldeneye_case'; -- in every session
-    -- and in the end: DROP SCHEMA "goldeneye_case" CASCADE;
+    -- to clean up: DROP SCHEMA "goldeneye_case" CASCADE;
 
     -- session a
     CREATE TABLE goldeneye_case.t (i INTEGER, s VARCHAR);
@@ -46,7 +46,7 @@ SELECT '\${secret:key}';
     -- this fails: catalog error
     INSERT INTO u VALUES (CAST('4711' AS INTEGER), CAST('it''s' AS VARCHAR)), (NULL, CAST(NULL AS VARCHAR));
     -- here: close session b
-    -- a text that is broken on purpose:
+    -- an intentionally malformed query:
     -- SELECT 'open
     SELECT '\${secret:key}';
     "
@@ -79,7 +79,7 @@ test('COPY becomes INSERT, or is commented out with a reason', () => {
     'INSERT INTO t VALUES',
     "  ('2');",
     '-- sent as: COPY FROM STDIN',
-    '-- the data of this COPY cannot stand in a script; the case file has it:',
+    '-- a script cannot contain the data of this COPY; see the case file:',
     '-- COPY t FROM stdin',
   ])
 })

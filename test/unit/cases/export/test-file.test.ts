@@ -139,7 +139,7 @@ BEGIN; SELECT 'a'; SELECT x; SELECT 'b'
       ----
       2 values hashing to a5b3f81220051c982a927641ecc01fa4
 
-      # its result is not said: the sample is random
+      # the result is not checked: the sample is random
       statement ok b
       SELECT i FROM t USING SAMPLE 2
 
@@ -151,7 +151,7 @@ BEGIN; SELECT 'a'; SELECT x; SELECT 'b'
       # sent as: extended describe
       # SELECT 1
 
-      # not said here: session b, close
+      # not supported in this format: session b, close
 
       statement ok
       BEGIN
@@ -199,7 +199,7 @@ SELECT * FROM t;
       statement ok
       ATTACH '__TEST_DIR__/x.db' AS goldeneye_case_lake
 
-      # its result is not said: it names a folder
+      # the result is not checked: it contains a folder path
       statement ok
       SELECT '__TEST_DIR__', 'goldeneye_case_y'
 

@@ -26,7 +26,12 @@ test.each([
   ],
   ['brackets', 'deep.jsonl', `{"kind":${deep},"sql":"SELECT 1"}`, ':1: this line is nested more'],
   ['a dollar quote', 'dollar.sql', 'SELECT 1;\nSELECT $a$ x;\n', ':2: a quote or comment opens'],
-  ['a cancel of nobody', 'cancel.sql', 'SELECT 1;\n-- @cancel b\n', ':2: there is no session b'],
+  [
+    'a cancel of an unknown session',
+    'cancel.sql',
+    'SELECT 1;\n-- @cancel b\n',
+    ':2: there is no session b',
+  ],
   [
     'columns',
     'wide.sql',
@@ -40,7 +45,7 @@ test.each([
     inLoops(200, 'statement ok\nSELECT 1\n\n'),
     ':201: more than 100',
   ],
-  ['the turns of a loop', 'turns.test', 'loop i 0 1e400\n\nendloop\n', 'two whole numbers'],
+  ['loop iterations', 'turns.test', 'loop i 0 1e400\n\nendloop\n', 'two whole numbers'],
 ])('rejects unbounded input: %s', async (_, name, text, says) => {
   const path = join(folder, name)
   writeFileSync(path, text)
@@ -67,7 +72,7 @@ test('limits the number of nested includes', async () => {
 test('rejects a gzip bomb', async () => {
   const path = join(folder, 'much.sql.gz')
   writeFileSync(path, gzipSync(Buffer.alloc(TEXT_LENGTH_MAX + 1), { level: 1 }))
-  await expect(loadCase(path)).rejects.toThrow('holds more than 64 million characters')
+  await expect(loadCase(path)).rejects.toThrow('contains more than 64 million characters')
 })
 
 test.skipIf(process.platform === 'win32')('explains why a path is not a regular file', async () => {

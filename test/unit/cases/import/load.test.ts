@@ -32,7 +32,7 @@ test('plain SQL loads without its shell commands', async () => {
     'FROM t',
   ])
   expect(found).toBe(5)
-  expect(skipped).toMatchObject([{ reason: 'is a command of a shell', count: 3 }])
+  expect(skipped).toMatchObject([{ reason: 'is a shell command', count: 3 }])
 })
 
 test('a case and a trace load by their extensions', async () => {
@@ -61,20 +61,24 @@ test('a sqllogictest file finds its data, and is a case even when all of it is s
 })
 
 test.each([
-  ['bad.test', 'statement ok\nSELECT 1\n\nquery\nSELECT 2\n', 'bad.test:4: "query" is not known'],
+  [
+    'bad.test',
+    'statement ok\nSELECT 1\n\nquery\nSELECT 2\n',
+    'bad.test:4: "query" is not recognized',
+  ],
   ['bad.csv', 'a,b\n', 'bad.csv:1: this record has 2 columns'],
-  ['bad.json', '{}\n', 'bad.json:1: this line is no entry'],
+  ['bad.json', '{}\n', 'bad.json:1: this line is not a PostgreSQL jsonlog entry'],
   ['missing.sql', undefined, 'there is no such file'],
-  ['empty.sql', '', 'the file is empty, there is no statement to run in it'],
+  ['empty.sql', '', 'no statements to run: the file is empty'],
   ['empty.log', '', 'the file is empty'],
   ['blank.test', '\n\n', 'the file is empty'],
   [
     'quiet.log',
     '2026-01-02 03:04:05 UTC [1] LOG:  checkpoint starting: time\n',
-    'there is no statement to run in it',
+    'no statements to run',
   ],
-  ['comments.case.sql', '-- goldeneye case 1\n', 'there is no statement to run in it'],
-  ['empty.jsonl', '\n\n', 'there is no statement to run in it'],
+  ['comments.case.sql', '-- goldeneye case 1\n', 'no statements to run'],
+  ['empty.jsonl', '\n\n', 'no statements to run'],
   ['x.txt', 'Dear diary', 'the format of this file is not recognized'],
   ['latin1.sql', new Uint8Array([0x27, 0xe9, 0x27]), 'this is not UTF-8 text'],
   ['bad.case.sql', "SELECT 1;\nSELECT 'a", 'bad.case.sql:2: a quote or comment opens here'],
@@ -123,7 +127,7 @@ test.each(seeds)('%s expects what DuckDB does, and survives printing and parsing
 
 test('rejects a NUL byte with its line, but accepts chr(0)', async () => {
   const path = file('nul.sql', 'SELECT 1;\nSELECT 2;\nSELECT \0 3;\n')
-  await expect(loadCase(path)).rejects.toThrow(`${path}:3: a NUL byte stands in this statement`)
+  await expect(loadCase(path)).rejects.toThrow(`${path}:3: this statement contains a NUL byte`)
   const { case: loaded } = await loadCase(file('chr.sql', "SELECT 'a' || chr(0);"))
   expect(loaded.plan.steps).toHaveLength(1)
 })
@@ -131,7 +135,7 @@ test('rejects a NUL byte with its line, but accepts chr(0)', async () => {
 test('rejects an oversized file before reading it, and names the limit', async () => {
   const path = file('dump.sql', 'SELECT 1;')
   truncateSync(path, TEXT_LENGTH_MAX + 1024 * 1024)
-  await expect(loadCase(path)).rejects.toThrow(/has 65 MB or more, and the limit is 64 MB/)
+  await expect(loadCase(path)).rejects.toThrow(/is 65 MB or more, and the limit is 64 MB/)
 })
 
 const ENTRY = (text: string) =>
@@ -171,6 +175,6 @@ test('the load.sql of EXPORT DATABASE includes its schema and data files', async
 
 test('rejects a custom-format dump', async () => {
   await expect(loadCase(file('archive.sql', 'PGDMP\x01\x0e'))).rejects.toThrow(
-    "this is a dump in PostgreSQL's own format",
+    'this is a PostgreSQL custom-format dump',
   )
 })

@@ -139,9 +139,9 @@ test.each([
 test('rejects archives that are too large, damaged or unsupported', async () => {
   const huge = zip({ 'a.sql': SCRIPT })
   huge.writeUInt32LE(2 ** 30, huge.indexOf('PK\x01\x02') + 24)
-  await expect(loadContent(huge)).rejects.toThrow('zip file holds more than 64 million')
+  await expect(loadContent(huge)).rejects.toThrow('zip file contains more than 64 million')
   const padded = zstd(SCRIPT, 10_000)
-  await expect(loadContent(padded)).rejects.toThrow('zstd file holds more than 64 million')
+  await expect(loadContent(padded)).rejects.toThrow('zstd file contains more than 64 million')
   await expect(holdsAtLeast(join(writeFolder({ padded }), 'padded'), 2 ** 30)).rejects.toThrow(
     '500 times its size',
   )

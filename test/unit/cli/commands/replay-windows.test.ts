@@ -55,7 +55,7 @@ test('a file gives the same findings in windows as in one plan', async () => {
   expect(windows.all('finding-closed')[0]).toMatchObject({ status: 'confirmed' })
   expect(windows.all('case-finished')).toMatchObject([{ statements: LINES.length }])
   expect(JSON.stringify(windows.all('incident'))).toMatch(
-    /GE-\w+ shows in \d+ statements, first at line/,
+    /GE-\w+ occurs in \d+ statements, first at line/,
   )
   const same = await eventsOf(file, 'duckdb', { fromBytes: 0 })
   expect(same.ids).toEqual([])
@@ -165,7 +165,7 @@ test('Ctrl-C names the last line that was compared', async () => {
   const { all, exitCode } = await scriptEvents('stopped.sql', lines, 'duckdb', { onWindow })
   expect(exitCode).toBe(130)
   expect(JSON.stringify(all('incident'))).toMatch(
-    /stopped\.sql: stopped behind line 14; everything up to there was compared/,
+    /stopped\.sql: stopped after line 14; everything up to there was compared/,
   )
   expect(all('case-finished')).toMatchObject([{ statements: 14 }])
 }, 300_000)

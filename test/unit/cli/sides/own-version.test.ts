@@ -50,7 +50,7 @@ async function opened(subject: string, reference?: string) {
   return { ...sides, said }
 }
 
-test('compares an endpoint with the DuckDB version that it runs', async () => {
+test('compares a server with the DuckDB version that it runs', async () => {
   installedBefore('1.5.5')
   const url = await labOf(OTHER_LIBRARY)
   const { sides, said, perturbed } = await opened(url)
@@ -74,11 +74,11 @@ test('falls back to the bundled DuckDB if that version cannot be installed', asy
   const { sides, said } = await opened(await labOf(OTHER_LIBRARY))
   expect(sides.reference.facts.duckdb).toBe(BUNDLED)
   expect(said.join('\n')).toMatch(
-    /the endpoint runs DuckDB 1\.5\.5, and it is compared with [\d.]+, because .*; --reference duckdb@1\.5\.5/,
+    /the server runs DuckDB 1\.5\.5 but is compared with [\d.]+, because .*; --reference duckdb@1\.5\.5/,
   )
 })
 
-test('the reference uses file storage if the endpoint does, so both reject the same types', async () => {
+test('the reference uses file storage if the server does, so both reject the same types', async () => {
   const { port } = await startServer(undefined, { path: join(folder, 'own.duckdb') })
   const { sides } = await opened(`postgres://goldeneye@127.0.0.1:${port}/own?sslmode=disable`)
   const variant = statement('CREATE TABLE t (v VARIANT)')

@@ -27,7 +27,7 @@ test.each([
     without(postgres, 'schemas', 'transactions'),
     0,
     [
-      'the workload typed-mutations is left out: no schema can be made; BEGIN and ROLLBACK are not understood',
+      'the workload typed-mutations is left out: schemas cannot be created; BEGIN and ROLLBACK are not supported',
     ],
   ],
   [
@@ -35,8 +35,8 @@ test.each([
     without(lab, 'returning', 'on-conflict'),
     1,
     [
-      'the workload typed-mutations leaves out RETURNING clauses: INSERT ... RETURNING is not understood',
-      'the workload typed-mutations leaves out upserts, keys and CHECK constraints: INSERT ... ON CONFLICT is not understood',
+      'the workload typed-mutations leaves out RETURNING clauses: INSERT ... RETURNING is not supported',
+      'the workload typed-mutations leaves out upserts, keys and CHECK constraints: INSERT ... ON CONFLICT is not supported',
     ],
   ],
 ] as const)('runs %s of a workload, and reports what is skipped', (_, profile, count, said) => {

@@ -142,6 +142,6 @@ test('ignores a truncated selection line', () => {
 test('does not write to a file that is not an index', () => {
   const path = join(newPath(), '..', '..', 'mine.case.sql')
   writeFileSync(path, 'SELECT 1;\n')
-  expect(() => withIndex(path, () => undefined)).toThrow('is no index of features')
+  expect(() => withIndex(path, () => undefined)).toThrow('is not a feature index')
   expect(readFileSync(path, 'utf8')).toBe('SELECT 1;\n')
 })

@@ -37,18 +37,18 @@ function incidentsOf(...groups: readonly (readonly ClientEvent[])[]): readonly s
 }
 
 test.each([
-  { who: 'answers everybody', answers: [DONE, DONE], reported: [] },
-  { who: 'answers nobody', answers: [SILENT, SILENT], reported: [SILENT.detail] },
+  { who: 'responds to all clients', answers: [DONE, DONE], reported: [] },
+  { who: 'responds to no client', answers: [SILENT, SILENT], reported: [SILENT.detail] },
   { who: 'closes the connections of two statements', answers: [CLOSED, CLOSED], reported: [] },
-  { who: 'had no time to answer', answers: [CUT, CUT], reported: [] },
+  { who: 'had no time to respond', answers: [CUT, CUT], reported: [] },
   { who: 'stops one statement when the time is over', answers: [SILENT, CUT], reported: [] },
   {
-    who: 'answers nobody, and a login is cut',
+    who: 'responds to no client, and a login is cut',
     answers: [SILENT, { ...CUT, isSent: false } as const],
     reported: [SILENT.detail],
   },
-])('an endpoint that $who', ({ answers, reported }) => {
-  const where = 'in storm #0 it stopped answering anybody: '
+])('a server that $who', ({ answers, reported }) => {
+  const where = 'in storm #0 the server stopped responding to all clients: '
   expect(silenceAfter(answers)).toEqual(reported.map((detail) => `${where}${detail}`))
 })
 
@@ -67,7 +67,7 @@ test('reports connections refused by a connection limit and by an unreachable no
     return { kind: 'connection', session: `s${at}`, invokedNs, completedNs, outcome }
   })
   expect(incidentsOf(events)).toEqual([
-    `in storm #0 3 of 5 connections were not opened, so there were fewer than 5 sessions at once: 53300: too many clients; ${away}`,
+    `in storm #0 3 of 5 connection attempts failed, so there were fewer than 5 concurrent sessions: 53300: too many clients; ${away}`,
   ])
 })
 
@@ -81,7 +81,7 @@ test('a refusal before the storm does not suppress the refusals during the storm
     })
   const refusals = (refused: string) => expect.stringContaining(`in storm #0 ${refused}`)
   expect(incidentsOf(connections(2), connections(9), connections(9), connections(2))).toEqual([
-    refusals('1 of 2 connections'),
-    refusals('8 of 9 connections'),
+    refusals('1 of 2 connection attempts'),
+    refusals('8 of 9 connection attempts'),
   ])
 })

@@ -44,9 +44,9 @@ test('a guidance file round-trips', () => {
 })
 
 test.each([
-  ['{}', /is no guidance of goldeneye: it begins with "goldeneye": "guidance 1"/],
+  ['{}', /is not a goldeneye guidance file: expected it to begin with "goldeneye": "guidance 1"/],
   ['', /is empty/],
-  ['{"goldeneye": "guidance 1",\n "weights" {"PIVOT": 3}}', /is no JSON \(line 2\)/],
+  ['{"goldeneye": "guidance 1",\n "weights" {"PIVOT": 3}}', /is not valid JSON \(line 2\)/],
   ['{"goldeneye": "guidance 1", "weigths": {}}', /guidance file: Unrecognized key: "weigths"/],
   ['{"goldeneye": "guidance 1", "weights": {"PIVOT": "often"}}', /weights.PIVOT/],
 ])('rejects %s', (text, message) => {

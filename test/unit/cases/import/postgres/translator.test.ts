@@ -55,7 +55,7 @@ test('rewrites types, defaults and constraints for DuckDB', () => {
   ).toMatchInlineSnapshot(`
     [
       [
-        "only PostgreSQL has domains; columns have the type below it",
+        "only PostgreSQL has domains; columns use the base type",
       ],
       [
         "CREATE UNLOGGED TABLE public.t (id integer NOT NULL, "a b" character varying(80) DEFAULT 'x'::character varying(80), ip text, j json, n numeric(38,10), "at" timestamp with time zone DEFAULT '2000-01-01 00:00:00+00', tags text[] DEFAULT ARRAY[]::text[], CONSTRAINT c CHECK ((id > 0)))",
@@ -291,7 +291,7 @@ test.each([
 
 test.each([
   ["UPDATE t SET a = to_char(now(), 'YYYY')", 'only PostgreSQL has to_char()'],
-  ["UPDATE t SET doc = doc - 'key'", 'only PostgreSQL has operators of jsonb'],
+  ["UPDATE t SET doc = doc - 'key'", 'only PostgreSQL has jsonb operators'],
   ['SELECT slug(a) FROM t', 'only PostgreSQL has slug()'],
   [
     "DELETE FROM t WHERE a ~ 'x'",

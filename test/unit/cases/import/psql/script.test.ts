@@ -39,7 +39,7 @@ test('skips a statement that needs a run-time value, and reports its line', () =
     'uses :DBNAME, which psql sets while the script runs (line 4)',
   ])
   expect(reasonsOf("SELECT 'SELECT 1' \\gexec\n")).toEqual([
-    'are made by \\gexec while the script runs (line 1)',
+    'generates statements with \\gexec at run time (line 1)',
   ])
 })
 
@@ -64,7 +64,7 @@ test('follows conditions, and skips the branches of unknown ones', () => {
   const unknown = `SELECT true AS x \\gset\n\\if :x\n${branches}`
   expect(textsOf(unknown)).toHaveLength(2)
   expect(reasonsOf(unknown)).toEqual([
-    'stands behind \\if, whose condition is known only while the script runs (line 3, 5, 7)',
+    'is inside an \\if whose condition is known only at run time (line 3, 5, 7)',
   ])
 })
 
@@ -86,7 +86,7 @@ test('includes files from the folder, with their data and line numbers', () => {
   writeFileSync(join(folder, 'parts/open.sql'), "\nSELECT 'open")
   expect(() => read('\\i parts/open.sql')).toThrow('open.sql:2: a quote or comment opens here')
   expect(reasonsOf('\\copy t to out.csv\nSELECT 1;')).toEqual([
-    'writes a file of the client (line 1)',
+    'writes a file on the client (line 1)',
   ])
   expect(() => read('SELECT 1;\n\\i none.sql\n')).toThrow('main.sql:2: \\i none.sql names a file')
   expect(textsOf(".read 'parts/b.sql'\nSELECT 4;")).toEqual(['SELECT 3', 'SELECT 4'])
@@ -159,7 +159,7 @@ describe('COPY data without the end marker `\\.`', () => {
     ['\\copy t from stdin', 'main.sql:2'],
   ])('is rejected with the line of %s', (copy, place) => {
     expect(() => read(`SELECT 1;\n${copy}\n1\n2\n`)).toThrow(
-      `${place}: the data of a COPY has no end`,
+      `${place}: the COPY data is not terminated`,
     )
   })
 
@@ -170,7 +170,7 @@ describe('COPY data without the end marker `\\.`', () => {
 })
 
 test('rejects a \\copy without data, as the file may be truncated', () => {
-  expect(() => read('\\copy t from stdin\n')).toThrow('main.sql:1: the data of a COPY has no end')
+  expect(() => read('\\copy t from stdin\n')).toThrow('main.sql:1: the COPY data is not terminated')
 })
 
 test('a comment on the line of a statement is sent with it', () => {

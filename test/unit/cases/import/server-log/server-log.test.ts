@@ -118,7 +118,7 @@ test('counts the entries that cannot be replayed', () => {
   expect(texts).toEqual(['s SELECT $$1$$', 's PREPARE p AS SELECT $1'])
   expect(skipped).toEqual([
     ['has parameters whose values are not in the log', 1],
-    ['fetches more rows of what was asked before', 1],
+    ['fetches more rows of an earlier query', 1],
     ['calls a function without SQL', 1],
   ])
 })
@@ -198,7 +198,7 @@ test('reads a csvlog that a spreadsheet has saved', () => {
   expect(texts(`sep=;\r\n${saved}`)).toEqual(['SELECT 1+2'])
   expect(texts(saved.replaceAll(';', '\t'))).toEqual(['SELECT 1+2'])
   expect(() => texts(saved.replace(';s;', ';6,62E+07;'))).toThrow('has rounded the session id')
-  expect(() => texts(saved.replace('1+2', 'x'.repeat(32_749)))).toThrow('has cut off a text')
+  expect(() => texts(saved.replace('1+2', 'x'.repeat(32_749)))).toThrow('has truncated a field')
 })
 
 test('skips the incomplete last entry of a log that is still being written', () => {
@@ -230,9 +230,15 @@ test.each([
     'a.csv:2: this record has 2 columns',
     () => readCsvLog(`${csvLine({ ms: 1, session: 's', message: 'x' })}\na,b\n`, 'a.csv'),
   ],
-  ['a.csv:1: a quote stands inside', () => readCsvLog('a,b"c",d\n', 'a.csv')],
-  ['a.json:1: this line is no entry', () => readJsonLog('{"a":1}\n', 'a.json')],
-  ['a.json:2: this line is no entry', () => readJsonLog('\nnull\n\n', 'a.json')],
+  ['a.csv:1: an unquoted field contains a quote', () => readCsvLog('a,b"c",d\n', 'a.csv')],
+  [
+    'a.json:1: this line is not a PostgreSQL jsonlog entry',
+    () => readJsonLog('{"a":1}\n', 'a.json'),
+  ],
+  [
+    'a.json:2: this line is not a PostgreSQL jsonlog entry',
+    () => readJsonLog('\nnull\n\n', 'a.json'),
+  ],
 ])('%s', (message, reading) => {
   expect(reading).toThrow(UsageError)
   expect(reading).toThrow(message)

@@ -53,10 +53,10 @@ test('assembles entries whose lines are interleaved between sessions', () => {
 
 test('an unusual prefix must be given explicitly', () => {
   const line = 'app#41#2026-03-04 05:06:07.001 UTC>LOG:  statement: SELECT 1\n'
-  expect(() => read(line)).toThrow('begin with no usual prefix')
+  expect(() => read(line)).toThrow('cannot detect the line prefix of this log')
   expect(read(line, '%a#%p#%m>').texts).toEqual(['41|SELECT 1'])
   expect(() => read(line, '%p ')).toThrow('no line of this log begins with "%p "')
-  expect(() => read(line, '%z ')).toThrow('%z is no escape')
+  expect(() => read(line, '%z ')).toThrow('%z is not a PostgreSQL log_line_prefix escape')
 })
 
 test('any text is read or rejected with a message', () => {

@@ -103,7 +103,7 @@ test('test data files are read from their folder, and never written', () => {
     ...["FROM '/suite/data/a.csv'", `FROM "/suite/data/b.csv", 'x/y', '/suite/data/c'`],
   ])
   expect(convert(reads).skipped).toMatchObject([
-    { reason: 'reads files beside the tests, which --test-data can name', count: 2 },
+    { reason: 'reads test data files; pass their folder with --test-data', count: 2 },
   ])
   for (const sql of ["ATTACH 'data/a.db'", "COPY t TO 'data/a.csv'", "EXPORT DATABASE 'data/x'"]) {
     expect(texts(ok(sql), '/suite')).toEqual([])
@@ -152,7 +152,7 @@ test('skips oversized loops without unrolling them first', () => {
   const { skipped, found } = convert(text)
   expect(found).toBe(2)
   expect(skipped).toMatchObject([
-    { reason: 'its loops have more than 20 000 statements and turns', count: 1 },
+    { reason: 'its loops have more than 20 000 statements and iterations', count: 1 },
   ])
 })
 

@@ -94,8 +94,8 @@ SELECT 5
   expect(skipped.map(({ reason, examples }) => [reason, ...examples])).toEqual([
     ['is for other engines (skipif duckdb)', 'SELECT 1'],
     ['is for other engines (onlyif mssql)', 'SELECT 2'],
-    ['stands behind "mode skip"', 'SELECT 3'],
-    ['stands behind "halt"', 'SELECT 5'],
+    ['comes after "mode skip"', 'SELECT 3'],
+    ['comes after "halt"', 'SELECT 5'],
   ])
 })
 
@@ -106,16 +106,16 @@ test('in the SQLite dialect, postgresql also means DuckDB', () => {
 
 test.each([
   ['statement ok\n\nSELECT 1\n', 'a.test:1: there is no SQL below this line'],
-  ['\nstatement perhaps\nSELECT 1\n', 'a.test:2: "statement perhaps" is not known'],
-  ['query X\nSELECT 1\n', 'a.test:1: "query X" is not known'],
+  ['\nstatement perhaps\nSELECT 1\n', 'a.test:2: "statement perhaps" is not recognized'],
+  ['query X\nSELECT 1\n', 'a.test:1: "query X" is not recognized'],
   ['loop i 0\n', 'a.test:1: a loop needs a name and two whole numbers'],
   ['loop i 0 2\n\nstatement ok\nSELECT 1\n', 'a.test:1: this loop has no "endloop"'],
   ['endloop\n', 'a.test:1: "endloop" without a loop'],
   ['foreach x\n\nendloop\n', 'a.test:1: "foreach" needs a name and some words'],
-  ['\n\nselect 1\n', 'a.test:3: "select" is no directive of sqllogictest'],
-  ['require\n', 'a.test:1: "require" says too little'],
-  ['skipif\nstatement ok\nSELECT 1\n', 'a.test:1: nothing says for which engine'],
-  ['skipif i=\nstatement ok\nSELECT 1\n', 'a.test:1: "i=" is no comparison'],
+  ['\n\nselect 1\n', 'a.test:3: "select" is not a sqllogictest directive'],
+  ['require\n', 'a.test:1: "require" is missing an argument'],
+  ['skipif\nstatement ok\nSELECT 1\n', 'a.test:1: this condition does not name an engine'],
+  ['skipif i=\nstatement ok\nSELECT 1\n', 'a.test:1: "i=" is not a valid comparison'],
 ])('%j is rejected with its line', (text, message) => {
   expect(() => steps(text)).toThrow(UsageError)
   expect(() => steps(text)).toThrow(message)

@@ -55,9 +55,9 @@ select 3
     { line: 20, session: 'a', sql: 'select * from nope' },
   ])
   expect(skipped.map(({ reason, examples }) => [reason, ...examples])).toEqual([
-    ['runs a program of the shell', 'rm -r /tmp/nothing'],
-    ['waits for a time', 'sleep 1s'],
-    ['stands behind "halt"', 'select 3'],
+    ['runs a shell command', 'rm -r /tmp/nothing'],
+    ['only sleeps', 'sleep 1s'],
+    ['comes after "halt"', 'select 3'],
   ])
 })
 

@@ -154,6 +154,8 @@ describe('a large dump', () => {
 
   test('is rejected if it is truncated inside COPY data', async () => {
     const path = written('cut-off.sql', DUMP.slice(0, DUMP.indexOf('200\tnote')))
-    await expect(openCaseStream(path, { pieceLength: 500 })).rejects.toThrow(/COPY has no end/)
+    await expect(openCaseStream(path, { pieceLength: 500 })).rejects.toThrow(
+      /COPY data is not terminated/,
+    )
   })
 })

@@ -8,7 +8,7 @@ test.each([
   'DROP /* all */ USER me',
   "ALTER SYSTEM SET log_statement = 'all'",
 ])('skips statements that change server-wide objects: %s', (sql) => {
-  expect(explainUnreplayable(sql)).toBe('changes what is beyond the place of the case')
+  expect(explainUnreplayable(sql)).toBe('changes objects outside the schema of the case')
 })
 
 test.each(['CREATE TABLE database (role INT)', 'DROP VIEW database', 'ALTER TABLE role ADD c INT'])(

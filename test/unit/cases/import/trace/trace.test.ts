@@ -18,8 +18,8 @@ import { convertTrace } from './convert-trace.js'
 const catalogTrace = recorded('ducklake-duckdb-catalog.jsonl')
 const wireTrace = recorded('ducklake-postgres-wire.jsonl')
 
-/** Real input takes its time where many tests share a machine. */
-const PATIENCE_MS = 300_000
+/** Replaying a recorded trace is slow on a busy machine. */
+const TIMEOUT_MS = 300_000
 
 const lines = (...records: readonly object[]) =>
   records.map((one) => JSON.stringify(one)).join('\n')
@@ -28,7 +28,7 @@ const sqls = ({ plan }: TracePlan) =>
     (step) => `${step.session}: ${step.kind === 'statement' ? step.statement.sql : step.kind}`,
   )
 
-test('connections, transactions, names and values', () => {
+test('converts connections, transactions, names and values', () => {
   const trace = convertTrace(
     lines(
       { kind: 'client', sql: 'FROM t' },
@@ -78,7 +78,7 @@ const ofSession = (session: string, ...sqls: readonly string[]) =>
   sqls.map((sql) => ({ kind: 'sql', session, sql }))
 
 describe('a session that has ended', () => {
-  test('leaves the next one neither settings nor temporary tables', async () => {
+  test('leaks neither settings nor temporary tables to the next one', async () => {
     const trace = convertTrace(
       lines(
         ...ofSession('morning', "SET TimeZone = 'Asia/Tokyo'", 'CREATE TEMP TABLE mine (i INT)'),
@@ -94,7 +94,7 @@ describe('a session that has ended', () => {
     expect((await replay(trace)).errors.size).toBe(0)
   })
 
-  test('costs no new connection where nothing was left in it', () => {
+  test('needs no new connection if it left no state', () => {
     const { plan } = convertTrace(
       lines(
         ...ofSession('a', 'SELECT 1', 'BEGIN', 'INSERT INTO t VALUES (1)', 'COMMIT'),
@@ -128,18 +128,18 @@ describe('a session that has ended', () => {
   test.each([
     ['DISCARD ALL'],
     ['SELECT pg_advisory_unlock_all();\nCLOSE ALL;\nUNLISTEN *;\nRESET ALL;'],
-  ])('is what a pool makes of a connection that it gets back: %s', (reset) => {
+  ])('is assumed if a pool resets the connection: %s', (reset) => {
     const { plan, skipped } = convertTrace(
       lines(...ofSession('pooled', "SET TimeZone = 'Asia/Tokyo'", reset, 'SELECT 1', reset)),
       'x',
     )
     expect(plan.steps.map(({ kind }) => kind)).toEqual(['statement', 'close', 'open', 'statement'])
-    expect(skipped).toMatchObject([{ reason: 'gives a connection back to its pool', count: 2 }])
+    expect(skipped).toMatchObject([{ reason: 'returns a connection to its pool', count: 2 }])
   })
 })
 
 describe('a temporary table', () => {
-  test('takes part in the replay, with what is inserted from it', async () => {
+  test('is replayed, as are the inserts that read from it', async () => {
     const trace = convertTrace(
       lines(
         ...ofSession('a', 'CREATE TABLE s.cart (i INT)', 'CREATE TEMP TABLE stage (i INT)'),
@@ -152,7 +152,7 @@ describe('a temporary table', () => {
     expect((await replay(trace)).errors.size).toBe(0)
   })
 
-  test('goes or is emptied at the end of a transaction, as it was made to', async () => {
+  test('is dropped or emptied at the end of a transaction, according to ON COMMIT', async () => {
     const trace = convertTrace(
       lines(
         ...ofSession('a', 'BEGIN', 'CREATE TEMP TABLE stage (i INT) ON COMMIT DROP', 'COMMIT'),
@@ -186,7 +186,7 @@ describe('a temporary table', () => {
 test.each([
   ['PREPARE q (numeric(8,2), int) AS SELECT $1 * ($2)', 'PREPARE q AS SELECT $1 * ($2)'],
   ['BEGIN ISOLATION LEVEL SERIALIZABLE', 'BEGIN'],
-])('what only PostgreSQL takes is sent to it alone: %s', (postgres, sql) => {
+])('sends PostgreSQL-only syntax only to PostgreSQL: %s', (postgres, sql) => {
   const { plan } = convertTrace(lines(...ofSession('a', postgres)), 'x')
   expect(statementsOf(plan)).toMatchObject([{ sql, postgres }])
 })
@@ -206,14 +206,14 @@ test.each([
   'PREPARE r AS SELECT ($1)',
   'CREATE TABLE t AS WITH x AS (SELECT 1) FROM x',
   'TRUNCATE t',
-])('what both take is sent as it is: %s', (sql) => {
+])('sends SQL that both sides accept unchanged: %s', (sql) => {
   const { plan } = convertTrace(lines(...ofSession('a', sql)), 'x')
   const [sent] = statementsOf(plan)
   expect(sent?.sql).toBe(sql)
   expect(sent?.postgres).toBeUndefined()
 })
 
-test('what needs the client is skipped and counted, what is left of a text stays', () => {
+test('skips and counts statements that need the client, and keeps the rest of a batch', () => {
   const trace = convertTrace(
     lines(
       { kind: 'sql', connection: 1, sql: 'FROM duckdb_secrets()' },
@@ -254,8 +254,8 @@ test('what needs the client is skipped and counted, what is left of a text stays
     [
       "1 reads the client’s secrets",
       "1 reads data files that are not in the recording",
-      "1 gives a connection back to its pool",
-      "1 asks PostgreSQL about itself",
+      "1 returns a connection to its pool",
+      "1 reads PostgreSQL system information",
       "1 copies rows or files that are not in the recording",
     ]
   `)
@@ -264,13 +264,13 @@ test('what needs the client is skipped and counted, what is left of a text stays
 })
 
 test.each([
-  ['{"kind":"sql","connection":1,"sql":"SELECT 1"}\nnonsense', 'x:2: this line is no JSON.'],
-  ['[1]', 'x:1: this line is no JSON object.'],
+  ['{"kind":"sql","connection":1,"sql":"SELECT 1"}\nnonsense', 'x:2: this line is not valid JSON.'],
+  ['[1]', 'x:1: this line is not a JSON object.'],
   [
     '\n{"kind":"sql","sql":"SELECT 1"}',
     'x:2: the record has no "sql", or no "connection" or "session".',
   ],
-  ['{"kind":"zip"}', 'x:1: a record of kind "zip" is not known.'],
+  ['{"kind":"zip"}', 'x:1: unknown record kind "zip".'],
 ])('malformed: %s', (text, message) => {
   expect(() => convertTrace(text, 'x')).toThrow(UsageError)
   expect(() => convertTrace(text, 'x')).toThrow(message)
@@ -282,7 +282,7 @@ interface Replayed {
   readonly errors: ReadonlyMap<number, { readonly is: ErrorClass; readonly message: string }>
 }
 
-/** Runs a plan's statements on a DuckDB of this process, one connection a session. */
+/** Runs a plan's statements on an in-process DuckDB, with one connection per session. */
 async function replay({ plan }: TracePlan): Promise<Replayed> {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-trace-'))
   const instance = await DuckDBInstance.create(':memory:', { threads: '1' })
@@ -309,7 +309,7 @@ async function replay({ plan }: TracePlan): Promise<Replayed> {
   return { errors }
 }
 
-/** In the recording these statements ran at the same time as another writer's: who failed, and of what, was chance. */
+/** In the recording, these errors came from races between concurrent writers, so a replay may not repeat them. */
 const isConflict = (errorClass: ErrorClass | undefined) =>
   errorClass === 'transaction' || errorClass === 'constraint'
 
@@ -330,7 +330,7 @@ function unexplained(
 
 test.skipIf(!catalogTrace)(
   titleOf(
-    'a recorded DuckLake catalog replays: nothing fails that did not, 90 % are executed',
+    'a recorded DuckLake catalog replays without new errors, and 90% of its statements run',
     catalogTrace,
   ),
   async () => {
@@ -351,29 +351,29 @@ test.skipIf(!catalogTrace)(
     const left = trace.skipped.reduce((sum, { count }) => sum + count, 0)
     expect(left / trace.statements).toBeLessThan(0.1)
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )
 
 test.skipIf(!wireTrace)(
-  titleOf('a recorded PostgreSQL session replays: nothing fails that did not', wireTrace),
+  titleOf('a recorded PostgreSQL session replays without new errors', wireTrace),
   async () => {
     const trace = convertTrace(wireTrace ?? '', 'wire')
     // A text counts as a skipped statement only if no part of it runs. Its other parts are clauses.
     expect(trace.skipped.map(({ count, unit, reason }) => [count, unit, reason])).toEqual([
-      [247, 'statement', 'gives a connection back to its pool'],
-      [163, 'statement', 'asks PostgreSQL about itself'],
+      [247, 'statement', 'returns a connection to its pool'],
+      [163, 'statement', 'reads PostgreSQL system information'],
       [89, 'statement', 'uses PostgreSQL’s row addresses (ctid)'],
-      [15, 'clause', 'asks PostgreSQL about itself'],
+      [15, 'clause', 'reads PostgreSQL system information'],
       [13, 'statement', 'copies rows or files that are not in the recording'],
     ])
     expect(unexplained(trace, await replay(trace))).toEqual([])
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )
 
 test.skipIf(!catalogTrace || !wireTrace)(
   titleOf(
-    'DuckDB splits every recorded text alike; a trace is a case file and back',
+    'splits every recorded text as DuckDB does, and round-trips a trace through a case file',
     catalogTrace && wireTrace,
   ),
   async () => {
@@ -394,5 +394,5 @@ test.skipIf(!catalogTrace || !wireTrace)(
     connection.closeSync()
     instance.closeSync()
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )

@@ -107,7 +107,7 @@ test('does not add a finding twice, and numbers a different finding with the sam
   writeRun('2026-11-22T100000Z-run-a')
   await add('GE-7f3a9c21')
   expect(await add('GE-7f3a9c21')).toBe(
-    'GE-7f3a9c21 is in the corpus already: corpus/regressions/type-select-sum-decimal.case.sql',
+    'GE-7f3a9c21 is already in the corpus: corpus/regressions/type-select-sum-decimal.case.sql',
   )
   writeText('corpus/regressions/broken.case.sql', '-- goldeneye case 1\n-- @sesion a\n')
   const other = at('reports/2026-11-22T100000Z-run-a/findings/GE-7f3a9c21/case.sql')
@@ -125,7 +125,7 @@ test('recognizes a finding folder that was copied without its run', async () => 
   expect(readFileSync(at(file), 'utf8')).toContain('-- @expect ok\nSELECT sum(c0) FROM t0;')
   const record = readFileSync(at('mine/mismatch.json'), 'utf8')
   writeText('mine/mismatch.json', record.replace('"confirmed"', '"unconfirmed"'))
-  expect(await refusal(at('mine'))).toContain('this mismatch was seen once and not again')
+  expect(await refusal(at('mine'))).toContain('this mismatch occurred once and did not reproduce')
 })
 
 test('copies a case file unchanged under its own name, and never overwrites a file', async () => {
@@ -136,7 +136,7 @@ test('copies a case file unchanged under its own name, and never overwrites a fi
   expect(readFileSync(join(to, 'my-case.case.sql'), 'utf8')).toBe(text)
   expect(await add(file, { to })).toBe('corpus/seeds/my-case-2.case.sql')
   expect(await refusal(file, { to, name: 'my-case' })).toBe(
-    'corpus/seeds/my-case.case.sql exists, and nothing is overwritten / name the case otherwise with --name',
+    'corpus/seeds/my-case.case.sql already exists / choose a different name with --name',
   )
 })
 
@@ -145,7 +145,7 @@ test('converts a shell script and a blob to cases, and warns about absolute path
   expect(await add(sql)).toBe(
     [
       'corpus/regressions/session.case.sql',
-      'corpus/regressions/session.case.sql: it names /data/mine/x.csv, which is not on every machine; ${dir:x} stands for a folder',
+      'corpus/regressions/session.case.sql: the case uses /data/mine/x.csv, which may not exist on other machines; use ${dir:x} as a folder placeholder',
     ].join('\n'),
   )
   const blob = encodeBlob(parseCase('CREATE TABLE t (d DATE); SELECT max(d) FROM t;', 'x.sql'))
@@ -154,9 +154,9 @@ test('converts a shell script and a blob to cases, and warns about absolute path
 
 test('explains why a case cannot be added, and writes nothing', async () => {
   writeRun('2026-11-22T100000Z-run-a', { id: 'GE-00000002', status: 'unconfirmed' } as object)
-  expect(await refusal('GE-00000001')).toContain('no run below reports has a finding GE-00000001')
+  expect(await refusal('GE-00000001')).toContain('no run in reports has the finding GE-00000001')
   expect(await refusal('GE-00000002')).toMatch(
-    /^GE-00000002: this mismatch was seen once and not again \/ run it again first, with the --subject of its run: npx --no-install goldeneye replay /,
+    /^GE-00000002: this mismatch occurred once and did not reproduce \/ run it again first, with the --subject of its run: npx --no-install goldeneye replay /,
   )
   expect(await refusal(at('none.sql'))).toContain('none.sql: there is no such file')
   const file = writeText('x.sql', 'SELECT 1;')

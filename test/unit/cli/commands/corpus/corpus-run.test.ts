@@ -108,17 +108,19 @@ test('reports a result for each case, with the line and reason if it cannot run'
   expect(lines(checked)).toEqual([
     'agrees.case.sql agrees',
     'attaches.case.sql agrees',
-    expect.stringMatching(/^broken\.case\.sql:3 cannot-run @sesion is not a directive: Known are /),
+    expect.stringMatching(
+      /^broken\.case\.sql:3 cannot-run @sesion is not a directive: Valid directives are /,
+    ),
     'differs.case.sql:3 differs',
     'pages.case.sql:4 left-out a result cannot be fetched in pages',
     expect.stringMatching(
-      /^refused\.case\.sql:5 cannot-run the reference gives error parser: .*, and the case expects no error$/,
+      /^refused\.case\.sql:5 cannot-run expected no error, but the reference returned error parser: .*$/,
     ),
     'secret.case.sql:3 cannot-run the secret of_nobody is not set: export GOLDENEYE_SECRET_OF_NOBODY',
     'agrees-too.case.sql agrees',
   ])
   expect(formatCheckTotals(checked, count)).toBe(
-    '1 differ, 3 cannot run, 1 not for this endpoint, 3 agree',
+    '1 differ, 3 cannot run, 1 skipped for this server, 3 agree',
   )
   expect(events.filter(({ type }) => type === 'case-not-run')).toHaveLength(4)
   expect(events.filter(({ type }) => type === 'finding-closed')).toHaveLength(1)
@@ -140,7 +142,7 @@ test('times out a case that hangs and reports it', async () => {
   const { checked } = await check(folder, 1, 100)
   expect(lines(checked)).toEqual([
     expect.stringMatching(
-      /^slow\.case\.sql:2 cannot-run the reference does not answer: unknown \(timeout\)/,
+      /^slow\.case\.sql:2 cannot-run the reference did not respond: unknown \(timeout\)/,
     ),
   ])
 })

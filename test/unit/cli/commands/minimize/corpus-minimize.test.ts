@@ -93,14 +93,14 @@ test('only reports by default, copies with --to, and deletes with --delete', asy
       "stdout": "features  28 before = 28 after
     cases     5 → 3, 1 of them pinned
     run time  N s → N s on DuckDB N
-    index     1 known, 4 observed now
+    index     1 cached, 4 analyzed now
 
-    3 cases stay, each with what it alone brings:
+    3 cases are kept, each with its unique features:
       /corpus/regressions/held.case.sql  N ms  pinned (below regressions/)
       /corpus/seeds/all.case.sql  N ms  14: answer:INSERT some, answer:SELECT one, clause:INSERT INTO, and 11 more
       /corpus/seeds/deadly.case.sql  N ms  5: error:crash, function:json_structure, function:repeat, and 2 more
 
-    2 cases could go, others bring all that they bring:
+    2 cases can be removed without losing any feature:
       /corpus/seeds/less.case.sql  N ms
       /corpus/seeds/twin.case.sql  N ms
     ",
@@ -124,9 +124,9 @@ test('only reports by default, copies with --to, and deletes with --delete', asy
   const deleted = await minimize(folder, { delete: true, yes: true })
   expect(deleted.code).toBe(3)
   expect(deleted.stderr).toMatchInlineSnapshot(`
-    "/corpus/seeds/broken.case.sql:2: "rows=sometimes" is no value of @compare.
+    "/corpus/seeds/broken.case.sql:2: "rows=sometimes" is not a valid value for @compare.
       next: Write \`-- @compare rows=ordered|bag|count|none columns=2:bag,3:ulps=64 because <why>\`, columns being optional.
-    2 files would be deleted, named above
+    2 files would be deleted (listed above)
     deleted 2 files
     checked whether the features of every case are kept: 5 of 6 cases; the rest: they could not be run
     inconclusive: could not verify that the features of every case are kept (5 of 6 cases): they could not be run
@@ -172,14 +172,14 @@ test('--merge adds only cases with new features, and skips duplicates and known 
     {
       "code": 3,
       "stderr": "/other/hidden.case.sql: The secret "none" is not set.
-      next: Export GOLDENEYE_SECRET_NONE, or take the statements that use it out.
+      next: Export GOLDENEYE_SECRET_NONE, or remove the statements that use it.
     checked whether the features of every case are kept: 3 of 4 cases; the rest: they could not be run
     inconclusive: could not verify that the features of every case are kept (3 of 4 cases): they could not be run
       next: fix or remove the files named above
     ",
       "stdout": "features  14 → 20
-    taken     1 of 3 new cases into /corpus
-    not taken 1 known difference; npx --no-install goldeneye known add accepts one
+    merged    1 of 3 new cases into /corpus
+    skipped   1 known difference; npx --no-install goldeneye known add accepts one
       /other/a.case.sql → /corpus/a-2.case.sql  6: delivery:SELECT simple, error:binder, function:lower, and 3 more
     ",
     }
@@ -244,7 +244,9 @@ test('--delete without --yes requires a terminal', () => {
   const before = process.stdin.isTTY
   onTestFinished(() => void setTerminal(before))
   setTerminal(false)
-  expect(() => minimizeTask(['corpus'], { delete: true })).toThrow('no terminal to ask')
+  expect(() => minimizeTask(['corpus'], { delete: true })).toThrow(
+    'needs a terminal to ask for confirmation',
+  )
   setTerminal(true)
   expect(minimizeTask(['corpus'], { delete: true }).flags).toEqual({ delete: true })
 })

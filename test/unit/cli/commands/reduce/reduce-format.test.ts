@@ -15,11 +15,11 @@ test('distinguishes a mismatch that does not reproduce from one that changes on 
     formatUnconfirmedReason({ of: 23, instead: ['both sides agree'] }),
   )
   expect(formatUnconfirmedReason({ of: 23, instead: ['both sides agree'] })).toBe(
-    'the difference was seen once and not again in 23 more runs',
+    'the difference occurred once and did not reproduce in 23 more runs',
   )
-  const instead = ['both sides agree', 'another difference at step 2: value, 1 became 2']
+  const instead = ['both sides agree', 'a different mismatch at step 2: value, 1 became 2']
   expect(formatUnconfirmedReason({ of: 23, instead })).toBe(
-    'it fails differently each time; the first difference was not seen again in 23 more runs, but another difference at step 2: value, 1 became 2',
+    'the case fails differently each time; the first difference did not reproduce in 23 more runs; instead: a different mismatch at step 2: value, 1 became 2',
   )
 })
 
@@ -46,7 +46,9 @@ test('the resume command names a new output file if the original one exists', ()
 const BOTH = 'both sides agree'
 
 test('does not claim that both sides agree if the runs were interrupted', () => {
-  expect(formatNotReproduced(0, BOTH)).toBe('interrupted before it was run, so nothing can be said')
+  expect(formatNotReproduced(0, BOTH)).toBe(
+    'interrupted before the case ran, so there is no result',
+  )
   expect(formatNotReproduced(3, BOTH)).toBe('interrupted; both sides agree so far (3 of 10 runs)')
   expect(formatNotReproduced(10, BOTH)).toBe(
     'both sides agree, there is nothing to reduce (10 runs)',

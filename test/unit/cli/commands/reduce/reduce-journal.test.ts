@@ -61,7 +61,7 @@ test.each([
   (_, other) => {
     open().about('x').remember('k1', { fails: true })
     const next = open({ ...WHAT, ...other })
-    expect(next.unused).toContain('another')
+    expect(next.unused).toContain('belongs to a different case, target or version')
     expect(next.size).toBe(0)
     next.about('x').remember('k1', { fails: false })
     expect(readFileSync(file, 'utf8').match(/"key"/g)).toHaveLength(2)
@@ -95,7 +95,7 @@ test.each(['SELECT 1;\n', '{"a":1}\n', '{"format":"goldeneye reduction 9","of":"
     open(WHAT, true).finish()
     writeFileSync(file, text)
     expect(() => open()).toThrow(UsageError)
-    expect(() => open()).toThrow(/is no journal/)
+    expect(() => open()).toThrow(/is not a reduction journal/)
     expect(readFileSync(file, 'utf8')).toBe(text)
   },
 )

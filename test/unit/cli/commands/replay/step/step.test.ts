@@ -123,14 +123,14 @@ test('shows each statement, then the results of both sides', async () => {
       ✗ (1 | 5) became (1 | 0)
     x.sql:5: step 4 of 4, session b, simple
         SELECT 'the end' AS e
-    > there is no "x"
+    > unknown command "x"
     >   reference  1 row (idle)
             e VARCHAR
             the end
       subject    1 row (idle)
             e VARCHAR
             the end
-    x.sql: the end, everything is still there
+    x.sql: end of the case, nothing is cleaned up yet
     > "
   `)
 })
@@ -255,9 +255,14 @@ test('kept databases can be reopened, and a note lists what was not copied', asy
 })
 
 test.each([
-  [['a.sql', 'b.sql'], { keep: true }, '--keep is for one case, and these are 2', 'a.sql --keep'],
-  [['a.sql'], { step: true }, 'there is no terminal', 'in a terminal'],
-  [['a.sql'], { keep: true }, 'the lab of this command ends with it', 'goldeneye lab up'],
+  [['a.sql', 'b.sql'], { keep: true }, '--keep requires a single case, got 2', 'a.sql --keep'],
+  [['a.sql'], { step: true }, 'requires an interactive terminal', 'in a terminal'],
+  [
+    ['a.sql'],
+    { keep: true },
+    'the temporary lab is removed when this command exits',
+    'goldeneye lab up',
+  ],
   [['secret.sql'], {}, 'secret.sql:2: the secret key is not set', 'export GOLDENEYE_SECRET_KEY'],
 ])('rejects replay %j %j before starting anything', async (names, flags, says, next) => {
   const texts = {
