@@ -6,7 +6,7 @@ describe('clip', () => {
   test.each([
     ['a text that fits', 'Binder Error: no t', 18, 'Binder Error: no t'],
     ['between two words', 'Binder Error: column not found', 23, 'Binder Error: column…'],
-    ['right behind a word', 'Binder Error: column not found', 21, 'Binder Error: column…'],
+    ['right after a word', 'Binder Error: column not found', 21, 'Binder Error: column…'],
     ['in a long word, such as a path', `at /${'x'.repeat(60)}`, 40, `at /${'x'.repeat(35)}…`],
     ['counts characters, not halves of them', '😀😀😀', 3, '😀😀😀'],
     ['leaves no half of a character', '😀😀😀😀', 3, '😀😀…'],

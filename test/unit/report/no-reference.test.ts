@@ -34,8 +34,7 @@ function reports(events: readonly RunEvent[]): Readonly<Record<string, string>> 
 }
 
 /** Matches report wording that refers to two sides, but not the text of findings. */
-const OF_TWO =
-  /\bboth (?:executed|rejected)|(?:on|by)[ _]both|answer of the reference|reference {2}duckdb/
+const OF_TWO = /\bboth (?:executed|rejected)|(?:on|by)[ _]both|>reference<\/th>|reference {2}duckdb/
 
 test('reports mention both sides only if there is a reference', () => {
   for (const [where, text] of Object.entries(reports(beside))) expect(text, where).toMatch(OF_TWO)

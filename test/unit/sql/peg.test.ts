@@ -10,7 +10,7 @@ import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 let duckdb: Grammar
 beforeAll(async () => {
   const grammar = await duckdbGrammar()
-  if (!grammar) throw new Error('the installed DuckDB carries no grammar that is of use')
+  if (!grammar) throw new Error('the installed DuckDB has no usable grammar')
   duckdb = grammar
 })
 

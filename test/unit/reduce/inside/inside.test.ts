@@ -17,7 +17,7 @@ let grammar: Grammar
 let instance: DuckDBInstance
 beforeAll(async () => {
   const found = await duckdbGrammar()
-  if (!found) throw new Error('the installed DuckDB carries no grammar that is of use')
+  if (!found) throw new Error('the installed DuckDB has no usable grammar')
   grammar = found
   instance = await DuckDBInstance.create(':memory:')
 })

@@ -130,7 +130,7 @@ const told: readonly EventBody[] = [
   { type: 'incident', kind: 'other', target: 'x', detail: `no answer to SELECT '${PLANTED}'` },
   {
     ...{ type: 'case-not-run', workload: 'x', index: 1, isLeftOut: false },
-    because: `both sides give error conversion: ${PLANTED} is out of range`,
+    because: `both sides returned error conversion: ${PLANTED} is out of range`,
   },
   { type: 'target-lost', target: 'x', reason: PLANTED },
 ]

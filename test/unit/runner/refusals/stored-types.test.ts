@@ -6,7 +6,7 @@ import { duckdbGrammar } from '../../../../src/targets/duckdb/grammar.js'
 
 async function learn(types: StoredTypes, table: string, refused: RegExp): Promise<boolean> {
   const grammar = await duckdbGrammar()
-  if (!grammar) throw new Error('DuckDB has told no grammar')
+  if (!grammar) throw new Error('the installed DuckDB has no usable grammar')
   const { plan } = parseCase(`CREATE TABLE t (${table});`, 'case.sql')
   const isRefused = async (alone: Plan) => refused.test(JSON.stringify(alone.steps))
   return types.learn({ plan, stepIndex: 0, grammar }, isRefused)
