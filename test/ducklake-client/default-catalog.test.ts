@@ -43,7 +43,7 @@ test('a default DuckLake is found although current_database() hides it, and need
 
   await query('USE sales')
   const catalogs = await findDefaultCatalogs(query, 'memory')
-  expect(() => verifyCatalogs('db:1', catalogs)).toThrow('sales of db:1: it is a DuckLake')
+  expect(() => verifyCatalogs('db:1', catalogs)).toThrow('sales on db:1: it is a DuckLake')
   expect(() => verifyCatalogs('db:1', catalogs, 'memory')).toThrow('it is a DuckLake')
   expect(() => verifyCatalogs('db:1', catalogs, 'other')).toThrow('got other')
   verifyCatalogs('db:1', catalogs, 'sales')

@@ -62,27 +62,27 @@ test.each<readonly [MutantName, query: string, finding: string]>([
   [
     'filter-includes-equal',
     'SELECT a FROM t WHERE a < b',
-    'partitioning: a filter keeps 2 rows, and its condition is true for 0',
+    'partitioning: a filter keeps 2 rows, but its condition is true for 0',
   ],
   [
     'having-ignored',
     'SELECT a, count(*) FROM t GROUP BY a HAVING count(*) > 1',
-    'partitioning: the groups that HAVING keeps and leaves out are not all groups',
+    'partitioning: the groups that HAVING keeps and removes do not add up to all groups',
   ],
   [
     'union-keeps-duplicates',
     'SELECT b FROM t WHERE a > 1',
-    'partitioning: the different rows of a query are not those of its parts',
+    'partitioning: the distinct rows of a query differ from those of its partitions',
   ],
   [
     'union-all-loses-duplicates',
     'SELECT count(b) FROM t WHERE a > 1',
-    'partitioning: an aggregate of all rows is not that of its parts',
+    'partitioning: an aggregate over all rows differs from the combined aggregates of its partitions',
   ],
   [
     'constant-includes-equal',
     'SELECT a FROM t WHERE a > 1',
-    'constants: a query has other rows when its constants are columns',
+    'constants: a query returns different rows if its constants are replaced with columns',
   ],
   [
     'optimizer-keeps-duplicates',

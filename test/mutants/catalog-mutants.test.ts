@@ -86,7 +86,7 @@ describe('every mutant of catalogs is shown by a case of the workload as shipped
 describe('an endpoint that a client cannot live with is named with what the client does there', () => {
   test.each([
     ['no-primary-keys', /^two commits of snapshot \d+ were acknowledged/],
-    ['errors-renamed', /does not retry, its user gets the error and the commit is lost$/],
+    ['errors-renamed', /none of the words that make a DuckLake client retry, so the commit fails$/],
     ['no-copy', /^the endpoint refuses COPY: .* cannot attach, unless/],
   ] as const)('%s', async (name, said) => {
     const index = await hunt.firstShown(name, startOf(name), [commitProtocol])
@@ -127,13 +127,13 @@ describe('the probe for DuckLake says what a client misses', () => {
   })
 
   test.each([
-    ['no-primary-keys', /^primary keys are held/],
-    ['lost-race-answered-ok', /^primary keys are held/],
-    ['errors-renamed', /^the loser is told so in one of the words/],
-    ['race-error-wrong-sqlstate', /^the loser is told so with SQLSTATE/],
-    ['snapshot-moves', /^a transaction reads one state/],
-    ['now-moves-in-batch', /^NOW\(\) is one moment/],
-    ['aborted-commit-says-commit', /^COMMIT of a failed transaction is no commit/],
+    ['no-primary-keys', /^primary keys are enforced/],
+    ['lost-race-answered-ok', /^primary keys are enforced/],
+    ['errors-renamed', /^the error of the losing commit contains one of the words/],
+    ['race-error-wrong-sqlstate', /^the error of the losing commit has SQLSTATE/],
+    ['snapshot-moves', /^a transaction reads a consistent state/],
+    ['now-moves-in-batch', /^NOW\(\) is constant within a transaction/],
+    ['aborted-commit-says-commit', /^COMMIT of a failed transaction is not reported as successful/],
   ] as const)('%s', async (name, what) => {
     expect(await hunt.missing(name)).toEqual(expect.arrayContaining([expect.stringMatching(what)]))
   })

@@ -80,9 +80,9 @@ describe('an endpoint without a profile is compared as its clients read it', () 
   })
 
   test.each([
-    ['every-oid-zero', 'type', 'column v has another type: clients read text'],
-    ['every-oid-int8', 'type', 'column v has another type: clients read int8'],
-    ['every-oid-text', 'type', 'column v has another type: clients read text'],
+    ['every-oid-zero', 'type', 'column v has the wrong type: clients read text'],
+    ['every-oid-int8', 'type', 'column v has the wrong type: clients read int8'],
+    ['every-oid-text', 'type', 'column v has the wrong type: clients read text'],
     ['precision-not-described', 'type', 'it has lost its precision'],
     ['list-in-brackets', 'value', 'node-postgres reads an empty list'],
     ['timestamp-with-t', 'value', 'node-postgres reads null'],
@@ -91,7 +91,7 @@ describe('an endpoint without a profile is compared as its clients read it', () 
     ['infinity-as-inf', 'value', 'node-postgres reads NaN'],
     ['interval-with-months', 'value', 'node-postgres reads only the years and months'],
     ['one-sqlstate', 'error-class', 'P0001 for catalog and conversion'],
-    ['errors-as-not-supported', 'error-class', 'SQLSTATE 0A000 says'],
+    ['errors-as-not-supported', 'error-class', 'SQLSTATE 0A000 marks'],
   ] as const)('%s is a difference of kind %s: %s', async (mutant, mismatch, summary) => {
     const verdict = await verdictOf(mutant)
     expect(verdict).toMatchObject({ mismatch, summary: expect.stringContaining(summary) })

@@ -34,5 +34,5 @@ test('values do not travel in a simple query, and not without a type', () => {
     .where('k', '=', typedValue({ type: 'DATE', text: null }))
   expect(() => compiled(typed, 'simple')).toThrow('a simple query has no parameters')
   const untyped = builder.selectFrom('t0').select('k').where('k', '=', 1)
-  expect(() => compiled(untyped, 'extended')).toThrow('without its type')
+  expect(() => compiled(untyped, 'extended')).toThrow('a parameter has no type')
 })

@@ -260,7 +260,7 @@ test.each<[string, subject: Outcome, summary: string | undefined]>([
   [
     'binary where text was asked for',
     sent(701, UNASKED, ONE_AND_A_HALF, null),
-    'results come in binary where the client has asked for text',
+    'results are sent in binary although the client requested text',
   ],
   [
     'text that is described as binary',

@@ -206,7 +206,7 @@ test('one SQLSTATE for a missing table and a violated key is a mismatch, for two
     mismatch: 'error-class',
     stepIndex: 1,
     summary:
-      'one SQLSTATE stands for errors of different classes: P0001 for catalog and constraint',
+      'errors of different classes share one SQLSTATE: P0001 for catalog and constraint',
   })
 })
 

@@ -44,15 +44,15 @@ test('a fault counts only if clients were at work, and must let them write again
   const silent = 'no write was acknowledged in the second before kill n1'
   expect(judge(during, KILL, REPAIR, after)).toBe(silent)
   expect(judge(write(500, 900), during, KILL, REPAIR, after)).toBe(silent)
-  expect(judge(before, KILL, REPAIR, after)).toBe('no write was under way at kill n1')
-  expect(judge(before, during, KILL, REPAIR)).toBe('clients cannot write any more after repair n1')
+  expect(judge(before, KILL, REPAIR, after)).toBe('no write was in progress at kill n1')
+  expect(judge(before, during, KILL, REPAIR)).toBe('writes do not resume after repair n1')
 })
 
 test('another node has to take over before the fault is undone', () => {
   const cut = { ...fault('cut', 60_000, 60_001), node: undefined }
   const events = [write(1900, 1950), write(2001, 2010, LOST), KILL, cut]
   const after = [fault('repair', 180_000, 180_100), write(181_000, 181_001)]
-  expect(judge(...events, ...after)).toBe('nobody can write after kill n1')
+  expect(judge(...events, ...after)).toBe('no client can write after kill n1')
   expect(judge(...events, write(70_000, 70_001), ...after)).toBe('agree')
 })
 

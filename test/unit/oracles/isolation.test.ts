@@ -102,12 +102,12 @@ test.each<readonly [anomaly: string, wrong: string, right: string, sight: Visibi
   ],
   ['sees it', 'a( ax+1 a) b( bx:0 b)', 'a( ax+1 a? b( bx:0 b)', SNAPSHOT],
   [
-    'a write that was seen stays',
+    'a committed write stays visible',
     'a( ax+1 a) b( bx:0,1 b) c( cx+2 c) d( dx:0,2 d)',
     'a( ax+1 a) b( bx:0,1 b) c( cx+2 c) d( dx:0,1,2 d)',
     SNAPSHOT,
   ],
-  ['some transaction has written', 'a( ax:0,7 a)', 'a( ax:0 a)', SNAPSHOT],
+  ['each value was written by a transaction', 'a( ax:0,7 a)', 'a( ax:0 a)', SNAPSHOT],
   [
     'non-monotonic reads',
     'a( ax+1 a) r( rx:0,1 r) r( rx:0 r)',
@@ -207,7 +207,7 @@ test.each([
     'a visible commit that vanishes',
     'a( ax+1 a? c( cx:0,1 c) b( bx+2 b) c( cx:0,2 c)',
     0,
-    'a committed write was there, and is gone',
+    'a committed write was visible and then disappeared',
   ],
 ])('a failover with %s has the right count of lost writes', (_, text, count, expected) => {
   const clients = [[KILL, ...historyOf(text)]]

@@ -35,7 +35,7 @@ test('of the errors under other settings, an internal one is a contradiction', a
     outcome.kind === 'error' ? { ...outcome, errorClass: 'internal' } : undefined
   const { verdict } = await judged(lyingTarget(duckdbs.honest, isInternal))
   expect(verdict).toMatchObject({
-    summary: 'a query ends with an internal error under other settings (optimizers)',
+    summary: 'a query fails with an internal error under different settings (optimizers)',
   })
 })
 

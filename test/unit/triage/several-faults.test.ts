@@ -515,12 +515,12 @@ test('the search for a wrong write does not send again what was never answered',
 })
 
 test.each([
-  ['when the time is over', new Interrupted(), 'the time was over', []],
+  ['when the time is over', new Interrupted(), 'the time limit was reached', []],
   ['when the endpoint is lost', new TargetLost('subject', 'it is gone'), 'since then', []],
   [
     'when the endpoint is lost after a later case',
     new TargetLost('subject', 'it is gone'),
-    'the endpoint went on',
+    'the server continued',
     ['SELECT 1;'],
   ],
 ])('a statement that was never answered is a finding %s', async (_, because, observed, later) => {

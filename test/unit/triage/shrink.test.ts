@@ -126,7 +126,7 @@ test('lanes change nothing, the reference ends what it does not take, and what m
   const { mattered = [] } = alone?.reduction ?? {}
   const without = (word: string) =>
     mattered.find(({ what }) => what.startsWith(`without ${word}`))?.instead
-  expect(without('CREATE TABLE')).toMatch(/^the reference refuses INSERT: Catalog Error/)
+  expect(without('CREATE TABLE')).toMatch(/^the reference rejects INSERT: Catalog Error/)
   expect(without('INSERT')).toBe('both sides agree')
   expect(alone?.tiers.reference).toBeGreaterThan(0)
   expect(alone?.tiers.subject).toBeGreaterThan(0)

@@ -51,7 +51,7 @@ test.each<[string, Parameters<typeof votes>[0], Partial<typeof SURE>, string]>([
 
 test('what is genuine is said with its numbers', () => {
   expect(decideBlame(votes({ node: 'unclear' }), SURE).sentence).toBe(
-    'genuine: the reference agrees with itself in 4 of 4 votes, and the subject differs in 3 of 4',
+    'genuine: the reference agrees with itself in 4 of 4 attribution runs, and the subject differs in 3 of 4',
   )
 })
 

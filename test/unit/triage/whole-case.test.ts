@@ -142,7 +142,7 @@ test('what only one side has is left out, and the rest is run without it', async
   const { trial, kept, leftOut } = await tryWhatBothHave(plan, sides, run)
   expect(kept).toEqual([0, 3])
   expect(leftOut.map(({ because }) => because)).toEqual([
-    'the subject has it and DuckDB does not: the setting lock_timeout',
+    'the subject supports it and DuckDB does not: the setting lock_timeout',
     expect.stringContaining('the subject does not support it'),
   ])
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree'])

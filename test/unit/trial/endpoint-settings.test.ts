@@ -16,7 +16,7 @@ const UTC = sideWith({ timezone: 'Etc/UTC', default_null_order: 'NULLS_LAST' })
 test('a setting that changes answers is warned of, once and by its values', () => {
   const other = sideWith({ timezone: 'Europe/Helsinki', default_null_order: 'nulls_last' })
   expect(differingSettings(UTC, other)).toEqual([
-    'warning: the setting timezone is "Etc/UTC" on the reference and "Europe/Helsinki" on the subject; answers that hang on it are reported as differences',
+    'warning: the setting timezone is "Etc/UTC" on the reference and "Europe/Helsinki" on the subject; results that depend on it are reported as mismatches',
   ])
 })
 

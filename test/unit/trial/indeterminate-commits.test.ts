@@ -100,5 +100,5 @@ test('what became of them is said in one sentence', () => {
   expect(found('applied', 'not applied', 'applied')).toMatch(
     /^3 commits unknown, decided by later reads: 2 applied, 1 not applied; /,
   )
-  expect(found('unread')).toMatch(/^1 commit unknown, and nothing that came later depends on it; /)
+  expect(found('unread')).toMatch(/^1 commit unknown, and no later result depends on it; /)
 })

@@ -264,8 +264,8 @@ test.each(CASES)('$sql', async ({ sql, right, wrong }) => {
 })
 
 test.each([
-  ['LIMIT 1', '(Zoe) is not the one row that may stand there'],
-  ['LIMIT 1 OFFSET 1', '(Zoe) is none of the 3 rows that may stand there'],
+  ['LIMIT 1', '(Zoe) is not the only row that can appear at this position'],
+  ['LIMIT 1 OFFSET 1', '(Zoe) is none of the 3 rows that can appear at this position'],
 ])('%s: %s', async (cut, summary) => {
   const { judge } = await ask(`SELECT owner FROM cars ORDER BY doors DESC ${cut}`)
   expect(judge([['Zoe']])).toMatchObject({ summary })
@@ -286,7 +286,7 @@ test('a tie with more rows than are read is compared by its keys, and the report
   const verdict = judge([['1', '99999']])
   expect(verdict.kind).toBe('agree')
   expect(verdict.ignored.map(({ what }) => what)).toContain(
-    'contents of the rows at the cut, but for their keys',
+    'non-key values of the rows at the LIMIT or OFFSET boundary',
   )
 })
 

@@ -106,7 +106,7 @@ test('whatever row the reference has, a case whose own statements break the rule
   const other: Row = ['S5', '0', 'another']
   expect(judged(plan, [[S5]], [[other]])).toMatchObject({
     kind: 'inconclusive',
-    because: expect.stringContaining('the plan itself makes an unsound catalog'),
+    because: expect.stringContaining('the case itself makes the catalog inconsistent'),
   })
 })
 

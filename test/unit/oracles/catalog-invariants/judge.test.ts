@@ -56,18 +56,18 @@ describe('invariants', () => {
         {
           "code": "catalog-invariant",
           "facts": {
-            "detail": "every snapshot has exactly one row of changes, and no row of changes is behind the newest snapshot; seen behind step 2 in session a",
+            "detail": "every snapshot has exactly one row of changes, and none is beyond the newest snapshot; seen after step 2 in session a",
             "variant": "S5",
           },
           "ignored": [],
           "kind": "mismatch",
           "mismatch": "invariant",
           "reference": "S5 holds: no row
-        a commit without its changes is invisible to the conflict check of others",
+        the conflict checks of other clients cannot see a commit without its changes",
           "stepIndex": undefined,
           "subject": "S5 does not hold
         snapshot 7: 1 snapshots and 0 rows of changes",
-          "summary": "S5 does not hold: every snapshot has exactly one row of changes, and no row of changes is behind the newest snapshot; seen behind step 2 in session a",
+          "summary": "S5 does not hold: every snapshot has exactly one row of changes, and none is beyond the newest snapshot; seen after step 2 in session a",
         }
       `)
   })
@@ -80,7 +80,7 @@ describe('invariants', () => {
 
   test('what both sides break says something of the plan alone', () => {
     const both = broken(1, 'S2', '7', 'gap')
-    const because = expect.stringContaining('the plan itself makes an unsound catalog: S2')
+    const because = expect.stringContaining('the case itself makes the catalog inconsistent: both sides violate S2')
     expect(verdict(both, both)).toMatchObject({ kind: 'inconclusive', because })
     const more = both.with(2, asked('catalog', 2, rows(['S2', '7', 'gap'], ['V3', '8', 'name'])))
     expect(verdict(more, both)).toMatchObject({
@@ -94,20 +94,20 @@ describe('invariants', () => {
     expect(verdict(both, both)).toMatchObject({
       kind: 'agree',
       ignored: [
-        { what: 'N5, which does not hold', because: expect.stringMatching(/client itself/) },
+        { what: 'a violation of N5', because: expect.stringMatching(/DuckLake client causes this violation/) },
       ],
     })
     expect(verdict(both)).toMatchObject({ kind: 'mismatch' })
     const more = both.with(2, asked('catalog', 2, rows(['N5', '7', 'column 1'], ['S6', '8', ''])))
     expect(verdict(more, more)).toMatchObject({
       kind: 'inconclusive',
-      because: expect.stringContaining('an unsound catalog: S6'),
+      because: expect.stringContaining('the catalog inconsistent: both sides violate S6'),
     })
   })
 
   test('a soft one is told and no finding', () => {
     const soft = verdict(broken(1, 'R6', '7', 'delete file 3'))
-    expect(soft).toMatchObject({ kind: 'agree', ignored: [{ what: 'R6, which does not hold' }] })
+    expect(soft).toMatchObject({ kind: 'agree', ignored: [{ what: 'a violation of R6' }] })
   })
 
   test('without a reference the subject is judged alone', () => {
@@ -120,7 +120,7 @@ describe('invariants', () => {
     const byClient = verdict(broken(1, 'I6', '7', 'file 3 row 4'), [], alone)
     expect(byClient).toMatchObject({
       kind: 'agree',
-      ignored: [{ what: 'I6, which does not hold' }],
+      ignored: [{ what: 'a violation of I6' }],
     })
   })
 
@@ -130,7 +130,7 @@ describe('invariants', () => {
       const records = first ? [{ ...first, outcomes: [failed('0A000')] }, ...others] : []
       return { ...evidence, subject: { ...evidence.subject, records } }
     }
-    const because = expect.stringContaining('step 1 failed on the subject alone')
+    const because = expect.stringContaining('step 1 failed only on the subject')
     expect(verdict(broken(1, 'S5', '7', 'x'), quiet, fail)).toMatchObject({
       kind: 'inconclusive',
       because,
@@ -144,7 +144,7 @@ describe('invariants', () => {
     expect(verdict(gone)).toMatchObject({ kind: 'mismatch', subject: 'no table t' })
     expect(verdict(gone, gone)).toMatchObject({
       kind: 'agree',
-      ignored: [{ because: 'it was refused with an error of class catalog' }],
+      ignored: [{ because: 'it failed with a catalog error' }],
     })
   })
 
@@ -156,7 +156,7 @@ describe('invariants', () => {
   test('places that were not asked about are told', () => {
     expect(verdict(quiet.slice(2))).toMatchObject({
       kind: 'agree',
-      ignored: [{ what: 'the catalog behind some commits' }],
+      ignored: [{ what: 'the catalog after some commits' }],
     })
   })
 })

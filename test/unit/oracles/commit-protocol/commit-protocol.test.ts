@@ -148,12 +148,12 @@ describe('what a client cannot live with', () => {
     [
       'no winner',
       [...RACE.slice(0, -1), ['a', 'COMMIT', refused()], ['b', 'COMMIT', refused()]],
-      /^outcome at 7: nobody has won snapshot 1/,
+      /^outcome at 7: no commit of snapshot 1 succeeded/,
     ],
     [
       'no word for the loser',
       [...RACE, ['b', 'COMMIT', refused('23505', 'doppelter Schlüsselwert')]],
-      /^error-class at 7: .*it does not retry, its user gets the error and the commit is lost/,
+      /^error-class at 7: .*none of the words that make a DuckLake client retry, so the commit fails/,
     ],
     [
       'another SQLSTATE',
@@ -168,7 +168,7 @@ describe('what a client cannot live with', () => {
         ['b', batch(1), undefined, 'I'],
         ['a', LATEST, newest(1)],
       ],
-      /^value at 3: the newest snapshot changes inside of a transaction/,
+      /^value at 3: the newest snapshot changes within a read-only transaction/,
     ],
     [
       'an older snapshot',
@@ -176,12 +176,12 @@ describe('what a client cannot live with', () => {
         ['a', LATEST, newest(5), 'I'],
         ['a', LATEST, newest(4), 'I'],
       ],
-      /^value at 1: an older snapshot comes after a newer one/,
+      /^value at 1: a session reads an older snapshot after a newer one/,
     ],
     [
       'an uncommitted snapshot',
       [...RACE.slice(0, -1), ['c', LATEST, newest(1), 'I']],
-      /^value at 6: snapshot 1 is read that nobody has committed/,
+      /^value at 6: uncommitted snapshot 1 is visible/,
     ],
     [
       'a snapshot that was rolled back',
@@ -191,12 +191,12 @@ describe('what a client cannot live with', () => {
         ['a', 'ROLLBACK'],
         ['b', LATEST, newest(1), 'I'],
       ],
-      /^value at 3: snapshot 1 is read that nobody has committed/,
+      /^value at 3: uncommitted snapshot 1 is visible/,
     ],
     [
       'an acknowledged commit that is not there',
       [...RACE, ['c', LATEST, newest(0), 'I']],
-      /^value at 7: snapshot 1 was acknowledged and is not there/,
+      /^value at 7: snapshot 1 was acknowledged but is missing/,
     ],
     [
       'two newest snapshots',
@@ -210,7 +210,7 @@ describe('what a client cannot live with', () => {
         ['a', batch(1), refused(), 'E'],
         ['a', 'COMMIT', COMMITTED],
       ],
-      /^tag at 2: .*believes that it has committed/,
+      /^tag at 2: .*believes that it committed/,
     ],
     [
       'a COPY that is refused',
@@ -239,7 +239,7 @@ describe('what a client cannot live with', () => {
       ignored: [
         {
           what: 'a COMMIT that was acknowledged with a warning (01000: canceling wait)',
-          because: expect.stringMatching(/it may be lost; .* believes that it has committed$/),
+          because: expect.stringMatching(/the commit may be lost, and a DuckLake client ignores warnings$/),
         },
       ],
     })

@@ -66,7 +66,7 @@ test('the reference is asked only where the subject contradicts itself, and then
   expect(shared.evidence.reference.checks).toHaveLength(1)
   expect(shared.verdicts[0]?.verdict).toMatchObject({
     kind: 'agree',
-    ignored: [{ because: expect.stringContaining('in the same way') }],
+    ignored: [{ because: expect.stringContaining('the reference returns the same counts') }],
   })
 })
 

@@ -154,9 +154,9 @@ UPDATE t SET q = 1;${READ}
 UPDATE t SET q = 2;${READ}`)
   expect(mismatch).toBeUndefined()
   expect(unpredicted(predictions)).toEqual([
-    'it calls a function whose value is not determined',
-    'the rows of a table were not known before it',
-    'the rows of a table were not known before it',
+    'it calls a nondeterministic function',
+    'the earlier contents of a table are unknown',
+    'the earlier contents of a table are unknown',
   ])
 })
 
