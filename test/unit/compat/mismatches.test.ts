@@ -41,14 +41,30 @@ const RELEASED: Readonly<Record<string, string>> = {
     'GE-4a7c698e | c76c946b144f | results come in binary where the client has asked for text | binary | another protocol',
   'failed login':
     'GE-fb73ab44 | 812549b1ddfc | unknown connection-lost where done was right | no session: full | a crash',
-  'internal error': 'GE-01229975 | b6d8686a9877 | an internal error, index n |  | an error: INTERNAL Error: index 3', 'final state': 'GE-9b2c9291 | 07d1ff303995 | rows |  | ', nodes: 'GE-039b512a | eb1e2a035771 | rows |  | ', }
-    
-  /** The summaries in event logs of that release, if they have been reworded since. */
-  const RELEASED_SUMMARIES: Readonly<Record<string, string>> = { error: 'the subject refuses what the reference answers', 'internal SQLSTATE': 'SQLSTATE XX000, by which clients tell errors apart, says that this is an internal error', 'missing SQLSTATE': 'an error of the endpoint has no SQLSTATE, by which clients tell errors apart', 'missing SQLSTATE without a reference': 'an error of the endpoint has no SQLSTATE, by which clients tell errors apart', binary: 'results come in binary where the client has asked for text',
+  'internal error':
+    'GE-01229975 | b6d8686a9877 | an internal error, index n |  | an error: INTERNAL Error: index 3',
+  'final state': 'GE-9b2c9291 | 07d1ff303995 | rows |  | ',
+  nodes: 'GE-039b512a | eb1e2a035771 | rows |  | ',
+}
+
+/** The summaries in event logs of that release, if they have been reworded since. */
+const RELEASED_SUMMARIES: Readonly<Record<string, string>> = {
+  error: 'the subject refuses what the reference answers',
+  'internal SQLSTATE':
+    'SQLSTATE XX000, by which clients tell errors apart, says that this is an internal error',
+  'missing SQLSTATE':
+    'an error of the endpoint has no SQLSTATE, by which clients tell errors apart',
+  'missing SQLSTATE without a reference':
+    'an error of the endpoint has no SQLSTATE, by which clients tell errors apart',
+  binary: 'results come in binary where the client has asked for text',
 }
 
 describe.each(Object.entries(EXAMPLES))('%s', (name, example) => {
-  const released = { ...example.mismatch, summary: RELEASED_SUMMARIES[name] ?? example.mismatch.summary }; const { code, facts, ...uncoded } = released
+  const released = {
+    ...example.mismatch,
+    summary: RELEASED_SUMMARIES[name] ?? example.mismatch.summary,
+  }
+  const { code, facts, ...uncoded } = released
 
   test('keeps its released ids, however its summary is worded', () => {
     const mismatch = { ...example.mismatch, summary: 'SQLSTATE reworded' }

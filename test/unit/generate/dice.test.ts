@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { diceOf } from '../../../src/generate/dice.js'
 
-test('the same salt throws the same numbers, another salt others', () => {
+test('the same salt gives the same numbers, and a different salt gives different ones', () => {
   const throws = (salt: number) => {
     const dice = diceOf(salt)
     return Array.from({ length: 20 }, () => dice.below(1_000_000))
@@ -10,7 +10,7 @@ test('the same salt throws the same numbers, another salt others', () => {
   expect(throws(7)).not.toEqual(throws(8))
 })
 
-test('every side comes up about as often, and none outside', () => {
+test('below() is roughly uniform and stays in range', () => {
   const dice = diceOf(1)
   const counts = new Array<number>(6).fill(0)
   for (let i = 0; i < 6_000; i += 1) {
@@ -22,7 +22,7 @@ test('every side comes up about as often, and none outside', () => {
   expect(Math.max(...counts)).toBeLessThan(1_150)
 })
 
-test('chance: never is never and always is always', () => {
+test('chance() is exact for probabilities 0 and 1', () => {
   const dice = diceOf(3)
   const throws = Array.from({ length: 100 }, () => [dice.chance(0, 5), dice.chance(5, 5)])
   expect(throws.every(([never, always]) => !never && always)).toBe(true)

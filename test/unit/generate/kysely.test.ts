@@ -27,7 +27,7 @@ test('a query compiles to SQL with typed parameters', () => {
   `)
 })
 
-test('values do not travel in a simple query, and not without a type', () => {
+test('a parameter is rejected in a simple query, or if it has no type', () => {
   const typed = builder
     .selectFrom('t0')
     .select('k')

@@ -16,14 +16,14 @@ const counting = story({
   end: planFrom,
 })
 
-test('a story has as many intents as it says, ends when it is full, and is not small by default', () => {
+test('a stateful generator respects its length, stops when full, and favors long plans', () => {
   const lengths = fc.sample(counting, { numRuns: 200, seed: 1 }).map(({ steps }) => steps.length)
   expect(Math.min(...lengths)).toBeGreaterThanOrEqual(2)
   expect(Math.max(...lengths)).toBe(30)
   expect(lengths.filter((length) => length > 10).length).toBeGreaterThan(100)
 })
 
-test('a story that is never full has as many intents as it draws', () => {
+test('a stateful generator without a size limit runs every action that it draws', () => {
   const act = (tale: ReturnType<typeof script>) => send(tale, 'a', 'SELECT 1')
   const endless = story({
     begin: script,
@@ -34,7 +34,7 @@ test('a story that is never full has as many intents as it draws', () => {
   expect(fc.sample(endless, 1)[0]?.steps).toHaveLength(4)
 })
 
-test('a story shrinks to few intents', () => {
+test('a stateful generator shrinks to few actions', () => {
   const found = fc.check(
     fc.property(counting, (plan) => !statementsOf(plan).some(({ sql }) => sql === 'SELECT 7 AS x')),
     { numRuns: 1_000, seed: 1 },

@@ -8,7 +8,7 @@ test.each([
   ['0x2A', 42n],
   ['18446744073709551615', 2n ** 64n - 1n],
   ['0xffffffffffffffff', 2n ** 64n - 1n],
-])('a seed is read: %s', (text, seed) => {
+])('parses the seed %s', (text, seed) => {
   expect(parseSeed(text)).toBe(seed)
 })
 
@@ -26,7 +26,7 @@ test.each([
   expect(() => parseSeed(text)).toThrow(UsageError)
 })
 
-test('a derived seed depends on every part, on its kind and on its place', () => {
+test('a derived seed depends on the value, type and position of every part', () => {
   const seeds = [
     deriveSeed('ab', 'c'),
     deriveSeed('a', 'bc'),
@@ -40,7 +40,7 @@ test('a derived seed depends on every part, on its kind and on its place', () =>
   expect(new Set(seeds).size).toBe(seeds.length)
 })
 
-test('case seeds are the same everywhere and for ever', () => {
+test('case seeds never change', () => {
   expect(caseSeed(42n, 'typed-mutations', 1817)).toMatchInlineSnapshot(`6758060164940797944n`)
   expect(caseSeed(0n, 'attach-storm', 0)).toMatchInlineSnapshot(`16611744536749818245n`)
 })

@@ -17,7 +17,7 @@ function planOf(...statements: readonly Statement[]): Plan {
 const params = [{ type: 'INTEGER', text: '1' }]
 const MANY = 400
 
-/** So many redeliveries of one statement. */
+/** Returns MANY protocol variants of one statement. */
 function forms(one: Statement, supports: (capability: Capability) => boolean = everything) {
   const plan = planOf(...Array.from({ length: MANY }, () => one))
   return statementsOf(varyProtocol(plan, supports, diceOf(1)))
@@ -25,7 +25,7 @@ function forms(one: Statement, supports: (capability: Capability) => boolean = e
 
 const howOf = ({ delivery, wire }: Statement) => JSON.stringify([delivery, wire ?? {}])
 
-test('a query travels in every way, and about half of the time in its own', () => {
+test('a query is sent in every protocol mode, and keeps its own about half of the time', () => {
   const all = forms(statement('SELECT 1 AS one'))
   const ways = new Set(all.map(howOf))
   for (const delivery of ['simple', 'extended', 'prepared', 'pipeline'] as const) {
@@ -57,7 +57,7 @@ test.each<[string, Statement, RegExp]>([
   expect(all.every(({ sql, params: kept }) => sql === one.sql && kept === one.params)).toBe(true)
 })
 
-test('only what the endpoint can do', () => {
+test('only protocol modes that the server supports are used', () => {
   const asked = statement('SELECT $1::INTEGER', { params, delivery: 'extended' })
   expect(forms(asked, nothing).every(({ wire }) => wire === undefined)).toBe(true)
   const portals = forms(asked, (capability) => capability === 'portals')
@@ -66,8 +66,8 @@ test('only what the endpoint can do', () => {
 })
 
 test.each<[string, Partial<Statement>]>([
-  ['a wire form', { delivery: 'extended', wire: { describeOnly: true } }],
-  ['a name that it shares', { same: 'q1' }],
+  ['protocol options', { delivery: 'extended', wire: { describeOnly: true } }],
+  ['an @same label', { same: 'q1' }],
   ['a pipeline', { delivery: 'pipeline' }],
   ['a copy', { delivery: 'copy' }],
 ])('a statement with %s is left alone', (_, more) => {
@@ -75,7 +75,7 @@ test.each<[string, Partial<Statement>]>([
   expect(forms(one).every((form) => form === one)).toBe(true)
 })
 
-test('the same dice give the same deliveries, and other steps stay', () =>
+test('the same seed gives the same protocol modes, and other steps are unchanged', () =>
   fc.assert(
     fc.property(fc.integer(), (salt) => {
       const cancel: Step = { kind: 'cancel', session: 'a' }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { literal, statementWriter } from '../../../src/generate/writer.js'
 import { quoteString } from '../../../src/sql/identifiers.js'
 
-test('literals: bare where the type has them and the value fits, cast text elsewhere', () => {
+test('a literal is bare if its type and value allow it, and a cast string otherwise', () => {
   expect([
     literal({ type: 'INTEGER', text: '-5' }),
     literal({ type: 'INTEGER', text: '-5' }, true),

@@ -14,8 +14,8 @@ const CANCELLED: Notice = {
 
 test.each([
   ['a write', DONE, [], 'done'],
-  ['a write that may be only on its own node', DONE, [CANCELLED], 'unknown'],
-  ['one with RETURNING', ROWS, [CANCELLED], 'unknown'],
+  ['a write that may not be replicated', DONE, [CANCELLED], 'unknown'],
+  ['a write with RETURNING that may not be replicated', ROWS, [CANCELLED], 'unknown'],
 ] as const)('%s', (_, outcome, notices, end) => {
   const at = { session: 's', invokedNs: 0n, completedNs: 1n, status: 'I' } as const
   const events: readonly ClientEvent[] = [

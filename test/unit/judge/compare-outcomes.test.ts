@@ -44,17 +44,17 @@ const notSent: Outcome = { kind: 'error', errorClass: 'not-sent', message: '' }
 
 test.each<[string, Outcome, Outcome, Comparison['rows'], string]>([
   ['sent to neither side', notSent, notSent, 'bag', 'same'],
-  ['sent to one side alone', notSent, subject(23, '1'), 'bag', 'undecided'],
+  ['sent to only one side', notSent, subject(23, '1'), 'bag', 'undecided'],
   ['executed and not read', { ...notSent, isUnread: true }, subject(23, '1'), 'bag', 'ignored'],
   ['equal rows', reference('INTEGER', '1', '2'), subject(23, '2', '1'), 'bag', 'same'],
-  ['another order', reference('INTEGER', '1', '2'), subject(23, '2', '1'), 'ordered', 'order'],
-  ['another value', reference('INTEGER', '1'), subject(23, '2'), 'bag', 'value'],
+  ['a different order', reference('INTEGER', '1', '2'), subject(23, '2', '1'), 'ordered', 'order'],
+  ['a different value', reference('INTEGER', '1'), subject(23, '2'), 'bag', 'value'],
   ['a row lost', reference('INTEGER', '1', '1'), subject(23, '1'), 'bag', 'row-count'],
-  ['NULL is no text', reference('VARCHAR', null), subject(25, 'NULL'), 'bag', 'value'],
-  ['another type', reference('INTEGER', '1'), subject(25, '1'), 'bag', 'type'],
-  ['a text that is no value', reference('INTEGER', '1'), subject(23, 'one'), 'bag', 'value'],
+  ['NULL as a string', reference('VARCHAR', null), subject(25, 'NULL'), 'bag', 'value'],
+  ['a different type', reference('INTEGER', '1'), subject(25, '1'), 'bag', 'type'],
+  ['an unparsable value', reference('INTEGER', '1'), subject(23, 'one'), 'bag', 'value'],
   ['only the count matters', reference('INTEGER', '1'), subject(23, '7'), 'count', 'same'],
-  ['a count', reference('INTEGER', '1'), subject(23, '7', '7'), 'count', 'row-count'],
+  ['a different row count', reference('INTEGER', '1'), subject(23, '7', '7'), 'count', 'row-count'],
   ['error instead of rows', reference('INTEGER', '1'), failure('42P01'), 'bag', 'outcome'],
   [
     'rows instead of an error',
@@ -64,7 +64,7 @@ test.each<[string, Outcome, Outcome, Comparison['rows'], string]>([
     'outcome',
   ],
   [
-    'another class',
+    'a different error class',
     { kind: 'error', errorClass: 'catalog', message: '' },
     failure('23505'),
     'bag',
@@ -78,72 +78,72 @@ test.each<[string, Outcome, Outcome, Comparison['rows'], string]>([
     'affected-rows',
   ],
   [
-    'an honest refusal',
+    'an unsupported feature',
     { kind: 'done', affected: 2 },
     failure('0A000', 'PIVOT is not supported'),
     'bag',
     'undecided',
   ],
   [
-    'a refusal in other words',
+    'an unsupported feature with different wording',
     { kind: 'done', affected: 2 },
     failure('0A000', 'cannot alter type of a column used by a view or rule'),
     'bag',
     'undecided',
   ],
   [
-    'a refusal in Spanish',
+    'an unsupported feature in Spanish',
     { kind: 'done', affected: 2 },
     failure('0A000', 'LIMIT no está implementado en una consulta recursiva'),
     'bag',
     'undecided',
   ],
   [
-    'a refusal whose text tells of something else',
+    'SQLSTATE 0A000 with the message of a catalog error',
     { kind: 'done', affected: 2 },
     failure('0A000', 'Catalog Error: Table with name t does not exist!'),
     'bag',
     'outcome',
   ],
   [
-    'a violated constraint that is called a missing feature',
+    'a constraint violation that is reported as unsupported',
     { kind: 'error', errorClass: 'constraint', message: 'Constraint Error: Duplicate key' },
     failure('0A000', 'duplicate key value'),
     'bag',
     'error-class',
   ],
   [
-    'a missing feature where the reference has an error, too',
+    'an unsupported feature if the reference also fails',
     { kind: 'error', errorClass: 'constraint', message: 'Constraint Error: Duplicate key' },
     failure('0A000', 'ON CONFLICT is not yet implemented'),
     'bag',
     'undecided',
   ],
   ['a full disk', { kind: 'done', affected: 2 }, failure('53100'), 'bag', 'undecided'],
-  ['a full disk where an error is right', failure('23505'), failure('53100'), 'bag', 'undecided'],
+  ['a full disk if an error is expected', failure('23505'), failure('53100'), 'bag', 'undecided'],
   [
-    'an endpoint that does not answer',
+    'a server that does not respond',
     { kind: 'done', affected: 2 },
     { kind: 'unknown', reason: 'timeout', detail: '' },
     'bag',
     'hang',
   ],
   [
-    'a time-out of the reference',
+    'a timeout on the reference',
     { kind: 'unknown', reason: 'timeout', detail: '' },
     { kind: 'unknown', reason: 'timeout', detail: '' },
     'bag',
     'undecided',
   ],
   [
-    'an internal error of the endpoint',
+    'an internal error of the server',
     { kind: 'error', errorClass: 'catalog', message: 'Catalog Error: no t' },
     { kind: 'error', errorClass: 'internal', sqlstate: 'XX000', message: 'assertion failed' },
     'bag',
     'error-class',
   ],
   [
-    'one code for all errors',
+    'one SQLSTATE for all errors',
     { kind: 'error', errorClass: 'other', message: 'Sequence Error: no more' },
     {
       kind: 'error',
@@ -162,14 +162,14 @@ test.each<[string, Outcome, Outcome, Comparison['rows'], string]>([
     'undecided',
   ],
   [
-    'what came after an internal error of the reference',
+    'a statement after an internal error of the reference',
     { kind: 'unknown', reason: 'crash', detail: 'earlier, it ended', isSent: false },
     { kind: 'unknown', reason: 'crash', detail: 'earlier, it ended', isSent: false },
     'bag',
     'undecided',
   ],
   [
-    'a death',
+    'a lost connection',
     { kind: 'done', affected: 2 },
     { kind: 'unknown', reason: 'connection-lost', detail: '' },
     'bag',
@@ -190,14 +190,14 @@ test.each([
   [{}, 'the connection was closed while the statement ran'],
   [{ isSent: false }, 'the connection was closed before this statement was sent'],
   [{ isSent: false, isOpened: false }, 'no session could be opened for this statement'],
-] as const)('a lost connection %j is told as %s', (when, summary) => {
+] as const)('a lost connection %j is reported as %s', (when, summary) => {
   const lost: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: '', ...when }
   const comparison = { rows: 'bag', because: 'test' } as const
   const verdict = compareOutcomes(reference('INTEGER', '1'), lost, { comparison, profile })
   expect(verdict).toMatchObject({ kind: 'different', difference: { mismatch: 'crash', summary } })
 })
 
-test('names are compared when somebody wrote them, and not when DuckDB made them up', () => {
+test('column names are compared unless DuckDB generated them', () => {
   const named = (name: string): Outcome => ({
     kind: 'rows',
     columns: [{ name, type: { kind: 'duckdb', name: 'INTEGER' } }],
@@ -208,7 +208,7 @@ test('names are compared when somebody wrote them, and not when DuckDB made them
   expect(kindOf(named('count_star()'), named('count'))).toBe('same')
 })
 
-test('a broken message differs from every answer, and the sentence says what is wrong', () => {
+test('a protocol violation is always a mismatch, and the summary describes it', () => {
   const broken: Outcome = { kind: 'violation', what: 'a row has 2 columns', hex: '44' }
   const comparison = { rows: 'bag', because: 'test' } as const
   const verdict = compareOutcomes(reference('INTEGER', '1'), broken, { comparison, profile })
@@ -221,7 +221,7 @@ test('a broken message differs from every answer, and the sentence says what is 
   })
 })
 
-test('a type that nobody knows is said, where the profile does not forbid it', () => {
+test('an unknown type OID is listed as ignored, unless the profile rules it out', () => {
   const rules = { comparison: { rows: 'bag', because: 'test' }, profile } as const
   const told = (type: string, oid: number) =>
     compareOutcomes(reference(type, '1'), subject(oid, '1'), rules)
@@ -233,7 +233,7 @@ test('a type that nobody knows is said, where the profile does not forbid it', (
   expect(told('INTEGER', 987_654)).toMatchObject({ kind: 'different' })
 })
 
-test('a DECIMAL without precision has lost it, where the endpoint sends it elsewhere', () => {
+test('a DECIMAL without precision is a mismatch if the server sends precisions elsewhere', () => {
   const comparison = { rows: 'bag', because: 'test' } as const
   const judged = (hasPrecisions: boolean) =>
     compareOutcomes(reference('DECIMAL(8,2)', '1.50'), subject(1700, '1.50'), {
@@ -245,7 +245,7 @@ test('a DECIMAL without precision has lost it, where the endpoint sends it elsew
   expect(judged(true)).toMatchObject({ kind: 'different', difference: { mismatch: 'type' } })
 })
 
-/** A column as an endpoint describes it, and its cells as one character for each byte. */
+/** Builds a result with one column as a server describes it. Each character of a cell is one byte. */
 const sent = (oid: number, more: object, ...cells: Cell[]): Outcome => ({
   kind: 'rows',
   columns: [{ name: 'c', type: { kind: 'pg', oid, modifier: -1, ...more } }],
@@ -256,9 +256,9 @@ const BINARY = { format: 'binary' } as const
 const UNASKED = { ...BINARY, isUnasked: true } as const
 
 test.each<[string, subject: Outcome, summary: string | undefined]>([
-  ['binary that was asked for', sent(701, BINARY, ONE_AND_A_HALF, null), undefined],
+  ['requested binary', sent(701, BINARY, ONE_AND_A_HALF, null), undefined],
   [
-    'binary where text was asked for',
+    'binary although text was requested',
     sent(701, UNASKED, ONE_AND_A_HALF, null),
     'results are sent in binary although the client requested text',
   ],
@@ -268,17 +268,17 @@ test.each<[string, subject: Outcome, summary: string | undefined]>([
     'results are described as binary and come as text',
   ],
   [
-    'text that was asked for and is described as binary',
+    'requested text that is described as binary',
     sent(701, UNASKED, '1.5', null),
     'results are described as binary and come as text',
   ],
   [
-    'text whose eight bytes are another number in binary',
+    'text whose eight bytes are also a valid binary number',
     sent(701, BINARY, '1.500000', null),
     'results are described as binary and come as text',
   ],
   [
-    'a wrong value, which comes first',
+    'a wrong value, which takes precedence over the format',
     sent(701, UNASKED, '\x3f\xf0\0\0\0\0\0\0', null),
     '(1.5) became (1)',
   ],
@@ -310,7 +310,7 @@ test.each<[type: string, oid: number, modifier: number, kind: 'same' | 'differen
   expect(compareOutcomes(reference(type), sent(oid, { modifier }), rules).kind).toBe(kind)
 })
 
-test('a value that a client misreads is a difference, which says what the client reads', () => {
+test('a value that a client misreads is a mismatch that includes the misread value', () => {
   const rules = { comparison: { rows: 'bag', because: 'test' }, profile } as const
   const right = reference('TIMESTAMP', '2026-07-10 01:02:03.000000')
   expect(compareOutcomes(right, subject(1114, '2026-07-10 01:02:03'), rules).kind).toBe('same')
@@ -322,7 +322,7 @@ test('a value that a client misreads is a difference, which says what the client
   })
 })
 
-test('another number of changed rows is said in words', () => {
+test('a wrong affected-row count has a readable summary', () => {
   const [one, none] = [1, 0].map((affected): Outcome => ({ kind: 'done', affected }))
   const comparison = { rows: 'bag', because: 'test' } as const
   const verdict = one && none && compareOutcomes(one, none, { comparison, profile })

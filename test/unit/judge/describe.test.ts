@@ -16,7 +16,7 @@ test('a short row is shown whole', () => {
   expect(describeChange(COLUMNS, change)).toBe('(1 | NULL | a) became (1 | NULL | b)')
 })
 
-test('of a long row, only the place is shown that changed', () => {
+test('only the changed part of a long row is shown', () => {
   const change = [
     ['1', '0.1', `${long}abc${long}`],
     ['1', '0.2', `${long}abd${long}`],

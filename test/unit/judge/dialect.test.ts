@@ -20,7 +20,7 @@ test.each<[string, Failure, string | undefined]>([
   ['ROLLBACK TO SAVEPOINT s', failed('parser'), 'ROLLBACK TO'],
   ['ROLLBACK', failed('transaction'), undefined],
   ['SELEC 1', failed('parser'), undefined],
-])('what only PostgreSQL has in: %s', (sql, refusal, expected) => {
+])('finds the PostgreSQL-only feature in: %s', (sql, refusal, expected) => {
   expect(findPostgresFeature(sql, refusal)).toBe(expected)
 })
 
@@ -31,6 +31,6 @@ test.each<[string, ErrorClass, boolean]>([
   ['SELECT * FROM orders', 'catalog', false],
   ['SELECT 1 / relpages FROM pg_class', 'conversion', false],
   ['INSERT INTO pg_notes VALUES (1)', 'catalog', false],
-])('whether it asks for the catalog of PostgreSQL: %s', (sql, errorClass, expected) => {
+])('detects whether a query reads the PostgreSQL catalog: %s', (sql, errorClass, expected) => {
   expect(readsPostgresCatalog(sql, failed(errorClass))).toBe(expected)
 })

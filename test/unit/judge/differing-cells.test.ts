@@ -8,7 +8,7 @@ const rows = (types: readonly DeclaredType[], row: readonly Cell[]): Rows => ({
   rows: [row],
 })
 
-test('beside a wrong value, a number that came in binary for text is not taken for the wrong one', () => {
+test('a correct number in unrequested binary is not mistaken for the wrong value next to it', () => {
   const ours = ['INTEGER', 'VARCHAR'].map((name) => ({ kind: 'duckdb', name }) as const)
   const theirs = [23, 25].map((oid) => ({ kind: 'pg', oid, modifier: -1 }) as const)
   const cells = findDifferingCells(
@@ -19,7 +19,7 @@ test('beside a wrong value, a number that came in binary for text is not taken f
   expect(cells.map(({ column }) => column.name)).toEqual(['c1'])
 })
 
-test('in rows that come in another order, a text that clients misread is paired with the value that it means', () => {
+test('a misread value is paired with its intended value if the rows are in a different order', () => {
   const name = 'TIMESTAMP WITH TIME ZONE'
   const ours = {
     ...rows([{ kind: 'duckdb', name }], []),

@@ -31,7 +31,7 @@ test.each([
   expect(sameClass(duckdb(name), pg(sqlstate))).toBe(same)
 })
 
-test('a SQLSTATE that says nothing is read by the prefix of the message, or not at all', () => {
+test('a generic SQLSTATE is classified by the message prefix, or not at all', () => {
   expect(sameClass(duckdb('binder'), pg('XX000', 'Binder Error: no such column'))).toBe(true)
   expect(sameClass(duckdb('parser'), pg('XX000', 'Binder Error: no such column'))).toBe(false)
   expect(sameClass(duckdb('binder'), pg('XX000', 'something broke'))).toBeUndefined()

@@ -19,14 +19,14 @@ function sent(oids: readonly number[], row: Row, format?: 'binary'): Rows {
   return { kind: 'rows', columns, rows: [row] }
 }
 
-test('text beyond ASCII that is described as binary is no wrong value', () => {
+test('non-ASCII text that is described as binary is a wrong format, not a wrong value', () => {
   const subject = sent([1009], [Buffer.from('{𝄞}').toString('latin1')], 'binary')
   const { difference } = compareRows(right(['VARCHAR[]'], ['["𝄞"]']), subject, RULES)
   expect(difference?.summary).toBe('results are described as binary and come as text')
 })
 
 test.each([undefined, 'binary'] as const)(
-  'a wrong text of four characters is no FLOAT in binary; described as %s',
+  'a wrong four-character text is not decoded as a binary FLOAT; described as %s',
   (format) => {
     const { difference } = compareRows(
       right(['FLOAT'], ['inf']),
@@ -37,7 +37,7 @@ test.each([undefined, 'binary'] as const)(
   },
 )
 
-test('beside a wrong value, a column in the wrong format is no second one', () => {
+test('a column in the wrong format is not reported as a second wrong value', () => {
   const [reference, subject] = maskCells(
     right(['INTEGER', 'VARCHAR'], ['0', '']),
     sent([23, 25], ['0', null], 'binary'),
@@ -51,14 +51,14 @@ test.each([
   ['INTEGER', 23, '50089', '0000c3a9'],
   ['INTEGER', 23, '-1', 'ffffffff'],
 ])('binary that is described as text: %s', (type, oid, value, hex) => {
-  // As the client reads it.
+  // Decode the bytes as the client does.
   const encoding = holdsBytes({ kind: 'pg', oid, modifier: -1 }) ? 'latin1' : 'utf8'
   const subject = sent([oid], [Buffer.from(hex, 'hex').toString(encoding)])
   const { difference } = compareRows(right([type], [value]), subject, RULES)
   expect(difference?.summary).toBe('results are described as text and come as binary')
 })
 
-test('a garbled cell does not make the right ones of its column wrong', () => {
+test('a garbled cell does not affect the correct cells of its column', () => {
   const reference = { ...right(['INTEGER[]'], []), rows: [['[]'], ['[1]']] }
   const subject = { ...sent([1007], [], 'binary'), rows: [['{}'], ['{\u0001}']] }
   expect(compareRows(reference, subject, RULES).difference?.summary).toMatch(/^\(\[1\]\) became/)

@@ -25,7 +25,7 @@ test.each<[string | undefined, string | undefined, boolean]>([
   expect(sameTag(left, right)).toBe(same)
 })
 
-test('a tag that differs is a mismatch of its own, after the counts', () => {
+test('a different tag is a mismatch, but a different count takes precedence', () => {
   const done = (tag: string, affected: number) => ({ kind: 'done' as const, affected, tag })
   const rules = { comparison: { rows: 'bag' as const, because: '' }, profile: duckdb }
   const kindOf = (left: ReturnType<typeof done>, right: ReturnType<typeof done>) => {

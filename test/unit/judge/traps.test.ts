@@ -30,12 +30,12 @@ function verdictOf(trap: Trap, subject: string): string {
 interface Trap {
   readonly trap: string
   readonly sql: string
-  /** `name TYPE`, INTEGER where no type is given. */
+  /** Each column as `name TYPE`. The default type is INTEGER. */
   readonly columns: string
   readonly reference: string
-  /** An answer that is as right as the reference's, and must not be flagged. */
+  /** A different but valid result, which must not be flagged. */
   readonly right: string
-  /** A mutant of it, which must be flagged, and as what. */
+  /** An invalid result, which must be flagged with the mismatch kind `as`. */
   readonly wrong: string
   readonly as: string
   readonly compare?: Comparison
@@ -94,7 +94,7 @@ const TRAPS: readonly Trap[] = [
     as: 'value',
   },
   {
-    trap: 'the terms after an expression prove nothing, those before it do',
+    trap: 'only the sort keys before an expression are checked',
     sql: 'SELECT a, b FROM t ORDER BY a, abs(b), b',
     columns: 'a, b',
     reference: '1 7; 1 8; 2 9',
@@ -103,7 +103,7 @@ const TRAPS: readonly Trap[] = [
     as: 'order',
   },
   {
-    trap: 'ORDER BY an expression that is no column',
+    trap: 'ORDER BY an expression that is not a result column',
     sql: 'SELECT a FROM t ORDER BY hidden + 1',
     columns: 'a',
     reference: '1; 2',
@@ -130,7 +130,7 @@ const TRAPS: readonly Trap[] = [
     as: 'value',
   },
   {
-    trap: 'LIMIT cuts through ties, whose keys are sure',
+    trap: 'LIMIT cuts through ties, whose keys are still compared',
     sql: 'SELECT a, b FROM t ORDER BY a LIMIT 3',
     columns: 'a, b',
     reference: '1 7; 2 8; 2 9',
@@ -337,7 +337,7 @@ const TRAPS: readonly Trap[] = [
     as: 'value',
   },
   {
-    trap: 'NaN is no number',
+    trap: 'NaN does not equal a number',
     sql: 'SELECT avg(x) AS s FROM t',
     columns: 's DOUBLE',
     reference: 'nan',
@@ -364,7 +364,7 @@ const TRAPS: readonly Trap[] = [
     as: 'value',
   },
   {
-    trap: 'a double that nobody summed is exact',
+    trap: 'a double that is not a sum is exact',
     sql: 'SELECT x FROM t',
     columns: 'x DOUBLE',
     reference: '0.30000000000000004',
@@ -400,7 +400,7 @@ const TRAPS: readonly Trap[] = [
     as: 'value',
   },
   {
-    trap: 'row_number() over a column that tells all rows apart',
+    trap: 'row_number() over a unique column',
     sql: 'SELECT a, row_number() OVER (ORDER BY a DESC) AS n FROM t',
     columns: 'a, n',
     reference: '1 2; 2 1',
@@ -508,7 +508,7 @@ const TRAPS: readonly Trap[] = [
     as: 'value',
   },
   {
-    trap: 'columns behind a star',
+    trap: 'columns after a star',
     sql: 'SELECT *, uuid() AS u FROM t',
     columns: 'a, b, u UUID',
     reference: '1 2 x',
@@ -526,7 +526,7 @@ const TRAPS: readonly Trap[] = [
     as: 'value',
   },
   {
-    trap: 'RETURNING behind a SELECT with a volatile function',
+    trap: 'RETURNING after a SELECT with a volatile function',
     sql: 'INSERT INTO t SELECT a, random() FROM u RETURNING *',
     columns: 'a, r DOUBLE',
     reference: '1 0.5; 2 0.25',
@@ -535,7 +535,7 @@ const TRAPS: readonly Trap[] = [
     as: 'row-count',
   },
   {
-    trap: 'IS DISTINCT FROM ends no list of items',
+    trap: 'IS DISTINCT FROM does not end the select list',
     sql: 'SELECT a IS DISTINCT FROM b AS d, any_value(c) AS v FROM t GROUP BY d',
     columns: 'd BOOLEAN, v',
     reference: 'true 1',
@@ -544,7 +544,7 @@ const TRAPS: readonly Trap[] = [
     as: 'value',
   },
   {
-    trap: 'a workload that knows a bound',
+    trap: 'a workload that declares a tolerance',
     sql: 'SELECT a, x FROM t',
     columns: 'a, x DOUBLE',
     reference: '1 0.5; 2 1',
@@ -554,7 +554,7 @@ const TRAPS: readonly Trap[] = [
     compare: rule({ absolute: 0.001 }),
   },
   {
-    trap: 'a workload that knows what a value is chosen from',
+    trap: 'a workload that declares the allowed values',
     sql: 'SELECT list(x) AS l, any_value(x) AS v FROM t',
     columns: 'l VARCHAR[], v VARCHAR',
     reference: '["a",_"b"] a',
@@ -564,7 +564,7 @@ const TRAPS: readonly Trap[] = [
     compare: rule({ memberOf: 0 }),
   },
   {
-    trap: 'rows that are near each other are paired as they fit',
+    trap: 'rows within the tolerance are paired so that all match',
     sql: 'SELECT a, x FROM t',
     columns: 'a, x DOUBLE',
     reference: '1 1.0; 1 1.2',
@@ -575,7 +575,7 @@ const TRAPS: readonly Trap[] = [
   },
 ]
 
-test('any text at all is taken apart', () => {
+test('arbitrary text can be analyzed', () => {
   const pieces = [
     ...['SELECT', 'FROM t', 'a', ',', '(', ')', 'list(x)', 'OVER', 'ORDER BY', 'LIMIT', '1'],
     ...[
@@ -603,11 +603,11 @@ test('any text at all is taken apart', () => {
   )
 })
 
-test.each(TRAPS)('$trap: what is as right is not flagged', (trap) => {
+test.each(TRAPS)('$trap: a valid result is not flagged', (trap) => {
   expect(verdictOf(trap, trap.reference)).toBe('same')
   expect(verdictOf(trap, trap.right)).toBe('same')
 })
 
-test.each(TRAPS)('$trap: a mutant is flagged', (trap) => {
+test.each(TRAPS)('$trap: an invalid result is flagged', (trap) => {
   expect(verdictOf(trap, trap.wrong)).toBe(trap.as)
 })

@@ -12,13 +12,13 @@ import { type Trial, tryPlan } from '../../../src/trial/trial.js'
 
 const FILE = new URL('undetermined.sql', import.meta.url)
 
-/** Whether the two answers to a step differ in anything at all. */
+/** Whether the two results of a step differ in any way. */
 function differs({ evidence }: Trial, at: number): boolean {
   const [left, right] = [evidence.reference.records[at], evidence.subject.records[at]]
   return JSON.stringify(left?.outcomes) !== JSON.stringify(right?.outcomes)
 }
 
-test('DuckDB agrees with itself under perturbation where its answers are not determined', {
+test('DuckDB agrees with a perturbed DuckDB on nondeterministic queries', {
   timeout: 900_000,
 }, async () => {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-undetermined-'))
@@ -40,7 +40,7 @@ test('DuckDB agrees with itself under perturbation where its answers are not det
     expect(trial.verdicts.map(({ verdict }) => ({ ...verdict, ignored: [] }))).toEqual([
       { kind: 'agree', ignored: [] },
     ])
-    // The perturbation bites: compared exactly, many of these answers differ.
+    // The perturbation has an effect: many of these results differ if compared exactly.
     expect(trial.evidence.plan.steps.filter((_, at) => differs(trial, at)).length).toBeGreaterThan(
       9,
     )

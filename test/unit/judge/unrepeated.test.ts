@@ -25,7 +25,13 @@ function changed(sql: string, one: Outcome, other: Outcome) {
 }
 
 test.each<[string, string, Outcome, Outcome, object | undefined]>([
-  ['the same rows in another order', 'FROM t', rows(['1'], ['2']), rows(['2'], ['1']), undefined],
+  [
+    'the same rows in a different order',
+    'FROM t',
+    rows(['1'], ['2']),
+    rows(['2'], ['1']),
+    undefined,
+  ],
   ['one column', 'FROM t', rows(['1', '5']), rows(['1', '6']), { columns: [1], beyond: undefined }],
   [
     'a column by which the rows are sorted',
@@ -35,7 +41,7 @@ test.each<[string, string, Outcome, Outcome, object | undefined]>([
     { columns: [0], beyond: undefined },
   ],
   [
-    'which values stand together',
+    'the combination of values in a row',
     'FROM t',
     rows(['1', '5'], ['2', '6']),
     rows(['1', '6'], ['2', '5']),
@@ -43,13 +49,13 @@ test.each<[string, string, Outcome, Outcome, object | undefined]>([
   ],
   ['the number of rows', 'FROM t', rows(['1']), rows(['1'], ['1']), { beyond: 'number' }],
   ['whether it succeeds', 'INSERT INTO t VALUES (1)', DONE, failed('23505'), { beyond: 'success' }],
-])('what is not repeated: %s', (_, sql, one, other, expected) => {
+])('detects what is nondeterministic: %s', (_, sql, one, other, expected) => {
   const found = changed(sql, one, other)
   if (expected) expect(found).toMatchObject(expected)
   else expect(found).toBeUndefined()
 })
 
-test('the end state and further runs are added up', () => {
+test('nondeterminism in the final state and in further runs is merged', () => {
   const state = (rowsOfT: string) => [stateOf('duckdb', { 'table:t': 'a', 'rows:t': rowsOfT })]
   const { plan, reference, subject } = evidenceOf(
     { answers: [], state: state('1') },

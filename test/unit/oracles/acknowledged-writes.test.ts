@@ -21,7 +21,7 @@ const CONFLICT: Outcome = {
 
 const rows = (...cells: Cell[][]): Outcome => ({ kind: 'rows', columns: [], rows: cells })
 
-/** What a session notes and then sends, between two moments. */
+/** Returns the events of a session that records a note and then sends a statement in the given time span. */
 function asks(
   session: string,
   note: Note,
@@ -66,7 +66,7 @@ function judgedAs(profile: Profile, ...events: readonly (readonly ClientEvent[])
   return verdict.kind === 'mismatch' ? `${verdict.mismatch}: ${verdict.summary}` : verdict.kind
 }
 
-test('each acknowledged write is there once', () => {
+test('each acknowledged write must be stored exactly once', () => {
   const end = (...cells: Cell[][]) => judge(INSERTED, UPDATED, reads('all rows', rows(...cells)))
   expect(end(['1', '7'])).toBe('agree')
   expect(end(['1', '5'])).toMatch(/^lost-commit/)
@@ -76,7 +76,7 @@ test('each acknowledged write is there once', () => {
   expect(end(['1', '7'], ['2', '1'])).toMatch(/^stray-commit/)
 })
 
-test('a read with fewer rows than the endpoint counts shows no lost write', () => {
+test('a read with fewer rows than the server counts does not prove a lost write', () => {
   const end = (count: string, ...cells: Cell[][]) =>
     judge(INSERTED, reads('totals', rows([count])), reads('all rows', rows(...cells)))
   expect(end('1')).toBe('inconclusive')
@@ -84,7 +84,7 @@ test('a read with fewer rows than the endpoint counts shows no lost write', () =
   expect(end('1', ['1', '5'])).toBe('agree')
 })
 
-test('a write without an answer is there or not, but not twice', () => {
+test('a write without a response may be applied or not, but never twice', () => {
   const lost = writes('a', change('1', '5', '7'), NO_ANSWER, [3, 4])
   const end = (...cells: Cell[][]) => judge(INSERTED, lost, reads('all rows', rows(...cells)))
   expect([end(['1', '5']), end(['1', '7'])]).toEqual(['agree', 'agree'])
@@ -92,7 +92,7 @@ test('a write without an answer is there or not, but not twice', () => {
   expect(end()).toMatch(/^lost-commit/)
 })
 
-test('a refused write has no effect, and refuses no other', () => {
+test('a rejected write has no effect, and only invalid writes may be rejected', () => {
   const end = (write: readonly ClientEvent[], ...cells: Cell[][]) =>
     judge(INSERTED, write, reads('all rows', rows(['1', '5'], ...cells)))
   const refused = writes('b', { kind: 'violates', keys: ['8'] }, REFUSED, [3, 4])
@@ -103,7 +103,7 @@ test('a refused write has no effect, and refuses no other', () => {
   expect(end(writes('b', change('9', null, '1'), CONFLICT, [3, 4]))).toBe('agree')
 })
 
-test('each write has its own count and its own rows', () => {
+test('each write must return its own row count and its own rows', () => {
   const two: Outcome = { kind: 'done', affected: 2 }
   const end = (write: readonly ClientEvent[]) => judge(write, reads('all rows', rows(['1', '5'])))
   expect(end(writes('a', change('1', null, '5'), two, [1, 2]))).toMatch(/^affected-rows/)
@@ -112,14 +112,14 @@ test('each write has its own count and its own rows', () => {
   expect(end(writes('a', returning, rows(['2', '5']), [1, 2]))).toMatch(/^value/)
 })
 
-test('a wrong count is shown as the counts of all statements are', () => {
+test('a wrong row count is formatted like the row counts of other statements', () => {
   const two: Outcome = { kind: 'done', affected: 2 }
   const [write] = writesIn(writes('a', change('1', null, '5'), two, [1, 2]))
   const { reference, subject } = (write && checkWriteResponse(write)) ?? {}
   expect([reference, subject]).toEqual(['1 row changed\na sent ...', '2 rows changed'])
 })
 
-test('writes to one number are given results in an order that agrees with time', () => {
+test('increments of a counter must return numbers that are consistent with real time', () => {
   const count = (session: string, result: string, times: Times) =>
     writes(session, { kind: 'counts', counter: '0' }, rows([result]), times)
   const end = (total: string, ...counts: readonly (readonly ClientEvent[])[]) =>
@@ -130,7 +130,7 @@ test('writes to one number are given results in an order that agrees with time',
   expect(end('1', count('a', '1', [1, 2]), count('b', '2', [3, 4]))).toMatch(/^lost-commit/)
 })
 
-test('a leader that failed may answer as before, unless reads are linearizable', () => {
+test('a failed leader may serve stale reads, unless reads are linearizable', () => {
   const times = { invokedNs: 21n, completedNs: 22n }
   const paused = { kind: 'fault', session: 'f', action: 'pause', node: 'n1', ...times } as const
   const late = (profile: Profile, ...faults: readonly ClientEvent[]) =>
@@ -149,7 +149,7 @@ test('a leader that failed may answer as before, unless reads are linearizable',
   )
 })
 
-test('a read shows each session after one of its writes, and never an older state again', () => {
+test('a read must return a state that existed, and never an older one than before', () => {
   const sums = (total: string, times: Times) =>
     reads('sums by session', rows(['1', '1', total]), times)
   const end = (...all: readonly (readonly ClientEvent[])[]) =>
@@ -166,7 +166,7 @@ test('a read shows each session after one of its writes, and never an older stat
   expect(end(sums('7', [3, 4]))).toMatch(/^state/)
 })
 
-test('after a write without an answer, reads show the acknowledged ones all the same', () => {
+test('reads must include acknowledged writes that follow a write without a response', () => {
   const read = (count: string, total: string) =>
     reads('sums by session', rows(['1', count, total]), [30, 31])
   const lost = writes('a', change('2', null, '3'), NO_ANSWER, [10, 11])
@@ -179,7 +179,7 @@ test('after a write without an answer, reads show the acknowledged ones all the 
   expect(end(read('2', '7'))).toMatch(/^state/)
 })
 
-test('where nothing was acknowledged or could be read, nothing is proved', () => {
+test('the verdict is inconclusive if no write was acknowledged or no read succeeded', () => {
   expect(judge(INSERTED)).toBe('inconclusive')
   const refused = writes('a', change('1', null, '5'), CONFLICT, [1, 2])
   expect(judge(refused, reads('all rows', rows()))).toBe('inconclusive')

@@ -16,7 +16,7 @@ const right: Side = {
   ],
 }
 
-test('equal histories agree, and what was left out is said', () => {
+test('equal histories agree, and the verdict lists what was ignored', () => {
   const turned: Side = {
     answers: [
       right.answers[0] ?? { outcomes: [] },
@@ -29,7 +29,7 @@ test('equal histories agree, and what was left out is said', () => {
   })
 })
 
-test('the first step that differs is named', () => {
+test('the mismatch names the first step that differs', () => {
   const wrong: Side = {
     answers: [
       { outcomes: [failed('42P01')], status: 'T' },
@@ -39,7 +39,7 @@ test('the first step that differs is named', () => {
   expect(judge(right, wrong)).toMatchObject({ kind: 'mismatch', mismatch: 'outcome', stepIndex: 0 })
 })
 
-test('an order that is total is compared', () => {
+test('a total order is compared', () => {
   const ordered = statement('FROM t ORDER BY i', {
     compare: { rows: 'ordered', because: 'i is the key' },
   })
@@ -53,14 +53,14 @@ test.each([
   ['SELECT current_schema', 'agree'],
   ["SELECT current_setting('search_path')", 'agree'],
   ['SELECT current_schema_id FROM t', 'mismatch'],
-])('where the search path may change, other rows for %s: %s', (sql, kind) => {
+])('different rows for %s if the search path may change: %s', (sql, kind) => {
   const answering = (text: string): Side => ({ answers: [{ outcomes: [integers(text)] }] })
   const evidence = evidenceOf(answering('1'), answering('2'), [statement(sql)])
   expect(differential.judge(evidence, { ...duckdb, movesSessions: true }).kind).toBe(kind)
   expect(differential.judge(evidence, duckdb).kind).toBe('mismatch')
 })
 
-test('a status byte that differs is a mismatch, and one that nobody knows is none', () => {
+test('a different transaction status is a mismatch', () => {
   const idle: Side = {
     answers: [
       { outcomes: [DONE], status: 'I' },
@@ -70,14 +70,14 @@ test('a status byte that differs is a mismatch, and one that nobody knows is non
   expect(judge(right, idle)).toMatchObject({ kind: 'mismatch', mismatch: 'status', stepIndex: 0 })
 })
 
-test('a text of several statements is compared one by one', () => {
+test('a batch is compared statement by statement', () => {
   const both: Side = { answers: [{ outcomes: [DONE, integers('1')] }] }
   const cut: Side = { answers: [{ outcomes: [DONE] }] }
   expect(judge(both, cut)).toMatchObject({ kind: 'mismatch', stepIndex: 0 })
   expect(judge(both, both).kind).toBe('agree')
 })
 
-test('a text that ends at an answer that the bindings cannot read is undecided', () => {
+test('a batch that ends with a result that the bindings cannot read is inconclusive', () => {
   const unread: Outcome = { kind: 'error', errorClass: 'not-sent', message: 'why', isUnread: true }
   const whole: Side = { answers: [{ outcomes: [integers('1'), integers('2')] }] }
   const cut: Side = { answers: [{ outcomes: [unread] }] }
@@ -86,7 +86,7 @@ test('a text that ends at an answer that the bindings cannot read is undecided',
   expect(judge({ answers: [{ outcomes: [unread, integers('3')] }] }, whole).kind).toBe('mismatch')
 })
 
-test('what the subject does not support is undecided, and what does not need it is judged', () => {
+test('an unsupported statement is inconclusive, and independent statements are still compared', () => {
   const refused: Side = {
     answers: [
       { outcomes: [failed('0A000', 'it is not supported')], status: 'T' },
@@ -101,7 +101,7 @@ test('what the subject does not support is undecided, and what does not need it 
   })
 })
 
-/** Each statement with the answers of both sides; all in one session outside of transactions. */
+/** Judges statements with the given results of both sides, in one session and outside of transactions. */
 function judgeTable(...table: readonly (readonly [sql: string, Outcome, Outcome])[]) {
   const side = (at: 1 | 2): Side => ({ answers: table.map((row) => ({ outcomes: [row[at]] })) })
   const statements = table.map(([sql]) => statement(sql))
@@ -109,7 +109,7 @@ function judgeTable(...table: readonly (readonly [sql: string, Outcome, Outcome]
   return { verdict, steps: mismatchesIn(verdict).map(({ stepIndex }) => stepIndex) }
 }
 
-test('every difference is reported but those that may follow from an earlier one', () => {
+test('every mismatch is reported, except those that may follow from an earlier one', () => {
   const { verdict, steps } = judgeTable(
     ['SELECT 1', integers('1'), integers('2')],
     ['CREATE TABLE t (i INTEGER)', DONE, failed('42601')],
@@ -127,14 +127,14 @@ test('every difference is reported but those that may follow from an earlier one
   })
 })
 
-test('after a transaction that failed on one side alone nothing more is judged', () => {
+test('comparison stops after a transaction that failed on only one side', () => {
   const open = { outcomes: [integers('1')], status: 'T' } as const
   const aborted = { outcomes: [failed('22012')], status: 'E' } as const
   const verdict = judge({ answers: [open, open] }, { answers: [aborted, aborted] })
   expect(mismatchesIn(verdict)).toHaveLength(1)
 })
 
-test('only the column that the reference does not repeat is spared, and it is named', () => {
+test('only the nondeterministic column is ignored, and the verdict names it', () => {
   const pair = (one: string, other: string): Outcome => ({
     kind: 'rows',
     columns: ['seen', 'n'].map((name) => ({ name, type: { kind: 'duckdb', name: 'INTEGER' } })),
@@ -155,7 +155,7 @@ test('only the column that the reference does not repeat is spared, and it is na
   expect(verdictFor(pair('2', '6'))).toMatchObject({ kind: 'mismatch', mismatch: 'value' })
 })
 
-test('a history that ends early is no agreement', () => {
+test('a history that ends early is inconclusive', () => {
   expect(judge(right, { answers: right.answers.slice(0, 1) }).kind).toBe('inconclusive')
 })
 
@@ -183,7 +183,7 @@ test.each([
   ['SELECT count(*) OVER () FROM t', 'inconclusive'],
   ['SELECT count(*) FROM t LIMIT 0', 'inconclusive'],
   ['SELECT i FROM t', 'inconclusive'],
-] as const)('%s, cancelled and answered without a row: %s', (sql, kind) => {
+] as const)('%s, canceled and completed without a row: %s', (sql, kind) => {
   const interrupted = { ...failed('57014'), errorClass: 'interrupt' } as const
   const cancelled = statement(sql, { wire: { cancelAfterMs: 100 } })
   const [left, right] = [interrupted, integers()].map(
@@ -192,7 +192,7 @@ test.each([
   expect(left && right && judge(left, right, [cancelled]).kind).toBe(kind)
 })
 
-test('one SQLSTATE for a missing table and a violated key is a mismatch, for two missing names none', () => {
+test('a missing table may share its SQLSTATE with a missing name, but not with a key violation', () => {
   const wrong = (errorClass: 'catalog' | 'binder' | 'constraint') =>
     ({ kind: 'error', errorClass, message: 'no' }) as const
   const two = (second: 'binder' | 'constraint'): Side => ({
@@ -205,8 +205,7 @@ test('one SQLSTATE for a missing table and a violated key is a mismatch, for two
   expect(judge(two('constraint'), same)).toMatchObject({
     mismatch: 'error-class',
     stepIndex: 1,
-    summary:
-      'errors of different classes share one SQLSTATE: P0001 for catalog and constraint',
+    summary: 'errors of different classes share one SQLSTATE: P0001 for catalog and constraint',
   })
 })
 

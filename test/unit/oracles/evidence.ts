@@ -3,7 +3,7 @@ import type { Cell, Outcome, TransactionStatus } from '../../../src/model/outcom
 import type { StateReport, StateUnavailable } from '../../../src/model/state.js'
 import { type Statement, statement } from '../../../src/model/statement.js'
 
-/** One side's answers to a plan of one step a reply, and what its nodes hold in the end. */
+/** One side's results, one entry per step, and the final state of its nodes. */
 export interface Side {
   readonly answers: readonly { readonly outcomes: readonly Outcome[]; status?: TransactionStatus }[]
   readonly state?: readonly (StateReport | StateUnavailable)[]

@@ -38,7 +38,7 @@ function judge(...events: readonly ClientEvent[]) {
 const KILL = fault('kill', 2000, 2005)
 const REPAIR = fault('repair', 3000, 3100)
 
-test('a fault counts only if clients were at work, and must let them write again', () => {
+test('a fault counts only if clients were writing, and writes must resume after it', () => {
   const [before, during, after] = [write(1900, 1950), write(2001, 2010, LOST), write(4000, 4001)]
   expect(judge(before, during, KILL, REPAIR, after)).toBe('agree')
   const silent = 'no write was acknowledged in the second before kill n1'
@@ -56,7 +56,7 @@ test('another node has to take over before the fault is undone', () => {
   expect(judge(...events, write(70_000, 70_001), ...after)).toBe('agree')
 })
 
-test('a cluster that stays down is a finding, and a fault that was not possible proves nothing', () => {
+test('a cluster that stays down is a mismatch, and a fault that could not be injected is inconclusive', () => {
   const refused: Outcome = { kind: 'error', errorClass: 'other', message: 'no such command' }
   expect(judge(write(1900, 1950), fault('kill', 2000, 2001, refused))).toMatch(
     /^kill n1: .*no such/,

@@ -22,7 +22,7 @@ const LOST: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: 'it 
 
 /**
  * Statements in the order of time. `a(` begins a transaction of session a, `a)` commits it, `a!` rolls it back, and `a?`
- * commits it without an answer. x and y are lists, r and s registers: `ax+1` appends 1, `ar=1` writes it, and `ax:0,1` reads.
+ * commits it without a response. x and y are lists, r and s registers: `ax+1` appends 1, `ar=1` writes it, and `ax:0,1` reads.
  * `a~` is a COMMIT that goldeneye cancels.
  */
 function historyOf(text: string): readonly ClientEvent[] {
@@ -114,17 +114,20 @@ test.each<readonly [anomaly: string, wrong: string, right: string, sight: Visibi
     'a( ax+1 a) r( rx:0 r) r( rx:0,1 r)',
     LAGGING,
   ],
-])('%s is found, and nothing in a history like it', (anomaly, wrong, right, sight) => {
-  expect(judge(wrong, sight)).toContain(anomaly)
-  expect(judge(right, sight)).toBe('agree')
-})
+])(
+  '%s: the anomaly is found, and a similar valid history agrees',
+  (anomaly, wrong, right, sight) => {
+    expect(judge(wrong, sight)).toContain(anomaly)
+    expect(judge(right, sight)).toBe('agree')
+  },
+)
 
 test('snapshot isolation allows write skew', () => {
   expect(judge('a( b( ax:0 bx:0 ay:0 by:0 ax+1 by+2 a) b)')).toBe('agree')
 })
 
-test('a serial order may differ from the order of time where nobody misses what was acknowledged', () => {
-  // a misses b, which misses c, which was over before a began. Neither is a stale read.
+test('a serial order may differ from real time if no transaction misses an acknowledged commit', () => {
+  // a misses b, which misses c, which committed before a began. Neither is a stale read.
   const others = (read: string) =>
     `b( by:0 c( cy+1 c) a( ax:0 ${read}a) bx+2 b) d( dx:0,2 dy:0,1 d)`
   expect(judge(others(''), SERIALIZABLE)).toBe('agree')
@@ -132,7 +135,7 @@ test('a serial order may differ from the order of time where nobody misses what 
   expect(judge(others('ay:0 '), SERIALIZABLE)).toContain('stale read')
 })
 
-test('a standby may show commits in another order than the leader, and lags only where it may', () => {
+test('a standby may show commits in a different order than the leader, and may lag only if allowed', () => {
   const twoOrders = 'a( b( c( r( ax+1 a) by+2 b) cx:0,1 cy:0 c) rx:0 ry:0,2 r)'
   expect(judge(twoOrders)).toContain('long fork')
   expect(judge(twoOrders, STANDBY)).toBe('agree')
@@ -152,13 +155,13 @@ function shown(engine: Engine, sight: Visibility): readonly (string | undefined)
   })
 }
 
-test('an engine that keeps its level is never flagged', () => {
+test('an engine that provides its isolation level is never flagged', () => {
   const nothing = SEEDS.map(() => undefined)
   expect(shown('snapshot', SNAPSHOT)).toEqual(nothing)
   expect(shown('serial', SERIALIZABLE)).toEqual(nothing)
 })
 
-test('snapshots that are taken for serializable show nothing but a missing serial order', () => {
+test('snapshot isolation that is checked as serializable only lacks a serial order', () => {
   const kinds = Array.from({ length: 300 }, (_, seed) => {
     const events = runInMemory('snapshot', { seed, sessions: 4, commits: 20 })
     return judgeTransactions(transactionsIn(events), SERIALIZABLE)?.mismatch ?? 'nothing'

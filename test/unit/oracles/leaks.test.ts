@@ -23,17 +23,17 @@ function judge(values: readonly number[], noise = 0) {
   return verdict.kind === 'mismatch' ? verdict.subject : verdict.kind
 }
 
-test('what grows each time that sessions leave is a leak', () => {
+test('a value that grows with every round of connections is a leak', () => {
   expect(judge([4, 14, 24, 34, 44])).toBe('sessions: 4, then 14, then 24, then 34, then 44')
 })
 
-test('what comes and goes, grows once or grows by less than the noise is none', () => {
+test('a value that is stable, stops growing or grows by less than the noise is not a leak', () => {
   expect(judge([4, 4, 4, 4, 4])).toBe('agree')
   expect(judge([4, 14, 24, 24, 44])).toBe('agree')
   expect(judge([4, 44, 44, 44, 44])).toBe('agree')
   expect(judge([104, 112, 119, 127, 134], 8)).toBe('agree')
 })
 
-test('too few measurements prove nothing', () => {
+test('the oracle does not apply to too few measurements', () => {
   expect(judge([4, 14, 24, 34])).toBe('nothing to judge')
 })

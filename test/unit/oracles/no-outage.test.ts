@@ -21,7 +21,7 @@ const LOGINS: Record<string, Outcome> = {
   absent: { ...lost, detail: 'Nothing listens on 127.0.0.1:1: the connection was refused.' },
 }
 
-/** Each word is one event, after the one before it and in a session of its own. */
+/** Turns each word into one event. The events are sequential, and each has its own session. */
 function eventsOf(words: string): readonly ClientEvent[] {
   return words.split(' ').map((word, at) => {
     const when = { session: `s${at}`, invokedNs: BigInt(at * 2), completedNs: BigInt(at * 2 + 1) }
@@ -56,7 +56,7 @@ test.each([
   ['done over mute', 1],
   ['done absent done absent', 3],
   ['done kill lost absent', 1],
-])('"%s" on %i nodes is none', (words, nodes) => {
+])('"%s" on %i nodes is not an outage', (words, nodes) => {
   expect(outageIn(eventsOf(words), nodes)).toBeUndefined()
 })
 

@@ -26,9 +26,9 @@ function waits(session: string, sql: string, [from, to]: readonly [number, numbe
 }
 
 const ATTACH = "ATTACH ':memory:' AS x"
-/** With one session both take 20 ms. */
+/** Without load, connecting and ATTACH each take 20 ms. */
 const CALM = [waits('c', 'connect', [0, 20]), waits('c', ATTACH, [20, 40])]
-/** Others that come and go meanwhile. */
+/** Other sessions that connect during the storm. */
 const OTHERS = ['a', 'b', 'd', 'e'].map((name) => waits(name, 'connect', [1_000, 1_020]))
 const LAST = waits('a', ATTACH, [60_000, 60_020])
 
@@ -48,21 +48,21 @@ function judge(storm: readonly ClientEvent[], pauses: OwnLoad['pauses'] = []) {
   return verdict.kind === 'mismatch' ? verdict.summary : verdict.kind
 }
 
-test('an ATTACH that waits for a lock, while nobody else does anything, is a stall', () => {
+test('an ATTACH that waits for a lock on an idle server is a stall', () => {
   expect(judge([waits('a', ATTACH, [2_000, 6_000])])).toMatch(/^ATTACH stalls: a waited 4\.0 s/)
   expect(judge([waits('a', ATTACH, [2_000, 32_000], NO_ANSWER)])).toMatch(/^ATTACH stalls/)
 })
 
-/** Two hundred sessions that the endpoint serves one after the other. */
+/** Two hundred sessions that the server handles sequentially. */
 const QUEUE = Array.from({ length: 200 }, (_, at) =>
   waits(`s${at}`, ATTACH, [2_000, 2_000 + at * 40]),
 )
 
-test('a login that waits behind the statements of others is one, too', () => {
+test('a login that waits for the statements of other sessions is a stall', () => {
   expect(judge([...QUEUE, waits('f', 'connect', [2_500, 6_000])])).toMatch(/^connect stalls/)
 })
 
-test('whoever waits for two hundred others does not stall', () => {
+test('a statement that is queued after two hundred others is not a stall', () => {
   expect(judge(QUEUE)).toBe('agree')
 })
 
@@ -71,12 +71,12 @@ test('the time in which goldeneye itself was busy does not count', () => {
   expect(judge([waits('a', ATTACH, [2_000, 6_000])], pauses)).toBe('agree')
 })
 
-test('a refused connection is no stall, and an endpoint that answers nobody is called that', () => {
+test('a rejected connection is not a stall, and an unresponsive server is inconclusive', () => {
   expect(judge([waits('a', 'connect', [2_000, 12_000], NOT_LET_IN)])).toBe('agree')
   expect(judge([waits('a', ATTACH, [61_000, 91_000], NO_ANSWER)])).toBe('inconclusive')
 })
 
-test('whoever waits for a server that ended and is back does not stall because of other sessions', () => {
+test('a wait for a restarting server is not reported as a stall', () => {
   const ended = waits('b', ATTACH, [1_500, 3_000], LOST)
   const late = waits('a', ATTACH, [4_000, 8_000])
   expect(judge([ended, late])).toBe('inconclusive')

@@ -10,7 +10,7 @@ test.each([
   ['08007', [false, true]],
   ['40003', [false, true]],
   ['42501', [false]],
-])('a database may be there after an ATTACH that failed with %s: %j', (sqlstate, ends) => {
+])('a database may exist after an ATTACH that failed with %s: %j', (sqlstate, ends) => {
   const times = { invokedNs: 1n, completedNs: 2n, status: 'I' } as const
   const said = { statement: statement("ATTACH ':memory:' AS ${db:a}"), ...times }
   const outcomes = [failed(sqlstate)]

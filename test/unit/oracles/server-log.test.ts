@@ -13,16 +13,16 @@ function judge(line: string, { sql = 'FROM t', outcome = DONE as Outcome } = {})
   return serverLog.judge({ ...rest, subject: { ...subject, records } }, duckdb).kind
 }
 
-test('a report during a statement is a mismatch, whatever the answer', () => {
+test('a log report during a statement is a mismatch, whatever the result', () => {
   expect(judge('panic: out of range')).toBe('mismatch')
   expect(judge('panic: out of range', { outcome: failed('XX000') })).toBe('mismatch')
 })
 
-test('a statement that the server logs is no report', () => {
+test('a logged statement is not a report', () => {
   expect(judge("panic: no'", { sql: "SELECT 'panic: no'" })).toBe('agree')
 })
 
-test('an internal error that the client was told is left to those who compare answers', () => {
+test('an internal error that the client also received is left to the oracles that compare results', () => {
   const line = 'INTERNAL Error: out of range'
   expect(judge(line, { outcome: failed('XX000') })).toBe('agree')
   expect(judge(line)).toBe('mismatch')

@@ -6,7 +6,7 @@ import type { Row } from '../../../src/model/outcome.js'
 import { statement } from '../../../src/model/statement.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 
-/** A session asks for the database and the time zone that it has set, and gets `row`. */
+/** Judges a session that reads back the database and time zone that it set, and gets `row`. */
 function judgeAnswer(row: Row) {
   const target = { name: '', version: '', profile: '', address: '', nodes: [] }
   const plan = { sessions: [], steps: [], features: [] }
@@ -32,11 +32,11 @@ function judgeAnswer(row: Row) {
   return sessionIsolation.judge(evidence, duckdb)
 }
 
-test('a session sees what it has set', () => {
+test('a session sees its own settings', () => {
   expect(judgeAnswer(['mine', 'Etc/GMT+9']).kind).toBe('agree')
 })
 
-test('a session that sees a default is not said to see what another has set', () => {
+test('a session that sees default settings is not reported as inheriting state', () => {
   expect(judgeAnswer(['memory', 'Etc/UTC'])).toMatchObject({
     summary: 'a session does not see its own place: s1 sees memory | Etc/UTC',
   })

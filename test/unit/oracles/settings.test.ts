@@ -10,7 +10,7 @@ import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const duckdbs = twoDuckDBs('settings')
 
-/** Only the optimizer leaves out the cast, which fails. */
+/** The cast fails unless the optimizer removes it. */
 const UNUSED = "SELECT count(*) FROM (SELECT CAST('x' || a AS INTEGER) AS c FROM t)"
 
 const TWICE = `CREATE TABLE t AS SELECT 1 AS a;\n${UNUSED};\n${UNUSED};`
@@ -30,7 +30,7 @@ test('a query that fails without optimizers leaves the settings as they were', a
   expect(verdict?.kind).toBe('agree')
 })
 
-test('of the errors under other settings, an internal one is a contradiction', async () => {
+test('an internal error under different settings is a mismatch', async () => {
   const isInternal: Lie = (_, outcome) =>
     outcome.kind === 'error' ? { ...outcome, errorClass: 'internal' } : undefined
   const { verdict } = await judged(lyingTarget(duckdbs.honest, isInternal))
@@ -39,7 +39,7 @@ test('of the errors under other settings, an internal one is a contradiction', a
   })
 })
 
-test('a query that draws from a sequence is not asked again', async () => {
+test('a query that advances a sequence is not rerun', async () => {
   const { history } = await judged(duckdbs.honest, "CREATE SEQUENCE s;\nSELECT nextval('s');")
   expect(history.records.map(({ outcomes }) => outcomes[0]?.kind)).toEqual(['done', 'rows'])
   expect(history.checks).toBeUndefined()

@@ -11,14 +11,14 @@ const reference: Side = { answers, state: [stateOf('duckdb', T)] }
 const judge = (subject: Side, from: Side = reference) =>
   state.judge(evidenceOf(from, subject), duckdb)
 
-test('the same on the reference and on every node agrees', () => {
+test('equal states on the reference and on every node agree', () => {
   expect(judge({ answers, state: [stateOf('n1', T), stateOf('n2', T)] }).kind).toBe('agree')
 })
 
 test.each([
-  ['other contents', { ...T, 'rows:t': '2' }, 'rows:t'],
+  ['different contents', { ...T, 'rows:t': '2' }, 'rows:t'],
   ['an object that is missing', { 'table:t': 'a' }, 'rows:t'],
-  ['an object too many', { ...T, 'view:v': 'b' }, 'view:v'],
+  ['an extra object', { ...T, 'view:v': 'b' }, 'view:v'],
 ])('%s on all nodes differs from the reference', (_, objects, name) => {
   const verdict = judge({ answers, state: [stateOf('n1', objects), stateOf('n2', objects)] })
   expect(verdict).toMatchObject({ kind: 'mismatch', mismatch: 'state', stepIndex: undefined })
@@ -32,7 +32,7 @@ test('one node that differs from the others is named', () => {
   expect(verdict).toMatchObject({ summary: expect.stringContaining('n3') })
 })
 
-test('what the reference does not repeat is left out, and nothing else', () => {
+test('only nondeterministic objects are ignored', () => {
   const evidence = evidenceOf(reference, {
     answers,
     state: [stateOf('n1', { 'table:t': 'b', 'rows:t': '2' })],
@@ -43,7 +43,7 @@ test('what the reference does not repeat is left out, and nothing else', () => {
   expect(spared('rows:t')).toMatchObject({ summary: expect.stringContaining('table:t') })
 })
 
-test('nodes that differ and a difference from the reference are told together', () => {
+test('diverging nodes and a mismatch with the reference are both reported', () => {
   const other = stateOf('n2', { ...T, 'rows:t': '3' })
   const verdict = judge({ answers, state: [stateOf('n1', { ...T, 'rows:t': '2' }), other] })
   expect(mismatchesIn(verdict).map(({ mismatch }) => mismatch)).toEqual(['nodes', 'state'])
@@ -51,11 +51,11 @@ test('nodes that differ and a difference from the reference are told together', 
 
 test.each<[string, Side]>([
   [
-    'a node that cannot be asked',
+    'an unavailable node',
     { answers, state: [{ node: 'n1', kind: 'unavailable', reason: 'gone' }] },
   ],
   [
-    'a statement that may have happened',
+    'a statement with an unknown outcome',
     {
       answers: [{ outcomes: [{ kind: 'unknown', reason: 'timeout', detail: '' }] }],
       state: [stateOf('n1', {})],
@@ -66,7 +66,7 @@ test.each<[string, Side]>([
     { answers: [{ outcomes: [failed('0A000')] }], state: [stateOf('n1', {})] },
   ],
   ['no state at all', { answers }],
-])('%s proves nothing', (_, subject) => {
+])('%s is inconclusive', (_, subject) => {
   expect(judge(subject).kind).toBe('inconclusive')
 })
 

@@ -44,7 +44,7 @@ const failed = (sqlstate: string): Outcome => ({
   message: 'no',
 })
 
-/** A history of one logical statement, sent as these say; the reference's is empty unless it is given. */
+/** Builds the evidence of one statement that is sent in several protocol modes. The reference has no records by default. */
 function evidenceOf(sent: readonly Sent[], reference: readonly Sent[] = []): Evidence {
   const nameOf = ({ session }: Sent, at: number) => session ?? `s${at}`
   const sessions = sent.map((one, at): SessionSpec => {
@@ -75,13 +75,13 @@ const judge = (sent: readonly Sent[], reference: readonly Sent[] = []) =>
   wire.judge(evidenceOf(sent, reference), lab)
 const plain = (...outcomes: Outcome[]): Sent => ({ outcomes })
 
-describe('what it must not flag', () => {
+describe('results that agree', () => {
   test.each<[string, readonly Sent[]]>([
     [
       'the same rows',
       [plain(rowsOf(['1', null])), { how: prepared, ...plain(rowsOf(['1', null])) }],
     ],
-    ['a bag in another order', [plain(rowsOf(['1', '2'])), plain(rowsOf(['2', '1']))]],
+    ['unordered rows in a different order', [plain(rowsOf(['1', '2'])), plain(rowsOf(['2', '1']))]],
     [
       'an integer in text and in binary',
       [
@@ -90,7 +90,7 @@ describe('what it must not flag', () => {
       ],
     ],
     [
-      'a first page, in any order where there is none',
+      'any first page of an unordered result',
       [plain(rowsOf(['1', '2', '3'])), { how: firstPage, ...plain(rowsOf(['3', '1'])) }],
     ],
     [
@@ -117,11 +117,11 @@ describe('what it must not flag', () => {
     ],
     ['the same error', [plain(failed('42P01')), { how: prepared, ...plain(failed('42P01')) }]],
     [
-      'a way that the endpoint refuses',
+      'a protocol mode that the server does not support',
       [plain(rowsOf(['1'])), { how: { delivery: 'copy' }, ...plain(failed('0A000')) }],
     ],
     [
-      'a stale named statement, which is parsed anew later',
+      'a stale named statement that is parsed again later',
       [
         plain(rowsOf(['1'])),
         { how: prepared, session: 'a', ...plain(failed('0A000')) },
@@ -129,26 +129,29 @@ describe('what it must not flag', () => {
       ],
     ],
     [
-      'a statement that took too long',
+      'a statement that timed out',
       [plain(rowsOf(['1'])), plain({ kind: 'unknown', reason: 'timeout', detail: '' })],
     ],
-    ['another statement', [plain(rowsOf(['1'])), { how: { same: 'q2' }, ...plain(rowsOf(['2'])) }]],
     [
-      'other rows of a tie that LIMIT has cut',
+      'a different statement',
+      [plain(rowsOf(['1'])), { how: { same: 'q2' }, ...plain(rowsOf(['2'])) }],
+    ],
+    [
+      'different rows of a tie at the LIMIT boundary',
       ['1', '2'].map((cell) => ({
         how: { sql: 'SELECT i FROM t LIMIT 1' },
         ...plain(rowsOf([cell])),
       })),
     ],
     [
-      'an order that only another statement of the text has',
+      'an ORDER BY that belongs to a different statement of the batch',
       ['12', '21'].map((cells) => ({
         how: { sql: 'SELECT i FROM t; SELECT i FROM t ORDER BY i', delivery: 'pipeline' },
         ...plain(rowsOf([...cells]), rowsOf(['1', '2'])),
       })),
     ],
     [
-      'a count that is not told for pages',
+      'a paged result without a row count',
       [plain(rowsOf(['1'], { count: 1 })), plain(rowsOf(['1']))],
     ],
   ])('%s', (_, sent) => {
@@ -156,13 +159,13 @@ describe('what it must not flag', () => {
   })
 })
 
-describe('what it must flag', () => {
+describe('results that are mismatches', () => {
   test.each<[string, string, readonly Sent[]]>([
-    ['value', 'another value', [plain(rowsOf(['1'])), plain(rowsOf(['2']))]],
+    ['value', 'a different value', [plain(rowsOf(['1'])), plain(rowsOf(['2']))]],
     ['value', 'NULL as text', [plain(rowsOf([null])), plain(rowsOf(['NULL']))]],
     [
       'value',
-      'another value in binary',
+      'a different value in binary',
       [plain(rowsOf(['258'])), { how: inBinary, ...plain(binaryRows(['\0\0\x02\x01'])) }],
     ],
     [
@@ -173,7 +176,7 @@ describe('what it must flag', () => {
     ['row-count', 'a row that is lost', [plain(rowsOf(['1', '1'])), plain(rowsOf(['1']))]],
     [
       'order',
-      'another order where it is total',
+      'a different order under a total ORDER BY',
       [
         { how: { compare: ORDERED }, ...plain(rowsOf(['1', '2'])) },
         { how: { compare: ORDERED }, ...plain(rowsOf(['2', '1'])) },
@@ -192,10 +195,10 @@ describe('what it must flag', () => {
       'a first page that is too short',
       [plain(rowsOf(['1', '2', '3'])), { how: firstPage, ...plain(rowsOf(['3'])) }],
     ],
-    ['type', 'another OID', [plain(rowsOf(['1'])), plain(rowsOf(['1'], { oid: NUMERIC }))]],
+    ['type', 'a different OID', [plain(rowsOf(['1'])), plain(rowsOf(['1'], { oid: NUMERIC }))]],
     [
       'column-names',
-      'another name',
+      'a different name',
       [
         plain(rowsOf(['1'])),
         plain({
@@ -206,36 +209,44 @@ describe('what it must flag', () => {
     ],
     [
       'affected-rows',
-      'another count',
+      'a different row count',
       [plain(rowsOf(['1'], { count: 1 })), plain(rowsOf(['1'], { count: 0 }))],
     ],
     [
       'affected-rows',
-      'another count of changed rows',
+      'a different affected-row count',
       [plain({ kind: 'done', affected: 1 }), plain({ kind: 'done', affected: 2 })],
     ],
-    ['tag', 'another tag', [plain(rowsOf(['1'])), plain(rowsOf(['1'], { tag: 'INSERT' }))]],
-    ['error-class', 'another SQLSTATE', [plain(failed('42P01')), plain(failed('42703'))]],
-    ['outcome', 'an error in one way alone', [plain(rowsOf(['1'])), plain(failed('XX000'))]],
+    ['tag', 'a different tag', [plain(rowsOf(['1'])), plain(rowsOf(['1'], { tag: 'INSERT' }))]],
+    ['error-class', 'a different SQLSTATE', [plain(failed('42P01')), plain(failed('42703'))]],
     [
       'outcome',
-      'a refusal of what the session has done before',
+      'an error in only one protocol mode',
+      [plain(rowsOf(['1'])), plain(failed('XX000'))],
+    ],
+    [
+      'outcome',
+      'an unsupported error for a statement that succeeded before',
       [
         plain(rowsOf(['1'])),
         { how: prepared, session: 'a', ...plain(rowsOf(['1'])) },
         { how: prepared, session: 'a', ...plain(failed('0A000')) },
       ],
     ],
-    ['outcome', 'an answer too few', [plain(rowsOf(['1']), rowsOf(['2'])), plain(rowsOf(['1']))]],
+    ['outcome', 'a missing result', [plain(rowsOf(['1']), rowsOf(['2'])), plain(rowsOf(['1']))]],
     [
       'crash',
       'a lost connection',
       [plain(rowsOf(['1'])), plain({ kind: 'unknown', reason: 'connection-lost', detail: '' })],
     ],
-    ['status', 'another status', [plain(rowsOf(['1'])), { ...plain(rowsOf(['1'])), status: 'E' }]],
+    [
+      'status',
+      'a different status',
+      [plain(rowsOf(['1'])), { ...plain(rowsOf(['1'])), status: 'E' }],
+    ],
     [
       'protocol',
-      'a broken protocol, in whatever statement',
+      'a protocol violation in any statement',
       [{ how: { same: undefined }, ...plain({ kind: 'violation', what: 'short', hex: '44' }) }],
     ],
   ])('%s: %s', (mismatch, _, sent) => {
@@ -243,7 +254,7 @@ describe('what it must flag', () => {
   })
 })
 
-test('a mismatch names both ways and the step of the second', () => {
+test('a mismatch names both protocol modes and the step of the second', () => {
   const verdict = judge([
     plain(rowsOf(['1'])),
     {
@@ -259,7 +270,7 @@ test('a mismatch names both ways and the step of the second', () => {
   })
 })
 
-test('the first whole answer is what the others are held against', () => {
+test('results are compared with the first complete one', () => {
   const verdict = judge([
     { how: firstPage, ...plain(rowsOf(['1', '2'])) },
     plain(rowsOf(['1', '2', '3'])),
@@ -267,7 +278,7 @@ test('the first whole answer is what the others are held against', () => {
   expect(verdict.kind).toBe('agree')
 })
 
-test('bytes of an unknown type are left out, and it is said', () => {
+test('binary values of an unknown type are listed as ignored', () => {
   const verdict = judge([
     plain(rowsOf(['a'], { oid: STRANGE })),
     { how: inBinary, ...plain(binaryRows(['b'], STRANGE)) },
@@ -278,7 +289,7 @@ test('bytes of an unknown type are left out, and it is said', () => {
   })
 })
 
-test('where reads are local, another node may be behind', () => {
+test('another node may lag if reads are local', () => {
   const sent: readonly Sent[] = [
     { node: 'leader', ...plain(rowsOf(['1'])) },
     { node: 'follower', ...plain(rowsOf([])) },
@@ -287,7 +298,7 @@ test('where reads are local, another node may be behind', () => {
   expect(wire.judge(evidenceOf(sent), boilstream)).toMatchObject({ kind: 'agree', ignored: [{}] })
 })
 
-test('two steps that the reference answers differently are not one statement', () => {
+test('two steps are not compared if their results also differ on the reference', () => {
   const sent = [plain(rowsOf(['1'])), plain(rowsOf(['2']))]
   expect(judge(sent, sent)).toMatchObject({ kind: 'agree', ignored: [{}] })
   expect(judge(sent, [plain(rowsOf(['1'])), plain(rowsOf(['1']))]).kind).toBe('mismatch')

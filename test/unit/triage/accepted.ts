@@ -1,7 +1,7 @@
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { KnownCase } from '../../../src/triage/accepted/load.js'
 
-/** A known difference that covers what this line says, `kind=value skeleton="..."`, and was seen in these answers. */
+/** Builds a known difference from a match line such as `kind=value skeleton="..."` and an optional results id. */
 export function accepted(match: string, name = 'accepted', answers?: string): KnownCase {
   const seen = answers === undefined ? '' : `-- answers: ${answers}\n`
   const text = `-- goldeneye case 1\n-- known: #7\n-- reason: a test\n-- match: ${match}\n${seen}SELECT 1;`

@@ -34,14 +34,14 @@ function idOf(reference: Outcome, subject: Outcome): string | undefined {
   return computeResultsId(evidence, mismatch)
 }
 
-test('the same answers have the same name in any order of rows, and others have another', () => {
+test('a results id ignores row order, and changes with the results', () => {
   const seen = idOf(rows('1', '2'), rows('2', '3'))
   expect(seen).toMatch(/^[0-9a-f]{12}$/)
   expect(idOf(rows('2', '1'), rows('3', '2'))).toBe(seen)
   expect(idOf(rows('1', '2'), rows('2', '4'))).not.toBe(seen)
 })
 
-test('an end state has the same name on a node with another port', () => {
+test('the id of a final state does not depend on the port of the node', () => {
   const history = { records: [], state: [] } as unknown as History
   const stateOn = (node: string, rows: string) =>
     computeResultsId(
@@ -53,7 +53,7 @@ test('an end state has the same name on a node with another port', () => {
   expect(stateOn('127.0.0.1:4001', '1 | b')).not.toBe(seen)
 })
 
-test('a statement without an answer is named by what happened, and one that was not sent has no name', () => {
+test('a statement without a response is identified by the reason, and an unsent one has no id', () => {
   const none: Outcome = { kind: 'unknown', reason: 'timeout', detail: 'after 2 s' }
   const seen = idOf(rows('1'), none)
   expect(seen).toMatch(/^[0-9a-f]{12}$/)

@@ -27,7 +27,7 @@ const directory = mkdtempSync(join(tmpdir(), 'goldeneye-attribute-'))
 const closers: (() => Promise<void>)[] = []
 let reference: Target
 let perturbed: readonly ReferenceVariant[]
-/** A DuckDB with two settings that do change answers. */
+/** A DuckDB with two settings that change results. */
 let odd: Target
 
 beforeAll(async () => {
@@ -76,7 +76,7 @@ function openAt(places: readonly Place[], profile: Profile): Promise<Target> {
   return openPgTarget({ name: 'lab', endpoints, profile, files: undefined })
 }
 
-/** Runs a case on both sides; whose fault is the mismatch that must be there? */
+/** Runs a case that must have a mismatch on both sides, and returns its attribution. */
 async function blamed(text: string, sides: Sides, doubters = perturbed): Promise<Attribution> {
   const { plan } = parseCase(text, 'a.sql')
   const trial = await tryPlan(plan, sides, [differential], settings)
@@ -118,7 +118,7 @@ test.each<[MutantName, string]>([
   }
 })
 
-test('an entry that one follower skipped is its node or unstable', async () => {
+test('a log entry that one follower skipped is attributed to the node, or is unstable', async () => {
   const lab = await startLab({
     directory: join(directory, 'three'),
     mutations: new Set(['entry-skipped']),
@@ -140,7 +140,7 @@ test('an entry that one follower skipped is its node or unstable', async () => {
   }
 }, 60_000)
 
-test('a reference that answers otherwise under other settings is blamed itself', async () => {
+test('the reference is blamed if its result changes under different settings', async () => {
   const sides = { reference, subject: odd, profile: duckdb }
   const text = '-- @compare rows=ordered\nSELECT unnest([1, NULL]) AS a ORDER BY a;'
   const doubt = (path: ReferenceVariant['path']) => [
@@ -151,7 +151,7 @@ test('a reference that answers otherwise under other settings is blamed itself',
   expect(await blamed(text, sides, doubt('optimizer'))).toMatchObject({ blame: 'optimizer' })
 })
 
-test('an error that the reference has only under some settings proves nothing', async () => {
+test('an error that the reference returns only under some settings is inconclusive', async () => {
   const { plan } = parseCase('SELECT (SELECT unnest([1, 2])) AS a;', 'a.sql')
   const sides = { reference, subject: odd, profile: duckdb }
   const trial = await tryPlan(plan, sides, [differential], settings)

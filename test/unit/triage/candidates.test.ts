@@ -15,7 +15,7 @@ const oracles = [state]
 
 const sidesOf = () => ({ reference: duckdbs.reference, subject: duckdbs.honest, profile: duckdb })
 
-/** The end states of two texts, one on each side and each in a scope of its own. */
+/** Runs a different script on each side, each in its own scope, and judges the final states. */
 async function apart(ours: string, theirs: string, oracles: readonly Oracle[] = [state]) {
   const sides = sidesOf()
   const { plan } = parseCase(ours, 'a.sql')
@@ -30,7 +30,7 @@ test('a table that is named after its scope is the same table in another scope',
   expect(mismatchOf(await apart(text, text))).toBeUndefined()
 })
 
-test('a candidate that stores the name of its scope shows nothing on two healthy sides', async () => {
+test('a candidate that stores the name of its scope does not reproduce on two healthy sides', async () => {
   const trial = await apart('CREATE TABLE t AS SELECT 0;', 'CREATE TABLE t AS SELECT 0 LIMIT 0;')
   const found = mismatchOf(trial)
   if (!found) throw new Error('the end states do not differ')

@@ -23,7 +23,7 @@ test.each([
   expect(slugOf(parseCase(sql, 'x.sql'), { kind, stepIndex })).toBe(slug)
 })
 
-test('a slug is short, plain, and its own slug', () => {
+test('a slug is short and plain, and slugify is idempotent', () => {
   fc.assert(
     fc.property(fc.string({ maxLength: 200, unit: 'binary' }), (text) => {
       const slug = slugify(text)

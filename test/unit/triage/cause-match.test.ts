@@ -7,13 +7,13 @@ import { usesOf } from '../../../src/triage/identity/uses.js'
 
 const ARROW = 'an error: Binder Error: Deprecated lambda arrow (->) detected'
 
-/** A change in a statement, as two versions of DuckDB show it. */
+/** Builds the key of a difference between two versions of DuckDB. */
 function seen(kind: DifferenceKey['kind'], sql: string, change: string): DifferenceKey {
   const about = { oracle: 'differential', skeleton: sql, types: [], shows: 'more rows' }
   return { ...about, kind, change, uses: usesOf(sql) }
 }
 
-test('one acceptance covers a message in every statement, and no other message', () => {
+test('one known difference covers an error message in every statement, but no other message', () => {
   const match = buildCauseMatch(seen('outcome', 'SELECT list_transform(NULL, x -> 0)', ARROW))
   expect(match && printMatch(match)).toBe(
     `kind=outcome skeleton=any change=${JSON.stringify(ARROW)}`,
@@ -24,7 +24,7 @@ test('one acceptance covers a message in every statement, and no other message',
   expect(again && covers(again, seen('outcome', 'SELECT 1', 'an error: Other'))).toBe(false)
 })
 
-test('a message that an earlier version has cut in the middle of a word is still covered', () => {
+test('a message that an earlier version truncated in the middle of a word is still covered', () => {
   const match = readMatch('kind=outcome skeleton=any change="an error: Binder Error: the colu…"')
   const covered = (change: string) =>
     match !== undefined && covers(match, seen('outcome', 'SELECT 1', change))
@@ -33,7 +33,7 @@ test('a message that an earlier version has cut in the middle of a word is still
   expect(covered('an error: Binder Error: the')).toBe(false)
 })
 
-test('one acceptance covers the values of an operator, however they show', () => {
+test('one known difference covers the wrong values of an operator, whatever the symptom', () => {
   const match = buildCauseMatch(
     seen('row-count', "SELECT count() FROM t WHERE c ~ ''", 'other rows'),
   )
@@ -45,7 +45,7 @@ test('one acceptance covers the values of an operator, however they show', () =>
   expect(covered('outcome', "SELECT 'a' ~ 'b'")).toBe(false)
 })
 
-test('no acceptance covers everything', () => {
+test('a known difference cannot cover everything', () => {
   expect(buildCauseMatch(seen('value', 'SELECT DISTINCT i FROM t', 'other values'))).toBeUndefined()
   expect(readMatch('kind=any skeleton=any')).toBeUndefined()
 })

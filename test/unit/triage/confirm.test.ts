@@ -19,7 +19,7 @@ const SEEN: Mismatch = {
   ignored: [],
 }
 
-/** Mismatches on the subject as the letters say, one a judgement: `x` does, anything else agrees. */
+/** Returns an oracle that follows a script with one letter per verdict: `x` is a mismatch, anything else agrees. */
 function oracleThatSees(letters: string, atEach: (judgement: number) => void): Oracle {
   let judgement = 0
   return {
@@ -49,7 +49,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true })
 })
 
-/** The first letter is the mismatch that is found; the process of a target dies in the given judgements. */
+/** Investigates a mismatch, which is the first letter. A target process dies during the verdicts listed in `deaths`. */
 async function concluded(
   letters: string,
   deaths: readonly number[],
@@ -91,24 +91,24 @@ async function statusOf(letters: string, deaths: readonly number[], reduceBudget
 
 test.each([
   ['always', 'xxx', [], 'confirmed 2'],
-  ['always, and a process died in the midst', 'xxx', [2], 'confirmed 2'],
-  ['now and then', 'xx-', [], 'flaky 1'],
+  ['always, although a process died once', 'xxx', [2], 'confirmed 2'],
+  ['intermittently', 'xx-', [], 'flaky 1'],
   ['never again', 'x--', [], 'flaky 1'],
   ['only while a process died', 'xx-' + '--', [2], 'unconfirmed 0'],
-  ['now and then, also when no process dies', 'xx-' + '-x', [2], 'flaky 1'],
+  ['intermittently, also when no process dies', 'xx-' + '-x', [2], 'flaky 1'],
   ['while processes die all the time', 'xx-' + 'x-' + 'x-' + '--', [2, 4, 6, 8], 'flaky 1'],
 ])('seen %s', async (_, letters, deaths, expected) => {
   expect(await statusOf(letters, deaths)).toBe(expected)
 })
 
-test('a wrong answer that came twice counts, also where it never comes once its case is reduced', async () => {
+test('a wrong result that occurred twice counts, even if the reduced case never reproduces it', async () => {
   expect(await statusOf('xx-', [], 1)).toBe('flaky 1')
 })
 
 test.each([
-  ['in no time', 'xxxx', { nowMs: () => 0 }, '4/4'],
+  ['quickly', 'xxxx', { nowMs: () => 0 }, '4/4'],
   ['slowly', 'xxxx', {}, '2/2'],
-  ['slowly, until it shows again', 'x-xx', {}, '2/3'],
+  ['slowly, until the mismatch reproduces', 'x-xx', {}, '2/3'],
 ])('concurrent clients that are run again %s', async (_, letters, more, expected) => {
   let ms = 0
   const slowly = { isConcurrent: true, confirm: 3, reduceBudgetMs: 1, nowMs: () => (ms += 2) }

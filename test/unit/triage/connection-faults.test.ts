@@ -18,7 +18,7 @@ const lookedInto = lookingOn(two)
 const ANY_TAG: Lie = (_sql, outcome) =>
   outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
 
-/** As a server with one connection to DuckDB for all of its clients. It may report no transaction, as such servers often do. */
+/** Simulates a server with one DuckDB connection for all clients. Like many such servers, it may always report an idle status. */
 function withOneConnection(isAlwaysIdle: boolean): Target {
   const byScope = new Map<string, Promise<Session>>()
   const open: Target['open'] = async (node, scope) => {
@@ -41,7 +41,7 @@ const QUESTIONS = buildSmokeChecks(() => true)
   .map((plan) => printCase({ header: {}, plan }))
 
 test.each([false, true])(
-  'each question for two sessions names a shared connection; always idle: %s',
+  'each smoke check with two sessions diagnoses a shared connection; always idle: %s',
   async (isAlwaysIdle) => {
     expect(QUESTIONS).not.toEqual([])
     for (const text of QUESTIONS) {
@@ -49,14 +49,14 @@ test.each([false, true])(
       expect([...new Set(diagnoses.filter(Boolean))], text).toEqual([
         'all sessions share one connection',
       ])
-      // The race for a key shows only a wrong error. The wrong status is as grave, and comes at an earlier step.
+      // The race for a key only yields a wrong error. The wrong status is equally severe and occurs at an earlier step.
       const isSecond = isAlwaysIdle && text.includes('CREATE TABLE u')
       expect(diagnoses.findIndex(Boolean), text).toBe(isSecond ? 1 : 0)
     }
   },
 )
 
-test('an uncommitted row that another session sees is not blamed on a shared connection where BEGIN has no effect', async () => {
+test('a dirty read is not blamed on a shared connection if BEGIN has no effect', async () => {
   const text = `
 CREATE TABLE t (i INTEGER); BEGIN; INSERT INTO t VALUES (1);
 -- @session b
@@ -68,7 +68,7 @@ SELECT * FROM t;`
   expect([diagnoses[0], causes]).toEqual(['an earlier BEGIN has no effect', 2])
 })
 
-/** As a server that takes a new cursor for each query. */
+/** Simulates a server that opens a new connection for each statement. */
 function withNewConnections(): Target {
   const open: Target['open'] = async (...where) => {
     const send: Session['send'] = async (...sent) => {
@@ -86,13 +86,13 @@ test.each([
   'PREPARE p AS SELECT 1; EXECUTE p;',
   'BEGIN; COMMIT;',
   'CREATE TABLE t (i INTEGER); BEGIN; CREATE TABLE u (i INTEGER);',
-])('a new connection for each statement is named at %s', async (text) => {
+])('a new connection for each statement is diagnosed in %s', async (text) => {
   const oracles = [differential, state]
   const { diagnoses } = await lookedInto(text, ANY_TAG, withNewConnections(), oracles)
   expect(diagnoses[0]).toBe('each statement runs on a new connection')
 })
 
-test('a fault of another kind is not blamed on the connections of such a server', async () => {
+test('an unrelated bug is not blamed on the connections of such a server', async () => {
   const text = 'CREATE TABLE t AS SELECT 1 AS i; UPDATE t SET i = i + 1; SELECT * FROM t;'
   const subject = mistakenTarget(withNewConnections(), (sql) => sql.replace('+ 1', '+ 2'))
   expect((await lookedInto(text, ANY_TAG, subject)).diagnoses).toEqual([undefined])
@@ -103,7 +103,7 @@ test.each([
   ['ignores INSERT', /^INSERT .*/],
   ['ignores BEGIN and ROLLBACK', /^(?:BEGIN|ROLLBACK)/],
   ['ignores SET', /^SET .*/],
-])('a server that %s has no fault of its connections', async (_, ignored) => {
+])('a server that %s is not diagnosed with a connection bug', async (_, ignored) => {
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(ignored, 'RESET VARIABLE other'))
   const sides = { reference: two.reference, subject, profile: duckdb }
   const plan = planOfSessions([
@@ -113,7 +113,7 @@ test.each([
   expect(await detectServerBugs(plan, sides, two.settings)).toEqual([])
 })
 
-test('a shared connection is named where the server closes in place of the error that it causes', async () => {
+test('a shared connection is diagnosed if the server disconnects instead of returning the error', async () => {
   const closes: Lie = (sql, outcome) =>
     outcome.kind === 'error'
       ? { kind: 'unknown', reason: 'connection-lost', detail: '' }
@@ -123,7 +123,7 @@ test('a shared connection is named where the server closes in place of the error
   expect(diagnoses).toEqual(['all sessions share one connection'])
 })
 
-test('a query names the commit at the end of an earlier connection', async () => {
+test('a later query reveals that a disconnect committed an open transaction', async () => {
   const open: Target['open'] = async (...where) => {
     const session = await two.honest.open(...where)
     const close = async () => {

@@ -18,7 +18,7 @@ function historyOf(name: string, outcome: Outcome): History {
   return { target, records, state: [] }
 }
 
-/** A read that fails on the reference with this message, and has rows on the subject. */
+/** Returns the key of a read that fails with this message on the reference and succeeds on the subject. */
 function failing(message: string) {
   const error: Outcome = { kind: 'error', errorClass: 'catalog', message }
   const step = { kind: 'statement', session: 'a', statement: statement(READ) } as const
@@ -35,7 +35,7 @@ function failing(message: string) {
 
 const COVERED = 'Catalog Error: Table with name ducklake_inlined_delete_1 does not exist!'
 
-test('a known difference that names what is missing covers nothing else', () => {
+test('a known difference that names a missing object covers only that object', () => {
   const { known } = accepted(
     'kind=outcome skeleton="SELECT * FROM i1.i2.i3" missing="ducklake_inlined_delete_n"',
   )
@@ -48,20 +48,20 @@ test('a known difference that names what is missing covers nothing else', () => 
     expect(covers(known.match, failing(other))).toBe(false)
 })
 
-test('PostgreSQL names what is missing too', () => {
+test('the missing object is also parsed from a PostgreSQL error', () => {
   expect(failing('relation "goldeneye_7.ducklake_table" does not exist').missing).toBe(
     'goldeneye_n.ducklake_table',
   )
 })
 
-test('a difference stays accepted whose case had DECIMAL(18) in place of DECIMAL', () => {
+test('a known difference with DECIMAL(18) in its case still covers DECIMAL', () => {
   const { known } = accepted('kind=value skeleton="SELECT NULL::DECIMAL(INTEGER)"')
   const seen = (skeleton: string) => ({ ...failing(COVERED), kind: 'value' as const, skeleton })
   expect(covers(known.match, seen('SELECT NULL::DECIMAL'))).toBe(true)
   expect(covers(known.match, seen('SELECT NULL::DOUBLE'))).toBe(false)
 })
 
-test('what several oracles say of one SQLSTATE is one fault, and another class by its text is none', () => {
+test('all oracles report a wrong SQLSTATE as one bug, separate from a wrong class in the message', () => {
   const faultOf = (summary: string, sqlstate: string) => {
     const error: Outcome = { kind: 'error', errorClass: 'catalog', message: COVERED }
     const plan = { sessions: [], steps: [], features: [] }

@@ -48,7 +48,7 @@ const READ = statement('SELECT i FROM t')
 const WRITE = statement('DELETE FROM t')
 const BEHIND = statement('SELECT i FROM t WHERE i > 1')
 
-/** A first step that differs in one kind, and one behind it that has another value. */
+/** Builds two steps: the first has the given results, and the second has a wrong value. */
 function twoSteps(one: Statement, reference: Outcome, subject: Outcome): Evidence {
   const side = (first: Outcome, value: string) => ({
     answers: [{ outcomes: [first] }, { outcomes: [integers(value)] }],
@@ -66,7 +66,7 @@ test.each<[string, Statement, Outcome, Outcome, string]>([
   ['tag', READ, row(['a INTEGER'], ['1'], 'SELECT'), row(['a INTEGER'], ['1'], 'DELETE'), 'read'],
   ['outcome', READ, integers('1'), failed('42601'), 'read'],
   ['protocol', READ, integers('1'), { kind: 'violation', what: 'too long', hex: '00' }, 'read'],
-])('behind a known %s the next mismatch is seen', (kind, one, reference, subject) => {
+])('the next mismatch is found after a known %s', (kind, one, reference, subject) => {
   const evidence = twoSteps(one, reference, subject)
   const match = `kind=${kind} skeleton="${skeletonOf.read}"`
   expect(look(evidence, [match], [differential])).toEqual({
@@ -80,7 +80,7 @@ test.each<[string, Statement, Outcome, Outcome, string]>([
 test.each<[string, Outcome, Outcome]>([
   ['affected-rows', DONE, { kind: 'done', affected: 2 }],
   ['outcome', DONE, failed('42601')],
-])('what comes after a known %s of a write may follow from it', (kind, reference, subject) => {
+])('a mismatch after a known %s of a write may follow from it', (kind, reference, subject) => {
   const evidence = twoSteps(WRITE, reference, subject)
   const match = `kind=${kind} skeleton="${skeletonOf.write}"`
   expect(look(evidence, [match], [differential])).toMatchObject({
@@ -89,7 +89,7 @@ test.each<[string, Outcome, Outcome]>([
   })
 })
 
-test('a known type does not hide another value, and a value told in another type is no other', () => {
+test('a known wrong type does not hide a wrong value, and a converted value is not a mismatch', () => {
   const types = `kind=type skeleton="${skeletonOf.read}" types="DATE, DECIMAL(9,2)" shows=`
   const both = ['date', 'decimal'].map((of) =>
     of === 'date' ? `${types}"DATE became TIMESTAMP"` : `${types}"DECIMAL(9,2) became DOUBLE"`,
@@ -113,10 +113,10 @@ test('a known type does not hide another value, and a value told in another type
 })
 
 test.each([
-  ['another skeleton', 'kind=value skeleton="SELECT i1, i2 FROM i3"'],
-  ['another kind', 'kind=type,order skeleton="SELECT i1 FROM i2"'],
-  ['another oracle', 'oracle=wire kind=value skeleton="SELECT i1 FROM i2"'],
-  ['other types', 'kind=value skeleton="SELECT i1 FROM i2" types="BIGINT"'],
+  ['a different skeleton', 'kind=value skeleton="SELECT i1, i2 FROM i3"'],
+  ['a different kind', 'kind=type,order skeleton="SELECT i1 FROM i2"'],
+  ['a different oracle', 'oracle=wire kind=value skeleton="SELECT i1 FROM i2"'],
+  ['a different type', 'kind=value skeleton="SELECT i1 FROM i2" types="BIGINT"'],
 ])('%s is not covered', (_, match) => {
   const evidence = twoSteps(READ, integers('1'), integers('2'))
   expect(look(evidence, [match], [differential])).toMatchObject({
@@ -125,7 +125,7 @@ test.each([
   })
 })
 
-test('an error of another class is not covered, and no text of an error is asked for', () => {
+test('a known error covers any message of its class, but no other class', () => {
   const error = (errorClass: 'binder' | 'catalog', message: string): Outcome => ({
     kind: 'error',
     errorClass,
@@ -142,7 +142,7 @@ test('an error of another class is not covered, and no text of an error is asked
   ]).toEqual([1, 1, 0])
 })
 
-test('of the values of one statement only those that differ in the known manner are set aside', () => {
+test('only the values with the known symptom are masked in a result', () => {
   const columns = ['a VARCHAR', 'b VARCHAR']
   const several = (...rows: readonly (readonly (string | null)[])[]): Outcome => ({
     ...(row(columns, []) as Extract<Outcome, { kind: 'rows' }>),
@@ -165,7 +165,7 @@ test('of the values of one statement only those that differ in the known manner 
   })
 })
 
-test('one wrong way to send is one known difference for both oracles, and another kind is not', () => {
+test('a known bug of one protocol mode covers both oracles, but not a different kind of mismatch', () => {
   const ways = (['simple', 'extended', 'prepared'] as const).map((delivery) =>
     statement('SELECT i FROM t', { delivery, same: 'q' }),
   )
@@ -190,7 +190,7 @@ test('one wrong way to send is one known difference for both oracles, and anothe
   })
 })
 
-test('an answer in the wrong format is no second difference beside the other ways to send it', () => {
+test('a result in the wrong format is not also reported as a mismatch between protocol modes', () => {
   const ways = (['simple', 'extended'] as const).map((delivery) =>
     statement('SELECT i FROM t', { delivery, same: 'q' }),
   )
@@ -225,7 +225,7 @@ test('a binary column with the OID 0 is reported as a wrong type, and not also a
   expect(all.map(({ key }) => key.kind)).toEqual(['type'])
 })
 
-test('a read of which all is known is not sent; anything that may show something else is', () => {
+test('a read is skipped only if known differences cover all of its possible mismatches', () => {
   const sql = ['SELECT 1 AS i', 'DELETE FROM t', 'SELECT 2 AS j', 'SELECT max(i) FROM t']
   const steps = sql.map(
     (one) => ({ kind: 'statement', session: 'a', statement: statement(one) }) as const,
@@ -251,7 +251,7 @@ test('a read of which all is known is not sent; anything that may show something
   }
 })
 
-test('with the earlier differences masked, the oracle shows the sought one first', () => {
+test('the oracle reports the sought mismatch first if the earlier ones are masked', () => {
   const cell = fc.constantFrom('1', '-1', '7', '9')
   const said = fc.record({
     cells: fc.tuple(cell, cell),
@@ -281,7 +281,7 @@ test('with the earlier differences masked, the oracle shows the sought one first
   fc.assert(property)
 })
 
-test('each wrong value of one row can be looked into without the others', () => {
+test('each wrong value in a row can be investigated separately', () => {
   const columns = ['a TIMESTAMP', 'b INTEGER', 'c BOOLEAN', 'd DOUBLE']
   const right = ['infinity', '1', 'true', '0.1']
   const wrong = ['2262-04-11 23:47:16.854775', '-1', 'false', '0.10000000149011612']
@@ -304,7 +304,7 @@ test('each wrong value of one row can be looked into without the others', () => 
   expect(seen).toEqual(columns.map(() => true))
 })
 
-test('how a value differs is told without the wrong values before it', () => {
+test('the symptom of a wrong value does not include earlier wrong values', () => {
   const columns = ['a BOOLEAN', 'b INTEGER']
   const side = (...cells: readonly string[]) => ({ answers: [{ outcomes: [row(columns, cells)] }] })
   const evidence = evidenceOf(side('true', '1'), side('false', '-1'), [READ])

@@ -20,7 +20,7 @@ const MISMATCH: Mismatch = {
   ignored: [],
 }
 
-/** What a case came to that the oracle `state` has found, and whose smallest form another one judges. */
+/** Builds the result of investigating a mismatch whose minimal case is judged by the given oracle. */
 function concludedBy(oracle: string): Extract<InvestigationResult, { kind: 'finding' }> {
   const one = {
     header: { finding: 'GE-00000001', oracle, kind: 'lost-commit' as const },
@@ -42,7 +42,7 @@ test('the record names the oracle that the case file names', () => {
   expect(parseCase(closed?.case ?? '', 'a.case.sql').header.oracle).toBe(opened?.oracle)
 })
 
-test('what names a commit or a rule is asked before what only sees another end state', () => {
+test('oracles that name a commit or an invariant run before the state oracle', () => {
   const order = ORACLES.map(({ name }) => name)
   const state = order.indexOf('state')
   for (const name of ['commit-order', 'commit-protocol', 'differential', 'catalog-invariants'])

@@ -15,7 +15,7 @@ function found(kind: MismatchKind, more: Partial<Mismatch> = {}): Mismatch {
 
 const tagged = (tag: string): Outcome => ({ ...DONE, tag }) as Outcome
 
-test('a finding in a text of several statements is named by the one that differs, after those before it', () => {
+test('a finding in a batch is identified by the differing statement and those before it', () => {
   const batch = statement('BEGIN; INSERT INTO t VALUES (0); COMMIT')
   const side = (end: string) => ({
     answers: [{ outcomes: [tagged('BEGIN'), failed('23505'), tagged(end)] }],
@@ -42,7 +42,7 @@ test.each<[MismatchKind, Outcome, Outcome, string]>([
   ['protocol', integers('1'), broken('column 3 is not UTF-8'), 'column n is not UTF-8'],
   ['protocol', integers('1'), broken('a cell of -2 bytes'), 'a cell of n bytes'],
   ['protocol', integers('1'), broken("a message of type '2'"), "a message of type '2'"],
-])('%s: in what way it shows', (kind, reference, subject, how) => {
+])('%s: describes the symptom', (kind, reference, subject, how) => {
   expect(buildDifferencePattern(evidenceOf(one(reference), one(subject)), found(kind)).how).toBe(
     how,
   )
@@ -54,7 +54,7 @@ test.each([
   ['STRUCT(a INTEGER, b INTEGER)[]', '[{"a": 1, "b": 2}]', '[{"b": 2, "a": 1}]'],
   ['INTEGER[]', '[NULL]', 'not INTEGER[]: [null]'],
   ['MAP(VARCHAR, INTEGER)', '{"a" => 1}', 'not MAP(VARCHAR, INTEGER): [["a", 1]]'],
-])('%s: that %s became %s is the fault of all nested values', (name, ...cells) => {
+])('%s: expected %s, got %s is one bug for all nested values', (name, ...cells) => {
   const columns = [{ name: 'v', type: { kind: 'duckdb', name } }] as const
   const [reference, subject] = cells.map(
     (cell): Outcome => ({ kind: 'rows', columns, rows: [[cell]] }),
@@ -71,14 +71,14 @@ test.each<[MismatchKind, Partial<Mismatch>, string]>([
   ['type', { reference: 'a DATE, b DATE', subject: 'a DATE' }, 'other columns'],
   ['status', { reference: 'failed', subject: 'idle' }, 'failed became idle'],
   ['nodes', { stepIndex: undefined, summary: 'table:t7 differs between n1 and n2' }, 'table'],
-])('%s: names and numbers are not in it', (kind, more, how) => {
+])('%s: the symptom has no names or numbers', (kind, more, how) => {
   expect(
     buildDifferencePattern(evidenceOf(one(integers('1')), one(integers('1'))), found(kind, more))
       .how,
   ).toBe(how)
 })
 
-test('where the way that was told is right, the other way of the same statement is looked at', () => {
+test('if the reported protocol mode is correct, the symptom comes from the other mode', () => {
   const twice = [statement('FROM t', { same: 'x' }), statement('FROM t', { same: 'x' })]
   const answers = (...cells: string[]) => ({
     answers: cells.map((cell) => ({ outcomes: [integers(cell)] })),

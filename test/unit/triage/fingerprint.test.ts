@@ -89,7 +89,7 @@ function facts(finding: Finding = {}): FindingFacts {
   }
 }
 
-test('a fingerprint is GE- and eight digits, and stays what it is', () => {
+test('a fingerprint is GE- and eight digits, and never changes', () => {
   expect(fingerprint(facts())).toMatchInlineSnapshot(`"GE-5e0048f5"`)
   expect(signatureLines(facts())).toMatchInlineSnapshot(`
     [
@@ -100,7 +100,7 @@ test('a fingerprint is GE- and eight digits, and stays what it is', () => {
   `)
 })
 
-test('the types of a difference, how it was sent and what came before stand in the third line', () => {
+test('the third signature line has the types, the protocol mode and the preconditions', () => {
   const finding = facts({
     showing: { how: 'rounded', type: 'DECIMAL', inside: ['LIST'] },
     sent: { delivery: 'extended', wire: { results: 'binary', fetchRows: 2 } },
@@ -116,11 +116,11 @@ test.each<[string, Finding]>([
   ['values', { reference: rows('DECIMAL(38,2)', '7.00'), subject: rows('DECIMAL(38,2)', '7') }],
   ['types that do not differ', { reference: rows('DECIMAL(9,1)', '7.0') }],
   ['how tables were made', { before: ['CREATE TABLE t (a INT)', 'INSERT INTO t VALUES (1)'] }],
-])('%s are not part of it', (_, finding) => {
+])('%s do not affect the fingerprint', (_, finding) => {
   expect(fingerprint(facts(finding))).toBe(fingerprint(facts()))
 })
 
-test('the size of a page is not part of it, that there are pages is', () => {
+test('paging affects the fingerprint, but the page size does not', () => {
   const paged = (fetchRows: number) =>
     fingerprint(facts({ sent: { delivery: 'extended', wire: { fetchRows } } }))
   expect(paged(1)).toBe(paged(2))
@@ -133,18 +133,18 @@ test.each<[string, Finding]>([
   ['the profile', { profile: 'duckgres' }],
   ['the statement', { sql: "SELECT avg(c0) FROM t0 WHERE s = 'x'" }],
   ['the type that differs', { showing: { ...ROUNDED, type: 'DOUBLE' } }],
-  ['the way in which it differs', { showing: { ...ROUNDED, how: 'sign' } }],
-  ['what it is inside of', { showing: { ...ROUNDED, inside: ['LIST'] } }],
+  ['the symptom', { showing: { ...ROUNDED, how: 'sign' } }],
+  ['the container type', { showing: { ...ROUNDED, inside: ['LIST'] } }],
   ['the format', { sent: { delivery: 'extended', wire: { results: 'binary' } } }],
   ['the error class', { subject: { kind: 'error', errorClass: 'binder', message: 'm' } }],
-  ['what happened before', { before: ['BEGIN'] }],
-])('%s is part of it', (_, finding) => {
+  ['a precondition', { before: ['BEGIN'] }],
+])('%s affects the fingerprint', (_, finding) => {
   expect(fingerprint(facts(finding))).not.toBe(fingerprint(facts()))
 })
 
 const PLAIN: DifferencePattern = { how: 'error', inside: [] }
 
-test('where an answer is no answer at all, the types of its columns are part of it', () => {
+test('column types affect the fingerprint of a failed statement', () => {
   const failing = (type: string) =>
     fingerprint(facts({ kind: 'outcome', showing: PLAIN, reference: rows(type, '1') }))
   expect(failing('DECIMAL(9,1)')).toBe(failing('DECIMAL(18,3)'))
@@ -153,7 +153,7 @@ test('where an answer is no answer at all, the types of its columns are part of 
 
 const IDLE: DifferencePattern = { how: 'T became I', inside: [] }
 
-test('where the status is wrong, what a statement does is part of it and not how it is written', () => {
+test('the fingerprint of a wrong status depends on the kind of statement, not on its text', () => {
   const wrong = (sql: string, outcome: Outcome) =>
     fingerprint(facts({ kind: 'status', showing: IDLE, sql, reference: outcome, subject: outcome }))
   const done: Outcome = { kind: 'done', affected: 1 }
@@ -161,7 +161,7 @@ test('where the status is wrong, what a statement does is part of it and not how
   expect(wrong('INSERT INTO t VALUES (1)', done)).not.toBe(wrong('COMMIT', done))
 })
 
-test('of a statement that fails on both sides, neither text nor class is part of it', () => {
+test('the fingerprint ignores the text and error class of a statement that fails on both sides', () => {
   const failing = (sql: string, errorClass: 'binder' | 'constraint') => {
     const outcome: Outcome = { kind: 'error', errorClass, message: 'm' }
     return facts({ kind: 'status', showing: IDLE, sql, reference: outcome, subject: outcome })
@@ -174,14 +174,14 @@ test('of a statement that fails on both sides, neither text nor class is part of
   expect(signatureLines(one)[1]).toBe('a statement that fails')
 })
 
-test('error texts are not part of it, their classes are', () => {
+test('error classes affect the fingerprint, but error messages do not', () => {
   const failed = (errorClass: 'binder' | 'catalog', message: string) =>
     fingerprint(facts({ subject: { kind: 'error', errorClass, message } }))
   expect(failed('binder', 'a')).toBe(failed('binder', 'b'))
   expect(failed('binder', 'a')).not.toBe(failed('catalog', 'a'))
 })
 
-test('what is wrong with a message is part of it, its lengths are not', () => {
+test('the kind of protocol violation affects the fingerprint, but lengths do not', () => {
   const broken = (what: string) =>
     fingerprint(facts({ kind: 'protocol', subject: { kind: 'violation', what, hex: '00' } }))
   expect(broken('a row has 2 columns')).toBe(broken('a row has 3 columns'))

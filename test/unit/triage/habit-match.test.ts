@@ -8,7 +8,7 @@ function seen(kind: DifferenceKey['kind'], shows: string, skeleton = 'SELECT 1')
   return { oracle: 'differential', kind, shows, skeleton, types: [] }
 }
 
-test('one acceptance covers errors without SQLSTATE, whichever statement fails and whoever notices', () => {
+test('one known difference covers errors without a SQLSTATE, for any statement and oracle', () => {
   const match = buildSystematicMatch(seen('protocol', 'no SQLSTATE'))
   const line = match ? printMatch(match) : ''
   expect(line).toBe('kind=protocol skeleton=any shows="no SQLSTATE"')
@@ -32,7 +32,7 @@ test.each([
   expect(buildSystematicMatch(seen(kind, shows)) !== undefined).toBe(isEverywhere)
 })
 
-test('whatever an endpoint describes as text, and tags as UPDATE, is one cause', () => {
+test('all types described as text are one cause, and so are all tags sent as UPDATE', () => {
   const shows = (kind: 'type' | 'tag', text: string) =>
     buildSystematicMatch(seen(kind, text))?.shows
   expect(shows('type', 'UUID became oid 25')).toBe(shows('type', 'DATE became oid 25'))
@@ -46,7 +46,7 @@ test('whatever an endpoint describes as text, and tags as UPDATE, is one cause',
   ).toBeUndefined()
 })
 
-test('a count is accepted in every statement only where the rows are right', () => {
+test('a wrong count is accepted in every statement only if the rows are correct', () => {
   const count = { ...seen('affected-rows', 'fewer rows'), fault: '1 changed' }
   expect(buildSystematicMatch(count, true)?.shows).toBe('* became 1 changed')
   expect(buildSystematicMatch(count, false)).toBeUndefined()

@@ -37,7 +37,7 @@ test('a hang in every other run does not make a wrong value flaky', async () => 
   expect(await findingsOf('SELECT 1.5::DOUBLE;', lie)).toMatchObject([{ seen: 3, of: 3 }])
 })
 
-test('a run that hangs at both of its attempts says nothing of a wrong value', async () => {
+test('a run that hangs on both attempts does not count toward confirming a wrong value', async () => {
   const lie = together(
     wrongCells('DOUBLE', () => '7'),
     hangsAt((count) => count === 3 || count === 4),
@@ -47,7 +47,7 @@ test('a run that hangs at both of its attempts says nothing of a wrong value', a
   ])
 })
 
-test('of hangs that do not come again, the third one counts', async () => {
+test('the third hang that does not reproduce counts as a finding', async () => {
   const texts = ['SELECT 1', "SELECT 'a'", 'SELECT NULL']
   const times = new Map<string, number>()
   // The first run has all statements. Each further part begins one later, and its first statement hangs once.
@@ -68,18 +68,21 @@ test.each([
   ['is confirmed by chance', [1, 2, 12]],
   ['comes at the first SELECT 1, too', [1, 2, 3]],
   ['is not confirmed and comes twice at SELECT 1', [1, 5, 6]],
-])('a hang of any query at times, which %s, is flaky and blamed on no value', async (_, counts) => {
-  const text = 'SELECT i::DOUBLE FROM range(30) AS r(i);'
-  const found = await findingsOf(
-    text,
-    hangsAt((count) => counts.includes(count)),
-    1,
-  )
-  const steps = [{ statement: { sql: 'SELECT 1' } }]
-  expect(found).toMatchObject([{ status: 'flaky', case: { plan: { steps } } }])
-})
+])(
+  'an intermittent hang of any query, which %s, is flaky and not blamed on a value',
+  async (_, counts) => {
+    const text = 'SELECT i::DOUBLE FROM range(30) AS r(i);'
+    const found = await findingsOf(
+      text,
+      hangsAt((count) => counts.includes(count)),
+      1,
+    )
+    const steps = [{ statement: { sql: 'SELECT 1' } }]
+    expect(found).toMatchObject([{ status: 'flaky', case: { plan: { steps } } }])
+  },
+)
 
-test('a candidate that hangs by chance is not kept from the smallest case', async () => {
+test('a candidate that hangs by chance does not change the minimal case', async () => {
   const wrong: Lie = (sql, outcome) =>
     sql.includes('abs') && outcome.kind === 'rows' ? { ...outcome, rows: [] } : undefined
   const lie = together(

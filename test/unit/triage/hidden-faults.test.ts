@@ -38,14 +38,14 @@ const TWO_UPDATES = UPDATE.replace('UPDATE', 'UPDATE t SET i = 3; UPDATE')
 test.each([
   ['tag', tagsUpdate, UPDATE],
   ['count', countsSeven, TWO_UPDATES],
-  ['count, with a query behind it,', countsSeven, `${TWO_UPDATES} SELECT * FROM t;`],
+  ['count, followed by a query,', countsSeven, `${TWO_UPDATES} SELECT * FROM t;`],
 ])('a wrong %s does not hide wrong rows, and is not their cause', async (_, lie, text) => {
   const { causes, writes } = await lookedInto(text, lie, addsTwo(), ORACLES)
   expect(causes).toBe(2)
   expect(writes.filter(Boolean)).toEqual([expect.stringMatching(/t: \(\d\) became \(\d\)/)])
 })
 
-test('a count that is wrong because the rows are is found with them', async () => {
+test('a wrong count that results from wrong rows is found with them', async () => {
   const text = 'CREATE TABLE t AS SELECT 1 AS i; DELETE FROM t WHERE i > 1; SELECT * FROM t;'
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(/^(DELETE .*)>/, '$1>='))
   const { cases } = await lookedInto(text, NO_LIE, subject, ORACLES)
@@ -57,7 +57,7 @@ CREATE TABLE t (i INTEGER);
 START TRANSACTION; INSERT INTO t VALUES (1); ROLLBACK;
 SELECT * FROM t;`
 
-/** As a server that takes START and ROLLBACK for nothing, and knows BEGIN. */
+/** Simulates a server that ignores START TRANSACTION and ROLLBACK, but supports BEGIN. */
 const withoutStart = () =>
   mistakenTarget(two.honest, (sql) => sql.replace(/^(?:START|ROLLBACK).*/, 'RESET VARIABLE other'))
 
@@ -69,7 +69,7 @@ test('a transaction that does not begin is diagnosed by the row that its ROLLBAC
   expect(diagnoses[0]).toBe('an earlier START TRANSACTION has no effect')
 })
 
-/** A real target that reports one state of a transaction as another. */
+/** Wraps a target so that it reports the transaction status `right` as `said`. */
 function reporting(target: Target, right: string, said: 'I' | 'T'): Target {
   const open: Target['open'] = async (...where) => {
     const session = await target.open(...where)
@@ -84,26 +84,26 @@ function reporting(target: Target, right: string, said: 'I' | 'T'): Target {
 
 const FAILED = "BEGIN; SELECT CAST('x' AS INTEGER);"
 
-test('a wrong state of a failed transaction is another cause than one that does not begin', async () => {
+test('a wrong status of a failed transaction is a different cause than an ignored START TRANSACTION', async () => {
   const subject = reporting(withoutStart(), 'E', 'T')
   const { cases } = await lookedInto(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
   expect(cases).toContainEqual(expect.stringMatching(/^BEGIN; SELECT CAST/))
 })
 
-test('a server that reports some transactions is asked for its status after one that it has missed', async () => {
+test('the status is still checked after an ignored transaction, if the server reports other ones', async () => {
   const subject = reporting(withoutStart(), 'E', 'I')
   const { causes } = await lookedInto(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
   expect(causes).toBe(3)
 })
 
-test('a server that reports no transaction and has them has one fault', async () => {
+test('a server that supports transactions but always reports idle has one bug', async () => {
   const honest = mistakenTarget(two.honest, (sql) => sql)
   const subject = reporting(reporting(honest, 'T', 'I'), 'E', 'I')
   const { causes } = await lookedInto(`${ROLLED_BACK} ${FAILED}`, NO_LIE, subject, ORACLES)
   expect(causes).toBe(1)
 })
 
-test('a ROLLBACK that commits is not blamed on a BEGIN that only says idle', async () => {
+test('a ROLLBACK that commits is not blamed on a BEGIN that only reports the wrong status', async () => {
   const commits = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const subject = reporting(commits, 'T', 'I')
   const { causes, diagnoses } = await lookedInto(ROLLED_BACK, ANY_TAG, subject, ORACLES)
@@ -118,7 +118,7 @@ test('a wrong tag does not hide which statement has no effect', async () => {
 })
 
 test.each(['T', 'I'] as const)(
-  'a transaction that is committed when its session ends is named so, with the status %s',
+  'a commit on disconnect is diagnosed, with the status %s',
   async (said) => {
     const open: Target['open'] = async (...where) => {
       const session = await two.honest.open(...where)
@@ -140,15 +140,15 @@ test.each(['T', 'I'] as const)(
 const COUNT = 'oracle=differential kind=affected-rows'
 
 test.each([
-  ['for any statement leaves the rows to be judged', 'skeleton=any shows="* became 7 changed"', 1],
-  ['for one statement stands for its rows', 'skeleton="UPDATE i1 SET i2 = i2 + INTEGER"', 0],
+  ['for any statement does not cover wrong rows', 'skeleton=any shows="* became 7 changed"', 1],
+  ['for one statement also covers its rows', 'skeleton="UPDATE i1 SET i2 = i2 + INTEGER"', 0],
 ])('a count that is accepted %s', async (_, match, causes) => {
   const known = new KnownDifferences([accepted(`${COUNT} ${match}`, 'count')])
   const found = await lookedInto(UPDATE, countsSeven, addsTwo(), ORACLES, known)
   expect([found.accepted, found.causes]).toEqual([['count'], causes])
 })
 
-test('a fault of every answer costs no judgement for each, and hides no other in a long case', async () => {
+test('a bug in every result needs few oracle calls, and hides no other bug in a long case', async () => {
   const queries = Array.from({ length: 600 }, (_, at) => `SELECT ${at};`)
   const wrong = wrongCells('INTEGER', (cell) => (cell === '590' ? '591' : cell))
   const subject = lyingTarget(lyingTarget(two.honest, wrong), misnames)
@@ -171,7 +171,7 @@ test('a fault of every answer costs no judgement for each, and hides no other in
   expect(judgements).toBeLessThan(100)
 })
 
-test('many wrong counts do not hide a wrong query behind them', async () => {
+test('many wrong counts do not hide a later wrong query result', async () => {
   const text = `CREATE TABLE t AS SELECT 1 AS i; ${'UPDATE t SET i = 3;'.repeat(200)} SELECT i FROM t;`
   const wrong = wrongCells('INTEGER', () => '4')
   const subject = lyingTarget(lyingTarget(two.honest, wrong), countsSeven)
@@ -182,7 +182,7 @@ test('many wrong counts do not hide a wrong query behind them', async () => {
   expect(kinds.length).toBeLessThan(100)
 })
 
-test('a count that is accepted in every statement does not hide another count behind many', async () => {
+test('many occurrences of a known wrong count do not hide a different wrong count', async () => {
   const text = `CREATE TABLE t AS SELECT 1 AS i; ${'UPDATE t SET i = 3;'.repeat(200)} DELETE FROM t;`
   const countsTwo: Lie = (sql, outcome) =>
     outcome.kind === 'done' && sql.startsWith('DELETE') ? { ...outcome, affected: 2 } : undefined

@@ -29,7 +29,7 @@ const investigation: Investigation = {
   perturbed: async () => [],
 }
 
-/** What becomes of a case on a subject with these faults; `executions` are scopes that were taken. */
+/** Triages a case on a subject with these bugs. `executions` counts the scopes that were used. */
 async function follow(
   text: string,
   lie: Lie,
@@ -65,7 +65,7 @@ async function follow(
   }
 }
 
-/** A budget in which cases are made smaller; the clock stands still. */
+/** A budget that allows reduction. It never runs out, because the clock is frozen. */
 const SMALLER = 1
 
 const NOTHING_KNOWN = new KnownDifferences([])
@@ -79,7 +79,7 @@ const wrongText = wrongCells('VARCHAR', () => 'wrong')
 const TABLE =
   "CREATE TABLE t (i INTEGER, s VARCHAR, d DATE);\nINSERT INTO t VALUES (1, 'x', DATE '2024-02-29');"
 
-test('what is known at sight costs nothing, and what is behind it is found', async () => {
+test('a known difference needs no rerun, and a later mismatch is still found', async () => {
   const one = accepted('kind=value skeleton="SELECT max(i1) FROM i2"', 'integers')
   const known = new KnownDifferences([one])
   const only = `${TABLE}\nSELECT max(i) FROM t;`
@@ -93,7 +93,7 @@ test('what is known at sight costs nothing, and what is behind it is found', asy
   expect(behind.smallest?.join()).not.toContain('max')
 })
 
-test('what is known once it is small is recognised then, and at sight the next time', async () => {
+test('a difference that matches after reduction is matched without a rerun the next time', async () => {
   const big = `${TABLE}\nSELECT d, i FROM t WHERE i = 1 AND d IS NOT NULL ORDER BY d, i;`
   const first = await follow(big, wrongInteger, NOTHING_KNOWN, SMALLER)
   const known = new KnownDifferences([accept(first.sighting as DifferenceKey, 'small')])
@@ -105,14 +105,14 @@ test('what is known once it is small is recognised then, and at sight the next t
     executions: 0,
     unknown: undefined,
   })
-  // The same statement with another fault in it, which the accepted one must not hide.
+  // The same statement with a second bug, which the known difference must not hide.
   const mixed = `${TABLE}\nSELECT s, i FROM t WHERE i = 1 ORDER BY s, i;`
   const other = await follow(mixed, together(wrongInteger, wrongText), known, SMALLER)
   expect(other.unknown).toBe('value')
   expect(other.sighting?.types).toEqual(['VARCHAR'])
 })
 
-test('the finding that was accepted is recognised by its name where that says less of a statement than its file', async () => {
+test('a known finding is recognized by its id, even if its match line is more specific', async () => {
   const miscounted: Lie = (sql, outcome) =>
     sql.startsWith('INSERT') && outcome.kind === 'done' ? { ...outcome, affected: 7 } : undefined
   const table = 'CREATE TABLE t (i INTEGER, s VARCHAR);'
@@ -126,7 +126,7 @@ test('the finding that was accepted is recognised by its name where that says le
   expect((await follow(other, miscounted, unnamed)).seen).toEqual([])
 })
 
-test('a known difference of a write is taken out of the case, and what is behind it is found', async () => {
+test('a write with a known difference is removed from the case, and a later mismatch is found', async () => {
   const miscounted: Lie = (_sql, outcome) =>
     outcome.kind === 'done' && outcome.affected === 1 ? { ...outcome, affected: 2 } : undefined
   const write = accepted('kind=affected-rows skeleton="DELETE FROM i1"', 'deletes')
@@ -141,7 +141,7 @@ test('a known difference of a write is taken out of the case, and what is behind
   expect(smallest?.join()).not.toContain('DELETE')
 })
 
-test('two kinds of one statement: what is accepted of its types does not hide its values', async () => {
+test('a known wrong type does not hide a wrong value in the same statement', async () => {
   const otherType: Lie = (sql, outcome) =>
     outcome.kind === 'rows' && sql.includes('FROM t')
       ? {
@@ -165,7 +165,7 @@ test('two kinds of one statement: what is accepted of its types does not hide it
 
 test('a slow machine does not turn an accepted difference into a finding', async () => {
   const text = `${TABLE}\nSELECT d, s, i + 1::BIGINT AS j FROM t WHERE s <> 'y' ORDER BY d;`
-  // A hurried search gets as far as the BIGINT alone, and not to the simpler type.
+  // A reduction that runs out of time reaches the BIGINT, but not the simpler type.
   const lie = together(
     ...['INTEGER', 'BIGINT'].map((type) => wrongCells(type, (cell) => `${Number(cell) + 1}`)),
   )
@@ -183,7 +183,7 @@ test('a slow machine does not turn an accepted difference into a finding', async
   expect(await slowly(known)).toMatchObject({ seen: ['integers reduced'], unknown: undefined })
 })
 
-/** An error of DuckDB inside of a server's own message. Earlier versions gave it the class of its SQLSTATE. */
+/** Wraps a DuckDB error in a server's own message. Earlier versions classified it by its SQLSTATE. */
 const passesOn: Lie = (sql) => {
   const message = 'failed to copy data: Catalog Error: no'
   const error = { kind: 'error', errorClass: 'catalog', sqlstate: 'XX000', message } as const
@@ -197,7 +197,7 @@ test('a known difference with the error class of an earlier version still applie
   expect([seen, unknown]).toEqual([['old'], undefined])
 })
 
-test('such an error is masked while a later difference is looked into', async () => {
+test('a wrapped error is masked while a later mismatch is investigated', async () => {
   const lie = together(
     passesOn,
     wrongCells('DOUBLE', () => '7'),

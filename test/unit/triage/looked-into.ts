@@ -12,7 +12,7 @@ import { type Lie, lyingTarget } from '../runner/lying-target.js'
 import type { twoDuckDBs } from '../runner/two-duckdbs.js'
 import { FROM, Recorded } from './recorded.js'
 
-/** Gives the smallest cases of all that was looked into, and the number of their causes. */
+/** Returns a function that triages a case and returns the minimal cases and the number of causes. */
 export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
   return async (
     text: string,
@@ -24,7 +24,7 @@ export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
     const sides = { reference: two.reference, subject: lyingTarget(honest, lie), profile: duckdb }
     const options = {
       ...{ settings: two.settings, oracles, known },
-      // The clock stands still, so that no reduction ends early.
+      // The clock is frozen, so that no reduction ends early.
       ...{ confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
       ...{
         signal: new AbortController().signal,

@@ -15,7 +15,7 @@ const two = twoDuckDBs('losses')
 const CLOSED = { kind: 'unknown', reason: 'connection-lost', detail: 'it was closed' } as const
 const GONE = new TargetLost('subject', 'Nothing listens')
 
-/** What is reported of a server that has survived five lost connections, and is then gone. */
+/** Returns the reports for a server that survives five lost connections and then goes down. */
 async function leftAfter(isGoneAtOnce: boolean) {
   let isGone = false
   const honest = lyingTarget(two.honest, () => undefined)
@@ -45,17 +45,17 @@ async function leftAfter(isGoneAtOnce: boolean) {
   ])
 }
 
-test('a lost connection that ends a server is reported, however many it has survived', async () => {
+test('the lost connection that crashes a server is reported, however many it survived before', async () => {
   expect(await leftAfter(true)).toEqual([
     [expect.stringMatching(/since then nothing listens$/), "SELECT 'of a case 5'", 'SELECT 5'],
   ])
 })
 
-test('one that it has survived is not blamed for its end', async () => {
+test('a lost connection that the server survived is not blamed for a later crash', async () => {
   expect(await leftAfter(false)).toEqual([])
 })
 
-test("goldeneye's own statement does not count when the time is over and the server is back", async () => {
+test('a lost internal statement does not count if time runs out and the server has recovered', async () => {
   const sides = { reference: two.reference, subject: two.honest, profile: duckdb }
   const counted = async (isBack: boolean) => {
     const losses = new Losses(sides, [], new KnownDifferences([]), () => undefined)

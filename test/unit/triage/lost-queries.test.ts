@@ -16,7 +16,7 @@ import { FROM, Recorded } from './recorded.js'
 
 const two = twoDuckDBs('lost')
 
-/** As a server that ends a connection, or its process, at the type BIT. */
+/** Simulates a server that closes the connection, or exits, when a statement uses the type BIT. */
 function endingAtBit(what: 'connection' | 'process', target: Target = two.honest): Target {
   let isDown = false
   const open: Target['open'] = (...where) => {
@@ -46,7 +46,7 @@ async function tried(text: string, subject: Target) {
 
 const LOST = "SELECT '1'::BIT;"
 
-test('one run shows a wrong value after many queries that lose their connections', async () => {
+test('one run finds a wrong value after many queries that lose their connections', async () => {
   const subject = endingAtBit(
     'connection',
     lyingTarget(
@@ -85,7 +85,7 @@ test.each([
   expect({ kinds, blockedAt }).toEqual({ kinds: ['crash'], blockedAt: 1 })
 })
 
-/** The kinds in the order of the queue: five lost queries, an error and a type. */
+/** Returns the mismatch kinds in queue order, for five lost queries, an error and a wrong type. */
 async function taken() {
   const { trial, all } = await tried(LOST.repeat(7), endingAtBit('connection'))
   const queue = new Queue()

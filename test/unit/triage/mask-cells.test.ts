@@ -5,12 +5,16 @@ import { maskCells } from '../../../src/triage/masks/mask-cells.js'
 
 test.each<[string, Column, string]>([
   [
-    'a COPY says no name, so none differs',
+    'a COPY has no column names, so they do not differ',
     { name: '', type: { kind: 'pg', oid: 0, modifier: -1 } },
     'x',
   ],
-  ['another name stays another', { name: 'y', type: { kind: 'pg', oid: 25, modifier: -1 } }, 'y'],
-])('without a value that is known: %s', (_, told, name) => {
+  [
+    'a different column name is kept',
+    { name: 'y', type: { kind: 'pg', oid: 25, modifier: -1 } },
+    'y',
+  ],
+])('masking a known value: %s', (_, told, name) => {
   const column: Column = { name: 'x', type: { kind: 'duckdb', name: 'VARCHAR' } }
   const reference: Rows = { kind: 'rows', columns: [column], rows: [['']] }
   const subject: Rows = { kind: 'rows', columns: [told], rows: [[null]] }
@@ -19,7 +23,7 @@ test.each<[string, Column, string]>([
   expect(left.columns).toEqual([{ ...column, name }])
 })
 
-test('rows that come in another order and have a second fault keep their own cells', () => {
+test('reordered rows with a second bug keep their own cells', () => {
   const columns = ['INTEGER', 'DATE', 'VARCHAR'].map(
     (name): Column => ({ name, type: { kind: 'duckdb', name } }),
   )

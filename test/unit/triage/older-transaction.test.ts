@@ -25,25 +25,28 @@ test.each([
   [INDEXED, 'outstanding updates'],
   ['DELETE FROM t WHERE b IS NULL;\nALTER TABLE t ALTER b SET NOT NULL;', 'NOT NULL'],
   ['DELETE FROM t WHERE b IS NULL;\nALTER TABLE t ADD PRIMARY KEY (a);', 'duplicates'],
-])("an error that another client's transaction causes is no finding: %j", async (text, error) => {
-  const { cases, doubts } = await lookedInto(TABLE + text, HONEST)
-  expect(cases).toEqual([])
-  expect(doubts).toEqual([expect.stringMatching(`transaction is open: .*${error}`)])
-})
+])(
+  "an error that another client's transaction causes is not a finding: %j",
+  async (text, error) => {
+    const { cases, doubts } = await lookedInto(TABLE + text, HONEST)
+    expect(cases).toEqual([])
+    expect(doubts).toEqual([expect.stringMatching(`transaction is open: .*${error}`)])
+  },
+)
 
-test('another error at the same statement is a finding', async () => {
+test('a different error at the same statement is a finding', async () => {
   const lie: Lie = (_sql, one) =>
     one.kind === 'error' ? { ...one, message: 'the disk is full' } : undefined
   expect((await lookedInto(TABLE + INDEXED, lie)).causes).toBe(1)
 })
 
-test('a wrong value behind such an error is still found', async () => {
+test('a wrong value after such an error is still found', async () => {
   const lie: Lie = (_sql, one) => (one.kind === 'rows' ? { ...one, rows: [] } : undefined)
   expect((await lookedInto(`${TABLE}${INDEXED}\nSELECT 7;`, lie)).causes).toBe(1)
 })
 
-// This is a fault of DuckDB 1.5.6. Once DuckDB has mended it, the test needs another example.
-test('an UPDATE that DuckDB loses beside the transaction is a finding that says so', async () => {
+// This is a bug in DuckDB 1.5.6. Once it is fixed, the test needs a different example.
+test('an UPDATE that DuckDB loses because of the open transaction is a finding with that diagnosis', async () => {
   const text = `${TABLE}UPDATE t SET b = 2;\nALTER TABLE t ALTER b TYPE BIGINT;\nSELECT b FROM t;`
   const { causes, diagnoses } = await lookedInto(text, HONEST)
   expect([causes, ...new Set(diagnoses)]).toEqual([1, DIAGNOSES.olderTransaction])

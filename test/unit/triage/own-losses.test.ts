@@ -7,17 +7,17 @@ const CLOSED = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } 
 
 test.each([
   [
-    'a name that goldeneye has made becomes one of the case',
+    'a generated name becomes a placeholder',
     'DROP SCHEMA "goldeneye_hu6m0_10e6f7_c1" CASCADE',
     'DROP SCHEMA ${schema:own} CASCADE',
   ],
   [
-    'a name that nothing was made with stays in the statement',
+    'a name that was not generated is kept',
     'SELECT goldeneye_no_such_column',
     'SELECT goldeneye_no_such_column',
   ],
   [
-    'a text stays as it is',
+    'a string literal is kept',
     "SELECT 'goldeneye_hu6m0_10e6f7_c1'",
     "SELECT 'goldeneye_hu6m0_10e6f7_c1'",
   ],
@@ -25,7 +25,7 @@ test.each([
   expect(getLostSql(buildInternalLoss([statement(sent)], CLOSED))).toBe(written)
 })
 
-test('a statement that was given up with the run is no fault of the endpoint', () => {
+test('a statement that is abandoned when the run ends is not blamed on the server', () => {
   const told: number[] = []
   let isOver = false
   const losses = new OwnLosses(

@@ -13,7 +13,7 @@ import { FROM } from './recorded.js'
 
 const two = twoDuckDBs('reach')
 
-/** What the log says of a statement that the subject refuses, as a further sighting of a cause. */
+/** Returns the events that are logged if the subject rejects this statement and the finding already exists. */
 async function sightingOf(sql: string, more: Partial<Statement> = {}) {
   const subject = lyingTarget(two.honest, () => ({
     kind: 'error',
@@ -33,11 +33,11 @@ async function sightingOf(sql: string, more: Partial<Statement> = {}) {
   return events
 }
 
-test('a further sighting has the kind of its statement, also one that a skeleton hides', async () => {
+test('a repeated occurrence records its statement kind, even if the skeleton hides it', async () => {
   expect(await sightingOf('VACUUM')).toMatchObject([{ type: 'finding-seen', at: 'VACUUM' }])
 })
 
-test('a statement that stands in for the words of a driver gives no kind', async () => {
+test('a stand-in for a driver statement records no statement kind', async () => {
   const seen = await sightingOf('SET VARIABLE known = true', { postgres: 'DISCARD ALL' })
   expect(seen).toMatchObject([{ type: 'finding-seen', at: undefined }])
 })

@@ -4,7 +4,7 @@ import type { Finding } from '../../../src/triage/investigate/finding.js'
 
 export const FROM = { workload: 'a.sql', seed: '0', index: 0 }
 
-/** What became of the differences of a case. */
+/** Records the triage result of each difference in a case. */
 export class Recorded implements FindingsRecord {
   readonly findings: Finding[] = []
   readonly causes: string[] = []

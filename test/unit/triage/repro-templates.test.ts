@@ -21,7 +21,7 @@ function rows(...cells: (readonly [type: string, cell: string | null])[]): Outco
   return { kind: 'rows', columns, rows: [cells.map(([, cell]) => cell)] }
 }
 
-/** What both sides answer to one statement. */
+/** Returns the results of both sides for one statement. */
 type Answers = (sent: Statement) => readonly [reference: Outcome, subject: Outcome]
 
 function evidenceOf(plan: Plan, answers: Answers): Evidence {
@@ -79,13 +79,13 @@ async function simplestOf(plan: Plan, answers: Answers) {
   return { asked, statements }
 }
 
-/** `SELECT 'x'::T`, as far as this file asks for it. */
+/** Parses `SELECT 'x'::T`, in the forms that these tests use. */
 function literalIn(sql: string): readonly [type: string, cell: string] | undefined {
   const found = /^SELECT '(.*)'::(.*)$/.exec(sql)
   return found ? [found[2] ?? '', found[1] ?? ''] : undefined
 }
 
-/** A subject that sends NaN as NULL, wherever it comes from; in binary only where that is asked for. */
+/** Simulates a subject that sends every NaN as NULL, optionally only in binary results. */
 const losesNan =
   (onlyInBinary: boolean): Answers =>
   ({ sql, wire }) => {
@@ -100,7 +100,7 @@ const losesNan =
 
 const IN_BINARY = { delivery: 'extended', wire: { results: 'binary' } } as const
 
-test('a value that is wrong by itself needs no table: the innermost one in the simplest type', async () => {
+test('a value that is wrong by itself reduces to the innermost value in the simplest type', async () => {
   const plan = planOf(
     statement('CREATE TABLE t (a FLOAT[])'),
     statement('SELECT * FROM t', IN_BINARY),
@@ -109,7 +109,7 @@ test('a value that is wrong by itself needs no table: the innermost one in the s
   expect(statements).toEqual(["simple SELECT 'nan'::DOUBLE"])
 })
 
-test('it is sent as it was where that matters', async () => {
+test('the protocol mode is kept if the bug needs it', async () => {
   const plan = planOf(
     statement('CREATE TABLE t (a FLOAT[])'),
     statement('SELECT * FROM t', IN_BINARY),
@@ -121,7 +121,7 @@ test('it is sent as it was where that matters', async () => {
 test.each([
   ['DOUBLE[]', '[nan, 1, 2, 3, 4, 5, 6, 7, 8, inf]', 'inf', "SELECT 'inf'::DOUBLE"],
   ['MAP(INTEGER, INTEGER)[]', '[{1 => 2}]', '=', "SELECT '{1=2}'::MAP(INTEGER, INTEGER)"],
-])('a %s that cannot be read is traced to the part that cannot', async (type, cell, bad, part) => {
+])('an unparsable %s is reduced to its unparsable part', async (type, cell, bad, part) => {
   const garbles: Answers = ({ sql }) => {
     const [name, text] = literalIn(sql) ?? [type, cell]
     const right = rows([name, text])
@@ -134,7 +134,7 @@ test.each([
   expect(statements).toEqual([`simple ${part}`])
 })
 
-test('an endpoint without the extended protocol is not said to fail at binary values', async () => {
+test('a server without the extended protocol is not reported as failing on binary values', async () => {
   const closes: Answers = ({ delivery }) => {
     const lost: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: '' }
     return [rows(['INTEGER', '1']), delivery === 'simple' ? rows(['INTEGER', '1']) : lost]
@@ -143,7 +143,7 @@ test('an endpoint without the extended protocol is not said to fail at binary va
   expect((await simplestOf(plan, closes)).statements).toEqual(['extended SELECT 1'])
 })
 
-test('another difference is not taken for the same', async () => {
+test('a template with a different symptom is rejected', async () => {
   const rounds: Answers = ({ sql }) => {
     const literal = literalIn(sql)
     if (literal) return [rows(literal), rows([literal[0], '7'])]
@@ -154,7 +154,7 @@ test('another difference is not taken for the same', async () => {
   expect(asked).toEqual(["simple SELECT 'nan'::DOUBLE"])
 })
 
-test('a fault of every query shows in a plain one, in the place of the culprit where the steps before it matter', async () => {
+test('a bug in every query reduces to a plain query', async () => {
   const fails: Answers = ({ sql }) => {
     if (sql === 'BEGIN') return [DONE, DONE]
     return [rows(['INTEGER', '1']), { kind: 'error', errorClass: 'internal', message: 'm' }]
@@ -187,7 +187,7 @@ test.each([
   expect(ran.filter(isBegun)).toHaveLength(times)
 })
 
-test('a message that breaks at text beyond ASCII shows with the plainest such text', async () => {
+test('a protocol violation on non-ASCII text reduces to the simplest such text', async () => {
   const breaks: Answers = ({ sql }) => {
     const text = sql.includes('é') ? 'é𝄞' : 'plain'
     const broken: Outcome = { kind: 'violation', what: 'a row of 4 bytes', hex: '' }
@@ -200,7 +200,7 @@ test('a message that breaks at text beyond ASCII shows with the plainest such te
   expect(statements).toEqual(["simple SELECT 'é𝄞'"])
 })
 
-test('an error for another reason is not the same', async () => {
+test('a template that fails for a different reason is rejected', async () => {
   const fails: Answers = ({ sql }) => {
     const message = sql.includes('max') ? 'no function max' : 'no function range'
     const error: Outcome = { kind: 'error', errorClass: 'catalog', message }
@@ -255,13 +255,10 @@ test.each<[MismatchKind, Outcome, Outcome, readonly string[]]>([
     ["SELECT '2000-01-01'::DATE", "SELECT '1'::INTEGER", "SELECT '[2000-01-01]'::DATE[]"],
   ],
   ['order', rows(['DATE', '2000-01-01']), rows(), []],
-])(
-  'what is asked for alone where the mismatch is one of %s',
-  (kind, reference, subject, queries) => {
-    const evidence = evidenceOf(planOf(statement('SELECT 1')), () => [reference, subject])
-    expect(buildLiteralQueries(evidence, found(kind), lab.types)).toEqual(queries)
-  },
-)
+])('builds the literal queries for a mismatch of kind %s', (kind, reference, subject, queries) => {
+  const evidence = evidenceOf(planOf(statement('SELECT 1')), () => [reference, subject])
+  expect(buildLiteralQueries(evidence, found(kind), lab.types)).toEqual(queries)
+})
 
 test.each([
   ['0044-03-15 BC', 'DATE', ['0044-03-15 00:00:00 BC TIMESTAMP']],
@@ -281,7 +278,7 @@ test.each([
   expect(simplerTypes(cell, type).map((value) => `${value.cell} ${value.type}`)).toEqual(simpler)
 })
 
-test('a value that is never answered is found in the text, where the answer of the reference cannot be read', async () => {
+test('a value that hangs the server is found in the SQL if the result of the reference is unreadable', async () => {
   const sql =
     "SELECT * FROM (VALUES ('00:00:00'::TIME_NS, '12:00:00'::TIME), (NULL, '24:00:00'::TIME))"
   const { statements } = await simplestOf(planOf(statement(sql)), (sent) => {
@@ -296,7 +293,7 @@ test('a value that is never answered is found in the text, where the answer of t
   expect(statements).toEqual(["simple SELECT '24:00:00'::TIME"])
 })
 
-test('when the time is over, the whole wrong value is still tried alone', async () => {
+test('the whole wrong value is still tried alone when time has run out', async () => {
   const answers: Answers = () => [rows(['INTEGER[]', '[1, 2]']), rows(['INTEGER[]', '[1, 3]'])]
   const trial = judged(evidenceOf(planOf(statement('SELECT v FROM t')), answers))
   const found = mismatchOf(trial)

@@ -18,11 +18,11 @@ CREATE TABLE t (i INTEGER);
 INSERT INTO t VALUES (7);
 SELECT i FROM t;`
 
-test('behind a difference the rest runs without it, and without the queries before it', () => {
+test('the rest of a case runs without the mismatching step and the queries before it', () => {
   expect(restOf(TEXT, 1)).toEqual(['extended INSERT INTO t VALUES (7)', 'simple SELECT i FROM t'])
 })
 
-test('a statement is sent in the plainest way before it is left out', () => {
+test('a statement is retried as a simple query before it is skipped', () => {
   expect(restOf(TEXT, 2)).toEqual([
     'simple CREATE TABLE t (i INTEGER)',
     'simple INSERT INTO t VALUES (7)',
@@ -30,7 +30,7 @@ test('a statement is sent in the plainest way before it is left out', () => {
   ])
 })
 
-test('behind the last statement only the writes are left, for their end state', () => {
+test('after the last statement only the writes remain, to check the final state', () => {
   expect(restOf(TEXT, 3)).toEqual([
     'simple CREATE TABLE t (i INTEGER)',
     'extended INSERT INTO t VALUES (7)',
@@ -38,7 +38,7 @@ test('behind the last statement only the writes are left, for their end state', 
   expect(restOf('SELECT 1;\nSELECT 2;', 1)).toBeUndefined()
 })
 
-test('a statement that hangs as a simple query is not sent in its other deliveries', () => {
+test('a statement that hangs as a simple query is not sent in other protocol modes', () => {
   const ways = ['simple', 'copy', 'extended'].map(
     (way) => `-- @delivery ${way}\n-- @same q\nSELECT 1;`,
   )

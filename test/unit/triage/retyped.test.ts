@@ -11,19 +11,19 @@ const rows = (type: DeclaredType, cell: string): Rows => ({
 test.each([
   ['é𝄞', 'é𝄞'],
   ['è', 'è'],
-])('a text that is described as int8 keeps its letters: %s', (sent, read) => {
+])('a text that is described as int8 keeps its characters: %s', (sent, read) => {
   const right = rows({ kind: 'duckdb', name: 'VARCHAR' }, 'é𝄞')
   const told = rows({ kind: 'pg', oid: 20, modifier: -1 }, Buffer.from(sent).toString('latin1'))
   expect(retypeColumn(right, told, 0).rows).toEqual([[read]])
 })
 
-test('a list of VARIANTs under a wrong OID is right without the types that the protocol does not send', () => {
+test('a list of VARIANTs with a wrong OID is compared without the types that the protocol omits', () => {
   const right = rows({ kind: 'duckdb', name: 'VARIANT[]' }, '?"[NULL]" as NULL')
   const told = rows({ kind: 'pg', oid: 0, modifier: -1 }, '{NULL}')
   expect(retypeColumn(right, told, 0).rows).toEqual(right.rows)
 })
 
-test('binary under a wrong OID is right only if it has the right value in the layout of its type', () => {
+test('a binary value with a wrong OID is decoded in the format of the expected type', () => {
   const right = rows({ kind: 'duckdb', name: 'DATE' }, '2000-01-02')
   const int8 = { kind: 'pg', oid: 20, modifier: -1, format: 'binary' } as const
   expect(retypeColumn(right, rows(int8, '\0\0\0\x01'), 0).rows).toEqual(right.rows)

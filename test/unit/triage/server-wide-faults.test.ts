@@ -25,12 +25,12 @@ SELECT abs(1) FROM a;`
 
 const onlyFirst = () => mistakenTarget(two.honest, (sql) => sql.replace(/;.*/s, ''))
 
-test('a table that is missing because its statement was left out is no difference', async () => {
+test('a table that is missing because the server skipped its statement is not a separate finding', async () => {
   const { cases, seen } = await lookedInto(TEXT, () => undefined, onlyFirst())
   expect([cases.length, seen.length]).toEqual([1, 1])
 })
 
-test.each(['abs(', 'count('])('a second fault, at %s), is still a finding', async (word) => {
+test.each(['abs(', 'count('])('a second bug, at %s), is still a finding', async (word) => {
   const lie: Lie = (sql, { kind }) =>
     sql.includes(word) && kind === 'rows'
       ? { kind: 'error', errorClass: 'parser', message: 'no' }
@@ -54,7 +54,7 @@ const honestly = () => undefined
 test.each([
   [DIAGNOSES.onlyFirst, /;.*/s],
   [DIAGNOSES.onlyLast, /^.*;(?=\s*\S)/s],
-])('"%s" is named, and accepted in any case', async (cause, dropped) => {
+])('"%s" is diagnosed, and can be marked as known for every case', async (cause, dropped) => {
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(dropped, ''))
   const { causes, diagnoses } = await lookedInto(WRITES, honestly, subject, ORACLES)
   expect([causes, diagnoses]).toEqual([1, [cause]])
@@ -62,7 +62,7 @@ test.each([
   expect([again.cases, again.accepted]).toEqual([[], ['accepted']])
 })
 
-test('a lost INSERT is a finding of its own, also once the statements that are left out are accepted', async () => {
+test('a lost INSERT is a separate finding, even if skipped batch statements are a known difference', async () => {
   const subject = mistakenTarget(onlyFirst(), (sql) =>
     sql.replace('VALUES (555)', 'SELECT 555 LIMIT 0'),
   )
@@ -92,7 +92,7 @@ test('an accepted BEGIN without effect covers several transactions and the end s
   expect([found.cases, found.accepted, found.ways]).toEqual([[], ['accepted'], 1])
 })
 
-test('the hint for a misspelt cause names the cause', () => {
+test('the hint for a misspelled cause mentions the cause', () => {
   const line = '-- match: kind=value skeleton="SELECT 0" cause="an earlier SET has no efect"'
   expect(readKnownLine(line)).toEqual({ write: expect.stringContaining('the cause exactly') })
 })

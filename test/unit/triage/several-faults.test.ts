@@ -32,7 +32,7 @@ import { FROM, Recorded } from './recorded.js'
 const two = twoDuckDBs('several')
 const lookedInto = lookingOn(two)
 
-/** As a server that cannot send these types, and says nothing. */
+/** Simulates a server that silently returns no rows for these types. */
 const losesRowsOf =
   (...types: readonly string[]): Lie =>
   (_sql, outcome) =>
@@ -51,7 +51,7 @@ SELECT count(*), '1'::BIT FROM range(3);`
   expect(cases).toHaveLength(2)
 })
 
-test('rows that are lost for another reason are a cause of their own', async () => {
+test('rows that are lost for a different reason are a separate cause', async () => {
   const text = `
 SELECT '1'::UHUGEINT;
 SELECT i FROM range(3) AS r(i) GROUP BY i HAVING i > 0;`
@@ -69,7 +69,7 @@ test('a value that is wrong by itself is also found inside a list', async () => 
   expect(cases).toHaveLength(2)
 })
 
-test('a wrong tag of every CREATE TABLE does not keep the table of another finding large', async () => {
+test('a wrong tag on every CREATE TABLE does not prevent reducing the table of another finding', async () => {
   const text = `
 CREATE TABLE t (a INTEGER PRIMARY KEY, b VARCHAR, c DATE);
 INSERT INTO t (a) VALUES (1), (2);`
@@ -97,7 +97,7 @@ SELECT DATE '2024-01-02';`
   expect([cases.length, causes]).toEqual([2, 2])
 })
 
-test('a smallest case lists only what the case has made, because any two servers differ in the rest', async () => {
+test('a minimal case lists only its own objects, because any two servers differ in the rest', async () => {
   const text = `
 CREATE TABLE t (i INTEGER);
 SELECT table_name FROM information_schema.tables WHERE table_schema = '\${schema}';`
@@ -109,7 +109,7 @@ SELECT table_name FROM information_schema.tables WHERE table_schema = '\${schema
 
 const NO_LIE: Lie = () => undefined
 
-test('a smallest case does not deallocate what it has not prepared', async () => {
+test('a minimal case does not deallocate a statement that it has not prepared', async () => {
   const refuses: Lie = (sql) =>
     sql.startsWith('DEALLOCATE')
       ? { kind: 'error', errorClass: 'catalog', message: 'there is no such statement' }
@@ -129,7 +129,7 @@ SELECT * FROM (VALUES (1), (NULL)) AS v(i) ORDER BY i;`
   expect(diagnoses).toEqual(Array(2).fill('an earlier SET has no effect'))
 })
 
-test('a known diagnosis does not explain another wrong answer behind the same statement', async () => {
+test('a known diagnosis does not explain a different wrong result after the same statement', async () => {
   const text =
     "SET VARIABLE a = 42; SELECT getvariable('a'); SELECT coalesce(getvariable('a'), 1)::DOUBLE;"
   const deaf = mistakenTarget(two.honest, (sql) => sql.replace(/^SET .*/s, 'RESET VARIABLE other'))
@@ -141,7 +141,7 @@ test('a known diagnosis does not explain another wrong answer behind the same st
   expect(diagnoses).toEqual(['an earlier SET has no effect', undefined])
 })
 
-test('a temporary table that a new session already has is named so', async () => {
+test('an inherited temporary table is diagnosed', async () => {
   const message = 'Catalog Error: Table with name "t" already exists!'
   const pooled: Lie = (sql) =>
     sql.includes('TEMP') ? { kind: 'error', errorClass: 'catalog', message } : undefined
@@ -149,7 +149,7 @@ test('a temporary table that a new session already has is named so', async () =>
   expect(diagnoses).toEqual(['a new session inherits the temporary tables of a closed one'])
 })
 
-test('an inherited temporary table is recognised behind other steps, too', async () => {
+test('an inherited temporary table is also diagnosed after other steps', async () => {
   const message = 'Catalog Error: Table with name "u" already exists!'
   const pooled: Lie = (sql) =>
     sql.includes('TEMP') ? { kind: 'error', errorClass: 'catalog', message } : undefined
@@ -158,14 +158,14 @@ test('an inherited temporary table is recognised behind other steps, too', async
   )
 })
 
-test('a closed connection is not blamed on a fault with which the reference gives no error', async () => {
+test('a closed connection is not blamed on a bug that causes no error on the reference', async () => {
   const closing: Lie = () => ({ kind: 'unknown', reason: 'connection-lost', detail: '' })
   expect(
     await diagnosed("-- @delivery extended\n-- @params INTEGER '1'\nSELECT $1;", closing),
   ).toBeUndefined()
 })
 
-/** The diagnosis of a case that is not reduced, where every other difference has a known cause. */
+/** Returns the diagnosis of an unreduced case, assuming that every other difference has a known cause. */
 async function diagnosed(text: string, lie: Lie) {
   const sides = { reference: two.reference, subject: lyingTarget(two.honest, lie), profile: duckdb }
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
@@ -174,7 +174,7 @@ async function diagnosed(text: string, lie: Lie) {
   return found && diagnoseMismatch({ trial, ...found }, sides, two.settings, () => true)
 }
 
-test('a BEGIN that is only ignored inside of a transaction is called the second one', async () => {
+test('a BEGIN that is ignored only within a transaction is diagnosed as a second BEGIN', async () => {
   let begun = 0
   const subject = mistakenTarget(two.honest, (sql) =>
     sql === 'BEGIN' && ++begun > 1 ? 'RESET VARIABLE other' : sql,
@@ -182,7 +182,7 @@ test('a BEGIN that is only ignored inside of a transaction is called the second 
   const sides = { reference: two.reference, subject, profile: duckdb }
   const { plan } = parseCase('BEGIN; BEGIN; SELECT 0;', 'a.sql')
   const { evidence } = await tryPlan(plan, sides, [differential], two.settings)
-  // As it is judged once the answer to the second BEGIN is known to differ.
+  // Mask the result of the second BEGIN, as triage does once it is known to differ.
   const records = evidence.subject.records.with(1, evidence.reference.records[1] as StepRecord)
   const masked = { ...evidence, subject: { ...evidence.subject, records } }
   const trial = judged(masked, sides, [differential])
@@ -205,7 +205,7 @@ UPDATE t SET c = 2;`
   expect((await lookedInto(text, swallows)).diagnoses).toEqual([undefined])
 })
 
-test('an error at ROLLBACK is blamed on the BEGIN only where it is the error of a missing transaction', async () => {
+test('an error at ROLLBACK is blamed on BEGIN only if it reports a missing transaction', async () => {
   const diagnosesWith = async (message: string) => {
     const deaf = mistakenTarget(two.honest, (sql) => sql.replace('BEGIN', 'RESET VARIABLE other'))
     const lie: Lie = (_sql, outcome) =>
@@ -226,7 +226,7 @@ test('an error at ROLLBACK is blamed on the BEGIN only where it is the error of 
   expect(await diagnosesWith('Current transaction is aborted')).toBeUndefined()
 })
 
-test('a wrong answer behind a setting that is followed is not blamed on the setting', async () => {
+test('a wrong result after a setting that took effect is not blamed on the setting', async () => {
   const text = "SET VARIABLE answer = 42; SELECT getvariable('answer');"
   const { diagnoses } = await lookedInto(
     text,
@@ -235,7 +235,7 @@ test('a wrong answer behind a setting that is followed is not blamed on the sett
   expect(diagnoses).toEqual([undefined])
 })
 
-test('results that come as text and not by themselves are diagnosed, whatever the errors say', async () => {
+test('results that can be sent only as text are diagnosed, whatever the error messages', async () => {
   const text = "SELECT struct_pack(a := 1); SELECT union_value(b := 2); SELECT reverse('x');"
   const lie: Lie = (sql, outcome) => {
     const [{ type } = { type: undefined }] = outcome.kind === 'rows' ? outcome.columns : []
@@ -262,7 +262,7 @@ test('a wrong infinity is found in each type', async () => {
   expect([cases.length, causes]).toEqual([3, 3])
 })
 
-test('a fault of one function is found with each of its symptoms', async () => {
+test('a bug in one function is found with each of its symptoms', async () => {
   const text = `
 SELECT reverse('ab');
 SELECT i FROM range(3) AS r(i) WHERE reverse(i || 'x') = 'x1';`
@@ -274,7 +274,7 @@ const SNAPSHOTS = `
 CREATE SCHEMA "\${schema:lake}";
 CREATE TABLE "\${schema:lake}".ducklake_snapshot (snapshot_id BIGINT PRIMARY KEY);`
 
-test('a smallest case keeps what makes the reference right, also for an oracle that needs no reference', async () => {
+test('a minimal case stays valid on the reference, even for an oracle that needs no reference', async () => {
   const commit = 'BEGIN; INSERT INTO "${schema:lake}".ducklake_snapshot VALUES (1); COMMIT;'
   const keyless = mistakenTarget(two.honest, (sql) => sql.replace('PRIMARY KEY', ''))
   const text = [SNAPSHOTS, commit, commit].join('\n')
@@ -282,7 +282,7 @@ test('a smallest case keeps what makes the reference right, also for an oracle t
   expect(cases).toEqual([expect.stringContaining('PRIMARY KEY')])
 })
 
-test('a wrong value is confirmed by itself where its case does not get to it again', async () => {
+test('a wrong value is confirmed in isolation if a rerun of its case does not reach it', async () => {
   let isBroken = false
   const breaks: Lie = (sql) => {
     if (!sql.includes('FROM t')) return undefined
@@ -297,7 +297,7 @@ test('a wrong value is confirmed by itself where its case does not get to it aga
   expect(cases).toEqual(["SELECT '2024-01-02'::DATE"])
 })
 
-test('a sound catalog is not called broken where the query of its check is computed wrongly', async () => {
+test('a valid catalog is not reported as corrupt if the server computes the check query incorrectly', async () => {
   const lake = '"${schema:lake}"'
   const made = creationText({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
   const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
@@ -311,11 +311,11 @@ const COUNTER = 'CREATE TABLE t (c INTEGER); INSERT INTO t VALUES (0), (5);'
 
 const BOTH = [differential, state]
 
-/** As a server that applies each increment twice. */
+/** Simulates a server that applies each increment twice. */
 const countsTwice = (target: Target) =>
   mistakenTarget(target, (sql) => sql.replace(/(UPDATE .*? = \w+ \+ )(\d+)/s, '$1 2 * $2'))
 
-test('a write that leaves wrong data is in the reduced case of every statement that shows it', async () => {
+test('a write that leaves wrong data is in the reduced case of every statement that reads the data', async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 1; SELECT c FROM t;
 -- @batch
@@ -328,7 +328,7 @@ UPDATE t SET c = c + 1 WHERE c < 2; DELETE FROM t WHERE c = 1;`
   expect(new Set(cases.map((one) => one.includes('UPDATE')))).toEqual(new Set([true]))
 })
 
-test('a fault of a query is still found behind the data that a known write has left', async () => {
+test('a query bug is still found after a known write has left wrong data', async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 1; SELECT c FROM t;
 UPDATE t SET c = c + 1 WHERE c > 2; SELECT max(c) FROM t;`
@@ -338,11 +338,11 @@ UPDATE t SET c = c + 1 WHERE c > 2; SELECT max(c) FROM t;`
     [expect.stringContaining('UPDATE'), expect.stringMatching(/^(?!.*UPDATE).*max\(/s)],
     2,
   ])
-  // Written down once more from the further run, it would stay open in the log.
+  // If the additional run logged it again, it would stay open in the log.
   expect(seen.filter((text) => text.includes('max('))).toHaveLength(1)
 })
 
-test('wrong data from another write are a cause of their own', async () => {
+test('wrong data from a different write is a separate cause', async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 1; SELECT c FROM t;
 UPDATE t SET c = c + 1 WHERE c > 2;
@@ -354,7 +354,7 @@ BEGIN; DELETE FROM t; ROLLBACK; SELECT count(*) FROM t;`
   expect(cases).toContainEqual(expect.stringMatching(/^(?!.*UPDATE).*ROLLBACK; SELECT/s))
 })
 
-test('wrong data from another UPDATE are looked into, also where a query has the operator of the first', async () => {
+test('wrong data from a different UPDATE is investigated, even if a query uses the operator of the first', async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 1; SELECT c FROM t;
 CREATE TABLE u (a INTEGER, s VARCHAR); INSERT INTO u VALUES (0, 'old');
@@ -369,7 +369,7 @@ UPDATE u SET s = upper(s); SELECT a + 1, s FROM u;`
 test.each([
   ['a query', 'SELECT sum(c) FROM "a b";'],
   ['only the end state', ''],
-])('the rows that a write leaves wrong are read where %s shows them', async (_, query) => {
+])('the wrong rows of a write are reported if %s reveals them', async (_, query) => {
   const text = `CREATE TABLE "a b" (c INTEGER); INSERT INTO "a b" VALUES (0);
 UPDATE "a b" SET c = c + 1; ${query}`
   const { writes } = await lookedInto(text, NO_LIE, countsTwice(two.honest), BOTH)
@@ -383,7 +383,7 @@ test('a table that a ROLLBACK leaves is named', async () => {
   expect(writes).toEqual(['${schema}.t: the table should not exist'])
 })
 
-test('no write is blamed where only the digest of right rows is wrong', async () => {
+test('no write is blamed if the rows are correct and only their digest is wrong', async () => {
   const subject = mistakenTarget(two.honest, (sql) => sql.replaceAll('sum(', '1 + sum('))
   const wrongDigest: Target = {
     ...lyingTarget(subject, NO_LIE),
@@ -400,7 +400,7 @@ test('no write is blamed where only the digest of right rows is wrong', async ()
   expect(diagnoses).toEqual([expect.stringMatching(/^a SELECT shows the right rows/)])
 })
 
-/** As `known add` writes it. */
+/** Builds the known difference that `known add` would write. */
 function acceptedIncrement(before = ''): KnownDifferences {
   const after = 'after="UPDATE i1 SET i2 = i2 + INTEGER"'
   const one = accepted(`kind=value skeleton="SELECT i1 FROM i2" ${after}`, 'increments')
@@ -408,7 +408,7 @@ function acceptedIncrement(before = ''): KnownDifferences {
   return new KnownDifferences([{ ...one, case: parseCase(`${text} SELECT c FROM t;`, 'k.sql') }])
 }
 
-test('an accepted write is accepted in every statement that reads its rows, and nothing else is', async () => {
+test('a known wrong write covers every statement that reads its rows, and nothing else', async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 3 WHERE c > 2; SELECT sum(c) FROM t; DELETE FROM t WHERE c = 8;
 SELECT max(c) FROM t;`
@@ -420,7 +420,7 @@ SELECT max(c) FROM t;`
   expect(second.cases).toEqual([expect.stringMatching(/^(?!.*UPDATE).*sum\(/s)])
 })
 
-/** As a server that applies an increment twice, but only inside of a transaction. */
+/** Simulates a server that applies an increment twice, but only within a transaction. */
 function countsTwiceInTransaction(): Target {
   const open: Target['open'] = async (...where) => {
     const session = await two.honest.open(...where)
@@ -436,7 +436,7 @@ function countsTwiceInTransaction(): Target {
   return { ...lyingTarget(two.honest, NO_LIE), open }
 }
 
-test('a write that is only wrong in a transaction is named, and accepted by its smallest case', async () => {
+test('a write that is wrong only in a transaction is reported, and its minimal case covers it', async () => {
   const text = `${COUNTER} BEGIN; UPDATE t SET c = c + 3; SELECT sum(c) FROM t; SELECT max(c) FROM t;`
   const found = await lookedInto(text, NO_LIE, countsTwiceInTransaction(), BOTH)
   expect(found.writes).toContainEqual(
@@ -453,7 +453,7 @@ test('an accepted write is accepted inside of a transaction', async () => {
   expect([found.cases, found.accepted]).toEqual([[], ['increments']])
 })
 
-test('a write of the accepted kind that is right does not hide the statement that needs it', async () => {
+test('a correct write of a known kind does not hide a bug in a statement that depends on it', async () => {
   // Only numbers are added twice, so this UPDATE is right.
   const text = `${COUNTER} UPDATE t SET c = c + abs(9); DELETE FROM t WHERE c = 9;`
   const subject = mistakenTarget(countsTwice(two.honest), (sql) => sql.replace('c = 9', 'c = 99'))
@@ -470,7 +470,7 @@ test('an accepted write does not hide a ROLLBACK that keeps it', async () => {
   expect(found.accepted).toEqual([])
 })
 
-test('an accepted write that is mended does not stand for a new fault of such writes', async () => {
+test('a known wrong write that is fixed does not cover a new bug in such writes', async () => {
   const text = `CREATE TABLE t (c INTEGER, d INTEGER); INSERT INTO t VALUES (0, 0);
 UPDATE t SET c = c + 1, d = 5; SELECT d FROM t;`
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(/(SET [^,]*), \w+ = \d+/, '$1'))
@@ -478,14 +478,14 @@ UPDATE t SET c = c + 1, d = 5; SELECT d FROM t;`
   expect([found.cases, found.accepted]).toEqual([[expect.stringContaining('UPDATE')], []])
 })
 
-test('the query of an accepted write is not accepted behind another write', async () => {
+test('the query of a known wrong write is not covered after a different write', async () => {
   const text = `${COUNTER} UPDATE t SET c = c - 1; SELECT c FROM t;`
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('c - ', 'c - 1 - '))
   const { cases, accepted } = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
   expect([cases, accepted]).toEqual([[expect.stringContaining('c - ')], []])
 })
 
-test('the search for a wrong write does not send again what was never answered', async () => {
+test('the search for a wrong write does not resend a statement that got no response', async () => {
   let sent = 0
   const hangs: Lie = (sql) => {
     if (!sql.startsWith('DELETE')) return undefined
@@ -515,15 +515,20 @@ test('the search for a wrong write does not send again what was never answered',
 })
 
 test.each([
-  ['when the time is over', new Interrupted(), 'the time limit was reached', []],
-  ['when the endpoint is lost', new TargetLost('subject', 'it is gone'), 'since then', []],
+  ['when time runs out', new Interrupted(), 'the time limit was reached', []],
   [
-    'when the endpoint is lost after a later case',
+    'when the server becomes unreachable',
+    new TargetLost('subject', 'it is gone'),
+    'since then',
+    [],
+  ],
+  [
+    'when the server becomes unreachable after a later case',
     new TargetLost('subject', 'it is gone'),
     'the server continued',
     ['SELECT 1;'],
   ],
-])('a statement that was never answered is a finding %s', async (_, because, observed, later) => {
+])('a statement without a response is a finding %s', async (_, because, observed, later) => {
   const hangs: Lie = (sql) =>
     /abs|sign/.test(sql) ? { kind: 'unknown', reason: 'timeout', detail: '' } : undefined
   const subject = lyingTarget(two.honest, hangs)
@@ -548,7 +553,7 @@ test.each([
   expect(record.findings[1]?.observed).toContain(observed)
 })
 
-test('an invariant stays the finding where its query is only wrong with tables', async () => {
+test('an invariant violation remains the finding if its query is wrong only when tables exist', async () => {
   const lake = '"${schema:lake}"'
   const made = creationText({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
   const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
@@ -570,7 +575,7 @@ test('an invariant stays the finding where its query is only wrong with tables',
   expect(cases).toEqual([expect.stringMatching(/CREATE TABLE.*ducklake_.*asked by the oracle/s)])
 })
 
-test('a count of changed rows that is always the same is found where more and where fewer are right', async () => {
+test('a constant affected-row count is found both when it is too high and when it is too low', async () => {
   const text = `${COUNTER} DELETE FROM t WHERE c IS NULL;`
   const alwaysOne: Lie = (_sql, outcome) =>
     outcome.kind === 'done' && outcome.affected !== undefined
@@ -579,7 +584,7 @@ test('a count of changed rows that is always the same is found where more and wh
   expect((await lookedInto(text, alwaysOne)).causes).toBe(2)
 })
 
-test('differences of the same form as one that waits are logged, so that known add accepts them', async () => {
+test('duplicates of a queued mismatch are logged, so that known add covers them', async () => {
   const lie = wrongCells('INTEGER', () => '7')
   const { cases, explained } = await lookedInto('SELECT 1; SELECT 2; SELECT 3;', lie)
   expect([cases.length, explained]).toEqual([1, [1, 2]])
@@ -630,7 +635,7 @@ const openMisreading: Target['open'] = async (...where) => {
   }
 }
 
-test('a known fault of the result does not hide that a parameter was changed', async () => {
+test('a known bug in results does not hide a changed parameter', async () => {
   const withNull = '-- @delivery extended\n-- @params VARCHAR NULL'
   const text = `SELECT '';
 ${withNull}
@@ -668,7 +673,7 @@ test.each([
   ["BEGIN; SELECT error('x');", 0],
   ['BEGIN;', 1],
 ])(
-  '"aborted" in place of the error of a statement after %s is %i findings',
+  '"aborted" instead of the error of a statement after %s is %i findings',
   async (before, count) => {
     const message = 'TransactionContext Error: Current transaction is aborted (please ROLLBACK)'
     const lie: Lie = (_sql, outcome) =>
@@ -683,7 +688,7 @@ test.each([
   },
 )
 
-test('a refused snapshot is no second commit where the transaction is reported as open', async () => {
+test('a rejected snapshot is not a second commit if the transaction is reported as open', async () => {
   const insert = 'INSERT INTO "${schema:lake}".ducklake_snapshot VALUES (0);'
   const text = `CREATE SCHEMA "\${schema:lake}"; CREATE TABLE "\${schema:lake}".ducklake_snapshot (c INTEGER PRIMARY KEY);
 BEGIN; ${insert} ${insert} COMMIT;`
@@ -705,7 +710,7 @@ test('a server that finds BEGIN and COMMIT inside of names is diagnosed for both
   expect(diagnoses).toEqual(Array(2).fill('a keyword inside a statement is taken for its command'))
 })
 
-test('a needless result set after each of many writes is not judged once for each, and hides nothing', async () => {
+test('unexpected result sets after many writes are not judged one by one, and hide no other bug', async () => {
   const writes = Array.from({ length: 200 }, (_, at) => `INSERT INTO t VALUES (${at});`)
   const text = ['CREATE TABLE t (i INTEGER);', ...writes, 'SELECT avg(i) FROM t;'].join('\n')
   const asRows: Lie = (_, { kind }) =>
@@ -728,7 +733,7 @@ test.each([
   ['one wrong count', 'UPDATE t SET i = 1'],
   ['the same wrong count twice', 'UPDATE t SET i = 1; UPDATE t SET i = i * 1'],
   ['two wrong counts', 'UPDATE t SET i = 1; UPDATE t SET i = 1 WHERE k > 0'],
-])('wrong rows behind a batch with %s are reduced', async (_, updates) => {
+])('wrong rows after a batch with %s are reduced', async (_, updates) => {
   const text = `CREATE TABLE t AS SELECT range AS k, 0 AS i FROM range(3);
 -- @batch
 INSERT INTO t VALUES (3, 0); ${updates}

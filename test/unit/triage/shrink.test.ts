@@ -28,7 +28,7 @@ function sidesWith(lie: Lie, left: Target = duckdbs.reference): Sides {
   return { reference: left, subject: lyingTarget(duckdbs.honest, lie), profile: duckdb }
 }
 
-/** Shrinks a case text from the first mismatch that it shows. */
+/** Reduces a case, starting from its first mismatch. */
 async function shrunk(
   text: string,
   sides: Sides,
@@ -118,7 +118,7 @@ INSERT INTO t VALUES ('a'::BLOB);
 SELECT b FROM t;
 `
 
-test('lanes change nothing, the reference ends what it does not take, and what mattered is told', async () => {
+test('workers do not change the result, the reference filters invalid candidates, and required steps are reported', async () => {
   const ofTable: Lie = (sql, outcome) => (sql.includes('FROM t') ? BLOB(sql, outcome) : undefined)
   const sides = sidesWith(ofTable)
   const grammar = await duckdbGrammar()
@@ -135,7 +135,7 @@ test('lanes change nothing, the reference ends what it does not take, and what m
   expect(atOnce?.reduction.executions).toBe(alone?.reduction.executions)
 })
 
-test('without a reference, what the subject says alone is reduced', async () => {
+test('a mismatch within the subject is reduced without a reference', async () => {
   const text = `
 CREATE TABLE t (i INT);
 -- @same q1
@@ -158,7 +158,7 @@ SELECT 2;
   expect(textsOf(result)[1]).toBe(textsOf(result)[0])
 })
 
-test('what candidates show only beside each other is no result: then they run one by one', async () => {
+test('candidates are rerun sequentially if a result reproduces only when they run concurrently', async () => {
   const onlyWhole: Lie = (sql, outcome) => (sql.includes('1, ') ? BLOB(sql, outcome) : undefined)
   const disturbed = sidesWith(BLOB)
   const result = await shrunk(`SELECT 1, ${A_BLOB}; SELECT 1`, sidesWith(onlyWhole), {
@@ -168,7 +168,7 @@ test('what candidates show only beside each other is no result: then they run on
   expect(result?.runs.seen).toBe(result?.runs.of)
 })
 
-/** Shows its fault in so many of ten runs, in an order that looks random and is the same each time. */
+/** Applies the bug in `ofTen` of ten runs, in a deterministic pseudorandom order. */
 function nowAndThen(lie: Lie, ofTen: number): Lie {
   let runs = 0
   return (sql, outcome) => {
@@ -178,7 +178,7 @@ function nowAndThen(lie: Lie, ofTen: number): Lie {
   }
 }
 
-test('what shows now and then is reduced to the same case, and its odds are told', async () => {
+test('a flaky mismatch reduces to the same case, and its reproduction rate is reported', async () => {
   const text = `SELECT 1; SELECT ${A_BLOB};`
   const result = await shrunk(text, sidesWith(nowAndThen(BLOB, 5)), { confirm: 4 })
   expect(textsOf(result)).toEqual([`SELECT ${A_BLOB}`])
@@ -187,7 +187,7 @@ test('what shows now and then is reduced to the same case, and its odds are told
   expect(result?.runs.seen).toBeLessThan(20)
 })
 
-/** Every fifth answer has the fault, so any five queries in a row meet it. */
+/** Applies the bug to every fifth result, so any five consecutive queries hit it. */
 function everyFifth(lie: Lie, first: number): Lie {
   let answers = first
   return (sql, outcome) => {
@@ -197,7 +197,7 @@ function everyFifth(lie: Lie, first: number): Lie {
 }
 
 test.each([0, 3])(
-  'a case that met a flaky fault by chance is not called sure (from answer %i)',
+  'a case that hits a flaky bug by chance is not reported as reliable (from result %i)',
   async (first) => {
     const text = `SELECT ${A_BLOB};`.repeat(5)
     const result = await shrunk(text, sidesWith(everyFifth(BLOB, first)), { confirm: 3 })
@@ -208,7 +208,7 @@ test.each([0, 3])(
   },
 )
 
-test('a case that cannot become smaller is run again, and is minimal if it is flaky', async () => {
+test('a case that cannot be reduced is rerun, and is minimal even if it is flaky', async () => {
   let answers = 0
   // The first five runs find and confirm it.
   const atFirst: Lie = (sql, outcome) => {
@@ -221,7 +221,7 @@ test('a case that cannot become smaller is run again, and is minimal if it is fl
   expect(result?.reduction.minimal).toBe(true)
 })
 
-test('a case that stops showing its fault is not called minimal', async () => {
+test('a case that stops reproducing is not reported as minimal', async () => {
   let answers = 0
   // Two runs find it, one of three confirms it, and one of the next twenty.
   const atFirst: Lie = (sql, outcome) => {
@@ -234,7 +234,7 @@ test('a case that stops showing its fault is not called minimal', async () => {
   expect(result?.reduction).toMatchObject({ minimal: false, mattered: [] })
 })
 
-test('a small case that seldom shows the finding is kept where no time is left for a better one', async () => {
+test('a small case that rarely reproduces is kept if no time is left to find a better one', async () => {
   let isLate = false
   const sides = sidesWith(everyFifth(BLOB, 0))
   const result = await shrunk(`SELECT ${A_BLOB};`.repeat(5), sides, {

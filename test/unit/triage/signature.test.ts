@@ -55,10 +55,15 @@ test.each([
   [DONE, { ...DONE, affected: 2 }, 'affected-rows'],
   [rows(null), rows('[1]'), 'value'],
   [rows('[1]'), rows(null), 'value'],
-] as const)('%j and %j: %s, and the other way round, are two patterns', (left, right, kind) => {
-  const found = mismatch(kind, '', '')
-  expect(patternOf(found, evidence(left, right))).not.toBe(patternOf(found, evidence(right, left)))
-})
+] as const)(
+  '%j and %j: %s has a different pattern if the sides are swapped',
+  (left, right, kind) => {
+    const found = mismatch(kind, '', '')
+    expect(patternOf(found, evidence(left, right))).not.toBe(
+      patternOf(found, evidence(right, left)),
+    )
+  },
+)
 
 test.each([
   ['Table with name t0 does not exist!\nLINE 1: ...', 'Table with name _ does not exist!'],
@@ -75,7 +80,7 @@ test.each([
   expect(messageTemplate(message, { sessions: [], steps: [step], features: [] })).toBe(expected)
 })
 
-test('a message stays the same where a reduction removes a column that is named like one of its words', () => {
+test('a message template still matches if reduction removes a column named like one of its words', () => {
   const templateWith = (sql: string, message: string) =>
     messageTemplate(message, planOfStatements([statement(sql)]))
   const whole = templateWith('SELECT f(name) FROM t', 'No function matches the given name')

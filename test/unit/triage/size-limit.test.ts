@@ -8,7 +8,7 @@ import { fingerprint, signatureLines } from '../../../src/triage/identity/finger
 import { evidenceOf, integers } from '../oracles/evidence.js'
 import { accepted } from './accepted.js'
 
-/** The answers to one query, where the subject gives fewer rows. */
+/** Identifies the mismatch of a query for which the subject returns too few rows. */
 function rowsLost(wanted: number, got: number) {
   const [reference, subject] = [wanted, got].map((count) => ({
     answers: [{ outcomes: [integers(...new Array<string>(count).fill('0'))] }],
@@ -25,14 +25,14 @@ function rowsLost(wanted: number, got: number) {
 const ONE_OF_TWO = rowsLost(2, 1)
 const CUT = rowsLost(1025, 1024)
 
-test('an answer that is cut at a size is another finding than a lost row, however far it was reduced', () => {
+test('a result that is truncated at a size limit is a different finding than a lost row', () => {
   expect(CUT.id).not.toBe(ONE_OF_TWO.id)
   expect(rowsLost(5000, 1024).id).toBe(CUT.id)
   expect(rowsLost(65_536, 65_535).id).not.toBe(CUT.id)
   expect(CUT.circumstances).toBe('cut at about 1024 rows')
 })
 
-test('a lost row keeps the name that released versions gave it', () => {
+test('a lost row keeps the id that released versions gave it', () => {
   expect(ONE_OF_TWO.id).toBe('GE-22f153d7')
 })
 
@@ -41,7 +41,7 @@ const MATCH = 'oracle=differential kind=row-count skeleton="FROM i1" shows="fewe
 test.each([
   [`${MATCH} limit="none"`, [true, false]],
   [`${MATCH} limit="about 1024 rows"`, [false, true]],
-  // As released versions have written it.
+  // Released versions wrote no limit.
   [MATCH, [true, true]],
 ])('known difference %s', (match, covered) => {
   const { known } = accepted(match)

@@ -14,7 +14,7 @@ const two = twoDuckDBs('stale')
 const lookInto = lookingOn(two)
 const honest: Lie = () => undefined
 
-/** DuckDB as two nodes. Each session on the second one gets a lie of its own. */
+/** Presents DuckDB as two nodes. Each session on the follower gets its own lie. */
 function withFollower(newLie: () => Lie): Target {
   const leader = lyingTarget(two.honest, honest)
   return {
@@ -27,7 +27,7 @@ function withFollower(newLie: () => Lie): Target {
   }
 }
 
-/** It is one answer behind, so that no clock decides what the test sees. */
+/** Returns the previous result of each query, so that the test does not depend on timing. */
 function behind(): Lie {
   const last = new Map<string, Outcome>()
   return (sql, outcome) => {
@@ -54,18 +54,18 @@ test('missing rows and an old value on a follower are one finding, which blames 
   })
 })
 
-test('stale reads hide no fault that the leader has, too', async () => {
+test('stale reads do not hide a bug that the leader also has', async () => {
   const lie = wrongCells('DOUBLE', () => '7')
   expect((await lookInto(CASE, lie, withFollower(behind))).causes).toBe(2)
 })
 
-test('a value that was never right is not stale', async () => {
+test('a value that was never correct is not stale', async () => {
   const follower = withFollower(() => wrongCells('INTEGER', (cell) => `${Number(cell) - 1}`))
   const { diagnoses } = await lookInto(CASE, honest, follower)
   expect(new Set(diagnoses)).toEqual(new Set([undefined]))
 })
 
-test('old answers that the leader gives, too, are not blamed on a node', async () => {
+test('stale results that the leader also returns are not blamed on a node', async () => {
   const cluster = withFollower(() => honest)
   const open: Target['open'] = (...where) => lyingTarget(cluster, behind()).open(...where)
   const { diagnoses } = await lookInto(CASE, honest, { ...cluster, open })
@@ -74,7 +74,7 @@ test('old answers that the leader gives, too, are not blamed on a node', async (
 
 const MATCH = `oracle=differential kind=value skeleton="SELECT i1 FROM i2" cause="${STALE.node}"`
 
-test('an accepted cause covers its stale reads, and no other wrong answer to the same query', async () => {
+test('a known cause covers its stale reads, but no other wrong result of the same query', async () => {
   const known = { issue: 'i', reason: 'r', applies: [], match: readMatch(MATCH) as KnownMatch }
   const file = { name: 'lag', file: 'lag.sql', known, case: parseCase(CASE, 'lag.sql') }
   const on = (text: string, lie: () => Lie) =>
@@ -87,12 +87,12 @@ test('an accepted cause covers its stale reads, and no other wrong answer to the
   })
 })
 
-test('a match is written with its cause, and one with an unknown cause is refused', () => {
+test('a match line includes its cause, and an unknown cause is rejected', () => {
   expect(printMatch(readMatch(MATCH) as KnownMatch)).toBe(MATCH)
   expect(readMatch(MATCH.replace('stale', 'late'))).toBeUndefined()
 })
 
-test('a stale read that an earlier version has accepted by its smallest statement stays accepted', async () => {
+test('a stale read that an earlier version accepted by its minimal statement stays accepted', async () => {
   const match = readMatch(MATCH.replace(/ cause=.*/, '')) as KnownMatch
   const known = { issue: 'i', reason: 'r', applies: [], match }
   const file = { name: 'old', file: 'old.sql', known, case: parseCase(CASE, 'old.sql') }

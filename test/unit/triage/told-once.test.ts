@@ -62,7 +62,7 @@ test('two unreadable cells of a row do not make a wrong value with another row',
   ])
 })
 
-test('a lost offset is shown by an ordinary time, so that it does not explain a wrong 24:00', async () => {
+test('a lost offset is reproduced with an ordinary time, so that it does not explain a wrong 24:00', async () => {
   const text = `SELECT '12:34:56+02'::TIMETZ;\nSELECT '24:00:00'::TIME;`
   const lie = together(
     wrongCells('TIME WITH TIME ZONE', (cell) =>
@@ -82,7 +82,7 @@ test('a wrong current_schema is blamed on the SET with which each session begins
   ])
 })
 
-test('a wrong type modifier does not hide a wrong value in the same answer', async () => {
+test('a wrong type modifier does not hide a wrong value in the same result', async () => {
   const type = { kind: 'pg', oid: 1700, modifier: 0 } as const
   const modifier: Lie = (_sql, outcome) => {
     if (outcome.kind !== 'rows') return undefined
@@ -117,7 +117,7 @@ SELECT * FROM t; SELECT v::INTEGER FROM t;`
   expect(causes).toBe(2)
 })
 
-test('an empty text that becomes NULL before a real NULL is no wrong order', async () => {
+test('an empty string that becomes NULL before a real NULL is not a wrong order', async () => {
   const text = `
 -- @compare rows=ordered because k is unique
 SELECT v FROM (VALUES (1, ''), (2, 'a'), (3, NULL)) x(k, v) ORDER BY k;`
@@ -125,7 +125,7 @@ SELECT v FROM (VALUES (1, ''), (2, 'a'), (3, NULL)) x(k, v) ORDER BY k;`
   expect((await lookedInto(text, lie)).cases).toEqual(["SELECT ''"])
 })
 
-test('the smallest case of a wrong order keeps an ORDER BY', async () => {
+test('the minimal case of a wrong order keeps an ORDER BY', async () => {
   const text = `
 CREATE TABLE t AS FROM (VALUES (1), (2)) x(k);
 -- @compare rows=ordered because k is unique
@@ -137,7 +137,7 @@ SELECT k FROM t ORDER BY k;`
   expect((await lookedInto(text, lie)).cases).toEqual([expect.stringContaining('ORDER BY')])
 })
 
-test('elements that are lost, split or NULL for want of quotes are each found', async () => {
+test('elements that are lost, split or NULL because of missing quotes are each found', async () => {
   const read = textReader(parseDuckType('VARCHAR[]'))
   const joined = wrongCells('VARCHAR[]', (cell) => {
     const text = `{${cell.slice(1, -1).replaceAll('"', '')}}`
@@ -147,7 +147,7 @@ test('elements that are lost, split or NULL for want of quotes are each found', 
   expect((await lookedInto(text, joined)).cases).toHaveLength(4)
 })
 
-test("the elements of an ARRAY in DuckDB's own text are one cause, and empty ones are none", async () => {
+test("unquoted ARRAY elements in DuckDB's text format are one cause, and empty ones are valid", async () => {
   const read = textReader(parseDuckType('VARCHAR[2]'))
   const cast = wrongCells('VARCHAR[2]', (cell) => {
     const text = cell.replaceAll('"', '')
@@ -158,7 +158,7 @@ test("the elements of an ARRAY in DuckDB's own text are one cause, and empty one
   expect((await lookedInto(of('a,b', 'NULL', '{'), cast)).causes).toBe(1)
 })
 
-test('a refused binary parameter is also found on a server that takes each parameter for a text', async () => {
+test('a rejected binary parameter is also found on a server that treats all parameters as text', async () => {
   const text = `
 -- @delivery extended
 -- @params INTEGER '1'
@@ -185,7 +185,7 @@ SELECT $1;`
   expect([cases.length, causes]).toEqual([2, 2])
 })
 
-test('raw bytes are found, whichever they begin with', async () => {
+test('raw bytes are found, whatever their first byte', async () => {
   const text = `SELECT 'ffffffff-ffff-ffff-ffff-ffffffffffff'::UUID;\nSELECT 'a'::BLOB;`
   const lie = together(
     wrongCells('UUID', () => `not UUID: ${'\xff'.repeat(16)}`),
@@ -217,7 +217,7 @@ test('the text that a server sends for NULL is found in a number and in a string
   expect((await lookedInto('SELECT NULL::INTEGER; SELECT NULL::VARCHAR;', lie)).causes).toBe(2)
 })
 
-test("JSON's null and the text NULL in a list are no common cause", async () => {
+test("JSON's null and the string NULL in a list are separate causes", async () => {
   const lie = together(
     wrongCells('JSON', (cell) => (cell === 'null' ? null : cell)),
     wrongCells('VARCHAR[]', (cell) => cell.replace('"NULL"', '"nothing"')),
@@ -226,7 +226,7 @@ test("JSON's null and the text NULL in a list are no common cause", async () => 
   expect((await lookedInto(text, lie)).causes).toBe(2)
 })
 
-test('a failed transaction that is answered as committed comes before a wrong value, and hides none', async () => {
+test('a failed transaction that is reported as committed ranks above a wrong value, and hides none', async () => {
   const text = `SELECT DATE '2000-01-01'; BEGIN; SELECT error('no'); COMMIT; SELECT 'a'::BLOB;`
   const lie = together(
     wrongCells('DATE', () => '1999-01-01'),
@@ -248,7 +248,7 @@ test.each([
   expect(causes).toBe(count)
 })
 
-test('a server that drops every primary key does not hide a lost row by that', async () => {
+test('a server that drops every primary key is still caught losing a row', async () => {
   const text = 'CREATE TABLE t (i INTEGER PRIMARY KEY);\nINSERT INTO t VALUES (1), (7);'
   const losing = mistakenTarget(two.honest, (sql) =>
     sql.replace(' PRIMARY KEY', '').replace(', (7)', ''),
@@ -258,7 +258,7 @@ test('a server that drops every primary key does not hide a lost row by that', a
   expect(cases[1]).toContain('PRIMARY KEY')
 })
 
-describe('where the answers of the reference cannot be read', () => {
+describe('if the results of the reference are unreadable', () => {
   const unread: Lie = (sql) =>
     sql.includes('FROM t')
       ? { kind: 'error', errorClass: 'not-sent', message: 'unread', isUnread: true }
@@ -268,13 +268,13 @@ describe('where the answers of the reference cannot be read', () => {
     `BEGIN;\n-- @same w\nINSERT INTO t VALUES (${value});\n-- @same q\nSELECT c FROM t;\nROLLBACK;\n`
   const text = `CREATE TABLE t (c INTEGER);\n${round('1')}${round('0 + 1')}`
 
-  test('a reduction keeps the writes before two answers that must be equal', async () => {
+  test('a reduction keeps the writes before two results that must be equal', async () => {
     const wrong = mistakenTarget(two.honest, (sql) => sql.replace('VALUES (0 + 1)', 'VALUES (2)'))
     const { cases } = await blind()(text, HONEST, wrong, [wire])
     expect(cases).toEqual([expect.stringMatching(/INSERT.*SELECT.*INSERT.*0 \+ 1.*SELECT/)])
   })
 
-  test('two answers need not be equal after a write was left out before one of them', async () => {
+  test('two results may differ if the write before one of them was removed', async () => {
     const without = text.replace('-- @same w\nINSERT INTO t VALUES (0 + 1);\n', '')
     expect((await blind()(without, HONEST, two.honest, [wire])).cases).toEqual([])
   })
@@ -293,7 +293,7 @@ SELECT '0044-03-15 (BC)'::DATE;`
   })
 })
 
-test('a server that cannot split a text is found, whatever the statements', async () => {
+test('a server that cannot split a batch is found, whatever the statements', async () => {
   const batch = (text: string) => `-- @batch\n${text}\n-- @end\n;\n`
   const text = `CREATE TABLE t (i INTEGER);
 ${batch('INSERT INTO t VALUES (1); INSERT INTO t VALUES (2)')}${batch('INSERT INTO t (i) VALUES (1), (3); DELETE FROM t WHERE i = 1')}`
@@ -303,7 +303,7 @@ ${batch('INSERT INTO t VALUES (1); INSERT INTO t VALUES (2)')}${batch('INSERT IN
   expect((await lookedInto(text, HONEST, refusing)).cases).toHaveLength(2)
 })
 
-test('an error is not blamed on the delivery in which the endpoint also goes on after it', async () => {
+test('an error is not blamed on the protocol mode in which the server also continues after it', async () => {
   const refusing = mistakenTarget(two.honest, (sql) => sql.replace('range', 'no_such_function'))
   const goingOn: Target = {
     ...refusing,
@@ -322,7 +322,7 @@ test('an error is not blamed on the delivery in which the endpoint also goes on 
   expect(deliveries[0]).toBe('simple')
 })
 
-test('dates and times that come as in ISO 8601 are found', async () => {
+test('dates and times in ISO 8601 format are found', async () => {
   const text = `SELECT DATE '2000-01-01';\nSELECT TIME '12:00:00';\nSELECT TIMESTAMP '2000-01-01';\nSELECT true;`
   const lie = together(
     wrongCells('DATE', () => 'not DATE: -0043-03-15'),
@@ -343,7 +343,7 @@ test('infinity that becomes a year is not explained by the spelling of all years
   expect((await lookedInto(text, lie)).cases).toHaveLength(2)
 })
 
-test('a write that is repeated because the endpoint goes on after an error is found', async () => {
+test('a write that is repeated because the server continues after an error is found', async () => {
   const text = `
 -- @delivery extended
 INSERT INTO none VALUES (0);

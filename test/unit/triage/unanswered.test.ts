@@ -17,7 +17,7 @@ function record(stepIndex: number, outcome: Outcome, isReopened?: boolean): Step
   return { stepIndex, session: 'a', ...times, outcomes: [outcome], isReopened }
 }
 
-/** What the oracle finds where the subject breaks the protocol, answers, and closes the connection. */
+/** Returns the mismatches of a subject that violates the protocol, responds once, and then closes the connection. */
 function found(isReopened: boolean): readonly string[] {
   const { plan } = parseCase('INSERT INTO t VALUES (1); SELECT 1; SELECT 2;', 'a.sql')
   const records = [record(0, VIOLATION, isReopened), record(1, DONE), record(2, LOST)]
@@ -29,7 +29,7 @@ function found(isReopened: boolean): readonly string[] {
   return mismatchesIn(unanswered.judge(evidence, duckdb)).map(({ mismatch }) => mismatch)
 }
 
-test('a crash is seen behind a broken protocol, if the session went on with a new connection', () => {
+test('a crash after a protocol violation is found if the session continued on a new connection', () => {
   expect(found(true)).toEqual(['protocol', 'crash'])
   expect(found(false)).toEqual(['protocol'])
 })

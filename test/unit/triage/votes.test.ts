@@ -18,7 +18,7 @@ const EVERY: readonly AttributionRun['about'][] = [
 ]
 const OF_REFERENCE = new Set<AttributionRun['about']>(['again', 'engine', 'optimizer', 'prepared'])
 
-/** Every vote, the reference agreeing with itself and the subject differing, but for those that are named. */
+/** Builds all attribution runs. By default, the reference agrees with itself and the subject differs. */
 function votes(
   otherwise: Partial<Record<AttributionRun['about'], AttributionRun['says']>>,
 ): readonly AttributionRun[] {
@@ -30,26 +30,36 @@ function votes(
 }
 
 test.each<[string, Parameters<typeof votes>[0], Partial<typeof SURE>, string]>([
-  ['the subject differs whatever is done', {}, {}, 'genuine'],
+  ['the subject differs in every run', {}, {}, 'genuine'],
   ['the reference differs from itself', { again: 'differs' }, {}, 'engine'],
-  ['the reference differs by threads', { engine: 'differs', wire: 'agrees' }, {}, 'engine'],
-  ['the reference differs by what it keeps', { prepared: 'differs' }, {}, 'engine'],
+  ['the reference differs with more threads', { engine: 'differs', wire: 'agrees' }, {}, 'engine'],
+  ['the reference differs with prepared statements', { prepared: 'differs' }, {}, 'engine'],
   ['the reference differs without optimizers', { optimizer: 'differs' }, {}, 'optimizer'],
   ['it was flaky before', { node: 'agrees', wire: 'agrees' }, { isFlaky: true }, 'unstable'],
   ['another node agrees', { node: 'agrees' }, {}, 'node'],
   ['the nodes disagree with each other', {}, { isBetweenNodes: true }, 'node'],
-  ['another delivery agrees', { wire: 'agrees' }, {}, 'wire'],
-  ['the endpoint broke the protocol', {}, { isViolation: true }, 'wire'],
-  ['only as text it is right', { 'as-text': 'agrees' }, {}, 'wire'],
-  ['a subquery alone makes it right', { subquery: 'agrees', 'as-text': 'agrees' }, {}, 'genuine'],
-  ['nothing can be said of the other nodes', { node: 'unclear', wire: 'unclear' }, {}, 'genuine'],
+  ['another protocol mode agrees', { wire: 'agrees' }, {}, 'wire'],
+  ['the server violated the protocol', {}, { isViolation: true }, 'wire'],
+  ['the value is correct only when cast to text', { 'as-text': 'agrees' }, {}, 'wire'],
+  [
+    'a subquery alone makes the value correct',
+    { subquery: 'agrees', 'as-text': 'agrees' },
+    {},
+    'genuine',
+  ],
+  [
+    'the runs on the other nodes are inconclusive',
+    { node: 'unclear', wire: 'unclear' },
+    {},
+    'genuine',
+  ],
 ])('%s', (_, otherwise, more, blame) => {
   const attribution = decideBlame(votes(otherwise), { ...SURE, ...more })
   expect(attribution.blame).toBe(blame)
   expect(attribution.sentence.startsWith(`${blame}: `)).toBe(true)
 })
 
-test('what is genuine is said with its numbers', () => {
+test('a genuine bug is reported with the counts of attribution runs', () => {
   expect(decideBlame(votes({ node: 'unclear' }), SURE).sentence).toBe(
     'genuine: the reference agrees with itself in 4 of 4 attribution runs, and the subject differs in 3 of 4',
   )
@@ -63,7 +73,7 @@ const sent = ({ steps }: Plan) =>
       : step.kind,
   )
 
-test('a plan is sent in every other way that the endpoint has', () => {
+test('a plan is sent in every other protocol mode that the server supports', () => {
   const plan = planOf('SELECT 1;\n-- @delivery prepared results=binary\nSELECT 2;')
   const binary = 'extended {"results":"binary"}'
   expect(buildProtocolVariants(plan, lab).map((way) => sent(way.plan))).toEqual([
@@ -75,21 +85,21 @@ test('a plan is sent in every other way that the endpoint has', () => {
   expect(buildProtocolVariants(plan, without)).toHaveLength(2)
 })
 
-test('a way that changes nothing is no vote', () => {
+test('a protocol variant that changes nothing is skipped', () => {
   expect(buildProtocolVariants(planOf('SELECT 1;'), lab).map((way) => sent(way.plan))).toEqual([
     ['extended {}'],
     ['extended {"results":"binary"}'],
   ])
 })
 
-test('what is about its delivery stays as it is', () => {
+test('statements that test a protocol mode keep that mode', () => {
   const plan = planOf(
     '-- @delivery extended describe\nSELECT 1;\n-- @delivery pipeline\n-- @batch\nSELECT 1; SELECT 2\n-- @end',
   )
   expect(buildProtocolVariants(plan, lab)).toEqual([])
 })
 
-test('values and types are asked for as text, inside of a subquery', () => {
+test('values and types are requested as text from a subquery', () => {
   const plan = planOf('-- @compare rows=ordered\nSELECT 1 AS a;')
   const ways = buildSubqueryVariants(plan, { mismatch: 'value', stepIndex: 0 })
   expect(ways?.plain.plan.steps[0]).toMatchObject({
@@ -104,11 +114,11 @@ test.each([
   ['an order', 'SELECT 1;', 'order', 0],
   ['a write', 'DELETE FROM t RETURNING a;', 'value', 0],
   ['the end state', 'SELECT 1;', 'value', undefined],
-] as const)('%s is not asked for as text', (_, text, mismatch, stepIndex) => {
+] as const)('%s is not requested as text', (_, text, mismatch, stepIndex) => {
   expect(buildSubqueryVariants(planOf(text), { mismatch, stepIndex })).toBeUndefined()
 })
 
-test('one plan for each node, where there are several', () => {
+test('a cluster with several nodes gets one plan per node', () => {
   const plan = planOf('-- @session a\n-- @node leader\nSELECT 1;\n-- @session b\nSELECT 1;')
   const nodes = buildSingleNodeVariants(plan, ['n1', 'n2']).map((way) => way.plan.sessions)
   expect(nodes.map((sessions) => sessions.map(({ node }) => node))).toEqual([

@@ -45,7 +45,7 @@ const sidesWith = (lie: Lie): Sides => {
   return { reference, subject: lyingTarget(honest, lie), profile: duckdb }
 }
 
-/** The findings of a case on a subject with these faults: the kind, and the statement that shows it. */
+/** Returns the findings of a case on a subject with these bugs, each as its kind and statement. */
 const findingsOf = (text: string, lie: Lie) => findingsOn(text, sidesWith(lie))
 
 async function findingsOn(text: string, sides: Sides) {
@@ -68,7 +68,7 @@ async function findingsOn(text: string, sides: Sides) {
 const wrongInteger = wrongCells('INTEGER', (cell) => `${cell}0`)
 const wrongText = wrongCells('VARCHAR', () => 'wrong')
 
-test('every difference of a case is a finding, and what follows from one is none', async () => {
+test('every independent difference in a case is a finding, and its consequences are not', async () => {
   const text = `
 CREATE TABLE t (i INTEGER);
 CREATE VIEW v AS SELECT * FROM t;
@@ -112,7 +112,7 @@ SELECT 'x' AS s;`
   )
 })
 
-test('a clock that is stored spares its column, and the value beside it is judged', async () => {
+test('a column with stored timestamps is ignored, and the other columns are compared', async () => {
   const text = `
 CREATE TABLE visits (i INTEGER, seen TIMESTAMPTZ);
 INSERT INTO visits SELECT 5, now();
@@ -130,7 +130,7 @@ SELECT seen, i FROM visits;`
   expect(shown).toEqual([['value', 'SELECT seen, i FROM visits']])
 })
 
-test('what only one side has is left out, and the rest is run without it', async () => {
+test('statements that only one side supports are skipped, and the rest is rerun without them', async () => {
   const { plan } = parseCase(
     'CREATE TABLE t (i INTEGER);\nSET lock_timeout = 0;\nCOMMENT ON TABLE t IS NULL;\nSELECT 1;',
     'a.sql',
@@ -148,7 +148,7 @@ test('what only one side has is left out, and the rest is run without it', async
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree'])
 })
 
-test('behind a hang the end state is judged, and each statement counts once', async () => {
+test('the final state is judged after a hang, and each statement counts once', async () => {
   const { trial, executed } = await findingsOf(
     'CREATE TABLE t (i INTEGER);\nSELECT 1;\nSELECT 7;\nINSERT INTO t VALUES (2);',
     (sql) => (sql.includes('7') ? { kind: 'unknown', reason: 'timeout', detail: '' } : undefined),

@@ -3,7 +3,7 @@ import { statement } from '../../../src/model/statement.js'
 import type { Session } from '../../../src/model/target.js'
 import { AnswerTimes } from '../../../src/trial/answer-times.js'
 
-/** Each number is the duration of a request in seconds. Requests in brackets get no answer. */
+/** Each number is the duration of a request in seconds. Requests in parentheses get no response. */
 async function silenceAfter(requests: string): Promise<number | undefined> {
   let nowMs = 0
   const times = new AnswerTimes(() => nowMs)
@@ -29,7 +29,7 @@ test.each([
 const BATCH = 'DELETE FROM t;'.repeat(1000)
 const SERIES = 'FROM generate_series(1, 65535)'
 
-/** The time limit of each text. One with `hangs` gets no answer, and the plan of one with `retried` runs again after a timeout. */
+/** Returns the time limit of each statement. One with `hangs` gets no response, and one with `retried` is rerun after a timeout. */
 async function limitsOf(...texts: readonly string[]): Promise<readonly number[]> {
   let nowMs = 0
   const times = new AnswerTimes(() => nowMs)
@@ -62,7 +62,7 @@ test.each([
   },
 )
 
-test('after a hang, a query that will be retried is given up early, and its retry is not', async () => {
+test('after a hang, a query that will be retried times out early, but its retry does not', async () => {
   const later = ['retried SELECT 2 hangs', 'SELECT 2 hangs', 'retried DELETE FROM t']
   expect(await limitsOf('retried SELECT hangs', ...later)).toEqual([30_000, 400, 2000, 2000])
 })

@@ -13,7 +13,7 @@ const sideWith = (settings: Record<string, string>): EndpointSettings => ({
 })
 const UTC = sideWith({ timezone: 'Etc/UTC', default_null_order: 'NULLS_LAST' })
 
-test('a setting that changes answers is warned of, once and by its values', () => {
+test('a setting that changes results causes one warning with both values', () => {
   const other = sideWith({ timezone: 'Europe/Helsinki', default_null_order: 'nulls_last' })
   expect(differingSettings(UTC, other)).toEqual([
     'warning: the setting timezone is "Etc/UTC" on the reference and "Europe/Helsinki" on the subject; results that depend on it are reported as mismatches',
@@ -23,11 +23,11 @@ test('a setting that changes answers is warned of, once and by its values', () =
 test.each([
   ['the same zone under another name', { timezone: 'UTC' }],
   ['a setting that only one side has', { calendar: 'gregorian' }],
-])('%s is no difference', (_, settings) => {
+])('%s causes no warning', (_, settings) => {
   expect(differingSettings(UTC, sideWith(settings))).toEqual([])
 })
 
-test('a side that cannot be asked says nothing', () => {
+test('a side whose settings cannot be read causes no warning', () => {
   expect(differingSettings(UTC, { functions: undefined, settings: undefined })).toEqual([])
 })
 
@@ -56,7 +56,7 @@ test('a function that either side calls volatile is not compared', () => {
   ])
 })
 
-test('where neither side can be asked, what is known anyway holds', () => {
+test('no functions are merged if neither side can be queried', () => {
   const nothing = { functions: undefined, settings: undefined }
   expect(mergeFunctions([nothing, nothing])).toBeUndefined()
 })

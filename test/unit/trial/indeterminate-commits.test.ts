@@ -19,7 +19,7 @@ function counted(count: number): Outcome {
   return { kind: 'rows', columns, rows: [[String(count)]] }
 }
 
-/** A history of that plan: how COMMIT was answered, and what was read behind it. */
+/** Builds a history of the plan with the given results for COMMIT and for the read after it. */
 function history(commit: Outcome, read: Outcome): History {
   const done: Outcome = { kind: 'done', affected: undefined }
   const records = [done, done, commit, read].map((outcome, stepIndex) => ({
@@ -34,7 +34,7 @@ function history(commit: Outcome, read: Outcome): History {
 const DONE: Outcome = { kind: 'done', affected: undefined, tag: 'COMMIT' }
 const UNDONE: Outcome = { kind: 'done', affected: undefined, tag: 'ROLLBACK' }
 
-/** The reference does as it is told; the number of its runs is counted. */
+/** Resolves the lost commits against a fake reference, and records its reruns. */
 async function follow(subject: History) {
   const runs: string[] = []
   const run = async (plan: Plan) => {
@@ -46,8 +46,8 @@ async function follow(subject: History) {
   return { runs, ...(await followCommits(evidence, lab, run)) }
 }
 
-describe('a COMMIT whose answer was lost', () => {
-  test('has happened where a later read shows it', async () => {
+describe('a COMMIT whose response was lost', () => {
+  test('was applied if a later read shows its rows', async () => {
     const { evidence, commits, runs } = await follow(history(LOST, counted(1)))
     expect(commits).toEqual([{ stepIndex: 2, found: 'applied', decidedAt: 3 }])
     expect(runs).toEqual(['ROLLBACK'])
@@ -55,7 +55,7 @@ describe('a COMMIT whose answer was lost', () => {
     expect(evidence.subject.records[2]?.outcomes).toEqual([DONE])
   })
 
-  test('has not happened where it does not, and the reference goes that way', async () => {
+  test('was not applied if a later read lacks its rows, and the reference then rolls back', async () => {
     const { evidence, commits } = await follow(history(LOST, counted(0)))
     expect(commits).toEqual([{ stepIndex: 2, found: 'not applied', decidedAt: 3 }])
     expect(evidence.plan.steps[2]).toMatchObject({ statement: { sql: 'ROLLBACK' } })
@@ -63,7 +63,7 @@ describe('a COMMIT whose answer was lost', () => {
     expect(evidence.reference.records[3]?.outcomes).toEqual([counted(0)])
   })
 
-  test('is decided although an earlier answer is wrong', async () => {
+  test('is decided even if an earlier result is wrong', async () => {
     const { records, ...rest } = history(LOST, counted(0))
     const wrong = records.map((one, at) => (at === 0 ? { ...one, outcomes: [counted(7)] } : one))
     const { commits } = await follow({ ...rest, records: wrong })
@@ -80,19 +80,19 @@ describe('a COMMIT whose answer was lost', () => {
     expect((await follow(history(LOST, asText))).commits).toMatchObject([{ found }])
   })
 
-  test('is not decided by what fits neither way: that is a difference of its own', async () => {
+  test('is not decided by a read that fits neither outcome, which is a separate mismatch', async () => {
     const { evidence, commits } = await follow(history(LOST, counted(7)))
     expect(commits).toEqual([{ stepIndex: 2, found: 'unread' }])
     expect(evidence.subject.records[3]?.outcomes).toEqual([counted(7)])
   })
 
-  test('and nothing is asked again where every answer came', async () => {
+  test('needs no rerun if every response arrived', async () => {
     const { commits, runs } = await follow(history(DONE, counted(1)))
     expect([commits, runs]).toEqual([[], []])
   })
 })
 
-test('what became of them is said in one sentence', () => {
+test('the outcomes of lost commits are summarized in one sentence', () => {
   const found = (...all: readonly ('applied' | 'not applied' | 'unread')[]) =>
     lostCommitsText(all.map((one, stepIndex) => ({ stepIndex, found: one })))
   expect(found()).toBeUndefined()

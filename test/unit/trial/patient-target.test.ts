@@ -7,7 +7,7 @@ import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const both = twoDuckDBs('patient')
 
-/** A real target that is away when it is asked the first few times. */
+/** Wraps a target so that it is unreachable for the first few attempts. */
 function away(target: Target, times: number): Target {
   let left = times
   return {
@@ -24,7 +24,7 @@ function away(target: Target, times: number): Target {
   }
 }
 
-/** Waits in no time. */
+/** Builds a PatientTarget with a fake clock, so that its waits take no real time. */
 function patient(target: Target, signal = new AbortController().signal, restartsAt = 'doubt') {
   const said: string[] = []
   let nowMs = 0
@@ -41,7 +41,7 @@ function patient(target: Target, signal = new AbortController().signal, restarts
   return { waited, said, elapsedMs: () => nowMs }
 }
 
-test('a target that comes back costs a pause, and one restart', async () => {
+test('a target that recovers causes a pause and one restart', async () => {
   const scope = both.settings.nextScope()
   const { waited, said } = patient(away(both.honest, 3))
   await waited.reset(scope)
@@ -49,7 +49,7 @@ test('a target that comes back costs a pause, and one restart', async () => {
   await waited.clean(scope)
 })
 
-test('one that stays away is lost for good, and nobody waits again', async () => {
+test('a target that stays unreachable is given up, and later calls do not wait', async () => {
   const { waited, said, elapsedMs } = patient(away(both.honest, Number.POSITIVE_INFINITY))
   await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(TargetLost)
   const waitedMs = elapsedMs()
@@ -59,7 +59,7 @@ test('one that stays away is lost for good, and nobody waits again', async () =>
   expect(said).toEqual(['away: Nothing listens', 'restart', 'gone'])
 })
 
-test('one that is restarted only when it has stayed away is waited for once more', async () => {
+test('a target that is restarted after the first timeout gets a second timeout', async () => {
   const never = away(both.honest, Number.POSITIVE_INFINITY)
   const { waited, said, elapsedMs } = patient(never, undefined, 'stays')
   waited.isSuspect = true
@@ -68,13 +68,13 @@ test('one that is restarted only when it has stayed away is waited for once more
   expect(said).toEqual(['away: Nothing listens', 'restart', 'gone'])
 })
 
-test('one that listens is not restarted unless it has left a statement without an answer', async () => {
+test('a listening target is not restarted unless a statement got no response', async () => {
   const { waited, said } = patient(away(both.honest, Number.POSITIVE_INFINITY), undefined, 'stays')
   await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(TargetLost)
   expect(said).toEqual(['away: Nothing listens', 'gone'])
 })
 
-test('when the time of the run is over, nobody waits', async () => {
+test('there is no wait after the run has ended', async () => {
   const { waited } = patient(away(both.honest, 1), AbortSignal.abort())
   await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(Interrupted)
 })

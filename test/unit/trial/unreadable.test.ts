@@ -15,7 +15,7 @@ test.each([
     expect.stringContaining('does not take this DEAR'),
   ],
   ['one mistake among others', 'SELECT 1;\nSELEC 2;\n', undefined],
-  ['statements that fail otherwise', 'SELECT * FROM nowhere;\n', undefined],
+  ['statements that fail for other reasons', 'SELECT * FROM nowhere;\n', undefined],
 ])('a text with %s', async (_, text, why) => {
   const { reference, honest: subject, settings } = sides
   const both = { reference, subject, profile: duckdb }

@@ -15,7 +15,7 @@ const programs = new Map(attachStormWithSessions.programs?.map((one) => [one.nam
 const clients = { writers: undefined, commits: undefined, sessions: SESSIONS }
 const context = { supports: () => true, maxSteps: 80, clients }
 
-test('sessions connect at once, attach a database each and leave, and all is as they were told', async () => {
+test('concurrent sessions attach a database each and disconnect, and all oracles agree', async () => {
   const { reference, honest, settings } = sides
   const plan = planOf(attachStormWithSessions, context, 1n)
   const { verdicts, evidence } = await tryPlan(
@@ -33,7 +33,7 @@ test('sessions connect at once, attach a database each and leave, and all is as 
   expect(load?.waits.filter(({ failed }) => failed > 0)).toEqual([])
 })
 
-test('a seed gives the same storm, whose sessions are those that the user asked for', () => {
+test('a seed gives the same storm, with the requested number of sessions', () => {
   const plans = [3n, 3n, 4n, 5n, 6n, 7n, 8n].map((seed) =>
     planOf(attachStormWithSessions, context, seed),
   )

@@ -23,13 +23,13 @@ describe('plans for the real DuckLake client', () => {
     expect([...reached].sort()).toEqual([...ducklakeClient.features].sort())
   })
 
-  test('they are no longer than they may be', () => {
+  test('plans stay within the step limit', () => {
     const lengths = plans.map(({ steps }) => steps.length).sort((a, b) => a - b)
     expect(lengths[PLAN_COUNT / 2]).toBeGreaterThan(30)
     expect(lengths.at(-1)).toBeLessThanOrEqual(STEPS_MAX)
   })
 
-  test('they begin with the lake, by its secret, and name no place and no password', () => {
+  test('plans attach the lake by its secret, and contain no path or password', () => {
     for (const [first] of texts) expect(first).toMatch(/^ATTACH 'ducklake:\$\{db:lake\}' AS \$/)
     expect(JSON.stringify(texts)).not.toMatch(/\$\{dir:|\$\{secret:|postgres:|password/i)
   })
@@ -39,7 +39,7 @@ describe('plans for the real DuckLake client', () => {
     expect(several).toEqual([])
   })
 
-  test('no transaction is left open, and none is begun inside of another', () => {
+  test('no transaction is left open or nested', () => {
     for (const plan of plans) {
       const open = new Set<string>()
       for (const step of plan.steps) {
@@ -53,7 +53,7 @@ describe('plans for the real DuckLake client', () => {
     }
   })
 
-  test('whatever reads rows says how they compare', () => {
+  test('every read declares how its rows are compared', () => {
     const reads = plans
       .flatMap(statementsOf)
       .filter(({ sql }) => /^SELECT \*|^SELECT count/.test(sql))

@@ -4,7 +4,7 @@ import type { Parameter, Plan, Statement } from '../../../src/index.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
 import { ducklakeMetadata } from '../../../workloads/ducklake-metadata/ducklake-metadata.js'
 
-/** What one step gave, in a form that can be compared: rows as text, or the class of the error. */
+/** The result of one step in a comparable form: its rows as text, or its error class. */
 export interface Answer {
   readonly step: number
   readonly session: string
@@ -17,14 +17,14 @@ export interface Answer {
 const SCHEMA = 'ge_0_lake'
 const DATABASE = 'ge_0_meta'
 
-/** The plans of some seeds. */
+/** Generates `count` plans from a fixed seed. */
 export function somePlans(count: number, attach: boolean, maxSteps = 80): readonly Plan[] {
   const supports = (capability: string) => capability !== 'attach-memory' || attach
   const plans = ducklakeMetadata.plan({ supports, maxSteps })
   return fc.sample(plans, { numRuns: count, seed: 20261122, unbiased: true })
 }
 
-/** The same for PostgreSQL; a reference takes them too. */
+/** Generates plans for PostgreSQL, which also run on the reference. */
 export function plansForPostgres(count: number): readonly Plan[] {
   const supports = postgres.capabilities.has.bind(postgres.capabilities)
   const plans = ducklakeMetadata.plan({ supports, maxSteps: 80 })

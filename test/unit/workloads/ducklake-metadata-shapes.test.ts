@@ -8,7 +8,7 @@ import { somePlans } from './ducklake-metadata-run.js'
 const RECORDED = new URL('../../../../shared/traces/shapes.jsonl', import.meta.url)
 const PLAN_COUNT = 600
 
-test('shape: constants, ids and repetitions are taken out', () => {
+test('a shape has no constants, ids or repetitions', () => {
   const sql = `INSERT INTO "\${schema:lake}".ducklake_schema VALUES (1, 'it''s', NULL),(2, 'b', NULL);`
   expect(shapeOf(sql)).toBe("INSERT INTO {M}.ducklake_schema VALUES(#,'?',NULL),...")
   expect(shapeOf('DELETE FROM {M}.x WHERE a IN (1, 2, 3)')).toBe(

@@ -68,7 +68,7 @@ async function violations(
 ): Promise<readonly string[]> {
   const found: string[] = []
   for (const [name, sql] of INVARIANTS) {
-    // Expiry may take any snapshot but the newest.
+    // Expiry may remove any snapshot but the newest.
     if (expired && name.startsWith('S2')) continue
     const reader = await connection.runAndReadAll(sql.replaceAll('{M}', schema))
     if (reader.currentRowCount > 0) found.push(`${name}: ${JSON.stringify(reader.getRowsJson())}`)
@@ -76,7 +76,7 @@ async function violations(
   return found
 }
 
-/** What differs from what the workload said; empty when it knew everything. */
+/** Lists the outcomes that differ from those that the workload expected. */
 function surprises(answers: readonly Answer[]): readonly string[] {
   return answers
     .filter(({ statement, error }) => {
@@ -89,7 +89,7 @@ function surprises(answers: readonly Answer[]): readonly string[] {
 describe('ducklake-metadata', () => {
   const plans = somePlans(PLAN_COUNT, true, 50)
 
-  test('every outcome is the one that the workload foresaw, twice the same; the catalog is sound', {
+  test('every outcome is as expected and repeatable, and the catalog is valid', {
     timeout: 900_000,
   }, async () => {
     const labelled = new Map<string, number>()
@@ -129,7 +129,7 @@ describe('ducklake-metadata', () => {
   })
 })
 
-/** Rows where the order is compared; sorted rows where they are a bag; nothing more for a count. */
+/** Normalizes a result for its comparison mode: ordered rows, sorted rows or a row count. */
 function comparable({ statement, error, rows }: Answer): unknown {
   if (error) return error
   const parsed: unknown[] = JSON.parse(rows)

@@ -18,7 +18,7 @@ const CATALOG = tablesAfter(new Map(), creationText().replaceAll('{M}', M))
 const CREATE = `CREATE TABLE IF NOT EXISTS ${M}.ducklake_inlined_data_1_2(row_id BIGINT, \
 begin_snapshot BIGINT, end_snapshot BIGINT, id INTEGER, v VARCHAR, d DOUBLE, "c'1" UBIGINT, e DECIMAL(18,3))`
 
-/** The scans of a read, each in PostgreSQL's words, without the schema. */
+/** Returns the scans of a read in PostgreSQL's SQL, without the schema. */
 function scans(sql: string): readonly string[] {
   const made = tablesAfter(CATALOG, CREATE)
   return scansOf(sql, made).map((scan) => {
@@ -43,7 +43,7 @@ WHERE table_id = 3 AND record_count IS NOT NULL ORDER BY table_id;`),
     ])
   })
 
-  test('a subquery in FROM hands on what is asked of it', () => {
+  test('a subquery in FROM scans only the columns that the outer query uses', () => {
     expect(
       scans(`SELECT data.data_file_id, data.path AS data_path, del.path AS del_path
 FROM ${M}.ducklake_data_file data
@@ -56,7 +56,7 @@ WHERE data.table_id=2 AND ${visible('data.')}`),
     ])
   })
 
-  test('a nested list is a scan of its table; what OR joins is no condition', () => {
+  test('a nested list is a scan of its table, and OR conditions are not pushed down', () => {
     expect(
       scans(`SELECT tbl.table_id, (SELECT LIST({'key': key, 'value': value})
   FROM ${M}.ducklake_tag tag WHERE object_id=table_id AND ${visible('tag.')}) AS tag
@@ -132,7 +132,7 @@ describe('plans for PostgreSQL', () => {
   )
   const words = ({ sql, postgres: own = sql }: Statement) => own
 
-  test('say to the reference only what it answers as is foreseen', async () => {
+  test('have the expected outcomes on the reference', async () => {
     for (const [index, plan] of plans.entries()) {
       const answers = await runPlan(plan)
       const wrong = answers.filter(
@@ -145,13 +145,13 @@ describe('plans for PostgreSQL', () => {
     }
   })
 
-  test('have no word that PostgreSQL does not know', () => {
+  test('use no syntax that PostgreSQL lacks', () => {
     const unknown = /\bLIST\(|TRY_CAST|UBIGINT|AS DOUBLE\)|\browid\b|duckdb_\w+\(|STRUCT_PACK/
     const said = statements.map(({ statement }) => words(statement))
     expect(said.filter((text) => unknown.test(text))).toEqual([])
   })
 
-  test('send a session that only reads nothing but reads', () => {
+  test('send only reads to a read-only session', () => {
     const reading =
       /^\s*(?:SELECT|BEGIN TRANSACTION ISOLATION|COMMIT|ROLLBACK|DISCARD ALL|select "snapshot_id")/
     const readers = plans.flatMap(({ sessions }) =>
@@ -165,7 +165,7 @@ describe('plans for PostgreSQL', () => {
     ).toEqual([])
   })
 
-  test('have writers that wait for each other, and reach what can be reached there', () => {
+  test('have writers that wait for each other, and reach only the features that PostgreSQL allows', () => {
     const features = new Set(plans.flatMap((plan) => plan.features))
     expect(features).toContain('race-lost-at-insert')
     expect(features).toContain('writer-waited')
@@ -177,7 +177,7 @@ describe('plans for PostgreSQL', () => {
     expect(features).not.toContain('migrated-from-0.1')
   })
 
-  test('let nothing wait but behind the end of another transaction, and then it fails', () => {
+  test('let a statement wait only for the COMMIT of another session, after which it fails', () => {
     const waiting = plans.flatMap(({ steps }) =>
       steps.flatMap((step, at) => {
         if (step.kind !== 'statement' || !step.statement.waits) return []

@@ -44,16 +44,16 @@ function countOf({ evidence }: Trial, what: string, because: string): number {
   return counts.find((one) => one.what === what && one.because === because)?.count ?? 0
 }
 
-test('three writers at once: every commit is there, in an order that gives the same again', async () => {
+test('every commit of three concurrent writers is stored, and a serial replay gives the same results', async () => {
   const trial = await run(sides.honest, 7n, 9)
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree', 'agree'])
   expect(countOf(trial, 'commits', 'acknowledged')).toBe(9)
   const attempts = trial.evidence.concurrent?.clients.flatMap(attemptsOf) ?? []
-  // They did race, or this would say nothing.
+  // The test proves nothing unless the writers raced.
   expect(attempts.filter(({ end }) => end === 'failed').length).toBeGreaterThan(0)
 })
 
-test('a writer migrates the lake to 1.1 while the others commit, and they go on', async () => {
+test('a writer migrates the lake to 1.1 while the others continue to commit', async () => {
   const isMigrated = (plan: Plan) => JSON.stringify(plan.clients).includes('migratesAt')
   const plans = [1n, 2n, 3n, 4n, 5n, 6n].map((seed) => planFor(6, '1.1', seed))
   const plan = plans.find(isMigrated)
@@ -66,7 +66,7 @@ test('a writer migrates the lake to 1.1 while the others commit, and they go on'
   expect(migrations.at(-1)?.end).toBe('committed')
 })
 
-/** Every third COMMIT of a writer loses its connection: in turn before it is sent and after it is done. One that fails is answered. */
+/** Drops the connection at every third COMMIT, alternately before and after it is applied. A failed COMMIT still gets its response. */
 function cutting(target: Target): Target {
   let [commits, cuts] = [0, 0]
   const send = async (session: Session, ...[one, limits]: Parameters<Session['send']>) => {
@@ -107,7 +107,7 @@ const GONE: Reply = {
   status: undefined,
 }
 
-test('a COMMIT without an answer is decided by a later read, and is a fault in neither case', async () => {
+test('a COMMIT without a response is decided by a later read, and both outcomes are valid', async () => {
   const trial = await run(cutting(sides.honest), 11n, 9)
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree', 'agree'])
   expect(countOf(trial, 'commits', 'of unknown end (found done)')).toBeGreaterThan(0)
@@ -139,7 +139,7 @@ function warning(target: Target): Target {
   }
 }
 
-test('a client believes in a commit that may be lost, and nobody is held to it', async () => {
+test('a commit that is acknowledged with a warning counts as unknown, and is reported as at risk', async () => {
   const trial = await run(warning(sides.honest), 13n, 2)
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree', 'agree'])
   expect(countOf(trial, 'commits', 'acknowledged')).toBe(0)
@@ -150,7 +150,7 @@ test('a client believes in a commit that may be lost, and nobody is held to it',
   expect(told).toEqual([expect.stringMatching(/here: \d+ commits were .*: they may be lost; /)])
 })
 
-test('a seed gives the same plan, and a writer the arguments that the user asked for', () => {
+test('a seed gives the same plan, and the writers share the requested commits', () => {
   const plan = (clients?: { writers: number; commits: number }) =>
     planOf(ducklakeWriters, { supports, maxSteps: 80, clients }, 3n)
   expect(JSON.stringify(plan())).toBe(JSON.stringify(plan()))
@@ -158,7 +158,7 @@ test('a seed gives the same plan, and a writer the arguments that the user asked
   expect(writers.map(({ args }) => (args as { commits: number }).commits)).toEqual([3, 2, 2])
 })
 
-describe('what a client reads of the changes of others', () => {
+describe('parsing the changes of other clients', () => {
   const catalog = createdCatalog()
   test.each([
     ['inserted_into_table:4,deleted_from_table:12', 2],
@@ -171,7 +171,7 @@ describe('what a client reads of the changes of others', () => {
     expect(changes?.map(printChange).join(',')).toBe(said)
   })
 
-  test.each(['inserted_into_table', 'created_table:main.t', 'x:1;y:2'])('%s is none', (said) => {
+  test.each(['inserted_into_table', 'created_table:main.t', 'x:1;y:2'])('%s is invalid', (said) => {
     expect(readChanges(said, catalog)).toBeUndefined()
   })
 
@@ -187,7 +187,7 @@ describe('what a client reads of the changes of others', () => {
   })
 })
 
-test('a client tries again for four words only', () => {
+test('a client retries only on four keywords', () => {
   const errors = [
     'Duplicate key "x" violates PRIMARY KEY constraint',
     'Transaction conflict: cannot update a table that has been altered!',

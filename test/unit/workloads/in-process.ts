@@ -15,7 +15,7 @@ import { bindPlaceholders, resolvePlaceholder } from '../../../src/sql/placehold
 import { splitStatements } from '../../../src/sql/split.js'
 import { copyIn } from '../../../src/targets/duckdb/copy-in/copy-in.js'
 
-/** What a statement answered, as text that two runs can be compared by. */
+/** The result of a statement, as text for comparing two runs. */
 export interface Answer {
   readonly sql: string
   readonly expect: ErrorClass | 'ok' | undefined
@@ -27,7 +27,7 @@ export interface Answer {
 const SCHEMA = 'case'
 const SCOPE = `${SCHEMA}_0`
 
-/** Runs plans on one fresh DuckDB in this process: enough to see what DuckDB says, and no more. */
+/** Runs a plan on a fresh in-process DuckDB, only to see which results DuckDB returns. */
 export async function runInProcess(plan: Plan): Promise<readonly Answer[]> {
   const instance = await DuckDBInstance.create(':memory:')
   const files = mkdtempSync(join(tmpdir(), 'goldeneye-workload-'))
@@ -101,7 +101,7 @@ class Runner {
     }
   }
 
-  /** Rows and counts as text. Only what the statement's delivery changes in process is looked at. */
+  /** Returns rows and counts as text. Only the parts of a protocol mode that matter in process are applied. */
   private async answer(name: string, sent: Statement): Promise<string> {
     const texts = splitStatements(sent.sql)
     if (texts.length === 0) return 'nothing'

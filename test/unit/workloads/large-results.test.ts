@@ -27,13 +27,13 @@ test('only the last statement has a large result', () => {
   }
 })
 
-test('without any capability, all is read at once and as text', () => {
+test('without any capability, results are read in text format and without paging', () => {
   const bare = { supports: () => false, maxSteps: 60 }
   const some = Array.from({ length: 20 }, (_, index) => planOf(largeResults, bare, BigInt(index)))
   expect(some.flatMap(statementsOf).filter(({ wire }) => wire !== undefined)).toEqual([])
 })
 
-test('DuckDB answers every statement', async () => {
+test('every statement succeeds on DuckDB', async () => {
   const answers = await Promise.all(plans.slice(0, 4).map((plan) => runInProcess(plan)))
   expect(answers.flat().filter(({ got }) => got !== 'ok')).toEqual([])
 })

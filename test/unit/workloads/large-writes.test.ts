@@ -19,7 +19,7 @@ test('every declared feature is reached, and no other', () => {
   expect([...reached].sort()).toEqual([...largeWrites.features].sort())
 })
 
-test('DuckDB answers every statement', async () => {
+test('every statement succeeds on DuckDB', async () => {
   const answers = []
   for (const plan of plans.slice(0, 5)) answers.push(...(await runInProcess(plan)))
   expect(answers.filter(({ got }) => got !== 'ok').map(({ detail }) => detail)).toEqual([])

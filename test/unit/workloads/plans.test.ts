@@ -16,7 +16,7 @@ import { type Answer, runInProcess } from './in-process.js'
 const STEPS_MAX = 60
 const PLAN_COUNT = 150
 const RUN_COUNT = 10
-/** Of these, so many run a second time. */
+/** The number of those plans that run a second time. */
 const AGAIN_COUNT = 4
 const SEED = 7n
 const everything = { supports: () => true, maxSteps: STEPS_MAX }
@@ -56,7 +56,7 @@ describe.each([
     expect([...reached].sort()).toEqual([...workload.features].sort())
   })
 
-  test('a plan has the length of a story, and no more steps than it may', () => {
+  test('plans are long enough and stay within the step limit', () => {
     const lengths = plans.map(({ steps }) => steps.length).sort((a, b) => a - b)
     expect(lengths[PLAN_COUNT / 2]).toBeGreaterThanOrEqual(20)
     expect(lengths.at(-1)).toBeLessThanOrEqual(STEPS_MAX)
@@ -71,7 +71,7 @@ describe.each([
     }
   })
 
-  test('what a statement is expected to say, DuckDB says', () => {
+  test('every statement has its expected outcome on DuckDB', () => {
     const wrong = runs.flatMap(({ index, answers }) =>
       answers
         .filter(({ expect: expected, got }) => expected !== undefined && expected !== got)
@@ -80,7 +80,7 @@ describe.each([
     expect(wrong).toEqual([])
   })
 
-  test('most statements succeed, and no error is without a class or DuckDB’s own fault', () => {
+  test('most statements succeed, and no error is unclassified or internal', () => {
     const all = runs.flatMap(({ answers }) => answers)
     const succeeded = all.filter(({ got }) => got === 'ok')
     expect(succeeded.length / all.length).toBeGreaterThan(0.6)
@@ -88,7 +88,7 @@ describe.each([
     expect(odd.filter(({ expect: expected }) => expected === undefined)).toEqual([])
   })
 
-  test('the answers are determined: a second run gives the same', async () => {
+  test('the results are deterministic across runs', async () => {
     for (const { index, plan, answers } of runs.slice(0, AGAIN_COUNT)) {
       const again = await runInProcess(plan)
       expect(determined(plan, again), `case ${index}`).toEqual(determined(plan, answers))
@@ -106,13 +106,13 @@ describe.each([
   })
 })
 
-/** The answers that have to be the same each time: of queries those of which the workload says how they compare. */
+/** Returns the results that must be deterministic. A query counts only if the workload declares how to compare it. */
 function determined(plan: Plan, answers: readonly Answer[]): readonly Answer[] {
   const statements = statementsOf(plan)
   const isQueries = plan.features.some((name) => /^(?:column-)?functions$/.test(name))
   return answers.filter((_, at) => {
     const { sql = '', compare } = statements[at] ?? {}
-    // It tells how long it took.
+    // Its output contains timings.
     if (sql.startsWith('EXPLAIN ANALYZE')) return false
     return (
       !isQueries || (compare !== undefined && !compare.columns?.some(({ rule }) => rule === 'any'))

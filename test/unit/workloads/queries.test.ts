@@ -26,7 +26,7 @@ beforeAll(async () => {
 
 afterAll(() => instance.closeSync())
 
-test('every deterministic function of the bundled DuckDB is in the table, or is left out with a reason', async () => {
+test('every deterministic function of the bundled DuckDB is in the table, or is skipped with a reason', async () => {
   const { scalars, collations, aggregates, windows } = vocabulary()
   const known = new Set(
     [...scalars, ...collations, ...aggregates, ...windows].map(([one]) => one?.name),
@@ -71,7 +71,7 @@ async function typeOf(sql: string): Promise<string> {
   }
 }
 
-test('functions that end DuckDB for results of expressions get columns and constants', () => {
+test('functions that crash DuckDB on computed arguments get only columns and constants', () => {
   const scope = scopeOf([{ sql: 'a.l', type: 'text[]', hasEdges: false }])
   const forms = vocabulary()
     .scalars.flat()

@@ -15,7 +15,7 @@ const plans = Array.from({ length: PLAN_COUNT }, (_, index) =>
   planOf(typedMutations, context, caseSeed(SEED, typedMutations.name, index)),
 )
 
-test('what statements for PostgreSQL are expected to say, DuckDB says', async () => {
+test('statements for PostgreSQL have their expected outcomes on DuckDB', async () => {
   for (const [index, plan] of plans.slice(0, RUN_COUNT).entries()) {
     const answers = await runInProcess(plan)
     const wrong = answers.filter(({ expect: expected, got }) => expected && expected !== got)
@@ -23,7 +23,7 @@ test('what statements for PostgreSQL are expected to say, DuckDB says', async ()
   }
 })
 
-test('all that both understand is reached, and nothing that only DuckDB does', () => {
+test('all shared features are reached, and no DuckDB-only feature', () => {
   const reached = new Set(plans.flatMap(({ features }) => features))
   const left = typedMutations.features.filter((feature) => !reached.has(feature))
   expect(left).toMatchInlineSnapshot(`

@@ -8,7 +8,7 @@ const AWAY: Reply = {
   status: undefined,
 }
 
-/** What a session attaches and detaches where these of its attempts to connect fail. */
+/** Returns the ATTACH and DETACH statements of a session for which the given connection attempts fail. */
 function changesWhere(isRefused: (attempt: number) => boolean): readonly string[] {
   const shared = new Map<unknown, unknown>()
   const share = <T>(make: () => T): T => {
@@ -30,7 +30,7 @@ function changesWhere(isRefused: (attempt: number) => boolean): readonly string[
   return changes
 }
 
-test('a session that is not let in at once drops what it has made all the same', () => {
+test('a session still detaches its database if some connection attempts fail', () => {
   const whole = ['ATTACH', 'DETACH', 'ATTACH', 'DETACH']
   expect(changesWhere(() => false)).toEqual(whole)
   expect(changesWhere((attempt) => attempt === 3 || attempt === 4)).toEqual(whole)

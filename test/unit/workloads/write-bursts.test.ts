@@ -12,7 +12,7 @@ const programs = new Map(writeBursts.programs?.map((one) => [one.name, one]))
 const clients = { writers: undefined, commits: 101, sessions: 5 }
 const context = { supports: () => true, maxSteps: 80, clients }
 
-test('sessions write at once, and every write is accounted for', async () => {
+test('sessions write concurrently, and every write is accounted for', async () => {
   const { reference, honest, settings } = sides
   const plan = planOf(writeBursts, context, 1n)
   const { verdicts, evidence } = await tryPlan(

@@ -13,30 +13,33 @@ async function texts(expressions: readonly string[], params: readonly (string | 
   return rows[0]
 }
 
-test.each(COLUMN_TYPES)('$name: every value is one, as literal and as parameter', async (type) => {
-  const dice = diceOf(1)
-  const ordinary = Array.from({ length: 20 }, () => type.ordinary(dice))
-  const values = [...type.edges, ...ordinary].map((text) => ({ type: type.name, text }))
-  const quoted = await texts(values.map((value) => literal(value, true)))
-  expect(quoted).not.toContain(null)
-  const columns = values.map((value) => `(${literal(value)})::${type.name}`)
-  expect(await texts(columns)).toEqual(quoted)
-  const places = values.map((value, i) => asParameter(value).sql(`$${i + 1}`))
-  expect(
-    await texts(
-      places,
-      values.map(({ text }) => text),
-    ),
-  ).toEqual(quoted)
-})
+test.each(COLUMN_TYPES)(
+  '$name: every value is valid, as a literal and as a parameter',
+  async (type) => {
+    const dice = diceOf(1)
+    const ordinary = Array.from({ length: 20 }, () => type.ordinary(dice))
+    const values = [...type.edges, ...ordinary].map((text) => ({ type: type.name, text }))
+    const quoted = await texts(values.map((value) => literal(value, true)))
+    expect(quoted).not.toContain(null)
+    const columns = values.map((value) => `(${literal(value)})::${type.name}`)
+    expect(await texts(columns)).toEqual(quoted)
+    const places = values.map((value, i) => asParameter(value).sql(`$${i + 1}`))
+    expect(
+      await texts(
+        places,
+        values.map(({ text }) => text),
+      ),
+    ).toEqual(quoted)
+  },
+)
 
-test('the edges of a type are different values', async () => {
+test('the edge values of a type are distinct', async () => {
   for (const { name, edges } of COLUMN_TYPES) {
     expect(new Set(edges).size, name).toBe(edges.length)
   }
 })
 
-test('a drawn value is an edge about as often as not', () => {
+test('about half of the drawn values are edge values', () => {
   const dice = diceOf(2)
   const varchar = COLUMN_TYPES.find(({ name }) => name === 'VARCHAR')
   if (!varchar) throw new Error('no VARCHAR')

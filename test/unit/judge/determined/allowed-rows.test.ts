@@ -46,7 +46,7 @@ function run(steps: readonly Statement[]): Promise<Evidence> {
   }))
 }
 
-/** What the reference answers, and whether the oracle accepts other rows in place of its own. */
+/** Runs a query on the reference. `judge` returns the verdict for a subject that returns the given rows instead. */
 async function ask(sql: string, more: Partial<Statement> = {}) {
   const evidence = await run([statement(TABLE), statement(sql, more)])
   const answer = evidence.reference.records[1]?.outcomes[0]

@@ -4,7 +4,7 @@ import { diffRows } from '../../../../src/judge/rows/row-diff.js'
 
 const rows = fc.array(fc.tuple(fc.constantFrom('1', '2', null), fc.constantFrom('a', null)))
 
-test('the same rows in another order are the same bag, and another order', () => {
+test('reordered rows are equal as a bag, but differ in order', () => {
   fc.assert(
     fc.property(rows, (original) => {
       const shuffled = [...original].reverse()
@@ -15,7 +15,7 @@ test('the same rows in another order are the same bag, and another order', () =>
   )
 })
 
-test('a row taken away is found, also when an equal one remains', () => {
+test('a removed row is found even if an equal row remains', () => {
   fc.assert(
     fc.property(rows, fc.nat(), (original, at) => {
       fc.pre(original.length > 0)

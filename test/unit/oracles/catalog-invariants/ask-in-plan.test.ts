@@ -42,7 +42,7 @@ function asked(
 
 const target = { name: 'x', version: '', profile: 'lab', address: '', nodes: ['x'] }
 
-/** A history in which each step is answered by rows, those of the last ones being these. */
+/** Builds a history in which every step returns rows. `last` has the rows of the final steps. */
 function historyOf(plan: Plan, last: readonly (readonly Row[])[], checks?: readonly CheckRecord[]) {
   const records = plan.steps.map(({ session }, stepIndex): StepRecord => {
     const own = last[stepIndex - plan.steps.length + last.length] ?? []
@@ -62,7 +62,7 @@ function plansFor(...checks: readonly CheckRecord[]): readonly Plan[] {
   return catalogInvariants.askInPlan?.(evidence) ?? []
 }
 
-/** The verdict where the last steps are answered by these rows on each side. */
+/** Returns the verdict if the final steps return these rows on each side. */
 function judged(plan: Plan, subject: readonly Row[][], reference: readonly Row[][]) {
   const evidence: Evidence = {
     plan,
@@ -80,7 +80,7 @@ const questionsIn = (plan: Plan) =>
 
 const S5: Row = ['S5', '1', 'snapshot 1: 1 snapshots and 0 rows of changes']
 
-test('a broken rule is asked where it was seen, and nothing behind it is left', () => {
+test('a violated invariant becomes a query at the step that violated it, and later steps are dropped', () => {
   const plans = plansFor(asked('catalog', [2, 'a'], S5))
   expect(plans.map(questionsIn)).toEqual([['3 a S5']])
   const [plan = PLAN] = plans
@@ -101,7 +101,7 @@ test('a broken rule is asked where it was seen, and nothing behind it is left', 
   expect(catalogInvariants.askInPlan?.(evidence)).toEqual([])
 })
 
-test('whatever row the reference has, a case whose own statements break the rule shows nothing', () => {
+test('the verdict is inconclusive if the reference also violates the invariant, with any row', () => {
   const [plan = PLAN] = plansFor(asked('catalog', [2, 'a'], S5))
   const other: Row = ['S5', '0', 'another']
   expect(judged(plan, [[S5]], [[other]])).toMatchObject({
@@ -110,13 +110,13 @@ test('whatever row the reference has, a case whose own statements break the rule
   })
 })
 
-test('a broken rule is also asked after the commits since the last check', () => {
+test('a violated invariant is also queried after each commit since the last check', () => {
   const atEnd = asked('catalog', [END, 'b'], S5)
   expect(plansFor(atEnd).map(questionsIn)).toEqual([['4 b S5'], ['3 a S5']])
   expect(plansFor(asked('catalog', [2, 'a']), atEnd).map(questionsIn)).toEqual([['4 b S5']])
 })
 
-test('a version that shows something else is asked for twice, first without inlined tables', () => {
+test('a snapshot whose contents change is queried twice, at first without inlined tables', () => {
   const before: Row = ['shows', '1', '7 3 0.t']
   const after: Row = ['shows', '1', '7 4 0.t']
   const plans = plansFor(
@@ -139,7 +139,7 @@ test('a version that shows something else is asked for twice, first without inli
   expect(judged(plan, [[before], [], [before]], [[before], [], [before]]).kind).toBe('agree')
 })
 
-test('a rule of inlined tables is asked of them', () => {
+test('an invariant of inlined tables queries those tables', () => {
   const row: Row = ['I3', '9', 'a row of table 7 ends at 9']
   const [plan = PLAN] = plansFor(asked('inlined', [END, 'b'], row))
   expect(questionsIn(plan)).toEqual([`${END} b I3`])

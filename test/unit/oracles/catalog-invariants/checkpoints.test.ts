@@ -24,7 +24,7 @@ function places(one: Plan) {
   return checkpointsOf(one).between.map(({ after, session }) => `${after} ${session}`)
 }
 
-describe('what a statement does to a catalog', () => {
+describe('the catalog table that a statement writes', () => {
   test.each([
     [`SELECT MAX(snapshot_id) FROM ${M}ducklake_snapshot`, undefined],
     ['INSERT INTO "db"."main".ducklake_tag VALUES (1)', '"db"."main".ducklake_tag'],
@@ -48,7 +48,7 @@ describe('what a statement does to a catalog', () => {
 })
 
 describe('checkpoints', () => {
-  test('behind the end of a transaction that wrote, committed or not', () => {
+  test('are placed after a transaction that wrote, whether or not it committed', () => {
     const one = plan(
       say('BEGIN'),
       say(SNAPSHOT),
@@ -63,16 +63,16 @@ describe('checkpoints', () => {
     expect(places(one)).toEqual(['3 a', '6 a'])
   })
 
-  test('behind a text of several statements, and not behind each of single ones', () => {
+  test('are placed after a batch, but not after a single statement', () => {
     expect(places(plan(say(SNAPSHOT), say(`${SNAPSHOT};${SNAPSHOT};`)))).toEqual(['1 a'])
   })
 
-  test('a connection that was closed has no transaction', () => {
+  test('a closed connection has no open transaction', () => {
     const one = plan(say('BEGIN'), say(SNAPSHOT), { kind: 'close', session: 'a' }, say('COMMIT'))
     expect(places(one)).toEqual([])
   })
 
-  test('several catalogs at once, each by its name', () => {
+  test('several catalogs are tracked separately by name', () => {
     const other = SNAPSHOT.replace('schema:lake', 'schema:pond')
     const one = plan(say('BEGIN'), say(SNAPSHOT), say(other), say('COMMIT'))
     expect(checkpointsOf(one).atEnd.map(({ prefix }) => prefix)).toEqual([M, '"${schema:pond}".'])
@@ -92,7 +92,7 @@ describe('checkpoints', () => {
     expect(names(...made, say('COMMIT'), drop)).toEqual([])
   })
 
-  test('a catalog that is migrated has the tables of specification 1.1', () => {
+  test('a migrated catalog has the tables of specification 1.1', () => {
     const migration = say(`CREATE TABLE ${M}ducklake_view_column_tag(view_id BIGINT)`)
     const seen = (end: string) =>
       checkpointsOf(plan(say(SNAPSHOT), say('BEGIN'), migration, say(end))).atEnd.map(
@@ -102,7 +102,7 @@ describe('checkpoints', () => {
     expect(seen('COMMIT')).toEqual(['1.1'])
   })
 
-  test('only a DELETE from the snapshots themselves is an expiry', () => {
+  test('only a DELETE from ducklake_snapshot counts as an expiry', () => {
     const expired = (sql: string) =>
       checkpointsOf(plan(say(SNAPSHOT), say(sql))).atEnd.map(({ hasExpired }) => hasExpired)
     expect(expired(`DELETE FROM ${M}ducklake_snapshot WHERE snapshot_id = 1`)).toEqual([true])
@@ -110,12 +110,12 @@ describe('checkpoints', () => {
   })
 })
 
-describe('what is asked', () => {
-  test('nothing of a plan without a catalog', () => {
+describe('catalog checks', () => {
+  test('a plan without a catalog has no checks', () => {
     expect(checksOf(plan(say('CREATE TABLE t (a INT)'), say('COMMIT')), 10)).toEqual([])
   })
 
-  test('at the end every session, the writer once', () => {
+  test('the final checks run on each node, but only once on the node of the writer', () => {
     const steps = [say(SNAPSHOT), ...'bcd'.split('').map((session) => say('SELECT 1', { session }))]
     const sessions = [...'abcd'].map((name, index) => ({
       name,
@@ -132,7 +132,7 @@ describe('what is asked', () => {
     ])
   })
 
-  test('of many inlined tables a few at a time, each once', () => {
+  test('inlined tables are checked in small groups, each table once', () => {
     const names = Array.from({ length: 30 }, (_, n) => `ducklake_inlined_data_1_${n}`)
     const made = names.map((name) => say(`CREATE TABLE ${M}${name}(r BIGINT, b BIGINT, e BIGINT)`))
     const checks = checksOf(plan(say(SNAPSHOT), ...made), 0)
@@ -143,14 +143,14 @@ describe('what is asked', () => {
     expect(Math.max(...asked.map(({ length }) => length))).toBeLessThan(16)
   })
 
-  test('system columns are found by their places, whatever the client calls them', () => {
+  test('system columns are found by position, whatever the client names them', () => {
     const checks = checksOf(plan(say('BEGIN'), say(`${SNAPSHOT};${INLINED}`), say('COMMIT')), 10)
     const texts = checks.filter(({ label }) => label === 'inlined').map((one) => one.statement.sql)
     expect(texts).toHaveLength(2)
     for (const sql of texts) expect(sql).toMatch(/_data_3_2 r\(ge_id, ge_begin, ge_end\)/)
   })
 
-  test('as many places as are allowed, each with all that was written before', () => {
+  test('checkpoints are thinned to the limit, and each covers all writes since the previous one', () => {
     const { between } = checkpointsOf(
       plan(
         ...['tag', 'view', 'column', 'table'].flatMap((table) => [

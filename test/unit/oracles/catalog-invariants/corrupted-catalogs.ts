@@ -10,13 +10,13 @@ import type { DuckLakeVersion } from '../../../../src/index.js'
 import { CORRUPTIONS, type Corruption } from './corruptions.js'
 import { makeSoundCatalog, PREFIX } from './sound-catalog.js'
 
-/** An engine as these tests need it: gives the cells of the rows as text. */
+/** Runs a query and returns its cells as text. */
 export type Engine = (sql: string) => Promise<readonly (readonly (string | null)[])[]>
 
-/** A sound catalog breaks no invariant, and each way to break one is found by it. The engine is used once tests run. */
+/** Tests that a valid catalog violates no invariant and that each corruption is detected. `engine` is called when the tests run. */
 export function corruptedCatalogs(engine: () => Engine): void {
   describe.each<DuckLakeVersion>(['1.0', '1.1'])('a catalog of version %s', (spec) => {
-    // What both versions have is broken in one of them only, because every corruption costs a query.
+    // Invariants that both versions share are tested in only one, because every corruption costs a query.
     const isOwn = ([id]: Corruption) =>
       (INVARIANTS.find((one) => one.id === id)?.since ?? '1.0') === spec
     corruptedCatalog(engine, spec, CORRUPTIONS.filter(isOwn))
@@ -40,7 +40,7 @@ function corruptedCatalog(
     asked = [...CATALOG_INVARIANTS.filter(has), ...Object.values(inlined).flatMap(invariantsOf)]
   })
 
-  test('a sound catalog breaks none', async () => {
+  test('a valid catalog violates no invariant', async () => {
     expect(await engine()(buildInvariantQuery(asked, catalog))).toEqual([])
   })
 

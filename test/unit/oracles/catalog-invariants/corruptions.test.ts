@@ -22,7 +22,7 @@ corruptedCatalogs(() => async (sql) => {
   return reader.getRowsJson().map((row) => row.map((cell) => (cell === null ? null : String(cell))))
 })
 
-test('every invariant is broken in two ways at least', () => {
+test('every invariant has at least two corruptions', () => {
   expect(new Set(INVARIANTS.map(({ id }) => id)).size).toBe(INVARIANTS.length)
   const once = INVARIANTS.filter(
     ({ id }) => CORRUPTIONS.filter(([invariant]) => invariant === id).length < 2,

@@ -1,4 +1,4 @@
-/** A way to break one invariant of a sound catalog. `{M}` stands for what is before the names of its tables. */
+/** A statement that makes a valid catalog violate one invariant. `{M}` stands for the schema prefix of its tables. */
 export type Corruption = readonly [invariant: string, sql: string]
 
 const NEWEST = '(SELECT MAX(snapshot_id) FROM {M}ducklake_snapshot)'
@@ -15,7 +15,7 @@ const changes = (text: string) =>
 const scope = (key: string) =>
   `INSERT INTO {M}ducklake_metadata VALUES ('${key}', '1', 'table', 1), ('${key}', '2', 'table', 1)`
 
-/** Every invariant at least twice. */
+/** Contains at least two corruptions for every invariant. */
 export const CORRUPTIONS: readonly Corruption[] = [
   ['S1', again('snapshot')],
   ['S1', set('snapshot', 'snapshot_id = -1', 'snapshot_id = 1')],

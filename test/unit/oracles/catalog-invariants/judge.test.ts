@@ -45,11 +45,11 @@ function verdict(
 }
 
 describe('invariants', () => {
-  test('agree where every check comes back empty', () => {
+  test('the verdict agrees if every check returns no rows', () => {
     expect(verdict(quiet)).toEqual({ kind: 'agree', ignored: [] })
   })
 
-  test('a row on the subject alone is a mismatch that names all of it', () => {
+  test('a violation only on the subject is a mismatch with full details', () => {
     expect(
       verdict(broken(1, 'S5', '7', 'snapshot 7: 1 snapshots and 0 rows of changes')),
     ).toMatchInlineSnapshot(`
@@ -72,15 +72,17 @@ describe('invariants', () => {
       `)
   })
 
-  test('the first place decides', () => {
+  test('the earliest violation is reported', () => {
     const later = broken(2, 'V1', '9', 'x')
     const both = later.with(1, asked('catalog', 1, rows(['A1', '3', 'y'])))
     expect(verdict(both)).toMatchObject({ summary: expect.stringMatching(/^A1 .* step 2/) })
   })
 
-  test('what both sides break says something of the plan alone', () => {
+  test('a violation on both sides is inconclusive, because the case caused it', () => {
     const both = broken(1, 'S2', '7', 'gap')
-    const because = expect.stringContaining('the case itself makes the catalog inconsistent: both sides violate S2')
+    const because = expect.stringContaining(
+      'the case itself makes the catalog inconsistent: both sides violate S2',
+    )
     expect(verdict(both, both)).toMatchObject({ kind: 'inconclusive', because })
     const more = both.with(2, asked('catalog', 2, rows(['S2', '7', 'gap'], ['V3', '8', 'name'])))
     expect(verdict(more, both)).toMatchObject({
@@ -89,12 +91,15 @@ describe('invariants', () => {
     })
   })
 
-  test('what the client itself is known to break is told where both sides break it, and a finding where one does', () => {
+  test('a known DuckLake client bug is ignored if both sides have it, and a mismatch if only the subject does', () => {
     const both = broken(1, 'N5', '7', 'column 1')
     expect(verdict(both, both)).toMatchObject({
       kind: 'agree',
       ignored: [
-        { what: 'a violation of N5', because: expect.stringMatching(/DuckLake client causes this violation/) },
+        {
+          what: 'a violation of N5',
+          because: expect.stringMatching(/DuckLake client causes this violation/),
+        },
       ],
     })
     expect(verdict(both)).toMatchObject({ kind: 'mismatch' })
@@ -105,7 +110,7 @@ describe('invariants', () => {
     })
   })
 
-  test('a soft one is told and no finding', () => {
+  test('a soft violation is listed as ignored and is not a mismatch', () => {
     const soft = verdict(broken(1, 'R6', '7', 'delete file 3'))
     expect(soft).toMatchObject({ kind: 'agree', ignored: [{ what: 'a violation of R6' }] })
   })
@@ -124,7 +129,7 @@ describe('invariants', () => {
     })
   })
 
-  test('behind a step that failed on the subject alone nothing is said', () => {
+  test('a violation is inconclusive after a step that failed only on the subject', () => {
     const fail = (evidence: Evidence): Evidence => {
       const [first, ...others] = evidence.subject.records
       const records = first ? [{ ...first, outcomes: [failed('0A000')] }, ...others] : []
@@ -138,7 +143,7 @@ describe('invariants', () => {
     expect(verdict(quiet, quiet, fail)).toMatchObject({ kind: 'agree' })
   })
 
-  test('a table that is missing on the subject alone is a mismatch; on both it is not evaluated', () => {
+  test('a missing table is a mismatch on the subject alone, and is ignored on both sides', () => {
     const missing: Outcome = { kind: 'error', errorClass: 'catalog', message: 'no table t' }
     const gone = quiet.with(1, asked('catalog', 1, missing))
     expect(verdict(gone)).toMatchObject({ kind: 'mismatch', subject: 'no table t' })
@@ -148,12 +153,12 @@ describe('invariants', () => {
     })
   })
 
-  test('of a subject that answers no check nothing is known', () => {
+  test('the verdict is inconclusive if every check fails on the subject', () => {
     const silent = quiet.map(({ check }) => asked(check.label, check.after, failed('42601')))
     expect(verdict(silent)).toMatchObject({ kind: 'inconclusive' })
   })
 
-  test('places that were not asked about are told', () => {
+  test('unchecked commits are listed as ignored', () => {
     expect(verdict(quiet.slice(2))).toMatchObject({
       kind: 'agree',
       ignored: [{ what: 'the catalog after some commits' }],
@@ -161,32 +166,40 @@ describe('invariants', () => {
   })
 })
 
-describe('what versions show', () => {
+describe('snapshot contents over time', () => {
   const version = (after: number, ...all: readonly (readonly [string, string, string])[]) =>
     asked('versions', after, rows(...all))
   const first = version(0, ['counters', '4', '1 2 3'], ['shows', '4', '1 10 0.t'])
 
   test.each([
-    ['the same', version(1, ['counters', '4', '1 2 3'], ['shows', '4', '1 10 0.t']), undefined],
     [
-      'another version',
+      'the same contents',
+      version(1, ['counters', '4', '1 2 3'], ['shows', '4', '1 10 0.t']),
+      undefined,
+    ],
+    [
+      'a different snapshot',
       version(1, ['counters', '5', '9 9 9'], ['shows', '5', '1 8 0.u']),
       undefined,
     ],
     [
-      'rows that nobody knows',
+      'an unknown row count',
       version(1, ['counters', '4', '1 2 3'], ['shows', '4', '1 ? 0.t']),
       undefined,
     ],
-    ['other rows', version(1, ['counters', '4', '1 2 3'], ['shows', '4', '1 9 0.t']), /^B1 .*/],
     [
-      'another name',
+      'a different row count',
+      version(1, ['counters', '4', '1 2 3'], ['shows', '4', '1 9 0.t']),
+      /^B1 .*/,
+    ],
+    [
+      'a different table name',
       version(1, ['counters', '4', '1 2 3'], ['shows', '4', '1 10 0.u v']),
       /^B1 .*/,
     ],
-    ['a table less', version(1, ['counters', '4', '1 2 3']), /^B1 .*/],
+    ['a missing table', version(1, ['counters', '4', '1 2 3']), /^B1 .*/],
     [
-      'other counters',
+      'different counters',
       version(1, ['counters', '4', '1 2 9'], ['shows', '4', '1 10 0.t']),
       /^B2 .*/,
     ],

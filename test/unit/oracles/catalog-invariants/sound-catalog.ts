@@ -26,12 +26,12 @@ import {
 } from '../../../../workloads/ducklake-metadata/operations/inlined.js'
 import { setPartition, setSort } from '../../../../workloads/ducklake-metadata/operations/layout.js'
 
-/** What stands before the names of the catalog's tables. */
+/** The schema prefix of the catalog's tables. */
 export const PREFIX = 'lake.'
 
 type Wanted = readonly [make: OperationMaker, target: number, value: number, flag: boolean]
 
-/** What a client does to the catalog, one commit each. */
+/** The client operations that build the catalog, one per commit. */
 const COMMITS: readonly Wanted[] = [
   [createSchema, 0, 0, false],
   [createTable, 0, 0, true],
@@ -56,7 +56,7 @@ const COMMITS: readonly Wanted[] = [
   [alterView, 0, 1, true],
 ]
 
-/** What only files from outside and compactions leave, written by hand. */
+/** Inserts the rows that only external files and compactions would create. */
 const BY_HAND = `
 INSERT INTO lake.ducklake_column_mapping SELECT next_file_id - 1, f.table_id, 'map_by_name'
 FROM lake.ducklake_data_file f, lake.ducklake_snapshot ORDER BY snapshot_id DESC, data_file_id LIMIT 1;
@@ -70,7 +70,7 @@ FROM lake.ducklake_snapshot ORDER BY snapshot_id DESC LIMIT 1;
 UPDATE lake.ducklake_data_file SET partial_max = begin_snapshot
 WHERE data_file_id = (SELECT MAX(data_file_id) FROM lake.ducklake_data_file)`
 
-/** Makes a sound catalog in which every invariant has something to hold for; without primary keys, so that it can break. */
+/** Creates a valid catalog with data for every invariant. It has no primary keys, so that tests can corrupt it. */
 export async function makeSoundCatalog(
   send: (sql: string) => Promise<unknown>,
   spec: DuckLakeVersion,
@@ -88,7 +88,7 @@ export async function makeSoundCatalog(
     await run(statements.map(({ sql }) => `${sql};`).join('\n'))
     catalog = after
   }
-  // Ids for what is written by hand.
+  // Reserve ids for the rows in BY_HAND.
   await run(
     `UPDATE lake.ducklake_snapshot SET next_file_id = next_file_id + 2 WHERE snapshot_id = ${catalog.snapshotId}`,
   )

@@ -24,7 +24,7 @@ function judge(lines: readonly Line[], profile = lab) {
     : verdict.kind
 }
 
-/** Two writers of snapshot 1, who both have written before either commits. */
+/** Two sessions that both write snapshot 1 before either commits. */
 const RACE: readonly Line[] = [
   ['a', BEGIN],
   ['a', LATEST, newest(0)],
@@ -37,11 +37,11 @@ const RACE: readonly Line[] = [
 
 const MISSING: Outcome = { kind: 'error', errorClass: 'catalog', message: 'no table' }
 
-describe('a history as it should be', () => {
+describe('valid histories', () => {
   test.each<readonly [string, readonly Line[]]>([
     ['a race that is lost at COMMIT', [...RACE, ['b', 'COMMIT', refused()]]],
     [
-      'and tried again with the next id',
+      'a lost race that is retried with the next id',
       [
         ...RACE,
         ['b', 'COMMIT', refused('40001', 'could not serialize access: CONFLICT')],
@@ -75,7 +75,7 @@ describe('a history as it should be', () => {
       ],
     ],
     [
-      'an id that was rolled back is given again',
+      'a rolled-back id that is reused',
       [
         ['a', BEGIN],
         ['a', batch(1)],
@@ -87,11 +87,11 @@ describe('a history as it should be', () => {
       ],
     ],
     [
-      "a race that is lost to a migration, in DuckDB's own words",
+      "a race that is lost to a migration, with DuckDB's error message",
       [...RACE, ['b', 'COMMIT', refused('40001', 'another transaction has altered this table')]],
     ],
     [
-      'a write that meets an earlier, aborted transaction has lost no race',
+      'a write that fails in an aborted transaction, which is not a lost race',
       [
         ['a', BEGIN],
         ['a', batch(1)],
@@ -100,7 +100,7 @@ describe('a history as it should be', () => {
       ],
     ],
     [
-      'an error that is no race has no words for it',
+      'an error that is not a lost race and has no retry keyword',
       [
         ['a', BEGIN],
         ['a', batch(1), refused('22P02', 'no number'), 'E'],
@@ -109,7 +109,7 @@ describe('a history as it should be', () => {
       ],
     ],
     [
-      'a commit whose answer was lost may have happened',
+      'a commit without a response that was applied',
       [
         ['a', BEGIN],
         ['a', batch(1)],
@@ -118,7 +118,7 @@ describe('a history as it should be', () => {
       ],
     ],
     [
-      'or not',
+      'a commit without a response that was not applied',
       [
         ['a', BEGIN],
         ['a', batch(1)],
@@ -127,7 +127,7 @@ describe('a history as it should be', () => {
       ],
     ],
     [
-      'a catalog that is made anew begins again',
+      'a recreated catalog that reuses snapshot ids',
       [
         ['a', batch(1), undefined, 'I'],
         ['a', 'DROP TABLE "m".ducklake_snapshot', undefined, 'I'],
@@ -136,13 +136,13 @@ describe('a history as it should be', () => {
         ['a', LATEST, newest(1), 'I'],
       ],
     ],
-    ['nothing about a catalog', [['a', 'SELECT 1']]],
+    ['statements that do not use a catalog', [['a', 'SELECT 1']]],
   ])('%s', (_, lines) => {
     expect(judge(lines)).toBe('agree')
   })
 })
 
-describe('what a client cannot live with', () => {
+describe('histories that break a DuckLake client', () => {
   test.each<readonly [string, readonly Line[], RegExp]>([
     ['two winners', [...RACE, ['b', 'COMMIT']], /^outcome at 7: two commits of snapshot 1/],
     [
@@ -151,17 +151,17 @@ describe('what a client cannot live with', () => {
       /^outcome at 7: no commit of snapshot 1 succeeded/,
     ],
     [
-      'no word for the loser',
+      'a conflict error without a retry keyword',
       [...RACE, ['b', 'COMMIT', refused('23505', 'doppelter Schlüsselwert')]],
       /^error-class at 7: .*none of the words that make a DuckLake client retry, so the commit fails/,
     ],
     [
-      'another SQLSTATE',
+      'a conflict error with the wrong SQLSTATE',
       [...RACE, ['b', 'COMMIT', refused('XX000')]],
       /^error-class at 7: .*SQLSTATE XX000/,
     ],
     [
-      'a snapshot that moves',
+      'a snapshot that changes within a transaction',
       [
         ['a', BEGIN],
         ['a', LATEST, newest(0)],
@@ -194,7 +194,7 @@ describe('what a client cannot live with', () => {
       /^value at 3: uncommitted snapshot 1 is visible/,
     ],
     [
-      'an acknowledged commit that is not there',
+      'an acknowledged commit that is missing',
       [...RACE, ['c', LATEST, newest(0), 'I']],
       /^value at 7: snapshot 1 was acknowledged but is missing/,
     ],
@@ -204,7 +204,7 @@ describe('what a client cannot live with', () => {
       /^row-count at 0: .*multiple snapshots/,
     ],
     [
-      'a hollow commit',
+      'a failed transaction that is reported as committed',
       [
         ['a', BEGIN],
         ['a', batch(1), refused(), 'E'],
@@ -213,7 +213,7 @@ describe('what a client cannot live with', () => {
       /^tag at 2: .*believes that it committed/,
     ],
     [
-      'a COPY that is refused',
+      'a rejected COPY',
       [['a', 'COPY "m".ducklake_table TO STDOUT', refused('0A000', 'no COPY'), 'I']],
       /^outcome at 0: the endpoint refuses COPY/,
     ],
@@ -221,12 +221,12 @@ describe('what a client cannot live with', () => {
     expect(judge(lines)).toMatch(found)
   })
 
-  test('a commit is missed at once only where reads are linearizable', () => {
+  test('a commit must be visible immediately only if reads are linearizable', () => {
     const lines: readonly Line[] = [...RACE, ['c', LATEST, newest(0), 'I']]
     expect(judge(lines, { ...lab, reads: 'local' })).toBe('agree')
   })
 
-  test('a commit that its own endpoint warns about is told, and is no promise', () => {
+  test('a commit that is acknowledged with a warning may be lost, and is listed as ignored', () => {
     const lines: readonly Line[] = [...RACE, ['c', LATEST, newest(0), 'I']]
     const { plan, reference, subject } = evidenceOf(lines)
     const warning = { severity: 'WARNING', sqlstate: '01000', message: 'canceling wait' }
@@ -239,13 +239,15 @@ describe('what a client cannot live with', () => {
       ignored: [
         {
           what: 'a COMMIT that was acknowledged with a warning (01000: canceling wait)',
-          because: expect.stringMatching(/the commit may be lost, and a DuckLake client ignores warnings$/),
+          because: expect.stringMatching(
+            /the commit may be lost, and a DuckLake client ignores warnings$/,
+          ),
         },
       ],
     })
   })
 
-  test('the probe of a missing table, by what the profile says', () => {
+  test('the profile decides whether querying a missing table may abort the transaction', () => {
     const probe = (status: 'T' | 'E'): readonly Line[] => [
       ['a', BEGIN],
       ['a', 'SELECT NULL FROM "m".ducklake_metadata LIMIT 1', refused('42P01', 'no table'), status],
@@ -258,7 +260,7 @@ describe('what a client cannot live with', () => {
     expect(judge(probe('T'), postgres)).toMatch(/^status at 1: .*begins anew for nothing/)
   })
 
-  test('nothing is concluded from a status that is told wrongly from the start', () => {
+  test('a status that is wrong from BEGIN onward is not reported', () => {
     const lines: readonly Line[] = [
       ['a', BEGIN, DONE, 'I'],
       ['a', 'SELECT NULL FROM "m".ducklake_metadata LIMIT 1', MISSING, 'I'],
@@ -268,7 +270,7 @@ describe('what a client cannot live with', () => {
   })
 })
 
-test('an id that is no number is left to the oracles that compare values', () => {
+test('a non-numeric snapshot id is left to the oracles that compare values', () => {
   const type = { kind: 'pg', oid: 20, modifier: -1 } as const
   const bytes: Outcome = {
     kind: 'rows',
@@ -278,7 +280,7 @@ test('an id that is no number is left to the oracles that compare values', () =>
   expect(judge([['a', LATEST, bytes, 'I']])).toBe('agree')
 })
 
-test('where nobody commits a snapshot or reads the newest, there is nothing to judge', () => {
+test('the oracle applies only if a session commits a snapshot or reads the newest one', () => {
   const applies = (lines: readonly Line[]) => commitProtocol.appliesTo?.(evidenceOf(lines), lab)
   expect(applies([])).toBe(false)
   expect(
@@ -292,7 +294,7 @@ test('where nobody commits a snapshot or reads the newest, there is nothing to j
   expect(applies(RACE)).toBe(true)
 })
 
-test('the error of a lost race is the first one, and not that of the COMMIT after it', () => {
+test('a lost race is judged by its first error, not by the error of the following COMMIT', () => {
   const lost = (first: Outcome) =>
     judge([
       ['a', BEGIN],
@@ -337,7 +339,7 @@ test.each([
   expect(judge(lines)).toContain(verdict)
 })
 
-test('a probe whose answer breaks off says nothing of its transaction', () => {
+test('an incomplete response to a missing-table query says nothing about the transaction status', () => {
   const probe = 'SELECT NULL FROM "m".ducklake_inlined_delete_1 LIMIT 1'
   expect(
     judge([

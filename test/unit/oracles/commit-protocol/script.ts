@@ -3,7 +3,7 @@ import type { Outcome, TransactionStatus } from '../../../../src/model/outcome.j
 import type { Plan, Step } from '../../../../src/model/plan.js'
 import { statement } from '../../../../src/model/statement.js'
 
-/** A line of a script: who says what, and what the subject answers. */
+/** One line of a script: a session, its statement and the subject's response. */
 export type Line = readonly [
   session: string,
   sql: string,
@@ -25,7 +25,7 @@ export const COMMITTED: Outcome = { kind: 'done', affected: undefined, tag: 'COM
 export const ROLLED_BACK: Outcome = { kind: 'done', affected: undefined, tag: 'ROLLBACK' }
 export const LOST: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: 'gone' }
 
-/** The newest snapshots, as many rows as ids. */
+/** Builds the result of the newest-snapshot query, with one row per id. */
 export function newest(...ids: readonly number[]): Outcome {
   return {
     kind: 'rows',
@@ -41,7 +41,7 @@ export function refused(
   return { kind: 'error', errorClass: 'constraint', sqlstate, message }
 }
 
-/** The evidence of a script; without an answer a statement succeeds. The reference has the same answers. */
+/** Builds the evidence of a script, with the same results on both sides. A line without a response succeeds. */
 export function evidenceOf(lines: readonly Line[]): Evidence {
   const steps = lines.map(
     ([session, sql]): Step => ({ kind: 'statement', session, statement: statement(sql) }),

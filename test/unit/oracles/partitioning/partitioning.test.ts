@@ -28,7 +28,7 @@ const wrongParts: Lie = (sql, outcome) =>
     ? { ...outcome, rows: [['3', '1', '2', '1', '1']] }
     : undefined
 
-test('the parts of a query are all its rows on DuckDB', async () => {
+test('the partitions of a query add up to all of its rows on DuckDB', async () => {
   const text = `${ROWS}SELECT a FROM t WHERE a < b OR b IS NULL;\nWITH c AS (FROM t) SELECT * FROM c, t WHERE c.a = t.b GROUP BY ALL;`
   const { trial } = await judged(text)
   expect(trial.evidence.subject.checks).toHaveLength(2)
@@ -39,7 +39,7 @@ test('the parts of a query are all its rows on DuckDB', async () => {
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree'])
 })
 
-test('where they are not, the case ends with a statement that shows it', async () => {
+test('if the partitions do not add up, the case ends with a statement that reproduces it', async () => {
   const { trial, sides } = await judged(`${ROWS}SELECT a FROM t WHERE a < b;`, wrongParts)
   expect(mismatchOf(trial)?.mismatch.summary).toBe(
     'the condition of a query is true for 1, false for 2 and NULL for 1 of 3 rows',
@@ -51,7 +51,7 @@ test('where they are not, the case ends with a statement that shows it', async (
   expect(mismatchOf(again)?.mismatch).toMatchObject({ mismatch: 'invariant', stepIndex: 2 })
 })
 
-test('the reference is asked only where the subject contradicts itself, and then decides', async () => {
+test('the reference is queried only if the subject contradicts itself, and then decides the verdict', async () => {
   const query = `${ROWS}SELECT a FROM t WHERE a < b;`
   const { trial } = await judged(query)
   expect(trial.evidence.reference.checks ?? []).toEqual([])

@@ -71,7 +71,7 @@ const STATEMENTS = [
   'COPY t (k, v) FROM STDIN;\n7\t\\N\n8\tx\n\\.\nSELECT 1',
 ]
 
-test.each(STATEMENTS)('the model answers as DuckDB does: %s', async (sql) => {
+test.each(STATEMENTS)('the model predicts the result of DuckDB: %s', async (sql) => {
   const { mismatch, predictions } = await ofText(`${TABLES}${sql};${READ}`)
   expect(unpredicted(predictions)).toEqual([])
   expect(mismatch).toBeUndefined()
@@ -112,13 +112,13 @@ test.each([
   'SELECT count(*) FROM t',
   'SELECT * FROM t NATURAL JOIN s',
   'WITH c AS (FROM s) SELECT t.v, c.q FROM t JOIN c USING (k) ORDER BY ALL LIMIT 1',
-])('the model answers a query as DuckDB does: %s', async (sql) => {
+])('the model predicts the rows of a query on DuckDB: %s', async (sql) => {
   const { mismatch, predictions } = await ofText(`${TABLES}${sql}`)
   expect(predictions.at(-1)?.kind).toBe('predicted')
   expect(mismatch).toBeUndefined()
 })
 
-test('of a table with many rows, only a plain read is predicted', async () => {
+test('only plain reads of a large table are predicted', async () => {
   const { predictions } = await ofText(`CREATE TABLE t (i INTEGER);
 INSERT INTO t SELECT * FROM range(600);
 SELECT i FROM t ORDER BY i;
@@ -147,7 +147,7 @@ ROLLBACK;${READ}`)
   expect(mismatch).toBeUndefined()
 })
 
-test('what the model does not understand is counted, and the rows are learned from the next read', async () => {
+test('an unsupported statement is counted, and the model learns the rows from the next read', async () => {
   const { mismatch, predictions } = await ofText(`${TABLES}
 INSERT INTO t (k) VALUES ((random() * 0)::INTEGER + 9);
 UPDATE t SET q = 1;${READ}
@@ -160,7 +160,7 @@ UPDATE t SET q = 2;${READ}`)
   ])
 })
 
-test('nothing is predicted once a session may mean other tables', async () => {
+test('nothing is predicted after a session changes its search path', async () => {
   const { mismatch, predictions } = await ofText(`${TABLES}CREATE SCHEMA \${schema:x};
 USE \${schema:x};
 CREATE TABLE t (k INTEGER);
@@ -200,13 +200,13 @@ test.each<readonly [string, string, Lie]>([
     "INSERT INTO t VALUES (1, 'twice', 1)",
     (_, one) => (one.kind === 'error' ? { kind: 'done', affected: 1 } : undefined),
   ],
-])('a wrong answer is found without a reference: %s', async (kind, sql, lie) => {
+])('a wrong result is found without a reference: %s', async (kind, sql, lie) => {
   const { mismatch } = await ofText(`${TABLES}${sql};${READ}`, lie)
   expect(mismatch?.mismatch).toBe(kind)
   expect(mismatch?.summary).not.toContain('reference')
 })
 
-test('of a broken protocol the model says what it expects', async () => {
+test('the model reports a protocol violation with the expected behavior', async () => {
   const broken: Outcome = { kind: 'violation', what: 'a message has no place here', hex: '43' }
   const lie: Lie = (sql) => (sql.includes('random') ? broken : undefined)
   const { mismatch } = await ofText(`${TABLES}SELECT random();`, lie)
@@ -218,10 +218,10 @@ const CASES = 12
 const SHARE_MIN = 0.9
 
 test.each([
-  ['an endpoint that knows everything', () => true],
+  ['a server with every capability', () => true],
   ['PostgreSQL', postgres.capabilities.has.bind(postgres.capabilities)],
 ])(
-  'nine of ten changes that typed-mutations makes are predicted, and rightly: %s',
+  'the model correctly predicts over nine in ten writes of typed-mutations: %s',
   async (_, supports) => {
     const context = { supports, maxSteps: 80 }
     const writes: Prediction[] = []

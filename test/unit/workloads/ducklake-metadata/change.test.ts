@@ -14,7 +14,7 @@ const byId = (
 
 const KINDS = [...CHANGES_BY_ID, 'deleted_from_table'] as const
 
-/** The client's matrix as the reference has it: my change, and the others' that end my attempts. */
+/** The client's conflict matrix: for each change, the concurrent changes that abort its commit. */
 const MATRIX: Readonly<Record<(typeof KINDS)[number], string>> = {
   dropped_schema: 'dropped_schema',
   dropped_table: 'dropped_table',
@@ -43,7 +43,7 @@ describe('matrix of conflicts: one table', () => {
     expect(ends.sort()).toEqual(theirs.split(' ').sort())
   })
 
-  test('in a lake of 1.1, ALTER VIEW gives up on DROP VIEW, too, and nothing else has changed', () => {
+  test('version 1.1 only adds a conflict between ALTER VIEW and DROP VIEW', () => {
     const more = KINDS.flatMap((mine) =>
       KINDS.filter((theirs) => {
         const [own, other] = [[byId(mine)], [byId(theirs)]]
@@ -53,7 +53,7 @@ describe('matrix of conflicts: one table', () => {
     expect(more).toEqual(['altered_view on dropped_view'])
   })
 
-  test('what happened to another table is no conflict', () => {
+  test('changes to different tables do not conflict', () => {
     for (const mine of KINDS)
       for (const theirs of KINDS)
         expect(abortsOnConflict([byId(mine, 7)], [byId(theirs, 8)])).toBe(false)
@@ -91,20 +91,20 @@ describe('matrix of conflicts: names', () => {
     ])
   })
 
-  test('the same name in another schema is another object', () => {
+  test('the same name in a different schema does not conflict', () => {
     expect(
       abortsOnConflict([made('created_table', 'x')], [made('created_table', 'x', 'other')]),
     ).toBe(false)
   })
 
-  test('a schema that was dropped takes no new objects; nobody drops one that got a table', () => {
+  test('dropping a schema conflicts with creating objects in it', () => {
     const dropped: SnapshotChange = { kind: 'dropped_schema', id: 3, name: 's' }
     for (const kind of CREATIONS) expect(abortsOnConflict([made(kind, 'x')], [dropped])).toBe(true)
     const ends = CREATIONS.filter((kind) => abortsOnConflict([dropped], [made(kind, 'x')]))
     expect(ends).toEqual(['created_table', 'created_view'])
   })
 
-  test('two schemas of one name, whatever its case', () => {
+  test('two schemas with the same name conflict, ignoring case', () => {
     const schema = (name: string): SnapshotChange => ({ kind: 'created_schema', name })
     expect(abortsOnConflict([schema('a')], [schema('A')])).toBe(true)
     expect(abortsOnConflict([schema('a')], [schema('b')])).toBe(false)
@@ -112,7 +112,7 @@ describe('matrix of conflicts: names', () => {
   })
 })
 
-test('a change as the client writes it', () => {
+test('a change is printed in the format of the client', () => {
   expect(printChange(byId('merge_adjacent'))).toBe('merge_adjacent:7')
   expect(
     printChange({ kind: 'created_table_macro', schemaId: 1, schema: 'a"b', name: 'x,y' }),

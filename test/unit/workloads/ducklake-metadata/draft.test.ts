@@ -9,7 +9,7 @@ const IDLE: Operation = {
   write: () => undefined,
 }
 
-test('a commit that has nothing to report says NULL, as the client does, and no empty text', () => {
+test('a commit without changes stores NULL, like the client, and not an empty string', () => {
   const { statements, changes } = buildCommit(IDLE, createdCatalog(), 7)
   expect(changes).toEqual([])
   expect(statements.at(-1)?.sql).toContain('ducklake_snapshot_changes VALUES (1, NULL,')

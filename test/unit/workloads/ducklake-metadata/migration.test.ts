@@ -33,7 +33,7 @@ async function lakeOf(texts: readonly string[]) {
   }
 }
 
-test('a lake of 1.0 has after its migration the tables and columns of a new one of 1.1, in their order', async () => {
+test('a migrated 1.0 lake has the same tables and column order as a new 1.1 lake', async () => {
   const born = createdCatalog()
   const pick = { target: 0, value: 0, flag: false }
   const migration = migrate(born, pick)
@@ -47,7 +47,7 @@ test('a lake of 1.0 has after its migration the tables and columns of a new one 
   expect(migrate(after, pick)).toBeUndefined()
 })
 
-test('a lake of 0.1 has after its migration the tables and columns of a new one, in their order', async () => {
+test('a migrated 0.1 lake has the same tables and column order as a new lake', async () => {
   const born = await lakeOf([creationText()])
   const old = await lakeOf([oldestCreationText()])
   const migrated = await lakeOf([

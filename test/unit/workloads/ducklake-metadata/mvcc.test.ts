@@ -60,7 +60,7 @@ test('a batch after another commit fails at its first statement, one before it a
   expect(isTaken(world, takeSnapshot(world, 'b'))).toBe(false)
 })
 
-test('two that end the same row meet at the statement, until the first is rolled back', () => {
+test('two commits that end the same row conflict at that statement, until the first is rolled back', () => {
   const first = buildCommit(make(dropTable, table), table, 1)
   const second = buildCommit(make(dropTable, table), table, 2)
   const view = takeSnapshot(createMvccState(table), 'b')
@@ -69,7 +69,7 @@ test('two that end the same row meet at the statement, until the first is rolled
   expect(predictBatchFailure(release(world, 'a'), view, second)).toBeUndefined()
 })
 
-test('an update and a deletion of one row do not meet, two deletions do', () => {
+test('an update and a delete of one row do not conflict, but two deletes do', () => {
   const row: MetadataRow = { id: 1 }
   const update: RowEffect = { kind: 'update', table: 't', pairs: [[row, { id: 2 }]] }
   const remove: RowEffect = { kind: 'delete', table: 't', rows: [row] }
@@ -80,7 +80,7 @@ test('an update and a deletion of one row do not meet, two deletions do', () => 
   expect(isConflicting(world, takeSnapshot(world, 'a'), [remove])).toBe(false)
 })
 
-test('a flush takes the rows of its snapshot out of the catalog before its commit, and once more in it', () => {
+test('a flush deletes the inlined rows before its commit, and again within it', () => {
   const full = after(table, inlinedInsert, inlinedDelete)
   const { prelude, commit } = firstAttempt(make(flushInlined, full), full, 5)
   const isDeletion = (sql: string) => sql.includes('DELETE FROM {M}.ducklake_inlined_data_')

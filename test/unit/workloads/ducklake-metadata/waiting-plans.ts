@@ -18,7 +18,7 @@ import { commitScene } from '../../../../workloads/ducklake-metadata/scenes.js'
 
 const wanted = (make: OperationMaker) => ({ make, pick: { target: 0, value: 0, flag: false } })
 
-/** `0` is a turn of the first writer that can go on, `1` one of the second. */
+/** In `turns`, `0` lets the first runnable writer take a step, and `1` the second. */
 function racing(first: OperationMaker, second: OperationMaker, turns: readonly number[]): Plan {
   const race = planRaceAction({
     ...{ wanted: [wanted(first), wanted(second)], turns, style: 'batch' },
@@ -35,10 +35,10 @@ function racing(first: OperationMaker, second: OperationMaker, turns: readonly n
   return inPostgres(plan, 'copy-binary')
 }
 
-/** Everybody begins and reads; then one goes on, and the other meets what that one holds. */
+/** Both writers begin and read. Then one continues, and the other blocks on its locks. */
 const BOTH_READ = [0, 1, 0, 1]
 
-/** Races in which one waits for the other, by what for. */
+/** Races in which one writer waits for the other, named by what it waits for. */
 export const WAITING: readonly (readonly [string, Plan])[] = [
   ['a batch for the key of a snapshot', racing(insertFiles, insertFiles, [...BOTH_READ, 0, 1])],
   ['a flush for the rows of a flush', racing(flushInlined, flushInlined, [...BOTH_READ, 0, 1])],

@@ -17,7 +17,7 @@ function around(steps: readonly Step[]): readonly string[] {
   })
 }
 
-test.each(WAITING)('%s: sent before the COMMIT, answered after it', (what, { steps }) => {
+test.each(WAITING)('%s: is sent before the COMMIT and completes after it', (what, { steps }) => {
   const isKey = what.includes('key')
   expect(around(steps)).toEqual([
     'a COMMIT',
@@ -26,10 +26,13 @@ test.each(WAITING)('%s: sent before the COMMIT, answered after it', (what, { ste
   ])
 })
 
-test.each(WAITING)('%s: DuckDB, where nobody waits, answers as is foreseen', async (_, plan) => {
-  const answers = await runPlan(plan)
-  const surprises = answers.filter(
-    ({ statement, error }) => (statement.expect ?? 'ok') !== (error ?? 'ok'),
-  )
-  expect(surprises.map(({ statement, message }) => [statement.sql, message])).toEqual([])
-})
+test.each(WAITING)(
+  '%s: DuckDB, which never blocks, returns the expected outcomes',
+  async (_, plan) => {
+    const answers = await runPlan(plan)
+    const surprises = answers.filter(
+      ({ statement, error }) => (statement.expect ?? 'ok') !== (error ?? 'ok'),
+    )
+    expect(surprises.map(({ statement, message }) => [statement.sql, message])).toEqual([])
+  },
+)
