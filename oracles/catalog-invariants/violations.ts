@@ -60,7 +60,7 @@ function toUnansweredCheck(record: CheckRecord): UnansweredCheck | undefined {
 function explainMissingRows(outcome: Outcome): string {
   switch (outcome.kind) {
     case 'error':
-      return `it failed with a ${outcome.errorClass} error`
+      return `it failed with an error of class ${outcome.errorClass}`
     case 'unknown':
       return `it got no response: ${outcome.reason}`
     default:

@@ -39,8 +39,8 @@ function probes(
   const [first] = failed.filter(({ isTransactionAlive }) => isTransactionAlive !== isDue)
   if (!first) return []
   const contract = isDue
-    ? 'a DuckLake client that knows it as a DuckDB catalog goes on in the same transaction, where every statement now fails'
-    : 'a DuckLake client that knows it as a PostgreSQL catalog begins anew for nothing'
+    ? 'a DuckLake client that treats it as a DuckDB catalog continues in the same transaction, where every statement now fails'
+    : 'a DuckLake client that treats it as a PostgreSQL catalog restarts its transaction needlessly'
   return [
     {
       kind: 'mismatch',
@@ -65,7 +65,7 @@ function copies({ copies: refused }: CommitProtocolTrace): readonly Mismatch[] {
       code: 'copy-rejected',
       stepIndex: first.stepIndex,
       summary:
-        'the endpoint refuses COPY: a DuckLake client reads every metadata table by COPY ... TO STDOUT and cannot attach, ' +
+        'the server rejects COPY: a DuckLake client reads every metadata table by COPY ... TO STDOUT and cannot attach, ' +
         'unless its user sets pg_use_text_protocol',
       reference: 'the rows of the table',
       subject: describeOutcome(first.failure),

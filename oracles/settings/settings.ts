@@ -72,7 +72,7 @@ function difference(
   const asked = rows === 'ties' ? (isCut ? 'count' : 'bag') : rows === 'columns' ? 'none' : rows
   const { firstDifference: found } = compareRowsOf(first, other, { rows: asked, columns })
   if (!found) return undefined
-  const what = found.mismatch === 'value' ? 'other values' : `another ${found.mismatch}`
+  const what = found.mismatch === 'value' ? 'different values' : `a different ${found.mismatch}`
   const summary = `a query has ${what} under other settings (${name})`
   const facts = { variant: name, detail: found.mismatch }
   return {

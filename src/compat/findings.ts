@@ -31,7 +31,7 @@ export function hasOccurrenceCount(observed: string): boolean {
 
 /** Whether a stored incident says that a workload, oracle or case was skipped. */
 export function isAboutSkipping(detail: string): boolean {
-  return /\b(?:left|leaves) out\b/.test(detail)
+  return /\b(?:left out|leaves out|skips|(?:is|are) skipped)\b/.test(detail)
 }
 
 /** Generalizes the stored reason of a contract difference, so that it is the same for every column. */

@@ -128,7 +128,7 @@ function listFailedRemovals(search: Search, options: ReduceOptions): readonly Fa
   for (const { what, plan } of listFinalCandidates(search.plan, options)) {
     const answer = search.answerTo(plan)
     if (!answer || answer.fails) continue
-    const instead = answer.instead ?? 'it does not show'
+    const instead = answer.instead ?? 'it does not reproduce'
     failed.set(`${what}: ${instead}`, { what, instead })
   }
   return [...failed.values()]

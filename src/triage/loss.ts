@@ -80,11 +80,10 @@ export function describeObservation(
   because: CutShort | undefined,
   isLast = true,
 ): string {
-  if (!(because instanceof TargetLost))
-    return `${summary}; the time limit was reached before it could be repeated`
+  if (!(because instanceof TargetLost)) return `${summary}; time ran out before a rerun`
   return isLast
     ? `${summary}${LOST_SINCE}${lowerFirst(because.reason)}`
-    : `${summary}; the server continued, and was lost before the statement could be repeated`
+    : `${summary}; the server kept running, but became unreachable before a rerun`
 }
 
 /**

@@ -125,7 +125,7 @@ test('the wire oracle finds a bug without a reference', {
   ]
   const subject = ['--subject', 'lab:mutant=tag-count-off,nodes=1', '--max-findings', '1']
   const { code, stdout } = await goldeneye(place, [...search, ...subject, '--cases', '6'])
-  expect(stdout).toContain('the oracle differential is left out: there is no reference')
+  expect(stdout).toContain('the oracle differential is skipped: there is no reference')
   expect(stdout).toMatch(/GE-[0-9a-f]{8}/)
   expect(code).toBe(1)
 })

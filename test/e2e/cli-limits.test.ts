@@ -36,7 +36,7 @@ test('runs on a server that accepts only one client at a time', async () => {
   const { code, stdout } = await goldeneye(place, args)
   expect(stdout).toMatch(/^ *verdict {2}0 findings after 2 cases, /m)
   expect(code).toBe(0)
-  expect(incidentsOf(place)).toContain('takes few connections at once of user "u"')
+  expect(incidentsOf(place)).toContain('allows only a few connections for user "u"')
 })
 
 test('runs with a read-only login', async () => {

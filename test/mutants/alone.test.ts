@@ -87,7 +87,7 @@ test.each<readonly [MutantName, query: string, finding: string]>([
   [
     'optimizer-keeps-duplicates',
     'SELECT DISTINCT b FROM t',
-    'settings: a query has another row-count under other settings (optimizers)',
+    'settings: a query has a different row-count under other settings (optimizers)',
   ],
 ])('%s is found without a reference, by one oracle alone', async (mutant, query, finding) => {
   expect(await found(query)).toEqual([])

@@ -87,7 +87,7 @@ describe('an endpoint that a client cannot live with is named with what the clie
   test.each([
     ['no-primary-keys', /^two commits of snapshot \d+ were acknowledged/],
     ['errors-renamed', /none of the words that make a DuckLake client retry, so the commit fails$/],
-    ['no-copy', /^the endpoint refuses COPY: .* cannot attach, unless/],
+    ['no-copy', /^the server rejects COPY: .* cannot attach, unless/],
   ] as const)('%s', async (name, said) => {
     const index = await hunt.firstShown(name, startOf(name), [commitProtocol])
     const [judged] = await hunt.judge(name, index ?? 0, [commitProtocol])

@@ -87,7 +87,7 @@ const QUERIES_SPREAD = 25
 export const queries = defineWorkload({
   name: 'queries',
   summary:
-    'Queries over all of DuckDB’s SQL and its functions, compared as far as their answers are determined.',
+    'Queries over all of DuckDB’s SQL and its functions, compared as far as their results are deterministic.',
   requires: ['duckdb-types'],
   features: featuresOf('queries'),
   functions: functionNames,

@@ -38,12 +38,12 @@ export function supportedWorkloads<T extends CapabilityRequirements>(
   for (const { name, leavesOut = {} } of able)
     for (const [capability, what] of Object.entries(leavesOut) as [Capability, string][])
       if (!has(capability))
-        tell(name, `leaves out ${what}: ${describeMissingCapabilities([capability])}`)
+        tell(name, `skips ${what}: ${describeMissingCapabilities([capability])}`)
   for (const { name, missing } of unable) {
     const where = { workload: name, index: 0, isLeftOut: true }
     if (missing.includes('ducklake-client'))
       emit({ type: 'case-not-run', ...where, because: withoutClient })
-    else tell(name, `is left out: ${describeMissingCapabilities(missing)}`)
+    else tell(name, `is skipped: ${describeMissingCapabilities(missing)}`)
   }
   return able
 }
@@ -61,13 +61,13 @@ export function supportedOracles(
   const able = supportedWorkloads(logged, { noun: 'oracle', sides }, emit)
   const keep = (left: readonly Oracle[], has: (oracle: Oracle) => boolean, because: string) => {
     for (const { name } of left.filter((oracle) => !has(oracle))) {
-      const detail = `the oracle ${name} is left out: ${because}`
+      const detail = `the oracle ${name} is skipped: ${because}`
       emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
     }
     return left.filter(has)
   }
   const hasState = sides.profile.capabilities.has('schemas')
-  const nothingMade = 'where no schema can be made, no case leaves anything behind'
+  const nothingMade = 'cases cannot create a schema, so they have no final state'
   const judging = keep(able, ({ readsState }) => hasState || readsState !== true, nothingMade)
   if (!isAbsent(sides.reference.facts))
     return judging.filter(({ standsForReference }) => !standsForReference || all.length === 1)

@@ -337,8 +337,8 @@ class LongReplay {
   }
 
   private explainNotReproduced({ steps }: Plan): string {
-    const reason = `it did not show behind the ${plural(steps.length - 1, 'statement')} that it depends on`
-    return this.earlier.isCut ? `${reason}, and others are not known any more` : reason
+    const reason = `it did not reproduce after the ${plural(steps.length - 1, 'statement')} that it depends on`
+    return this.earlier.isCut ? `${reason}, and earlier ones are no longer available` : reason
   }
 
   /**

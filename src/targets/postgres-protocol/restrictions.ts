@@ -46,7 +46,7 @@ function describeConnectionLimit({
 }: EndpointRestrictions): readonly string[] {
   if (!isNarrow) return []
   return [
-    `${address} takes few connections at once of user "${user}", so cases with more sessions are left out or not executed; \
+    `${address} allows only a few connections for user "${user}", so cases with more sessions are skipped or not executed; \
 to run them, raise the limit (in PostgreSQL: max_connections, or CONNECTION LIMIT of the role)`,
   ]
 }

@@ -67,10 +67,10 @@ export interface ShadowResult {
 /** If the candidate lags by more than this, reads are skipped until it catches up. */
 const LAG_US_MAX = 60_000_000
 const CAUGHT_UP_US = 1_000_000
-const TOO_FAR = 'the candidate was too far behind, and sessions were left out'
-const BROKEN_OFF = "today's server broke it off: cancelled, locked, full or stopped"
+const TOO_FAR = 'the candidate lagged too far, so sessions were skipped'
+const BROKEN_OFF = 'the production server aborted it (cancel, lock, full disk or shutdown)'
 const UNANSWERED = 'a connection closed before the production server responded'
-const ENDED = 'the comparison was ended before the candidate came to it'
+const ENDED = 'the comparison ended before the candidate reached it'
 const UNLOCKS = /\brollback\b|_unlock/i
 const TOO_LARGE = 'the request is larger than 64 MiB, and was not sent'
 
@@ -288,18 +288,18 @@ export class Shadow {
     if (!onlyReads(exchange)) {
       if (!isReadOnly || changesNoTable(exchange)) return undefined
       doubts.add('it was changed after the candidate was copied', exchange.texts)
-      return 'it is no read'
+      return 'it is not a read'
     }
     if (exchange.before !== 'I') return undefined
     const behindUs = this.options.nowUs() - exchange.answeredUs
     this.isBehind = behindUs > (this.isBehind ? CAUGHT_UP_US : LAG_US_MAX)
     if (this.isBehind)
-      return 'the candidate was a minute behind, and only changes were sent until it had caught up'
+      return 'the candidate lagged by a minute, and received only writes until it caught up'
     return isSampled(exchange.session, sample) ? undefined : 'its session is not in the sample'
   }
 
   private markDiverged(session: ShadowedSession, status: TransactionStatus | undefined): void {
-    const because = `a transaction went another way there${status ? '' : ', where the connection was lost'}`
+    const because = `a transaction ended differently on the candidate${status ? '' : ', where the connection was lost'}`
     if (session.apart !== undefined) return
     session.apart = because
     // The transaction's earlier writes on the candidate are lost too.
@@ -319,7 +319,7 @@ export class Shadow {
       return
     }
     if (answer === undefined || (said.kind === 'answered' && said.bytes.length === 0)) {
-      totals.skip('its answer is larger than 64 MiB')
+      totals.skip('its result is larger than 64 MiB')
       return
     }
     if (session.apart !== undefined) {
@@ -379,7 +379,7 @@ export class Shadow {
     const today = readOrViolation(session.today, request, answer)
     if (!('asked' in today)) {
       this.options.totals.skip(
-        "its statement was prepared while its session was left out, or today's answer cannot be read",
+        'it was prepared while its session was skipped, or the production result is unreadable',
       )
       return
     }

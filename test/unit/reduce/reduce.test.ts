@@ -239,7 +239,7 @@ test('simplifies protocol modes, parameters and nodes unless the failure needs t
   expect(extended.case.plan.steps[0]).toMatchObject({ statement: { delivery: 'extended' } })
   expect(extended.mattered).toContainEqual({
     what: 'with step 1 as a simple query',
-    instead: 'it does not show',
+    instead: 'it does not reproduce',
   })
   const onFollower = await reduceWhile(
     original,

@@ -46,7 +46,7 @@ test.each<[string, string]>([
   ['aplication_name=x', '"aplication_name". Did you mean application_name?'],
   ['colour=red', '"colour". Remove it, or see docs/connecting.md'],
   ['sslmode', 'a parameter without a value. For example: ?sslmode=require.'],
-  ['sslmode=strict', '"strict" is no sslmode. There are disable, allow, prefer, require'],
+  ['sslmode=strict', '"strict" is not a valid sslmode. Use one of disable, allow, prefer, require'],
   ['hostaddr=localhost', 'hostaddr "localhost" is not an IP address. Use host for host names.'],
   ['port=1,2', 'There are 2 ports for one host. Give one port for all hosts'],
   ['hostaddr=::1,::1', 'There are 1 hosts and 2 addresses in hostaddr.'],

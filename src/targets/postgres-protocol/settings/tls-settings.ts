@@ -92,7 +92,7 @@ export function oneOf<T extends string>(
   const text = given.get(name)
   if (text === undefined || (text === '' && name !== 'sslmode')) return undefined
   const found = known.find((one) => one === text)
-  return found ?? refuse(`"${text}" is no ${name}.`, `There are ${known.join(', ')}.`)
+  return found ?? refuse(`"${text}" is not a valid ${name}.`, `Use one of ${known.join(', ')}.`)
 }
 
 type Files = Pick<TlsSettings, 'sslRootCert' | 'sslCert' | 'sslKey' | 'sslCrl'>

@@ -36,7 +36,7 @@ test.each([
     'columns',
     'wide.sql',
     `SELECT 1;\nSELECT ${'1, '.repeat(10_000)}1;`,
-    ':2: this statement names 10 001',
+    ':2: this statement names 10,001',
   ],
   ['variables', 'set.sql', doubled(40), 'uses variables with more than 16 million characters'],
   [
@@ -66,7 +66,7 @@ test('limits the number of nested includes', async () => {
   for (let at = 0; at < 12; at += 1)
     writeFileSync(join(folder, `part${at}.sql`), `\\ir part${at + 1}.sql\n`.repeat(3))
   writeFileSync(join(folder, 'part12.sql'), 'SELECT 1;')
-  await expect(loadCase(join(folder, 'part0.sql'))).rejects.toThrow('more than 1 000 files')
+  await expect(loadCase(join(folder, 'part0.sql'))).rejects.toThrow('more than 1,000 files')
 })
 
 test('rejects a gzip bomb', async () => {

@@ -142,7 +142,7 @@ test('reports an unreproduced mismatch with its line, the reason and a runnable 
   const [{ status, observed, case: shown }] = all('finding-closed')
   expect(status).toBe('unconfirmed')
   expect(observed).toMatch(
-    /seen at line 2014 of .*half\.sql, not reduced, because it did not show behind the 1 statement .* others are not known any more/,
+    /seen at line 2014 of .*half\.sql, not reduced, because it did not reproduce after the 1 statement .* earlier ones are no longer available/,
   )
   expect(shown).toMatch(/CREATE TABLE t [^;]*;\nSELECT k FROM t;/)
 }, 300_000)

@@ -19,7 +19,7 @@ test.each([
     postgres,
     1,
     [
-      "the workload typed-mutations leaves out the types and statements that only DuckDB has: DuckDB's own types, such as HUGEINT, are missing",
+      "the workload typed-mutations skips the types and statements that only DuckDB has: DuckDB's own types, such as HUGEINT, are missing",
     ],
   ],
   [
@@ -27,7 +27,7 @@ test.each([
     without(postgres, 'schemas', 'transactions'),
     0,
     [
-      'the workload typed-mutations is left out: schemas cannot be created; BEGIN and ROLLBACK are not supported',
+      'the workload typed-mutations is skipped: schemas cannot be created; BEGIN and ROLLBACK are not supported',
     ],
   ],
   [
@@ -35,8 +35,8 @@ test.each([
     without(lab, 'returning', 'on-conflict'),
     1,
     [
-      'the workload typed-mutations leaves out RETURNING clauses: INSERT ... RETURNING is not supported',
-      'the workload typed-mutations leaves out upserts, keys and CHECK constraints: INSERT ... ON CONFLICT is not supported',
+      'the workload typed-mutations skips RETURNING clauses: INSERT ... RETURNING is not supported',
+      'the workload typed-mutations skips upserts, keys and CHECK constraints: INSERT ... ON CONFLICT is not supported',
     ],
   ],
 ] as const)('runs %s of a workload, and reports what is skipped', (_, profile, count, said) => {

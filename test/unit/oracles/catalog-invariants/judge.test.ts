@@ -149,7 +149,7 @@ describe('invariants', () => {
     expect(verdict(gone)).toMatchObject({ kind: 'mismatch', subject: 'no table t' })
     expect(verdict(gone, gone)).toMatchObject({
       kind: 'agree',
-      ignored: [{ because: 'it failed with a catalog error' }],
+      ignored: [{ because: 'it failed with an error of class catalog' }],
     })
   })
 

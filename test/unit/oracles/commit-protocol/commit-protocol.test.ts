@@ -215,7 +215,7 @@ describe('histories that break a DuckLake client', () => {
     [
       'a rejected COPY',
       [['a', 'COPY "m".ducklake_table TO STDOUT', refused('0A000', 'no COPY'), 'I']],
-      /^outcome at 0: the endpoint refuses COPY/,
+      /^outcome at 0: the server rejects COPY/,
     ],
   ])('%s', (_, lines, found) => {
     expect(judge(lines)).toMatch(found)
@@ -257,7 +257,9 @@ describe('histories that break a DuckLake client', () => {
     expect(judge(probe('E'), postgres)).toBe('agree')
     const failedBefore: Line = ['a', 'SELECT 1 / 0', refused('22012', 'division by zero'), 'E']
     expect(judge(probe('E').toSpliced(1, 0, failedBefore))).toBe('agree')
-    expect(judge(probe('T'), postgres)).toMatch(/^status at 1: .*begins anew for nothing/)
+    expect(judge(probe('T'), postgres)).toMatch(
+      /^status at 1: .*restarts its transaction needlessly/,
+    )
   })
 
   test('a status that is wrong from BEGIN onward is not reported', () => {

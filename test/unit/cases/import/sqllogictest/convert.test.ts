@@ -152,7 +152,7 @@ test('skips oversized loops without unrolling them first', () => {
   const { skipped, found } = convert(text)
   expect(found).toBe(2)
   expect(skipped).toMatchObject([
-    { reason: 'its loops have more than 20 000 statements and iterations', count: 1 },
+    { reason: 'its loops have more than 20,000 statements and iterations', count: 1 },
   ])
 })
 
