@@ -28,5 +28,5 @@ export const INCLUDED_FILES_MAX = 1_000
 /** Formats a limit for messages, such as `64 million` or `10,000`. */
 export function formatLimit(limit: number): string {
   if (limit >= MEGA) return `${Math.floor(limit / MEGA)} million`
-  return String(limit).replaceAll(/\B(?=(\d{3})+$)/g, ' ')
+  return String(limit).replaceAll(/\B(?=(\d{3})+$)/g, ',')
 }
