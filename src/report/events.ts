@@ -349,6 +349,8 @@ const findingClosed = z.object({
   diagnosis: z.string().optional(),
   /** The SQL to which the server rewrites the statement, if that explains its result. */
   rewritten: z.string().optional(),
+  /** For an upstream bug that the reference alone does not reproduce: the two targets that do. */
+  targets: z.object({ reference: z.string(), subject: z.string() }).optional(),
   /**
    * The attribution runs: whether each variant of the minimal case agrees with the reference's
    * first result.

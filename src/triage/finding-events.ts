@@ -67,6 +67,7 @@ export function buildFindingEvents(
         blame: attribution.blame,
         diagnosis: attribution.diagnosis,
         rewritten: attribution.rewritten,
+        targets: attribution.targets,
         votes: attribution.votes.map(({ voter, says, detail }) => ({ voter, says, detail })),
       }),
     },

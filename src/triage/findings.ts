@@ -10,7 +10,8 @@ import { mismatchOf, type Sides, type Trial, type TrialSettings } from '../trial
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownOccurrence } from './accepted/known-events.js'
-import { judgeDeterministicResults } from './attribution/reference-stability.js'
+import { judgeDeterministicResults, type Repetition } from './attribution/reference-stability.js'
+import { findClientBugs, findOptimizerBug } from './attribution/variant-bugs.js'
 import { locateDelayedCrash } from './delayed-crash.js'
 import { type CaseDifference, type CaseDifferences, listCaseDifferences } from './differences.js'
 import { Duplicates } from './duplicates.js'
@@ -154,12 +155,13 @@ export class Findings {
     this.hasReportedTransaction ||= reportsTransactions(asRun.evidence.subject)
     this.losses.reached(asRun.evidence.subject)
     this.upstream.consider(asRun, from)
-    const trial = await this.excludeNondeterministic(asRun)
+    const trial = await this.excludeNondeterministic(asRun, from)
     const { all, blockedAt } = this.differencesIn(trial)
-    const lateFrom = await this.lateFrom(all, trial, from)
+    const own = await this.withoutClientBugs(all, from)
+    const lateFrom = await this.lateFrom(own, trial, from)
     const isRight = ({ mismatch: { stepIndex } }: CaseDifference) =>
       lateFrom === undefined || (stepIndex !== undefined && stepIndex < lateFrom)
-    for (const difference of all.filter(isRight))
+    for (const difference of own.filter(isRight))
       this.add({ difference, others: all, trial, from }, isFurther)
     for (const lost of await this.losses.beyond(all, this.settings)) this.add(lost)
     if (this.queue.size > WAITING_MAX) this.reportUntriaged(this.queue.all.slice(WAITING_MAX / 2))
@@ -218,7 +220,7 @@ export class Findings {
    * Excludes nondeterministic reference results from a trial. This costs reruns, so it is done only
    * if the trial has a new difference that depends on the reference's values.
    */
-  private async excludeNondeterministic(trial: Trial): Promise<Trial> {
+  private async excludeNondeterministic(trial: Trial, from: CaseId): Promise<Trial> {
     const { evidence } = trial
     const isNew = (one: CaseDifference) =>
       !one.known &&
@@ -229,10 +231,33 @@ export class Findings {
       return trial
     if (!mismatchOf(trial) || !this.differencesIn(trial).all.some(isNew)) return trial
     const { signal, settings, oracles, perturbed } = this.options
-    const variants = { settings, oracles, perturbed: await perturbed() }
-    return untilReached(this.sides, signal, () =>
-      judgeDeterministicResults(trial, this.sides, variants),
+    const onReruns = (reruns: readonly Repetition[]) => {
+      const bug = findOptimizerBug(trial, reruns, this.sides)
+      if (bug) this.upstream.add(bug, from)
+    }
+    const variants = { settings, oracles, perturbed: await perturbed(), onReruns }
+    return untilReached(this.sides, signal, () => judgeDeterministicResults(trial, this.sides, variants))
+  }
+
+  /** Reports the bugs that the DuckLake client has with any catalog server as upstream, and returns the other differences. */
+  private async withoutClientBugs(
+    all: readonly CaseDifference[],
+    from: CaseId,
+  ): Promise<readonly CaseDifference[]> {
+    const unexplained = all.filter(
+      (one) => !one.known && !one.evidence.concurrent && !this.repeats.find(one),
     )
+    if (this.sides.reference.facts.profile !== 'ducklake' || unexplained.length === 0) return all
+    const { settings, oracles, perturbed } = this.options
+    const { timeoutMs, nowNs, nextScope, checkpointsMax, signal } = settings
+    const bugs = await findClientBugs(unexplained, this.sides, {
+      // The listeners in the run's settings would attribute this server's events to the subject.
+      settings: { timeoutMs, nowNs, nextScope, checkpointsMax, signal },
+      oracles,
+      perturbed: await perturbed(),
+    })
+    for (const bug of bugs.values()) this.upstream.add(bug, from)
+    return all.filter((one) => !bugs.has(one))
   }
 
   /** Called for any statement that the subject never answered, including goldeneye's internal ones. */

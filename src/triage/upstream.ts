@@ -9,6 +9,7 @@ import { absentTarget } from '../targets/absent.js'
 import { isCrashOrInternalError, isStandalone } from '../trial/reference-crash.js'
 import { isolateReference, judgeReference } from '../trial/shared-mismatches.js'
 import type { Sides, Trial } from '../trial/trial.js'
+import type { VariantBug } from './attribution/variant-bugs.js'
 import { listCaseDifferences } from './differences.js'
 import type { FindingsOptions, FindingsRecord } from './findings.js'
 import { messageTemplate } from './identity/message-template.js'
@@ -61,10 +62,12 @@ function embedFailedCheck(evidence: Evidence): Evidence {
   })
 }
 
+type WaitingBug = WaitingDifference & Omit<VariantBug, 'trial'>
+
 /** Reduces and reports the bugs of the reference. It sends nothing to the subject, and its findings do not fail a run. */
 export class UpstreamFindings {
   /** The mismatches that wait for triage, by symptom. */
-  private readonly waiting = new Map<string, WaitingDifference[]>()
+  private readonly waiting = new Map<string, WaitingBug[]>()
   /** The ids of the reported findings, by symptom. */
   private readonly ids = new Map<string, string>()
   private readonly sides: Sides
@@ -82,16 +85,24 @@ export class UpstreamFindings {
   }
 
   consider(whole: Trial, from: CaseId): void {
-    const { profile } = this.sides
-    for (const trial of findUpstreamBugs(whole, profile)) {
-      const [difference] = listCaseDifferences(trial, profile).all
-      if (!difference) continue
-      const seen = { difference, others: [], trial, from }
-      const symptom = formatSymptom(seen)
-      const id = this.ids.get(symptom)
-      if (id !== undefined) this.record.again(id, seen)
-      else this.waiting.set(symptom, [...(this.waiting.get(symptom) ?? []), seen])
-    }
+    const { sides } = this
+    const { profile, version } = sides.subject.facts
+    const sentence =
+      profile === 'ducklake'
+        ? `upstream: the DuckLake client (${version}) has this bug, so the catalog server is not at fault`
+        : `upstream: standalone DuckDB ${version} has this bug, so the subject is not at fault`
+    for (const trial of findUpstreamBugs(whole, sides.profile))
+      this.add({ trial, sides, attribution: { sentence } }, from)
+  }
+
+  add(bug: VariantBug, from: CaseId): void {
+    const [difference] = listCaseDifferences(bug.trial, bug.sides.profile).all
+    if (!difference) return
+    const seen = { ...bug, difference, others: [], from }
+    const symptom = formatSymptom(seen)
+    const id = this.ids.get(symptom)
+    if (id !== undefined) this.record.again(id, seen)
+    else this.waiting.set(symptom, [...(this.waiting.get(symptom) ?? []), seen])
   }
 
   /** Triages the oldest symptom. Throws TargetLost and Interrupted. */
@@ -102,7 +113,7 @@ export class UpstreamFindings {
     const { settings, confirm, reduceBudgetMs, nowMs, signal, grammar, tell } = this.options
     const { timeoutMs, nowNs, nextScope, checkpointsMax } = settings
     const found = { trial: seen.trial, oracle, mismatch }
-    const result = await investigate(found, this.getOrigin(seen), this.sides, {
+    const result = await investigate(found, this.getOrigin(seen), seen.sides, {
       ...{ confirm, nowMs, signal, grammar, tell },
       settings: { timeoutMs, nowNs, nextScope, checkpointsMax, signal: settings.signal },
       oracles: [oracle],
@@ -117,16 +128,12 @@ export class UpstreamFindings {
     for (const [seen] of this.waiting.values()) if (seen) this.report(seen)
   }
 
-  private report(seen: WaitingDifference, reduced?: Finding): void {
-    const { sides, record } = this
+  private report(seen: WaitingBug, reduced?: Finding): void {
+    const { record } = this
+    const { sides } = seen
     const finding =
       reduced ?? buildUnreduced(seen, { sides, from: this.getOrigin(seen), observed: NOT_TRIAGED })
-    const { profile, version } = sides.subject.facts
-    const sentence =
-      profile === 'ducklake'
-        ? `upstream: the DuckLake client (${version}) has this bug, so the catalog server is not at fault`
-        : `upstream: standalone DuckDB ${version} has this bug, so the subject is not at fault`
-    const attribution = { blame: 'upstream', sentence, votes: [] } as const
+    const attribution = { ...seen.attribution, blame: 'upstream', votes: [] } as const
     // A crash that does not recur may have an outside cause, such as the out-of-memory killer.
     const isDoubtful = reduced?.status === 'unconfirmed'
     record.finding(isDoubtful ? finding : { ...finding, attribution }, finding.id, seen)

@@ -51,15 +51,17 @@ const NEVER_EXCUSED: ReadonlySet<MismatchKind> = new Set([
   'server-report',
 ])
 
+export function isExcusable({ mismatch }: Mismatch): boolean {
+  return !NEVER_EXCUSED.has(mismatch)
+}
+
 /** Judges the subject, without the mismatches that may follow from a bug in the reference. */
 export function judgeSubject(oracle: Oracle, evidence: Evidence, profile: Profile): Verdict {
   const verdict = oracle.judge(evidence, profile)
   const { upstreamFrom } = evidence
   if (upstreamFrom === undefined) return verdict
   const all = mismatchesIn(verdict)
-  const own = all.filter(
-    ({ mismatch, stepIndex = Infinity }) => stepIndex < upstreamFrom || NEVER_EXCUSED.has(mismatch),
-  )
+  const own = all.filter((one) => (one.stepIndex ?? Infinity) < upstreamFrom || !isExcusable(one))
   if (own.length === all.length) return verdict
   const ignored = { what: `a mismatch of ${oracle.name}`, because: 'the case hits an upstream bug' }
   return verdictOf(own, [...verdict.ignored, ignored])

@@ -25,8 +25,8 @@ export interface OpenedSide {
 }
 
 export interface SideEnvironment {
-  /** `own-version` is standalone DuckDB in the version that the subject runs. */
-  readonly role: 'reference' | 'subject' | 'baseline' | 'own-version'
+  /** `own-version` is standalone DuckDB in the version that the subject runs. `control` is the DuckLake client on a healthy server. */
+  readonly role: 'reference' | 'subject' | 'baseline' | 'own-version' | 'control'
   readonly directory: string
   readonly secrets: SecretSource
   readonly containment: ContainmentRules

@@ -183,7 +183,7 @@ class Opener {
   }
 
   /** Opens one target. The module for each kind of target is imported only when needed. */
-  async open(spec: TargetSpec, role: 'reference' | 'subject' | 'baseline'): Promise<OpenedSide> {
+  async open(spec: TargetSpec, role: SideEnvironment['role']): Promise<OpenedSide> {
     const around = this.around(role)
     switch (spec.kind) {
       case 'none':
@@ -217,7 +217,8 @@ class Opener {
       secrets: givenSecret,
       containment: this.containment,
       unprotected: role === 'subject' ? this.specs.unprotected : undefined,
-      scratch: role === 'own-version' ? undefined : this.specs.scratch?.[role],
+      scratch:
+        role === 'own-version' || role === 'control' ? undefined : this.specs.scratch?.[role],
       skipsCancelProbe: this.specs.skipsCancelProbe,
       onWarning: (warning) => this.warnings.add(warning),
       passwords: this.specs.passwords,
@@ -296,8 +297,23 @@ class Opener {
     this.perturbed ??=
       reference.kind === 'duckdb'
         ? [...doubters(reference, this.around('reference')), ...(await this.ownVersion())]
-        : []
+        : this.listCatalogVariants()
     return this.perturbed
+  }
+
+  /** If a user's catalog server is compared with a file catalog, the lab stands in for a healthy server. */
+  private listCatalogVariants(): readonly ReferenceVariant[] {
+    const { reference, subject } = this.specs
+    const isFile = reference.kind === 'ducklake' && !reference.catalog
+    if (!isFile || subject.kind !== 'ducklake' || subject.catalog?.kind !== 'pg') return []
+    const catalog = { kind: 'lab', name: 'lab:nodes=1', nodes: 1, mutant: undefined } as const
+    const spec = { kind: 'ducklake', name: `ducklake:${catalog.name}`, catalog } as const
+    let opened: Promise<OpenedSide> | undefined
+    const open = async () => {
+      opened ??= this.open(spec, 'control')
+      return (await opened).target
+    }
+    return [{ what: "with its catalog on goldeneye's own server", path: 'catalog', open }]
   }
 
   /**

@@ -114,10 +114,13 @@ function glyphOf(finding: FindingSummary): string {
   return isCounted(finding) ? '✗' : '?'
 }
 
-/** An upstream bug is replayed and reduced on the reference alone. */
-function getTargets({ blame }: FindingSummary, { started, reference }: RunSummary) {
+/** An upstream bug is replayed and reduced without the subject. */
+function getTargets({ blame, targets }: FindingSummary, { started, reference }: RunSummary) {
   if (blame !== 'upstream' || !reference) return started
   const at = started.targetFlags.indexOf('--extension-dir')
   const extensions = at < 0 ? [] : started.targetFlags.slice(at, at + 2)
-  return { targetFlags: ['--subject', reference.name, '--reference', 'none', ...extensions] }
+  const names = targets ?? { subject: reference.name, reference: 'none' }
+  return {
+    targetFlags: ['--subject', names.subject, '--reference', names.reference, ...extensions],
+  }
 }

@@ -49,7 +49,7 @@ export function renderFindingArticle(
       ? 'expected'
       : html`<span>reference</span> <b>${targetText(summary.reference)}</b>`
   const role = blame === 'upstream' ? 'reference' : 'subject'
-  const tested = html`<span>${role}</span> <b>${targetText(summary[role])}</b>`
+  const tested = html`<span>${role}</span> <b>${finding.targets?.subject ?? targetText(summary[role])}</b>`
   const smallest = caseBlock(finding.case, `findings/${id}/case.sql`)
   const original = caseBlock(finding.originalCase, `findings/${id}/original.case.sql`)
   const source = describeExpectedSource(mismatch)

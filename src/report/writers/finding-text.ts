@@ -32,7 +32,7 @@ export function findingText(finding: FindingSummary, summary: RunSummary): reado
 
 /** Formats the expected and actual results. Without a reference, the expected result comes from an oracle. */
 export function formatBothResults(
-  { mismatch, subjectAlone, blame }: FindingSummary,
+  { mismatch, subjectAlone, blame, targets }: FindingSummary,
   summary: RunSummary,
 ): readonly string[] {
   const { reference, subject } = sideBySide(mismatch.reference, mismatch.subject)
@@ -43,7 +43,7 @@ export function formatBothResults(
       : `reference  ${targetText(summary.reference)}`,
     ...valueLines(reference),
     blame === 'upstream'
-      ? `reference  ${targetText(summary.reference)}`
+      ? `reference  ${targets ? visible(targets.subject) : targetText(summary.reference)}`
       : `subject    ${targetText(summary.subject)}`,
     ...valueLines(subject),
     ...(source === undefined ? [] : [source]),

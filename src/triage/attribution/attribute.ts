@@ -102,13 +102,13 @@ function planAttributionRuns(
   const again = { voter: 'the reference again', about: 'again', plan } as const
   const ofReference: readonly PlannedRun[] = [
     ...(isAbsent(reference.facts) ? [] : [{ ...again, open: async () => reference }]),
-    ...perturbed.map(({ what, path, open }) => ({
-      voter: path === 'version' ? what : `the reference ${what}`,
-      about: path,
-      plan,
-      open,
-      isLikeSubject: path === 'version',
-    })),
+    ...perturbed.flatMap(({ what, path, open }) => {
+      // The case already ran with the other catalog before its mismatch was queued.
+      if (path === 'catalog') return []
+      const isLikeSubject = path === 'version'
+      const voter = isLikeSubject ? what : `the reference ${what}`
+      return { voter, about: path, plan, open, isLikeSubject }
+    }),
   ]
   // Confirmation has already repeated a hang, and each further run on the subject would cost a full timeout.
   if (mismatch.mismatch === 'hang') return ofReference

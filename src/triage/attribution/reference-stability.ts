@@ -13,9 +13,10 @@ export interface ReferenceVariant {
   readonly what: string
   /**
    * How the variant differs: in execution settings, in optimizer settings, by keeping prepared
-   * statements, or by running the same DuckDB version as the endpoint.
+   * statements, by running the same DuckDB version as the endpoint, or by keeping a DuckLake's
+   * catalog on a server instead of in a file.
    */
-  readonly path: 'engine' | 'optimizer' | 'prepared' | 'version'
+  readonly path: 'engine' | 'optimizer' | 'prepared' | 'version' | 'catalog'
   /** Starts the process on the first call and returns the same target afterwards. */
   readonly open: () => Promise<Target>
 }
@@ -26,9 +27,12 @@ export interface RepeatOptions {
   readonly perturbed: readonly ReferenceVariant[]
 }
 
-interface Repetition {
+export interface Repetition {
   /** Describes the run for messages: `with one thread`. */
   readonly what: string
+  /** Undefined for the reference itself. */
+  readonly path?: ReferenceVariant['path']
+  readonly target: Target
   readonly history: History
 }
 
@@ -40,14 +44,12 @@ interface Repetition {
 export async function judgeDeterministicResults(
   trial: Trial,
   sides: Sides,
-  options: RepeatOptions,
+  options: RepeatOptions & { readonly onReruns?: (reruns: readonly Repetition[]) => void },
 ): Promise<Trial> {
   const { evidence } = trial
   const again = await rerunOnReferences(evidence, sides, options)
-  const repeated = {
-    ...evidence,
-    unrepeated: collectNondeterministic(again, evidence, sides.profile),
-  }
+  options.onReruns?.(again)
+  const repeated = { ...evidence, unrepeated: collectNondeterministic(again, evidence, sides.profile) }
   return hasNondeterministicResults(repeated)
     ? judged(repeated, sides, options.oracles)
     : { ...trial, evidence: repeated }
@@ -107,7 +109,7 @@ export async function checkReferenceStability(
   }
 }
 
-function collectNondeterministic(
+export function collectNondeterministic(
   again: readonly Repetition[],
   { plan, reference: first, unrepeated }: Evidence,
   profile: Profile,
@@ -123,13 +125,19 @@ async function rerunOnReferences(
   { reference, profile }: Sides,
   { settings, oracles, perturbed }: RepeatOptions,
 ): Promise<readonly Repetition[]> {
-  const again = { what: 'when it runs the plan again', open: async () => reference }
+  const again = {
+    what: 'when it runs the plan again',
+    path: undefined,
+    open: async () => reference,
+  }
   // Leave the prepared-statement variant to attribution, because the subject may be configured to
-  // behave like DuckDB there. Skip other DuckDB versions too: a different result from them does not
-  // make the reference unreliable.
-  const others = perturbed.filter(({ path }) => path !== 'prepared' && path !== 'version')
-  const runs = [again, ...others].map(async ({ what, open }) => {
-    return { what, history: await execute(plan, await open(), { settings, oracles, profile }) }
+  // behave like DuckDB there. Skip other DuckDB versions and catalogs too: a different result from
+  // them does not make the reference unreliable.
+  const others = perturbed.filter(({ path }) => path === 'engine' || path === 'optimizer')
+  const runs = [again, ...others].map(async ({ what, path, open }) => {
+    const target = await open()
+    const history = await execute(plan, target, { settings, oracles, profile })
+    return { what, path, target, history }
   })
   await Promise.allSettled(runs) // Let every run finish before the first failure is thrown.
   return Promise.all(runs)

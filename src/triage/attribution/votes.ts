@@ -37,6 +37,8 @@ export interface Attribution {
   readonly diagnosis?: string
   /** The SQL that the subject's DuckDB received instead of the statement, if that explains its result. */
   readonly rewritten?: string
+  /** For an upstream bug that the reference alone does not reproduce: the two targets that do. */
+  readonly targets?: { readonly reference: string; readonly subject: string }
 }
 
 export const UNSENT = 'the result cannot be sent'
