@@ -8,6 +8,7 @@ import type { Reply } from '../model/outcome.js'
 import { aloneIn, type Plan, type Step } from '../model/plan.js'
 import type { Limits, Scope, Session, Target } from '../model/target.js'
 import { applySpelling } from '../sql/spelling.js'
+import { isAbsent } from '../targets/absent.js'
 import { type AllowedRowsFinder, findAllowedRows } from './allowed-rows.js'
 import { BlockedWriters, listWaitersAfter } from './blocked-writers.js'
 import { Checks } from './checks.js'
@@ -124,7 +125,8 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
   const records: StepRecord[] = []
   const groups = new ClientGroups(plan, { sessions, losses }, execution)
   const send = async (index: number) =>
-    withholdOutsideScratch(plan, index, records) ??
+    // The absent reference answers nothing, so its USE never counts as a success.
+    (isAbsent(target.facts) ? undefined : withholdOutsideScratch(plan, index, records)) ??
     executeStep(plan.steps[index], sessions, execution)
   const ahead = new BlockedWriters(send, execution.nowNs)
   for (const [stepIndex, step] of plan.steps.entries()) {

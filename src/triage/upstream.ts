@@ -134,8 +134,10 @@ export class UpstreamFindings {
     const finding =
       reduced ?? buildUnreduced(seen, { sides, from: this.getOrigin(seen), observed: NOT_TRIAGED })
     const attribution = { ...seen.attribution, blame: 'upstream', votes: [] } as const
-    // A crash that does not recur may have an outside cause, such as the out-of-memory killer.
-    const isDoubtful = reduced?.status === 'unconfirmed'
+    // A crash that does not recur may have an outside cause, such as the out-of-memory killer. An
+    // internal error cannot.
+    const isDoubtful =
+      reduced?.status === 'unconfirmed' && finding.mismatch.code !== 'internal-error'
     record.finding(isDoubtful ? finding : { ...finding, attribution }, finding.id, seen)
     const symptom = formatSymptom(seen)
     for (const other of this.waiting.get(symptom)?.slice(1) ?? []) record.again(finding.id, other)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { TargetLost } from '../../../src/model/errors.js'
-import { statementsOf } from '../../../src/model/plan.js'
+import { SCRATCH_DATABASE, statementsOf } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
 import { wrap } from '../../../src/model/wrap.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
@@ -10,20 +10,28 @@ import { KnownDifferences } from '../../../src/triage/accepted/known-differences
 import type { ReferenceVariant } from '../../../src/triage/attribution/reference-stability.js'
 import { Findings } from '../../../src/triage/findings.js'
 import { tryPlan } from '../../../src/trial/trial.js'
-import { mistakenTarget } from '../runner/lying-target.js'
+import { lyingTarget, mistakenTarget } from '../runner/lying-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 import { FROM, Recorded } from './recorded.js'
 
 const two = twoDuckDBs('variants')
 
-const { plan } = parseCase('SELECT 7 AS a;\nSELECT abs(-5) AS b;\nSELECT 8 AS c;\n', 'a.sql')
+const { plan: QUERIES } = parseCase(
+  'SELECT 7 AS a;\nSELECT abs(-5) AS b;\nSELECT 8 AS c;\n',
+  'a.sql',
+)
 
 function replaceAbs(target: Target, replacement: () => string): Target {
   return mistakenTarget(target, (sql) => sql.replace('abs(', `${replacement()}(`))
 }
 
-/** Triages the plan completely, and returns its findings. */
-async function triage(reference: Target, subject: Target, variant: Omit<ReferenceVariant, 'what'>) {
+/** Triages a plan completely, and returns its findings. */
+async function triage(
+  reference: Target,
+  subject: Target,
+  variant: Omit<ReferenceVariant, 'what'>,
+  plan = QUERIES,
+) {
   const sides = { reference, subject, profile: duckdb }
   const options = {
     ...{ settings: two.settings, oracles: [differential], known: new KnownDifferences([]) },
@@ -77,4 +85,29 @@ test.each([
   const { failing, all } = await triage(reference, subject, { path: 'catalog', open })
   expect(failing).toBe(count)
   expect(all).toMatchObject([{ attribution: { blame } }])
+})
+
+/** Returns an internal error for the first `times` calls of abs. */
+function failInternally(target: Target, times: number): Target {
+  let left = times
+  const message = 'INTERNAL Error: an index is out of range'
+  return lyingTarget(target, (sql) =>
+    sql.includes('abs(') && left-- > 0
+      ? { kind: 'error', errorClass: 'internal', message }
+      : undefined,
+  )
+}
+
+test('confirms an upstream bug in a scratch case that builds an index', async () => {
+  const text = `ATTACH ':memory:' AS \${db:store}; USE \${db:store};
+    CREATE TABLE t (i INTEGER); CREATE INDEX x ON t (i); SELECT abs(i) FROM t;`
+  const plan = { ...parseCase(text, 'a.sql').plan, features: [SCRATCH_DATABASE] }
+  const reference = failInternally(two.reference, Infinity)
+  const { all } = await triage(reference, two.honest, unoptimized, plan)
+  expect(all).toMatchObject([{ status: 'confirmed', attribution: { blame: 'upstream' } }])
+})
+
+test('an internal error of the reference is upstream even if it does not recur', async () => {
+  const { all } = await triage(failInternally(two.reference, 1), two.honest, unoptimized)
+  expect(all).toMatchObject([{ status: 'unconfirmed', attribution: { blame: 'upstream' } }])
 })
