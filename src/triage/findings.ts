@@ -236,7 +236,9 @@ export class Findings {
       if (bug) this.upstream.add(bug, from)
     }
     const variants = { settings, oracles, perturbed: await perturbed(), onReruns }
-    return untilReached(this.sides, signal, () => judgeDeterministicResults(trial, this.sides, variants))
+    return untilReached(this.sides, signal, () =>
+      judgeDeterministicResults(trial, this.sides, variants),
+    )
   }
 
   /** Reports the bugs that the DuckLake client has with any catalog server as upstream, and returns the other differences. */

@@ -49,7 +49,10 @@ export async function judgeDeterministicResults(
   const { evidence } = trial
   const again = await rerunOnReferences(evidence, sides, options)
   options.onReruns?.(again)
-  const repeated = { ...evidence, unrepeated: collectNondeterministic(again, evidence, sides.profile) }
+  const repeated = {
+    ...evidence,
+    unrepeated: collectNondeterministic(again, evidence, sides.profile),
+  }
   return hasNondeterministicResults(repeated)
     ? judged(repeated, sides, options.oracles)
     : { ...trial, evidence: repeated }

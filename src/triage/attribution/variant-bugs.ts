@@ -4,7 +4,11 @@ import { isStandalone } from '../../trial/reference-crash.js'
 import { isExcusable } from '../../trial/shared-mismatches.js'
 import { type Sides, type Trial, tryPlan } from '../../trial/trial.js'
 import { type CaseDifference, listCaseDifferences } from '../differences.js'
-import { type RepeatOptions, type Repetition, collectNondeterministic } from './reference-stability.js'
+import {
+  collectNondeterministic,
+  type RepeatOptions,
+  type Repetition,
+} from './reference-stability.js'
 import type { Attribution } from './votes.js'
 
 /** An upstream bug that shows as a mismatch between the reference and one of its variants. */
