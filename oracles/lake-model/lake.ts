@@ -38,6 +38,8 @@ const SUCCESS: Outcome = { kind: 'done', affected: undefined }
 const DML = /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE)$/
 const KEEPS_TABLES =
   /^(?:CALL|COMMENT|DESCRIBE|SHOW|SUMMARIZE|CREATE SCHEMA|\w+ (?:VIEW|MACRO|FUNCTION))$/
+/** The client rejects such a transaction on purpose, but only at COMMIT. */
+const MIXES_COMPACTION = /either make changes OR perform compaction/
 /** With these words, the rows that a write changes can depend on how the lake stores them. */
 const STORAGE_DEPENDENT = [
   'LIMIT',
@@ -100,7 +102,7 @@ export class Lake {
     if (!this.isUsedBy(sql, session)) return undefined
     const view = this.openView(session, isSuccess(actual) && kind !== 'CALL')
     const maintenance = findMaintenance(sql)
-    if (maintenance) return this.maintain(maintenance, actual)
+    if (maintenance) return this.maintain(maintenance, session, actual)
     if (sql.listCalls().includes('add_data_files')) this.abandon('the case adds data files')
     if (kind.endsWith(' VIEW'))
       this.views
@@ -130,9 +132,11 @@ export class Lake {
     return kind !== 'SELECT' && (!DML.test(kind) || this.access?.isReadOnly === true)
   }
 
-  private maintain(operation: string, actual: Outcome): Outcome | undefined {
+  private maintain(operation: string, session: Session, actual: Outcome): Outcome | undefined {
     if (DESTRUCTIVE.includes(operation) && this.hasTransactions())
       this.abandon('snapshots or files were removed during a transaction')
+    const isConflict = actual.kind === 'error' && /conflict/i.test(actual.message)
+    if (isConflict && this.hasConcurrentWork(session)) return undefined
     // Invalid arguments are the case's fault. This prefix marks a failure of the client's own catalog queries.
     const isBroken = actual.kind === 'error' && /\bFailed to /.test(actual.message)
     return isBroken && !this.access?.isReadOnly ? SUCCESS : undefined
@@ -144,7 +148,8 @@ export class Lake {
     session.status = 'idle'
     if (!transaction || kind === 'ROLLBACK' || status === 'failed') return undefined
     const isConcurrent = transaction.snapshotId !== this.snapshots.newestId
-    if (!isSuccess(actual)) return isConcurrent ? undefined : SUCCESS
+    const isUnsupported = actual.kind === 'error' && MIXES_COMPACTION.test(actual.message)
+    if (!isSuccess(actual)) return isConcurrent || isUnsupported ? undefined : SUCCESS
     const states = { base: transaction.base, own: transaction.tables, head: this.snapshots.head }
     this.snapshots.head = await mergeCommit(this.mirror, states)
     return undefined
@@ -215,6 +220,13 @@ export class Lake {
     const { schema, variables, transaction = newest } = session
     const { alias } = this.attachment
     return { mirror, snapshots, views, alias, schema, variables, ...transaction }
+  }
+
+  /** Whether another session has an open transaction, or has committed since this session took its snapshot. */
+  private hasConcurrentWork(session: Session): boolean {
+    const { newestId } = this.snapshots
+    if ((session.transaction?.snapshotId ?? newestId) !== newestId) return true
+    return [...this.sessions.values()].some((other) => other !== session && other.transaction)
   }
 
   private hasTransactions(): boolean {

@@ -122,6 +122,35 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
     expect(mismatchOf(trial)?.mismatch).toMatchObject({ code: 'lake-model', facts: { variant } })
   })
 
+  const FLUSH = "FROM ducklake_flush_inlined_data('LAKE')"
+  const INSERT = "INSERT INTO LAKE.t VALUES (4, 'd')"
+  const INLINE = `CALL LAKE.set_option('data_inlining_row_limit', 10)\n${INSERT}`
+
+  test.each([
+    ['concurrent flushes', `${INLINE}\nBEGIN\n${FLUSH}\nb: ${FLUSH}\nCOMMIT`, 'Conflict'],
+    [
+      'a write and a compaction in one transaction',
+      `${INSERT}\nBEGIN\nFROM ducklake_merge_adjacent_files('LAKE')\n${INSERT}\nCOMMIT`,
+      'perform compaction',
+    ],
+  ])('lets the lake reject %s', async (_, script, message) => {
+    const { verdicts, evidence } = await runScript(`${script}\nFROM LAKE.t`, client)
+    const outcomes = evidence.subject.records.flatMap((record) => record.outcomes)
+    expect(outcomes.filter(({ kind }) => kind === 'error')).toMatchObject([
+      { message: expect.stringContaining(message) },
+    ])
+    expect(verdicts[0]?.verdict.kind).toBe('agree')
+  })
+
+  test('reports a conflict of a flush that runs alone', async () => {
+    const failing = mutate(
+      client,
+      'FROM ducklake_flush',
+      "SELECT error('Failed to flush: conflict') --",
+    )
+    expect(mismatchOf(await runScript(FLUSH, failing))?.mismatch.code).toBe('lake-model')
+  })
+
   test('is inconclusive after a write that it cannot follow', async () => {
     const { verdicts } = await runScript('DELETE FROM LAKE.t WHERE rowid = 0\nFROM LAKE.t', client)
     expect(verdicts[0]?.verdict.kind).toBe('inconclusive')
