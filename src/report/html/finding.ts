@@ -80,16 +80,18 @@ ${details('Original case', original)}
 }
 
 function renderResults(
-  { mismatch, subjectAlone, blame }: FindingSummary,
+  { mismatch, subjectAlone, blame, targets }: FindingSummary,
   summary: RunSummary,
 ): Html {
   const nameTarget = (role: 'reference' | 'subject') => `${role}: ${targetText(summary[role])}`
   // An upstream bug is a wrong result of the reference, so an oracle supplies the expected one.
   const isUpstream = blame === 'upstream'
   const isFromOracle = subjectAlone || isUpstream || hasNoReference(summary)
+  const role = isUpstream ? 'reference' : 'subject'
+  const tested = targets?.subject ? `${role}: ${targets.subject}` : nameTarget(role)
   return renderDiff(
     { text: mismatch.reference, source: isFromOracle ? undefined : nameTarget('reference') },
-    { text: mismatch.subject, source: nameTarget(isUpstream ? 'reference' : 'subject') },
+    { text: mismatch.subject, source: tested },
   )
 }
 
