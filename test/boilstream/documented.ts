@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-const PAGE = readFileSync(join(import.meta.dirname, '../../docs/boilstream.md'), 'utf8')
+const PAGE = readFileSync(join(import.meta.dirname, '../../docs/guides/boilstream.md'), 'utf8')
 
-/** The commands in docs/boilstream.md, as argument lists. */
+/** The commands in docs/guides/boilstream.md, as argument lists. */
 export function documentedCommands(url: string): readonly (readonly string[])[] {
   return blocksOf('sh')
     .flatMap((block) => block.split('\n'))
@@ -11,7 +11,7 @@ export function documentedCommands(url: string): readonly (readonly string[])[] 
     .map((text) => text.split(' ').map((word) => word.replace('"$BOILSTREAM"', url)))
 }
 
-/** The config file in docs/boilstream.md, with its URL replaced. */
+/** The config file in docs/guides/boilstream.md, with its URL replaced. */
 export function documentedConfig(url: string): string {
   return (blocksOf('json')[0] ?? '').replace(/"url": "[^"]*"/, `"url": "${url}"`)
 }

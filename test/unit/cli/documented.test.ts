@@ -39,7 +39,7 @@ test.each(PAGES)('%s uses only commands and flags that exist', (page) => {
   expect(lines.flatMap(unknownIn)).toEqual([])
 })
 
-test('docs/extending.md mentions every public export', () => {
+test('docs/guides/extending.md mentions every public export', () => {
   const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
   const [forUsers = ''] = read('src/building-blocks.ts').split('/** @internal')
   const listed = [...forUsers.matchAll(/^export .*\{(.*)\}/gm)].flatMap(([, names = '']) =>
@@ -48,5 +48,5 @@ test('docs/extending.md mentions every public export', () => {
   const own = [...read('src/cli/api.ts').matchAll(/^export (?:async )?\w+ (\w+)/gm)]
   const names = [...listed, ...own.map(([, name = '']) => name)]
   expect(names.length).toBeGreaterThan(20)
-  expect(names.filter((name) => !read('docs/extending.md').includes(`\`${name}\``))).toEqual([])
+  expect(names.filter((name) => !read('docs/guides/extending.md').includes(`\`${name}\``))).toEqual([])
 })
