@@ -7,7 +7,7 @@ import { expect, test } from 'vitest'
 
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '..')
 
-/** What is in src/ from the lowest layer to the highest. A folder imports itself and the layers below. */
+/** The layers of src/, lowest first. A folder may import only from itself and lower layers. */
 const LAYERS = [
   ['model'],
   ['compat'],
@@ -30,7 +30,7 @@ const LAYERS = [
 const FOLDERS = LAYERS.flat().filter((name) => !name.endsWith('.ts'))
 
 /** Packages that only some folders may import. */
-const FENCES: Readonly<Record<string, readonly string[]>> = {
+const RESTRICTED_PACKAGES: Readonly<Record<string, readonly string[]>> = {
   pg: ['src/targets/postgres-protocol', 'bench', 'test'],
   '@duckdb/node-api': ['src/targets/duckdb', 'src/lab', 'bench', 'test'],
   'fast-check': ['src/generate', 'src/model', 'workloads', 'test'],
@@ -69,7 +69,7 @@ function importsOf(file: string): readonly Import[] {
 
 const all = sources('src', 'workloads', 'oracles').flatMap(importsOf)
 
-test('imports go down only', () => {
+test('no module imports from a higher layer', () => {
   const layerOf = (folder: string | undefined) =>
     LAYERS.findIndex((folders) => folders.some((name) => name === folder))
   const folderOf = (path: string) =>
@@ -89,7 +89,7 @@ test('every folder of src/ has its layer', () => {
   expect(folders.toSorted()).toEqual(FOLDERS.toSorted())
 })
 
-test('workloads and oracles are written as a third party would write them', () => {
+test('workloads and oracles import only the public building blocks', () => {
   const peeking = all.filter(
     ({ file, to }) =>
       !file.startsWith('src/') && to.startsWith('src/') && to !== 'src/building-blocks.js',
@@ -97,14 +97,17 @@ test('workloads and oracles are written as a third party would write them', () =
   expect(peeking.map(({ file, to }) => `${file} imports ${to}`)).toEqual([])
 })
 
-test.each(Object.entries(FENCES))('%s stays behind its fence', (name, folders) => {
-  const outside = all.filter(
-    ({ file, to }) =>
-      (to === name || to.startsWith(`${name}/`)) &&
-      !folders.some((folder) => file.startsWith(folder)),
-  )
-  expect(outside.map(({ file }) => file)).toEqual([])
-})
+test.each(Object.entries(RESTRICTED_PACKAGES))(
+  '%s is imported only by the allowed folders',
+  (name, folders) => {
+    const outside = all.filter(
+      ({ file, to }) =>
+        (to === name || to.startsWith(`${name}/`)) &&
+        !folders.some((folder) => file.startsWith(folder)),
+    )
+    expect(outside.map(({ file }) => file)).toEqual([])
+  },
+)
 
 test('time, randomness and the environment come in as arguments', () => {
   const own = sources('src', 'workloads', 'oracles').filter(
@@ -127,10 +130,11 @@ const PAGES = [
     .filter((name) => name.endsWith('.md'))
     .map((name) => `docs/${name}`),
   ...['README.md', 'corpus/README.md', 'reports/README.md', 'examples/money/README.md'],
+  'CONTRIBUTING.md',
 ]
 const textOf = (page: string) => readFileSync(join(root, page), 'utf8')
 
-/** The places of a page to which a link can lead, named as GitHub names them. */
+/** Returns the anchors of a page's headings, as GitHub generates them. */
 function anchorsOf(page: string): readonly string[] {
   const headings = textOf(page)
     .replaceAll(/^```.*?^```/gms, '')
@@ -149,7 +153,7 @@ test('docs/architecture.md has every folder of src/, and pages name only files t
   expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([])
 })
 
-test('links between pages lead somewhere', () => {
+test('no link between pages is broken', () => {
   const links = PAGES.flatMap((page) =>
     [...textOf(page).matchAll(/\]\((?!http)([^)#\s]*)#?([^)\s]*)\)/g)].map(
       ([link, path = '', anchor = '']) => {
@@ -162,12 +166,18 @@ test('links between pages lead somewhere', () => {
   expect(links.filter((broken) => broken)).toEqual([])
 })
 
-test('pages for users need no checkout: only docs/architecture.md names sources and scripts', () => {
-  const pages = PAGES.filter((page) => !/architecture/.test(page))
+test('docs/README.md links to every guide and reference page', () => {
+  const index = textOf('docs/README.md')
+  const pages = PAGES.filter((page) => /^docs\/(guides|reference)\//.test(page))
+  expect(pages.filter((page) => !index.includes(`](${relative('docs', page)})`))).toEqual([])
+})
+
+test('pages for users need no checkout: only pages for contributors name sources and scripts', () => {
+  const pages = PAGES.filter((page) => !/architecture|CONTRIBUTING/.test(page))
   expect(pages.filter((page) => /npm run|\b(?:src|bench|test)\/\w/.test(textOf(page)))).toEqual([])
 })
 
-test('nothing of a machine or a registry is committed', () => {
+test('no local path or registry URL is committed', () => {
   const tracked = execFileSync('git', ['ls-files'], { cwd: root, encoding: 'utf8' }).split('\n')
   const text = tracked.filter((file) => /\.(ts|json|md|sql|mjs|yml)$/.test(file))
   const read = (file: string) => readFileSync(join(root, file), 'utf8')

@@ -48,5 +48,7 @@ test('docs/guides/extending.md mentions every public export', () => {
   const own = [...read('src/cli/api.ts').matchAll(/^export (?:async )?\w+ (\w+)/gm)]
   const names = [...listed, ...own.map(([, name = '']) => name)]
   expect(names.length).toBeGreaterThan(20)
-  expect(names.filter((name) => !read('docs/guides/extending.md').includes(`\`${name}\``))).toEqual([])
+  expect(names.filter((name) => !read('docs/guides/extending.md').includes(`\`${name}\``))).toEqual(
+    [],
+  )
 })

@@ -1,0 +1,109 @@
+import { execFileSync, spawnSync } from 'node:child_process'
+import { mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { MAIN } from './built.js'
+import { environment, newPlace } from './cli.js'
+
+const ROOT = join(import.meta.dirname, '../..')
+const PAGE = readFileSync(join(ROOT, 'docs/tutorial.md'), 'utf8')
+
+/** The first section installs dependencies from the network, so `installPackage` replaces it. */
+const [INSTALLATION = '', STEPS = ''] = PAGE.split(/^(?=## 2\. )/m)
+
+const SETTINGS = {
+  // A slow machine must not cut a reduction short or cause a timeout.
+  GOLDENEYE_REDUCE_BUDGET: '10m',
+  GOLDENEYE_TIMEOUT: '10m',
+  npm_config_offline: 'true',
+  npm_config_update_notifier: 'false',
+  GIT_CONFIG_GLOBAL: '/dev/null',
+  GIT_AUTHOR_NAME: 'Reader',
+  GIT_AUTHOR_EMAIL: 'reader@example.org',
+  GIT_COMMITTER_NAME: 'Reader',
+  GIT_COMMITTER_EMAIL: 'reader@example.org',
+}
+
+interface Step {
+  readonly command: string
+  /** From a comment such as `# exits 1`. Default: 0. */
+  readonly code: number
+  /** The lines of the `text` block that follows the command. */
+  readonly output: string[]
+}
+
+function parseSteps(page: string): readonly Step[] {
+  const steps: Step[] = []
+  for (const [, language, body = ''] of page.matchAll(/^```(\w*)\n(.*?)^```/gms)) {
+    if (language === 'text') steps.at(-1)?.output.push(...body.trimEnd().split('\n'))
+    if (language !== 'sh') continue
+    // A command is one line, or a line with its here-document.
+    for (const [command] of body.matchAll(/^.*<<'(\w+)'\n[\s\S]*?^\1$|^.+$/gm))
+      steps.push({ command, code: Number(/# exits (\d+)$/.exec(command)?.[1] ?? 0), output: [] })
+  }
+  return steps
+}
+
+/** Converts a documented line to a pattern in which `...` matches any text. */
+function toPattern(line: string): RegExp {
+  const parts = line.trim().split('...')
+  const escaped = parts.map((part) => part.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'))
+  return new RegExp(`^ *${escaped.join('.*')}$`, 'm')
+}
+
+/** Unpacks the packed package as `npm install` would, with this checkout's dependencies. Returns the file name. */
+function installPackage(project: string): string {
+  const flags = ['--ignore-scripts', '--silent', '--pack-destination', project]
+  const modules = join(project, 'node_modules')
+  for (const name of ['goldeneye', '.bin']) mkdirSync(join(modules, name), { recursive: true })
+  const file = execFileSync('npm', ['pack', ...flags], { cwd: ROOT, encoding: 'utf8' }).trim()
+  const own = join(modules, 'goldeneye')
+  execFileSync('tar', ['xzf', join(project, file), '-C', own, '--strip-components=1'])
+  const { bin } = JSON.parse(readFileSync(join(own, 'package.json'), 'utf8'))
+  symlinkSync(join(own, bin.goldeneye), join(modules, '.bin/goldeneye'))
+  for (const name of readdirSync(join(ROOT, 'node_modules')))
+    if (!name.startsWith('.')) symlinkSync(join(ROOT, 'node_modules', name), join(modules, name))
+  return file
+}
+
+const END_OF_STEP = 'end of step, exit code'
+
+/** Runs the steps in one shell, so that they share variables, and checks each exit code and output. */
+function expectStepsToWork(steps: readonly Step[], cwd: string, env: NodeJS.ProcessEnv): void {
+  onTestFinished(() => void spawnSync(process.execPath, [MAIN, 'lab', 'down'], { cwd, env }))
+  const lines = steps.flatMap(({ command }) => [command, `echo "${END_OF_STEP} $?"`])
+  const script = ['exec 2>&1', ...lines].join('\n')
+  const { stdout } = spawnSync('sh', ['-c', script], { cwd, env, encoding: 'utf8' })
+  const results = [...stdout.matchAll(new RegExp(`(.*?)${END_OF_STEP} (\\d+)\n`, 'gs'))]
+  for (const [at, { command, code, output }] of steps.entries()) {
+    const [, printed = '', actualCode] = results[at] ?? []
+    expect(Number(actualCode), `${command}\n${printed}`).toBe(code)
+    for (const line of output) expect(printed, command).toMatch(toPattern(line))
+  }
+}
+
+test('the commands in the tutorial have the documented exit codes and output', () => {
+  const place = newPlace()
+  const env = environment(place, SETTINGS)
+  const project = join(place.folder, 'project')
+  expect(INSTALLATION).toContain(`npm install --save-dev ./${installPackage(project)}\n`)
+
+  const steps = parseSteps(STEPS)
+  const failing = steps.filter(({ code }) => code === 1)
+  expect(failing.map(({ command }) => command.split(' ')[3])).toEqual(['run', 'replay', 'check'])
+  expectStepsToWork(steps, project, env)
+
+  // Imitate the CI job: a fresh clone, the tutorial's workflow step, then the generated `check` step.
+  const clone = join(place.folder, 'clone')
+  execFileSync('git', ['clone', '--quiet', project, clone], { env })
+  symlinkSync(join(project, 'node_modules'), join(clone, 'node_modules'))
+  const [, startServer = ''] = /^```yaml\n +- run: \|\n(.*?)^```/ms.exec(STEPS) ?? []
+  const workflow = readFileSync(join(clone, '.github/workflows/goldeneye.yml'), 'utf8')
+  const [, check = ''] = /^ +- run: (npx .*)$/m.exec(workflow) ?? []
+  const job = [
+    { command: `(set -e\n${startServer})`, code: 0, output: [] },
+    { command: 'export "$(cat "$GITHUB_ENV")"', code: 0, output: [] },
+    { command: check, code: 0, output: ['verdict  no regressions; ...'] },
+  ]
+  expectStepsToWork(job, clone, { ...env, GITHUB_ENV: join(place.folder, 'github-env') })
+})
