@@ -15,8 +15,6 @@ const SETTINGS = {
   // A slow machine must not cut a reduction short or cause a timeout.
   GOLDENEYE_REDUCE_BUDGET: '10m',
   GOLDENEYE_TIMEOUT: '10m',
-  npm_config_offline: 'true',
-  npm_config_update_notifier: 'false',
   GIT_CONFIG_GLOBAL: '/dev/null',
   GIT_AUTHOR_NAME: 'Reader',
   GIT_AUTHOR_EMAIL: 'reader@example.org',
@@ -66,13 +64,17 @@ function installPackage(project: string): string {
   return file
 }
 
+/** Replaces npx, which is slow to start. printed-commands.test.ts tests the real one. */
+const NPX =
+  'npx() { test "$1" = --no-install && shift && PATH="$PWD/node_modules/.bin:$PATH" "$@"; }'
+
 const END_OF_STEP = 'end of step, exit code'
 
 /** Runs the steps in one shell, so that they share variables, and checks each exit code and output. */
 function expectStepsToWork(steps: readonly Step[], cwd: string, env: NodeJS.ProcessEnv): void {
   onTestFinished(() => void spawnSync(process.execPath, [MAIN, 'lab', 'down'], { cwd, env }))
   const lines = steps.flatMap(({ command }) => [command, `echo "${END_OF_STEP} $?"`])
-  const script = ['exec 2>&1', ...lines].join('\n')
+  const script = ['exec 2>&1', NPX, ...lines].join('\n')
   const { stdout } = spawnSync('sh', ['-c', script], { cwd, env, encoding: 'utf8' })
   const results = [...stdout.matchAll(new RegExp(`(.*?)${END_OF_STEP} (\\d+)\n`, 'gs'))]
   for (const [at, { command, code, output }] of steps.entries()) {
