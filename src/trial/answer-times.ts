@@ -4,41 +4,41 @@ import type { Limits, Session } from '../model/target.js'
 import { isRead } from '../sql/statement-kind.js'
 
 /**
- * Once a target has left a statement without an answer, a statement may take this many times as long as its slowest answer so far,
- * and at least ANSWER_MS_MIN.
+ * After a target's first timeout, later statements may take this multiple of its slowest response
+ * so far, and at least ANSWER_MS_MIN.
  */
 export const SLOWER_MAX = 5
 export const ANSWER_MS_MIN = 2_000
 
-/** For a text that was not answered before: what is left to see is only whether it is answered now. */
+/** Timeout for a statement that has timed out before. It only has to show whether it still hangs. */
 const AGAIN_MS = 1_000
 
-/** A shorter silence may be one slow statement on a server that does one thing at a time. */
+/** A shorter silence may just be one slow statement on a single-threaded server. */
 export const LONG_SILENCE_MS = 10_000
 
 /**
- * Watches how long a target takes to answer. The first statement without an answer costs its whole time limit; later ones get a
- * shorter one, because a server that hangs once may do so in every case.
+ * Tracks a target's response times to adapt timeouts. The first hang costs the full timeout. Later
+ * statements get a shorter one, because a server that hangs once may hang in every case.
  */
 export class AnswerTimes {
-  /** At each index, the slowest answer to a statement of that `sizeOf`. */
+  /** The slowest response in ms, indexed by the statement's `sizeOf`. */
   private readonly slowest: number[] = []
-  /** The texts that were not answered. */
+  /** The SQL of statements that timed out. */
   private readonly silent = new Set<string>()
-  /** The time since the last answer during which a request was pending. */
+  /** Time spent with a request pending since the last response. */
   private waitedMs = 0
   private pending = 0
   private changedMs = 0
 
   constructor(private readonly nowMs: () => number) {}
 
-  /** How long the target has answered nobody, if that is much longer than any answer took. */
+  /** How long the target has been unresponsive, if that far exceeds its slowest response. */
   get longSilenceMs(): number | undefined {
     const ms = this.waitedMs
     return ms > Math.max(LONG_SILENCE_MS, this.slowestMs() * SLOWER_MAX) ? ms : undefined
   }
 
-  /** Waits for a request. Without `isAnswered`, its result does not show whether the target has answered. */
+  /** Awaits a request and tracks the wait. The silence ends only if `isAnswered` accepts the result. */
   async asked<T>(request: Promise<T>, isAnswered?: (result: T) => boolean): Promise<T> {
     this.addPending(1)
     const result = await request.finally(() => this.addPending(-1))
@@ -76,7 +76,10 @@ export class AnswerTimes {
     return this.isHasty(statement, limits) ? Math.ceil(ms / SLOWER_MAX) : ms
   }
 
-  /** A query that is given up too early costs only a second run. A write might still run while its case is cleaned up. */
+  /**
+   * Reads get a shorter timeout, because giving up too early only costs a rerun. A write might
+   * still be running during cleanup.
+   */
   private isHasty({ sql }: Statement, { isRetried = false }: Limits): boolean {
     return isRetried && this.silent.size > 0 && isRead(sql)
   }
@@ -87,8 +90,8 @@ export class AnswerTimes {
 }
 
 /**
- * The number of digits of its length, or of what it generates. A batch of a thousand statements, or a series of 65 535 rows, says
- * nothing of how long a small statement may take.
+ * A statement's size class: the number of digits in its length, or in the row count that it
+ * generates. The time of a large batch or series does not predict the time of a small statement.
  */
 function sizeOf({ sql, params, copyData }: Statement): number {
   const length = sql.length + params.length + Object.values(copyData ?? {}).join().length
@@ -98,7 +101,7 @@ function sizeOf({ sql, params, copyData }: Statement): number {
 
 const GENERATES = /\b(?:range|generate_series|repeat)\(/i
 
-/** A statement that stops at a cancel request has a status, too. */
+/** Whether the target responded. A canceled statement counts, because it returns a transaction status. */
 export function isAnswer({ outcomes, status }: Reply): boolean {
   return status !== undefined || outcomes.some(isSuccess)
 }

@@ -1,13 +1,13 @@
 import { Interrupted, TargetLost } from '../model/errors.js'
 
-/** Why a case cannot be run again: its target is lost, or the run's time is over. */
+/** Errors that prevent a rerun: the target was lost, or the run was interrupted or ran out of time. */
 export type CutShort = TargetLost | Interrupted
 
 export function isCutShort(error: unknown): error is CutShort {
   return error instanceof TargetLost || error instanceof Interrupted
 }
 
-/** The result of `act`, or undefined where it was cut short. */
+/** Returns the result of `act`, or undefined if it throws TargetLost or Interrupted. */
 export async function unlessCutShort<T>(act: () => Promise<T>): Promise<T | undefined> {
   try {
     return await act()

@@ -4,14 +4,17 @@ import type { UnstableFunctions } from '../model/profile.js'
 import { type Statement, statement } from '../model/statement.js'
 import type { Scope, Session, Target } from '../model/target.js'
 
-/** What a side reports about itself and what decides how answers are compared. Undefined where it cannot be queried. */
+/**
+ * The properties of a target that affect how results are compared. Each is undefined if it cannot
+ * be queried.
+ */
 export interface EndpointSettings {
   readonly functions: UnstableFunctions | undefined
-  /** Values by name in lower case, only for the settings in ANSWERING and QUIET. */
+  /** Values of RESULT_SETTINGS and ROW_ORDER_SETTINGS, by lowercase name. */
   readonly settings: ReadonlyMap<string, string> | undefined
 }
 
-/** Settings that change the answer to a statement. */
+/** Settings that change the result of a statement. */
 const ANSWERING = [
   ...['timezone', 'calendar', 'default_order', 'default_null_order', 'default_collation'],
   ...['integer_division', 'ieee_floating_point_ops', 'old_implicit_casting', 'binary_as_string'],
@@ -19,20 +22,23 @@ const ANSWERING = [
   ...['disable_timestamptz_casts', 'preserve_identifier_case', 'lambda_syntax'],
 ] as const
 
-/** Settings that decide between several correct answers. */
+/** Settings that only choose among several correct results. */
 const QUIET = ['preserve_insertion_order'] as const
 
 const ASK_TIMEOUT_MS = 30_000
 
 type Asked = Pick<Session, 'send' | 'close'>
 
-/** Called when a query was sent and never answered. */
+/** Called when a query was sent but got no response. */
 export type UnansweredHandler = (asked: {
   statements: readonly Statement[]
   outcome: Unknown
 }) => void
 
-/** Reads the settings of a side, in a scope of its own. Both parts are undefined where the side is lost meanwhile. */
+/**
+ * Reads a target's settings in a separate scope. Both fields are undefined if the target is lost
+ * meanwhile.
+ */
 export async function readEndpointSettings(
   target: Target,
   scope: Scope,
@@ -94,7 +100,10 @@ async function settingsOf(session: Asked): Promise<EndpointSettings['settings']>
   return new Map(rows.map(([name, value]) => [lower(name ?? ''), value ?? '']))
 }
 
-/** A query that every server of the PostgreSQL protocol can answer. */
+/**
+ * Fallback for servers without `duckdb_settings()`: any PostgreSQL-protocol server can report its
+ * time zone.
+ */
 async function timeZoneOnly(session: Asked): Promise<EndpointSettings['settings']> {
   const zone = (await ask(session, 'SHOW TimeZone'))?.[0]?.[0]
   return zone ? new Map([['timezone', zone]]) : undefined
@@ -112,7 +121,10 @@ export function mergeFunctions(sides: readonly EndpointSettings[]): UnstableFunc
   return { volatile: all('volatile'), withinQuery: all('withinQuery') }
 }
 
-/** A sentence for each setting whose values differ; a warning where the setting changes answers. */
+/**
+ * Returns a message for each setting that differs between the sides. It is a warning if the setting
+ * changes results.
+ */
 export function differingSettings(
   reference: EndpointSettings,
   subject: EndpointSettings,
@@ -130,7 +142,7 @@ export function differingSettings(
   })
 }
 
-/** Settings are compared without regard to case, and UTC has several names. */
+/** Normalizes a setting's value for comparison: ignores case and unifies the aliases of UTC. */
 function spelling(value: string): string {
   const text = lower(value)
   return ['utc', 'etc/utc', 'gmt', 'z', 'zulu'].includes(text) ? 'utc' : text

@@ -10,29 +10,29 @@ import type { Profile } from '../model/profile.js'
 import type { Statement } from '../model/statement.js'
 import { isAbsent } from '../targets/absent.js'
 
-/** The most unanswered commits of a plan whose result is determined. With more, none is. */
+/** If a plan has more indeterminate commits than this, none of them is resolved. */
 const UNDECIDED_MAX = 6
 
-/** A commit that was sent and not answered, and whether later answers show that it was applied. */
+/** A COMMIT whose response was lost, and whether later results show that it was applied. */
 export interface DecidedCommit {
   /** The step with the COMMIT. */
   readonly stepIndex: number
-  /** `unread`: no later answer depends on the commit. */
+  /** `unread`: no later result depends on the commit. */
   readonly found: 'applied' | 'not applied' | 'unread'
-  /** The step whose answer decides it. */
+  /** The step whose result decides it. */
   readonly decidedAt?: number
 }
 
-/** The evidence after every commit was determined as applied or not. */
+/** The evidence after each indeterminate commit was resolved as applied or not applied. */
 export interface ResolvedEvidence {
   readonly evidence: Evidence
   readonly commits: readonly DecidedCommit[]
 }
 
 /**
- * Determines whether commits without an answer were applied. The reference has run the plan with the COMMIT, and runs
- * it again with a ROLLBACK in its place. The first answer that is nearer to one of these runs shows what
- * happened. A commit without an answer is no finding by itself.
+ * Determines whether commits whose response was lost were applied. The reference has run the plan
+ * with the COMMIT, and now reruns it with a ROLLBACK instead. The first subject result that is
+ * closer to one of the two runs decides. A lost response is not a finding by itself.
  */
 export async function followCommits(
   evidence: Evidence,
@@ -65,7 +65,7 @@ export async function followCommits(
 function lostCommits({ plan, subject: { records } }: Evidence): readonly number[] {
   return records.flatMap((record, at) => {
     const before = records.slice(0, at).findLast(({ session }) => session === record.session)
-    // Where the connection had been lost earlier, there was no transaction left to commit.
+    // If the connection was lost earlier, there was no transaction left to commit.
     const isOver =
       before && findLostOutcome(before) && !isLostCommit(plan.steps[before.stepIndex], before)
     return !isOver && isLostCommit(plan.steps[record.stepIndex], record) ? [record.stepIndex] : []
@@ -78,7 +78,7 @@ function withoutCommit(plan: Plan, stepIndex: number): Plan {
   return mapStatements(plan, (one, index) => index === stepIndex && { ...one, ...rollback })
 }
 
-/** The subject's history, with the reference's answers where the answer was lost. */
+/** Returns the subject's history with the lost responses filled in from the reference. */
 function answeredAs(subject: History, reference: History, lost: readonly number[]): History {
   const records = subject.records.map((record): StepRecord => {
     const said = lost.includes(record.stepIndex) ? reference.records[record.stepIndex] : undefined
@@ -88,7 +88,8 @@ function answeredAs(subject: History, reference: History, lost: readonly number[
 }
 
 /**
- * The checks depend on the plan, so the two plans may have different ones. Only those that both sides have are kept.
+ * Keeps only the checks that both sides ran. Checks depend on the plan, so the COMMIT and ROLLBACK
+ * plans may have different ones.
  */
 function askedOfBoth(
   checks: readonly CheckRecord[],
@@ -102,7 +103,10 @@ function keyOf({ oracle, label, after, session, statement }: Check): string {
   return JSON.stringify([oracle, label, after, session, statement.sql])
 }
 
-/** How far an answer is from the right one. An endpoint that describes every column as text differs from both runs in every read. */
+/**
+ * How far a result is from the expected one. It is graded because an endpoint that reports every
+ * column as text differs from both runs in every read.
+ */
 const DISTANCE = { none: 0, reporting: 1, values: 2, rows: 3 }
 
 /** The distance between the two sides at each step, and then in the end state. */
@@ -135,7 +139,10 @@ function isStateParted({ state: [one] }: History, { state: [other] }: History): 
   return [...names].some((name) => one.objects.get(name) !== other.objects.get(name))
 }
 
-/** One sentence for a report about the commits without an answer; undefined where there are none. */
+/**
+ * Summarizes the indeterminate commits in one sentence for the report. Returns undefined if there
+ * are none.
+ */
 export function lostCommitsText(commits: readonly DecidedCommit[]): string | undefined {
   if (commits.length === 0) return undefined
   const isOne = commits.length === 1

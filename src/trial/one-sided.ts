@@ -9,23 +9,24 @@ import type { CountedReason } from '../report/events.js'
 import { hasCrashed } from './reference-crash.js'
 import type { Sides, Trial } from './trial.js'
 
-/** How often a case is run again at most. A statement may be refused only once those before it are gone. */
+/** Maximum number of reruns. Removing a statement can reveal that a later one is unsupported too. */
 const AGAIN_MAX = 8
 
-/** A case that was run without the statements that at least one side does not have. */
+/** A trial of a case without the statements that either side does not support. */
 export interface SharedTrial {
   readonly trial: Trial
-  /** The original indices of the steps that are left. */
+  /** The original indices of the remaining steps. */
   readonly kept: readonly number[]
-  /** What was left out, and why. */
+  /** The skipped statements, counted by reason. */
   readonly leftOut: readonly CountedReason[]
 }
 
 /**
- * Runs a case, and runs it again without the statements that at least one side does not have: what only PostgreSQL's
- * dialect knows, and what the subject says that it does not support. Otherwise one of them could fail a transaction, and
- * nothing after it would be judged. This is the same for every file format, because the answers decide it: two
- * PostgreSQL servers keep their settings.
+ * Runs a case, then reruns it without the statements that either side does not support:
+ * PostgreSQL-only syntax, and anything the subject reports as unsupported. Otherwise such a
+ * statement could abort a transaction and hide everything after it. The results decide what is
+ * skipped, not the file format, so a comparison of two PostgreSQL servers keeps their SET
+ * statements.
  */
 export async function tryWhatBothHave(
   plan: Plan,
@@ -50,7 +51,10 @@ export async function tryWhatBothHave(
   return { trial, kept, leftOut }
 }
 
-/** Why a statement is left out; undefined where both sides have it, or a case expects an error of it. */
+/**
+ * Returns the reason to skip a statement, or undefined if both sides support it or the case expects
+ * it to fail.
+ */
 export function leftOutAt(
   evidence: Evidence,
   stepIndex: number,

@@ -4,7 +4,7 @@ import { type AllMembers, wrap } from '../model/wrap.js'
 import { type RetryPolicy, retryUntilBack } from '../targets/retry-until-back.js'
 import { AnswerTimes, isAnswer } from './answer-times.js'
 
-/** How to wait for a target that is unreachable, and whom to tell. */
+/** How to wait for an unreachable target, with callbacks for its state changes. */
 export interface ReconnectPolicy extends RetryPolicy {
   /** When this signal is aborted, the wait ends and Interrupted is thrown. */
   readonly signal: AbortSignal
@@ -15,16 +15,16 @@ export interface ReconnectPolicy extends RetryPolicy {
 }
 
 /**
- * Wraps a target and waits when it is unreachable. A target that comes back (a restarted node, a replaced process, a
- * server that the user's command has started) costs a pause and does not end the run. One that stays unreachable for
- * too long is lost, and every further case fails at once.
+ * Wraps a target and retries while it is unreachable. If the target comes back, for example after a
+ * restart, the run continues. If it stays unreachable for too long, it is lost and every later case
+ * fails immediately.
  */
 export class PatientTarget implements AllMembers<Target> {
   /** Set once the target is lost, with the reason. */
   gone: TargetLost | undefined
   /** Whether a connection was lost since the target was last reached. */
   isSuspect = false
-  /** How often the target was reachable at once after a lost connection, although nobody had restarted it. */
+  /** How often the target was reachable immediately after a lost connection, without a restart. */
   survived = 0
   /** Whether the target was ever unreachable when a case began. */
   hasBeenAway = false
@@ -49,7 +49,7 @@ export class PatientTarget implements AllMembers<Target> {
     return this.target.writersWait
   }
 
-  /** Set if the target has been asked in vain for so long that it is frozen rather than slow. */
+  /** Set if the target has been unresponsive for so long that it is frozen rather than slow. */
   get frozen(): TargetLost | undefined {
     const ms = this.times.longSilenceMs
     if (ms === undefined) return undefined
@@ -63,7 +63,8 @@ export class PatientTarget implements AllMembers<Target> {
     if (this.isSuspect) await restart?.('doubt')
     let isAway = false
     const reset = () => this.times.asked(this.target.reset(scope), () => true)
-    // A server that only turns us away, as a full one does, may be serving others.
+    // A server that only rejects connections, such as one at its connection limit, may still be
+    // serving other clients.
     const patience: RetryPolicy = {
       ...this.patience,
       restart: restart && ((trouble) => restart(this.isSuspect ? trouble : 'doubt')),
@@ -98,7 +99,10 @@ export class PatientTarget implements AllMembers<Target> {
     })
   }
 
-  /** Undefined where the target has no such attempts. Their sessions measure waits, so they keep the whole time limit. */
+  /**
+   * Undefined if the target does not support connection attempts. These sessions measure wait
+   * times, so they keep the full timeout.
+   */
   get attempt(): Target['attempt'] {
     const attempt = this.target.attempt?.bind(this.target)
     if (!attempt) return undefined

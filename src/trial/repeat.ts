@@ -1,7 +1,10 @@
 import type { Case } from '../model/case.js'
 import { mismatchOf, type Trial } from './trial.js'
 
-/** Runs a case until it no longer agrees, at most as often as its header says: a fault may show only at times. Gives the last trial. */
+/**
+ * Repeats a case up to its header's `repeat` count to catch flaky bugs, stopping at the first run
+ * that does not agree. Returns the last trial.
+ */
 export async function repeatCase(
   { header: { repeat = 1 } }: Case,
   run: () => Promise<Trial>,
@@ -13,7 +16,7 @@ export async function repeatCase(
   }
 }
 
-/** A statement without an answer is no mismatch to most oracles. */
+/** Also checks for lost responses, which most oracles do not treat as a mismatch. */
 function agrees(trial: Trial): boolean {
   const outcomes = trial.evidence.subject.records.flatMap((record) => record.outcomes)
   if (mismatchOf(trial) || outcomes.some(({ kind }) => kind === 'unknown')) return false

@@ -3,24 +3,24 @@ import type { History } from '../model/history.js'
 import type { Unknown } from '../model/outcome.js'
 
 /**
- * How often the reference may execute the serial order of a concurrent run. The run itself cannot be repeated, so a
- * loss of the reference must not waste it.
+ * Maximum attempts to replay a concurrent run serially on the reference. The concurrent run cannot
+ * be repeated, so losing the reference once must not waste it.
  */
 const REPLAYS_MAX = 4
 
-/** The factor by which the timeout of a statement is longer there, because a busy machine makes the reference slow. */
+/** Timeout multiplier for the serial replay, because the reference is slow on a busy machine. */
 export const REPLAY_PATIENCE = 4
 
 /** The final history of the reference, and why it needed more than one attempt. */
 export interface RetriedReference {
   readonly history: History
-  /** A sentence for each attempt that was lost; empty where the first one succeeded. */
+  /** A message for each failed attempt; empty if the first one succeeded. */
   readonly lost: readonly string[]
 }
 
 /**
- * Repeats a run on the reference until every statement is answered, after its process died or a statement timed out.
- * Where two attempts are lost at the same step, that step is the cause, and its outcome is kept. Throws TargetLost when
+ * Retries a run on the reference if its process dies or a statement times out. If two attempts in a
+ * row fail at the same step, that step is the cause and its outcome is kept. Throws TargetLost if
  * the target does not come back.
  */
 export async function retryReference(
@@ -53,7 +53,7 @@ async function orLost(run: () => Promise<History>): Promise<History | TargetLost
   }
 }
 
-/** The first statement that was not answered. */
+/** Finds the first statement that got no response. */
 function lossIn({ records }: History): { stepIndex: number; detail: string } | undefined {
   for (const { stepIndex, outcomes } of records) {
     const unknown = outcomes.find((outcome): outcome is Unknown => outcome.kind === 'unknown')

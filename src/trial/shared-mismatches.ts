@@ -43,7 +43,7 @@ export function markUpstreamBug(
   return upstreamFrom === evidence.upstreamFrom ? evidence : { ...evidence, upstreamFrom }
 }
 
-/** A wrong result of the reference does not excuse these. */
+/** Mismatch kinds that are reported even if the reference returned a wrong result. */
 const NEVER_EXCUSED: ReadonlySet<MismatchKind> = new Set([
   'crash',
   'hang',

@@ -6,10 +6,10 @@ import { statementKind } from '../sql/statement-kind.js'
 import { agreementText } from '../targets/absent.js'
 import { mismatchOf, type Trial } from './trial.js'
 
-/** The most characters of the description. */
+/** Maximum length of a description, in characters. */
 const SHOWN_MAX = 160
 
-/** What a trial showed instead of a finding, in a few words: `both sides agree`. */
+/** Briefly describes a trial that did not reproduce a finding, such as `both sides agree`. */
 export function describeOutcomeOf(trial: Trial): string {
   const shown = mismatchOf(trial)
   if (shown) {
@@ -26,8 +26,8 @@ export function describeOutcomeOf(trial: Trial): string {
 }
 
 /**
- * Why a candidate is not run on the subject: the reference refuses a statement of these kinds (of any kind where none
- * are given), or no statement is left that could show the finding.
+ * Explains why a reduction candidate is not run on the subject: the reference rejects a statement
+ * of one of `kinds` (any kind if omitted), or no remaining statement could reproduce the finding.
  */
 export function refusedByReference(
   plan: Plan,

@@ -31,7 +31,7 @@ export interface Sides {
   readonly profile: Profile
 }
 
-/** Only the executions on the subject call these. */
+/** Callbacks that fire only for executions on the subject. */
 type SubjectListeners = Pick<Execution, 'onLost' | 'onStep' | 'onCut' | 'onClients'>
 
 /** Settings that all executions of a campaign share. */
@@ -40,20 +40,26 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly nowNs: () => bigint
   /** Returns a new scope for one case. */
   readonly nextScope: () => Scope
-  /** When this signal is aborted, a trial ends in the middle, and Interrupted is thrown. */
+  /** Aborting this signal stops a running trial, which throws Interrupted. */
   readonly signal?: AbortSignal
-  /** The programs that the clients of plans run. */
+  /** The programs that a plan's concurrent clients run. */
   readonly programs?: ClientPrograms
-  /** The number of places in the middle of a plan at which an oracle may send checks. */
+  /** Maximum number of points within a plan at which an oracle may send checks. */
   readonly checkpointsMax?: number
-  /** Whether a COMMIT without an answer stays undetermined. Set while the lost connection itself is investigated. */
+  /**
+   * Leaves a COMMIT whose response was lost unresolved. Set while investigating the lost connection
+   * itself.
+   */
   readonly keepsLostCommits?: boolean
   /**
-   * Whether the reference runs each plan twice, so that only what it repeats is judged. Set once it was seen not to
-   * repeat something.
+   * Runs each plan twice on the reference and judges only the results that repeat. Set once the
+   * reference has returned a nondeterministic result.
    */
   readonly repeatsReference?: boolean
-  /** Whether the subject runs a plan once more after a hang. Set while another mismatch is sought, of which that run says nothing. */
+  /**
+   * Reruns a plan on the subject once after a hang. Set while reproducing a different mismatch,
+   * which a hung run can neither confirm nor rule out.
+   */
   readonly retriesHang?: boolean
   /** Whether every statement gets the full timeout, even after an earlier hang. */
   readonly isTimeoutFixed?: boolean
@@ -65,13 +71,13 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
 export interface Trial {
   readonly evidence: Evidence
   readonly verdicts: readonly { readonly oracle: Oracle; readonly verdict: Verdict }[]
-  /** The oracles that had nothing to judge. */
+  /** The oracles that did not apply. */
   readonly notJudgedBy?: readonly Oracle[]
-  /** The commits whose answer was lost, and whether they were applied. */
+  /** The commits whose response was lost, and whether they were applied. */
   readonly commits?: readonly DecidedCommit[]
-  /** Why the reference needed more than one attempt to execute the serial order of the clients. */
+  /** Why the serial replay on the reference needed more than one attempt. */
   readonly lost?: readonly string[]
-  /** Of a repeated case: how often it was run, this trial included. */
+  /** For a repeated case, the number of runs including this one. */
   readonly runs?: number
 }
 
@@ -124,7 +130,7 @@ async function executeOnBoth(
   { reference, subject }: Sides,
   { asReference, asSubject }: Readonly<Record<'asReference' | 'asSubject', OneSide>>,
 ): Promise<[History, History]> {
-  // Observers may wait for each other, so with them the screening is a run of its own.
+  // Observers may wait for each other, so with observers the screening needs a separate run.
   if (subject.crashScreen && !asSubject.watch) {
     const screened = await execute(plan, reference, asReference)
     return [screened, await execute(plan, subject, { ...asSubject, screened })]
@@ -147,7 +153,10 @@ async function screenPlan(
   return execute(plan, reference, { settings, oracles, profile, isOnlyCompared: true })
 }
 
-/** Judges with the checks that the reference has not got yet, where the subject's answers to them are a mismatch. */
+/**
+ * Judges the evidence. If an oracle that checks the subject first finds a mismatch, runs its checks
+ * on the reference too and judges again.
+ */
 async function judgedInFull(
   evidence: Evidence,
   { sides, oracles, askReference }: InFull,
@@ -169,7 +178,10 @@ interface InFull {
   readonly askReference: () => Promise<History>
 }
 
-/** The evidence with what the reference does not repeat, where the settings ask for it. */
+/**
+ * If `repeatsReference` is set, reruns the reference and adds its nondeterministic results to the
+ * evidence.
+ */
 export async function asRepeated(
   evidence: Evidence,
   { reference, profile }: Sides,
@@ -186,7 +198,7 @@ export async function asRepeated(
   return { ...evidence, unrepeated }
 }
 
-/** The evidence after commits without an answer were determined as applied or not. */
+/** Resolves the commits whose response was lost, unless `keepsLostCommits` is set. */
 export function settled(
   evidence: Evidence,
   { reference, profile }: Sides,
@@ -200,8 +212,8 @@ export function settled(
 }
 
 /**
- * The evidence of a concurrent run: its statements are executed on the reference one after the other. Where the
- * reference is lost, only that part is repeated, not the concurrent run.
+ * Builds the evidence for a concurrent run by replaying its statements serially on the reference.
+ * If the reference is lost, only the replay is retried.
  */
 async function followed(
   plan: Plan,
@@ -229,8 +241,8 @@ async function followed(
 }
 
 /**
- * Executes the serial order on the reference. Every attempt after the first has a new scope, because a process that
- * died may have left something in the old one.
+ * Executes the serial order on the reference. Each retry gets a new scope, because a crashed
+ * process may have left objects in the old one.
  */
 function doneAgain(
   serial: Plan,
@@ -275,15 +287,16 @@ export function judged(asRun: Evidence, { profile }: Sides, oracles: readonly Or
   }
 }
 
-/** Waits for both, so that neither still runs when the first failure is thrown. */
+/** Like Promise.all, but waits for both promises to settle before throwing. */
 async function bothOrNeither<T>(left: Promise<T>, right: Promise<T>): Promise<[T, T]> {
   await Promise.allSettled([left, right])
   return [await left, await right]
 }
 
 /**
- * The default number of places in the middle of a plan at which an oracle may send checks. It is low because DuckDB
- * needs a tenth of a second to plan such a query, and many cases find more than one case that is checked everywhere.
+ * Default number of points within a plan at which an oracle may send checks. It is low because
+ * DuckDB takes about 100 ms to plan a check, and running more cases finds more bugs than checking
+ * one case everywhere.
  */
 const CHECKPOINTS_MAX = 1
 
@@ -296,21 +309,24 @@ export interface OneSide {
   readonly settings: TrialSettings
   /** The oracles that judge the execution. They decide whether end states are read and which checks are sent. */
   readonly oracles: readonly Oracle[]
-  /** The subject's profile, where the target is the reference for that subject. */
+  /** The subject's profile. Set only if the target acts as the reference. */
   readonly profile: Profile | undefined
   readonly watch?: ExecutionObserver
   readonly isAlone?: boolean
-  /** Only another history is judged by this one, so only oracles that report upstream bugs predict for it. */
+  /**
+   * The history is only a baseline for comparison, so only oracles that report upstream bugs make
+   * predictions for it.
+   */
   readonly isOnlyCompared?: boolean
-  /** The checks of oracles that ask the subject first are left out. */
+  /** Skips the checks of oracles that check the subject first. */
   readonly isAskedLater?: boolean
   /** The reference's history of this plan, which saves a run on the target's crash screen. */
   readonly screened?: History
 }
 
 /**
- * Executes a plan on one target with the settings of a campaign. Only here the checks and predictions of oracles are
- * added.
+ * Executes a plan on one target with the campaign's settings. This is the only place that adds the
+ * oracles' checks and predictions.
  */
 export async function execute(plan: Plan, target: Target, side: OneSide): Promise<History> {
   const screened = side.screened ?? (await screenPlan(plan, target, side))
@@ -334,11 +350,11 @@ export async function execute(plan: Plan, target: Target, side: OneSide): Promis
   return predictions.size > 0 ? { ...history, predictions } : history
 }
 
-/** How a plan is executed on one target with the settings of a campaign. */
+/** Builds the options for executing a plan on one target. */
 export function executionOf(plan: Plan, target: Target, side: OneSide): Execution {
   const { settings, scope = settings.nextScope(), oracles, profile, watch } = side
   const { programs } = settings
-  // A reference of the subject's own kind needs no imitation of the subject.
+  // A reference with the same profile as the subject does not need to emulate it.
   const dialect = target.facts.profile === profile?.name ? undefined : profile
   const isRetried = settings.retriesHang && !profile && !plan.clients && !target.writersWait
   return {
@@ -369,7 +385,10 @@ export function executionOf(plan: Plan, target: Target, side: OneSide): Executio
   }
 }
 
-/** A query may draw a number from a sequence, also by a view or macro. Then the reference must not be asked again. */
+/**
+ * A query may advance a sequence, even through a view or macro. In that case it must not be rerun
+ * on the reference.
+ */
 function isRepeatable(plan: Plan): boolean {
   return !statementsOf(plan).some(({ sql }) => /nextval/i.test(sql))
 }
@@ -386,7 +405,7 @@ function checksOf(
   return facts.nodes.length > 1 ? all : all.filter(({ isRepeat }) => !isRepeat)
 }
 
-/** The later of two trials of one case, with the mismatches that the oracles found in the earlier one. */
+/** Merges two trials of one case: the later verdicts, except where the earlier trial found a mismatch. */
 export function withMismatchesOf(earlier: Trial, later: Trial): Trial {
   const verdicts = later.verdicts.map((one) => {
     const before = earlier.verdicts.find(({ oracle }) => oracle === one.oracle)

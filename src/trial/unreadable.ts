@@ -1,6 +1,9 @@
 import type { Evidence } from '../model/history.js'
 
-/** Why the answers to a case say nothing: the reference can read none of its statements, or gets none. Undefined for any other case. */
+/**
+ * Explains why a case tests nothing: each of its statements is a parser error on the reference or
+ * is not sent. Otherwise returns undefined.
+ */
 export function whyUnreadable({ reference }: Pick<Evidence, 'reference'>): string | undefined {
   const answers = reference.records.flatMap(({ outcomes }) => outcomes)
   const errors = answers.flatMap((one) =>

@@ -2,20 +2,17 @@ import { TargetLost } from '../model/errors.js'
 import { PatientTarget } from './patient-target.js'
 import type { Sides } from './trial.js'
 
-/** How often an action is tried when a target was lost during it and came back. */
+/** Maximum attempts of an action during which a target is lost and comes back. */
 const LOST_ATTEMPTS = 5
 
-/**
- * Repeats an action during which a target was lost, once the target is reachable again. So the loss costs one attempt
- * and does not end the run.
- */
+/** Retries an action if a target is lost during it and comes back, so that the loss does not end the run. */
 export async function untilReached<T>(
   { reference, subject }: Sides,
   signal: AbortSignal,
   act: () => Promise<T>,
 ): Promise<T> {
   const patient = [reference, subject].filter((side) => side instanceof PatientTarget)
-  // A target that nobody waits for has been tried for some seconds.
+  // A target without a reconnect policy has already been retried for a few seconds.
   const isGone = () => patient.length === 0 || patient.some(({ gone }) => gone)
   for (let attempt = 1; ; attempt += 1) {
     try {

@@ -12,16 +12,19 @@ import type { Parameter } from '../../model/statement.js'
 import { hasFunction } from './library-functions.js'
 import { castTexts, type TypedValue } from './parameters.js'
 
-/** Makes typed values from text by DuckDB's own casts, on a connection outside of the session's transaction. */
+/**
+ * Converts text parameters to typed values with DuckDB's own casts, on a connection outside the
+ * session's transaction.
+ */
 export class ParameterBinder {
   private last: Promise<unknown> = Promise.resolve()
-  /** What DuckDB made of a text: plans use the same few values again and again. */
+  /** Cache of cast results. Plans use the same few values repeatedly. */
   private readonly made = new Map<string, TypedValue>()
   private keeps = true
 
   constructor(private readonly connection: DuckDBConnection) {}
 
-  /** For an instance whose settings may have changed, and with them what a text means. */
+  /** Disables the cache. Call it when settings may have changed, because they affect how text is cast. */
   keepNothing(): void {
     this.keeps = false
     this.made.clear()
@@ -37,7 +40,7 @@ export class ParameterBinder {
     }
   }
 
-  /** One cast at a time: the casts of all sessions share the connection. */
+  /** Serializes casts, because all sessions share one connection for them. */
   private inTurn<T>(work: () => Promise<T>): Promise<T> {
     const next = this.last.then(work)
     this.last = next.catch(() => undefined)
@@ -61,14 +64,14 @@ export class ParameterBinder {
     this.made.set(keyOf(parameter), value)
   }
 
-  /** Where the cast of all in one statement fails. */
+  /** Fallback for when casting all parameters in one statement fails. */
   private async castEach(parameters: readonly Parameter[]): Promise<(TypedValue | undefined)[]> {
     const values: (TypedValue | undefined)[] = []
     for (const parameter of parameters) values.push((await this.cast([parameter]))?.[0])
     return values
   }
 
-  /** Undefined where DuckDB cannot cast them; the session then reports the error. */
+  /** Returns undefined if a cast fails; the session then reports the error. */
   private cast(parameters: readonly Parameter[]): Promise<TypedValue[] | undefined> {
     return castTexts(this.connection, parameters).catch(() => undefined)
   }
@@ -77,7 +80,10 @@ export class ParameterBinder {
 const KEPT_MAX = 5000
 const KEPT_LENGTH_MAX = 200
 
-/** Not so `now` and `today`, which have no digit. */
+/**
+ * Whether a cast result can be cached. Requiring a digit excludes time-dependent values such as
+ * `now` and `today`.
+ */
 function isLasting({ text }: Parameter): boolean {
   return text === null || (text.length <= KEPT_LENGTH_MAX && /\d|^(?:true|false)$/.test(text))
 }
@@ -86,7 +92,10 @@ function keyOf({ type, text }: Parameter): string {
   return text === null ? type : `${type}\n${text}`
 }
 
-/** False where node-api cannot make the value (GEOMETRY, UNION), or an older DuckDB has no function for it. */
+/**
+ * Returns false if node-api cannot create the value (GEOMETRY, UNION) or an older DuckDB lacks the
+ * C function for it.
+ */
 function bindTyped(prepared: DuckDBPreparedStatement, at: number, typed: TypedValue): boolean {
   if (!canMake(typed.type)) return false
   try {
@@ -97,7 +106,7 @@ function bindTyped(prepared: DuckDBPreparedStatement, at: number, typed: TypedVa
   }
 }
 
-/** The functions for values that came after DuckDB 1.1, by type. */
+/** The C functions that create values and were added after DuckDB 1.1, by type. */
 const MAKERS: ReadonlyMap<DuckDBTypeId, string> = new Map([
   [DuckDBTypeId.DECIMAL, 'duckdb_create_decimal'],
   [DuckDBTypeId.TIMESTAMP_S, 'duckdb_create_timestamp_s'],
@@ -113,7 +122,10 @@ const MAKERS: ReadonlyMap<DuckDBTypeId, string> = new Map([
   [DuckDBTypeId.BIGNUM, 'duckdb_create_bignum'],
 ])
 
-/** Whether this DuckDB has the functions for a type and for all types inside. Any value may be NULL or contain it. */
+/**
+ * Whether this DuckDB can create values of a type and its nested types. It must also be able to
+ * create NULL, which any value may contain.
+ */
 export function canMake(type: DuckDBType): boolean {
   const makers = ['duckdb_create_null_value', MAKERS.get(type.typeId)]
   return (

@@ -11,15 +11,15 @@ import { usesLibrary } from './library-functions.js'
 import { keepByteOrderMarks } from './node-api-fixes.js'
 import { ALL_OPTIMIZERS, type InstanceSettings } from './protocol.js'
 
-/** Statements after which other cases would not find the instance as it was made. */
+/** Statements that change the instance in ways that later cases could see. */
 const CHANGES_SETTINGS = new Set(['SET', 'RESET', 'PRAGMA', 'LOAD', 'INSTALL'])
-/** `CALL enable_logging()` and its like are settings, too. */
+/** Calls such as `CALL enable_logging()` change settings too. */
 const SWITCHES = /^call\s+(?:en|dis)able_/i
 const MAY_LEAVE_THINGS = /^(?:attach|create\b.*\b(?:schema|main|secret|memory)\b)/is
 
-/** One DuckDB in memory, with a connection for this program's own statements and one for casts. */
+/** One DuckDB instance, with a connection for goldeneye's own statements and one for casts. */
 export class ChildInstance {
-  /** Set when a plan's statement may have changed what every case shares. */
+  /** Set when a plan may have changed state that all cases share. */
   private isChanged = false
   private mayHaveLeft = false
   readonly binder: ParameterBinder
@@ -67,7 +67,10 @@ export class ChildInstance {
     }
   }
 
-  /** The instance for the next case: this one, or a fresh one when a plan left something that others could see. */
+  /**
+   * Returns the instance for the next case: this one, or a new one if a plan left changes that
+   * other cases could see.
+   */
   async renewed(isForced: boolean): Promise<ChildInstance> {
     const isDirty = isForced || this.isChanged || (this.mayHaveLeft && (await this.hasLeftovers()))
     this.mayHaveLeft = false
@@ -96,11 +99,11 @@ export class ChildInstance {
 
 interface Created {
   readonly instance: DuckDBInstance
-  /** Holds the file of the database; undefined for one in memory. */
+  /** The folder of the database file; undefined for an in-memory database. */
   readonly folder: string | undefined
 }
 
-/** The name of a database is the name of its file. So it is the same as in memory. */
+/** DuckDB names a database after its file, so this gives it the same name as an in-memory database. */
 const FILE_NAME = 'memory'
 
 async function created({ creation, file }: InstanceSettings): Promise<Created> {
@@ -114,11 +117,14 @@ async function created({ creation, file }: InstanceSettings): Promise<Created> {
       ...creation,
       storage_compatibility_version: storage,
     })
-  // An older DuckDB than the endpoint's does not know its storage version.
+  // A DuckDB older than the endpoint's does not know the endpoint's storage version.
   return { instance: await open(file.storage).catch(() => open('latest')), folder }
 }
 
-/** Another version of DuckDB may lack a setting, which then cannot change its answers. Of this one, it is a mistake. */
+/**
+ * Applies the global settings. A setting that another DuckDB version lacks is skipped, since it
+ * cannot affect results. For the bundled version, an unknown setting is an error.
+ */
 async function setGlobal(admin: DuckDBConnection, { global, environment }: InstanceSettings) {
   const asked = Object.entries(global)
   if (asked.length === 0) return

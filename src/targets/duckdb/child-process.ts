@@ -12,15 +12,18 @@ import type {
   InstanceSettings,
 } from './protocol.js'
 
-/** For every request but a plan's statements, which have limits of their own. A process that takes longer is killed. */
+/**
+ * Timeout for all requests except plan statements, which have their own. The process is killed if
+ * it takes longer.
+ */
 const OWN_TIMEOUT_MS = 30_000
 
-/** The process ended. A statement that was sent to it may have been executed or not. */
+/** The process ended. A pending statement may or may not have been executed. */
 export class ChildDied extends Error {
   override readonly name = 'ChildDied'
 }
 
-/** Arguments for Node with which every `require` of `@duckdb/node-api` gets this module. */
+/** Builds Node arguments that redirect every `require` of `@duckdb/node-api` to `module`. */
 function requiring(module: string): readonly string[] {
   const code = `import Module from 'node:module'
 const resolve = Module._resolveFilename
@@ -34,17 +37,18 @@ export class DuckDBChild {
   private readonly process: NodeProcess
   private readonly channel: Channel<DuckDBProcessCalls>
   private readonly ended: Promise<void>
-  /** How many statements the process can run at once; its other threads wait. */
+  /** How many statements the process can run concurrently; its other threads are parked. */
   private threads = 1
-  /** Statements of plans. All others are quick, and can wait for each other. */
+  /** The number of pending plan statements. Other requests are quick and can share a thread. */
   private sendsWaiting = 0
-  /** How the process ended, in words; undefined while it runs. */
+  /** Describes how the process ended; undefined while it runs. */
   death: string | undefined
 
   private constructor({ module, environment }: InstanceSettings) {
     this.process = fork(programFile('src/targets/duckdb/child.ts'), [], {
       execArgv: [...packageArguments(), ...(module === undefined ? [] : requiring(module))],
-      // In a process group of its own: Ctrl-C reaches only the parent, which ends this process after it has flushed.
+      // Use a separate process group, so that Ctrl-C reaches only the parent, which flushes its
+      // output and then ends this process.
       detached: true,
       env: {
         UV_THREADPOOL_SIZE: String(THREAD_POOL_SIZE),
@@ -54,7 +58,7 @@ export class DuckDBChild {
       },
       stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],
     })
-    this.waker.on('error', () => undefined) // The process has ended, which its exit tells.
+    this.waker.on('error', () => undefined) // The exit handler reports that the process ended.
     this.channel = new Channel(this.process, {})
     this.ended = new Promise((resolve) => {
       this.process.on('exit', (code, signal) => {
@@ -70,7 +74,7 @@ export class DuckDBChild {
     })
   }
 
-  /** Throws ChildDied, or an Error with DuckDB's message for settings that it refuses. */
+  /** Throws ChildDied, or an Error with DuckDB's message if it rejects the settings. */
   static async start(settings: InstanceSettings): Promise<DuckDBChild> {
     const child = new DuckDBChild(settings)
     try {
@@ -94,7 +98,7 @@ export class DuckDBChild {
     return response
   }
 
-  /** One statement of this program's own, as an outcome. Throws ChildDied. */
+  /** Runs one of goldeneye's own statements. Throws ChildDied. */
   async run(sql: string): Promise<Outcome> {
     const response = await this.exchange({ op: 'admin', sql })
     if ('failed' in response)
@@ -102,7 +106,10 @@ export class DuckDBChild {
     return response.reply.outcomes[0] as Outcome
   }
 
-  /** The program may end while this process runs, unless a request waits. The process then ends by itself. */
+  /**
+   * Lets the parent exit while this process runs, unless a request is pending. The child then exits
+   * by itself.
+   */
   letParentEnd(): this {
     this.process.unref()
     this.process.channel?.unref()
@@ -114,7 +121,7 @@ export class DuckDBChild {
     this.channel.tell('interrupt', session)
   }
 
-  /** Ends the process at once. Requests without an answer fail with ChildDied and this reason. */
+  /** Kills the process. Pending requests fail with ChildDied and `reason`. */
   async kill(reason?: string): Promise<void> {
     this.death ??= reason
     this.process.kill('SIGKILL')

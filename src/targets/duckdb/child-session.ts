@@ -24,20 +24,23 @@ const CERTAIN = new Set([
   ]),
 ])
 
-/** PostgreSQL's command tag, where it is certain. A COMMIT of an aborted transaction rolls back, which its tag says. */
+/**
+ * Returns PostgreSQL's command tag if it is unambiguous. A COMMIT in an aborted transaction has the
+ * tag ROLLBACK.
+ */
 function tagOf(sql: string, before: TransactionStatus): string | undefined {
   const kind = statementKind(sql)
   if (kind === 'COMMIT' && before === 'E') return 'ROLLBACK'
   return CERTAIN.has(kind) && !isSpecial(kind, sql) ? kind : undefined
 }
 
-/** CREATE TABLE AS is a SELECT to PostgreSQL, and START TRANSACTION is not BEGIN. */
+/** PostgreSQL tags CREATE TABLE AS as SELECT, and does not tag START TRANSACTION as BEGIN. */
 function isSpecial(kind: string, sql: string): boolean {
   const words = significantTokens(sql).map(({ text }) => text.toUpperCase())
   return kind === 'BEGIN' ? words[0] === 'START' : kind === 'CREATE TABLE' && words.includes('AS')
 }
 
-/** The most named statements that a session keeps; the oldest is dropped first. */
+/** Maximum number of prepared statements that a session caches; the oldest is evicted first. */
 const PREPARED_STATEMENTS_MAX = 64
 
 const INTERRUPT_AGAIN_MS = 100
@@ -104,7 +107,10 @@ export class ChildSession {
     return isQuery && params.length === 0 ? this.runAll(request) : [await this.runOne(request)]
   }
 
-  /** Each statement of a text, until the first error. A text that does not parse as a whole is not run at all. */
+  /**
+   * Runs the statements of a query string until the first error. Nothing runs if any part has a
+   * syntax error.
+   */
   private async runAll({ sql, wire, copyData }: SendRequest): Promise<Outcome[]> {
     const slices = splitStatements(sql)
     if (slices.length === 0) return [{ kind: 'done', affected: undefined }]
@@ -141,7 +147,7 @@ export class ChildSession {
     }
   }
 
-  /** Runs each statement by itself: until the first error, or all of them where each has its own Sync. */
+  /** Runs each statement separately. Stops at the first error unless each statement has its own Sync. */
   private async runPipeline(request: SendRequest): Promise<Outcome[]> {
     const slices = splitStatements(request.sql)
     if (slices.length <= 1) return [await this.runOne(request)]
@@ -177,7 +183,10 @@ export class ChildSession {
     })
   }
 
-  /** Undefined where DuckDB makes several statements of one, as of a PIVOT, and cannot prepare them. */
+  /**
+   * Returns undefined if DuckDB expands the statement into several, as for PIVOT, and so cannot
+   * prepare it.
+   */
   private async prepare({
     sql,
     params,

@@ -60,7 +60,7 @@ async function answer(request: DuckDBProcessRequest): Promise<Reply> {
 /** After this error the instance answers every statement with the same error. */
 const INVALIDATED = /^FATAL Error|database has been invalidated/
 
-/** An internal error invalidates the database if it comes while the statement runs, and not while it is parsed. */
+/** An internal error invalidates the database if it occurs during execution, but not during parsing. */
 async function isFatal(reply: Reply): Promise<boolean> {
   const last = reply.outcomes.at(-1)
   if (last?.kind !== 'error' || last.errorClass !== 'internal') return false
@@ -87,5 +87,5 @@ new Channel(process, {
   interrupt: (session: number) => sessions.get(session)?.interrupt(),
 })
 
-// Not exit(): it waits for the running statements, and without the parent nobody can interrupt them.
+// exit() would wait for running statements, which nothing can interrupt once the parent is gone.
 process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'))

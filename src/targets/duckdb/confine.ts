@@ -5,13 +5,16 @@ import { quoteString } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
 import { tokenizeWithDepth } from '../../sql/token-depth.js'
 
-/** Lets a DuckDB use files in these folders alone, for good. Before 1.2 it has no such list, and uses no file. */
+/**
+ * Permanently restricts DuckDB's file access to these folders. Versions before 1.2 have no
+ * allowlist, so they get no file access.
+ */
 export async function confine(admin: DuckDBConnection, folders: readonly string[]): Promise<void> {
   const [own] = folders
   if (own !== undefined) mkdirSync(own, { recursive: true })
   const ownPlace = (name: string) => quoteString(own === undefined ? '' : join(own, name))
   await admin.run(`SET GLOBAL temp_directory = ${ownPlace('temp')}`)
-  // DuckDB looks there when it lists the extensions that it has loaded. None is installed.
+  // DuckDB reads this folder when it lists loaded extensions. Nothing is installed there.
   await admin.run(`SET GLOBAL extension_directory = ${ownPlace('extensions')}`)
   await admin.run('SET GLOBAL autoinstall_known_extensions = false')
   const listed = `SET GLOBAL allowed_directories = [${folders.map(quoteString).join()}]`
@@ -19,12 +22,12 @@ export async function confine(admin: DuckDBConnection, folders: readonly string[
     if (!error.message.includes('unrecognized configuration parameter')) throw error
   })
   await admin.run('SET GLOBAL allow_persistent_secrets = false')
-  // The first use of secrets makes the setting final. Before 1.5, a persistent one would be written anywhere.
+  // The first use of secrets locks this setting. Before 1.5, a persistent secret could be written anywhere.
   await admin.run('FROM duckdb_secrets()')
   await admin.run('SET GLOBAL enable_external_access = false')
 }
 
-/** Why DuckDB has refused a statement of a case since `confine`; undefined for any other error. */
+/** Explains an error caused by the restrictions of `confine`. Returns undefined for any other error. */
 export function outsideOfFolders(message: string): string | undefined {
   if (!/^Permission Error: .*disabled (?:by|through) configuration/.test(message)) return undefined
   if (/extension/i.test(message)) return 'it loads an extension, which could use any file'
@@ -38,7 +41,10 @@ const WRITES =
 const SETS = /^(?:SET|PRAGMA|CALL)$/
 const HARMLESS = /^'(?:memory|stdout|\$\{dir:[a-z0-9_]+\}(?:(?!\.\.)[^'])*)?'$/i
 
-/** Why SET may not name where DuckDB logs: before 1.5 any file; later versions then refuse every other statement. */
+/**
+ * Returns the reason to reject a statement that points DuckDB's logs at a file. Before 1.5, DuckDB
+ * would write to any path; later versions would reject every following statement.
+ */
 export function writtenBySetting(sql: string): string | undefined {
   if (!/_output|log_query_path|enable_(?:logging|profil)|logging_storage/i.test(sql))
     return undefined

@@ -1,10 +1,13 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
 import type { ResultColumn } from './describe.js'
 
-/** How DuckDB's parser begins the message about a DESCRIBE that it does not have. */
+/** The error for a statement that DESCRIBE does not support. */
 const NO_QUERY = /^Parser Error/
 
-/** By DESCRIBE, for DuckDB before 1.4. What only reads and cannot be described, such as SHOW, is executed. */
+/**
+ * Gets the result columns with DESCRIBE, for DuckDB before 1.4. Read-only statements that cannot be
+ * described, such as SHOW, are executed.
+ */
 export async function describeByQuery(
   connection: DuckDBConnection,
   sql: string,

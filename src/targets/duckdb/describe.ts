@@ -14,7 +14,7 @@ import { indexOfParameter, resolvedType } from './parameters.js'
 import { NOT_PREPARED, prepareStatement } from './prepare.js'
 import { typeSpelling } from './type-spelling.js'
 
-/** What DuckDB says of a statement without executing it. */
+/** The parameter types and result columns of a statement, obtained without executing it. */
 export interface Description {
   /** DuckDB types of $1, $2, ...; `UNKNOWN` where DuckDB cannot tell. */
   readonly parameters: readonly string[]
@@ -28,7 +28,7 @@ export interface ResultColumn {
   readonly type: string
 }
 
-/** Where DuckDB cannot tell the columns, it is asked again with casts around the parameters. */
+/** Describes a statement. If DuckDB cannot resolve the columns, retries with casts around the parameters. */
 export async function describeStatement(
   connection: DuckDBConnection,
   sql: string,
@@ -65,7 +65,7 @@ export function columnsOf(
   )
 }
 
-/** These return rows even where their only column has the name of a count. */
+/** Statement types that return rows even if their only column is named `Count` or `Success`. */
 const ALWAYS_ROWS = new Set<StatementType>([
   StatementType.SELECT,
   StatementType.EXPLAIN,
@@ -86,13 +86,16 @@ const ROWS_IF_RETURNING = new Set<StatementType>([
 function returnsRows(sql: string, prepared: DuckDBPreparedStatement): boolean {
   const type = prepared.statementType
   if (ALWAYS_ROWS.has(type)) return true
-  // With a parameter without a type, DuckDB calls that column `unknown`.
+  // If a parameter has no type, DuckDB names that column `unknown`.
   if (ROWS_IF_RETURNING.has(type)) return isQuery(sql)
   if (prepared.columnCount !== 1) return prepared.columnCount > 1
   return !['Count', 'Success'].includes(prepared.columnName(0))
 }
 
-/** For a DuckDB that does not tell the columns of a prepared statement. Throws where only executing it would show them. */
+/**
+ * For DuckDB versions that do not report the columns of a prepared statement. Throws if only
+ * execution would reveal them.
+ */
 function mayReturnRows(sql: string, { statementType: type }: DuckDBPreparedStatement): boolean {
   if (type === StatementType.SELECT || type === StatementType.EXPLAIN) return true
   const isOther = ALWAYS_ROWS.has(type) || (ROWS_IF_RETURNING.has(type) && isQuery(sql))
@@ -103,7 +106,7 @@ function mayReturnRows(sql: string, { statementType: type }: DuckDBPreparedState
   return false
 }
 
-/** Such a statement changes something, or it is the EXPLAIN of one that does. */
+/** A statement that cannot be prepared is either a write, which has no columns, or the EXPLAIN of a write. */
 function columnsOfUnprepared(sql: string): Description['columns'] {
   if (leadingWords(sql, 1)[0] !== 'EXPLAIN') return undefined
   return ['explain_key', 'explain_value'].map((name) => ({ name, type: 'VARCHAR' }))
@@ -132,7 +135,7 @@ function isResolved(prepared: DuckDBPreparedStatement): boolean {
 /** `CAST($1 AS "DATE")`, as DuckDB writes it in the name of a column. */
 const CAST_PARAMETER = /CAST\((\$\d+) AS (?:"(?:[^"]|"")*"|[^()]*(?:\([^()]*\))?[^()]*)\)/g
 
-/** Takes parameters of unknown type for text, and if that fails for numbers, as the lab does when it executes. */
+/** Treats untyped parameters as VARCHAR, or as INTEGER if that fails, as the lab does when it executes. */
 async function columnsOfGuess(
   connection: DuckDBConnection,
   sql: string,
@@ -167,7 +170,7 @@ async function columnsOfCast(
   const prepared = await prepareStatement(connection, cast)
   if (!prepared) throw new Error(NOT_PREPARED)
   try {
-    // With COLLATE, DuckDB does not tell the columns even where every parameter has a type.
+    // With COLLATE, DuckDB does not resolve the columns even if every parameter has a type.
     const columns = isResolved(prepared)
       ? columnsOf(prepared)
       : await describeByQuery(connection, cast)

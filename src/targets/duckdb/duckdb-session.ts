@@ -19,17 +19,23 @@ export interface SessionHost {
   readonly onClose: () => void
 }
 
-/** A statement during which the process was lost. The statement is as the plan has it, placeholders unbound. */
+/**
+ * A statement during which the process crashed or was killed. Its placeholders are unbound, as in
+ * the plan.
+ */
 export interface ProcessLoss {
   readonly kind: 'crash' | 'timeout'
   readonly detail: string
   readonly statement: Statement
 }
 
-/** The longest part of a statement that is repeated in an outcome's detail. */
+/** Maximum length of the SQL quoted in an outcome's detail. */
 const STATEMENT_SHOWN_MAX = 200
 
-/** A connection in the child process. When that has died, every statement is answered with `unknown`. */
+/**
+ * A connection in the child process. Once the process has died, every statement has the outcome
+ * `unknown`.
+ */
 export class DuckDBSession implements Session {
   private isOpen = true
   private readonly guard: SessionGuard

@@ -34,29 +34,41 @@ export interface DuckDBTargetOptions {
   readonly name: string
   /** Its name in reports; `name` by default. */
   readonly label?: string
-  /** For the statement log `<name>.last.sql`, and for what plans put into `${dir:x}`. Made if it does not exist. */
+  /**
+   * Holds the statement log `<name>.last.sql` and the files that plans write to `${dir:x}`. Created
+   * if missing.
+   */
   readonly directory: string
   readonly threads?: number
   /** DuckDB settings, global: `{ preserve_insertion_order: 'false', disabled_optimizers: 'filter_pushdown' }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>
   /** Files of extensions that are loaded before anything else, signed or not; nothing is ever installed. */
   readonly extensions?: readonly string[]
-  /** Set for a DuckLake client whose catalog is on an endpoint: it could not connect if DuckDB kept it from other files. */
+  /**
+   * Lifts the file access restrictions, which would stop a DuckLake client from connecting to a
+   * catalog on an endpoint.
+   */
   readonly reachesEndpoint?: boolean
-  /** Executes prepared statements again. Off by default: DuckDB 1.5.6 then gives wrong values with ORDER BY. */
+  /**
+   * Reuses prepared statements. Off by default, because DuckDB 1.5.6 then returns wrong values with
+   * ORDER BY.
+   */
   readonly reusesPrepared?: boolean
   /** Another installed DuckDB, see `installedDuckDBs`. */
   readonly module?: string
   /** The file of a DuckDB library that is used instead of the installed one. */
   readonly library?: string
-  /** Such as `v1.0.0`, for a database in a file, whose version decides which types it takes. Default: in memory. */
+  /**
+   * Stores the database in a file of this storage version, such as `v1.0.0`, which limits the
+   * supported types. Default: in memory.
+   */
   readonly storage?: string
   readonly secrets?: SecretSource
-  /** What plans may do outside their own schemas. The reference has the rules of the subject. */
+  /** What plans may do outside their own schemas. The reference uses the subject's rules. */
   readonly containment?: ContainmentRules
   /** How long an interrupted statement may take to stop; 2000 by default. */
   readonly interruptGraceMs?: number
-  /** Called with the reason why the process ended, once another one has taken its place. */
+  /** Called after a dead process has been replaced, with the reason why it ended. */
   readonly onReplaced?: (death: string) => void
 }
 
@@ -106,19 +118,22 @@ function instanceSettings(options: DuckDBTargetOptions): InstanceSettings {
   }
 }
 
-/** Has a folder for each scope. */
+/** The target's folder, which has a subfolder for each scope. */
 function ownFolderOf({ directory, name }: DuckDBTargetOptions): string {
   return resolve(directory, name)
 }
 
-/** For extensions that somebody built: unsigned ones may be loaded, and DuckDB loads no others by itself. */
+/**
+ * Settings for custom-built extensions: allow unsigned ones, and disable automatic installing and
+ * loading.
+ */
 const UNSIGNED = {
   allow_unsigned_extensions: 'true',
   autoinstall_known_extensions: 'false',
   autoload_known_extensions: 'false',
 }
 
-/** What belongs to one scope between reset and clean. */
+/** The resources of one scope between `reset` and `clean`. */
 interface OpenScope {
   readonly binder: Binder
   readonly containment: Containment
@@ -160,7 +175,7 @@ export class DuckDBTarget implements Target {
     return this.lost
   }
 
-  /** The process that holds the instance now, for callers that want to make it fail. */
+  /** The id of the current child process, for callers that inject faults. */
   get processId(): number | undefined {
     return this.child.pid
   }
@@ -198,13 +213,16 @@ export class DuckDBTarget implements Target {
     return session
   }
 
-  /** A statement of this program's own, with the scope's placeholders. Throws TargetLost when the process is gone. */
+  /**
+   * Runs one of goldeneye's own statements with the scope's placeholders bound. Throws TargetLost
+   * if the process has died.
+   */
   async administer(sql: string, scope: Scope): Promise<Outcome> {
     const { binder } = this.scopeOf(scope)
     return binder.redactOutcome(await this.run(binder.bind(sql)))
   }
 
-  /** The same without placeholders. */
+  /** Like `administer`, but without placeholders. */
   async run(sql: string): Promise<Outcome> {
     try {
       return await this.child.run(sql)
@@ -314,7 +332,7 @@ export class DuckDBTarget implements Target {
     await this.renewing
   }
 
-  /** Starts the process again when it died; all callers wait for the same start. */
+  /** Restarts the process if it has died. Concurrent callers share one restart. */
   private async revive(): Promise<void> {
     if (this.child.death === undefined) return
     this.starting ??= this.restart().finally(() => {

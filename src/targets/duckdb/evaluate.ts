@@ -5,7 +5,7 @@ import { classOfDuckDBError } from '../../sql/duckdb-error.js'
 import { ChildDied, DuckDBChild } from './child-process.js'
 import type { InstanceSettings } from './protocol.js'
 
-/** A query may come from a user's file, and needs nothing but its own values. */
+/** No file access: a query may come from a user's file, and only needs its own literals. */
 const SETTINGS: InstanceSettings = {
   creation: { threads: '1' },
   global: {},
@@ -15,7 +15,10 @@ const SETTINGS: InstanceSettings = {
 
 let running: Promise<DuckDBChild> | undefined
 
-/** Runs queries in one process for all cases, each text once. One that ends the process is answered with `unknown`. */
+/**
+ * Evaluates queries in one process shared by all cases, cached by SQL text. A query that crashes
+ * the process has the outcome `unknown`.
+ */
 export const evaluateInDuckDB: Evaluate = cachedByText(async (query): Promise<Outcome> => {
   running ??= DuckDBChild.start(SETTINGS).then((child) => child.letParentEnd())
   try {

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { installedDuckDBs } from './installed.js'
 
-/** The files of the extensions, or why there are none, as a sentence. */
+/** The extension files, or the reason why they are missing. */
 export type ExtensionFiles =
   | { readonly kind: 'found'; readonly files: readonly string[] }
   | { readonly kind: 'missing'; readonly reason: string }
@@ -12,12 +12,18 @@ interface Installed {
   readonly platform: string
 }
 
-/** The files that an installed DuckDB can load, and that DuckDB where it is not the usual one. */
+/**
+ * The extension files that an installed DuckDB can load, and that DuckDB's module unless it is the
+ * bundled one.
+ */
 export type LoadableExtensions =
   | Extract<ExtensionFiles, { kind: 'missing' }>
   | (Extract<ExtensionFiles, { kind: 'found' }> & { readonly module: string | undefined })
 
-/** Extensions fit one version of DuckDB alone, so another installed one is used where the usual one has none. */
+/**
+ * An extension works with only one DuckDB version, so this tries the bundled DuckDB first and then
+ * the other installed ones.
+ */
 export function loadableExtensions(folder: string, names: readonly string[]): LoadableExtensions {
   const platform = ownPlatform()
   let first: Extract<ExtensionFiles, { kind: 'missing' }> | undefined

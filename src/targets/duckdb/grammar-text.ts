@@ -9,7 +9,10 @@ const CHUNK_BYTES = 1 << 22
 const REACH_BYTES = 1 << 18
 const LIBRARY = /^(?:lib)?duckdb\.(?:so|dylib|dll|node)$/
 
-/** The PEG grammar that DuckDB's library carries, though nothing promises it. Reads 70 MB in a tenth of a second. */
+/**
+ * Extracts the PEG grammar embedded in DuckDB's library, which is not a supported interface. Scans
+ * 70 MB in about 100 ms.
+ */
 export async function duckdbGrammarText(): Promise<string | undefined> {
   for (const folder of nativeFolders()) {
     const names = await readdir(folder).catch(() => [])

@@ -7,9 +7,9 @@ const PACKAGE = '@duckdb/node-api'
 
 /** A DuckDB that npm has installed. */
 export interface InstalledDuckDB {
-  /** As its package says it: `1.5.6-r.1`. */
+  /** The package version, such as `1.5.6-r.1`. */
   readonly version: string
-  /** The file to require in place of `@duckdb/node-api`; undefined for that one itself. */
+  /** The file to require instead of `@duckdb/node-api`; undefined for the bundled DuckDB. */
   readonly module: string | undefined
 }
 
@@ -29,7 +29,10 @@ export function installedBindings(): string {
   return `${basename(scope)}/${found}`
 }
 
-/** The DuckDB that is used, and those beside it: `npm install duckdb-155@npm:@duckdb/node-api@1.5.5-r.5`. */
+/**
+ * Lists the bundled DuckDB and any installed under an alias, as by `npm install
+ * duckdb-155@npm:@duckdb/node-api@1.5.5-r.5`.
+ */
 export function installedDuckDBs(): readonly InstalledDuckDB[] {
   const modules = dirname(dirname(rootOf(PACKAGE)))
   const others = readdirSync(modules).filter((name) => name.startsWith('duckdb-'))

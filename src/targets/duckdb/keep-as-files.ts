@@ -14,7 +14,10 @@ interface KeptFileName {
   readonly scratch: string
 }
 
-/** Writes the database in memory, and those that a scope has attached, into files, and says how to open them. */
+/**
+ * Saves the main database and the scope's attached databases to files, and returns the commands
+ * that open them.
+ */
 export async function keepAsFiles(
   schema: string,
   place: KeptFileName,

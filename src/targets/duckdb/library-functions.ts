@@ -3,16 +3,16 @@ import { readFileSync } from 'node:fs'
 let library: string | undefined
 const known = new Map<string, boolean>()
 
-/** Says that this process uses another DuckDB library than the one that node-api brings along. */
+/** Records that this process uses a different DuckDB library than the one bundled with node-api. */
 export function usesLibrary(file: string | undefined): void {
   library = file
   known.clear()
 }
 
-/** Whether this DuckDB has a function of the C interface. A call of a missing one would end the process. */
+/** Whether this DuckDB has a C API function. Calling a missing one would crash the process. */
 export function hasFunction(name: string): boolean {
   if (library === undefined) return true
-  // The names of all functions are in the library, each with a zero byte behind it.
+  // The library contains the name of each function as a NUL-terminated string.
   const has = known.get(name) ?? readFileSync(library).includes(`${name}\0`)
   known.set(name, has)
   return has

@@ -5,7 +5,10 @@ interface VectorRegistry {
   create: typeof DuckDBVector.create
 }
 
-/** For columns and lists of type "NULL", which DuckDB 2 returns and node-api cannot read. Called once in a process. */
+/**
+ * Patches node-api to read columns and lists of type "NULL", which DuckDB 2 returns. Call it once
+ * per process.
+ */
 export function readNullVectors(): void {
   const { vectorRegistry } = nodeApiModule('./vectors/vectorRegistry.js') as {
     vectorRegistry?: VectorRegistry
@@ -44,13 +47,13 @@ class NullVector extends DuckDBVector<null> {
   }
 }
 
-/** Node-api's decoder drops U+FEFF at the beginning of a text. This puts one in its place that keeps it. */
+/** Replaces node-api's text decoder, which drops a leading U+FEFF, with one that keeps it. */
 export function keepByteOrderMarks(): void {
   const accessors = nodeApiModule('./vectors/dataAccessors.js') as { textDecoder?: unknown }
   accessors.textDecoder = new TextDecoder('utf-8', { ignoreBOM: true })
 }
 
-/** DuckDB has answered, and its library for Node cannot read that, such as a type that is newer in DuckDB than in the library. */
+/** DuckDB returned a result that node-api cannot read, for example because a type is newer than node-api. */
 export class UnreadAnswer extends Error {
   override name = 'UnreadAnswer'
 }
@@ -65,10 +68,10 @@ export function readByLibrary<T>(read: () => T): T {
   }
 }
 
-/** A module inside of node-api; empty in a version that does not have it. */
+/** Loads an internal module of node-api. Returns an empty object if this version lacks it. */
 export function nodeApiModule(path: string): object {
   try {
-    // The process may use another DuckDB than the usual one, which only `require` knows.
+    // Resolve through `require`, which may be redirected to a different DuckDB package.
     const place = createRequire(import.meta.url).resolve('@duckdb/node-api')
     return createRequire(place)(path) as object
   } catch (error) {

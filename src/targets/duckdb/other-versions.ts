@@ -18,7 +18,7 @@ import { UsageError } from '../../model/errors.js'
 import { installedBindings, installedDuckDB } from './installed.js'
 
 const INSTALL_MS_MAX = 300_000
-/** How long npm may wait for its first answer, so that a missing network is said at once. */
+/** Timeout for npm's first response, so that a missing network is reported quickly. */
 const FETCH_MS_MAX = 5_000
 
 export interface VersionsFolder {
@@ -27,11 +27,14 @@ export interface VersionsFolder {
   readonly onInstall: (folder: string) => void
   /** How long npm may take. */
   readonly msMax?: number
-  /** The flag that names the version, for the message where it cannot be installed. */
+  /** The flag that named the version, for the error message if it cannot be installed. */
   readonly flag?: string
 }
 
-/** The library of a version such as `1.4.4`, which npm installs the first time; undefined for goldeneye's own. */
+/**
+ * Returns the library of a version such as `1.4.4`, installing it with npm on first use. Returns
+ * undefined for the bundled version.
+ */
 export async function libraryOfVersion(
   version: string,
   { versions, onInstall, msMax, flag }: VersionsFolder,
@@ -44,7 +47,7 @@ export async function libraryOfVersion(
   if (present !== undefined) return present
   onInstall(folder)
   mkdirSync(versions, { recursive: true })
-  // Installed beside its place and then moved, because another run may install the same version now.
+  // Install into a temporary folder and rename it, because another run may be installing the same version.
   const making = mkdtempSync(`${folder}-`)
   removeInterrupted(folder, making)
   try {
@@ -64,7 +67,7 @@ export async function libraryOfVersion(
   )
 }
 
-/** Removes what installations of the same version have left that were interrupted long before this one. */
+/** Removes stale temporary folders left by interrupted installs of the same version. */
 function removeInterrupted(folder: string, making: string): void {
   const longAgo = statSync(making).mtimeMs - INSTALL_MS_MAX
   for (const name of readdirSync(dirname(folder))) {
@@ -83,7 +86,7 @@ function wholeLibrary(folder: string): string | undefined {
     .find(isWhole)
 }
 
-/** A library for Linux ends with the list of its sections, and begins with the place of this list. */
+/** Detects a truncated library: an ELF file ends with its section table, whose offset is in the header. */
 function isWhole(file: string): boolean {
   const header = Buffer.alloc(64)
   const descriptor = openSync(file, 'r')
@@ -103,7 +106,7 @@ interface Wanted {
 
 async function install(wanted: Wanted, folder: string): Promise<void> {
   const { bindings, version, msMax } = wanted
-  // The bindings for one version of DuckDB are numbered behind a hyphen: 1.4.4-r.4.
+  // Binding versions add a suffix to the DuckDB version: 1.4.4-r.4.
   const range = `${bindings}@>=${version}-0 <=${version}`
   const quiet = ['--no-audit', '--no-fund', '--no-package-lock', '--ignore-scripts']
   const args = ['install', ...quiet, '--prefix', folder, range]
@@ -111,12 +114,13 @@ async function install(wanted: Wanted, folder: string): Promise<void> {
   const npm = promisify(execFile)
   const settings = join(folder, '.npmrc')
   try {
-    // npm reads the settings of the project into which it installs, and the user has theirs in the project here.
+    // npm reads the .npmrc of the project that it installs into, so link the one from the user's project.
     const { stdout: project } = await npm('npm', ['prefix'], options)
     symlinkSync(join(project.trim(), '.npmrc'), settings)
-    // The library itself may take minutes, and npm tries for more than one to reach a registry that is not there.
+    // Do a quick dry run first. The download may take minutes, and npm retries an unreachable
+    // registry for over a minute.
     await npm('npm', [...args, '--dry-run', ...HASTY, `--fetch-timeout=${FETCH_MS_MAX}`], options)
-    // The first one succeeds without a network, too, where npm remembers the package.
+    // The dry run also succeeds offline if npm has cached the package's metadata.
     await npm('npm', [...args, ...HASTY], options)
   } catch (error) {
     throw notInstalled(wanted, error as Error & { stderr?: string })
@@ -132,7 +136,7 @@ function notInstalled(
   { stderr = '', message }: Error & { stderr?: string },
 ): UsageError {
   const library = libraryHint(flag)
-  // Without a network, npm looks at what it remembers, and a setting may hide versions that are new.
+  // Offline, npm uses its cached metadata, and the `before` setting may hide new versions.
   if (/No matching version/.test(stderr) && !/with a date before/.test(stderr))
     return new UsageError(
       `npm has no DuckDB ${version}`,
@@ -152,7 +156,10 @@ function libraryHint(flag = ''): string {
 const LIST_MS_MAX = 15_000
 const RELEASE = /^\d+\.\d+\.\d+(?=-|$)/
 
-/** The versions that npm has, such as `1.4.4`. Without a network: goldeneye's own, and those in the folder. */
+/**
+ * Lists the versions available from npm, such as `1.4.4`. Offline, lists the bundled version and
+ * those in the folder.
+ */
 export async function knownVersions(folder: string): Promise<ReadonlySet<string>> {
   const installed = existsSync(folder) ? readdirSync(folder) : []
   const args = ['view', installedBindings(), 'versions', '--json', '--fetch-retries=0']
@@ -167,7 +174,7 @@ export async function knownVersions(folder: string): Promise<ReadonlySet<string>
 interface LibraryFile {
   /** The name under which the bindings look for DuckDB's library. */
   readonly name: string
-  /** The variable with the folders in which they look first. */
+  /** The environment variable that lists the folders to search first. */
   readonly searched: string
 }
 
@@ -185,7 +192,10 @@ function libraryHere(): LibraryFile {
   )
 }
 
-/** The environment in which a process uses this library. `directory` gets a link to one with another name. */
+/**
+ * Returns the environment that makes a process load this library. A file with a nonstandard name is
+ * symlinked under `directory`.
+ */
 export function libraryEnvironment(
   file: string,
   directory: string,

@@ -13,11 +13,11 @@ export function resolvedType(prepared: DuckDBPreparedStatement, index: number): 
   const id = prepared.parameterTypeId(index)
   if (id === DuckDBTypeId.INVALID) return undefined
   if (hasFunction('duckdb_param_logical_type')) return typeSpelling(prepared.parameterType(index))
-  // DuckDB 1.1 tells the id alone, which is the whole type only where nothing belongs to it.
+  // DuckDB 1.1 reports only the type id, which is not enough for parameterized or nested types.
   return WITH_PARTS.has(id) ? undefined : DuckDBTypeId[id]?.replace(/_TZ$/, ' WITH TIME ZONE')
 }
 
-/** The index of `$n` among DuckDB's own parameters, which leave out a number that the statement does not use. */
+/** Maps `$n` to DuckDB's parameter index, which skips numbers that the statement does not use. */
 export function indexOfParameter(
   prepared: DuckDBPreparedStatement,
   position: number,
@@ -48,7 +48,7 @@ export interface TypedValue {
   readonly type: DuckDBType
 }
 
-/** Texts as values of their types. DuckDB casts them all in one statement, so the errors are DuckDB's own, too. */
+/** Casts text to typed values in one DuckDB statement, so cast errors are DuckDB's own. */
 export async function castTexts(
   connection: DuckDBConnection,
   texts: readonly TypedText[],
@@ -71,7 +71,7 @@ export async function castTexts(
   }
 }
 
-/** DuckDB reads a text for JSON[] as one document, so a list in DuckDB's spelling is read as a list first. */
+/** DuckDB parses text for JSON[] as one JSON document, so DuckDB list syntax is cast to VARCHAR[] first. */
 function castOf(text: string, type: string): string {
   if (!/^JSON\[\d*\]$/.test(type)) return `CAST(${text} AS ${type})`
   const list = `CAST(CAST(${text} AS VARCHAR[]) AS ${type})`

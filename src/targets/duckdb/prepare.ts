@@ -5,8 +5,9 @@ import {
 } from '@duckdb/node-api'
 
 /**
- * Prepares one statement; the caller destroys it, else node-api keeps it in memory. Undefined for an ALTER or a PIVOT
- * that DuckDB turns into a transaction. Of a PIVOT query, the statement that makes its type is executed here.
+ * Prepares one statement, which the caller must destroy to free its memory. Returns undefined for
+ * an ALTER or PIVOT that DuckDB expands into a transaction. For a PIVOT query, this executes the
+ * statement that creates its type.
  */
 export async function prepareStatement(
   connection: DuckDBConnection,
@@ -32,5 +33,5 @@ export async function prepareStatement(
 /** DuckDB's error message for a statement that has parameters and cannot be prepared. */
 export const NOT_PREPARED = 'Invalid Input Error: Cannot prepare multiple statements at once!'
 
-/** The first of several statements that DuckDB made of one: a BEGIN, or a setting inside of a transaction. */
+/** How an expanded statement begins: with BEGIN, or with SET if a transaction is already open. */
 const OPENS = new Set([StatementType.TRANSACTION, StatementType.SET])

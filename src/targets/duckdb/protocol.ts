@@ -15,12 +15,12 @@ export type DuckDBProcessRequest =
       readonly copyData?: Statement['copyData']
     }
   | { readonly op: 'close'; readonly session: number }
-  /** Runs a statement of this program, not of a plan, on a connection of the child's own. */
+  /** Runs one of goldeneye's own statements on the admin connection. */
   | { readonly op: 'admin'; readonly sql: string }
-  /** Makes a fresh instance when the old one may have been changed by a plan; only without open sessions. */
+  /** Recreates the instance if a plan may have changed it. No session may be open. */
   | { readonly op: 'renew'; readonly isForced: boolean }
 
-/** As the value of disabled_optimizers: all that this version of DuckDB has. */
+/** A value for disabled_optimizers that stands for every optimizer of this DuckDB version. */
 export const ALL_OPTIMIZERS = 'all'
 
 /** Where the files of an instance are made, and the storage version that they have, such as `v1.0.0`. */
@@ -29,11 +29,14 @@ export interface DatabaseFile {
   readonly storage: string
 }
 
-/** How an instance is made (see DuckDBTargetOptions). `threads` is known at creation, the rest is SET GLOBAL. */
+/**
+ * How to create an instance (see DuckDBTargetOptions). `creation` is passed at startup, and
+ * `global` is applied with SET GLOBAL.
+ */
 export interface InstanceSettings {
   readonly module?: string
   readonly library?: string
-  /** More variables of the process's environment: where its library is. */
+  /** Extra environment variables that locate the library. */
   readonly environment?: Readonly<Record<string, string>>
   readonly creation: Readonly<Record<string, string>>
   /** The only folders whose files the instance can use (see confine); undefined for all. */

@@ -11,7 +11,10 @@ import type { DuckType } from '../../types/duck-type.js'
 
 export type ItemReader = (vector: DuckDBVector, row: number) => unknown
 
-/** Node-api loses struct fields without a name of their own, so types with such a struct are read by position. */
+/**
+ * Node-api drops struct fields with empty or duplicate names, so types that contain such a struct
+ * are read by position.
+ */
 export function itemReader(type: DuckType): ItemReader {
   return losesFields(type) ? readDeep : (vector, row) => vector.getItem(row)
 }
@@ -41,7 +44,7 @@ function collide(names: readonly string[]): boolean {
   return new Set(names).size !== names.length || names.includes('') || names.includes('__proto__')
 }
 
-/** Structs as `{fields}`, everything else as node-api has it. */
+/** Reads structs as `{fields}`, and everything else in node-api's representation. */
 function readDeep(vector: DuckDBVector, row: number): unknown {
   switch (vector.type.typeId) {
     case DuckDBTypeId.STRUCT:

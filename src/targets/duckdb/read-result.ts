@@ -6,7 +6,7 @@ import { columnsOf, type ResultColumn } from './describe.js'
 import { readByLibrary } from './node-api-fixes.js'
 import { type ItemReader, itemReader } from './read-items.js'
 
-/** A finished result as an outcome, its cells canonical. */
+/** Converts a result to an outcome with canonical cell values. */
 export function readResult(result: DuckDBMaterializedResult): Outcome {
   if (result.returnType === ResultReturnType.CHANGED_ROWS)
     return { kind: 'done', affected: result.rowsChanged }

@@ -5,7 +5,10 @@ import type { RunQuery } from '../state-queries.js'
 /** The name under which the file is attached while it is written. */
 const COPY = 'goldeneye_copy'
 
-/** Writes the committed content of a database into a new file, and gives a sentence for all that is not in it. */
+/**
+ * Writes the committed content of a database to a new file. Returns a note for anything that could
+ * not be saved.
+ */
 export async function saveDatabase(
   database: string,
   file: string,
@@ -13,7 +16,7 @@ export async function saveDatabase(
 ): Promise<readonly string[]> {
   const failure = await copyInto(file, run, () => copyAll(database, '', run))
   if (failure === undefined) return []
-  // The whole copy fails where rows refer to a table that is copied later, so the tables are copied one by one.
+  // A full copy fails if a foreign key refers to a table that is copied later, so copy the tables one by one.
   rmSync(file, { force: true })
   const notes: string[] = []
   const copied = await copyInto(file, run, async () => {
@@ -32,7 +35,7 @@ async function copyInto(
   run: RunQuery,
   act: () => Promise<string | undefined>,
 ): Promise<string | undefined> {
-  // In the newest format: an older one cannot hold every type.
+  // Use the newest format, because older ones cannot store every type.
   const attach = `ATTACH ${quoteString(file)} AS ${COPY} (STORAGE_VERSION 'latest')`
   const failure = await attempt(attach, run)
   if (failure !== undefined) return failure
@@ -50,7 +53,10 @@ interface Table {
   readonly name: string
 }
 
-/** Copies in rounds, until every table is copied or a round copies none: a table can only follow those it refers to. */
+/**
+ * Copies in rounds until all tables are copied or a round makes no progress. A table must follow
+ * the tables that it references.
+ */
 async function copyTables(database: string, run: RunQuery): Promise<readonly string[]> {
   let left = await tablesOf(database, run)
   for (;;) {

@@ -5,7 +5,10 @@ import type { Statement } from '../../model/statement.js'
 /** When the file would grow beyond this size, it is emptied first. */
 const LOG_BYTES_MAX = 1 << 20
 
-/** The last statements, written before they are sent, so that a crash shows its cause. Placeholders hide secrets. */
+/**
+ * Logs recent statements before they are sent, so that the cause of a crash is on disk.
+ * Placeholders stay unbound to hide secrets.
+ */
 export class StatementLog {
   private readonly file: number
   private size = 0

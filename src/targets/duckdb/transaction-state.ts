@@ -17,7 +17,10 @@ export function transactionVerb(sql: string): TransactionVerb | undefined {
   return VERBS.get(leadingWords(sql, 1)[0])
 }
 
-/** The state of a session's transaction, which DuckDB does not tell. `isAlive`: whether a harmless query is answered. */
+/**
+ * Tracks a session's transaction status, which DuckDB does not expose. `isAlive` checks whether a
+ * trivial query succeeds.
+ */
 export class TransactionState {
   private current: TransactionStatus = 'I'
 
@@ -33,12 +36,15 @@ export class TransactionState {
     if (verb !== undefined) this.current = verb === 'BEGIN' ? 'T' : 'I'
   }
 
-  /** After an error outside of a transaction, or of a COMMIT, the state is clear. Otherwise only DuckDB knows it. */
+  /**
+   * Updates the status after an error. Inside a transaction, this has to probe DuckDB unless the
+   * statement was a COMMIT or ROLLBACK.
+   */
   async failed(sql: string, { isExecuted } = { isExecuted: true }): Promise<void> {
     if (this.current !== 'T') return
     const verb = isExecuted ? transactionVerb(sql) : undefined
     const isOver = verb === 'COMMIT' || verb === 'ROLLBACK'
-    // An aborted transaction refuses every statement.
+    // An aborted transaction rejects every statement.
     this.current = isOver ? 'I' : (await this.isAlive()) ? 'T' : 'E'
   }
 }

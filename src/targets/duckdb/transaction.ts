@@ -16,7 +16,10 @@ export class Transaction {
     return this.state.status
   }
 
-  /** Interrupts the running statement. An interrupted question for the state would make a live transaction a failed one. */
+  /**
+   * Interrupts the running statement, but not the status probe: that would make a live transaction
+   * look aborted.
+   */
   interrupt(): void {
     if (!this.isAsking) this.connection.interrupt()
   }
@@ -53,7 +56,7 @@ export class Transaction {
   }
 }
 
-/** DuckDB's own message, without the words that node-api puts before the errors of extractStatements. */
+/** Returns DuckDB's message without the prefix that node-api adds to errors from extractStatements. */
 export function duckdbMessage(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error)
   return message.replace(/^Failed to extract statements: /, '')

@@ -18,10 +18,10 @@ import {
 } from './lake-catalog.js'
 import { LakeSession } from './lake-session.js'
 
-/** Plans may change how the client reads its catalog, for the whole process, so each case begins with the default. */
+/** Plans may change this process-wide setting for reading the catalog, so each case resets it. */
 const READING_RESET = 'RESET GLOBAL pg_use_text_protocol'
 
-/** The parts of a lake target. The target closes the client; whoever opened the catalog's target closes that. */
+/** The parts of a lake target. The target closes the client, but the caller closes the catalog's target. */
 export interface LakeParts {
   /** A DuckDB with the extensions loaded. */
   readonly client: DuckDBTarget
@@ -50,7 +50,7 @@ export class DuckLakeTarget implements Target {
     await makeSchema(catalog, scope)
     try {
       await client.reset(scope)
-      // An extension that does not know the setting has nothing to put back.
+      // Ignore errors: an extension version without this setting has nothing to reset.
       await client.administer(READING_RESET, scope)
       for (const sql of secretsOf(catalog)) await this.surely(sql, scope)
     } catch (error) {

@@ -8,7 +8,7 @@ export type LakeCatalog =
   | { readonly kind: 'file' }
   | {
       readonly kind: 'endpoint'
-      /** Makes the scope's schema there, and drops it again. */
+      /** Creates and drops the scope's schema on the endpoint. */
       readonly target: Target
       /** The hosts to which the client connects; it uses the one that takes writes. */
       readonly endpoints: readonly ConnectionSettings[]
@@ -19,7 +19,10 @@ const LAKE_SECRET = '${db:lake}'
 /** The secret that the lake's secret refers to, with the connection settings of the endpoint. */
 const ENDPOINT_SECRET = '${db:endpoint}'
 
-/** The statements that make a scope's secrets. Only the endpoint's has the password, and it stays in memory. */
+/**
+ * Builds the statements that create a scope's secrets. Only the endpoint secret holds the password,
+ * and it stays in memory.
+ */
 export function secretsOf(catalog: LakeCatalog): readonly string[] {
   const place = [
     "METADATA_SCHEMA '${schema}'",
@@ -60,7 +63,7 @@ function endpointSecret(endpoints: readonly ConnectionSettings[]): string {
   return `CREATE SECRET ${ENDPOINT_SECRET} (TYPE postgres, ${said.join(', ')})`
 }
 
-/** Makes the schema of the scope's catalog on an endpoint. In a file the client makes it. */
+/** Creates the catalog's schema on an endpoint. For a file catalog, the client creates it. */
 export async function makeSchema(catalog: LakeCatalog, scope: Scope): Promise<void> {
   if (catalog.kind === 'endpoint') await catalog.target.reset(scope)
 }

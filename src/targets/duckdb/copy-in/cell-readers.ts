@@ -7,16 +7,19 @@ import { textReader } from '../../../values/postgres/from-pg-text.js'
 import { parseArrayText } from '../../../values/postgres/pg-array-text.js'
 import { CopyDataError, fieldText } from './copy-data-error.js'
 
-/** Makes the text that DuckDB casts to the column's type. Throws CopyDataError. */
+/** Converts a COPY field to text that DuckDB can cast to the column's type. Throws CopyDataError. */
 export type CellReader = (cell: string) => string
 
-/** Types whose values PostgreSQL writes in another way than DuckDB. The text of all others is the same. */
+/** Types whose text format differs between PostgreSQL and DuckDB. */
 const WRITTEN_DIFFERENTLY = new Set([
   ...['DATE', 'TIMESTAMP', 'TIMESTAMP_S', 'TIMESTAMP_MS', 'TIMESTAMP_NS'],
   ...['TIMESTAMP WITH TIME ZONE', 'INTERVAL'],
 ])
 
-/** Reads fields in text and CSV format. What PostgreSQL would not write stays as it is, for DuckDB to judge. */
+/**
+ * Reads fields in text and CSV format. Text that is not in PostgreSQL's format is passed to DuckDB
+ * unchanged.
+ */
 export function fieldReader(typeName: string): CellReader {
   const type = parseDuckType(typeName)
   if (typeKey(type) === 'BLOB') return byteaText
@@ -44,7 +47,10 @@ function byteaText(text: string): string {
   return blobText(Buffer.from(plain, 'latin1'))
 }
 
-/** Reads the values of a binary COPY, which has no OIDs: each column has those of PostgreSQL's type for it. */
+/**
+ * Reads the values of a binary COPY. The format has no OIDs, so each column is read as the
+ * corresponding PostgreSQL type.
+ */
 export function binaryCellReader(typeName: string): CellReader {
   const type = parseDuckType(typeName)
   const oidFor = oidChooser(type)
@@ -56,7 +62,7 @@ export function binaryCellReader(typeName: string): CellReader {
   }
 }
 
-/** An integer may come in any width: servers do not agree on the type for DuckDB's unsigned ones. */
+/** Integers may have any width, because servers map DuckDB's unsigned types differently. */
 const INTEGER_OIDS: Readonly<Record<number, number>> = { 2: OID.int2, 4: OID.int4, 8: OID.int8 }
 
 /** Undefined for a type without a binary form, whose values are sent as text. */

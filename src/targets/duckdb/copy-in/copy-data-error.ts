@@ -1,11 +1,11 @@
 import { isUtf8 } from 'node:buffer'
 
-/** The data of a COPY FROM STDIN is not written as its format wants it. PostgreSQL reports SQLSTATE 22P04 or 22021. */
+/** The data of a COPY FROM STDIN is malformed. PostgreSQL reports SQLSTATE 22P04 or 22021. */
 export class CopyDataError extends Error {
   override readonly name = 'CopyDataError'
 }
 
-/** The text of a field, which is given with one character for each byte. Throws CopyDataError. */
+/** Decodes a field as UTF-8. `bytes` has one character per byte. Throws CopyDataError. */
 export function fieldText(bytes: string): string {
   if (!/[^ -~\t\n\r]/.test(bytes)) return bytes
   const buffer = Buffer.from(bytes, 'latin1')

@@ -13,7 +13,7 @@ import { hasFunction } from '../library-functions.js'
 import { insertStatement, storedColumns } from './copy-target.js'
 import { rowsOrError } from './read-rows.js'
 
-/** Executes `COPY ... FROM STDIN`, which DuckDB in this process cannot, by one INSERT: it stores all rows or none. */
+/** Emulates `COPY ... FROM STDIN`, which embedded DuckDB lacks, with a single atomic INSERT. */
 export async function copyIn(
   connection: DuckDBConnection,
   sql: string,
@@ -34,7 +34,10 @@ export async function copyIn(
   }
 }
 
-/** What is not supported here is not sent, as if the guard had refused it. */
+/**
+ * Parses the COPY options. An unsupported option gives a `not-sent` error, as if the guard had
+ * rejected the statement.
+ */
 function optionsOf(sql: string): CopyFromStdin | Extract<Outcome, { kind: 'error' }> {
   try {
     return parseCopyFromStdin(sql) as CopyFromStdin

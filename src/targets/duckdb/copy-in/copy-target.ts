@@ -56,7 +56,10 @@ export function checkCount(row: readonly unknown[], columns: CopyTarget['columns
   if (row.length > columns.length) throw new CopyDataError('extra data after last expected column')
 }
 
-/** One statement for many rows. `rows` has a JSON array for each: DuckDB reads that ten times faster than VALUES. */
+/**
+ * Builds one INSERT for many rows. `rows` holds a JSON array per row, which DuckDB reads ten times
+ * faster than VALUES.
+ */
 export function insertStatement({ copy, columns }: CopyTarget, rows: string): string {
   const names = columns.map(({ name }) => quoteIdentifier(name)).join(', ')
   const values = columns.map((_, index) => `j->>${index}`).join(', ')

@@ -4,7 +4,7 @@ import type { ColumnChoice, CopyFromStdin } from '../../../sql/copy-from-stdin.j
 import { splitRawRows } from '../../../wire/client/copy-pieces.js'
 import { CopyDataError, fieldText } from './copy-data-error.js'
 
-/** `\.` ends the data where it stands unquoted on a line of its own. The first end of a line decides how all lines end. */
+/** An unquoted `\.` on its own line ends the data. All lines must use the same line ending as the first. */
 function rowsBeforeEnd(data: string, copy: CopyFromStdin) {
   let first: string | undefined
   const rows = splitRawRows(data, copy, (end) => {
@@ -19,13 +19,16 @@ function rowsBeforeEnd(data: string, copy: CopyFromStdin) {
   return end < 0 ? rows : rows.slice(0, end)
 }
 
-/** Reads data in CSV format as PostgreSQL does, one character for each byte. `columns` has names in lower case. */
+/**
+ * Parses CSV data as PostgreSQL does. `data` has one character per byte, and `columns` has
+ * lowercase names.
+ */
 export function csvRows(data: string, copy: CopyFromStdin, columns: readonly string[]): Cell[][] {
   const nullBytes = Buffer.from(copy.nullText).toString('latin1')
   const cellOf = (written: string, column = ''): Cell => {
     const isQuoted = written.includes(copy.quote)
     const bytes = isQuoted ? unquoted(written, copy) : written
-    // Only an unquoted text is taken for NULL.
+    // By default, only an unquoted field can be NULL.
     const mayBeNull = !has(copy.forceNotNull, column) && (!isQuoted || has(copy.forceNull, column))
     return mayBeNull && bytes === nullBytes ? null : fieldText(bytes)
   }
@@ -56,7 +59,10 @@ function unquoted(written: string, { quote, escape: escaper }: CopyFromStdin): s
   return parts.join('') + written.slice(start)
 }
 
-/** Reads data in text format as PostgreSQL does, one character for each byte: `\303\244` is one letter in two. */
+/**
+ * Parses text-format data as PostgreSQL does. `data` has one character per byte, so `\303\244`
+ * decodes to one letter.
+ */
 export function textRows(data: string, copy: CopyFromStdin): Cell[][] {
   const nullBytes = Buffer.from(copy.nullText).toString('latin1')
   return rowsBeforeEnd(data, copy).map((row) =>

@@ -22,7 +22,7 @@ function readRows(data: Buffer, target: CopyTarget): readonly (readonly Cell[])[
   })
 }
 
-/** The same, but an error in the data also ends an open transaction, as any error while a statement runs does. */
+/** Like `readRows`, but malformed data also aborts an open transaction, as any execution error does. */
 export async function rowsOrError(
   data: Buffer,
   target: CopyTarget,
@@ -37,7 +37,10 @@ export async function rowsOrError(
   }
 }
 
-/** The rows that a COPY stores, as texts that DuckDB casts; undefined for data that are refused. */
+/**
+ * Returns the rows that a COPY would store, as text for DuckDB to cast, or undefined if the data is
+ * malformed.
+ */
 export function copiedRows(
   target: CopyTarget,
   data: CopyData | undefined,
