@@ -15,7 +15,7 @@ import { bareDuckDB, barePg } from './parts/bare.js'
 import { cpuSeconds, median } from './parts/figures.js'
 import { openBoth } from './sides.js'
 
-/** A bare driver cannot run clients, whose statements depend on the answers. */
+/** A bare driver cannot run client programs, whose statements depend on earlier results. */
 const able = WORKLOADS.filter(({ programs }) => !programs)
 const command = benchmark(
   'drivers',
@@ -68,7 +68,7 @@ async function measure(workload: (typeof WORKLOADS)[number]): Promise<void> {
     'one worker': () => campaign(workload, undefined),
     [`${workers} workers`]: () => campaign(workload, lanes),
   }
-  for (const run of Object.values(runs)) await run() // What is compiled once is not measured.
+  for (const run of Object.values(runs)) await run() // Warm up, so that JIT compilation is not measured.
   const rates = Object.keys(runs).map(() => [] as Rate[])
   for (let round = 0; round < rounds; round += 1)
     for (const [at, run] of Object.values(runs).entries())
@@ -91,7 +91,7 @@ async function campaign(
     console.error(`${findings} findings: the figures below are not those of a clean run`)
 }
 
-/** Both drivers at once, as a campaign does it. */
+/** Runs both bare drivers concurrently, as a campaign does. */
 async function bare(cases: readonly Sent[]): Promise<void> {
   const subject = opened.endpoints ? barePg(opened) : await bareDuckDB(directory)
   const reference = isAlone ? undefined : await bareDuckDB(directory)
@@ -104,7 +104,7 @@ async function bare(cases: readonly Sent[]): Promise<void> {
   await subject.close()
 }
 
-/** What both drivers send: the plan, and what the oracles ask, which is a part of what is judged. */
+/** The statements that each driver sends: the plan plus the oracles' checks, which a campaign also runs. */
 interface Sent {
   readonly reference: Plan
   readonly subject: Plan

@@ -4,7 +4,10 @@ import { planOf } from '../src/generate/sample.js'
 import { caseSeed } from '../src/generate/seed.js'
 import { postgres } from '../src/targets/profile/postgres.js'
 
-/** Writes down which features the plans of every workload reach, on an endpoint that knows everything and on PostgreSQL. */
+/**
+ * Regenerates the list of features that each workload covers, on an endpoint with every capability
+ * and on PostgreSQL.
+ */
 const LIST = new URL('../workloads/features.ts', import.meta.url)
 const PLANS = 800
 const WIDTH = 100

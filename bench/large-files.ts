@@ -19,8 +19,8 @@ const command = benchmark(
 const { subject, file } = command.opts<{ readonly subject: string; readonly file?: string }>()
 
 /**
- * The most memory for JavaScript objects. Where a machine has more, garbage waits for longer, and a long file would seem to
- * need more than a short one.
+ * Limits the JavaScript heap. With more memory, garbage is collected later, and a long file would
+ * seem to need more than a short one.
  */
 const HEAP_MB = 300
 const SESSIONS = 32

@@ -110,7 +110,7 @@ async function succeeds({ sql, params }: Statement): Promise<boolean> {
   }
 }
 
-/** Counts a plan by its operators alone: names, expressions, tables and literals do not make another plan. */
+/** Counts distinct query plans by their operators, ignoring names, expressions, tables and literals. */
 async function explain(on: DuckDBConnection, { sql, params }: Statement): Promise<void> {
   if (params.length > 0) return
   try {

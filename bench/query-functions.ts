@@ -12,10 +12,10 @@ import { CONSTANTS, literalOf, QUERY_TYPES } from '../workloads/queries/function
 import { notCalledBecause } from './parts/not-called.js'
 
 /**
- * Brings the table of functions up to date, from which the workload `queries` builds its expressions. A function that is in
- * the table keeps its forms; for a new one they are made of the parameter types that the bundled DuckDB lists. Each form is
- * called with the values that generated tables hold, which shows whether it is valid, what it returns, and whether it fails
- * for some of them.
+ * Regenerates the function table from which the `queries` workload builds expressions. Functions
+ * already in the table keep their forms; new ones get forms from the parameter types that the
+ * bundled DuckDB lists. Each form is called with sample values to learn whether it is valid, its
+ * return type, and whether it fails for some values.
  */
 const TABLE = new URL('../workloads/queries/functions/table.ts', import.meta.url)
 const HEADER = `/**
@@ -34,7 +34,7 @@ interface Catalogued {
 const WINDOWS =
   /^(?:row_number|rank|rank_dense|dense_rank|percent_rank|cume_dist|ntile|lag|lead|first_value|last_value|nth_value|fill)$/
 
-/** So many forms of a function are kept. More of them would mostly repeat the same with another width of integers. */
+/** Maximum forms per function. More would mostly differ only in integer width. */
 const FORMS_MAX = 12
 const SYNTAX_FORMS_MAX = 60
 /** Types to try for a parameter that accepts any. */
@@ -52,9 +52,9 @@ const ANY_TYPES = [
   'i64',
   'map',
 ]
-/** DuckDB casts them to any type, which fails for most of their values, even while it plans the query. */
+/** Types that DuckDB casts to any other type. Most of those casts fail, even during planning. */
 const NOT_MIXED = new Set(['json', 'union', 'variant', 'text', 'bignum'])
-/** Values of one sample table: as many as the longest list of values. */
+/** Rows per sample table: the length of the longest list of values. */
 const ROWS = 24
 const COPIES = 3
 
@@ -66,7 +66,7 @@ const connection = await instance.connect()
 await connection.run("SET TimeZone = 'UTC'")
 await createSamples(connection)
 
-/** The names that are called in the same forms, by these forms. */
+/** Function names, grouped by their list of forms. */
 const tables = {
   scalar: new Map<string, string[]>(),
   window: new Map<string, string[]>(),
@@ -92,7 +92,7 @@ const parts = Object.entries(tables).map(([place, table]) => {
 writeFileSync(TABLE, [`${HEADER}\n`, ...parts].join('\n'))
 console.log(`not called, because no form is known: ${missing.join(' ')}`)
 
-/** The forms of each name, without what they return. */
+/** Parses the forms of each function, without their return types. */
 function formsIn(...texts: readonly string[]): ReadonlyMap<string, readonly string[]> {
   const lines = texts.flatMap((text) => text.trim().split('\n'))
   return new Map(
@@ -129,7 +129,7 @@ async function catalogue(): Promise<readonly Catalogued[]> {
   return all.filter(({ name }) => notCalledBecause(name) === undefined)
 }
 
-/** One table with ordinary values of every type, and one that has their limits, too. */
+/** Creates one table with ordinary values of every type, and one that also has boundary values. */
 async function createSamples(on: DuckDBConnection): Promise<void> {
   for (const table of ['usual', 'edges']) {
     const columns = types.flatMap((type) => {
@@ -153,7 +153,7 @@ function formsOf({ name, forms }: Catalogued): readonly string[] {
   return [...new Set(forms.flatMap(typedForms))]
 }
 
-/** The parameter types by their keys. Each type variable stands for the same type everywhere. */
+/** Converts parameter types to forms made of type keys. All type variables in a form get the same type. */
 function typedForms(parameters: readonly (string | null)[]): readonly string[] {
   const isOpen = parameters.some((type) => type === null || /\b(?:ANY|T|K|V)\b/.test(type))
   const candidates = isOpen ? ANY_TYPES : ['']
@@ -172,8 +172,8 @@ function keyOf(type: string, any: string): string | undefined {
 }
 
 /**
- * Replaces `{T}` by each type, and `{A}`, `{B}` by each pair of different types. VARIANT is left out: comparing its values
- * on DuckDB 1.5.6 can give another result each time.
+ * Replaces `{T}` with each type, and `{A}`, `{B}` with each pair of different types. Skips VARIANT,
+ * whose comparisons are nondeterministic on DuckDB 1.5.6.
  */
 function expanded(template: string): readonly string[] {
   if (template.includes('{T}'))
@@ -212,7 +212,10 @@ function spread<T>(all: readonly T[], countMax: number): readonly T[] {
   )
 }
 
-/** What the form returns: a key with `?` if it fails for limits of types, `!` if it fails for ordinary values, too. */
+/**
+ * Returns the key of a form's return type, plus `?` if it fails for boundary values or `!` if it
+ * also fails for ordinary ones.
+ */
 async function resultOf(form: string, called: Called): Promise<string | undefined> {
   const template = templateOf(called.name, form)
   const holes = [...template.matchAll(HOLE)].map(([, key = '']) => key)
@@ -244,7 +247,7 @@ async function resultOf(form: string, called: Called): Promise<string | undefine
   return type && `${type}${fault}`
 }
 
-/** The key of the type that the call returns, if it succeeds for each row and for some with a value. */
+/** Returns the key of a call's return type, or undefined if the call fails or returns only NULLs. */
 async function tried(call: string, table: string): Promise<string | undefined> {
   try {
     const result = await connection.runAndReadAll(`SELECT ${call} AS v FROM ${table}`)

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 
 /**
- * What a statement costs an application more behind `goldeneye shadow`. pgbench sends `SELECT 1` in one session, in turns: without anything,
- * through goldeneye, and through pgbouncer where one is named. The machine has to be quiet.
+ * Measures the latency that `goldeneye shadow` adds to a statement. pgbench sends `SELECT 1` in one
+ * session: directly, through goldeneye, and optionally through pgbouncer. Run it on an idle machine.
  *
  *     npm run bench -- bench/shadow.ts postgres://me@127.0.0.1:5501/app postgres://me@127.0.0.1:5502/app [port of pgbouncer]
  */
@@ -35,7 +35,7 @@ const folder = mkdtempSync(join(tmpdir(), 'goldeneye-bench-'))
 const script = join(folder, 'one.sql')
 writeFileSync(script, 'SELECT 1;\n')
 
-/** Microseconds for each statement. */
+/** Returns the average latency in microseconds. */
 function measured(port: string): number {
   const login = ['-h', url.hostname, '-p', port, '-U', url.username, url.pathname.slice(1)]
   const { stdout } = spawnSync('pgbench', ['-n', '-T', '3', '-f', script, ...login], {

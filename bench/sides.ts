@@ -7,7 +7,7 @@ import type { Investigation } from '../src/triage/investigate/investigate.js'
 
 type OnIncident = Parameters<typeof openSides>[1]
 
-/** What is as in most benches where it is left out. */
+/** Options for opening the sides. The defaults suit most benchmarks. */
 export interface Around {
   /** As on the command line; default: `duckdb`. */
   readonly reference?: string
@@ -15,7 +15,10 @@ export interface Around {
   readonly onIncident?: OnIncident
 }
 
-/** Opens a reference and a subject, which is given as on the command line or as a whole. Who opens them closes them. */
+/**
+ * Opens a reference and a subject, given as a command-line string or a parsed spec. The caller must
+ * close them.
+ */
 export function openBoth(
   subject: string | TargetSpec,
   { reference = 'duckdb', onIncident = ({ detail }) => console.error(detail) }: Around = {},
@@ -28,7 +31,7 @@ export function openBoth(
   return openSides(specs, onIncident)
 }
 
-/** How the benches run a case, and look into what differs. */
+/** The settings with which benchmarks run cases and investigate mismatches. */
 export const INVESTIGATION: Omit<Investigation, 'confirm' | 'reduceBudgetMs'> = {
   settings: { timeoutMs: 30_000, nowNs: clock.nowNs, nextScope },
   oracles: ORACLES.filter(({ standsForReference }) => !standsForReference),

@@ -1,5 +1,5 @@
-// Joins the modules of each program into few files: starting one then reads a dozen files and not a thousand.
-// With --if-older it does nothing where no source is newer than what was built before.
+// Bundles each program, so that starting it reads a dozen files instead of a thousand.
+// With --if-older, skips the build unless a source is newer than the last build.
 import {
   existsSync,
   mkdirSync,
@@ -17,7 +17,7 @@ const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const SOURCES = ['src', 'workloads', 'oracles', 'scripts']
 const MAIN = join(ROOT, 'dist/src/cli/main.js')
 const LOCK = join(ROOT, 'node_modules/.goldeneye-build')
-/** A build that takes longer than this was killed and has left its lock behind. */
+/** A lock older than this was left behind by a killed build. */
 const LOCK_AGE_MS_MAX = 60_000
 
 const PROGRAMS = [
@@ -29,7 +29,7 @@ const PROGRAMS = [
   'src/lab/daemon-main.ts',
 ]
 
-/** Stay packages of their own: they bring binaries or workers, or a user's workload imports the same one. */
+/** Not bundled: these packages ship binaries or workers, or a user's workload must share them. */
 const EXTERNAL = ['@duckdb/node-api', 'pg', 'pino', 'jiti', 'fast-check', 'libpg-query']
 
 /** Node reads every file of a CommonJS package twice when it is imported, and once when it is required. */
@@ -73,7 +73,7 @@ async function bundle() {
   writeFileSync(join(ROOT, 'dist/THIRD-PARTY-LICENSES.txt'), licences(Object.keys(metafile.inputs)))
 }
 
-/** Each licence of the packages that are part of the files asks that its text goes with them. */
+/** Collects the license texts of the bundled packages, which must be distributed with their code. */
 function licences(inputs) {
   const folders = inputs.flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? [])
   return [...new Set(folders)].sort().map(licence).join('\n')
@@ -98,7 +98,7 @@ function isOlder() {
   )
 }
 
-/** Two test runs may begin at the same time, and only one of them may write dist/. */
+/** Two test runs may start concurrently, and only one of them may write dist/. */
 async function locked(work) {
   for (;;) {
     try {

@@ -4,7 +4,8 @@ import { chmodSync, existsSync, rmSync, symlinkSync } from 'node:fs'
 const main = new URL('../dist/src/cli/main.js', import.meta.url)
 chmodSync(main, 0o755)
 
-// In a checkout `npx --no-install goldeneye` finds the command here. Without it npx installs the checkout as a package, which compiles it.
+// This link lets `npx --no-install goldeneye` find the command in a checkout. Without it, npx would
+// install the checkout as a package and compile it.
 const bin = new URL('../node_modules/.bin/', import.meta.url)
 if (existsSync(bin) && process.platform !== 'win32') {
   const command = new URL('goldeneye', bin)

@@ -1,5 +1,5 @@
-// npm runs this when it installs the package. `npx --no-install goldeneye` in a checkout installs it, too, the first time or each time: then
-// what was compiled before will do, and nobody waits.
+// npm runs this when it installs the package. `npx --no-install goldeneye` in a checkout may also
+// trigger an install. In that case, reuse the existing build so that the command starts quickly.
 import { execSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 

@@ -1,11 +1,11 @@
 import type { Reporter, TestModule } from 'vitest/node'
 
-/** Closes a run with one plain line, `412 passed, 0 failed, 3 skipped`, for those who read only the end of a log. */
+/** Ends a test run with one summary line, such as `412 passed, 0 failed, 3 skipped`. */
 export class ClosingLine implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const counts = { passed: 0, failed: 0, skipped: 0 }
     for (const module of modules) {
-      // A file that does not load has no test to fail.
+      // A file that fails to load has no tests, so count it as one failure.
       if (module.state() === 'failed' && module.errors().length > 0) counts.failed += 1
       for (const test of module.children.allTests()) {
         const { state } = test.result()

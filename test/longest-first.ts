@@ -1,6 +1,9 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
-/** Folders whose files take the longest, longest first: begun last, they would keep one worker busy alone. */
+/**
+ * The slowest tests, slowest first. If they started last, one worker would still be running after
+ * the others finish.
+ */
 const LONG = [
   'test/mutants/lab-',
   'test/e2e/',
@@ -9,7 +12,7 @@ const LONG = [
   'test/unit/workloads/',
 ]
 
-/** Begins with the tests that take long. */
+/** Runs the slowest tests first. */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {

@@ -7,7 +7,7 @@ export const LIBRARY_NAME = process.platform === 'darwin' ? 'libduckdb.dylib' : 
 
 const other = createRequire(createRequire(import.meta.url).resolve('duckdb-155'))
 
-/** The library of DuckDB 1.5.5, which npm installs beside the newer one. */
+/** The library of DuckDB 1.5.5, which npm installs alongside the bundled version. */
 export const OTHER_LIBRARY = join(
   dirname(other.resolve(`${installedBindings()}/duckdb.node`)),
   LIBRARY_NAME,

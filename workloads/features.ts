@@ -1,4 +1,7 @@
-/** What the plans of each workload reach. `npm run features` finds it, and a test says when something is missing. */
+/**
+ * The features that each workload's plans cover. `npm run features` regenerates the list, and a
+ * test fails if one is missing.
+ */
 const REACHED = `
 types as-parameters in-lists in-rows type-array type-bigint type-bignum type-bit type-blob
   type-boolean type-date type-decimal type-double type-enum type-float type-geometry type-hugeint

@@ -13,8 +13,9 @@ interface MutantSidesOptions extends Pick<Around, 'onIncident'> {
 }
 
 /**
- * DuckDB as the reference and the lab with one mutant, or healthy, as the subject. Most mutants share
- * one lab; each fault of replication gets its own, with followers, which is closed when another one is asked for.
+ * Provides DuckDB as the reference and the lab, with or without a mutant, as the subject. Most
+ * mutants share one lab. Each replication mutant gets its own cluster, which is closed when the
+ * next one is requested.
  */
 export class MutantSides {
   private own: { readonly mutant: MutantName; readonly opened: OpenedSides } | undefined
@@ -26,7 +27,7 @@ export class MutantSides {
     private readonly around: Around,
   ) {}
 
-  /** Most faults show on a single node, which is quicker; those of replication get three in any case. */
+  /** Most mutants reproduce on a single node, which is faster. Replication mutants always get three nodes. */
   static async open({ nodes = 3, ...around }: MutantSidesOptions = {}): Promise<MutantSides> {
     const directory = mkdtempSync(join(tmpdir(), 'goldeneye-mutants-'))
     const lab = await startLab({ nodes, directory })

@@ -10,33 +10,33 @@ import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import type { Sides } from '../../src/trial/trial.js'
 import { INVESTIGATION } from '../sides.js'
 
-/** The most steps of a generated plan, as `goldeneye run` has it. */
+/** Maximum steps of a generated plan, as in `goldeneye run`. */
 const STEPS_MAX = 80
 
-/** A campaign as `goldeneye run` makes it. */
+/** Options for a campaign like that of `goldeneye run`. */
 export interface CampaignRequest {
   readonly seed: bigint
   readonly cases?: number
   readonly durationMs?: number
   readonly maxFindings?: number
-  /** For making a finding smaller. */
+  /** Time budget for reducing a finding. */
   readonly reduceBudgetMs: number
-  /** How often a mismatch is run again before it is believed; 2 where nothing is said. */
+  /** Reruns needed to confirm a mismatch. Default: 2. */
   readonly confirm?: number
-  /** Whether the reference is doubted under other settings too; true where nothing is said. */
+  /** Whether to rerun the reference with different settings to detect nondeterminism. Default: true. */
   readonly perturbs?: boolean
-  /** Default: as shipped. */
+  /** Default: the built-in ones. */
   readonly workloads?: readonly Workload[]
   readonly oracles?: readonly Oracle[]
-  /** Default: none, so that the workloads have to find a fault. */
+  /** Smoke checks. Default: none, so that the workloads must find the bug. */
   readonly questions?: readonly Plan[]
-  /** Both sides, once for each case that runs at the same time. Default: one case runs after the other. */
+  /** One pair of sides for each worker. Default: cases run sequentially. */
   readonly lanes?: readonly Sides[]
   /** Called with each event as soon as it happens. */
   readonly onEvent?: (event: EventBody) => void
 }
 
-/** What a campaign said, and what it took. */
+/** The events of a campaign, and its totals. */
 export interface CampaignResult {
   readonly events: readonly EventBody[]
   readonly statements: number
@@ -44,7 +44,7 @@ export interface CampaignResult {
   readonly elapsedMs: number
 }
 
-/** What a campaign against these sides has to know before it generates anything. */
+/** Builds the context that workloads need to generate plans for these sides. */
 export function contextOf({ profile, subject }: Sides): WorkloadContext {
   const { has: supports } = createCapabilityChecker(profile)
   return { supports, maxSteps: STEPS_MAX, nodeActions: subject.control?.actions }

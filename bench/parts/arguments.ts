@@ -1,14 +1,14 @@
 import { Command, InvalidArgumentError } from 'commander'
 import { parseCount } from '../../src/config/duration.js'
 
-/** A benchmark as a command. A mistake of the user's ends it with 2, before anything is measured. */
+/** Creates the command line of a benchmark. A usage error exits with code 2 before anything is measured. */
 export function benchmark(name: string, summary: string): Command {
   return new Command(`npm run bench -- bench/${name}.ts`)
     .description(summary)
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
 }
 
-/** Makes a parser of an option's text into one whose mistakes `--help` belongs to. */
+/** Wraps an option parser so that Commander reports its errors as usage errors. */
 export function read<T>(parse: (text: string) => T): (text: string) => T {
   return (text) => {
     try {

@@ -6,7 +6,7 @@ import type { Statement } from '../../src/model/statement.js'
 import { bindPlaceholders } from '../../src/sql/placeholders.js'
 import type { ConnectionSettings } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 
-/** Sends the statements of plans with nothing but the drivers: no history, no comparison, no end state. */
+/** Sends a plan's statements with only the drivers: no history, comparison or final state. */
 export interface Bare {
   run(plan: Plan, schema: string): Promise<void>
   close(): Promise<void>
@@ -42,7 +42,7 @@ function duckdbConnection(connection: DuckDBConnection): Connection {
   }
 }
 
-/** A connection of node-postgres to one of the subject's endpoints, which are taken in turn. */
+/** Connects node-postgres to one of the subject's endpoints, round-robin. */
 async function connectBare(
   { endpoints = [], sides }: OpenedSides,
   session: number,
@@ -121,7 +121,7 @@ async function runStep(step: Step, { place, sessions, attached }: Running): Prom
     if (kind === 'db') attached.add(bound)
     return kind === 'dir' ? `${place.files}/${bound}` : bound
   })
-  // An error is an answer too; nothing is compared here.
+  // Errors are ignored, because nothing is compared here.
   await sessions
     .get(step.session)
     ?.send({ ...step.statement, sql })

@@ -1,8 +1,8 @@
 import type { StatementType } from '@duckdb/node-api'
 
 /**
- * DuckDB's types of statements that change data or schema, by the grammar rules that make them. The other types
- * read, write files, change settings or extensions, or are made by DuckDB itself.
+ * The grammar rules of each DuckDB statement type that changes data or schema. The other types
+ * read, write files, change settings or extensions, or are internal to DuckDB.
  */
 export const CHANGING: Partial<Readonly<Record<keyof typeof StatementType, readonly string[]>>> = {
   INSERT: ['InsertStatement'],
@@ -18,7 +18,7 @@ export const CHANGING: Partial<Readonly<Record<keyof typeof StatementType, reado
   DETACH: ['DetachStatement'],
 }
 
-/** Rules that no workload can use, by the reason. */
+/** Rules that no workload can use, grouped by reason. */
 export const NOT_EXECUTED: Readonly<Record<string, string>> = {
   'DuckDB refuses them, or takes them for lakes only':
     'OnConflictIndexTarget ConstraintName Persistent PartitionSortedOptions PartitionOptSortedOptions SortedOptPartitionOptions PartitionOptions SortedOptions SetPartitionedBy ResetPartitionedBy SetSortedBy ResetSortedBy SetOptions ResetOptions Oids NoneLiteral CascadeKeyAction SetNullKeyAction SetDefaultKeyAction SetSequenceOption AlterSchemaStmt CommentDatabase CommentSchema MaterializedViewEntry DropCollation CollationName',

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 
-/** The middle one of an odd number of values. */
+/** The median. For an even count, returns the upper of the two middle values. */
 export function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0
 }
@@ -13,7 +13,7 @@ export function percent(part: number, whole: number): string {
 /** Linux counts a process's time in hundredths of a second. */
 const TICKS_PER_SECOND = 100
 
-/** Seconds of processor time that this process and all below it have used. NaN where there is no /proc. */
+/** CPU seconds used by this process and its descendants. Returns NaN if there is no /proc. */
 export function cpuSeconds(): number {
   const processes = processesOf('/proc')
   if (processes.length === 0) return Number.NaN
@@ -35,7 +35,7 @@ function processesOf(directory: string) {
   }
 }
 
-/** The name in brackets may hold anything; state, parent and times come behind it. */
+/** The process name in parentheses may contain anything, so the fields are read after the last `)`. */
 function statOf(file: string) {
   try {
     const text = readFileSync(file, 'utf8')
@@ -46,6 +46,6 @@ function statOf(file: string) {
     const [parent = 0, user = 0, system = 0] = [fields[1], fields[11], fields[12]]
     return [{ pid: Number.parseInt(text, 10), parent, ticks: user + system }]
   } catch {
-    return [] // It has ended since.
+    return [] // The process has exited.
   }
 }

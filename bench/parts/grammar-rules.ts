@@ -2,12 +2,12 @@ import type { Grammar } from '../../src/sql/peg/grammar.js'
 import { parseText, type SyntaxNode } from '../../src/sql/peg/parse.js'
 import type { GrammarPart } from '../../src/sql/peg/part.js'
 
-/** Where queries begin. What they consist of belongs to the workload `queries`. */
+/** The root rules of queries. The `queries` workload covers everything below them. */
 const QUERIES = ['SelectStatement', 'SelectStatementInternal', 'Expression', 'TableRef']
-/** These may hold any other statement, so nothing below them belongs to the statement around them. */
+/** Rules that can contain any statement. Their descendants do not count for the enclosing statement. */
 const OUTER = ['Statement', 'SelectStatementInternal']
 
-/** The rules of these statements that queries do not have, too. */
+/** Lists the rules that these statements use and queries do not. */
 export function ownRules(grammar: Grammar, statements: readonly string[]): ReadonlySet<string> {
   const ofQueries = rulesBelow(grammar, QUERIES)
   return new Set([...rulesBelow(grammar, statements)].filter((rule) => !ofQueries.has(rule)))
@@ -31,7 +31,7 @@ function rulesBelow(
   return found
 }
 
-/** The rules by which each statement of a text is read, in their order; none where the grammar does not accept it. */
+/** Lists the grammar rules used by each statement of the SQL. Returns an empty list if it does not parse. */
 export function rulesUsed(sql: string, grammar: Grammar): readonly ReadonlySet<string>[] {
   return (parseText(sql, grammar)?.statements ?? []).map((statement) => {
     const used = new Set<string>()

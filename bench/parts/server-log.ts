@@ -16,13 +16,13 @@ interface LoggedText {
   readonly sql: string
 }
 
-/** Statements of a session after which it begins a new table, so that no table grows with the log. */
+/** A session recreates its table after this many statements, so that tables do not grow with the log. */
 const TABLE_STATEMENTS = 500
 const ITEMS = 50
 
 /**
- * The statements of an application with many sessions: each fills a table of its own with inserts and updates, some of
- * them in transactions, and reads it and a table of all. The same numbers give the same statements.
+ * Generates the statements of an application with many sessions, deterministically. Each session
+ * inserts into and updates its own table, partly in transactions, and reads it and a shared table.
  */
 function* texts({ statements, sessions }: LogShape): Generator<LoggedText> {
   const values = Array.from({ length: ITEMS }, (_, id) => `(${id}, 'item ${id}', ${id}.25)`)

@@ -6,7 +6,7 @@ import type { ClientSpec } from '../../src/model/plan.js'
 import type { Statement } from '../../src/model/statement.js'
 import { transactions } from '../../workloads/transactions/transactions.js'
 
-/** How an engine keeps transactions apart. All but the first two have a fault. */
+/** The isolation behavior of a simulated engine. All but the first two have a bug. */
 export type Engine =
   | 'serial'
   | 'snapshot'
@@ -14,14 +14,14 @@ export type Engine =
   | 'lost-update'
   /** Each statement sees what was committed before it. */
   | 'read-committed'
-  /** A ROLLBACK now and then keeps what was written. */
+  /** A ROLLBACK occasionally keeps its writes. */
   | 'dirty-rollback'
-  /** A transaction now and then sees what was there a while ago. */
+  /** A transaction occasionally reads a stale snapshot. */
   | 'stale-replica'
 
 const FAULT_EVERY = 10
 const STALE_COMMITS = 20
-/** A client that waits is passed over so often. */
+/** A waiting client resumes on one in this many turns. */
 const WAITS_FOR = 100
 
 interface Version {
@@ -40,7 +40,7 @@ const UPDATE =
   /UPDATE \$\{schema\}\.(\w+) SET v = (?:v \|\| '(,\d+)'|(\d+))(?:, balance = (-?\d+))? WHERE k = (\d+)/
 const INSERT = /INSERT INTO \$\{schema\}\.(\w+) VALUES (.*)$/
 
-/** A database with many versions of each row, which understands the statements of the workload `transactions`. */
+/** A minimal MVCC database that understands the statements of the `transactions` workload. */
 class Database {
   private readonly tables = new Map<string, Version[][]>()
   private readonly open = new Map<string, Open>()
@@ -59,7 +59,7 @@ class Database {
       )
   }
 
-  /** Undefined where the session has to wait. */
+  /** Returns undefined if the session has to wait. */
   answer(session: string, { sql }: Statement): Outcome | undefined {
     const open = this.open.get(session)
     if (sql === 'BEGIN') {
@@ -138,7 +138,10 @@ interface Running {
   next: IteratorResult<ReturnType<Client['next']>['value']>
 }
 
-/** Runs the workload's own clients, in an order of the seed, and gives what a real run would have recorded. */
+/**
+ * Runs the workload's clients in a seeded interleaving, and returns the events that a real run
+ * would record.
+ */
 export function runInMemory(
   engine: Engine,
   {

@@ -18,7 +18,7 @@ export const state = defineOracle({
     'After a case, the catalog and table contents are the same on the reference and on every node of the subject.',
   requires: ['duckdb-catalog', 'schemas'],
   readsState: true,
-  // Without an order of their commits, nobody knows which state is right.
+  // Without the commit order of concurrent clients, the correct state is unknown.
   appliesTo: ({ concurrent }) => !concurrent || hasAttempts(concurrent.clients),
   judge: (evidence) => judgeStates(evidence),
 })
@@ -42,7 +42,10 @@ function judgeStates(evidence: Evidence): Verdict {
 
 const NOT_REPEATED = 'the final state of the reference is nondeterministic'
 
-/** A statement without an answer, one that only the subject refused, or a node that could not be queried. */
+/**
+ * Returns an inconclusive verdict if a statement got no response or ran on only one side, or if a
+ * node could not be queried.
+ */
 function undecided(evidence: Evidence): Verdict | undefined {
   const refused = evidence.subject.records.find((record) => isRefused(record, evidence.reference))
   if (refused) return inconclusive(`the subject does not support step ${refused.stepIndex + 1}`)
@@ -73,7 +76,7 @@ function isRefused({ stepIndex, outcomes }: StepRecord, reference: History): boo
   return reference.records[stepIndex]?.outcomes.at(-1)?.kind !== 'error'
 }
 
-/** Whether a statement was kept back from one side, and has succeeded on the other. */
+/** Whether a statement was withheld from one side and succeeded on the other. */
 function isKept({ stepIndex, outcomes }: StepRecord, subject: History): boolean {
   const answers = [outcomes.at(-1), subject.records[stepIndex]?.outcomes.at(-1)]
   const isNotSent = answers.some((one) => one?.kind === 'error' && one.errorClass === 'not-sent')
@@ -91,7 +94,8 @@ function compare(
   const differing = names.filter(
     (name) => !isSameDefinition(left.objects.get(name), right.objects.get(name)),
   )
-  // The first object names the mismatch. A server that changes the constraints of every table must not hide lost rows by that.
+  // The first object names the mismatch. List row differences first, so that a server that alters
+  // every table's constraints cannot hide lost rows.
   const ofRows = differing.filter(
     (name) => name.startsWith(ROWS) && columnsOf(left, name) === columnsOf(right, name),
   )
@@ -113,7 +117,10 @@ function compare(
 
 const ROWS = 'rows:'
 
-/** The names and types of a table's columns, without NOT NULL, defaults and comments. Where these differ, so do its rows. */
+/**
+ * The names and types of a table's columns, without NOT NULL, defaults and comments. If these
+ * differ, the rows differ too.
+ */
 function columnsOf({ objects }: StateReport, rows: string): string | undefined {
   const columns = objects.get(`columns:${rows.slice(ROWS.length)}`)
   return columns?.replaceAll(/ (?:NOT )?NULL\b.*?(?=, "|$)/gs, '')

@@ -20,7 +20,7 @@ import {
 
 type Known = ModelTable & { readonly rows: RowsByNumber }
 
-/** ALTER TABLE. The answer has the table under its new name where it is renamed. */
+/** Applies ALTER TABLE. Returns the table's old name and the altered table, which may have a new name. */
 export async function alterTable(
   command: Command,
   alter: SyntaxNode,

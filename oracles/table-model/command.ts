@@ -8,20 +8,23 @@ import {
   type SyntaxTree,
 } from '../../src/building-blocks.js'
 
-/** The model does not know what a statement does. It never guesses, so the reason goes into the report. */
+/** The model cannot predict a statement's result. It never guesses; the reason goes into the report. */
 export class NotPredicted extends Error {
   override readonly name = 'NotPredicted'
 }
 
 export interface Command {
   readonly tree: SyntaxTree
-  /** The node of its kind, such as `InsertStatement`. */
+  /** The statement's node, such as `InsertStatement`. */
   readonly node: SyntaxNode
   readonly params: readonly Parameter[]
   readonly types: ReadonlyMap<string, string>
 }
 
-/** The part of a node with this rule, which may be optional; undefined where the statement does not have it. */
+/**
+ * Finds the child that matches one of the grammar rules, also inside optional parts. Returns
+ * undefined if there is none.
+ */
 export function partOf(node: SyntaxNode | undefined, ...rules: string[]): SyntaxNode | undefined {
   for (const child of node?.children ?? []) {
     if (rules.includes(child.rule)) return child
@@ -31,7 +34,7 @@ export function partOf(node: SyntaxNode | undefined, ...rules: string[]): Syntax
   return undefined
 }
 
-/** The text of a node, as it can stand in a query of the model: with values in place of parameters. */
+/** Returns a node's SQL for use in a model query, with parameters and user-defined types inlined. */
 export function textIn({ tree, params, types }: Command, { start, end }: SyntaxNode): string {
   const tokens = tree.tokens.slice(start, end)
   return tokens
@@ -68,12 +71,15 @@ export function wordsIn({ tree }: Command, { start, end }: SyntaxNode): Readonly
   return new Set(names.map(({ text }) => identifierName(text).toLowerCase()))
 }
 
-/** The tables from which a part of a statement reads, as far as they have no schema in front of them. */
+/** Lists the names of the tables that a node references, without their schemas. */
 export function tablesIn({ tree }: Command, node: SyntaxNode): readonly string[] {
   return nodesOf(node, 'BaseTableName').map((name) => lastName(tree, name))
 }
 
-/** The name of a table. One with a schema in front of it may be another table than the model's. */
+/**
+ * Returns a table's name. Throws NotPredicted for a schema-qualified name, which may not refer to
+ * the model's table.
+ */
 export function tableName({ tree }: Command, node: SyntaxNode | undefined): string {
   if (!node || node.end - node.start !== 1)
     throw new NotPredicted('it uses a schema-qualified table name')

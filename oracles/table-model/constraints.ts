@@ -4,7 +4,10 @@ import type { Moment } from './moment.js'
 import { ask, Refused, ROW, relation } from './queries.js'
 import { columnAt, knownTable, type ModelTable, type RowsByNumber } from './tables.js'
 
-/** The table with new and changed rows. Throws Refused for a row that violates a constraint. */
+/**
+ * Returns the table with the new and changed rows applied. Throws Refused if a row violates
+ * a constraint.
+ */
 export async function withRows(
   before: ModelTable & { readonly rows: RowsByNumber },
   changed: RowsByNumber,
@@ -42,7 +45,7 @@ async function computedRows(
     return column?.generated === undefined && words.has(bare(column?.name ?? ''))
   })
   const columns = used.flatMap((at) => table.columns[at] ?? [])
-  // Rows often have the same values here, and then the same query, which is answered once.
+  // Deduplicate the inputs. They often repeat, and an identical query is served from the cache.
   const distinct = new Map<string, { readonly cells: Row; readonly at: number }>()
   const places = [...rows].map(([number, row]) => {
     const cells = used.map((at) => row[at] ?? null)
@@ -85,11 +88,11 @@ function checkKey(table: ModelTable & { readonly rows: RowsByNumber }, key: read
   }
 }
 
-/** Types whose equal values have one canonical text, so that the model can compare them by itself. */
+/** Types whose equal values have one canonical text, so that the model can compare them without DuckDB. */
 const COMPARED =
   /^(?:U?(?:TINY|SMALL|BIG|HUGE)?INT(?:EGER)?|BOOLEAN|VARCHAR|UUID|DATE|BLOB|DECIMAL|TIMESTAMP)\b/
 
-/** The value of a key as a text; undefined if a part of it is NULL, which equals nothing. */
+/** Serializes a row's key. Returns undefined if any part is NULL, since NULL equals nothing. */
 export function keyValue(table: ModelTable, key: readonly string[], row: Row): string | undefined {
   const cells: Cell[] = key.map((name) => {
     const at = columnAt(table, name)
@@ -117,7 +120,7 @@ function checkParents(
   }
 }
 
-/** Throws Refused where rows are gone that another table refers to. */
+/** Throws Refused if a foreign key still references a removed row. */
 export function checkChildren(
   before: ModelTable & { readonly rows: RowsByNumber },
   after: ModelTable & { readonly rows: RowsByNumber },

@@ -98,7 +98,7 @@ export async function typesOf(
   return (await ask(evaluate, `SELECT ${casts.join(', ')}`)).columns.map(nameOfType)
 }
 
-/** What one element between the brackets of a CREATE TABLE says. */
+/** One parsed element of a CREATE TABLE: a column definition or a table constraint. */
 interface Draft {
   readonly column?: ModelColumn
   readonly primary?: readonly string[]
@@ -107,7 +107,7 @@ interface Draft {
   readonly foreignKeys?: readonly ForeignKey[]
 }
 
-/** The names by which DuckDB's own order can be asked for. */
+/** Collations that equal DuckDB's default byte order. */
 const BY_BYTES = /^COLLATE\s+"?(?:C|POSIX)"?$/i
 
 export function columnIn(command: Command, element: SyntaxNode): Draft {

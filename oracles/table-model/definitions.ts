@@ -12,7 +12,7 @@ import { createTable } from './create.js'
 import type { Moment } from './moment.js'
 import { knownTable, type ModelTable } from './tables.js'
 
-/** Tables by the name that they had; undefined for one that is gone. */
+/** The changed tables by their previous name; undefined for a dropped table. */
 type Redefined = readonly (readonly [name: string, table: ModelTable | undefined])[]
 
 export async function define(

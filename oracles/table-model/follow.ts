@@ -51,12 +51,12 @@ export async function follow(
   return predictions
 }
 
-/** Statements that change neither rows nor what a name means. */
+/** Statements that change neither rows nor name resolution. */
 const HARMLESS = new Set([
   ...['CommentStatement', 'CheckpointStatement', 'VacuumStatement', 'AnalyzeStatement'],
   ...['PrepareStatement', 'DeallocateStatement', 'CopyStatement'],
 ])
-/** After these a name may mean another table, and an expression may have another value. */
+/** Statements that may change how names resolve or how expressions evaluate. */
 const SETTINGS = new Set(['SetStatement', 'ResetStatement', 'UseStatement', 'PragmaStatement'])
 const DEFINITIONS = new Set(['CreateStatement', 'AlterStatement', 'DropStatement'])
 const CHANGES_ROWS = /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE|COPY)\b/
@@ -79,7 +79,7 @@ class Follower {
     private readonly evaluate: Evaluate,
   ) {}
 
-  /** Undefined for a statement about which the model has nothing to say. */
+  /** Applies a step to the model and returns its prediction, or undefined if the statement needs none. */
   async step(
     statement: Statement,
     record: StepRecord,
@@ -88,7 +88,7 @@ class Follower {
     const outcome = outcomes.at(-1)
     if (statement.wire?.describeOnly) return undefined
     if (statement.wire?.abandon) {
-      // The answer has only the first page.
+      // An abandoned portal returns only its first page.
       if (statementKind(statement.sql) === 'SELECT') this.tables.seenBy(session)
       else this.tables.forget(session)
       return undefined
@@ -228,7 +228,10 @@ class Follower {
     }
   }
 
-  /** An answer, and how much of it the model knows. */
+  /**
+   * Wraps an expected outcome with comparison rules that ignore what the model cannot know: row
+   * order and the sign of nested zeros.
+   */
   private due(outcome: Outcome, session: string, hasNoOrder = false): Said {
     if (outcome.kind !== 'rows') return { outcome }
     const loose = new Set(
@@ -266,14 +269,14 @@ interface Answer {
   readonly outcome: Outcome
 }
 
-/** What the model says about a statement: the answer that is due, or why it does not know it. */
+/** The expected outcome of a statement, or the reason why the model cannot predict it. */
 type Said =
   | { readonly outcome: Outcome; readonly compare?: Comparison }
   | { readonly because: string }
 
 const NO_ORDER: Comparison = { rows: 'bag', because: 'the table model has no row order' }
 
-/** What an error of the model means. Throws any other error. */
+/** Converts NotPredicted and Refused to a prediction. Rethrows any other error. */
 function saidBy(error: unknown): Said {
   if (error instanceof NotPredicted) return { because: error.message }
   if (error instanceof Refused) return { outcome: failure(error.errorClass) }
@@ -284,11 +287,11 @@ function failure(errorClass: Refused['errorClass']): Outcome {
   return { kind: 'error', errorClass, message: 'by the model of the tables' }
 }
 
-/** Functions whose value depends on the session or on what came before. */
+/** Functions whose result depends on the session or on earlier statements. */
 const OF_SESSION =
   /\b(?:nextval|currval|getvariable|getenv|current_setting|(?:duckdb|pg|current)_\w+)\s*\(/i
 
-/** Throws NotPredicted for a statement with such a function, or with a volatile one. */
+/** Throws NotPredicted if a statement calls a volatile or session-dependent function. */
 function checkCalls(sql: string): void {
   if (volatileCall(sql) !== undefined || OF_SESSION.test(sql))
     throw new NotPredicted('it calls a nondeterministic function')

@@ -36,7 +36,7 @@ interface Inserting {
   readonly conflict: OnConflict
 }
 
-/** Inserts rows as COPY does: one that has the key of another fails. */
+/** Inserts rows without conflict handling, as COPY does, so a duplicate key fails. */
 export async function insertNew(
   table: Known,
   rows: readonly Row[],
@@ -69,7 +69,7 @@ function shownOf({ rows }: Known, numbers: readonly number[]): readonly Row[] {
   return numbers.flatMap((number) => (rows.get(number) ? [rows.get(number) as Row] : []))
 }
 
-/** Rows that an INSERT wanted to add, by the number of the row that has their key. */
+/** The rows that an INSERT could not add, keyed by the number of the existing row that they conflict with. */
 type Met = ReadonlyMap<number, Row>
 
 function sorted(

@@ -22,7 +22,7 @@ interface Names {
   readonly sourceColumns: readonly string[] | undefined
 }
 
-/** The branches of a MERGE, whose tables have these names in the model's query. */
+/** Parses the WHEN branches of a MERGE. `names` gives the aliases of its tables in the model's query. */
 export function branchesOf(command: Command, table: ModelTable, names: Names): readonly Branch[] {
   const clauses = nodesOf(command.node, 'MergeMatch')
   const [old, fresh] = [names.alias, names.source].map((name) => `${quoteIdentifier(name)}.${ROW}`)
@@ -46,7 +46,7 @@ export function branchesOf(command: Command, table: ModelTable, names: Names): r
   })
 }
 
-/** DuckDB takes such a branch last: https://github.com/duckdb/duckdb/issues/22624 */
+/** DuckDB evaluates an unconditional branch last: https://github.com/duckdb/duckdb/issues/22624 */
 const WITHOUT_CONDITION = 'a MERGE branch follows an unconditional one'
 
 function kindOf(branch: SyntaxNode): string {

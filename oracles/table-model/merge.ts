@@ -19,7 +19,7 @@ const TARGET = 'goldeneye target'
 
 const BRANCH = quoteIdentifier('goldeneye branch')
 
-/** MERGE INTO: for each pair of rows, the first branch whose condition holds. */
+/** Applies MERGE INTO: each pair of rows takes the first branch whose condition holds. */
 export async function merge(command: Command, moment: Moment): Promise<Change> {
   const { node } = command
   if (partOf(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
@@ -69,7 +69,10 @@ interface Merging {
   readonly branches: readonly Branch[]
 }
 
-/** For each pair of rows: the number of the table's row, the branch, and the values of every branch one after another. */
+/**
+ * Builds a query that returns, for each pair of rows, the target row's number, the chosen branch,
+ * and the values of all branches in order.
+ */
 function queryOf(
   command: Command,
   { table, alias, source, branches }: Merging,

@@ -10,7 +10,7 @@ export interface Moment {
   readonly nextRow: () => number
 }
 
-/** The next value of each sequence; undefined for one whose value is not known. They do not go back. */
+/** The next value of each sequence, or undefined if it is unknown. A rollback does not restore sequences. */
 export type Sequences = Map<string, { next: bigint | undefined; readonly by: bigint }>
 
 export interface Change {

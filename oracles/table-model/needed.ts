@@ -2,7 +2,7 @@ import { nodesOf, type SyntaxNode } from '../../src/building-blocks.js'
 import { type Command, wordsIn } from './command.js'
 import type { Needed } from './queries.js'
 
-/** Words that stand for columns without naming them. */
+/** Keywords that can read columns without naming them. */
 const ALL_COLUMNS = ['natural', 'columns', 'pivot', 'unpivot', 'describe', 'summarize', 'table']
 
 export function neededIn(command: Command, node: SyntaxNode): Needed {

@@ -5,7 +5,7 @@ import { neededIn } from './needed.js'
 import { ask, withTables } from './queries.js'
 import { columnAt, type ModelColumn, type ModelTable, storedColumns } from './tables.js'
 
-/** The rows that an INSERT brings, with a value for every column that is not generated. */
+/** Computes the rows of an INSERT, with a value for every column that is not generated. */
 export async function newRows(
   command: Command,
   table: ModelTable,
@@ -24,7 +24,7 @@ export async function newRows(
   return rowsOfQuery(command, { table, names, source }, moment)
 }
 
-/** A row for each bracket after VALUES. Each value is cast by itself, as INSERT does it. */
+/** Computes the rows of a VALUES list. Each value is cast separately, as INSERT does. */
 async function rowsOfValues(
   command: Command,
   { table, names, values }: { table: ModelTable; names: readonly string[]; values: SyntaxNode },
@@ -108,7 +108,10 @@ export async function filled(
 
 const NEXT = /^\(?nextval\('(\w+)'\)\)?$/i
 
-/** For each column a function that gives its default. Those that are not a sequence's next value are computed once. */
+/**
+ * Returns a function for each column that gives its default. Defaults other than `nextval` are
+ * evaluated only once.
+ */
 export async function defaultsOf(
   { columns }: ModelTable,
   { sequences, evaluate }: Moment,

@@ -12,7 +12,7 @@ import {
 import { NotPredicted, stringLiteral } from './command.js'
 import { knownTable, type ModelColumn, type ModelTable, type Tables } from './tables.js'
 
-/** A statement has to fail, with an error of this class. */
+/** The model predicts that the statement fails with this error class. */
 export class Refused extends Error {
   override readonly name = 'Refused'
   constructor(readonly errorClass: ErrorClass) {
@@ -20,12 +20,18 @@ export class Refused extends Error {
   }
 }
 
-/** Errors of values. Any other error says that the model's query is wrong, and not the statement. */
+/**
+ * Error classes caused by the data. Any other error means that the model's query is wrong, not the
+ * statement.
+ */
 const OF_VALUES: ReadonlySet<ErrorClass> = new Set(['conversion', 'out-of-range', 'invalid-input'])
 
 type Answer = Extract<Outcome, { kind: 'rows' }>
 
-/** Runs a query of the model. An error of a value is one of the statement that the query stands for. */
+/**
+ * Runs a model query. A data error throws Refused, because the modeled statement must fail
+ * in the same way.
+ */
 export async function ask(evaluate: Evaluate, query: string): Promise<Answer> {
   const outcome = await evaluate(query)
   if (outcome.kind === 'rows') return outcome
@@ -34,10 +40,10 @@ export async function ask(evaluate: Evaluate, query: string): Promise<Answer> {
   throw new NotPredicted('an expression uses objects that the model does not have')
 }
 
-/** The column with the number of each row, by which the model finds it again in the answer. */
+/** The column that holds each row's number, which maps result rows back to the model's rows. */
 export const ROW = quoteIdentifier('goldeneye row')
 
-/** A table of values for WITH. Each value is a text, and each column is cast once. */
+/** Builds a CTE from rows of values. Values are written as strings, and each column is cast once. */
 export function relation(
   name: string,
   columns: readonly Pick<ModelColumn, 'name' | 'type'>[],
@@ -65,10 +71,13 @@ function literal(cell: Cell | undefined, type: ReturnType<typeof parseDuckType> 
   return stringLiteral(duckdbTextOf(cell, type))
 }
 
-/** Which columns a text may read: those that it names, or all of them where it has a star. */
+/** The columns that a piece of SQL may read: those that it names, or all of them if it uses `*`. */
 export type Needed = ReadonlySet<string> | 'all'
 
-/** A table for WITH, under its own name or another one. With `isNumbered`, the first column is the rows' number. */
+/**
+ * Builds a CTE for a model table, optionally renamed. With `isNumbered`, the first column is the
+ * row number.
+ */
 export function tableRelation(
   table: ModelTable & { readonly rows: ReadonlyMap<number, Row> },
   needed: Needed,
@@ -77,7 +86,7 @@ export function tableRelation(
   const used = [...table.columns.keys()].filter(
     (at) => needed === 'all' || needed.has(table.columns[at]?.name.toLowerCase() ?? ''),
   )
-  // A table needs a column, and counting its rows names none.
+  // A relation needs at least one column, even if the query only counts its rows.
   const isHidden = isNumbered || used.length === 0
   const number = { name: 'goldeneye row', type: 'INTEGER' }
   const columns = used.map((at) => table.columns[at] as ModelColumn)
@@ -88,7 +97,10 @@ export function tableRelation(
   return relation(name, isHidden ? [number, ...columns] : columns, rows)
 }
 
-/** WITH and these tables, with more relations before them; nothing where there is none. */
+/**
+ * Builds a WITH clause from the CTEs in `more` and the named tables. Returns an empty string if
+ * there are none.
+ */
 export function withTables(
   tables: Tables,
   names: Iterable<string>,

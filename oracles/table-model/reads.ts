@@ -13,17 +13,17 @@ import { ask, withTables } from './queries.js'
 import { describe, plainColumns } from './returning.js'
 import { knownTable, type ModelTable, type Tables } from './tables.js'
 
-/** Columns of one table, in any order of its rows. */
+/** A query that only selects columns of one table. The order of its rows is not checked. */
 interface PlainRead {
   readonly table: ModelTable
   readonly places: readonly number[]
   readonly limit: number
 }
 
-/** All rows are part of each query of the model, so a case that reads large tables often would take minutes. */
+/** Each model query embeds all rows, so a case that often reads large tables would take minutes. */
 const QUERIED_ROWS_MAX = 500
 
-/** What a query has to answer. `isPlain`: the rows have no order. */
+/** Predicts the result of a query. If `isPlain` is set, the row order is not predicted. */
 export async function read(
   command: Command,
   { tables, evaluate }: Moment,
@@ -41,7 +41,7 @@ export async function read(
     throw new NotPredicted('it is a query over a table with many rows')
   const before = withTables(tables, named, neededIn(command, node))
   const text = textIn(command, node)
-  // A query with a WITH of its own is put into brackets, and then has no order any more.
+  // A query with its own WITH clause becomes a subquery, which loses its order.
   const query = /^\s*with\b/i.test(text) && before !== '' ? `SELECT * FROM (${text})` : text
   return { outcome: await ask(evaluate, before + query), isPlain: query !== text }
 }
@@ -56,7 +56,7 @@ function plainRead(command: Command, tables: Tables): PlainRead | undefined {
   const name = from && nodeOf(from, 'BaseTableName')
   if (!list || !from || !name || list.start !== node.start + 1 || list.end !== from.start)
     return undefined
-  // One word: a table with a schema in front of it may be another one.
+  // Require an unqualified name, because a schema-qualified one may be a different table.
   if (name.start !== from.start + 1 || from.end !== from.start + 2) return undefined
   const rest = tree.tokens.slice(from.end, node.end).map(({ text }) => text)
   if (rest.length > 0 && !/^(?:order|limit)$/i.test(rest[0] ?? '')) return undefined
@@ -69,7 +69,10 @@ function plainRead(command: Command, tables: Tables): PlainRead | undefined {
   return places && !Number.isNaN(limit) ? { table, places, limit } : undefined
 }
 
-/** The table with the rows that a read of all its columns has given; undefined for any other read. */
+/**
+ * Recovers a table's rows from the result of a query that read all of it. Returns undefined for any
+ * other query.
+ */
 export function learned(
   command: Command,
   outcome: Outcome,

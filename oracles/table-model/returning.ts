@@ -35,7 +35,10 @@ export function describe({ columns }: ModelTable, at: number): Column {
   return { name, type: { kind: 'duckdb', name: type } }
 }
 
-/** The positions of the columns in a list that holds nothing but their names, or a star alone. */
+/**
+ * Returns the column positions if the list has only column names or a single `*`, and otherwise
+ * undefined.
+ */
 export function plainColumns(
   { tree }: Command,
   list: SyntaxNode,

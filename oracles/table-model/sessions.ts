@@ -2,14 +2,14 @@ import type { TransactionStatus } from '../../src/building-blocks.js'
 import type { ModelTable, RowsByNumber, Tables } from './tables.js'
 
 interface Transaction {
-  /** What was committed when it was first used; undefined before. */
+  /** The committed tables when the transaction first used one; undefined until then. */
   snapshot: Tables | undefined
-  /** What was committed when another statement may have made DuckDB begin it. */
+  /** The committed tables at an earlier statement that may have made DuckDB take the snapshot. */
   perhaps: Tables | undefined
-  /** The tables with its own changes. */
+  /** The snapshot plus the transaction's own changes. */
   seen: Tables
   isAborted: boolean
-  /** It may have done things that the model does not know. */
+  /** The transaction may have made changes that the model could not track. */
   readonly isUnclear?: boolean
 }
 
@@ -43,7 +43,10 @@ export class SessionTables {
     if (transaction) transaction.isAborted = true
   }
 
-  /** A statement that reads no table may begin the transaction or not, depending on the functions that it calls. */
+  /**
+   * Notes a statement that reads no table. Whether it takes the snapshot depends on the functions
+   * that it calls.
+   */
   touch(session: string): void {
     const transaction = this.open.get(session)
     if (transaction && !transaction.snapshot) transaction.perhaps ??= this.committed
@@ -73,7 +76,10 @@ export class SessionTables {
     return this.parents.has(name)
   }
 
-  /** Whether other transactions may make a change to this table fail, or have it fail where it should not. */
+  /**
+   * Whether a write to this table may conflict with another transaction, in which case the model
+   * cannot predict its error.
+   */
   isContended(session: string, name: string): boolean {
     const mine = this.open.get(session)
     if (mine?.snapshot && mine.snapshot.get(name) !== this.committed.get(name)) return true
@@ -82,7 +88,7 @@ export class SessionTables {
     })
   }
 
-  /** After something that nobody can follow, such as a lost connection: every row may be another one. */
+  /** Marks all rows as unknown after an event with an unknown effect, such as a lost connection. */
   lose(session: string, status: TransactionStatus | undefined): void {
     this.open.delete(session)
     this.forget(session)
@@ -98,7 +104,7 @@ export class SessionTables {
     if (isUnclear) this.forget(session)
   }
 
-  /** Puts the changes of a transaction together with what others have committed since it began. */
+  /** Merges a transaction's changes with those that others have committed since it began. */
   commit(session: string): void {
     const transaction = this.open.get(session)
     this.rollback(session)
@@ -115,7 +121,7 @@ export class SessionTables {
     this.committed = committed
   }
 
-  /** Nothing is known of the rows of these tables any more, or of all tables. */
+  /** Marks the rows of the named tables as unknown, or of all tables if `names` is omitted. */
   forget(session: string, names?: Iterable<string>): void {
     const unknown = (tables: Tables, which: ReadonlySet<string> | undefined): Tables =>
       new Map(
@@ -136,7 +142,7 @@ export class SessionTables {
   }
 }
 
-/** Where two states differ, nobody knows which one a transaction sees. */
+/** Combines two possible snapshots. The rows of a table that differs between them are unknown. */
 function agreed(one: Tables, other: Tables): Tables {
   if (one === other) return one
   return new Map(
@@ -146,7 +152,7 @@ function agreed(one: Tables, other: Tables): Tables {
   )
 }
 
-/** Rows that one transaction has changed, in the table that another one has changed meanwhile. */
+/** Three-way merge of a table that two transactions changed concurrently. */
 function together(
   before: ModelTable | undefined,
   after: ModelTable | undefined,
@@ -160,7 +166,7 @@ function together(
   return { ...now, rows }
 }
 
-/** Undefined where both have changed the same row. */
+/** Returns undefined if both transactions changed the same row. */
 function merged(
   before: RowsByNumber,
   after: RowsByNumber,

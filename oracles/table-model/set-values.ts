@@ -14,7 +14,7 @@ import { columnAt, type ModelTable, type RowsByNumber } from './tables.js'
 
 type Known = ModelTable & { readonly rows: RowsByNumber }
 
-/** `column = text` after SET; without a text, the column's default. */
+/** One `column = expression` of a SET clause. An undefined `text` means DEFAULT. */
 export interface Assignment {
   readonly column: string
   readonly text: string | undefined
@@ -49,14 +49,14 @@ function toAssignment(command: Command, target: SyntaxNode, value: SyntaxNode): 
 
 export interface Finding {
   readonly command: Command
-  /** The part of the statement whose expressions are computed. */
+  /** The part of the statement whose expressions are evaluated. */
   readonly about: SyntaxNode
-  /** The name by which the statement calls the table; its own where nothing is said. */
+  /** The table's alias in the statement. Defaults to its name. */
   readonly alias?: string
-  /** The other tables of the statement, as it writes them. */
+  /** The SQL of the statement's FROM or USING list. */
   readonly from?: string
   readonly where?: SyntaxNode
-  /** For ON CONFLICT: the rows that were not inserted, by the number of the row that was in their way. */
+  /** For ON CONFLICT: the rows that were not inserted, keyed by the number of the conflicting row. */
   readonly excluded?: RowsByNumber
 }
 
@@ -95,7 +95,10 @@ export async function setRows(
   return changed
 }
 
-/** `excluded.a` is copied as it is, so that a value of any type can be. */
+/**
+ * Resolves `excluded.a` to a column index. Such a value is copied without a query, which works for
+ * every type.
+ */
 function copiedColumn(table: ModelTable, text = ''): number | undefined {
   const name = /^excluded\.(\w+)$/i.exec(text)?.[1]
   return name === undefined ? undefined : columnAt(table, name)
@@ -104,7 +107,7 @@ function copiedColumn(table: ModelTable, text = ''): number | undefined {
 const TARGET = 'goldeneye target'
 const EXCLUDED = 'goldeneye excluded'
 
-/** For each row that a statement finds: its number, and the values of some expressions. */
+/** Returns, for each row that a statement matches, its number and the values of `expressions`. */
 export async function matching(
   table: Known,
   expressions: readonly string[],

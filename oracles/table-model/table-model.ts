@@ -39,7 +39,7 @@ function predictionsOf({ predictions }: History): readonly Prediction[] {
   return predictions?.get(ORACLE) ?? []
 }
 
-/** The subject is compared with what the model says. Where it says nothing, the subject is compared with itself. */
+/** Compares the subject with the model's predictions. A step without a prediction is compared with itself. */
 function judge(evidence: Evidence, profile: Profile): Verdict {
   const { subject, plan } = evidence
   const records: StepRecord[] = [...subject.records]
@@ -78,7 +78,7 @@ function adoptNameCase(predicted: Outcome, actual: Outcome | undefined): Outcome
   return { ...predicted, columns }
 }
 
-/** The same verdict in words about the model, which has taken the place of the reference. */
+/** Rewords a verdict to say "the model" instead of "the reference". */
 function ofModel(verdict: Verdict): Verdict {
   const said = (text: string) => text.replaceAll('the reference', 'the model')
   switch (verdict.kind) {
@@ -87,7 +87,7 @@ function ofModel(verdict: Verdict): Verdict {
     case 'inconclusive':
       return { ...verdict, because: said(verdict.because) }
     case 'mismatch': {
-      // An answer that the model does not know is compared with itself, which shows nothing but a broken protocol.
+      // An unpredicted result is compared with itself, which can only reveal a protocol violation.
       const isBroken = verdict.mismatch === 'protocol'
       const reference = isBroken ? 'an answer that keeps to the protocol' : verdict.reference
       return { ...verdict, summary: said(verdict.summary), reference }

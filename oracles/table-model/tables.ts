@@ -9,7 +9,7 @@ export interface ModelColumn {
   readonly fallback?: string
   readonly generated?: string
   readonly isRequired?: boolean
-  /** Whether a zero in it may have another sign than the one that was stored. */
+  /** Whether DuckDB may have dropped the sign of a negative zero in this column. */
   readonly hasLooseZeros?: boolean
 }
 
@@ -20,10 +20,10 @@ export interface ForeignKey {
   readonly parentColumns: readonly string[]
 }
 
-/** Rows by a number that each keeps for its life, so that the changes of several transactions can be put together. */
+/** Rows keyed by a stable row number, which lets the model merge concurrent transactions. */
 export type RowsByNumber = ReadonlyMap<number, Row>
 
-/** What the model knows of a table. It is never changed: a statement makes another one. */
+/** The model's view of a table. It is immutable: each statement creates a new one. */
 export interface ModelTable {
   /** In lower case. */
   readonly name: string
@@ -34,9 +34,9 @@ export interface ModelTable {
   readonly indexKeys?: Readonly<Record<string, readonly string[]>>
   readonly checks: readonly string[]
   readonly foreignKeys: readonly ForeignKey[]
-  /** Undefined while the model does not know them. */
+  /** Undefined while the rows are unknown. */
   readonly rows: RowsByNumber | undefined
-  /** Changes whenever the rows get other numbers. */
+  /** Changes whenever the rows are renumbered. */
   readonly numbering: number
 }
 

@@ -5,7 +5,7 @@ import type { Change, Moment } from './moment.js'
 import { assignmentsIn, matching, setRows } from './set-values.js'
 import { knownTable } from './tables.js'
 
-/** The name behind a table, with AS or without it. */
+/** Returns the target table's alias, written with or without AS. */
 export function aliasIn(command: Command, target: SyntaxNode | undefined): string | undefined {
   const alias = partOf(target, 'UpdateAlias') ?? target
   const name = partOf(alias, 'ColId')
@@ -38,7 +38,7 @@ export async function update(command: Command, moment: Moment): Promise<Change> 
   return { table: after, affected: changed.size, shown }
 }
 
-/** DELETE, also with USING. A row that several rows of other tables find is deleted and counted once. */
+/** Applies DELETE, with or without USING. A row with several matches is deleted and counted once. */
 export async function remove(command: Command, moment: Moment): Promise<Change> {
   const { node } = command
   if (partOf(node, 'WithClause')) throw new NotPredicted('it begins with WITH')

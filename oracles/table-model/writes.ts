@@ -26,7 +26,10 @@ const WRITES: Readonly<Record<string, (command: Command, moment: Moment) => Prom
   TruncateStatement: async (command, moment) => truncate(command, moment),
 }
 
-/** Applies a statement that changes rows to the tables of the model; undefined for any other statement. */
+/**
+ * Returns a function that applies a write to the model's tables, or undefined if the statement is
+ * not a write.
+ */
 export function writeOf(command: Command): ((moment: Moment) => Promise<Written>) | undefined {
   const apply = WRITES[command.node.rule]
   return (
@@ -41,11 +44,14 @@ export function writeOf(command: Command): ((moment: Moment) => Promise<Written>
 
 export interface Written {
   readonly change: Change
-  /** The answer that is due; undefined where DuckDB itself gives a wrong one. */
+  /** The expected outcome; undefined if DuckDB itself is known to return a wrong one. */
   readonly due: Outcome | undefined
 }
 
-/** MERGE changes the table rightly and returns garbage: https://github.com/duckdb/duckdb/issues/24666 */
+/**
+ * DuckDB applies such a MERGE correctly but returns garbage:
+ * https://github.com/duckdb/duckdb/issues/24666
+ */
 function returnsGarbage({ node }: Command): boolean {
   const updates = nodesOf(node, 'NotMatchedClause').filter(
     (clause) => nodeOf(clause, 'BySource') && nodeOf(clause, 'UpdateMatchClause'),
@@ -53,7 +59,7 @@ function returnsGarbage({ node }: Command): boolean {
   return updates.length > 0 && partOf(node, 'ReturningClause') !== undefined
 }
 
-/** COPY FROM STDIN. Its data holds a text for each value, which is cast to the column's type. */
+/** Applies COPY FROM STDIN. Each field is cast from text to the column's type. */
 export async function copyIn(
   copy: CopyFromStdin,
   data: Statement['copyData'],
@@ -85,7 +91,7 @@ async function cast(
   return (await ask(evaluate, query)).rows
 }
 
-/** Whether the endpoint has refused a statement before it ran it, so that the model has nothing to say. */
+/** Whether the endpoint rejected a statement before executing it. The model does not predict such errors. */
 export function isRefusedBefore(outcome: Outcome): boolean {
   if (outcome.kind !== 'error') return false
   const classes = ['parser', 'binder', 'catalog', 'not-implemented', 'not-sent', 'permission']

@@ -87,7 +87,7 @@ class jdbc {
     }
   }
 
-  /** The pool has one connection, which it hands on. */
+  /** The pool has a single connection, which it reuses. */
   static void pool(HikariDataSource pool) throws SQLException {
     for (int client = 0; client < 3; client++) {
       try (Connection c = pool.getConnection()) {

@@ -1,6 +1,6 @@
 // Records what drivers send to PostgreSQL, for the workload `drivers`:
 //   npm run build && node scripts/drivers/record.mjs FOLDER postgres://user@127.0.0.1:5432/db [driver ...]
-// The packages of the drivers are installed in FOLDER. The database gets a table `duck` and loses it again.
+// The drivers are installed in FOLDER. The script creates and drops a table `duck` in the database.
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -29,7 +29,7 @@ const java = (artifact, more = '') => ({
 
 const USUAL = ['connect', 'lookup', 'insert', 'transaction', 'error', 'pages', 'copy', 'cancel']
 
-/** Shell commands, which run in FOLDER: `URL` and `JDBC` lead to the recorder. Each connection is an action. */
+/** Shell commands that run in FOLDER. `URL` and `JDBC` point to the recorder. Each connection is one action. */
 const DRIVERS = {
   psycopg: python('psycopg', 'psycopg', "'psycopg[binary]'"),
   asyncpg: { ...python('asyncpg', 'asyncpg', 'asyncpg'), actions: [...USUAL, 'pool'] },
@@ -142,7 +142,7 @@ const linesOf = (file) =>
     .split('\n')
     .map((line) => JSON.parse(line))
 
-/** A session for each action. What every session sends first is only in the first one. */
+/** Builds a case with one session per action. Only the first session keeps the driver's setup statements. */
 function caseOf({ driver, actions, lines }) {
   const sessions = lines.filter(({ startup }) => startup)
   const { user: _, database: _database, ...startup } = sessions[0].startup
@@ -162,10 +162,10 @@ function caseOf({ driver, actions, lines }) {
   return `-- goldeneye case 1\n${parts.flat().join('\n')}\n`
 }
 
-/** DuckDB's extension goes on if the first fails. Django sends the second only to some servers (see driver-habits.ts). */
+/** DuckDB's extension continues if the first fails. Django sends the second only to some servers (see driver-habits.ts). */
 const NOT_NEEDED = /\bto_regclass\b|\bset_config\('TimeZone'/
 const CLASSES = { 23505: 'constraint', 57014: 'interrupt' }
-/** DuckDB does not know them, or means something else by them. */
+/** Statements that DuckDB does not support, or that mean something different there. */
 const FOREIGN =
   /^(?:set|show|reset|deallocate|discard|savepoint|release|declare|fetch|close)\b|\bpg_|\bcurrent_schema\b|\bisolation level\b|^$/i
 
@@ -205,7 +205,7 @@ function statementOf({ later, ...one }) {
   ].join('\n')
 }
 
-/** What DuckDB answers in the same form: with rows or without, and once for each statement of the text. */
+/** Builds a DuckDB substitute with the same shape: as many statements, each with or without rows. */
 function instead(sql, paramCount) {
   const one = /^(?:show|select|fetch)\b/i
   const values = Array.from({ length: paramCount }, (_, at) => `$${at + 1}`).join(', ') || '1'
@@ -221,7 +221,7 @@ function instead(sql, paramCount) {
     : `-- @batch\n${all.join(';\n')}\n-- @end`
 }
 
-/** The types of the columns in which the clients put these values. */
+/** The types of the columns in which the clients store these values. */
 const TYPES = [
   [/^\d{1,3}$/, 'INTEGER'],
   [/^\d{10}$/, 'BIGINT'],

@@ -9,7 +9,7 @@ import type { Change } from './compare.js'
 import { describeFailure } from './expectation.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
-/** The most checks of each kind that the event of one case lists. The counts are always complete. */
+/** Maximum number of checks of each kind that a case's event lists. The counts are always complete. */
 const LISTED_MAX = 50
 const SQL_LENGTH_MAX = 200
 

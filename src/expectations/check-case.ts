@@ -65,7 +65,7 @@ export async function judgeCase(
   const verdict = await compareRun(first, expected.expectations, context)
   const regressions = verdict.changes.filter(isRegression)
   const needed = listNeededReproductions(verdict, expected, context)
-  // The job fails already, and the other regressions may follow from the certain one.
+  // The job already fails, and the other regressions may be consequences of the confirmed one.
   if (regressions.length === 0 || needed.includes(0)) return verdict
   const reruns: ReadonlySet<string>[] = []
   while (reruns.length < CONFIRMATION_RUNS) {

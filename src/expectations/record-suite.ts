@@ -24,7 +24,7 @@ export interface CaseToRecord extends SuiteCase {
   readonly previous?: Expectations
 }
 
-/** The most continuations of a case whose session dies. */
+/** Maximum number of continuations of a case whose session dies. */
 const CONTINUATIONS_MAX = 2
 /** Added to the index of a case for each continuation, so that reports can tell them apart. */
 const CONTINUATION_INDEX_STEP = 100_000

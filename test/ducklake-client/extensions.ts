@@ -3,17 +3,20 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 
-/** The newest version of DuckDB for which the extensions are published. `duckdb-155` in package.json is that DuckDB. */
+/**
+ * The newest DuckDB version for which the extensions are published. package.json installs it as
+ * `duckdb-155`.
+ */
 const VERSION = '1.5.5'
 const OF_LAKE = ['ducklake', 'postgres-scanner']
 const DOWNLOAD_MS_MAX = 120_000
 
-/** A folder with the extensions, or why there is none, as a sentence. */
+/** The folder with the extensions, or the reason why they are missing. */
 export type Extensions = { readonly folder: string } | { readonly missing: string }
 
 /**
- * The folder that GOLDENEYE_EXTENSION_DIR names. Without it, pip gets the extensions from the package index that this
- * machine is configured for, once, into the user's cache.
+ * Returns the folder in GOLDENEYE_EXTENSION_DIR. If it is unset, pip downloads the extensions once
+ * into the user's cache.
  */
 export function findExtensions(names: readonly string[] = OF_LAKE): Extensions {
   const named = process.env.GOLDENEYE_EXTENSION_DIR
@@ -24,7 +27,10 @@ export function findExtensions(names: readonly string[] = OF_LAKE): Extensions {
   return existsSync(folder) ? { folder } : download(folder, names)
 }
 
-/** Several test files may do this at once, so the folder gets its name when it is complete. */
+/**
+ * Test files may download concurrently, so this installs into a temporary folder and renames it
+ * when complete.
+ */
 function download(folder: string, names: readonly string[]): Extensions {
   mkdirSync(dirname(folder), { recursive: true })
   const made = mkdtempSync(`${folder}-`)

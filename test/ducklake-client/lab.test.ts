@@ -23,9 +23,9 @@ import { findExtensions } from './extensions.js'
 
 const ORACLES = [differential, lakeModel, state, catalogInvariants]
 const SEED = 1n
-/** As in a run, so that these are the cases of `goldeneye run ducklake-client --seed 1`. */
+/** The same limit as in a run, so that these are the cases of `goldeneye run ducklake-client --seed 1`. */
 const STEPS_MAX = 80
-/** Long, because a busy machine must not look like a fault: attaching a new lake can take it half a minute. */
+/** Generous, because attaching a new lake can take 30 seconds on a busy machine. */
 const TIMEOUT_MS = 300_000
 /** For each mutant, the shortest generated cases that fit its pattern are tried. */
 const CASES_TRIED = 6
@@ -39,7 +39,7 @@ const READS_CATALOG = /INSERT .*c1.* FROM range[\s\S]*ducklake_snapshot_changes/
 const PASSES_TEN_SNAPSHOTS = /^(?!.*BEGIN)(?:.*?INSERT){10}/s
 const RACES = /a BEGIN\na INSERT .*\nb INSERT .*\na COMMIT/
 
-/** Faults of the lab that the client meets, each with a pattern for the cases that can show it. */
+/** Lab mutants that affect the client, each with a pattern for the cases that can detect it. */
 const PLACES: readonly (readonly [MutantName, RegExp])[] = [
   ['no-copy', WRITES_FILE],
   ['copy-in-last-row-lost', WRITES_FILE],
@@ -101,7 +101,10 @@ if ('missing' in extensions) {
     })
 
     let scopeCount = 0
-    /** What a case shows on the lab with one mutant, or healthy; undefined where both sides agree. */
+    /**
+     * Runs a case on the lab, with or without a mutant. Returns the mismatch, or undefined if both
+     * sides agree.
+     */
     const shown = async (plan: Plan, mutant?: MutantName): Promise<string | undefined> => {
       await lab.mutate(new Set(mutant === undefined ? [] : [mutant]))
       const tried = await tryPlan(plan, { ...sides, profile: ducklake }, ORACLES, {
@@ -116,7 +119,7 @@ if ('missing' in extensions) {
       return found && `${found.oracle.name}: ${found.mismatch.summary}`
     }
 
-    test('a catalog in the lab is like one in a file', async () => {
+    test('a catalog in the lab behaves like a file catalog', async () => {
       for (const pattern of [RACES, READS_CATALOG])
         expect(await shown(findPlans(pattern)[0] as Plan)).toBeUndefined()
     })

@@ -37,7 +37,7 @@ function runScript(script: string, subject: Target, reference = absentTarget): P
   })
 }
 
-/** A client that executes something else than it was asked to. */
+/** Wraps a client so that it replaces `from` with `to` in each statement. */
 function mutate(target: Target, from: string, to: string): Target {
   return wrap(target, {
     open: async (node, scope) => {

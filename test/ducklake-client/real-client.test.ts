@@ -57,11 +57,11 @@ if (missing !== undefined || 'reason' in postgres) {
       rmSync(directory, { recursive: true, force: true })
     })
 
-    test('says of what version it is', () => {
+    test('reports the DuckDB and extension versions', () => {
       expect(reference.facts.version).toMatch(/^v\d\S* with ducklake \S+$/)
     })
 
-    test(`${CASES} cases: a catalog in PostgreSQL is like one in a file, and both are sound`, async () => {
+    test(`${CASES} cases: a PostgreSQL catalog matches a file catalog and passes every oracle`, async () => {
       for (let index = 0; index < CASES; index += 1) {
         const { verdicts } = await tried(caseAt(index), { reference, subject })
         const kinds = verdicts.map(({ oracle, verdict }) => [oracle.name, verdict.kind])
@@ -69,7 +69,7 @@ if (missing !== undefined || 'reason' in postgres) {
       }
     })
 
-    test('a row that one side alone has is found', async () => {
+    test('detects a row that only one side has', async () => {
       const evidence = await tried(hand('(1), (2)'), { reference, subject })
       const other = await tried(hand('(1), (3)'), { reference, subject })
       const mixed = { ...evidence.evidence, subject: other.evidence.subject }
@@ -77,13 +77,13 @@ if (missing !== undefined || 'reason' in postgres) {
       expect(state.judge(mixed, ducklake)).toMatchObject({ kind: 'mismatch' })
     })
 
-    test('a case that reads its catalog as text leaves the next one the default', async () => {
+    test('resets pg_use_text_protocol between cases', async () => {
       const setting = "SELECT current_setting('pg_use_text_protocol')"
       expect(await ask(subject, 'SET GLOBAL pg_use_text_protocol = true', setting)).toBe('true')
       expect(await ask(subject, setting)).toBe('false')
     })
 
-    test('the catalog is in a schema of the endpoint that is dropped again, and no password is shown', async () => {
+    test('drops the catalog schema on the endpoint afterwards, and never exposes the password', async () => {
       const scope = { schema: 'goldeneye_test_lake' }
       const tables = () =>
         ask(endpoint, `SELECT count(*) FROM pg_tables WHERE schemaname = '${scope.schema}'`)
@@ -134,7 +134,7 @@ function tried(plan: Plan, sides: Pick<Sides, 'reference' | 'subject'>) {
   })
 }
 
-/** The first cell of a target's answer to the last of these statements, in a scope of their own. */
+/** Runs the statements in a separate scope and returns the first cell of the last result. */
 async function ask(target: Target, ...texts: string[]): Promise<string | null | undefined> {
   const scope = { schema: 'goldeneye_test_asks' }
   await target.reset(scope)

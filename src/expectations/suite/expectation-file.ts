@@ -10,7 +10,7 @@ const HEADER = 'goldeneye expectations 1'
 /** The last line. Without it, a truncated file would silently drop checks. */
 const FOOTER = 'end'
 const SQL_LENGTH_MAX = 100
-/** The most numbers that the ranges of one file may stand for. */
+/** Maximum total size of the expanded ranges in one file. */
 const NUMBERS_MAX = 5_000_000
 
 const { compare: compareNames } = new Intl.Collator('en', { numeric: true })

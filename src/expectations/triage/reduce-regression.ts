@@ -11,7 +11,7 @@ import {
 import type { FailedCheck, Regression } from './regression-groups.js'
 import { listSymptoms } from './symptom.js'
 
-/** What tells a regression from the bugs that the server already had. */
+/** The information that distinguishes a regression from the server's existing bugs. */
 export interface OldBugs {
   /** The symptoms of the expected failures that this run has seen. */
   readonly symptoms: ReadonlySet<string>

@@ -2,7 +2,7 @@ import type { Outcome, Reply } from '../../model/outcome.js'
 import type { Statement } from '../../model/statement.js'
 import type { Limits, Session, Shell } from '../../model/target.js'
 
-/** Moves the endpoint's error, with which the client's messages end, to their beginning. */
+/** Rewrites the client's error messages so that the endpoint's error comes first instead of last. */
 export class LakeSession implements Session {
   constructor(private readonly session: Session) {}
 
@@ -28,10 +28,13 @@ function withCauseFirst(outcome: Outcome): Outcome {
   return outcome.kind === 'error' ? { ...outcome, message: causeFirst(outcome.message) } : outcome
 }
 
-/** DuckDB appends the stack of its own program to some errors. */
+/** DuckDB appends a native stack trace to some errors. */
 const STACK = /\n+Stack Trace:[\s\S]*$/
 
-/** `Invalid Error: the endpoint says "no such type": Failed to ...`, on one line: reports show only the first. */
+/**
+ * Formats an error as `Invalid Error: the endpoint says "no such type": Failed to ...`. It uses one
+ * line, because reports show only the first.
+ */
 export function causeFirst(message: string): string {
   const [, kind = '', said = message] = /^([A-Za-z ]+ Error: )?([\s\S]*)$/.exec(message) ?? []
   const text = said

@@ -10,7 +10,7 @@ import { type DuckDBTarget, openDuckDBTarget } from '../../../src/targets/duckdb
 import { INVALIDATING } from '../invalidating.js'
 
 const LIMITS = { timeoutMs: 30_000 }
-/** Takes the process down: DuckDB reads nested JSON by recursion. */
+/** Crashes the process with a stack overflow, because DuckDB parses nested JSON recursively. */
 const DEADLY = "SELECT json_structure(repeat('[', 100000) || repeat(']', 100000))"
 const ENDLESS = 'SELECT count(*) FROM range(1000000000000) a, range(1000000) b'
 
@@ -31,7 +31,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true })
 })
 
-/** A clean scope and its first session, gone when the test ends. */
+/** Creates a scope and its first session. Both are cleaned up when the test ends. */
 async function freshScope() {
   scopeCount += 1
   const scope = { schema: `goldeneye_${scopeCount}` }
@@ -52,7 +52,7 @@ const shape = (outcome: Outcome): unknown => {
 }
 
 describe('a statement', () => {
-  test('that DuckDB takes apart can be sent in every way', async () => {
+  test('runs in every protocol mode even if DuckDB expands it into several', async () => {
     const { session } = await freshScope()
     await send(session, "CREATE TABLE t AS SELECT 'x' AS k, 1 AS v")
     for (const delivery of ['simple', 'extended', 'prepared', 'pipeline'] as const) {
@@ -61,7 +61,7 @@ describe('a statement', () => {
     }
   })
 
-  test('answers rows with DuckDB types, counts and error classes', async () => {
+  test('returns rows with DuckDB types, row counts and error classes', async () => {
     const { session } = await freshScope()
     const reply = await send(
       session,
@@ -71,7 +71,7 @@ describe('a statement', () => {
     expect(reply.outcomes[2]).toMatchObject({ columns: [{ name: 'a', type: { name: 'INTEGER' } }] })
   })
 
-  test('of a text that does not parse as a whole is not run', async () => {
+  test('does not run if its batch has a syntax error', async () => {
     const { session } = await freshScope()
     expect((await send(session, 'CREATE TABLE t (a INTEGER); SELEC')).outcomes.map(shape)).toEqual([
       'parser',
@@ -79,33 +79,36 @@ describe('a statement', () => {
     expect((await send(session, 'FROM t')).outcomes.map(shape)).toEqual(['catalog'])
   })
 
-  test('without any token is done', async () => {
+  test('succeeds if it is empty', async () => {
     const { session } = await freshScope()
     expect((await send(session, ' -- nothing')).outcomes).toEqual([
       { kind: 'done', affected: undefined },
     ])
   })
 
-  test.each(['extended', 'prepared'] as const)('takes parameters when %s', async (delivery) => {
-    const { session } = await freshScope()
-    await send(session, 'CREATE TABLE t (a DECIMAL(9,2), b VARCHAR, c BLOB)')
-    const params = [
-      { type: 'DECIMAL(9,2)', text: '1.5' },
-      { type: 'VARCHAR', text: "it's" },
-      { type: 'BLOB', text: '\\xAA' },
-    ]
-    const insert = 'INSERT INTO t VALUES ($1, $2, $3) RETURNING *'
-    for (let i = 0; i < 2; i += 1) {
-      const { outcomes } = await send(session, insert, { params, delivery })
-      expect(outcomes.map(shape)).toEqual([[['1.50', "it's", '\\xaa']]])
-    }
-    const bad = [{ type: 'INTEGER', text: 'x' }]
-    const { outcomes } = await send(session, 'SELECT $1::INTEGER', { params: bad, delivery })
-    expect(outcomes.map(shape)).toEqual(['conversion'])
-  })
+  test.each(['extended', 'prepared'] as const)(
+    'accepts parameters in %s mode',
+    async (delivery) => {
+      const { session } = await freshScope()
+      await send(session, 'CREATE TABLE t (a DECIMAL(9,2), b VARCHAR, c BLOB)')
+      const params = [
+        { type: 'DECIMAL(9,2)', text: '1.5' },
+        { type: 'VARCHAR', text: "it's" },
+        { type: 'BLOB', text: '\\xAA' },
+      ]
+      const insert = 'INSERT INTO t VALUES ($1, $2, $3) RETURNING *'
+      for (let i = 0; i < 2; i += 1) {
+        const { outcomes } = await send(session, insert, { params, delivery })
+        expect(outcomes.map(shape)).toEqual([[['1.50', "it's", '\\xaa']]])
+      }
+      const bad = [{ type: 'INTEGER', text: 'x' }]
+      const { outcomes } = await send(session, 'SELECT $1::INTEGER', { params: bad, delivery })
+      expect(outcomes.map(shape)).toEqual(['conversion'])
+    },
+  )
 })
 
-test('a tag is PostgreSQL’s, where that is certain', async () => {
+test('returns PostgreSQL’s command tag if it is unambiguous', async () => {
   const { session } = await freshScope()
   const tags: unknown[] = []
   for (const sql of [
@@ -129,14 +132,14 @@ describe('the transaction status', () => {
     ['a catalog error', 'FROM nowhere', 'T'],
     ['a conversion error', "SELECT 'x'::INTEGER", 'E'],
     ['a nested BEGIN', 'BEGIN', 'E'],
-  ])('after %s is DuckDB’s own', async (_, sql, status) => {
+  ])('matches DuckDB after %s', async (_, sql, status) => {
     const { session } = await freshScope()
     expect((await send(session, 'BEGIN')).status).toBe('T')
     expect((await send(session, sql)).status).toBe(status)
     expect((await send(session, 'ROLLBACK')).status).toBe('I')
   })
 
-  test('after a COMMIT that fails is idle', async () => {
+  test('is idle after a failed COMMIT', async () => {
     const { scope, session } = await freshScope()
     const other = await target.open('any', scope)
     await send(session, 'CREATE TABLE t (a INTEGER PRIMARY KEY)')
@@ -169,7 +172,7 @@ describe('a scope', () => {
     expect(outcomes.map(shape)).toEqual([[]])
   })
 
-  test('does not see what an earlier one set or left outside of its schema', async () => {
+  test('does not see the settings or leftover objects of an earlier scope', async () => {
     const first = { schema: 'goldeneye_first' }
     await target.reset(first)
     const session = await target.open('any', first)
@@ -187,7 +190,7 @@ describe('a scope', () => {
     expect(outcomes[1]).toMatchObject({ kind: 'error' })
   })
 
-  test('cannot take the main database away', async () => {
+  test('cannot detach the main database', async () => {
     const scope = { schema: 'goldeneye_taking' }
     await target.reset(scope)
     const taking = await target.open('any', scope)
@@ -199,7 +202,7 @@ describe('a scope', () => {
     expect((await send(session, 'CREATE TABLE t (i INT)')).outcomes.map(shape)).toEqual([undefined])
   })
 
-  test('has a state that knows every object, and differs by value and not by order of rows', async () => {
+  test('has a state that lists every object and depends on values but not on row order', async () => {
     const { scope, session } = await freshScope()
     await send(session, 'CREATE TABLE t (a DOUBLE PRIMARY KEY, b VARCHAR DEFAULT 1 NOT NULL)')
     await send(session, "INSERT INTO t VALUES (1, 'x'), (2, 'y')")
@@ -227,7 +230,7 @@ describe('a scope', () => {
 })
 
 describe('secrets', () => {
-  test('are taken out of everything that is kept', async () => {
+  test('are redacted from results and the statement log', async () => {
     const { session } = await freshScope()
     const reply = await send(session, "SELECT '${secret:key}'::INTEGER; ")
     const shown = await send(session, "SELECT '${secret:key}' AS c")
@@ -238,7 +241,7 @@ describe('secrets', () => {
   })
 })
 
-test('neither is what is left of a secret where a message cuts off the statement', async () => {
+test('redacts a partial secret in an error message that truncates the statement', async () => {
   const { session } = await freshScope()
   const kept: string[] = []
   for (let length = 0; length < 100; length += 3) {
@@ -251,7 +254,7 @@ test('neither is what is left of a secret where a message cuts off the statement
 })
 
 describe('a process that dies', () => {
-  test('is an outcome for its sessions, and is replaced', async () => {
+  test('gives its sessions a crash outcome, and is replaced', async () => {
     const { scope, session } = await freshScope()
     const other = await target.open('any', scope)
     const lostBefore = target.incidents.length
@@ -268,7 +271,7 @@ describe('a process that dies', () => {
     expect((await send(next.session, 'SELECT 1')).outcomes.map(shape)).toEqual([[['1']]])
   })
 
-  test('an internal error that invalidates the database ends it at once', async () => {
+  test('is killed immediately if an internal error invalidates the database', async () => {
     const { scope, session } = await freshScope()
     const other = await target.open('any', scope)
     for (const sql of INVALIDATING.slice(0, -1)) await send(session, sql)
@@ -282,7 +285,7 @@ describe('a process that dies', () => {
     expect((await send(next.session, 'SELECT 1')).outcomes.map(shape)).toEqual([[['1']]])
   })
 
-  test('an internal error of the parser ends nothing', async () => {
+  test('an internal error in the parser leaves the process running', async () => {
     const { session } = await freshScope()
     await send(session, 'CREATE SEQUENCE s')
     const { outcomes } = await send(session, 'ALTER SEQUENCE s OWNED BY a.b.c')
@@ -290,7 +293,7 @@ describe('a process that dies', () => {
     expect((await send(session, 'SELECT 1')).outcomes.map(shape)).toEqual([[['1']]])
   })
 
-  test('by kill -9 in the middle of a statement is an outcome too', async () => {
+  test('gives a crash outcome after kill -9 during a statement', async () => {
     const { session } = await freshScope()
     const running = send(session, ENDLESS)
     process.kill(target.processId as number, 'SIGKILL')
@@ -298,7 +301,7 @@ describe('a process that dies', () => {
   })
 })
 
-test('a statement that takes too long is interrupted, and its session goes on', async () => {
+test('interrupts a statement that times out, and keeps the session usable', async () => {
   const { session } = await freshScope()
   const { outcomes } = await session.send(statement(ENDLESS), { timeoutMs: 50 })
   expect(outcomes.map(shape)).toEqual(['timeout'])
@@ -320,7 +323,7 @@ test.each(['the first case', 'the next case'])(
   },
 )
 
-test('a statement that runs when the time is over is interrupted, which is not blamed on DuckDB', async () => {
+test('interrupts a running statement when the run ends, without blaming DuckDB', async () => {
   const { session } = await freshScope()
   const signal = AbortSignal.timeout(50)
   const { outcomes } = await session.send(statement(ENDLESS), { ...LIMITS, signal })
@@ -328,7 +331,7 @@ test('a statement that runs when the time is over is interrupted, which is not b
   expect(outcomes).toEqual([{ kind: 'unknown', reason: 'timeout', detail, isCut: true }])
 })
 
-test('settings are those of every session, and a wrong one is the user’s mistake', async () => {
+test('applies settings to sessions, and rejects an unknown setting with a usage error', async () => {
   const open = (settings: Record<string, string>) =>
     openDuckDBTarget({ name: 'variant', directory, settings })
   const variant = await open({ threads: '2', preserve_insertion_order: 'false' })
@@ -341,14 +344,14 @@ test('settings are those of every session, and a wrong one is the user’s mista
   await expect(open({ no_such_setting: '1' })).rejects.toThrow(UsageError)
 })
 
-test('DuckDB says which extensions it has, although it looks for none on the machine', async () => {
+test('lists the loaded extensions, but does not load others from the machine', async () => {
   const { session } = await freshScope()
   const sql = "SELECT 1 FROM duckdb_extensions() WHERE loaded AND extension_name = 'json'"
   expect((await send(session, sql)).outcomes.map(shape)).toEqual([[['1']]])
   expect((await send(session, 'LOAD spatial')).outcomes.map(shape)).toEqual(['not-sent'])
 })
 
-test('a text keeps the U+FEFF that it begins with', async () => {
+test('keeps a leading U+FEFF in a string', async () => {
   const { session } = await freshScope()
   const sql = "SELECT chr(65279) || 'x', [chr(65279)], length($1)"
   const params = [{ type: 'VARCHAR', text: '\ufeffx' }]
@@ -356,7 +359,7 @@ test('a text keeps the U+FEFF that it begins with', async () => {
   expect(outcomes.map(shape)).toEqual([[['\ufeffx', '["\ufeff"]', '2']]])
 })
 
-test('a parameter is read by the settings that the plan has made', async () => {
+test('casts parameters with the settings that the plan has changed', async () => {
   const { session } = await freshScope()
   const params = [{ type: 'TIMESTAMP WITH TIME ZONE', text: '2020-01-01 00:00:00' }]
   const ask = async () => {

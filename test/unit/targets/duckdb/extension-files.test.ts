@@ -22,7 +22,7 @@ test.each(['', 'v1.2.3/linux_amd64'])('both files are found in <folder>/%s', (be
   expect(extensionFiles(folder, EXTENSIONS, INSTALLED)).toEqual({ kind: 'found', files })
 })
 
-/** As `pip install --target` unpacks the two packages. */
+/** Creates the folder layout of `pip install --target`. */
 function folderOfPip(version: string): string {
   const folder = folderWith([])
   for (const name of EXTENSIONS) {
@@ -41,7 +41,7 @@ test('both files are found where pip puts them', () => {
   expect(extensionFiles(folder, EXTENSIONS, INSTALLED)).toEqual({ kind: 'found', files })
 })
 
-test('what is missing is named, and which versions are there instead', () => {
+test('names the missing file and the versions that are available', () => {
   const folder = folderWith(NAMES, 'v9.9.9/linux_amd64')
   writeFileSync(join(folder, NAMES[0] as string), '')
   expect(extensionFiles(folder, EXTENSIONS, INSTALLED)).toEqual({

@@ -12,7 +12,7 @@ test.each([
   expect(duckdbPlatform({ system, machine, isMusl })).toBe(name)
 })
 
-test('this machine is called as DuckDB calls it', async () => {
+test('the platform name matches PRAGMA platform', async () => {
   const instance = await DuckDBInstance.create(':memory:')
   const connection = await instance.connect()
   const said = await connection.runAndReadAll('PRAGMA platform')

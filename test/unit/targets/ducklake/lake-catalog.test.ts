@@ -16,7 +16,7 @@ function endpoint(...endpoints: readonly ConnectionSettings[]) {
   return { kind: 'endpoint', target: {} as Target, endpoints } as const
 }
 
-test('a lake whose catalog is in a file has one secret, and everything of it is in the scope', () => {
+test('a file catalog needs one secret, with all paths inside the scope', () => {
   expect(secretsOf({ kind: 'file' })).toMatchInlineSnapshot(`
     [
       "CREATE SECRET \${db:lake} (TYPE ducklake, METADATA_SCHEMA '\${schema}', DATA_PATH '\${dir:lake}/data/', METADATA_PATH '\${dir:lake}/catalog.ducklake')",
@@ -24,7 +24,7 @@ test('a lake whose catalog is in a file has one secret, and everything of it is 
   `)
 })
 
-test('a password is in the secret of the endpoint alone, quoted, and libpq’s words are used', () => {
+test('only the endpoint secret holds the quoted password, and options use libpq names', () => {
   const [first, second] = secretsOf(endpoint(ENDPOINT))
   expect(first).toMatchInlineSnapshot(
     `"CREATE SECRET \${db:endpoint} (TYPE postgres, HOST 'h1', PORT '5432', DBNAME 'd', USER 'u', PASSWORD 'it''s secret')"`,
@@ -35,13 +35,13 @@ test('a password is in the secret of the endpoint alone, quoted, and libpq’s w
   expect(second).toContain("'SECRET': '${db:endpoint}'")
 })
 
-test('of several hosts the client takes the one that takes writes', () => {
+test('selects the writable host if there are several', () => {
   const [first, second] = secretsOf(endpoint(ENDPOINT, { ...ENDPOINT, host: 'h2', port: 5433 }))
   expect(first).toContain("HOST 'h1,h2', PORT '5432,5433'")
   expect(second).toContain('target_session_attrs=read-write')
 })
 
-test('what is made is dropped, and nothing else', () => {
+test('drops exactly the secrets that it creates', () => {
   const made = (sql: string) => /CREATE SECRET (\S+)/.exec(sql)?.[1]
   const dropped = (sql: string) => /DROP SECRET IF EXISTS (\S+)/.exec(sql)?.[1]
   for (const catalog of [{ kind: 'file' } as const, endpoint(ENDPOINT)]) {
