@@ -18,7 +18,7 @@ if [ "$status" != 0 ] && [ -n "${GITHUB_STEP_SUMMARY:-}" ]; then
   cat >>"$GITHUB_STEP_SUMMARY" <<'NOTE'
 
 To run these commands locally, install goldeneye from the repository of this action: see "In a project of your own" in its
-`docs/running.md`. Do not install the name `goldeneye` from the npm registry: this project does not own it.
+`docs/reference/running.md`. Do not install the name `goldeneye` from the npm registry: this project does not own it.
 NOTE
 fi
 exit "$status"

@@ -1,5 +1,5 @@
 /**
- * The API for workloads and oracles, which import nothing else from src/. docs/extending.md
+ * The API for workloads and oracles, which import nothing else from src/. docs/guides/extending.md
  * describes these names.
  */
 

@@ -1,4 +1,4 @@
-/** The public API. docs/extending.md has a sentence for each name that users need. */
+/** The public API. docs/guides/extending.md has a sentence for each name that users need. */
 
 export * from './building-blocks.js'
 export * from './cli/api.js'

@@ -1,7 +1,7 @@
 # A job for GitLab: include this file, and set GOLDENEYE_SUBJECT and, unless your package.json has goldeneye, GOLDENEYE_PACKAGE.
 # What you set in `variables` of your own file wins over these.
 variables:
-  # Set this to `check` to fail only on regressions (docs/ci.md).
+  # Set this to `check` to fail only on regressions (docs/guides/ci.md).
   GOLDENEYE_COMMAND: run --seed 1 --cases 26
   GOLDENEYE_WAIT: 60s
 

@@ -139,7 +139,7 @@ function checkMembers(one: unknown, members: readonly string[], file: string): v
   if (missing === undefined) return
   throw new UsageError(
     `${file}: a workload or an oracle has no "${missing}"`,
-    'see docs/extending.md for the required properties',
+    'see docs/guides/extending.md for the required properties',
   )
 }
 

@@ -15,7 +15,7 @@ export function customWorkload(workload: Workload, file: string): Workload {
       if (error instanceof UsageError) throw error
       throw new UsageError(
         `the workload ${workload.name} failed: ${messageOf(error)}${placeOf(error, file)}`,
-        'fix the workload; docs/extending.md explains how to write one',
+        'fix the workload; docs/guides/extending.md explains how to write one',
       )
     }
   }

@@ -1,4 +1,4 @@
-/** Size limits for input files, set far above realistic sizes. docs/formats.md lists them. */
+/** Size limits for input files, set far above realistic sizes. docs/reference/formats.md lists them. */
 
 const MEGA = 1024 * 1024
 

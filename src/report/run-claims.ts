@@ -45,7 +45,7 @@ function claimFaults(one: CaseFaults, { finished }: RunEvidence): readonly Claim
       asked: 1,
       verified: because === undefined ? 1 : 0,
       because,
-      next: 'see "How faults are verified" in docs/failover.md',
+      next: 'see "How faults are verified" in docs/guides/failover.md',
     }
   })
 }

@@ -1,6 +1,6 @@
 import { PASSWORD, startBoilStream } from './cluster.js'
 
-// Starts the test server for trying the steps of docs/boilstream.md manually. Run `npx tsx
+// Starts the test server for trying the steps of docs/guides/boilstream.md manually. Run `npx tsx
 // test/boilstream/serve.ts`, and stop it with Ctrl-C.
 const cluster = await startBoilStream()
 if (!cluster) throw new Error('there is no openssl to make a certificate with')

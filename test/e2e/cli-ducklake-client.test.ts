@@ -13,5 +13,5 @@ test('without the extension, the workload is reported as skipped and the run is 
   expect(code).toBe(3)
   expect(stdout).toMatch(/^ *verdict {2}inconclusive: no case was finished/m)
   expect(stdout).toMatch(/skipped: ducklake-client: the ducklake extension cannot be loaded: \S+/)
-  expect(stdout).toContain('--extension-dir, see docs/ducklake-client.md')
+  expect(stdout).toContain('--extension-dir, see docs/guides/ducklake-client.md')
 })

@@ -154,7 +154,7 @@ function startsWithStatement(head: string): boolean {
 }
 
 export const KNOWN_FORMATS =
-  'goldeneye reads SQL scripts, shell sessions, sqllogictest files, traces, and logs of PostgreSQL, DuckDB and dbt (docs/formats.md).'
+  'goldeneye reads SQL scripts, shell sessions, sqllogictest files, traces, and logs of PostgreSQL, DuckDB and dbt (docs/reference/formats.md).'
 
 /** Chooses the reader for an input that the user has named. Throws UsageError. */
 export function chooseReader(

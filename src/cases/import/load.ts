@@ -92,7 +92,7 @@ function validate(loaded: LoadedCase, name: string, log?: LogFormatReader): Load
     throw log ? new EmptyLogError(message, log.howToLog) : new UsageError(message, KNOWN_FORMATS)
   throw new UsageError(
     `${name}: no statements to run: all are skipped (line ${skipped.places[0]?.line}: ${skipped.reason}).`,
-    'Name an input with statements that both sides can run. docs/formats.md lists what is skipped.',
+    'Name an input with statements that both sides can run. docs/reference/formats.md lists what is skipped.',
   )
 }
 

@@ -11,7 +11,7 @@ import type { Sides } from '../../trial/trial.js'
  * other workloads.
  */
 const NO_CLIENT =
-  'both sides have to be the real client: run it by itself with --extension-dir, see docs/ducklake-client.md'
+  'both sides have to be the real client: run it by itself with --extension-dir, see docs/guides/ducklake-client.md'
 
 interface SupportCheckOptions {
   readonly noun: 'workload' | 'oracle'

@@ -150,7 +150,8 @@ function countUntested(summary: RunSummary): readonly Count[] {
     [sum(oracles, ({ inconclusive }) => inconclusive), 'inconclusive verdict'],
     [checks?.counts.unverified ?? 0, 'unverified check'],
     [checks?.counts.nondeterministic ?? 0, 'nondeterministic check'],
-    [open.length + unfollowed.length, 'untriaged mismatch', 'untriaged mismatches'],
+    // `check` triages only regressions, and counts every other mismatch as an expected failure.
+    [checks ? 0 : open.length + unfollowed.length, 'untriaged mismatch', 'untriaged mismatches'],
   ]
 }
 

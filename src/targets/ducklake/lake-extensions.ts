@@ -19,7 +19,7 @@ export class LakeUnavailable extends UsageError {
   constructor(action: 'installed' | 'loaded', reason: string) {
     super(
       `the ducklake extension cannot be ${action}: ${reason.split('\n')[0]}`,
-      'name the folder that holds ducklake.duckdb_extension and postgres_scanner.duckdb_extension with --extension-dir, see docs/ducklake-client.md',
+      'name the folder that holds ducklake.duckdb_extension and postgres_scanner.duckdb_extension with --extension-dir, see docs/guides/ducklake-client.md',
     )
   }
 }

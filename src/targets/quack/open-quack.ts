@@ -25,7 +25,7 @@ import { QuackTarget } from './quack-target.js'
 const EXTENSIONS = ['httpfs', 'quack']
 
 const HINT =
-  'pass the folder that contains httpfs.duckdb_extension and quack.duckdb_extension with --extension-dir, see docs/quack.md'
+  'pass the folder that contains httpfs.duckdb_extension and quack.duckdb_extension with --extension-dir, see docs/guides/quack.md'
 
 export interface QuackClientOptions
   extends Pick<DuckDBTargetOptions, 'name' | 'label' | 'directory' | 'secrets' | 'onReplaced'> {

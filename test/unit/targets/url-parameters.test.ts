@@ -44,7 +44,7 @@ test.each<[string, string]>([
   ['sslmod=verify-full', 'an unknown connection parameter: "sslmod". Did you mean sslmode?'],
   ['SSLMODE=require', '"SSLMODE". Did you mean sslmode?'],
   ['aplication_name=x', '"aplication_name". Did you mean application_name?'],
-  ['colour=red', '"colour". Remove it, or see docs/connecting.md'],
+  ['colour=red', '"colour". Remove it, or see docs/guides/connecting.md'],
   ['sslmode', 'a parameter without a value. For example: ?sslmode=require.'],
   ['sslmode=strict', '"strict" is not a valid sslmode. Use one of disable, allow, prefer, require'],
   ['hostaddr=localhost', 'hostaddr "localhost" is not an IP address. Use host for host names.'],

@@ -39,7 +39,7 @@ export async function init(flags: GivenFlags): Promise<number> {
     `Search for bugs for one minute:\n${COMMAND} run${target}`,
     `Record the server's current behavior in corpus/expected/:\n${COMMAND} check${target} --update`,
     ...(workflow ? listWorkflowSteps(workflow, { needsPassword, isConfigNew }) : []),
-    'Commit the new files and corpus/expected/, and add reports/ to .gitignore.',
+    'Commit the new files and corpus/expected/, and add reports/ and .goldeneye/ to .gitignore.',
   ]
   printLine('\nNext steps:')
   for (const [at, step] of steps.entries())

@@ -14,7 +14,7 @@ interface ParameterSupport {
 
 const NO = ['0', 'false', 'off', 'no']
 
-/** The parameters of libpq 18. docs/connecting.md says what each of them does here. */
+/** The parameters of libpq 18. docs/guides/connecting.md says what each of them does here. */
 const KNOWN = {
   host: { variable: 'PGHOST' },
   hostaddr: { variable: 'PGHOSTADDR' },
@@ -92,8 +92,8 @@ export function parseParameterName(name: string, source: Source): ConnectionPara
   throw new UsageError(
     `${source} has an unknown connection parameter: ${shown}.`,
     close === undefined
-      ? 'Remove it, or see docs/connecting.md for the valid parameters.'
-      : `Did you mean ${close}? See docs/connecting.md for the valid parameters.`,
+      ? 'Remove it, or see docs/guides/connecting.md for the valid parameters.'
+      : `Did you mean ${close}? See docs/guides/connecting.md for the valid parameters.`,
   )
 }
 
