@@ -3,6 +3,7 @@ import { judgeCase, runOnSubject } from './check-case.js'
 import { isRegression } from './compare.js'
 import { Instability } from './instability.js'
 import { RegressionLog } from './regression-log.js'
+import { hasFailedLogin } from './retry-login.js'
 import type { CheckContext } from './run-checks.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
@@ -26,14 +27,17 @@ export async function checkSuite(
   const log = new RegressionLog(context, emit)
   let hungCases = 0
   try {
-    for (const recorded of selected) {
+    const queue = [...selected]
+    for (const [at, recorded] of queue.entries()) {
       context.tell?.(`${recorded.name}: running`)
       const startedMs = context.nowMs()
-      const verdict = await judgeCase(
-        await runOnSubject(recorded, context),
-        { ...recorded, instability },
-        context,
-      )
+      const run = await runOnSubject(recorded, context)
+      // The state that makes the login fail can outlast the retries, so the case gets a last try at the end.
+      if (at < selected.length && hasFailedLogin(run.trial)) {
+        queue.push(recorded)
+        continue
+      }
+      const verdict = await judgeCase(run, { ...recorded, instability }, context)
       log.add(recorded, verdict, { elapsedMs: context.nowMs() - startedMs })
       if (verdict.changes.some((one) => isRegression(one) && one.result?.failure?.kind === 'hang'))
         hungCases += 1

@@ -17,11 +17,14 @@ export async function retryFailedLogin<T extends { readonly trial: Trial }>(
   return result
 }
 
-/** A login that fails after a statement has lost its connection may be the result of a crash, which must be reported. */
-function hasFailedLogin({ evidence }: Trial): boolean {
+/** If a statement was sent and got no response, the failed login may be the result of a crash, which must be reported. */
+export function hasFailedLogin({ evidence }: Trial): boolean {
   if (evidence.concurrent) return false
   const unknown = evidence.subject.records
     .flatMap(({ outcomes }) => outcomes)
     .filter((outcome) => outcome.kind === 'unknown')
-  return unknown.length > 0 && unknown.every(({ isOpened }) => isOpened === false)
+  return (
+    unknown.some(({ isOpened }) => isOpened === false) &&
+    unknown.every(({ isSent }) => isSent === false)
+  )
 }

@@ -4,12 +4,12 @@ import { expect, test } from 'vitest'
 import { goldeneye, newPlace } from './cli.js'
 import { startReusingServer } from './reusing-server.js'
 
-function createProject() {
+function createProject(lastQuery = 'SELECT 1 AS i;') {
   const place = newPlace()
   mkdirSync(join(place.folder, 'corpus'))
   const write = (name: string, sql: string) =>
     writeFileSync(join(place.folder, 'corpus', name), `-- goldeneye case 1\n${sql}\n`)
-  write('a.case.sql', "ATTACH ':memory:' AS ${db:moved};\nUSE ${db:moved};\nSELECT 1 AS i;")
+  write('a.case.sql', `ATTACH ':memory:' AS \${db:moved};\nUSE \${db:moved};\n${lastQuery}`)
   write('b.case.sql', 'SELECT 2 AS i;')
   return place
 }
@@ -27,6 +27,17 @@ test('a session leaves the database of its case before it closes', async () => {
   expect(counts.staleConnections).toBe(0)
 })
 
+test('a session also leaves that database if a protocol violation ends it', async () => {
+  const { url, counts } = await startReusingServer()
+  const flags = ['--subject', url, '--reduce-budget', '0']
+  const place = createProject('SELECT 1 AS garbled;')
+  const { code, stdout, stderr } = await goldeneye(place, ['replay', 'corpus/a.case.sql', ...flags])
+  expect(code, stdout + stderr).toBe(1)
+  expect(stdout).toContain('protocol mismatch')
+  expect(counts.usedDatabases).toBeGreaterThan(0)
+  expect(counts.staleConnections).toBe(0)
+})
+
 test('a login that fails because of an earlier case is not a regression', async () => {
   const place = createProject()
   const small = ['--workload', 'types', '--cases', '1', '--runs', '1']
@@ -34,8 +45,11 @@ test('a login that fails because of an earlier case is not a regression', async 
   const recorded = await goldeneye(place, ['check', '--subject', clean.url, '--update', ...small])
   expect(recorded.code, recorded.stdout + recorded.stderr).toBe(0)
 
-  const { url, counts } = await startReusingServer({ ignoresReset: true })
-  const checked = await goldeneye(place, ['check', '--subject', url, '--strict'])
-  expect(checked.code, checked.stdout + checked.stderr).toBe(0)
-  expect(counts.rejectedLogins).toBeGreaterThan(0)
+  // Three failures outlast the immediate retries.
+  for (const failuresPerSession of [1, 3]) {
+    const { url, counts } = await startReusingServer({ ignoresReset: true, failuresPerSession })
+    const checked = await goldeneye(place, ['check', '--subject', url, '--strict'])
+    expect(checked.code, checked.stdout + checked.stderr).toBe(0)
+    expect(counts.rejectedLogins).toBe(failuresPerSession)
+  }
 })

@@ -6,14 +6,15 @@ const FATAL = 'SFATAL\0CXX000\0Mthe default database of this connection does not
 
 /**
  * Starts a DuckDB server behind a proxy that imitates a server that reuses its DuckDB connections.
- * If a session closes while it is in one of its own databases, one later login fails.
+ * If a session closes while it is in one of its own databases, later logins fail. A query for `garbled` gets an invalid response.
  */
-export async function startReusingServer({ ignoresReset = false } = {}) {
+export async function startReusingServer({ ignoresReset = false, failuresPerSession = 1 } = {}) {
   const { port: upstream } = await startServer()
   const counts = { usedDatabases: 0, staleConnections: 0, rejectedLogins: 0 }
   const server = createServer((client) => {
     client.on('error', () => undefined)
-    if (counts.rejectedLogins < counts.staleConnections) return rejectLogin(client)
+    if (counts.rejectedLogins < counts.staleConnections * failuresPerSession)
+      return rejectLogin(client)
     const backend = connect(upstream, '127.0.0.1').on('error', () => undefined)
     let isMoved = false
     client.on('data', (bytes) => {
@@ -22,9 +23,14 @@ export async function startReusingServer({ ignoresReset = false } = {}) {
         counts.usedDatabases += 1
       }
       if (bytes.includes('RESET search_path') && !ignoresReset) isMoved = false
-      const isTerminate = bytes.toString('latin1') === 'X\0\0\0\x04'
-      if (isTerminate && isMoved) counts.staleConnections += 1
+      if (bytes.includes('garbled')) client.write('?\0\0\0\x04')
+      if (bytes.toString('latin1').endsWith('X\0\0\0\x04')) release()
     })
+    client.on('close', release)
+    function release(): void {
+      if (isMoved) counts.staleConnections += 1
+      isMoved = false
+    }
     client.pipe(backend).pipe(client)
   })
 

@@ -187,17 +187,28 @@ export class PgLink {
     this.started.connection.abandon({ reason: 'connection-lost', detail })
   }
 
-  /** Returns the session to its default database, unless the connection is busy or lost. */
-  async resetSearchPath(): Promise<void> {
-    if (this.started.connection.isIdle) await this.query('RESET search_path', CLOSING_LIMITS)
+  /**
+   * Sets whether the session must return to its default database before the connection ends. Some
+   * servers give a closed session's DuckDB connection to the next client without resetting it. That
+   * client's login would fail once the database is detached.
+   */
+  setResetOnClose(isNeeded: boolean): void {
+    this.started.connection.cleanupSql = isNeeded ? ['ROLLBACK', RESET] : []
   }
 
   async close(): Promise<void> {
     const { connection } = this.started
+    if (connection.cleanupSql.length > 0 && connection.isIdle) await this.resetSearchPath()
     // A pooler does not reuse a connection that is left in a statement or a transaction.
     if (this.discardsOnClose && connection.isIdle && !this.transaction.isOpen)
       await this.query('DISCARD ALL', CLOSING_LIMITS)
     await connection.close()
+  }
+
+  /** Rolls back only a failed transaction, so that a case can test what closing does to an open one. */
+  private async resetSearchPath(): Promise<void> {
+    if ((await this.query(RESET, CLOSING_LIMITS)).kind !== 'error') return
+    for (const sql of this.started.connection.cleanupSql) await this.query(sql, CLOSING_LIMITS)
   }
 
   /** Resolves once the endpoint has processed the request, so that it cannot hit the next statement. */
@@ -207,6 +218,7 @@ export class PgLink {
   }
 }
 
+const RESET = 'RESET search_path'
 const CLOSING_LIMITS: RunLimits = { timeoutMs: 5000, cancelGraceMs: 1000 }
 
 const NOT_SENT: WireReply = {

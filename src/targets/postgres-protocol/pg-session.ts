@@ -118,6 +118,8 @@ export class PgSession implements Session {
     const reply = await this.sendText({ ...statement, sql: text }, limits)
     room.full = reply.outcomes.find(isDiskFull)
     this.guard.answered(contained, reply)
+    if (this.host.isShared && typeof link !== 'string')
+      link.setResetOnClose(this.guard.database !== undefined)
     await this.host.checkpoints?.after(text, reply)
     return this.guard.asWritten(sql, binder.redactReply(reply))
   }
@@ -171,13 +173,8 @@ export class PgSession implements Session {
   }
 
   async close(): Promise<void> {
-    const { link, isShared, onClose } = this.host
-    onClose()
-    if (typeof link === 'string') return
-    // Some servers give a closed session's DuckDB connection to the next client without resetting
-    // it. That client's login would fail once the case's database is detached.
-    if (isShared && this.guard.database !== undefined) await link.resetSearchPath()
-    await link.close()
+    this.host.onClose()
+    if (typeof this.host.link !== 'string') await this.host.link.close()
   }
 
   /** A statement with parameters cannot be a simple query, so it is sent as an extended one. */

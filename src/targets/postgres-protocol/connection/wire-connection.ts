@@ -47,6 +47,8 @@ export class WireConnection {
   death: string | undefined
   /** The last warnings and notices, oldest first. */
   readonly notices: string[] = []
+  /** Statements to send without waiting for results, if a protocol violation ends the connection. */
+  cleanupSql: readonly string[] = []
   private exchange: Exchange | undefined
   /** A protocol violation that arrived while the connection was idle. It becomes the next batch's reply. */
   private stray: WireViolation | undefined
@@ -111,7 +113,7 @@ export class WireConnection {
 
   /** Sends Terminate, and destroys the socket if the endpoint takes too long to close it. */
   async close(): Promise<void> {
-    await hangUp(this.socket, serialize.end())
+    await hangUp(this.socket, this.socket.writableEnded ? undefined : serialize.end())
     this.die('the session was closed')
   }
 
@@ -212,7 +214,15 @@ export class WireConnection {
 
   private failWithViolation(violation: WireViolation): void {
     if (!this.exchange) this.stray = violation
-    this.cut(violation.asOutcome(), `the endpoint broke the protocol: ${violation.what}`)
+    const death = `the endpoint broke the protocol: ${violation.what}`
+    if (this.cleanupSql.length === 0) {
+      this.cut(violation.asOutcome(), death)
+      return
+    }
+    // The responses cannot be trusted any more, but the server probably still executes statements.
+    this.markDead(violation.asOutcome(), death)
+    const queries = this.cleanupSql.map((sql) => serialize.query(sql))
+    void hangUp(this.socket, Buffer.concat([...queries, serialize.end()]))
   }
 
   /** Marks the connection as lost. The first reason is kept. */
@@ -221,10 +231,14 @@ export class WireConnection {
   }
 
   private cut(last: Outcome, death: string): void {
+    this.markDead(last, death)
+    this.socket.destroy()
+  }
+
+  private markDead(last: Outcome, death: string): void {
     this.death ??= death
     clearTimeout(this.pause)
     this.settle(last)
-    this.socket.destroy()
   }
 
   private settle(last?: Outcome): void {
