@@ -160,8 +160,8 @@ test('links between pages lead somewhere', () => {
   expect(links.filter((broken) => broken)).toEqual([])
 })
 
-test('pages for users need no checkout: only docs/architecture.md names sources and scripts', () => {
-  const pages = PAGES.filter((page) => !/architecture/.test(page))
+test('pages for users need no checkout: only the contributor pages name sources and scripts', () => {
+  const pages = PAGES.filter((page) => !/^docs\/(?:architecture|benchmarks)\.md$/.test(page))
   expect(pages.filter((page) => /npm run|\b(?:src|bench|test)\/\w/.test(textOf(page)))).toEqual([])
 })
 

@@ -43,8 +43,9 @@ function statOf(file: string) {
       .slice(text.lastIndexOf(')') + 2)
       .split(' ')
       .map(Number)
-    const [parent = 0, user = 0, system = 0] = [fields[1], fields[11], fields[12]]
-    return [{ pid: Number.parseInt(text, 10), parent, ticks: user + system }]
+    // User and system time of the process itself, and of its children that have exited.
+    const ticks = fields.slice(11, 15).reduce((total, one) => total + one, 0)
+    return [{ pid: Number.parseInt(text, 10), parent: fields[1] ?? 0, ticks }]
   } catch {
     return [] // It has ended since.
   }

@@ -1,0 +1,143 @@
+import { atEnd, defineBugs, inOrder, WRONG_RESULT, WRONG_RESULT_OR_ERROR } from './bug.js'
+
+const BOTH = ['1.4.0', '1.5.0']
+
+/** Chosen from the titles of upstream fixes, whether or not a generator has their SQL. Do not tune generators on them. */
+export const ADDED_BUGS = defineBugs('added', [
+  {
+    name: 'duckdb-18303-asof-join-skips-null-value',
+    brokenIn: ['1.4.0'],
+    fixedIn: '1.4.1',
+    sql: [atEnd(/ASOF /)],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'duckdb-19313-having-without-group-by',
+    brokenIn: ['1.4.0'],
+    fixedIn: '1.4.3',
+    sql: [atEnd(/HAVING/)],
+    symptom: /^row-count/,
+  },
+  {
+    name: 'duckdb-19845-replace-by-name-with-some-columns',
+    brokenIn: ['1.4.0'],
+    fixedIn: '1.4.3',
+    sql: [atEnd(/OR REPLACE .* BY NAME/)],
+    symptom: /does not have a column named/,
+  },
+  {
+    name: 'duckdb-20098-negative-exponent-to-integer',
+    brokenIn: ['1.4.0'],
+    fixedIn: '1.4.4',
+    sql: [/'-?\d*\.\d+e-\d+'/i, atEnd(/(?:::|AS )\w*INT/)],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'duckdb-20136-ignore-nulls-over-only-nulls',
+    brokenIn: ['1.4.0'],
+    fixedIn: '1.4.4',
+    sql: [atEnd(/ORDER BY .*IGNORE NULLS/)],
+    symptom: /within vector of size 0/,
+  },
+  {
+    name: 'duckdb-20410-anti-join-with-inequality',
+    brokenIn: ['1.4.0'],
+    fixedIn: '1.4.4',
+    sql: [atEnd(/(?:ANTI JOIN|SEMI JOIN|EXISTS).*(?:<|>|!=|DISTINCT FROM)/)],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'duckdb-20952-replace-skips-indexed-column',
+    brokenIn: BOTH,
+    fixedIn: '1.5.1',
+    sql: [inOrder(/CREATE INDEX/, /INSERT OR REPLACE/)],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'duckdb-21540-delete-returning-skips-own-rows',
+    brokenIn: BOTH,
+    fixedIn: '1.5.2',
+    sql: [inOrder(/BEGIN/, /INSERT|COPY|UPDATE/), atEnd(/DELETE .*RETURNING/)],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'duckdb-22515-max-of-parquet-is-truncated',
+    brokenIn: ['1.5.0'],
+    fixedIn: '1.5.3',
+    sql: [atEnd(/(?:min|max)\(.*parquet/)],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'duckdb-23243-part-of-infinite-date-not-null',
+    brokenIn: BOTH,
+    fixedIn: '1.5.4',
+    sql: [
+      /infinity/i,
+      atEnd(/\b(?:day|week|month|quarter|iso|hour|minute|second|date_?part|extract)\w*\(/),
+    ],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'duckdb-23641-cume-dist-underflows',
+    brokenIn: BOTH,
+    fixedIn: '1.5.5',
+    sql: [atEnd(/cume_dist\( ?ORDER BY/)],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'duckdb-23664-range-zero-misses-peers',
+    brokenIn: BOTH,
+    fixedIn: '1.5.5',
+    sql: [atEnd(/RANGE .*\b0\S* (?:\w+ )?(?:PRECEDING|FOLLOWING)/)],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'duckdb-23811-timestamp-range-stays-empty',
+    brokenIn: BOTH,
+    fixedIn: '1.5.5',
+    sql: [atEnd(/(?:range|generate_series)\(.*INTERVAL/)],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'ducklake-850-boolean-filter-prunes-file',
+    brokenIn: ['1.5.0'],
+    fixedIn: '1.5.2',
+    sql: [/WHERE .*\b(?:true|false)\b/i],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'ducklake-922-second-delete-invisible-in-transaction',
+    brokenIn: ['1.5.0'],
+    fixedIn: '1.5.2',
+    sql: [inOrder(/DELETE FROM|UPDATE |MERGE INTO/, /BEGIN/, /DELETE FROM|UPDATE |MERGE INTO/)],
+    symptom: WRONG_RESULT,
+  },
+  {
+    name: 'ducklake-962-default-set-twice',
+    brokenIn: ['1.5.0'],
+    fixedIn: '1.5.2',
+    sql: [inOrder(/BEGIN/, /ALTER TABLE .* ALTER /, /ALTER TABLE .* ALTER /, /COMMIT/)],
+    symptom: /Column with name \S+ already exists/,
+  },
+  {
+    name: 'ducklake-1071-drop-after-rename-keeps-table',
+    brokenIn: ['1.5.0'],
+    fixedIn: '1.5.3',
+    sql: [inOrder(/BEGIN/, /ALTER TABLE|COMMENT ON/, /DROP TABLE|OR REPLACE TABLE/, /COMMIT/)],
+    symptom: WRONG_RESULT_OR_ERROR,
+  },
+  {
+    name: 'ducklake-1138-rename-column-in-other-case',
+    brokenIn: ['1.5.0'],
+    fixedIn: '1.5.3',
+    sql: [/RENAME (?:COLUMN )?\w+ TO/i],
+    symptom: /Failed to commit DuckLake transaction/,
+  },
+  {
+    name: 'ducklake-1158-not-null-sees-deleted-rows',
+    brokenIn: ['1.5.0'],
+    fixedIn: '1.5.4',
+    sql: [/DELETE FROM|UPDATE |TRUNCATE/i, atEnd(/SET NOT NULL/)],
+    symptom: /the column has NULL values/,
+  },
+])

@@ -1,0 +1,4 @@
+-- goldeneye case 1
+CREATE TABLE tags (label VARCHAR, id INTEGER PRIMARY KEY);
+INSERT OR REPLACE INTO tags BY NAME SELECT 9 AS id;
+SELECT label, id FROM tags;

@@ -1,0 +1,6 @@
+-- goldeneye case 1
+CREATE TABLE jobs (id INTEGER);
+BEGIN;
+INSERT INTO jobs VALUES (8);
+DELETE FROM jobs RETURNING id;
+COMMIT;
