@@ -73,12 +73,17 @@ function buildInsert({ table }: Turn, columns: readonly Column[], rows: Rows) {
 /** Gives a new table its first rows. */
 export function fillTable(turn: Turn): void {
   const columns = listStored(turn.table)
-  // A parent table needs the whole domain, or most writes to its children fail.
-  const isFull = turn.world.swarm.traits.has('foreign-key') || turn.dice.chance(2, 3)
-  const length = isFull ? DOMAIN_SIZE : turn.dice.below(DOMAIN_SIZE)
+  const length = drawFirstRowCount(turn)
   const rows = Array.from({ length }, () => drawNewRow(turn, columns))
   if (length > 0) sendQuery(turn, buildInsert(turn, columns, rows))
   insertMany(turn)
+}
+
+function drawFirstRowCount({ world, dice }: Turn): number {
+  if (world.swarm.isSparse) return 1 + dice.below(2)
+  // A parent table needs the whole domain, or most writes to its children fail.
+  const isFull = world.swarm.traits.has('foreign-key') || dice.chance(2, 3)
+  return isFull ? DOMAIN_SIZE : dice.below(DOMAIN_SIZE)
 }
 
 function insertMany(turn: Turn): boolean {

@@ -24,6 +24,10 @@ export type Trait = keyof typeof TRAITS
 export interface Swarm {
   readonly traits: ReadonlySet<Trait>
   readonly actions: readonly Action[]
+  /** Only a few actions are enabled. */
+  readonly isNarrow: boolean
+  /** Tables start with one or two rows and NULL is common, so a single write decides whether a constraint holds. */
+  readonly isSparse?: boolean
   /** Every column has a tiny domain. */
   readonly isSmall: boolean
   readonly smallTypes: readonly string[]
@@ -46,7 +50,10 @@ export interface Blueprint {
   readonly uniqueKeys: readonly (readonly number[])[]
 }
 
-function isMet(language: Language, { needs = [] }: { percent?: number; needs?: readonly Need[] }) {
+export function isMet(
+  language: Language,
+  { needs = [] }: { percent?: number; needs?: readonly Need[] },
+) {
   const met = { duckdb: !language.isShared, postgres: language.isShared, keys: language.hasKeys }
   return needs.every((need) => met[need])
 }
@@ -96,6 +103,7 @@ export function anySwarm(language: Language, all: readonly Action[]): fc.Arbitra
       .map((groups) =>
         groups.flat().map((action) => ({ ...action, weight: action.kind === 'ddl' ? 2 : 3 })),
       ),
+    isNarrow: fc.constant(true),
     isSmall: chance(80),
     beginPercent: fc.constantFrom(0, 25, 60),
     stepCount: fc.integer({ min: 16, max: 36 }),
@@ -104,6 +112,7 @@ export function anySwarm(language: Language, all: readonly Action[]): fc.Arbitra
     ...common,
     traits: anyTraits(traits, (trait) => 1.7 * TRAITS[trait].percent),
     actions: fc.constant(actions),
+    isNarrow: fc.constant(false),
     isSmall: chance(20),
     beginPercent: fc.constantFrom(5, 20),
     stepCount: fc.constant(80),

@@ -18,9 +18,11 @@ import { INDEX_ACTIONS } from './indexes.js'
 import { INSERTS } from './inserts.js'
 import { languageFor } from './language.js'
 import { MERGES } from './merges.js'
+import { anyMigration } from './migrations.js'
+import { anyMove, type Move, type Outline } from './moves.js'
 import { OBJECTS } from './objects.js'
 import { READS, readByIndex, readTable } from './reads.js'
-import { anyAction, anyBlueprint, anySwarm, type Blueprint, chance, type Swarm } from './swarm.js'
+import { anyBlueprint, anySwarm, chance } from './swarm.js'
 import { createTable, TABLE_ACTIONS } from './tables.js'
 import { beginTransaction, canRun, finishTransaction, recordWrite } from './transactions.js'
 import { UPDATES } from './updates.js'
@@ -47,7 +49,8 @@ const CLOSING_STEPS = 20
 /** More than a case needs, because a move that does not suit its table sends nothing. */
 const MOVE_COUNT = 70
 const SCRATCH_PERCENT = 40
-const FINISH_PERCENT = 30
+/** Of the narrow cases in a scratch database. */
+const MIGRATION_PERCENT = 50
 
 export const typedMutations = defineWorkload({
   name: 'typed-mutations',
@@ -72,45 +75,26 @@ export const typedMutations = defineWorkload({
           }),
           moves: fc.array(anyMove(swarm), { minLength: MOVE_COUNT, maxLength: MOVE_COUNT }),
           salt: fc.nat(),
+          migration: chance(MIGRATION_PERCENT).chain((isChosen) =>
+            isChosen && swarm.isNarrow ? anyMigration(language, swarm, ACTIONS) : fc.constant(null),
+          ),
         }),
       )
       .map((draft) => placePlan(context, draft))
   },
 })
 
-/** One action, with a session and transaction boundaries that are drawn independently of it. */
-interface Move {
-  readonly action: Action
-  readonly sessionIndex: number
-  readonly begins: boolean
-  readonly finishes: boolean
-  /** Seeds the choices that depend on the tables at that point, such as columns and values. */
-  readonly salt: number
-}
-
-interface Draft {
-  readonly swarm: Swarm
-  readonly blueprints: readonly Blueprint[]
-  readonly moves: readonly Move[]
+interface Draft extends Outline {
   readonly isScratch: boolean
   readonly salt: number
-}
-
-function anyMove({ actions, sessionCount, beginPercent }: Swarm): fc.Arbitrary<Move> {
-  return fc.record({
-    action: anyAction(actions),
-    // The first session does most of the work, so the others hold old snapshots.
-    sessionIndex: fc.oneof(fc.constant(0), fc.nat(sessionCount - 1)),
-    begins: chance(beginPercent),
-    finishes: chance(FINISH_PERCENT),
-    salt: fc.nat(),
-  })
+  /** Replaces the outline, but only in a scratch database: see `canValidate`. */
+  readonly migration: Outline | null
 }
 
 /** A plan that is only safe in a scratch database is built again if the subject cannot attach one. */
 function placePlan(context: WorkloadContext, draft: Draft): Plan {
-  const plan = buildPlan(context, draft)
-  if (!draft.isScratch) return plan
+  if (!draft.isScratch) return buildPlan(context, draft)
+  const plan = buildPlan(context, { ...draft, ...draft.migration })
   const moved = addStorage(plan, context, diceOf(draft.salt + 1))
   return moved === plan ? buildPlan(context, { ...draft, isScratch: false }) : moved
 }
@@ -154,7 +138,7 @@ function buildPlan(
   return planFrom(world.script)
 }
 
-function play(actor: Actor, { action, begins, finishes }: Move): void {
+function play(actor: Actor, { action, begins, finishes, finishesWith }: Move): void {
   const { world, session, dice } = actor
   const isBeginning = begins && !world.open.has(session)
   if (isBeginning) beginTransaction(actor)
@@ -162,7 +146,7 @@ function play(actor: Actor, { action, begins, finishes }: Move): void {
   if (isBeginning && world.swarm.sessionCount > 1 && dice.chance(1, 3)) return
   const table = pickAny(dice, listTables(actor))
   if (table) runAction({ ...actor, table }, action)
-  if (finishes) finishTransaction(actor)
+  if (finishes) finishTransaction(actor, finishesWith)
 }
 
 function runAction(turn: Turn, action: Action): void {

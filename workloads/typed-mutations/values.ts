@@ -45,7 +45,7 @@ export function drawNonNull(actor: Actor, column: Column): TypedText {
 }
 
 export function drawCell(actor: Actor, column: Column): TypedText {
-  const isNull = !column.isRequired && actor.dice.chance(1, 5)
+  const isNull = !column.isRequired && actor.dice.chance(actor.world.swarm.isSparse ? 2 : 1, 5)
   return isNull ? { type: column.type, text: null } : drawNonNull(actor, column)
 }
 

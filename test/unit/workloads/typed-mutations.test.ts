@@ -51,3 +51,15 @@ test('an index is built over deleted rows only in a scratch database', () => {
   expect(risky.length).toBeGreaterThan(0)
   expect(risky.filter(({ features }) => !features.includes('scratch-database'))).toEqual([])
 })
+
+test('at least 5% of the cases have several transactions that run DDL after their own writes', () => {
+  const repeating = PLANS.filter(({ features, steps }) => {
+    const texts = steps.flatMap((step) => (step.kind === 'statement' ? [step.statement.sql] : []))
+    const transactions = texts.join('\n').match(/^BEGIN$[\s\S]*?^(?:COMMIT|ROLLBACK)$/gm) ?? []
+    const migrations = transactions.filter((text) =>
+      /^(?:INSERT|UPDATE|DELETE)[\s\S]*^(?:ALTER TABLE|CREATE.* INDEX)/m.test(text),
+    )
+    return features.includes('scratch-database') && migrations.length >= 3
+  })
+  expect(repeating.length).toBeGreaterThanOrEqual(PLANS.length / 20)
+})
