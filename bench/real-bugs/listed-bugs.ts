@@ -47,7 +47,7 @@ export const LISTED_BUGS = defineBugs('listed', [
     name: 'duckdb-21592-running-sum-becomes-total',
     brokenIn: ['1.5.0'],
     fixedIn: '1.5.2',
-    sql: [atEnd(/PARTITION BY.* ROWS /)],
+    sql: [atEnd(/PARTITION BY (?:(?!ORDER BY).)* ROWS /)],
     symptom: WRONG_RESULT,
   },
   {

@@ -46,12 +46,26 @@ export async function reduceFindings(
   for (const [index, finding] of findings.entries()) {
     const candidates = listCandidates(finding, findings.slice(0, index), bugs)
     if (finding.reduced !== undefined || candidates.length === 0) continue
+    if (
+      findings.slice(0, index).some((one) => one.reduced !== undefined && isSameStep(one, finding))
+    )
+      continue
     const found = await reproduce(finding, readPlan(folder, finding.caseName), reducer.broken)
     const result = found && (await reduceFinding(found, candidates, reducer))
     if (result) writePlan(folder, `${finding.caseName}.reduced-${index}`, result.plan)
     findings[index] = { ...finding, reduced: result?.reduced ?? null }
     writeRun(folder, { ...run, findings })
   }
+}
+
+/** One result can have a mismatch in each of its columns, and one reduction is enough for all of them. */
+function isSameStep(one: Finding, other: Finding): boolean {
+  return (
+    one.caseName === other.caseName &&
+    one.stepIndex === other.stepIndex &&
+    one.oracle === other.oracle &&
+    one.kind === other.kind
+  )
 }
 
 /** Gives up as soon as the finding cannot be any of the candidates. */
