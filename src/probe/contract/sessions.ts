@@ -47,10 +47,12 @@ export const SESSIONS: FeatureExamples = {
     shows: 'SELECT 7 / 2 AS v',
     undo: ['RESET integer_division'],
   },
+  // Servers that rewrite SQL may drop SESSION from SET, and ignore RESET SESSION. So this example
+  // uses a setting that never affects other sessions, and that a plain RESET undoes.
   'SET SESSION': {
-    sql: "SET SESSION default_null_order = 'nulls_first'",
-    shows: 'SELECT v FROM (VALUES (1), (NULL)) AS t(v) ORDER BY v',
-    undo: ['RESET SESSION default_null_order'],
+    sql: 'SET SESSION order_by_non_integer_literal = true',
+    shows: "SELECT 1 AS v ORDER BY 'text'",
+    undo: ['RESET order_by_non_integer_literal'],
   },
   'SET TimeZone': {
     sql: TOKYO,
