@@ -5,7 +5,10 @@ import { CAPABILITIES, CLIENT_CAPABILITIES } from '../model/profile.js'
 import { statement } from '../model/statement.js'
 import type { Workload } from '../model/workload.js'
 
-/** The workload of a user's config file, which need not be made with defineWorkload: an error in it is reported as the user's, with its place in the file. */
+/**
+ * Wraps a workload from the user's config file, which may not have used defineWorkload. Fills in
+ * defaults, and reports the workload's errors as usage errors with their source location.
+ */
 export function customWorkload(workload: Workload, file: string): Workload {
   checkRequired(workload, file)
   const asMistake = <T>(act: () => T): T => {
@@ -31,7 +34,7 @@ export function customWorkload(workload: Workload, file: string): Workload {
   }
 }
 
-/** Passes on an arbitrary, whose errors `guard` sees. */
+/** Delegates to another arbitrary, and runs its `generate` inside `guard` to translate errors. */
 class Guarded extends fc.Arbitrary<Plan> {
   constructor(
     private readonly plans: fc.Arbitrary<Plan>,
@@ -81,7 +84,7 @@ function checkedArbitrary(plans: unknown): fc.Arbitrary<Plan> {
   throw new Error('plan() did not return a fast-check arbitrary')
 }
 
-/** The plan with what `statement` and `story` would have added. */
+/** Validates a plan and fills in the defaults that `statement` and `story` would have added. */
 function completePlan(plan: Partial<Plan> | undefined): Plan {
   const { sessions, steps, features = [] } = plan ?? {}
   if (!Array.isArray(sessions)) throw new Error('it generated a plan without a list of sessions')
@@ -101,7 +104,7 @@ function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 
-/** The first line of the stack outside of installed packages, such as ` (money.ts, line 12)`. */
+/** Formats the first stack frame in the user's own code, such as ` (money.ts, line 12)`. */
 function placeOf(error: unknown, file: string): string {
   const folder = file.replace(/[^/\\\\]*$/, '')
   const lines = (error instanceof Error ? error.stack : undefined)?.split('\n') ?? []

@@ -6,7 +6,10 @@ const NAME = /^[a-z][a-z0-9-]*$/
 
 type Usual = 'summary' | 'requires' | 'features'
 
-/** Checks what TypeScript cannot: a name that suits command lines and files, and no feature twice. */
+/**
+ * Fills in defaults and checks what TypeScript cannot: the name is safe for command lines and file
+ * names, and no feature is listed twice.
+ */
 export function defineWorkload(
   given: Omit<Workload, Usual> & Partial<Pick<Workload, Usual>>,
 ): Workload {

@@ -27,7 +27,10 @@ const shape = (gives: ValueKind, takes: readonly ValueKind[], sql: Shape['sql'])
   sql,
 })
 
-/** Each has exactly one right answer and never fails. None uses a mathematics library: results would differ. */
+/**
+ * Expression templates that are deterministic and never fail. None calls the C math library, whose
+ * results differ between machines.
+ */
 const SHAPES: readonly Shape[] = [
   shape('integer', ['integer', 'integer'], (a, b) => `(${a} + ${b})`),
   shape('integer', ['integer'], (a) => `(${a} % 7)`),
@@ -113,7 +116,7 @@ export interface ExpressionChoice {
   readonly depth: number
 }
 
-/** Draws an expression of this type. It has exactly one right value for each row and never fails. */
+/** Draws an expression of this type that is deterministic and never fails. */
 export function drawExpression(kind: ValueKind, choices: ExpressionChoice): string {
   const { dice, depth, columns } = choices
   const shapes = SHAPES.filter(({ gives }) => gives === kind)

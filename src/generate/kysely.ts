@@ -32,7 +32,10 @@ export function typedValue(value: TypedText): RawBuilder<unknown> {
   return sql`${sql.raw(before ?? '')}${parameter}${sql.raw(after ?? '')}`
 }
 
-/** Values come in by `typedValue`. A simple query cannot have any: send it as `extended` or `prepared`. */
+/**
+ * Compiles a kysely query whose values were added with `typedValue`. A query with values needs the
+ * `extended` or `prepared` mode, because a simple query has no parameters.
+ */
 export function compiled(
   query: Compilable,
   delivery: Delivery,

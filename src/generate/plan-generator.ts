@@ -19,7 +19,10 @@ export interface Story<Model> {
 
 const salt = fc.integer({ min: 0, max: 0x7fff_ffff })
 
-/** Applies random actions to a model. Each has its own seed, so that fast-check can leave some out to shrink a plan. */
+/**
+ * Builds a stateful generator that applies random actions to a model. Each action has its own seed,
+ * so fast-check can shrink a plan by removing actions.
+ */
 export function story<Model>(tale: Story<Model>): fc.Arbitrary<Plan> {
   const intents = fc.oneof(
     ...tale.intents.map(({ weight, act }) => ({

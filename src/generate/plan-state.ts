@@ -6,7 +6,7 @@ export interface Telling {
   readonly script: Script
 }
 
-/** A state that gives out numbers for keys and names. */
+/** A counter that provides unique numbers for keys and names. */
 export interface Numbering {
   nextNumber: number
 }

@@ -10,10 +10,13 @@ import { STORAGE_SESSION } from './storage/storage-steps.js'
 
 const arbitraries = new WeakMap<WorkloadContext, Map<Workload, fc.Arbitrary<Plan>>>()
 
-/** Makes the random choice of deliveries independent of the numbers used to generate the plan. */
+/** Makes the choice of protocol modes independent of the random numbers that generate the plan. */
 const DELIVERY_SALT = 0x5f37_59df
 
-/** The plan of one case, sent in varied ways. A seed gives exactly the same plan on every machine. */
+/**
+ * Generates the plan of one case, with varied protocol modes and spelling. A seed gives the same
+ * plan on every machine.
+ */
 export function planOf(workload: Workload, context: WorkloadContext, caseSeed: bigint): Plan {
   const seed = Number(BigInt.asIntN(32, caseSeed ^ (caseSeed >> 32n)))
   const [plan] = fc.sample(arbitraryOf(workload, context), {
@@ -38,10 +41,16 @@ function arbitraryOf(workload: Workload, context: WorkloadContext): fc.Arbitrary
   return arbitrary
 }
 
-/** Rows for each Execute. Every page is a round trip, so single rows are left to the workload `deliveries`. */
+/**
+ * Row limits for Execute messages. Each page costs a round trip, so only the `deliveries` workload
+ * fetches single rows.
+ */
 const PAGES = [2, 7, 30] as const
 
-/** Sends about half of the statements in other ways with the same meaning, unless their workload has chosen one. */
+/**
+ * Picks a random protocol mode for about half of the statements. Statements with wire options,
+ * `same`, or the `pipeline` or `copy` mode keep their mode.
+ */
 export function varyProtocol(plan: Plan, supports: WorkloadContext['supports'], dice: Dice): Plan {
   return mapStatements(
     plan,
@@ -57,7 +66,10 @@ function isEligible({ wire, same, delivery }: Statement): boolean {
   return wire === undefined && same === undefined && delivery !== 'pipeline' && delivery !== 'copy'
 }
 
-/** Several statements fit in no Parse: they stay a simple query or become a pipeline, which has no parameters here. */
+/**
+ * Picks a protocol mode for one statement. A Parse message holds only one statement, so
+ * multi-statement SQL keeps its mode or becomes a pipeline.
+ */
 function otherwise(
   statement: Statement,
   supports: WorkloadContext['supports'],
@@ -76,7 +88,10 @@ function otherwise(
   return { ...statement, delivery, ...(Object.keys(wire).length > 0 ? { wire } : {}) }
 }
 
-/** Most texts show this without reading them by tokens, which takes longer than to generate them. */
+/**
+ * A fast check that avoids tokenizing, which takes longer than generating the SQL. May return false
+ * for a single statement.
+ */
 function isOneStatement(sql: string): boolean {
   return /^[A-Z]/.test(sql) && !sql.includes(';')
 }

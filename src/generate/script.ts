@@ -23,7 +23,10 @@ export function send(script: Script, session: string, what: Statement | string):
   script.steps.push({ kind: 'statement', session, statement: sent })
 }
 
-/** Sends BEGIN, or the other text to PostgreSQL. The session must not have an open transaction. */
+/**
+ * Sends BEGIN. If `postgres` is given, PostgreSQL receives that SQL instead. The session must not
+ * have an open transaction.
+ */
 export function begin(script: Script, session: string, postgres?: string): void {
   assert(transactionOf(script, session) === 'idle', `session ${session} is in a transaction`)
   const more = postgres === undefined ? {} : { postgres }

@@ -27,7 +27,10 @@ export function deriveSeed(...parts: readonly (string | number | bigint)[]): big
   return hash.digest().readBigUInt64BE(0)
 }
 
-/** The same for any number of shards and order of workers, so that "case #1817" is one case everywhere. */
+/**
+ * Derives the seed of one case. It does not depend on sharding or worker order, so "case #1817" is
+ * the same case everywhere.
+ */
 export function caseSeed(campaign: bigint, workload: string, index: number): bigint {
   assert(Number.isSafeInteger(index) && index >= 0, `case index ${index} is not a natural number`)
   return deriveSeed(campaign, workload, index)

@@ -20,7 +20,7 @@ const WRITES = /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE)$/
 const OTHER_KINDS =
   /^(?:SELECT|BEGIN|COMMIT|ROLLBACK|ATTACH|DETACH|USE|(?:CREATE|ALTER|DROP) (?:TABLE|INDEX))$/
 
-/** In one plan of four, varies the case, quoting and comments of half of the statements. */
+/** Varies the letter case, quoting and comments of half of the statements, in 25% of plans. */
 export function varySpelling(plan: Plan, supports: WorkloadContext['supports'], dice: Dice): Plan {
   if (!dice.chance(1, 4)) return plan
   const names = new Set(statementsOf(plan).flatMap(({ sql }) => listDeclaredNames(sql)))
@@ -35,7 +35,7 @@ export function varySpelling(plan: Plan, supports: WorkloadContext['supports'], 
       .map((name): Spelling => `${dice.pick(nameStyles)}:${name}`)
     return [...ofNames, ...styles].filter((one) => dice.chance(1, 2) && respell(sql, one) !== sql)
   }
-  // Equal texts stay equal, because they share a prepared statement.
+  // Identical SQL gets identical spelling, so that it still shares a prepared statement.
   const bySql = new Map<string, readonly Spelling[]>()
   return mapStatements(plan, (one) => {
     if (!isEligible(one)) return undefined
@@ -51,7 +51,10 @@ function isEligible({ sql, same, postgres, expect }: Statement): boolean {
   return (WRITES.test(kind) || OTHER_KINDS.test(kind)) && splitStatements(sql).length === 1
 }
 
-/** The case of a reference can end up in a column name, which PostgreSQL folds and DuckDB does not. */
+/**
+ * Whether identifiers can be upper-cased safely. Their case can end up in a column name, which
+ * PostgreSQL folds and DuckDB does not.
+ */
 function canChangeCase(sql: string, supports: WorkloadContext['supports']): boolean {
   const kind = statementKind(sql)
   if (kind === 'CREATE TABLE' && /\b(?:SELECT|FROM)\b/i.test(sql)) return false

@@ -19,7 +19,7 @@ afterAll(() => mutants.close())
 const ROWS =
   'CREATE TABLE t AS SELECT * FROM (VALUES (1, 1), (2, 1), (2, 2), (NULL, 3)) AS v(a, b);'
 
-/** What the oracles that need no reference find about one query. */
+/** Returns the mismatches that the reference-free oracles report for one query. */
 async function found(query: string, mutant?: MutantName): Promise<readonly string[]> {
   const sides = { ...(await mutants.with(mutant)), reference: absentTarget }
   const oracles = ORACLES.filter(({ judgesSubjectAlone }) => judgesSubjectAlone)
@@ -30,7 +30,7 @@ async function found(query: string, mutant?: MutantName): Promise<readonly strin
   )
 }
 
-test('a case is reduced with its own statements, and ends with the question', async () => {
+test('reduces a case to its setup followed by the oracle query', async () => {
   const sides = { ...(await mutants.with('constant-includes-equal')), reference: absentTarget }
   const { plan } = parseCase(
     `${ROWS}\nSELECT b FROM t;\nSELECT b AS x, a FROM t WHERE a > 1 AND b < 9;`,
@@ -89,7 +89,7 @@ test.each<readonly [MutantName, query: string, finding: string]>([
     'SELECT DISTINCT b FROM t',
     'settings: a query has a different row-count under other settings (optimizers)',
   ],
-])('%s is found without a reference, by one oracle alone', async (mutant, query, finding) => {
+])('exactly one oracle detects %s without a reference', async (mutant, query, finding) => {
   expect(await found(query)).toEqual([])
   expect(await found(query, mutant)).toEqual([finding])
 })

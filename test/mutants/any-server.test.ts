@@ -12,7 +12,7 @@ const ORDERED = { rows: 'ordered', because: 'the query has a total order' } as c
 const BINARY = { delivery: 'extended', wire: { results: 'binary' } } as const
 const PAGES = { delivery: 'extended', wire: { fetchRows: 2 } } as const
 
-/** No optimizer shortens its steps, which take seconds. */
+/** A query that takes seconds and cannot be optimized away. */
 const LONG =
   'WITH RECURSIVE r(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r WHERE n < 9000000) SELECT count(*) AS c FROM r'
 
@@ -21,11 +21,11 @@ const TABLE = [
   statement("INSERT INTO t VALUES (1, 'é'), (2, NULL), (2, NULL), (NULL, 'x')"),
 ]
 
-/** A commit of the kind that a client of DuckLake makes. */
+/** A commit like that of a DuckLake client. */
 const snapshot = (id: number) =>
   ['BEGIN', `INSERT INTO ducklake_snapshot VALUES (${id})`, 'COMMIT'].map((sql) => statement(sql))
 
-/** Statements that DuckDB and PostgreSQL both understand, and that show a mutant. */
+/** For each mutant, statements that trigger it and run on both DuckDB and PostgreSQL. */
 const SHOWN: readonly (readonly [mutant: string, statements: readonly Statement[]])[] = [
   // Values
   ['nan-as-null', [statement("SELECT CAST('NaN' AS DOUBLE PRECISION) AS v")]],
@@ -36,7 +36,7 @@ const SHOWN: readonly (readonly [mutant: string, statements: readonly Statement[
     [statement("SELECT CAST('0b0f5d3c-4b4f-4f6e-9d7c-1a2b3c4d5e6f' AS UUID) AS v")],
   ],
   ['microseconds-dropped', [statement("SELECT TIMESTAMP '2031-02-03 04:05:06.123456' AS v")]],
-  // What a client asks for
+  // Client requests
   ['modifier-zero', [statement("SELECT TIMESTAMP '2031-02-03 04:05:06.5' AS v")]],
   ['binary-unasked', [statement('SELECT CAST(7 AS INTEGER) AS v', { delivery: 'extended' })]],
   [
@@ -96,7 +96,7 @@ async function startedLab(): Promise<Server> {
   return { url: `goldeneye@127.0.0.1:${lab.endpoints[0]?.port}/lab`, stop: () => lab.close() }
 }
 
-/** Runs the tests on a healthy server that knows nothing of mutants. */
+/** Defines the tests for a healthy server. A proxy injects the mutants. */
 function onServer(profile: 'lab' | 'postgres', start: () => Promise<Server>): void {
   let server: Server
   let healthy: OpenedSides
@@ -111,7 +111,10 @@ function onServer(profile: 'lab' | 'postgres', start: () => Promise<Server>): vo
 
   const subjectWith = (mutant: string | undefined) => subjectByUrl(server, { profile, mutant })
 
-  /** The mutant of these sides, and the reference of the healthy ones: a process for each mutant takes most of the time. */
+  /**
+   * Runs the statements on the subject of `opened`. Reuses the healthy reference, because starting
+   * one for each mutant would dominate the test time.
+   */
   async function mismatchIn(opened: OpenedSides, statements: readonly Statement[]) {
     const { oracles, settings } = INVESTIGATION
     const sides = { ...healthy.sides, subject: opened.sides.subject }
@@ -131,7 +134,8 @@ function onServer(profile: 'lab' | 'postgres', start: () => Promise<Server>): vo
     await expectNothingIn(healthy)
   })
 
-  // Its fault is about errors alone, so that all else passes through the proxy as it is.
+  // This mutant only changes errors, so the test checks that the proxy passes everything else
+  // through unchanged.
   test('nothing is found with errors-renamed', async () => {
     const opened = await openBoth(subjectWith('errors-renamed'), { reference: 'none' })
     try {

@@ -38,17 +38,20 @@ const SHOWN_AS: Readonly<Partial<Record<MutantName, MismatchKind>>> = {
   'write-done-twice': 'double-commit',
 }
 
-/** Which writes come together is chance, so one burst may miss a fault. */
+/** Which writes overlap depends on timing, so a single burst may miss a bug. */
 const BURSTS_MAX = 5
 
-test.each(BURST_MUTANTS)('bursts of writes show $name', async ({ name }) => {
+test.each(BURST_MUTANTS)('write bursts detect $name', async ({ name }) => {
   const shown: (MismatchKind | undefined)[] = []
   while (shown.length < BURSTS_MAX && !shown.includes(SHOWN_AS[name]))
     shown.push(await kindIn(name))
   expect(shown).toContain(SHOWN_AS[name])
 })
 
-/** The steps of a replay in turn that shows what a burst has shown. `lie` is a second fault in that replay. */
+/**
+ * Counts the steps of the serial replay that reproduces a burst's mismatch. `lie` injects a second
+ * bug into the replay.
+ */
 async function stepsAlone(mutant: MutantName, burst: Plan, lie: Lie = () => undefined) {
   const settings = { ...INVESTIGATION.settings, programs }
   const all = { ...INVESTIGATION, settings, confirm: 1, reduceBudgetMs: 0 }
@@ -67,19 +70,19 @@ async function stepsAlone(mutant: MutantName, burst: Plan, lie: Lie = () => unde
   return undefined
 }
 
-test('a short replay in turn shows the fault of one client, and none that needs several', async () => {
+test('a short serial replay reproduces a single-client bug, but not a concurrency bug', async () => {
   const clients = { writers: undefined, sessions: undefined, commits: 800 }
   const long = planOf(writeBursts, { supports: () => true, maxSteps: 80, clients }, 1n)
   expect(await stepsAlone('returning-not-counted', long)).toBeLessThan(600)
   expect(await stepsAlone('group-half-committed', plan)).toBe('none')
 })
 
-test('a wrong tag in a replay in turn does not stand for a commit that clients at once lose', async () => {
+test('a wrong tag in a serial replay does not count as reproducing a lost commit', async () => {
   const tagsUpdate: Lie = (_sql, outcome) =>
     outcome.kind === 'done' ? { ...outcome, tag: 'UPDATE' } : undefined
   expect(await stepsAlone('group-half-committed', plan, tagsUpdate)).toBe('none')
 })
 
-test('a burst without a mutant shows nothing', async () => {
+test('a burst finds nothing without a mutant', async () => {
   expect(await kindIn(undefined)).toBeUndefined()
 })

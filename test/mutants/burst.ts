@@ -6,7 +6,10 @@ const SESSIONS = 6
 
 export const PROGRAMS = new Map(attachStormWithSessions.programs?.map((one) => [one.name, one]))
 
-/** A storm in which all sessions come at once, so that they do the same at the same time. */
+/**
+ * Returns an attach-storm plan in which all sessions start together, so that they run the same
+ * steps concurrently.
+ */
 export function burst(): Plan {
   const clients = { writers: undefined, commits: undefined, sessions: SESSIONS }
   const context = { supports: () => true, maxSteps: 80, clients }

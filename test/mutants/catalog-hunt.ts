@@ -18,13 +18,16 @@ import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-met
 
 const SEED = 1n
 const STEPS_MAX = 80
-/** So many cases are tried where none is known to show a mutant. */
+/** How many cases to try if no case is known to detect a mutant. */
 const CASES_MAX = 40
 
-/** The oracles that ask nothing of their own, which would take most of the time. */
+/** Oracles that send no queries of their own. Such queries would dominate the test time. */
 const WITHOUT_CHECKS: readonly Oracle[] = [commitProtocol, differential, state]
 
-/** Cases of one workload on one lab, whose mutants change; the reference is asked once a case. */
+/**
+ * Runs ducklake-metadata cases on one lab while switching its mutants. Caches the reference's
+ * results for each case.
+ */
 export class CatalogHunt {
   private readonly references = new Map<string, Promise<History>>()
 
@@ -45,7 +48,10 @@ export class CatalogHunt {
     return new CatalogHunt(lab, opened, settings)
   }
 
-  /** The first case that shows a mutant: the one that is known to, or else the first one of all that does. */
+  /**
+   * Returns the index of a case that detects the mutant. Tries `known` first, and then the other
+   * cases in order.
+   */
   async firstShown(
     name: MutantName,
     known: number | undefined,
@@ -58,7 +64,7 @@ export class CatalogHunt {
     return undefined
   }
 
-  /** The name of the first oracle that sees the mutant in a case. */
+  /** Returns the name of the first oracle that detects the mutant in a case. */
   async shownBy(
     name: MutantName,
     index: number,
@@ -68,7 +74,7 @@ export class CatalogHunt {
     return verdicts.find(({ verdict }) => verdict.kind === 'mismatch')?.oracle
   }
 
-  /** What the oracles say of a case on the lab with one mutant, or without. */
+  /** Returns each oracle's verdict for a case, with or without a mutant. */
   async judge(name: MutantName | undefined, index: number, oracles: readonly Oracle[]) {
     await this.lab.mutate(name === undefined ? NO_MUTATIONS : new Set([name]))
     const plan = this.planOf(index)
@@ -81,13 +87,13 @@ export class CatalogHunt {
     }))
   }
 
-  /** A case as a campaign runs it, on the lab with one mutant. */
+  /** Runs a case the way a campaign does, with one mutant enabled. */
   async tryCase(name: MutantName, index: number): Promise<Trial> {
     await this.lab.mutate(new Set([name]))
     return tryPlan(this.planOf(index), this.opened.sides, WITHOUT_CHECKS, this.settings)
   }
 
-  /** What the lab with one mutant lacks of what a client needs to commit. */
+  /** Lists the DuckLake commit requirements that the lab does not meet with this mutant. */
   async missing(name: MutantName | undefined): Promise<readonly string[]> {
     await this.lab.mutate(name === undefined ? NO_MUTATIONS : new Set([name]))
     const { subject } = this.opened.sides

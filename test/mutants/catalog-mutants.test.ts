@@ -8,16 +8,19 @@ import { PLACES } from './places.js'
 
 const CATALOG_MUTANTS = MUTANTS.filter(({ area }) => area === 'catalog')
 
-/** A case in which the closing endpoint does some of the commits that it does not answer, and some not. */
+/** A case in which the `closes-at-commit` mutant applies some unacknowledged commits and drops others. */
 const CLOSED_IN = 1
 
-/** Where the invariants of a catalog see a mutant by themselves. */
+/** Mutants that the catalog invariants detect on their own, with the case index. */
 const BY_INVARIANTS = [
   ['changes-row-lost', 0],
   ['commit-rows-twice', 0],
 ] as const
 
-/** Cases of seed 1 that were seen to show a mutant; where one no longer does, the first one that does is looked for. */
+/**
+ * For each mutant, a case of seed 1 known to detect it. If it no longer does, the test searches for
+ * another.
+ */
 const SEEN_IN: Readonly<Record<string, number>> = {
   'lost-race-answered-ok': 3,
   'race-error-wrong-sqlstate': 3,
@@ -40,7 +43,7 @@ const SEEN_IN: Readonly<Record<string, number>> = {
   'errors-renamed': 3,
 }
 
-/** The case to begin with. */
+/** Returns the index of the case to try first. */
 function startOf(name: string): number | undefined {
   const place = PLACES.get(name)
   return place?.workload === 'ducklake-metadata' ? place.index : SEEN_IN[name]
@@ -52,10 +55,10 @@ beforeAll(async () => {
 })
 afterAll(() => hunt.close())
 
-/** A single node does not have them, and all others show there, in a third of the time. */
+/** Mutants that need a follower. The others run on a single node, which takes a third of the time. */
 const OF_FOLLOWERS: ReadonlySet<string> = new Set(['end-lost-on-follower', 'older-snapshot-served'])
 
-describe('every mutant of catalogs is shown by a case of the workload as shipped', () => {
+describe('the default workload detects every catalog mutant', () => {
   async function expectShown(name: MutantName, on: CatalogHunt): Promise<void> {
     expect(await on.firstShown(name, startOf(name)), 'no case shows it').toBeDefined()
   }
@@ -83,7 +86,7 @@ describe('every mutant of catalogs is shown by a case of the workload as shipped
   })
 })
 
-describe('an endpoint that a client cannot live with is named with what the client does there', () => {
+describe('findings explain how an incompatible server affects the client', () => {
   test.each([
     ['no-primary-keys', /^two commits of snapshot \d+ were acknowledged/],
     ['errors-renamed', /none of the words that make a DuckLake client retry, so the commit fails$/],
@@ -97,7 +100,7 @@ describe('an endpoint that a client cannot live with is named with what the clie
     })
   })
 
-  test('closes-at-commit: nothing is wrong by itself, and what became of the commits is said', async () => {
+  test('closes-at-commit: reports no mismatch, and resolves the unknown commits', async () => {
     const { verdicts, commits = [] } = await hunt.tryCase('closes-at-commit', CLOSED_IN)
     expect(verdicts.filter(({ verdict }) => verdict.kind !== 'agree')).toEqual([])
     expect(commits.map(({ found }) => found)).toEqual(
@@ -114,15 +117,15 @@ describe('one oracle alone is enough', () => {
   })
 })
 
-test('the lab without a mutant breaks no promise', async () => {
+test('the lab follows the commit protocol without a mutant', async () => {
   for (const index of [0, 1, 3]) {
     const verdicts = await hunt.judge(undefined, index, [commitProtocol])
     expect(verdicts).toMatchObject([{ verdict: { kind: 'agree' } }])
   }
 })
 
-describe('the probe for DuckLake says what a client misses', () => {
-  test('nothing, on the lab as it should be', async () => {
+describe('the DuckLake probe lists unmet client requirements', () => {
+  test('lists none for a healthy lab', async () => {
     expect(await hunt.missing(undefined)).toEqual([])
   })
 

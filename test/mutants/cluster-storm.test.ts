@@ -6,13 +6,13 @@ import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
 import { burst, PROGRAMS } from './burst.js'
 import { shownBy } from './shown-by.js'
 
-// These need a follower, or the processes of a lab that goldeneye has started for itself.
+// These mutants need a follower, or access to the processes of a lab that goldeneye started.
 test.each([
   ['lab:mutant=attach-lost-on-follower', catalogConvergence],
   ['lab:nodes=1,mutant=file-stays-open', leaks],
   ['lab:nodes=1,mutant=memory-stays', leaks],
   ['lab:nodes=1', undefined],
-] as const)('a storm on %s is judged by what stays', async (subject, oracle) => {
+] as const)('checks %s for divergence and leaks after a storm', async (subject, oracle) => {
   const opened = await openBoth(subject)
   try {
     const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }

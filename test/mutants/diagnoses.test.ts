@@ -66,7 +66,7 @@ test('rows and tables that survive a ROLLBACK are found', async () => {
     expect((await lookedInto('rollback-ignored', text)).causes).toBeGreaterThan(0)
 })
 
-test('answers after an error are found, whichever message comes first', async () => {
+test('detects results sent after an error, whichever message comes first', async () => {
   const text = `${TABLE}
 -- @delivery extended
 SELECT 0 FROM no_such_table;
@@ -78,7 +78,7 @@ INSERT INTO t VALUES (1, ''); SELECT 1
   expect((await lookedInto('error-skips-nothing', text)).causes).toBe(2)
 })
 
-test('a wrong OID makes no wrong value in COPY, in binary or in the end state', async () => {
+test('a wrong OID is not also reported as a wrong value in COPY, binary results or the final state', async () => {
   const queries = ['simple', 'copy', 'extended results=binary'].map(
     (delivery) => `-- @delivery ${delivery}\n-- @same q\nSELECT 'é' AS v, 1.5::DOUBLE AS d;`,
   )
@@ -86,7 +86,7 @@ test('a wrong OID makes no wrong value in COPY, in binary or in the end state', 
   expect([...new Set(all.map(({ key }) => key.kind))]).toEqual(['type'])
 })
 
-test('a table that a refused COPY FROM DATABASE has not made is no difference', async () => {
+test('ignores a table that is missing because COPY FROM DATABASE was rejected', async () => {
   const text = `ATTACH '' AS crm;
 CREATE TABLE crm.t AS SELECT 0;
 ATTACH '' AS archive;
@@ -97,7 +97,7 @@ SELECT 0 FROM archive.t;`
   expect(all).toEqual([])
 })
 
-test('a flaw in each of several complete answers needs no further run', async () => {
+test('finds mismatches in several complete results without a rerun', async () => {
   const { all, blockedAt } = await tried('tag-count-off', 'SELECT 1;\nSELECT 2;\nSELECT 3;')
   expect(blockedAt).toBeUndefined()
   expect(new Set(all.map(({ mismatch }) => mismatch.stepIndex)).size).toBe(3)
@@ -113,7 +113,7 @@ test('a lost DuckLake write is found', {
   expect(causes).toBe(1)
 })
 
-test('the clocks of both sides are not shown as wrong rows', async () => {
+test('does not report clock differences between the sides as wrong rows', async () => {
   const text = `CREATE TABLE t (c TIMESTAMPTZ);
 BEGIN;
 INSERT INTO t VALUES (now());
@@ -125,7 +125,7 @@ ROLLBACK;`
 
 const PREPARED = '-- @delivery prepared'
 
-test('old rows and old columns have one cause where a prepared statement keeps its answer', async () => {
+test('stale rows and stale columns share a cause if a prepared statement caches its result', async () => {
   const read = `${PREPARED}\nSELECT * FROM t;`
   const text = [TABLE, read, 'DELETE FROM t;', read, 'ALTER TABLE t ADD d DATE;', read].join('\n')
   expect(await lookedInto('prepared-keeps-first-answer', text)).toMatchObject({
@@ -134,7 +134,7 @@ test('old rows and old columns have one cause where a prepared statement keeps i
   })
 })
 
-test('a wrong name and a wrong value have one cause where sessions share statement names', async () => {
+test('a wrong name and a wrong value share a cause if sessions share statement names', async () => {
   const inSession = (name: string) =>
     `-- @session ${name}\n${PREPARED}\nSELECT '${name}' AS ${name};`
   expect(
@@ -145,7 +145,7 @@ test('a wrong name and a wrong value have one cause where sessions share stateme
   })
 })
 
-test('another fault of prepared statements gets neither of these names', async () => {
+test('a different prepared statement bug gets neither diagnosis', async () => {
   const read = `${PREPARED}\nSELECT * FROM t;`
   const text = [TABLE, read, 'ALTER TABLE t ADD d DATE;', read].join('\n')
   expect(await lookedInto('stale-plan-after-ddl', text)).toMatchObject({
@@ -154,7 +154,7 @@ test('another fault of prepared statements gets neither of these names', async (
   })
 })
 
-test("another answer of the subject is not recorded as the reference's", async () => {
+test("does not record a second result from the subject as the reference's", async () => {
   const text = ['simple', 'copy'].map((way) => `-- @delivery ${way}\n-- @same q\nSELECT 'a\\u';`)
   const { trial, sides } = await tried('copy-out-unescaped', text.join('\n'))
   const marks = trial.verdicts.flatMap(({ oracle, verdict }) => {
@@ -171,7 +171,7 @@ test("another answer of the subject is not recorded as the reference's", async (
   ])
 })
 
-test('a USE that reaches another session is named', async () => {
+test('diagnoses a USE that leaks into another session', async () => {
   const text = `CREATE SCHEMA o;\nUSE o;\n-- @session b\n${'SELECT current_schema();\n'.repeat(2)}`
   expect(await lookedInto('alias-leaks', text)).toMatchObject({
     causes: 1,
@@ -184,7 +184,7 @@ test('a wrongly computed value, its type and an error around it are found', asyn
   expect((await lookedInto('integer-division-keeps-fraction', text)).causes).toBe(3)
 })
 
-test('lists in binary that are described as text are found, whatever they hold', async () => {
+test('detects binary lists that are described as text, for any element type', async () => {
   const binary = (type: string) => `-- @delivery extended results=binary\nSELECT '[1]'::${type}[];`
   const text = ['INTEGER', 'JSON'].map(binary).join('\n')
   expect((await lookedInto('every-oid-text', text)).causes).toBe(2)
@@ -201,7 +201,7 @@ test.each([
   },
 )
 
-test('a wrong status is the difference, and not the COMMIT that seems wrong after it', async () => {
+test('reports the wrong transaction status, not the COMMIT mismatch that follows from it', async () => {
   const text = 'BEGIN;\nFROM no_such_table;\nCOMMIT;'
   const { trial, sides } = await tried('status-failed-after-compile-error', text)
   const { verdicts } = judged(trial.evidence, sides, [commitProtocol, differential])
@@ -212,7 +212,7 @@ test('a wrong status is the difference, and not the COMMIT that seems wrong afte
   }
 })
 
-test('a lost precision is found, also in a list, where only two deliveries show it', async () => {
+test('detects lost precision by comparing two protocol modes, also in a list', async () => {
   const inBothWays = (type: string, at: number) =>
     ['simple', 'extended'].map(
       (way) => `-- @delivery ${way}\n-- @same q${at}\nSELECT NULL::${type} AS v;`,
@@ -222,7 +222,7 @@ test('a lost precision is found, also in a list, where only two deliveries show 
   expect((await lookedInto('precision-not-described', text)).causes).toBe(2)
 })
 
-test('a wrong value, an error and a row that stays are all diagnosed if a binary parameter is misread', async () => {
+test('diagnoses a misread binary parameter from a wrong value, an error and an undeleted row', async () => {
   const binary = (type: string, sql: string) =>
     `-- @delivery extended params=binary\n-- @params ${type} '1'\n${sql};`
   const text = [
@@ -237,7 +237,7 @@ test('a wrong value, an error and a row that stays are all diagnosed if a binary
   expect(steps.map(formatSendComment)).toContain(" /* extended params=binary; BIGINT '1' */")
 })
 
-test('a table that is not found after the USE of another session has that cause', async () => {
+test("attributes a missing table to another session's USE", async () => {
   const text = `${TABLE}
 ATTACH ':memory:' AS m;
 SELECT 1;

@@ -8,8 +8,8 @@ import { PLACES } from './places.js'
 const SEED = 1n
 
 /**
- * A generated case of the shipped workloads shows this mutant: the one that is known to if it still does, which spares the
- * way to it; else a campaign has to find one.
+ * Asserts that a built-in workload detects the mutant. Tries the known case first, which is fast,
+ * and falls back to a campaign.
  */
 export async function expectShown(
   name: MutantName,
@@ -22,8 +22,8 @@ export async function expectShown(
 }
 
 /**
- * A campaign as shipped finds this mutant. It is believed after one repetition, which saves time. How long it takes is
- * measured by `npm run bench:mutants` and not held here, because a busy machine takes longer.
+ * Asserts that a default campaign finds the mutant, with a single confirmation run to save time.
+ * Speed depends on machine load, so `npm run bench:mutants` measures it instead of this test.
  */
 async function expectFound(sides: MutantSides, name: MutantName): Promise<void> {
   const { events, statements, cases, elapsedMs } = await campaignOn(await sides.opened(name), {

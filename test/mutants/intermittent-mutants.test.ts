@@ -10,7 +10,7 @@ test.each([
   ['value-wrong-at-times', ['value']],
   ['row-lost-at-times', ['row-count', 'value']],
   ['tag-wrong-at-times', ['tag']],
-])('one wrong answer in fifty is a finding: %s', async (mutant, kinds) => {
+])('detects one wrong result in fifty: %s', async (mutant, kinds) => {
   const opened = await openBoth(`lab:mutant=${mutant}`)
   onTestFinished(() => opened.close())
   const { events } = await campaignOn(opened, {
@@ -23,7 +23,7 @@ test.each([
   expect(kinds).toContain(found?.mismatch.mismatch)
 })
 
-test('one stale answer in fifty is a finding of the small questions', async () => {
+test('the smoke checks detect one stale result in fifty', async () => {
   const opened = await openBoth('lab:mutant=stale-at-times')
   onTestFinished(() => opened.close())
   const { events } = await campaignOn(opened, {

@@ -13,11 +13,14 @@ import { onPostgres, type Server, subjectByUrl } from './server-by-url.js'
 
 const programs = new Map(transactions.programs?.map((one) => [one.name, one]))
 
-/** Which transactions meet is chance, and so is the level that PostgreSQL is asked for. */
+/** Several cases may be needed, because transaction overlap and PostgreSQL's isolation level are random. */
 const CASES_MAX = 30
 const HEALTHY_CASES = 3
 
-/** The kinds of mismatch that cases show, until one shows `wanted`. Without it, those of a few cases. */
+/**
+ * Runs cases until one reports `wanted`, and returns all mismatch kinds seen. Without `wanted`,
+ * runs HEALTHY_CASES cases.
+ */
 async function kindsUntil(sides: Sides, wanted?: MismatchKind): Promise<readonly MismatchKind[]> {
   const settings = { ...INVESTIGATION.settings, programs }
   const kinds = new Set<MismatchKind>()
@@ -30,7 +33,7 @@ async function kindsUntil(sides: Sides, wanted?: MismatchKind): Promise<readonly
   return [...kinds]
 }
 
-describe('transactions on the lab show', () => {
+describe('transactions on the lab detect', () => {
   let sides: MutantSides
   beforeAll(async () => {
     sides = await MutantSides.open({ nodes: 1 })
@@ -71,7 +74,7 @@ onPostgres('transactions on PostgreSQL show', (start) => {
     expect(await on('serializable-as-repeatable-read', 'state')).toEqual(['state'])
   })
 
-  // A case in which no update is lost may still show a non-repeatable read, which is as true.
+  // A case without a lost update may still correctly report a non-repeatable read.
   test('repeatable-read-as-read-committed as lost-commit', async () => {
     const kinds = await on('repeatable-read-as-read-committed', 'lost-commit')
     expect(kinds.filter((kind) => kind !== 'state')).toEqual(['lost-commit'])

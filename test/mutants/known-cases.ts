@@ -17,13 +17,19 @@ const SEED = 1n
 const { oracles } = INVESTIGATION
 const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }
 
-/** Cases of a campaign on the lab whose mutants change. The reference answers each of them once. */
+/**
+ * Runs individual campaign cases on the lab while switching its mutants. Caches the reference's
+ * results for each case.
+ */
 export class KnownCases {
   private readonly answered = new Map<string, Promise<{ plan: Plan; reference: History }>>()
 
   constructor(private readonly mutants: MutantSides) {}
 
-  /** What the oracles find in the beginning of a case on the lab with this mutant, or without any. */
+  /**
+   * Runs the first `place.steps` steps of a case, with or without a mutant, and returns the first
+   * mismatch.
+   */
   async mismatchIn(place: Place, mutant?: MutantName): Promise<Mismatch | undefined> {
     const sides = await this.mutants.with(mutant)
     const key = `${place.workload} ${place.index} ${place.steps}`

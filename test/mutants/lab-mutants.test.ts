@@ -7,10 +7,10 @@ import { expectShown } from './found.js'
 import { KnownCases } from './known-cases.js'
 import { PLACES } from './places.js'
 
-/** One of each workload. */
+/** One case for each workload. */
 const CLEAN_CASES = 8
 
-/** Their mutants have tests of their own. */
+/** Mutant areas that other test files cover. */
 const OWN_TESTS: ReadonlySet<string> = new Set([
   'values',
   'session',
@@ -23,7 +23,7 @@ const OWN_TESTS: ReadonlySet<string> = new Set([
 ])
 const OTHERS = MUTANTS.filter(({ area }) => !OWN_TESTS.has(area))
 
-describe('the workloads as shipped', () => {
+describe('the built-in workloads', () => {
   let sides: MutantSides
   let cases: KnownCases
   beforeAll(async () => {
@@ -36,7 +36,7 @@ describe('the workloads as shipped', () => {
     await expectShown(name, { cases, sides })
   })
 
-  test('find nothing in the same cases where there is no mutant', async () => {
+  test('find nothing in the same cases without a mutant', async () => {
     const places = new Map(OTHERS.map(({ name }) => [JSON.stringify(PLACES.get(name)), name]))
     for (const name of places.values()) {
       const place = PLACES.get(name)

@@ -1,12 +1,15 @@
-/** A generated case that shows a mutant: a campaign of seed 1 has it. */
+/** Identifies the case that detects a mutant in a campaign with seed 1. */
 export interface Place {
   readonly workload: string
   readonly index: number
-  /** So many steps of the case are enough; all where nothing is said. */
+  /** How many steps of the case to run. Defaults to all. */
   readonly steps?: number
 }
 
-/** By the mutant's name. The tests hold that each case still shows its mutant, and find another where it does not. */
+/**
+ * The detecting case for each mutant. If a case no longer detects its mutant, the tests search for
+ * another.
+ */
 export const PLACES: ReadonlyMap<string, Place> = new Map<string, Place>([
   ['blob-as-raw-text', { workload: 'types', index: 0 }],
   ['microseconds-dropped', { workload: 'types', index: 0 }],

@@ -24,7 +24,7 @@ async function verdictsOn(plans: readonly Plan[], mutant?: MutantName) {
   return [...kinds]
 }
 
-test('every small question agrees on a healthy lab, and none is inconclusive', async () => {
+test('every smoke check passes on a healthy lab, and none is inconclusive', async () => {
   expect(await verdictsOn(QUESTIONS)).toEqual(['agree'])
 })
 
@@ -61,7 +61,7 @@ test.each<[MutantName, string]>([
   ['aborted-commit-keeps', '(i) VALUES (2)'],
   ['aborted-commit-says-commit', '(i) VALUES (2)'],
   ['stale-plan-after-ddl', 'ADD COLUMN d DATE'],
-])('a small question shows %s', async (mutant, text) => {
+])('a smoke check detects %s', async (mutant, text) => {
   const asked = QUESTIONS.filter((plan) => statementsOf(plan).some(({ sql }) => sql.includes(text)))
   expect(await verdictsOn(asked, mutant)).toContain('mismatch')
 })

@@ -67,19 +67,19 @@ test('a lost commit of concurrent clients is reported with a short script with t
   expect(causes[1]?.case.plan.steps.length).toBeLessThan(10)
 })
 
-test('it stays a finding of its own where the replay agrees', async () => {
+test('a lost commit stays a finding if the replay finds no mismatch', async () => {
   expect((await lookedInto(lost, undefined)).kinds).toEqual(['lost-commit'])
 })
 
-test('it stays a finding where the difference of the replay is accepted', async () => {
+test("a lost commit stays a finding if the replay's mismatch is a known difference", async () => {
   const known = new KnownDifferences([
     accepted('kind=outcome skeleton=any shows="done where error transaction was right"'),
   ])
   expect((await lookedInto(lost, MUTANT, known)).kinds).toEqual(['lost-commit'])
 })
 
-test('it stays a finding where a baseline has the difference of the replay and loses no commit', async () => {
-  // A reduced script has the table t, and the clients have another.
+test("a lost commit stays a finding if the baseline has the replay's mismatch but loses no commit", async () => {
+  // Only the reduced script uses the table t. The concurrent clients use a different table.
   const subject = lyingTarget(two.honest, (sql, outcome) =>
     outcome.kind === 'error' && /\bt\b/.test(sql) ? { kind: 'done', affected: 1 } : undefined,
   )
@@ -89,14 +89,14 @@ test('it stays a finding where a baseline has the difference of the replay and l
   expect(kinds).toEqual(['lost-commit', 'outcome'])
 })
 
-test('no replay adds a finding where the lost commit is accepted', async () => {
+test('the replay adds no finding if the lost commit is a known difference', async () => {
   const known = new KnownDifferences([
     accepted('kind=lost-commit skeleton=any shows="lost-commit"'),
   ])
   expect((await lookedInto(lost, MUTANT, known)).findings).toEqual([])
 })
 
-test('a race does not explain what was lost at a kill', async () => {
+test('does not attribute a commit lost in a kill to a race', async () => {
   const found = mismatchOf(lost)
   assert(found !== undefined, 'the run has a mismatch')
   const sides = await mutants.with(MUTANT)
@@ -106,7 +106,7 @@ test('a race does not explain what was lost at a kill', async () => {
   expect(await replayInterleaved({ ...found, trial: killed }, place)).toBeUndefined()
 })
 
-test('known check sees an accepted lost commit again, whatever statements its excerpt had', async () => {
+test('known check reproduces a known lost commit, regardless of the statements in its excerpt', async () => {
   const one = accepted('oracle=isolation kind=lost-commit skeleton="" types="" shows="lost-commit"')
   const plan = lost.evidence.concurrent?.plan
   assert(plan !== undefined, 'the run has clients')

@@ -9,7 +9,7 @@ import type { Sides } from '../../src/trial/trial.js'
 import { tryPlan } from '../../src/trial/trial.js'
 import { failover } from '../../workloads/failover/failover.js'
 
-/** Many small writes while this happens to the nodes. */
+/** Returns a failover plan that sends many small writes while this fault is injected. */
 function burstWith(fault: string, sides: Sides): Plan {
   for (let seed = 0n; ; seed += 1n) {
     const plan = planOf(failover, { ...contextOf(sides), faults: [fault] }, seed)
@@ -17,13 +17,14 @@ function burstWith(fault: string, sides: Sides): Plan {
   }
 }
 
-// Those that all nodes show alike, which takes least time. `npm run bench -- bench/mutants.ts` finds the others.
+// Only mutants that affect all nodes equally, which are fastest to detect. `npm run bench --
+// bench/mutants.ts` covers the others.
 test.each<readonly [MutantName | undefined, fault: string, found: readonly string[]]>([
   ['writes-lost-with-leader', 'kill-leader', ['lost-commit']],
   ['last-writes-repeated', 'kill-follower', ['double-commit']],
   ['log-end-lost', 'kill-all', ['lost-commit']],
   [undefined, 'kill-all', []],
-])('with %s, %s shows what is wrong', async (mutant, fault, found) => {
+])('mutant %s with fault %s gives the expected mismatches', async (mutant, fault, found) => {
   const opened = await openBoth(mutant === undefined ? 'lab' : `lab:mutant=${mutant}`)
   onTestFinished(() => opened.close())
   const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }

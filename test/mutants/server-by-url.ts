@@ -3,14 +3,14 @@ import { parseTargetSpec, type TargetSpec } from '../../src/config/target-spec.j
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import { startPostgresCluster } from '../../src/targets/postgres-server/cluster.js'
 
-/** A healthy server that knows nothing of mutants. */
+/** A healthy server with no built-in mutants. */
 export interface Server {
   /** Without the scheme. */
   readonly url: string
   readonly stop: () => Promise<void>
 }
 
-/** As with `--subject URL --profile NAME --mutant NAME`. */
+/** Builds the target that `--subject URL --profile NAME --mutant NAME` would give. */
 export function subjectByUrl(
   { url }: Server,
   more: { readonly profile: string; readonly mutant: string | undefined },
@@ -19,7 +19,7 @@ export function subjectByUrl(
   return { ...spec, ...more } as TargetSpec
 }
 
-/** Describes tests that start a PostgreSQL. Where none is installed they are skipped, and it is said. */
+/** Defines tests that start PostgreSQL. If it is not installed, skips them and prints the reason. */
 export function onPostgres(name: string, tests: (start: () => Promise<Server>) => void): void {
   const found = findPostgres({ path: process.env.PATH })
   if (found.kind === 'none') {

@@ -21,7 +21,7 @@ async function mismatchIn(mutant: MutantName | undefined) {
   return mismatchOf(await tryPlan(burst(), await sides.with(mutant), oracles, settings))
 }
 
-// How long others wait depends on the machine, so test/unit/oracles/no-stall.test.ts has the faults of that kind.
+// Stalls depend on machine speed, so test/unit/oracles/no-stall.test.ts covers those bugs instead.
 test.each([
   ['place-leaks', sessionIsolation],
   ['place-survives', sessionIsolation],
@@ -30,7 +30,7 @@ test.each([
   ['detach-lost', catalogConvergence],
   ['session-stays', leaks],
   [undefined, undefined],
-] as const)('a storm shows %s', async (mutant, oracle) => {
+] as const)('a storm detects %s', async (mutant, oracle) => {
   const found = await shownBy(() => mismatchIn(mutant), mutant !== undefined)
   expect(found?.oracle.name).toBe(oracle?.name)
 })

@@ -1,8 +1,8 @@
 const RUNS_MAX = 30
 
 /**
- * What a run of concurrent clients shows. Which of them meet is chance: some faults show in one run of three. So a fault gets as
- * many runs as make a miss unlikely. An endpoint without one gets a single run, which must show nothing.
+ * Repeats a concurrent run until it finds something, because some bugs reproduce in only one run of
+ * three. If `hasFault` is false, runs only once.
  */
 export async function shownBy<T>(run: () => Promise<T | undefined>, hasFault = true) {
   let shown = await run()

@@ -11,7 +11,10 @@ import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import { PLACES } from './places.js'
 
-/** Mutants of writes that the model finds without a reference, in the cases that show them beside one. */
+/**
+ * Write mutants that the table model detects without a reference, in the same cases that detect
+ * them with one.
+ */
 const FOUND: readonly MutantName[] = [
   ...(['default-as-null', 'replace-keeps-old-row', 'merge-deletes-nothing'] as const),
   ...(['conflict-changes-nothing', 'merge-branches-reversed', 'merge-inserts-nothing'] as const),
@@ -39,7 +42,7 @@ test.each(FOUND)('the model alone finds %s', async (name) => {
   expect(await mismatchIn(PLACES.get(name)?.index ?? 0, name)).toBeDefined()
 })
 
-test('it finds nothing in the same cases where there is no mutant', async () => {
+test('the model finds nothing in the same cases without a mutant', async () => {
   for (const index of new Set(FOUND.map((name) => PLACES.get(name)?.index ?? 0)))
     expect(await mismatchIn(index, undefined), `case ${index}`).toBeUndefined()
 })

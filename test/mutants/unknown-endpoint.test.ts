@@ -9,7 +9,7 @@ import type { Plan } from '../../src/model/plan.js'
 import { statement } from '../../src/model/statement.js'
 import { execute, type TrialSettings } from '../../src/trial/trial.js'
 
-/** A value of every type that clients parse, one column to a statement, and then errors of several classes. */
+/** One value of each type that clients parse. Each is selected in its own statement. */
 const VALUES = [
   '42::INTEGER',
   '2.5::DOUBLE',
@@ -70,7 +70,7 @@ async function verdictOf(mutant?: MutantName) {
 }
 
 describe('an endpoint without a profile is compared as its clients read it', () => {
-  test('the healthy one agrees, and what only a profile could tell is said', async () => {
+  test('a healthy server passes, and checks that need a profile are listed as skipped', async () => {
     expect(opened.sides.profile.types.size).toBe(0)
     const verdict = await verdictOf()
     expect(verdict).toMatchObject({ kind: 'agree' })

@@ -15,14 +15,15 @@ import { types } from '../../workloads/types/types.js'
 
 const VALUE_MUTANTS = MUTANTS.filter(({ area }) => area === 'values')
 
-/** The first case of a campaign with seed 1, which is of the workload types. */
+/** The first case of a campaign with seed 1, which belongs to the `types` workload. */
 const PLAN = planOf(types, { supports: () => true, maxSteps: 80 }, caseSeed(1n, types.name, 0))
 
 const PART_STEPS = 5
 
 /**
- * The case in parts: its queries do not depend on one another. Those with all types come first, as text and then in the
- * binary format, because they show most mutants; the first one that does spares the others.
+ * The case's independent queries, split into small plans so that a test can stop at the first
+ * mismatch. Queries over all types detect the most mutants, so they come first: in text format,
+ * then in binary.
  */
 const PARTS = partsOf(PLAN)
 
@@ -81,12 +82,12 @@ async function isShown(mutant: MutantName): Promise<boolean> {
   return false
 }
 
-describe('the first case of a campaign shows every mutant of values', () => {
+describe('the first case of a campaign detects every value mutant', () => {
   test.each(VALUE_MUTANTS)('$name: $summary', async ({ name }) => {
     expect(await isShown(name)).toBe(true)
   })
 
-  test('and nothing where there is none', async () => {
+  test('finds nothing without a mutant', async () => {
     await lab.mutate(NO_MUTATIONS)
     for (const plan of PARTS) expect(await verdictOf(plan)).toMatchObject({ kind: 'agree' })
   })

@@ -6,7 +6,7 @@ import { differential } from '../../oracles/differential/differential.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { foundByWriters, runWriters, type WritersRun } from './writers-run.js'
 
-/** Two commits of each writer, three where the third of a session is lost. */
+/** Total commits: two for each writer, or three if the mutant loses a session's third commit. */
 const [FEW, MORE] = [6, 9]
 const REQUEST = { seed: 1n, writers: 3, oracles: [commitOrder, commitProtocol] }
 const TIMEOUT_MS = 600_000
@@ -26,7 +26,7 @@ function acknowledged({ counts }: WritersRun): number {
 }
 
 test(
-  'writers on the lab as it should be: nothing, and they did race',
+  'writers race on a healthy lab without a finding',
   async () => {
     const ran = await run(undefined)
     expect([ran.found, ran.inconclusive, acknowledged(ran)]).toEqual([[], [], FEW])
@@ -35,7 +35,7 @@ test(
   TIMEOUT_MS,
 )
 
-test('writers end their transactions on a server that reports none', {
+test('writers end their transactions on a server that always reports the idle status', {
   timeout: TIMEOUT_MS,
 }, async () => {
   const idle = await sides.with('status-always-idle')
@@ -49,7 +49,7 @@ test('writers end their transactions on a server that reports none', {
   expect([...ran.counts.keys()].some((what) => what.startsWith('lost-race'))).toBe(true)
 })
 
-describe('what a mutant is found as', () => {
+describe('the oracle and mismatch kind for each mutant', () => {
   test.each([
     ['commit-lost', 'commit-order: lost-commit', MORE],
     ['snapshot-key-not-held', 'commit-order: double-commit', FEW],
@@ -69,7 +69,7 @@ describe('what a mutant is found as', () => {
 })
 
 test(
-  'closes-at-commit: no finding; what became of the commits is read',
+  'closes-at-commit: reports no finding, and resolves the unknown commits',
   async () => {
     const ran = await run('closes-at-commit')
     expect(ran.found).toEqual([])

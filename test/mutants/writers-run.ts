@@ -12,35 +12,37 @@ import { shownBy } from './shown-by.js'
 const STATEMENT_TIMEOUT_MS = 60_000
 const STEPS_MAX = 80
 
-/** How a run of writers is to be. */
 export interface WritersRequest {
   readonly seed: bigint
   readonly writers: number
   readonly commits: number
-  /** Aborted, the run ends in its midst, and Interrupted is thrown. */
+  /** Aborting stops the run, which then throws Interrupted. */
   readonly signal?: AbortSignal
-  /** Default: all that there are. */
+  /** Defaults to all oracles. */
   readonly oracles?: readonly Oracle[]
 }
 
-/** What an oracle found in a run. */
+/** A mismatch and the oracle that reported it. */
 export interface FoundBy extends Pick<Mismatch, 'summary'> {
   readonly oracle: string
   readonly kind: Mismatch['mismatch']
 }
 
-/** What a run of writers came to. */
+/** The result of `runWriters`. */
 export interface WritersRun {
-  /** In the order of the oracles, as a campaign has it: the first one is what a finding is called. */
+  /** In oracle order, as in a campaign, where the first mismatch names the finding. */
   readonly found: readonly FoundBy[]
-  /** Why an oracle could not say anything. */
+  /** The reasons for inconclusive verdicts. */
   readonly inconclusive: readonly string[]
   /** Counted as in a report: `commits acknowledged`, `client-ended ...`. */
   readonly counts: ReadonlyMap<string, number>
   readonly seconds: number
 }
 
-/** One case of `ducklake-writers` as a campaign runs it, judged by every oracle that has a say there, without confirmation. */
+/**
+ * Runs one `ducklake-writers` case the way a campaign does, with every applicable oracle but
+ * without confirmation.
+ */
 export async function runWriters(sides: Sides, request: WritersRequest): Promise<WritersRun> {
   const { seed, writers, commits, signal, oracles: asked = ORACLES } = request
   const supports = createCapabilityChecker(sides.profile)
@@ -58,7 +60,7 @@ export async function runWriters(sides: Sides, request: WritersRequest): Promise
   return { ...cameTo(trial), seconds: Number(clock.nowNs() - startedNs) / 1e9 }
 }
 
-/** What the first run of writers that finds anything has found, like `commit-order: lost-commit`. */
+/** Repeats the run until it finds something, and returns labels such as `commit-order: lost-commit`. */
 export function foundByWriters(sides: Sides, request: WritersRequest) {
   return shownBy(async () => {
     const { found } = await runWriters(sides, request)

@@ -6,7 +6,7 @@ import type { Form } from './functions/forms.js'
 import { AGGREGATING } from './functions/notes.js'
 import { CONSTANTS, QUERY_TYPES } from './functions/types.js'
 
-/** How far an aggregate is determined by the rows, whatever their order. */
+/** How deterministic an aggregate is when the row order is unspecified. */
 type Determinism = 'exact' | 'by-order' | 'sum-of-floats' | 'ratio-of-floats' | 'estimate'
 
 const BY_ORDER =
@@ -15,13 +15,16 @@ const OF_FLOATS =
   /^(?:favg|fsum|kahan_sum|sumkahan|var_.*|variance|stddev.*|sem|covar_.*|product|entropy|geomean|geometric_mean|w.*avg|regr_(?:avg|s).*)$/
 const RATIOS = /^(?:corr|regr_(?:slope|intercept|r2)|skewness|kurtosis.*)$/
 const ESTIMATES = /^(?:approx_.*|reservoir_quantile|mode)$/
-/** Macros over string_agg: they follow the order of the rows, and take no ORDER BY. */
+/** Macros built on string_agg. They depend on row order but do not accept ORDER BY. */
 const UNSORTED = /^json_group_.*$/
 
-/** Rounding errors of sums are far below this: the values that they add are below 100. */
+/** The summed values are below 100, so rounding errors stay far below this tolerance. */
 const TOLERANCE: CellRule = { absolute: 0.000_001 }
 
-/** A list in a window has up to this many elements for each row. */
+/**
+ * list() is only drawn if no table has more rows than this, because a window builds one such list
+ * for every row.
+ */
 const LIST_ROWS_MAX = 20
 
 function determinismOf({ name, holes }: Form): Determinism {
@@ -37,11 +40,11 @@ export interface Aggregate {
   readonly sql: string
   readonly type: string | undefined
   readonly hasEdges: boolean
-  /** How its values are compared if not exactly. */
+  /** The comparison rule, if the values cannot be compared exactly. */
   readonly rule?: CellRule | undefined
 }
 
-/** Draws an aggregate over the rows of a relation. With `isExact`, only one that has one right value. */
+/** Draws an aggregate over a relation. With `isExact`, draws only deterministic aggregates. */
 export function drawAggregate(draft: Draft, from: Relation, isExact: boolean): Aggregate {
   const { world, dice } = draft
   const scope = scopeIn(world, from.columns)
@@ -98,7 +101,7 @@ export function drawFilter(draft: Draft, columns: readonly Named[]): string {
   return draft.dice.chance(1, 6) ? ` FILTER (WHERE ${drawPredicate(draft, columns, 0)})` : ''
 }
 
-/** Macros over aggregates take no FILTER and no OVER. */
+/** Whether the call accepts FILTER and OVER. Macros that wrap an aggregate do not. */
 function isPlainCall({ name }: Form): boolean {
   return !AGGREGATING.test(name)
 }
@@ -109,7 +112,10 @@ function ruleOf(determinism: Determinism): CellRule | undefined {
   return determinism === 'by-order' ? 'any' : 'presence'
 }
 
-/** No aggregate can be inside of TRY, so one that fails for limits of types gets only columns without them. */
+/**
+ * Draws a call's arguments, or returns undefined if none fit. TRY cannot wrap an aggregate, so one
+ * that fails on boundary values only gets columns without them.
+ */
 export function callOf(draft: Draft, form: Form, scope: Scope): string | undefined {
   const { dice } = draft
   const { texts, holes, fails } = form
@@ -137,7 +143,10 @@ export function callOf(draft: Draft, form: Form, scope: Scope): string | undefin
   return sql
 }
 
-/** Whether a window may call it: its value does not depend on the order of rows or of additions. */
+/**
+ * Whether an aggregate is safe as a window function: its result depends on neither row order nor
+ * floating-point summation order.
+ */
 export function isExactForm(form: Form): boolean {
   return isPlainCall(form) && determinismOf(form) === 'exact'
 }

@@ -4,7 +4,7 @@ import { isExact } from './functions/types.js'
 import type { Construct } from './swarm.js'
 import type { Column, World } from './world.js'
 
-/** The position in a statement at which a query is generated. */
+/** The context in which a query or subquery is generated. */
 export interface Draft {
   readonly world: World
   readonly dice: Dice
@@ -38,7 +38,7 @@ export function canNest({ used }: Draft, depth: number): boolean {
   return depth > 0 && used.aliases < ALIASES_MAX
 }
 
-/** Decides whether to use a construct: one time in `odds`, if the case enables it. */
+/** Decides whether to use a construct. If the case enables it, the probability is 1 / `odds`. */
 export function uses({ world, dice }: Draft, construct: Construct, odds = 1): boolean {
   return world.swarm.constructs.has(construct) && dice.chance(1, odds)
 }
@@ -53,22 +53,22 @@ export function scopeIn({ swarm }: World, columns: readonly Named[]): Scope {
 
 export interface Relation {
   readonly sql: string
-  /** Their `sql` has the alias: `a.i`. */
+  /** Each column's `sql` is qualified with the alias, such as `a.i`. */
   readonly columns: readonly Named[]
-  /** Columns that no two rows share, so that ORDER BY them is a total order. */
+  /** Columns that form a unique key, so that sorting by them gives a total order. */
   readonly keys: readonly string[] | undefined
-  /** An upper estimate. */
+  /** An estimated upper bound on the row count. */
   readonly rows: number
 }
 
-/** A query whose result is determined as a multiset, so that it can be nested anywhere. */
+/** A query that returns a deterministic multiset of rows, so that it can be nested anywhere. */
 export interface Block {
   readonly sql: string
-  /** Their `sql` is the name that the SELECT gives them. */
+  /** Each column's `sql` is its output name. */
   readonly columns: readonly Column[]
   readonly keys: readonly string[] | undefined
   readonly rows: number
-  /** It ends with an ORDER BY under which only identical rows tie. */
+  /** Whether the query ends with an ORDER BY under which only identical rows tie. */
   readonly isSorted?: boolean
 }
 

@@ -9,11 +9,11 @@ import {
 import { UNORDERED, UNSAFE_IN_TRY } from './functions/notes.js'
 import { CONSTANTS, literalOf, QUERY_TYPES, type QueryType } from './functions/types.js'
 
-/** Something that an expression can name: a column, or a parameter of a macro. */
+/** A typed operand, such as a column or a macro parameter. */
 export interface Named {
   readonly sql: string
   readonly type: string
-  /** Whether it may hold limits of its type, at which some functions fail. */
+  /** Whether it may hold boundary values, on which some functions fail. */
   readonly hasEdges: boolean
   /** It contains an aggregate or a window function, which TRY does not accept. */
   readonly rejectsTry?: boolean
@@ -58,7 +58,10 @@ export function drawCallOn(column: Named, scope: Scope, dice: Dice): Expression 
   return canGuard(call, scope) ? call : column
 }
 
-/** DuckDB 1.5.6 cannot execute every TRY of a constant. */
+/**
+ * Whether the expression needs no TRY or can be wrapped in one. TRY rejects aggregates, and DuckDB
+ * 1.5.6 fails on TRY of some constants.
+ */
 function canGuard({ isRisky, isConstant }: Expression, { rejectsTry }: Scope): boolean {
   return !isRisky || !(isConstant || rejectsTry)
 }
@@ -102,12 +105,12 @@ function leaf(type: string, scope: Scope, dice: Dice): Expression {
   return named && !dice.chance(1, 8) ? dice.pick(named) : literal(type, dice)
 }
 
-/** A column of this type, or a constant, always the same. */
+/** Returns the first column of this type, or else a fixed constant. Uses no randomness. */
 function plain(type: string, scope: Scope): string {
   return scope.byType.get(type)?.[0]?.sql ?? LITERALS.get(type)?.usual[0]?.sql ?? 'NULL'
 }
 
-/** A constant: in one of eight cases a limit of its type, and rarely NULL. */
+/** Draws a constant. One in eight is a boundary value, and one in 32 is NULL. */
 export function literal(type: string, dice: Dice): Expression {
   const known = LITERALS.get(type)
   if (!known) return { sql: 'NULL', type, hasEdges: false, isConstant: true }
@@ -132,19 +135,19 @@ const LITERALS: ReadonlyMap<string, Literals> = new Map(
   }),
 )
 
-/** DuckDB takes these for values of the type without a cast. */
+/** Formats a literal, and omits the cast if DuckDB infers the right type without it. */
 function asWritten(type: QueryType, value: string): string {
   const isPlain =
     type.key === 'i32' ? /^\d+$/.test(value) : type.key === 'bool' || type.key === 'text'
   return isPlain ? value : literalOf(type, value)
 }
 
-/** The expression as it can stand anywhere: one that may fail for some rows gives NULL for them. */
+/** Returns the expression's SQL, wrapped in TRY if it may fail, so that failing rows give NULL. */
 export function safely({ sql, isRisky }: Expression): string {
   return isRisky ? `TRY(${sql})` : sql
 }
 
-/** Like `safely`, but keeps the type. */
+/** Like `wrapInTry`, but keeps the type information. */
 export function guard(expression: Expression): Named {
   return { sql: safely(expression), type: expression.type, hasEdges: expression.hasEdges }
 }
@@ -153,7 +156,10 @@ export function drawCondition(scope: Scope, depth: number, dice: Dice): string {
   return safely(drawExpression('bool', scope, depth, dice))
 }
 
-/** An item of a select list, which may call any function, and how far its value is determined. */
+/**
+ * A select-list item that may call any function. `looseness` is set if its value cannot be compared
+ * exactly.
+ */
 export interface Item {
   readonly sql: string
   readonly type: string | undefined
@@ -161,7 +167,10 @@ export interface Item {
   readonly looseness: Looseness | undefined
 }
 
-/** Each function as often as every other. DuckDB 1.5.6 cannot execute every TRY of a constant. */
+/**
+ * Draws a select-list item, picking uniformly among functions. Retries if the call is a constant
+ * that may fail, because DuckDB 1.5.6 fails on TRY of some constants.
+ */
 export function drawItem(scope: Scope, depth: number, dice: Dice): Item {
   const { scalars, collations, syntax } = scope.vocabulary
   const forms = dice.pick(

@@ -9,7 +9,7 @@ interface Grouping {
   /** The columns to select: the keys first, and then the aggregates. */
   readonly items: readonly Aggregate[]
   readonly clause: string
-  /** The positions of items that no two groups share. */
+  /** The positions of the items that form a unique key of the groups. */
   readonly keys: readonly number[] | undefined
   readonly rows: number
 }
@@ -56,7 +56,10 @@ export function drawGrouping(draft: Draft, from: Relation, options: GroupingOpti
   return { items, clause, keys: undefined, rows: from.rows * 2 * by.length + 1 }
 }
 
-/** Draws keys whose equal values are identical, so that it does not matter which one a group shows. */
+/**
+ * Draws grouping keys whose equal values are identical, so that it does not matter which value
+ * represents a group.
+ */
 function drawKeys(draft: Draft, from: Relation): readonly Named[] {
   const { dice } = draft
   // Thousands of groups take long, and their rows are not returned anyway.
@@ -64,7 +67,8 @@ function drawKeys(draft: Draft, from: Relation): readonly Named[] {
   const columns = from.columns.filter((column) => isExact(column) && !isKey(column))
   return drawSome(columns, dice.pick([1, 1, 2, 2, 3]), dice).map((column) => {
     const key = dice.chance(1, 2) ? drawOperand(draft, [column]) : column
-    // A constant would be a position. DuckDB 1.5.6 fails with an internal error on unused TRY keys.
+    // GROUP BY would read a constant as a column position. DuckDB 1.5.6 fails with an internal
+    // error on unused TRY keys.
     return isExact(key) && key.sql.includes(column.sql) && !key.sql.startsWith('TRY(')
       ? key
       : column

@@ -52,14 +52,17 @@ const ACTS: readonly (readonly [wide: number, dense: number, act: Act])[] = [
 const WIDE_ACTS = ACTS.flatMap(([weight, , act]) => Array<Act>(weight).fill(act))
 const DENSE_ACTS = ACTS.flatMap(([, weight, act]) => Array<Act>(weight).fill(act))
 
-/** What later statements need, so that it is kept however little it is wanted, unless it is not wanted at all. */
+/** Actions that later statements depend on. Guidance only rejects them if their weight is 0. */
 const CHANGES: ReadonlySet<Act> = new Set([changeRows, define])
-/** A plan ends when this many statements in a row were not wanted enough. */
+/** A plan ends early after guidance rejects this many statements in a row. */
 const UNWANTED_MAX = 200
-/** Into how many steps the range from 0 to 1 is divided for the dice. */
+/** The resolution at which a probability is converted to an integer for `dice.chance`. */
 const PRECISION = 1000
 
-/** Adds what `draw` gives, and draws again in place of some statements that are wanted less than others. */
+/**
+ * Adds one action by rejection sampling: `wanted` gives the probability of keeping its SQL. Returns
+ * false if every attempt was rejected.
+ */
 function actAsWanted(
   world: World,
   dice: Dice,
@@ -91,7 +94,7 @@ export const queries = defineWorkload({
   requires: ['duckdb-types'],
   features: featuresOf('queries'),
   functions: functionNames,
-  // One seed makes the whole plan: drawing each part from fast-check takes many times longer.
+  // Generate the whole plan from one seed, because drawing each part from fast-check is many times slower.
   plan: (context) =>
     fc.integer({ min: 0, max: 0x7fff_ffff }).map((salt) => {
       const dice = diceOf(salt)

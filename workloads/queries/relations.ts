@@ -96,7 +96,10 @@ export function aliased(
 
 const known = new WeakMap<readonly Column[], Map<string, readonly Named[]>>()
 
-/** The columns as `alias.name`. A plan reads each table dozens of times, mostly by the same alias. */
+/**
+ * Returns the columns as `alias.name`. Cached, because a plan reads each table dozens of times,
+ * mostly under the same alias.
+ */
 function qualified(columns: readonly Column[], alias: string): readonly Named[] {
   const byAlias = known.get(columns) ?? new Map<string, readonly Named[]>()
   known.set(columns, byAlias)

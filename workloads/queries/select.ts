@@ -17,7 +17,10 @@ import { canUseSubquery, drawScalarSubquery, drawSubqueryTest } from './subqueri
 import { drawSome } from './swarm.js'
 import { drawTiedWindow, drawWindow, type WindowCall } from './window-calls.js'
 
-/** A SELECT under construction. `sql` has the clauses after FROM, and `columns` what later clauses can use. */
+/**
+ * A SELECT under construction. `sql` holds everything after the FROM keyword, and `columns` the
+ * operands available to later clauses.
+ */
 interface Select extends Relation {
   readonly items: readonly Named[]
 }
@@ -110,7 +113,7 @@ function addWindows(draft: Draft, select: Select, windows: readonly WindowCall[]
   return { ...select, sql: `${sql} QUALIFY ${condition}`, items: isHidden ? select.items : items }
 }
 
-/** Adds DISTINCT, ORDER BY and LIMIT, if the result stays determined. */
+/** Builds the SELECT, adding DISTINCT, ORDER BY and LIMIT only if the result stays deterministic. */
 function finish(draft: Draft, select: Select): Block {
   const { dice } = draft
   const { items, rows } = select

@@ -32,11 +32,14 @@ interface Window {
   readonly columns: readonly Named[]
   readonly partition: readonly Named[]
   readonly order: readonly Named[]
-  /** Whether rows are unique or interchangeable within the order, so that positions may matter. */
+  /**
+   * Whether the order has no ties, or only ties between interchangeable rows. If so,
+   * position-dependent functions and ROWS frames are safe.
+   */
   readonly isTotal: boolean
 }
 
-/** Draws a window function whose value is determined for each row. */
+/** Draws a window function that is deterministic for each row. */
 export function drawWindow(draft: Draft, { columns, keys }: Relation): WindowCall {
   const { dice } = draft
   const some = () => drawSome(columns.filter(isExact), dice.pick([0, 0, 1, 1, 2]), dice)
@@ -51,7 +54,7 @@ export function drawWindow(draft: Draft, { columns, keys }: Relation): WindowCal
   })
 }
 
-/** Draws a window with ties. The result is determined as a multiset if the query reads no other columns. */
+/** Draws a window with ties. The result is a deterministic multiset if the query reads no other columns. */
 export function drawTiedWindow(draft: Draft, columns: readonly Named[]): WindowCall {
   covers(draft, 'window-equal-ties')
   const split = draft.dice.below(columns.length + 1)

@@ -26,10 +26,10 @@ export type Column = Named
 export interface Table {
   readonly name: string
   columns: readonly Column[]
-  /** The names of columns that no two rows share; undefined if there are none. */
+  /** The names of the columns that form a unique key, or undefined if there is no key. */
   readonly keys: readonly string[] | undefined
   rows: number
-  /** What an UPDATE may set: not the key, and nothing that a constraint checks. Views have none. */
+  /** The columns that an UPDATE may set, which excludes keys and constrained columns. Empty for views. */
   readonly changeable: readonly string[]
 }
 
@@ -38,12 +38,12 @@ export interface World {
   readonly swarm: Swarm
   readonly hasTransactions: boolean
   readonly countStepsLeft: () => number
-  /** Uses temporary tables, which one session alone sees, for a login that may create nothing else. */
+  /** Whether the plan uses temporary tables in a single session, because the login cannot create schemas. */
   readonly isTemporary: boolean
   /** Tables with keys come first. */
   readonly tables: Table[]
   readonly views: Table[]
-  /** Macros as forms of calls, like those of functions. */
+  /** Macro signatures, in the same format as function overloads. */
   readonly macros: Form[]
   /** Queries with parameters, which are executed again after the tables have changed. */
   readonly prepared: PreparedQuery[]
@@ -75,7 +75,7 @@ export function newWorld({ supports, maxSteps }: WorkloadContext, swarm: Swarm):
   }
 }
 
-/** A copy without steps, to try what may be thrown away. */
+/** Copies the world without its steps, so that an action can be tried and then discarded or merged. */
 export function draftOf(world: World): World {
   const copies = (tables: readonly Table[]) => tables.map((table) => ({ ...table }))
   return {
@@ -102,12 +102,15 @@ export function change(world: World, sql: string): void {
   send(world.script, WRITER, statement(sql, { expect: 'ok' }))
 }
 
-/** Adds a change with random expressions, of which a few fail for some row. */
+/** Adds a write or DDL statement that is allowed to fail, because it contains random expressions. */
 export function tryChange(world: World, sql: string): void {
   send(world.script, WRITER, statement(sql))
 }
 
-/** A few queries fail for some row. Without `compare`, the judge works out which part of the answer is determined. */
+/**
+ * Adds a query on a random session. The query is allowed to fail. Without `compare`, the judge
+ * infers which parts of the result are deterministic.
+ */
 export function ask(world: World, dice: Dice, sql: string, compare?: Comparison): void {
   const session = dice.pick(world.script.sessions).name
   send(world.script, session, statement(sql, { compare }))
@@ -122,7 +125,7 @@ export function execute(
   send(world.script, session, statement(sql, { params: values(dice), delivery, compare }))
 }
 
-/** Gives the comparison in half of the cases, so that the judge has to work it out in the other half. */
+/** Omits the comparison half of the time, to exercise the judge's own inference. */
 export function sometimes(dice: Dice, compare: Comparison): Comparison | undefined {
   return dice.chance(1, 2) ? compare : undefined
 }

@@ -46,7 +46,10 @@ export const ERRORS: readonly Action[] = [
   },
 ]
 
-/** Sends a failing statement in an open transaction, ends the transaction, and reads what it left. */
+/**
+ * Defines an action that sends a failing statement in an open transaction, ends the transaction,
+ * and reads the table.
+ */
 function defineError(name: string, statements: readonly Statement[]): Action {
   const run = (turn: Turn): void => {
     const { world, session, dice } = turn

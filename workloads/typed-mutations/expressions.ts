@@ -15,7 +15,7 @@ import {
 
 export const eb = expressionBuilder<AnySchema, string>()
 
-/** The columns that an expression may read, by the names that it has to use. */
+/** The columns that an expression may read, with their names qualified as needed. */
 export type Scope = readonly Column[]
 
 export function qualify(relation: string, columns: Scope): Scope {

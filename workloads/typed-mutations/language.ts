@@ -10,15 +10,15 @@ import {
 interface Dialect {
   readonly isShared: boolean
   readonly types: readonly ScalarType[]
-  /** One of them, by the name that DuckDB prints. */
+  /** Looks up a type by the name that DuckDB prints. */
   readonly typeNamed: (name: string) => ScalarType
-  /** The SQL of a value, such as `'1.5'::FLOAT`, with the name that the endpoint has for the type. */
+  /** Rewrites the cast in a value such as `'1.5'::FLOAT` to use this dialect's type name. */
   readonly cast: (value: string) => string
   readonly inColumn: (type: string) => string
   readonly isSortable: (type: string) => boolean
-  /** Whether min() and max() take a type, and have one right answer. */
+  /** Whether min() and max() accept the type and are deterministic for it. */
   readonly hasExtremes: (type: string) => boolean
-  /** A table `r` with a BIGINT `i`, from the first number up to the one before `end`. */
+  /** Returns a table `r` whose BIGINT column `i` runs from `first` to `end - 1`. */
   readonly numbers: (first: number, end: number) => string
   /** Sorts by every column of a result with this number of columns. */
   readonly byAll: (columns: number) => string
@@ -65,18 +65,18 @@ const without = (type: string, value: string): Partial<ScalarType> => ({
   edges: columnType(type).edges.filter((edge) => edge !== value),
 })
 
-/** The values of types that have others in PostgreSQL, or of which DuckDB does not keep all. */
+/** Value overrides for types on which DuckDB and PostgreSQL disagree. */
 const VALUES_OF_BOTH: Readonly<Record<string, Partial<ScalarType>>> = {
-  // PostgreSQL's last day is earlier.
+  // This date is beyond PostgreSQL's range.
   DATE: without('DATE', '5881580-07-10'),
-  // DuckDB 1.5.6 sorts it as 0.0, and an UPDATE to 0.0 leaves it as it is.
+  // DuckDB 1.5.6 sorts -0.0 as 0.0, and an UPDATE to 0.0 leaves it unchanged.
   FLOAT: without('FLOAT', '-0.0'),
   DOUBLE: without('DOUBLE', '-0.0'),
-  // PostgreSQL writes several bytes in another way.
+  // PostgreSQL uses a different escape syntax for multiple bytes.
   BLOB: { edges: ['', 'abc', "quote'"], ordinary: (dice) => dice.pick(ONE_BYTE) },
 }
 
-/** The types of which both take the same texts. In PostgreSQL, FLOAT is DuckDB's DOUBLE. */
+/** Types for which both systems accept the same literals. In PostgreSQL, FLOAT means DuckDB's DOUBLE. */
 const SHARED_TYPES: readonly ScalarType[] = [
   ...['BOOLEAN', 'SMALLINT', 'INTEGER', 'BIGINT', 'FLOAT', 'DOUBLE'],
   ...['DECIMAL(4,1)', 'DECIMAL(9,4)', 'DECIMAL(18,2)', 'DECIMAL(38,0)', 'DECIMAL(38,10)'],
@@ -100,7 +100,7 @@ const SHARED: Dialect = {
   types: SHARED_TYPES,
   typeNamed: (name) => SHARED_TYPES.find((type) => type.name === name) ?? columnType(name),
   cast: (value) => value.replace(/(?<=::)\w+$/, inBoth),
-  // DuckDB sorts texts by their bytes, and PostgreSQL as the database was created.
+  // DuckDB sorts strings by their bytes, while PostgreSQL defaults to the database's collation.
   inColumn: (type) => (type === 'VARCHAR' ? 'VARCHAR COLLATE "C"' : inBoth(type)),
   isSortable: (type) => type !== 'JSON',
   hasExtremes: (type) => columnType(type).exact === true && !WITHOUT_EXTREMES.has(type),

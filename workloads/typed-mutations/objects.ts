@@ -14,7 +14,7 @@ type Line = string | readonly [sql: string, expect: ErrorClass]
 
 type Script = (n: number, language: Language) => readonly Line[]
 
-/** `n` is a number that no other name has. The key is counted in reports. */
+/** Fixed scripts, keyed by the feature name that reports count. `n` is a unique suffix for object names. */
 const SCRIPTS: Readonly<Record<string, Script>> = {
   sequence: (n, { byAll }) => [
     `CREATE SEQUENCE q${n} START 5 INCREMENT 3`,
@@ -29,7 +29,7 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
     `CREATE TABLE o${n} AS SELECT i, i % 3 AS g FROM ${numbers(0, 7)}`,
     `CREATE VIEW v${n} AS SELECT g, count(*) AS c FROM o${n} GROUP BY g`,
     `SELECT g, c FROM v${n} ${byAll(2)}`,
-    // PostgreSQL replaces a view only by one that has its columns.
+    // PostgreSQL's CREATE OR REPLACE VIEW must keep the existing columns.
     ...(isShared ? [`DROP VIEW v${n}`] : []),
     `CREATE ${isShared ? '' : 'OR REPLACE '}VIEW v${n} (x) AS SELECT max(i) FROM o${n}`,
     `INSERT INTO o${n} VALUES (50, 1)`,
@@ -52,7 +52,7 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
     `CREATE TABLE o${n} (k INTEGER, e e${n})`,
     `INSERT INTO o${n} VALUES (1, 'high'), (2, 'low'), (3, NULL)`,
     [`INSERT INTO o${n} VALUES (4, 'none')`, 'conversion'],
-    // DuckDB compares the value as a text, unless its type is named.
+    // DuckDB compares the value as a string unless it is cast to the enum.
     `UPDATE o${n} SET e = 'middle' WHERE e > 'middle'${isShared ? `::e${n}` : ''}`,
     `SELECT k, e FROM o${n} ${byAll(2)}`,
     `DROP TABLE o${n}`,

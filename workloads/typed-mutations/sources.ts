@@ -90,7 +90,10 @@ function drawValuesSource(turn: Turn, target: Column): Source {
 const MANY_ROWS = [300, 2047, 2049, 4100]
 const FIRST_BULK_KEY = 100
 
-/** A query for many rows with distinct keys. Undefined if a key has a type that it cannot count in. */
+/**
+ * Builds a query that generates many rows with distinct keys. Returns undefined if a key column is
+ * neither a small-domain integer nor a VARCHAR.
+ */
 export function selectManyRows(turn: Turn) {
   const { world, table, dice } = turn
   const columns = listStored(table)

@@ -49,7 +49,7 @@ const CLOSING_STEPS = 20
 /** More than a case needs, because a move that does not suit its table sends nothing. */
 const MOVE_COUNT = 70
 const SCRATCH_PERCENT = 40
-/** Of the narrow cases in a scratch database. */
+/** The percentage of narrow cases in a scratch database that are migrations. */
 const MIGRATION_PERCENT = 50
 
 export const typedMutations = defineWorkload({
@@ -91,7 +91,10 @@ interface Draft extends Outline {
   readonly migration: Outline | null
 }
 
-/** A plan that is only safe in a scratch database is built again if the subject cannot attach one. */
+/**
+ * Builds the plan and moves it into a scratch database if the draft asks for one. If that is not
+ * possible, rebuilds it without the steps that are only safe there.
+ */
 function placePlan(context: WorkloadContext, draft: Draft): Plan {
   if (!draft.isScratch) return buildPlan(context, draft)
   const plan = buildPlan(context, { ...draft, ...draft.migration })

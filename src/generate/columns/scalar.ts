@@ -18,7 +18,7 @@ export interface ScalarType {
   readonly parameter: 'typed' | 'text'
   /** Whether its values can be written without quotes, as numbers and booleans can. */
   readonly bare?: boolean
-  /** Whether equal values always have the same text, so that GROUP BY, min and max have one right answer. */
+  /** Whether equal values always have the same text, which makes GROUP BY, min and max deterministic. */
   readonly exact?: boolean
   /** Whether sum() is exact and cannot overflow within a few hundred rows. */
   readonly summable?: boolean
@@ -26,7 +26,7 @@ export interface ScalarType {
   readonly nested?: boolean
 }
 
-/** Draws a value: NULL in one of six cases; of the others, one half are boundary values and one half ordinary ones. */
+/** Draws a value. One in six is NULL, and the rest are split evenly between boundary and ordinary values. */
 export function drawValue(type: ScalarType, dice: Dice): TypedText {
   return dice.chance(1, 6) ? { type: type.name, text: null } : drawPresent(type, dice)
 }
@@ -35,7 +35,10 @@ export function drawPresent(type: ScalarType, dice: Dice): TypedText {
   return { type: type.name, text: dice.chance(1, 2) ? dice.pick(type.edges) : type.ordinary(dice) }
 }
 
-/** A type whose parameters have its name, and whose equal values have the same text, unless `more` says otherwise. */
+/**
+ * Defines a column type. By default, its parameters are sent with their own type, and equal values
+ * have the same text.
+ */
 export function scalar(
   name: string,
   edges: readonly string[],

@@ -35,7 +35,7 @@ const LISTS: readonly ScalarType[] = [
 const STRUCT = 'STRUCT(a INTEGER, "b c" VARCHAR)'
 const DEEP = 'STRUCT(i BIGINT, s STRUCT(d DATE[], m MAP(VARCHAR, DECIMAL(9,4))))'
 
-/** Nested types, and those that hold values of any type. Their values have a NULL at every level. */
+/** Nested types, plus VARIANT and GEOMETRY. The sample values include NULLs at each nesting level. */
 const NESTED: readonly ScalarType[] = [
   nested('INTEGER[3]', 'type-array', ['[1, NULL, -2147483648]', '[0, 0, 0]', '[NULL, NULL, NULL]']),
   nested('VARCHAR[2]', 'type-array', ["['a,b', NULL]", "['NULL', '']", `['"', 'é𝄞']`]),

@@ -10,7 +10,7 @@ const RENAMED = new RegExp(`^ALTER TABLE (?:IF EXISTS )?${NAME} RENAME TO ${NAME
 
 /** Follows a plan's transactions and tables. It assumes that DDL succeeds: reading a missing table is harmless. */
 export class PlanTracker {
-  /** The SQL of each table's name, by its unquoted name. */
+  /** Maps each table's unquoted name to the name as written in SQL. */
   readonly tables = new Map<string, string>()
   /** The sessions with an open transaction. */
   readonly busy = new Set<string>()

@@ -11,10 +11,13 @@ import { buildAttach, drawStorageSteps, STORAGE_SESSION } from './storage-steps.
 const ALIAS = 'store'
 const DATABASE = `\${db:${ALIAS}}`
 
-/** The expected number of places with storage steps, besides the one after the last write. */
+/**
+ * The average number of times that storage steps are inserted into a plan, not counting those after
+ * the last write.
+ */
 const PLACES_PER_PLAN = 2
 
-/** Moves one plan of four into a scratch database, with storage steps if the target has files. */
+/** Moves 25% of plans into a scratch database, and adds storage steps if the target can attach files. */
 export function withStorage(
   plans: fc.Arbitrary<Plan>,
   context: WorkloadContext,

@@ -7,25 +7,25 @@ import { QUERY_TYPES, type QueryType } from './types.js'
 
 export interface Form {
   readonly name: string
-  /** The SQL around the arguments: one text more than there are arguments. */
+  /** The SQL fragments around the arguments. There is one more fragment than there are arguments. */
   readonly texts: readonly string[]
-  /** The keys of types or constants (types.ts). */
+  /** The arguments, as keys of QUERY_TYPES or CONSTANTS in types.ts. */
   readonly holes: readonly string[]
   /** The key of the result's type; undefined for a type that no column has. */
   readonly returns: string | undefined
-  /** The result is a DECIMAL of another width than the type of columns. */
+  /** The result is a DECIMAL whose width differs from that of the generated DECIMAL columns. */
   readonly isWide: boolean
   readonly fails: 'never' | 'at-limits' | 'often'
-  /** Its arguments are columns or constants, and no other expressions. */
+  /** The arguments must be columns or constants, and the result must not be used in another expression. */
   readonly isDelicate?: boolean
-  /** The same, but its result may be used further. */
+  /** The arguments must be columns or constants, but the result may be used in another expression. */
   readonly isFragile?: boolean
   readonly givesEdges?: boolean
 }
 
-/** They may fail for large numbers, though not for every pair of limits by which the table was made. */
+/** Functions that can overflow, even if the boundary values used to generate table.ts did not trigger it. */
 const OVERFLOWS = /^(?:[-+*]|add|subtract|multiply|pow|lcm|least_common_multiple)$/
-/** They return infinity, or a list with NULL, at which other functions fail. */
+/** Functions that can return infinity or a list containing NULL, on which other functions fail. */
 const GIVES_EDGES = /^(?:\/|division_by_zero|list|list_value|list_pack|array_value)$/
 /** Since DuckDB 2.0, division by zero and negating an unsigned integer are errors. */
 const FAILS_IN_NEWER = /^(?:(?:%|mod|\/\/|divide|division_by_zero) |(?:-|subtract) u\d+~)/
@@ -52,10 +52,13 @@ function formOf(name: string, text: string): Form {
   }
 }
 
-/** The forms of each function, so that a function with many forms is not called more often than others. */
+/**
+ * Overloads grouped by function, so that a function with many overloads is not drawn more often
+ * than others.
+ */
 export type Forms = readonly (readonly Form[])[]
 
-/** Each line has the names that are called in the same forms, and these forms. */
+/** Parses a function table. Each line lists function names, followed by the overloads that they share. */
 function read(table: string): Forms {
   const lines = table.trim().split('\n')
   return lines.flatMap((line) => {
@@ -66,15 +69,21 @@ function read(table: string): Forms {
   })
 }
 
-/** Their last digits differ between machines, so results are only returned, with a tolerance. */
+/**
+ * Functions whose last digits differ between machines. They are never nested, and their results are
+ * compared with a tolerance.
+ */
 const APPROXIMATE =
   /^(?:a?(?:sin|cos|tan)h?|atan2|cot|exp|ln|log|log2|log10|pow|power|\*\*|\^|cbrt|l?gamma|degrees|radians)$/
 
-/** Their values say how an engine works, and may differ between its versions. */
+/** Functions that expose engine internals, so their results may differ between versions. */
 const ENGINE =
   /^(?:hash|vector_type|json_serialize_plan|create_sort_key|icu_sort_key|icu_collate_.*)$/
 
-/** The grammar in DuckDB's library lacks them. A change is only sent if it can be parsed, so only queries have these. */
+/**
+ * Operators missing from DuckDB's bundled grammar. A write is only sent if it can be parsed, so
+ * only queries use them.
+ */
 const NOT_IN_GRAMMAR = /^(?:<->|<=>|@)$/
 
 export type Looseness = 'approximate' | 'engine'
@@ -86,7 +95,10 @@ export function loosenessOf({ name }: Form): Looseness | undefined {
 
 /** The table of functions, read when the first plan is generated. */
 export interface Vocabulary {
-  /** Functions and operators, and the ICU collations, which are as many but all alike. */
+  /**
+   * Functions and operators. The many near-identical ICU collation functions are kept in
+   * `collations`, so that they do not dominate.
+   */
   readonly scalars: Forms
   readonly collations: Forms
   readonly syntax: Forms

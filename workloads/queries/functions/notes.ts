@@ -1,12 +1,15 @@
-/** What neither DuckDB's catalog nor the table of functions (table.ts) says about them. */
+/** Function properties that neither DuckDB's catalog nor table.ts records. */
 
-/** DuckDB 1.5.6 may crash if an argument is no column or constant, or if the result is compared: it is only returned. */
+/**
+ * DuckDB 1.5.6 may crash if an argument is not a column or constant, or if the result is compared.
+ * The result is therefore only selected.
+ */
 export const DELICATE = /^struct_update$/
 
-/** DuckDB 1.5.6 crashes now and then if an argument is the result of CASE or of another function. */
+/** DuckDB 1.5.6 crashes intermittently if an argument is the result of CASE or of another function. */
 export const FRAGILE = /^(?:struct_keys|(?:list|array)_select)$/
 
-/** Macros that call an aggregate, and functions of its state. */
+/** Macros that call an aggregate, and functions that take an aggregate state. */
 export const AGGREGATING =
   /^(?:finalize|combine|wavg|weighted_avg|geomean|geometric_mean|json_group_.*)$/
 

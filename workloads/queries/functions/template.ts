@@ -1,7 +1,11 @@
-/** The place of an argument in a template: `{i32[]}`. */
+/** Matches an argument placeholder in a template, such as `{i32[]}`. */
 export const HOLE = /\{([a-z]\w*(?:\[\d?\])*)\}/g
 
-/** `text,pos` of `left` is `left({text}, {pos})`. After `=` a form is written out: `%(` is the call, `%%` the name. */
+/**
+ * Expands an overload into a template: `text,pos` for `left` becomes `left({text}, {pos})`. A form
+ * that starts with `=` is already a template, in which `%(` stands for `name(` and `%%` for the
+ * name.
+ */
 export function templateOf(name: string, form: string): string {
   if (form.startsWith('=')) return form.slice(1).replace('%(', `${name}(`).replace('%%', name)
   const holes = form === '' ? [] : form.split(',').map((key) => `{${key}}`)

@@ -1,4 +1,4 @@
-/** Short keys keep the printed table of functions readable: `date_diff part,ts,ts>i64`. */
+/** A column type. Its short key keeps the function table readable: `date_diff part,ts,ts~>i64`. */
 export interface QueryType {
   readonly key: string
   readonly sql: string
@@ -6,7 +6,10 @@ export interface QueryType {
   readonly usual: readonly string[]
   /** Limits of the range and other values at which functions may fail. */
   readonly edges: readonly string[]
-  /** Whether equal values are identical. `0.0 = -0.0` holds: of such values GROUP BY, DISTINCT and min() may return any. */
+  /**
+   * Whether equal values are identical. If not, as with `0.0 = -0.0`, GROUP BY, DISTINCT and min()
+   * may return either value.
+   */
   readonly isExact: boolean
 }
 
@@ -167,7 +170,10 @@ const TYPES: readonly (readonly [
   ['union', 'UNION(num INTEGER, str VARCHAR)', ONE_OF_EQUAL, ['5', "'abc'", '7']],
 ]
 
-/** A value of the type as an expression. Numbers are quoted, because `-128::TINYINT` casts 128. */
+/**
+ * Formats a value with a cast to its type. Numbers are quoted, because `-128::TINYINT` would cast
+ * 128 before negating it.
+ */
 export function literalOf({ sql }: QueryType, value: string): string {
   return /^-?\d/.test(value) ? `'${value}'::${sql}` : `${value}::${sql}`
 }
@@ -176,7 +182,10 @@ export const QUERY_TYPES: ReadonlyMap<string, QueryType> = new Map(
   TYPES.map(([key, sql, isExact, usual, edges = []]) => [key, { key, sql, isExact, usual, edges }]),
 )
 
-/** Always constants: DuckDB demands that of most of them, and a long text or list would use all memory. */
+/**
+ * Arguments that are always constants. DuckDB requires that for most of them. For the others, a
+ * large value could build a string or list that exhausts memory.
+ */
 export const CONSTANTS: Readonly<Record<string, readonly string[]>> = {
   part: ["'year'", "'month'", "'day'", "'quarter'", "'week'", "'decade'", "'century'"],
   intervalpart: ["'year'", "'month'", "'day'", "'hour'"],

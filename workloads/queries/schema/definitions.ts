@@ -41,7 +41,10 @@ function createMacro(world: World, dice: Dice): void {
   })
 }
 
-/** Updates and deletes rows of any table, so that queries read more than what an INSERT has stored in one piece. */
+/**
+ * Updates, deletes or inserts rows in a random table, so that queries read more than the result of
+ * a single INSERT.
+ */
 export function changeRows(world: World, dice: Dice): void {
   const table = dice.pick(world.tables)
   const act = dice.pick([update, update, remove, insertAgain])

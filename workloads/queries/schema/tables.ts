@@ -64,7 +64,7 @@ function shrinkDomain(column: Drawn, dice: Dice): Drawn {
 
 interface Plan {
   readonly index: number
-  /** The types of its columns beside an INTEGER. */
+  /** The column types, in addition to the INTEGER column that every table has. */
   readonly types: readonly string[]
   readonly hasKey: boolean
 }
@@ -99,7 +99,7 @@ function createTable(world: World, { index, types, hasKey }: Plan, dice: Dice): 
   }
 }
 
-/** Columns of one type have the same name in every table, so that NATURAL JOIN and USING find some that fit. */
+/** Names a column after its type, so that NATURAL JOIN and USING find matching columns across tables. */
 function columnName({ key }: QueryType): string {
   return key === 'i32' ? 'j' : `c_${key.replaceAll('[]', 's').replaceAll(/\W/g, '_')}`
 }
@@ -120,7 +120,7 @@ function drawColumn(type: QueryType, dice: Dice): Drawn {
   }
 }
 
-/** Types whose values DuckDB understands without a cast, also next to values that have one. */
+/** Types whose literals need no cast, even in a list with literals that have one. */
 const PLAIN = /^(?:bool|i32|i64|f64|dec|text|blob|uuid|date|ts|tstz|time|i32\[\]|text\[\])$/
 
 const known = new Map<string, readonly string[]>()

@@ -6,10 +6,10 @@ import { QUERY_TYPES } from '../functions/types.js'
 import { keyedSource } from '../relations.js'
 import { BAG, execute, ONE_ROW, TOTAL, type World } from '../world.js'
 
-/** Types whose values have one text, so that any client can send them as parameters. */
+/** Types with an unambiguous text format, so that any client can send them as parameters. */
 const TYPES = ['i32', 'text', 'date', 'dec', 'i64', 'bool']
 
-/** Executes a query with parameters: a new one, or one that was executed before the tables have changed. */
+/** Executes a new prepared query, or re-executes an earlier one whose tables may have changed since. */
 export function preparedQueries(world: World, dice: Dice): void {
   const known =
     world.prepared.length > 0 && dice.chance(1, 2) ? dice.pick(world.prepared) : undefined

@@ -18,12 +18,15 @@ import { ask, BAG, ONE_ROW, sometimes, TOTAL, type World } from '../world.js'
 
 const ITEMS_MAX = 4
 const CALLS_MAX = 10
-/** How deep subqueries are nested. Most findings need little, and short statements are read sooner. */
+/**
+ * Subquery nesting depths to pick from. Most bugs need little nesting, and short statements are
+ * easier to read.
+ */
 const DEPTHS = [0, 1, 1, 1, 2, 2, 3]
 /** Functions of the C library differ in their last digits between machines. */
 const LIBRARY: CellRule = { ulps: 16 }
 
-/** Calls any functions over the rows of a table: each function is called as often as every other. */
+/** Calls random functions on the rows of a table. */
 export function functions(world: World, dice: Dice): void {
   const draft = newDraft(world, dice)
   covers(draft, 'functions')
@@ -43,7 +46,7 @@ export function functions(world: World, dice: Dice): void {
   ask(world, dice, `${sql}${order}`, { ...(isOrdered ? TOTAL : BAG), columns })
 }
 
-/** Clients find a column by its name, as it was written. */
+/** Draws result column names. Some are unusual, because clients look up columns by their exact name. */
 function drawNames(draft: Draft, items: readonly Item[]): readonly string[] {
   if (!draft.dice.chance(1, 8)) return items.map((_, at) => `x${at + 1}`)
   covers(draft, 'unusual-names')
@@ -121,7 +124,10 @@ function withOrder(
   return [`SELECT ${list} FROM (${sql}) AS q`, ONE_ROW]
 }
 
-/** Any aggregates, over groups: also those that depend on the order of rows or of additions, which are not compared exactly. */
+/**
+ * Queries random aggregates. Those that depend on row order or summation order are compared with a
+ * looser rule.
+ */
 export function aggregates(world: World, dice: Dice): void {
   const draft = newDraft(world, dice)
   const from = drawFrom(draft, dice.below(2))
@@ -136,7 +142,10 @@ export function aggregates(world: World, dice: Dice): void {
   ask(world, dice, sql, isPlain ? sometimes(dice, compare) : compare)
 }
 
-/** All rows of the largest table, which may fill several vectors of DuckDB, in some of its columns. */
+/**
+ * Reads the key and two random columns of every row of the largest table, which may span several
+ * DuckDB vectors.
+ */
 export function wholeTables(world: World, dice: Dice): void {
   const [table] = world.tables.toSorted((one, other) => other.rows - one.rows)
   if (!table?.keys) return

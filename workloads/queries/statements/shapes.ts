@@ -7,7 +7,7 @@ import { isExact } from '../functions/types.js'
 import { keyedSource, SMALL_ROWS_MAX } from '../relations.js'
 import { ask, BAG, ONE_ROW, type Table, TOTAL, type World } from '../world.js'
 
-/** Shapes of queries that only DuckDB has, or that stand alone because they cannot be part of every other query. */
+/** Sends a query form that is specific to DuckDB or cannot be nested in other queries. */
 export function shapes(world: World, dice: Dice): void {
   const kinds = [unnested, sampled, byRowid, numbered, numbered, starred, starred, described]
   dice.pick(kinds)(newDraft(world, dice))
@@ -30,7 +30,7 @@ function unnested(draft: Draft): void {
   ask(world, dice, `SELECT ${key} AS x0, unnest(${list}${how}) FROM ${from.sql}${where}`, BAG)
 }
 
-/** A sample of all rows has all rows, and one of 0 % has none. */
+/** Samples either all rows or none, so that the result is deterministic. */
 function sampled(draft: Draft): void {
   const { world, dice } = draft
   covers(draft, 'sample')
@@ -43,7 +43,7 @@ function sampled(draft: Draft): void {
   ask(world, dice, `SELECT ${list} FROM ${name} ${sample} WHERE ${condition}`, ONE_ROW)
 }
 
-/** Where a row is stored is not determined, but each row has a place of its own. */
+/** Row ids are nondeterministic, so these queries rely only on their being unique. */
 function byRowid(draft: Draft): void {
   const { world, dice } = draft
   covers(draft, 'rowid')
@@ -58,7 +58,10 @@ function byRowid(draft: Draft): void {
   ask(world, dice, dice.pick(kinds), ONE_ROW)
 }
 
-/** NATURAL, USING and POSITIONAL joins, whose sides are sorted or have few columns. */
+/**
+ * Sends a NATURAL, USING or POSITIONAL join. The inputs are sorted for POSITIONAL, and have two
+ * columns otherwise.
+ */
 function numbered(draft: Draft): void {
   const { world, dice } = draft
   const small = world.tables.filter(isSmall)
@@ -98,7 +101,7 @@ function numbered(draft: Draft): void {
   )
 }
 
-/** Columns that are chosen by a pattern, or by which ones are left out. */
+/** Selects columns with `* EXCLUDE`, `* REPLACE`, `* RENAME` or `COLUMNS()`. */
 function starred(draft: Draft): void {
   const { world, dice } = draft
   const { name, columns, rows }: Table = dice.pick(world.tables)
@@ -118,7 +121,10 @@ function starred(draft: Draft): void {
   ask(world, dice, `SELECT ${list} FROM ${name}${where}`, BAG)
 }
 
-/** What is said about a query. Its plan is told in the words of the engine, so only the columns are compared. */
+/**
+ * Sends DESCRIBE, SUMMARIZE or EXPLAIN for a query. A query plan is engine-specific, so only its
+ * result columns are compared.
+ */
 function described(draft: Draft): void {
   const { world, dice } = draft
   const verb = dice.pick(['DESCRIBE', 'SUMMARIZE', 'EXPLAIN', 'EXPLAIN ANALYZE'])

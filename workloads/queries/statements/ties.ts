@@ -2,7 +2,10 @@ import { type Dice, reach } from '../../../src/building-blocks.js'
 import { QUERY_TYPES } from '../functions/types.js'
 import { ask, sometimes, type Table, TOTAL, type World } from '../world.js'
 
-/** Queries with several right answers, which the judge works out with the reference. It does so for simple ones only. */
+/**
+ * Sort key types for the queries in this file, which can have several correct results. The judge
+ * uses the reference to compute the allowed results, which only works for simple queries.
+ */
 
 const SORTED = new Set(['i32', 'text', 'f64', 'date', 'dec', 'bool', 'ts', 'i64', 'enum', 'i32[]'])
 const ROWS_MAX = 200
