@@ -9,7 +9,7 @@ import { caseSeed } from '../src/generate/seed.js'
 import { type Plan, type Step, statementsOf } from '../src/model/plan.js'
 import type { Oracle } from '../src/model/verdict.js'
 import { isAbsent } from '../src/targets/absent.js'
-import { campaignOn, contextOf } from './mutant-runs/one-campaign.js'
+import { contextOf, runBenchCampaign } from './mutant-runs/one-campaign.js'
 import { benchmark, count } from './parts/arguments.js'
 import { bareDuckDB, barePg } from './parts/bare.js'
 import { cpuSeconds, median } from './parts/figures.js'
@@ -85,7 +85,7 @@ async function campaign(
   lanes: Awaited<ReturnType<typeof opened.lanes>> | undefined,
 ): Promise<void> {
   const request = { seed: SEED, cases, lanes, workloads: [workload], oracles }
-  const { events } = await campaignOn(opened, { ...request, confirm: 1, reduceBudgetMs: 0 })
+  const { events } = await runBenchCampaign(opened, { ...request, confirm: 1, reduceBudgetMs: 0 })
   const findings = events.filter(({ type }) => type === 'finding-opened').length
   if (findings > 0)
     console.error(`${findings} findings: the figures below are not those of a clean run`)

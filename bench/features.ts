@@ -26,10 +26,10 @@ const lines = WORKLOADS.flatMap((workload) => {
       ),
     )
   const features = new Set(plans.flatMap((plan) => plan.features))
-  return features.size === 0 ? [] : wrapped([name, ...[...features].sort()])
+  return features.size === 0 ? [] : wrapWords([name, ...[...features].sort()])
 })
 
-function wrapped(words: readonly string[]): readonly string[] {
+function wrapWords(words: readonly string[]): readonly string[] {
   const rows = ['']
   for (const word of words) {
     const row = `${rows.at(-1)} ${word}`

@@ -3,7 +3,7 @@ import { MUTANTS } from '../src/faults/mutants.js'
 import { findMutant } from '../src/faults/stack.js'
 import { failover } from '../workloads/failover/failover.js'
 import { MutantSides } from './mutant-runs/mutant-sides.js'
-import { campaignOn } from './mutant-runs/one-campaign.js'
+import { runBenchCampaign } from './mutant-runs/one-campaign.js'
 import { benchmark, read } from './parts/arguments.js'
 import { cpuSeconds, median } from './parts/figures.js'
 
@@ -30,7 +30,7 @@ for (const { name, area } of MUTANTS) {
   const opened = await places.opened(name)
   const [startedMs, startedCpu] = [performance.now(), cpuSeconds()]
   let seen = [Number.NaN, Number.NaN]
-  const { events } = await campaignOn(opened, {
+  const { events } = await runBenchCampaign(opened, {
     seed: SEED,
     durationMs: duration,
     maxFindings: 1,

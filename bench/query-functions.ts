@@ -82,7 +82,11 @@ for (const called of await catalogue()) {
   else add(place, called.name, forms)
 }
 for (const [name, templates] of formsIn(SYNTAX_FORMS))
-  add('syntax', name, await validForms(templates.flatMap(expanded), { name, place: 'syntax' }))
+  add(
+    'syntax',
+    name,
+    await validForms(templates.flatMap(expandTypeVariables), { name, place: 'syntax' }),
+  )
 instance.closeSync()
 
 const parts = Object.entries(tables).map(([place, table]) => {
@@ -175,7 +179,7 @@ function keyOf(type: string, any: string): string | undefined {
  * Replaces `{T}` with each type, and `{A}`, `{B}` with each pair of different types. Skips VARIANT,
  * whose comparisons are nondeterministic on DuckDB 1.5.6.
  */
-function expanded(template: string): readonly string[] {
+function expandTypeVariables(template: string): readonly string[] {
   if (template.includes('{T}'))
     return types
       .filter(({ key }) => key !== 'variant')
@@ -231,15 +235,15 @@ async function resultOf(form: string, called: Called): Promise<string | undefine
       return values ? (values[round % values.length] ?? '') : `"${key} ${times % COPIES}"`
     })
     const call = called.place === 'window' ? `${filled} OVER (ORDER BY "i32 0")` : filled
-    const usual = await tried(call, 'usual')
+    const usual = await probeReturnType(call, 'usual')
     if (usual) {
       if (type !== undefined && type !== usual) type = '-'
       type ??= usual
-      if (!(await tried(call, 'edges'))) fault ||= '?'
+      if (!(await probeReturnType(call, 'edges'))) fault ||= '?'
       continue
     }
     if (called.place === 'aggregate' || called.place === 'window') return undefined
-    const partly = await tried(`TRY(${filled})`, 'usual')
+    const partly = await probeReturnType(`TRY(${filled})`, 'usual')
     if (!partly) return undefined
     type ??= partly
     fault = '!'
@@ -248,7 +252,7 @@ async function resultOf(form: string, called: Called): Promise<string | undefine
 }
 
 /** Returns the key of a call's return type, or undefined if the call fails or returns only NULLs. */
-async function tried(call: string, table: string): Promise<string | undefined> {
+async function probeReturnType(call: string, table: string): Promise<string | undefined> {
   try {
     const result = await connection.runAndReadAll(`SELECT ${call} AS v FROM ${table}`)
     const rows = result.getRowsJson()

@@ -36,7 +36,7 @@ const script = join(folder, 'one.sql')
 writeFileSync(script, 'SELECT 1;\n')
 
 /** Returns the average latency in microseconds. */
-function measured(port: string): number {
+function measureLatency(port: string): number {
   const login = ['-h', url.hostname, '-p', port, '-U', url.username, url.pathname.slice(1)]
   const { stdout } = spawnSync('pgbench', ['-n', '-T', '3', '-f', script, ...login], {
     encoding: 'utf8',
@@ -47,7 +47,7 @@ function measured(port: string): number {
 const times = new Map<string, number[]>()
 for (let round = 0; round < ROUNDS; round += 1)
   for (const [name, port] of Object.entries(ports))
-    times.set(name, [...(times.get(name) ?? []), measured(port)])
+    times.set(name, [...(times.get(name) ?? []), measureLatency(port)])
 for (const [name, all] of times) {
   const median = all.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)] ?? 0
   console.log(`${name}: ${median.toFixed(0)} µs for each statement, median of ${ROUNDS} rounds`)

@@ -8,7 +8,7 @@ import type { Investigation } from '../src/triage/investigate/investigate.js'
 type OnIncident = Parameters<typeof openSides>[1]
 
 /** Options for opening the sides. The defaults suit most benchmarks. */
-export interface Around {
+export interface BenchSidesOptions {
   /** As on the command line; default: `duckdb`. */
   readonly reference?: string
   /** By default an incident is printed on stderr. */
@@ -21,7 +21,10 @@ export interface Around {
  */
 export function openBoth(
   subject: string | TargetSpec,
-  { reference = 'duckdb', onIncident = ({ detail }) => console.error(detail) }: Around = {},
+  {
+    reference = 'duckdb',
+    onIncident = ({ detail }) => console.error(detail),
+  }: BenchSidesOptions = {},
 ): Promise<OpenedSides> {
   const specs = {
     reference: parseTargetSpec(reference, '--reference'),

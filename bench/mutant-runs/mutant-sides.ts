@@ -6,9 +6,9 @@ import { parseTargetSpec, type TargetSpec } from '../../src/config/target-spec.j
 import { clusterFault, type MutantName } from '../../src/faults/mutants.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { Sides } from '../../src/trial/trial.js'
-import { type Around, openBoth } from '../sides.js'
+import { type BenchSidesOptions, openBoth } from '../sides.js'
 
-interface MutantSidesOptions extends Pick<Around, 'onIncident'> {
+interface MutantSidesOptions extends Pick<BenchSidesOptions, 'onIncident'> {
   readonly nodes?: number
 }
 
@@ -24,7 +24,7 @@ export class MutantSides {
     private readonly directory: string,
     private readonly lab: Lab,
     private readonly shared: OpenedSides,
-    private readonly around: Around,
+    private readonly around: BenchSidesOptions,
   ) {}
 
   /** Most mutants reproduce on a single node, which is faster. Replication mutants always get three nodes. */

@@ -51,7 +51,7 @@ export function contextOf({ profile, subject }: Sides): WorkloadContext {
 }
 
 /** Runs a campaign on sides that are open. */
-export async function campaignOn(
+export async function runBenchCampaign(
   { sides, perturbed }: Pick<OpenedSides, 'sides' | 'perturbed'>,
   { perturbs = true, ...request }: CampaignRequest,
 ): Promise<CampaignResult> {

@@ -24,19 +24,19 @@ export const state = defineOracle({
 })
 
 function judgeStates(evidence: Evidence): Verdict {
-  const decided = undecided(evidence)
+  const decided = findInconclusiveVerdict(evidence)
   if (decided) return decided
   const [reference] = reports(evidence.reference.state)
   const [first, ...others] = reports(evidence.subject.state)
   if (!reference || !first) return inconclusive('the final state was not read')
-  const moved = new Set(evidence.unrepeated?.objects)
+  const nondeterministicObjects = new Set(evidence.unrepeated?.objects)
   const mismatches = [
     ...others.map((node) => compare(first, node, 'nodes', new Set())),
-    compare(reference, first, 'state', moved),
+    compare(reference, first, 'state', nondeterministicObjects),
   ]
   return verdictOf(
     mismatches.filter((found) => found !== undefined),
-    [...moved].map((what) => ({ what, because: NOT_REPEATED })),
+    [...nondeterministicObjects].map((what) => ({ what, because: NOT_REPEATED })),
   )
 }
 
@@ -46,10 +46,12 @@ const NOT_REPEATED = 'the final state of the reference is nondeterministic'
  * Returns an inconclusive verdict if a statement got no response or ran on only one side, or if a
  * node could not be queried.
  */
-function undecided(evidence: Evidence): Verdict | undefined {
+function findInconclusiveVerdict(evidence: Evidence): Verdict | undefined {
   const refused = evidence.subject.records.find((record) => isRefused(record, evidence.reference))
   if (refused) return inconclusive(`the subject does not support step ${refused.stepIndex + 1}`)
-  const kept = evidence.reference.records.find((record) => isKept(record, evidence.subject))
+  const kept = evidence.reference.records.find((record) =>
+    isWithheldFromOneSide(record, evidence.subject),
+  )
   if (kept) return inconclusive(`step ${kept.stepIndex + 1} was sent to only one side`)
   for (const side of ['reference', 'subject'] as const) {
     const history = evidence[side]
@@ -77,7 +79,7 @@ function isRefused({ stepIndex, outcomes }: StepRecord, reference: History): boo
 }
 
 /** Whether a statement was withheld from one side and succeeded on the other. */
-function isKept({ stepIndex, outcomes }: StepRecord, subject: History): boolean {
+function isWithheldFromOneSide({ stepIndex, outcomes }: StepRecord, subject: History): boolean {
   const answers = [outcomes.at(-1), subject.records[stepIndex]?.outcomes.at(-1)]
   const isNotSent = answers.some((one) => one?.kind === 'error' && one.errorClass === 'not-sent')
   return isNotSent && answers.some((one) => one && one.kind !== 'error')
@@ -87,10 +89,10 @@ function compare(
   left: StateReport,
   right: StateReport,
   mismatch: MismatchKind,
-  moved: ReadonlySet<string>,
+  nondeterministicObjects: ReadonlySet<string>,
 ): Mismatch | undefined {
   const all = new Set([...left.objects.keys(), ...right.objects.keys()])
-  const names = [...all].filter((name) => !moved.has(name)).sort()
+  const names = [...all].filter((name) => !nondeterministicObjects.has(name)).sort()
   const differing = names.filter(
     (name) => !isSameDefinition(left.objects.get(name), right.objects.get(name)),
   )

@@ -7,9 +7,9 @@ import {
 import { type Command, NotPredicted, partOf, tableName, textIn } from './command.js'
 import { withRows } from './constraints.js'
 import { columnIn, constraintIn, requireKey, typesOf } from './create.js'
-import type { Moment } from './moment.js'
+import type { ModelContext } from './model-context.js'
 import { defaultsOf } from './new-rows.js'
-import { ask, ROW, tableRelation } from './queries.js'
+import { ROW, runModelQuery, tableRelation } from './queries.js'
 import {
   columnAt,
   knownTable,
@@ -24,20 +24,20 @@ type Known = ModelTable & { readonly rows: RowsByNumber }
 export async function alterTable(
   command: Command,
   alter: SyntaxNode,
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<{ readonly before: string; readonly after: ModelTable }> {
   const before = tableName(command, partOf(alter, 'BaseTableName'))
   const table = knownTable(moment.tables, before)
   const [item, ...others] = alter.children.find(({ kind }) => kind === 'list')?.children ?? []
   const what = item?.children[0]?.children[0]
   if (!what || others.length > 0) throw new NotPredicted('it makes several changes to a table')
-  return { before, after: await altered(command, { table, what }, moment) }
+  return { before, after: await applyAlteration(command, { table, what }, moment) }
 }
 
-async function altered(
+async function applyAlteration(
   command: Command,
   { table, what }: { readonly table: Known; readonly what: SyntaxNode },
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<ModelTable> {
   switch (what.rule) {
     case 'AddColumn':
@@ -53,10 +53,10 @@ async function altered(
       )
     }
     case 'DropColumn':
-      return withoutColumn(table, placeOf(command, what, table))
+      return withoutColumn(table, findColumnIndex(command, what, table))
     case 'RenameColumn': {
-      const at = placeOf(command, what, table)
-      return renamed(table, at, nameOf(command, what.children.at(-1)))
+      const at = findColumnIndex(command, what, table)
+      return renameModelColumn(table, at, nameOf(command, what.children.at(-1)))
     }
     case 'RenameAlter':
       return { ...table, name: nameOf(command, what.children.at(-1)).toLowerCase() }
@@ -71,14 +71,14 @@ function nameOf(command: Command, node: SyntaxNode | undefined): string {
   return node ? identifierName(textIn(command, node)) : ''
 }
 
-function placeOf(command: Command, what: SyntaxNode, table: ModelTable): number {
+function findColumnIndex(command: Command, what: SyntaxNode, table: ModelTable): number {
   return columnAt(table, nameOf(command, partOf(what, 'NestedColumnName')))
 }
 
 async function addColumn(
   command: Command,
   { table, what }: { readonly table: Known; readonly what: SyntaxNode },
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<ModelTable> {
   const entry = partOf(what, 'AddColumnEntry') as SyntaxNode
   const { column, ...constraints } = columnIn(command, entry)
@@ -113,7 +113,7 @@ function isInExpression({ checks, columns }: ModelTable, name: string): boolean 
   )
 }
 
-function renamed(table: Known, at: number, name: string): ModelTable {
+function renameModelColumn(table: Known, at: number, name: string): ModelTable {
   const old = table.columns[at]?.name.toLowerCase() ?? ''
   const used = [
     ...table.foreignKeys.map(({ columns }) => columns),
@@ -135,9 +135,9 @@ function withColumn<T extends ModelTable>(table: T, at: number, more: Partial<Mo
 async function alterColumn(
   command: Command,
   { table, what }: { readonly table: Known; readonly what: SyntaxNode },
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<ModelTable> {
-  const at = placeOf(command, what, table)
+  const at = findColumnIndex(command, what, table)
   const entry = partOf(what, 'AlterColumnEntry')?.children[0]
   const change = entry?.rule === 'AddOrDropDefault' ? entry.children[0] : entry
   switch (change?.rule) {
@@ -164,7 +164,7 @@ async function withType(
     at,
     change,
   }: { readonly table: Known; readonly at: number; readonly change: SyntaxNode },
-  { evaluate }: Moment,
+  { evaluate }: ModelContext,
 ): Promise<ModelTable> {
   const node = partOf(change, 'Type')
   const using = partOf(change, 'UsingExpression')?.children[0]
@@ -175,7 +175,7 @@ async function withType(
   const given = tableRelation(table, 'all', { isNumbered: true })
   const query = `WITH ${given} SELECT ${ROW}, CAST((${text}) AS ${type}) FROM ${quoteIdentifier(table.name)}`
   const values = new Map(
-    (await ask(evaluate, query)).rows.map(([key, cell]) => [Number(key), cell]),
+    (await runModelQuery(evaluate, query)).rows.map(([key, cell]) => [Number(key), cell]),
   )
   const rows = [...table.rows].map(([number, row]) => {
     return [number, row.with(at, values.get(number) ?? null)] as const

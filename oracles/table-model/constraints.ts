@@ -1,7 +1,7 @@
 import { type Cell, type Row, significantTokens } from '../../src/building-blocks.js'
 import { NotPredicted } from './command.js'
-import type { Moment } from './moment.js'
-import { ask, Refused, ROW, relation } from './queries.js'
+import type { ModelContext } from './model-context.js'
+import { Refused, ROW, relation, runModelQuery } from './queries.js'
 import { columnAt, knownTable, type ModelTable, type RowsByNumber } from './tables.js'
 
 /**
@@ -11,10 +11,10 @@ import { columnAt, knownTable, type ModelTable, type RowsByNumber } from './tabl
 export async function withRows(
   before: ModelTable & { readonly rows: RowsByNumber },
   changed: RowsByNumber,
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<ModelTable & { readonly rows: RowsByNumber }> {
   if (changed.size === 0) return before
-  const computed = await computedRows(before, changed, moment)
+  const computed = await computeGeneratedColumns(before, changed, moment)
   const after = { ...before, rows: new Map([...before.rows, ...computed]) }
   for (const [at, { isRequired }] of before.columns.entries()) {
     if (isRequired && [...computed.values()].some((row) => row[at] === null))
@@ -26,10 +26,10 @@ export async function withRows(
 }
 
 /** Computes generated columns and CHECK constraints, with one query for all rows. */
-async function computedRows(
+async function computeGeneratedColumns(
   table: ModelTable,
   rows: RowsByNumber,
-  { evaluate }: Moment,
+  { evaluate }: ModelContext,
 ): Promise<RowsByNumber> {
   const generated = table.columns.flatMap(({ generated: text, type }, at) =>
     text === undefined ? [] : [{ at, sql: `CAST((${text}) AS ${type})` }],
@@ -60,7 +60,7 @@ async function computedRows(
     [...distinct.values()].map(({ cells, at }) => [String(at), ...cells]),
   )
   const query = `WITH ${given} SELECT ${all.join(', ')} FROM changed ORDER BY ${ROW}`
-  const answer = await ask(evaluate, query)
+  const answer = await runModelQuery(evaluate, query)
   if (answer.rows.some((values) => values.slice(generated.length).includes('false')))
     throw new Refused('constraint')
   return new Map(
@@ -108,7 +108,7 @@ export function keyValue(table: ModelTable, key: readonly string[], row: Row): s
 function checkParents(
   table: ModelTable & { readonly rows: RowsByNumber },
   changed: RowsByNumber,
-  { tables }: Moment,
+  { tables }: ModelContext,
 ): void {
   for (const foreign of table.foreignKeys) {
     const parent = foreign.parent === table.name ? table : knownTable(tables, foreign.parent)
@@ -124,7 +124,7 @@ function checkParents(
 export function checkChildren(
   before: ModelTable & { readonly rows: RowsByNumber },
   after: ModelTable & { readonly rows: RowsByNumber },
-  { tables }: Moment,
+  { tables }: ModelContext,
 ): void {
   for (const name of tables.keys()) {
     for (const foreign of tables.get(name)?.foreignKeys ?? []) {

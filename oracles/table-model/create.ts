@@ -1,14 +1,14 @@
 import { listIn, type SyntaxNode } from '../../src/building-blocks.js'
 import { type Command, NotPredicted, partOf, tableName, tablesIn, textIn } from './command.js'
-import type { Moment } from './moment.js'
-import { neededIn } from './needed.js'
-import { ask, withTables } from './queries.js'
+import type { ModelContext } from './model-context.js'
+import { findNeededColumns } from './needed-columns.js'
+import { runModelQuery, withTables } from './queries.js'
 import type { ForeignKey, ModelColumn, ModelTable } from './tables.js'
 
 export async function createTable(
   command: Command,
   create: SyntaxNode,
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<ModelTable> {
   const name = tableName(command, partOf(create, 'QualifiedName'))
   const list = listIn(partOf(create, 'CreateColumnList'))
@@ -20,17 +20,17 @@ export async function createTable(
 async function fromQuery(
   command: Command,
   { name, create }: { readonly name: string; readonly create: SyntaxNode },
-  { tables, evaluate, nextRow }: Moment,
+  { tables, evaluate, nextRow }: ModelContext,
 ): Promise<ModelTable> {
   const as = partOf(create, 'CreateTableAs')
   const query = partOf(as, 'Statement')
   if (!query || partOf(as, 'IdentifierList', 'WithData', 'WithList', 'PartitionSortedOptions'))
     throw new NotPredicted('the model does not support this CREATE TABLE')
-  const before = withTables(tables, tablesIn(command, query), neededIn(command, query))
-  const answer = await ask(evaluate, `${before}SELECT * FROM (${textIn(command, query)})`)
+  const before = withTables(tables, tablesIn(command, query), findNeededColumns(command, query))
+  const answer = await runModelQuery(evaluate, `${before}SELECT * FROM (${textIn(command, query)})`)
   const columns = answer.columns.map((column) => ({ name: column.name, type: nameOfType(column) }))
   return {
-    ...bare(name, nextRow()),
+    ...createEmptyTable(name, nextRow()),
     columns,
     rows: new Map(answer.rows.map((row) => [nextRow(), row])),
   }
@@ -44,7 +44,7 @@ function nameOfType({
   return type.name ?? ''
 }
 
-function bare(name: string, numbering: number): ModelTable {
+function createEmptyTable(name: string, numbering: number): ModelTable {
   const nothing = { columns: [], keys: [], checks: [], foreignKeys: [] }
   return { name, ...nothing, rows: new Map(), numbering }
 }
@@ -52,7 +52,7 @@ function bare(name: string, numbering: number): ModelTable {
 async function withColumns(
   command: Command,
   { name, list }: { readonly name: string; readonly list: SyntaxNode },
-  { evaluate, nextRow }: Moment,
+  { evaluate, nextRow }: ModelContext,
 ): Promise<ModelTable> {
   const elements = list.children.flatMap((item) => item.children[0]?.children[0] ?? [])
   const drafts = elements.map((element) =>
@@ -66,7 +66,7 @@ async function withColumns(
     evaluate,
   )
   return {
-    ...bare(name, nextRow()),
+    ...createEmptyTable(name, nextRow()),
     columns: requireKey(
       columns.map((column, at) => ({ ...column, type: types[at] ?? column.type })),
       drafts.flatMap(({ primary }) => primary ?? []),
@@ -92,14 +92,14 @@ export function requireKey(
 
 export async function typesOf(
   types: readonly string[],
-  evaluate: Moment['evaluate'],
+  evaluate: ModelContext['evaluate'],
 ): Promise<readonly string[]> {
   const casts = types.map((type, at) => `CAST(NULL AS ${type}) AS c${at}`)
-  return (await ask(evaluate, `SELECT ${casts.join(', ')}`)).columns.map(nameOfType)
+  return (await runModelQuery(evaluate, `SELECT ${casts.join(', ')}`)).columns.map(nameOfType)
 }
 
 /** One parsed element of a CREATE TABLE: a column definition or a table constraint. */
-interface Draft {
+interface TableElement {
   readonly column?: ModelColumn
   readonly primary?: readonly string[]
   readonly unique?: readonly string[]
@@ -108,9 +108,9 @@ interface Draft {
 }
 
 /** Collations that equal DuckDB's default byte order. */
-const BY_BYTES = /^COLLATE\s+"?(?:C|POSIX)"?$/i
+const BYTEWISE_COLLATION = /^COLLATE\s+"?(?:C|POSIX)"?$/i
 
-export function columnIn(command: Command, element: SyntaxNode): Draft {
+export function columnIn(command: Command, element: SyntaxNode): TableElement {
   const name = textIn(command, partOf(element, 'DottedIdentifier') as SyntaxNode).replaceAll(
     '"',
     '',
@@ -124,7 +124,7 @@ export function columnIn(command: Command, element: SyntaxNode): Draft {
   const has = (rule: string) => constraints.some((one) => one.rule === rule)
   const isNull = (one: SyntaxNode) => /^null$/i.test(textIn(command, one))
   const collation = constraints.find(({ rule }) => rule === 'ColumnCollation')
-  if (collation && !BY_BYTES.test(textIn(command, collation)))
+  if (collation && !BYTEWISE_COLLATION.test(textIn(command, collation)))
     throw new NotPredicted('a column has a collation')
   const fallback = constraints.find(({ rule }) => rule === 'DefaultValue')?.children[0]
   // The grammar reads `DEFAULT 1 NOT NULL` as one expression, unlike DuckDB's parser.
@@ -155,7 +155,7 @@ function checkIn(command: Command, { rule, children }: SyntaxNode): readonly str
   return rule === 'CheckConstraint' && children[0] ? [textIn(command, children[0])] : []
 }
 
-export function constraintIn(command: Command, element: SyntaxNode): Draft {
+export function constraintIn(command: Command, element: SyntaxNode): TableElement {
   const constraint = partOf(element, 'TopLevelConstraintList')?.children[0]
   const columns = listIn(partOf(constraint, 'ColumnIdList'))?.children.map((one) =>
     textIn(command, one).toLowerCase(),

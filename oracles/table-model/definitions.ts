@@ -9,7 +9,7 @@ import { alterTable } from './alter.js'
 import { type Command, NotPredicted, partOf, tableName, textIn } from './command.js'
 import { withRows } from './constraints.js'
 import { createTable } from './create.js'
-import type { Moment } from './moment.js'
+import type { ModelContext } from './model-context.js'
 import { knownTable, type ModelTable } from './tables.js'
 
 /** The changed tables by their previous name; undefined for a dropped table. */
@@ -18,7 +18,7 @@ type Redefined = readonly (readonly [name: string, table: ModelTable | undefined
 export async function define(
   command: Command,
   types: Map<string, string>,
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<Redefined> {
   const { node } = command
   if (node.rule === 'DropStatement') return drop(command, moment)
@@ -51,14 +51,18 @@ function nameIn(command: Command, node: SyntaxNode): string {
   return tableName(command, partOf(node, 'QualifiedName'))
 }
 
-async function create(command: Command, what: SyntaxNode, moment: Moment): Promise<Redefined> {
+async function create(
+  command: Command,
+  what: SyntaxNode,
+  moment: ModelContext,
+): Promise<Redefined> {
   if (partOf(command.node, 'Temporary')) throw new NotPredicted('it creates a temporary table')
   const name = nameIn(command, what)
   if (partOf(what, 'IfNotExists') && (moment.tables.has(name) || moment.hasUnknownTables)) return []
   return [[name, await createTable(command, what, moment)]]
 }
 
-function drop(command: Command, { sequences, tables }: Moment): Redefined {
+function drop(command: Command, { sequences, tables }: ModelContext): Redefined {
   const entry = partOf(command.node, 'DropEntries')?.children[0]
   const names = (listIn(entry)?.children ?? []).map((one) =>
     identifierName(textIn(command, one)).toLowerCase(),
@@ -82,7 +86,7 @@ function drop(command: Command, { sequences, tables }: Moment): Redefined {
 
 const NUMBER = /^(?:start(?:\s+with)?|increment(?:\s+by)?)\s+(-?\d+)$/i
 
-function createSequence(command: Command, what: SyntaxNode, { sequences }: Moment): void {
+function createSequence(command: Command, what: SyntaxNode, { sequences }: ModelContext): void {
   const options = (what.children.find(({ kind }) => kind === 'repeat')?.children ?? []).map((one) =>
     textIn(command, one),
   )
@@ -96,7 +100,11 @@ function createSequence(command: Command, what: SyntaxNode, { sequences }: Momen
 }
 
 /** A UNIQUE index is a key like any other, until it is dropped. */
-async function createIndex(command: Command, what: SyntaxNode, moment: Moment): Promise<Redefined> {
+async function createIndex(
+  command: Command,
+  what: SyntaxNode,
+  moment: ModelContext,
+): Promise<Redefined> {
   const name = tableName(command, partOf(what, 'BaseTableName'))
   if (command.tree.tokens[what.start]?.text.toUpperCase() !== 'UNIQUE') return []
   const table = knownTable(moment.tables, name)

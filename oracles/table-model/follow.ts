@@ -19,18 +19,18 @@ import {
 import { type Command, NotPredicted, partOf, tablesIn } from './command.js'
 import { DefaultSchemas } from './default-schemas.js'
 import { define } from './definitions.js'
-import type { Moment, Sequences } from './moment.js'
+import type { ModelContext, Sequences } from './model-context.js'
 import { Refused } from './queries.js'
-import { learned, read } from './reads.js'
+import { learnRowsFromRead, read } from './reads.js'
 import { SessionTables } from './sessions.js'
-import { copyIn, isRefusedBefore, type Written, writeOf } from './writes.js'
+import { copyIn, isRejectedBeforeExecution, type Written, writeOf } from './writes.js'
 
-export async function follow(
+export async function predictHistory(
   { steps }: Plan,
   { records }: History,
   by: { readonly grammar: Grammar; readonly evaluate: Evaluate },
 ): Promise<readonly Prediction[]> {
-  const follower = new Follower(by.grammar, by.evaluate)
+  const follower = new HistoryPredictor(by.grammar, by.evaluate)
   const predictions: Prediction[] = []
   for (const [stepIndex, step] of steps.entries()) {
     const record = records[stepIndex]
@@ -65,7 +65,7 @@ const FOREIGN_KEY_LIMITS =
   'DuckDB rejects some valid changes of a table that a foreign key references'
 const IN_OTHER_ORDER = 'another transaction also changed the table'
 
-class Follower {
+class HistoryPredictor {
   readonly tables = new SessionTables()
   private readonly sequences: Sequences = new Map()
   private readonly types = new Map<string, string>()
@@ -83,7 +83,7 @@ class Follower {
   async step(
     statement: Statement,
     record: StepRecord,
-  ): Promise<(Said & { readonly isWrite: boolean }) | undefined> {
+  ): Promise<(StatementPrediction & { readonly isWrite: boolean }) | undefined> {
     const { session, outcomes, status, isReopened } = record
     const outcome = outcomes.at(-1)
     if (statement.wire?.describeOnly) return undefined
@@ -93,7 +93,7 @@ class Follower {
       else this.tables.forget(session)
       return undefined
     }
-    if (outcomes.length !== 1 || !outcome || !isClear(outcome) || isReopened) {
+    if (outcomes.length !== 1 || !outcome || !hasKnownOutcome(outcome) || isReopened) {
       this.tables.lose(session, status)
       return undefined
     }
@@ -104,7 +104,7 @@ class Follower {
       return isWrite ? { because: 'a session has changed its settings', isWrite } : undefined
     }
     if (isSuccess(outcome) && this.schemas.use(session, sql, this.lastRow > 0)) return undefined
-    const said = await this.say({ ...statement, sql }, { session, outcome })
+    const said = await this.predictStatement({ ...statement, sql }, { session, outcome })
     if (outcome.kind === 'error' && this.tables.isOpen(session)) {
       if (status === 'E') this.tables.abort(session)
       else if (status !== 'T') this.tables.lose(session, status)
@@ -112,10 +112,10 @@ class Follower {
     return said
   }
 
-  private async say(
+  private async predictStatement(
     statement: Statement,
     answer: Answer,
-  ): Promise<(Said & { readonly isWrite: boolean }) | undefined> {
+  ): Promise<(StatementPrediction & { readonly isWrite: boolean }) | undefined> {
     const copy = knownCopyFromStdin(statement.sql)
     if (copy) {
       const name = identifierName(copy.table).toLowerCase()
@@ -133,7 +133,7 @@ class Follower {
     const apply = writeOf(command)
     if (apply) {
       const [name = ''] = tablesIn(command, node)
-      const work = async (now: Moment) => {
+      const work = async (now: ModelContext) => {
         checkCalls(statement.sql)
         return apply(now)
       }
@@ -143,7 +143,7 @@ class Follower {
     return said && { ...said, isWrite: false }
   }
 
-  private async other(command: Command, answer: Answer): Promise<Said | undefined> {
+  private async other(command: Command, answer: Answer): Promise<StatementPrediction | undefined> {
     const { node } = command
     if (node.rule === 'TransactionStatement') return this.transact(node, answer)
     if (DEFINITIONS.has(node.rule)) return this.define(command, answer)
@@ -164,29 +164,31 @@ class Follower {
 
   private async write(
     name: string,
-    apply: (moment: Moment) => Promise<Written>,
+    apply: (moment: ModelContext) => Promise<Written>,
     { session, outcome }: Answer,
-  ): Promise<Said> {
+  ): Promise<StatementPrediction> {
     if (this.tables.isAborted(session))
-      return isRefusedBefore(outcome) ? { because: NOT_RUN } : { outcome: failure('transaction') }
+      return isRejectedBeforeExecution(outcome)
+        ? { because: NOT_RUN }
+        : { outcome: failure('transaction') }
     const isContended = this.tables.isContended(session, name)
     const isLimited = this.tables.isReferenced(name)
     const before = new Map(this.sequences)
-    let said: Said
+    let said: StatementPrediction
     try {
-      const { change, due } = await apply(this.momentOf(session))
+      const { change, due } = await apply(this.getModelContext(session))
       if (isSuccess(outcome)) this.tables.put(session, name, change.table)
       said = due
         ? this.due(due, session)
         : { because: 'DuckDB is known to return a wrong result for it' }
     } catch (error) {
-      said = saidBy(error)
+      said = predictFromError(error)
       if (isSuccess(outcome)) this.tables.forget(session, [name])
     }
     if (isSuccess(outcome)) return said
     for (const [key, { next, by }] of this.sequences)
       if (next !== before.get(key)?.next) this.sequences.set(key, { next: undefined, by })
-    if (isRefusedBefore(outcome)) return { because: NOT_RUN }
+    if (isRejectedBeforeExecution(outcome)) return { because: NOT_RUN }
     if (
       outcome.kind === 'error' &&
       outcome.errorClass === 'constraint' &&
@@ -201,30 +203,33 @@ class Follower {
   private async define(command: Command, { session, outcome }: Answer): Promise<undefined> {
     if (!isSuccess(outcome)) return
     try {
-      const redefined = await define(command, this.types, this.momentOf(session))
+      const redefined = await define(command, this.types, this.getModelContext(session))
       for (const [name, table] of redefined) this.tables.put(session, name, table)
     } catch (error) {
-      saidBy(error)
+      predictFromError(error)
       this.hasUnknownTables = true
       for (const name of tablesIn(command, command.node)) this.tables.put(session, name, undefined)
     }
   }
 
-  private async read(command: Command, { session, outcome }: Answer): Promise<Said | undefined> {
+  private async read(
+    command: Command,
+    { session, outcome }: Answer,
+  ): Promise<StatementPrediction | undefined> {
     const seen = this.tables.isOpen(session) ? undefined : this.tables.seenBy(session)
     const named = tablesIn(command, command.node)
     if (named.length === 0) this.tables.touch(session)
     if (named.length === 0 || (seen && !named.some((name) => seen.has(name)))) return undefined
     if (!isSuccess(outcome)) return undefined
-    const moment = this.momentOf(session)
+    const moment = this.getModelContext(session)
     try {
       checkCalls(command.tree.sql)
       const { outcome: due, isPlain } = await read(command, moment)
       return this.due(due, session, isPlain)
     } catch (error) {
-      const table = learned(command, outcome, moment)
+      const table = learnRowsFromRead(command, outcome, moment)
       if (table) this.tables.put(session, table.name, table)
-      return saidBy(error)
+      return predictFromError(error)
     }
   }
 
@@ -232,7 +237,7 @@ class Follower {
    * Wraps an expected outcome with comparison rules that ignore what the model cannot know: row
    * order and the sign of nested zeros.
    */
-  private due(outcome: Outcome, session: string, hasNoOrder = false): Said {
+  private due(outcome: Outcome, session: string, hasNoOrder = false): StatementPrediction {
     if (outcome.kind !== 'rows') return { outcome }
     const loose = new Set(
       [...this.tables.seenBy(session).values()].flatMap(({ columns }) =>
@@ -246,7 +251,7 @@ class Follower {
     return { outcome, compare: isWhole ? undefined : { ...NO_ORDER, columns } }
   }
 
-  private momentOf(session: string): Moment {
+  private getModelContext(session: string): ModelContext {
     return {
       tables: this.tables.seenBy(session),
       hasUnknownTables: this.hasUnknownTables,
@@ -260,7 +265,7 @@ class Follower {
   }
 }
 
-function isClear({ kind }: Outcome): boolean {
+function hasKnownOutcome({ kind }: Outcome): boolean {
   return kind === 'rows' || kind === 'done' || kind === 'error'
 }
 
@@ -270,14 +275,14 @@ interface Answer {
 }
 
 /** The expected outcome of a statement, or the reason why the model cannot predict it. */
-type Said =
+type StatementPrediction =
   | { readonly outcome: Outcome; readonly compare?: Comparison }
   | { readonly because: string }
 
 const NO_ORDER: Comparison = { rows: 'bag', because: 'the table model has no row order' }
 
 /** Converts NotPredicted and Refused to a prediction. Rethrows any other error. */
-function saidBy(error: unknown): Said {
+function predictFromError(error: unknown): StatementPrediction {
   if (error instanceof NotPredicted) return { because: error.message }
   if (error instanceof Refused) return { outcome: failure(error.errorClass) }
   throw error
@@ -288,11 +293,11 @@ function failure(errorClass: Refused['errorClass']): Outcome {
 }
 
 /** Functions whose result depends on the session or on earlier statements. */
-const OF_SESSION =
+const SESSION_FUNCTIONS =
   /\b(?:nextval|currval|getvariable|getenv|current_setting|(?:duckdb|pg|current)_\w+)\s*\(/i
 
 /** Throws NotPredicted if a statement calls a volatile or session-dependent function. */
 function checkCalls(sql: string): void {
-  if (volatileCall(sql) !== undefined || OF_SESSION.test(sql))
+  if (volatileCall(sql) !== undefined || SESSION_FUNCTIONS.test(sql))
     throw new NotPredicted('it calls a nondeterministic function')
 }

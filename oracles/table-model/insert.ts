@@ -1,7 +1,7 @@
 import { listIn, nodeOf, type Row } from '../../src/building-blocks.js'
 import { type Command, NotPredicted, partOf, tableName, textIn } from './command.js'
 import { keyValue, withRows } from './constraints.js'
-import type { Change, Moment } from './moment.js'
+import type { Change, ModelContext } from './model-context.js'
 import { newRows } from './new-rows.js'
 import { type Assignment, assignmentsIn, setRows } from './set-values.js'
 import {
@@ -23,7 +23,7 @@ type OnConflict =
       readonly set: readonly Assignment[]
     }
 
-export async function insert(command: Command, moment: Moment): Promise<Change> {
+export async function insert(command: Command, moment: ModelContext): Promise<Change> {
   const target = partOf(command.node, 'InsertTarget')
   const table = knownTable(moment.tables, tableName(command, partOf(target, 'BaseTableName')))
   const rows = await newRows(command, table, moment)
@@ -31,7 +31,7 @@ export async function insert(command: Command, moment: Moment): Promise<Change> 
 }
 
 interface Inserting {
-  readonly moment: Moment
+  readonly moment: ModelContext
   readonly command: Command
   readonly conflict: OnConflict
 }
@@ -40,11 +40,11 @@ interface Inserting {
 export async function insertNew(
   table: Known,
   rows: readonly Row[],
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<Change> {
   const added = new Map(rows.map((row) => [moment.nextRow(), row]))
   const after = await withRows(table, added, moment)
-  return { table: after, affected: added.size, shown: shownOf(after, [...added.keys()]) }
+  return { table: after, affected: added.size, shown: pickReturnedRows(after, [...added.keys()]) }
 }
 
 async function insertRows(
@@ -54,7 +54,7 @@ async function insertRows(
 ): Promise<Change> {
   if (conflict.kind === 'fail' || table.keys.length === 0) return insertNew(table, rows, moment)
   const isOrdered = !nodeOf(command.node, 'FromClause')
-  const { added, met } = sorted(table, rows, conflict, { ...moment, isOrdered })
+  const { added, met } = partitionByConflict(table, rows, conflict, { ...moment, isOrdered })
   const changed =
     conflict.kind === 'update'
       ? await updatedRows(command, { table, met, set: conflict.set }, moment)
@@ -62,22 +62,22 @@ async function insertRows(
   const all = new Map([...added, ...changed])
   const loose = withLooseZeros(table, [...all.values()])
   const after = await withRows(loose, all, moment)
-  return { table: after, affected: all.size, shown: shownOf(after, [...all.keys()]) }
+  return { table: after, affected: all.size, shown: pickReturnedRows(after, [...all.keys()]) }
 }
 
-function shownOf({ rows }: Known, numbers: readonly number[]): readonly Row[] {
+function pickReturnedRows({ rows }: Known, numbers: readonly number[]): readonly Row[] {
   return numbers.flatMap((number) => (rows.get(number) ? [rows.get(number) as Row] : []))
 }
 
 /** The rows that an INSERT could not add, keyed by the number of the existing row that they conflict with. */
-type Met = ReadonlyMap<number, Row>
+type ConflictingRows = ReadonlyMap<number, Row>
 
-function sorted(
+function partitionByConflict(
   table: Known,
   rows: readonly Row[],
   conflict: Exclude<OnConflict, { kind: 'fail' }>,
-  { nextRow, isOrdered }: Moment & { readonly isOrdered: boolean },
-): { readonly added: Map<number, Row>; readonly met: Met } {
+  { nextRow, isOrdered }: ModelContext & { readonly isOrdered: boolean },
+): { readonly added: Map<number, Row>; readonly met: ConflictingRows } {
   const keys = conflict.key ? [conflict.key] : table.keys
   const present = keys.map(
     (key) =>
@@ -140,8 +140,8 @@ function conflictOf(command: Command, table: ModelTable): OnConflict {
 
 async function updatedRows(
   command: Command,
-  { table, met, set }: { table: Known; met: Met; set: readonly Assignment[] },
-  moment: Moment,
+  { table, met, set }: { table: Known; met: ConflictingRows; set: readonly Assignment[] },
+  moment: ModelContext,
 ): Promise<RowsByNumber> {
   if (met.size === 0) return new Map()
   if (partOf(partOf(command.node, 'InsertTarget'), 'InsertAlias'))

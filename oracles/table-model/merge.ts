@@ -8,10 +8,10 @@ import {
 import { type Command, NotPredicted, partOf, tableName, tablesIn, textIn } from './command.js'
 import { checkChildren, withRows } from './constraints.js'
 import { type Branch, branchesOf } from './merge-branches.js'
-import type { Change, Moment } from './moment.js'
-import { neededIn } from './needed.js'
+import type { Change, ModelContext } from './model-context.js'
+import { findNeededColumns } from './needed-columns.js'
 import { defaultsOf } from './new-rows.js'
-import { ask, ROW, tableRelation, withTables } from './queries.js'
+import { ROW, runModelQuery, tableRelation, withTables } from './queries.js'
 import { columnAt, knownTable, type ModelTable } from './tables.js'
 import { aliasIn } from './update.js'
 
@@ -20,7 +20,7 @@ const TARGET = 'goldeneye target'
 const BRANCH = quoteIdentifier('goldeneye branch')
 
 /** Applies MERGE INTO: each pair of rows takes the first branch whose condition holds. */
-export async function merge(command: Command, moment: Moment): Promise<Change> {
+export async function merge(command: Command, moment: ModelContext): Promise<Change> {
   const { node } = command
   if (partOf(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
   const target = partOf(node, 'TargetOptAlias')
@@ -32,8 +32,13 @@ export async function merge(command: Command, moment: Moment): Promise<Change> {
     source: source.alias,
     sourceColumns: source.columns,
   })
-  const query = queryOf(command, { table, alias, source, branches }, moment)
-  return applied(table, (await ask(moment.evaluate, query)).rows, branches, moment)
+  const query = buildMergeQuery(command, { table, alias, source, branches }, moment)
+  return applyMergeBranches(
+    table,
+    (await runModelQuery(moment.evaluate, query)).rows,
+    branches,
+    moment,
+  )
 }
 
 interface Source {
@@ -73,14 +78,14 @@ interface Merging {
  * Builds a query that returns, for each pair of rows, the target row's number, the chosen branch,
  * and the values of all branches in order.
  */
-function queryOf(
+function buildMergeQuery(
   command: Command,
   { table, alias, source, branches }: Merging,
-  { tables }: Moment,
+  { tables }: ModelContext,
 ): string {
   const on = partOf(partOf(command.node, 'JoinQualifier'), 'OnClause')?.children[0]
   if (!on) throw new NotPredicted('MERGE joins with USING')
-  const needed = neededIn(command, command.node)
+  const needed = findNeededColumns(command, command.node)
   const relations = [tableRelation(table, needed, { name: TARGET, isNumbered: true })]
   const before = withTables(tables, tablesIn(command, command.node).slice(1), needed, relations)
   const cases = branches.map(({ when }, at) => `WHEN ${when} THEN ${at}`).join(' ')
@@ -98,11 +103,11 @@ function queryOf(
   return `${before}SELECT ${all} FROM ${from} ON ${textIn(command, on)}`
 }
 
-async function applied(
+async function applyMergeBranches(
   table: Change['table'],
   found: readonly Row[],
   branches: readonly Branch[],
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<Change> {
   const defaults = await defaultsOf(table, moment)
   const changed = new Map<number, Row>()

@@ -1,20 +1,20 @@
 import { listIn, nodeOf, type Row, type SyntaxNode } from '../../src/building-blocks.js'
 import { type Command, NotPredicted, partOf, tablesIn, textIn } from './command.js'
-import type { Moment, Sequences } from './moment.js'
-import { neededIn } from './needed.js'
-import { ask, withTables } from './queries.js'
+import type { ModelContext, Sequences } from './model-context.js'
+import { findNeededColumns } from './needed-columns.js'
+import { runModelQuery, withTables } from './queries.js'
 import { columnAt, type ModelColumn, type ModelTable, storedColumns } from './tables.js'
 
 /** Computes the rows of an INSERT, with a value for every column that is not generated. */
 export async function newRows(
   command: Command,
   table: ModelTable,
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<readonly Row[]> {
   const { node } = command
   const source = partOf(node, 'InsertValues')
   if (!source || partOf(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
-  if (partOf(source, 'DefaultValues')) return filled(table, { names: [], rows: [[]] }, moment)
+  if (partOf(source, 'DefaultValues')) return fillDefaults(table, { names: [], rows: [[]] }, moment)
   const names =
     listIn(partOf(node, 'InsertColumnList'))?.children.map((one) => textIn(command, one)) ??
     storedColumns(table).map(({ name }) => name)
@@ -28,7 +28,7 @@ export async function newRows(
 async function rowsOfValues(
   command: Command,
   { table, names, values }: { table: ModelTable; names: readonly string[]; values: SyntaxNode },
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<readonly Row[]> {
   const columns = names.map((name) => table.columns[columnAt(table, name)] as ModelColumn)
   const lists = listIn(values)?.children.map((one) => listIn(one)?.children ?? []) ?? []
@@ -41,36 +41,36 @@ async function rowsOfValues(
       return isDefault(one) ? 'NULL' : `CAST((${textIn(command, one)}) AS ${type})`
     }),
   )
-  const rows = await askFor(command, texts, moment)
+  const rows = await evaluateValuesList(command, texts, moment)
   const hasDefault = (row: number, at: number) => {
     const one = lists[row]?.[at]
     return one !== undefined && isDefault(one)
   }
-  return filled(table, { names, rows, hasDefault }, moment)
+  return fillDefaults(table, { names, rows, hasDefault }, moment)
 }
 
-async function askFor(
+async function evaluateValuesList(
   command: Command,
   texts: readonly (readonly string[])[],
-  { tables, evaluate }: Moment,
+  { tables, evaluate }: ModelContext,
 ): Promise<readonly Row[]> {
   const source = partOf(command.node, 'InsertValues') as SyntaxNode
-  const before = withTables(tables, tablesIn(command, source), neededIn(command, source))
+  const before = withTables(tables, tablesIn(command, source), findNeededColumns(command, source))
   const rows = texts.map((row) => `(${row.join(', ')})`).join(', ')
-  return (await ask(evaluate, `${before}VALUES ${rows}`)).rows
+  return (await runModelQuery(evaluate, `${before}VALUES ${rows}`)).rows
 }
 
 async function rowsOfQuery(
   command: Command,
   { table, names, source }: { table: ModelTable; names: readonly string[]; source: SyntaxNode },
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<readonly Row[]> {
   const { tables, evaluate } = moment
   const query = textIn(command, source)
-  const before = withTables(tables, tablesIn(command, source), neededIn(command, source))
+  const before = withTables(tables, tablesIn(command, source), findNeededColumns(command, source))
   const isByName = nodeOf(command.node, 'InsertByName') !== undefined
   const given = isByName
-    ? (await ask(evaluate, `${before}SELECT * FROM (${query}) LIMIT 0`)).columns.map(
+    ? (await runModelQuery(evaluate, `${before}SELECT * FROM (${query}) LIMIT 0`)).columns.map(
         ({ name }) => name,
       )
     : names
@@ -80,8 +80,8 @@ async function rowsOfQuery(
     return `CAST(c${at} AS ${column?.type})`
   })
   const from = `(${query}) AS source(${places.join(', ')})`
-  const { rows } = await ask(evaluate, `${before}SELECT ${casts.join(', ')} FROM ${from}`)
-  return filled(table, { names: given, rows }, moment)
+  const { rows } = await runModelQuery(evaluate, `${before}SELECT ${casts.join(', ')} FROM ${from}`)
+  return fillDefaults(table, { names: given, rows }, moment)
 }
 
 interface Given {
@@ -90,10 +90,10 @@ interface Given {
   readonly hasDefault?: (row: number, at: number) => boolean
 }
 
-export async function filled(
+export async function fillDefaults(
   table: ModelTable,
   { names, rows, hasDefault = () => false }: Given,
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<readonly Row[]> {
   const places = names.map((name) => columnAt(table, name))
   const defaults = await defaultsOf(table, moment)
@@ -114,7 +114,7 @@ const NEXT = /^\(?nextval\('(\w+)'\)\)?$/i
  */
 export async function defaultsOf(
   { columns }: ModelTable,
-  { sequences, evaluate }: Moment,
+  { sequences, evaluate }: ModelContext,
 ): Promise<readonly (() => string | null)[]> {
   const fixed = columns.flatMap(({ fallback, type }, at) =>
     fallback === undefined || NEXT.test(fallback)
@@ -124,7 +124,7 @@ export async function defaultsOf(
   const values =
     fixed.length === 0
       ? []
-      : (await ask(evaluate, `SELECT ${fixed.map(({ sql }) => sql).join(', ')}`)).rows[0]
+      : (await runModelQuery(evaluate, `SELECT ${fixed.map(({ sql }) => sql).join(', ')}`)).rows[0]
   return columns.map(({ fallback = '' }, at) => {
     const sequence = NEXT.exec(fallback)?.[1]
     if (sequence !== undefined) return () => nextOf(sequences, sequence.toLowerCase())

@@ -24,7 +24,11 @@ export class Refused extends Error {
  * Error classes caused by the data. Any other error means that the model's query is wrong, not the
  * statement.
  */
-const OF_VALUES: ReadonlySet<ErrorClass> = new Set(['conversion', 'out-of-range', 'invalid-input'])
+const DATA_ERROR_CLASSES: ReadonlySet<ErrorClass> = new Set([
+  'conversion',
+  'out-of-range',
+  'invalid-input',
+])
 
 type Answer = Extract<Outcome, { kind: 'rows' }>
 
@@ -32,10 +36,10 @@ type Answer = Extract<Outcome, { kind: 'rows' }>
  * Runs a model query. A data error throws Refused, because the modeled statement must fail
  * in the same way.
  */
-export async function ask(evaluate: Evaluate, query: string): Promise<Answer> {
+export async function runModelQuery(evaluate: Evaluate, query: string): Promise<Answer> {
   const outcome = await evaluate(query)
   if (outcome.kind === 'rows') return outcome
-  if (outcome.kind === 'error' && OF_VALUES.has(outcome.errorClass))
+  if (outcome.kind === 'error' && DATA_ERROR_CLASSES.has(outcome.errorClass))
     throw new Refused(outcome.errorClass)
   throw new NotPredicted('an expression uses objects that the model does not have')
 }
@@ -72,7 +76,7 @@ function literal(cell: Cell | undefined, type: ReturnType<typeof parseDuckType> 
 }
 
 /** The columns that a piece of SQL may read: those that it names, or all of them if it uses `*`. */
-export type Needed = ReadonlySet<string> | 'all'
+export type NeededColumns = ReadonlySet<string> | 'all'
 
 /**
  * Builds a CTE for a model table, optionally renamed. With `isNumbered`, the first column is the
@@ -80,7 +84,7 @@ export type Needed = ReadonlySet<string> | 'all'
  */
 export function tableRelation(
   table: ModelTable & { readonly rows: ReadonlyMap<number, Row> },
-  needed: Needed,
+  needed: NeededColumns,
   { name = table.name, isNumbered = false } = {},
 ): string {
   const used = [...table.columns.keys()].filter(
@@ -104,7 +108,7 @@ export function tableRelation(
 export function withTables(
   tables: Tables,
   names: Iterable<string>,
-  needed: Needed,
+  needed: NeededColumns,
   more: readonly string[] = [],
 ): string {
   const read = [...new Set(names)].filter((name) => tables.has(name))

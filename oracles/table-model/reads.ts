@@ -7,9 +7,9 @@ import {
   type Row,
 } from '../../src/building-blocks.js'
 import { type Command, NotPredicted, tableName, tablesIn, textIn } from './command.js'
-import type { Moment } from './moment.js'
-import { neededIn } from './needed.js'
-import { ask, withTables } from './queries.js'
+import type { ModelContext } from './model-context.js'
+import { findNeededColumns } from './needed-columns.js'
+import { runModelQuery, withTables } from './queries.js'
 import { describe, plainColumns } from './returning.js'
 import { knownTable, type ModelTable, type Tables } from './tables.js'
 
@@ -26,7 +26,7 @@ const QUERIED_ROWS_MAX = 500
 /** Predicts the result of a query. If `isPlain` is set, the row order is not predicted. */
 export async function read(
   command: Command,
-  { tables, evaluate }: Moment,
+  { tables, evaluate }: ModelContext,
 ): Promise<{ readonly outcome: Outcome; readonly isPlain: boolean }> {
   const plain = plainRead(command, tables)
   const rows = plain && [...knownTable(tables, plain.table.name).rows.values()]
@@ -39,11 +39,11 @@ export async function read(
   const named = tablesIn(command, node)
   if (named.some((name) => (tables.get(name)?.rows?.size ?? 0) > QUERIED_ROWS_MAX))
     throw new NotPredicted('it is a query over a table with many rows')
-  const before = withTables(tables, named, neededIn(command, node))
+  const before = withTables(tables, named, findNeededColumns(command, node))
   const text = textIn(command, node)
   // A query with its own WITH clause becomes a subquery, which loses its order.
   const query = /^\s*with\b/i.test(text) && before !== '' ? `SELECT * FROM (${text})` : text
-  return { outcome: await ask(evaluate, before + query), isPlain: query !== text }
+  return { outcome: await runModelQuery(evaluate, before + query), isPlain: query !== text }
 }
 
 /** The words that follow the table in a plain read. */
@@ -73,10 +73,10 @@ function plainRead(command: Command, tables: Tables): PlainRead | undefined {
  * Recovers a table's rows from the result of a query that read all of it. Returns undefined for any
  * other query.
  */
-export function learned(
+export function learnRowsFromRead(
   command: Command,
   outcome: Outcome,
-  { tables, nextRow }: Moment,
+  { tables, nextRow }: ModelContext,
 ): ModelTable | undefined {
   const plain = outcome.kind === 'rows' ? plainRead(command, tables) : undefined
   if (!plain || outcome.kind !== 'rows' || outcome.rows.length >= plain.limit) return undefined

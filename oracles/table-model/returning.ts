@@ -7,14 +7,14 @@ import {
   type SyntaxNode,
 } from '../../src/building-blocks.js'
 import { type Command, partOf, tablesIn, textIn } from './command.js'
-import type { Change, Moment } from './moment.js'
-import { ask, relation, withTables } from './queries.js'
+import type { Change, ModelContext } from './model-context.js'
+import { relation, runModelQuery, withTables } from './queries.js'
 import type { ModelTable } from './tables.js'
 
-export async function answerTo(
+export async function predictWriteOutcome(
   command: Command,
   { table, affected, shown }: Change,
-  moment: Moment & { readonly alias?: string },
+  moment: ModelContext & { readonly alias?: string },
 ): Promise<Outcome> {
   const list = listIn(partOf(command.node, 'ReturningClause'))
   if (!list) return { kind: 'done', affected }
@@ -27,7 +27,10 @@ export async function answerTo(
   const others = new Map([...moment.tables].filter(([other]) => other !== name))
   const given = relation(name, table.columns, shown)
   const query = `SELECT ${textIn(command, list)} FROM ${quoteIdentifier(name)}`
-  return ask(moment.evaluate, withTables(others, tablesIn(command, list), 'all', [given]) + query)
+  return runModelQuery(
+    moment.evaluate,
+    withTables(others, tablesIn(command, list), 'all', [given]) + query,
+  )
 }
 
 export function describe({ columns }: ModelTable, at: number): Column {

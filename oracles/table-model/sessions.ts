@@ -56,7 +56,10 @@ export class SessionTables {
     const transaction = this.open.get(session)
     if (!transaction) return this.committed
     if (!transaction.snapshot) {
-      transaction.snapshot = agreed(transaction.perhaps ?? this.committed, this.committed)
+      transaction.snapshot = intersectSnapshots(
+        transaction.perhaps ?? this.committed,
+        this.committed,
+      )
       transaction.seen = transaction.snapshot
     }
     return transaction.seen
@@ -114,7 +117,7 @@ export class SessionTables {
     for (const name of new Set([...snapshot.keys(), ...seen.keys()])) {
       const [before, after, now] = [snapshot.get(name), seen.get(name), committed.get(name)]
       if (before === after) continue
-      const result = before === now ? after : together(before, after, now)
+      const result = before === now ? after : mergeTableVersions(before, after, now)
       if (result) committed.set(name, result)
       else committed.delete(name)
     }
@@ -143,7 +146,7 @@ export class SessionTables {
 }
 
 /** Combines two possible snapshots. The rows of a table that differs between them are unknown. */
-function agreed(one: Tables, other: Tables): Tables {
+function intersectSnapshots(one: Tables, other: Tables): Tables {
   if (one === other) return one
   return new Map(
     [...other].map(([name, table]) => {
@@ -153,7 +156,7 @@ function agreed(one: Tables, other: Tables): Tables {
 }
 
 /** Three-way merge of a table that two transactions changed concurrently. */
-function together(
+function mergeTableVersions(
   before: ModelTable | undefined,
   after: ModelTable | undefined,
   now: ModelTable | undefined,
@@ -162,12 +165,13 @@ function together(
   const isSame = before?.numbering === now.numbering && before.numbering === after.numbering
   if (!isSame || before.columns !== now.columns || before.columns !== after.columns)
     return { ...now, rows: undefined }
-  const rows = before.rows && after.rows && now.rows && merged(before.rows, after.rows, now.rows)
+  const rows =
+    before.rows && after.rows && now.rows && mergeRowVersions(before.rows, after.rows, now.rows)
   return { ...now, rows }
 }
 
 /** Returns undefined if both transactions changed the same row. */
-function merged(
+function mergeRowVersions(
   before: RowsByNumber,
   after: RowsByNumber,
   now: RowsByNumber,

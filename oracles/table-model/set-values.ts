@@ -6,10 +6,10 @@ import {
   type SyntaxNode,
 } from '../../src/building-blocks.js'
 import { type Command, NotPredicted, partOf, tablesIn, textIn } from './command.js'
-import type { Moment } from './moment.js'
-import { neededIn } from './needed.js'
+import type { ModelContext } from './model-context.js'
+import { findNeededColumns } from './needed-columns.js'
 import { defaultsOf } from './new-rows.js'
-import { ask, ROW, tableRelation, withTables } from './queries.js'
+import { ROW, runModelQuery, tableRelation, withTables } from './queries.js'
 import { columnAt, type ModelTable, type RowsByNumber } from './tables.js'
 
 type Known = ModelTable & { readonly rows: RowsByNumber }
@@ -47,7 +47,7 @@ function toAssignment(command: Command, target: SyntaxNode, value: SyntaxNode): 
   return { column: textIn(command, target), text: /^default$/i.test(text) ? undefined : text }
 }
 
-export interface Finding {
+export interface RowSelection {
   readonly command: Command
   /** The part of the statement whose expressions are evaluated. */
   readonly about: SyntaxNode
@@ -62,8 +62,8 @@ export interface Finding {
 
 export async function setRows(
   table: Known,
-  { set, ...how }: Finding & { readonly set: readonly Assignment[] },
-  moment: Moment,
+  { set, ...how }: RowSelection & { readonly set: readonly Assignment[] },
+  moment: ModelContext,
 ): Promise<RowsByNumber> {
   const { excluded } = how
   const places = set.map(({ column }) => columnAt(table, column))
@@ -78,7 +78,7 @@ export async function setRows(
   const isCopy = !how.where && casts.every((cast) => cast === 'NULL')
   const found = isCopy
     ? [...table.rows.keys()].map((number) => [String(number)])
-    : await matching(table, casts, how, moment)
+    : await findMatchingRows(table, casts, how, moment)
   const changed = new Map<number, Row>()
   for (const [key, ...values] of found) {
     const number = Number(key)
@@ -108,13 +108,13 @@ const TARGET = 'goldeneye target'
 const EXCLUDED = 'goldeneye excluded'
 
 /** Returns, for each row that a statement matches, its number and the values of `expressions`. */
-export async function matching(
+export async function findMatchingRows(
   table: Known,
   expressions: readonly string[],
-  { command, about, alias = table.name, from, where, excluded }: Finding,
-  { tables, evaluate }: Moment,
+  { command, about, alias = table.name, from, where, excluded }: RowSelection,
+  { tables, evaluate }: ModelContext,
 ): Promise<readonly Row[]> {
-  const needed = neededIn(command, about)
+  const needed = findNeededColumns(command, about)
   const relations = [tableRelation(table, needed, { name: TARGET, isNumbered: true })]
   let sources = `${quoteIdentifier(TARGET)} AS ${quoteIdentifier(alias)}`
   const number = `${quoteIdentifier(alias)}.${ROW}`
@@ -129,5 +129,5 @@ export async function matching(
   const read = tablesIn(command, about).slice(about === command.node ? 1 : 0)
   const before = withTables(tables, read, needed, relations)
   const all = [number, ...expressions].join(', ')
-  return (await ask(evaluate, `${before}SELECT ${all} FROM ${sources}${condition}`)).rows
+  return (await runModelQuery(evaluate, `${before}SELECT ${all} FROM ${sources}${condition}`)).rows
 }

@@ -14,7 +14,7 @@ import {
   type Verdict,
 } from '../../src/building-blocks.js'
 import { differential } from '../differential/differential.js'
-import { follow } from './follow.js'
+import { predictHistory } from './follow.js'
 
 const ORACLE = 'table-model'
 
@@ -29,7 +29,7 @@ export const tableModel = defineOracle({
     // Lake tables have their own model.
     if (history.target.profile === 'ducklake') return []
     const grammar = await duckdbGrammar()
-    return grammar ? follow(plan, history, { grammar, evaluate }) : []
+    return grammar ? predictHistory(plan, history, { grammar, evaluate }) : []
   },
   appliesTo: ({ subject }) => predictionsOf(subject).some(({ isWrite }) => isWrite),
   judge,
@@ -65,7 +65,7 @@ function judge(evidence: Evidence, profile: Profile): Verdict {
     const because = `the model skipped ${unchecked.length} of ${writeCount} writes: ${unchecked[0]?.because}`
     return { kind: 'inconclusive', because, ignored: unchecked }
   }
-  return { ...ofModel(verdict), ignored: unchecked }
+  return { ...rewordForModel(verdict), ignored: unchecked }
 }
 
 /** The model reads the SQL before its spelling is varied, so it cannot know the case of a column name. */
@@ -79,7 +79,7 @@ function adoptNameCase(predicted: Outcome, actual: Outcome | undefined): Outcome
 }
 
 /** Rewords a verdict to say "the model" instead of "the reference". */
-function ofModel(verdict: Verdict): Verdict {
+function rewordForModel(verdict: Verdict): Verdict {
   const said = (text: string) => text.replaceAll('the reference', 'the model')
   switch (verdict.kind) {
     case 'agree':

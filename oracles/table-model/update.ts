@@ -1,8 +1,8 @@
 import { identifierName, listIn, type Row, type SyntaxNode } from '../../src/building-blocks.js'
 import { type Command, NotPredicted, partOf, tableName, textIn } from './command.js'
 import { checkChildren, withRows } from './constraints.js'
-import type { Change, Moment } from './moment.js'
-import { assignmentsIn, matching, setRows } from './set-values.js'
+import type { Change, ModelContext } from './model-context.js'
+import { assignmentsIn, findMatchingRows, setRows } from './set-values.js'
 import { knownTable } from './tables.js'
 
 /** Returns the target table's alias, written with or without AS. */
@@ -17,7 +17,7 @@ function sourcesIn(command: Command, rule: string): string | undefined {
   return list && textIn(command, list)
 }
 
-export async function update(command: Command, moment: Moment): Promise<Change> {
+export async function update(command: Command, moment: ModelContext): Promise<Change> {
   const { node } = command
   if (partOf(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
   const target = partOf(partOf(node, 'UpdateTarget'), 'BaseTableSet', 'BaseTableAliasSet')
@@ -39,7 +39,7 @@ export async function update(command: Command, moment: Moment): Promise<Change> 
 }
 
 /** Applies DELETE, with or without USING. A row with several matches is deleted and counted once. */
-export async function remove(command: Command, moment: Moment): Promise<Change> {
+export async function remove(command: Command, moment: ModelContext): Promise<Change> {
   const { node } = command
   if (partOf(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
   const target = partOf(node, 'TargetOptAlias')
@@ -51,17 +51,17 @@ export async function remove(command: Command, moment: Moment): Promise<Change> 
     from: sourcesIn(command, 'DeleteUsingClause'),
     where: partOf(node, 'WhereClause'),
   }
-  const found = await matching(table, [], how, moment)
+  const found = await findMatchingRows(table, [], how, moment)
   return without(table, new Set(found.map(([key]) => Number(key))), moment)
 }
 
 /** TRUNCATE counts the rows that it removes. */
-export function truncate(command: Command, moment: Moment): Change {
+export function truncate(command: Command, moment: ModelContext): Change {
   const table = knownTable(moment.tables, tableName(command, partOf(command.node, 'BaseTableName')))
   return without(table, new Set(table.rows.keys()), moment)
 }
 
-function without(table: Change['table'], gone: ReadonlySet<number>, moment: Moment): Change {
+function without(table: Change['table'], gone: ReadonlySet<number>, moment: ModelContext): Change {
   const after = { ...table, rows: new Map([...table.rows].filter(([number]) => !gone.has(number))) }
   checkChildren(table, after, moment)
   const shown = [...table.rows].flatMap(([number, row]) => (gone.has(number) ? [row] : []))

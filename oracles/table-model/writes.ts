@@ -11,14 +11,16 @@ import {
 import { type Command, NotPredicted, partOf } from './command.js'
 import { insert, insertNew } from './insert.js'
 import { merge } from './merge.js'
-import type { Change, Moment } from './moment.js'
-import { filled } from './new-rows.js'
-import { ask, relation } from './queries.js'
-import { answerTo } from './returning.js'
+import type { Change, ModelContext } from './model-context.js'
+import { fillDefaults } from './new-rows.js'
+import { relation, runModelQuery } from './queries.js'
+import { predictWriteOutcome } from './returning.js'
 import { columnAt, knownTable, type ModelColumn, storedColumns } from './tables.js'
 import { remove, truncate, update } from './update.js'
 
-const WRITES: Readonly<Record<string, (command: Command, moment: Moment) => Promise<Change>>> = {
+const WRITES: Readonly<
+  Record<string, (command: Command, moment: ModelContext) => Promise<Change>>
+> = {
   InsertStatement: insert,
   UpdateStatement: update,
   DeleteStatement: remove,
@@ -30,14 +32,16 @@ const WRITES: Readonly<Record<string, (command: Command, moment: Moment) => Prom
  * Returns a function that applies a write to the model's tables, or undefined if the statement is
  * not a write.
  */
-export function writeOf(command: Command): ((moment: Moment) => Promise<Written>) | undefined {
+export function writeOf(
+  command: Command,
+): ((moment: ModelContext) => Promise<Written>) | undefined {
   const apply = WRITES[command.node.rule]
   return (
     apply &&
     (async (moment) => {
       const change = await apply(command, moment)
       if (returnsGarbage(command)) return { change, due: undefined }
-      return { change, due: await answerTo(command, change, moment) }
+      return { change, due: await predictWriteOutcome(command, change, moment) }
     })
   )
 }
@@ -63,7 +67,7 @@ function returnsGarbage({ node }: Command): boolean {
 export async function copyIn(
   copy: CopyFromStdin,
   data: Statement['copyData'],
-  moment: Moment,
+  moment: ModelContext,
 ): Promise<Written> {
   const table = knownTable(moment.tables, identifierName(copy.table).toLowerCase())
   const columns =
@@ -75,24 +79,24 @@ export async function copyIn(
   const texts = copiedRows({ copy, columns }, data)
   if (!texts) throw new NotPredicted('the COPY data is invalid')
   const given = { names: columns.map(({ name }) => name), rows: await cast(columns, texts, moment) }
-  const change = await insertNew(table, await filled(table, given, moment), moment)
+  const change = await insertNew(table, await fillDefaults(table, given, moment), moment)
   return { change, due: { kind: 'done', affected: change.affected } }
 }
 
 async function cast(
   columns: readonly ModelColumn[],
   rows: readonly Row[],
-  { evaluate }: Moment,
+  { evaluate }: ModelContext,
 ): Promise<readonly Row[]> {
   if (rows.length === 0) return []
   const texts = columns.map((_, at) => ({ name: `c${at}`, type: 'VARCHAR' }))
   const casts = columns.map(({ type }, at) => `CAST(c${at} AS ${type})`)
   const query = `WITH ${relation('copied', texts, rows)} SELECT ${casts.join(', ')} FROM copied`
-  return (await ask(evaluate, query)).rows
+  return (await runModelQuery(evaluate, query)).rows
 }
 
 /** Whether the endpoint rejected a statement before executing it. The model does not predict such errors. */
-export function isRefusedBefore(outcome: Outcome): boolean {
+export function isRejectedBeforeExecution(outcome: Outcome): boolean {
   if (outcome.kind !== 'error') return false
   const classes = ['parser', 'binder', 'catalog', 'not-implemented', 'not-sent', 'permission']
   return classes.includes(outcome.errorClass) || outcome.sqlstate === '0A000'

@@ -8,7 +8,7 @@ import type { KnownDifferences } from '../triage/accepted/known-differences.js'
 import { buildKnownMatchedEvent } from '../triage/accepted/known-events.js'
 import { listCaseDifferences } from '../triage/differences.js'
 import { isCutShort } from '../trial/cut-short.js'
-import { PatientTarget } from '../trial/patient-target.js'
+import { ReconnectingTarget } from '../trial/reconnecting-target.js'
 import type { Trial } from '../trial/trial.js'
 import { type CaseVerdict, judgeCase, runOnSubject } from './check-case.js'
 import { parseStepIndex } from './checks/check-result.js'
@@ -78,7 +78,7 @@ export class BaselineJudge implements CaseJudge {
       return run.trial
     } catch (error) {
       const { subject } = context.sides
-      if (error instanceof TargetLost && subject instanceof PatientTarget && subject.gone)
+      if (error instanceof TargetLost && subject instanceof ReconnectingTarget && subject.gone)
         this.emit({ type: 'subject-died', reason: error.reason })
       else if (isSuspect && isCutShort(error)) this.reportUndecided(id)
       throw error

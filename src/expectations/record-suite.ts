@@ -5,7 +5,7 @@ import { buildCaseFinishedEvent } from '../runner/events/case-events.js'
 import { Refusals } from '../runner/refusals/refusals.js'
 import { type SupportedTrial, SupportedTrials } from '../runner/refusals/supported-trials.js'
 import { buildRestOfCase } from '../triage/rest-of-case.js'
-import { untilReached } from '../trial/until-reached.js'
+import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import { describeCheckedCase } from './case-event.js'
 import { formatCheckId } from './checks/check-result.js'
 import { checkTrial } from './checks/check-trial.js'
@@ -119,7 +119,7 @@ export function createSupportedTrials(context: CheckContext): SupportedTrials {
   return new SupportedTrials({
     ...context,
     refusals,
-    untilReached: (act) => untilReached(sides, signal, act),
+    untilReached: (act) => retryAfterTargetLoss(sides, signal, act),
   })
 }
 

@@ -2,7 +2,7 @@ import type { Plan } from '../model/plan.js'
 import { judgeDeterministicResults } from '../triage/attribution/reference-stability.js'
 import type { Investigation } from '../triage/investigate/investigate.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
-import { untilReached } from '../trial/until-reached.js'
+import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import type { CheckResults } from './checks/check-result.js'
 import { checkTrial } from './checks/check-trial.js'
 import { retryFailedLogin } from './retry-login.js'
@@ -34,7 +34,7 @@ export async function runChecks(
   { sides, oracles, settings, signal }: CheckContext,
 ): Promise<CheckedRun> {
   const { trial } = await retryFailedLogin(async () => ({
-    trial: await untilReached(sides, signal, () => tryPlan(plan, sides, oracles, settings)),
+    trial: await retryAfterTargetLoss(sides, signal, () => tryPlan(plan, sides, oracles, settings)),
   }))
   return { trial, results: checkTrial(trial, sides.profile) }
 }
@@ -48,7 +48,7 @@ export async function dropNondeterministic(
   if (concurrent || unrepeated) return run
   const { sides, oracles, settings, signal } = context
   const options = { settings, oracles, perturbed: await context.perturbed() }
-  const trial = await untilReached(sides, signal, () =>
+  const trial = await retryAfterTargetLoss(sides, signal, () =>
     judgeDeterministicResults(run.trial, sides, options),
   )
   return { trial, results: checkTrial(trial, sides.profile) }

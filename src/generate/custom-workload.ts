@@ -10,14 +10,14 @@ import type { Workload } from '../model/workload.js'
  * defaults, and reports the workload's errors as usage errors with their source location.
  */
 export function customWorkload(workload: Workload, file: string): Workload {
-  checkRequired(workload, file)
-  const asMistake = <T>(act: () => T): T => {
+  checkCapabilityNames(workload, file)
+  const blameUser = <T>(act: () => T): T => {
     try {
       return act()
     } catch (error) {
       if (error instanceof UsageError) throw error
       throw new UsageError(
-        `the workload ${workload.name} failed: ${messageOf(error)}${placeOf(error, file)}`,
+        `the workload ${workload.name} failed: ${messageOf(error)}${formatErrorLocation(error, file)}`,
         'fix the workload; docs/guides/extending.md explains how to write one',
       )
     }
@@ -28,14 +28,14 @@ export function customWorkload(workload: Workload, file: string): Workload {
     requires: workload.requires ?? [],
     features: workload.features ?? [],
     plan: (context) => {
-      const plans = asMistake(() => checkedArbitrary(workload.plan(context)))
-      return new Guarded(plans, asMistake)
+      const plans = blameUser(() => checkedArbitrary(workload.plan(context)))
+      return new GuardedArbitrary(plans, blameUser)
     },
   }
 }
 
 /** Delegates to another arbitrary, and runs its `generate` inside `guard` to translate errors. */
-class Guarded extends fc.Arbitrary<Plan> {
+class GuardedArbitrary extends fc.Arbitrary<Plan> {
   constructor(
     private readonly plans: fc.Arbitrary<Plan>,
     private readonly guard: <T>(act: () => T) => T,
@@ -59,7 +59,7 @@ class Guarded extends fc.Arbitrary<Plan> {
   }
 }
 
-function checkRequired({ name, requires, leavesOut }: Workload, file: string): void {
+function checkCapabilityNames({ name, requires, leavesOut }: Workload, file: string): void {
   const known: readonly string[] = [...CAPABILITIES, ...CLIENT_CAPABILITIES]
   const named = [
     ...(requires ?? []).map((capability) => ['requires', capability] as const),
@@ -105,7 +105,7 @@ function messageOf(error: unknown): string {
 }
 
 /** Formats the first stack frame in the user's own code, such as ` (money.ts, line 12)`. */
-function placeOf(error: unknown, file: string): string {
+function formatErrorLocation(error: unknown, file: string): string {
   const folder = file.replace(/[^/\\\\]*$/, '')
   const lines = (error instanceof Error ? error.stack : undefined)?.split('\n') ?? []
   const own = lines.find((line) => line.includes(folder) && !line.includes('node_modules'))

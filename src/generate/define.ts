@@ -4,14 +4,14 @@ import type { Workload } from '../model/workload.js'
 
 const NAME = /^[a-z][a-z0-9-]*$/
 
-type Usual = 'summary' | 'requires' | 'features'
+type OptionalField = 'summary' | 'requires' | 'features'
 
 /**
  * Fills in defaults and checks what TypeScript cannot: the name is safe for command lines and file
  * names, and no feature is listed twice.
  */
 export function defineWorkload(
-  given: Omit<Workload, Usual> & Partial<Pick<Workload, Usual>>,
+  given: Omit<Workload, OptionalField> & Partial<Pick<Workload, OptionalField>>,
 ): Workload {
   const workload = { summary: '', requires: [], features: [], ...given }
   assert(NAME.test(workload.name), `workload name "${workload.name}" must match ${NAME}`)
@@ -46,11 +46,11 @@ export function readArguments<T extends Readonly<Record<string, number | boolean
 ): T {
   const given = isRecord(args) ? args : undefined
   const unknown = Object.keys(given ?? {}).find((name) => !(name in defaults))
-  const odd = Object.keys(defaults).find(
-    (name) => given?.[name] !== undefined && !isLike(given[name], defaults[name]),
+  const invalidName = Object.keys(defaults).find(
+    (name) => given?.[name] !== undefined && !isValidArgument(given[name], defaults[name]),
   )
-  if (given && unknown === undefined && odd === undefined) return { ...defaults, ...given }
-  const what = unknown ?? odd
+  if (given && unknown === undefined && invalidName === undefined) return { ...defaults, ...given }
+  const what = unknown ?? invalidName
   throw new UsageError(
     `the program ${program} cannot be started with ${JSON.stringify(args)}`,
     what === undefined
@@ -63,7 +63,7 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-function isLike(value: unknown, like: unknown): boolean {
+function isValidArgument(value: unknown, like: unknown): boolean {
   if (typeof like !== 'number') return typeof value === typeof like
   return typeof value === 'number' && Number.isFinite(value) && value >= 0
 }

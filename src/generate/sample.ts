@@ -45,7 +45,7 @@ function arbitraryOf(workload: Workload, context: WorkloadContext): fc.Arbitrary
  * Row limits for Execute messages. Each page costs a round trip, so only the `deliveries` workload
  * fetches single rows.
  */
-const PAGES = [2, 7, 30] as const
+const FETCH_SIZES = [2, 7, 30] as const
 
 /**
  * Picks a random protocol mode for about half of the statements. Statements with wire options,
@@ -58,7 +58,7 @@ export function varyProtocol(plan: Plan, supports: WorkloadContext['supports'], 
       plan.steps[at]?.session !== STORAGE_SESSION &&
       isEligible(one) &&
       !dice.chance(1, 2) &&
-      otherwise(one, supports, dice),
+      drawProtocolMode(one, supports, dice),
   )
 }
 
@@ -70,7 +70,7 @@ function isEligible({ wire, same, delivery }: Statement): boolean {
  * Picks a protocol mode for one statement. A Parse message holds only one statement, so
  * multi-statement SQL keeps its mode or becomes a pipeline.
  */
-function otherwise(
+function drawProtocolMode(
   statement: Statement,
   supports: WorkloadContext['supports'],
   dice: Dice,
@@ -84,7 +84,7 @@ function otherwise(
       ? (['extended', 'prepared'] as const)
       : (['simple', 'extended', 'extended', 'prepared', 'prepared', 'pipeline'] as const),
   )
-  const wire = delivery === 'simple' ? {} : wireForm({ ...statement, delivery }, supports, dice)
+  const wire = delivery === 'simple' ? {} : drawWireForm({ ...statement, delivery }, supports, dice)
   return { ...statement, delivery, ...(Object.keys(wire).length > 0 ? { wire } : {}) }
 }
 
@@ -102,7 +102,7 @@ function returnsRows(sql: string): boolean {
   return !isChange && isQuery(sql)
 }
 
-function wireForm(
+function drawWireForm(
   { sql, params, delivery }: Statement,
   supports: WorkloadContext['supports'],
   dice: Dice,
@@ -117,6 +117,6 @@ function wireForm(
   return {
     ...(results ? { results: 'binary' } : {}),
     ...(parameters ? { parameters: 'binary' } : {}),
-    ...(pages ? { fetchRows: dice.pick(PAGES) } : {}),
+    ...(pages ? { fetchRows: dice.pick(FETCH_SIZES) } : {}),
   }
 }

@@ -1,4 +1,4 @@
-import { usesLibrary } from '../targets/duckdb/library-functions.js'
+import { setDuckDBLibrary } from '../targets/duckdb/library-functions.js'
 import { readNullVectors } from '../targets/duckdb/node-api-fixes.js'
 import { Channel } from '../targets/processes/channel.js'
 import type { LabCalls, NodeDuties, NodeStart } from './calls.js'
@@ -11,7 +11,7 @@ let node: Promise<StartingNode>
 
 const lab: Channel<LabCalls> = new Channel(process, {
   start: async (start: NodeStart) => {
-    usesLibrary(start.library)
+    setDuckDBLibrary(start.library)
     node = startNode(start, lab, duties)
     try {
       await (await node).open()

@@ -19,9 +19,9 @@ import type { OwnLosses } from '../triage/own-losses.js'
 import { type CaseInParts, runCaseInParts } from '../triage/rest-of-case.js'
 import { unanswered } from '../triage/unanswered.js'
 import { type CutShort, isCutShort } from '../trial/cut-short.js'
-import { PatientTarget } from '../trial/patient-target.js'
+import { ReconnectingTarget } from '../trial/reconnecting-target.js'
 import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
-import { untilReached } from '../trial/until-reached.js'
+import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import { Agenda, trackOf } from './agenda.js'
 import { type createBaselineStateMatcher, dropMaskedStateMismatch } from './baseline-state.js'
 import type { CaseJudge } from './case-judge.js'
@@ -124,7 +124,14 @@ export async function runCampaign(
       emit({ type: 'incident', kind: 'other', target: name, detail: reason })
     const signal = options.settings.signal ?? options.signal
     const onGone = () => gone.abort()
-    return new PatientTarget(target, { ...options, signal, restart, awayMsMax, onAway, onGone })
+    return new ReconnectingTarget(target, {
+      ...options,
+      signal,
+      restart,
+      awayMsMax,
+      onAway,
+      onGone,
+    })
   }
   const reference = withRetries(sides.reference, {})
   const subject = withRetries(sides.subject, options)
@@ -167,7 +174,7 @@ class Campaign {
   private cut: CutShort | undefined
 
   constructor(
-    private readonly sides: Sides & { readonly subject: PatientTarget },
+    private readonly sides: Sides & { readonly subject: ReconnectingTarget },
     private readonly options: CampaignSettings & { readonly stop: AbortSignal },
     private readonly emit: (event: EventBody) => void,
   ) {
@@ -197,7 +204,7 @@ class Campaign {
       new SupportedTrials({
         ...{ sides, oracles, refusals, grammar },
         settings: { ...this.findings.settings, onClients, timeoutMs },
-        untilReached: (act) => untilReached(sides, stop, act),
+        untilReached: (act) => retryAfterTargetLoss(sides, stop, act),
       })
     this.trials = trialsWithin(settings.timeoutMs)
     this.smokeCheckTrials = trialsWithin(Math.min(settings.timeoutMs, SMOKE_CHECK_TIMEOUT_MS))

@@ -7,7 +7,7 @@ import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../report/finding
 import { isAbsent } from '../targets/absent.js'
 import type { CutShort } from '../trial/cut-short.js'
 import { mismatchOf, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
-import { untilReached } from '../trial/until-reached.js'
+import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownOccurrence } from './accepted/known-events.js'
 import { judgeDeterministicResults, type Repetition } from './attribution/reference-stability.js'
@@ -236,7 +236,7 @@ export class Findings {
       if (bug) this.upstream.add(bug, from)
     }
     const variants = { settings, oracles, perturbed: await perturbed(), onReruns }
-    return untilReached(this.sides, signal, () =>
+    return retryAfterTargetLoss(this.sides, signal, () =>
       judgeDeterministicResults(trial, this.sides, variants),
     )
   }
@@ -402,7 +402,9 @@ export class Findings {
     const tell = (phase: string) => options.tell?.(`${name}${phase}`)
     const investigation = { ...this.limitInvestigation(seen, limitMs), tell }
     const where = { sides, known: options.known, investigation }
-    const ended = await untilReached(sides, options.signal, () => locateDelayedCrash(seen, where))
+    const ended = await retryAfterTargetLoss(sides, options.signal, () =>
+      locateDelayedCrash(seen, where),
+    )
     if (!ended)
       return new Investigator(
         seen,

@@ -2,7 +2,7 @@ import type { CaseId, Plan } from '../model/plan.js'
 import { isDataMismatch, severityRank } from '../model/severity.js'
 import { unlessCutShort } from '../trial/cut-short.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
-import { untilReached } from '../trial/until-reached.js'
+import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
 import { tryOnBaseline } from './attribution/baseline.js'
@@ -298,7 +298,7 @@ export class Investigator {
   }
 
   private retryUntilReachable<T>(act: () => Promise<T>): Promise<T> {
-    return untilReached(this.context.sides, this.investigation.signal, act)
+    return retryAfterTargetLoss(this.context.sides, this.investigation.signal, act)
   }
 }
 

@@ -9,7 +9,13 @@ import type { Plan } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import type { Mismatch, Oracle } from '../model/verdict.js'
 import type { CutShort } from '../trial/cut-short.js'
-import { execute, judged, mismatchOf, type Sides, type TrialSettings } from '../trial/trial.js'
+import {
+  execute,
+  judgeWithOracles,
+  mismatchOf,
+  type Sides,
+  type TrialSettings,
+} from '../trial/trial.js'
 import { type FoundMismatch, getCulpritSql } from './identity/signature.js'
 import { unanswered } from './unanswered.js'
 
@@ -66,7 +72,7 @@ export async function judgeLostConnection(
   const subject: History = { target: lost.facts, records, state: [] }
   const evidence: Evidence = { plan, reference, subject }
   const reading = oracles.filter(({ readsLog }) => readsLog)
-  const said = judged(evidence, sides, reading)
+  const said = judgeWithOracles(evidence, sides, reading)
   const reported = mismatchOf(said)
   if (reported) return { trial: said, ...reported }
   const mismatch = buildLossMismatch(loss, profile, reference.records[records.length - 1])

@@ -7,7 +7,7 @@ import { isSuccess } from '../model/outcome.js'
 import type { CaseId } from '../model/plan.js'
 import type { Oracle } from '../model/verdict.js'
 import type { CutShort } from '../trial/cut-short.js'
-import { PatientTarget } from '../trial/patient-target.js'
+import { ReconnectingTarget } from '../trial/reconnecting-target.js'
 import { hasCrashed } from '../trial/reference-crash.js'
 import type { Sides, TrialSettings } from '../trial/trial.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
@@ -101,12 +101,12 @@ export class Losses {
     const lost = appendToPreviousPlan(this.last, asLost) ?? asLost
     this.last = undefined
     if (isUnsentAlone(lost)) return
-    if (subject instanceof PatientTarget) subject.isSuspect = true
+    if (subject instanceof ReconnectingTarget) subject.isSuspect = true
     if (this.investigated) return
     const text = getLostSql(lost)
     this.times.set(text, (this.times.get(text) ?? 0) + 1)
     // If statements only end sessions, the case's own differences already report these losses.
-    if (subject instanceof PatientTarget && survivesLostConnections(subject)) {
+    if (subject instanceof ReconnectingTarget && survivesLostConnections(subject)) {
       this.harmless = { lost, from, survived: subject.survived }
       return
     }
@@ -194,7 +194,7 @@ export class Losses {
    */
   private takeFatalLoss(): readonly Loss[] {
     const { harmless, sides } = this
-    if (!(sides.subject instanceof PatientTarget) || !sides.subject.hasBeenAway) return []
+    if (!(sides.subject instanceof ReconnectingTarget) || !sides.subject.hasBeenAway) return []
     this.harmless = undefined
     return harmless?.survived === sides.subject.survived ? [harmless] : []
   }
@@ -228,6 +228,6 @@ export function isInternalStatement({
 }
 
 /** Whether the subject stays reachable after losing a connection. */
-function survivesLostConnections({ survived, hasBeenAway }: PatientTarget): boolean {
+function survivesLostConnections({ survived, hasBeenAway }: ReconnectingTarget): boolean {
   return survived >= SURVIVED_ENOUGH && !hasBeenAway
 }

@@ -11,7 +11,7 @@ export const SLOWER_MAX = 5
 export const ANSWER_MS_MIN = 2_000
 
 /** Timeout for a statement that has timed out before. It only has to show whether it still hangs. */
-const AGAIN_MS = 1_000
+const REPEATED_HANG_TIMEOUT_MS = 1_000
 
 /** A shorter silence may just be one slow statement on a single-threaded server. */
 export const LONG_SILENCE_MS = 10_000
@@ -58,7 +58,7 @@ export class AnswerTimes {
     const timeoutMs = Math.min(limits.timeoutMs, this.limit(statement, limits))
     const reply = await this.asked(session.send(statement, { ...limits, timeoutMs }), isAnswer)
     const isHung = reply.outcomes.some(isTimeout)
-    if (isHung && !limits.signal?.aborted && !this.isHasty(statement, limits))
+    if (isHung && !limits.signal?.aborted && !this.usesShortTimeout(statement, limits))
       this.silent.add(statement.sql)
     // The wait for the rest of a truncated message must not raise later time limits.
     const isBroken = reply.outcomes.some(({ kind }) => kind === 'violation')
@@ -71,16 +71,16 @@ export class AnswerTimes {
   private limit(statement: Statement, limits: Limits): number {
     if (this.silent.size === 0 || limits.isTimeoutFixed) return Infinity
     const ms = this.silent.has(statement.sql)
-      ? AGAIN_MS
+      ? REPEATED_HANG_TIMEOUT_MS
       : Math.max(ANSWER_MS_MIN, this.slowestMs(sizeOf(statement)) * SLOWER_MAX)
-    return this.isHasty(statement, limits) ? Math.ceil(ms / SLOWER_MAX) : ms
+    return this.usesShortTimeout(statement, limits) ? Math.ceil(ms / SLOWER_MAX) : ms
   }
 
   /**
    * Reads get a shorter timeout, because giving up too early only costs a rerun. A write might
    * still be running during cleanup.
    */
-  private isHasty({ sql }: Statement, { isRetried = false }: Limits): boolean {
+  private usesShortTimeout({ sql }: Statement, { isRetried = false }: Limits): boolean {
     return isRetried && this.silent.size > 0 && isRead(sql)
   }
 

@@ -15,7 +15,7 @@ export interface EndpointSettings {
 }
 
 /** Settings that change the result of a statement. */
-const ANSWERING = [
+const RESULT_SETTINGS = [
   ...['timezone', 'calendar', 'default_order', 'default_null_order', 'default_collation'],
   ...['integer_division', 'ieee_floating_point_ops', 'old_implicit_casting', 'binary_as_string'],
   ...['order_by_non_integer_literal', 'scalar_subquery_error_on_multiple_rows'],
@@ -23,7 +23,7 @@ const ANSWERING = [
 ] as const
 
 /** Settings that only choose among several correct results. */
-const QUIET = ['preserve_insertion_order'] as const
+const ROW_ORDER_SETTINGS = ['preserve_insertion_order'] as const
 
 const ASK_TIMEOUT_MS = 30_000
 
@@ -46,9 +46,12 @@ export async function readEndpointSettings(
 ): Promise<EndpointSettings> {
   try {
     await target.reset(scope)
-    const session = told(await target.open('any', scope), onUnanswered)
+    const session = reportUnanswered(await target.open('any', scope), onUnanswered)
     try {
-      return { functions: await functionsOf(session), settings: await settingsOf(session) }
+      return {
+        functions: await readUnstableFunctions(session),
+        settings: await readSettingValues(session),
+      }
     } finally {
       await session.close()
       await target.clean(scope)
@@ -59,7 +62,7 @@ export async function readEndpointSettings(
   }
 }
 
-function told(session: Session, onUnanswered: UnansweredHandler | undefined): Asked {
+function reportUnanswered(session: Session, onUnanswered: UnansweredHandler | undefined): Asked {
   return {
     close: () => session.close(),
     send: async (one, limits) => {
@@ -78,7 +81,7 @@ async function ask(session: Asked, sql: string): Promise<Rows['rows'] | undefine
   return outcome?.kind === 'rows' ? outcome.rows : undefined
 }
 
-async function functionsOf(session: Asked): Promise<UnstableFunctions | undefined> {
+async function readUnstableFunctions(session: Asked): Promise<UnstableFunctions | undefined> {
   const rows = await ask(
     session,
     "SELECT DISTINCT function_name, stability FROM duckdb_functions() WHERE stability <> 'CONSISTENT'",
@@ -90,13 +93,13 @@ async function functionsOf(session: Asked): Promise<UnstableFunctions | undefine
   return rows && { volatile: named('VOLATILE'), withinQuery: named('CONSISTENT_WITHIN_QUERY') }
 }
 
-async function settingsOf(session: Asked): Promise<EndpointSettings['settings']> {
-  const names = [...ANSWERING, ...QUIET].map((name) => `'${name}'`).join(', ')
+async function readSettingValues(session: Asked): Promise<EndpointSettings['settings']> {
+  const names = [...RESULT_SETTINGS, ...ROW_ORDER_SETTINGS].map((name) => `'${name}'`).join(', ')
   const rows = await ask(
     session,
     `SELECT name, value FROM duckdb_settings() WHERE lower(name) IN (${names})`,
   )
-  if (!rows) return timeZoneOnly(session)
+  if (!rows) return readTimeZoneOnly(session)
   return new Map(rows.map(([name, value]) => [lower(name ?? ''), value ?? '']))
 }
 
@@ -104,7 +107,7 @@ async function settingsOf(session: Asked): Promise<EndpointSettings['settings']>
  * Fallback for servers without `duckdb_settings()`: any PostgreSQL-protocol server can report its
  * time zone.
  */
-async function timeZoneOnly(session: Asked): Promise<EndpointSettings['settings']> {
+async function readTimeZoneOnly(session: Asked): Promise<EndpointSettings['settings']> {
   const zone = (await ask(session, 'SHOW TimeZone'))?.[0]?.[0]
   return zone ? new Map([['timezone', zone]]) : undefined
 }
@@ -125,25 +128,28 @@ export function mergeFunctions(sides: readonly EndpointSettings[]): UnstableFunc
  * Returns a message for each setting that differs between the sides. It is a warning if the setting
  * changes results.
  */
-export function differingSettings(
+export function describeSettingDifferences(
   reference: EndpointSettings,
   subject: EndpointSettings,
 ): readonly string[] {
-  const pairs = [...ANSWERING, ...QUIET].flatMap((name) => {
+  const pairs = [...RESULT_SETTINGS, ...ROW_ORDER_SETTINGS].flatMap((name) => {
     const [left, right] = [reference.settings?.get(name), subject.settings?.get(name)]
-    const differs = left !== undefined && right !== undefined && spelling(left) !== spelling(right)
+    const differs =
+      left !== undefined &&
+      right !== undefined &&
+      normalizeSettingValue(left) !== normalizeSettingValue(right)
     return differs ? [{ name, left, right }] : []
   })
   return pairs.map(({ name, left, right }) => {
     const fact = `the setting ${name} is "${left}" on the reference and "${right}" on the subject`
-    return QUIET.some((quiet) => quiet === name)
+    return ROW_ORDER_SETTINGS.some((quiet) => quiet === name)
       ? `${fact}; it only selects among valid results`
       : `warning: ${fact}; results that depend on it are reported as mismatches`
   })
 }
 
 /** Normalizes a setting's value for comparison: ignores case and unifies the aliases of UTC. */
-function spelling(value: string): string {
+function normalizeSettingValue(value: string): string {
   const text = lower(value)
   return ['utc', 'etc/utc', 'gmt', 'z', 'zulu'].includes(text) ? 'utc' : text
 }

@@ -34,12 +34,12 @@ export interface ResolvedEvidence {
  * with the COMMIT, and now reruns it with a ROLLBACK instead. The first subject result that is
  * closer to one of the two runs decides. A lost response is not a finding by itself.
  */
-export async function followCommits(
+export async function resolveLostCommits(
   evidence: Evidence,
   profile: Profile,
   runReference: (plan: Plan) => Promise<History>,
 ): Promise<ResolvedEvidence> {
-  const lost = lostCommits(evidence)
+  const lost = findLostCommitSteps(evidence)
   if (lost.length === 0 || lost.length > UNDECIDED_MAX || isAbsent(evidence.reference.target)) {
     return { evidence, commits: [] }
   }
@@ -50,7 +50,7 @@ export async function followCommits(
     const plan = withoutCommit(branch.plan, stepIndex)
     const without = { plan, reference: await runReference(plan) }
     const [kept, undone] = [branch, without].map((one) =>
-      distances({ ...one, subject: answeredAs(subject, one.reference, lost) }, profile),
+      distances({ ...one, subject: fillLostResponses(subject, one.reference, lost) }, profile),
     ) as [number[], number[]]
     const decidedAt = kept.findIndex((distance, at) => distance !== undone[at])
     const isUndone = (kept[decidedAt] ?? 0) > (undone[decidedAt] ?? 0)
@@ -58,11 +58,11 @@ export async function followCommits(
     const found = isUndone ? 'not applied' : 'applied'
     commits.push(decidedAt < 0 ? { stepIndex, found: 'unread' } : { stepIndex, found, decidedAt })
   }
-  const told = answeredAs(subject, branch.reference, lost)
+  const told = fillLostResponses(subject, branch.reference, lost)
   return { evidence: { ...evidence, ...branch, subject: told }, commits }
 }
 
-function lostCommits({ plan, subject: { records } }: Evidence): readonly number[] {
+function findLostCommitSteps({ plan, subject: { records } }: Evidence): readonly number[] {
   return records.flatMap((record, at) => {
     const before = records.slice(0, at).findLast(({ session }) => session === record.session)
     // If the connection was lost earlier, there was no transaction left to commit.
@@ -79,19 +79,23 @@ function withoutCommit(plan: Plan, stepIndex: number): Plan {
 }
 
 /** Returns the subject's history with the lost responses filled in from the reference. */
-function answeredAs(subject: History, reference: History, lost: readonly number[]): History {
+function fillLostResponses(subject: History, reference: History, lost: readonly number[]): History {
   const records = subject.records.map((record): StepRecord => {
     const said = lost.includes(record.stepIndex) ? reference.records[record.stepIndex] : undefined
     return said ? { ...record, outcomes: said.outcomes, status: said.status } : record
   })
-  return { ...subject, records, checks: subject.checks && askedOfBoth(subject.checks, reference) }
+  return {
+    ...subject,
+    records,
+    checks: subject.checks && keepSharedChecks(subject.checks, reference),
+  }
 }
 
 /**
  * Keeps only the checks that both sides ran. Checks depend on the plan, so the COMMIT and ROLLBACK
  * plans may have different ones.
  */
-function askedOfBoth(
+function keepSharedChecks(
   checks: readonly CheckRecord[],
   { checks: others = [] }: History,
 ): readonly CheckRecord[] {
@@ -118,7 +122,7 @@ function distances({ plan, reference, subject }: Evidence, profile: Profile): nu
     const all = left.map((one, index) => distanceOf(step.statement, one, right[index], profile))
     return all.reduce((most, one) => Math.max(most, one), DISTANCE.none)
   })
-  return [...steps, isStateParted(reference, subject) ? DISTANCE.rows : DISTANCE.none]
+  return [...steps, hasStateDiverged(reference, subject) ? DISTANCE.rows : DISTANCE.none]
 }
 
 function distanceOf(sent: Statement, right: Outcome, said: Outcome | undefined, profile: Profile) {
@@ -133,7 +137,7 @@ function distanceOf(sent: Statement, right: Outcome, said: Outcome | undefined, 
     : DISTANCE.reporting
 }
 
-function isStateParted({ state: [one] }: History, { state: [other] }: History): boolean {
+function hasStateDiverged({ state: [one] }: History, { state: [other] }: History): boolean {
   if (one?.kind !== 'state' || other?.kind !== 'state') return false
   const names = new Set([...one.objects.keys(), ...other.objects.keys()])
   return [...names].some((name) => one.objects.get(name) !== other.objects.get(name))

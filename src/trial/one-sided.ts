@@ -10,7 +10,7 @@ import { hasCrashed } from './reference-crash.js'
 import type { Sides, Trial } from './trial.js'
 
 /** Maximum number of reruns. Removing a statement can reveal that a later one is unsupported too. */
-const AGAIN_MAX = 8
+const RERUNS_MAX = 8
 
 /** A trial of a case without the statements that either side does not support. */
 export interface SharedTrial {
@@ -28,7 +28,7 @@ export interface SharedTrial {
  * skipped, not the file format, so a comparison of two PostgreSQL servers keeps their SET
  * statements.
  */
-export async function tryWhatBothHave(
+export async function trySupportedStatements(
   plan: Plan,
   { profile }: Sides,
   run: (plan: Plan) => Promise<Trial>,
@@ -36,10 +36,12 @@ export async function tryWhatBothHave(
   const reasons = new Map<string, number>()
   let kept: readonly number[] = [...plan.steps.keys()]
   let trial = await run(plan)
-  for (let again = 0; again < AGAIN_MAX; again += 1) {
+  for (let again = 0; again < RERUNS_MAX; again += 1) {
     const { evidence } = trial
     if (evidence.concurrent || hasCrashed(evidence.reference)) break
-    const because = evidence.plan.steps.map((_, index) => leftOutAt(evidence, index, profile))
+    const because = evidence.plan.steps.map((_, index) =>
+      findStepSkipReason(evidence, index, profile),
+    )
     const found = because.filter((reason) => reason !== undefined)
     if (found.length === 0) break
     for (const reason of found) reasons.set(reason, (reasons.get(reason) ?? 0) + 1)
@@ -55,7 +57,7 @@ export async function tryWhatBothHave(
  * Returns the reason to skip a statement, or undefined if both sides support it or the case expects
  * it to fail.
  */
-export function leftOutAt(
+export function findStepSkipReason(
   evidence: Evidence,
   stepIndex: number,
   profile: Profile,

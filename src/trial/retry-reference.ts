@@ -9,7 +9,7 @@ import type { Unknown } from '../model/outcome.js'
 const REPLAYS_MAX = 4
 
 /** Timeout multiplier for the serial replay, because the reference is slow on a busy machine. */
-export const REPLAY_PATIENCE = 4
+export const REPLAY_TIMEOUT_FACTOR = 4
 
 /** The final history of the reference, and why it needed more than one attempt. */
 export interface RetriedReference {
@@ -30,21 +30,21 @@ export async function retryReference(
   const lost: string[] = []
   let lostAt: number | undefined
   for (;;) {
-    const mayGoOn = lost.length + 1 < REPLAYS_MAX && !isStopped()
-    const history = await orLost(run)
+    const mayRetry = lost.length + 1 < REPLAYS_MAX && !isStopped()
+    const history = await catchTargetLost(run)
     if (history instanceof TargetLost) {
-      if (!mayGoOn) throw history
+      if (!mayRetry) throw history
       lost.push(history.reason)
       continue
     }
-    const found = lossIn(history)
-    if (!found || found.stepIndex === lostAt || !mayGoOn) return { history, lost }
+    const found = findUnansweredStep(history)
+    if (!found || found.stepIndex === lostAt || !mayRetry) return { history, lost }
     lostAt = found.stepIndex
     lost.push(`step ${found.stepIndex + 1} of ${history.records.length}: ${found.detail}`)
   }
 }
 
-async function orLost(run: () => Promise<History>): Promise<History | TargetLost> {
+async function catchTargetLost(run: () => Promise<History>): Promise<History | TargetLost> {
   try {
     return await run()
   } catch (error) {
@@ -54,7 +54,9 @@ async function orLost(run: () => Promise<History>): Promise<History | TargetLost
 }
 
 /** Finds the first statement that got no response. */
-function lossIn({ records }: History): { stepIndex: number; detail: string } | undefined {
+function findUnansweredStep({
+  records,
+}: History): { stepIndex: number; detail: string } | undefined {
   for (const { stepIndex, outcomes } of records) {
     const unknown = outcomes.find((outcome): outcome is Unknown => outcome.kind === 'unknown')
     if (unknown) return { stepIndex, detail: unknown.detail }

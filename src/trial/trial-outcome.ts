@@ -29,7 +29,7 @@ export function describeOutcomeOf(trial: Trial): string {
  * Explains why a reduction candidate is not run on the subject: the reference rejects a statement
  * of one of `kinds` (any kind if omitted), or no remaining statement could reproduce the finding.
  */
-export function refusedByReference(
+export function describeReferenceRejection(
   plan: Plan,
   { records }: History,
   kinds?: ReadonlySet<string>,

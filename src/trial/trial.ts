@@ -17,11 +17,11 @@ import { isAbsent } from '../targets/absent.js'
 import { evaluateInDuckDB } from '../targets/duckdb/evaluate.js'
 import {
   type DecidedCommit,
-  followCommits,
   type ResolvedEvidence,
+  resolveLostCommits,
 } from './indeterminate-commits.js'
 import { buildWithheldHistory, hasCrashed, REFERENCE_CRASHED } from './reference-crash.js'
-import { REPLAY_PATIENCE, type RetriedReference, retryReference } from './retry-reference.js'
+import { REPLAY_TIMEOUT_FACTOR, type RetriedReference, retryReference } from './retry-reference.js'
 import { judgeSubject, markUpstreamBug } from './shared-mismatches.js'
 
 /** The two sides of a campaign, and what is known about the subject. */
@@ -104,18 +104,18 @@ export async function tryPlan(
   if (plan.clients) {
     const ran = await execute(plan, sides.subject, asSubject)
     const on = { target: sides.reference, asReference }
-    const { evidence, lost } = await followed(plan, ran, on)
-    const trial = judged(evidence, sides, oracles)
+    const { evidence, lost } = await buildConcurrentEvidence(plan, ran, on)
+    const trial = judgeWithOracles(evidence, sides, oracles)
     return lost.length > 0 ? { ...trial, lost } : trial
   }
   const [reference, subject] = await executeOnBoth(plan, sides, { asReference, asSubject })
-  if (hasCrashed(reference)) return judged({ plan, reference, subject }, sides, oracles)
-  const { evidence, commits } = await settled({ plan, reference, subject }, sides, {
+  if (hasCrashed(reference)) return judgeWithOracles({ plan, reference, subject }, sides, oracles)
+  const { evidence, commits } = await resolveCommitOutcomes({ plan, reference, subject }, sides, {
     settings,
     oracles,
   })
-  const repeated = await asRepeated(evidence, sides, { settings, oracles })
-  const trial = await judgedInFull(repeated, {
+  const repeated = await markNondeterministicResults(evidence, sides, { settings, oracles })
+  const trial = await judgeWithDeferredChecks(repeated, {
     sides,
     oracles,
     askReference: () =>
@@ -136,7 +136,7 @@ async function executeOnBoth(
     return [screened, await execute(plan, subject, { ...asSubject, screened })]
   }
   const screened = await screenPlan(plan, subject, asSubject)
-  return bothOrNeither(
+  return awaitBoth(
     execute(plan, reference, { ...asReference, isAskedLater: true }),
     execute(plan, subject, { ...asSubject, screened }),
   )
@@ -157,11 +157,11 @@ async function screenPlan(
  * Judges the evidence. If an oracle that checks the subject first finds a mismatch, runs its checks
  * on the reference too and judges again.
  */
-async function judgedInFull(
+async function judgeWithDeferredChecks(
   evidence: Evidence,
   { sides, oracles, askReference }: InFull,
 ): Promise<Trial> {
-  const trial = judged(evidence, sides, oracles)
+  const trial = judgeWithOracles(evidence, sides, oracles)
   const asked = new Set(evidence.subject.checks?.map(({ check }) => check.oracle))
   const isDoubted = trial.verdicts.some(
     ({ oracle, verdict }) =>
@@ -169,7 +169,11 @@ async function judgedInFull(
   )
   if (!isDoubted || isAbsent(sides.reference.facts)) return trial
   const { checks } = await askReference()
-  return judged({ ...evidence, reference: { ...evidence.reference, checks } }, sides, oracles)
+  return judgeWithOracles(
+    { ...evidence, reference: { ...evidence.reference, checks } },
+    sides,
+    oracles,
+  )
 }
 
 interface InFull {
@@ -182,7 +186,7 @@ interface InFull {
  * If `repeatsReference` is set, reruns the reference and adds its nondeterministic results to the
  * evidence.
  */
-export async function asRepeated(
+export async function markNondeterministicResults(
   evidence: Evidence,
   { reference, profile }: Sides,
   { settings, oracles }: { readonly settings: TrialSettings; readonly oracles: readonly Oracle[] },
@@ -199,14 +203,14 @@ export async function asRepeated(
 }
 
 /** Resolves the commits whose response was lost, unless `keepsLostCommits` is set. */
-export function settled(
+export function resolveCommitOutcomes(
   evidence: Evidence,
   { reference, profile }: Sides,
   by: { readonly settings: TrialSettings; readonly oracles: readonly Oracle[] },
 ): Promise<ResolvedEvidence> {
   const { settings, oracles } = by
   if (settings.keepsLostCommits) return Promise.resolve({ evidence, commits: [] })
-  return followCommits(evidence, profile, (plan) => {
+  return resolveLostCommits(evidence, profile, (plan) => {
     return execute(plan, reference, { settings, oracles, profile })
   })
 }
@@ -215,14 +219,14 @@ export function settled(
  * Builds the evidence for a concurrent run by replaying its statements serially on the reference.
  * If the reference is lost, only the replay is retried.
  */
-async function followed(
+async function buildConcurrentEvidence(
   plan: Plan,
   ran: History,
   on: { readonly target: Target; readonly asReference: OneSide },
 ): Promise<{ readonly evidence: Evidence; readonly lost: readonly string[] }> {
   const { plan: serial, records, faults, positions, leftOut } = serializeClients(plan, ran)
   const isWhole = faults.length === 0
-  const { history: reference, lost } = await doneAgain(serial, on)
+  const { history: reference, lost } = await replaySerialOrder(serial, on)
   const { clients = [], ownLoads } = ran
   const concurrent = { plan, clients, ownLoads, positions, leftOut }
   const evidence: Evidence = {
@@ -232,7 +236,7 @@ async function followed(
       target: ran.target,
       records,
       state: isWhole ? ran.state : [],
-      checks: ran.checks && atEndOf(serial, plan, ran.checks),
+      checks: ran.checks && moveFinalChecks(serial, plan, ran.checks),
     },
     concurrent,
     faults: faultsText(clients.flat()),
@@ -244,12 +248,12 @@ async function followed(
  * Executes the serial order on the reference. Each retry gets a new scope, because a crashed
  * process may have left objects in the old one.
  */
-function doneAgain(
+function replaySerialOrder(
   serial: Plan,
   { target, asReference }: { readonly target: Target; readonly asReference: OneSide },
 ): Promise<RetriedReference> {
   const { settings } = asReference
-  const patient = { ...settings, timeoutMs: settings.timeoutMs * REPLAY_PATIENCE }
+  const patient = { ...settings, timeoutMs: settings.timeoutMs * REPLAY_TIMEOUT_FACTOR }
   let times = 0
   const run = () => {
     const scope = times === 0 ? asReference.scope : undefined
@@ -260,7 +264,7 @@ function doneAgain(
 }
 
 /** Moves the checks that were sent after all clients to the end of the serial plan. */
-function atEndOf(
+function moveFinalChecks(
   { steps }: Plan,
   plan: Plan,
   checks: readonly CheckRecord[],
@@ -272,7 +276,11 @@ function atEndOf(
 }
 
 /** Judges evidence with every oracle that applies to it. */
-export function judged(asRun: Evidence, { profile }: Sides, oracles: readonly Oracle[]): Trial {
+export function judgeWithOracles(
+  asRun: Evidence,
+  { profile }: Sides,
+  oracles: readonly Oracle[],
+): Trial {
   const evidence = markUpstreamBug(asRun, oracles, profile)
   const isCrashed = !evidence.concurrent && hasCrashed(evidence.reference)
   const able = oracles.filter((oracle) => oracle.appliesTo?.(evidence, profile) ?? true)
@@ -288,7 +296,7 @@ export function judged(asRun: Evidence, { profile }: Sides, oracles: readonly Or
 }
 
 /** Like Promise.all, but waits for both promises to settle before throwing. */
-async function bothOrNeither<T>(left: Promise<T>, right: Promise<T>): Promise<[T, T]> {
+async function awaitBoth<T>(left: Promise<T>, right: Promise<T>): Promise<[T, T]> {
   await Promise.allSettled([left, right])
   return [await left, await right]
 }

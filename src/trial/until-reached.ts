@@ -1,17 +1,17 @@
 import { TargetLost } from '../model/errors.js'
-import { PatientTarget } from './patient-target.js'
+import { ReconnectingTarget } from './reconnecting-target.js'
 import type { Sides } from './trial.js'
 
 /** Maximum attempts of an action during which a target is lost and comes back. */
 const LOST_ATTEMPTS = 5
 
 /** Retries an action if a target is lost during it and comes back, so that the loss does not end the run. */
-export async function untilReached<T>(
+export async function retryAfterTargetLoss<T>(
   { reference, subject }: Sides,
   signal: AbortSignal,
   act: () => Promise<T>,
 ): Promise<T> {
-  const patient = [reference, subject].filter((side) => side instanceof PatientTarget)
+  const patient = [reference, subject].filter((side) => side instanceof ReconnectingTarget)
   // A target without a reconnect policy has already been retried for a few seconds.
   const isGone = () => patient.length === 0 || patient.some(({ gone }) => gone)
   for (let attempt = 1; ; attempt += 1) {

@@ -26,7 +26,7 @@ const snapshot = (id: number) =>
   ['BEGIN', `INSERT INTO ducklake_snapshot VALUES (${id})`, 'COMMIT'].map((sql) => statement(sql))
 
 /** For each mutant, statements that trigger it and run on both DuckDB and PostgreSQL. */
-const SHOWN: readonly (readonly [mutant: string, statements: readonly Statement[]])[] = [
+const REPRODUCERS: readonly (readonly [mutant: string, statements: readonly Statement[]])[] = [
   // Values
   ['nan-as-null', [statement("SELECT CAST('NaN' AS DOUBLE PRECISION) AS v")]],
   ['negative-zero-lost', [statement("SELECT CAST('-0' AS DOUBLE PRECISION) AS v", BINARY)]],
@@ -121,7 +121,7 @@ function onServer(profile: 'lab' | 'postgres', start: () => Promise<Server>): vo
     return mismatchOf(await tryPlan(planOf(statements), sides, oracles, settings))?.mismatch
   }
 
-  test.each(SHOWN)('%s is found', async (mutant, statements) => {
+  test.each(REPRODUCERS)('%s is found', async (mutant, statements) => {
     const opened = await openBoth(subjectWith(urlMutantNamed(mutant)), { reference: 'none' })
     try {
       expect(await mismatchIn(opened, statements)).toMatchObject({ kind: 'mismatch' })
@@ -146,7 +146,7 @@ function onServer(profile: 'lab' | 'postgres', start: () => Promise<Server>): vo
   })
 
   async function expectNothingIn(opened: OpenedSides): Promise<void> {
-    for (const [name, statements] of SHOWN) {
+    for (const [name, statements] of REPRODUCERS) {
       expect(await mismatchIn(opened, statements), name).toBeUndefined()
     }
   }

@@ -29,7 +29,7 @@ async function kindIn(mutant: MutantName | undefined): Promise<MismatchKind | un
   return mismatchOf(trial)?.mismatch.mismatch
 }
 
-const SHOWN_AS: Readonly<Partial<Record<MutantName, MismatchKind>>> = {
+const EXPECTED_KINDS: Readonly<Partial<Record<MutantName, MismatchKind>>> = {
   'group-half-committed': 'lost-commit',
   'count-of-another-write': 'affected-rows',
   'returning-of-another-write': 'value',
@@ -43,16 +43,16 @@ const BURSTS_MAX = 5
 
 test.each(BURST_MUTANTS)('write bursts detect $name', async ({ name }) => {
   const shown: (MismatchKind | undefined)[] = []
-  while (shown.length < BURSTS_MAX && !shown.includes(SHOWN_AS[name]))
+  while (shown.length < BURSTS_MAX && !shown.includes(EXPECTED_KINDS[name]))
     shown.push(await kindIn(name))
-  expect(shown).toContain(SHOWN_AS[name])
+  expect(shown).toContain(EXPECTED_KINDS[name])
 })
 
 /**
  * Counts the steps of the serial replay that reproduces a burst's mismatch. `lie` injects a second
  * bug into the replay.
  */
-async function stepsAlone(mutant: MutantName, burst: Plan, lie: Lie = () => undefined) {
+async function countSerialReplaySteps(mutant: MutantName, burst: Plan, lie: Lie = () => undefined) {
   const settings = { ...INVESTIGATION.settings, programs }
   const all = { ...INVESTIGATION, settings, confirm: 1, reduceBudgetMs: 0 }
   const on = await sides.with(mutant)
@@ -73,14 +73,14 @@ async function stepsAlone(mutant: MutantName, burst: Plan, lie: Lie = () => unde
 test('a short serial replay reproduces a single-client bug, but not a concurrency bug', async () => {
   const clients = { writers: undefined, sessions: undefined, commits: 800 }
   const long = planOf(writeBursts, { supports: () => true, maxSteps: 80, clients }, 1n)
-  expect(await stepsAlone('returning-not-counted', long)).toBeLessThan(600)
-  expect(await stepsAlone('group-half-committed', plan)).toBe('none')
+  expect(await countSerialReplaySteps('returning-not-counted', long)).toBeLessThan(600)
+  expect(await countSerialReplaySteps('group-half-committed', plan)).toBe('none')
 })
 
 test('a wrong tag in a serial replay does not count as reproducing a lost commit', async () => {
   const tagsUpdate: Lie = (_sql, outcome) =>
     outcome.kind === 'done' ? { ...outcome, tag: 'UPDATE' } : undefined
-  expect(await stepsAlone('group-half-committed', plan, tagsUpdate)).toBe('none')
+  expect(await countSerialReplaySteps('group-half-committed', plan, tagsUpdate)).toBe('none')
 })
 
 test('a burst finds nothing without a mutant', async () => {

@@ -21,7 +21,7 @@ const BY_INVARIANTS = [
  * For each mutant, a case of seed 1 known to detect it. If it no longer does, the test searches for
  * another.
  */
-const SEEN_IN: Readonly<Record<string, number>> = {
+const DETECTING_CASES: Readonly<Record<string, number>> = {
   'lost-race-answered-ok': 3,
   'race-error-wrong-sqlstate': 3,
   'race-error-without-words': 3,
@@ -46,7 +46,7 @@ const SEEN_IN: Readonly<Record<string, number>> = {
 /** Returns the index of the case to try first. */
 function startOf(name: string): number | undefined {
   const place = PLACES.get(name)
-  return place?.workload === 'ducklake-metadata' ? place.index : SEEN_IN[name]
+  return place?.workload === 'ducklake-metadata' ? place.index : DETECTING_CASES[name]
 }
 
 let hunt: CatalogHunt
@@ -56,14 +56,17 @@ beforeAll(async () => {
 afterAll(() => hunt.close())
 
 /** Mutants that need a follower. The others run on a single node, which takes a third of the time. */
-const OF_FOLLOWERS: ReadonlySet<string> = new Set(['end-lost-on-follower', 'older-snapshot-served'])
+const FOLLOWER_MUTANTS: ReadonlySet<string> = new Set([
+  'end-lost-on-follower',
+  'older-snapshot-served',
+])
 
 describe('the default workload detects every catalog mutant', () => {
   async function expectShown(name: MutantName, on: CatalogHunt): Promise<void> {
     expect(await on.firstShown(name, startOf(name)), 'no case shows it').toBeDefined()
   }
 
-  test.each(CATALOG_MUTANTS.filter(({ name }) => !OF_FOLLOWERS.has(name)))(
+  test.each(CATALOG_MUTANTS.filter(({ name }) => !FOLLOWER_MUTANTS.has(name)))(
     '$name: $summary',
     async ({ name }) => {
       await expectShown(name, hunt)
@@ -77,7 +80,7 @@ describe('the default workload detects every catalog mutant', () => {
     })
     afterAll(() => nodes.close())
 
-    test.each(CATALOG_MUTANTS.filter(({ name }) => OF_FOLLOWERS.has(name)))(
+    test.each(CATALOG_MUTANTS.filter(({ name }) => FOLLOWER_MUTANTS.has(name)))(
       '$name: $summary',
       async ({ name }) => {
         await expectShown(name, nodes)

@@ -4,7 +4,7 @@ import { catalogConvergence } from '../../oracles/catalog-convergence/catalog-co
 import { leaks } from '../../oracles/leaks/leaks.js'
 import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
 import { burst, PROGRAMS } from './burst.js'
-import { shownBy } from './shown-by.js'
+import { retryUntilDetected } from './shown-by.js'
 
 // These mutants need a follower, or access to the processes of a lab that goldeneye started.
 test.each([
@@ -21,7 +21,7 @@ test.each([
       expect(trial.notJudgedBy).toEqual([])
       return mismatchOf(trial)?.oracle.name
     }
-    expect(await shownBy(storm, oracle !== undefined)).toBe(oracle?.name)
+    expect(await retryUntilDetected(storm, oracle !== undefined)).toBe(oracle?.name)
   } finally {
     await opened.close()
   }

@@ -16,7 +16,7 @@ import { buildFindingEvents } from '../../src/triage/finding-events.js'
 import { buildFinding } from '../../src/triage/investigate/finding.js'
 import { describeStepsForReport } from '../../src/triage/steps-shown.js'
 import { triageCase } from '../../src/triage/whole-case.js'
-import { judged, tryPlan } from '../../src/trial/trial.js'
+import { judgeWithOracles, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-metadata.js'
 import { FROM, Recorded } from '../unit/triage/recorded.js'
 
@@ -26,15 +26,15 @@ beforeAll(async () => {
 })
 afterAll(() => mutants.close())
 
-async function tried(mutant: MutantName, text: string) {
+async function runWithMutant(mutant: MutantName, text: string) {
   const sides = await mutants.with(mutant)
   const { oracles, settings } = INVESTIGATION
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, oracles, settings)
   return { sides, trial, ...listCaseDifferences(trial, sides.profile) }
 }
 
-async function lookedInto(mutant: MutantName, text: string) {
-  const { sides, trial } = await tried(mutant, text)
+async function runAndTriage(mutant: MutantName, text: string) {
+  const { sides, trial } = await runWithMutant(mutant, text)
   const known = new KnownDifferences([])
   // The clock stands still, so that no reduction ends early.
   const options = { ...INVESTIGATION, known, confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 }
@@ -53,7 +53,7 @@ test('a duplicate key and a doubled text are both diagnosed if Describe executes
 INSERT INTO t VALUES (2, '') RETURNING k;
 -- @delivery extended
 UPDATE t SET v = v || 'a' RETURNING v;`
-  expect(await lookedInto('describe-executes', text)).toMatchObject({
+  expect(await runAndTriage('describe-executes', text)).toMatchObject({
     causes: 2,
     diagnoses: [DIAGNOSES.executedTwice],
   })
@@ -63,7 +63,7 @@ test('rows and tables that survive a ROLLBACK are found', async () => {
   const rows = 'CREATE TABLE t (c INTEGER);\nBEGIN;\nINSERT INTO t VALUES (1);\nROLLBACK;'
   const tables = 'BEGIN;\nCREATE TABLE t (c INTEGER);\nROLLBACK;\nSELECT 0 FROM t;'
   for (const text of [rows, tables])
-    expect((await lookedInto('rollback-ignored', text)).causes).toBeGreaterThan(0)
+    expect((await runAndTriage('rollback-ignored', text)).causes).toBeGreaterThan(0)
 })
 
 test('detects results sent after an error, whichever message comes first', async () => {
@@ -75,14 +75,17 @@ SELECT 0 FROM no_such_table;
 INSERT INTO t VALUES (1, ''); SELECT 1
 -- @end
 ;`
-  expect((await lookedInto('error-skips-nothing', text)).causes).toBe(2)
+  expect((await runAndTriage('error-skips-nothing', text)).causes).toBe(2)
 })
 
 test('a wrong OID is not also reported as a wrong value in COPY, binary results or the final state', async () => {
   const queries = ['simple', 'copy', 'extended results=binary'].map(
     (delivery) => `-- @delivery ${delivery}\n-- @same q\nSELECT 'é' AS v, 1.5::DOUBLE AS d;`,
   )
-  const { all } = await tried('every-oid-int8', `CREATE MACRO m() AS 'é';\n${queries.join('\n')}`)
+  const { all } = await runWithMutant(
+    'every-oid-int8',
+    `CREATE MACRO m() AS 'é';\n${queries.join('\n')}`,
+  )
   expect([...new Set(all.map(({ key }) => key.kind))]).toEqual(['type'])
 })
 
@@ -92,13 +95,13 @@ CREATE TABLE crm.t AS SELECT 0;
 ATTACH '' AS archive;
 COPY FROM DATABASE crm TO archive;
 SELECT 0 FROM archive.t;`
-  const { all, trial } = await tried('no-copy', text)
+  const { all, trial } = await runWithMutant('no-copy', text)
   expect(trial.evidence.subject.records[4]?.outcomes[0]?.kind).toBe('error')
   expect(all).toEqual([])
 })
 
 test('finds mismatches in several complete results without a rerun', async () => {
-  const { all, blockedAt } = await tried('tag-count-off', 'SELECT 1;\nSELECT 2;\nSELECT 3;')
+  const { all, blockedAt } = await runWithMutant('tag-count-off', 'SELECT 1;\nSELECT 2;\nSELECT 3;')
   expect(blockedAt).toBeUndefined()
   expect(new Set(all.map(({ mismatch }) => mismatch.stepIndex)).size).toBe(3)
 })
@@ -109,7 +112,7 @@ test('a lost DuckLake write is found', {
   const { profile } = await mutants.with('statistics-update-lost')
   const context = { supports: createCapabilityChecker(profile).has, maxSteps: 80 }
   const plan = planOf(ducklakeMetadata, context, caseSeed(1n, ducklakeMetadata.name, 1))
-  const { causes } = await lookedInto('statistics-update-lost', printCase({ header: {}, plan }))
+  const { causes } = await runAndTriage('statistics-update-lost', printCase({ header: {}, plan }))
   expect(causes).toBe(1)
 })
 
@@ -120,7 +123,7 @@ INSERT INTO t VALUES (now());
 INSERT INTO t VALUES (now());
 SELECT count(DISTINCT c) FROM t;
 ROLLBACK;`
-  expect(await lookedInto('now-moves-in-batch', text)).toMatchObject({ causes: 1, writes: [] })
+  expect(await runAndTriage('now-moves-in-batch', text)).toMatchObject({ causes: 1, writes: [] })
 })
 
 const PREPARED = '-- @delivery prepared'
@@ -128,7 +131,7 @@ const PREPARED = '-- @delivery prepared'
 test('stale rows and stale columns share a cause if a prepared statement caches its result', async () => {
   const read = `${PREPARED}\nSELECT * FROM t;`
   const text = [TABLE, read, 'DELETE FROM t;', read, 'ALTER TABLE t ADD d DATE;', read].join('\n')
-  expect(await lookedInto('prepared-keeps-first-answer', text)).toMatchObject({
+  expect(await runAndTriage('prepared-keeps-first-answer', text)).toMatchObject({
     causes: 1,
     diagnoses: ['a prepared statement repeats its first answer'],
   })
@@ -138,7 +141,7 @@ test('a wrong name and a wrong value share a cause if sessions share statement n
   const inSession = (name: string) =>
     `-- @session ${name}\n${PREPARED}\nSELECT '${name}' AS ${name};`
   expect(
-    await lookedInto('prepared-names-leak', [...'aba'].map(inSession).join('\n')),
+    await runAndTriage('prepared-names-leak', [...'aba'].map(inSession).join('\n')),
   ).toMatchObject({
     causes: 1,
     diagnoses: ["sessions overwrite each other's prepared statements"],
@@ -148,7 +151,7 @@ test('a wrong name and a wrong value share a cause if sessions share statement n
 test('a different prepared statement bug gets neither diagnosis', async () => {
   const read = `${PREPARED}\nSELECT * FROM t;`
   const text = [TABLE, read, 'ALTER TABLE t ADD d DATE;', read].join('\n')
-  expect(await lookedInto('stale-plan-after-ddl', text)).toMatchObject({
+  expect(await runAndTriage('stale-plan-after-ddl', text)).toMatchObject({
     causes: 1,
     diagnoses: [undefined],
   })
@@ -156,7 +159,7 @@ test('a different prepared statement bug gets neither diagnosis', async () => {
 
 test("does not record a second result from the subject as the reference's", async () => {
   const text = ['simple', 'copy'].map((way) => `-- @delivery ${way}\n-- @same q\nSELECT 'a\\u';`)
-  const { trial, sides } = await tried('copy-out-unescaped', text.join('\n'))
+  const { trial, sides } = await runWithMutant('copy-out-unescaped', text.join('\n'))
   const marks = trial.verdicts.flatMap(({ oracle, verdict }) => {
     if (verdict.kind !== 'mismatch') return []
     const finding = buildFinding({ trial, oracle, mismatch: verdict }, { sides, from: FROM })
@@ -173,7 +176,7 @@ test("does not record a second result from the subject as the reference's", asyn
 
 test('diagnoses a USE that leaks into another session', async () => {
   const text = `CREATE SCHEMA o;\nUSE o;\n-- @session b\n${'SELECT current_schema();\n'.repeat(2)}`
-  expect(await lookedInto('alias-leaks', text)).toMatchObject({
+  expect(await runAndTriage('alias-leaks', text)).toMatchObject({
     causes: 1,
     diagnoses: ['the search path of one session reaches another'],
   })
@@ -181,13 +184,13 @@ test('diagnoses a USE that leaks into another session', async () => {
 
 test('a wrongly computed value, its type and an error around it are found', async () => {
   const text = 'SELECT 1 // 2;\nSELECT [7][1 // 1];'
-  expect((await lookedInto('integer-division-keeps-fraction', text)).causes).toBe(3)
+  expect((await runAndTriage('integer-division-keeps-fraction', text)).causes).toBe(3)
 })
 
 test('detects binary lists that are described as text, for any element type', async () => {
   const binary = (type: string) => `-- @delivery extended results=binary\nSELECT '[1]'::${type}[];`
   const text = ['INTEGER', 'JSON'].map(binary).join('\n')
-  expect((await lookedInto('every-oid-text', text)).causes).toBe(2)
+  expect((await runAndTriage('every-oid-text', text)).causes).toBe(2)
 })
 
 test.each([
@@ -196,15 +199,15 @@ test.each([
 ] as const)(
   '%s is found, also in a list that is compared as a whole',
   async (mutant, plain, whole) => {
-    expect((await tried(mutant, whole)).all).toHaveLength(1)
-    expect((await lookedInto(mutant, `${plain}\n${whole}`)).causes).toBe(2)
+    expect((await runWithMutant(mutant, whole)).all).toHaveLength(1)
+    expect((await runAndTriage(mutant, `${plain}\n${whole}`)).causes).toBe(2)
   },
 )
 
 test('reports the wrong transaction status, not the COMMIT mismatch that follows from it', async () => {
   const text = 'BEGIN;\nFROM no_such_table;\nCOMMIT;'
-  const { trial, sides } = await tried('status-failed-after-compile-error', text)
-  const { verdicts } = judged(trial.evidence, sides, [commitProtocol, differential])
+  const { trial, sides } = await runWithMutant('status-failed-after-compile-error', text)
+  const { verdicts } = judgeWithOracles(trial.evidence, sides, [commitProtocol, differential])
   expect(verdicts.map(({ verdict }) => verdict.kind)).toEqual(['mismatch', 'mismatch'])
   for (const ordered of [verdicts, verdicts.toReversed()]) {
     const found = listCaseDifferences({ ...trial, verdicts: ordered }, sides.profile)
@@ -218,8 +221,8 @@ test('detects lost precision by comparing two protocol modes, also in a list', a
       (way) => `-- @delivery ${way}\n-- @same q${at}\nSELECT NULL::${type} AS v;`,
     )
   const text = ['DECIMAL', 'DECIMAL[]'].flatMap(inBothWays).join('\n')
-  expect((await tried('precision-not-described', text)).all).toHaveLength(2)
-  expect((await lookedInto('precision-not-described', text)).causes).toBe(2)
+  expect((await runWithMutant('precision-not-described', text)).all).toHaveLength(2)
+  expect((await runAndTriage('precision-not-described', text)).causes).toBe(2)
 })
 
 test('diagnoses a misread binary parameter from a wrong value, an error and an undeleted row', async () => {
@@ -231,7 +234,7 @@ test('diagnoses a misread binary parameter from a wrong value, an error and an u
     TABLE,
     binary('BIGINT', 'DELETE FROM t WHERE k = $1'),
   ].join('\n')
-  const found = await lookedInto('int8-parameter-reversed', text)
+  const found = await runAndTriage('int8-parameter-reversed', text)
   expect(found).toMatchObject({ causes: 3, diagnoses: [DIAGNOSES.binaryParameter] })
   const steps = found.record.findings.flatMap(({ trial }) => describeStepsForReport(trial.evidence))
   expect(steps.map(formatSendComment)).toContain(" /* extended params=binary; BIGINT '1' */")
@@ -247,7 +250,7 @@ USE m;
 SELECT 1;
 SELECT 2;
 SELECT k FROM t;`
-  expect(await lookedInto('place-leaks', text)).toMatchObject({
+  expect(await runAndTriage('place-leaks', text)).toMatchObject({
     causes: 1,
     diagnoses: [DIAGNOSES.searchPath],
   })

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import type { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
-import { campaignOn } from '../../bench/mutant-runs/one-campaign.js'
+import { runBenchCampaign } from '../../bench/mutant-runs/one-campaign.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import type { KnownCases } from './known-cases.js'
 import { PLACES } from './places.js'
@@ -11,7 +11,7 @@ const SEED = 1n
  * Asserts that a built-in workload detects the mutant. Tries the known case first, which is fast,
  * and falls back to a campaign.
  */
-export async function expectShown(
+export async function expectDetected(
   name: MutantName,
   { cases, sides }: { readonly cases: KnownCases; readonly sides: MutantSides },
 ): Promise<void> {
@@ -26,14 +26,17 @@ export async function expectShown(
  * Speed depends on machine load, so `npm run bench:mutants` measures it instead of this test.
  */
 async function expectFound(sides: MutantSides, name: MutantName): Promise<void> {
-  const { events, statements, cases, elapsedMs } = await campaignOn(await sides.opened(name), {
-    seed: SEED,
-    durationMs: 180_000,
-    maxFindings: 1,
-    reduceBudgetMs: 0,
-    confirm: 1,
-    perturbs: false,
-  })
+  const { events, statements, cases, elapsedMs } = await runBenchCampaign(
+    await sides.opened(name),
+    {
+      seed: SEED,
+      durationMs: 180_000,
+      maxFindings: 1,
+      reduceBudgetMs: 0,
+      confirm: 1,
+      perturbs: false,
+    },
+  )
   const findings = events.filter((event) => event.type === 'finding-closed')
   const found = findings.find(({ status }) => status !== 'unconfirmed')
   expect(found, `seed ${SEED}: nothing in ${cases} cases`).toBeDefined()

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { campaignOn } from '../../bench/mutant-runs/one-campaign.js'
+import { runBenchCampaign } from '../../bench/mutant-runs/one-campaign.js'
 import { openBoth } from '../../bench/sides.js'
 import { buildSmokeChecks } from '../../src/probe/smoke-checks.js'
 
@@ -13,7 +13,7 @@ test.each([
 ])('detects one wrong result in fifty: %s', async (mutant, kinds) => {
   const opened = await openBoth(`lab:mutant=${mutant}`)
   onTestFinished(() => opened.close())
-  const { events } = await campaignOn(opened, {
+  const { events } = await runBenchCampaign(opened, {
     seed: 3n,
     cases: CASES,
     maxFindings: 1,
@@ -26,7 +26,7 @@ test.each([
 test('the smoke checks detect one stale result in fifty', async () => {
   const opened = await openBoth('lab:mutant=stale-at-times')
   onTestFinished(() => opened.close())
-  const { events } = await campaignOn(opened, {
+  const { events } = await runBenchCampaign(opened, {
     seed: 3n,
     questions: buildSmokeChecks(() => true),
     cases: 1,

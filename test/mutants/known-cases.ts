@@ -9,7 +9,7 @@ import { assert } from '../../src/model/errors.js'
 import type { History } from '../../src/model/history.js'
 import type { Plan } from '../../src/model/plan.js'
 import type { Mismatch } from '../../src/model/verdict.js'
-import { execute, judged, mismatchOf, type Sides } from '../../src/trial/trial.js'
+import { execute, judgeWithOracles, mismatchOf, type Sides } from '../../src/trial/trial.js'
 import type { Place } from './places.js'
 
 const SEED = 1n
@@ -37,7 +37,7 @@ export class KnownCases {
     this.answered.set(key, known)
     const { plan, reference } = await known
     const subject = await execute(plan, sides.subject, { ...this.side(), profile: undefined })
-    return mismatchOf(judged({ plan, reference, subject }, sides, oracles))?.mismatch
+    return mismatchOf(judgeWithOracles({ plan, reference, subject }, sides, oracles))?.mismatch
   }
 
   private async answer({ workload: name, index, steps }: Place, sides: Sides) {

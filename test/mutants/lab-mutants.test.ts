@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
-import { campaignOn } from '../../bench/mutant-runs/one-campaign.js'
+import { runBenchCampaign } from '../../bench/mutant-runs/one-campaign.js'
 import { openBoth } from '../../bench/sides.js'
 import { MUTANTS } from '../../src/faults/mutants.js'
-import { expectShown } from './found.js'
+import { expectDetected } from './found.js'
 import { KnownCases } from './known-cases.js'
 import { PLACES } from './places.js'
 
@@ -33,7 +33,7 @@ describe('the built-in workloads', () => {
   afterAll(() => sides.close())
 
   test.each(OTHERS)('find $name: $summary', async ({ name }) => {
-    await expectShown(name, { cases, sides })
+    await expectDetected(name, { cases, sides })
   })
 
   test('find nothing in the same cases without a mutant', async () => {
@@ -49,7 +49,7 @@ test.each(['lab', 'duckdb'])('%s without a mutant is not flagged', async (subjec
   const incidents: unknown[] = []
   const opened = await openBoth(subject, { onIncident: (incident) => incidents.push(incident) })
   onTestFinished(() => opened.close())
-  const { events, cases } = await campaignOn(opened, {
+  const { events, cases } = await runBenchCampaign(opened, {
     seed: 2n,
     cases: CLEAN_CASES,
     reduceBudgetMs: 0,

@@ -18,7 +18,7 @@ import { lyingTarget } from '../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../unit/runner/two-duckdbs.js'
 import { accepted } from '../unit/triage/accepted.js'
 import { FROM, Recorded } from '../unit/triage/recorded.js'
-import { shownBy } from './shown-by.js'
+import { retryUntilDetected } from './shown-by.js'
 
 const MUTANT = 'lost-race-answered-ok'
 const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }
@@ -34,7 +34,7 @@ beforeAll(async () => {
   mutants = await MutantSides.open({ nodes: 1 })
   const sides = await mutants.with(MUTANT)
   const plan = planOf(transactions, contextOf(sides), 1n)
-  const shown = await shownBy(async () => {
+  const shown = await retryUntilDetected(async () => {
     const trial = await tryPlan(plan, sides, oracles, settings)
     return mismatchOf(trial)?.mismatch.mismatch === 'lost-commit' ? trial : undefined
   })
@@ -43,7 +43,7 @@ beforeAll(async () => {
 })
 afterAll(() => mutants.close())
 
-async function lookedInto(
+async function triageTrial(
   trial: Trial,
   mutant: MutantName | undefined,
   known = NONE,
@@ -59,7 +59,7 @@ async function lookedInto(
 }
 
 test('a lost commit of concurrent clients is reported with a short script with two sessions', async () => {
-  const { causes, findings } = await lookedInto(lost, MUTANT)
+  const { causes, findings } = await triageTrial(lost, MUTANT)
   expect(findings.map(({ mismatch }) => mismatch.mismatch)).toEqual(['lost-commit', 'outcome'])
   expect(causes).toHaveLength(2)
   expect(causes[1]?.mismatch.reference).toContain('Conflict on update')
@@ -68,14 +68,14 @@ test('a lost commit of concurrent clients is reported with a short script with t
 })
 
 test('a lost commit stays a finding if the replay finds no mismatch', async () => {
-  expect((await lookedInto(lost, undefined)).kinds).toEqual(['lost-commit'])
+  expect((await triageTrial(lost, undefined)).kinds).toEqual(['lost-commit'])
 })
 
 test("a lost commit stays a finding if the replay's mismatch is a known difference", async () => {
   const known = new KnownDifferences([
     accepted('kind=outcome skeleton=any shows="done where error transaction was right"'),
   ])
-  expect((await lookedInto(lost, MUTANT, known)).kinds).toEqual(['lost-commit'])
+  expect((await triageTrial(lost, MUTANT, known)).kinds).toEqual(['lost-commit'])
 })
 
 test("a lost commit stays a finding if the baseline has the replay's mismatch but loses no commit", async () => {
@@ -84,7 +84,7 @@ test("a lost commit stays a finding if the baseline has the replay's mismatch bu
     outcome.kind === 'error' && /\bt\b/.test(sql) ? { kind: 'done', affected: 1 } : undefined,
   )
   const baseline = { ...(await mutants.with(MUTANT)), subject }
-  const { causes, kinds } = await lookedInto(lost, MUTANT, NONE, baseline)
+  const { causes, kinds } = await triageTrial(lost, MUTANT, NONE, baseline)
   expect(causes.map((one) => one.attribution?.blame === 'baseline')).toEqual([false, true])
   expect(kinds).toEqual(['lost-commit', 'outcome'])
 })
@@ -93,7 +93,7 @@ test('the replay adds no finding if the lost commit is a known difference', asyn
   const known = new KnownDifferences([
     accepted('kind=lost-commit skeleton=any shows="lost-commit"'),
   ])
-  expect((await lookedInto(lost, MUTANT, known)).findings).toEqual([])
+  expect((await triageTrial(lost, MUTANT, known)).findings).toEqual([])
 })
 
 test('does not attribute a commit lost in a kill to a race', async () => {

@@ -7,7 +7,7 @@ import { sessionIsolation } from '../../oracles/session-isolation/session-isolat
 import type { MutantName } from '../../src/faults/mutants.js'
 import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
 import { burst, PROGRAMS } from './burst.js'
-import { shownBy } from './shown-by.js'
+import { retryUntilDetected } from './shown-by.js'
 
 let sides: MutantSides
 beforeAll(async () => {
@@ -31,6 +31,6 @@ test.each([
   ['session-stays', leaks],
   [undefined, undefined],
 ] as const)('a storm detects %s', async (mutant, oracle) => {
-  const found = await shownBy(() => mismatchIn(mutant), mutant !== undefined)
+  const found = await retryUntilDetected(() => mismatchIn(mutant), mutant !== undefined)
   expect(found?.oracle.name).toBe(oracle?.name)
 })

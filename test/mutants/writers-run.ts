@@ -7,7 +7,7 @@ import { countClientActivity } from '../../src/runner/events/client-counts.js'
 import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import { type Sides, type Trial, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeWriters } from '../../workloads/ducklake-writers/ducklake-writers.js'
-import { shownBy } from './shown-by.js'
+import { retryUntilDetected } from './shown-by.js'
 
 const STATEMENT_TIMEOUT_MS = 60_000
 const STEPS_MAX = 80
@@ -57,18 +57,18 @@ export async function runWriters(sides: Sides, request: WritersRequest): Promise
   const startedNs = clock.nowNs()
   const plan = planOf(ducklakeWriters, context, seed)
   const trial = await tryPlan(plan, sides, oracles, settings)
-  return { ...cameTo(trial), seconds: Number(clock.nowNs() - startedNs) / 1e9 }
+  return { ...summarizeTrial(trial), seconds: Number(clock.nowNs() - startedNs) / 1e9 }
 }
 
 /** Repeats the run until it finds something, and returns labels such as `commit-order: lost-commit`. */
 export function foundByWriters(sides: Sides, request: WritersRequest) {
-  return shownBy(async () => {
+  return retryUntilDetected(async () => {
     const { found } = await runWriters(sides, request)
     return found.length > 0 ? found.map(({ oracle, kind }) => `${oracle}: ${kind}`) : undefined
   })
 }
 
-function cameTo({ verdicts, evidence }: Trial): Omit<WritersRun, 'seconds'> {
+function summarizeTrial({ verdicts, evidence }: Trial): Omit<WritersRun, 'seconds'> {
   const counted = evidence.concurrent ? countClientActivity(evidence.concurrent) : []
   return {
     found: verdicts.flatMap(({ oracle, verdict }) =>

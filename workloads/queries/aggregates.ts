@@ -1,7 +1,7 @@
 import type { CellRule } from '../../src/building-blocks.js'
 import { drawOperand, drawPredicate } from './conditions.js'
-import { type Draft, drawOrder, type Relation, scopeIn, uses } from './draft.js'
-import { drawExpression, type Named, pickOverload, type Scope, safely } from './expressions.js'
+import { type Draft, drawOrder, type Relation, scopeIn, shouldUse } from './draft.js'
+import { drawExpression, type Named, pickOverload, type Scope, wrapInTry } from './expressions.js'
 import type { Form } from './functions/forms.js'
 import { AGGREGATING } from './functions/notes.js'
 import { CONSTANTS, QUERY_TYPES } from './functions/types.js'
@@ -9,9 +9,9 @@ import { CONSTANTS, QUERY_TYPES } from './functions/types.js'
 /** How deterministic an aggregate is when the row order is unspecified. */
 type Determinism = 'exact' | 'by-order' | 'sum-of-floats' | 'ratio-of-floats' | 'estimate'
 
-const BY_ORDER =
+const ORDER_DEPENDENT =
   /^(?:any_value|arbitrary|first|last|list|array_agg|string_agg|group_concat|listagg|arg_?(?:min|max).*|(?:min|max)_by)$/
-const OF_FLOATS =
+const FLOAT_SUMS =
   /^(?:favg|fsum|kahan_sum|sumkahan|var_.*|variance|stddev.*|sem|covar_.*|product|entropy|geomean|geometric_mean|w.*avg|regr_(?:avg|s).*)$/
 const RATIOS = /^(?:corr|regr_(?:slope|intercept|r2)|skewness|kurtosis.*)$/
 const ESTIMATES = /^(?:approx_.*|reservoir_quantile|mode)$/
@@ -30,8 +30,8 @@ const LIST_ROWS_MAX = 20
 function determinismOf({ name, holes }: Form): Determinism {
   if (ESTIMATES.test(name) || UNSORTED.test(name)) return 'estimate'
   if (RATIOS.test(name)) return 'ratio-of-floats'
-  if (OF_FLOATS.test(name)) return 'sum-of-floats'
-  if (BY_ORDER.test(name)) return 'by-order'
+  if (FLOAT_SUMS.test(name)) return 'sum-of-floats'
+  if (ORDER_DEPENDENT.test(name)) return 'by-order'
   const isInexact = holes.some((hole) => QUERY_TYPES.get(hole)?.isExact === false)
   return isInexact ? 'sum-of-floats' : 'exact'
 }
@@ -58,7 +58,7 @@ export function drawAggregate(draft: Draft, from: Relation, isExact: boolean): A
     const determinism = determinismOf(form)
     const needsOrder = determinism === 'by-order'
     if (isExact && determinism !== 'exact' && !(needsOrder && from.keys)) continue
-    const call = callOf(draft, form, scope)
+    const call = drawAggregateCall(draft, form, scope)
     if (call === undefined) continue
     const isOrdered = needsOrder && from.keys !== undefined
     const order = isOrdered && from.keys?.length ? ` ${drawOrder(from.keys, dice)}` : ''
@@ -116,7 +116,7 @@ function ruleOf(determinism: Determinism): CellRule | undefined {
  * Draws a call's arguments, or returns undefined if none fit. TRY cannot wrap an aggregate, so one
  * that fails on boundary values only gets columns without them.
  */
-export function callOf(draft: Draft, form: Form, scope: Scope): string | undefined {
+export function drawAggregateCall(draft: Draft, form: Form, scope: Scope): string | undefined {
   const { dice } = draft
   const { texts, holes, fails } = form
   let sql = texts[0] ?? ''
@@ -127,12 +127,12 @@ export function callOf(draft: Draft, form: Form, scope: Scope): string | undefin
       const argument = drawExpression(
         hole,
         scope,
-        uses(draft, 'functions') ? dice.below(3) : 0,
+        shouldUse(draft, 'functions') ? dice.below(3) : 0,
         dice,
       )
       // DuckDB 1.5.6 fails with an internal error for some constants in an aggregate with ORDER BY.
-      if (argument.isConstant && BY_ORDER.test(form.name)) return undefined
-      sql += safely(argument)
+      if (argument.isConstant && ORDER_DEPENDENT.test(form.name)) return undefined
+      sql += wrapInTry(argument)
     } else {
       const plain = scope.byType.get(hole)?.filter(({ hasEdges }) => !hasEdges) ?? []
       if (plain.length === 0) return undefined

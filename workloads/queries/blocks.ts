@@ -1,4 +1,12 @@
-import { type Block, canNest, covers, type Draft, drawOrder, freshAlias, uses } from './draft.js'
+import {
+  type Block,
+  canNest,
+  type Draft,
+  drawOrder,
+  freshAlias,
+  recordFeature,
+  shouldUse,
+} from './draft.js'
 import { isExact } from './functions/types.js'
 import { drawPivot, drawRecursion, drawUnnest, drawUnpivot } from './reshape.js'
 import { drawLimit, drawProjection, drawSelect } from './select.js'
@@ -8,22 +16,22 @@ export const ROWS_MAX = 200
 
 /** Draws any query. `depth` is the number of levels that may be nested in it. */
 export function drawBlock(draft: Draft, depth: number): Block {
-  if (canNest(draft, depth) && uses(draft, 'cte', 4)) return drawWith(draft, depth)
-  if (uses(draft, 'recursion', 12)) return drawRecursion(draft, depth)
+  if (canNest(draft, depth) && shouldUse(draft, 'cte', 4)) return drawWith(draft, depth)
+  if (shouldUse(draft, 'recursion', 12)) return drawRecursion(draft, depth)
   return drawBody(draft, depth)
 }
 
 function drawBody(draft: Draft, depth: number): Block {
-  if (canNest(draft, depth + 1) && uses(draft, 'set-operation', 4))
+  if (canNest(draft, depth + 1) && shouldUse(draft, 'set-operation', 4))
     return drawSetOperation(draft, depth)
-  if (uses(draft, 'pivot', 10)) return draft.dice.pick([drawPivot, drawUnpivot])(draft, depth)
-  if (uses(draft, 'unnest', 10)) return drawUnnest(draft, depth)
+  if (shouldUse(draft, 'pivot', 10)) return draft.dice.pick([drawPivot, drawUnpivot])(draft, depth)
+  if (shouldUse(draft, 'unnest', 10)) return drawUnnest(draft, depth)
   return drawSelect(draft, depth)
 }
 
 function drawWith(draft: Draft, depth: number): Block {
   const { dice } = draft
-  covers(draft, 'cte')
+  recordFeature(draft, 'cte')
   const ctes = [...draft.ctes]
   const definitions = Array.from({ length: dice.pick([1, 1, 2]) }, () => {
     const block = drawBlock({ ...draft, ctes }, depth - 1)
@@ -41,12 +49,12 @@ function drawSetOperation(draft: Draft, depth: number): Block {
   const right = drawProjection(draft, depth, left.columns)
   const isComparable = left.columns.every(isExact)
   const operator = isComparable ? dice.pick(['UNION', 'UNION', 'EXCEPT', 'INTERSECT']) : 'UNION'
-  covers(draft, operator.toLowerCase())
+  recordFeature(draft, operator.toLowerCase())
   const all = !isComparable || dice.chance(1, 2) ? ' ALL' : ''
   const byName = operator === 'UNION' && dice.chance(1, 5) ? ' BY NAME' : ''
   const arms = dice.chance(1, 2) ? [right.sql, `(${left.sql})`] : [`(${left.sql})`, right.sql]
   const names = left.columns.map(({ sql }) => sql)
-  const isSorted = isComparable && uses(draft, 'limit', 4)
+  const isSorted = isComparable && shouldUse(draft, 'limit', 4)
   const tail = isSorted ? ` ${drawOrder(names, dice)}${drawLimit(draft)}` : ''
   return {
     sql: `${arms.join(` ${operator}${all}${byName} `)}${tail}`,

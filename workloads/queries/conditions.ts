@@ -1,4 +1,4 @@
-import { covers, type Draft, type Relation, scopeIn, uses } from './draft.js'
+import { type Draft, type Relation, recordFeature, scopeIn, shouldUse } from './draft.js'
 import { drawCallOn, drawCondition, guard, literal, type Named } from './expressions.js'
 import { isComparable } from './functions/types.js'
 import { canUseSubquery, drawSubqueryTest } from './subqueries.js'
@@ -12,13 +12,13 @@ export function drawWhere(draft: Draft, from: Relation, depth: number): string {
   const { dice, outer } = draft
   const terms: string[] = []
   if (outer.length > 0 && dice.chance(2, 3)) {
-    covers(draft, 'correlation')
+    recordFeature(draft, 'correlation')
     terms.push(drawLink(draft, from.columns, outer))
   }
   if (canUseSubquery(draft, from, depth) && dice.chance(1, 2))
     terms.push(drawSubqueryTest(draft, from, depth))
   if (dice.chance(terms.length > 0 ? 1 : 2, 5)) {
-    covers(draft, 'filter')
+    recordFeature(draft, 'filter')
     terms.push(drawPredicate(draft, from.columns))
   }
   return terms.length > 0 ? ` WHERE ${terms.join(dice.pick([' AND ', ' AND ', ' OR ']))}` : ''
@@ -40,8 +40,8 @@ export function drawPredicate(draft: Draft, columns: readonly Named[], depth = 2
       `((${p} AND ${q}) OR (${p} AND ${r}))`,
     ])
   }
-  if (uses(draft, 'empty', 16)) return dice.pick([...NEVER_TRUE, 'true'])
-  if (uses(draft, 'functions', 3))
+  if (shouldUse(draft, 'empty', 16)) return dice.pick([...NEVER_TRUE, 'true'])
+  if (shouldUse(draft, 'functions', 3))
     return drawCondition(scopeIn(world, columns), 1 + dice.below(2), dice)
   return drawTest(draft, drawOperand(draft, columns), columns)
 }
@@ -103,7 +103,8 @@ export function drawLink(draft: Draft, left: readonly Named[], right: readonly N
 export function drawOperand(draft: Draft, columns: readonly Named[]): Named {
   const { world, dice } = draft
   const column = dice.pick(columns)
-  if (uses(draft, 'functions', 2)) return guard(drawCallOn(column, scopeIn(world, columns), dice))
+  if (shouldUse(draft, 'functions', 2))
+    return guard(drawCallOn(column, scopeIn(world, columns), dice))
   if (dice.chance(1, 20)) return literal(column.type, dice)
   return dice.chance(1, 4) ? drawVariation(draft, column, columns) : column
 }

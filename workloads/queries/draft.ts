@@ -39,11 +39,11 @@ export function canNest({ used }: Draft, depth: number): boolean {
 }
 
 /** Decides whether to use a construct. If the case enables it, the probability is 1 / `odds`. */
-export function uses({ world, dice }: Draft, construct: Construct, odds = 1): boolean {
+export function shouldUse({ world, dice }: Draft, construct: Construct, odds = 1): boolean {
   return world.swarm.constructs.has(construct) && dice.chance(1, odds)
 }
 
-export function covers({ world }: Draft, feature: string): void {
+export function recordFeature({ world }: Draft, feature: string): void {
   reach(world, feature)
 }
 

@@ -39,9 +39,9 @@ export interface Expression extends Named {
 
 export function drawExpression(type: string, scope: Scope, depth: number, dice: Dice): Expression {
   const forms = depth > 0 ? scope.vocabulary.returning.get(type) : undefined
-  if (!forms || dice.chance(1, 6)) return leaf(type, scope, dice)
-  const drawn = calling(pickOverload(dice.pick(forms), scope, dice), scope, depth - 1, dice)
-  return canGuard(drawn, scope) ? drawn : leaf(type, scope, dice)
+  if (!forms || dice.chance(1, 6)) return drawLeaf(type, scope, dice)
+  const drawn = drawFormCall(pickOverload(dice.pick(forms), scope, dice), scope, depth - 1, dice)
+  return canGuard(drawn, scope) ? drawn : drawLeaf(type, scope, dice)
 }
 
 /** Prefers an overload that can take a column, because calls on constants are folded away. */
@@ -54,7 +54,7 @@ export function pickOverload(forms: readonly Form[], { byType }: Scope, dice: Di
 export function drawCallOn(column: Named, scope: Scope, dice: Dice): Expression {
   const forms = scope.vocabulary.accepting.get(column.type)
   if (!forms) return column
-  const call = calling(dice.pick(dice.pick(forms)), scope, dice.pick([0, 0, 0, 1]), dice)
+  const call = drawFormCall(dice.pick(dice.pick(forms)), scope, dice.pick([0, 0, 0, 1]), dice)
   return canGuard(call, scope) ? call : column
 }
 
@@ -66,7 +66,7 @@ function canGuard({ isRisky, isConstant }: Expression, { rejectsTry }: Scope): b
   return !isRisky || !(isConstant || rejectsTry)
 }
 
-export function calling(form: Form, scope: Scope, depth: number, dice: Dice): Expression {
+export function drawFormCall(form: Form, scope: Scope, depth: number, dice: Dice): Expression {
   const { texts, holes, returns = '-', fails, isWide, isDelicate, isFragile, givesEdges } = form
   let isRisky = fails === 'often'
   let hasEdges = fails !== 'never' || givesEdges === true
@@ -85,10 +85,11 @@ export function calling(form: Form, scope: Scope, depth: number, dice: Dice): Ex
   const filled = holes.map((hole, at) => {
     const argument = drawn[at] ?? ''
     const isUnsafe = isFragile || (isRisky && UNSAFE_IN_TRY.test(argument))
-    return (isUnsafe && !CONSTANTS[hole] ? plain(hole, scope) : argument) + texts[at + 1]
+    return (isUnsafe && !CONSTANTS[hole] ? getPlainArgument(hole, scope) : argument) + texts[at + 1]
   })
   let sql = (texts[0] ?? '') + filled.join('')
-  if (isRisky && UNSAFE_IN_TRY.test(sql) && LITERALS.has(returns)) sql = plain(returns, scope)
+  if (isRisky && UNSAFE_IN_TRY.test(sql) && LITERALS.has(returns))
+    sql = getPlainArgument(returns, scope)
   if (UNORDERED.test(form.name)) sql = `list_sort(${sql})`
   const narrow = isWide ? `(${sql})::DECIMAL(18,2)` : sql
   return {
@@ -100,13 +101,13 @@ export function calling(form: Form, scope: Scope, depth: number, dice: Dice): Ex
   }
 }
 
-function leaf(type: string, scope: Scope, dice: Dice): Expression {
+function drawLeaf(type: string, scope: Scope, dice: Dice): Expression {
   const named = scope.byType.get(type)
   return named && !dice.chance(1, 8) ? dice.pick(named) : literal(type, dice)
 }
 
 /** Returns the first column of this type, or else a fixed constant. Uses no randomness. */
-function plain(type: string, scope: Scope): string {
+function getPlainArgument(type: string, scope: Scope): string {
   return scope.byType.get(type)?.[0]?.sql ?? LITERALS.get(type)?.usual[0]?.sql ?? 'NULL'
 }
 
@@ -128,7 +129,7 @@ interface Literals {
 const LITERALS: ReadonlyMap<string, Literals> = new Map(
   [...QUERY_TYPES].map(([key, type]) => {
     const named = (hasEdges: boolean) => (value: string) => {
-      return { sql: asWritten(type, value), type: key, hasEdges, isConstant: true }
+      return { sql: formatLiteral(type, value), type: key, hasEdges, isConstant: true }
     }
     const none = { sql: `NULL::${type.sql}`, type: key, hasEdges: false, isConstant: true }
     return [key, { none, usual: type.usual.map(named(false)), edges: type.edges.map(named(true)) }]
@@ -136,24 +137,24 @@ const LITERALS: ReadonlyMap<string, Literals> = new Map(
 )
 
 /** Formats a literal, and omits the cast if DuckDB infers the right type without it. */
-function asWritten(type: QueryType, value: string): string {
+function formatLiteral(type: QueryType, value: string): string {
   const isPlain =
     type.key === 'i32' ? /^\d+$/.test(value) : type.key === 'bool' || type.key === 'text'
   return isPlain ? value : literalOf(type, value)
 }
 
 /** Returns the expression's SQL, wrapped in TRY if it may fail, so that failing rows give NULL. */
-export function safely({ sql, isRisky }: Expression): string {
+export function wrapInTry({ sql, isRisky }: Expression): string {
   return isRisky ? `TRY(${sql})` : sql
 }
 
 /** Like `wrapInTry`, but keeps the type information. */
 export function guard(expression: Expression): Named {
-  return { sql: safely(expression), type: expression.type, hasEdges: expression.hasEdges }
+  return { sql: wrapInTry(expression), type: expression.type, hasEdges: expression.hasEdges }
 }
 
 export function drawCondition(scope: Scope, depth: number, dice: Dice): string {
-  return safely(drawExpression('bool', scope, depth, dice))
+  return wrapInTry(drawExpression('bool', scope, depth, dice))
 }
 
 /**
@@ -177,8 +178,8 @@ export function drawItem(scope: Scope, depth: number, dice: Dice): Item {
     collations.length > 0 && dice.chance(1, 30) ? collations : dice.chance(1, 5) ? syntax : scalars,
   )
   const form = dice.pick(forms)
-  const call = calling({ ...form, isWide: false }, scope, depth, dice)
+  const call = drawFormCall({ ...form, isWide: false }, scope, depth, dice)
   if (call.isRisky && call.isConstant) return drawItem(scope, depth, dice)
   const type = form.isWide ? undefined : form.returns
-  return { sql: safely(call), type, hasEdges: call.hasEdges, looseness: loosenessOf(form) }
+  return { sql: wrapInTry(call), type, hasEdges: call.hasEdges, looseness: loosenessOf(form) }
 }

@@ -1,6 +1,6 @@
 import { type Aggregate, drawAggregate } from './aggregates.js'
 import { drawOperand, drawPredicate } from './conditions.js'
-import { covers, type Draft, type Relation, uses } from './draft.js'
+import { type Draft, type Relation, recordFeature, shouldUse } from './draft.js'
 import type { Named } from './expressions.js'
 import { isExact } from './functions/types.js'
 import { drawSome } from './swarm.js'
@@ -34,13 +34,13 @@ export function drawGrouping(draft: Draft, from: Relation, options: GroupingOpti
   const by = dice.chance(1, 4) ? [] : drawKeys(draft, from)
   const having = dice.chance(1, 4) ? drawHaving(draft, from, by) : ''
   if (by.length === 0) {
-    covers(draft, 'aggregate')
+    recordFeature(draft, 'aggregate')
     return { items: aggregates, clause: having, keys: [], rows: 1 }
   }
   const terms = by.map(({ sql }) => sql)
   const items: Aggregate[] = [...by, ...aggregates]
-  if (!uses(draft, 'grouping-sets', 2)) {
-    covers(draft, 'group-by')
+  if (!shouldUse(draft, 'grouping-sets', 2)) {
+    recordFeature(draft, 'group-by')
     const list = options.allowsAll && !having && dice.chance(1, 6) ? 'ALL' : terms.join(', ')
     return {
       items,
@@ -49,7 +49,7 @@ export function drawGrouping(draft: Draft, from: Relation, options: GroupingOpti
       rows: from.rows,
     }
   }
-  covers(draft, 'grouping-sets')
+  recordFeature(draft, 'grouping-sets')
   if (dice.chance(1, 3))
     items.push({ sql: `GROUPING(${dice.pick(terms)})`, type: 'i64', hasEdges: false })
   const clause = ` GROUP BY ${drawSets(draft, terms)}${having}`

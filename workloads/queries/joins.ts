@@ -1,9 +1,16 @@
 import { drawBlock } from './blocks.js'
 import { drawLink, drawPeer, drawPredicate, listPairs } from './conditions.js'
-import { correlate, covers, type Draft, freshAlias, type Relation, uses } from './draft.js'
+import {
+  correlate,
+  type Draft,
+  freshAlias,
+  type Relation,
+  recordFeature,
+  shouldUse,
+} from './draft.js'
 import type { Named } from './expressions.js'
 import { isExact } from './functions/types.js'
-import { aliased } from './relations.js'
+import { addAlias } from './relations.js'
 import { canUseSubquery, drawSubqueryTest } from './subqueries.js'
 import type { Construct } from './swarm.js'
 
@@ -33,7 +40,7 @@ const JOINS: readonly (readonly [Construct, Join])[] = [
 ]
 
 export function drawJoin(draft: Draft, sides: Sides): Relation | undefined {
-  const enabled = JOINS.filter(([construct]) => uses(draft, construct))
+  const enabled = JOINS.filter(([construct]) => shouldUse(draft, construct))
   const joined = enabled.length > 0 ? draft.dice.pick(enabled)[1](draft, sides) : undefined
   return joined ?? joinOn(['JOIN', 'LEFT JOIN'])(draft, sides)
 }
@@ -60,7 +67,7 @@ function joinOn(kinds: readonly string[]): Join {
   return (draft, sides) => {
     const { left, right, depth } = sides
     const kind = draft.dice.pick(kinds)
-    covers(draft, `join-${kind.split(' ')[0]?.toLowerCase()}`)
+    recordFeature(draft, `join-${kind.split(' ')[0]?.toLowerCase()}`)
     if (isSmall(draft, sides)) {
       const joined = combine(sides, kind, drawOn(draft, sides))
       const hasSubquery =
@@ -102,7 +109,7 @@ function hideTies(relation: Relation, columns: readonly Named[]): Relation {
 
 function joinCross(draft: Draft, sides: Sides): Relation | undefined {
   if (!isSmall(draft, sides)) return undefined
-  covers(draft, 'join-cross')
+  recordFeature(draft, 'join-cross')
   return combine(sides, 'CROSS JOIN', '')
 }
 
@@ -113,7 +120,7 @@ function joinAsOf(draft: Draft, sides: Sides): Relation | undefined {
   const ordered = right.columns.filter((column) => isExact(column) && column.type !== 'json')
   const pairs = listPairs(left.columns, ordered)
   if (pairs.length === 0) return undefined
-  covers(draft, 'join-asof')
+  recordFeature(draft, 'join-asof')
   const used = Array.from({ length: dice.pick([1, 1, 2]) }, () => dice.pick(pairs))
   const terms = used.map(([one, other], at) => {
     const operators = at === 0 ? ['>=', '>', '<=', '<'] : ['=', '=', 'IS NOT DISTINCT FROM']
@@ -155,7 +162,7 @@ function joinByType(draft: Draft, sides: Sides): Relation | undefined {
 
 export function drawLateralJoin(draft: Draft, left: Relation, depth: number): Relation {
   const { dice } = draft
-  covers(draft, 'join-lateral')
+  recordFeature(draft, 'join-lateral')
   const right = drawLateralSource(correlate(draft, left.columns), depth)
   const sides = { left, right, depth }
   if (countPairs(left, right) > PAIRS_MAX) return left
@@ -166,9 +173,9 @@ export function drawLateralJoin(draft: Draft, left: Relation, depth: number): Re
 
 function drawLateralSource(draft: Draft, depth: number): Relation {
   const { dice, outer } = draft
-  if (outer.length === 0 || !uses(draft, 'unnest', 3)) {
+  if (outer.length === 0 || !shouldUse(draft, 'unnest', 3)) {
     const block = drawBlock(draft, depth - 1)
-    return aliased(draft, `(${block.sql})`, block)
+    return addAlias(draft, `(${block.sql})`, block)
   }
   const [alias, first] = [freshAlias(draft), dice.pick(outer)]
   const isList = first.type.endsWith('[]')

@@ -9,53 +9,58 @@ import {
 } from '../../src/building-blocks.js'
 import { featuresOf } from '../features.js'
 import { functionNames } from './functions/forms.js'
-import { changeRows, define } from './schema/definitions.js'
+import { changeRows, createViewOrMacro } from './schema/definitions.js'
 import { createTables } from './schema/tables.js'
-import { failures } from './statements/failures.js'
-import { preparedQueries } from './statements/prepared.js'
+import { sendFailingQuery } from './statements/failures.js'
+import { sendPreparedQuery } from './statements/prepared.js'
 import {
-  aggregates,
-  columnFunctions,
-  functions,
-  macros,
-  selects,
-  wholeTables,
+  queryAggregates,
+  queryColumnFunctions,
+  queryFunctions,
+  queryMacros,
+  queryRandomBlock,
+  queryWholeTable,
 } from './statements/selects.js'
-import { shapes } from './statements/shapes.js'
-import { anyOfGroup, distinctOn, limit, orderBy } from './statements/ties.js'
+import { querySpecialForm } from './statements/shapes.js'
+import {
+  queryDistinctOn,
+  queryLimit,
+  queryOrderBy,
+  queryOrderDependentAggregate,
+} from './statements/ties.js'
 import { queryUncommitted } from './statements/transactions.js'
 import { drawSwarm } from './swarm.js'
-import { draftOf, keep, newWorld, type World } from './world.js'
+import { forkWorld, mergeWorld, newWorld, type World } from './world.js'
 
 type Act = (world: World, dice: Dice) => void
 
 /** The weight of each kind of statement in wide cases and in dense cases. */
 const ACTS: readonly (readonly [wide: number, dense: number, act: Act])[] = [
-  [30, 0, functions],
-  [6, 20, columnFunctions],
-  [20, 62, selects],
-  [10, 4, aggregates],
-  [10, 3, shapes],
-  [6, 2, preparedQueries],
-  [3, 1, orderBy],
-  [4, 1, limit],
-  [4, 1, anyOfGroup],
-  [3, 1, distinctOn],
-  [1, 0, macros],
-  [1, 0, wholeTables],
+  [30, 0, queryFunctions],
+  [6, 20, queryColumnFunctions],
+  [20, 62, queryRandomBlock],
+  [10, 4, queryAggregates],
+  [10, 3, querySpecialForm],
+  [6, 2, sendPreparedQuery],
+  [3, 1, queryOrderBy],
+  [4, 1, queryLimit],
+  [4, 1, queryOrderDependentAggregate],
+  [3, 1, queryDistinctOn],
+  [1, 0, queryMacros],
+  [1, 0, queryWholeTable],
   [4, 2, changeRows],
   [0, 1, queryUncommitted],
-  [2, 2, define],
-  [2, 0, failures],
+  [2, 2, createViewOrMacro],
+  [2, 0, sendFailingQuery],
 ]
 
 const WIDE_ACTS = ACTS.flatMap(([weight, , act]) => Array<Act>(weight).fill(act))
 const DENSE_ACTS = ACTS.flatMap(([, weight, act]) => Array<Act>(weight).fill(act))
 
 /** Actions that later statements depend on. Guidance only rejects them if their weight is 0. */
-const CHANGES: ReadonlySet<Act> = new Set([changeRows, define])
+const CHANGES: ReadonlySet<Act> = new Set([changeRows, createViewOrMacro])
 /** A plan ends early after guidance rejects this many statements in a row. */
-const UNWANTED_MAX = 200
+const REJECTIONS_MAX = 200
 /** The resolution at which a probability is converted to an integer for `dice.chance`. */
 const PRECISION = 1000
 
@@ -63,14 +68,14 @@ const PRECISION = 1000
  * Adds one action by rejection sampling: `wanted` gives the probability of keeping its SQL. Returns
  * false if every attempt was rejected.
  */
-function actAsWanted(
+function addGuidedStatement(
   world: World,
   dice: Dice,
   { draw, wanted }: { readonly draw: () => Act; readonly wanted: (sql: string) => number },
 ): boolean {
-  for (let unwanted = 0; unwanted < UNWANTED_MAX; unwanted += 1) {
+  for (let unwanted = 0; unwanted < REJECTIONS_MAX; unwanted += 1) {
     const act = draw()
-    const draft = draftOf(world)
+    const draft = forkWorld(world)
     act(draft, dice)
     const texts = statementsOf(planFrom(draft.script)).map(({ sql }) => sql)
     const share = wanted(texts.join('; '))
@@ -78,7 +83,7 @@ function actAsWanted(
       ? share > 0
       : dice.chance(Math.ceil(PRECISION * share), PRECISION)
     if (!isKept) continue
-    keep(world, draft)
+    mergeWorld(world, draft)
     return true
   }
   return false
@@ -102,7 +107,7 @@ export const queries = defineWorkload({
       createTables(world, dice)
       const { wanted } = context
       const act = (draw: () => Act) => {
-        if (wanted) return actAsWanted(world, dice, { draw, wanted })
+        if (wanted) return addGuidedStatement(world, dice, { draw, wanted })
         draw()(world, dice)
         return true
       }

@@ -3,11 +3,11 @@ import { NEVER_TRUE } from './conditions.js'
 import {
   type Block,
   canNest,
-  covers,
   type Draft,
   freshAlias,
   type Relation,
-  uses,
+  recordFeature,
+  shouldUse,
 } from './draft.js'
 import { literal, type Named } from './expressions.js'
 import { drawJoin, drawLateralJoin } from './joins.js'
@@ -19,15 +19,15 @@ const JOIN_COUNTS = [0, 0, 0, 0, 1, 1, 1, 1, 2, 3]
 
 export function drawFrom(draft: Draft, depth: number): Relation {
   const first = drawInput(draft, depth)
-  let left = aliased(draft, first.sql, first)
+  let left = addAlias(draft, first.sql, first)
   for (let joins = draft.dice.pick(JOIN_COUNTS); joins > 0 && canNest(draft, 1); joins -= 1) {
-    if (depth > 0 && left.rows <= OUTER_ROWS_MAX && uses(draft, 'lateral-join', 2)) {
+    if (depth > 0 && left.rows <= OUTER_ROWS_MAX && shouldUse(draft, 'lateral-join', 2)) {
       left = drawLateralJoin(draft, left, depth)
       continue
     }
     // Repeating a subquery gives the optimizer a common subplan. Window names must be unique.
-    const isRepeated = uses(draft, 'self-join', 3) && !first.sql.includes(' WINDOW ')
-    const right = isRepeated ? aliased(draft, first.sql, first) : drawRightSide(draft, depth)
+    const isRepeated = shouldUse(draft, 'self-join', 3) && !first.sql.includes(' WINDOW ')
+    const right = isRepeated ? addAlias(draft, first.sql, first) : drawRightSide(draft, depth)
     left = drawJoin(draft, { left, right, depth }) ?? left
   }
   return left
@@ -36,24 +36,24 @@ export function drawFrom(draft: Draft, depth: number): Relation {
 function drawRightSide(draft: Draft, depth: number): Relation {
   const left = drawSource(draft, depth)
   const join =
-    uses(draft, 'nested-join', 4) &&
+    shouldUse(draft, 'nested-join', 4) &&
     drawJoin(draft, { left, right: drawSource(draft, 0), depth: 0 })
   if (!join) return left
-  covers(draft, 'join-nested')
+  recordFeature(draft, 'join-nested')
   return { ...join, sql: `(${join.sql})` }
 }
 
 export function drawSource(draft: Draft, depth: number): Relation {
-  if (uses(draft, 'values', 5)) return listed(draft)
+  if (shouldUse(draft, 'values', 5)) return drawInlineSource(draft)
   const input = drawInput(draft, depth)
-  return aliased(draft, input.sql, input)
+  return addAlias(draft, input.sql, input)
 }
 
 /** Draws a table, view, CTE or subquery, without an alias. */
 function drawInput(draft: Draft, depth: number): Block {
   const { dice, world, ctes, outer } = draft
-  if (uses(draft, 'empty', 10)) {
-    covers(draft, 'provably-empty')
+  if (shouldUse(draft, 'empty', 10)) {
+    recordFeature(draft, 'provably-empty')
     const input = drawInput(draft, depth)
     const clause = dice.chance(1, 4) ? 'LIMIT 0' : `WHERE ${dice.pick(NEVER_TRUE)}`
     return { ...input, sql: `(SELECT * FROM ${input.sql} AS e ${clause})` }
@@ -61,7 +61,7 @@ function drawInput(draft: Draft, depth: number): Block {
   const isAffordable = ({ rows }: Block) => outer.length === 0 || rows <= OUTER_ROWS_MAX
   if (ctes.some(isAffordable) && dice.chance(2, 3)) return dice.pick(ctes.filter(isAffordable))
   if (canNest(draft, depth) && dice.chance(2, 5)) {
-    covers(draft, 'subquery-in-from')
+    recordFeature(draft, 'subquery-in-from')
     const block = drawBlock(draft, depth - 1)
     return { ...block, sql: `(${block.sql})` }
   }
@@ -70,13 +70,13 @@ function drawInput(draft: Draft, depth: number): Block {
   return dice.pick(inputs.some(isAffordable) ? inputs.filter(isAffordable) : inputs)
 }
 
-export function keyedSource(draft: Draft): Relation {
+export function drawKeyedSource(draft: Draft): Relation {
   const keyed = draft.world.tables.filter(({ keys }) => keys !== undefined)
   const table = draft.dice.pick(keyed)
-  return aliased(draft, table.name, table)
+  return addAlias(draft, table.name, table)
 }
 
-export function aliased(
+export function addAlias(
   draft: Draft,
   sql: string,
   {
@@ -88,7 +88,7 @@ export function aliased(
   const alias = freshAlias(draft)
   return {
     sql: `${sql} AS ${alias}`,
-    columns: qualified(columns, alias),
+    columns: qualifyColumns(columns, alias),
     keys: keys?.map((key) => `${alias}.${key}`),
     rows,
   }
@@ -100,7 +100,7 @@ const known = new WeakMap<readonly Column[], Map<string, readonly Named[]>>()
  * Returns the columns as `alias.name`. Cached, because a plan reads each table dozens of times,
  * mostly under the same alias.
  */
-function qualified(columns: readonly Column[], alias: string): readonly Named[] {
+function qualifyColumns(columns: readonly Column[], alias: string): readonly Named[] {
   const byAlias = known.get(columns) ?? new Map<string, readonly Named[]>()
   known.set(columns, byAlias)
   const named =
@@ -109,13 +109,13 @@ function qualified(columns: readonly Column[], alias: string): readonly Named[] 
   return named
 }
 
-function listed(draft: Draft): Relation {
+function drawInlineSource(draft: Draft): Relation {
   const { dice } = draft
   const alias = freshAlias(draft)
   const column = (type: string, hasEdges = false) => ({ sql: `${alias}.x`, type, hasEdges })
   const count = 1 + dice.below(5)
   if (dice.chance(1, 3)) {
-    covers(draft, 'table-function')
+    recordFeature(draft, 'table-function')
     const call = dice.pick(['range', 'generate_series'])
     const sql = `${call}(${count}) AS ${alias}(x)`
     return { sql, columns: [column('i64')], keys: [`${alias}.x`], rows: count + 1 }
@@ -130,11 +130,11 @@ function listed(draft: Draft): Relation {
   ]
   const values = drawn.map(({ sql }) => sql)
   if (dice.chance(1, 2)) {
-    covers(draft, 'unnest')
+    recordFeature(draft, 'unnest')
     const sql = `unnest([${values.join(', ')}]) AS ${alias}(x)`
     return { sql, columns, keys: undefined, rows: count }
   }
-  covers(draft, 'values-list')
+  recordFeature(draft, 'values-list')
   const sql = `(VALUES ${values.map((value) => `(${value})`).join(', ')}) AS ${alias}(x)`
   return { sql, columns, keys: undefined, rows: count }
 }

@@ -1,5 +1,5 @@
 import { drawLink, drawPeer, drawPredicate } from './conditions.js'
-import { type Block, covers, type Draft, freshAlias, nameItems, scopeIn } from './draft.js'
+import { type Block, type Draft, freshAlias, nameItems, recordFeature, scopeIn } from './draft.js'
 import { drawExpression, guard, literal, type Named } from './expressions.js'
 import { isExact } from './functions/types.js'
 import { drawSource, SMALL_ROWS_MAX } from './relations.js'
@@ -21,7 +21,7 @@ function selectFrom(items: readonly Named[], from: string, rows: number): Block 
 
 export function drawUnnest(draft: Draft, depth: number): Block {
   const { world, dice } = draft
-  covers(draft, 'unnest')
+  recordFeature(draft, 'unnest')
   const from = drawFiltered(draft, depth)
   const lists = Array.from({ length: 1 + dice.below(2) }, () => {
     const type = dice.pick(['i32', 'i32', 'text', 'date', 'i64', 'i32[]'])
@@ -33,7 +33,7 @@ export function drawUnnest(draft: Draft, depth: number): Block {
 
 export function drawPivot(draft: Draft, depth: number): Block {
   const { dice } = draft
-  covers(draft, 'pivot')
+  recordFeature(draft, 'pivot')
   // DuckDB rejects PIVOT in a correlated subquery.
   const from = drawFiltered({ ...draft, outer: [] }, depth)
   const pick = () => drawExact(draft, from.columns)
@@ -58,7 +58,7 @@ export function drawPivot(draft: Draft, depth: number): Block {
 
 export function drawUnpivot(draft: Draft, depth: number): Block {
   const { dice } = draft
-  covers(draft, 'unpivot')
+  recordFeature(draft, 'unpivot')
   const from = drawFiltered(draft, depth)
   const [kept, first] = [dice.pick(from.columns), drawExact(draft, from.columns)]
   const second = drawPeer(draft, first, from.columns)
@@ -73,7 +73,7 @@ export function drawUnpivot(draft: Draft, depth: number): Block {
 /** Draws a recursive CTE. A counter bounds its depth, and a step with a join removes duplicates. */
 export function drawRecursion(draft: Draft, depth: number): Block {
   const { world, dice } = draft
-  covers(draft, 'cte-recursive')
+  recordFeature(draft, 'cte-recursive')
   const name = `r${freshAlias(draft)}`
   const from = drawFiltered(draft, depth - 1)
   const start = drawExact(draft, from.columns)

@@ -1,13 +1,13 @@
 import { drawOperand, drawPredicate, drawWhere } from './conditions.js'
 import {
   type Block,
-  covers,
   type Draft,
   drawOrder,
   nameItems,
   type Relation,
+  recordFeature,
   scopeIn,
-  uses,
+  shouldUse,
 } from './draft.js'
 import { drawExpression, guard, type Named } from './expressions.js'
 import { isExact } from './functions/types.js'
@@ -28,10 +28,10 @@ interface Select extends Relation {
 /** Draws a SELECT whose clauses are chosen independently of each other. */
 export function drawSelect(draft: Draft, depth: number): Block {
   const from = drawFiltered(draft, depth)
-  if (uses(draft, 'window', 8) && from.columns.some(isExact))
+  if (shouldUse(draft, 'window', 8) && from.columns.some(isExact))
     return finish(draft, selectTiedWindow(draft, from))
-  const hasWindows = uses(draft, 'window', 3)
-  const isGrouped = uses(draft, 'group', 3) || uses(draft, 'grouping-sets', 4)
+  const hasWindows = shouldUse(draft, 'window', 3)
+  const isGrouped = shouldUse(draft, 'group', 3) || shouldUse(draft, 'grouping-sets', 4)
   const select = isGrouped ? selectGroups(draft, from, hasWindows) : selectRows(draft, from, depth)
   if (!hasWindows) return finish(draft, select)
   const windows = Array.from({ length: draft.dice.pick([1, 1, 2, 3]) }, () =>
@@ -47,7 +47,7 @@ export function drawProjection(draft: Draft, depth: number, like: readonly Named
   const scope = scopeIn(world, from.columns)
   const { list, columns } = nameItems(
     like.map(({ type }) =>
-      guard(drawExpression(type, scope, uses(draft, 'functions', 3) ? 1 : 0, dice)),
+      guard(drawExpression(type, scope, shouldUse(draft, 'functions', 3) ? 1 : 0, dice)),
     ),
   )
   return { sql: `SELECT ${list} FROM ${from.sql}`, columns, keys: undefined, rows: from.rows }
@@ -102,7 +102,7 @@ function addWindows(draft: Draft, select: Select, windows: readonly WindowCall[]
   const sql = named.length > 0 ? `${select.sql} WINDOW ${named.join(', ')}` : select.sql
   const items = [...select.items, ...windows]
   if (!dice.chance(1, 3)) return { ...select, sql, items }
-  covers(draft, 'window-qualify')
+  recordFeature(draft, 'window-qualify')
   const window = dice.pick(windows)
   const condition =
     window.type === 'i64' && dice.chance(2, 3)
@@ -120,13 +120,13 @@ function finish(draft: Draft, select: Select): Block {
   const { list, columns } = nameItems(items)
   const names = columns.map(({ sql }) => sql)
   const isComparable = items.every(isExact)
-  const isDistinct = isComparable && uses(draft, 'distinct', 3)
+  const isDistinct = isComparable && shouldUse(draft, 'distinct', 3)
   const on = isDistinct && dice.chance(1, 3) ? dice.pick(names) : undefined
-  if (isDistinct) covers(draft, on ? 'distinct-on-ordered' : 'distinct')
+  if (isDistinct) recordFeature(draft, on ? 'distinct-on-ordered' : 'distinct')
   const prefix = isDistinct ? `DISTINCT ${on ? `ON (${on}) ` : ''}` : ''
   const sql = `SELECT ${prefix}${list} FROM ${select.sql}`
   const block = { sql, columns, rows, keys: isDistinct ? names : findOutputKeys(select) }
-  const isCut = uses(draft, 'limit', 3)
+  const isCut = shouldUse(draft, 'limit', 3)
   if (!isCut && !on) return block
   const shuffled = drawSome(columns.filter(isExact), names.length, dice).map(({ sql }) => sql)
   const sourceKeys = isDistinct ? [] : (select.keys ?? [])
@@ -150,7 +150,7 @@ const LIMIT_MAX = 12
 
 export function drawLimit(draft: Draft): string {
   const { dice } = draft
-  covers(draft, 'limit-in-subquery')
-  const count = uses(draft, 'empty', 8) ? 0 : dice.pick([1, 1, 2, 3, 5, LIMIT_MAX])
+  recordFeature(draft, 'limit-in-subquery')
+  const count = shouldUse(draft, 'empty', 8) ? 0 : dice.pick([1, 1, 2, 3, 5, LIMIT_MAX])
   return ` LIMIT ${count}${dice.chance(1, 3) ? ` OFFSET ${dice.below(4)}` : ''}`
 }

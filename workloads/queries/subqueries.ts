@@ -1,10 +1,18 @@
 import { drawAggregate } from './aggregates.js'
 import { drawBlock } from './blocks.js'
 import { COMPARISONS, drawPeer, drawTest } from './conditions.js'
-import { canNest, correlate, covers, type Draft, drawOrder, type Relation, uses } from './draft.js'
+import {
+  canNest,
+  correlate,
+  type Draft,
+  drawOrder,
+  type Relation,
+  recordFeature,
+  shouldUse,
+} from './draft.js'
 import type { Named } from './expressions.js'
 import { isComparable, isExact } from './functions/types.js'
-import { aliased } from './relations.js'
+import { addAlias } from './relations.js'
 import { drawFiltered } from './select.js'
 
 /** A correlated subquery runs for each outer row, so larger relations get uncorrelated ones. */
@@ -12,7 +20,7 @@ export const OUTER_ROWS_MAX = 100
 
 export function canUseSubquery(draft: Draft, from: Relation, depth: number): boolean {
   const isAffordable = draft.outer.length === 0 || from.rows <= OUTER_ROWS_MAX
-  return isAffordable && canNest(draft, depth) && uses(draft, 'subquery')
+  return isAffordable && canNest(draft, depth) && shouldUse(draft, 'subquery')
 }
 
 function enter(draft: Draft, from: Relation): Draft {
@@ -22,7 +30,7 @@ function enter(draft: Draft, from: Relation): Draft {
 /** Draws EXISTS, IN, ANY or ALL over any query, or a test of a scalar subquery. */
 export function drawSubqueryTest(draft: Draft, from: Relation, depth: number): string {
   const { dice } = draft
-  covers(draft, 'subquery')
+  recordFeature(draft, 'subquery')
   if (dice.chance(1, 4))
     return drawTest(draft, drawScalarSubquery(draft, from, depth), from.columns)
   const isCorrelated = dice.chance(3, 4)
@@ -32,7 +40,7 @@ export function drawSubqueryTest(draft: Draft, from: Relation, depth: number): s
   const peer = (column: Named) => drawPeer(draft, column, from.columns).sql
   if (!isCorrelated && block.columns.length === 2)
     return `(${block.columns.map(peer).join(', ')}) ${not}IN (${block.sql})`
-  const inner = aliased(draft, `(${block.sql})`, block)
+  const inner = addAlias(draft, `(${block.sql})`, block)
   const column = dice.pick(inner.columns)
   const query = inner.columns.length === 1 ? block.sql : `SELECT ${column.sql} FROM ${inner.sql}`
   const quantified = `${dice.pick(COMPARISONS)} ${dice.pick(['ANY', 'ALL'])}`
@@ -41,7 +49,7 @@ export function drawSubqueryTest(draft: Draft, from: Relation, depth: number): s
 
 export function drawScalarSubquery(draft: Draft, from: Relation, depth: number): Named {
   const { dice } = draft
-  covers(draft, 'subquery-as-value')
+  recordFeature(draft, 'subquery-as-value')
   const inner = drawFiltered(enter(draft, from), depth - 1)
   const column = dice.pick(inner.columns)
   if (isExact(column) && dice.chance(1, 3)) {

@@ -1,7 +1,14 @@
 import type { Dice } from '../../src/building-blocks.js'
-import { callOf, drawCommonAggregate, drawFilter, isExactForm } from './aggregates.js'
+import { drawAggregateCall, drawCommonAggregate, drawFilter, isExactForm } from './aggregates.js'
 import { drawPeer } from './conditions.js'
-import { covers, type Draft, drawOrder, freshAlias, type Relation, scopeIn } from './draft.js'
+import {
+  type Draft,
+  drawOrder,
+  freshAlias,
+  type Relation,
+  recordFeature,
+  scopeIn,
+} from './draft.js'
 import type { Named } from './expressions.js'
 import { isExact } from './functions/types.js'
 import { drawSome } from './swarm.js'
@@ -44,7 +51,7 @@ export function drawWindow(draft: Draft, { columns, keys }: Relation): WindowCal
   const { dice } = draft
   const some = () => drawSome(columns.filter(isExact), dice.pick([0, 0, 1, 1, 2]), dice)
   const isTotal = keys !== undefined && dice.chance(2, 3)
-  covers(draft, isTotal ? 'window-total' : 'window-peers')
+  recordFeature(draft, isTotal ? 'window-total' : 'window-peers')
   const tieBreakers = isTotal ? columns.filter(({ sql }) => keys.includes(sql)) : []
   return drawOver(draft, {
     columns,
@@ -56,7 +63,7 @@ export function drawWindow(draft: Draft, { columns, keys }: Relation): WindowCal
 
 /** Draws a window with ties. The result is a deterministic multiset if the query reads no other columns. */
 export function drawTiedWindow(draft: Draft, columns: readonly Named[]): WindowCall {
-  covers(draft, 'window-equal-ties')
+  recordFeature(draft, 'window-equal-ties')
   const split = draft.dice.below(columns.length + 1)
   return drawOver(draft, {
     columns,
@@ -81,7 +88,7 @@ function drawOver(draft: Draft, window: Window): WindowCall {
   ]
   const specification = clauses.filter(Boolean).join(' ')
   if (!dice.chance(1, 5)) return { ...call, sql: `${call.sql} OVER (${specification})` }
-  covers(draft, 'window-named')
+  recordFeature(draft, 'window-named')
   const name = `w${freshAlias(draft)}`
   return { ...call, sql: `${call.sql} OVER ${name}`, definition: `${name} AS (${specification})` }
 }
@@ -130,7 +137,7 @@ function drawCall(draft: Draft, window: Window): Call {
   const { name, returns: type } = form
   const isDetermined = isAggregate ? isExactForm(form) : isTotal || RANKS.test(name)
   const fits = isDetermined && !form.isWide && (name !== 'fill' || hasNumericOrder(window))
-  const sql = fits ? callOf(draft, form, scopeIn(world, columns)) : undefined
+  const sql = fits ? drawAggregateCall(draft, form, scopeIn(world, columns)) : undefined
   if (!sql || !type) return drawCall(draft, window)
   return { sql, type, hasEdges: true, readsFrame: isAggregate || name.endsWith('_value') }
 }
@@ -152,7 +159,7 @@ function drawNavigation(draft: Draft, columns: readonly Named[]): Call {
     ['nth_value', `, ${1 + dice.below(3)}`],
   ])
   const nulls = dice.pick(['', ' IGNORE NULLS'])
-  if (nulls) covers(draft, 'window-ignore-nulls')
+  if (nulls) recordFeature(draft, 'window-ignore-nulls')
   const sql = `${name}(${value.sql}${rest}${nulls})`
   return { sql, type: value.type, hasEdges: true, readsFrame: name.endsWith('_value') }
 }

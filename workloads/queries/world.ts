@@ -76,7 +76,7 @@ export function newWorld({ supports, maxSteps }: WorkloadContext, swarm: Swarm):
 }
 
 /** Copies the world without its steps, so that an action can be tried and then discarded or merged. */
-export function draftOf(world: World): World {
+export function forkWorld(world: World): World {
   const copies = (tables: readonly Table[]) => tables.map((table) => ({ ...table }))
   return {
     ...world,
@@ -88,7 +88,7 @@ export function draftOf(world: World): World {
   }
 }
 
-export function keep(world: World, draft: World): void {
+export function mergeWorld(world: World, draft: World): void {
   world.script.steps.push(...draft.script.steps)
   reach(world, ...draft.script.features)
   const replace = <One>(all: One[], by: readonly One[]) => all.splice(0, all.length, ...by)
@@ -98,7 +98,7 @@ export function keep(world: World, draft: World): void {
   replace(world.prepared, draft.prepared)
 }
 
-export function change(world: World, sql: string): void {
+export function sendChange(world: World, sql: string): void {
   send(world.script, WRITER, statement(sql, { expect: 'ok' }))
 }
 
@@ -111,7 +111,7 @@ export function tryChange(world: World, sql: string): void {
  * Adds a query on a random session. The query is allowed to fail. Without `compare`, the judge
  * infers which parts of the result are deterministic.
  */
-export function ask(world: World, dice: Dice, sql: string, compare?: Comparison): void {
+export function sendRead(world: World, dice: Dice, sql: string, compare?: Comparison): void {
   const session = dice.pick(world.script.sessions).name
   send(world.script, session, statement(sql, { compare }))
 }
@@ -126,7 +126,7 @@ export function execute(
 }
 
 /** Omits the comparison half of the time, to exercise the judge's own inference. */
-export function sometimes(dice: Dice, compare: Comparison): Comparison | undefined {
+export function maybeOmitComparison(dice: Dice, compare: Comparison): Comparison | undefined {
   return dice.chance(1, 2) ? compare : undefined
 }
 

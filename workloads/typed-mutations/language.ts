@@ -66,7 +66,7 @@ const without = (type: string, value: string): Partial<ScalarType> => ({
 })
 
 /** Value overrides for types on which DuckDB and PostgreSQL disagree. */
-const VALUES_OF_BOTH: Readonly<Record<string, Partial<ScalarType>>> = {
+const SHARED_VALUES: Readonly<Record<string, Partial<ScalarType>>> = {
   // This date is beyond PostgreSQL's range.
   DATE: without('DATE', '5881580-07-10'),
   // DuckDB 1.5.6 sorts -0.0 as 0.0, and an UPDATE to 0.0 leaves it unchanged.
@@ -82,15 +82,15 @@ const SHARED_TYPES: readonly ScalarType[] = [
   ...['DECIMAL(4,1)', 'DECIMAL(9,4)', 'DECIMAL(18,2)', 'DECIMAL(38,0)', 'DECIMAL(38,10)'],
   ...['VARCHAR', 'BLOB', 'UUID', 'JSON', 'DATE', 'TIME', 'TIME WITH TIME ZONE'],
   ...['TIMESTAMP', 'TIMESTAMP WITH TIME ZONE', 'INTERVAL'],
-].map((name) => ({ ...columnType(name), ...VALUES_OF_BOTH[name] }))
+].map((name) => ({ ...columnType(name), ...SHARED_VALUES[name] }))
 
-const NAMES_OF_BOTH: Readonly<Record<string, string>> = {
+const SHARED_TYPE_NAMES: Readonly<Record<string, string>> = {
   FLOAT: 'REAL',
   DOUBLE: 'DOUBLE PRECISION',
   BLOB: 'BYTEA',
 }
 
-const inBoth = (type: string) => NAMES_OF_BOTH[type] ?? type
+const toSharedTypeName = (type: string) => SHARED_TYPE_NAMES[type] ?? type
 
 /** PostgreSQL 15 has no min() and max() of these. */
 const WITHOUT_EXTREMES = new Set(['BOOLEAN', 'BLOB', 'UUID'])
@@ -99,9 +99,9 @@ const SHARED: Dialect = {
   isShared: true,
   types: SHARED_TYPES,
   typeNamed: (name) => SHARED_TYPES.find((type) => type.name === name) ?? columnType(name),
-  cast: (value) => value.replace(/(?<=::)\w+$/, inBoth),
+  cast: (value) => value.replace(/(?<=::)\w+$/, toSharedTypeName),
   // DuckDB sorts strings by their bytes, while PostgreSQL defaults to the database's collation.
-  inColumn: (type) => (type === 'VARCHAR' ? 'VARCHAR COLLATE "C"' : inBoth(type)),
+  inColumn: (type) => (type === 'VARCHAR' ? 'VARCHAR COLLATE "C"' : toSharedTypeName(type)),
   isSortable: (type) => type !== 'JSON',
   hasExtremes: (type) => columnType(type).exact === true && !WITHOUT_EXTREMES.has(type),
   numbers: (first, end) => `generate_series(${first}::BIGINT, ${end - 1}) AS r(i)`,

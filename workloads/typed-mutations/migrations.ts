@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { Language } from './language.js'
 import type { Move, Outline } from './moves.js'
-import { anyAction, anyBlueprint, chance, isMet, type Swarm, type Trait } from './swarm.js'
+import { anyAction, anyBlueprint, chance, meetsNeeds, type Swarm, type Trait } from './swarm.js'
 import type { Action } from './world.js'
 
 /** More than fit into a case, because a move that does not suit its table sends nothing. */
@@ -24,7 +24,7 @@ export function anyMigration(
   base: Swarm,
   all: readonly Action[],
 ): fc.Arbitrary<Outline> {
-  const supported = all.filter((action) => isMet(language, action))
+  const supported = all.filter((action) => meetsNeeds(language, action))
   const actions = [
     ...base.actions,
     ...supported

@@ -50,7 +50,7 @@ export interface Blueprint {
   readonly uniqueKeys: readonly (readonly number[])[]
 }
 
-export function isMet(
+export function meetsNeeds(
   language: Language,
   { needs = [] }: { percent?: number; needs?: readonly Need[] },
 ) {
@@ -77,8 +77,8 @@ function anyTraits(
 
 /** Most cases are short and narrow. The others enable every action, so that a short run covers the common statements. */
 export function anySwarm(language: Language, all: readonly Action[]): fc.Arbitrary<Swarm> {
-  const actions = all.filter((action) => isMet(language, action))
-  const traits = (Object.keys(TRAITS) as Trait[]).filter((one) => isMet(language, TRAITS[one]))
+  const actions = all.filter((action) => meetsNeeds(language, action))
+  const traits = (Object.keys(TRAITS) as Trait[]).filter((one) => meetsNeeds(language, TRAITS[one]))
   const some = (kinds: readonly Action['kind'][], minLength: number, maxLength: number) =>
     fc.array(anyAction(actions.filter(({ kind }) => kinds.includes(kind))), {
       minLength,

@@ -80,7 +80,7 @@ export const typedMutations = defineWorkload({
           ),
         }),
       )
-      .map((draft) => placePlan(context, draft))
+      .map((draft) => buildPlanWithStorage(context, draft))
   },
 })
 
@@ -95,7 +95,7 @@ interface Draft extends Outline {
  * Builds the plan and moves it into a scratch database if the draft asks for one. If that is not
  * possible, rebuilds it without the steps that are only safe there.
  */
-function placePlan(context: WorkloadContext, draft: Draft): Plan {
+function buildPlanWithStorage(context: WorkloadContext, draft: Draft): Plan {
   if (!draft.isScratch) return buildPlan(context, draft)
   const plan = buildPlan(context, { ...draft, ...draft.migration })
   const moved = addStorage(plan, context, diceOf(draft.salt + 1))

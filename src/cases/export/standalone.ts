@@ -1,7 +1,7 @@
 import { mapStatements, type Plan, statementsOf } from '../../model/plan.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { withEdits } from '../../sql/text-edits.js'
-import { secretsOf } from '../../targets/ducklake/lake-catalog.js'
+import { buildCreateSecrets } from '../../targets/ducklake/lake-catalog.js'
 import { CopyRewriter } from './copy-as-insert.js'
 
 /** Replaces what only goldeneye's targets provide: COPY data and the schema `public`. Every step keeps its index. */
@@ -20,7 +20,7 @@ export function makeStandalone(plan: Plan): Plan {
 /** The statements that a plan for a DuckLake client needs first; none for other plans. The catalog is a local file. */
 export function findLakeSetup(plan: Plan): readonly string[] {
   const attaches = statementsOf(plan).some(({ sql }) => sql.includes("'ducklake:${db:lake}'"))
-  return attaches ? secretsOf({ kind: 'file' }) : []
+  return attaches ? buildCreateSecrets({ kind: 'file' }) : []
 }
 
 /** DuckDB has no schema `public`, and on an endpoint it holds the user's tables. */

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { SideSpecs } from '../../config/settings.js'
-import { PatientTarget } from '../../trial/patient-target.js'
+import { ReconnectingTarget } from '../../trial/reconnecting-target.js'
 import { clock } from '../surroundings.js'
 import type { TargetIncident } from './opened-side.js'
 import { type OpenedSides, openSides } from './sides.js'
@@ -20,7 +20,7 @@ export async function openRestartedSides(
   if (!restart) return opened
   const awayMsMax = specs.waitMs ?? opened.sides.profile.awayMsMax
   const patience = { nowMs: clock.nowMs, pause, restart, awayMsMax, signal }
-  const sides = { ...opened.sides, subject: new PatientTarget(opened.sides.subject, patience) }
+  const sides = { ...opened.sides, subject: new ReconnectingTarget(opened.sides.subject, patience) }
   return {
     ...opened,
     sides,

@@ -12,7 +12,7 @@ import { createManagedFolder } from '../../targets/processes/managed-folder.js'
 import type { RetryPolicy } from '../../targets/retry-until-back.js'
 import type { ReferenceVariant } from '../../triage/attribution/reference-stability.js'
 import {
-  differingSettings,
+  describeSettingDifferences,
   mergeFunctions,
   readEndpointSettings,
 } from '../../trial/endpoint-settings.js'
@@ -284,7 +284,7 @@ class Opener {
       ),
     )
     const [left, right] = facts
-    for (const detail of left && right ? differingSettings(left, right) : [])
+    for (const detail of left && right ? describeSettingDifferences(left, right) : [])
       this.report({ kind: 'other', target: subject.facts.name, detail })
     return mergeFunctions(facts)
   }

@@ -15,7 +15,7 @@ const DATABASE = `\${db:${ALIAS}}`
  * The average number of times that storage steps are inserted into a plan, not counting those after
  * the last write.
  */
-const PLACES_PER_PLAN = 2
+const STORAGE_ROUNDS_PER_PLAN = 2
 
 /** Moves 25% of plans into a scratch database, and adds storage steps if the target can attach files. */
 export function withStorage(
@@ -55,7 +55,7 @@ export function addStorage(plan: Plan, { supports, maxSteps }: WorkloadContext, 
     if (step.kind === 'open') steps.push(use(step.session))
     tracker.follow(step)
     if (!hasFiles || tracker.busy.size > 0 || tracker.tables.size === 0) continue
-    if (at !== lastWrite && !dice.chance(PLACES_PER_PLAN, plan.steps.length)) continue
+    if (at !== lastWrite && !dice.chance(STORAGE_ROUNDS_PER_PLAN, plan.steps.length)) continue
     const tables = [...tracker.tables.values()].map((table) => `${schema}.${table}`)
     const drawn = drawStorageSteps({ ...database, tables }, at, dice)
     if (drawn.statements.length > spare) continue
@@ -73,9 +73,10 @@ function toStep(session: string, sql: string): Step {
 }
 
 function isMovable(plan: Plan): boolean {
-  const choosesPlace = /\$\{(?:schema|db)|\b(?:USE|SCHEMA|DISCARD|search_path)\b/i
+  const choosesNamespace = /\$\{(?:schema|db)|\b(?:USE|SCHEMA|DISCARD|search_path)\b/i
   return (
-    !plan.clients && !statementsOf(plan).some(({ sql, waits }) => waits || choosesPlace.test(sql))
+    !plan.clients &&
+    !statementsOf(plan).some(({ sql, waits }) => waits || choosesNamespace.test(sql))
   )
 }
 

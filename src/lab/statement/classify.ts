@@ -1,6 +1,6 @@
 import { statementKind } from '../../sql/statement-kind.js'
 import { type TokenWithDepth, tokenizeWithDepth } from '../../sql/token-depth.js'
-import { writtenBySetting } from '../../targets/duckdb/confine.js'
+import { findLogFileSetting } from '../../targets/duckdb/confine.js'
 import { findReplicationObstacle } from './refuse.js'
 
 /**
@@ -20,7 +20,7 @@ const BY_NAME = new Set(['PREPARE', 'EXECUTE', 'DEALLOCATE'])
 export function classifyHandling(sql: string): Handling {
   const tokens = tokenizeWithDepth(sql)
   const kind = statementKind(sql)
-  const because = findReplicationObstacle(kind, tokens) ?? writtenBySetting(sql)
+  const because = findReplicationObstacle(kind, tokens) ?? findLogFileSetting(sql)
   if (because !== undefined) return { kind: 'refuse', because }
   if (SETTINGS.has(kind)) return { kind: 'setting' }
   if (isRead(kind, tokens)) return { kind: 'read' }

@@ -6,7 +6,7 @@ import type { Profile } from '../../model/profile.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { describeKnownSkips } from '../../triage/accepted/known-events.js'
-import { leftOutAt } from '../../trial/one-sided.js'
+import { findStepSkipReason } from '../../trial/one-sided.js'
 
 export interface StepResult {
   readonly status: InputStatus
@@ -45,7 +45,8 @@ export class StepResults {
   /** Records a run, which replaces earlier results. With a profile, statements that one side lacks count as skipped. */
   observe(evidence: Evidence, profile?: Profile): void {
     for (const [index, step] of evidence.plan.steps.entries()) {
-      const unsupported = profile && !evidence.concurrent && leftOutAt(evidence, index, profile)
+      const unsupported =
+        profile && !evidence.concurrent && findStepSkipReason(evidence, index, profile)
       const result = classifyStep(evidence, index)
       if (unsupported) this.skip(step, unsupported)
       else if (result) this.results.set(step, result)

@@ -8,7 +8,7 @@ import { unanswered } from '../../triage/unanswered.js'
 import { hasCrashed } from '../../trial/reference-crash.js'
 import {
   execute,
-  judged,
+  judgeWithOracles,
   mismatchesOf,
   type Sides,
   type Trial,
@@ -152,6 +152,6 @@ function truncate({ steps }: Plan, [first]: readonly UnsupportedStep[]): Remaini
  * if nothing timed out.
  */
 function judgeForHangs({ evidence }: Trial, sides: Sides): readonly Trial[] {
-  const trial = judged(evidence, sides, [unanswered])
+  const trial = judgeWithOracles(evidence, sides, [unanswered])
   return mismatchesOf(trial).some(({ mismatch }) => mismatch.mismatch === 'hang') ? [trial] : []
 }

@@ -17,10 +17,10 @@ import {
   reportsIdleInTransaction,
 } from '../../triage/masks/mask-difference.js'
 import { isCutShort } from '../../trial/cut-short.js'
-import { leftOutAt } from '../../trial/one-sided.js'
+import { findStepSkipReason } from '../../trial/one-sided.js'
 import {
   type JudgedMismatch,
-  judged,
+  judgeWithOracles,
   mismatchesOf,
   mismatchOf,
   type Sides,
@@ -181,7 +181,7 @@ class LongReplay {
     if (oracles.length === 0 || isExplained || this.open.size > 0) return
     const plan = { sessions, steps: [], features: [] }
     const { evidence } = this.earlier.before({ plan, ...(await this.both.state()) })
-    const trial = judged(evidence, sides, oracles)
+    const trial = judgeWithOracles(evidence, sides, oracles)
     for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
     const found = mismatchOf(trial)
     if (!found || (await this.reproduces(evidence.plan, ({ oracle }) => oracle === found.oracle)))
@@ -217,7 +217,7 @@ class LongReplay {
   private withoutRefused(window: Evidence): Evidence {
     const { plan } = window
     const steps = plan.steps.filter((step, index) => {
-      const because = leftOutAt(window, index, this.context.sides.profile)
+      const because = findStepSkipReason(window, index, this.context.sides.profile)
       if (because === undefined || step.kind !== 'statement') return true
       this.refused.add(skeleton(step.statement.sql))
       this.skip(step, because)
@@ -231,11 +231,11 @@ class LongReplay {
   private async judge(window: Evidence, fromStep = 0): Promise<void> {
     const { sides, investigation, totals, log } = this.context
     const oracles = investigation.oracles.filter(({ readsState, checks }) => !readsState && !checks)
-    let trial = judged(window, sides, oracles)
+    let trial = judgeWithOracles(window, sides, oracles)
     let added = 0
     if (mismatchOf(trial)) {
       const whole = this.earlier.before(window)
-      trial = judged(whole.evidence, sides, oracles)
+      trial = judgeWithOracles(whole.evidence, sides, oracles)
       added = whole.added
     }
     const { evidence } = trial

@@ -31,7 +31,7 @@ export class ParameterBinder {
   }
 
   async bind(prepared: DuckDBPreparedStatement, parameters: readonly Parameter[]): Promise<void> {
-    const typed = await this.inTurn(() => this.typed(parameters))
+    const typed = await this.runSerially(() => this.typed(parameters))
     for (const [i, { text }] of parameters.entries()) {
       const known = typed[i]
       if (known && bindTyped(prepared, i + 1, known)) continue
@@ -41,7 +41,7 @@ export class ParameterBinder {
   }
 
   /** Serializes casts, because all sessions share one connection for them. */
-  private inTurn<T>(work: () => Promise<T>): Promise<T> {
+  private runSerially<T>(work: () => Promise<T>): Promise<T> {
     const next = this.last.then(work)
     this.last = next.catch(() => undefined)
     return next
@@ -59,7 +59,7 @@ export class ParameterBinder {
   }
 
   private keep(parameter: Parameter, value: TypedValue | undefined): void {
-    if (!this.keeps || !value || !isLasting(parameter)) return
+    if (!this.keeps || !value || !isCacheable(parameter)) return
     if (this.made.size >= KEPT_MAX) this.made.clear()
     this.made.set(keyOf(parameter), value)
   }
@@ -84,7 +84,7 @@ const KEPT_LENGTH_MAX = 200
  * Whether a cast result can be cached. Requiring a digit excludes time-dependent values such as
  * `now` and `today`.
  */
-function isLasting({ text }: Parameter): boolean {
+function isCacheable({ text }: Parameter): boolean {
   return text === null || (text.length <= KEPT_LENGTH_MAX && /\d|^(?:true|false)$/.test(text))
 }
 
@@ -129,11 +129,12 @@ const MAKERS: ReadonlyMap<DuckDBTypeId, string> = new Map([
 export function canMake(type: DuckDBType): boolean {
   const makers = ['duckdb_create_null_value', MAKERS.get(type.typeId)]
   return (
-    makers.every((name) => name === undefined || hasFunction(name)) && inside(type).every(canMake)
+    makers.every((name) => name === undefined || hasFunction(name)) &&
+    listNestedTypes(type).every(canMake)
   )
 }
 
-function inside(type: DuckDBType): readonly DuckDBType[] {
+function listNestedTypes(type: DuckDBType): readonly DuckDBType[] {
   switch (type.typeId) {
     case DuckDBTypeId.LIST:
     case DuckDBTypeId.ARRAY:

@@ -7,7 +7,7 @@ import { splitStatements } from '../../sql/split.js'
 import { ParameterBinder } from './bind-parameters.js'
 import { ChildSession } from './child-session.js'
 import { confine } from './confine.js'
-import { usesLibrary } from './library-functions.js'
+import { setDuckDBLibrary } from './library-functions.js'
 import { keepByteOrderMarks } from './node-api-fixes.js'
 import { ALL_OPTIMIZERS, type InstanceSettings } from './protocol.js'
 
@@ -25,7 +25,7 @@ export class ChildInstance {
   readonly binder: ParameterBinder
 
   private constructor(
-    private readonly database: Created,
+    private readonly database: CreatedDatabase,
     readonly admin: DuckDBConnection,
     private readonly casts: DuckDBConnection,
     readonly settings: InstanceSettings,
@@ -34,9 +34,9 @@ export class ChildInstance {
   }
 
   static async create(settings: InstanceSettings): Promise<ChildInstance> {
-    usesLibrary(settings.library)
+    setDuckDBLibrary(settings.library)
     keepByteOrderMarks()
-    const { instance, folder } = await created(settings)
+    const { instance, folder } = await createDatabase(settings)
     const admin = await instance.connect()
     await admin.run("SET GLOBAL TimeZone = 'UTC'")
     for (const file of settings.extensions ?? []) await admin.run(`LOAD ${quoteString(file)}`)
@@ -97,7 +97,7 @@ export class ChildInstance {
   }
 }
 
-interface Created {
+interface CreatedDatabase {
   readonly instance: DuckDBInstance
   /** The folder of the database file; undefined for an in-memory database. */
   readonly folder: string | undefined
@@ -106,7 +106,7 @@ interface Created {
 /** DuckDB names a database after its file, so this gives it the same name as an in-memory database. */
 const FILE_NAME = 'memory'
 
-async function created({ creation, file }: InstanceSettings): Promise<Created> {
+async function createDatabase({ creation, file }: InstanceSettings): Promise<CreatedDatabase> {
   if (!file) {
     return { instance: await DuckDBInstance.create(':memory:', { ...creation }), folder: undefined }
   }

@@ -24,7 +24,7 @@ export class ChildDied extends Error {
 }
 
 /** Builds Node arguments that redirect every `require` of `@duckdb/node-api` to `module`. */
-function requiring(module: string): readonly string[] {
+function buildRedirectArguments(module: string): readonly string[] {
   const code = `import Module from 'node:module'
 const resolve = Module._resolveFilename
 Module._resolveFilename = (name, ...more) =>
@@ -46,7 +46,10 @@ export class DuckDBChild {
 
   private constructor({ module, environment }: InstanceSettings) {
     this.process = fork(programFile('src/targets/duckdb/child.ts'), [], {
-      execArgv: [...packageArguments(), ...(module === undefined ? [] : requiring(module))],
+      execArgv: [
+        ...packageArguments(),
+        ...(module === undefined ? [] : buildRedirectArguments(module)),
+      ],
       // Use a separate process group, so that Ctrl-C reaches only the parent, which flushes its
       // output and then ends this process.
       detached: true,

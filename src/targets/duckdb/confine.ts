@@ -28,7 +28,7 @@ export async function confine(admin: DuckDBConnection, folders: readonly string[
 }
 
 /** Explains an error caused by the restrictions of `confine`. Returns undefined for any other error. */
-export function outsideOfFolders(message: string): string | undefined {
+export function explainConfinementError(message: string): string | undefined {
   if (!/^Permission Error: .*disabled (?:by|through) configuration/.test(message)) return undefined
   if (/extension/i.test(message)) return 'it loads an extension, which could use any file'
   const path = /^Permission Error: Cannot access \w+ "([^"]*)"/.exec(message)?.[1]
@@ -45,7 +45,7 @@ const HARMLESS = /^'(?:memory|stdout|\$\{dir:[a-z0-9_]+\}(?:(?!\.\.)[^'])*)?'$/i
  * Returns the reason to reject a statement that points DuckDB's logs at a file. Before 1.5, DuckDB
  * would write to any path; later versions would reject every following statement.
  */
-export function writtenBySetting(sql: string): string | undefined {
+export function findLogFileSetting(sql: string): string | undefined {
   if (!/_output|log_query_path|enable_(?:logging|profil)|logging_storage/i.test(sql))
     return undefined
   for (const { text } of splitStatements(sql)) {

@@ -6,7 +6,7 @@ import type { Binder } from '../binder.js'
 import type { Containment } from '../containment/containment.js'
 import { SessionGuard } from '../containment/session-guard.js'
 import type { ChildDied, DuckDBChild } from './child-process.js'
-import { writtenBySetting } from './confine.js'
+import { findLogFileSetting } from './confine.js'
 import type { DuckDBProcessAnswer } from './protocol.js'
 
 export interface SessionHost {
@@ -52,7 +52,7 @@ export class DuckDBSession implements Session {
     if (child.death !== undefined) return lostBefore(child.death)
     const contained = this.guard.check(statement.sql)
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
-    const because = writtenBySetting(contained.sql)
+    const because = findLogFileSetting(contained.sql)
     if (because !== undefined) return this.guard.refusal({ kind: 'refuse', because })
     // The child process executes USE and SET as they are sent, so the session's default schema need not be checked.
     const text = binder.withCopies(contained.unqualified ?? contained.sql)

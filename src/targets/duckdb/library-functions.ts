@@ -4,7 +4,7 @@ let library: string | undefined
 const known = new Map<string, boolean>()
 
 /** Records that this process uses a different DuckDB library than the one bundled with node-api. */
-export function usesLibrary(file: string | undefined): void {
+export function setDuckDBLibrary(file: string | undefined): void {
   library = file
   known.clear()
 }

@@ -42,7 +42,7 @@ export async function libraryOfVersion(
   if (installedDuckDB().split('-')[0] === version) return undefined
   const bindings = installedBindings()
   const folder = join(versions, version)
-  const library = () => wholeLibrary(join(folder, 'node_modules', bindings))
+  const library = () => findCompleteLibrary(join(folder, 'node_modules', bindings))
   const present = library()
   if (present !== undefined) return present
   onInstall(folder)
@@ -78,16 +78,16 @@ function removeInterrupted(folder: string, making: string): void {
 }
 
 /** DuckDB's library in a folder. Its name may end in a version, as in `libduckdb.so.1.4`. */
-function wholeLibrary(folder: string): string | undefined {
+function findCompleteLibrary(folder: string): string | undefined {
   if (!existsSync(folder)) return undefined
   return readdirSync(folder)
     .filter((name) => /^libduckdb\.(?:[\d.]+\.)?(?:so|dylib)(?:\.[\d.]+)?$/.test(name))
     .map((name) => join(folder, name))
-    .find(isWhole)
+    .find(isCompleteLibrary)
 }
 
 /** Detects a truncated library: an ELF file ends with its section table, whose offset is in the header. */
-function isWhole(file: string): boolean {
+function isCompleteLibrary(file: string): boolean {
   const header = Buffer.alloc(64)
   const descriptor = openSync(file, 'r')
   const length = readSync(descriptor, header, 0, header.length, 0)
@@ -119,9 +119,13 @@ async function install(wanted: Wanted, folder: string): Promise<void> {
     symlinkSync(join(project.trim(), '.npmrc'), settings)
     // Do a quick dry run first. The download may take minutes, and npm retries an unreachable
     // registry for over a minute.
-    await npm('npm', [...args, '--dry-run', ...HASTY, `--fetch-timeout=${FETCH_MS_MAX}`], options)
+    await npm(
+      'npm',
+      [...args, '--dry-run', ...FAST_RETRY_FLAGS, `--fetch-timeout=${FETCH_MS_MAX}`],
+      options,
+    )
     // The dry run also succeeds offline if npm has cached the package's metadata.
-    await npm('npm', [...args, ...HASTY], options)
+    await npm('npm', [...args, ...FAST_RETRY_FLAGS], options)
   } catch (error) {
     throw notInstalled(wanted, error as Error & { stderr?: string })
   } finally {
@@ -129,7 +133,7 @@ async function install(wanted: Wanted, folder: string): Promise<void> {
   }
 }
 
-const HASTY = ['--fetch-retries=1', '--fetch-retry-mintimeout=500']
+const FAST_RETRY_FLAGS = ['--fetch-retries=1', '--fetch-retry-mintimeout=500']
 
 function notInstalled(
   { bindings, version, flag }: Wanted,

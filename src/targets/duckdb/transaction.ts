@@ -1,7 +1,7 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
 import type { Outcome, TransactionStatus } from '../../model/outcome.js'
 import { classOfDuckDBError } from '../../sql/duckdb-error.js'
-import { outsideOfFolders } from './confine.js'
+import { explainConfinementError } from './confine.js'
 import { UnreadAnswer } from './node-api-fixes.js'
 import { TransactionState } from './transaction-state.js'
 
@@ -36,7 +36,7 @@ export class Transaction {
     if (error instanceof UnreadAnswer)
       return { kind: 'error', errorClass: 'not-sent', message: error.message, isUnread: true }
     const said = duckdbMessage(error)
-    const outside = outsideOfFolders(said)
+    const outside = explainConfinementError(said)
     const message = outside ?? said
     const errorClass = outside === undefined ? classOfDuckDBError(said) : 'not-sent'
     await this.state.failed(sql, how)

@@ -10,11 +10,11 @@ import {
 } from '../../model/target.js'
 import type { DuckDBTarget } from '../duckdb/duckdb-target.js'
 import {
+  buildCreateSecrets,
+  buildDropSecrets,
   dropSchema,
   type LakeCatalog,
   makeSchema,
-  secretsDropped,
-  secretsOf,
 } from './lake-catalog.js'
 import { LakeSession } from './lake-session.js'
 
@@ -52,7 +52,7 @@ export class DuckLakeTarget implements Target {
       await client.reset(scope)
       // Ignore errors: an extension version without this setting has nothing to reset.
       await client.administer(READING_RESET, scope)
-      for (const sql of secretsOf(catalog)) await this.surely(sql, scope)
+      for (const sql of buildCreateSecrets(catalog)) await this.administerOrThrow(sql, scope)
     } catch (error) {
       await dropSchema(catalog, scope)
       throw error
@@ -69,7 +69,7 @@ export class DuckLakeTarget implements Target {
 
   async clean(scope: Scope): Promise<void> {
     const { client, catalog } = this.parts
-    for (const sql of secretsDropped(catalog)) {
+    for (const sql of buildDropSecrets(catalog)) {
       // A process that died has lost its secrets.
       await client.administer(sql, scope).catch(() => undefined)
     }
@@ -81,7 +81,7 @@ export class DuckLakeTarget implements Target {
     await this.parts.client.close()
   }
 
-  private async surely(sql: string, scope: Scope): Promise<void> {
+  private async administerOrThrow(sql: string, scope: Scope): Promise<void> {
     const outcome = await this.parts.client.administer(sql, scope)
     if (outcome.kind === 'error') throw new TargetLost(this.facts.name, outcome.message)
   }

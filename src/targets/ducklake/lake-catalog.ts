@@ -23,7 +23,7 @@ const ENDPOINT_SECRET = '${db:endpoint}'
  * Builds the statements that create a scope's secrets. Only the endpoint secret holds the password,
  * and it stays in memory.
  */
-export function secretsOf(catalog: LakeCatalog): readonly string[] {
+export function buildCreateSecrets(catalog: LakeCatalog): readonly string[] {
   const place = [
     "METADATA_SCHEMA '${schema}'",
     "DATA_PATH '${dir:lake}/data/'",
@@ -39,7 +39,7 @@ export function secretsOf(catalog: LakeCatalog): readonly string[] {
   return [endpointSecret(catalog.endpoints), lake]
 }
 
-export function secretsDropped({ kind }: LakeCatalog): readonly string[] {
+export function buildDropSecrets({ kind }: LakeCatalog): readonly string[] {
   const names = kind === 'file' ? [LAKE_SECRET] : [LAKE_SECRET, ENDPOINT_SECRET]
   return names.map((name) => `DROP SECRET IF EXISTS ${name}`)
 }

@@ -25,7 +25,9 @@ export class LakeSession implements Session {
 }
 
 function withCauseFirst(outcome: Outcome): Outcome {
-  return outcome.kind === 'error' ? { ...outcome, message: causeFirst(outcome.message) } : outcome
+  return outcome.kind === 'error'
+    ? { ...outcome, message: moveCauseFirst(outcome.message) }
+    : outcome
 }
 
 /** DuckDB appends a native stack trace to some errors. */
@@ -35,7 +37,7 @@ const STACK = /\n+Stack Trace:[\s\S]*$/
  * Formats an error as `Invalid Error: the endpoint says "no such type": Failed to ...`. It uses one
  * line, because reports show only the first.
  */
-export function causeFirst(message: string): string {
+export function moveCauseFirst(message: string): string {
   const [, kind = '', said = message] = /^([A-Za-z ]+ Error: )?([\s\S]*)$/.exec(message) ?? []
   const text = said
     .replace(STACK, '')

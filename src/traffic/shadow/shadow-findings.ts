@@ -12,7 +12,13 @@ import { Findings, type FindingsRecord, type SeenDifference } from '../../triage
 import type { Investigation } from '../../triage/investigate/investigate.js'
 import { mayHaveDivergedRows } from '../../triage/masks/mask-difference.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
-import { judged, mismatchesOf, type Sides, type Trial, tryPlan } from '../../trial/trial.js'
+import {
+  judgeWithOracles,
+  mismatchesOf,
+  type Sides,
+  type Trial,
+  tryPlan,
+} from '../../trial/trial.js'
 import type { Doubts } from './doubts.js'
 import { isAboutServer } from './exchange.js'
 import {
@@ -125,7 +131,7 @@ export class ShadowFindings {
       today: { ...today, outcomes: left },
       candidate: { ...candidate, outcomes: right },
     })
-    const trial = judged(evidence, sides, this.oracles)
+    const trial = judgeWithOracles(evidence, sides, this.oracles)
     totals.addEvidence(evidence)
     const [found] = mismatchesOf(trial)
     if (!found) {
@@ -160,7 +166,7 @@ export class ShadowFindings {
       today: { outcomes: [production], status: 'I' },
       candidate: { outcomes: [{ ...production, rows: candidate.rows }], status: 'I' },
     })
-    const trial = judged(evidence, sides, this.oracles)
+    const trial = judgeWithOracles(evidence, sides, this.oracles)
     this.findings.reportAsSeen(
       trial,
       from,
@@ -322,7 +328,7 @@ export class ShadowFindings {
       ...trial.evidence,
       reference: { ...right, records: [{ ...last, stepIndex: 0 }] },
     }
-    return mismatchesOf(judged(evidence, this.context.sides, this.oracles)).length === 0
+    return mismatchesOf(judgeWithOracles(evidence, this.context.sides, this.oracles)).length === 0
   }
 
   private reportSeen({ trial }: Difference, because: string): void {

@@ -4,7 +4,13 @@ import type { Profile } from '../../model/profile.js'
 import type { Target } from '../../model/target.js'
 import { mismatchesIn, type Oracle } from '../../model/verdict.js'
 import { judgeSubject } from '../../trial/shared-mismatches.js'
-import { execute, judged, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
+import {
+  execute,
+  judgeWithOracles,
+  type Sides,
+  type Trial,
+  type TrialSettings,
+} from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import { findErrorFromOtherClient } from './diagnosis.js'
 
@@ -54,7 +60,7 @@ export async function judgeDeterministicResults(
     unrepeated: collectNondeterministic(again, evidence, sides.profile),
   }
   return hasNondeterministicResults(repeated)
-    ? judged(repeated, sides, options.oracles)
+    ? judgeWithOracles(repeated, sides, options.oracles)
     : { ...trial, evidence: repeated }
 }
 

@@ -11,14 +11,14 @@ import { isAbsent } from '../../targets/absent.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { hasCrashed, REFERENCE_CRASHED } from '../../trial/reference-crash.js'
 import {
-  asRepeated,
   execute,
-  judged,
+  judgeWithOracles,
+  markNondeterministicResults,
+  resolveCommitOutcomes,
   type Sides,
-  settled,
   type TrialSettings,
 } from '../../trial/trial.js'
-import { describeOutcomeOf, refusedByReference } from '../../trial/trial-outcome.js'
+import { describeOutcomeOf, describeReferenceRejection } from '../../trial/trial-outcome.js'
 import {
   type FoundMismatch,
   findNewFailures,
@@ -150,9 +150,9 @@ function findRejectionReason(
       return because
   if (signature.blamesReference?.(plan, reference)) return 'it also reproduces on the reference'
   const anew = findNewFailures(plan, reference, signature)
-  if (anew) return refusedByReference(plan, reference, anew)
+  if (anew) return describeReferenceRejection(plan, reference, anew)
   if (mayReproduce(plan, reference, signature)) return undefined
-  return refusedByReference(plan, reference, signature.verbs)
+  return describeReferenceRejection(plan, reference, signature.verbs)
 }
 
 /**
@@ -172,14 +172,21 @@ async function runOnSubject(
       profile: undefined,
       screened: reference,
     })
-    const followed = await settled({ plan, reference, subject }, sides, { settings, oracles })
-    let trial = judged(followed.evidence, sides, oracles)
+    const followed = await resolveCommitOutcomes({ plan, reference, subject }, sides, {
+      settings,
+      oracles,
+    })
+    let trial = judgeWithOracles(followed.evidence, sides, oracles)
     // A candidate may expose a clock value that the original case rolled back or only counted.
     const isDoubted =
       !isAlone && isDataMismatch(signature.mismatch) && findReproducedMismatch(trial, signature)
     if (settings.repeatsReference || isDoubted) {
       const twice = { settings: { ...settings, repeatsReference: true }, oracles }
-      trial = judged(await asRepeated(followed.evidence, sides, twice), sides, oracles)
+      trial = judgeWithOracles(
+        await markNondeterministicResults(followed.evidence, sides, twice),
+        sides,
+        oracles,
+      )
     }
     const mismatch = findReproducedMismatch(trial, signature)
     if (mismatch) return { trial, mismatch }

@@ -6,7 +6,7 @@ import { isDataMismatch } from '../../model/severity.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { LONG_SILENCE_MS } from '../../trial/answer-times.js'
-import { judged, tryPlan } from '../../trial/trial.js'
+import { judgeWithOracles, tryPlan } from '../../trial/trial.js'
 import { hasReconnected, listCaseDifferences } from '../differences.js'
 import { isReportingDifference } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
@@ -110,7 +110,7 @@ export async function replayInterleaved(
   if (!difference) return undefined
   // The two sides' transactions diverge at this step, so later differences are inconclusive.
   const evidence = cutAfter(trial.evidence, difference.mismatch.stepIndex)
-  return { trial: judged(evidence, context.sides, oracles), difference }
+  return { trial: judgeWithOracles(evidence, context.sides, oracles), difference }
 }
 
 async function runReplay(plan: Plan, { sides, known, investigation }: TriageContext) {

@@ -1,7 +1,7 @@
 import type { Evidence, History } from '../../model/history.js'
 import { type Plan, statementAt } from '../../model/plan.js'
 import { mismatchesIn } from '../../model/verdict.js'
-import { judged, type Sides } from '../../trial/trial.js'
+import { judgeWithOracles, type Sides } from '../../trial/trial.js'
 import { isSameVerdict } from '../differences.js'
 import type { FoundMismatch } from '../identity/signature.js'
 
@@ -15,7 +15,7 @@ export function truncateAtMismatch(found: FoundMismatch, sides: Sides): FoundMis
   const cut = cutAfter(evidence, mismatch.stepIndex)
   if (cut === evidence || evidence.concurrent || evidence.plan.clients) return found
   const oracles = trial.verdicts.map((verdict) => verdict.oracle)
-  const short = judged(cut, sides, oracles)
+  const short = judgeWithOracles(cut, sides, oracles)
   const same = mismatchesIn(oracle.judge(short.evidence, sides.profile)).find((one) =>
     isSameVerdict(one, mismatch),
   )

@@ -9,7 +9,7 @@ import { statement } from '../../model/statement.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
-import { asRepeated, mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
+import { markNondeterministicResults, mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
 import type { WriteKind } from '../identity/write-kind.js'
 import type { MismatchTrial } from './candidates.js'
 import type { Finding, WrongRows } from './finding.js'
@@ -159,7 +159,11 @@ async function findWrongTable(plan: Plan, { sides, investigation }: Search) {
   // A prefix of a case may keep a clock value that the whole case rolls back.
   const settings = { ...investigation.settings, repeatsReference: !trial.evidence.unrepeated }
   const again = { settings, oracles: ofState }
-  const { reference, subject, unrepeated } = await asRepeated(trial.evidence, sides, again)
+  const { reference, subject, unrepeated } = await markNondeterministicResults(
+    trial.evidence,
+    sides,
+    again,
+  )
   const states = [reference, subject].flatMap(objectsOf)
   return states
     .flatMap((objects) => [...objects.keys()])

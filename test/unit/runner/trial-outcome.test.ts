@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { planOfStatements } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import { execute } from '../../../src/trial/trial.js'
-import { refusedByReference } from '../../../src/trial/trial-outcome.js'
+import { describeReferenceRejection } from '../../../src/trial/trial-outcome.js'
 import { twoDuckDBs } from './two-duckdbs.js'
 
 const two = twoDuckDBs('outcome')
@@ -12,5 +12,5 @@ test('names the statement in a batch that the reference rejects', async () => {
   const { reference, settings } = two
   const side = { scope: settings.nextScope(), settings, oracles: [], profile: undefined }
   const history = await execute(plan, reference, side)
-  expect(refusedByReference(plan, history)).toMatch(/^the reference rejects COMMIT: /)
+  expect(describeReferenceRejection(plan, history)).toMatch(/^the reference rejects COMMIT: /)
 })

@@ -6,7 +6,7 @@ import type { Oracle } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { signatureOf } from '../../../src/triage/identity/signature.js'
 import { createCandidateRunner } from '../../../src/triage/investigate/candidates.js'
-import { execute, judged, mismatchOf } from '../../../src/trial/trial.js'
+import { execute, judgeWithOracles, mismatchOf } from '../../../src/trial/trial.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const duckdbs = twoDuckDBs('candidates')
@@ -22,7 +22,7 @@ async function apart(ours: string, theirs: string, oracles: readonly Oracle[] = 
   const side = () => ({ scope: settings.nextScope(), settings, oracles, profile: undefined })
   const reference = await execute(plan, sides.reference, side())
   const subject = await execute(parseCase(theirs, 'a.sql').plan, sides.subject, side())
-  return judged({ plan, reference, subject }, sides, oracles)
+  return judgeWithOracles({ plan, reference, subject }, sides, oracles)
 }
 
 test('a table that is named after its scope is the same table in another scope', async () => {

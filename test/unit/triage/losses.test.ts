@@ -6,7 +6,7 @@ import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import { Losses } from '../../../src/triage/losses.js'
 import { buildInternalLoss } from '../../../src/triage/own-losses.js'
-import { PatientTarget } from '../../../src/trial/patient-target.js'
+import { ReconnectingTarget } from '../../../src/trial/reconnecting-target.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { lyingTarget } from '../runner/lying-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
@@ -23,7 +23,7 @@ async function leftAfter(isGoneAtOnce: boolean) {
     isGone ? Promise.reject(GONE) : honest.reset(scope)
   const { signal } = new AbortController()
   const quiet = { pause: async () => undefined, onAway: () => undefined, onGone: () => undefined }
-  const subject = new PatientTarget(
+  const subject = new ReconnectingTarget(
     { ...honest, reset },
     { ...quiet, signal, nowMs: () => 0, awayMsMax: -1 },
   )

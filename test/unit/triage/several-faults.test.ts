@@ -15,7 +15,7 @@ import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { Findings } from '../../../src/triage/findings.js'
 import { WriteKind } from '../../../src/triage/identity/write-kind.js'
 import { findWrongWriteOfKind } from '../../../src/triage/investigate/wrong-write.js'
-import { judged, mismatchOf, tryPlan } from '../../../src/trial/trial.js'
+import { judgeWithOracles, mismatchOf, tryPlan } from '../../../src/trial/trial.js'
 import { creationText } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
   type Lie,
@@ -185,7 +185,7 @@ test('a BEGIN that is ignored only within a transaction is diagnosed as a second
   // Mask the result of the second BEGIN, as triage does once it is known to differ.
   const records = evidence.subject.records.with(1, evidence.reference.records[1] as StepRecord)
   const masked = { ...evidence, subject: { ...evidence.subject, records } }
-  const trial = judged(masked, sides, [differential])
+  const trial = judgeWithOracles(masked, sides, [differential])
   const found = mismatchOf(trial)
   expect(found && (await diagnoseMismatch({ trial, ...found }, sides, two.settings))).toBe(
     'a second BEGIN has no effect',

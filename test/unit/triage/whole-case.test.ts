@@ -8,7 +8,7 @@ import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import type { Investigation } from '../../../src/triage/investigate/investigate.js'
 import { triageCase } from '../../../src/triage/whole-case.js'
-import { tryWhatBothHave } from '../../../src/trial/one-sided.js'
+import { trySupportedStatements } from '../../../src/trial/one-sided.js'
 import { type Sides, tryPlan } from '../../../src/trial/trial.js'
 import {
   type Lie,
@@ -139,7 +139,7 @@ test('statements that only one side supports are skipped, and the rest is rerun 
     /^SET/.test(sql) ? { kind: 'done', affected: undefined } : undefined
   const sides = sidesWith(together(accepts, refuses(/^COMMENT/, '0A000')))
   const run = (steps: typeof plan) => tryPlan(steps, sides, oracles, investigation.settings)
-  const { trial, kept, leftOut } = await tryWhatBothHave(plan, sides, run)
+  const { trial, kept, leftOut } = await trySupportedStatements(plan, sides, run)
   expect(kept).toEqual([0, 3])
   expect(leftOut.map(({ because }) => because)).toEqual([
     'the subject supports it and DuckDB does not: the setting lock_timeout',

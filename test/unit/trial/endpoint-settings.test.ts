@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { determinedBy } from '../../../src/judge/determined/determine.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import {
-  differingSettings,
+  describeSettingDifferences,
   type EndpointSettings,
   mergeFunctions,
 } from '../../../src/trial/endpoint-settings.js'
@@ -15,7 +15,7 @@ const UTC = sideWith({ timezone: 'Etc/UTC', default_null_order: 'NULLS_LAST' })
 
 test('a setting that changes results causes one warning with both values', () => {
   const other = sideWith({ timezone: 'Europe/Helsinki', default_null_order: 'nulls_last' })
-  expect(differingSettings(UTC, other)).toEqual([
+  expect(describeSettingDifferences(UTC, other)).toEqual([
     'warning: the setting timezone is "Etc/UTC" on the reference and "Europe/Helsinki" on the subject; results that depend on it are reported as mismatches',
   ])
 })
@@ -24,11 +24,11 @@ test.each([
   ['the same zone under another name', { timezone: 'UTC' }],
   ['a setting that only one side has', { calendar: 'gregorian' }],
 ])('%s causes no warning', (_, settings) => {
-  expect(differingSettings(UTC, sideWith(settings))).toEqual([])
+  expect(describeSettingDifferences(UTC, sideWith(settings))).toEqual([])
 })
 
 test('a side whose settings cannot be read causes no warning', () => {
-  expect(differingSettings(UTC, { functions: undefined, settings: undefined })).toEqual([])
+  expect(describeSettingDifferences(UTC, { functions: undefined, settings: undefined })).toEqual([])
 })
 
 test('a function that either side calls volatile is not compared', () => {

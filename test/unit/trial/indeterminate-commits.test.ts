@@ -4,7 +4,7 @@ import type { Outcome } from '../../../src/model/outcome.js'
 import type { Plan } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import { lab } from '../../../src/targets/profile/lab.js'
-import { followCommits, lostCommitsText } from '../../../src/trial/indeterminate-commits.js'
+import { lostCommitsText, resolveLostCommits } from '../../../src/trial/indeterminate-commits.js'
 
 const TEXTS = ['BEGIN', 'INSERT INTO t VALUES (1)', 'COMMIT', 'SELECT count(*) FROM t']
 const PLAN: Plan = {
@@ -43,7 +43,7 @@ async function follow(subject: History) {
     return history(UNDONE, counted(0))
   }
   const evidence = { plan: PLAN, reference: history(DONE, counted(1)), subject }
-  return { runs, ...(await followCommits(evidence, lab, run)) }
+  return { runs, ...(await resolveLostCommits(evidence, lab, run)) }
 }
 
 describe('a COMMIT whose response was lost', () => {

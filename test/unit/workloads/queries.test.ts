@@ -2,7 +2,12 @@ import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { notCalledBecause } from '../../../bench/parts/not-called.js'
 import { diceOf } from '../../../src/generate/dice.js'
-import { calling, drawExpression, safely, scopeOf } from '../../../workloads/queries/expressions.js'
+import {
+  drawExpression,
+  drawFormCall,
+  scopeOf,
+  wrapInTry,
+} from '../../../workloads/queries/expressions.js'
 import { vocabulary } from '../../../workloads/queries/functions/forms.js'
 import { literalOf, QUERY_TYPES } from '../../../workloads/queries/functions/types.js'
 
@@ -47,7 +52,7 @@ test.each(types.map(({ key }) => key))(
     )
     const dice = diceOf(11)
     const drawn = Array.from({ length: EXPRESSION_COUNT }, (_, at) => {
-      return safely(drawExpression(key, scope, at % 4, dice))
+      return wrapInTry(drawExpression(key, scope, at % 4, dice))
     })
     expect(drawn.filter((sql) => /^TRY\(.*(?:coalesce|ifnull)\(/.test(sql))).toEqual([])
     const expected = await typeOf(`NULL::${QUERY_TYPES.get(key)?.sql}`)
@@ -81,7 +86,7 @@ test('functions that crash DuckDB on computed arguments get only columns and con
   )
   const dice = diceOf(5)
   const calls = forms.flatMap((form) =>
-    Array.from({ length: 20 }, () => calling(form, scope, 3, dice).sql),
+    Array.from({ length: 20 }, () => drawFormCall(form, scope, 3, dice).sql),
   )
   expect(new Set(calls)).toEqual(
     new Set([

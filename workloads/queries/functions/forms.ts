@@ -30,7 +30,7 @@ const GIVES_EDGES = /^(?:\/|division_by_zero|list|list_value|list_pack|array_val
 /** Since DuckDB 2.0, division by zero and negating an unsigned integer are errors. */
 const FAILS_IN_NEWER = /^(?:(?:%|mod|\/\/|divide|division_by_zero) |(?:-|subtract) u\d+~)/
 
-function formOf(name: string, text: string): Form {
+function parseForm(name: string, text: string): Form {
   const end = text.lastIndexOf('~>')
   const [, returns = '-', wide, fault] = /^(.*?)(\*?)([?!]?)$/.exec(text.slice(end + 2)) ?? []
   const parts = templateOf(name, text.slice(0, end)).split(HOLE)
@@ -59,13 +59,13 @@ function formOf(name: string, text: string): Form {
 export type Forms = readonly (readonly Form[])[]
 
 /** Parses a function table. Each line lists function names, followed by the overloads that they share. */
-function read(table: string): Forms {
+function parseFormTable(table: string): Forms {
   const lines = table.trim().split('\n')
   return lines.flatMap((line) => {
     const end = line.indexOf(' ')
     const forms = line.slice(end + 1).split('; ')
     const names = line.slice(0, end).split(',')
-    return names.map((name) => forms.map((form) => formOf(name, form)))
+    return names.map((name) => forms.map((form) => parseForm(name, form)))
   })
 }
 
@@ -77,7 +77,7 @@ const APPROXIMATE =
   /^(?:a?(?:sin|cos|tan)h?|atan2|cot|exp|ln|log|log2|log10|pow|power|\*\*|\^|cbrt|l?gamma|degrees|radians)$/
 
 /** Functions that expose engine internals, so their results may differ between versions. */
-const ENGINE =
+const ENGINE_SPECIFIC =
   /^(?:hash|vector_type|json_serialize_plan|create_sort_key|icu_sort_key|icu_collate_.*)$/
 
 /**
@@ -90,7 +90,7 @@ export type Looseness = 'approximate' | 'engine'
 
 export function loosenessOf({ name }: Form): Looseness | undefined {
   if (APPROXIMATE.test(name)) return 'approximate'
-  return ENGINE.test(name) ? 'engine' : undefined
+  return ENGINE_SPECIFIC.test(name) ? 'engine' : undefined
 }
 
 /** The table of functions, read when the first plan is generated. */
@@ -118,7 +118,7 @@ const cache = new WeakMap<SharedSql, Vocabulary>()
 
 /** Returns the functions, syntax and types that both sides support. */
 export function vocabulary(shared: SharedSql = BUNDLED): Vocabulary {
-  const known = cache.get(shared) ?? readAll(shared)
+  const known = cache.get(shared) ?? buildVocabulary(shared)
   cache.set(shared, known)
   return known
 }
@@ -129,10 +129,10 @@ export function functionNames(): readonly string[] {
   return [...new Set(names)].filter((name) => /^[a-z]\w*$/i.test(name))
 }
 
-function readAll({ missingTypes, functions, syntax: probed }: SharedSql): Vocabulary {
+function buildVocabulary({ missingTypes, functions, syntax: probed }: SharedSql): Vocabulary {
   const hasType = (key = '') => !missingTypes.has(QUERY_TYPES.get(key)?.sql ?? '')
   const readShared = (table: string, names?: ReadonlySet<string>): Forms =>
-    read(table)
+    parseFormTable(table)
       .map((forms) => forms.filter(({ holes, returns }) => [...holes, returns].every(hasType)))
       .filter(([first]) => first && (names?.has(first.name.toLowerCase()) ?? true))
   const isCollation = ([first]: readonly Form[]) => first?.name.startsWith('icu_collate_') === true

@@ -1,10 +1,10 @@
 import { type Dice, reach } from '../../../src/building-blocks.js'
 import { drawBlock, ROWS_MAX } from '../blocks.js'
 import { newDraft, scopeIn } from '../draft.js'
-import { drawCondition, drawExpression, safely } from '../expressions.js'
-import { type Column, change, type Table, tryChange, type World } from '../world.js'
+import { drawCondition, drawExpression, wrapInTry } from '../expressions.js'
+import { type Column, sendChange, type Table, tryChange, type World } from '../world.js'
 
-export function define(world: World, dice: Dice): void {
+export function createViewOrMacro(world: World, dice: Dice): void {
   if (dice.chance(1, 2)) createView(world, dice)
   else createMacro(world, dice)
 }
@@ -28,7 +28,7 @@ function createMacro(world: World, dice: Dice): void {
   const types = [dice.pick(PARAMETERS), dice.pick(PARAMETERS)]
   const names = types.map((type, at) => ({ sql: `p${at}`, type, hasEdges: false }))
   const returns = dice.pick(['i32', 'text', 'bool', 'date', 'i32[]'])
-  const body = safely(drawExpression(returns, scopeIn(world, names), 2, dice))
+  const body = wrapInTry(drawExpression(returns, scopeIn(world, names), 2, dice))
   const kind = world.isTemporary ? 'TEMP MACRO' : 'MACRO'
   tryChange(world, `CREATE ${kind} ${name}(p0, p1) AS ${body}`)
   world.macros.push({
@@ -60,8 +60,11 @@ function update(world: World, table: Table, dice: Dice): void {
   reach(world, 'update')
   const scope = scopeIn(world, table.columns)
   const value = drawExpression(column.type, scope, 2, dice)
-  const condition = dice.chance(1, 3) ? drawCondition(scope, 1, dice) : someRows(table, dice)
-  tryChange(world, `UPDATE ${table.name} SET ${column.sql} = ${safely(value)} WHERE ${condition}`)
+  const condition = dice.chance(1, 3) ? drawCondition(scope, 1, dice) : drawRowFilter(table, dice)
+  tryChange(
+    world,
+    `UPDATE ${table.name} SET ${column.sql} = ${wrapInTry(value)} WHERE ${condition}`,
+  )
   const changed = { ...column, hasEdges: column.hasEdges || value.hasEdges }
   table.columns = table.columns.with(at, changed)
 }
@@ -69,10 +72,10 @@ function update(world: World, table: Table, dice: Dice): void {
 function remove(world: World, table: Table, dice: Dice): void {
   reach(world, 'delete')
   const more = drawCondition(scopeIn(world, table.columns), 2, dice)
-  tryChange(world, `DELETE FROM ${table.name} WHERE ${someRows(table, dice)} AND ${more}`)
+  tryChange(world, `DELETE FROM ${table.name} WHERE ${drawRowFilter(table, dice)} AND ${more}`)
 }
 
-function someRows({ keys, columns }: Table, dice: Dice): string {
+function drawRowFilter({ keys, columns }: Table, dice: Dice): string {
   const key = keys?.[0] ?? columns.find(({ type }) => type === 'i32')?.sql ?? '0'
   return dice.chance(1, 2)
     ? `${key} % ${3 + dice.below(5)} = ${1 + dice.below(2)}`
@@ -87,8 +90,8 @@ function insertAgain(world: World, table: Table, dice: Dice): void {
   reach(world, 'insert-select')
   const item = ({ sql }: Column) => (keys?.includes(sql) ? `${sql} + 10000` : sql)
   const source = `SELECT ${table.columns.map(item).join(', ')} FROM ${name}`
-  const condition = keys ? `k <= ${5 + dice.below(10)}` : someRows(table, dice)
-  change(
+  const condition = keys ? `k <= ${5 + dice.below(10)}` : drawRowFilter(table, dice)
+  sendChange(
     world,
     `INSERT INTO ${name} ${source} WHERE ${condition}${keys ? ' ON CONFLICT DO NOTHING' : ''}`,
   )

@@ -1,12 +1,12 @@
 import { type Dice, reach } from '../../../src/building-blocks.js'
 import { literalOf, QUERY_TYPES, type QueryType } from '../functions/types.js'
 import { drawSome } from '../swarm.js'
-import { type Column, change, type World } from '../world.js'
+import { type Column, sendChange, type World } from '../world.js'
 
 /** Servers often lack these types. A separate table keeps the other queries running. */
-const YOUNG = new Set(['variant', 'geometry', 'timens', 'bignum'])
+const NEWER_TYPES = new Set(['variant', 'geometry', 'timens', 'bignum'])
 /** Types that every case has, because most functions take them. */
-const USUAL = ['i32', 'text', 'f64', 'bool', 'date', 'dec', 'i64', 'ts']
+const COMMON_TYPES = ['i32', 'text', 'f64', 'bool', 'date', 'dec', 'i64', 'ts']
 const INDEXED = new Set(['i32', 'text', 'date', 'i64', 'dec', 'ts'])
 
 const ROWS_MAX = 30
@@ -17,7 +17,7 @@ const LARGE_SPREAD = 1500
 const COLUMNS_MIN = 3
 const COLUMNS_SPREAD = 6
 
-interface Drawn extends Column {
+interface DrawnColumn extends Column {
   readonly definition: string
   readonly isNullable: boolean
   readonly values: readonly string[]
@@ -34,24 +34,28 @@ export function createTables(world: World, dice: Dice): void {
 
 /** All tables have the same few types, so that any two can be joined. */
 function drawDenseLayouts(available: readonly string[], dice: Dice): readonly string[][] {
-  const old = available.filter((key) => !YOUNG.has(key))
-  const types = drawSome(dice.chance(2, 3) ? [...USUAL, 'text'] : old, 1 + dice.below(3), dice)
+  const old = available.filter((key) => !NEWER_TYPES.has(key))
+  const types = drawSome(
+    dice.chance(2, 3) ? [...COMMON_TYPES, 'text'] : old,
+    1 + dice.below(3),
+    dice,
+  )
   return Array.from({ length: 2 + dice.below(2) }, () => [...types])
 }
 
 function drawWideLayouts(available: readonly string[], dice: Dice): readonly string[][] {
-  const old = available.filter((key) => !YOUNG.has(key))
-  const young = available.filter((key) => YOUNG.has(key))
+  const old = available.filter((key) => !NEWER_TYPES.has(key))
+  const young = available.filter((key) => NEWER_TYPES.has(key))
   const count = 2 + dice.below(2)
   const layouts = Array.from({ length: count }, (_, index) => [
-    ...USUAL.filter((_, at) => at % count === index),
+    ...COMMON_TYPES.filter((_, at) => at % count === index),
     ...drawSome(old, COLUMNS_MIN + dice.below(COLUMNS_SPREAD), dice),
   ])
   return dice.chance(1, 2) ? [...layouts, [...drawSome(young, 1, dice), dice.pick(old)]] : layouts
 }
 
 /** Keeps up to four values, and makes none, some, most or all rows NULL. */
-function shrinkDomain(column: Drawn, dice: Dice): Drawn {
+function shrinkDomain(column: DrawnColumn, dice: Dice): DrawnColumn {
   const present = drawSome(
     column.values.filter((value) => value !== 'NULL'),
     dice.pick([1, 2, 3, 3, 4]),
@@ -62,14 +66,14 @@ function shrinkDomain(column: Drawn, dice: Dice): Drawn {
   return { ...column, values: [...present, ...Array<string>(dice.pick([0, 1, 1, 5])).fill('NULL')] }
 }
 
-interface Plan {
+interface TableLayout {
   readonly index: number
   /** The column types, in addition to the INTEGER column that every table has. */
   readonly types: readonly string[]
   readonly hasKey: boolean
 }
 
-function createTable(world: World, { index, types, hasKey }: Plan, dice: Dice): void {
+function createTable(world: World, { index, types, hasKey }: TableLayout, dice: Dice): void {
   const name = `t${index}`
   const draw = (key: string) => drawColumn(QUERY_TYPES.get(key) as QueryType, dice)
   const drawn = [{ ...draw('i32'), sql: 'i' }, ...[...new Set(types)].map(draw)]
@@ -79,7 +83,7 @@ function createTable(world: World, { index, types, hasKey }: Plan, dice: Dice): 
     ...columns.map(({ sql, definition }) => `${sql} ${definition}`),
   ]
   const kind = world.isTemporary ? 'TEMP TABLE' : 'TABLE'
-  change(world, `CREATE ${kind} ${name} (${definitions.join(', ')})`)
+  sendChange(world, `CREATE ${kind} ${name} (${definitions.join(', ')})`)
   const rows = fill(world, { name, columns, hasKey, index }, dice)
   const key: Column = { sql: 'k', type: 'i32', hasEdges: false }
   world.tables.push({
@@ -95,7 +99,7 @@ function createTable(world: World, { index, types, hasKey }: Plan, dice: Dice): 
   const indexed = dice.pick(columns)
   if (INDEXED.has(indexed.type) && dice.chance(2, 3)) {
     reach(world, 'index')
-    change(world, `CREATE INDEX ${name}_${indexed.sql} ON ${name} (${indexed.sql})`)
+    sendChange(world, `CREATE INDEX ${name}_${indexed.sql} ON ${name} (${indexed.sql})`)
   }
 }
 
@@ -104,7 +108,7 @@ function columnName({ key }: QueryType): string {
   return key === 'i32' ? 'j' : `c_${key.replaceAll('[]', 's').replaceAll(/\W/g, '_')}`
 }
 
-function drawColumn(type: QueryType, dice: Dice): Drawn {
+function drawColumn(type: QueryType, dice: Dice): DrawnColumn {
   const sql = columnName(type)
   const hasEdges = type.edges.length > 0 && dice.chance(1, 4)
   const isNullable = dice.chance(4, 5)
@@ -135,12 +139,12 @@ function valuesOf(type: QueryType, hasEdges: boolean, isNullable: boolean): read
   return values
 }
 
-interface Filled extends Omit<Plan, 'types'> {
+interface TableToFill extends Omit<TableLayout, 'types'> {
   readonly name: string
-  readonly columns: readonly Drawn[]
+  readonly columns: readonly DrawnColumn[]
 }
 
-function fill(world: World, { name, columns, hasKey, index }: Filled, dice: Dice): number {
+function fill(world: World, { name, columns, hasKey, index }: TableToFill, dice: Dice): number {
   if (index > 0 && dice.chance(1, 10)) {
     reach(world, 'empty-table')
     return 0
@@ -152,7 +156,7 @@ function fill(world: World, { name, columns, hasKey, index }: Filled, dice: Dice
       const list = `[${values.join(', ')}]::${QUERY_TYPES.get(type)?.sql}[]`
       return `(${list})[1 + (r.i * ${at + 2} + r.i // ${at + 3}) % ${values.length}]`
     })
-    change(
+    sendChange(
       world,
       `INSERT INTO ${name} SELECT ${['r.i', ...values].join(', ')} FROM range(${rows}) AS r(i)`,
     )
@@ -163,6 +167,6 @@ function fill(world: World, { name, columns, hasKey, index }: Filled, dice: Dice
     const values = columns.map(({ values }) => dice.pick(values))
     return `(${[...(hasKey ? [String(row + 1)] : []), ...values].join(', ')})`
   })
-  change(world, `INSERT INTO ${name} VALUES ${tuples.join(', ')}`)
+  sendChange(world, `INSERT INTO ${name} VALUES ${tuples.join(', ')}`)
   return rows
 }

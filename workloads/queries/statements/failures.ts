@@ -1,7 +1,7 @@
 import { type Dice, type ErrorClass, reach, send, statement } from '../../../src/building-blocks.js'
 import type { World } from '../world.js'
 
-export function failures(world: World, dice: Dice): void {
+export function sendFailingQuery(world: World, dice: Dice): void {
   reach(world, 'failure')
   const { name } = dice.pick(world.tables)
   const [expect, sql] = dice.pick<readonly [ErrorClass, string]>([

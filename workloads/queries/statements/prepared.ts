@@ -1,16 +1,16 @@
 import { type Comparison, type Dice, type Parameter, reach } from '../../../src/building-blocks.js'
 import { ROWS_MAX } from '../blocks.js'
 import { newDraft, scopeIn } from '../draft.js'
-import { drawCondition, drawExpression, type Named, safely } from '../expressions.js'
+import { drawCondition, drawExpression, type Named, wrapInTry } from '../expressions.js'
 import { QUERY_TYPES } from '../functions/types.js'
-import { keyedSource } from '../relations.js'
+import { drawKeyedSource } from '../relations.js'
 import { BAG, execute, ONE_ROW, TOTAL, type World } from '../world.js'
 
 /** Types with an unambiguous text format, so that any client can send them as parameters. */
 const TYPES = ['i32', 'text', 'date', 'dec', 'i64', 'bool']
 
 /** Executes a new prepared query, or re-executes an earlier one whose tables may have changed since. */
-export function preparedQueries(world: World, dice: Dice): void {
+export function sendPreparedQuery(world: World, dice: Dice): void {
   const known =
     world.prepared.length > 0 && dice.chance(1, 2) ? dice.pick(world.prepared) : undefined
   if (known) reach(world, 'prepared-again')
@@ -26,10 +26,10 @@ function drawQuery(world: World, dice: Dice): World['prepared'][number] {
     return { sql: `$${at + 1}::${QUERY_TYPES.get(type)?.sql}`, type, hasEdges: false }
   })
   const draft = newDraft(world, dice)
-  const from = keyedSource(draft)
+  const from = drawKeyedSource(draft)
   const [key = ''] = from.keys ?? []
   const scope = scopeIn(world, [...from.columns, ...parameters])
-  const value = safely(drawExpression(dice.pick(TYPES), scope, 2, dice))
+  const value = wrapInTry(drawExpression(dice.pick(TYPES), scope, 2, dice))
   const uses = parameters.map(({ sql }, at) => `${sql} AS p${at}`)
   const condition = drawCondition(scope, 1, dice)
   const [list, compare, order] = dice.pick<readonly [string, Comparison, string]>([

@@ -9,12 +9,12 @@ import {
 import { UNUSUAL_NAMES } from '../../unusual-names.js'
 import { drawBlock, ROWS_MAX } from '../blocks.js'
 import { drawTest, drawWhere } from '../conditions.js'
-import { type Block, covers, type Draft, nameItems, newDraft, scopeIn } from '../draft.js'
-import { calling, drawCallOn, drawItem, guard, type Item, safely } from '../expressions.js'
+import { type Block, type Draft, nameItems, newDraft, recordFeature, scopeIn } from '../draft.js'
+import { drawCallOn, drawFormCall, drawItem, guard, type Item, wrapInTry } from '../expressions.js'
 import { isExact } from '../functions/types.js'
 import { drawGrouping } from '../grouping.js'
-import { drawFrom, keyedSource } from '../relations.js'
-import { ask, BAG, ONE_ROW, sometimes, TOTAL, type World } from '../world.js'
+import { drawFrom, drawKeyedSource } from '../relations.js'
+import { BAG, maybeOmitComparison, ONE_ROW, sendRead, TOTAL, type World } from '../world.js'
 
 const ITEMS_MAX = 4
 const CALLS_MAX = 10
@@ -24,13 +24,13 @@ const CALLS_MAX = 10
  */
 const DEPTHS = [0, 1, 1, 1, 2, 2, 3]
 /** Functions of the C library differ in their last digits between machines. */
-const LIBRARY: CellRule = { ulps: 16 }
+const LIBM_TOLERANCE: CellRule = { ulps: 16 }
 
 /** Calls random functions on the rows of a table. */
-export function functions(world: World, dice: Dice): void {
+export function queryFunctions(world: World, dice: Dice): void {
   const draft = newDraft(world, dice)
-  covers(draft, 'functions')
-  const from = keyedSource(draft)
+  recordFeature(draft, 'functions')
+  const from = drawKeyedSource(draft)
   const scope = scopeIn(world, from.columns)
   const count = 1 + dice.below(ITEMS_MAX)
   const items = Array.from({ length: count }, () => drawItem(scope, dice.below(3), dice))
@@ -43,13 +43,13 @@ export function functions(world: World, dice: Dice): void {
   const columns = rulesOf(items)
   const isOrdered = dice.chance(1, 3)
   const order = isOrdered ? ` ORDER BY ${key}` : ''
-  ask(world, dice, `${sql}${order}`, { ...(isOrdered ? TOTAL : BAG), columns })
+  sendRead(world, dice, `${sql}${order}`, { ...(isOrdered ? TOTAL : BAG), columns })
 }
 
 /** Draws result column names. Some are unusual, because clients look up columns by their exact name. */
 function drawNames(draft: Draft, items: readonly Item[]): readonly string[] {
   if (!draft.dice.chance(1, 8)) return items.map((_, at) => `x${at + 1}`)
-  covers(draft, 'unusual-names')
+  recordFeature(draft, 'unusual-names')
   const first = draft.dice.below(UNUSUAL_NAMES.length)
   const names = items.map((_, at) => UNUSUAL_NAMES[(first + at) % UNUSUAL_NAMES.length] ?? '')
   return names.map(quoteIdentifier)
@@ -58,7 +58,7 @@ function drawNames(draft: Draft, items: readonly Item[]): readonly string[] {
 function rulesOf(items: readonly Item[]): readonly ColumnRule[] {
   return items.flatMap(({ looseness }, at) => {
     if (!looseness) return []
-    return [{ index: at + 1, rule: looseness === 'approximate' ? LIBRARY : 'presence' }]
+    return [{ index: at + 1, rule: looseness === 'approximate' ? LIBM_TOLERANCE : 'presence' }]
   })
 }
 
@@ -66,9 +66,9 @@ function rulesOf(items: readonly Item[]): readonly ColumnRule[] {
  * Calls functions on the columns of any relation and tests their results. Optimizers fold such tests
  * using the range and nullability that they derive for each function.
  */
-export function columnFunctions(world: World, dice: Dice): void {
+export function queryColumnFunctions(world: World, dice: Dice): void {
   const draft = newDraft(world, dice)
-  covers(draft, 'column-functions')
+  recordFeature(draft, 'column-functions')
   const from = drawFrom(draft, dice.pick([0, 0, 1]))
   const scope = scopeIn(world, from.columns)
   const byType = [...scope.byType.values()]
@@ -78,7 +78,7 @@ export function columnFunctions(world: World, dice: Dice): void {
     return { sql: `(${drawTest(draft, call, from.columns)})`, type: 'bool', hasEdges: false }
   })
   const { list, columns } = nameItems(items)
-  askBlock(draft, {
+  sendBlock(draft, {
     sql: `SELECT ${list} FROM ${from.sql}`,
     columns,
     keys: undefined,
@@ -86,13 +86,13 @@ export function columnFunctions(world: World, dice: Dice): void {
   })
 }
 
-export function selects(world: World, dice: Dice): void {
+export function queryRandomBlock(world: World, dice: Dice): void {
   const draft = newDraft(world, dice)
-  askBlock(draft, drawBlock(draft, dice.pick(DEPTHS)))
+  sendBlock(draft, drawBlock(draft, dice.pick(DEPTHS)))
 }
 
-function askBlock(draft: Draft, block: Block): void {
-  ask(draft.world, draft.dice, ...withOrder(draft, block))
+function sendBlock(draft: Draft, block: Block): void {
+  sendRead(draft.world, draft.dice, ...withOrder(draft, block))
 }
 
 function withOrder(
@@ -104,9 +104,9 @@ function withOrder(
   if (isSorted && !isLong) return [sql, TOTAL]
   if (keys?.length === 0) return [sql, ONE_ROW]
   if (keys && !isSorted && (isLong || dice.chance(1, 3))) {
-    covers(draft, 'order-total')
+    recordFeature(draft, 'order-total')
     const isCut = isLong || dice.chance(1, 3)
-    if (isCut) covers(draft, 'limit-total')
+    if (isCut) recordFeature(draft, 'limit-total')
     const order = keys.map((key) => `${key}${dice.pick(['', '', ' DESC', ' NULLS FIRST'])}`)
     return [
       `${sql} ORDER BY ${order.join(', ')}${isCut ? ` LIMIT ${5 + dice.below(40)}` : ''}`,
@@ -128,39 +128,39 @@ function withOrder(
  * Queries random aggregates. Those that depend on row order or summation order are compared with a
  * looser rule.
  */
-export function aggregates(world: World, dice: Dice): void {
+export function queryAggregates(world: World, dice: Dice): void {
   const draft = newDraft(world, dice)
   const from = drawFrom(draft, dice.below(2))
   const where = drawWhere(draft, from, 1)
   const { items, clause, keys } = drawGrouping(draft, from, { isExact: false, allowsAll: true })
-  covers(draft, 'aggregate-any')
+  recordFeature(draft, 'aggregate-any')
   const list = items.map(({ sql }, at) => `${sql} AS x${at}`).join(', ')
   const columns = items.flatMap(({ rule }, index) => (rule ? [{ index, rule }] : []))
   const compare: Comparison = { ...(keys?.length === 0 ? ONE_ROW : BAG), columns }
   const isPlain = columns.length === 0 && !clause.includes('HAVING')
   const sql = `SELECT ${list} FROM ${from.sql}${where}${clause}`
-  ask(world, dice, sql, isPlain ? sometimes(dice, compare) : compare)
+  sendRead(world, dice, sql, isPlain ? maybeOmitComparison(dice, compare) : compare)
 }
 
 /**
  * Reads the key and two random columns of every row of the largest table, which may span several
  * DuckDB vectors.
  */
-export function wholeTables(world: World, dice: Dice): void {
+export function queryWholeTable(world: World, dice: Dice): void {
   const [table] = world.tables.toSorted((one, other) => other.rows - one.rows)
   if (!table?.keys) return
   reach(world, 'whole-table')
   const columns = [dice.pick(table.columns), dice.pick(table.columns)].map(({ sql }) => sql)
-  ask(world, dice, `SELECT k, ${columns.join(', ')} FROM ${table.name} ORDER BY k`, TOTAL)
+  sendRead(world, dice, `SELECT k, ${columns.join(', ')} FROM ${table.name} ORDER BY k`, TOTAL)
 }
 
-export function macros(world: World, dice: Dice): void {
+export function queryMacros(world: World, dice: Dice): void {
   if (world.macros.length === 0) return
   const draft = newDraft(world, dice)
-  const from = keyedSource(draft)
+  const from = drawKeyedSource(draft)
   const scope = scopeIn(world, from.columns)
-  const calls = [0, 1].map(() => safely(calling(dice.pick(world.macros), scope, 1, dice)))
+  const calls = [0, 1].map(() => wrapInTry(drawFormCall(dice.pick(world.macros), scope, 1, dice)))
   const [key = ''] = from.keys ?? []
   const sql = `SELECT ${key} AS x0, ${calls.join(' AS x1, ')} AS x2 FROM ${from.sql}`
-  ask(world, dice, `${sql} ORDER BY ${key} LIMIT ${ROWS_MAX}`, TOTAL)
+  sendRead(world, dice, `${sql} ORDER BY ${key} LIMIT ${ROWS_MAX}`, TOTAL)
 }

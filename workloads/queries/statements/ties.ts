@@ -1,6 +1,6 @@
 import { type Dice, reach } from '../../../src/building-blocks.js'
 import { QUERY_TYPES } from '../functions/types.js'
-import { ask, sometimes, type Table, TOTAL, type World } from '../world.js'
+import { maybeOmitComparison, sendRead, type Table, TOTAL, type World } from '../world.js'
 
 /**
  * Sort key types for the queries in this file, which can have several correct results. The judge
@@ -26,26 +26,26 @@ function isExact({ columns }: Table, name: string): boolean {
 
 const DIRECTIONS = ['', '', ' DESC', ' ASC NULLS FIRST', ' DESC NULLS LAST']
 
-export function orderBy(world: World, dice: Dice): void {
+export function queryOrderBy(world: World, dice: Dice): void {
   const drawn = drawColumns(world, dice)
   if (!drawn) return
   const { table, by, other } = drawn
   const order = `${by}${dice.pick(DIRECTIONS)}`
   if (dice.chance(1, 2)) {
     reach(world, 'order-total')
-    ask(
+    sendRead(
       world,
       dice,
       `SELECT k, ${by}, ${other} AS x FROM ${table} ORDER BY ${order}, k`,
-      sometimes(dice, TOTAL),
+      maybeOmitComparison(dice, TOTAL),
     )
     return
   }
   reach(world, 'order-with-ties')
-  ask(world, dice, `SELECT ${by}, k FROM ${table} ORDER BY ${order}`)
+  sendRead(world, dice, `SELECT ${by}, k FROM ${table} ORDER BY ${order}`)
 }
 
-export function limit(world: World, dice: Dice): void {
+export function queryLimit(world: World, dice: Dice): void {
   const drawn = drawColumns(world, dice)
   if (!drawn) return
   const { table, by, other } = drawn
@@ -54,11 +54,11 @@ export function limit(world: World, dice: Dice): void {
     () => {
       reach(world, 'limit-total')
       const sql = `SELECT k, ${by}, ${other} AS x FROM ${table} ORDER BY ${by}, k ${cut}`
-      ask(world, dice, sql, sometimes(dice, TOTAL))
+      sendRead(world, dice, sql, maybeOmitComparison(dice, TOTAL))
     },
     () => {
       reach(world, 'limit-cuts-ties')
-      ask(
+      sendRead(
         world,
         dice,
         `SELECT ${by}, k FROM ${table} ORDER BY ${by}${dice.pick(DIRECTIONS)} ${cut}`,
@@ -66,13 +66,13 @@ export function limit(world: World, dice: Dice): void {
     },
     () => {
       reach(world, 'limit-without-order')
-      ask(world, dice, `SELECT k, ${other} AS x FROM ${table} ${cut}`)
+      sendRead(world, dice, `SELECT k, ${other} AS x FROM ${table} ${cut}`)
     },
   ]
   dice.pick(kinds)()
 }
 
-export function anyOfGroup(world: World, dice: Dice): void {
+export function queryOrderDependentAggregate(world: World, dice: Dice): void {
   const drawn = drawColumns(world, dice)
   if (!drawn?.isExact) return
   const { table, by } = drawn
@@ -89,10 +89,10 @@ export function anyOfGroup(world: World, dice: Dice): void {
     ['aggregate-ordered-with-ties', 'list(k ORDER BY i)'],
   ] as const)
   reach(world, feature)
-  ask(world, dice, `SELECT ${by}, ${call} AS x FROM ${table} GROUP BY ${by}`)
+  sendRead(world, dice, `SELECT ${by}, ${call} AS x FROM ${table} GROUP BY ${by}`)
 }
 
-export function distinctOn(world: World, dice: Dice): void {
+export function queryDistinctOn(world: World, dice: Dice): void {
   const drawn = drawColumns(world, dice)
   if (!drawn?.isExact) return
   const { table, by } = drawn
@@ -106,5 +106,5 @@ export function distinctOn(world: World, dice: Dice): void {
   ] as const
   const [feature, sql] = dice.pick(kinds)
   reach(world, feature)
-  ask(world, dice, sql)
+  sendRead(world, dice, sql)
 }

@@ -1,7 +1,7 @@
 import { type Dice, reach } from '../../../src/building-blocks.js'
 import { changeRows } from '../schema/definitions.js'
-import { change, type World } from '../world.js'
-import { aggregates, selects } from './selects.js'
+import { sendChange, type World } from '../world.js'
+import { queryAggregates, queryRandomBlock } from './selects.js'
 
 const STEPS_MAX = 5
 
@@ -9,9 +9,9 @@ const STEPS_MAX = 5
 export function queryUncommitted(world: World, dice: Dice): void {
   if (!world.hasTransactions || world.countStepsLeft() < STEPS_MAX) return
   reach(world, 'uncommitted-changes')
-  change(world, 'BEGIN')
+  sendChange(world, 'BEGIN')
   changeRows(world, dice)
-  selects(world, dice)
-  aggregates(world, dice)
-  change(world, 'ROLLBACK')
+  queryRandomBlock(world, dice)
+  queryAggregates(world, dice)
+  sendChange(world, 'ROLLBACK')
 }

@@ -5,7 +5,7 @@ import { shortHash } from '../../../model/short-hash.js'
 import { stoppedBy } from '../../../report/conclusion.js'
 import type { EventBody } from '../../../report/events.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
-import { PatientTarget } from '../../../trial/patient-target.js'
+import { ReconnectingTarget } from '../../../trial/reconnecting-target.js'
 import { Interrupt } from '../../interrupt.js'
 import type { RunRecord } from '../../output/record.js'
 import { trialSettings } from '../../registry.js'
@@ -77,7 +77,7 @@ async function runJob(
   const { signal } = interrupt
   const patience = { nowMs: clock.nowMs, pause, signal }
   const awayMsMax = specs.waitMs ?? sides.profile.awayMsMax
-  const subject = new PatientTarget(sides.subject, { ...patience, restart, awayMsMax })
+  const subject = new ReconnectingTarget(sides.subject, { ...patience, restart, awayMsMax })
   const context: CheckContext = {
     ...{
       oracles,
@@ -87,7 +87,7 @@ async function runJob(
       grammar: duckdbGrammar,
       tell: record.within,
     },
-    sides: { ...sides, subject, reference: new PatientTarget(sides.reference, patience) },
+    sides: { ...sides, subject, reference: new ReconnectingTarget(sides.reference, patience) },
     settings: { ...trialSettings(search.timeoutMs, signal), opensInOrder: true },
     reduceBudgetMs: search.reduceBudgetMs,
   }

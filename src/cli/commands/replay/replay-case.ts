@@ -24,11 +24,11 @@ import { unanswered } from '../../../triage/unanswered.js'
 import { findUpstreamBugs } from '../../../triage/upstream.js'
 import { triageCase } from '../../../triage/whole-case.js'
 import { isCutShort } from '../../../trial/cut-short.js'
-import { type SharedTrial, tryWhatBothHave } from '../../../trial/one-sided.js'
+import { type SharedTrial, trySupportedStatements } from '../../../trial/one-sided.js'
 import { repeatCase } from '../../../trial/repeat.js'
 import {
   type JudgedMismatch,
-  judged,
+  judgeWithOracles,
   mismatchOf,
   type Trial,
   type TrialSettings,
@@ -147,7 +147,7 @@ async function tryCase(
     return trial
   }
   if (header.finding !== undefined) return { trial: await run(plan), one: whole }
-  const { trial, kept, leftOut } = await tryWhatBothHave(plan, opened.sides, run)
+  const { trial, kept, leftOut } = await trySupportedStatements(plan, opened.sides, run)
   return { trial, one: withSteps(whole, trial.evidence.plan, { kept, leftOut }) }
 }
 
@@ -230,7 +230,7 @@ async function triageReplayedTrial(
   const { sides } = run.opened
   const ofAnswers =
     (await checkCrashAfterCase(trial, sides, investigation.settings)) ??
-    judged(trial.evidence, sides, [unanswered])
+    judgeWithOracles(trial.evidence, sides, [unanswered])
   const grave = mismatchOf(ofAnswers)
   // Failures among concurrent clients are left to the concurrency oracles.
   if (!grave || trial.evidence.concurrent) return { trial, because: undefined, events: [] }

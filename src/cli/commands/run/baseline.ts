@@ -2,7 +2,7 @@ import { BaselineJudge } from '../../../expectations/baseline-judge.js'
 import { applyRecordedRules, extractRules } from '../../../expectations/suite/manifest.js'
 import type { EventBody } from '../../../report/events.js'
 import type { CampaignSettings } from '../../../runner/campaign.js'
-import { PatientTarget } from '../../../trial/patient-target.js'
+import { ReconnectingTarget } from '../../../trial/reconnecting-target.js'
 import type { Sides } from '../../../trial/trial.js'
 import type { OpenedSides } from '../../sides/sides.js'
 
@@ -24,7 +24,7 @@ export function createBaselineJudge(
       emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
     return new BaselineJudge(
       { ...options, sides, settings: { ...options.settings, opensInOrder: true } },
-      new PatientTarget(baseline.subject, { nowMs, pause, signal }),
+      new ReconnectingTarget(baseline.subject, { nowMs, pause, signal }),
       emit,
     )
   }

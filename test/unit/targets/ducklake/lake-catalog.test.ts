@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Target } from '../../../../src/model/target.js'
-import { secretsDropped, secretsOf } from '../../../../src/targets/ducklake/lake-catalog.js'
+import {
+  buildCreateSecrets,
+  buildDropSecrets,
+} from '../../../../src/targets/ducklake/lake-catalog.js'
 import type { ConnectionSettings } from '../../../../src/targets/postgres-protocol/settings/connection-settings.js'
 
 const ENDPOINT: ConnectionSettings = {
@@ -17,7 +20,7 @@ function endpoint(...endpoints: readonly ConnectionSettings[]) {
 }
 
 test('a file catalog needs one secret, with all paths inside the scope', () => {
-  expect(secretsOf({ kind: 'file' })).toMatchInlineSnapshot(`
+  expect(buildCreateSecrets({ kind: 'file' })).toMatchInlineSnapshot(`
     [
       "CREATE SECRET \${db:lake} (TYPE ducklake, METADATA_SCHEMA '\${schema}', DATA_PATH '\${dir:lake}/data/', METADATA_PATH '\${dir:lake}/catalog.ducklake')",
     ]
@@ -25,7 +28,7 @@ test('a file catalog needs one secret, with all paths inside the scope', () => {
 })
 
 test('only the endpoint secret holds the quoted password, and options use libpq names', () => {
-  const [first, second] = secretsOf(endpoint(ENDPOINT))
+  const [first, second] = buildCreateSecrets(endpoint(ENDPOINT))
   expect(first).toMatchInlineSnapshot(
     `"CREATE SECRET \${db:endpoint} (TYPE postgres, HOST 'h1', PORT '5432', DBNAME 'd', USER 'u', PASSWORD 'it''s secret')"`,
   )
@@ -36,7 +39,9 @@ test('only the endpoint secret holds the quoted password, and options use libpq 
 })
 
 test('selects the writable host if there are several', () => {
-  const [first, second] = secretsOf(endpoint(ENDPOINT, { ...ENDPOINT, host: 'h2', port: 5433 }))
+  const [first, second] = buildCreateSecrets(
+    endpoint(ENDPOINT, { ...ENDPOINT, host: 'h2', port: 5433 }),
+  )
   expect(first).toContain("HOST 'h1,h2', PORT '5432,5433'")
   expect(second).toContain('target_session_attrs=read-write')
 })
@@ -45,6 +50,8 @@ test('drops exactly the secrets that it creates', () => {
   const made = (sql: string) => /CREATE SECRET (\S+)/.exec(sql)?.[1]
   const dropped = (sql: string) => /DROP SECRET IF EXISTS (\S+)/.exec(sql)?.[1]
   for (const catalog of [{ kind: 'file' } as const, endpoint(ENDPOINT)]) {
-    expect(secretsDropped(catalog).map(dropped).sort()).toEqual(secretsOf(catalog).map(made).sort())
+    expect(buildDropSecrets(catalog).map(dropped).sort()).toEqual(
+      buildCreateSecrets(catalog).map(made).sort(),
+    )
   }
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { causeFirst } from '../../../../src/targets/ducklake/lake-session.js'
+import { moveCauseFirst } from '../../../../src/targets/ducklake/lake-session.js'
 
 test.each([
   [
@@ -17,5 +17,5 @@ test.each([
   ['Binder Error: no', 'Binder Error: no'],
   ['', ''],
 ])('%j', (message, expected) => {
-  expect(causeFirst(message)).toBe(expected)
+  expect(moveCauseFirst(message)).toBe(expected)
 })

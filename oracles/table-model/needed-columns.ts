@@ -1,11 +1,11 @@
 import { nodesOf, type SyntaxNode } from '../../src/building-blocks.js'
 import { type Command, wordsIn } from './command.js'
-import type { Needed } from './queries.js'
+import type { NeededColumns } from './queries.js'
 
 /** Keywords that can read columns without naming them. */
 const ALL_COLUMNS = ['natural', 'columns', 'pivot', 'unpivot', 'describe', 'summarize', 'table']
 
-export function neededIn(command: Command, node: SyntaxNode): Needed {
+export function findNeededColumns(command: Command, node: SyntaxNode): NeededColumns {
   const words = wordsIn(command, node)
   const isOpen =
     ALL_COLUMNS.some((word) => words.has(word)) ||

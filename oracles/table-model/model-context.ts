@@ -1,7 +1,7 @@
 import type { Evaluate, Row } from '../../src/building-blocks.js'
 import type { ModelTable, RowsByNumber, Tables } from './tables.js'
 
-export interface Moment {
+export interface ModelContext {
   readonly tables: Tables
   /** Tables may exist that the model has lost track of. */
   readonly hasUnknownTables: boolean

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { Interrupted, TargetLost } from '../../../src/model/errors.js'
 import type { Target } from '../../../src/model/target.js'
 import { AWAY_MS_MAX } from '../../../src/targets/retry-until-back.js'
-import { PatientTarget } from '../../../src/trial/patient-target.js'
+import { ReconnectingTarget } from '../../../src/trial/reconnecting-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const both = twoDuckDBs('patient')
@@ -28,7 +28,7 @@ function away(target: Target, times: number): Target {
 function patient(target: Target, signal = new AbortController().signal, restartsAt = 'doubt') {
   const said: string[] = []
   let nowMs = 0
-  const waited = new PatientTarget(target, {
+  const waited = new ReconnectingTarget(target, {
     nowMs: () => nowMs,
     pause: async (ms) => {
       nowMs += ms

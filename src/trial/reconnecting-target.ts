@@ -19,7 +19,7 @@ export interface ReconnectPolicy extends RetryPolicy {
  * restart, the run continues. If it stays unreachable for too long, it is lost and every later case
  * fails immediately.
  */
-export class PatientTarget implements AllMembers<Target> {
+export class ReconnectingTarget implements AllMembers<Target> {
   /** Set once the target is lost, with the reason. */
   gone: TargetLost | undefined
   /** Whether a connection was lost since the target was last reached. */
@@ -32,9 +32,9 @@ export class PatientTarget implements AllMembers<Target> {
 
   constructor(
     private readonly target: Target,
-    private readonly patience: ReconnectPolicy,
+    private readonly reconnectPolicy: ReconnectPolicy,
   ) {
-    this.times = new AnswerTimes(patience.nowMs)
+    this.times = new AnswerTimes(reconnectPolicy.nowMs)
   }
 
   get facts() {
@@ -59,14 +59,14 @@ export class PatientTarget implements AllMembers<Target> {
 
   async reset(scope: Scope): Promise<void> {
     if (this.gone) throw this.gone
-    const { signal, onAway, onGone, restart } = this.patience
+    const { signal, onAway, onGone, restart } = this.reconnectPolicy
     if (this.isSuspect) await restart?.('doubt')
     let isAway = false
     const reset = () => this.times.asked(this.target.reset(scope), () => true)
     // A server that only rejects connections, such as one at its connection limit, may still be
     // serving other clients.
     const patience: RetryPolicy = {
-      ...this.patience,
+      ...this.reconnectPolicy,
       restart: restart && ((trouble) => restart(this.isSuspect ? trouble : 'doubt')),
     }
     try {
@@ -92,7 +92,7 @@ export class PatientTarget implements AllMembers<Target> {
     return wrap(session, {
       send: async (statement, limits) => {
         const reply = await this.times.send(session, statement, limits)
-        if (this.patience.restart && reply.outcomes.some(({ kind }) => kind === 'unknown'))
+        if (this.reconnectPolicy.restart && reply.outcomes.some(({ kind }) => kind === 'unknown'))
           this.isSuspect = true
         return reply
       },
