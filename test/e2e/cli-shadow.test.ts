@@ -119,7 +119,7 @@ test('does not wait at shutdown for a candidate that is down', async () => {
   running.kill('SIGINT')
   const { stdout } = await running.ended
   expect(stdout).toContain('0 findings')
-  expect(stdout).toContain('26 statements, the comparison was ended before the candidate came')
+  expect(stdout).toContain('26 statements, the comparison ended before the candidate reached it')
 })
 
 const MADE_BY_SERVER = `CREATE SEQUENCE numbers;

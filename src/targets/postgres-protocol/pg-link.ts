@@ -188,17 +188,18 @@ export class PgLink {
   }
 
   /**
-   * Sets whether the session must return to its default database before the connection ends. Some
+   * Sets the statement that returns the session to its default database before the connection ends. Some
    * servers give a closed session's DuckDB connection to the next client without resetting it. That
    * client's login would fail once the database is detached.
    */
-  setResetOnClose(isNeeded: boolean): void {
-    this.started.connection.cleanupSql = isNeeded ? ['ROLLBACK', RESET] : []
+  setResetOnClose(sql: string | undefined): void {
+    this.started.connection.cleanupSql = sql === undefined ? [] : ['ROLLBACK', sql]
   }
 
   async close(): Promise<void> {
     const { connection } = this.started
-    if (connection.cleanupSql.length > 0 && connection.isIdle) await this.resetSearchPath()
+    const reset = connection.cleanupSql.at(-1)
+    if (reset !== undefined && connection.isIdle) await this.resetSearchPath(reset)
     // A pooler does not reuse a connection that is left in a statement or a transaction.
     if (this.discardsOnClose && connection.isIdle && !this.transaction.isOpen)
       await this.query('DISCARD ALL', CLOSING_LIMITS)
@@ -206,8 +207,8 @@ export class PgLink {
   }
 
   /** Rolls back only a failed transaction, so that a case can test what closing does to an open one. */
-  private async resetSearchPath(): Promise<void> {
-    if ((await this.query(RESET, CLOSING_LIMITS)).kind !== 'error') return
+  private async resetSearchPath(reset: string): Promise<void> {
+    if ((await this.query(reset, CLOSING_LIMITS)).kind !== 'error') return
     for (const sql of this.started.connection.cleanupSql) await this.query(sql, CLOSING_LIMITS)
   }
 
@@ -218,7 +219,6 @@ export class PgLink {
   }
 }
 
-const RESET = 'RESET search_path'
 const CLOSING_LIMITS: RunLimits = { timeoutMs: 5000, cancelGraceMs: 1000 }
 
 const NOT_SENT: WireReply = {

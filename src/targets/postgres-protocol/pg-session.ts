@@ -33,8 +33,8 @@ export interface PgSessionHost {
   readonly globals?: GlobalSettings
   /** Each transaction may run on a different server connection, which other clients use too. */
   readonly isPooled?: boolean
-  /** Other clients use this server too. */
-  readonly isShared?: boolean
+  /** Set if other clients use this server: the statement that undoes a switch to a database of the case. */
+  readonly resetSql?: string
   readonly onClose: () => void
   /** Computed lazily, because a connection storm opens thousands of sessions. */
   readonly shell?: () => Shell
@@ -118,8 +118,8 @@ export class PgSession implements Session {
     const reply = await this.sendText({ ...statement, sql: text }, limits)
     room.full = reply.outcomes.find(isDiskFull)
     this.guard.answered(contained, reply)
-    if (this.host.isShared && typeof link !== 'string')
-      link.setResetOnClose(this.guard.database !== undefined)
+    if (typeof link !== 'string')
+      link.setResetOnClose(this.guard.database === undefined ? undefined : this.host.resetSql)
     await this.host.checkpoints?.after(text, reply)
     return this.guard.asWritten(sql, binder.redactReply(reply))
   }

@@ -35,7 +35,7 @@ import { type CatchUp, type DiskSpace, PgSession, type PgSessionHost } from './p
 import { NO_FILES } from './probe-node.js'
 import { describeRestrictions } from './restrictions.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
-import { withPgLink } from './shared-session.js'
+import { buildSearchPathReset, withPgLink } from './shared-session.js'
 
 export interface PgTargetOptions {
   readonly name: string
@@ -291,7 +291,7 @@ export class PgTarget implements Target {
       checkpoints: open.checkpoints,
       globals: open.globals,
       isPooled: node.isPooled,
-      isShared: !this.options.containment.isOwnServer,
+      resetSql: this.options.containment.isOwnServer ? undefined : buildSearchPathReset(node),
       cancelGraceMs: this.options.cancelGraceMs ?? graceOf(this.profile),
       onClose: () => open.sessions.delete(session),
       shell: () => psqlShell(node.settings, scope.schema),

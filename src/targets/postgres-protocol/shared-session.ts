@@ -100,6 +100,12 @@ async function readSettings(ask: Ask): Promise<OriginalSettings> {
   return { path: isOwn(path) ? '' : path, zone }
 }
 
+/** The statement that returns a session to the search path that new clients had before the run. */
+export function buildSearchPathReset(node: Node): string {
+  const path = ORIGINAL_SETTINGS.get(node)?.path
+  return path ? `SET search_path = ${quoteString(path)}` : 'RESET search_path'
+}
+
 export function forgetSettings(node: Node): void {
   ORIGINAL_SETTINGS.delete(node)
 }
