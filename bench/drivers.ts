@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Argument } from 'commander'
 import { ORACLES, WORKLOADS } from '../src/cli/registry.js'
-import { supportedOracles } from '../src/cli/sides/supported.js'
+import { filterSupportedOracles } from '../src/cli/sides/supported.js'
 import { planOf } from '../src/generate/sample.js'
 import { caseSeed } from '../src/generate/seed.js'
 import { type Plan, type Step, statementsOf } from '../src/model/plan.js'
@@ -48,7 +48,7 @@ interface Rate {
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-bench-'))
 const opened = await openBoth(subject, { reference })
 const isAlone = isAbsent(opened.sides.reference.facts)
-const oracles = supportedOracles(ORACLES, opened.sides, () => undefined)
+const oracles = filterSupportedOracles(ORACLES, opened.sides, () => undefined)
 try {
   for (const workload of able) if (workload.name === workloadName) await measure(workload)
 } finally {

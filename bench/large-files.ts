@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { replay } from '../src/cli/commands/replay/replay.js'
+import { runReplayCommand } from '../src/cli/commands/replay/replay.js'
 import { benchmark, count } from './parts/arguments.js'
 import { writeServerLog } from './parts/server-log.js'
 
@@ -48,7 +48,7 @@ async function measureAll(lengths: readonly number[]): Promise<void> {
 
 async function measure(log: string): Promise<void> {
   const startedMs = performance.now()
-  const exitCode = await replay([log], { subject, reporter: 'json' }, { fromBytes: 0 })
+  const exitCode = await runReplayCommand([log], { subject, reporter: 'json' }, { fromBytes: 0 })
   const seconds = (performance.now() - startedMs) / 1000
   const { maxRSS, userCPUTime, systemCPUTime } = process.resourceUsage()
   const cpuSeconds = (userCPUTime + systemCPUTime) / 1e6

@@ -3,7 +3,7 @@ import { planOf } from '../src/generate/sample.js'
 import { caseSeed } from '../src/generate/seed.js'
 import type { Plan } from '../src/model/plan.js'
 import type { Statement } from '../src/model/statement.js'
-import { operatorsOf } from '../src/runner/guidance/query-plans.js'
+import { extractOperatorTree } from '../src/runner/guidance/query-plans.js'
 import { significantTokens } from '../src/sql/lexer.js'
 import { statementKind } from '../src/sql/statement-kind.js'
 import { queries } from '../workloads/queries/queries.js'
@@ -115,7 +115,7 @@ async function explain(on: DuckDBConnection, { sql, params }: Statement): Promis
   if (params.length > 0) return
   try {
     const result = await on.runAndReadAll(`EXPLAIN (FORMAT json) ${sql}`)
-    const plan = operatorsOf(String(result.getRowsJson()[0]?.[1]))
+    const plan = extractOperatorTree(String(result.getRowsJson()[0]?.[1]))
     figures.explained += 1
     if (plan) queryPlans.add(plan)
   } catch {

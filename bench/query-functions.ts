@@ -7,8 +7,8 @@ import {
   SYNTAX_FORMS,
   WINDOW_FORMS,
 } from '../workloads/queries/functions/table.js'
-import { HOLE, templateOf } from '../workloads/queries/functions/template.js'
-import { CONSTANTS, literalOf, QUERY_TYPES } from '../workloads/queries/functions/types.js'
+import { expandOverloadTemplate, HOLE } from '../workloads/queries/functions/template.js'
+import { CONSTANTS, formatCastLiteral, QUERY_TYPES } from '../workloads/queries/functions/types.js'
 import { notCalledBecause } from './parts/not-called.js'
 
 /**
@@ -141,7 +141,10 @@ async function createSamples(on: DuckDBConnection): Promise<void> {
       const values = ['NULL', ...(table === 'usual' ? [] : edges), ...usual]
       return Array.from({ length: COPIES }, (_, copy) => {
         const shifted = Array.from({ length: ROWS }, (_, row) => {
-          return literalOf(type, values[(row * (copy + 1) + copy) % values.length] ?? 'NULL')
+          return formatCastLiteral(
+            type,
+            values[(row * (copy + 1) + copy) % values.length] ?? 'NULL',
+          )
         })
         return `unnest([${shifted.join(', ')}]) AS "${key} ${copy}"`
       })
@@ -221,7 +224,7 @@ function spread<T>(all: readonly T[], countMax: number): readonly T[] {
  * also fails for ordinary ones.
  */
 async function resultOf(form: string, called: Called): Promise<string | undefined> {
-  const template = templateOf(called.name, form)
+  const template = expandOverloadTemplate(called.name, form)
   const holes = [...template.matchAll(HOLE)].map(([, key = '']) => key)
   const tries = Math.max(1, ...holes.map((key) => CONSTANTS[key]?.length ?? 1))
   let type: string | undefined

@@ -8,7 +8,7 @@ import type { Plan } from '../src/model/plan.js'
 import type { Statement } from '../src/model/statement.js'
 import { createCapabilityChecker } from '../src/runner/requirements.js'
 import { duckdbGrammar } from '../src/targets/duckdb/grammar.js'
-import { execute } from '../src/trial/trial.js'
+import { executeOnTarget } from '../src/trial/trial.js'
 import { benchmark, count } from './parts/arguments.js'
 import { CHANGING, NOT_EXECUTED } from './parts/changing-statements.js'
 import { percent } from './parts/figures.js'
@@ -39,7 +39,7 @@ try {
     for (let index = 0; index < cases; index += 1) {
       const plan = planOf(workload, context, caseSeed(SEED, workload.name, index))
       const side = { scope: nextScope(), settings, oracles: [], profile: undefined }
-      note(plan, await execute(plan, subject, side))
+      note(plan, await executeOnTarget(plan, subject, side))
     }
   }
 } finally {

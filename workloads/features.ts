@@ -117,7 +117,7 @@ large-writes delete-across-groups literal-1-mib parameter-1-mib parameter-1-mib-
   update-1000-times update-1000-times-pipeline update-1000-times-syncs update-100000
 `
 
-export function featuresOf(workload: string): readonly string[] {
+export function listWorkloadFeatures(workload: string): readonly string[] {
   const lines = REACHED.split(/\n(?=\S)/).map((line) => line.trim().split(/\s+/))
   return lines.find(([name]) => name === workload)?.slice(1) ?? []
 }

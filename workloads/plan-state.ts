@@ -16,7 +16,7 @@ export interface PlanState {
   nextNumber: number
 }
 
-export function newPlan(
+export function createPlanState(
   context: WorkloadContext,
   nodes: Readonly<Record<string, NodeChoice>>,
 ): PlanState {
@@ -24,11 +24,11 @@ export function newPlan(
   return { script: newScript(sessions), context, nextNumber: 1 }
 }
 
-export function allIdle({ script }: PlanState): boolean {
+export function areAllSessionsIdle({ script }: PlanState): boolean {
   return script.sessions.every(({ name }) => transactionOf(script, name) === 'idle')
 }
 
-export function someSession(
+export function pickMatchingSession(
   { script }: PlanState,
   dice: Dice,
   states: readonly string[] = ['idle', 'open'],

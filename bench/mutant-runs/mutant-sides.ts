@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { OpenedSides } from '../../src/cli/sides/sides.js'
 import { parseTargetSpec, type TargetSpec } from '../../src/config/target-spec.js'
-import { clusterFault, type MutantName } from '../../src/faults/mutants.js'
+import { getClusterFault, type MutantName } from '../../src/faults/mutants.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { Sides } from '../../src/trial/trial.js'
 import { type BenchSidesOptions, openBoth } from '../sides.js'
@@ -42,7 +42,7 @@ export class MutantSides {
   }
 
   async opened(mutant: MutantName | undefined): Promise<OpenedSides> {
-    if (mutant === undefined || !clusterFault(mutant)) {
+    if (mutant === undefined || !getClusterFault(mutant)) {
       await this.lab.mutate(new Set(mutant === undefined ? [] : [mutant]))
       return this.shared
     }

@@ -1,16 +1,16 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { ORACLES, trialSettings } from '../../src/cli/registry.js'
-import { versionsFolder } from '../../src/cli/sides/duckdb-side.js'
+import { buildTrialSettings, ORACLES } from '../../src/cli/registry.js'
+import { getDuckDBCacheFolder } from '../../src/cli/sides/duckdb-side.js'
 import { type OpenedSides, openSides } from '../../src/cli/sides/sides.js'
-import { supportedOracles } from '../../src/cli/sides/supported.js'
+import { filterSupportedOracles } from '../../src/cli/sides/supported.js'
 import { parseTargetSpec } from '../../src/config/target-spec.js'
 import type { Oracle } from '../../src/model/verdict.js'
 import { formatRelease, type Release } from './releases.js'
 
 /** A statement that hangs while it computes uses up the budget, so the timeout is shorter than in a normal run. */
-export const SETTINGS = trialSettings(10_000)
+export const SETTINGS = buildTrialSettings(10_000)
 
 export interface OpenedRelease extends Pick<OpenedSides, 'sides' | 'close'> {
   readonly oracles: readonly Oracle[]
@@ -26,12 +26,12 @@ export async function openRelease(release: Release, reference: string): Promise<
     extensionDirectory: isLake ? installLakeExtensions(release.version) : undefined,
   }
   const { sides, close } = await openSides(specs, () => {})
-  return { sides, close, oracles: supportedOracles(ORACLES, sides, () => {}) }
+  return { sides, close, oracles: filterSupportedOracles(ORACLES, sides, () => {}) }
 }
 
 /** PyPI has every release of the extensions. The folder gets its name only when it is complete. */
 function installLakeExtensions(version: string): string {
-  const folder = join(dirname(versionsFolder()), 'real-bugs', `ducklake-${version}`)
+  const folder = join(dirname(getDuckDBCacheFolder()), 'real-bugs', `ducklake-${version}`)
   if (existsSync(folder)) return folder
   mkdirSync(dirname(folder), { recursive: true })
   const partial = mkdtempSync(`${folder}-`)

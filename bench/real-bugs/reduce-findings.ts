@@ -3,11 +3,11 @@ import { duckdbGrammar } from '../../src/targets/duckdb/grammar.js'
 import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
 import { listCaseDifferences } from '../../src/triage/differences.js'
 import {
+  buildMismatchSignature,
   type FoundMismatch,
   findReproducedMismatch,
-  signatureOf,
 } from '../../src/triage/identity/signature.js'
-import { shrink } from '../../src/triage/investigate/shrink.js'
+import { reduceAndConfirmCase } from '../../src/triage/investigate/shrink.js'
 import { truncateAtMismatch } from '../../src/triage/investigate/up-to-mismatch.js'
 import { isolateDifference } from '../../src/triage/isolate.js'
 import { tryPlan } from '../../src/trial/trial.js'
@@ -76,7 +76,7 @@ async function reduceFinding(
 ): Promise<{ readonly plan: Plan; readonly reduced: ReducedFinding } | undefined> {
   // The other oracles would send queries of their own in every execution.
   const oracles = [found.oracle]
-  const signature = signatureOf(found, sides.profile)
+  const signature = buildMismatchSignature(found, sides.profile)
   const isFixedIn = async (version: string, plan: Plan) => {
     const { subject } = (await open({ ...release, version })).sides
     return !findReproducedMismatch(
@@ -95,7 +95,7 @@ async function reduceFinding(
   const runs = { seen: 1, of: 1, instead: [], last: found }
   const grammar = await duckdbGrammar()
   const task = { original, signature, oracles, settings: SETTINGS, shouldStop, runs, grammar }
-  const shrunk = await shrink(task, sides, {
+  const shrunk = await reduceAndConfirmCase(task, sides, {
     maxExecutions: EXECUTIONS_MAX[release.product],
     onProgress: (progress) => {
       current = describeCase(progress.case.plan)

@@ -1,4 +1,4 @@
-import { pick, WORKLOADS } from '../../src/cli/registry.js'
+import { selectByName, WORKLOADS } from '../../src/cli/registry.js'
 import { nextScope } from '../../src/cli/surroundings.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
@@ -6,7 +6,7 @@ import { type Plan, statementsOf } from '../../src/model/plan.js'
 import type { Mismatch } from '../../src/model/verdict.js'
 import { probeSharedSql } from '../../src/probe/shared-sql.js'
 import { Schedule } from '../../src/runner/schedule.js'
-import { respell } from '../../src/sql/spelling.js'
+import { respellSql } from '../../src/sql/spelling.js'
 import { listCaseDifferences } from '../../src/triage/differences.js'
 import { tryPlan } from '../../src/trial/trial.js'
 import { contextOf } from '../mutant-runs/one-campaign.js'
@@ -27,7 +27,7 @@ export async function* generatePlans(
   { seed, skip }: { readonly seed: bigint; readonly skip: number },
 ): AsyncIterable<NamedPlan> {
   const context = { ...contextOf(sides), sql: await probeSharedSql(sides, nextScope) }
-  const schedule = new Schedule(pick(WORKLOADS, target.workloads, 'workload'), seed)
+  const schedule = new Schedule(selectByName(WORKLOADS, target.workloads, 'workload'), seed)
   schedule.take(skip)
   for (;;)
     for (const { workload, id } of schedule.take(1)) {
@@ -89,7 +89,7 @@ export function describeCase(plan: Plan): CaseShape {
   const lines = statementsOf(plan).map(({ sql, spelling = [] }) =>
     spelling
       .filter((one) => one.startsWith('upper:'))
-      .reduce(respell, sql)
+      .reduce(respellSql, sql)
       .replaceAll('\n', ' '),
   )
   const sessions = new Set(plan.steps.map(({ session }) => session))

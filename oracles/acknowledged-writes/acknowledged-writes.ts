@@ -33,27 +33,32 @@ export const acknowledgedWrites = defineOracle({
     const asked = askedIn(events).filter(({ outcomes }) => outcomes.at(-1)?.kind === 'rows')
     const reads = (what: string) => asked.filter(({ about }) => about === what)
     if (!writes.some(({ end }) => end === 'done'))
-      return inconclusiveVerdict('the server acknowledged no write')
+      return buildInconclusiveVerdict('the server acknowledged no write')
     if (reads('all rows').length === 0)
-      return inconclusiveVerdict('no session could read the rows afterward')
+      return buildInconclusiveVerdict('no session could read the rows afterward')
     const [whole, right] = [wholeReads(asked), computeExpectedRows(writes)]
     // Check the final contents first, because they say the most about the cause.
     const found =
-      firstOf(whole, (read) => checkFinalRows(read, right)) ??
+      findFirstMismatch(whole, (read) => checkFinalRows(read, right)) ??
       checkCounterTotals(writes, reads('all counters')) ??
-      firstOf(writes, checkWriteResponse) ??
+      findFirstMismatch(writes, checkWriteResponse) ??
       checkCounterOrders(writes) ??
-      firstOf(reads('own rows'), checkReadYourWrites) ??
-      checkConcurrentReads(reads('sums by session'), writes, rulesOf(concurrent, profile))
+      findFirstMismatch(reads('own rows'), checkReadYourWrites) ??
+      checkConcurrentReads(
+        reads('sums by session'),
+        writes,
+        buildConsistencyRules(concurrent, profile),
+      )
     const isOld =
       found?.mismatch === 'stale-read' && concurrent && mayLeaderBeOld(concurrent, profile)
     if (found && !isOld) return verdictOf([found], noteUnansweredWrites(writes))
-    if (whole.length === 0) return inconclusiveVerdict('the server sent fewer rows than it counted')
+    if (whole.length === 0)
+      return buildInconclusiveVerdict('the server sent fewer rows than it counted')
     return verdictOf([], noteUnansweredWrites(writes))
   },
 })
 
-function inconclusiveVerdict(because: string) {
+function buildInconclusiveVerdict(because: string) {
   return { kind: 'inconclusive', because, ignored: [] } as const
 }
 
@@ -77,7 +82,7 @@ function checkReadYourWrites({
   )
 }
 
-function rulesOf(concurrent: Concurrent | undefined, { reads, followers }: Profile) {
+function buildConsistencyRules(concurrent: Concurrent | undefined, { reads, followers }: Profile) {
   const elsewhere = concurrent?.plan.sessions.filter(({ node }) => node === 'reader') ?? []
   const lagging = new Set(reads === 'local' ? elsewhere.map(({ name }) => name) : [])
   return {
@@ -98,7 +103,7 @@ function noteUnansweredWrites(writes: readonly AnsweredWrite[]): readonly Ignore
     : []
 }
 
-function firstOf<T>(
+function findFirstMismatch<T>(
   all: readonly T[],
   find: (one: T) => Mismatch | undefined,
 ): Mismatch | undefined {

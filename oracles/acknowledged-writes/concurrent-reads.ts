@@ -31,7 +31,9 @@ export function checkConcurrentReads(
   for (const read of inOrder) {
     const last = read.outcomes.at(-1)
     if (last?.kind !== 'rows') continue
-    const said = new Map(last.rows.map((row) => [owners.get(row[0] ?? ''), sumsIn(row)]))
+    const said = new Map(
+      last.rows.map((row) => [owners.get(row[0] ?? ''), parseCountAndTotal(row)]),
+    )
     for (const [writer, states] of bySession) {
       const sums = said.get(writer) ?? NO_ROWS
       const isShown = buildStateMatcher(states, sums, read.completedNs)
@@ -47,7 +49,7 @@ export function checkConcurrentReads(
   return undefined
 }
 
-function sumsIn([, count, total]: Row): Sums {
+function parseCountAndTotal([, count, total]: Row): Sums {
   return { count: Number(count), total: Number(total) }
 }
 

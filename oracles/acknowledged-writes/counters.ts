@@ -50,7 +50,7 @@ function checkCounterOrder(
 ): Mismatch | undefined {
   const counts = writes
     .flatMap((write): readonly Count[] => {
-      const number = numberIn(write)
+      const number = readReturnedNumber(write)
       return number === undefined ? [] : [{ number, write }]
     })
     .sort((a, b) => b.number - a.number)
@@ -86,7 +86,7 @@ function checkCounterOrder(
   return undefined
 }
 
-function numberIn({ outcome, end }: AnsweredWrite): number | undefined {
+function readReturnedNumber({ outcome, end }: AnsweredWrite): number | undefined {
   if (end !== 'done' || outcome?.kind !== 'rows') return undefined
   return Number(outcome.rows[0]?.[0] ?? Number.NaN)
 }

@@ -17,12 +17,12 @@ export function buildWriteMismatch(
   described: Described,
   { right, found, write }: BothSides,
 ): Mismatch {
-  const reference = write ? `${right}\n${write.session} sent ${sentText(write)}` : right
+  const reference = write ? `${right}\n${write.session} sent ${formatSentWrite(write)}` : right
   const about = { mismatch, stepIndex: undefined, ...described }
   return { kind: 'mismatch', ...about, reference, subject: found, ignored: [] }
 }
 
-function sentText({ request: { statement }, at }: AnsweredWrite): string {
+function formatSentWrite({ request: { statement }, at }: AnsweredWrite): string {
   const sql = splitStatements(statement.sql)[at]?.text ?? statement.sql
   const values = statement.params.map(({ text }) => text ?? 'NULL')
   return values.length === 0 ? sql : `${sql} with ${values.join(', ')}`

@@ -44,14 +44,14 @@ export function checkWriteResponse(write: AnsweredWrite): Mismatch | undefined {
 }
 
 /** Returns the affected-row count that the endpoint reported, if any. */
-function reportedCountOf({ outcome }: AnsweredWrite): number | undefined {
+function getReportedRowCount({ outcome }: AnsweredWrite): number | undefined {
   if (outcome?.kind === 'rows') return outcome.count ?? outcome.rows.length
   return outcome?.kind === 'done' ? outcome.affected : undefined
 }
 
 function checkAffectedRows(write: AnsweredWrite): Mismatch | undefined {
   const { session, expected } = write
-  const reported = reportedCountOf(write)
+  const reported = getReportedRowCount(write)
   if (expected.kind !== 'changes' || reported === undefined || reported === expected.rows.length)
     return undefined
   const summary = `a write returned the wrong row count: session ${session}`
@@ -71,14 +71,18 @@ function checkReturningRows(write: AnsweredWrite): Mismatch | undefined {
   if (expected.kind !== 'changes' || !expected.returns) return undefined
   const right = expected.rows.map(({ key, before, after }): Row => [key, after ?? before])
   const said = outcome?.kind === 'rows' ? outcome.rows : []
-  if (textOf(right) === textOf(said)) return undefined
+  if (formatSortedRows(right) === formatSortedRows(said)) return undefined
   const summary = `RETURNING did not return the rows that the statement wrote: session ${session}`
-  const found = outcome?.kind === 'done' ? 'no result set' : textOf(said) || 'no rows'
+  const found = outcome?.kind === 'done' ? 'no result set' : formatSortedRows(said) || 'no rows'
   const code = outcome?.kind === 'done' ? 'missing-result-set' : 'wrong-value'
-  return buildWriteMismatch('value', { code, summary }, { right: textOf(right), found, write })
+  return buildWriteMismatch(
+    'value',
+    { code, summary },
+    { right: formatSortedRows(right), found, write },
+  )
 }
 
 /** Sorts the rows, because RETURNING has no defined order. */
-function textOf(rows: readonly Row[]): string {
+function formatSortedRows(rows: readonly Row[]): string {
   return rows.map(describeRow).sort().join('\n')
 }

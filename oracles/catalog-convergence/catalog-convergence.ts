@@ -26,10 +26,10 @@ export const catalogConvergence = defineOracle({
   judgesSubjectAlone: true,
   mayMissCanary: true,
   appliesTo: ({ concurrent }) =>
-    concurrent?.clients.some((events) => listsIn(events).size > 0) === true,
+    concurrent?.clients.some((events) => collectDatabaseLists(events).size > 0) === true,
   judge: ({ concurrent }) => {
     const events = concurrent?.clients.flat() ?? []
-    const lists = listsIn(events)
+    const lists = collectDatabaseLists(events)
     const changes = listDatabaseChanges(events)
     const found =
       findMissingAfterAttach(events) ??
@@ -41,7 +41,7 @@ export const catalogConvergence = defineOracle({
 
 type Lists = ReadonlyMap<string, ReadonlySet<string>>
 
-function listsIn(events: readonly ClientEvent[]): Lists {
+function collectDatabaseLists(events: readonly ClientEvent[]): Lists {
   const asked = askedIn(events).filter(({ about }) => about === LIST)
   return new Map(asked.flatMap((one) => listOf(one)))
 }
@@ -79,7 +79,7 @@ function findUnexplainedListing(
   lists: Lists,
   changes: readonly DatabaseChange[],
 ): Mismatch | undefined {
-  const byName = changesByName(changes)
+  const byName = groupChangesByName(changes)
   for (const [session, list] of lists) {
     for (const name of new Set([...list, ...byName.keys()])) {
       const own = byName.get(name) ?? []
@@ -101,7 +101,9 @@ function findUnexplainedListing(
   return undefined
 }
 
-function changesByName(changes: readonly DatabaseChange[]): ReadonlyMap<string, DatabaseChange[]> {
+function groupChangesByName(
+  changes: readonly DatabaseChange[],
+): ReadonlyMap<string, DatabaseChange[]> {
   const byName = new Map<string, DatabaseChange[]>()
   for (const change of changes) {
     const own = byName.get(change.name)
@@ -116,7 +118,7 @@ function findDivergentLists(lists: Lists): Mismatch | undefined {
   const [first, ...others] = [...lists]
   if (!first) return undefined
   for (const other of others) {
-    const only = [without(first[1], other[1]), without(other[1], first[1])]
+    const only = [subtractNames(first[1], other[1]), subtractNames(other[1], first[1])]
     if (only.every(({ length }) => length === 0)) continue
     const [left, right] = only.map((names) => names.slice(0, SHOWN_MAX).join(', ') || 'no more')
     const summary = `nodes list different databases: ${first[0]} and ${other[0]}`
@@ -132,7 +134,7 @@ function findDivergentLists(lists: Lists): Mismatch | undefined {
   return undefined
 }
 
-function without(names: ReadonlySet<string>, others: ReadonlySet<string>): readonly string[] {
+function subtractNames(names: ReadonlySet<string>, others: ReadonlySet<string>): readonly string[] {
   return [...names].filter((name) => !others.has(name))
 }
 

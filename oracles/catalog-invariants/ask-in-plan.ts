@@ -6,9 +6,9 @@ import {
   type Step,
   statement,
 } from '../../src/building-blocks.js'
-import { type CatalogState, checkpointsOf, UNKNOWN } from './catalogs.js'
+import { type CatalogState, findCatalogCheckpoints, UNKNOWN } from './catalogs.js'
 import { expectsNoRows, hasEmbeddedCheck, ORACLE } from './in-plan.js'
-import { invariantsOf, lakeTableOf } from './inlined.js'
+import { listInlinedInvariants, parseLakeTableId } from './inlined.js'
 import type { Invariant } from './invariant.js'
 import { CATALOG_INVARIANTS } from './invariants/all.js'
 import { buildInvariantQuery } from './query.js'
@@ -56,50 +56,51 @@ function buildViolationQueries(
   { violation }: Extract<InvariantFailure, { kind: 'violation' }>,
 ): readonly (readonly PlacedQuery[])[] {
   const { invariant: rule, after, session } = violation
-  const catalog = catalogAt(plan, violation)
-  if (!expectsNoRows(of(rule))) return buildVersionQueries(records, violation, catalog)
+  const catalog = findCatalogAtViolation(plan, violation)
+  if (!expectsNoRows(buildQueryHeader(rule)))
+    return buildVersionQueries(records, violation, catalog)
   // Removing a commit can make a plan violate the rule by itself from that point on, so also try
   // the earlier unchecked commits.
   const checked = records.findLast(({ check }) => check.after < after)?.check.after ?? -1
-  const earlier = checkpointsOf(plan).between.filter(
+  const earlier = findCatalogCheckpoints(plan).between.filter(
     (one) => one.after > checked && one.after < after && one.catalog.prefix === catalog.prefix,
   )
   return [{ after, session, catalog }, ...earlier].flatMap((place) =>
-    ruleQueries(violation, place.catalog).map((sql) => [
-      { ...place, sql: questionText(of(rule), describeRule(rule), sql) },
+    buildInvariantQueries(violation, place.catalog).map((sql) => [
+      { ...place, sql: questionText(buildQueryHeader(rule), describeRule(rule), sql) },
     ]),
   )
 }
 
-function of(rule: string) {
+function buildQueryHeader(rule: string) {
   return { oracle: ORACLE, rule }
 }
 
 function describeRule(rule: string): readonly string[] {
   const { says: holds = 'the catalog is sound', why = '' } = BY_ID.get(rule) ?? {}
-  const expected = expectsNoRows(of(rule))
+  const expected = expectsNoRows(buildQueryHeader(rule))
     ? 'a sound catalog gives no rows here'
     : 'what two answers say of one version is the same'
   return [`${holds}: ${expected}`, ...(why === '' ? [] : [`else ${why}`])]
 }
 
 /** Returns the queries that check one invariant, over progressively more inlined tables. */
-function ruleQueries(
+function buildInvariantQueries(
   { invariant: rule, detail }: InvariantViolation,
   catalog: CatalogState,
 ): readonly string[] {
   const isAsked = ({ id }: Invariant) => id === rule
   const plain = CATALOG_INVARIANTS.filter(isAsked)
-  const inlined = inlinedFor(catalog, detail).map((some) =>
-    some.flatMap(invariantsOf).filter(isAsked),
+  const inlined = listInlinedTableSets(catalog, detail).map((some) =>
+    some.flatMap(listInlinedInvariants).filter(isAsked),
   )
   return [plain, ...inlined]
     .filter(({ length }) => length > 0)
     .map((one) => buildInvariantQuery(one, catalog))
 }
 
-function catalogAt(plan: Plan, { after, about }: InvariantViolation): CatalogState {
-  const { between, atEnd } = checkpointsOf(plan)
+function findCatalogAtViolation(plan: Plan, { after, about }: InvariantViolation): CatalogState {
+  const { between, atEnd } = findCatalogCheckpoints(plan)
   const here = between.filter((one) => one.after === after).map(({ catalog }) => catalog)
   const found = [...here, ...atEnd].find(({ prefix }) => prefix === about)
   return found ?? { ...UNKNOWN, prefix: about }
@@ -120,10 +121,10 @@ function buildVersionQueries(
   )
   if (!first || snapshot === undefined) return []
   const places = [first.check, { after, session }]
-  return inlinedFor(catalog, detail).map((inlined) => {
+  return listInlinedTableSets(catalog, detail).map((inlined) => {
     const version = { kind: 'version', snapshot } as const
     const sql = questionText(
-      of(rule),
+      buildQueryHeader(rule),
       describeRule(rule),
       buildVersionContentsQuery({ ...catalog, inlined }, version),
     )
@@ -131,9 +132,12 @@ function buildVersionQueries(
   })
 }
 
-function inlinedFor({ inlined }: CatalogState, detail: string): readonly CatalogState['inlined'][] {
+function listInlinedTableSets(
+  { inlined }: CatalogState,
+  detail: string,
+): readonly CatalogState['inlined'][] {
   const [, table] = /\btable (\d+)/.exec(detail) ?? []
-  const ofTable = inlined.filter((name) => lakeTableOf(name) === table)
+  const ofTable = inlined.filter((name) => parseLakeTableId(name) === table)
   const lists = [[], ofTable, inlined]
   return lists.filter(({ length }, at) => at === 0 || length > (lists[at - 1]?.length ?? 0))
 }

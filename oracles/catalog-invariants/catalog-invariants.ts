@@ -8,9 +8,9 @@ import {
   type Verdict,
 } from '../../src/building-blocks.js'
 import { askInPlan, type InvariantFailure } from './ask-in-plan.js'
-import { checkpointsOf } from './catalogs.js'
-import { checksOf } from './checks.js'
-import { hasEmbeddedCheck, ORACLE, questionAt, recordsOf } from './in-plan.js'
+import { findCatalogCheckpoints } from './catalogs.js'
+import { buildCatalogChecks } from './checks.js'
+import { findEmbeddedCheckAt, hasEmbeddedCheck, listCheckRecords, ORACLE } from './in-plan.js'
 import {
   BY_ID,
   buildMissingTableMismatch,
@@ -24,13 +24,13 @@ export const catalogInvariants = defineOracle({
   summary:
     'A DuckLake catalog is consistent on every node after commits (snapshots, ids, versions, references, files and rows), and old snapshots do not change.',
   judgesSubjectAlone: true,
-  checks: checksOf,
+  checks: buildCatalogChecks,
   askInPlan: (evidence) => {
-    const shown = findSubjectFailure(evidence, sidesOf(evidence))
+    const shown = findSubjectFailure(evidence, readChecksOfBothSides(evidence))
     return shown ? askInPlan(evidence, shown) : []
   },
   appliesTo: ({ plan, reference, subject }) =>
-    [reference, subject].some((history) => recordsOf(plan, history).length > 0),
+    [reference, subject].some((history) => listCheckRecords(plan, history).length > 0),
   judge: (evidence) => judgeCatalogs(evidence),
 })
 
@@ -39,15 +39,15 @@ interface CheckResultsOfSides {
   readonly subject: CheckResults
 }
 
-function sidesOf({ plan, reference, subject }: Evidence): CheckResultsOfSides {
+function readChecksOfBothSides({ plan, reference, subject }: Evidence): CheckResultsOfSides {
   return {
-    reference: readChecks(recordsOf(plan, reference)),
-    subject: readChecks(recordsOf(plan, subject)),
+    reference: readChecks(listCheckRecords(plan, reference)),
+    subject: readChecks(listCheckRecords(plan, subject)),
   }
 }
 
 function judgeCatalogs(evidence: Evidence): Verdict {
-  const sides = sidesOf(evidence)
+  const sides = readChecksOfBothSides(evidence)
   const { subject } = sides
   const ignored = distinctIgnored(listIgnoredChecks(evidence, subject))
   const shown = findSubjectFailure(evidence, sides)
@@ -60,22 +60,22 @@ function judgeCatalogs(evidence: Evidence): Verdict {
     return buildViolationMismatch(evidence, listSubjectOnlyViolations(evidence, sides), ignored)
   if (shown?.kind === 'missing') return buildMissingTableMismatch(evidence, shown.record, ignored)
   const both = listHardViolations(subject)
-  const unexplained = both.find((one) => knownClientCause(one) === undefined)
+  const unexplained = both.find((one) => findKnownClientCause(one) === undefined)
   if (unexplained) return buildSharedViolationVerdict(evidence, unexplained, ignored)
   const [silent] = subject.unanswered
   if (subject.answered > 0 || !silent) {
-    return agree(distinctIgnored([...ignored, ...both.map(ignoredOnBoth)]))
+    return agree(distinctIgnored([...ignored, ...both.map(ignoreClientViolation)]))
   }
   const because = `the subject returned a result for no check: ${silent.because}`
   return { kind: 'inconclusive', because, ignored }
 }
 
-function knownClientCause({ invariant }: InvariantViolation): string | undefined {
+function findKnownClientCause({ invariant }: InvariantViolation): string | undefined {
   return BY_ID.get(invariant)?.clientBreaks
 }
 
-function ignoredOnBoth(one: InvariantViolation): Ignored {
-  const because = `the DuckLake client causes this violation: ${knownClientCause(one)}`
+function ignoreClientViolation(one: InvariantViolation): Ignored {
+  const because = `the DuckLake client causes this violation: ${findKnownClientCause(one)}`
   return { what: `a violation of ${one.invariant}`, because }
 }
 
@@ -97,25 +97,27 @@ function listSubjectOnlyViolations(
   { plan }: Evidence,
   { reference, subject }: CheckResultsOfSides,
 ): readonly InvariantViolation[] {
-  const known = new Set(listHardViolations(reference).map(keyOf))
+  const known = new Set(listHardViolations(reference).map(buildViolationKey))
   const asked = listHardViolations(reference).filter(
-    ({ after }) => questionAt(plan, after) !== undefined,
+    ({ after }) => findEmbeddedCheckAt(plan, after) !== undefined,
   )
   // If the reference also fails a check embedded in the plan, the plan's own statements are the cause.
   const unsound = new Set(asked.map(({ after }) => after))
   const found = listHardViolations(subject).filter(
-    (one) => !known.has(keyOf(one)) && !unsound.has(one.after),
+    (one) => !known.has(buildViolationKey(one)) && !unsound.has(one.after),
   )
   // Without results from the reference, violations that the client is known to cause are not
   // evidence against the subject.
-  return reference.answered > 0 ? found : found.filter((one) => knownClientCause(one) === undefined)
+  return reference.answered > 0
+    ? found
+    : found.filter((one) => findKnownClientCause(one) === undefined)
 }
 
 function listHardViolations({ violations }: CheckResults): readonly InvariantViolation[] {
   return violations.filter(({ invariant }) => BY_ID.get(invariant)?.severity !== 'soft')
 }
 
-function keyOf({ invariant, snapshot, detail, about }: InvariantViolation): string {
+function buildViolationKey({ invariant, snapshot, detail, about }: InvariantViolation): string {
   return JSON.stringify([invariant, snapshot, detail, about])
 }
 
@@ -129,11 +131,11 @@ function findTableMissingOnSubject({
   subject,
 }: Evidence): CheckRecord | undefined {
   const answered = new Set(
-    recordsOf(plan, reference).flatMap((record) =>
+    listCheckRecords(plan, reference).flatMap((record) =>
       record.outcome?.kind === 'rows' ? [checkKeyOf(record)] : [],
     ),
   )
-  return recordsOf(plan, subject).find((record) => {
+  return listCheckRecords(plan, subject).find((record) => {
     const { outcome } = record
     const isMissing = outcome?.kind === 'error' && outcome.errorClass === 'catalog'
     return isMissing && answered.has(checkKeyOf(record))
@@ -171,7 +173,7 @@ function hasFailed(outcomes: Evidence['subject']['records'][number]['outcomes'])
  */
 function listIgnoredChecks({ plan, subject }: Evidence, judged: CheckResults): readonly Ignored[] {
   if (hasEmbeddedCheck(plan)) return [BY_ITSELF]
-  const { between, atEnd } = checkpointsOf(plan)
+  const { between, atEnd } = findCatalogCheckpoints(plan)
   const sent = (subject.checks ?? []).filter(({ check }) => check.oracle === ORACLE)
   const asked = new Set(sent.map(({ check }) => check.after))
   const skipped = between.some(({ after }) => !asked.has(after))

@@ -1,5 +1,9 @@
 import type { DuckLakeVersion, Plan, Statement, Step } from '../../src/building-blocks.js'
-import { type MetadataStatement, metadataStatements, type QualifiedTable } from './statements.js'
+import {
+  type MetadataStatement,
+  parseMetadataStatements,
+  type QualifiedTable,
+} from './statements.js'
 
 export interface CatalogState {
   /** The qualifier of the catalog's table names, including the final dot. */
@@ -42,13 +46,13 @@ const INLINED = /^ducklake_inlined_(?:data_\d+_\d+|delete_\d+)$/
  * Finds the steps after which to check a catalog. It only reads the SQL, so it works for any plan.
  * A lone write may be part of a larger change, so it is not a checkpoint.
  */
-export function checkpointsOf(plan: Plan): CatalogCheckpoints {
+export function findCatalogCheckpoints(plan: Plan): CatalogCheckpoints {
   if (!plan.steps.some(isAboutCatalog)) return { between: [], atEnd: [] }
   const walk = new Walk()
   for (const [index, step] of plan.steps.entries()) walk.step(step, index)
   // Assume expired snapshots if the plan may hide the DELETE: it lacks the SQL of concurrent
   // clients, and a DuckLake client only calls a function.
-  const mayHave = plan.clients !== undefined || plan.steps.some(asksToExpire)
+  const mayHave = plan.clients !== undefined || plan.steps.some(isSnapshotExpiryStep)
   const hasExpired = (catalog: CatalogState) => catalog.hasExpired || mayHave
   const atEnd = walk.catalogs().map((one) => ({ ...one, hasExpired: hasExpired(one) }))
   return { between: walk.between, atEnd }
@@ -58,7 +62,7 @@ function isAboutCatalog(step: Step): boolean {
   return step.kind === 'statement' && step.statement.sql.includes('ducklake_snapshot')
 }
 
-function asksToExpire(step: Step): boolean {
+function isSnapshotExpiryStep(step: Step): boolean {
   return step.kind === 'statement' && step.statement.sql.includes('ducklake_expire_snapshots(')
 }
 
@@ -86,11 +90,11 @@ class Walk {
     }
     this.sessions.set(step.session, open)
     this.ended = new Map()
-    const all = metadataStatements(step.statement.sql)
+    const all = parseMetadataStatements(step.statement.sql)
     for (const one of all) this.statement(one, open, step.statement)
     if (open.isTransaction && abortsTransaction(step.statement)) open.isDoomed = true
     const written = all.filter(({ target }) => target !== undefined).length
-    if (!open.isTransaction) this.finish(open, written > 1, succeeds(step.statement))
+    if (!open.isTransaction) this.finish(open, written > 1, isExpectedToSucceed(step.statement))
     for (const [prefix, written] of this.ended) {
       const catalog = this.byPrefix.get(prefix)
       if (catalog) this.between.push({ after: index, session: step.session, catalog, written })
@@ -102,10 +106,10 @@ class Walk {
       if (table === 'ducklake_snapshot' && !this.byPrefix.has(prefix))
         this.byPrefix.set(prefix, { ...UNKNOWN, prefix })
     }
-    if (!one.target && succeeds(sent)) this.noteSpec(one)
+    if (!one.target && isExpectedToSucceed(sent)) this.noteSpec(one)
     if (one.kind === 'BEGIN') open.isTransaction = true
     else if (one.kind === 'COMMIT' || one.kind === 'ROLLBACK') {
-      this.finish(open, true, one.kind === 'COMMIT' && succeeds(sent))
+      this.finish(open, true, one.kind === 'COMMIT' && isExpectedToSucceed(sent))
       open.isTransaction = false
     } else if (one.target) {
       open.changes.push(one)
@@ -155,6 +159,6 @@ function abortsTransaction({ expect = 'ok' }: Statement): boolean {
   return !HARMLESS.has(expect)
 }
 
-function succeeds({ expect }: Statement): boolean {
+function isExpectedToSucceed({ expect }: Statement): boolean {
   return expect === undefined || expect === 'ok'
 }

@@ -6,13 +6,13 @@ import {
   type SessionSpec,
   statement,
 } from '../../src/building-blocks.js'
-import { type CatalogCheckpoint, type CatalogState, checkpointsOf } from './catalogs.js'
+import { type CatalogCheckpoint, type CatalogState, findCatalogCheckpoints } from './catalogs.js'
 import { hasEmbeddedCheck, ORACLE } from './in-plan.js'
-import { invariantsOf } from './inlined.js'
+import { listInlinedInvariants } from './inlined.js'
 import type { Invariant } from './invariant.js'
 import { CATALOG_INVARIANTS } from './invariants/all.js'
 import { buildInvariantQuery } from './query.js'
-import { relationsOf } from './relations.js'
+import { listSharedSubqueries } from './relations.js'
 import { buildVersionContentsQuery, type QueriedVersions } from './version-contents.js'
 
 /**
@@ -20,9 +20,9 @@ import { buildVersionContentsQuery, type QueriedVersions } from './version-conte
  * single state of the catalog. Inlined tables and version contents get separate statements, because
  * those tables may not exist after a failure.
  */
-export function checksOf(plan: Plan, checkpointsMax: number): readonly Check[] {
+export function buildCatalogChecks(plan: Plan, checkpointsMax: number): readonly Check[] {
   if (hasEmbeddedCheck(plan)) return []
-  const { between, atEnd } = checkpointsOf(plan)
+  const { between, atEnd } = findCatalogCheckpoints(plan)
   const asked = pickEvenlySpaced(between, checkpointsMax)
   return [
     ...asked.flatMap((checkpoint, n) => buildCheckpointChecks(checkpoint, n)),
@@ -68,7 +68,7 @@ function buildCheckpointChecks(
 function buildFinalChecks({ sessions, steps }: Plan, catalog: CatalogState): readonly Check[] {
   const asked = selectApplicable(CATALOG_INVARIANTS, catalog)
   const what = { asked, inlined: catalog.inlined, moment: { kind: 'end' } as const }
-  return onePerNode(sessions).flatMap(({ name: session }, index) => {
+  return pickOneSessionPerNode(sessions).flatMap(({ name: session }, index) => {
     const checks = buildChecks(catalog, { after: steps.length, session }, what)
     return index === 0 ? checks : checks.map((check) => ({ ...check, isRepeat: true as const }))
   })
@@ -78,7 +78,7 @@ function buildFinalChecks({ sessions, steps }: Plan, catalog: CatalogState): rea
  * Keeps one session per node. Sessions on the leader see the same state, but two follower sessions
  * may be on different nodes.
  */
-function onePerNode(sessions: readonly SessionSpec[]): readonly SessionSpec[] {
+function pickOneSessionPerNode(sessions: readonly SessionSpec[]): readonly SessionSpec[] {
   const seen = new Set<NodeChoice>()
   return sessions.filter(({ node }) => {
     const isKnown = seen.has(node)
@@ -108,9 +108,9 @@ function buildChecks(
   const common = { oracle: ORACLE, about: prefix, ...where }
   const texts = [
     { label: 'catalog', sql: asked.length > 0 ? buildInvariantQuery(asked, catalog) : undefined },
-    ...chunksOf(inlined, INLINED_PER_QUERY).map((tables, n) => ({
+    ...splitIntoChunks(inlined, INLINED_PER_QUERY).map((tables, n) => ({
       label: n === 0 ? 'inlined' : `inlined ${n + 1}`,
-      sql: buildInvariantQuery(tables.flatMap(invariantsOf), catalog),
+      sql: buildInvariantQuery(tables.flatMap(listInlinedInvariants), catalog),
     })),
     { label: 'versions', sql: buildVersionContentsQuery(catalog, moment) },
   ]
@@ -125,7 +125,7 @@ function buildChecks(
  */
 const INLINED_PER_QUERY = 12
 
-function chunksOf<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
+function splitIntoChunks<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
   const count = Math.ceil(all.length / size)
   return Array.from({ length: count }, (_, n) => all.slice(n * size, (n + 1) * size))
 }
@@ -140,7 +140,7 @@ function selectAffected(
   spec: DuckLakeVersion,
 ): readonly Invariant[] {
   return invariants.filter((one) => {
-    const [first, ...others] = tablesOf(one, spec)
+    const [first, ...others] = listInvariantTables(one, spec)
     const decisive = others.length === 0 ? [first ?? ''] : [first, ...others].filter(isDecisive)
     return decisive.some((table) => written.has(table ?? ''))
   })
@@ -150,8 +150,10 @@ function isDecisive(table: string | undefined): boolean {
   return table !== 'snapshot'
 }
 
-function tablesOf({ sql }: Invariant, spec: DuckLakeVersion): readonly string[] {
-  const used = relationsOf(spec).filter(({ name }) => new RegExp(`\\b${name}\\b`).test(sql))
+function listInvariantTables({ sql }: Invariant, spec: DuckLakeVersion): readonly string[] {
+  const used = listSharedSubqueries(spec).filter(({ name }) =>
+    new RegExp(`\\b${name}\\b`).test(sql),
+  )
   const text = [sql, ...used.map((relation) => relation.sql)].join('\n')
   return [...new Set([...text.matchAll(/\{M\}ducklake_(\w+)/g)].map(([, table]) => table ?? ''))]
 }

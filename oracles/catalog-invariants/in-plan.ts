@@ -14,21 +14,21 @@ export const ORACLE = 'catalog-invariants'
 const CROSS_RESULT_RULES: ReadonlySet<string> = new Set(['B1', 'B2'])
 
 /** Returns this oracle's check embedded at a step, or undefined for any other step. */
-export function questionAt({ steps }: Plan, stepIndex: number): Question | undefined {
+export function findEmbeddedCheckAt({ steps }: Plan, stepIndex: number): Question | undefined {
   const step = steps[stepIndex]
-  return step && questionOf(step)?.question
+  return step && parseEmbeddedCheck(step)?.question
 }
 
 /** Whether a plan has a check embedded as a step. If so, no other checks are sent. */
 export function hasEmbeddedCheck({ steps }: Plan): boolean {
-  return steps.some((step) => questionOf(step) !== undefined)
+  return steps.some((step) => parseEmbeddedCheck(step) !== undefined)
 }
 
 export function expectsNoRows({ rule }: Question): boolean {
   return !CROSS_RESULT_RULES.has(rule)
 }
 
-function questionOf(
+function parseEmbeddedCheck(
   step: Step,
 ): { readonly question: Question; readonly statement: Statement } | undefined {
   const statement = step.kind === 'statement' ? step.statement : undefined
@@ -37,9 +37,9 @@ function questionOf(
 }
 
 /** Lists one side's check results, from both embedded steps and separately sent checks. */
-export function recordsOf(plan: Plan, history: History): readonly CheckRecord[] {
+export function listCheckRecords(plan: Plan, history: History): readonly CheckRecord[] {
   const asked = plan.steps.flatMap((step, after): readonly CheckRecord[] => {
-    const found = questionOf(step)
+    const found = parseEmbeddedCheck(step)
     if (!found) return []
     const { question, statement } = found
     const label = expectsNoRows(question) ? 'catalog' : 'versions'

@@ -29,7 +29,7 @@ export interface Invariant {
   readonly onlyUnexpired?: true
 }
 
-export function invariant(
+export function defineInvariant(
   id: string,
   said: Pick<Invariant, 'says' | 'why' | 'sql'> & Partial<Invariant>,
 ): Invariant {

@@ -13,12 +13,12 @@ export function buildInvariantQuery(
     ({ id, sql }) =>
       `SELECT '${id}' AS invariant, v.snapshot, v.detail FROM (\n${sql}\n) v(snapshot, detail)`,
   )
-  const all = arms.length === 1 ? (arms[0] ?? '') : unionArms(arms)
+  const all = arms.length === 1 ? (arms[0] ?? '') : buildViolationUnion(arms)
   const by = arms.length === 1 ? 'v.snapshot, v.detail' : 'invariant, snapshot, detail'
   const body = `${all}\nORDER BY ${by} LIMIT ${ROWS_MAX}`
   return (buildWithClause(body, spec) + body).replaceAll('{M}', prefix)
 }
 
-function unionArms(arms: readonly string[]): string {
+function buildViolationUnion(arms: readonly string[]): string {
   return `SELECT invariant, snapshot, detail FROM (\n${arms.join('\nUNION ALL\n')}\n) w`
 }

@@ -12,13 +12,17 @@ const ZERO = 'CAST(0 AS BIGINT)'
 const NOTHING = "CAST('' AS VARCHAR)"
 
 /** `SELECT kind, id, part, key, begin, end FROM table`, for a table whose rows are versions. */
-function versions(kind: string, table: string, of: { id: string; part?: string; key?: string }) {
+function buildRowVersionsQuery(
+  kind: string,
+  table: string,
+  of: { id: string; part?: string; key?: string },
+) {
   const { id, part = ZERO, key = NOTHING } = of
   return `SELECT '${kind}', ${id}, ${part}, ${key}, begin_snapshot, end_snapshot FROM {M}ducklake_${table}`
 }
 
 /** Returns the shared subqueries for a specification version, ordered so that each uses only earlier ones. */
-export function relationsOf(spec: DuckLakeVersion): readonly SharedSubquery[] {
+export function listSharedSubqueries(spec: DuckLakeVersion): readonly SharedSubquery[] {
   return RELATIONS.map(({ since1_1, ...relation }) =>
     since1_1 && spec !== '1.0' ? { ...relation, sql: since1_1(relation.sql) } : relation,
   )
@@ -51,17 +55,21 @@ FROM {M}ducklake_snapshot s LEFT JOIN {M}ducklake_snapshot_changes c ON c.snapsh
     name: 'ge_versions',
     columns: 'kind, id, part, key, b, e',
     sql: [
-      versions('schema', 'schema', { id: 'schema_id' }),
-      versions('table', 'table', { id: 'table_id' }),
-      versions('view', 'view', { id: 'view_id' }),
-      versions('macro', 'macro', { id: 'macro_id' }),
-      versions('column', 'column', { id: 'table_id', part: 'column_id' }),
-      versions('tag', 'tag', { id: 'object_id', key: 'key' }),
-      versions('column tag', 'column_tag', { id: 'table_id', part: 'column_id', key: 'key' }),
-      versions('partitioning of table', 'partition_info', { id: 'table_id' }),
-      versions('sorting of table', 'sort_info', { id: 'table_id' }),
-      versions('data file', 'data_file', { id: 'data_file_id' }),
-      versions('delete file of data file', 'delete_file', { id: 'data_file_id' }),
+      buildRowVersionsQuery('schema', 'schema', { id: 'schema_id' }),
+      buildRowVersionsQuery('table', 'table', { id: 'table_id' }),
+      buildRowVersionsQuery('view', 'view', { id: 'view_id' }),
+      buildRowVersionsQuery('macro', 'macro', { id: 'macro_id' }),
+      buildRowVersionsQuery('column', 'column', { id: 'table_id', part: 'column_id' }),
+      buildRowVersionsQuery('tag', 'tag', { id: 'object_id', key: 'key' }),
+      buildRowVersionsQuery('column tag', 'column_tag', {
+        id: 'table_id',
+        part: 'column_id',
+        key: 'key',
+      }),
+      buildRowVersionsQuery('partitioning of table', 'partition_info', { id: 'table_id' }),
+      buildRowVersionsQuery('sorting of table', 'sort_info', { id: 'table_id' }),
+      buildRowVersionsQuery('data file', 'data_file', { id: 'data_file_id' }),
+      buildRowVersionsQuery('delete file of data file', 'delete_file', { id: 'data_file_id' }),
     ].join('\nUNION ALL '),
     since1_1: (sql) => `${sql}\nUNION ALL ${VIEW_COLUMN_TAGS}`,
   },
@@ -112,14 +120,16 @@ ON i.macro_id = m.macro_id`,
   },
 ]
 
-const VIEW_COLUMN_TAGS = versions('view column tag', 'view_column_tag', {
+const VIEW_COLUMN_TAGS = buildRowVersionsQuery('view column tag', 'view_column_tag', {
   id: 'view_id',
   key: "concat(column_name, ' ', key)",
 })
 
 /** Builds the WITH clause for the relations that a query uses. Empty if it uses none. */
 export function buildWithClause(text: string, spec: DuckLakeVersion): string {
-  const used = relationsOf(spec).filter(({ name }) => new RegExp(`\\b${name}\\b`).test(text))
+  const used = listSharedSubqueries(spec).filter(({ name }) =>
+    new RegExp(`\\b${name}\\b`).test(text),
+  )
   if (used.length === 0) return ''
   return `WITH ${used.map(({ name, columns, sql }) => `${name}(${columns}) AS (${sql})`).join(',\n')}\n`
 }

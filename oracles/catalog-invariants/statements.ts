@@ -22,7 +22,7 @@ const WRITES = new Set(['INSERT', 'UPDATE', 'DELETE', 'MERGE', 'TRUNCATE', 'COPY
 const TABLE_WRITES = /^(?:CREATE|DROP|ALTER) TABLE$/
 const VERBS = new Set(['INSERT', 'UPDATE', 'DELETE', 'MERGE'])
 
-export function metadataStatements(sql: string): readonly MetadataStatement[] {
+export function parseMetadataStatements(sql: string): readonly MetadataStatement[] {
   return splitStatements(sql).map(({ text }) => {
     const kind = statementKind(text)
     if (!text.includes('ducklake_')) return { kind, tables: [], target: undefined }
@@ -31,7 +31,7 @@ export function metadataStatements(sql: string): readonly MetadataStatement[] {
 }
 
 function readStatement(kind: string, tokens: readonly Token[]): MetadataStatement {
-  const found = tokens.flatMap((_, at) => refAt(tokens, at) ?? [])
+  const found = tokens.flatMap((_, at) => readTableReference(tokens, at) ?? [])
   const tables = found.map(({ ref }) => ref)
   const writes = WRITES.has(kind) || TABLE_WRITES.test(kind)
   const verb = tokens.findIndex(({ text }) => VERBS.has(text.toUpperCase()))
@@ -40,17 +40,17 @@ function readStatement(kind: string, tokens: readonly Token[]): MetadataStatemen
 }
 
 /** Returns the table named at a token. A name followed by a dot only qualifies a column. */
-function refAt(tokens: readonly Token[], at: number) {
-  const name = nameOf(tokens[at])
+function readTableReference(tokens: readonly Token[], at: number) {
+  const name = readIdentifier(tokens[at])
   if (name === undefined || !name.startsWith('ducklake_')) return undefined
   if (tokens[at + 1]?.text === '.') return undefined
   let from = at
-  while (tokens[from - 1]?.text === '.' && nameOf(tokens[from - 2]) !== undefined) from -= 2
+  while (tokens[from - 1]?.text === '.' && readIdentifier(tokens[from - 2]) !== undefined) from -= 2
   const prefix = tokens.slice(from, at).map(({ text }) => text)
   return { at, ref: { prefix: prefix.join(''), table: name } }
 }
 
-function nameOf(token: Token | undefined): string | undefined {
+function readIdentifier(token: Token | undefined): string | undefined {
   if (token?.kind === 'quoted-identifier') return token.text.slice(1, -1).replaceAll('""', '"')
   return token?.kind === 'word' || token?.kind === 'placeholder' ? token.text : undefined
 }

@@ -1,5 +1,5 @@
 import type { CatalogState } from './catalogs.js'
-import { holdsDeletes, substituteTableName } from './inlined.js'
+import { isInlinedDeleteTable, substituteTableName } from './inlined.js'
 import { ROWS } from './invariants/inlined.js'
 
 /** How many of the newest versions are queried at a checkpoint. */
@@ -26,13 +26,13 @@ export function buildVersionContentsQuery(
   { prefix, inlined }: CatalogState,
   moment: QueriedVersions,
 ): string {
-  const rows = inlined.filter((table) => !holdsDeletes(table))
-  const deletes = inlined.filter(holdsDeletes)
+  const rows = inlined.filter((table) => !isInlinedDeleteTable(table))
+  const deletes = inlined.filter(isInlinedDeleteTable)
   const parts = [
     DATA_FILES,
     DELETE_FILES,
-    ...(rows.length > 0 ? [rowsOf(rows)] : []),
-    ...(deletes.length > 0 ? [deletesOf(deletes)] : []),
+    ...(rows.length > 0 ? [buildInlinedRowCountSql(rows)] : []),
+    ...(deletes.length > 0 ? [buildInlinedDeleteCountSql(deletes)] : []),
   ]
   const sql = `WITH a(v) AS (SELECT s.snapshot_id FROM {M}ducklake_snapshot s ${buildVersionFilter(moment)}),
 parts(v, table_id, n, partial) AS (${parts.join('\nUNION ALL ')}),
@@ -68,8 +68,8 @@ JOIN {M}ducklake_data_file f ON f.data_file_id = d.data_file_id AND ${live('f')}
 
 // One join over all tables: with one join for each of hundreds of tables, DuckDB would take seconds to plan the query.
 
-function rowsOf(tables: readonly string[]): string {
-  const all = unionOf(
+function buildInlinedRowCountSql(tables: readonly string[]): string {
+  const all = buildUnionOverTables(
     `SELECT CAST({t} AS BIGINT) AS t, ge_begin AS b, ge_end AS e FROM ${ROWS}`,
     tables,
   )
@@ -77,8 +77,8 @@ function rowsOf(tables: readonly string[]): string {
 JOIN (${all}) r ON r.b <= a.v AND (r.e IS NULL OR a.v < r.e) GROUP BY a.v, r.t`
 }
 
-function deletesOf(tables: readonly string[]): string {
-  const all = unionOf(
+function buildInlinedDeleteCountSql(tables: readonly string[]): string {
+  const all = buildUnionOverTables(
     'SELECT CAST({t} AS BIGINT) AS t, file_id AS f, begin_snapshot AS b FROM {M}{T}',
     tables,
   )
@@ -86,6 +86,6 @@ function deletesOf(tables: readonly string[]): string {
 JOIN {M}ducklake_data_file f ON f.data_file_id = d.f AND ${live('f')} GROUP BY a.v, d.t`
 }
 
-function unionOf(sql: string, tables: readonly string[]): string {
+function buildUnionOverTables(sql: string, tables: readonly string[]): string {
   return tables.map((table) => substituteTableName(sql, table)).join('\nUNION ALL ')
 }

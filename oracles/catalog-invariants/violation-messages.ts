@@ -6,7 +6,7 @@ import type {
   Mismatch,
   Plan,
 } from '../../src/building-blocks.js'
-import { questionAt } from './in-plan.js'
+import { findEmbeddedCheckAt } from './in-plan.js'
 import type { Invariant } from './invariant.js'
 import { INVARIANTS } from './invariants/all.js'
 import type { InvariantViolation } from './violations.js'
@@ -47,14 +47,14 @@ export function buildViolationMismatch(
   if (!first) throw new Error('expected at least one violation')
   const { invariant, after } = first
   const alike = violations.filter((one) => one.invariant === invariant && one.after === after)
-  const rows = [...new Set(alike.map(rowText))]
+  const rows = [...new Set(alike.map(formatViolationDetail))]
   const { says = 'a sound catalog', why = 'nobody knows' } = BY_ID.get(invariant) ?? {}
   const more = rows.length > SHOWN_MAX ? [`and ${rows.length - SHOWN_MAX} rows more`] : []
   const detail = `${says}; seen ${describePosition(plan, first)}`
   return {
     kind: 'mismatch',
     mismatch: 'invariant',
-    stepIndex: stepOf(plan, after),
+    stepIndex: findEmbeddedCheckIndex(plan, after),
     code: 'catalog-invariant',
     facts: { variant: invariant, detail },
     summary: `${invariant} does not hold: ${detail}`,
@@ -72,7 +72,7 @@ export function buildMissingTableMismatch(
   return {
     kind: 'mismatch',
     mismatch: 'invariant',
-    stepIndex: stepOf(plan, check.after),
+    stepIndex: findEmbeddedCheckIndex(plan, check.after),
     code: 'catalog-table-missing',
     facts: { detail: describePosition(plan, check) },
     summary: `a table of the catalog is missing: seen ${describePosition(plan, check)}`,
@@ -89,17 +89,17 @@ export function buildSharedViolationVerdict(
   ignored: readonly Ignored[],
 ): Inconclusive {
   const where = describePosition(plan, first)
-  const because = `the case itself makes the catalog inconsistent: both sides violate ${first.invariant} ${where}: ${rowText(first)}`
+  const because = `the case itself makes the catalog inconsistent: both sides violate ${first.invariant} ${where}: ${formatViolationDetail(first)}`
   return { kind: 'inconclusive', because, ignored }
 }
 
-function rowText({ snapshot, detail }: InvariantViolation): string {
+function formatViolationDetail({ snapshot, detail }: InvariantViolation): string {
   const isTold = snapshot === undefined || detail.startsWith(`snapshot ${snapshot}`)
   return isTold ? detail : `snapshot ${snapshot}: ${detail}`
 }
 
-function stepOf(plan: Plan, after: number): number | undefined {
-  return questionAt(plan, after) === undefined ? undefined : after
+function findEmbeddedCheckIndex(plan: Plan, after: number): number | undefined {
+  return findEmbeddedCheckAt(plan, after) === undefined ? undefined : after
 }
 
 function describePosition(
@@ -107,6 +107,7 @@ function describePosition(
   { after, session }: { readonly after: number; readonly session: string },
 ): string {
   const afterStep = after === plan.steps.length ? 'at the end' : `after step ${after + 1}`
-  const where = stepOf(plan, after) === undefined ? afterStep : `by step ${after + 1}`
+  const where =
+    findEmbeddedCheckIndex(plan, after) === undefined ? afterStep : `by step ${after + 1}`
   return `${where} in session ${session}`
 }

@@ -87,7 +87,7 @@ function findChangedVersions(records: readonly CheckRecord[]): readonly Invarian
   const first = new Map<string, Version>()
   return records.flatMap((record) => {
     const at = record.check
-    return [...versionsIn(record)].flatMap(([snapshot, now]) => {
+    return [...parseSnapshotVersions(record)].flatMap(([snapshot, now]) => {
       const key = `${at.about}\n${snapshot}`
       const before = first.get(key)
       if (!before) first.set(key, now)
@@ -98,7 +98,7 @@ function findChangedVersions(records: readonly CheckRecord[]): readonly Invarian
   })
 }
 
-function versionsIn({ check, outcome }: CheckRecord): ReadonlyMap<string, Version> {
+function parseSnapshotVersions({ check, outcome }: CheckRecord): ReadonlyMap<string, Version> {
   const versions = new Map<string, Version>()
   if (check.label !== 'versions' || outcome?.kind !== 'rows') return versions
   for (const [kind, snapshot, detail] of outcome.rows) {
@@ -117,13 +117,17 @@ type VersionDifference = Pick<InvariantViolation, 'invariant' | 'detail'>
 
 function diffVersions(before: Version, now: Version): readonly VersionDifference[] {
   const ids = new Set([...before.tables.keys(), ...now.tables.keys()])
-  const tables = [...ids].flatMap((id) => tableDifference(id, before, now))
+  const tables = [...ids].flatMap((id) => diffTableVersions(id, before, now))
   if (before.counters === now.counters) return tables
   const detail = `its counters were ${before.counters} and are ${now.counters}`
   return [{ invariant: 'B2', detail }, ...tables]
 }
 
-function tableDifference(id: string, before: Version, now: Version): readonly VersionDifference[] {
+function diffTableVersions(
+  id: string,
+  before: Version,
+  now: Version,
+): readonly VersionDifference[] {
   const [then, later] = [before.tables.get(id), now.tables.get(id)]
   if (!then || !later) {
     const detail = then ? `it no longer shows table ${id}` : `it shows table ${id} as well`

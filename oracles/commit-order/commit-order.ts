@@ -20,10 +20,10 @@ import {
 } from '../../src/building-blocks.js'
 import { differential } from '../differential/differential.js'
 import {
+  buildOrderMismatch,
+  buildStaleReadMismatch,
   explainMissingOrder,
-  faultAsMismatch,
   type MismatchWording,
-  staleAsMismatch,
 } from './messages.js'
 import { findFirstDivergence } from './prefix.js'
 
@@ -48,7 +48,10 @@ type Run = Evidence & { readonly concurrent: Concurrent }
  */
 function judgeRun(run: Run, profile: Profile): Verdict {
   const attempts = run.concurrent.clients.flatMap(attemptsOf)
-  const ignored = [...leftOut(run.concurrent), ...(wasReplayed(run) ? [] : [NOT_REPLAYED])]
+  const ignored = [
+    ...listSkippedAsIgnored(run.concurrent),
+    ...(wasReplayed(run) ? [] : [NOT_REPLAYED]),
+  ]
   const orders = run.concurrent.clients.flatMap(ordersIn)
   const newest = newestOrder(orders)
   const others = orders.filter((order) => order !== newest)
@@ -60,10 +63,10 @@ function judgeRun(run: Run, profile: Profile): Verdict {
   const [fault] = faultsOf(newest, attempts)
   const because = fault && explainMissingOrder(fault)
   if (because !== undefined) return { kind: 'inconclusive', because, ignored }
-  return divergence(run, attempts, profile) ?? agree(ignored)
+  return findSerialDivergence(run, attempts, profile) ?? agree(ignored)
 }
 
-function leftOut({ leftOut }: Concurrent): readonly Ignored[] {
+function listSkippedAsIgnored({ leftOut }: Concurrent): readonly Ignored[] {
   return leftOut.map(({ because }) => ({ what: because, because: 'they provide no evidence' }))
 }
 
@@ -74,7 +77,7 @@ function findOrderViolation(
 ): MismatchWording | undefined {
   for (const order of orders) {
     const fault = faultsOf(order, attempts).find(isWrong)
-    if (fault) return faultAsMismatch(fault, order?.session ?? 'nobody')
+    if (fault) return buildOrderMismatch(fault, order?.session ?? 'nobody')
   }
   return undefined
 }
@@ -88,7 +91,7 @@ function findStaleRead({ concurrent }: Run, attempts: readonly Attempt[], profil
       .map(({ name }) => name),
   )
   const found = staleReads(attempts).filter(({ attempt }) => !mayLag.has(attempt.session))
-  return found[0] && staleAsMismatch(found[0], found.length)
+  return found[0] && buildStaleReadMismatch(found[0], found.length)
 }
 
 const NOT_REPLAYED: Ignored = {
@@ -101,7 +104,11 @@ function wasReplayed({ reference }: Run): boolean {
 }
 
 /** Finds the first step at which the run differs from its serial replay, and the first commit that can explain it. */
-function divergence(run: Run, attempts: readonly Attempt[], profile: Profile): Verdict | undefined {
+function findSerialDivergence(
+  run: Run,
+  attempts: readonly Attempt[],
+  profile: Profile,
+): Verdict | undefined {
   if (!wasReplayed(run)) return undefined
   const verdict = differential.judge(run, profile)
   if (verdict.kind !== 'mismatch') return verdict.kind === 'inconclusive' ? verdict : undefined

@@ -22,7 +22,7 @@ const KINDS: Readonly<Partial<Record<OrderFault['kind'], readonly [MismatchKind,
   }
 
 /** Turns an order violation into a mismatch. `reference` states what the endpoint promised. */
-export function faultAsMismatch(fault: OrderFault, told: string): MismatchWording {
+export function buildOrderMismatch(fault: OrderFault, told: string): MismatchWording {
   const [summary, promised] = describeOrderFault(fault)
   const [mismatch, code] = KINDS[fault.kind] ?? ['order', 'broken-commit-order']
   return {
@@ -44,12 +44,12 @@ function describeOrderFault(fault: OrderFault): readonly [wrong: string, promise
       return ['no session could read the order of commits', 'the order of commits']
     case 'same-position':
       return [
-        `snapshot ${fault.position} was committed ${times(fault.keys.length)}: ${formatList(fault.keys)}`,
+        `snapshot ${fault.position} was committed ${formatRepeatCount(fault.keys.length)}: ${formatList(fault.keys)}`,
         'one commit for each snapshot',
       ]
     case 'twice':
       return [
-        `${fault.key} was committed ${times(fault.positions.length)}: as snapshots ${formatList(fault.positions)}`,
+        `${fault.key} was committed ${formatRepeatCount(fault.positions.length)}: as snapshots ${formatList(fault.positions)}`,
         'each commit once',
       ]
     case 'gap':
@@ -89,7 +89,7 @@ function describeOrderFault(fault: OrderFault): readonly [wrong: string, promise
   }
 }
 
-function times(count: number): string {
+function formatRepeatCount(count: number): string {
   return count === 2 ? 'twice' : `${count} times`
 }
 
@@ -101,7 +101,10 @@ function formatList(all: readonly (string | number)[]): string {
   return more > 0 ? `${told} and ${more} more` : told
 }
 
-export function staleAsMismatch({ attempt, newest }: StaleRead, count: number): MismatchWording {
+export function buildStaleReadMismatch(
+  { attempt, newest }: StaleRead,
+  count: number,
+): MismatchWording {
   const { session, position = 0 } = attempt
   const more = count > 1 ? `; ${count} transactions were` : ''
   return {

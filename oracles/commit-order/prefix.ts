@@ -24,9 +24,9 @@ export function findFirstDivergence(
   from: number,
   { types }: Profile,
 ): number | undefined {
-  const pairs = listReadsFrom(evidence, from).map((pair) => readable(pair, types))
-  const files = new Map(pairs.flatMap(({ reference }) => [...beginOfFiles(reference)]))
-  const found = pairs.flatMap((pair) => divergencesOf(pair, files))
+  const pairs = listReadsFrom(evidence, from).map((pair) => normalizeResultPair(pair, types))
+  const files = new Map(pairs.flatMap(({ reference }) => [...mapFilesToBeginSnapshot(reference)]))
+  const found = pairs.flatMap((pair) => listDivergentSnapshots(pair, files))
   return found.length === 0 ? undefined : found.reduce((a, b) => Math.min(a, b))
 }
 
@@ -39,7 +39,7 @@ function listReadsFrom({ reference, subject }: Evidence, from: number): readonly
   })
 }
 
-function readable({ reference, subject }: Pair, types: Profile['types']): Pair {
+function normalizeResultPair({ reference, subject }: Pair, types: Profile['types']): Pair {
   const both = comparableRows(reference, subject, types)
   return {
     reference: { ...reference, rows: both.reference },
@@ -51,21 +51,21 @@ function readable({ reference, subject }: Pair, types: Profile['types']): Pair {
  * Maps each data file to the snapshot that created it. Rows that describe a file begin at the same
  * snapshot.
  */
-function beginOfFiles(result: Rows): ReadonlyMap<string, number> {
+function mapFilesToBeginSnapshot(result: Rows): ReadonlyMap<string, number> {
   const [file, begin] = ['data_file_id', 'begin_snapshot'].map((name) =>
-    columnIndexOf(result, name),
+    findColumnIndex(result, name),
   )
   const isFiles =
-    columnIndexOf(result, 'footer_size') >= 0 && columnIndexOf(result, 'delete_count') < 0
+    findColumnIndex(result, 'footer_size') >= 0 && findColumnIndex(result, 'delete_count') < 0
   if (!isFiles || file === undefined || begin === undefined) return new Map()
   return new Map(result.rows.map((row) => [row[file] ?? '', Number(row[begin])]))
 }
 
-function columnIndexOf({ columns }: Rows, name: string): number {
+function findColumnIndex({ columns }: Rows, name: string): number {
   return columns.findIndex((column) => column.name === name)
 }
 
-function divergencesOf(
+function listDivergentSnapshots(
   { reference, subject }: Pair,
   files: ReadonlyMap<string, number>,
 ): readonly number[] {
@@ -75,11 +75,12 @@ function divergencesOf(
     [reference.rows, 1],
     [subject.rows, -1],
   ] as const) {
-    for (const row of rows) for (const event of eventsOf(row, places, files)) add(event, sign)
+    for (const row of rows)
+      for (const event of listRowVersionEvents(row, places, files)) tallyRowEvent(event, sign)
   }
   return [...counts.values()].flatMap(({ count, at }) => (count === 0 ? [] : [at]))
 
-  function add({ at, key }: Event, sign: number): void {
+  function tallyRowEvent({ at, key }: Event, sign: number): void {
     const tally = counts.get(key)
     if (tally) tally.count += sign
     else counts.set(key, { count: sign, at })
@@ -98,11 +99,12 @@ interface ColumnIndices {
 }
 
 function findColumnIndices(result: Rows): ColumnIndices {
-  const begins = BEGINS.map((name) => columnIndexOf(result, name)).find((place) => place >= 0) ?? -1
+  const begins =
+    BEGINS.map((name) => findColumnIndex(result, name)).find((place) => place >= 0) ?? -1
   return {
     begin: begins,
-    end: columnIndexOf(result, ENDS),
-    file: columnIndexOf(result, 'data_file_id'),
+    end: findColumnIndex(result, ENDS),
+    file: findColumnIndex(result, 'data_file_id'),
   }
 }
 
@@ -111,7 +113,7 @@ interface Event {
   readonly key: string
 }
 
-function eventsOf(
+function listRowVersionEvents(
   row: Row,
   { begin, end, file }: ColumnIndices,
   files: ReadonlyMap<string, number>,

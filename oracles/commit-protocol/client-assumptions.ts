@@ -9,7 +9,11 @@ export function checkClientAssumptions(
   protocol: CommitProtocolTrace,
   profile: Profile,
 ): readonly Mismatch[] {
-  return [...checkFailedCommits(protocol), ...probes(protocol, profile), ...copies(protocol)]
+  return [
+    ...checkFailedCommits(protocol),
+    ...checkStatusAfterProbes(protocol, profile),
+    ...checkRejectedCopies(protocol),
+  ]
 }
 
 function checkFailedCommits({ hollow }: CommitProtocolTrace): readonly Mismatch[] {
@@ -31,7 +35,7 @@ function checkFailedCommits({ hollow }: CommitProtocolTrace): readonly Mismatch[
  * After a failed probe, DuckDB keeps the transaction open while PostgreSQL aborts it. The profile
  * says which is expected.
  */
-function probes(
+function checkStatusAfterProbes(
   { probes: failed }: CommitProtocolTrace,
   { statusAfterError }: Profile,
 ): readonly Mismatch[] {
@@ -55,7 +59,7 @@ function probes(
   ]
 }
 
-function copies({ copies: refused }: CommitProtocolTrace): readonly Mismatch[] {
+function checkRejectedCopies({ copies: refused }: CommitProtocolTrace): readonly Mismatch[] {
   const [first] = refused
   if (!first) return []
   return [

@@ -23,7 +23,7 @@ export const commitProtocol = defineOracle({
     'Of concurrent DuckLake commits exactly one wins, the others get an error that makes the client retry, and uncommitted changes are never visible.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
-  appliesTo: (evidence, profile) => !isEmptyTrace(protocolOf(evidence, profile)),
+  appliesTo: (evidence, profile) => !isEmptyTrace(readCommitProtocolTrace(evidence, profile)),
   judge: (evidence, profile) => judgeProtocol(evidence, profile),
 })
 
@@ -32,15 +32,15 @@ export const commitProtocol = defineOracle({
  * only within each session.
  */
 function judgeProtocol(evidence: Evidence, profile: Profile): Verdict {
-  const protocol = protocolOf(evidence, profile)
+  const protocol = readCommitProtocolTrace(evidence, profile)
   const { concurrent } = evidence
-  const [first] = inOrder([
+  const [first] = sortByStepIndex([
     ...checkRaces(protocol.attempts),
     ...(concurrent ? checkSessionReads(protocol) : checkSnapshotReads(protocol, profile)),
     ...checkClientAssumptions(protocol, profile),
   ])
   const found = first && concurrent ? { ...first, stepIndex: undefined } : first
-  return withRisks(found ?? agreeIfChecked(protocol), protocol)
+  return addCommitLossWarnings(found ?? agreeIfChecked(protocol), protocol)
 }
 
 /** Correct reads say nothing about commits that the oracle could not follow. */
@@ -51,7 +51,7 @@ function agreeIfChecked({ attempts, skippedCount }: CommitProtocolTrace): Verdic
 }
 
 /** A warning that a commit may be lost is not yet a violation, so it is reported as ignored. */
-function withRisks(verdict: Verdict, { atRisk }: CommitProtocolTrace): Verdict {
+function addCommitLossWarnings(verdict: Verdict, { atRisk }: CommitProtocolTrace): Verdict {
   const told = atRisk.map(({ warning }) => ({
     what: `a COMMIT that was acknowledged with a warning (${warning.sqlstate}: ${warning.message})`,
     because: 'the commit may be lost, and a DuckLake client ignores warnings',
@@ -59,7 +59,7 @@ function withRisks(verdict: Verdict, { atRisk }: CommitProtocolTrace): Verdict {
   return { ...verdict, ignored: distinctIgnored([...verdict.ignored, ...told]) }
 }
 
-function protocolOf(
+function readCommitProtocolTrace(
   { plan, subject, concurrent }: Evidence,
   profile: Profile,
 ): CommitProtocolTrace {
@@ -72,7 +72,7 @@ function isEmptyTrace({ attempts, reads, hollow, probes, copies }: CommitProtoco
   return [attempts, reads, hollow, probes, copies].every((said) => said.length === 0)
 }
 
-function inOrder(found: readonly Mismatch[]): readonly Mismatch[] {
+function sortByStepIndex(found: readonly Mismatch[]): readonly Mismatch[] {
   return [...found].sort((a, b) => (a.stepIndex ?? 0) - (b.stepIndex ?? 0))
 }
 

@@ -53,7 +53,8 @@ function findRaceWithoutWinner(group: readonly CommitAttempt[]): readonly Mismat
   const refused = group.filter(isRefusedInRace)
   const last = refused.at(-1)
   const isRace =
-    refused.length === group.length && group.every((one) => rivalsOf(one, group).length > 0)
+    refused.length === group.length &&
+    group.every((one) => findOverlappingAttempts(one, group).length > 0)
   if (!last || group.length < 2 || !isRace) return []
   return [
     {
@@ -85,10 +86,13 @@ function isLostRace(
   attempt: CommitAttempt,
   group: readonly CommitAttempt[],
 ): attempt is RefusedAttempt {
-  return isRefused(attempt) && rivalsOf(attempt, group).some(({ end }) => end.kind === 'committed')
+  return (
+    isRefused(attempt) &&
+    findOverlappingAttempts(attempt, group).some(({ end }) => end.kind === 'committed')
+  )
 }
 
-function rivalsOf(
+function findOverlappingAttempts(
   attempt: CommitAttempt,
   group: readonly CommitAttempt[],
 ): readonly CommitAttempt[] {

@@ -20,12 +20,12 @@ import type {
   LatestRead,
 } from './attempts.js'
 import {
-  claimOf,
   findResetCatalog,
-  insertsSnapshot,
   isCatalogCopy,
   isProbe,
+  isSnapshotInsert,
   parseLatestSnapshotQuery,
+  parseSnapshotIdClaim,
   type SnapshotIdClaim,
 } from './statements.js'
 
@@ -196,7 +196,7 @@ class Reader {
   private work(said: StatementResult): void {
     const { session, stepIndex, sql, statement, outcome, status } = said
     const claim = this.claimIn(sql, statement)
-    if (!claim && outcome.kind !== 'error' && insertsSnapshot(sql)) this.skippedCount += 1
+    if (!claim && outcome.kind !== 'error' && isSnapshotInsert(sql)) this.skippedCount += 1
     const isOpen = this.open.has(session)
     if (claim && !isOpen) this.begin(session, stepIndex, true)
     if (outcome.kind === 'error') this.failed(said, outcome)
@@ -235,7 +235,7 @@ class Reader {
       session,
       stepIndex,
       catalog: this.named(catalog),
-      id: outcome.rows.length === 1 ? idIn(outcome) : undefined,
+      id: outcome.rows.length === 1 ? readSnapshotId(outcome) : undefined,
       rowCount: outcome.rows.length,
       beganAt: transaction?.beganAt ?? stepIndex,
       isRepeatable: transaction?.isRepeatable ?? false,
@@ -250,7 +250,7 @@ class Reader {
   }
 
   private claimIn(sql: string, { params }: Statement): SnapshotIdClaim | undefined {
-    const claim = claimOf(sql, params)
+    const claim = parseSnapshotIdClaim(sql, params)
     return claim && { ...claim, catalog: this.named(claim.catalog) }
   }
 
@@ -263,7 +263,7 @@ class Reader {
  * Reads the id from the first column of the only row, in text or binary format. Returns undefined
  * if it is not a number.
  */
-function idIn({ columns, rows }: Rows): bigint | undefined {
+function readSnapshotId({ columns, rows }: Rows): bigint | undefined {
   const cell = rows[0]?.[0]
   const type = columns[0]?.type
   if (typeof cell !== 'string' || !type) return undefined

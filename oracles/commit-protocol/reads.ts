@@ -37,7 +37,7 @@ function checkSingleRow(read: LatestRead): Mismatch | undefined {
     read.rowCount === 0
       ? 'there is no newest snapshot: a DuckLake client cannot begin a transaction, "no snapshot found"'
       : `there are ${read.rowCount} newest snapshots: a DuckLake client stops with "Corrupt DuckLake - multiple snapshots"`
-  return mismatch(read, 'row-count', {
+  return buildSnapshotReadMismatch(read, 'row-count', {
     code: 'wrong-row-count',
     summary,
     due: '1 row',
@@ -57,7 +57,7 @@ function checkRepeatableRead(
   const summary =
     'the newest snapshot changes within a read-only transaction: a DuckLake client reads its catalog at one ' +
     'snapshot and its files at another, and commits on top of changes that it has not seen'
-  return mismatch(read, 'value', {
+  return buildSnapshotReadMismatch(read, 'value', {
     code: 'non-repeatable-read',
     summary,
     due: String(due),
@@ -68,12 +68,12 @@ function checkRepeatableRead(
 /** A session must not see a snapshot older than one it has already seen. */
 function checkMonotonicRead(read: LatestRead, before: readonly LatestRead[]): Mismatch | undefined {
   const seen = before.filter(({ isOwn }) => !isOwn)
-  const newest = greatest(seen.map(({ id }) => id))
+  const newest = findMaxSnapshotId(seen.map(({ id }) => id))
   if (newest === undefined || read.id === undefined || read.id >= newest) return undefined
   const summary =
     'a session reads an older snapshot after a newer one: a DuckLake client loses changes in its next ' +
     'transaction, and its next commit uses an id that is already taken'
-  return mismatch(read, 'value', {
+  return buildSnapshotReadMismatch(read, 'value', {
     code: 'non-monotonic-read',
     summary,
     due: `${newest} or newer`,
@@ -95,7 +95,7 @@ function checkCommittedRead(
   )
   if (begun.length === 0 || isCommitted) return undefined
   const summary = `uncommitted snapshot ${read.id} is visible: a DuckLake client builds on tables and files that may never exist`
-  return mismatch(read, 'value', {
+  return buildSnapshotReadMismatch(read, 'value', {
     code: 'uncommitted-read',
     summary,
     due: 'a committed snapshot',
@@ -112,12 +112,12 @@ function checkFreshRead(
     ({ catalog, end }) =>
       catalog === read.catalog && end.kind === 'committed' && end.stepIndex < read.beganAt,
   )
-  const newest = greatest(acknowledged.map(({ id }) => id))
+  const newest = findMaxSnapshotId(acknowledged.map(({ id }) => id))
   if (newest === undefined || read.id === undefined || read.id >= newest) return undefined
   const summary =
     `snapshot ${newest} was acknowledged but is missing: its DuckLake client believes that it committed, ` +
     'and the next client uses the same id'
-  return mismatch(read, 'value', {
+  return buildSnapshotReadMismatch(read, 'value', {
     code: 'stale-read',
     summary,
     due: `${newest} or newer`,
@@ -125,14 +125,14 @@ function checkFreshRead(
   })
 }
 
-function greatest(ids: readonly (bigint | undefined)[]): bigint | undefined {
+function findMaxSnapshotId(ids: readonly (bigint | undefined)[]): bigint | undefined {
   return ids.reduce(
     (most, id) => (id !== undefined && (most === undefined || id > most) ? id : most),
     undefined,
   )
 }
 
-function mismatch(
+function buildSnapshotReadMismatch(
   { stepIndex }: LatestRead,
   kind: Mismatch['mismatch'],
   { code, summary, due, got }: Described & { readonly due: string; readonly got: string },

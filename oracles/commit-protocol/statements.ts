@@ -24,7 +24,10 @@ export interface SnapshotIdClaim {
 }
 
 /** Returns the id that an INSERT into ducklake_snapshot writes, or undefined for any other statement. */
-export function claimOf(sql: string, params: readonly Parameter[]): SnapshotIdClaim | undefined {
+export function parseSnapshotIdClaim(
+  sql: string,
+  params: readonly Parameter[],
+): SnapshotIdClaim | undefined {
   const catalog = CLAIM.exec(sql)?.[1]
   const value = FIRST_VALUE.exec(sql)
   if (catalog === undefined || !value) return undefined
@@ -32,7 +35,7 @@ export function claimOf(sql: string, params: readonly Parameter[]): SnapshotIdCl
   return text && /^\d+$/.test(text) ? { catalog, id: BigInt(text) } : undefined
 }
 
-export function insertsSnapshot(sql: string): boolean {
+export function isSnapshotInsert(sql: string): boolean {
   return CLAIM.test(sql)
 }
 

@@ -25,7 +25,7 @@ export function replaceConstantsWithColumns(texts: readonly string[]): Replaced 
   const both = texts.map((text) => {
     let [typed, named, end] = ['', '', 0]
     for (const token of significantTokens(text)) {
-      const type = typeOf(token, text)
+      const type = inferConstantType(token, text)
       if (type === undefined) continue
       const between = text.slice(end, token.start)
       const constant = `${token.text}::${type}`
@@ -46,7 +46,7 @@ export function replaceConstantsWithColumns(texts: readonly string[]): Replaced 
   }
 }
 
-function typeOf({ kind, text, start }: Token, all: string): string | undefined {
+function inferConstantType({ kind, text, start }: Token, all: string): string | undefined {
   const isNumber = kind === 'number' && /^\d+$/.test(text) && Number(text) <= INTEGER_MAX
   const isText = kind === 'string' && text.startsWith("'")
   const isKey = /^\s*:(?!:)/.test(all.slice(start + text.length))

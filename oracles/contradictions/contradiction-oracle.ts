@@ -40,7 +40,7 @@ export interface ContradictionOracle {
  */
 export function defineContradictionOracle(options: ContradictionOracle): Oracle {
   const { name, summary, rules, besideReference = () => [] } = options
-  const wrong = (plan: Plan, history: History) => wrongIn(options, plan, history)
+  const wrong = (plan: Plan, history: History) => findContradictions(options, plan, history)
   return defineOracle({
     name,
     summary,
@@ -50,25 +50,29 @@ export function defineContradictionOracle(options: ContradictionOracle): Oracle 
     asksSubjectFirst: true,
     checks: (plan, _, isAlone) => {
       if (hasEmbeddedCheck(name, plan)) return []
-      return isAlone ? checksOf(name, rules, plan) : besideReference(plan)
+      return isAlone ? buildContradictionChecks(name, rules, plan) : besideReference(plan)
     },
     askInPlan: ({ plan, subject }) => {
       const shown = wrong(plan, subject)[0]?.check
       return shown && !hasEmbeddedCheck(name, plan) ? buildPlansWithCheck(plan, shown) : []
     },
     appliesTo: ({ plan, subject }) =>
-      answersOf(name, plan, subject).some(
+      collectCheckResults(name, plan, subject).some(
         ({ answers }) =>
           answers.some(({ kind }) => kind === 'rows') || findCrash(answers) !== undefined,
       ),
-    judge: (evidence) => judge(evidence, wrong),
+    judge: (evidence) => judgeContradictions(evidence, wrong),
   })
 }
 
 /** Builds the checks for a plan's queries. Each runs directly after its query. */
-function checksOf(oracle: string, rules: readonly Rule[], { steps }: Plan): readonly Check[] {
+function buildContradictionChecks(
+  oracle: string,
+  rules: readonly Rule[],
+  { steps }: Plan,
+): readonly Check[] {
   const asked = steps.flatMap((step, after) => {
-    const asked = queryOf(step)
+    const asked = extractCheckableQuery(step)
     return asked ? [{ after, ...asked }] : []
   })
   return sampleEvenly(asked, CHECKED_QUERIES_MAX).flatMap(({ after, session, query }) =>
@@ -100,7 +104,7 @@ export function checkOf({ oracle, rule, query, after, session, question }: Asked
 }
 
 /** Returns a step's query, or undefined if it has parameters or calls volatile functions. */
-export function queryOf(
+export function extractCheckableQuery(
   step: Step,
 ): { readonly session: string; readonly query: AskedQuery } | undefined {
   if (step.kind !== 'statement' || step.statement.params.length > 0) return undefined
@@ -133,17 +137,19 @@ function buildPlansWithCheck(
   return after < plan.steps.length ? [{ ...plan, steps: [...before, question] }, whole] : [whole]
 }
 
-function judge(
+function judgeContradictions(
   { plan, reference, subject }: Evidence,
   wrong: (plan: Plan, history: History) => readonly Wrong[],
 ): Verdict {
-  const shared = new Set(wrong(plan, reference).map(keyOf))
+  const shared = new Set(wrong(plan, reference).map(buildContradictionKey))
   const all = wrong(plan, subject)
-  const ignored = all.filter((one) => shared.has(keyOf(one))).map(ignoredOnBoth)
-  const own = all.filter((one) => !shared.has(keyOf(one)))
+  const ignored = all
+    .filter((one) => shared.has(buildContradictionKey(one)))
+    .map(ignoreSharedContradiction)
+  const own = all.filter((one) => !shared.has(buildContradictionKey(one)))
   if (own.length === 0) return agree(ignored)
   return verdictOf(
-    own.map((one) => mismatchOf(plan, one)),
+    own.map((one) => buildContradictionMismatch(plan, one)),
     ignored,
   )
 }
@@ -155,12 +161,12 @@ interface Answered {
 
 type Wrong = Answered & Contradiction & { readonly isCrash?: true }
 
-function wrongIn(
+function findContradictions(
   { name, rules }: ContradictionOracle,
   plan: Plan,
   history: History,
 ): readonly Wrong[] {
-  return answersOf(name, plan, history).flatMap((answered) => {
+  return collectCheckResults(name, plan, history).flatMap((answered) => {
     const { check, answers } = answered
     const rule = rules.find((one) => one.name === check.label)
     const found = findCrash(answers) ?? rule?.wrongIn(answers, check.statement.sql)
@@ -178,7 +184,7 @@ function findCrash(answers: readonly Outcome[]): (Contradiction & { isCrash: tru
   return { code: 'process-died', summary, details: describeOutcome(last), isCrash: true }
 }
 
-function mismatchOf(
+function buildContradictionMismatch(
   { steps }: Plan,
   { check, code, facts, summary, details, isCrash }: Wrong,
 ): Mismatch {
@@ -196,18 +202,22 @@ function mismatchOf(
 }
 
 /** The reference contradicts itself in the same way, so the subject is not at fault. */
-function ignoredOnBoth({ check }: Wrong): Ignored {
+function ignoreSharedContradiction({ check }: Wrong): Ignored {
   return {
     what: `the inconsistent row counts of ${check.about}`,
     because: 'the reference returns the same counts; use --reference none to report them',
   }
 }
 
-function keyOf({ check, details }: Wrong): string {
+function buildContradictionKey({ check, details }: Wrong): string {
   return JSON.stringify([check.statement.sql, details])
 }
 
-function answersOf(oracle: string, { steps }: Plan, history: History): readonly Answered[] {
+function collectCheckResults(
+  oracle: string,
+  { steps }: Plan,
+  history: History,
+): readonly Answered[] {
   const asked = steps.flatMap((step, after): readonly Answered[] => {
     const question = step.kind === 'statement' ? questionIn(step.statement.sql) : undefined
     if (step.kind !== 'statement' || question?.oracle !== oracle) return []

@@ -34,13 +34,13 @@ export function splitQuery(sql: string): QueryParts | undefined {
     const first = behind.find((token) => wordOf(token) === word)
     if (!first) return undefined
     const end = behind.find((token) => token.start > first.start && ENDS.has(wordOf(token)))
-    return textUpTo(sql, first, end)
+    return sliceBetweenTokens(sql, first, end)
   }
   const end = behind.find((token) => ENDS.has(wordOf(token)))
   return {
     ctes: sql.slice(0, select.start).trim(),
-    items: itemsOf(sql, select, from, outer),
-    from: textUpTo(sql, from, end),
+    items: splitSelectItems(sql, select, from, outer),
+    from: sliceBetweenTokens(sql, from, end),
     condition: clause('WHERE'),
     groupBy: clause('GROUP')?.replace(/^BY\s+/i, ''),
     having: clause('HAVING'),
@@ -62,7 +62,7 @@ export function mayBeNondeterministic(...texts: readonly (string | undefined)[])
   )
 }
 
-function itemsOf(
+function splitSelectItems(
   sql: string,
   select: Token,
   from: Token,
@@ -75,11 +75,11 @@ function itemsOf(
     const name = within.findLast(
       (token) => wordOf(token) === 'AS' && token.start > first.start && token.start < end.start,
     )
-    return textUpTo(sql, first, name ?? end).replace(/^(?:ALL|DISTINCT)\b\s*/i, '')
+    return sliceBetweenTokens(sql, first, name ?? end).replace(/^(?:ALL|DISTINCT)\b\s*/i, '')
   })
 }
 
-function textUpTo(sql: string, first: Token, next: Token | undefined): string {
+function sliceBetweenTokens(sql: string, first: Token, next: Token | undefined): string {
   return sql
     .slice(first.start + first.text.length, next?.start)
     .replace(/;\s*$/, '')

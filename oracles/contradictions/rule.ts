@@ -28,7 +28,7 @@ export interface Contradiction extends Described {
 }
 
 /** Returns the three conditions (true, false, NULL) that partition all rows or groups. */
-export function partitionConditions(condition: string): readonly string[] {
+export function buildPartitionConditions(condition: string): readonly string[] {
   return [`(${condition})`, `NOT (${condition})`, `(${condition}) IS NULL`]
 }
 

@@ -34,14 +34,14 @@ export class AffectedObjects {
     private readonly plan: Plan,
     private readonly profile: Profile,
   ) {
-    this.related = relatedIn(plan)
+    this.related = getCachedRelatedObjects(plan)
   }
 
   /** Returns the earlier step that may cause this one to differ, if any. */
   causeOf(stepIndex: number): number | undefined {
     if (this.causes.size === 0) return undefined
     const step = this.plan.steps[stepIndex]
-    const known = step && namesOfStep(step).find((name) => this.causes.has(name))
+    const known = step && listStepIdentifiers(step).find((name) => this.causes.has(name))
     return known === undefined ? undefined : this.causes.get(known)
   }
 
@@ -50,7 +50,7 @@ export class AffectedObjects {
     const outcomes = [...(left?.outcomes ?? []), ...(right?.outcomes ?? [])]
     const isLost = outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')
     const isOtherStatus = this.profile.status !== 'untold' && left?.status !== right?.status
-    const texts = textsAt(this.plan, stepIndex)
+    const texts = listSqlTextsAt(this.plan, stepIndex)
     if (!left || !right || isLost || isOtherStatus || texts.length === 0) {
       this.isEverything = true
       return
@@ -61,7 +61,7 @@ export class AffectedObjects {
       // Later statements may read a file through any glob, so its name does not say which are
       // affected. COPY FROM DATABASE names none of its tables.
       const isUnnamed = kind === 'COPY' && /\bTO\s+'|\bFROM\s+DATABASE\b/i.test(text)
-      const target = WRITES.test(kind) && !isUnnamed ? targetOf(text) : undefined
+      const target = WRITES.test(kind) && !isUnnamed ? findChangedObjectName(text) : undefined
       if (READS.has(kind)) continue
       if (target === undefined) this.isEverything = true
       else
@@ -77,68 +77,68 @@ type Step = Plan['steps'][number]
 const RELATED = new WeakMap<Plan['steps'], ReadonlyMap<string, ReadonlySet<string>>>()
 const NAMES = new WeakMap<Step, readonly string[]>()
 
-function relatedIn(plan: Plan): ReadonlyMap<string, ReadonlySet<string>> {
-  const related = RELATED.get(plan.steps) ?? relatedObjects(plan)
+function getCachedRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<string>> {
+  const related = RELATED.get(plan.steps) ?? mapRelatedObjects(plan)
   RELATED.set(plan.steps, related)
   return related
 }
 
-function namesOfStep(step: Step): readonly string[] {
-  const names = NAMES.get(step) ?? textsOf(step).flatMap(namesIn)
+function listStepIdentifiers(step: Step): readonly string[] {
+  const names = NAMES.get(step) ?? listStepSqlTexts(step).flatMap(listIdentifiers)
   NAMES.set(step, names)
   return names
 }
 
-function textsAt({ steps }: Plan, stepIndex: number): readonly string[] {
+function listSqlTextsAt({ steps }: Plan, stepIndex: number): readonly string[] {
   const step = steps[stepIndex]
-  return step ? textsOf(step) : []
+  return step ? listStepSqlTexts(step) : []
 }
 
-function textsOf(step: Step): readonly string[] {
+function listStepSqlTexts(step: Step): readonly string[] {
   return step.kind === 'statement'
     ? splitStatements(step.statement.sql).map(({ text }) => text)
     : []
 }
 
 /** Returns the unqualified name of the object that a statement changes, or undefined if it is unclear. */
-function targetOf(sql: string): string | undefined {
+function findChangedObjectName(sql: string): string | undefined {
   const tokens = significantTokens(sql).slice(1)
   let at = tokens.findIndex(({ text }) => !BEFORE_NAME.has(text.toLowerCase()))
   while (tokens[at + 1]?.text === '.') at += 2
   const token = tokens[at]
-  return token && isName(token.kind) ? nameOf(token.text) : undefined
+  return token && isName(token.kind) ? normalizeIdentifier(token.text) : undefined
 }
 
 /**
  * Lists every word of a statement. A column or keyword that shares an object's name only makes the
  * oracle more cautious.
  */
-function namesIn(sql: string): readonly string[] {
+function listIdentifiers(sql: string): readonly string[] {
   return significantTokens(sql)
     .filter(({ kind }) => isName(kind))
-    .map(({ text }) => nameOf(text))
+    .map(({ text }) => normalizeIdentifier(text))
 }
 
 function isName(kind: string): boolean {
   return kind === 'word' || kind === 'quoted-identifier'
 }
 
-function nameOf(text: string): string {
+function normalizeIdentifier(text: string): string {
   return text.replaceAll('"', '').toLowerCase()
 }
 
 /** Maps each object that a plan creates to the objects that are created from it or with it. */
-function relatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<string>> {
+function mapRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<string>> {
   const created = [...plan.steps.keys()].flatMap((index) =>
-    textsAt(plan, index).flatMap((text) => {
-      const target = /^CREATE /.test(statementKind(text)) ? targetOf(text) : undefined
+    listSqlTextsAt(plan, index).flatMap((text) => {
+      const target = /^CREATE /.test(statementKind(text)) ? findChangedObjectName(text) : undefined
       return target === undefined ? [] : [{ target, text }]
     }),
   )
   const groups = new Map(created.map(({ target }) => [target, new Set([target])]))
   for (const { target, text } of created) {
     const group = groups.get(target) ?? new Set()
-    for (const name of namesIn(text)) {
+    for (const name of listIdentifiers(text)) {
       const other = groups.get(name)
       if (!other || other === group) continue
       for (const member of other) {

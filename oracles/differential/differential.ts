@@ -55,7 +55,7 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
     const cause = affected.causeOf(stepIndex)
     ignored.push(...verdict.ignored)
     if (verdict.kind !== 'agree') {
-      if (cause !== undefined) ignored.push(consequence(stepIndex, cause))
+      if (cause !== undefined) ignored.push(ignoreFollowOnDifference(stepIndex, cause))
       else if (verdict.kind === 'mismatch') mismatches.push(verdict)
       else undecided ??= verdict
     }
@@ -82,7 +82,7 @@ function hasEffects(verdict: Verdict, answer: StepRecord | undefined): boolean {
   return !WORDING.has(verdict.mismatch)
 }
 
-function consequence(stepIndex: number, cause: number): Ignored {
+function ignoreFollowOnDifference(stepIndex: number, cause: number): Ignored {
   const because = `it may follow from the difference at step ${cause + 1}`
   return { what: `the difference at step ${stepIndex + 1}`, because }
 }

@@ -35,28 +35,31 @@ export const failover = defineOracle({
   summary: 'Clients were writing when a node failed, and could write again afterward.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
-  appliesTo: ({ concurrent }) => faultsIn(concurrent?.clients.flat() ?? []).length > 0,
+  appliesTo: ({ concurrent }) => listFaultEvents(concurrent?.clients.flat() ?? []).length > 0,
   judge: ({ concurrent }) => {
     const events = concurrent?.clients.flat() ?? []
-    const faults = faultsIn(events)
-    const writes = writesIn(events)
+    const faults = listFaultEvents(events)
+    const writes = collectWrites(events)
     const failed = faults.find(({ outcome }) => !isSuccess(outcome))
     if (failed?.action === 'repair')
       return verdictOf([
         buildFailoverMismatch('no-recovery', failed, describeFaultOutcome(failed.outcome)),
       ])
     if (failed)
-      return inconclusiveVerdict(
+      return buildInconclusiveVerdict(
         `${describeFault(failed)}: ${describeFaultOutcome(failed.outcome)}`,
       )
-    for (const episode of episodesOf(faults)) {
+    for (const episode of splitIntoFaultEpisodes(faults)) {
       const [last] = episode.slice(-1) as [FaultEvent]
-      const awake = episode.find((fault) => ignoresPause(fault, last, writes))
+      const awake = episode.find((fault) => hasWritesDuringPause(fault, last, writes))
       if (awake)
-        return inconclusiveVerdict(`${describeFault(awake)}: the node kept acknowledging writes`)
+        return buildInconclusiveVerdict(
+          `${describeFault(awake)}: the node kept acknowledging writes`,
+        )
       const idle = episode.map((fault) => explainIdleClients(fault, writes))
       const [because] = idle
-      if (because !== undefined && !idle.includes(undefined)) return inconclusiveVerdict(because)
+      if (because !== undefined && !idle.includes(undefined))
+        return buildInconclusiveVerdict(because)
       const silent = findFaultWithoutTakeover(episode, writes)
       if (silent)
         return verdictOf([
@@ -76,7 +79,7 @@ export const failover = defineOracle({
 })
 
 /** Splits the faults into episodes, each ending with a repair. */
-function episodesOf(faults: readonly FaultEvent[]): readonly (readonly FaultEvent[])[] {
+function splitIntoFaultEpisodes(faults: readonly FaultEvent[]): readonly (readonly FaultEvent[])[] {
   const episodes: FaultEvent[][] = [[]]
   for (const fault of faults) {
     episodes.at(-1)?.push(fault)
@@ -100,7 +103,11 @@ function findFaultWithoutTakeover(episode: readonly FaultEvent[], writes: readon
 const PAUSE_DELAY_NS = 1_000_000_000n
 
 /** An overloaded node can look paused for a moment. Writes that it acknowledges before the repair show that it was not. */
-function ignoresPause(fault: FaultEvent, repair: FaultEvent, writes: readonly Write[]): boolean {
+function hasWritesDuringPause(
+  fault: FaultEvent,
+  repair: FaultEvent,
+  writes: readonly Write[],
+): boolean {
   const isDuringPause = ({ invokedNs, completedNs }: Write) =>
     invokedNs > fault.completedNs + PAUSE_DELAY_NS && completedNs < repair.invokedNs
   return (
@@ -154,15 +161,15 @@ function buildFailoverMismatch(
   }
 }
 
-function inconclusiveVerdict(because: string) {
+function buildInconclusiveVerdict(because: string) {
   return { kind: 'inconclusive', because, ignored: [] } as const
 }
 
-function faultsIn(events: readonly ClientEvent[]): readonly FaultEvent[] {
+function listFaultEvents(events: readonly ClientEvent[]): readonly FaultEvent[] {
   return events.flatMap((event) => (event.kind === 'fault' ? [event] : []))
 }
 
-function writesIn(events: readonly ClientEvent[]): readonly Write[] {
+function collectWrites(events: readonly ClientEvent[]): readonly Write[] {
   const decisive = new DecisiveStatements()
   return events.flatMap((event): readonly Write[] => {
     if (event.kind !== 'statement') return []

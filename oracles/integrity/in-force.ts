@@ -58,7 +58,7 @@ class Tracker {
     if (UNTRACKED.test(sql)) this.stop()
     if (kind === 'BEGIN' && !this.open.has(session))
       this.open.set(session, { pending: [], hasFailed: false })
-    if (!HARMLESS.test(kind)) this.keep((one) => survives(one, kind, sql))
+    if (!HARMLESS.test(kind)) this.keep((one) => isConstraintKeptByDdl(one, kind, sql))
     const own = this.open.get(session)
     if (own && !isOk) own.hasFailed = true
     const list = own?.pending ?? this.committed
@@ -78,7 +78,11 @@ function listNames(sql = ''): readonly string[] {
   return significantTokens(sql).map(({ text }) => identifierName(text).toLowerCase())
 }
 
-function survives({ table, index, parent, terms }: Declared, kind: string, sql: string): boolean {
+function isConstraintKeptByDdl(
+  { table, index, parent, terms }: Declared,
+  kind: string,
+  sql: string,
+): boolean {
   if (!NAMED_DDL.test(kind)) return false
   const words = splitWords(sql).filter((word) => !word.startsWith('('))
   const named = listNames(words.join(' '))

@@ -13,15 +13,15 @@ export class Graph {
     private readonly ends: Int32Array,
   ) {
     const count = new Int32Array(size + 1)
-    for (const start of starts) count[start + 1] = at(count, start + 1) + 1
+    for (const start of starts) count[start + 1] = readInBounds(count, start + 1) + 1
     for (let vertex = 0; vertex < size; vertex += 1)
-      count[vertex + 1] = at(count, vertex + 1) + at(count, vertex)
+      count[vertex + 1] = readInBounds(count, vertex + 1) + readInBounds(count, vertex)
     this.first = count.slice()
     this.arcs = new Int32Array(starts.length)
     for (let arc = 0; arc < starts.length; arc += 1) {
-      const start = at(starts, arc)
-      this.arcs[at(count, start)] = arc
-      count[start] = at(count, start) + 1
+      const start = readInBounds(starts, arc)
+      this.arcs[readInBounds(count, start)] = arc
+      count[start] = readInBounds(count, start) + 1
     }
     this.reached = new Int32Array(size)
     this.cameBy = new Int32Array(size)
@@ -40,38 +40,39 @@ export class Graph {
     const next = first.slice()
     let [count, done, seen, opened, depth] = [0, 0, 0, 0, 0]
     for (let root = 0; root < size; root += 1) {
-      if (at(found, root) > 0) continue
+      if (readInBounds(found, root) > 0) continue
       path[0] = root
       depth = 1
       while (depth > 0) {
-        const vertex = at(path, depth - 1)
-        if (at(found, vertex) === 0) {
+        const vertex = readInBounds(path, depth - 1)
+        if (readInBounds(found, vertex) === 0) {
           seen += 1
           found[vertex] = seen
           low[vertex] = seen
           open[opened] = vertex
           opened += 1
         }
-        const arc = at(next, vertex)
-        if (arc < at(first, vertex + 1)) {
+        const arc = readInBounds(next, vertex)
+        if (arc < readInBounds(first, vertex + 1)) {
           next[vertex] = arc + 1
-          const end = ends[at(arcs, arc)] ?? 0
-          if (at(found, end) === 0) {
+          const end = ends[readInBounds(arcs, arc)] ?? 0
+          if (readInBounds(found, end) === 0) {
             path[depth] = end
             depth += 1
-          } else if (at(of, end) === 0) low[vertex] = Math.min(at(low, vertex), at(found, end))
+          } else if (readInBounds(of, end) === 0)
+            low[vertex] = Math.min(readInBounds(low, vertex), readInBounds(found, end))
           continue
         }
         depth -= 1
         if (depth > 0) {
-          const before = at(path, depth - 1)
-          low[before] = Math.min(at(low, before), at(low, vertex))
+          const before = readInBounds(path, depth - 1)
+          low[before] = Math.min(readInBounds(low, before), readInBounds(low, vertex))
         }
-        if (at(low, vertex) < at(found, vertex)) continue
+        if (readInBounds(low, vertex) < readInBounds(found, vertex)) continue
         count += 1
         for (let last = -1; last !== vertex; ) {
           opened -= 1
-          last = at(open, opened)
+          last = readInBounds(open, opened)
           of[last] = count
           order[done] = last
           done += 1
@@ -95,10 +96,14 @@ export class Graph {
     for (let length = 1; length < most && frontier.length > 0; length += 1) {
       const further: number[] = []
       for (const place of frontier) {
-        for (let each = at(this.first, place); each < at(this.first, place + 1); each += 1) {
-          const arc = at(this.arcs, each)
+        for (
+          let each = readInBounds(this.first, place);
+          each < readInBounds(this.first, place + 1);
+          each += 1
+        ) {
+          const arc = readInBounds(this.arcs, each)
           const end = this.ends[arc] ?? 0
-          if (at(this.reached, end) === this.searches || !isUsed(end)) continue
+          if (readInBounds(this.reached, end) === this.searches || !isUsed(end)) continue
           this.reached[end] = this.searches
           this.cameBy[end] = arc
           if (isEnd(end)) return this.tracePath(end, length)
@@ -117,8 +122,12 @@ export class Graph {
   leastAhead(order: Int32Array, values: Float64Array): Float64Array {
     const least = new Float64Array(this.size).fill(Infinity)
     for (const vertex of order)
-      for (let each = at(this.first, vertex); each < at(this.first, vertex + 1); each += 1) {
-        const end = this.ends[at(this.arcs, each)] ?? 0
+      for (
+        let each = readInBounds(this.first, vertex);
+        each < readInBounds(this.first, vertex + 1);
+        each += 1
+      ) {
+        const end = this.ends[readInBounds(this.arcs, each)] ?? 0
         const own = Math.min(values[end] ?? Infinity, least[end] ?? Infinity)
         if (own < (least[vertex] ?? Infinity)) least[vertex] = own
       }
@@ -128,7 +137,7 @@ export class Graph {
   private tracePath(end: number, length: number): readonly number[] {
     const way: number[] = []
     for (let place = end; way.length < length; place = this.starts[way[0] ?? 0] ?? 0)
-      way.unshift(at(this.cameBy, place))
+      way.unshift(readInBounds(this.cameBy, place))
     return way
   }
 }
@@ -139,6 +148,6 @@ interface PathLimits {
 }
 
 /** Reads an element whose index is known to be in bounds, which TypeScript cannot prove. */
-function at(array: Int32Array, index: number): number {
+function readInBounds(array: Int32Array, index: number): number {
   return array[index] as number
 }

@@ -48,7 +48,10 @@ export function findOrderAnomaly(
   const apart = transactions.map(isApart)
   const isThere = (by: number) => !apart[by]
   const own = buildDependencies(contents, { isThere, reads: isThere })
-  const times = { began: transactions.map(beganAt), ended: transactions.map(endedAt) }
+  const times = {
+    began: transactions.map(getBeginPosition),
+    ended: transactions.map(getEndPosition),
+  }
   const found = findAnomalyInGraph(own, times, { contents, isSerializable })
   if (found || !apart.includes(true)) return found
   // The leader's rw dependencies say nothing about the order in which another node shows commits.
@@ -61,11 +64,11 @@ export function findOrderAnomaly(
   return findAnomalyInGraph(others, timesApart, { contents, isSerializable: false })
 }
 
-function beganAt({ beganAt }: Transaction): number {
+function getBeginPosition({ beganAt }: Transaction): number {
   return beganAt
 }
 
-function endedAt({ endedAt }: Transaction): number {
+function getEndPosition({ endedAt }: Transaction): number {
   return endedAt
 }
 

@@ -43,7 +43,7 @@ export function listOperations(plan: Plan, stepIndex: number): readonly string[]
   const operations = new Set(
     statementsOf({ ...plan, steps })
       .flatMap(parseStep)
-      .flatMap(nameOperation),
+      .flatMap(classifyLakeOperation),
   )
   const open = new Set<string>()
   for (const step of steps) {
@@ -56,7 +56,7 @@ export function listOperations(plan: Plan, stepIndex: number): readonly string[]
   return [...operations].sort()
 }
 
-function nameOperation(sql: LakeSql): readonly string[] {
+function classifyLakeOperation(sql: LakeSql): readonly string[] {
   const kind = findMaintenance(sql) ?? statementKind(sql.text)
   if (kind === 'ALTER TABLE')
     return [`ALTER ${ALTER_FORMS.find((form) => sql.has(form)) ?? 'TABLE'}`]

@@ -17,7 +17,7 @@ import {
 import { differential } from '../differential/differential.js'
 import { classifyError, classifyStatement, listOperations } from './describe.js'
 import type { LakeSql } from './lake-sql.js'
-import { listSnapshotChecks, ORACLE, parseStep, predict } from './predict.js'
+import { listSnapshotChecks, ORACLE, parseStep, predictLakeOutcomes } from './predict.js'
 
 export const lakeModel = defineOracle({
   name: ORACLE,
@@ -27,9 +27,9 @@ export const lakeModel = defineOracle({
   reportsUpstream: true,
   mayMissCanary: true,
   checks: listSnapshotChecks,
-  predict,
+  predict: predictLakeOutcomes,
   appliesTo: ({ subject }) => listPredictions(subject).length > 0,
-  judge,
+  judge: judgeAgainstLakeModel,
 })
 
 function listPredictions({ predictions }: History): readonly Prediction[] {
@@ -37,7 +37,7 @@ function listPredictions({ predictions }: History): readonly Prediction[] {
 }
 
 /** Reports only the first mismatch, because later ones may follow from it. */
-function judge(evidence: Evidence, profile: Profile): Verdict {
+function judgeAgainstLakeModel(evidence: Evidence, profile: Profile): Verdict {
   const predictions = listPredictions(evidence.subject)
   const skipped = predictions.filter((one) => one.kind === 'unpredicted')
   const ignored = distinctIgnored(
@@ -87,7 +87,7 @@ function compareStep(
     if (actual.kind === 'error' && (expected.kind === 'error' || actual.errorClass === 'internal'))
       continue
     const comparison = chooseComparison(sql, expected)
-    const verdict = compareOutcomes(withoutGeneratedNames(expected, actual), actual, {
+    const verdict = compareOutcomes(adoptGeneratedColumnNames(expected, actual), actual, {
       comparison,
       profile,
     })
@@ -135,7 +135,7 @@ function chooseComparison(sql: LakeSql, expected: Outcome): Determined {
 }
 
 /** DuckDB names an expression after its text, which differs on the mirror. */
-function withoutGeneratedNames(expected: Outcome, actual: Outcome): Outcome {
+function adoptGeneratedColumnNames(expected: Outcome, actual: Outcome): Outcome {
   if (expected.kind !== 'rows' || actual.kind !== 'rows') return expected
   const columns = expected.columns.map((column, at) => {
     const { name } = actual.columns[at] ?? column

@@ -15,7 +15,7 @@ import {
 } from './lake-sql.js'
 import { type Mirror, Rejected, type Tables, Unmodelled } from './mirror.js'
 import { Snapshots } from './snapshots.js'
-import { type LakeView, translate } from './translate.js'
+import { type LakeView, rewriteForMirrorTables } from './translate.js'
 import { applyWrite, findTarget } from './writes.js'
 
 /** A transaction takes its snapshot when it first uses the lake, not at BEGIN. */
@@ -122,7 +122,7 @@ export class Lake {
 
   private async read(sql: LakeSql, view: LakeView): Promise<Outcome | undefined> {
     if (sql.listCalls().some((name) => /^(?:duckdb|pragma)_/.test(name))) return undefined
-    const query = await translate(sql, view)
+    const query = await rewriteForMirrorTables(sql, view)
     return query === sql.slice(0) ? undefined : this.mirror.run(query)
   }
 
@@ -189,7 +189,7 @@ export class Lake {
     try {
       if (sql.word(0) === 'RESET' || volatileCall(sql.text)) throw new Unmodelled()
       const view = this.isUsedBy(sql, session) && this.openView(session, true)
-      const value = view ? await translate(sql, view, 4) : sql.slice(4)
+      const value = view ? await rewriteForMirrorTables(sql, view, 4) : sql.slice(4)
       session.variables.set(sql.name(2), `(${value})`)
     } catch (error) {
       if (!(error instanceof Unmodelled || error instanceof Rejected)) throw error

@@ -48,7 +48,10 @@ export function listSnapshotChecks(plan: Plan): readonly Check[] {
 }
 
 /** Replays a history on mirror tables and returns the expected outcomes. */
-export async function predict(plan: Plan, history: History): Promise<readonly Prediction[]> {
+export async function predictLakeOutcomes(
+  plan: Plan,
+  history: History,
+): Promise<readonly Prediction[]> {
   const attachment = findLake(plan)
   if (!attachment || history.target.profile !== 'ducklake') return []
   const checks = history.checks?.filter(({ check }) => check.oracle === ORACLE) ?? []

@@ -38,7 +38,11 @@ const NO_ALIAS =
   /^(?:|\W|AT|WHERE|GROUP|HAVING|ORDER|LIMIT|OFFSET|QUALIFY|WINDOW|SELECT|UNION|EXCEPT|INTERSECT|JOIN|LEFT|RIGHT|FULL|INNER|CROSS|NATURAL|ASOF|SEMI|ANTI|POSITIONAL|ON|USING|SET|WHEN|RETURNING)$/
 
 /** Rewrites a statement, from a token on, so that it reads mirror tables. */
-export async function translate(sql: LakeSql, view: LakeView, from = 0): Promise<string> {
+export async function rewriteForMirrorTables(
+  sql: LakeSql,
+  view: LakeView,
+  from = 0,
+): Promise<string> {
   const pieces: string[] = []
   let copied = from
   for (let at = from; at < sql.tokens.length; at = Math.max(at + 1, copied)) {
@@ -145,7 +149,7 @@ async function selectFeed(sql: LakeSql, call: FeedCall, view: LakeView): Promise
   ]
   // Raises the same error as DuckLake for an argument that is not a BIGINT.
   await view.mirror.run(
-    `FROM range(${await translate(first, view)}, ${await translate(last, view)})`,
+    `FROM range(${await rewriteForMirrorTables(first, view)}, ${await rewriteForMirrorTables(last, view)})`,
   )
   if (firstId > lastId) throw new Unmodelled('the range of snapshots is empty')
   const name = { schema: call.schema, name: tableName.name(0) }
@@ -165,7 +169,7 @@ async function evaluateSnapshot(sql: LakeSql, view: LakeView, unit = 'VERSION'):
   const isTime = unit === 'TIMESTAMP'
   if (isTime && (sql.word(0) !== 'GETVARIABLE' || sql.tokens.length !== 4))
     throw new Unmodelled('the times of snapshots are not known')
-  const value = await translate(sql, view)
+  const value = await rewriteForMirrorTables(sql, view)
   const id = await view.mirror.readCell(`SELECT ${isTime ? `epoch_us(${value})` : value}`)
   if (!/^\d+$/.test(id ?? '') || Number(id) > view.snapshotId)
     throw new Unmodelled('the snapshot is not visible')

@@ -11,7 +11,13 @@ import {
   Unmodelled,
   WRITE_ID,
 } from './mirror.js'
-import { type LakeView, readAlias, requireTable, resolveName, translate } from './translate.js'
+import {
+  type LakeView,
+  readAlias,
+  requireTable,
+  resolveName,
+  rewriteForMirrorTables,
+} from './translate.js'
 
 export interface WriteResult {
   readonly tables: Tables
@@ -67,7 +73,7 @@ async function createTable({ sql, name, end }: Write, view: LakeView): Promise<W
   const existing = findTable(view.tables, name)
   if (existing && sql.has('IF NOT EXISTS')) return { tables: view.tables }
   if (existing && !sql.has('OR REPLACE')) throw new Rejected('catalog', 'the table already exists')
-  const mirror = await view.mirror.create(await translate(sql, view, end))
+  const mirror = await view.mirror.create(await rewriteForMirrorTables(sql, view, end))
   const tables = new Map(view.tables)
   if (existing) tables.delete(existing.id)
   return { tables: tables.set(mirror, { ...name, id: mirror, mirror, log: [{ kind: 'insert' }] }) }
@@ -98,7 +104,7 @@ async function insertRows({ sql, name, end }: Write, view: LakeView): Promise<Wr
   const hasList = sql.word(end) === '(' && !/^(?:SELECT|FROM|VALUES|WITH)$/.test(sql.word(end + 1))
   const isPositional = !hasList && !/^(?:BY|DEFAULT)$/.test(sql.word(end))
   const columns = isPositional ? await printColumns(table, view) : ''
-  const source = await translate(sql, view, end)
+  const source = await rewriteForMirrorTables(sql, view, end)
   const mirror = await view.mirror.copy(table.mirror)
   const outcome = await view.mirror.run(`INSERT INTO ${mirror} ${columns} ${source}`)
   return { outcome, tables: addVersion(view, { ...table, mirror }, { kind: 'insert' }) }
@@ -107,7 +113,7 @@ async function insertRows({ sql, name, end }: Write, view: LakeView): Promise<Wr
 async function modifyRows({ sql, name, start, end }: Write, view: LakeView): Promise<WriteResult> {
   const table = requireTable(view.tables, name, view)
   const alias = readAlias(sql, end, name)
-  const rest = new LakeSql(await translate(sql, view, alias.end))
+  const rest = new LakeSql(await rewriteForMirrorTables(sql, view, alias.end))
   const clauses = await maintainHiddenColumns(rest, () => printColumns(table, view))
   const mirror = await view.mirror.copy(table.mirror)
   const outcome = await view.mirror.run(`${sql.slice(0, start)} ${mirror} ${alias.text} ${clauses}`)

@@ -16,12 +16,12 @@ export const leaks = defineOracle({
   mayMissCanary: true,
   needsRepetition: true,
   appliesTo: ({ concurrent }) =>
-    [...levelsIn(concurrent?.clients.flat() ?? []).values()].some(
+    [...collectResourceLevels(concurrent?.clients.flat() ?? []).values()].some(
       ({ length }) => length > GROWTHS_MIN,
     ),
   judge: ({ concurrent }) => {
-    const levels = levelsIn(concurrent?.clients.flat() ?? [])
-    return verdictOf([...levels].flatMap(([what, series]) => leakOf(what, series) ?? []))
+    const levels = collectResourceLevels(concurrent?.clients.flat() ?? [])
+    return verdictOf([...levels].flatMap(([what, series]) => detectLeak(what, series) ?? []))
   },
 })
 
@@ -30,7 +30,9 @@ interface MeasuredLevel {
   readonly noise: number
 }
 
-function levelsIn(events: readonly ClientEvent[]): ReadonlyMap<string, readonly MeasuredLevel[]> {
+function collectResourceLevels(
+  events: readonly ClientEvent[],
+): ReadonlyMap<string, readonly MeasuredLevel[]> {
   const levels = new Map<string, MeasuredLevel[]>()
   for (const event of events) {
     if (event.kind !== 'note' || event.note.kind !== 'level') continue
@@ -41,7 +43,7 @@ function levelsIn(events: readonly ClientEvent[]): ReadonlyMap<string, readonly 
 }
 
 /** A leak grows at every measurement, unlike a cache that fills up or a session that someone else opened. */
-function leakOf(what: string, series: readonly MeasuredLevel[]): Mismatch | undefined {
+function detectLeak(what: string, series: readonly MeasuredLevel[]): Mismatch | undefined {
   if (series.length <= GROWTHS_MIN) return undefined
   const grows = series.every(
     ({ value, noise }, at) => at === 0 || value > (series[at - 1]?.value ?? 0) + noise,

@@ -29,9 +29,10 @@ export const noStall = defineOracle({
   judgesSubjectAlone: true,
   mayMissCanary: true,
   needsRepetition: true,
-  appliesTo: ({ concurrent }) => concurrent !== undefined && phasesOf(concurrent) !== undefined,
+  appliesTo: ({ concurrent }) =>
+    concurrent !== undefined && splitIntoLoadPhases(concurrent) !== undefined,
   judge: ({ concurrent }) => {
-    const phases = concurrent && phasesOf(concurrent)
+    const phases = concurrent && splitIntoLoadPhases(concurrent)
     if (!phases) return verdictOf([])
     const { storm, calm } = phases
     const silentNs = findLastResponseNs(concurrent)
@@ -52,7 +53,7 @@ export const noStall = defineOracle({
       const because = `sessions stalled after others had lost their connections: ${lost.outcome.detail}`
       return { kind: 'inconclusive', because, ignored: [] }
     }
-    return verdictOf(mismatchOf(before, alone))
+    return verdictOf(buildStallMismatches(before, alone))
   },
 })
 
@@ -61,7 +62,7 @@ interface Phases {
   readonly calm: readonly ClientWait[]
 }
 
-function phasesOf({ clients, ownLoads = [] }: Concurrent): Phases | undefined {
+function splitIntoLoadPhases({ clients, ownLoads = [] }: Concurrent): Phases | undefined {
   const groups = clients.map((events, at) => waitsOf(events, ownLoads[at]))
   const sizeOf = (waits: readonly ClientWait[]) => new Set(waits.map(({ session }) => session)).size
   const [storm] = groups.toSorted((a, b) => sizeOf(b) - sizeOf(a))
@@ -131,7 +132,7 @@ function findStalls(storm: readonly ClientWait[], alone: UncontendedTimes): read
     .sort((a, b) => b.wait.ms - a.wait.ms)
 }
 
-function mismatchOf(
+function buildStallMismatches(
   [worst, ...others]: readonly Stall[],
   alone: UncontendedTimes,
 ): readonly Mismatch[] {
@@ -146,9 +147,9 @@ function mismatchOf(
       code: 'stall',
       facts: { name: wait.what },
       stepIndex: undefined,
-      summary: `${wait.what} stalls: ${wait.session} waited ${seconds(wait.ms)} s, with ${others.length} similar waits`,
+      summary: `${wait.what} stalls: ${wait.session} waited ${formatSeconds(wait.ms)} s, with ${others.length} similar waits`,
       reference: `${wait.what} with ${FEW} sessions: ${right}`,
-      subject: `${wait.what} in the storm: ${seconds(wait.ms)} s; the ${count} requests ahead of it take ${seconds(workMs)} s if run sequentially`,
+      subject: `${wait.what} in the storm: ${formatSeconds(wait.ms)} s; the ${count} requests ahead of it take ${formatSeconds(workMs)} s if run sequentially`,
       ignored: [],
     },
   ]
@@ -167,6 +168,6 @@ function mayBeStall(outcome: ClientWait['outcome']): boolean {
   return outcome?.kind !== 'unknown' || outcome.reason === 'timeout'
 }
 
-function seconds(ms: number): string {
+function formatSeconds(ms: number): string {
   return (ms / 1000).toFixed(1)
 }

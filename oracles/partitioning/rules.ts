@@ -1,8 +1,8 @@
 import { isStar, mayBeNondeterministic } from '../contradictions/query-parts.js'
 import {
+  buildPartitionConditions,
   buildViolationQuery,
   failOnAnyRow,
-  partitionConditions,
   type Rule,
 } from '../contradictions/rule.js'
 
@@ -71,7 +71,7 @@ export const having: Rule = {
       return undefined
     const rows = own !== undefined && condition ? `${from} WHERE ${condition}` : from
     const groups = (by: string) => `(SELECT count(*) FROM (SELECT 1 FROM ${rows} GROUP BY ${by}))`
-    const [whenTrue, whenFalse, whenNull] = partitionConditions(kept).map((one) =>
+    const [whenTrue, whenFalse, whenNull] = buildPartitionConditions(kept).map((one) =>
       groups(`${groupBy} HAVING ${one}`),
     )
     const found = `(SELECT count(CASE WHEN kept THEN 1 END) FROM (SELECT (${kept}) AS kept FROM ${rows} GROUP BY ${groupBy}))`
@@ -104,7 +104,7 @@ export const distinct: Rule = {
     if (condition === undefined || groupBy !== undefined || items.some(isStar)) return undefined
     if (mayBeNondeterministic(ctes, from, condition, ...items)) return undefined
     const list = items.join(', ')
-    const parts = partitionConditions(condition).map(
+    const parts = buildPartitionConditions(condition).map(
       (one) => `SELECT ${list} FROM ${from} WHERE ${one}`,
     )
     const values = [
@@ -138,11 +138,11 @@ export const aggregate: Rule = {
       return undefined
     const calls = items
       .filter((item) => !isStar(item))
-      .flatMap(callsOf)
+      .flatMap(buildAggregateCalls)
       .slice(0, CALLS_MAX)
     if (calls.length === 0) return undefined
     const list = calls.map(({ call }, at) => `${call} AS v${at}`).join(', ')
-    const parts = partitionConditions(condition).map(
+    const parts = buildPartitionConditions(condition).map(
       (one) => `SELECT ${list} FROM ${from} WHERE ${one}`,
     )
     const both = calls.map(({ together }, at) => `${together}(v${at}) AS v${at}`).join(', ')
@@ -166,7 +166,7 @@ interface Call {
 }
 
 /** Uses an aggregate item as it is, and wraps any other expression in max, min and count. */
-function callsOf(item: string): readonly Call[] {
+function buildAggregateCalls(item: string): readonly Call[] {
   const [, name = ''] = /^(\w+)\(.*\)$/s.exec(item) ?? []
   const together = COMBINING_AGGREGATES.get(name.toLowerCase())
   if (together) return [{ call: item, together }]

@@ -22,16 +22,16 @@ export const serverLog = defineOracle({
   readsLog: true,
   mayMissCanary: true,
   appliesTo: ({ subject }) => subject.records.some(({ reports }) => reports !== undefined),
-  judge,
+  judge: judgeServerLog,
 })
 
-function judge({ plan, subject }: Evidence): Verdict {
+function judgeServerLog({ plan, subject }: Evidence): Verdict {
   const texts = statementsOf(plan).map(({ sql }) => sql)
   const ignored: Ignored[] = []
   const mismatches = subject.records.flatMap((record) =>
     (record.reports ?? []).flatMap((report): readonly Mismatch[] => {
       const because = explainIgnoredReport(report, record, texts)
-      if (because === undefined) return [mismatchOf(report, record)]
+      if (because === undefined) return [buildServerLogMismatch(report, record)]
       ignored.push({ what: `a line of the server's log`, because })
       return []
     }),
@@ -39,7 +39,7 @@ function judge({ plan, subject }: Evidence): Verdict {
   return verdictOf(mismatches, ignored)
 }
 
-function mismatchOf({ name, text }: ServerReport, { stepIndex }: StepRecord): Mismatch {
+function buildServerLogMismatch({ name, text }: ServerReport, { stepIndex }: StepRecord): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: 'server-report',

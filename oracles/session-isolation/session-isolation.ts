@@ -66,12 +66,18 @@ function checkSessionState(
     const leaked = said.find((cell) => own.has(cell))
     if (leaked === undefined) return []
     const summary = `${wrong.summary}: ${session} has ${leaked}`
-    return [leak({ ...wrong, summary }, ['nothing that a session has set'], said)]
+    return [buildLeakMismatch({ ...wrong, summary }, ['nothing that a session has set'], said)]
   }
   if (!row || (said.length === row.length && said.every((cell, at) => cell === row[at]))) return []
   const seen = describeRow(said) || 'nothing'
   const summary = `a session does not see its ${about}: ${session} sees ${seen}`
-  return [leak({ code: 'session-state-lost', facts: { variant: about }, summary }, row, said)]
+  return [
+    buildLeakMismatch(
+      { code: 'session-state-lost', facts: { variant: about }, summary },
+      row,
+      said,
+    ),
+  ]
 }
 
 /**
@@ -80,18 +86,18 @@ function checkSessionState(
  */
 function findForeignObject(event: ClientEvent): readonly Mismatch[] {
   if (event.kind !== 'statement') return []
-  const failure = failureIn(event)
+  const failure = getLastErrorMessage(event)
   if (!failure || !/already exists/i.test(failure)) return []
   const summary = `a session-local object already exists in a new session: ${event.session} at ${event.statement.sql}`
-  return [leak({ code: 'session-object-exists', summary }, ['done'], [failure])]
+  return [buildLeakMismatch({ code: 'session-object-exists', summary }, ['done'], [failure])]
 }
 
-function failureIn({ outcomes }: ClientStatement): string | undefined {
+function getLastErrorMessage({ outcomes }: ClientStatement): string | undefined {
   const last = outcomes.at(-1)
   return last?.kind === 'error' ? last.message : undefined
 }
 
-function leak(described: Described, right: Row, said: Row): Mismatch {
+function buildLeakMismatch(described: Described, right: Row, said: Row): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: 'leak',

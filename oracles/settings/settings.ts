@@ -57,12 +57,12 @@ function defineSettingsRule(name: string, set: string, reset: string): Rule {
           summary: `a query fails with an internal error under different settings (${name})`,
           details: other.message,
         }
-      return other?.kind === 'rows' ? difference(first, other, { sql, name }) : undefined
+      return other?.kind === 'rows' ? findResultDifference(first, other, { sql, name }) : undefined
     },
   }
 }
 
-function difference(
+function findResultDifference(
   first: Rows,
   other: Rows,
   { sql, name }: { readonly sql: string; readonly name: string },

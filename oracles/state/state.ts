@@ -26,13 +26,13 @@ export const state = defineOracle({
 function judgeStates(evidence: Evidence): Verdict {
   const decided = findInconclusiveVerdict(evidence)
   if (decided) return decided
-  const [reference] = reports(evidence.reference.state)
-  const [first, ...others] = reports(evidence.subject.state)
-  if (!reference || !first) return inconclusive('the final state was not read')
+  const [reference] = filterStateReports(evidence.reference.state)
+  const [first, ...others] = filterStateReports(evidence.subject.state)
+  if (!reference || !first) return buildInconclusiveVerdict('the final state was not read')
   const nondeterministicObjects = new Set(evidence.unrepeated?.objects)
   const mismatches = [
-    ...others.map((node) => compare(first, node, 'nodes', new Set())),
-    compare(reference, first, 'state', nondeterministicObjects),
+    ...others.map((node) => compareStateReports(first, node, 'nodes', new Set())),
+    compareStateReports(reference, first, 'state', nondeterministicObjects),
   ]
   return verdictOf(
     mismatches.filter((found) => found !== undefined),
@@ -48,11 +48,12 @@ const NOT_REPEATED = 'the final state of the reference is nondeterministic'
  */
 function findInconclusiveVerdict(evidence: Evidence): Verdict | undefined {
   const refused = evidence.subject.records.find((record) => isRefused(record, evidence.reference))
-  if (refused) return inconclusive(`the subject does not support step ${refused.stepIndex + 1}`)
+  if (refused)
+    return buildInconclusiveVerdict(`the subject does not support step ${refused.stepIndex + 1}`)
   const kept = evidence.reference.records.find((record) =>
     isWithheldFromOneSide(record, evidence.subject),
   )
-  if (kept) return inconclusive(`step ${kept.stepIndex + 1} was sent to only one side`)
+  if (kept) return buildInconclusiveVerdict(`step ${kept.stepIndex + 1} was sent to only one side`)
   for (const side of ['reference', 'subject'] as const) {
     const history = evidence[side]
     const lost = history.records.find(
@@ -60,10 +61,12 @@ function findInconclusiveVerdict(evidence: Evidence): Verdict | undefined {
         !record.isReopened && record.outcomes.some((outcome) => outcome.kind === 'unknown'),
     )
     if (lost)
-      return inconclusive(`the outcome of step ${lost.stepIndex + 1} on the ${side} is unknown`)
+      return buildInconclusiveVerdict(
+        `the outcome of step ${lost.stepIndex + 1} on the ${side} is unknown`,
+      )
     for (const report of history.state) {
       if (report.kind === 'unavailable') {
-        return inconclusive(`${side} ${report.node}: ${report.reason}`)
+        return buildInconclusiveVerdict(`${side} ${report.node}: ${report.reason}`)
       }
     }
   }
@@ -85,7 +88,7 @@ function isWithheldFromOneSide({ stepIndex, outcomes }: StepRecord, subject: His
   return isNotSent && answers.some((one) => one && one.kind !== 'error')
 }
 
-function compare(
+function compareStateReports(
   left: StateReport,
   right: StateReport,
   mismatch: MismatchKind,
@@ -99,7 +102,8 @@ function compare(
   // The first object names the mismatch. List row differences first, so that a server that alters
   // every table's constraints cannot hide lost rows.
   const ofRows = differing.filter(
-    (name) => name.startsWith(ROWS) && columnsOf(left, name) === columnsOf(right, name),
+    (name) =>
+      name.startsWith(ROWS) && getColumnSignature(left, name) === getColumnSignature(right, name),
   )
   const ordered = [...new Set([...ofRows, ...differing])]
   if (ordered[0] === undefined) return undefined
@@ -111,8 +115,8 @@ function compare(
     facts: { variant, name, nodes: [left.node, right.node] },
     stepIndex: undefined,
     summary: `${ordered[0]} differs between ${left.node} and ${right.node}`,
-    reference: describe(left, ordered),
-    subject: describe(right, ordered),
+    reference: formatStateReport(left, ordered),
+    subject: formatStateReport(right, ordered),
     ignored: [],
   }
 }
@@ -123,22 +127,22 @@ const ROWS = 'rows:'
  * The names and types of a table's columns, without NOT NULL, defaults and comments. If these
  * differ, the rows differ too.
  */
-function columnsOf({ objects }: StateReport, rows: string): string | undefined {
+function getColumnSignature({ objects }: StateReport, rows: string): string | undefined {
   const columns = objects.get(`columns:${rows.slice(ROWS.length)}`)
   return columns?.replaceAll(/ (?:NOT )?NULL\b.*?(?=, "|$)/gs, '')
 }
 
-function describe(report: StateReport, names: readonly string[]): string {
+function formatStateReport(report: StateReport, names: readonly string[]): string {
   return [
     report.node,
     ...names.slice(0, 20).map((name) => `${name}: ${report.objects.get(name) ?? 'absent'}`),
   ].join('\n')
 }
 
-function reports(state: Evidence['reference']['state']): readonly StateReport[] {
+function filterStateReports(state: Evidence['reference']['state']): readonly StateReport[] {
   return state.flatMap((report) => (report.kind === 'state' ? [report] : []))
 }
 
-function inconclusive(because: string): Verdict {
+function buildInconclusiveVerdict(because: string): Verdict {
   return { kind: 'inconclusive', because, ignored: [] }
 }

@@ -4,18 +4,29 @@ import {
   type SyntaxNode,
   significantTokens,
 } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, partOf, tableName, textIn } from './command.js'
-import { withRows } from './constraints.js'
-import { columnIn, constraintIn, requireKey, typesOf } from './create.js'
-import type { ModelContext } from './model-context.js'
-import { defaultsOf } from './new-rows.js'
-import { ROW, runModelQuery, tableRelation } from './queries.js'
 import {
-  columnAt,
-  knownTable,
+  type Command,
+  findChildByRule,
+  NotPredicted,
+  printNodeSql,
+  readTableName,
+} from './command.js'
+import { applyRowChanges } from './constraints.js'
+import {
+  parseColumnDefinition,
+  parseTableConstraint,
+  requireKey,
+  resolveTypeNames,
+} from './create.js'
+import type { ModelContext } from './model-context.js'
+import { buildDefaultProviders } from './new-rows.js'
+import { buildTableCte, ROW, runModelQuery } from './queries.js'
+import {
   type ModelColumn,
   type ModelTable,
   type RowsByNumber,
+  requireColumnIndex,
+  requireKnownTable,
 } from './tables.js'
 
 type Known = ModelTable & { readonly rows: RowsByNumber }
@@ -26,8 +37,8 @@ export async function alterTable(
   alter: SyntaxNode,
   moment: ModelContext,
 ): Promise<{ readonly before: string; readonly after: ModelTable }> {
-  const before = tableName(command, partOf(alter, 'BaseTableName'))
-  const table = knownTable(moment.tables, before)
+  const before = readTableName(command, findChildByRule(alter, 'BaseTableName'))
+  const table = requireKnownTable(moment.tables, before)
   const [item, ...others] = alter.children.find(({ kind }) => kind === 'list')?.children ?? []
   const what = item?.children[0]?.children[0]
   if (!what || others.length > 0) throw new NotPredicted('it makes several changes to a table')
@@ -43,23 +54,26 @@ async function applyAlteration(
     case 'AddColumn':
       return addColumn(command, { table, what }, moment)
     case 'AddConstraint': {
-      const { primary } = constraintIn(command, partOf(what, 'TopLevelConstraint') ?? what)
+      const { primary } = parseTableConstraint(
+        command,
+        findChildByRule(what, 'TopLevelConstraint') ?? what,
+      )
       if (!primary) throw new NotPredicted('it adds a constraint other than a primary key')
       const columns = requireKey(table.columns, primary)
-      return withRows(
+      return applyRowChanges(
         { ...table, columns, keys: [primary, ...table.keys], rows: new Map() },
         table.rows,
         moment,
       )
     }
     case 'DropColumn':
-      return withoutColumn(table, findColumnIndex(command, what, table))
+      return dropModelColumn(table, findColumnIndex(command, what, table))
     case 'RenameColumn': {
       const at = findColumnIndex(command, what, table)
-      return renameModelColumn(table, at, nameOf(command, what.children.at(-1)))
+      return renameModelColumn(table, at, readIdentifier(command, what.children.at(-1)))
     }
     case 'RenameAlter':
-      return { ...table, name: nameOf(command, what.children.at(-1)).toLowerCase() }
+      return { ...table, name: readIdentifier(command, what.children.at(-1)).toLowerCase() }
     case 'AlterColumn':
       return alterColumn(command, { table, what }, moment)
     default:
@@ -67,12 +81,15 @@ async function applyAlteration(
   }
 }
 
-function nameOf(command: Command, node: SyntaxNode | undefined): string {
-  return node ? identifierName(textIn(command, node)) : ''
+function readIdentifier(command: Command, node: SyntaxNode | undefined): string {
+  return node ? identifierName(printNodeSql(command, node)) : ''
 }
 
 function findColumnIndex(command: Command, what: SyntaxNode, table: ModelTable): number {
-  return columnAt(table, nameOf(command, partOf(what, 'NestedColumnName')))
+  return requireColumnIndex(
+    table,
+    readIdentifier(command, findChildByRule(what, 'NestedColumnName')),
+  )
 }
 
 async function addColumn(
@@ -80,24 +97,25 @@ async function addColumn(
   { table, what }: { readonly table: Known; readonly what: SyntaxNode },
   moment: ModelContext,
 ): Promise<ModelTable> {
-  const entry = partOf(what, 'AddColumnEntry') as SyntaxNode
-  const { column, ...constraints } = columnIn(command, entry)
+  const entry = findChildByRule(what, 'AddColumnEntry') as SyntaxNode
+  const { column, ...constraints } = parseColumnDefinition(command, entry)
   const isConstrained =
     constraints.primary || constraints.unique || constraints.checks?.length || column?.generated
   if (!column || isConstrained) throw new NotPredicted('it adds a column with a constraint')
   if (column.name.includes('.')) throw new NotPredicted('it adds a struct field')
   const isThere = table.columns.some(({ name }) => name.toLowerCase() === column.name.toLowerCase())
-  if (isThere && partOf(what, 'IfNotExists')) return table
-  const [type = ''] = await typesOf([column.type], moment.evaluate)
+  if (isThere && findChildByRule(what, 'IfNotExists')) return table
+  const [type = ''] = await resolveTypeNames([column.type], moment.evaluate)
   const columns = [...table.columns, { ...column, type }]
-  const [value] = (await defaultsOf({ ...table, columns: [{ ...column, type }] }, moment)) ?? []
+  const [value] =
+    (await buildDefaultProviders({ ...table, columns: [{ ...column, type }] }, moment)) ?? []
   const rows = [...table.rows].map(
     ([number, row]) => [number, [...row, value?.() ?? null]] as const,
   )
   return { ...table, columns, rows: new Map(rows) }
 }
 
-function withoutColumn(table: Known, at: number): ModelTable {
+function dropModelColumn(table: Known, at: number): ModelTable {
   const name = table.columns[at]?.name.toLowerCase() ?? ''
   const used = [...table.keys.flat(), ...table.foreignKeys.flatMap(({ columns }) => columns)]
   if (used.includes(name) || isInExpression(table, name))
@@ -124,10 +142,14 @@ function renameModelColumn(table: Known, at: number, name: string): ModelTable {
   const keys = table.keys.map((key) =>
     key.includes(old) ? key.with(key.indexOf(old), name.toLowerCase()) : key,
   )
-  return { ...withColumn(table, at, { name }), keys }
+  return { ...updateModelColumn(table, at, { name }), keys }
 }
 
-function withColumn<T extends ModelTable>(table: T, at: number, more: Partial<ModelColumn>): T {
+function updateModelColumn<T extends ModelTable>(
+  table: T,
+  at: number,
+  more: Partial<ModelColumn>,
+): T {
   const column = { ...(table.columns[at] as ModelColumn), ...more }
   return { ...table, columns: table.columns.with(at, column) }
 }
@@ -138,26 +160,28 @@ async function alterColumn(
   moment: ModelContext,
 ): Promise<ModelTable> {
   const at = findColumnIndex(command, what, table)
-  const entry = partOf(what, 'AlterColumnEntry')?.children[0]
+  const entry = findChildByRule(what, 'AlterColumnEntry')?.children[0]
   const change = entry?.rule === 'AddOrDropDefault' ? entry.children[0] : entry
   switch (change?.rule) {
     case 'AddDefault':
-      return withColumn(table, at, { fallback: textIn(command, change.children[0] as SyntaxNode) })
+      return updateModelColumn(table, at, {
+        fallback: printNodeSql(command, change.children[0] as SyntaxNode),
+      })
     case 'DropDefault':
-      return withColumn(table, at, { fallback: undefined })
+      return updateModelColumn(table, at, { fallback: undefined })
     case 'ChangeNullability': {
-      const isRequired = /^set/i.test(textIn(command, change))
-      const after = withColumn(table, at, { isRequired })
-      return withRows({ ...after, rows: new Map() }, table.rows, moment)
+      const isRequired = /^set/i.test(printNodeSql(command, change))
+      const after = updateModelColumn(table, at, { isRequired })
+      return applyRowChanges({ ...after, rows: new Map() }, table.rows, moment)
     }
     case 'AlterType':
-      return withType(command, { table, at, change }, moment)
+      return alterColumnType(command, { table, at, change }, moment)
     default:
       throw new NotPredicted('the model does not support this ALTER COLUMN')
   }
 }
 
-async function withType(
+async function alterColumnType(
   command: Command,
   {
     table,
@@ -166,13 +190,13 @@ async function withType(
   }: { readonly table: Known; readonly at: number; readonly change: SyntaxNode },
   { evaluate }: ModelContext,
 ): Promise<ModelTable> {
-  const node = partOf(change, 'Type')
-  const using = partOf(change, 'UsingExpression')?.children[0]
+  const node = findChildByRule(change, 'Type')
+  const using = findChildByRule(change, 'UsingExpression')?.children[0]
   if (!node) throw new NotPredicted('it changes a column without a type')
-  const [type = ''] = await typesOf([textIn(command, node)], evaluate)
+  const [type = ''] = await resolveTypeNames([printNodeSql(command, node)], evaluate)
   const name = quoteIdentifier(table.columns[at]?.name ?? '')
-  const text = using ? textIn(command, using) : name
-  const given = tableRelation(table, 'all', { isNumbered: true })
+  const text = using ? printNodeSql(command, using) : name
+  const given = buildTableCte(table, 'all', { isNumbered: true })
   const query = `WITH ${given} SELECT ${ROW}, CAST((${text}) AS ${type}) FROM ${quoteIdentifier(table.name)}`
   const values = new Map(
     (await runModelQuery(evaluate, query)).rows.map(([key, cell]) => [Number(key), cell]),
@@ -180,5 +204,5 @@ async function withType(
   const rows = [...table.rows].map(([number, row]) => {
     return [number, row.with(at, values.get(number) ?? null)] as const
   })
-  return { ...withColumn(table, at, { type }), rows: new Map(rows) }
+  return { ...updateModelColumn(table, at, { type }), rows: new Map(rows) }
 }

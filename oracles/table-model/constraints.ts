@@ -1,14 +1,19 @@
 import { type Cell, type Row, significantTokens } from '../../src/building-blocks.js'
 import { NotPredicted } from './command.js'
 import type { ModelContext } from './model-context.js'
-import { Refused, ROW, relation, runModelQuery } from './queries.js'
-import { columnAt, knownTable, type ModelTable, type RowsByNumber } from './tables.js'
+import { buildValuesCte, Refused, ROW, runModelQuery } from './queries.js'
+import {
+  type ModelTable,
+  type RowsByNumber,
+  requireColumnIndex,
+  requireKnownTable,
+} from './tables.js'
 
 /**
  * Returns the table with the new and changed rows applied. Throws Refused if a row violates
  * a constraint.
  */
-export async function withRows(
+export async function applyRowChanges(
   before: ModelTable & { readonly rows: RowsByNumber },
   changed: RowsByNumber,
   moment: ModelContext,
@@ -39,10 +44,12 @@ async function computeGeneratedColumns(
     ...table.checks.map((check) => `coalesce((${check}), true)`),
   ]
   if (all.length === 0) return rows
-  const words = new Set(significantTokens(all.join(' ')).map(({ text }) => bare(text)))
+  const words = new Set(
+    significantTokens(all.join(' ')).map(({ text }) => normalizeIdentifier(text)),
+  )
   const used = [...table.columns.keys()].filter((at) => {
     const column = table.columns[at]
-    return column?.generated === undefined && words.has(bare(column?.name ?? ''))
+    return column?.generated === undefined && words.has(normalizeIdentifier(column?.name ?? ''))
   })
   const columns = used.flatMap((at) => table.columns[at] ?? [])
   // Deduplicate the inputs. They often repeat, and an identical query is served from the cache.
@@ -54,7 +61,7 @@ async function computeGeneratedColumns(
     distinct.set(key, known)
     return [number, known.at] as const
   })
-  const given = relation(
+  const given = buildValuesCte(
     'changed',
     [{ name: 'goldeneye row', type: 'INTEGER' }, ...columns],
     [...distinct.values()].map(({ cells, at }) => [String(at), ...cells]),
@@ -74,14 +81,14 @@ async function computeGeneratedColumns(
   )
 }
 
-function bare(name: string): string {
+function normalizeIdentifier(name: string): string {
   return name.replaceAll('"', '').toLowerCase()
 }
 
 function checkKey(table: ModelTable & { readonly rows: RowsByNumber }, key: readonly string[]) {
   const seen = new Set<string>()
   for (const row of table.rows.values()) {
-    const value = keyValue(table, key, row)
+    const value = serializeRowKey(table, key, row)
     if (value === undefined) continue
     if (seen.has(value)) throw new Refused('constraint')
     seen.add(value)
@@ -93,9 +100,13 @@ const COMPARED =
   /^(?:U?(?:TINY|SMALL|BIG|HUGE)?INT(?:EGER)?|BOOLEAN|VARCHAR|UUID|DATE|BLOB|DECIMAL|TIMESTAMP)\b/
 
 /** Serializes a row's key. Returns undefined if any part is NULL, since NULL equals nothing. */
-export function keyValue(table: ModelTable, key: readonly string[], row: Row): string | undefined {
+export function serializeRowKey(
+  table: ModelTable,
+  key: readonly string[],
+  row: Row,
+): string | undefined {
   const cells: Cell[] = key.map((name) => {
-    const at = columnAt(table, name)
+    const at = requireColumnIndex(table, name)
     const type = table.columns[at]?.type ?? ''
     const isPlainFloat = /^(?:FLOAT|DOUBLE)$/.test(type) && row[at] !== '-0'
     if (!isPlainFloat && !COMPARED.test(type))
@@ -111,10 +122,10 @@ function checkParents(
   { tables }: ModelContext,
 ): void {
   for (const foreign of table.foreignKeys) {
-    const parent = foreign.parent === table.name ? table : knownTable(tables, foreign.parent)
-    const present = valuesOf(parent, foreign.parentColumns)
+    const parent = foreign.parent === table.name ? table : requireKnownTable(tables, foreign.parent)
+    const present = collectKeyValues(parent, foreign.parentColumns)
     for (const row of changed.values()) {
-      const value = keyValue(table, foreign.columns, row)
+      const value = serializeRowKey(table, foreign.columns, row)
       if (value !== undefined && !present.has(value)) throw new Refused('constraint')
     }
   }
@@ -129,18 +140,23 @@ export function checkChildren(
   for (const name of tables.keys()) {
     for (const foreign of tables.get(name)?.foreignKeys ?? []) {
       if (foreign.parent !== before.name) continue
-      const used = valuesOf(name === after.name ? after : knownTable(tables, name), foreign.columns)
-      const left = valuesOf(after, foreign.parentColumns)
-      const gone = [...valuesOf(before, foreign.parentColumns)].filter((one) => !left.has(one))
+      const used = collectKeyValues(
+        name === after.name ? after : requireKnownTable(tables, name),
+        foreign.columns,
+      )
+      const left = collectKeyValues(after, foreign.parentColumns)
+      const gone = [...collectKeyValues(before, foreign.parentColumns)].filter(
+        (one) => !left.has(one),
+      )
       if (gone.some((one) => used.has(one))) throw new Refused('constraint')
     }
   }
 }
 
-function valuesOf(
+function collectKeyValues(
   table: ModelTable & { readonly rows: RowsByNumber },
   columns: readonly string[],
 ): ReadonlySet<string> {
   const key = columns.length === 0 ? (table.keys[0] ?? []) : columns
-  return new Set([...table.rows.values()].flatMap((row) => keyValue(table, key, row) ?? []))
+  return new Set([...table.rows.values()].flatMap((row) => serializeRowKey(table, key, row) ?? []))
 }

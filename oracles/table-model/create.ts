@@ -1,8 +1,15 @@
 import { listIn, type SyntaxNode } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, partOf, tableName, tablesIn, textIn } from './command.js'
+import {
+  type Command,
+  findChildByRule,
+  listReferencedTables,
+  NotPredicted,
+  printNodeSql,
+  readTableName,
+} from './command.js'
 import type { ModelContext } from './model-context.js'
 import { findNeededColumns } from './needed-columns.js'
-import { runModelQuery, withTables } from './queries.js'
+import { buildWithClause, runModelQuery } from './queries.js'
 import type { ForeignKey, ModelColumn, ModelTable } from './tables.js'
 
 export async function createTable(
@@ -10,25 +17,38 @@ export async function createTable(
   create: SyntaxNode,
   moment: ModelContext,
 ): Promise<ModelTable> {
-  const name = tableName(command, partOf(create, 'QualifiedName'))
-  const list = listIn(partOf(create, 'CreateColumnList'))
+  const name = readTableName(command, findChildByRule(create, 'QualifiedName'))
+  const list = listIn(findChildByRule(create, 'CreateColumnList'))
   return list
-    ? withColumns(command, { name, list }, moment)
-    : fromQuery(command, { name, create }, moment)
+    ? createTableFromColumns(command, { name, list }, moment)
+    : createTableFromQuery(command, { name, create }, moment)
 }
 
-async function fromQuery(
+async function createTableFromQuery(
   command: Command,
   { name, create }: { readonly name: string; readonly create: SyntaxNode },
   { tables, evaluate, nextRow }: ModelContext,
 ): Promise<ModelTable> {
-  const as = partOf(create, 'CreateTableAs')
-  const query = partOf(as, 'Statement')
-  if (!query || partOf(as, 'IdentifierList', 'WithData', 'WithList', 'PartitionSortedOptions'))
+  const as = findChildByRule(create, 'CreateTableAs')
+  const query = findChildByRule(as, 'Statement')
+  if (
+    !query ||
+    findChildByRule(as, 'IdentifierList', 'WithData', 'WithList', 'PartitionSortedOptions')
+  )
     throw new NotPredicted('the model does not support this CREATE TABLE')
-  const before = withTables(tables, tablesIn(command, query), findNeededColumns(command, query))
-  const answer = await runModelQuery(evaluate, `${before}SELECT * FROM (${textIn(command, query)})`)
-  const columns = answer.columns.map((column) => ({ name: column.name, type: nameOfType(column) }))
+  const before = buildWithClause(
+    tables,
+    listReferencedTables(command, query),
+    findNeededColumns(command, query),
+  )
+  const answer = await runModelQuery(
+    evaluate,
+    `${before}SELECT * FROM (${printNodeSql(command, query)})`,
+  )
+  const columns = answer.columns.map((column) => ({
+    name: column.name,
+    type: getColumnTypeName(column),
+  }))
   return {
     ...createEmptyTable(name, nextRow()),
     columns,
@@ -36,7 +56,7 @@ async function fromQuery(
   }
 }
 
-function nameOfType({
+function getColumnTypeName({
   type,
 }: {
   readonly type: { readonly kind: string; readonly name?: string }
@@ -49,7 +69,7 @@ function createEmptyTable(name: string, numbering: number): ModelTable {
   return { name, ...nothing, rows: new Map(), numbering }
 }
 
-async function withColumns(
+async function createTableFromColumns(
   command: Command,
   { name, list }: { readonly name: string; readonly list: SyntaxNode },
   { evaluate, nextRow }: ModelContext,
@@ -57,11 +77,11 @@ async function withColumns(
   const elements = list.children.flatMap((item) => item.children[0]?.children[0] ?? [])
   const drafts = elements.map((element) =>
     element.rule === 'ColumnDefinition'
-      ? columnIn(command, element)
-      : constraintIn(command, element),
+      ? parseColumnDefinition(command, element)
+      : parseTableConstraint(command, element),
   )
   const columns = drafts.flatMap(({ column }) => column ?? [])
-  const types = await typesOf(
+  const types = await resolveTypeNames(
     columns.map(({ type }) => type),
     evaluate,
   )
@@ -90,12 +110,14 @@ export function requireKey(
   )
 }
 
-export async function typesOf(
+export async function resolveTypeNames(
   types: readonly string[],
   evaluate: ModelContext['evaluate'],
 ): Promise<readonly string[]> {
   const casts = types.map((type, at) => `CAST(NULL AS ${type}) AS c${at}`)
-  return (await runModelQuery(evaluate, `SELECT ${casts.join(', ')}`)).columns.map(nameOfType)
+  return (await runModelQuery(evaluate, `SELECT ${casts.join(', ')}`)).columns.map(
+    getColumnTypeName,
+  )
 }
 
 /** One parsed element of a CREATE TABLE: a column definition or a table constraint. */
@@ -110,33 +132,33 @@ interface TableElement {
 /** Collations that equal DuckDB's default byte order. */
 const BYTEWISE_COLLATION = /^COLLATE\s+"?(?:C|POSIX)"?$/i
 
-export function columnIn(command: Command, element: SyntaxNode): TableElement {
-  const name = textIn(command, partOf(element, 'DottedIdentifier') as SyntaxNode).replaceAll(
-    '"',
-    '',
-  )
-  const generated = partOf(element, 'GeneratedColumn')
-  const type = partOf(element, 'Type')
+export function parseColumnDefinition(command: Command, element: SyntaxNode): TableElement {
+  const name = printNodeSql(
+    command,
+    findChildByRule(element, 'DottedIdentifier') as SyntaxNode,
+  ).replaceAll('"', '')
+  const generated = findChildByRule(element, 'GeneratedColumn')
+  const type = findChildByRule(element, 'Type')
   if (!type) throw new NotPredicted('a column has no type')
   const constraints = (
     element.children.find(({ kind }) => kind === 'repeat')?.children ?? []
   ).flatMap((item) => item.children[0]?.children[0] ?? [])
   const has = (rule: string) => constraints.some((one) => one.rule === rule)
-  const isNull = (one: SyntaxNode) => /^null$/i.test(textIn(command, one))
+  const isNull = (one: SyntaxNode) => /^null$/i.test(printNodeSql(command, one))
   const collation = constraints.find(({ rule }) => rule === 'ColumnCollation')
-  if (collation && !BYTEWISE_COLLATION.test(textIn(command, collation)))
+  if (collation && !BYTEWISE_COLLATION.test(printNodeSql(command, collation)))
     throw new NotPredicted('a column has a collation')
   const fallback = constraints.find(({ rule }) => rule === 'DefaultValue')?.children[0]
   // The grammar reads `DEFAULT 1 NOT NULL` as one expression, unlike DuckDB's parser.
-  const written = fallback && textIn(command, fallback)
+  const written = fallback && printNodeSql(command, fallback)
   const value = written?.replace(/(?<!\bIS)\s+NOT\s+NULL$/i, '')
-  const formula = generated && partOf(generated, 'Expression')
+  const formula = generated && findChildByRule(generated, 'Expression')
   return {
     column: {
       name,
-      type: textIn(command, type),
+      type: printNodeSql(command, type),
       fallback: value,
-      generated: formula && textIn(command, formula),
+      generated: formula && printNodeSql(command, formula),
       isRequired:
         value !== written ||
         has('PrimaryKeyConstraint') ||
@@ -146,19 +168,19 @@ export function columnIn(command: Command, element: SyntaxNode): TableElement {
     unique: has('UniqueConstraint') ? [name.toLowerCase()] : undefined,
     checks: constraints.flatMap((one) => checkIn(command, one)),
     foreignKeys: constraints.flatMap((one) =>
-      one.rule === 'ForeignKeyConstraint' ? foreignKeyIn(command, one, [name]) : [],
+      one.rule === 'ForeignKeyConstraint' ? parseForeignKey(command, one, [name]) : [],
     ),
   }
 }
 
 function checkIn(command: Command, { rule, children }: SyntaxNode): readonly string[] {
-  return rule === 'CheckConstraint' && children[0] ? [textIn(command, children[0])] : []
+  return rule === 'CheckConstraint' && children[0] ? [printNodeSql(command, children[0])] : []
 }
 
-export function constraintIn(command: Command, element: SyntaxNode): TableElement {
-  const constraint = partOf(element, 'TopLevelConstraintList')?.children[0]
-  const columns = listIn(partOf(constraint, 'ColumnIdList'))?.children.map((one) =>
-    textIn(command, one).toLowerCase(),
+export function parseTableConstraint(command: Command, element: SyntaxNode): TableElement {
+  const constraint = findChildByRule(element, 'TopLevelConstraintList')?.children[0]
+  const columns = listIn(findChildByRule(constraint, 'ColumnIdList'))?.children.map((one) =>
+    printNodeSql(command, one).toLowerCase(),
   )
   switch (constraint?.rule) {
     case 'TopPrimaryKeyConstraint':
@@ -168,20 +190,22 @@ export function constraintIn(command: Command, element: SyntaxNode): TableElemen
     case 'CheckConstraint':
       return { checks: checkIn(command, constraint) }
     case 'TopForeignKeyConstraint': {
-      const references = partOf(constraint, 'ForeignKeyConstraint')
-      return { foreignKeys: references ? [foreignKeyIn(command, references, columns ?? [])] : [] }
+      const references = findChildByRule(constraint, 'ForeignKeyConstraint')
+      return {
+        foreignKeys: references ? [parseForeignKey(command, references, columns ?? [])] : [],
+      }
     }
     default:
       throw new NotPredicted('the model does not support this kind of constraint')
   }
 }
 
-function foreignKeyIn(
+function parseForeignKey(
   command: Command,
   references: SyntaxNode,
   columns: readonly string[],
 ): ForeignKey {
-  const parent = tableName(command, partOf(references, 'BaseTableName'))
-  const named = listIn(partOf(references, 'ColumnList'))?.children ?? []
-  return { columns, parent, parentColumns: named.map((one) => textIn(command, one)) }
+  const parent = readTableName(command, findChildByRule(references, 'BaseTableName'))
+  const named = listIn(findChildByRule(references, 'ColumnList'))?.children ?? []
+  return { columns, parent, parentColumns: named.map((one) => printNodeSql(command, one)) }
 }

@@ -6,38 +6,44 @@ import {
   type SyntaxNode,
 } from '../../src/building-blocks.js'
 import { alterTable } from './alter.js'
-import { type Command, NotPredicted, partOf, tableName, textIn } from './command.js'
-import { withRows } from './constraints.js'
+import {
+  type Command,
+  findChildByRule,
+  NotPredicted,
+  printNodeSql,
+  readTableName,
+} from './command.js'
+import { applyRowChanges } from './constraints.js'
 import { createTable } from './create.js'
 import type { ModelContext } from './model-context.js'
-import { knownTable, type ModelTable } from './tables.js'
+import { type ModelTable, requireKnownTable } from './tables.js'
 
 /** The changed tables by their previous name; undefined for a dropped table. */
 type Redefined = readonly (readonly [name: string, table: ModelTable | undefined])[]
 
-export async function define(
+export async function applyDdl(
   command: Command,
   types: Map<string, string>,
   moment: ModelContext,
 ): Promise<Redefined> {
   const { node } = command
-  if (node.rule === 'DropStatement') return drop(command, moment)
+  if (node.rule === 'DropStatement') return applyDrop(command, moment)
   if (node.rule === 'AlterStatement') {
     const alter = nodeOf(node, 'AlterTableStmt')
     if (!alter) return []
     const { before, after } = await alterTable(command, alter, moment)
     return [[before, after]]
   }
-  const what = partOf(node, 'CreateStatementVariation')?.children[0]
+  const what = findChildByRule(node, 'CreateStatementVariation')?.children[0]
   switch (what?.rule) {
     case 'CreateTableStmt':
-      return create(command, what, moment)
+      return applyCreateTable(command, what, moment)
     case 'CreateSequenceStmt':
       createSequence(command, what, moment)
       return []
     case 'CreateTypeStmt': {
-      const type = partOf(what, 'CreateType')
-      if (type) types.set(nameIn(command, what), textIn(command, type))
+      const type = findChildByRule(what, 'CreateType')
+      if (type) types.set(readCreatedName(command, what), printNodeSql(command, type))
       return []
     }
     case 'CreateIndexStmt':
@@ -47,25 +53,27 @@ export async function define(
   }
 }
 
-function nameIn(command: Command, node: SyntaxNode): string {
-  return tableName(command, partOf(node, 'QualifiedName'))
+function readCreatedName(command: Command, node: SyntaxNode): string {
+  return readTableName(command, findChildByRule(node, 'QualifiedName'))
 }
 
-async function create(
+async function applyCreateTable(
   command: Command,
   what: SyntaxNode,
   moment: ModelContext,
 ): Promise<Redefined> {
-  if (partOf(command.node, 'Temporary')) throw new NotPredicted('it creates a temporary table')
-  const name = nameIn(command, what)
-  if (partOf(what, 'IfNotExists') && (moment.tables.has(name) || moment.hasUnknownTables)) return []
+  if (findChildByRule(command.node, 'Temporary'))
+    throw new NotPredicted('it creates a temporary table')
+  const name = readCreatedName(command, what)
+  if (findChildByRule(what, 'IfNotExists') && (moment.tables.has(name) || moment.hasUnknownTables))
+    return []
   return [[name, await createTable(command, what, moment)]]
 }
 
-function drop(command: Command, { sequences, tables }: ModelContext): Redefined {
-  const entry = partOf(command.node, 'DropEntries')?.children[0]
+function applyDrop(command: Command, { sequences, tables }: ModelContext): Redefined {
+  const entry = findChildByRule(command.node, 'DropEntries')?.children[0]
   const names = (listIn(entry)?.children ?? []).map((one) =>
-    identifierName(textIn(command, one)).toLowerCase(),
+    identifierName(printNodeSql(command, one)).toLowerCase(),
   )
   switch (entry?.rule) {
     case 'DropTable':
@@ -88,7 +96,7 @@ const NUMBER = /^(?:start(?:\s+with)?|increment(?:\s+by)?)\s+(-?\d+)$/i
 
 function createSequence(command: Command, what: SyntaxNode, { sequences }: ModelContext): void {
   const options = (what.children.find(({ kind }) => kind === 'repeat')?.children ?? []).map((one) =>
-    textIn(command, one),
+    printNodeSql(command, one),
   )
   const numberAfter = (word: string) => {
     const text = options.find((option) => option.toLowerCase().startsWith(word))
@@ -96,7 +104,7 @@ function createSequence(command: Command, what: SyntaxNode, { sequences }: Model
   }
   const isKnown = options.every((option) => NUMBER.test(option))
   const [next, by] = [numberAfter('start'), numberAfter('increment')]
-  sequences.set(nameIn(command, what), { next: isKnown && by > 0n ? next : undefined, by })
+  sequences.set(readCreatedName(command, what), { next: isKnown && by > 0n ? next : undefined, by })
 }
 
 /** A UNIQUE index is a key like any other, until it is dropped. */
@@ -105,19 +113,20 @@ async function createIndex(
   what: SyntaxNode,
   moment: ModelContext,
 ): Promise<Redefined> {
-  const name = tableName(command, partOf(what, 'BaseTableName'))
+  const name = readTableName(command, findChildByRule(what, 'BaseTableName'))
   if (command.tree.tokens[what.start]?.text.toUpperCase() !== 'UNIQUE') return []
-  const table = knownTable(moment.tables, name)
+  const table = requireKnownTable(moment.tables, name)
   const elements =
-    listIn(partOf(what, 'InsertColumnList'))?.children ?? nodesOf(what, 'IndexElement')
-  const key = elements.map((one) => textIn(command, one).toLowerCase())
+    listIn(findChildByRule(what, 'InsertColumnList'))?.children ?? nodesOf(what, 'IndexElement')
+  const key = elements.map((one) => printNodeSql(command, one).toLowerCase())
   const isPlain = key.every((one) => table.columns.some((column) => column.name === one))
-  if (!isPlain || partOf(what, 'WhereClause')) throw new NotPredicted('an index has an expression')
-  const index = partOf(what, 'IndexName')
+  if (!isPlain || findChildByRule(what, 'WhereClause'))
+    throw new NotPredicted('an index has an expression')
+  const index = findChildByRule(what, 'IndexName')
   const indexKeys = {
     ...table.indexKeys,
-    [index ? identifierName(textIn(command, index)).toLowerCase() : '']: key,
+    [index ? identifierName(printNodeSql(command, index)).toLowerCase() : '']: key,
   }
   const keyed = { ...table, indexKeys, keys: [...table.keys, key], rows: new Map() }
-  return [[name, await withRows(keyed, table.rows, moment)]]
+  return [[name, await applyRowChanges(keyed, table.rows, moment)]]
 }

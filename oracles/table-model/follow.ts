@@ -16,12 +16,12 @@ import {
   statementKind,
   volatileCall,
 } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, partOf, tablesIn } from './command.js'
+import { type Command, findChildByRule, listReferencedTables, NotPredicted } from './command.js'
 import { DefaultSchemas } from './default-schemas.js'
-import { define } from './definitions.js'
+import { applyDdl } from './definitions.js'
 import type { ModelContext, Sequences } from './model-context.js'
 import { Refused } from './queries.js'
-import { learnRowsFromRead, read } from './reads.js'
+import { learnRowsFromRead, predictQueryResult } from './reads.js'
 import { SessionTables } from './sessions.js'
 import { copyIn, isRejectedBeforeExecution, type Written, writeOf } from './writes.js'
 
@@ -132,7 +132,7 @@ class HistoryPredictor {
     const command = { tree, node, params: statement.params, types: this.types }
     const apply = writeOf(command)
     if (apply) {
-      const [name = ''] = tablesIn(command, node)
+      const [name = ''] = listReferencedTables(command, node)
       const work = async (now: ModelContext) => {
         checkCalls(statement.sql)
         return apply(now)
@@ -156,9 +156,9 @@ class HistoryPredictor {
 
   private transact(node: SyntaxNode, { session, outcome }: Answer): undefined {
     const isDone = isSuccess(outcome)
-    if (partOf(node, 'BeginTransaction')) {
+    if (findChildByRule(node, 'BeginTransaction')) {
       if (isDone) this.tables.begin(session)
-    } else if (partOf(node, 'CommitTransaction') && isDone) this.tables.commit(session)
+    } else if (findChildByRule(node, 'CommitTransaction') && isDone) this.tables.commit(session)
     else this.tables.rollback(session)
   }
 
@@ -170,7 +170,7 @@ class HistoryPredictor {
     if (this.tables.isAborted(session))
       return isRejectedBeforeExecution(outcome)
         ? { because: NOT_RUN }
-        : { outcome: failure('transaction') }
+        : { outcome: buildPredictedError('transaction') }
     const isContended = this.tables.isContended(session, name)
     const isLimited = this.tables.isReferenced(name)
     const before = new Map(this.sequences)
@@ -203,12 +203,13 @@ class HistoryPredictor {
   private async define(command: Command, { session, outcome }: Answer): Promise<undefined> {
     if (!isSuccess(outcome)) return
     try {
-      const redefined = await define(command, this.types, this.getModelContext(session))
+      const redefined = await applyDdl(command, this.types, this.getModelContext(session))
       for (const [name, table] of redefined) this.tables.put(session, name, table)
     } catch (error) {
       predictFromError(error)
       this.hasUnknownTables = true
-      for (const name of tablesIn(command, command.node)) this.tables.put(session, name, undefined)
+      for (const name of listReferencedTables(command, command.node))
+        this.tables.put(session, name, undefined)
     }
   }
 
@@ -217,14 +218,14 @@ class HistoryPredictor {
     { session, outcome }: Answer,
   ): Promise<StatementPrediction | undefined> {
     const seen = this.tables.isOpen(session) ? undefined : this.tables.seenBy(session)
-    const named = tablesIn(command, command.node)
+    const named = listReferencedTables(command, command.node)
     if (named.length === 0) this.tables.touch(session)
     if (named.length === 0 || (seen && !named.some((name) => seen.has(name)))) return undefined
     if (!isSuccess(outcome)) return undefined
     const moment = this.getModelContext(session)
     try {
       checkCalls(command.tree.sql)
-      const { outcome: due, isPlain } = await read(command, moment)
+      const { outcome: due, isPlain } = await predictQueryResult(command, moment)
       return this.due(due, session, isPlain)
     } catch (error) {
       const table = learnRowsFromRead(command, outcome, moment)
@@ -284,11 +285,11 @@ const NO_ORDER: Comparison = { rows: 'bag', because: 'the table model has no row
 /** Converts NotPredicted and Refused to a prediction. Rethrows any other error. */
 function predictFromError(error: unknown): StatementPrediction {
   if (error instanceof NotPredicted) return { because: error.message }
-  if (error instanceof Refused) return { outcome: failure(error.errorClass) }
+  if (error instanceof Refused) return { outcome: buildPredictedError(error.errorClass) }
   throw error
 }
 
-function failure(errorClass: Refused['errorClass']): Outcome {
+function buildPredictedError(errorClass: Refused['errorClass']): Outcome {
   return { kind: 'error', errorClass, message: 'by the model of the tables' }
 }
 

@@ -1,15 +1,21 @@
 import { listIn, nodeOf, type Row } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, partOf, tableName, textIn } from './command.js'
-import { keyValue, withRows } from './constraints.js'
-import type { Change, ModelContext } from './model-context.js'
-import { newRows } from './new-rows.js'
-import { type Assignment, assignmentsIn, setRows } from './set-values.js'
 import {
-  knownTable,
+  type Command,
+  findChildByRule,
+  NotPredicted,
+  printNodeSql,
+  readTableName,
+} from './command.js'
+import { applyRowChanges, serializeRowKey } from './constraints.js'
+import type { Change, ModelContext } from './model-context.js'
+import { computeInsertedRows } from './new-rows.js'
+import { type Assignment, parseSetAssignments, setRows } from './set-values.js'
+import {
+  listStoredColumns,
   type ModelTable,
+  markNestedZeroColumns,
   type RowsByNumber,
-  storedColumns,
-  withLooseZeros,
+  requireKnownTable,
 } from './tables.js'
 
 type Known = ModelTable & { readonly rows: RowsByNumber }
@@ -23,11 +29,14 @@ type OnConflict =
       readonly set: readonly Assignment[]
     }
 
-export async function insert(command: Command, moment: ModelContext): Promise<Change> {
-  const target = partOf(command.node, 'InsertTarget')
-  const table = knownTable(moment.tables, tableName(command, partOf(target, 'BaseTableName')))
-  const rows = await newRows(command, table, moment)
-  return insertRows(table, rows, { moment, command, conflict: conflictOf(command, table) })
+export async function applyInsert(command: Command, moment: ModelContext): Promise<Change> {
+  const target = findChildByRule(command.node, 'InsertTarget')
+  const table = requireKnownTable(
+    moment.tables,
+    readTableName(command, findChildByRule(target, 'BaseTableName')),
+  )
+  const rows = await computeInsertedRows(command, table, moment)
+  return insertRows(table, rows, { moment, command, conflict: parseOnConflict(command, table) })
 }
 
 interface Inserting {
@@ -43,7 +52,7 @@ export async function insertNew(
   moment: ModelContext,
 ): Promise<Change> {
   const added = new Map(rows.map((row) => [moment.nextRow(), row]))
-  const after = await withRows(table, added, moment)
+  const after = await applyRowChanges(table, added, moment)
   return { table: after, affected: added.size, shown: pickReturnedRows(after, [...added.keys()]) }
 }
 
@@ -57,11 +66,11 @@ async function insertRows(
   const { added, met } = partitionByConflict(table, rows, conflict, { ...moment, isOrdered })
   const changed =
     conflict.kind === 'update'
-      ? await updatedRows(command, { table, met, set: conflict.set }, moment)
+      ? await computeConflictUpdates(command, { table, met, set: conflict.set }, moment)
       : []
   const all = new Map([...added, ...changed])
-  const loose = withLooseZeros(table, [...all.values()])
-  const after = await withRows(loose, all, moment)
+  const loose = markNestedZeroColumns(table, [...all.values()])
+  const after = await applyRowChanges(loose, all, moment)
   return { table: after, affected: all.size, shown: pickReturnedRows(after, [...all.keys()]) }
 }
 
@@ -81,13 +90,15 @@ function partitionByConflict(
   const keys = conflict.key ? [conflict.key] : table.keys
   const present = keys.map(
     (key) =>
-      new Map([...table.rows].map(([number, row]) => [keyValue(table, key, row), number] as const)),
+      new Map(
+        [...table.rows].map(([number, row]) => [serializeRowKey(table, key, row), number] as const),
+      ),
   )
   const added = new Map<number, Row>()
   const met = new Map<number, Row>()
   const seen = new Set<string>()
   for (const row of rows) {
-    const values = keys.map((key) => keyValue(table, key, row))
+    const values = keys.map((key) => serializeRowKey(table, key, row))
     const wanted = values.flatMap((value, at) => (value === undefined ? [] : `${at} ${value}`))
     const found = values
       .map((value, at) => (value === undefined ? undefined : present[at]?.get(value)))
@@ -106,27 +117,27 @@ function partitionByConflict(
   return { added, met }
 }
 
-function conflictOf(command: Command, table: ModelTable): OnConflict {
+function parseOnConflict(command: Command, table: ModelTable): OnConflict {
   const { node } = command
-  const or = partOf(node, 'OrAction')
-  const clause = partOf(node, 'OnConflictClause')
-  if (or && /ignore$/i.test(textIn(command, or))) return { kind: 'nothing' }
+  const or = findChildByRule(node, 'OrAction')
+  const clause = findChildByRule(node, 'OnConflictClause')
+  if (or && /ignore$/i.test(printNodeSql(command, or))) return { kind: 'nothing' }
   const [key, ...others] = table.keys
   if (or) {
     if (!key || others.length > 0)
       throw new NotPredicted('it replaces rows in a table with several keys')
-    const named = listIn(partOf(node, 'InsertColumnList'))?.children.map((one) =>
-      textIn(command, one),
+    const named = listIn(findChildByRule(node, 'InsertColumnList'))?.children.map((one) =>
+      printNodeSql(command, one),
     )
-    const columns = (named ?? storedColumns(table).map(({ name }) => name)).filter(
+    const columns = (named ?? listStoredColumns(table).map(({ name }) => name)).filter(
       (name) => !key.includes(name),
     )
     const set = columns.map((column) => ({ column, text: `excluded.${column}` }))
     return { kind: 'update', key, set }
   }
   if (!clause) return { kind: 'fail' }
-  const target = partOf(clause, 'OnConflictTarget')
-  const columns = listIn(target)?.children.map((one) => textIn(command, one).toLowerCase())
+  const target = findChildByRule(clause, 'OnConflictTarget')
+  const columns = listIn(target)?.children.map((one) => printNodeSql(command, one).toLowerCase())
   const chosen = columns
     ? table.keys.find((one) => one.toSorted().join() === columns.toSorted().join())
     : key
@@ -135,19 +146,19 @@ function conflictOf(command: Command, table: ModelTable): OnConflict {
   if (!chosen || (!columns && others.length > 0))
     throw new NotPredicted('its conflict target is ambiguous')
   if (!update) return { kind: 'nothing', key: chosen }
-  return { kind: 'update', key: chosen, set: assignmentsIn(command, update) }
+  return { kind: 'update', key: chosen, set: parseSetAssignments(command, update) }
 }
 
-async function updatedRows(
+async function computeConflictUpdates(
   command: Command,
   { table, met, set }: { table: Known; met: ConflictingRows; set: readonly Assignment[] },
   moment: ModelContext,
 ): Promise<RowsByNumber> {
   if (met.size === 0) return new Map()
-  if (partOf(partOf(command.node, 'InsertTarget'), 'InsertAlias'))
+  if (findChildByRule(findChildByRule(command.node, 'InsertTarget'), 'InsertAlias'))
     throw new NotPredicted('ON CONFLICT with an alias')
-  const clause = partOf(command.node, 'OnConflictClause')
-  const where = clause && partOf(nodeOf(clause, 'OnConflictUpdate'), 'WhereClause')
+  const clause = findChildByRule(command.node, 'OnConflictClause')
+  const where = clause && findChildByRule(nodeOf(clause, 'OnConflictUpdate'), 'WhereClause')
   const rows = new Map([...met.keys()].map((number) => [number, table.rows.get(number) as Row]))
   const about = clause ?? command.node
   return setRows({ ...table, rows }, { command, about, set, where, excluded: met }, moment)

@@ -5,10 +5,10 @@ import {
   quoteIdentifier,
   type SyntaxNode,
 } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, partOf, textIn } from './command.js'
+import { type Command, findChildByRule, NotPredicted, printNodeSql } from './command.js'
 import { ROW } from './queries.js'
-import { type Assignment, assignmentsIn } from './set-values.js'
-import { type ModelTable, storedColumns } from './tables.js'
+import { type Assignment, parseSetAssignments } from './set-values.js'
+import { listStoredColumns, type ModelTable } from './tables.js'
 
 export interface Branch {
   readonly when: string
@@ -23,7 +23,11 @@ interface Names {
 }
 
 /** Parses the WHEN branches of a MERGE. `names` gives the aliases of its tables in the model's query. */
-export function branchesOf(command: Command, table: ModelTable, names: Names): readonly Branch[] {
+export function parseMergeBranches(
+  command: Command,
+  table: ModelTable,
+  names: Names,
+): readonly Branch[] {
   const clauses = nodesOf(command.node, 'MergeMatch')
   const [old, fresh] = [names.alias, names.source].map((name) => `${quoteIdentifier(name)}.${ROW}`)
   return clauses.map((item, index) => {
@@ -33,15 +37,20 @@ export function branchesOf(command: Command, table: ModelTable, names: Names): r
       clause.rule === 'MatchedClause'
         ? `${old} IS NOT NULL AND ${fresh} IS NOT NULL`
         : `${isLeft ? fresh : old} IS NULL`
-    const and = partOf(clause, 'AndExpression')?.children[0]
-    if (!and && clauses.slice(index + 1).some((later) => kindOf(later) === kindOf(item)))
+    const and = findChildByRule(clause, 'AndExpression')?.children[0]
+    if (
+      !and &&
+      clauses
+        .slice(index + 1)
+        .some((later) => classifyMergeBranch(later) === classifyMergeBranch(item))
+    )
       throw new NotPredicted(WITHOUT_CONDITION)
-    const when = and ? `${pair} AND (${textIn(command, and)})` : pair
-    const action = partOf(clause, 'MatchedClauseAction')?.children[0] as SyntaxNode
+    const when = and ? `${pair} AND (${printNodeSql(command, and)})` : pair
+    const action = findChildByRule(clause, 'MatchedClauseAction')?.children[0] as SyntaxNode
     return {
       when,
-      ...(expandWholeRow(textIn(command, action), table, names) ??
-        actionOf(command, table, action)),
+      ...(expandWholeRow(printNodeSql(command, action), table, names) ??
+        parseMergeAction(command, table, action)),
     }
   })
 }
@@ -49,7 +58,7 @@ export function branchesOf(command: Command, table: ModelTable, names: Names): r
 /** DuckDB evaluates an unconditional branch last: https://github.com/duckdb/duckdb/issues/22624 */
 const WITHOUT_CONDITION = 'a MERGE branch follows an unconditional one'
 
-function kindOf(branch: SyntaxNode): string {
+function classifyMergeBranch(branch: SyntaxNode): string {
   const clause = nodeOf(branch, 'MatchedClause', 'NotMatchedClause')
   return `${clause?.rule} ${clause && nodeOf(clause, 'BySource') !== undefined}`
 }
@@ -62,7 +71,7 @@ function expandWholeRow(
 ): Pick<Branch, 'does' | 'set'> | undefined {
   const [, verb, by] = /^(update|insert)\s+by\s+(name|position)$/.exec(action.toLowerCase()) ?? []
   if (!verb) return undefined
-  const stored = storedColumns(table).map(({ name }) => name)
+  const stored = listStoredColumns(table).map(({ name }) => name)
   if (sourceColumns?.length !== stored.length)
     throw new NotPredicted('the source of a MERGE does not list every column')
   const set = (by === 'name' ? sourceColumns : stored).map((column, at) => ({
@@ -72,7 +81,7 @@ function expandWholeRow(
   return { does: verb === 'update' ? 'update' : 'insert', set }
 }
 
-function actionOf(
+function parseMergeAction(
   command: Command,
   table: ModelTable,
   action: SyntaxNode,
@@ -83,15 +92,16 @@ function actionOf(
     case 'DoNothingMatchClause':
       return { does: 'nothing', set: [] }
     case 'UpdateMatchClause':
-      return { does: 'update', set: assignmentsIn(command, action) }
+      return { does: 'update', set: parseSetAssignments(command, action) }
     case 'InsertMatchClause': {
       const values = nodeOf(action, 'InsertValuesList')
       if (!values) throw new NotPredicted('MERGE inserts without a list of values')
       const names =
-        listIn(partOf(values, 'InsertColumnList'))?.children.map((one) => textIn(command, one)) ??
-        storedColumns(table).map(({ name }) => name)
+        listIn(findChildByRule(values, 'InsertColumnList'))?.children.map((one) =>
+          printNodeSql(command, one),
+        ) ?? listStoredColumns(table).map(({ name }) => name)
       const texts =
-        listIn(values.children.at(-1))?.children.map((one) => textIn(command, one)) ?? []
+        listIn(values.children.at(-1))?.children.map((one) => printNodeSql(command, one)) ?? []
       if (texts.length !== names.length) throw new NotPredicted('it has too many or too few values')
       const set = names.map((column, at) => {
         const text = texts[at] ?? ''

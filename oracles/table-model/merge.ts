@@ -5,29 +5,39 @@ import {
   quoteIdentifier,
   type Row,
 } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, partOf, tableName, tablesIn, textIn } from './command.js'
-import { checkChildren, withRows } from './constraints.js'
-import { type Branch, branchesOf } from './merge-branches.js'
+import {
+  type Command,
+  findChildByRule,
+  listReferencedTables,
+  NotPredicted,
+  printNodeSql,
+  readTableName,
+} from './command.js'
+import { applyRowChanges, checkChildren } from './constraints.js'
+import { type Branch, parseMergeBranches } from './merge-branches.js'
 import type { Change, ModelContext } from './model-context.js'
 import { findNeededColumns } from './needed-columns.js'
-import { defaultsOf } from './new-rows.js'
-import { ROW, runModelQuery, tableRelation, withTables } from './queries.js'
-import { columnAt, knownTable, type ModelTable } from './tables.js'
-import { aliasIn } from './update.js'
+import { buildDefaultProviders } from './new-rows.js'
+import { buildTableCte, buildWithClause, ROW, runModelQuery } from './queries.js'
+import { type ModelTable, requireColumnIndex, requireKnownTable } from './tables.js'
+import { readTargetAlias } from './update.js'
 
 const TARGET = 'goldeneye target'
 
 const BRANCH = quoteIdentifier('goldeneye branch')
 
 /** Applies MERGE INTO: each pair of rows takes the first branch whose condition holds. */
-export async function merge(command: Command, moment: ModelContext): Promise<Change> {
+export async function applyMerge(command: Command, moment: ModelContext): Promise<Change> {
   const { node } = command
-  if (partOf(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
-  const target = partOf(node, 'TargetOptAlias')
-  const table = knownTable(moment.tables, tableName(command, partOf(target, 'BaseTableName')))
-  const alias = aliasIn(command, target) ?? table.name
-  const source = sourceOf(command)
-  const branches = branchesOf(command, table, {
+  if (findChildByRule(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
+  const target = findChildByRule(node, 'TargetOptAlias')
+  const table = requireKnownTable(
+    moment.tables,
+    readTableName(command, findChildByRule(target, 'BaseTableName')),
+  )
+  const alias = readTargetAlias(command, target) ?? table.name
+  const source = parseMergeSource(command)
+  const branches = parseMergeBranches(command, table, {
     alias,
     source: source.alias,
     sourceColumns: source.columns,
@@ -49,21 +59,25 @@ interface Source {
   readonly columns: readonly string[] | undefined
 }
 
-function sourceOf(command: Command): Source {
-  const clause = partOf(command.node, 'MergeIntoUsingClause')
+function parseMergeSource(command: Command): Source {
+  const clause = findChildByRule(command.node, 'MergeIntoUsingClause')
   const table =
     clause && nodeOf(clause, 'BaseTableRef', 'TableSubquery', 'ValuesRef', 'ParensTableRef')
   if (!table || table.end !== clause?.end || table.start !== clause.start + 1)
     throw new NotPredicted('the source of a MERGE is neither a table nor a subquery')
-  const alias = partOf(table, 'TableAlias')
+  const alias = findChildByRule(table, 'TableAlias')
   const name =
     alias &&
     command.tree.tokens.slice(alias.start, alias.end).find(({ text }) => !/^as$/i.test(text))
-  const isValues = tablesIn(command, table).length === 0
+  const isValues = listReferencedTables(command, table).length === 0
   return {
-    columns: isValues ? listIn(alias)?.children.map((one) => textIn(command, one)) : undefined,
-    text: textIn(command, table),
-    alias: name ? identifierName(name.text) : tableName(command, partOf(table, 'BaseTableName')),
+    columns: isValues
+      ? listIn(alias)?.children.map((one) => printNodeSql(command, one))
+      : undefined,
+    text: printNodeSql(command, table),
+    alias: name
+      ? identifierName(name.text)
+      : readTableName(command, findChildByRule(table, 'BaseTableName')),
   }
 }
 
@@ -83,15 +97,21 @@ function buildMergeQuery(
   { table, alias, source, branches }: Merging,
   { tables }: ModelContext,
 ): string {
-  const on = partOf(partOf(command.node, 'JoinQualifier'), 'OnClause')?.children[0]
+  const on = findChildByRule(findChildByRule(command.node, 'JoinQualifier'), 'OnClause')
+    ?.children[0]
   if (!on) throw new NotPredicted('MERGE joins with USING')
   const needed = findNeededColumns(command, command.node)
-  const relations = [tableRelation(table, needed, { name: TARGET, isNumbered: true })]
-  const before = withTables(tables, tablesIn(command, command.node).slice(1), needed, relations)
+  const relations = [buildTableCte(table, needed, { name: TARGET, isNumbered: true })]
+  const before = buildWithClause(
+    tables,
+    listReferencedTables(command, command.node).slice(1),
+    needed,
+    relations,
+  )
   const cases = branches.map(({ when }, at) => `WHEN ${when} THEN ${at}`).join(' ')
   const values = branches.flatMap(({ set }, branch) =>
     set.map(({ column, text }) => {
-      const { type } = table.columns[columnAt(table, column)] ?? {}
+      const { type } = table.columns[requireColumnIndex(table, column)] ?? {}
       return text === undefined
         ? 'NULL'
         : `CASE WHEN ${BRANCH} = ${branch} THEN CAST((${text}) AS ${type}) END`
@@ -100,7 +120,7 @@ function buildMergeQuery(
   const [left, right] = [alias, source.alias].map(quoteIdentifier)
   const all = [`${left}.${ROW}`, `CASE ${cases} END AS ${BRANCH}`, ...values].join(', ')
   const from = `${quoteIdentifier(TARGET)} AS ${left} FULL JOIN (SELECT 0 AS ${ROW}, * FROM ${source.text}) AS ${right}`
-  return `${before}SELECT ${all} FROM ${from} ON ${textIn(command, on)}`
+  return `${before}SELECT ${all} FROM ${from} ON ${printNodeSql(command, on)}`
 }
 
 async function applyMergeBranches(
@@ -109,7 +129,7 @@ async function applyMergeBranches(
   branches: readonly Branch[],
   moment: ModelContext,
 ): Promise<Change> {
-  const defaults = await defaultsOf(table, moment)
+  const defaults = await buildDefaultProviders(table, moment)
   const changed = new Map<number, Row>()
   const gone = new Map<number, Row>()
   for (const [key = null, chosen = null, ...values] of found) {
@@ -122,22 +142,25 @@ async function applyMergeBranches(
     const first = branches.slice(0, Number(chosen)).reduce((sum, { set }) => sum + set.length, 0)
     if (branch.does === 'delete') gone.set(number, old)
     else
-      changed.set(number, rowAfter(table, { old, branch, values: values.slice(first) }, defaults))
+      changed.set(
+        number,
+        buildMergedRow(table, { old, branch, values: values.slice(first) }, defaults),
+      )
   }
   const left = { ...table, rows: new Map([...table.rows].filter(([number]) => !gone.has(number))) }
-  const after = await withRows(left, changed, moment)
+  const after = await applyRowChanges(left, changed, moment)
   checkChildren(table, after, moment)
   const shown = [...changed.keys()].map((number) => after.rows.get(number) as Row)
   return { table: after, affected: changed.size + gone.size, shown: [...shown, ...gone.values()] }
 }
 
 /** The row that a branch updates or inserts. Columns that an INSERT does not name have their default. */
-function rowAfter(
+function buildMergedRow(
   table: ModelTable,
   { old, branch, values }: { readonly old: Row; readonly branch: Branch; readonly values: Row },
   defaults: readonly (() => string | null)[],
 ): Row {
-  const places = branch.set.map(({ column }) => columnAt(table, column))
+  const places = branch.set.map(({ column }) => requireColumnIndex(table, column))
   return table.columns.map(({ generated }, at) => {
     const index = places.indexOf(at)
     const isDefault = index < 0 ? branch.does === 'insert' : branch.set[index]?.text === undefined

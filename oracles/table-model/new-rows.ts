@@ -1,27 +1,40 @@
 import { listIn, nodeOf, type Row, type SyntaxNode } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, partOf, tablesIn, textIn } from './command.js'
+import {
+  type Command,
+  findChildByRule,
+  listReferencedTables,
+  NotPredicted,
+  printNodeSql,
+} from './command.js'
 import type { ModelContext, Sequences } from './model-context.js'
 import { findNeededColumns } from './needed-columns.js'
-import { runModelQuery, withTables } from './queries.js'
-import { columnAt, type ModelColumn, type ModelTable, storedColumns } from './tables.js'
+import { buildWithClause, runModelQuery } from './queries.js'
+import {
+  listStoredColumns,
+  type ModelColumn,
+  type ModelTable,
+  requireColumnIndex,
+} from './tables.js'
 
 /** Computes the rows of an INSERT, with a value for every column that is not generated. */
-export async function newRows(
+export async function computeInsertedRows(
   command: Command,
   table: ModelTable,
   moment: ModelContext,
 ): Promise<readonly Row[]> {
   const { node } = command
-  const source = partOf(node, 'InsertValues')
-  if (!source || partOf(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
-  if (partOf(source, 'DefaultValues')) return fillDefaults(table, { names: [], rows: [[]] }, moment)
+  const source = findChildByRule(node, 'InsertValues')
+  if (!source || findChildByRule(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
+  if (findChildByRule(source, 'DefaultValues'))
+    return fillDefaults(table, { names: [], rows: [[]] }, moment)
   const names =
-    listIn(partOf(node, 'InsertColumnList'))?.children.map((one) => textIn(command, one)) ??
-    storedColumns(table).map(({ name }) => name)
+    listIn(findChildByRule(node, 'InsertColumnList'))?.children.map((one) =>
+      printNodeSql(command, one),
+    ) ?? listStoredColumns(table).map(({ name }) => name)
   const values = nodeOf(source, 'ValuesClause')
   if (values && values.start === source.start && values.end === source.end)
     return rowsOfValues(command, { table, names, values }, moment)
-  return rowsOfQuery(command, { table, names, source }, moment)
+  return evaluateInsertQuery(command, { table, names, source }, moment)
 }
 
 /** Computes the rows of a VALUES list. Each value is cast separately, as INSERT does. */
@@ -30,15 +43,15 @@ async function rowsOfValues(
   { table, names, values }: { table: ModelTable; names: readonly string[]; values: SyntaxNode },
   moment: ModelContext,
 ): Promise<readonly Row[]> {
-  const columns = names.map((name) => table.columns[columnAt(table, name)] as ModelColumn)
+  const columns = names.map((name) => table.columns[requireColumnIndex(table, name)] as ModelColumn)
   const lists = listIn(values)?.children.map((one) => listIn(one)?.children ?? []) ?? []
-  const isDefault = (one: SyntaxNode) => /^default$/i.test(textIn(command, one))
+  const isDefault = (one: SyntaxNode) => /^default$/i.test(printNodeSql(command, one))
   const texts = lists.map((list) =>
     columns.map(({ type }, at) => {
       const one = list[at]
       if (!one || list.length !== columns.length)
         throw new NotPredicted('it has too many or too few values')
-      return isDefault(one) ? 'NULL' : `CAST((${textIn(command, one)}) AS ${type})`
+      return isDefault(one) ? 'NULL' : `CAST((${printNodeSql(command, one)}) AS ${type})`
     }),
   )
   const rows = await evaluateValuesList(command, texts, moment)
@@ -54,20 +67,28 @@ async function evaluateValuesList(
   texts: readonly (readonly string[])[],
   { tables, evaluate }: ModelContext,
 ): Promise<readonly Row[]> {
-  const source = partOf(command.node, 'InsertValues') as SyntaxNode
-  const before = withTables(tables, tablesIn(command, source), findNeededColumns(command, source))
+  const source = findChildByRule(command.node, 'InsertValues') as SyntaxNode
+  const before = buildWithClause(
+    tables,
+    listReferencedTables(command, source),
+    findNeededColumns(command, source),
+  )
   const rows = texts.map((row) => `(${row.join(', ')})`).join(', ')
   return (await runModelQuery(evaluate, `${before}VALUES ${rows}`)).rows
 }
 
-async function rowsOfQuery(
+async function evaluateInsertQuery(
   command: Command,
   { table, names, source }: { table: ModelTable; names: readonly string[]; source: SyntaxNode },
   moment: ModelContext,
 ): Promise<readonly Row[]> {
   const { tables, evaluate } = moment
-  const query = textIn(command, source)
-  const before = withTables(tables, tablesIn(command, source), findNeededColumns(command, source))
+  const query = printNodeSql(command, source)
+  const before = buildWithClause(
+    tables,
+    listReferencedTables(command, source),
+    findNeededColumns(command, source),
+  )
   const isByName = nodeOf(command.node, 'InsertByName') !== undefined
   const given = isByName
     ? (await runModelQuery(evaluate, `${before}SELECT * FROM (${query}) LIMIT 0`)).columns.map(
@@ -76,7 +97,7 @@ async function rowsOfQuery(
     : names
   const places = given.map((_, at) => `c${at}`)
   const casts = given.map((name, at) => {
-    const column = table.columns[columnAt(table, name)]
+    const column = table.columns[requireColumnIndex(table, name)]
     return `CAST(c${at} AS ${column?.type})`
   })
   const from = `(${query}) AS source(${places.join(', ')})`
@@ -95,8 +116,8 @@ export async function fillDefaults(
   { names, rows, hasDefault = () => false }: Given,
   moment: ModelContext,
 ): Promise<readonly Row[]> {
-  const places = names.map((name) => columnAt(table, name))
-  const defaults = await defaultsOf(table, moment)
+  const places = names.map((name) => requireColumnIndex(table, name))
+  const defaults = await buildDefaultProviders(table, moment)
   return rows.map((row, number) =>
     table.columns.map((column, at) => {
       const given = places.indexOf(at)
@@ -112,7 +133,7 @@ const NEXT = /^\(?nextval\('(\w+)'\)\)?$/i
  * Returns a function for each column that gives its default. Defaults other than `nextval` are
  * evaluated only once.
  */
-export async function defaultsOf(
+export async function buildDefaultProviders(
   { columns }: ModelTable,
   { sequences, evaluate }: ModelContext,
 ): Promise<readonly (() => string | null)[]> {
@@ -127,13 +148,13 @@ export async function defaultsOf(
       : (await runModelQuery(evaluate, `SELECT ${fixed.map(({ sql }) => sql).join(', ')}`)).rows[0]
   return columns.map(({ fallback = '' }, at) => {
     const sequence = NEXT.exec(fallback)?.[1]
-    if (sequence !== undefined) return () => nextOf(sequences, sequence.toLowerCase())
+    if (sequence !== undefined) return () => advanceSequence(sequences, sequence.toLowerCase())
     const place = fixed.findIndex((one) => one.at === at)
     return () => values?.[place] ?? null
   })
 }
 
-function nextOf(sequences: Sequences, name: string): string {
+function advanceSequence(sequences: Sequences, name: string): string {
   const sequence = sequences.get(name)
   if (sequence?.next === undefined)
     throw new NotPredicted('the next value of a sequence is not known')

@@ -9,8 +9,8 @@ import {
   quoteIdentifier,
   type Row,
 } from '../../src/building-blocks.js'
-import { NotPredicted, stringLiteral } from './command.js'
-import { knownTable, type ModelColumn, type ModelTable, type Tables } from './tables.js'
+import { NotPredicted, printStringLiteral } from './command.js'
+import { type ModelColumn, type ModelTable, requireKnownTable, type Tables } from './tables.js'
 
 /** The model predicts that the statement fails with this error class. */
 export class Refused extends Error {
@@ -48,7 +48,7 @@ export async function runModelQuery(evaluate: Evaluate, query: string): Promise<
 export const ROW = quoteIdentifier('goldeneye row')
 
 /** Builds a CTE from rows of values. Values are written as strings, and each column is cast once. */
-export function relation(
+export function buildValuesCte(
   name: string,
   columns: readonly Pick<ModelColumn, 'name' | 'type'>[],
   rows: readonly Row[],
@@ -57,7 +57,7 @@ export function relation(
   if (types.some((type) => lostOnWire(type) !== undefined))
     throw new NotPredicted('it reads a column whose values have no unique text form')
   const values = rows.map(
-    (row) => `(${row.map((cell, at) => literal(cell, types[at])).join(', ')})`,
+    (row) => `(${row.map((cell, at) => printCellLiteral(cell, types[at])).join(', ')})`,
   )
   const isEmpty = rows.length === 0
   const nothing = `(${columns.map(() => 'NULL').join(', ')})`
@@ -70,9 +70,12 @@ export function relation(
   return `${quoteIdentifier(name)} AS (SELECT ${casts.join(', ')} FROM ${from}${ending})`
 }
 
-function literal(cell: Cell | undefined, type: ReturnType<typeof parseDuckType> | undefined) {
+function printCellLiteral(
+  cell: Cell | undefined,
+  type: ReturnType<typeof parseDuckType> | undefined,
+) {
   if (cell === null || cell === undefined || !type) return 'NULL'
-  return stringLiteral(duckdbTextOf(cell, type))
+  return printStringLiteral(duckdbTextOf(cell, type))
 }
 
 /** The columns that a piece of SQL may read: those that it names, or all of them if it uses `*`. */
@@ -82,7 +85,7 @@ export type NeededColumns = ReadonlySet<string> | 'all'
  * Builds a CTE for a model table, optionally renamed. With `isNumbered`, the first column is the
  * row number.
  */
-export function tableRelation(
+export function buildTableCte(
   table: ModelTable & { readonly rows: ReadonlyMap<number, Row> },
   needed: NeededColumns,
   { name = table.name, isNumbered = false } = {},
@@ -98,20 +101,23 @@ export function tableRelation(
     const cells = used.map((at) => row[at] ?? null)
     return isHidden ? [String(key), ...cells] : cells
   })
-  return relation(name, isHidden ? [number, ...columns] : columns, rows)
+  return buildValuesCte(name, isHidden ? [number, ...columns] : columns, rows)
 }
 
 /**
  * Builds a WITH clause from the CTEs in `more` and the named tables. Returns an empty string if
  * there are none.
  */
-export function withTables(
+export function buildWithClause(
   tables: Tables,
   names: Iterable<string>,
   needed: NeededColumns,
   more: readonly string[] = [],
 ): string {
   const read = [...new Set(names)].filter((name) => tables.has(name))
-  const all = [...more, ...read.map((name) => tableRelation(knownTable(tables, name), needed))]
+  const all = [
+    ...more,
+    ...read.map((name) => buildTableCte(requireKnownTable(tables, name), needed)),
+  ]
   return all.length === 0 ? '' : `WITH ${all.join(', ')} `
 }

@@ -6,12 +6,18 @@ import {
   parseDuckType,
   type Row,
 } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, tableName, tablesIn, textIn } from './command.js'
+import {
+  type Command,
+  listReferencedTables,
+  NotPredicted,
+  printNodeSql,
+  readTableName,
+} from './command.js'
 import type { ModelContext } from './model-context.js'
 import { findNeededColumns } from './needed-columns.js'
-import { runModelQuery, withTables } from './queries.js'
-import { describe, plainColumns } from './returning.js'
-import { knownTable, type ModelTable, type Tables } from './tables.js'
+import { buildWithClause, runModelQuery } from './queries.js'
+import { buildResultColumn, resolvePlainColumns } from './returning.js'
+import { type ModelTable, requireKnownTable, type Tables } from './tables.js'
 
 /** A query that only selects columns of one table. The order of its rows is not checked. */
 interface PlainRead {
@@ -24,23 +30,23 @@ interface PlainRead {
 const QUERIED_ROWS_MAX = 500
 
 /** Predicts the result of a query. If `isPlain` is set, the row order is not predicted. */
-export async function read(
+export async function predictQueryResult(
   command: Command,
   { tables, evaluate }: ModelContext,
 ): Promise<{ readonly outcome: Outcome; readonly isPlain: boolean }> {
-  const plain = plainRead(command, tables)
-  const rows = plain && [...knownTable(tables, plain.table.name).rows.values()]
+  const plain = parsePlainRead(command, tables)
+  const rows = plain && [...requireKnownTable(tables, plain.table.name).rows.values()]
   if (plain && rows && rows.length <= plain.limit) {
-    const columns = plain.places.map((at) => describe(plain.table, at))
+    const columns = plain.places.map((at) => buildResultColumn(plain.table, at))
     const cells = rows.map((row) => plain.places.map((at) => row[at] ?? null))
     return { outcome: { kind: 'rows', columns, rows: cells }, isPlain: true }
   }
   const { node } = command
-  const named = tablesIn(command, node)
+  const named = listReferencedTables(command, node)
   if (named.some((name) => (tables.get(name)?.rows?.size ?? 0) > QUERIED_ROWS_MAX))
     throw new NotPredicted('it is a query over a table with many rows')
-  const before = withTables(tables, named, findNeededColumns(command, node))
-  const text = textIn(command, node)
+  const before = buildWithClause(tables, named, findNeededColumns(command, node))
+  const text = printNodeSql(command, node)
   // A query with its own WITH clause becomes a subquery, which loses its order.
   const query = /^\s*with\b/i.test(text) && before !== '' ? `SELECT * FROM (${text})` : text
   return { outcome: await runModelQuery(evaluate, before + query), isPlain: query !== text }
@@ -49,7 +55,7 @@ export async function read(
 /** The words that follow the table in a plain read. */
 const SORTS = /^(?:order|by|all|asc|desc|nulls|first|last|limit|,|;|\w+)$/i
 
-function plainRead(command: Command, tables: Tables): PlainRead | undefined {
+function parsePlainRead(command: Command, tables: Tables): PlainRead | undefined {
   const { node, tree } = command
   const list = listIn(nodeOf(node, 'TargetList'))
   const from = nodeOf(node, 'FromClause')
@@ -62,8 +68,8 @@ function plainRead(command: Command, tables: Tables): PlainRead | undefined {
   if (rest.length > 0 && !/^(?:order|limit)$/i.test(rest[0] ?? '')) return undefined
   if (!rest.every((word) => SORTS.test(word)) || rest.some((word) => /^offset$/i.test(word)))
     return undefined
-  const table = tables.get(tableName(command, name))
-  const places = table && plainColumns(command, list, table)
+  const table = tables.get(readTableName(command, name))
+  const places = table && resolvePlainColumns(command, list, table)
   const limitAt = rest.findIndex((word) => /^limit$/i.test(word))
   const limit = limitAt < 0 ? Number.POSITIVE_INFINITY : Number(rest[limitAt + 1])
   return places && !Number.isNaN(limit) ? { table, places, limit } : undefined
@@ -78,7 +84,7 @@ export function learnRowsFromRead(
   outcome: Outcome,
   { tables, nextRow }: ModelContext,
 ): ModelTable | undefined {
-  const plain = outcome.kind === 'rows' ? plainRead(command, tables) : undefined
+  const plain = outcome.kind === 'rows' ? parsePlainRead(command, tables) : undefined
   if (!plain || outcome.kind !== 'rows' || outcome.rows.length >= plain.limit) return undefined
   const { table, places } = plain
   const readers = places.map((at, index) => {

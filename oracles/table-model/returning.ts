@@ -6,9 +6,9 @@ import {
   quoteIdentifier,
   type SyntaxNode,
 } from '../../src/building-blocks.js'
-import { type Command, partOf, tablesIn, textIn } from './command.js'
+import { type Command, findChildByRule, listReferencedTables, printNodeSql } from './command.js'
 import type { Change, ModelContext } from './model-context.js'
-import { relation, runModelQuery, withTables } from './queries.js'
+import { buildValuesCte, buildWithClause, runModelQuery } from './queries.js'
 import type { ModelTable } from './tables.js'
 
 export async function predictWriteOutcome(
@@ -16,24 +16,24 @@ export async function predictWriteOutcome(
   { table, affected, shown }: Change,
   moment: ModelContext & { readonly alias?: string },
 ): Promise<Outcome> {
-  const list = listIn(partOf(command.node, 'ReturningClause'))
+  const list = listIn(findChildByRule(command.node, 'ReturningClause'))
   if (!list) return { kind: 'done', affected }
-  const plain = plainColumns(command, list, table)
+  const plain = resolvePlainColumns(command, list, table)
   if (plain) {
-    const columns = plain.map((at) => describe(table, at))
+    const columns = plain.map((at) => buildResultColumn(table, at))
     return { kind: 'rows', columns, rows: shown.map((row) => plain.map((at) => row[at] ?? null)) }
   }
   const name = moment.alias ?? table.name
   const others = new Map([...moment.tables].filter(([other]) => other !== name))
-  const given = relation(name, table.columns, shown)
-  const query = `SELECT ${textIn(command, list)} FROM ${quoteIdentifier(name)}`
+  const given = buildValuesCte(name, table.columns, shown)
+  const query = `SELECT ${printNodeSql(command, list)} FROM ${quoteIdentifier(name)}`
   return runModelQuery(
     moment.evaluate,
-    withTables(others, tablesIn(command, list), 'all', [given]) + query,
+    buildWithClause(others, listReferencedTables(command, list), 'all', [given]) + query,
   )
 }
 
-export function describe({ columns }: ModelTable, at: number): Column {
+export function buildResultColumn({ columns }: ModelTable, at: number): Column {
   const { name = '', type = '' } = columns[at] ?? {}
   return { name, type: { kind: 'duckdb', name: type } }
 }
@@ -42,7 +42,7 @@ export function describe({ columns }: ModelTable, at: number): Column {
  * Returns the column positions if the list has only column names or a single `*`, and otherwise
  * undefined.
  */
-export function plainColumns(
+export function resolvePlainColumns(
   { tree }: Command,
   list: SyntaxNode,
   { columns }: ModelTable,

@@ -5,12 +5,18 @@ import {
   type Row,
   type SyntaxNode,
 } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, partOf, tablesIn, textIn } from './command.js'
+import {
+  type Command,
+  findChildByRule,
+  listReferencedTables,
+  NotPredicted,
+  printNodeSql,
+} from './command.js'
 import type { ModelContext } from './model-context.js'
 import { findNeededColumns } from './needed-columns.js'
-import { defaultsOf } from './new-rows.js'
-import { ROW, runModelQuery, tableRelation, withTables } from './queries.js'
-import { columnAt, type ModelTable, type RowsByNumber } from './tables.js'
+import { buildDefaultProviders } from './new-rows.js'
+import { buildTableCte, buildWithClause, ROW, runModelQuery } from './queries.js'
+import { type ModelTable, type RowsByNumber, requireColumnIndex } from './tables.js'
 
 type Known = ModelTable & { readonly rows: RowsByNumber }
 
@@ -20,7 +26,7 @@ export interface Assignment {
   readonly text: string | undefined
 }
 
-export function assignmentsIn(command: Command, node: SyntaxNode): readonly Assignment[] {
+export function parseSetAssignments(command: Command, node: SyntaxNode): readonly Assignment[] {
   const list = listIn(nodeOf(node, 'UpdateSetElementList'))
   if (!list) return readTuple(command, nodeOf(node, 'UpdateSetTuple'))
   return list.children.map((item) => {
@@ -34,7 +40,7 @@ export function assignmentsIn(command: Command, node: SyntaxNode): readonly Assi
 /** Reads `SET (a, b) = (1, 2)`. */
 function readTuple(command: Command, tuple: SyntaxNode | undefined): readonly Assignment[] {
   const targets = listIn(tuple)?.children ?? []
-  const right = partOf(tuple, 'Expression')
+  const right = findChildByRule(tuple, 'Expression')
   const row = right && nodeOf(right, 'ParenthesisExpression')
   const values = row?.start === right?.start ? listIn(row)?.children : undefined
   if (values?.length !== targets.length)
@@ -43,8 +49,8 @@ function readTuple(command: Command, tuple: SyntaxNode | undefined): readonly As
 }
 
 function toAssignment(command: Command, target: SyntaxNode, value: SyntaxNode): Assignment {
-  const text = textIn(command, value)
-  return { column: textIn(command, target), text: /^default$/i.test(text) ? undefined : text }
+  const text = printNodeSql(command, value)
+  return { column: printNodeSql(command, target), text: /^default$/i.test(text) ? undefined : text }
 }
 
 export interface RowSelection {
@@ -66,10 +72,12 @@ export async function setRows(
   moment: ModelContext,
 ): Promise<RowsByNumber> {
   const { excluded } = how
-  const places = set.map(({ column }) => columnAt(table, column))
+  const places = set.map(({ column }) => requireColumnIndex(table, column))
   if (new Set(places).size < places.length) throw new NotPredicted('it sets a column twice')
-  const defaults = set.some(({ text }) => text === undefined) ? await defaultsOf(table, moment) : []
-  const copied = set.map(({ text }) => excluded && copiedColumn(table, text))
+  const defaults = set.some(({ text }) => text === undefined)
+    ? await buildDefaultProviders(table, moment)
+    : []
+  const copied = set.map(({ text }) => excluded && resolveExcludedColumn(table, text))
   const casts = set.map(({ text }, index) =>
     text === undefined || copied[index] !== undefined
       ? 'NULL'
@@ -99,9 +107,9 @@ export async function setRows(
  * Resolves `excluded.a` to a column index. Such a value is copied without a query, which works for
  * every type.
  */
-function copiedColumn(table: ModelTable, text = ''): number | undefined {
+function resolveExcludedColumn(table: ModelTable, text = ''): number | undefined {
   const name = /^excluded\.(\w+)$/i.exec(text)?.[1]
-  return name === undefined ? undefined : columnAt(table, name)
+  return name === undefined ? undefined : requireColumnIndex(table, name)
 }
 
 const TARGET = 'goldeneye target'
@@ -115,19 +123,19 @@ export async function findMatchingRows(
   { tables, evaluate }: ModelContext,
 ): Promise<readonly Row[]> {
   const needed = findNeededColumns(command, about)
-  const relations = [tableRelation(table, needed, { name: TARGET, isNumbered: true })]
+  const relations = [buildTableCte(table, needed, { name: TARGET, isNumbered: true })]
   let sources = `${quoteIdentifier(TARGET)} AS ${quoteIdentifier(alias)}`
   const number = `${quoteIdentifier(alias)}.${ROW}`
   if (excluded) {
     const rows = { ...table, rows: excluded }
-    relations.push(tableRelation(rows, needed, { name: EXCLUDED, isNumbered: true }))
+    relations.push(buildTableCte(rows, needed, { name: EXCLUDED, isNumbered: true }))
     sources += ` JOIN ${quoteIdentifier(EXCLUDED)} AS excluded ON excluded.${ROW} = ${number}`
   }
   if (from !== undefined) sources += `, ${from}`
-  const condition = where?.children[0] ? ` WHERE ${textIn(command, where.children[0])}` : ''
+  const condition = where?.children[0] ? ` WHERE ${printNodeSql(command, where.children[0])}` : ''
   // The first table is the target, unless only a clause is read.
-  const read = tablesIn(command, about).slice(about === command.node ? 1 : 0)
-  const before = withTables(tables, read, needed, relations)
+  const read = listReferencedTables(command, about).slice(about === command.node ? 1 : 0)
+  const before = buildWithClause(tables, read, needed, relations)
   const all = [number, ...expressions].join(', ')
   return (await runModelQuery(evaluate, `${before}SELECT ${all} FROM ${sources}${condition}`)).rows
 }

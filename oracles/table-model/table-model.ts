@@ -31,22 +31,22 @@ export const tableModel = defineOracle({
     const grammar = await duckdbGrammar()
     return grammar ? predictHistory(plan, history, { grammar, evaluate }) : []
   },
-  appliesTo: ({ subject }) => predictionsOf(subject).some(({ isWrite }) => isWrite),
-  judge,
+  appliesTo: ({ subject }) => getModelPredictions(subject).some(({ isWrite }) => isWrite),
+  judge: judgeAgainstTableModel,
 })
 
-function predictionsOf({ predictions }: History): readonly Prediction[] {
+function getModelPredictions({ predictions }: History): readonly Prediction[] {
   return predictions?.get(ORACLE) ?? []
 }
 
 /** Compares the subject with the model's predictions. A step without a prediction is compared with itself. */
-function judge(evidence: Evidence, profile: Profile): Verdict {
+function judgeAgainstTableModel(evidence: Evidence, profile: Profile): Verdict {
   const { subject, plan } = evidence
   const records: StepRecord[] = [...subject.records]
   const steps = [...plan.steps]
   const isRespelled = statementsOf(plan).some(({ spelling }) => spelling !== undefined)
   const unchecked: Ignored[] = []
-  for (const prediction of predictionsOf(subject)) {
+  for (const prediction of getModelPredictions(subject)) {
     const { stepIndex } = prediction
     const record = records[stepIndex]
     if (!record) continue
@@ -55,12 +55,12 @@ function judge(evidence: Evidence, profile: Profile): Verdict {
         isRespelled ? adoptNameCase(one, record.outcomes[at]) : one,
       )
       records[stepIndex] = { ...record, outcomes }
-      steps[stepIndex] = comparedAs(plan.steps[stepIndex] as Step, prediction.compare)
+      steps[stepIndex] = setStepComparison(plan.steps[stepIndex] as Step, prediction.compare)
     } else if (prediction.isWrite) unchecked.push({ what: 'a write', because: prediction.because })
   }
   const reference = { ...subject, records }
   const verdict = differential.judge({ plan: { ...plan, steps }, reference, subject }, profile)
-  const writeCount = predictionsOf(subject).filter(({ isWrite }) => isWrite).length
+  const writeCount = getModelPredictions(subject).filter(({ isWrite }) => isWrite).length
   if (verdict.kind === 'agree' && unchecked.length * 2 > writeCount) {
     const because = `the model skipped ${unchecked.length} of ${writeCount} writes: ${unchecked[0]?.because}`
     return { kind: 'inconclusive', because, ignored: unchecked }
@@ -95,7 +95,7 @@ function rewordForModel(verdict: Verdict): Verdict {
   }
 }
 
-function comparedAs(step: Step, compare: Comparison | undefined): Step {
+function setStepComparison(step: Step, compare: Comparison | undefined): Step {
   if (step.kind !== 'statement' || !compare) return step
   return { ...step, statement: { ...step.statement, compare } }
 }

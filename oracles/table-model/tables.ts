@@ -45,7 +45,10 @@ export type Tables = ReadonlyMap<string, ModelTable>
 /** With more rows, the queries of the model would take too long. */
 export const ROWS_MAX = 10_000
 
-export function knownTable(tables: Tables, name: string): ModelTable & { rows: RowsByNumber } {
+export function requireKnownTable(
+  tables: Tables,
+  name: string,
+): ModelTable & { rows: RowsByNumber } {
   const table = tables.get(name)
   if (!table) throw new NotPredicted('it uses a table that the model does not have')
   const { rows } = table
@@ -54,20 +57,20 @@ export function knownTable(tables: Tables, name: string): ModelTable & { rows: R
   return { ...table, rows }
 }
 
-export function columnAt({ columns }: Pick<ModelTable, 'columns'>, name: string): number {
+export function requireColumnIndex({ columns }: Pick<ModelTable, 'columns'>, name: string): number {
   const at = columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase())
   if (at < 0) throw new NotPredicted('it names a column that the model does not know')
   return at
 }
 
-export function storedColumns({ columns }: ModelTable): readonly ModelColumn[] {
+export function listStoredColumns({ columns }: ModelTable): readonly ModelColumn[] {
   return columns.filter(({ generated }) => generated === undefined)
 }
 
 const ZERO_INSIDE = /^[[{].*(?<![\w."])-0(?![\d.])/
 
 /** INSERT ... ON CONFLICT stores a nested negative zero without its sign: https://github.com/duckdb/duckdb/issues/25417 */
-export function withLooseZeros<T extends ModelTable>(table: T, rows: readonly Row[]): T {
+export function markNestedZeroColumns<T extends ModelTable>(table: T, rows: readonly Row[]): T {
   const isLoose = (at: number) => rows.some((row) => ZERO_INSIDE.test(row[at] ?? ''))
   if (!table.columns.some((_, at) => isLoose(at))) return table
   const columns = table.columns.map((column, at) =>

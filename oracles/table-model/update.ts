@@ -1,67 +1,93 @@
 import { identifierName, listIn, type Row, type SyntaxNode } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, partOf, tableName, textIn } from './command.js'
-import { checkChildren, withRows } from './constraints.js'
+import {
+  type Command,
+  findChildByRule,
+  NotPredicted,
+  printNodeSql,
+  readTableName,
+} from './command.js'
+import { applyRowChanges, checkChildren } from './constraints.js'
 import type { Change, ModelContext } from './model-context.js'
-import { assignmentsIn, findMatchingRows, setRows } from './set-values.js'
-import { knownTable } from './tables.js'
+import { findMatchingRows, parseSetAssignments, setRows } from './set-values.js'
+import { requireKnownTable } from './tables.js'
 
 /** Returns the target table's alias, written with or without AS. */
-export function aliasIn(command: Command, target: SyntaxNode | undefined): string | undefined {
-  const alias = partOf(target, 'UpdateAlias') ?? target
-  const name = partOf(alias, 'ColId')
-  return name && identifierName(textIn(command, name))
+export function readTargetAlias(
+  command: Command,
+  target: SyntaxNode | undefined,
+): string | undefined {
+  const alias = findChildByRule(target, 'UpdateAlias') ?? target
+  const name = findChildByRule(alias, 'ColId')
+  return name && identifierName(printNodeSql(command, name))
 }
 
-function sourcesIn(command: Command, rule: string): string | undefined {
-  const list = listIn(partOf(command.node, rule))
-  return list && textIn(command, list)
+function readSourceTablesSql(command: Command, rule: string): string | undefined {
+  const list = listIn(findChildByRule(command.node, rule))
+  return list && printNodeSql(command, list)
 }
 
-export async function update(command: Command, moment: ModelContext): Promise<Change> {
+export async function applyUpdate(command: Command, moment: ModelContext): Promise<Change> {
   const { node } = command
-  if (partOf(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
-  const target = partOf(partOf(node, 'UpdateTarget'), 'BaseTableSet', 'BaseTableAliasSet')
-  const table = knownTable(moment.tables, tableName(command, partOf(target, 'BaseTableName')))
-  const clause = partOf(node, 'UpdateSetClause')
+  if (findChildByRule(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
+  const target = findChildByRule(
+    findChildByRule(node, 'UpdateTarget'),
+    'BaseTableSet',
+    'BaseTableAliasSet',
+  )
+  const table = requireKnownTable(
+    moment.tables,
+    readTableName(command, findChildByRule(target, 'BaseTableName')),
+  )
+  const clause = findChildByRule(node, 'UpdateSetClause')
   const how = {
     command,
     about: node,
-    alias: aliasIn(command, target),
-    from: sourcesIn(command, 'FromClause'),
-    where: partOf(node, 'WhereClause'),
-    set: clause ? assignmentsIn(command, clause) : [],
+    alias: readTargetAlias(command, target),
+    from: readSourceTablesSql(command, 'FromClause'),
+    where: findChildByRule(node, 'WhereClause'),
+    set: clause ? parseSetAssignments(command, clause) : [],
   }
   const changed = await setRows(table, how, moment)
-  const after = await withRows(table, changed, moment)
+  const after = await applyRowChanges(table, changed, moment)
   checkChildren(table, after, moment)
   const shown = [...changed.keys()].map((number) => after.rows.get(number) as Row)
   return { table: after, affected: changed.size, shown }
 }
 
 /** Applies DELETE, with or without USING. A row with several matches is deleted and counted once. */
-export async function remove(command: Command, moment: ModelContext): Promise<Change> {
+export async function applyDelete(command: Command, moment: ModelContext): Promise<Change> {
   const { node } = command
-  if (partOf(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
-  const target = partOf(node, 'TargetOptAlias')
-  const table = knownTable(moment.tables, tableName(command, partOf(target, 'BaseTableName')))
+  if (findChildByRule(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
+  const target = findChildByRule(node, 'TargetOptAlias')
+  const table = requireKnownTable(
+    moment.tables,
+    readTableName(command, findChildByRule(target, 'BaseTableName')),
+  )
   const how = {
     command,
     about: node,
-    alias: aliasIn(command, target),
-    from: sourcesIn(command, 'DeleteUsingClause'),
-    where: partOf(node, 'WhereClause'),
+    alias: readTargetAlias(command, target),
+    from: readSourceTablesSql(command, 'DeleteUsingClause'),
+    where: findChildByRule(node, 'WhereClause'),
   }
   const found = await findMatchingRows(table, [], how, moment)
-  return without(table, new Set(found.map(([key]) => Number(key))), moment)
+  return deleteRows(table, new Set(found.map(([key]) => Number(key))), moment)
 }
 
 /** TRUNCATE counts the rows that it removes. */
-export function truncate(command: Command, moment: ModelContext): Change {
-  const table = knownTable(moment.tables, tableName(command, partOf(command.node, 'BaseTableName')))
-  return without(table, new Set(table.rows.keys()), moment)
+export function applyTruncate(command: Command, moment: ModelContext): Change {
+  const table = requireKnownTable(
+    moment.tables,
+    readTableName(command, findChildByRule(command.node, 'BaseTableName')),
+  )
+  return deleteRows(table, new Set(table.rows.keys()), moment)
 }
 
-function without(table: Change['table'], gone: ReadonlySet<number>, moment: ModelContext): Change {
+function deleteRows(
+  table: Change['table'],
+  gone: ReadonlySet<number>,
+  moment: ModelContext,
+): Change {
   const after = { ...table, rows: new Map([...table.rows].filter(([number]) => !gone.has(number))) }
   checkChildren(table, after, moment)
   const shown = [...table.rows].flatMap(([number, row]) => (gone.has(number) ? [row] : []))

@@ -8,24 +8,29 @@ import {
   type Row,
   type Statement,
 } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, partOf } from './command.js'
-import { insert, insertNew } from './insert.js'
-import { merge } from './merge.js'
+import { type Command, findChildByRule, NotPredicted } from './command.js'
+import { applyInsert, insertNew } from './insert.js'
+import { applyMerge } from './merge.js'
 import type { Change, ModelContext } from './model-context.js'
 import { fillDefaults } from './new-rows.js'
-import { relation, runModelQuery } from './queries.js'
+import { buildValuesCte, runModelQuery } from './queries.js'
 import { predictWriteOutcome } from './returning.js'
-import { columnAt, knownTable, type ModelColumn, storedColumns } from './tables.js'
-import { remove, truncate, update } from './update.js'
+import {
+  listStoredColumns,
+  type ModelColumn,
+  requireColumnIndex,
+  requireKnownTable,
+} from './tables.js'
+import { applyDelete, applyTruncate, applyUpdate } from './update.js'
 
 const WRITES: Readonly<
   Record<string, (command: Command, moment: ModelContext) => Promise<Change>>
 > = {
-  InsertStatement: insert,
-  UpdateStatement: update,
-  DeleteStatement: remove,
-  MergeIntoStatement: merge,
-  TruncateStatement: async (command, moment) => truncate(command, moment),
+  InsertStatement: applyInsert,
+  UpdateStatement: applyUpdate,
+  DeleteStatement: applyDelete,
+  MergeIntoStatement: applyMerge,
+  TruncateStatement: async (command, moment) => applyTruncate(command, moment),
 }
 
 /**
@@ -40,7 +45,7 @@ export function writeOf(
     apply &&
     (async (moment) => {
       const change = await apply(command, moment)
-      if (returnsGarbage(command)) return { change, due: undefined }
+      if (hasMergeReturningBug(command)) return { change, due: undefined }
       return { change, due: await predictWriteOutcome(command, change, moment) }
     })
   )
@@ -56,11 +61,11 @@ export interface Written {
  * DuckDB applies such a MERGE correctly but returns garbage:
  * https://github.com/duckdb/duckdb/issues/24666
  */
-function returnsGarbage({ node }: Command): boolean {
+function hasMergeReturningBug({ node }: Command): boolean {
   const updates = nodesOf(node, 'NotMatchedClause').filter(
     (clause) => nodeOf(clause, 'BySource') && nodeOf(clause, 'UpdateMatchClause'),
   )
-  return updates.length > 0 && partOf(node, 'ReturningClause') !== undefined
+  return updates.length > 0 && findChildByRule(node, 'ReturningClause') !== undefined
 }
 
 /** Applies COPY FROM STDIN. Each field is cast from text to the column's type. */
@@ -69,21 +74,24 @@ export async function copyIn(
   data: Statement['copyData'],
   moment: ModelContext,
 ): Promise<Written> {
-  const table = knownTable(moment.tables, identifierName(copy.table).toLowerCase())
+  const table = requireKnownTable(moment.tables, identifierName(copy.table).toLowerCase())
   const columns =
     copy.columns.length === 0
-      ? storedColumns(table)
+      ? listStoredColumns(table)
       : copy.columns.map(
-          (one) => table.columns[columnAt(table, identifierName(one))] as ModelColumn,
+          (one) => table.columns[requireColumnIndex(table, identifierName(one))] as ModelColumn,
         )
   const texts = copiedRows({ copy, columns }, data)
   if (!texts) throw new NotPredicted('the COPY data is invalid')
-  const given = { names: columns.map(({ name }) => name), rows: await cast(columns, texts, moment) }
+  const given = {
+    names: columns.map(({ name }) => name),
+    rows: await castRowsToColumnTypes(columns, texts, moment),
+  }
   const change = await insertNew(table, await fillDefaults(table, given, moment), moment)
   return { change, due: { kind: 'done', affected: change.affected } }
 }
 
-async function cast(
+async function castRowsToColumnTypes(
   columns: readonly ModelColumn[],
   rows: readonly Row[],
   { evaluate }: ModelContext,
@@ -91,7 +99,7 @@ async function cast(
   if (rows.length === 0) return []
   const texts = columns.map((_, at) => ({ name: `c${at}`, type: 'VARCHAR' }))
   const casts = columns.map(({ type }, at) => `CAST(c${at} AS ${type})`)
-  const query = `WITH ${relation('copied', texts, rows)} SELECT ${casts.join(', ')} FROM copied`
+  const query = `WITH ${buildValuesCte('copied', texts, rows)} SELECT ${casts.join(', ')} FROM copied`
   return (await runModelQuery(evaluate, query)).rows
 }
 

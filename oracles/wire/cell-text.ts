@@ -5,7 +5,7 @@ import {
   sentText,
   wireCanonical,
 } from '../../src/building-blocks.js'
-import { typeText } from './columns.js'
+import { formatDeclaredType } from './columns.js'
 
 export type CellReader = (cell: string) => string
 
@@ -16,21 +16,27 @@ export type CellReader = (cell: string) => string
 export type CellReaders = readonly [left: CellReader, right: CellReader] | undefined
 
 /** Compares text with binary by value, if the binary format of the column's type is known. */
-export function cellReaders(left: Rows, right: Rows, at: number): CellReaders {
+export function chooseCellReaders(left: Rows, right: Rows, at: number): CellReaders {
   const [one, other] = [formatOf(left.columns[at]), formatOf(right.columns[at])]
   if (one === other)
-    return one === 'binary' ? [hexOf, hexOf] : textReaders(left.columns[at], right.columns[at])
+    return one === 'binary'
+      ? [encodeHex, encodeHex]
+      : chooseTextReaders(left.columns[at], right.columns[at])
   const type = left.columns[at]?.type
-  if (type?.kind !== 'pg') return [asIs, asIs]
-  const readers = [valueIn({ ...type, format: one }), valueIn({ ...type, format: other })] as const
+  if (type?.kind !== 'pg') return [keepCell, keepCell]
+  const readers = [
+    createValueReader({ ...type, format: one }),
+    createValueReader({ ...type, format: other }),
+  ] as const
   return isKnown(left, at, readers[0]) && isKnown(right, at, readers[1])
     ? [withRawFallback(readers[0]), withRawFallback(readers[1])]
     : undefined
 }
 
 /** COPY rows have no types, so the same bytes may have been decoded differently. */
-function textReaders(left: Column | undefined, right: Column | undefined): CellReaders {
-  if (!left || !right || typeText(left.type) === typeText(right.type)) return [asIs, asIs]
+function chooseTextReaders(left: Column | undefined, right: Column | undefined): CellReaders {
+  if (!left || !right || formatDeclaredType(left.type) === formatDeclaredType(right.type))
+    return [keepCell, keepCell]
   return [(cell) => sentText(cell, left.type), (cell) => sentText(cell, right.type)]
 }
 
@@ -41,13 +47,13 @@ function isKnown({ rows }: Rows, at: number, read: ValueReader): boolean {
 }
 
 /** Bytes that are not a valid value of their type differ from every value. */
-function valueIn(type: DeclaredType): ValueReader {
+function createValueReader(type: DeclaredType): ValueReader {
   return (cell) => {
     try {
       return wireCanonical(cell, type) ?? undefined
     } catch {
       const isBinary = type.kind === 'pg' && type.format === 'binary'
-      return `no value of its type: ${isBinary ? hexOf(cell) : cell}`
+      return `no value of its type: ${isBinary ? encodeHex(cell) : cell}`
     }
   }
 }
@@ -60,11 +66,11 @@ function formatOf(column: Column | undefined): 'binary' | undefined {
   return column?.type.kind === 'pg' ? column.type.format : undefined
 }
 
-function asIs(cell: string): string {
+function keepCell(cell: string): string {
   return cell
 }
 
 /** The bytes in lower-case hexadecimal. A binary cell is a string with one character for each byte. */
-function hexOf(cell: string): string {
+function encodeHex(cell: string): string {
   return Buffer.from(cell, 'latin1').toString('hex')
 }

@@ -1,5 +1,5 @@
 import { type Column, type DeclaredType, typeName } from '../../src/building-blocks.js'
-import { type FirstDifference, firstDifference } from './first-difference.js'
+import { buildFirstDifference, type FirstDifference } from './first-difference.js'
 
 /** Compares column names and types, ignoring whether cells are text or binary. */
 export function diffColumns(
@@ -8,16 +8,16 @@ export function diffColumns(
 ): FirstDifference | undefined {
   const names = [left, right].map((columns) => columns.map(({ name }) => name).join(', '))
   if (names[0] !== names[1]) {
-    return firstDifference('column-names', 'the column names differ', names)
+    return buildFirstDifference('column-names', 'the column names differ', names)
   }
   const types = [left, right].map((columns) =>
-    columns.map(({ name, type }) => `${name} ${typeText(type)}`).join(', '),
+    columns.map(({ name, type }) => `${name} ${formatDeclaredType(type)}`).join(', '),
   )
   return types[0] === types[1]
     ? undefined
-    : firstDifference('type', 'the column types differ', types)
+    : buildFirstDifference('type', 'the column types differ', types)
 }
 
-export function typeText(type: DeclaredType): string {
+export function formatDeclaredType(type: DeclaredType): string {
   return typeName(type.kind === 'pg' ? { ...type, format: undefined } : type)
 }

@@ -31,7 +31,7 @@ export interface AnswerComparison {
 
 export const ALIKE: AnswerComparison = { ignored: [] }
 
-export function firstDifference(
+export function buildFirstDifference(
   mismatch: keyof typeof CODES,
   summary: string,
   [first = '', other = '']: readonly string[],

@@ -24,11 +24,12 @@ export interface DeliveryGroup {
   readonly others: readonly DeliveredStatement[]
 }
 
-export function groupsOf(evidence: Evidence): readonly DeliveryGroup[] {
+export function groupEquivalentStatements(evidence: Evidence): readonly DeliveryGroup[] {
   const names = new Map<string, DeliveredStatement[]>()
   for (const [stepIndex, step] of evidence.plan.steps.entries()) {
     const name = step.kind === 'statement' ? step.statement.same : undefined
-    const sent = name === undefined ? undefined : sentAt(evidence, evidence.subject, stepIndex)
+    const sent =
+      name === undefined ? undefined : getDeliveredStatement(evidence, evidence.subject, stepIndex)
     if (name !== undefined && sent) names.set(name, [...(names.get(name) ?? []), sent])
   }
   return [...names.values()].flatMap((all) => {
@@ -38,7 +39,7 @@ export function groupsOf(evidence: Evidence): readonly DeliveryGroup[] {
 }
 
 /** Returns a step with its recorded result, or undefined if the history ends before it. */
-export function sentAt(
+export function getDeliveredStatement(
   { plan }: Evidence,
   history: History,
   stepIndex: number,

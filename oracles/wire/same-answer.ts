@@ -11,8 +11,8 @@ import { diffColumns } from './columns.js'
 import {
   ALIKE,
   type AnswerComparison,
+  buildFirstDifference,
   type FirstDifference,
-  firstDifference,
 } from './first-difference.js'
 import type { DeliveredStatement } from './groups.js'
 import { compareRowsOf, type DeliveryRowRules } from './same-rows.js'
@@ -36,7 +36,7 @@ export function compareSent(
     ignored.push(...compared.ignored)
     if (compared.firstDifference) return { firstDifference: compared.firstDifference, ignored }
   }
-  const isUnmet = stoppedBeforeError(left.at(-1), right.at(-1), other)
+  const isUnmet = hasStoppedBeforeError(left.at(-1), right.at(-1), other)
   return { firstDifference: isUnmet ? undefined : diffStatus(first, other), ignored }
 }
 
@@ -68,19 +68,22 @@ function compareOne(
   pair: DeliveryPair,
 ): AnswerComparison {
   if (left?.kind === 'rows' && right?.kind === 'rows') return compareRows(left, right, pair)
-  if (left?.kind === 'error' && right?.kind === 'error') return only(diffErrors(left, right))
+  if (left?.kind === 'error' && right?.kind === 'error')
+    return toAnswerComparison(diffErrors(left, right))
   if (left?.kind === 'done' && right?.kind === 'done') {
-    return only(diffTags(left, right, pair) ?? diffCounts(left.affected, right.affected))
+    return toAnswerComparison(
+      diffTags(left, right, pair) ?? diffCounts(left.affected, right.affected),
+    )
   }
   const isDescribed = isDescription(pair) && right?.kind !== 'error'
-  if (left?.kind === right?.kind || isDescribed || stoppedBeforeError(left, right, pair.other))
+  if (left?.kind === right?.kind || isDescribed || hasStoppedBeforeError(left, right, pair.other))
     return ALIKE
   const isLost = left?.kind === 'unknown' || right?.kind === 'unknown'
   const summary = isLost
     ? 'one protocol mode lost the connection'
     : 'one protocol mode succeeds and another fails'
-  return only(
-    firstDifference(isLost ? 'crash' : 'outcome', summary, [
+  return toAnswerComparison(
+    buildFirstDifference(isLost ? 'crash' : 'outcome', summary, [
       describeOutcome(left),
       describeOutcome(right),
     ]),
@@ -88,7 +91,7 @@ function compareOne(
 }
 
 /** A statement that was only described, or abandoned after its first page, may not reach the error of a full execution. */
-function stoppedBeforeError(
+function hasStoppedBeforeError(
   left: Outcome | undefined,
   right: Outcome | undefined,
   other: DeliveredStatement,
@@ -105,11 +108,11 @@ function compareRows(left: Rows, right: Rows, pair: DeliveryPair): AnswerCompari
   const sent = [pair.first.statement, pair.other.statement]
   const isCopy = sent.some(({ delivery }) => delivery === 'copy')
   const columns = isCopy ? undefined : diffColumns(left.columns, right.columns)
-  if (columns || isDescription(pair)) return only(columns)
-  const [one, another] = [pageOf(pair.first), pageOf(pair.other)]
+  if (columns || isDescription(pair)) return toAnswerComparison(columns)
+  const [one, another] = [getAbandonedPageSize(pair.first), getAbandonedPageSize(pair.other)]
   if (one !== undefined) return ALIKE
   const compared = compareRowsOf(left, right, {
-    ...rulesOf(pair, left),
+    ...chooseRowComparison(pair, left),
     pageRows: another,
   })
   if (compared.firstDifference || isCopy) return compared
@@ -118,7 +121,7 @@ function compareRows(left: Rows, right: Rows, pair: DeliveryPair): AnswerCompari
 }
 
 /** Returns the page size if only the first page was fetched. */
-function pageOf({ statement: { wire } }: DeliveredStatement): number | undefined {
+function getAbandonedPageSize({ statement: { wire } }: DeliveredStatement): number | undefined {
   return wire?.abandon ? wire.fetchRows : undefined
 }
 
@@ -126,7 +129,7 @@ function pageOf({ statement: { wire } }: DeliveredStatement): number | undefined
  * Returns the comparison that the workload specifies, or else one derived from the SQL and the
  * first result.
  */
-function rulesOf(pair: DeliveryPair, rows: Rows): Omit<DeliveryRowRules, 'pageRows'> {
+function chooseRowComparison(pair: DeliveryPair, rows: Rows): Omit<DeliveryRowRules, 'pageRows'> {
   const both = [pair.first, pair.other].map(({ statement, record }) => {
     const own = record.outcomes.length > 1 ? splitStatements(statement.sql)[pair.answer]?.text : ''
     return determinedBy({ ...statement, sql: own || statement.sql }, rows)
@@ -143,7 +146,7 @@ function diffErrors(left: Failure, right: Failure): FirstDifference | undefined 
   const hasBoth = left.sqlstate !== undefined && right.sqlstate !== undefined
   const isSame = hasBoth ? left.sqlstate === right.sqlstate : left.errorClass === right.errorClass
   if (isSame) return undefined
-  return firstDifference('error-class', 'the error codes differ', [
+  return buildFirstDifference('error-class', 'the error codes differ', [
     describeOutcome(left),
     describeOutcome(right),
   ])
@@ -156,7 +159,7 @@ interface Tagged {
 function diffTags(left: Tagged, right: Tagged, pair: DeliveryPair): FirstDifference | undefined {
   if (left.tag === undefined || right.tag === undefined || left.tag === right.tag) return undefined
   if (isDescription(pair)) return undefined
-  return firstDifference('tag', 'the command tag differs', [left.tag, right.tag])
+  return buildFirstDifference('tag', 'the command tag differs', [left.tag, right.tag])
 }
 
 function diffCounts(
@@ -165,7 +168,7 @@ function diffCounts(
 ): FirstDifference | undefined {
   if (left === undefined || right === undefined || left === right) return undefined
   const summary = 'the count in the command tag differs'
-  return firstDifference('affected-rows', summary, [`${left} rows`, `${right} rows`])
+  return buildFirstDifference('affected-rows', summary, [`${left} rows`, `${right} rows`])
 }
 
 function diffStatus(
@@ -174,9 +177,9 @@ function diffStatus(
 ): FirstDifference | undefined {
   const [left, right] = [first.record.status, other.record.status]
   if (left === undefined || right === undefined || left === right) return undefined
-  return firstDifference('status', 'the transaction status differs', [left, right])
+  return buildFirstDifference('status', 'the transaction status differs', [left, right])
 }
 
-function only(found: FirstDifference | undefined): AnswerComparison {
+function toAnswerComparison(found: FirstDifference | undefined): AnswerComparison {
   return { firstDifference: found, ignored: [] }
 }

@@ -8,8 +8,8 @@ import {
   type Rows,
   rowFacts,
 } from '../../src/building-blocks.js'
-import { type CellReader, type CellReaders, cellReaders } from './cell-text.js'
-import { typeText } from './columns.js'
+import { type CellReader, type CellReaders, chooseCellReaders } from './cell-text.js'
+import { formatDeclaredType } from './columns.js'
 import type { AnswerComparison } from './first-difference.js'
 
 export interface DeliveryRowRules {
@@ -28,16 +28,19 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
   if (rows === 'none') return { ignored: [] }
   const inexact = new Set(columns.filter(({ rule }) => rule !== 'exact').map(({ index }) => index))
   const readers = left.columns.map((_, at) =>
-    inexact.has(at) ? INEXACT : cellReaders(left, right, at),
+    inexact.has(at) ? INEXACT : chooseCellReaders(left, right, at),
   )
   const ignored = [
     ...listSkippedColumns(left.columns, readers),
     ...(inexact.size > 0 ? [INEXACT_COLUMNS] : []),
   ]
-  const [all, other] = [texts(left.rows, readers, 0), texts(right.rows, readers, 1)]
+  const [all, other] = [
+    decodeRowCells(left.rows, readers, 0),
+    decodeRowCells(right.rows, readers, 1),
+  ]
   const wanted = Math.min(all.length, pageRows)
   if (wanted !== other.length) {
-    return firstDifference(
+    return buildRowDifference(
       'row-count',
       `${wanted} row${wanted === 1 ? '' : 's'} became ${other.length}`,
       [all, other],
@@ -49,7 +52,7 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
   const diff = diffRows(ordered ? all.slice(0, wanted) : all, other, ordered)
   if (diff.kind === 'same') return { ignored }
   if (diff.kind === 'order') {
-    return firstDifference(
+    return buildRowDifference(
       'order',
       `row ${diff.rowIndex + 1} stands elsewhere`,
       [all, other],
@@ -58,8 +61,13 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
   }
   if (!ordered && diff.onlySubject.length === 0 && wanted < all.length) return { ignored }
   const [one, another] = [diff.onlyReference[0] ?? [], diff.onlySubject[0] ?? []]
-  const summary = `(${line(one)}) became (${line(another)})`
-  const found = firstDifference('value', summary, [diff.onlyReference, diff.onlySubject], ignored)
+  const summary = `(${formatRow(one)}) became (${formatRow(another)})`
+  const found = buildRowDifference(
+    'value',
+    summary,
+    [diff.onlyReference, diff.onlySubject],
+    ignored,
+  )
   return { firstDifference: { ...found.firstDifference, facts: rowFacts([one, another]) }, ignored }
 }
 
@@ -79,7 +87,7 @@ function listSkippedColumns(
     readers[at] === undefined
       ? [
           {
-            what: `text versus binary values of ${typeText(type)}`,
+            what: `text versus binary values of ${formatDeclaredType(type)}`,
             because: 'the binary form of this type is not known',
           },
         ]
@@ -87,20 +95,20 @@ function listSkippedColumns(
   )
 }
 
-function texts(rows: readonly Row[], readers: readonly CellReaders[], side: 0 | 1): Row[] {
+function decodeRowCells(rows: readonly Row[], readers: readonly CellReaders[], side: 0 | 1): Row[] {
   return rows.map((row) =>
     row.map((cell, at) => (cell === null ? null : (readers[at]?.[side] ?? SKIPPED)(cell))),
   )
 }
 
-function line(row: Row): string {
+function formatRow(row: Row): string {
   return row.map((cell) => cell ?? 'NULL').join(' | ')
 }
 
 /** The maximum number of rows shown per result in a finding. */
 const ROWS_SHOWN_MAX = 20
 
-function firstDifference(
+function buildRowDifference(
   mismatch: 'row-count' | 'order' | 'value',
   summary: string,
   sides: readonly (readonly Row[])[],
@@ -108,7 +116,7 @@ function firstDifference(
 ): Required<AnswerComparison> {
   const [first = '', other = ''] = sides.map((rows) => {
     const rest = rows.length - ROWS_SHOWN_MAX
-    const shown = rows.slice(0, ROWS_SHOWN_MAX).map(line)
+    const shown = rows.slice(0, ROWS_SHOWN_MAX).map(formatRow)
     return [...shown, ...(rest > 0 ? [`and ${rest} more rows`] : [])].join('\n') || 'no row'
   })
   return { firstDifference: { mismatch, summary, first, other }, ignored }

@@ -5,7 +5,7 @@ import {
   splitStatements,
   statementKind,
 } from '../../src/building-blocks.js'
-import { type DeliveredStatement, sentAt } from './groups.js'
+import { type DeliveredStatement, getDeliveredStatement } from './groups.js'
 import { compareSent } from './same-answer.js'
 
 /**
@@ -17,7 +17,9 @@ export function explainAllowedDifference(
   evidence: Evidence,
   pair: readonly [DeliveredStatement, DeliveredStatement],
 ): string | undefined {
-  const [left, right] = pair.map(({ stepIndex }) => sentAt(evidence, evidence.reference, stepIndex))
+  const [left, right] = pair.map(({ stepIndex }) =>
+    getDeliveredStatement(evidence, evidence.reference, stepIndex),
+  )
   if (left && right && hasAnswer(left.record) && hasAnswer(right.record))
     return (
       compareSent(left, right).firstDifference &&

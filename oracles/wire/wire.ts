@@ -11,7 +11,7 @@ import {
   verdictOf,
 } from '../../src/building-blocks.js'
 import { CODES, type FirstDifference } from './first-difference.js'
-import { type DeliveredStatement, type DeliveryGroup, groupsOf } from './groups.js'
+import { type DeliveredStatement, type DeliveryGroup, groupEquivalentStatements } from './groups.js'
 import { compareSent, isRefused } from './same-answer.js'
 import { explainAllowedDifference } from './same-state.js'
 
@@ -27,11 +27,11 @@ export const wire = defineOracle({
 
 /** Protocol violations come first, because responses after one are unreliable. */
 function judgeWire(evidence: Evidence, profile: Profile): Verdict {
-  const violation = firstViolation(evidence) ?? firstWithoutSqlstate(evidence)
+  const violation = findProtocolViolation(evidence) ?? findErrorWithoutSqlstate(evidence)
   if (violation) return violation
   const ignored: Ignored[] = []
   const mismatches: Mismatch[] = []
-  for (const group of groupsOf(evidence)) {
+  for (const group of groupEquivalentStatements(evidence)) {
     for (const other of group.others) {
       const left = explainSkippedPair(group, other, profile)
       const verdict = left ? agree([left]) : judgePair(evidence, group, other)
@@ -76,7 +76,7 @@ function hasAccepted(all: readonly DeliveredStatement[], refused: DeliveredState
   )
 }
 
-function firstViolation({ subject }: Evidence): Mismatch | undefined {
+function findProtocolViolation({ subject }: Evidence): Mismatch | undefined {
   for (const { stepIndex, outcomes } of subject.records) {
     const violation = outcomes.find((outcome) => outcome.kind === 'violation')
     if (violation?.kind !== 'violation') continue
@@ -95,7 +95,7 @@ function firstViolation({ subject }: Evidence): Mismatch | undefined {
 }
 
 /** An error without SQLSTATE is a violation, because clients use it to distinguish errors. */
-function firstWithoutSqlstate({ subject }: Evidence): Mismatch | undefined {
+function findErrorWithoutSqlstate({ subject }: Evidence): Mismatch | undefined {
   for (const { stepIndex, outcomes } of subject.records) {
     const failure = outcomes.find((outcome) => outcome.kind === 'error' && outcome.lacksSqlstate)
     if (failure?.kind !== 'error') continue
@@ -130,10 +130,10 @@ function judgePair(
     const pair = `steps ${first.stepIndex + 1} and ${other.stepIndex + 1}`
     return agree([...ignored, { what: `${pair}, declared to be the same statement`, because }])
   }
-  return mismatch(firstDifference, first, { other, ignored })
+  return buildWireMismatch(firstDifference, first, { other, ignored })
 }
 
-function mismatch(
+function buildWireMismatch(
   { mismatch: kind, summary, facts, first: one, other: another }: FirstDifference,
   first: DeliveredStatement,
   { other, ignored }: { readonly other: DeliveredStatement; readonly ignored: readonly Ignored[] },

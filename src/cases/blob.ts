@@ -20,7 +20,7 @@ export function isBlob(word: string): boolean {
 }
 
 /** Abbreviates a blob for use as its name in reports and messages. */
-export function blobName(word: string): string {
+export function abbreviateBlob(word: string): string {
   const { version, payload } = splitBlob(word)
   return `ge${version}:${payload.slice(0, NAME_PREFIX_LENGTH)}${payload.length > NAME_PREFIX_LENGTH ? '…' : ''}`
 }
@@ -32,7 +32,7 @@ export function encodeBlob(whole: Case): string {
 
 export function encodeText(text: string): string {
   const bytes = Buffer.concat([
-    checksumOf(text),
+    computeChecksum(text),
     deflateRawSync(Buffer.from(text, 'utf8'), { level: 9 }),
   ])
   return BLOB_PREFIX + bytes.toString('base64url')
@@ -40,21 +40,21 @@ export function encodeText(text: string): string {
 
 /** Ignores line breaks that a terminal has inserted. Throws UsageError if the blob is invalid. */
 export function decodeBlob(word: string): Case {
-  return parseCase(decodeText(word), blobName(word))
+  return parseCase(decodeText(word), abbreviateBlob(word))
 }
 
 export function decodeText(word: string): string {
   const { version, payload } = splitBlob(word)
-  const name = blobName(word)
+  const name = abbreviateBlob(word)
   if (version !== '1') throw new UsageError(`${name} was made by a newer goldeneye`, UPDATE_HINT)
   const foreign = /[^\w-]/.exec(payload)?.[0]
   if (foreign !== undefined)
     throw damagedBlobError(`${name} contains the invalid character ${JSON.stringify(foreign)}`)
   const bytes = Buffer.from(payload, 'base64url')
-  const text = inflate(bytes.subarray(CHECKSUM_BYTES), name)
+  const text = inflateBlob(bytes.subarray(CHECKSUM_BYTES), name)
   if (bytes.toString('base64url') !== payload)
     throw damagedBlobError(`${name} is damaged at its end`)
-  if (checksumOf(text).equals(bytes.subarray(0, CHECKSUM_BYTES))) return text
+  if (computeChecksum(text).equals(bytes.subarray(0, CHECKSUM_BYTES))) return text
   throw damagedBlobError(`${name} is damaged: its checksum does not match`)
 }
 
@@ -73,7 +73,7 @@ interface Inflated {
   readonly engine: { readonly bytesWritten: number }
 }
 
-function inflate(bytes: Buffer, name: string): string {
+function inflateBlob(bytes: Buffer, name: string): string {
   try {
     const options = { maxOutputLength: BLOB_TEXT_BYTES_MAX, info: true }
     const { buffer, engine } = inflateRawSync(bytes, options) as unknown as Inflated
@@ -96,7 +96,7 @@ function damagedBlobError(what: string): UsageError {
   return new UsageError(what, COPY_WHOLE_HINT)
 }
 
-function checksumOf(text: string): Buffer {
+function computeChecksum(text: string): Buffer {
   return createHash('sha256').update(text).digest().subarray(0, CHECKSUM_BYTES)
 }
 

@@ -4,7 +4,7 @@ import type { Known } from '../model/known.js'
 import type { Plan, SessionSpec, Step } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
 import { isCopyFromStdin } from '../sql/copy-from-stdin.js'
-import { isSignificant, type Token, tokenAt, tokenize } from '../sql/lexer.js'
+import { isSignificant, scanTokenAt, type Token, tokenize } from '../sql/lexer.js'
 import { splitStatements } from '../sql/split.js'
 import { printClient } from './client-line.js'
 import { printCopyLines, printData, readCopyLines } from './copy-data.js'
@@ -19,7 +19,7 @@ import {
   readName,
   TITLE,
 } from './directives.js'
-import { declaresKnown, findMissingKnownField } from './known-header.js'
+import { declaresKnownDifference, findMissingKnownField } from './known-header.js'
 import { LineCounter } from './line-counter.js'
 import { printSqlOnOneLine } from './one-line-text.js'
 import { type Place, PlanBuilder } from './plan-builder.js'
@@ -185,7 +185,7 @@ class CaseReader {
   read(): Case {
     let isHeader = true
     while (this.at < this.text.length) {
-      const token = tokenAt(this.text, this.at)
+      const token = scanTokenAt(this.text, this.at)
       const isComment = token.kind === 'comment'
       // `@repeat` is a header line. It uses directive syntax so that a comment in an older file is
       // never mistaken for it.
@@ -239,7 +239,7 @@ class CaseReader {
   }
 
   private completeHeader({ known = {}, ...rest }: Omit<HeaderLine, 'features'>): CaseHeader {
-    if (!declaresKnown(known)) return rest
+    if (!declaresKnownDifference(known)) return rest
     const missing = findMissingKnownField(known)
     if (missing) {
       const message = `this known difference has ${missing.what}`

@@ -1,7 +1,7 @@
 import { UsageError } from '../model/errors.js'
 import type { CopyData } from '../model/statement.js'
 import { knownCopyFromStdin } from '../sql/copy-from-stdin.js'
-import { isSignificant, tokenAt } from '../sql/lexer.js'
+import { isSignificant, scanTokenAt } from '../sql/lexer.js'
 import { splitCopyData } from '../wire/client/copy-pieces.js'
 import { printJson, readOneLine } from './one-line-text.js'
 
@@ -52,7 +52,7 @@ export function unterminatedCopyError(place: string): UsageError {
 
 function isBlank(rest: string): boolean {
   for (let at = 0; at < rest.length; ) {
-    const token = tokenAt(rest, at)
+    const token = scanTokenAt(rest, at)
     if (isSignificant(token)) return false
     at += token.text.length
   }

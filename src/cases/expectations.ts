@@ -10,7 +10,7 @@ const ENDS_IN_ERROR = new RegExp(`^(?:${SUCCESS}; )*error ([a-z-]+)\\b`)
  * Adds the reference's outcome to each statement as `@expect`, so that a corpus run detects a case
  * that no longer tests anything.
  */
-export function withExpectations(plan: Plan, answers: readonly (string | undefined)[]): Plan {
+export function addExpectations(plan: Plan, answers: readonly (string | undefined)[]): Plan {
   return mapStatements(plan, (one, index) => {
     // A statement with a cancel request may end before the request arrives, so its result is not predictable.
     if (one.expect !== undefined || one.wire?.cancelAfterMs !== undefined) return undefined

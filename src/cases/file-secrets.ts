@@ -2,17 +2,17 @@ import type { Step } from '../model/plan.js'
 import { isOrdinaryWord } from '../model/secret.js'
 import type { Parameter, Statement } from '../model/statement.js'
 import { tokenize } from '../sql/lexer.js'
-import { placeholderText } from '../sql/placeholders.js'
+import { formatPlaceholder } from '../sql/placeholders.js'
 import { replaceSecrets, type WrittenSecret } from '../sql/secrets.js'
 
 export type Environment = Readonly<Record<string, string | undefined>>
 
-export function secretVariable(name: string): string {
+export function getSecretVariableName(name: string): string {
   return `GOLDENEYE_SECRET_${name.toUpperCase()}`
 }
 
-export function missingSecretHint(name: string): string {
-  return `export ${secretVariable(name)}=... with its value, or remove the statements that use it`
+export function formatMissingSecretHint(name: string): string {
+  return `export ${getSecretVariableName(name)}=... with its value, or remove the statements that use it`
 }
 
 /** The secrets found in input files, by placeholder name. They are kept only in this process. */
@@ -27,41 +27,41 @@ export function listFileSecrets(): readonly string[] {
 }
 
 /** Replaces every occurrence of a secret with a placeholder such as `${secret:password}`. */
-export function withoutFileSecrets(
+export function redactFileSecrets(
   steps: readonly Step[],
   environment: Environment = {},
 ): readonly Step[] {
   const found = steps.map((step) =>
-    mapStepTexts(step, (sql) => withPlaceholders(sql, environment), unchanged),
+    mapStepTexts(step, (sql) => redactSqlSecrets(sql, environment), keepText),
   )
   if (fileSecrets.size === 0) return found
   return found.map((step) =>
-    mapStepTexts(step, (sql) => mapStringLiterals(sql, withoutSecretValues), withoutSecretValues),
+    mapStepTexts(step, (sql) => mapStringLiterals(sql, redactSecretValues), redactSecretValues),
   )
 }
 
 /** Replaces the secrets of all files in a non-SQL text, except those that look like ordinary words. */
-export function withoutSecretValues(text: string): string {
+export function redactSecretValues(text: string): string {
   return [...fileSecrets]
     .filter(([, value]) => !isOrdinaryWord(value))
-    .reduce((left, [name, value]) => left.replaceAll(value, secretPlaceholder(name)), text)
+    .reduce((left, [name, value]) => left.replaceAll(value, formatSecretPlaceholder(name)), text)
 }
 
 /** Matches a single INSERT. It is not scanned, because its values are not secrets and may be numerous. */
 const ONE_INSERT = /^\s*insert\b(?![\s\S]*;\s*\S)/i
 
 /** Replaces the secrets in one SQL text. They are detected by syntax alone, not by known values. */
-export function withPlaceholders(sql: string, environment: Environment = {}): string {
+export function redactSqlSecrets(sql: string, environment: Environment = {}): string {
   if (ONE_INSERT.test(sql)) return sql
   return replaceSecrets(sql, (secret) => {
     const { text, quotes, isData } = secret
     if (isData) return text
-    return `${quotes[0]}${secretPlaceholder(registerSecret(secret, environment))}${quotes[1]}`
+    return `${quotes[0]}${formatSecretPlaceholder(registerSecret(secret, environment))}${quotes[1]}`
   })
 }
 
-function secretPlaceholder(name: string): string {
-  return placeholderText({ kind: 'secret', name })
+function formatSecretPlaceholder(name: string): string {
+  return formatPlaceholder({ kind: 'secret', name })
 }
 
 /**
@@ -74,13 +74,14 @@ function registerSecret({ option, text }: WrittenSecret, environment: Environmen
   const stem = /[a-z][a-z0-9_]*/.exec(option.toLowerCase().replaceAll('-', '_'))?.[0] ?? 'secret'
   for (let count = 1; ; count += 1) {
     const name = count === 1 ? stem : `${stem}_${count}`
-    if (fileSecrets.has(name) || (environment[secretVariable(name)] ?? text) !== text) continue
+    if (fileSecrets.has(name) || (environment[getSecretVariableName(name)] ?? text) !== text)
+      continue
     fileSecrets.set(name, text)
     return name
   }
 }
 
-function unchanged(text: string): string {
+function keepText(text: string): string {
   return text
 }
 
@@ -98,7 +99,7 @@ function mapStepTexts(
     ...step.statement,
     sql: ofSql(sql),
     ...(postgres !== undefined && { postgres: ofSql(postgres) }),
-    params: ofValue === unchanged ? params : params.map(ofParameter),
+    params: ofValue === keepText ? params : params.map(ofParameter),
   }
   return { ...step, statement }
 }

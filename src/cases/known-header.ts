@@ -94,7 +94,7 @@ export function findMissingKnownField(
 }
 
 /** An `owner` line without an issue or a match may be an ordinary comment. */
-export function declaresKnown({ issue, match }: PartialKnown): boolean {
+export function declaresKnownDifference({ issue, match }: PartialKnown): boolean {
   return issue !== undefined || match !== undefined
 }
 

@@ -1,4 +1,4 @@
-import { causeOf } from '../compat/diagnoses.js'
+import { normalizeToRootCause } from '../compat/diagnoses.js'
 import type { KnownMatch } from '../model/known.js'
 import { VALUE_FORMATS } from '../model/value-format.js'
 import { MISMATCH_KINDS, type MismatchKind } from '../model/verdict.js'
@@ -20,7 +20,7 @@ export function readMatch(text: string): KnownMatch | undefined {
   if (!pairs || !kinds || skeleton === undefined) return undefined
   const { kind: _, types, uses, format: named, ...texts } = Object.fromEntries(pairs)
   const format = VALUE_FORMATS.find((one) => one === named)
-  if (format !== named || texts.cause !== causeOf(texts.cause)) return undefined
+  if (format !== named || texts.cause !== normalizeToRootCause(texts.cause)) return undefined
   // A mismatch between concurrent clients has no single statement, so its skeleton is empty.
   const isAny = skeleton === ANY_STATEMENT || skeleton === ''
   if (isAny && !texts.change && !uses && !texts.shows) return undefined

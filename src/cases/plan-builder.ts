@@ -1,7 +1,7 @@
 import { UsageError } from '../model/errors.js'
 import type { ClientSpec, Driver, NodeChoice, SessionSpec, Step } from '../model/plan.js'
 import type { CopyData, Statement } from '../model/statement.js'
-import { isSignificant, type Token, tokenAt } from '../sql/lexer.js'
+import { isSignificant, scanTokenAt, type Token } from '../sql/lexer.js'
 import { parseSpelling } from '../sql/spelling.js'
 import { type ClientLine, readClient } from './client-line.js'
 import { readData } from './copy-data.js'
@@ -109,7 +109,7 @@ export class PlanBuilder {
   statement(text: string, start: number, placeAt: PlaceAt): StatementText {
     let [at, end] = [start, start]
     while (at < text.length) {
-      const token = tokenAt(text, at)
+      const token = scanTokenAt(text, at)
       at += token.text.length
       if (token.text === ';') break
       if (token.kind === 'unterminated')

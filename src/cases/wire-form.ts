@@ -1,10 +1,10 @@
 import { DELIVERIES, type Statement, type WireForm } from '../model/statement.js'
-import { wordTable } from '../model/word-table.js'
+import { createLookupTable } from '../model/word-table.js'
 
 export type DeliveryText = Pick<Statement, 'delivery' | 'wire'>
 
 /** The options that may follow the kind of delivery. `fetch` and `cancel`, which take a number, are read separately. */
-const WORDS = wordTable<WireForm>({
+const WORDS = createLookupTable<WireForm>({
   'results=binary': { results: 'binary' },
   'params=binary': { parameters: 'binary' },
   'sync=each': { sync: 'each' },
@@ -12,7 +12,7 @@ const WORDS = wordTable<WireForm>({
   describe: { describeOnly: true },
 })
 
-const NUMBERS = wordTable<(number: number) => WireForm>({
+const NUMBERS = createLookupTable<(number: number) => WireForm>({
   fetch: (fetchRows) => ({ fetchRows }),
   cancel: (cancelAfterMs) => ({ cancelAfterMs }),
 })
@@ -45,7 +45,7 @@ function readWord(word: string): WireForm | undefined {
 
 /** Writes text that readDelivery reads back; undefined for an ordinary simple query. */
 export function printDelivery({ delivery, wire = {} }: DeliveryText): string | undefined {
-  const words = Object.entries(WORDS).filter(([, form]) => includes(wire, form))
+  const words = Object.entries(WORDS).filter(([, form]) => hasWireOptions(wire, form))
   const { fetchRows, cancelAfterMs } = wire
   const all = [
     delivery,
@@ -59,6 +59,6 @@ export function printDelivery({ delivery, wire = {} }: DeliveryText): string | u
   return all.length === 1 && delivery === 'simple' ? undefined : all.join(' ')
 }
 
-function includes(wire: WireForm, form: WireForm): boolean {
+function hasWireOptions(wire: WireForm, form: WireForm): boolean {
   return Object.entries(form).every(([key, value]) => wire[key as keyof WireForm] === value)
 }

@@ -56,8 +56,8 @@ export interface RunResult {
 /** Runs a campaign. Throws UsageError for invalid options and TargetLost if a target becomes unreachable. */
 export async function runCampaign(options: CampaignOptions = {}): Promise<RunResult> {
   const { workloads, seed, cases, durationMs, maxFindings } = options
-  const { run } = await import('./commands/run/run.js')
-  return resultOf(options, (flags) =>
+  const { runCampaignCommand: run } = await import('./commands/run/run.js')
+  return runAndReadResult(options, (flags) =>
     run({
       ...flags,
       workload: workloads,
@@ -74,15 +74,17 @@ export async function replayCases(
   files: readonly string[],
   options: SidesOptions = {},
 ): Promise<RunResult> {
-  const { replay } = await import('./commands/replay/replay.js')
-  return resultOf(options, (flags) => replay(files, flags))
+  const { runReplayCommand: replay } = await import('./commands/replay/replay.js')
+  return runAndReadResult(options, (flags) => replay(files, flags))
 }
 
-async function resultOf(
+async function runAndReadResult(
   options: SidesOptions,
   run: (flags: GivenFlags) => Promise<number>,
 ): Promise<RunResult> {
-  const { configFromEnvironment, prepareConfig } = await import('../config/find-config.js')
+  const { getConfigPathFromEnv: configFromEnvironment, prepareConfig } = await import(
+    '../config/find-config.js'
+  )
   const { FILE_REPORTERS, readRun } = await import('../report/render.js')
   const { reference, subject, profile, config, oracles, out, isPrinted } = options
   await prepareConfig(config ?? configFromEnvironment())
@@ -96,7 +98,7 @@ async function resultOf(
   })
   if (folder === undefined) return { ...NOTHING_RUN, exitCode }
   const { verdict, conclusion, findings } = readRun(folder)
-  return { verdict, exitCode, conclusion, findings: findings.map(findingOf), folder }
+  return { verdict, exitCode, conclusion, findings: findings.map(toRunFinding), folder }
 }
 
 const NOTHING_RUN = {
@@ -106,7 +108,7 @@ const NOTHING_RUN = {
   folder: '',
 } as const
 
-function findingOf({ mismatch, case: smallest, ...finding }: FindingSummary): RunFinding {
+function toRunFinding({ mismatch, case: smallest, ...finding }: FindingSummary): RunFinding {
   const { id, status, oracle, workload, index } = finding
   const { summary, reference, subject } = mismatch
   return { id, status, oracle, workload, index, summary, reference, subject, case: smallest }

@@ -19,9 +19,9 @@ export function isFindingId(word: string): boolean {
  */
 export function resolveCaseFiles(names: readonly string[], reports: string): readonly string[] {
   return names.flatMap((name) => {
-    if (isFindingId(name)) return [caseOfFinding(name, reports)]
-    if (looksLikeFolder(name) && !existsSync(name)) throw noFolderError(name)
-    return isFolder(name) ? casesIn(name) : [name]
+    if (isFindingId(name)) return [requireFindingCaseFile(name, reports)]
+    if (looksLikeFolder(name) && !existsSync(name)) throw buildMissingFolderError(name)
+    return isFolder(name) ? requireCaseFiles(name) : [name]
   })
 }
 
@@ -38,7 +38,7 @@ export async function findInputs(names: readonly string[], reports: string) {
     const entries: readonly FolderEntry[] = isOneFile
       ? resolveCaseFiles([name], reports).map((path) => ({ path }))
       : await scanFolder(name, files)
-    if (entries.every(({ skipReason }) => skipReason)) throw noCaseError(name, entries)
+    if (entries.every(({ skipReason }) => skipReason)) throw buildNoCasesError(name, entries)
     found.push(entries)
   }
   const all = found.flat()
@@ -48,7 +48,7 @@ export async function findInputs(names: readonly string[], reports: string) {
   }
 }
 
-function noCaseError(folder: string, skipped: readonly FolderEntry[] = []): UsageError {
+function buildNoCasesError(folder: string, skipped: readonly FolderEntry[] = []): UsageError {
   const isAlembic = skipped.some(({ path }) => /\bversions[\\/].*\.py$/.test(path))
   return new UsageError(
     `${folder} contains no cases (.case.sql, .sql, .jsonl, .test)`,
@@ -66,7 +66,7 @@ export function looksLikeFolder(name: string): boolean {
   return /[/\\]$/.test(name) || (extname(name) === '' && /^(?!-$|GE-)[^:]+$/.test(name))
 }
 
-function noFolderError(name: string): UsageError {
+function buildMissingFolderError(name: string): UsageError {
   try {
     statSync(name)
   } catch (error) {
@@ -80,14 +80,14 @@ function noFolderError(name: string): UsageError {
 }
 
 /** The finding's case file from each run that has it, newest first. Run folder names sort by time. */
-export function casesOfFinding(id: string, reports: string): readonly string[] {
+export function listFindingCaseFiles(id: string, reports: string): readonly string[] {
   const runs = isFolder(reports) ? readdirSync(reports).sort().reverse() : []
   return runs.map((run) => join(reports, run, 'findings', id, 'case.sql')).filter(existsSync)
 }
 
 /** The finding's case file from the newest run that has it. Throws UsageError. */
-export function caseOfFinding(id: string, reports: string): string {
-  const [file] = casesOfFinding(id, reports)
+export function requireFindingCaseFile(id: string, reports: string): string {
+  const [file] = listFindingCaseFiles(id, reports)
   if (file !== undefined) return file
   throw new UsageError(
     `no run in ${reports} has the finding ${id}`,
@@ -95,10 +95,10 @@ export function caseOfFinding(id: string, reports: string): string {
   )
 }
 
-export function casesIn(folder: string): readonly string[] {
+export function requireCaseFiles(folder: string): readonly string[] {
   const files = anyCasesIn(folder)
   if (files.length > 0) return files
-  throw noCaseError(folder)
+  throw buildNoCasesError(folder)
 }
 
 /** Corpus commands rewrite and delete files, so they search only for these. */

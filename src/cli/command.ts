@@ -1,10 +1,10 @@
 import { Command, CommanderError } from 'commander'
 import { UsageError } from '../model/errors.js'
 import { addSubcommands } from './commands/commands.js'
-import { withAnonymiseValue } from './commands/flags.js'
+import { expandAnonymiseFlag } from './commands/flags.js'
 import { EXIT, reportCommandError } from './exit.js'
-import { guard } from './output/guard.js'
-import { version } from './surroundings.js'
+import { escapeStreamWrites } from './output/guard.js'
+import { readPackageVersion } from './surroundings.js'
 
 const EXAMPLES = `
 Examples:
@@ -22,12 +22,12 @@ Exit codes:
 `
 
 /** Runs the command line, prints an error as one sentence, and sets the exit code of this process. */
-export async function command(argv: readonly string[]): Promise<void> {
+export async function runCommandLine(argv: readonly string[]): Promise<void> {
   guardOutput()
   process.on('beforeExit', exitOnStall)
-  const top = program()
+  const top = createProgram()
   try {
-    process.exitCode = await main(top, argv)
+    process.exitCode = await parseAndRunCommand(top, argv)
   } catch (error) {
     const meant = await suggestRunCommand(error, argv)
     process.exitCode = reportCommandError(
@@ -52,7 +52,7 @@ function findCommandName(top: Command, [word, ...others]: readonly string[]): st
  */
 function guardOutput(): void {
   for (const stream of [process.stdout, process.stderr]) {
-    guard(stream)
+    escapeStreamWrites(stream)
     stream.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EPIPE') throw error
     })
@@ -74,7 +74,7 @@ function exitOnStall(): never {
   )
 }
 
-async function main(top: Command, argv: readonly string[]): Promise<number> {
+async function parseAndRunCommand(top: Command, argv: readonly string[]): Promise<number> {
   let exitCode: number = EXIT.agree
   addSubcommands(top, (code) => {
     exitCode = code
@@ -83,24 +83,26 @@ async function main(top: Command, argv: readonly string[]): Promise<number> {
   top.hook('preAction', async (_, command) => {
     const isRead = command.options.some(({ long }) => long === '--config')
     if (!isRead && command.name() !== 'list') return
-    const { configFromEnvironment, prepareConfig } = await import('../config/find-config.js')
+    const { getConfigPathFromEnv: configFromEnvironment, prepareConfig } = await import(
+      '../config/find-config.js'
+    )
     await prepareConfig(command.opts().config ?? configFromEnvironment())
   })
   if (argv.length === 0) {
     process.stdout.write(top.helpInformation() + EXAMPLES)
     return EXIT.agree
   }
-  await top.parseAsync([...withAnonymiseValue(argv)], { from: 'user' })
+  await top.parseAsync([...expandAnonymiseFlag(argv)], { from: 'user' })
   return exitCode
 }
 
-function program(): Command {
+function createProgram(): Command {
   return (
     new Command('goldeneye')
       .description(
         'Find where a DuckDB-compatible server behaves differently from standalone DuckDB.',
       )
-      .version(version(), '-V, --version', 'print the version')
+      .version(readPackageVersion(), '-V, --version', 'print the version')
       .helpOption('-h, --help', 'show help')
       .helpCommand('help [command]', 'show help for a command')
       .exitOverride()

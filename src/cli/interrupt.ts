@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted } from '../model/errors.js'
 import type { StopReason } from '../report/conclusion.js'
 import { EXIT, StoppedBySignal } from './exit.js'
-import { noteLine } from './output/lines.js'
+import { printStderrLine } from './output/lines.js'
 
 /**
  * The first Ctrl-C or SIGTERM requests a graceful stop, so that reports are written. The second
@@ -49,7 +49,7 @@ export class Interrupt {
     if (this.exitCode !== undefined) process.exit(exitCode)
     this.exitCode = exitCode
     const after = 'npx --no-install goldeneye clean then removes leftovers from the server'
-    noteLine(`${this.how}; press Ctrl-C again to exit immediately (${after})`)
+    printStderrLine(`${this.how}; press Ctrl-C again to exit immediately (${after})`)
     this.controller.abort()
   }
 }
@@ -58,7 +58,7 @@ export class Interrupt {
  * Runs `work` with a signal that Ctrl-C and SIGTERM abort. If it is aborted, waits for `work` to
  * clean up, then throws StoppedBySignal.
  */
-export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+export async function runInterruptibly<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const interrupt = new Interrupt()
   const { signal } = interrupt
   try {

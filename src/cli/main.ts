@@ -3,7 +3,7 @@
 process.title = 'goldeneye'
 process.env.TZ = 'UTC'
 
-const { command } = await import('./command.js')
+const { runCommandLine: command } = await import('./command.js')
 await command(process.argv.slice(2))
 
 const { endProcess } = await import('./end-process.js')

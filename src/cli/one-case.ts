@@ -1,11 +1,16 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import * as z from 'zod'
-import { missingSecretHint } from '../cases/file-secrets.js'
-import { caseName, isFolder, loadCase } from '../cases/import/load.js'
+import { formatMissingSecretHint } from '../cases/file-secrets.js'
+import { getCaseDisplayName, isFolder, loadCase } from '../cases/import/load.js'
 import { findMigrations } from '../cases/import/migrations/layout.js'
-import { givenSecret } from '../config/secret.js'
-import { reportsFolder, resolveSearch, resolveSides, type TargetFlags } from '../config/settings.js'
+import { lookUpSecret } from '../config/secret.js'
+import {
+  resolveReportsFolder,
+  resolveSearch,
+  resolveSides,
+  type TargetFlags,
+} from '../config/settings.js'
 import { listFiles } from '../files/file-tree.js'
 import { UsageError } from '../model/errors.js'
 import type { Step } from '../model/plan.js'
@@ -17,7 +22,7 @@ import { anonymiseLoadedCase, checkAnonymise } from './commands/export/anonymise
 import type { GivenFlags } from './commands/flags.js'
 
 /** The record of the finding in `<run>/findings/GE-.../case.sql`; undefined for any other file. */
-export function findingRecord(file: string) {
+export function readFindingRecord(file: string) {
   const id = basename(dirname(resolve(file)))
   const folder = join(dirname(file), '..', '..')
   const isOfRun = isFindingId(id) && basename(file) === 'case.sql'
@@ -41,7 +46,7 @@ const mismatchFile = z.object({
  * Reads a finding's `mismatch.json`. Returns undefined if the case is not a finding. Throws
  * UsageError if the finding is unconfirmed.
  */
-export function confirmedMismatch(file: string): z.output<typeof mismatchFile> | undefined {
+export function readConfirmedMismatch(file: string): z.output<typeof mismatchFile> | undefined {
   const beside = join(dirname(file), 'mismatch.json')
   if (!existsSync(file) || !existsSync(beside)) return undefined
   const record = readMismatch(beside)
@@ -69,10 +74,10 @@ const manifest = z.object({ targetFlags: z.array(z.string()).default([]) })
  * Defaults the targets to those of the run that reported these findings, because they may not
  * reproduce elsewhere.
  */
-export function withOriginalTargets<T extends TargetFlags>(files: readonly string[], flags: T): T {
+export function applyOriginalTargets<T extends TargetFlags>(files: readonly string[], flags: T): T {
   const isNamed = [flags.subject, flags.reference, process.env.GOLDENEYE_SUBJECT].some(Boolean)
   if (isNamed) return flags
-  const all = files.map(flagsOfRun).filter((one) => one !== undefined)
+  const all = files.map(readRunTargetFlags).filter((one) => one !== undefined)
   const [first] = all
   if (first === undefined) return flags
   if (all.some((one) => JSON.stringify(one) !== JSON.stringify(first)))
@@ -80,23 +85,23 @@ export function withOriginalTargets<T extends TargetFlags>(files: readonly strin
       'these findings were found on different targets',
       'Replay them one by one, or name the target with --subject.',
     )
-  return { ...first, ...withoutAbsent(flags) }
+  return { ...first, ...omitUndefinedValues(flags) }
 }
 
-function withoutAbsent<T extends object>(flags: T): T {
+function omitUndefinedValues<T extends object>(flags: T): T {
   return Object.fromEntries(Object.entries(flags).filter(([, value]) => value !== undefined)) as T
 }
 
-function flagsOfRun(file: string): TargetFlags | undefined {
+function readRunTargetFlags(file: string): TargetFlags | undefined {
   const finding = dirname(resolve(file))
   const run = join(dirname(dirname(finding)), 'run.json')
   if (!isFindingId(basename(finding)) || !existsSync(run)) return undefined
   const read = manifest.safeParse(JSON.parse(readFileSync(run, 'utf8')))
-  return read.success ? flagsOfTargets(read.data.targetFlags) : undefined
+  return read.success ? parseTargetFlags(read.data.targetFlags) : undefined
 }
 
 /** Parses the target flags that a run recorded, such as `--subject lab`. */
-export function flagsOfTargets(words: readonly string[]): TargetFlags {
+export function parseTargetFlags(words: readonly string[]): TargetFlags {
   // Convert to camel case: `--subject-files` becomes `subjectFiles`.
   const named = (typed: string) =>
     typed.slice(2).replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase())
@@ -111,14 +116,14 @@ export function flagsOfTargets(words: readonly string[]): TargetFlags {
 export async function loadSingleCase(word: string, asked: GivenFlags) {
   checkAnonymise(asked.anonymise)
   const isMigrations = isFolder(word) && (await findMigrations(word, listFiles(word) ?? []))
-  const file = isMigrations ? word : resolveSingleFile(word, reportsFolder(asked))
+  const file = isMigrations ? word : resolveSingleFile(word, resolveReportsFolder(asked))
   // Use the targets of the run that found it, unless the user names others.
-  const flags = withOriginalTargets([file], asked)
+  const flags = applyOriginalTargets([file], asked)
   const { config, ...specs } = resolveSides(flags)
   const { timeoutMs } = resolveSearch({ timeout: flags.timeout, seed: '0' }, config)
   const loaded = await loadCase(file, { ...flags, environment: process.env })
   const other = anonymiseLoadedCase(loaded, flags.anonymise)
-  return { file, name: caseName(file), loaded: other, flags, specs, timeoutMs }
+  return { file, name: getCaseDisplayName(file), loaded: other, flags, specs, timeoutMs }
 }
 
 /**
@@ -138,11 +143,11 @@ export function requireSecrets(
   lines?: readonly number[],
 ): void {
   const plan = { sessions: [], steps, features: [] }
-  const secret = findMissingSecret(plan, (one) => givenSecret(one) !== undefined)
+  const secret = findMissingSecret(plan, (one) => lookUpSecret(one) !== undefined)
   if (!secret) return
   const line = lines?.[secret.stepIndex]
   throw new UsageError(
     `${name}${line === undefined ? '' : `:${line}`}: the secret ${secret.name} is not set`,
-    missingSecretHint(secret.name),
+    formatMissingSecretHint(secret.name),
   )
 }

@@ -39,7 +39,7 @@ import { transactions } from '../../workloads/transactions/transactions.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import { types } from '../../workloads/types/types.js'
 import { writeBursts } from '../../workloads/write-bursts/write-bursts.js'
-import { additions } from '../config/find-config.js'
+import { getCustomWorkloadsAndOracles } from '../config/find-config.js'
 import type { ClientPrograms } from '../execute/clients.js'
 import { UsageError } from '../model/errors.js'
 import { unknownNameError } from '../model/nearest.js'
@@ -96,22 +96,28 @@ export const ORACLES: readonly Oracle[] = [
   wire,
 ]
 
-export const PROGRAMS: ClientPrograms = programsOf(WORKLOADS)
+export const PROGRAMS: ClientPrograms = collectClientPrograms(WORKLOADS)
 
 /** The built-in workloads plus those in the user's config file. Throws UsageError on a duplicate name. */
-export function allWorkloads(): readonly Workload[] {
-  return concatUniqueNames(WORKLOADS, additions().workloads, 'workload')
+export function listAllWorkloads(): readonly Workload[] {
+  return concatUniqueNames(WORKLOADS, getCustomWorkloadsAndOracles().workloads, 'workload')
 }
 
-export function allOracles(): readonly Oracle[] {
-  return concatUniqueNames(ORACLES, additions().oracles, 'oracle')
+export function listAllOracles(): readonly Oracle[] {
+  return concatUniqueNames(ORACLES, getCustomWorkloadsAndOracles().oracles, 'oracle')
 }
 
-export function trialSettings(timeoutMs: number, signal?: AbortSignal): TrialSettings {
-  return { timeoutMs, signal, nowNs: clock.nowNs, nextScope, programs: programsOf(allWorkloads()) }
+export function buildTrialSettings(timeoutMs: number, signal?: AbortSignal): TrialSettings {
+  return {
+    timeoutMs,
+    signal,
+    nowNs: clock.nowNs,
+    nextScope,
+    programs: collectClientPrograms(listAllWorkloads()),
+  }
 }
 
-function programsOf(workloads: readonly Workload[]): ClientPrograms {
+function collectClientPrograms(workloads: readonly Workload[]): ClientPrograms {
   const all = workloads.flatMap((one) => [one, ...(one.atOnce ? [one.atOnce] : [])])
   return new Map(all.flatMap(({ programs = [] }) => programs.map((one) => [one.name, one])))
 }
@@ -131,7 +137,7 @@ function concatUniqueNames<T extends { readonly name: string }>(
  * Selects the named items in the order of `all`, or all items if `names` is empty. Throws
  * UsageError for an unknown name.
  */
-export function pick<T extends { readonly name: string }>(
+export function selectByName<T extends { readonly name: string }>(
   all: readonly T[],
   names: readonly string[],
   noun: string,

@@ -48,7 +48,7 @@ const IN_HEADLINE: Readonly<Record<string, string>> = {
   [DIAGNOSES.binaryParameter]: 'a binary parameter is decoded incorrectly',
 }
 
-export function diagnosisText(diagnosis: string): string {
+export function formatDiagnosis(diagnosis: string): string {
   return IN_HEADLINE[diagnosis] ?? diagnosis
 }
 
@@ -70,7 +70,7 @@ const NO_EFFECT = /^(?:an earlier|a second) [A-Z ]+ has no effect$/
  * Normalizes a diagnosis to its root cause, so that variants compare equal. Returns undefined if it
  * only describes a symptom.
  */
-export function causeOf(diagnosis = ''): string | undefined {
+export function normalizeToRootCause(diagnosis = ''): string | undefined {
   const text = diagnosis
     .replace('START TRANSACTION', 'BEGIN')
     .replace(/RESET|SET search_path/, 'SET')
@@ -81,6 +81,6 @@ export function causeOf(diagnosis = ''): string | undefined {
  * Returns the diagnosis if it is in STALE. Many other bugs fail the same smoke check, so only the
  * diagnosis identifies such a finding.
  */
-export function staleCause(diagnosis: string | undefined): string | undefined {
+export function matchStaleDiagnosis(diagnosis: string | undefined): string | undefined {
   return Object.values(STALE).find((one) => one === diagnosis)
 }

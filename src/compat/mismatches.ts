@@ -98,16 +98,16 @@ type StoredSentences = Readonly<
 >
 
 /** The sentence that stands for a mismatch in ids and known differences. A mismatch without a code is identified by its summary. */
-export function storedSummary(mismatch: AnyMismatch): string {
+export function formatStoredSummary(mismatch: AnyMismatch): string {
   const { code, facts = {}, summary } = mismatch
-  const stored = isCode(code) ? storedSentence({ code, facts }) : undefined
+  const stored = isCode(code) ? formatStoredSentence({ code, facts }) : undefined
   if (stored === undefined || !facts.divergence) return stored ?? summary
   const { snapshot, writer } = facts.divergence
   return `at snapshot ${snapshot}${writer ? ` (${writer})` : ''} it parts from its serial replay: ${stored}`
 }
 
 /** Undefined if no id depends on a sentence for this code. */
-export function storedSentence({ code, facts = {} }: Anomaly): string | undefined {
+export function formatStoredSentence({ code, facts = {} }: Anomaly): string | undefined {
   const stored = (STORED as StoredSentences)[code]
   return typeof stored === 'function' ? stored(facts) : stored
 }
@@ -116,7 +116,7 @@ export function storedSentence({ code, facts = {} }: Anomaly): string | undefine
  * A stable name for the type of anomaly, without values, names or wording of the case: `lost-update`, `catalog-invariant:S1`. A
  * mismatch without a code is named by its kind.
  */
-export function anomalyOf({
+export function getAnomalyName({
   mismatch,
   code,
   facts,

@@ -95,7 +95,12 @@ interface StoredKey {
  * The symptom with `*` for the expected result. It matches a server that tags every statement as UPDATE, describes every column as
  * text, or closes the connection instead of sending any error. Undefined if the expected result matters.
  */
-export function constantFault({ kind, shows, fault, change = '' }: StoredKey): string | undefined {
+export function generalizeSymptom({
+  kind,
+  shows,
+  fault,
+  change = '',
+}: StoredKey): string | undefined {
   const always = (actual: string) => printReplacement({ expected: '*', actual })
   if (kind === 'value' || kind === 'protocol' || kind === 'affected-rows')
     return fault && always(fault)

@@ -2,7 +2,7 @@ import { parseMutants } from '../faults/stack.js'
 import { unknownNameError } from '../model/nearest.js'
 import { PROFILES } from '../targets/profile/named.js'
 import { isProfilePath, readProfileFile } from '../targets/profile/profile-file.js'
-import { postgresMutantNamed, urlMutantNamed } from './mutant.js'
+import { parsePostgresMutants, parseUrlMutants } from './mutant.js'
 import type { TargetSpec } from './target-spec.js'
 
 export function checkSpec(spec: TargetSpec): void {
@@ -12,7 +12,7 @@ export function checkSpec(spec: TargetSpec): void {
     case 'quack':
       return
     case 'postgres':
-      if (spec.mutant !== undefined) postgresMutantNamed(spec.mutant)
+      if (spec.mutant !== undefined) parsePostgresMutants(spec.mutant)
       return
     case 'ducklake':
       if (spec.catalog !== undefined) checkSpec(spec.catalog)
@@ -21,7 +21,7 @@ export function checkSpec(spec: TargetSpec): void {
       if (spec.mutant !== undefined) parseMutants(spec.mutant)
       return
     case 'pg':
-      if (spec.mutant !== undefined) urlMutantNamed(spec.mutant)
+      if (spec.mutant !== undefined) parseUrlMutants(spec.mutant)
       if (spec.profile !== undefined) checkProfile(spec.profile)
   }
 }

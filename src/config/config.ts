@@ -9,7 +9,7 @@ import { findNearestWord } from '../model/nearest.js'
 import type { Oracle } from '../model/verdict.js'
 import type { Workload } from '../model/workload.js'
 import { faultsSchema } from './faults.js'
-import { importedSettings, isCodeConfig, nearestConfig } from './find-config.js'
+import { findNearestConfigFile, getImportedSettings, isCodeConfig } from './find-config.js'
 import { LAB_NODES_MAX, POSTGRES_READS, QUACK_ADDRESS, REPLICATIONS } from './target-spec.js'
 
 const KNOWN_DIFFERENCES = 'corpus/known'
@@ -225,8 +225,8 @@ export interface ConfigFile extends Omit<z.input<typeof configSchema>, 'workload
  * same repository.
  */
 export function loadConfig(path: string | undefined): Config {
-  const file = path === undefined ? nearestConfig() : resolve(path)
-  const settings = isCodeConfig(file) ? importedSettings(file) : undefined
+  const file = path === undefined ? findNearestConfigFile() : resolve(path)
+  const settings = isCodeConfig(file) ? getImportedSettings(file) : undefined
   const content = settings ? '' : readConfig(file, path !== undefined)
   if (content === undefined) return configSchema.parse({})
   const parsed = configSchema.safeParse(settings ?? parseJson(content, file))

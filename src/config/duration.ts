@@ -1,9 +1,9 @@
 import { UsageError } from '../model/errors.js'
-import { wordTable } from '../model/word-table.js'
+import { createLookupTable } from '../model/word-table.js'
 
 const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000]
 
-const UNIT_MS = wordTable<number>({
+const UNIT_MS = createLookupTable<number>({
   ...{ ms: 1, msec: 1, s: SECOND, sec: SECOND, second: SECOND, m: MINUTE, min: MINUTE },
   ...{ minute: MINUTE, h: HOUR, hr: HOUR, hour: HOUR, d: DAY, day: DAY },
 })
@@ -17,7 +17,7 @@ const DURATION_MS_MAX = DURATION_DAYS_MAX * 24 * 3_600_000
 
 /** Parses `90s`, `10 min`, `1h30m`, `1d` or `500ms` into whole milliseconds. A bare number means seconds. */
 export function parseDuration(text: string, flag: string, minMs = 0): number {
-  const sum = millisecondsIn(text.trim().toLowerCase())
+  const sum = parseMilliseconds(text.trim().toLowerCase())
   if (sum === undefined)
     throw new UsageError(
       `${flag} "${text}" is not a duration`,
@@ -31,7 +31,7 @@ export function parseDuration(text: string, flag: string, minMs = 0): number {
   )
 }
 
-function millisecondsIn(text: string): number | undefined {
+function parseMilliseconds(text: string): number | undefined {
   const parts = [...text.matchAll(PART)]
   const isWhole = parts.length > 0 && parts.map(([part]) => part).join('') === text
   if (!isWhole) return undefined

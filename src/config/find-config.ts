@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, extname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { customWorkload } from '../generate/custom-workload.js'
+import { wrapCustomWorkload } from '../generate/custom-workload.js'
 import { defineOracle } from '../judge/define.js'
 import { decodeEvidenceValues, decodeHistoryValues } from '../judge/rows/read-values.js'
 import { UsageError } from '../model/errors.js'
@@ -12,13 +12,13 @@ import type { Workload } from '../model/workload.js'
 /** All but the JSON file are modules, which can define workloads and oracles. */
 const CONFIG_FILES = ['json', 'ts', 'mts', 'js', 'mjs'].map((end) => `goldeneye.config.${end}`)
 
-export function configFromEnvironment(): string | undefined {
+export function getConfigPathFromEnv(): string | undefined {
   return process.env.GOLDENEYE_CONFIG?.trim()
 }
 
 /** Imports the config file if it is a module, so that `loadConfig` can read it. Throws UsageError. */
 export async function prepareConfig(path: string | undefined): Promise<void> {
-  const file = path === undefined ? nearestConfig() : resolve(path)
+  const file = path === undefined ? findNearestConfigFile() : resolve(path)
   if (isCodeConfig(file) && existsSync(file)) await importConfig(file)
 }
 
@@ -26,18 +26,18 @@ export async function prepareConfig(path: string | undefined): Promise<void> {
  * Finds the nearest config file. Outside a repository it searches only the working directory, as
  * parent folders may belong to other users.
  */
-export function nearestConfig(): string {
+export function findNearestConfigFile(): string {
   const here = resolve('.')
   for (let folder = here; ; folder = dirname(folder)) {
-    const file = configIn(folder)
+    const file = findConfigInFolder(folder)
     if (file !== undefined && isInRepository(folder)) return file
     if (existsSync(join(folder, '.git')) || dirname(folder) === folder)
-      return configIn(here) ?? join(here, 'goldeneye.config.json')
+      return findConfigInFolder(here) ?? join(here, 'goldeneye.config.json')
   }
 }
 
 /** Finds a folder's config file. Throws UsageError if there are two, because that is ambiguous. */
-function configIn(folder: string): string | undefined {
+function findConfigInFolder(folder: string): string | undefined {
   const [file, second] = CONFIG_FILES.map((name) => join(folder, name)).filter((path) =>
     existsSync(path),
   )
@@ -78,31 +78,34 @@ export function isCodeConfig(file: string): boolean {
 export async function importConfig(file: string): Promise<void> {
   const path = resolve(file)
   if (imported.has(path)) return
-  const config = await defaultExportOf(path)
+  const config = await importDefaultExport(path)
   if (typeof config !== 'object' || config === null)
     throw new UsageError(
       `${file} exports no config`,
       'write: export default defineConfig({ workloads: [...] })',
     )
   const { workloads = [], oracles = [], ...settings } = config as Record<string, unknown>
-  const [listed, judges] = [asList(workloads, 'workloads', file), asList(oracles, 'oracles', file)]
+  const [listed, judges] = [
+    requireArray(workloads, 'workloads', file),
+    requireArray(oracles, 'oracles', file),
+  ]
   const custom = listed.filter((one): one is Workload => typeof one !== 'string')
   for (const one of custom) checkMembers(one, ['name', 'plan'], file)
   for (const one of judges) checkMembers(one, ['name', 'judge'], file)
   const additions = {
-    workloads: custom.map((one) => customWorkload(one, path)),
-    oracles: (judges as readonly Oracle[]).map(customOracle),
+    workloads: custom.map((one) => wrapCustomWorkload(one, path)),
+    oracles: (judges as readonly Oracle[]).map(wrapCustomOracle),
   }
   const names = listed.map((one) => (typeof one === 'string' ? one : (one as Workload).name))
   const named = names.length > 0 ? { workloads: names } : {}
   imported.set(path, { settings: { ...settings, ...named }, additions })
 }
 
-export function importedSettings(file: string): unknown {
+export function getImportedSettings(file: string): unknown {
   return imported.get(resolve(file))?.settings
 }
 
-export function additions(): CustomWorkloadsAndOracles {
+export function getCustomWorkloadsAndOracles(): CustomWorkloadsAndOracles {
   return [...imported.values()].reduce<CustomWorkloadsAndOracles>(
     (all, { additions: { workloads, oracles } }) => ({
       workloads: [...all.workloads, ...workloads],
@@ -116,7 +119,7 @@ export function additions(): CustomWorkloadsAndOracles {
  * Uses jiti, because Node.js 20 cannot load TypeScript and gives no location for a JavaScript
  * syntax error.
  */
-async function defaultExportOf(path: string): Promise<unknown> {
+async function importDefaultExport(path: string): Promise<unknown> {
   const { createJiti } = await import('jiti')
   const jiti = createJiti(import.meta.url, { interopDefault: false })
   try {
@@ -129,7 +132,7 @@ async function defaultExportOf(path: string): Promise<unknown> {
   }
 }
 
-function asList(value: unknown, name: string, file: string): readonly unknown[] {
+function requireArray(value: unknown, name: string, file: string): readonly unknown[] {
   if (Array.isArray(value)) return value
   throw new UsageError(`${file}: ${name} must be an array`, `write ${name}: [...]`)
 }
@@ -146,7 +149,7 @@ function checkMembers(one: unknown, members: readonly string[], file: string): v
 const VERDICTS = ['agree', 'mismatch', 'inconclusive']
 
 /** Wraps an oracle from a config file, which need not have been created with defineOracle. */
-function customOracle(oracle: Oracle): Oracle {
+function wrapCustomOracle(oracle: Oracle): Oracle {
   const [read, readHistory] = oracle.readsBytes
     ? [(one: Evidence) => one, (one: History) => one]
     : [decodeEvidenceValues, decodeHistoryValues]

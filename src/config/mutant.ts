@@ -2,14 +2,14 @@ import { isForAnyServer, isProxyMutant } from '../faults/mutants.js'
 import { type MutantStack, parseMutants } from '../faults/stack.js'
 import { UsageError } from '../model/errors.js'
 
-export function postgresMutantNamed(text: string): MutantStack {
+export function parsePostgresMutants(text: string): MutantStack {
   const name = parseMutants(text).find((one) => !isProxyMutant(one))
   if (name === undefined) return text as MutantStack
   throw new UsageError(`the mutant "${name}" needs the lab`, suggestTarget(`lab:mutant=${text}`))
 }
 
-export function urlMutantNamed(text: string): MutantStack {
-  const stack = postgresMutantNamed(text)
+export function parseUrlMutants(text: string): MutantStack {
+  const stack = parsePostgresMutants(text)
   const name = parseMutants(stack).find((one) => !isForAnyServer(one))
   if (name === undefined) return stack
   throw new UsageError(

@@ -10,15 +10,15 @@ import type { NodeCommands } from '../targets/postgres-protocol/command-control.
 import { checkSpec } from './check-spec.js'
 import { type Config, loadConfig } from './config.js'
 import { parseCount, parseDuration } from './duration.js'
-import { configFromEnvironment } from './find-config.js'
+import { getConfigPathFromEnv } from './find-config.js'
 import { parseShard } from './shard.js'
 import {
+  buildLakeSpec,
+  extractLakeCatalogTarget,
   isExternalServer,
-  lakeCatalogText,
-  lakeSpec,
   parseTargetSpec,
+  stripUrlPassword,
   type TargetSpec,
-  withoutPassword,
 } from './target-spec.js'
 
 export interface TargetFlags {
@@ -75,7 +75,7 @@ const DEFAULT_DURATION_MS = 60_000
  * Resolves a setting. The flag takes precedence over the environment, and the environment over the
  * config file.
  */
-export function flagOr(
+export function resolveSetting(
   flag: string | undefined,
   name: string,
   configured?: unknown,
@@ -90,9 +90,12 @@ export function flagOr(
   )
 }
 
-export function reportsFolder(flags: { readonly out?: string; readonly config?: string }): string {
-  const config = loadConfig(flags.config ?? configFromEnvironment())
-  return flagOr(flags.out, 'out', config.out) ?? 'reports'
+export function resolveReportsFolder(flags: {
+  readonly out?: string
+  readonly config?: string
+}): string {
+  const config = loadConfig(flags.config ?? getConfigPathFromEnv())
+  return resolveSetting(flags.out, 'out', config.out) ?? 'reports'
 }
 
 /**
@@ -100,10 +103,10 @@ export function reportsFolder(flags: { readonly out?: string; readonly config?: 
  * names a target.
  */
 export function findBaselineRun(flags: TargetFlags): string | undefined {
-  const named = flagOr(flags.baseline, 'baseline')
+  const named = resolveSetting(flags.baseline, 'baseline')
   if (named === undefined) return undefined
-  return [named, join(reportsFolder(flags), named)]
-    .flatMap((folder) => newestRun(folder) ?? [])
+  return [named, join(resolveReportsFolder(flags), named)]
+    .flatMap((folder) => findNewestRun(folder) ?? [])
     .at(0)
 }
 
@@ -111,54 +114,60 @@ export function findBaselineRun(flags: TargetFlags): string | undefined {
  * Returns the folder itself if it is a run, or else the newest run in it. Run names sort by time,
  * and `latest` after them.
  */
-export function newestRun(folder: string): string | undefined {
+export function findNewestRun(folder: string): string | undefined {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return undefined
   const names = ['', ...readdirSync(folder).sort().reverse()]
   return names.map((name) => join(folder, name)).find((run) => existsSync(join(run, EVENTS_FILE)))
 }
 
 export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config: Config } {
-  const config = loadConfig(flags.config ?? configFromEnvironment())
+  const config = loadConfig(flags.config ?? getConfigPathFromEnv())
   const passwords = new Map<TargetSpec, string>()
   const resolve = (text: string, flag: string): TargetSpec => {
     const target = config.targets[text]
-    const catalog = target ? undefined : lakeCatalogText(text)
-    if (catalog) return lakeSpec(resolve(catalog, flag), flag)
-    if (!target) return specOrSuggestion(text, flag, Object.keys(config.targets))
-    const spec = fromConfig(text, target)
+    const catalog = target ? undefined : extractLakeCatalogTarget(text)
+    if (catalog) return buildLakeSpec(resolve(catalog, flag), flag)
+    if (!target) return parseSpecWithSuggestion(text, flag, Object.keys(config.targets))
+    const spec = buildSpecFromConfig(text, target)
     if ('password' in target && target.password)
-      passwords.set(spec, secretNamed(target.password.env, text))
+      passwords.set(spec, requirePasswordVariable(target.password.env, text))
     return spec
   }
-  const referenceText = flagOr(flags.reference, 'reference', config.reference)
+  const referenceText = resolveSetting(flags.reference, 'reference', config.reference)
   const isReferenceOpen = referenceText === undefined
-  const reference = withPostgresDir(resolve(referenceText ?? 'duckdb', '--reference'), flags)
+  const reference = applyPostgresDir(resolve(referenceText ?? 'duckdb', '--reference'), flags)
   const subjectText = chooseSubject(flags, config)
   const subject = resolve(subjectText, '--subject')
   const configured = config.targets[subjectText]
   const { wait, restart: command, log, faults } = configured?.kind === 'pg' ? configured : {}
-  const refined = withPostgresDir(withFlags(subject, flags), flags)
-  const baselineText = findBaselineRun(flags) ? undefined : flagOr(flags.baseline, 'baseline')
-  const baseline = baselineText && withPostgresDir(resolve(baselineText, '--baseline'), flags)
+  const refined = applyPostgresDir(applyTargetFlags(subject, flags), flags)
+  const baselineText = findBaselineRun(flags)
+    ? undefined
+    : resolveSetting(flags.baseline, 'baseline')
+  const baseline = baselineText && applyPostgresDir(resolve(baselineText, '--baseline'), flags)
   const all = [reference, refined, ...(baseline ? [baseline] : [])]
   all.forEach(checkSpec)
-  const password = passwords.get(endpointOf(subject))
-  if (password !== undefined) passwords.set(endpointOf(refined), password)
-  const extensionDirectory = flagOr(flags.extensionDir, 'extension-dir', config.extensionDir)
+  const password = passwords.get(getLoginTarget(subject))
+  if (password !== undefined) passwords.set(getLoginTarget(refined), password)
+  const extensionDirectory = resolveSetting(
+    flags.extensionDir,
+    'extension-dir',
+    config.extensionDir,
+  )
   const { unprotected } = flags
   if (unprotected !== undefined && flags.mutant !== undefined)
     throw new UsageError(
       '--mutant can rewrite statements, which is not safe with --unprotected',
       'remove one of the two flags',
     )
-  if (unprotected !== undefined && isExternalServer(endpointOf(reference)))
+  if (unprotected !== undefined && isExternalServer(getLoginTarget(reference)))
     throw new UsageError(
       '--unprotected applies only to the subject, but the reference is also an external server',
       'remove the flag, or use standalone DuckDB as the reference',
     )
   const waitMs = waitOf(flags, wait, all)
-  const serverLog = serverLogOf(flags, log, refined)
-  const restart = restartOf(flags, command, refined)
+  const serverLog = resolveServerLog(flags, log, refined)
+  const restart = resolveRestartCommand(flags, command, refined)
   const also = baseline ? { baseline } : {}
   const sides = { reference, subject: refined, ...also, passwords, extensionDirectory, unprotected }
   const scratchOf = (name = '') => {
@@ -196,7 +205,7 @@ function readReferenceCrashes({
 }
 
 function checkScratch({ scratch }: TargetFlags, subject: TargetSpec): string | undefined {
-  if (scratch === undefined || isExternalServer(endpointOf(subject))) return scratch
+  if (scratch === undefined || isExternalServer(getLoginTarget(subject))) return scratch
   throw new UsageError(
     `--scratch is for a server that you run, and goldeneye starts ${subject.name} itself`,
     'remove it, or give --subject a URL',
@@ -205,7 +214,7 @@ function checkScratch({ scratch }: TargetFlags, subject: TargetSpec): string | u
 
 /** An empty subject usually comes from a missing secret in CI. Falling back to the lab would pass without testing the server. */
 function chooseSubject(flags: TargetFlags, config: Config): string {
-  const text = flagOr(flags.subject, 'subject', config.subject)
+  const text = resolveSetting(flags.subject, 'subject', config.subject)
   if (text === undefined && process.env.GOLDENEYE_SUBJECT === undefined) return 'lab'
   if (text?.trim()) return text
   throw new UsageError(
@@ -214,20 +223,20 @@ function chooseSubject(flags: TargetFlags, config: Config): string {
   )
 }
 
-function serverLogOf(
+function resolveServerLog(
   { serverLog }: TargetFlags,
   configured: string | undefined,
   { kind, name }: TargetSpec,
 ): string | undefined {
   if (serverLog === undefined || kind !== 'duckdb')
-    return flagOr(serverLog, 'server-log', configured)
+    return resolveSetting(serverLog, 'server-log', configured)
   throw new UsageError(
     `--server-log needs a server, but ${name} is not a server`,
     'remove it, or give --subject a URL',
   )
 }
 
-function restartOf(
+function resolveRestartCommand(
   { restart }: TargetFlags,
   configured: string | undefined,
   subject: TargetSpec,
@@ -246,7 +255,7 @@ function waitOf(
   configured: string | undefined,
   specs: readonly TargetSpec[],
 ): number | undefined {
-  const text = flagOr(flags.wait, 'wait', configured)
+  const text = resolveSetting(flags.wait, 'wait', configured)
   if (text === undefined) return undefined
   if (specs.some(isByUrl)) return parseDuration(text, '--wait', 0)
   // The environment variable may be set for other commands, so it is ignored here.
@@ -258,15 +267,15 @@ function waitOf(
 }
 
 /** Returns the target to connect and log in to. For the DuckLake client, that is the one with its catalog. */
-export function endpointOf(spec: TargetSpec): TargetSpec {
+export function getLoginTarget(spec: TargetSpec): TargetSpec {
   return spec.kind === 'ducklake' ? (spec.catalog ?? spec) : spec
 }
 
 export function isByUrl(spec: TargetSpec): boolean {
-  return endpointOf(spec).kind === 'pg'
+  return getLoginTarget(spec).kind === 'pg'
 }
 
-function specOrSuggestion(text: string, flag: string, names: readonly string[]): TargetSpec {
+function parseSpecWithSuggestion(text: string, flag: string, names: readonly string[]): TargetSpec {
   try {
     return parseTargetSpec(text, flag)
   } catch (error) {
@@ -283,7 +292,7 @@ function specOrSuggestion(text: string, flag: string, names: readonly string[]):
   }
 }
 
-function fromConfig(name: string, target: Config['targets'][string]): TargetSpec {
+function buildSpecFromConfig(name: string, target: Config['targets'][string]): TargetSpec {
   switch (target.kind) {
     case 'duckdb':
       return { kind: 'duckdb', name, threads: target.threads }
@@ -298,7 +307,7 @@ function fromConfig(name: string, target: Config['targets'][string]): TargetSpec
   }
 }
 
-function secretNamed(variable: string, target: string): string {
+function requirePasswordVariable(variable: string, target: string): string {
   const value = process.env[variable]
   if (value !== undefined) return value
   throw new UsageError(
@@ -307,9 +316,9 @@ function secretNamed(variable: string, target: string): string {
   )
 }
 
-function withFlags(spec: TargetSpec, flags: TargetFlags): TargetSpec {
+function applyTargetFlags(spec: TargetSpec, flags: TargetFlags): TargetSpec {
   if (spec.kind === 'ducklake' && spec.catalog)
-    return lakeSpec(withFlags(spec.catalog, flags), '--subject')
+    return buildLakeSpec(applyTargetFlags(spec.catalog, flags), '--subject')
   if (spec.kind !== 'pg') {
     if (flags.mutant !== undefined)
       throw new UsageError(
@@ -324,8 +333,8 @@ function withFlags(spec: TargetSpec, flags: TargetFlags): TargetSpec {
   }
   return {
     ...spec,
-    profile: flagOr(flags.profile, 'profile') ?? spec.profile,
-    files: flagOr(flags.subjectFiles, 'subject-files') ?? spec.files,
+    profile: resolveSetting(flags.profile, 'profile') ?? spec.profile,
+    files: resolveSetting(flags.subjectFiles, 'subject-files') ?? spec.files,
     mutant: flags.mutant,
   }
 }
@@ -334,11 +343,11 @@ function withFlags(spec: TargetSpec, flags: TargetFlags): TargetSpec {
  * Sets PostgreSQL's installation folder. The flag and the environment take precedence over the
  * config file.
  */
-function withPostgresDir(spec: TargetSpec, flags: TargetFlags): TargetSpec {
+function applyPostgresDir(spec: TargetSpec, flags: TargetFlags): TargetSpec {
   if (spec.kind === 'ducklake' && spec.catalog)
-    return lakeSpec(withPostgresDir(spec.catalog, flags), '--subject')
+    return buildLakeSpec(applyPostgresDir(spec.catalog, flags), '--subject')
   if (spec.kind !== 'postgres') return spec
-  return { ...spec, directory: flagOr(flags.postgresDir, 'postgres-dir', spec.directory) }
+  return { ...spec, directory: resolveSetting(flags.postgresDir, 'postgres-dir', spec.directory) }
 }
 
 export interface SearchFlags {
@@ -362,19 +371,19 @@ export type SearchSettings = Readonly<ReturnType<typeof resolveSearch>>
 
 export function resolveSearch(flags: SearchFlags, config: Config) {
   const number = (flag: keyof SearchFlags, name: string, configured?: number) => {
-    const text = flagOr(flags[flag], name, configured)
+    const text = resolveSetting(flags[flag], name, configured)
     return text === undefined ? undefined : parseCount(text, `--${name}`, { min: 1 })
   }
   const time = (flag: keyof SearchFlags, name: string, configured?: string) => {
-    const text = flagOr(flags[flag], name, configured)
+    const text = resolveSetting(flags[flag], name, configured)
     // Only the reduction budget may be 0, which turns reduction off.
     const minMs = name === 'reduce-budget' ? 0 : 1
     return text === undefined ? undefined : parseDuration(text, `--${name}`, minMs)
   }
-  const seed = flagOr(flags.seed, 'seed', config.seed)
+  const seed = resolveSetting(flags.seed, 'seed', config.seed)
   const cases = number('cases', 'cases', config.cases)
   const durationMs = time('duration', 'duration', config.duration)
-  const shard = flagOr(flags.shard, 'shard')
+  const shard = resolveSetting(flags.shard, 'shard')
   return {
     seed: seed === undefined ? BigInt(randomBytes(4).readUInt32BE()) : parseSeed(seed),
     cases,
@@ -384,11 +393,15 @@ export function resolveSearch(flags: SearchFlags, config: Config) {
     writers: parseOptionalCount(flags.writers, '--writers', { min: 1, max: WRITERS_MAX }),
     commits: parseOptionalCount(flags.commits, '--commits', { min: 1, max: COMMITS_MAX }),
     sessions: parseOptionalCount(flags.sessions, '--sessions', SESSIONS),
-    workers: parseOptionalCount(flagOr(flags.workers, 'workers', config.workers), '--workers', {
-      min: 1,
-      max: WORKERS_MAX,
-    }),
-    ducklake: lakeVersion(flags.ducklakeVersion),
+    workers: parseOptionalCount(
+      resolveSetting(flags.workers, 'workers', config.workers),
+      '--workers',
+      {
+        min: 1,
+        max: WORKERS_MAX,
+      },
+    ),
+    ducklake: parseDuckLakeVersion(flags.ducklakeVersion),
     faults: flags.faults?.split(',').map((name) => name.trim()),
     maxFindings: number('maxFindings', 'max-findings', config.maxFindings),
     timeoutMs: time('timeout', 'timeout', config.timeout) ?? 30_000,
@@ -398,26 +411,26 @@ export function resolveSearch(flags: SearchFlags, config: Config) {
 }
 
 /** Lists the target flags that a printed command needs to repeat the run, without passwords. */
-export function targetFlags(flags: TargetFlags, config?: Config): readonly string[] {
+export function listTargetFlags(flags: TargetFlags, config?: Config): readonly string[] {
   const { mutant, unprotected } = flags
-  return flagWords({
-    reference: flagOr(flags.reference, 'reference', config?.reference),
-    subject: flagOr(flags.subject, 'subject', config?.subject),
-    profile: flagOr(flags.profile, 'profile'),
+  return toCommandLineArgs({
+    reference: resolveSetting(flags.reference, 'reference', config?.reference),
+    subject: resolveSetting(flags.subject, 'subject', config?.subject),
+    profile: resolveSetting(flags.profile, 'profile'),
     mutant,
-    subjectFiles: flagOr(flags.subjectFiles, 'subject-files'),
-    extensionDir: flagOr(flags.extensionDir, 'extension-dir'),
-    postgresDir: flagOr(flags.postgresDir, 'postgres-dir'),
+    subjectFiles: resolveSetting(flags.subjectFiles, 'subject-files'),
+    extensionDir: resolveSetting(flags.extensionDir, 'extension-dir'),
+    postgresDir: resolveSetting(flags.postgresDir, 'postgres-dir'),
     unprotected,
     scratch: flags.scratch,
     referenceCrashes: flags.referenceCrashes,
-    serverLog: flagOr(flags.serverLog, 'server-log'),
+    serverLog: resolveSetting(flags.serverLog, 'server-log'),
     config: flags.config,
-  }).map(withoutPassword)
+  }).map(stripUrlPassword)
 }
 
 /** Converts `{ subjectFiles: 'x' }` to `--subject-files x`. Undefined values are omitted. */
-export function flagWords(flags: Readonly<Record<string, unknown>>): readonly string[] {
+export function toCommandLineArgs(flags: Readonly<Record<string, unknown>>): readonly string[] {
   return Object.entries(flags).flatMap(([name, value]) => {
     const typed = name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
     return value === undefined ? [] : [`--${typed}`, String(value)]
@@ -439,7 +452,7 @@ function parseOptionalCount(
   return text === undefined ? undefined : parseCount(text, flag, range)
 }
 
-function lakeVersion(text: string | undefined): DuckLakeVersion | undefined {
+function parseDuckLakeVersion(text: string | undefined): DuckLakeVersion | undefined {
   const version = DUCKLAKE_VERSIONS.find((one) => one === text)
   if (text === undefined || version) return version
   throw new UsageError(

@@ -25,17 +25,20 @@ export function readSettings(text: string, flag: string, of: TargetSettings) {
     const [key, value] = splitOnce(of.short?.[part] ?? part, '=')
     const setting = Object.hasOwn(of.settings, key) ? of.settings[key] : undefined
     if (setting === undefined)
-      throw new UsageError(`${flag}: "${key}" is not a setting of ${of.target}`, takes(of))
+      throw new UsageError(
+        `${flag}: "${key}" is not a setting of ${of.target}`,
+        describeTargetSettings(of),
+      )
     const problem =
       given[key] === undefined ? explainInvalidValue(setting, value) : 'is given twice'
     if (problem !== undefined) {
       const typed = value === undefined || value === '' ? key : `${key}=${value}`
-      throw new UsageError(`${flag} ${of.target}: ${typed} ${problem}`, takes(of))
+      throw new UsageError(`${flag} ${of.target}: ${typed} ${problem}`, describeTargetSettings(of))
     }
     given[key] = value as string
   }
   // The name is what a user would type for this target, without settings that have their default value.
-  return { given, name: nameOf(of, given) }
+  return { given, name: formatTargetName(of, given) }
 }
 
 export function countOf({ given }: ReadSettings, key: string, of: TargetSettings): number {
@@ -63,14 +66,17 @@ function explainInvalidValue(
 }
 
 /** Such as `lab takes nodes=1..9, mutant=NAME (goldeneye list mutants)`. */
-function takes({ target, settings, short = {} }: TargetSettings): string {
+function describeTargetSettings({ target, settings, short = {} }: TargetSettings): string {
   const named = Object.entries(settings).map(([key, setting]) => `${key}=${setting.takes}`)
   const example = named[0]?.replace(/[.|( ].*$/, '')
   const all = [...Object.keys(short), ...named].join(', ')
   return `${target} takes ${all}; for example ${target}:${Object.keys(short)[0] ?? example}`
 }
 
-function nameOf(of: TargetSettings, given: Readonly<Record<string, string | undefined>>): string {
+function formatTargetName(
+  of: TargetSettings,
+  given: Readonly<Record<string, string | undefined>>,
+): string {
   const settings = Object.entries(of.settings).flatMap(([key, { usual }]) => {
     const value = given[key]?.replace(/^0+(?=\d+$)/, '')
     if (value === undefined || value === usual) return []

@@ -122,38 +122,38 @@ export function parseTargetSpec(text: string, flag: string): TargetSpec {
   if (/^postgres(ql)?:\/\//i.test(text))
     return {
       kind: 'pg',
-      name: withoutPassword(text),
+      name: stripUrlPassword(text),
       url: text,
       profile: undefined,
       files: undefined,
     }
   const [kind, rest = ''] = splitOnce(text, ':')
-  if (kind.startsWith('duckdb@')) return versionSpec(kind.slice('duckdb@'.length), rest, flag)
+  if (kind.startsWith('duckdb@')) return parseVersionSpec(kind.slice('duckdb@'.length), rest, flag)
   switch (kind) {
     case 'none':
-      return noSpec(text, flag)
+      return parseNoneSpec(text, flag)
     case 'duckdb':
-      return LIBRARY.test(rest) ? librarySpec(rest, flag) : duckdbSpec(rest, flag)
+      return LIBRARY.test(rest) ? parseLibrarySpec(rest, flag) : parseDuckDBSpec(rest, flag)
     case 'lab': {
       const read = readSettings(rest, flag, LAB)
       const { name, given } = read
       return { kind, name, nodes: countOf(read, 'nodes', LAB), mutant: given.mutant }
     }
     case 'postgres':
-      return postgresSpec(readSettings(rest, flag, POSTGRES))
+      return buildPostgresSpec(readSettings(rest, flag, POSTGRES))
     case 'quack':
-      return quackSpec(text, flag)
+      return parseQuackSpec(text, flag)
     case 'ducklake':
-      return lakeSpec(rest === '' ? undefined : parseTargetSpec(rest, flag), flag)
+      return buildLakeSpec(rest === '' ? undefined : parseTargetSpec(rest, flag), flag)
     default:
       throw new UsageError(
-        `${flag} "${withoutPassword(text)}" is not a target${flag === '--baseline' ? ' or the folder of a run' : ''}`,
+        `${flag} "${stripUrlPassword(text)}" is not a target${flag === '--baseline' ? ' or the folder of a run' : ''}`,
         `use duckdb, lab, lab:mutant=NAME, postgres, postgres:sync, duckdb@1.4.4, a URL such as postgres://user@host:5432/db, or a name from the config file`,
       )
   }
 }
 
-function noSpec(text: string, flag: string): TargetSpec {
+function parseNoneSpec(text: string, flag: string): TargetSpec {
   if (text === 'none' && flag === '--reference') return { kind: 'none', name: 'none' }
   throw new UsageError(
     `${flag} "${text}" is not a target`,
@@ -161,7 +161,7 @@ function noSpec(text: string, flag: string): TargetSpec {
   )
 }
 
-function duckdbSpec(text: string, flag: string): DuckDBSpec {
+function parseDuckDBSpec(text: string, flag: string): DuckDBSpec {
   const read = readSettings(text, flag, DUCKDB)
   const perturbation = PERTURBATIONS.find((known) => known === read.given.perturbed)
   return {
@@ -172,18 +172,18 @@ function duckdbSpec(text: string, flag: string): DuckDBSpec {
   }
 }
 
-function versionSpec(version: string, rest: string, flag: string): TargetSpec {
+function parseVersionSpec(version: string, rest: string, flag: string): TargetSpec {
   if (!/^\d+\.\d+\.\d+$/.test(version))
     throw new UsageError(
       `${flag} "duckdb@${version}" is not a DuckDB version`,
       'write all three numbers, as in duckdb@1.4.4',
     )
-  const spec = duckdbSpec(rest, flag)
+  const spec = parseDuckDBSpec(rest, flag)
   return { ...spec, name: spec.name.replace('duckdb', `duckdb@${version}`), version }
 }
 
 /** Converts a DuckDB version or library path to a target name. Any other text is returned unchanged. */
-export function duckdbTarget(text: string): string {
+export function toDuckDBTargetName(text: string): string {
   if (/^v?\d+(?:\.\d+)*$/.test(text)) return `duckdb@${text.replace('v', '')}`
   const isLibrary = !text.includes('://') && /[/\\]|\.(?:so|dylib)(?:\.[\d.]+)?$/.test(text)
   return isLibrary && !text.startsWith('duckdb:') ? `duckdb:${text}` : text
@@ -193,9 +193,9 @@ export function duckdbTarget(text: string): string {
 const LIBRARY =
   /^(?<library>[^,]*[/\\][^,]*|[^,=]+\.(?:so|dylib)(?:\.[\d.]+)?)(?:,(?<settings>.*))?$/
 
-function librarySpec(text: string, flag: string): TargetSpec {
+function parseLibrarySpec(text: string, flag: string): TargetSpec {
   const { library = '', settings = '' } = LIBRARY.exec(text)?.groups ?? {}
-  const spec = duckdbSpec(settings, flag)
+  const spec = parseDuckDBSpec(settings, flag)
   const rest = splitOnce(spec.name, ':')[1]
   const name = `duckdb:${library}${rest === undefined ? '' : `,${rest}`}`
   return { ...spec, name, library }
@@ -204,7 +204,7 @@ function librarySpec(text: string, flag: string): TargetSpec {
 export const QUACK_ADDRESS =
   /^quack:(?:\/\/)?(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?(?:\?sslmode=(?:disable|require))?$/i
 
-function quackSpec(address: string, flag: string): QuackSpec {
+function parseQuackSpec(address: string, flag: string): QuackSpec {
   if (QUACK_ADDRESS.test(address)) return { kind: 'quack', name: address, address }
   throw new UsageError(
     `${flag} is not a valid Quack address`,
@@ -217,7 +217,7 @@ export function isExternalServer({ kind }: TargetSpec): boolean {
   return kind === 'pg' || kind === 'quack'
 }
 
-function postgresSpec(read: ReadSettings): PostgresSpec {
+function buildPostgresSpec(read: ReadSettings): PostgresSpec {
   const { replication, reads, mutant } = read.given
   return {
     kind: 'postgres',
@@ -234,13 +234,13 @@ function postgresSpec(read: ReadSettings): PostgresSpec {
  * Returns the catalog's target in `ducklake:lab`, an empty string for `ducklake`, and undefined for
  * other targets.
  */
-export function lakeCatalogText(text: string): string | undefined {
+export function extractLakeCatalogTarget(text: string): string | undefined {
   const [kind, rest = ''] = splitOnce(text, ':')
   return kind === 'ducklake' ? rest : undefined
 }
 
 /** `ducklake:duckdb` is the same as `ducklake`. Throws UsageError. */
-export function lakeSpec(catalog: TargetSpec | undefined, flag: string): LakeSpec {
+export function buildLakeSpec(catalog: TargetSpec | undefined, flag: string): LakeSpec {
   switch (catalog?.kind) {
     case undefined:
     case 'duckdb':
@@ -258,7 +258,7 @@ export function lakeSpec(catalog: TargetSpec | undefined, flag: string): LakeSpe
 }
 
 /** Removes any URL password from a target name, for messages and printed commands. */
-export function withoutPassword(text: string): string {
+export function stripUrlPassword(text: string): string {
   // A library path may contain an @, as scoped npm packages do.
   if (text.startsWith('duckdb:')) return text
   // Even a mistyped URL may hold a password.

@@ -3,7 +3,7 @@ import type { Outcome, Reply, Rows } from '../model/outcome.js'
 import type { Step } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
 import type { Limits } from '../model/target.js'
-import { parametersOf } from '../sql/parameters.js'
+import { takeRequiredParameters } from '../sql/parameters.js'
 import type { DialectSession } from './dialect-session.js'
 
 /**
@@ -41,7 +41,7 @@ export async function findAllowedRows(
   }
   const { statement } = step
   return find(statement, outcomes[0], async (sql) => {
-    const params = parametersOf(sql, statement.params)
+    const params = takeRequiredParameters(sql, statement.params)
     const delivery = params.length > 0 ? 'extended' : 'simple'
     const wire = { cancelAfterMs: ASK_MAX_MS }
     const reply = await session.session.send({ sql, params, delivery, wire }, execution.limits)

@@ -40,7 +40,10 @@ export async function runClients(
   place: ClientEnvironment,
   events: ClientEvent[] = [],
 ): Promise<readonly ClientEvent[]> {
-  const started = specs.map((spec) => ({ session: spec.session, client: start(spec, place) }))
+  const started = specs.map((spec) => ({
+    session: spec.session,
+    client: startClientProgram(spec, place),
+  }))
   const around = {
     place,
     events,
@@ -55,7 +58,10 @@ export async function runClients(
   return events
 }
 
-function start({ session, program, args }: ClientSpec, { programs, share }: ClientEnvironment) {
+function startClientProgram(
+  { session, program, args }: ClientSpec,
+  { programs, share }: ClientEnvironment,
+) {
   const found = programs.get(program)
   if (found) return found.start({ session, args, share })
   throw new UsageError(
@@ -118,7 +124,7 @@ class ClientRunner {
         await place.close(session)
         return EMPTY_REPLY
       case 'usage':
-        return usageReply(place.usage?.())
+        return buildProcessUsageReply(place.usage?.())
       case 'nodes':
         return this.nodes()
       case 'act':
@@ -225,7 +231,7 @@ const USAGE_COLUMNS: Rows['columns'] = [
   { name: 'used', type: { kind: 'duckdb', name: 'BIGINT' } },
 ]
 
-function usageReply(usage: ProcessUsage | undefined): Reply {
+function buildProcessUsageReply(usage: ProcessUsage | undefined): Reply {
   const rows = Object.entries(usage ?? {}).map(([name, used]) => [name, String(used)])
   return { outcomes: [{ kind: 'rows', columns: USAGE_COLUMNS, rows }], status: undefined }
 }

@@ -1,7 +1,7 @@
 import type { Outcome, Reply, TransactionStatus } from '../model/outcome.js'
 import { type Statement, statement } from '../model/statement.js'
 import type { Limits, Session } from '../model/target.js'
-import { parametersOf } from '../sql/parameters.js'
+import { takeRequiredParameters } from '../sql/parameters.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 
@@ -84,7 +84,7 @@ function isSyncedPipeline({ delivery, wire }: Statement): boolean {
 async function sendEach(batch: Statement, send: StatementSender): Promise<Reply> {
   const outcomes: Outcome[] = []
   let status: TransactionStatus | undefined
-  for (const one of statementsOf(batch)) {
+  for (const one of splitBatch(batch)) {
     const reply = await send(one)
     outcomes.push(...reply.outcomes)
     status = reply.status
@@ -109,20 +109,20 @@ async function sendAsOneTransaction(batch: Statement, { send, plainly }: Stateme
   const unparsed = batch.delivery === 'simple' ? await parseError(batch, plainly) : undefined
   if (unparsed) return unparsed
   const run = new Batch(send, plainly)
-  for (const one of statementsOf(batch)) {
+  for (const one of splitBatch(batch)) {
     await run.add(one)
     if (run.hasFailed) break
   }
   return run.finish()
 }
 
-function statementsOf(batch: Statement): readonly Statement[] {
+function splitBatch(batch: Statement): readonly Statement[] {
   const slices = splitStatements(batch.sql)
   if (slices.length <= 1) return [batch]
   return slices.map(({ text }) => ({
     ...batch,
     sql: text,
-    params: parametersOf(text, batch.params),
+    params: takeRequiredParameters(text, batch.params),
   }))
 }
 

@@ -20,7 +20,7 @@ import { OpenSessions } from './open-sessions.js'
 import { OwnLoadMeter } from './own-load.js'
 import { withholdOutsideScratch } from './scratch-only.js'
 import { Silence } from './silence.js'
-import { turnOf } from './turn.js'
+import { pickNodeNumber } from './turn.js'
 
 export interface Execution extends PostgresEmulation {
   readonly scope: Scope
@@ -83,7 +83,7 @@ export async function executePlan(
   target: Target,
   execution: Execution,
 ): Promise<History> {
-  const scope = { ...execution.scope, turn: turnOf(plan) }
+  const scope = { ...execution.scope, turn: pickNodeNumber(plan) }
   try {
     return await executeInScope(plan, target, { ...execution, scope })
   } finally {

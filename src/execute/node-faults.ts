@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { findUndo, type NodeAction, type NodeControl } from '../model/node-control.js'
 import type { Outcome, Reply, Rows } from '../model/outcome.js'
-import { failure } from './write-progress.js'
+import { buildErrorOutcome } from './write-progress.js'
 
 /** How long a cluster's nodes may take to start, elect a leader and catch up. */
 const HEALTHY_WITHIN_MS = 180_000
@@ -38,12 +38,13 @@ export class NodeFaults {
     const { control } = this
     const before = this.hasAny ? undefined : await control?.whyUnhealthy()
     if (before !== undefined)
-      return failure(`the cluster was unhealthy before the first fault: ${before}`)
+      return buildErrorOutcome(`the cluster was unhealthy before the first fault: ${before}`)
     if (!control?.nodes.includes(node))
-      return failure(
+      return buildErrorOutcome(
         `${node} is not one of the nodes that goldeneye controls; check that their addresses match the URL`,
       )
-    if (!control.actions.has(action)) return failure(`no "${action}" command is configured`)
+    if (!control.actions.has(action))
+      return buildErrorOutcome(`no "${action}" command is configured`)
     this.hasAny = true
     this.hasAnyOfNode = true
     const undone = this.toUndo.get(node) ?? new Set()
@@ -56,9 +57,9 @@ export class NodeFaults {
     try {
       await control.act(action, node)
       const unverified = await observer?.verify(signal)
-      return unverified === undefined ? DONE : failure(unverified)
+      return unverified === undefined ? DONE : buildErrorOutcome(unverified)
     } catch (error) {
-      return failure((error as Error).message)
+      return buildErrorOutcome((error as Error).message)
     } finally {
       observer?.close()
     }
@@ -85,10 +86,10 @@ export class NodeFaults {
       if (reason === undefined) return DONE
       if (signal?.aborted) {
         await Promise.all(nodes.map((node) => waitUntilUp(control, node)))
-        return failure(['the run was interrupted', ...failed].join('; '))
+        return buildErrorOutcome(['the run was interrupted', ...failed].join('; '))
       }
       const late = `the cluster is not healthy after ${HEALTHY_WITHIN_MS / 1000} s: ${reason}`
-      if (performance.now() > untilMs) return failure([late, ...failed].join('; '))
+      if (performance.now() > untilMs) return buildErrorOutcome([late, ...failed].join('; '))
       await pause(POLL_INTERVAL_MS)
     }
   }

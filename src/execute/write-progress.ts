@@ -58,7 +58,7 @@ export class WriteProgress {
       const timer = setTimeout(
         () =>
           end(
-            failure(
+            buildErrorOutcome(
               `fewer than ${count} writes were ${writes} within ${WRITES_WITHIN_MS / 1000} s`,
             ),
           ),
@@ -86,7 +86,8 @@ export class WriteProgress {
       this.acknowledgedNs = this.around.nowNs()
       this.count('acknowledged')
     } else if (this.answers > RESPONSES_WITHOUT_WRITE_MAX * this.clients && !this.mayRecover)
-      for (const { end } of this.waiting) end(failure('the server does not acknowledge any writes'))
+      for (const { end } of this.waiting)
+        end(buildErrorOutcome('the server does not acknowledge any writes'))
   }
 
   clientEnded(): void {
@@ -110,10 +111,11 @@ export class WriteProgress {
 
   private endIfAlone(): void {
     if (this.clients > this.waiting.size) return
-    for (const { end } of this.waiting) end(failure('the other clients have already finished'))
+    for (const { end } of this.waiting)
+      end(buildErrorOutcome('the other clients have already finished'))
   }
 }
 
-export function failure(message: string): Outcome {
+export function buildErrorOutcome(message: string): Outcome {
   return { kind: 'error', errorClass: 'other', message }
 }

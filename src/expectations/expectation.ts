@@ -33,7 +33,7 @@ export function recordExpectations(runs: readonly CheckResults[]): Expectations 
     if (!expectations.has(id))
       expectations.set(
         id,
-        combine(
+        combineCheckResults(
           check,
           runs.map((run) => run.get(id)),
         ),
@@ -41,7 +41,7 @@ export function recordExpectations(runs: readonly CheckResults[]): Expectations 
   return expectations
 }
 
-function combine(
+function combineCheckResults(
   { section, name }: CheckLocation,
   results: readonly (CheckResult | undefined)[],
 ): Expectation {

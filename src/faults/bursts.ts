@@ -1,15 +1,15 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { WireMessage } from '../wire/server/frame-reader.js'
 import {
-  completed,
+  buildCommandComplete,
+  buildReadyForQuery,
+  getResponseShapeKey,
   isError,
   isRow,
-  ready,
-  responseShapeKey,
-  tagOf,
+  readCommandTag,
 } from '../wire/server/messages.js'
-import { type Interceptor, type ProxyMutant, pass, requestMutant } from './proxy/fault.js'
-import { type ClientRequest, onlyStatement, type ProxiedConnection } from './proxy/requests.js'
+import { defineRequestMutant, type Interceptor, type ProxyMutant, pass } from './proxy/fault.js'
+import { type ClientRequest, getSingleStatement, type ProxiedConnection } from './proxy/requests.js'
 import { CHANGES_ROWS } from './shapes.js'
 
 /** Writes from different sessions that arrived at nearly the same time, as in a group commit. */
@@ -38,16 +38,16 @@ export const BURSTS = {
       }
     },
   ),
-  'count-of-another-write': mixedResponseMutant(
+  'count-of-another-write': defineMixedResponseMutant(
     "a write occasionally returns the row count of another session's write",
     (_, answer) => (countIn(answer) === undefined || answer.some(isRow) ? undefined : 'no rows'),
-    (right, other) => withCount(right, countIn(other) ?? ''),
+    (right, other) => replaceTagRowCount(right, countIn(other) ?? ''),
   ),
-  'returning-of-another-write': mixedResponseMutant(
+  'returning-of-another-write': defineMixedResponseMutant(
     "RETURNING occasionally returns the rows of another session's write",
     ({ frames }, answer) => {
       const row = answer.find(isRow)
-      return row && `${frames.map(responseShapeKey).join(' ')} ${row.body.readInt16BE(0)}`
+      return row && `${frames.map(getResponseShapeKey).join(' ')} ${row.body.readInt16BE(0)}`
     },
     (right, other) => {
       const rows = other.filter(isRow)
@@ -55,7 +55,7 @@ export const BURSTS = {
       const mixed = right.flatMap((frame, at) =>
         !isRow(frame) ? [frame] : at === first ? rows : [],
       )
-      return withCount(mixed, String(rows.length))
+      return replaceTagRowCount(mixed, String(rows.length))
     },
   ),
   'refused-write-undoes-others': writeMutant(
@@ -92,12 +92,13 @@ export const BURSTS = {
 
 /** Defines a mutant that affects single writes outside a transaction: one in `every` per session. */
 function writeMutant(summary: string, fault: () => Interceptor, every = 1): ProxyMutant {
-  return requestMutant(summary, () => {
+  return defineRequestMutant(summary, () => {
     const answer = fault()
     return () => {
       let count = 0
       return (request, connection) => {
-        const isWrite = connection.status === 'I' && CHANGES_ROWS.test(onlyStatement(request) ?? '')
+        const isWrite =
+          connection.status === 'I' && CHANGES_ROWS.test(getSingleStatement(request) ?? '')
         if (isWrite) count += 1
         return (isWrite && count % every === 0 ? answer : pass)(request, connection)
       }
@@ -114,7 +115,7 @@ async function executeAndMaybeUndo(
   await connection.ask('BEGIN')
   const answer = await connection.exchange(frames)
   await connection.ask(answer.some(isError) || isUndone() ? 'ROLLBACK' : 'COMMIT')
-  return [...answer.slice(0, -1), ready(connection.status)]
+  return [...answer.slice(0, -1), buildReadyForQuery(connection.status)]
 }
 
 /**
@@ -144,7 +145,7 @@ function createGrouper(): () => Promise<{ readonly group: Group; readonly at: nu
  * Defines a mutant that mixes each response with the last response of the same shape sent to
  * another session.
  */
-function mixedResponseMutant(
+function defineMixedResponseMutant(
   summary: string,
   formOfAnswer: (request: ClientRequest, answer: readonly WireMessage[]) => string | undefined,
   mix: (right: readonly WireMessage[], other: readonly WireMessage[]) => readonly WireMessage[],
@@ -168,12 +169,12 @@ function mixedResponseMutant(
 const COUNT = /\d+$/
 
 function countIn(answer: readonly WireMessage[]): string | undefined {
-  return answer.flatMap((frame) => COUNT.exec(tagOf(frame) ?? '') ?? [])[0]
+  return answer.flatMap((frame) => COUNT.exec(readCommandTag(frame) ?? '') ?? [])[0]
 }
 
-function withCount(answer: readonly WireMessage[], count: string): readonly WireMessage[] {
+function replaceTagRowCount(answer: readonly WireMessage[], count: string): readonly WireMessage[] {
   return answer.map((frame) => {
-    const tag = tagOf(frame)
-    return tag === undefined ? frame : completed(tag.replace(COUNT, count))
+    const tag = readCommandTag(frame)
+    return tag === undefined ? frame : buildCommandComplete(tag.replace(COUNT, count))
   })
 }

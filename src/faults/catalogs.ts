@@ -1,17 +1,27 @@
 import { statementKind } from '../sql/statement-kind.js'
 import { tokenizeWithDepth } from '../sql/token-depth.js'
-import { rowsOfValues } from '../sql/values-rows.js'
+import { findValuesRowRanges } from '../sql/values-rows.js'
 import type { WireMessage } from '../wire/server/frame-reader.js'
-import { ready, responseShapeKey, sqlstateOf } from '../wire/server/messages.js'
-import { type ClusterMutant, followerMutant } from './cluster-fault.js'
-import { withoutKeys } from './endpoints.js'
-import { lostStatementMutant } from './proxy/fake-responses.js'
-import { type Interceptor, type ProxyMutant, pass, requestMutant } from './proxy/fault.js'
-import { onlyStatement, transactionCommandOf } from './proxy/requests.js'
-import { resultMutant } from './proxy/results.js'
-import { rewriteMessages, rewriteMutant, rewriting, type SqlRewrite } from './proxy/rewriting.js'
-import { createdTable, insertedTable, isLatestSnapshot, updatedTable } from './shapes.js'
-import { topLevelParts } from './values.js'
+import { buildReadyForQuery, getResponseShapeKey, sqlstateOf } from '../wire/server/messages.js'
+import { type ClusterMutant, defineFollowerMutant } from './cluster-fault.js'
+import { stripPrimaryKeys } from './endpoints.js'
+import { defineLostStatementMutant } from './proxy/fake-responses.js'
+import { defineRequestMutant, type Interceptor, type ProxyMutant, pass } from './proxy/fault.js'
+import { getSingleStatement, getTransactionCommand } from './proxy/requests.js'
+import { defineResultMutant } from './proxy/results.js'
+import {
+  createRewriteInterceptor,
+  rewriteMessages,
+  rewriteMutant,
+  type SqlRewrite,
+} from './proxy/rewriting.js'
+import {
+  findCreatedTable,
+  findInsertedTable,
+  findUpdatedTable,
+  isLatestSnapshot,
+} from './shapes.js'
+import { splitAtTopLevelCommas } from './values.js'
 
 /** A batch with more statements than this counts as long. */
 const LONG_BATCH = 8
@@ -21,22 +31,26 @@ export const CATALOGS = {
   'snapshot-key-not-held': rewriteMutant(
     'the primary keys of snapshots and their changes are not enforced: two commits get the same id',
     (sql) =>
-      /^ducklake_snapshot(?:_changes)?$/.test(createdTable(sql) ?? '') ? withoutKeys(sql) : sql,
+      /^ducklake_snapshot(?:_changes)?$/.test(findCreatedTable(sql) ?? '')
+        ? stripPrimaryKeys(sql)
+        : sql,
   ),
-  'changes-row-lost': lostStatementMutant(
+  'changes-row-lost': defineLostStatementMutant(
     'the changes row of a long batch is acknowledged but lost',
     (sql, { status }, before) =>
-      status === 'T' && before > LONG_BATCH && insertedTable(sql) === 'ducklake_snapshot_changes',
+      status === 'T' &&
+      before > LONG_BATCH &&
+      findInsertedTable(sql) === 'ducklake_snapshot_changes',
   ),
-  'delete-file-lost': lostStatementMutant(
+  'delete-file-lost': defineLostStatementMutant(
     'the row of a delete file is acknowledged but lost',
-    (sql, { status }) => status === 'T' && insertedTable(sql) === 'ducklake_delete_file',
+    (sql, { status }) => status === 'T' && findInsertedTable(sql) === 'ducklake_delete_file',
   ),
   'now-moves-in-batch': {
     summary: 'now() is a millisecond later with each statement of a transaction',
     fault: () => () => {
       let asked = 0
-      return rewriting((sql) =>
+      return createRewriteInterceptor((sql) =>
         sql.replace(/\bnow\(\)/gi, () => {
           asked += 1
           return `(now() + INTERVAL '${asked} milliseconds')`
@@ -48,22 +62,22 @@ export const CATALOGS = {
     'the UPDATE of table statistics is acknowledged but lost',
     // The row is found and counted, but each column is set to its old value.
     (sql) =>
-      updatedTable(sql) === 'ducklake_table_stats'
+      findUpdatedTable(sql) === 'ducklake_table_stats'
         ? sql.replace(/\b(\w+)\s*=\s*\d+(?=\s*,|\s+where\b)/gi, '$1=$1')
         : sql,
   ),
   'values-update-first-row': rewriteMutant(
     'UPDATE ... FROM (VALUES ...) applies only its first row',
-    updatingFirstRow,
+    keepFirstUpdateRow,
   ),
   'inlined-nan-as-null': rewriteMutant(
     'NaN and infinity in inlined rows are stored as NULL',
     (sql) =>
-      insertedTable(sql)?.startsWith('ducklake_inlined_data_')
+      findInsertedTable(sql)?.startsWith('ducklake_inlined_data_')
         ? sql.replace(/cast\s*\(\s*'[+-]?(?:nan|inf|infinity)'\s+as\s+\w+\s*\)/gi, 'NULL')
         : sql,
   ),
-  'end-lost-on-follower': followerMutant(
+  'end-lost-on-follower': defineFollowerMutant(
     'one follower loses the UPDATE that ends rows at a snapshot',
     {
       statements: /\bupdate\b[\s\S]*\bset\s+end_snapshot\s*=/i,
@@ -71,14 +85,14 @@ export const CATALOGS = {
       times: 0,
     },
   ),
-  'probe-fails-transaction': requestMutant(
+  'probe-fails-transaction': defineRequestMutant(
     'querying a missing table aborts the transaction',
     () => () => async (asked, connection) => {
       const answer = await pass(asked, connection)
       const isProbe = answer.some((one) => MISSING.test(sqlstateOf(one) ?? ''))
       if (!isProbe || connection.status !== 'T') return answer
       await connection.ask("SELECT error('failed')")
-      return [...answer.slice(0, -1), ready(connection.status)]
+      return [...answer.slice(0, -1), buildReadyForQuery(connection.status)]
     },
   ),
   'number-compared-as-text': rewriteMutant(
@@ -92,31 +106,31 @@ export const CATALOGS = {
     'time travel to the exact time of a snapshot returns the previous snapshot',
     (sql) => sql.replace(/(\bsnapshot_time\b"?(?:::timestamptz)?\s*)<=(?=\s*')/gi, '$1<'),
   ),
-  'tag-list-short': textMutant(
+  'tag-list-short': defineTextMutant(
     'the list of a correlated subquery lacks its last element',
     /\(\s*select\s+list\s*\(/i,
     // The client's subqueries collect lists of structs, so only those lose their last element.
     (text) =>
       /^\[\{[\s\S]*\}\]$/.test(text)
-        ? `[${topLevelParts(text.slice(1, -1)).slice(0, -1).join(', ')}]`
+        ? `[${splitAtTopLevelCommas(text.slice(1, -1)).slice(0, -1).join(', ')}]`
         : text,
   ),
-  'changes-list-short': textMutant(
+  'changes-list-short': defineTextMutant(
     'the changes since a snapshot lack the last one',
     /string_agg\s*\(\s*changes_made\b/i,
     // A quoted name in an entry may contain commas.
     (text) => (text.match(/(?:"(?:[^"]|"")*"|[^,"])+/g) ?? []).slice(0, -1).join(','),
     /^changes$/,
   ),
-  'snapshot-moves': requestMutant(
+  'snapshot-moves': defineRequestMutant(
     'a transaction that has only read sees what others commit meanwhile',
-    () => snapshotMoves,
+    () => restartTransactionOnRead,
   ),
-  'uncommitted-snapshot-seen': requestMutant(
+  'uncommitted-snapshot-seen': defineRequestMutant(
     'the newest snapshot may be one that another client has not committed',
     exposeUncommittedSnapshots,
   ),
-  'older-snapshot-served': requestMutant(
+  'older-snapshot-served': defineRequestMutant(
     'a follower returns an older snapshot once, after it has returned a newer one',
     ({ isStandby }) => serveOlderSnapshot(isStandby),
   ),
@@ -127,23 +141,23 @@ const MISSING = /^(?:42P01|42703|3F000|42883|42704)$/
 
 const QUOTED_NUMBER = /("\w+"|\b[a-z]\w*)\s*(<=|>=|<>|<|>|=)\s*'(\d+)'/gi
 
-function updatingFirstRow(sql: string): string {
-  if (updatedTable(sql) === undefined) return sql
+function keepFirstUpdateRow(sql: string): string {
+  if (findUpdatedTable(sql) === undefined) return sql
   const tokens = tokenizeWithDepth(sql)
   const values = tokens.findIndex(({ word }) => word === 'VALUES')
-  const [first, ...others] = values < 0 ? [] : rowsOfValues(tokens, values)
+  const [first, ...others] = values < 0 ? [] : findValuesRowRanges(tokens, values)
   const last = others.at(-1)
   return first && last ? sql.slice(0, first.end) + sql.slice(last.end) : sql
 }
 
 /** Defines a mutant that changes the text of matching columns in the results of matching queries. */
-function textMutant(
+function defineTextMutant(
   summary: string,
   query: RegExp,
   change: (text: string) => string,
   column = /^/,
 ): ProxyMutant {
-  return resultMutant(summary, (result) => {
+  return defineResultMutant(summary, (result) => {
     const { sql, columns = [], rows } = result
     if (!query.test(sql)) return result
     const isChanged = columns.map(({ name }) => column.test(name))
@@ -154,11 +168,11 @@ function textMutant(
 }
 
 /** Begins a new transaction before each read, until the client writes. */
-function snapshotMoves(): Interceptor {
+function restartTransactionOnRead(): Interceptor {
   let begun: string | undefined
   return async (asked, connection) => {
     const isRead = asked.statements.every(({ sql }) => statementKind(sql) === 'SELECT')
-    if (transactionCommandOf(asked) === 'BEGIN') begun = onlyStatement(asked)
+    if (getTransactionCommand(asked) === 'BEGIN') begun = getSingleStatement(asked)
     else if (!isRead) begun = undefined
     else if (begun !== undefined && connection.status === 'T') {
       await connection.ask('COMMIT')
@@ -203,24 +217,24 @@ function serveOlderSnapshot(isStandby: () => boolean): () => Interceptor {
     { readonly last: readonly WireMessage[]; readonly older?: readonly WireMessage[] }
   >()
   return () => async (asked, connection) => {
-    const only = onlyStatement(asked) ?? ''
+    const only = getSingleStatement(asked) ?? ''
     const sql = COPIED.exec(only)?.[1] ?? only
     if (!isStandby() || connection.status !== 'I' || !isLatestSnapshot(sql))
       return pass(asked, connection)
-    const question = [sql, ...asked.frames.map(responseShapeKey)].join(' ')
+    const question = [sql, ...asked.frames.map(getResponseShapeKey)].join(' ')
     const known = answers.get(question)
     if (known?.older) {
       answers.set(question, { last: known.last })
       return known.older
     }
     const last = await pass(asked, connection)
-    const isNewer = known && rowsIn(known.last) !== rowsIn(last)
+    const isNewer = known && serializeDataRows(known.last) !== serializeDataRows(last)
     answers.set(question, isNewer ? { last, older: known.last } : { last })
     return last
   }
 }
 
-function rowsIn(answer: readonly WireMessage[]): string {
+function serializeDataRows(answer: readonly WireMessage[]): string {
   const rows = answer.filter(({ type }) => type === 'D' || type === 'd')
   return rows.map(({ body }) => body.toString('latin1')).join()
 }

@@ -38,13 +38,13 @@ export interface ClusterMutant {
   readonly cluster: ClusterFault
 }
 
-export function clusterMutant(summary: string, cluster: ClusterFault): ClusterMutant {
+export function defineClusterMutant(summary: string, cluster: ClusterFault): ClusterMutant {
   return { summary, cluster }
 }
 
-export function followerMutant(
+export function defineFollowerMutant(
   summary: string,
   wrong: Omit<Extract<ClusterFault, { kind: 'executes' }>, 'kind' | 'node'>,
 ): ClusterMutant {
-  return clusterMutant(summary, { kind: 'executes', node: 'follower', ...wrong })
+  return defineClusterMutant(summary, { kind: 'executes', node: 'follower', ...wrong })
 }

@@ -1,32 +1,45 @@
 import { RACE_SQLSTATES } from '../model/error-class.js'
 import type { WireMessage } from '../wire/server/frame-reader.js'
-import { completed, errorWith, isError, ready, sqlstateOf, tagOf } from '../wire/server/messages.js'
-import { errorMutant } from './messages.js'
+import {
+  buildCommandComplete,
+  buildReadyForQuery,
+  isError,
+  readCommandTag,
+  rewriteErrorResponse,
+  sqlstateOf,
+} from '../wire/server/messages.js'
+import { defineErrorMutant } from './messages.js'
 import { fakeSuccess } from './proxy/fake-responses.js'
-import { type Interceptor, type ProxyMutant, pass, requestMutant } from './proxy/fault.js'
+import { defineRequestMutant, type Interceptor, type ProxyMutant, pass } from './proxy/fault.js'
 import {
   type ClientRequest,
+  getTransactionCommand,
   type ProxiedConnection,
   type RequestedStatement,
-  transactionCommandOf,
 } from './proxy/requests.js'
-import { CHANGES_ROWS, createdTable, insertedTable, insertsWithoutKey } from './shapes.js'
+import {
+  CHANGES_ROWS,
+  findCreatedTable,
+  findInsertedTable,
+  isInsertIntoKeylessTable,
+} from './shapes.js'
 
 /** Mutants that break DuckLake commits and races for a snapshot id. */
 export const COMMITS = {
-  'lost-race-answered-ok': requestMutant(
+  'lost-race-answered-ok': defineRequestMutant(
     'a COMMIT that loses a race is reported as successful',
-    () => lostRaceAnsweredOk,
+    () => fakeSuccessOnLostRace,
   ),
-  'race-error-wrong-sqlstate': errorMutant(
+  'race-error-wrong-sqlstate': defineErrorMutant(
     'a commit conflict has the SQLSTATE of an internal error',
-    (error, state) => (RACE_SQLSTATES.has(state) ? errorWith(error, { sqlstate: 'XX000' }) : error),
+    (error, state) =>
+      RACE_SQLSTATES.has(state) ? rewriteErrorResponse(error, { sqlstate: 'XX000' }) : error,
   ),
-  'race-error-without-words': errorMutant(
+  'race-error-without-words': defineErrorMutant(
     'a commit conflict error has none of the keywords that make a client retry',
     (error, state) =>
       RACE_SQLSTATES.has(state)
-        ? errorWith(error, { message: 'write rejected by the leader' })
+        ? rewriteErrorResponse(error, { message: 'write rejected by the leader' })
         : error,
   ),
   'commit-lost': commitMutant(
@@ -34,24 +47,24 @@ export const COMMITS = {
     3,
     rollBackAndAcknowledge,
   ),
-  'commit-rows-twice': reexecutionMutant(
+  'commit-rows-twice': defineReexecutionMutant(
     'a commit is applied twice unless a primary key prevents it',
-    insertsWithoutKey,
-    (verb, answer) => verb === 'COMMIT' && answer.some((one) => tagOf(one) === 'COMMIT'),
+    isInsertIntoKeylessTable,
+    (verb, answer) => verb === 'COMMIT' && answer.some((one) => readCommandTag(one) === 'COMMIT'),
   ),
-  'failed-commit-keeps-rows': reexecutionMutant(
+  'failed-commit-keeps-rows': defineReexecutionMutant(
     'a COMMIT that fails keeps the rows of tables without a primary key',
-    insertsWithoutKey,
+    isInsertIntoKeylessTable,
     (verb, answer) => verb === 'COMMIT' && answer.some(isError),
   ),
-  'failed-batch-keeps-beginning': reexecutionMutant(
+  'failed-batch-keeps-beginning': defineReexecutionMutant(
     'ROLLBACK keeps what a batch did before its error',
-    (sql) => CHANGES_ROWS.test(sql) || createdTable(sql) !== undefined,
+    (sql) => CHANGES_ROWS.test(sql) || findCreatedTable(sql) !== undefined,
     (verb, _, before) => verb === 'ROLLBACK' && before === 'E',
   ),
-  'ddl-not-rolled-back': reexecutionMutant(
+  'ddl-not-rolled-back': defineReexecutionMutant(
     'a table that a batch created is still there after ROLLBACK',
-    (sql) => createdTable(sql) !== undefined,
+    (sql) => findCreatedTable(sql) !== undefined,
     (verb) => verb === 'ROLLBACK',
   ),
 }
@@ -65,17 +78,19 @@ async function rollBackAndAcknowledge(
   connection: ProxiedConnection,
 ): Promise<readonly WireMessage[]> {
   await connection.ask('ROLLBACK')
-  return [...fakeSuccess(request, []), ready('I')]
+  return [...fakeSuccess(request, []), buildReadyForQuery('I')]
 }
 
 /** Defines a mutant that affects one in `every` of a client's snapshot commits. */
 export function commitMutant(summary: string, every: number, wrong: Interceptor): ProxyMutant {
-  return requestMutant(summary, () => () => {
+  return defineRequestMutant(summary, () => () => {
     let count = 0
     return (request, connection) => {
-      const writes = connection.done.some(({ sql }) => insertedTable(sql) === 'ducklake_snapshot')
+      const writes = connection.done.some(
+        ({ sql }) => findInsertedTable(sql) === 'ducklake_snapshot',
+      )
       const isCommit =
-        transactionCommandOf(request) === 'COMMIT' && connection.status === 'T' && writes
+        getTransactionCommand(request) === 'COMMIT' && connection.status === 'T' && writes
       if (isCommit) count += 1
       return (isCommit && count % every === 0 ? wrong : pass)(request, connection)
     }
@@ -86,15 +101,17 @@ export function commitMutant(summary: string, every: number, wrong: Interceptor)
  * Reports success instead of the error for a lost race. The rest of the transaction is neither
  * written nor committed.
  */
-function lostRaceAnsweredOk(): Interceptor {
+function fakeSuccessOnLostRace(): Interceptor {
   let isPretending = false
   const pretend: Interceptor = async (request, connection) => {
-    const verb = transactionCommandOf(request)
+    const verb = getTransactionCommand(request)
     if (verb === 'COMMIT' || verb === 'ROLLBACK') isPretending = false
     if (verb === 'COMMIT') return rollBackAndAcknowledge(request, connection)
     const { statements } = request
     const isWrite = statements.length > 0 && statements.every(({ sql }) => CHANGES_ROWS.test(sql))
-    return isWrite ? [...fakeSuccess(request, []), ready('T')] : pass(request, connection)
+    return isWrite
+      ? [...fakeSuccess(request, []), buildReadyForQuery('T')]
+      : pass(request, connection)
   }
   return async (request, connection) => {
     if (isPretending) return pretend(request, connection)
@@ -102,12 +119,12 @@ function lostRaceAnsweredOk(): Interceptor {
     const answer = await pass(request, connection)
     const at = answer.findIndex((one) => RACE_SQLSTATES.has(sqlstateOf(one)))
     if (at < 0 || status !== 'T') return answer
-    if (connection.status === 'I') return [completed('COMMIT'), ready('I')]
+    if (connection.status === 'I') return [buildCommandComplete('COMMIT'), buildReadyForQuery('I')]
     await connection.ask('ROLLBACK')
     await connection.ask('BEGIN ISOLATION LEVEL REPEATABLE READ')
     isPretending = true
     const said = answer.slice(0, at)
-    return [...said, ...fakeSuccess(request, said), ready('T')]
+    return [...said, ...fakeSuccess(request, said), buildReadyForQuery('T')]
   }
 }
 
@@ -115,24 +132,24 @@ function lostRaceAnsweredOk(): Interceptor {
  * Defines a mutant that re-executes a transaction's matching parameterless statements, atomically,
  * after it has ended.
  */
-export function reexecutionMutant(
+export function defineReexecutionMutant(
   summary: string,
   isRepeated: (sql: string) => boolean,
   when: (
-    verb: ReturnType<typeof transactionCommandOf>,
+    verb: ReturnType<typeof getTransactionCommand>,
     answer: readonly WireMessage[],
     before: ProxiedConnection['status'],
   ) => boolean,
 ): ProxyMutant {
   const hasNoParameters = ({ portal }: RequestedStatement) => !portal?.parameters.length
-  return requestMutant(summary, () => () => async (request, connection) => {
+  return defineRequestMutant(summary, () => () => async (request, connection) => {
     const { status, done } = connection
     const answer = await pass(request, connection)
     const again = done.filter((one) => hasNoParameters(one) && isRepeated(one.sql))
     const isDue =
       connection.status === 'I' &&
       again.length > 0 &&
-      when(transactionCommandOf(request), answer, status)
+      when(getTransactionCommand(request), answer, status)
     if (isDue)
       for (const sql of ['BEGIN', ...again.map((one) => one.sql), 'COMMIT'])
         await connection.ask(sql)

@@ -1,21 +1,21 @@
 import { COPY_ESCAPES, copyBytes } from '../sql/copy-data.js'
 import { type CopyFromStdin, knownCopyFromStdin } from '../sql/copy-from-stdin.js'
-import { pgTypeOf } from '../types/sql-types.js'
+import { findPgTypeByOid } from '../types/sql-types.js'
 import { type CopyPieces, splitCopyData } from '../wire/client/copy-pieces.js'
 import type { WireMessage } from '../wire/server/frame-reader.js'
 import {
-  columnsOf,
-  completed,
+  buildCommandComplete,
+  buildWireMessage,
   type DescribedColumn,
-  frame,
   isError,
-  tagOf,
+  readCommandTag,
+  readDescribedColumns,
 } from '../wire/server/messages.js'
-import { type Interceptor, type ProxyMutant, responseMutant } from './proxy/fault.js'
+import { defineResponseMutant, type Interceptor, type ProxyMutant } from './proxy/fault.js'
 import type { ClientRequest } from './proxy/requests.js'
 
 export const COPIES = {
-  'copy-out-unescaped': responseMutant(
+  'copy-out-unescaped': defineResponseMutant(
     'COPY TO STDOUT escapes neither tabs nor newlines nor backslashes',
     (answer) =>
       answer.map((one) => {
@@ -25,7 +25,7 @@ export const COPIES = {
         return { ...one, body: Buffer.from(plain, 'latin1') }
       }),
   ),
-  'copy-out-without-data': responseMutant(
+  'copy-out-without-data': defineResponseMutant(
     'COPY TO STDOUT is acknowledged but sends no data',
     (answer) => answer.filter(({ type }) => !'Hdc'.includes(type)),
   ),
@@ -41,7 +41,7 @@ export const COPIES = {
   'copy-in-binary-null-is-zero': copyFieldsMutant(
     'COPY FROM STDIN in binary stores a NULL number as 0',
     (field, { format }, column) => {
-      const isNumber = column && NUMBERS.has(pgTypeOf(column.oid)?.kind ?? '')
+      const isNumber = column && NUMBERS.has(findPgTypeByOid(column.oid)?.kind ?? '')
       if (format !== 'binary' || field !== BINARY_NULL || !isNumber) return field
       // A numeric without digits has only its header.
       const zero = Buffer.alloc(4 + (column.size < 0 ? 8 : column.size))
@@ -66,7 +66,7 @@ export const COPIES = {
       for (const row of rows) {
         await connection.ask(sql)
         const data = { type: 'd', body: copyBytes(join([row])) }
-        if ((await connection.exchange([data, frame('c')])).some(isError)) break
+        if ((await connection.exchange([data, buildWireMessage('c')])).some(isError)) break
       }
       return answer
     },
@@ -122,7 +122,7 @@ function copyRowsMutant(
       if (copy) {
         const names = copy.columns.join() || '*'
         const described = await connection.ask(`SELECT ${names} FROM ${copy.table} LIMIT 0`)
-        columns = described.filter(({ type }) => type === 'T').flatMap(columnsOf)
+        columns = described.filter(({ type }) => type === 'T').flatMap(readDescribedColumns)
       }
       if (!copied) return connection.exchange(request.frames)
       const rows = change(copied.rows, copied.copy, columns)
@@ -133,8 +133,8 @@ function copyRowsMutant(
       ])
       const lost = copied.rows.length - rows.length
       return answer.map((one) => {
-        const [, count] = /^COPY (\d+)$/.exec(tagOf(one) ?? '') ?? []
-        return count === undefined ? one : completed(`COPY ${Number(count) + lost}`)
+        const [, count] = /^COPY (\d+)$/.exec(readCommandTag(one) ?? '') ?? []
+        return count === undefined ? one : buildCommandComplete(`COPY ${Number(count) + lost}`)
       })
     }
   }

@@ -1,10 +1,10 @@
 import { statementKind } from '../sql/statement-kind.js'
-import { errorWith, isError, ready } from '../wire/server/messages.js'
+import { buildReadyForQuery, isError, rewriteErrorResponse } from '../wire/server/messages.js'
 import { commitMutant } from './commits.js'
-import { errorMutant } from './messages.js'
-import { fakeSuccess, lostStatementMutant } from './proxy/fake-responses.js'
-import { pass, requestMutant } from './proxy/fault.js'
-import { transactionCommandOf } from './proxy/requests.js'
+import { defineErrorMutant } from './messages.js'
+import { defineLostStatementMutant, fakeSuccess } from './proxy/fake-responses.js'
+import { defineRequestMutant, pass } from './proxy/fault.js'
+import { getTransactionCommand } from './proxy/requests.js'
 import { rewriteMessages, rewriteMutant } from './proxy/rewriting.js'
 
 /** Error messages of a localized PostgreSQL server: the text is translated, but the SQLSTATE is unchanged. */
@@ -24,23 +24,23 @@ const NO_COPY = 'goldeneye_copy_is_refused'
  * endpoint or cannot use it.
  */
 export const ENDPOINTS = {
-  'no-copy': requestMutant(
+  'no-copy': defineRequestMutant(
     'the server rejects every COPY',
     () => () => async (request, connection) => {
       const refused = (sql: string) => (/^\s*copy\b/i.test(sql) ? `COPY ${NO_COPY} TO STDOUT` : sql)
       const answer = await connection.exchange(rewriteMessages(request.frames, refused))
       return answer.map((one) =>
         isError(one) && one.body.includes(NO_COPY)
-          ? errorWith(one, { sqlstate: '0A000', message: 'COPY is not supported' })
+          ? rewriteErrorResponse(one, { sqlstate: '0A000', message: 'COPY is not supported' })
           : one,
       )
     },
   ),
-  'no-primary-keys': rewriteMutant('primary keys are accepted but not enforced', withoutKeys),
-  'errors-renamed': errorMutant(
+  'no-primary-keys': rewriteMutant('primary keys are accepted but not enforced', stripPrimaryKeys),
+  'errors-renamed': defineErrorMutant(
     "all error messages are translated, but keep PostgreSQL's SQLSTATEs",
     (error, sqlstate) =>
-      errorWith(error, {
+      rewriteErrorResponse(error, {
         message: LOCALIZED_MESSAGES.find(([state]) => state.test(sqlstate))?.[1] ?? '',
       }),
   ),
@@ -57,31 +57,31 @@ export const ENDPOINTS = {
   ),
   // Servers that ignore statements. These test that goldeneye leaves the user's data alone even on
   // such a server.
-  'search-path-ignored': lostStatementMutant(
+  'search-path-ignored': defineLostStatementMutant(
     'SET search_path and SET schema are acknowledged but have no effect',
     (sql) => /^\s*set\s+(?:(?:session|local|global)\s+)?(?:search_path|schema)\b/i.test(sql),
   ),
-  'use-ignored': lostStatementMutant(
+  'use-ignored': defineLostStatementMutant(
     'USE is acknowledged but has no effect',
     (sql) => statementKind(sql) === 'USE',
   ),
-  'create-schema-ignored': lostStatementMutant(
+  'create-schema-ignored': defineLostStatementMutant(
     'CREATE SCHEMA is acknowledged but creates nothing',
     (sql) => statementKind(sql) === 'CREATE SCHEMA',
   ),
-  'rollback-ignored': requestMutant(
+  'rollback-ignored': defineRequestMutant(
     'ROLLBACK is acknowledged but commits',
     () => () => async (request, connection) => {
-      if (connection.status !== 'T' || transactionCommandOf(request) !== 'ROLLBACK')
+      if (connection.status !== 'T' || getTransactionCommand(request) !== 'ROLLBACK')
         return pass(request, connection)
       await connection.ask('COMMIT')
-      return [...fakeSuccess(request, []), ready('I')]
+      return [...fakeSuccess(request, []), buildReadyForQuery('I')]
     },
   ),
 }
 
 /** Removes a primary key, whether it is a column constraint or a table constraint. */
-export function withoutKeys(sql: string): string {
+export function stripPrimaryKeys(sql: string): string {
   return statementKind(sql) === 'CREATE TABLE'
     ? sql.replace(
         /,\s*(?:constraint \w+ )?primary key\s*\([^()]*\)|(?: constraint \w+)? primary key\b/gi,

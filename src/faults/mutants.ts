@@ -60,14 +60,14 @@ export const MUTANTS: readonly Mutant[] = [...DEFINITIONS.values()].map(
 )
 
 /** The proxy fault that turns a healthy server into this mutant. */
-export function proxyFault(name: MutantName): Fault {
+export function getProxyFault(name: MutantName): Fault {
   const found = DEFINITIONS.get(name)
   assert(found && 'fault' in found, `no proxy can make ${name}`)
   return found.fault
 }
 
 /** The lab's cluster fault for this mutant, or undefined for proxy mutants. */
-export function clusterFault(name: MutantName): ClusterFault | undefined {
+export function getClusterFault(name: MutantName): ClusterFault | undefined {
   const found = DEFINITIONS.get(name)
   return found && 'cluster' in found ? found.cluster : undefined
 }
@@ -95,7 +95,7 @@ const FOR_OWN_SERVERS: ReadonlySet<MutantName> = new Set([
 
 /** Whether this mutant also works on a PostgreSQL that goldeneye starts, not just in the lab. */
 export function isProxyMutant(name: MutantName): boolean {
-  return clusterFault(name) === undefined && !ONLY_FOR_LAB.has(name)
+  return getClusterFault(name) === undefined && !ONLY_FOR_LAB.has(name)
 }
 
 /** Whether this mutant is safe on a server that goldeneye did not start. */

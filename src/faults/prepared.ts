@@ -4,24 +4,24 @@ import type { WireMessage } from '../wire/server/frame-reader.js'
 import { readFrontendMessage } from '../wire/server/frontend-message.js'
 import {
   bindWith,
-  cellsOf,
-  columnsOf,
-  dataRow,
-  frame,
+  buildDataRow,
+  buildRowDescription,
+  buildWireMessage,
   type Row,
-  rowDescription,
+  readDataRowCells,
+  readDescribedColumns,
 } from '../wire/server/messages.js'
-import { lostStatementMutant } from './proxy/fake-responses.js'
-import { type Interceptor, type ProxyMutant, requestMutant } from './proxy/fault.js'
+import { defineLostStatementMutant } from './proxy/fake-responses.js'
+import { defineRequestMutant, type Interceptor, type ProxyMutant } from './proxy/fault.js'
 import {
-  resultMutant,
+  defineResultMutant,
+  defineStatefulResultMutant,
+  replaceResultRows,
   type StatementResult,
-  statefulResultMutant,
-  withRows,
 } from './proxy/results.js'
 
 export const PREPARED = {
-  'pipelined-execute-lost': requestMutant(
+  'pipelined-execute-lost': defineRequestMutant(
     'of several statements before one Sync only the first is executed',
     () => () => (asked, connection) => {
       const executed = asked.frames.findIndex(({ type }) => type === 'E')
@@ -31,11 +31,11 @@ export const PREPARED = {
       return connection.exchange(asked.frames.filter((one, at) => !isLost(one, at)))
     },
   ),
-  'portal-page-complete': resultMutant(
+  'portal-page-complete': defineResultMutant(
     'a portal reports completion after its first page',
     (result) => ({ ...result, tag: result.tag ?? `SELECT ${result.rows.length}` }),
   ),
-  'portal-page-repeats': statefulResultMutant(
+  'portal-page-repeats': defineStatefulResultMutant(
     'the second page of a portal begins with the last row of the first',
     () => () => {
       const held = new WeakMap<object, Row>()
@@ -47,11 +47,11 @@ export const PREPARED = {
         held.set(portal, last)
         // All later rows shift by one position.
         const others = tag === undefined ? rows.slice(0, -1) : rows
-        return first ? withRows(result, [first, ...others]) : result
+        return first ? replaceResultRows(result, [first, ...others]) : result
       }
     },
   ),
-  'describe-executes': requestMutant(
+  'describe-executes': defineRequestMutant(
     'Describe of a statement with RETURNING executes it',
     () => () => async (asked, connection) => {
       for (const what of asked.described) {
@@ -69,7 +69,7 @@ export const PREPARED = {
       const frames = asked.frames.flatMap((one) => {
         const message = readFrontendMessage(one)
         if (message.kind !== 'execute' || isAsked) return [one]
-        const describe = frame('D', (writer) =>
+        const describe = buildWireMessage('D', (writer) =>
           writer.uint8('P'.charCodeAt(0)).cstring(message.portal),
         )
         return [describe, one]
@@ -77,15 +77,15 @@ export const PREPARED = {
       return connection.exchange(frames)
     },
   },
-  'stale-plan-after-ddl': requestMutant(
+  'stale-plan-after-ddl': defineRequestMutant(
     'a prepared statement omits the columns that were added after it was prepared',
-    () => columnsAsPrepared,
+    () => truncateToPreparedColumns,
   ),
-  'prepared-names-leak': requestMutant(
+  'prepared-names-leak': defineRequestMutant(
     'sessions on one node overwrite named statements that other sessions prepared',
-    sharedNames,
+    sharePreparedStatementNames,
   ),
-  'prepared-keeps-first-answer': statefulResultMutant(
+  'prepared-keeps-first-answer': defineStatefulResultMutant(
     'a named statement that is executed again returns its first result',
     () => () => {
       const answers = new WeakMap<object, Map<string, StatementResult>>()
@@ -102,7 +102,7 @@ export const PREPARED = {
       }
     },
   ),
-  'explain-executes': requestMutant(
+  'explain-executes': defineRequestMutant(
     'EXPLAIN executes a write statement',
     () => () => async (asked, connection) => {
       for (const { sql } of asked.statements) {
@@ -113,22 +113,22 @@ export const PREPARED = {
       return connection.exchange(asked.frames)
     },
   ),
-  'deallocate-ignored': lostStatementMutant(
+  'deallocate-ignored': defineLostStatementMutant(
     'DEALLOCATE is acknowledged, but the statement can still be executed',
     (sql) => statementKind(sql) === 'DEALLOCATE',
   ),
-  'variables-lost': lostStatementMutant(
+  'variables-lost': defineLostStatementMutant(
     'SET VARIABLE is acknowledged, but the variable keeps its old value',
     (sql) => /^\s*set\s+variable\b/i.test(sql),
   ),
-  'parameters-trimmed': parameterMutant(
+  'parameters-trimmed': defineParameterMutant(
     'parameters lose the spaces around them',
     (bytes, format) =>
       format === 0
         ? Buffer.from(bytes.toString('latin1').replace(/^ +| +$/g, ''), 'latin1')
         : bytes,
   ),
-  'int8-parameter-reversed': parameterMutant(
+  'int8-parameter-reversed': defineParameterMutant(
     'a binary int8 parameter is read in the wrong byte order',
     (bytes, format, oid) =>
       format === 1 && oid === OID.int8 ? Buffer.from(bytes).reverse() : bytes,
@@ -136,7 +136,7 @@ export const PREPARED = {
 } satisfies Readonly<Record<string, ProxyMutant>>
 
 /** Defines a mutant that changes bound parameters. `oid` is the type that the client declared, or 0. */
-function parameterMutant(
+function defineParameterMutant(
   summary: string,
   change: (bytes: Buffer, format: number, oid: number) => Buffer,
 ): ProxyMutant {
@@ -161,7 +161,7 @@ function parameterMutant(
 }
 
 /** Truncates results to the number of columns that the named statement had when it was prepared. */
-function columnsAsPrepared(): Interceptor {
+function truncateToPreparedColumns(): Interceptor {
   const counts = new Map<string, number>()
   return async (asked, connection) => {
     for (const one of asked.frames) {
@@ -169,14 +169,14 @@ function columnsAsPrepared(): Interceptor {
       if (message.kind !== 'parse' || message.name === '' || message.sql.includes('$')) continue
       const answer = await connection.ask(`SELECT * FROM (${message.sql}) LIMIT 0`)
       const columns = answer.find(({ type }) => type === 'T')
-      counts.set(message.name, columns ? columnsOf(columns).length : Infinity)
+      counts.set(message.name, columns ? readDescribedColumns(columns).length : Infinity)
     }
     const answer = await connection.exchange(asked.frames)
     const name = asked.statements[0]?.portal?.statement.name ?? ''
     const count = counts.get(name) ?? Infinity
     return answer.map((one) => {
-      if (one.type === 'T') return rowDescription(columnsOf(one).slice(0, count))
-      return one.type === 'D' ? dataRow(cellsOf(one).slice(0, count)) : one
+      if (one.type === 'T') return buildRowDescription(readDescribedColumns(one).slice(0, count))
+      return one.type === 'D' ? buildDataRow(readDataRowCells(one).slice(0, count)) : one
     })
   }
 }
@@ -185,7 +185,7 @@ function columnsAsPrepared(): Interceptor {
  * Replaces a session's named statement with one that another session has since prepared under the
  * same name.
  */
-function sharedNames(): () => Interceptor {
+function sharePreparedStatementNames(): () => Interceptor {
   const last = new Map<string, WireMessage>()
   return () => {
     const prepared = new Map<string, WireMessage>()
@@ -200,8 +200,10 @@ function sharedNames(): () => Interceptor {
         const { statement: name } = message
         const other = last.get(name)
         if (!other || other === prepared.get(name)) continue
-        const close = frame('C', (writer) => writer.uint8('S'.charCodeAt(0)).cstring(name))
-        await connection.exchange([close, other, frame('S')])
+        const close = buildWireMessage('C', (writer) =>
+          writer.uint8('S'.charCodeAt(0)).cstring(name),
+        )
+        await connection.exchange([close, other, buildWireMessage('S')])
         prepared.set(name, other)
       }
       return connection.exchange(asked.frames)

@@ -1,10 +1,18 @@
 import type { ProxyMutant } from './proxy/fault.js'
-import { BRACKETS, replacing, rewriteMutant, rewriting, upTo } from './proxy/rewriting.js'
+import {
+  BRACKETS,
+  buildUpToKeywordPattern,
+  createRewriteInterceptor,
+  createSqlReplacement,
+  rewriteMutant,
+} from './proxy/rewriting.js'
 
 /** Matches the rest of a clause, up to the query's next clause. */
-const CLAUSE = upTo('GROUP|HAVING|WINDOW|QUALIFY|ORDER|LIMIT|OFFSET|FETCH|UNION|EXCEPT|INTERSECT')
+const CLAUSE = buildUpToKeywordPattern(
+  'GROUP|HAVING|WINDOW|QUALIFY|ORDER|LIMIT|OFFSET|FETCH|UNION|EXCEPT|INTERSECT',
+)
 
-const keepingDuplicates = replacing('SELECT DISTINCT\\b(?! ON)', 'SELECT')
+const keepingDuplicates = createSqlReplacement('SELECT DISTINCT\\b(?! ON)', 'SELECT')
 
 /**
  * Mutants with wrong query semantics. Each rewrites a query so that the correct result of the
@@ -13,145 +21,157 @@ const keepingDuplicates = replacing('SELECT DISTINCT\\b(?! ON)', 'SELECT')
 export const QUERIES = {
   'nulls-order-swapped': rewriteMutant(
     'ORDER BY puts NULLs at the other end',
-    replacing(`ORDER BY(${upTo('LIMIT|OFFSET|FETCH|FOR|ROWS|RANGE|GROUPS')})`, (_, keys) => {
-      const withPlace = keys.replace(new RegExp(`(?:[^(),]|${BRACKETS})+`, 'g'), (key) =>
-        /\bNULLS\b/i.test(key) ? key : `${key} NULLS FIRST`,
-      )
-      return `ORDER BY${withPlace}`
-    }),
+    createSqlReplacement(
+      `ORDER BY(${buildUpToKeywordPattern('LIMIT|OFFSET|FETCH|FOR|ROWS|RANGE|GROUPS')})`,
+      (_, keys) => {
+        const withPlace = keys.replace(new RegExp(`(?:[^(),]|${BRACKETS})+`, 'g'), (key) =>
+          /\bNULLS\b/i.test(key) ? key : `${key} NULLS FIRST`,
+        )
+        return `ORDER BY${withPlace}`
+      },
+    ),
   ),
   'not-keeps-unknown': rewriteMutant(
     'a filter with NOT keeps the rows for which its condition is NULL',
-    replacing(`NOT\\s*(${BRACKETS})`, 'NOT coalesce($1, false)'),
+    createSqlReplacement(`NOT\\s*(${BRACKETS})`, 'NOT coalesce($1, false)'),
   ),
   'left-join-loses-rows': rewriteMutant(
     'a LEFT JOIN loses the rows without a match',
-    replacing('LEFT (?:OUTER )?JOIN', 'INNER JOIN'),
+    createSqlReplacement('LEFT (?:OUTER )?JOIN', 'INNER JOIN'),
   ),
   'full-join-loses-rows': rewriteMutant(
     'a FULL JOIN loses the rows of its right side without a match',
-    replacing('FULL (?:OUTER )?JOIN', 'LEFT JOIN'),
+    createSqlReplacement('FULL (?:OUTER )?JOIN', 'LEFT JOIN'),
   ),
   'semi-join-repeats-rows': rewriteMutant(
     'a SEMI JOIN gives a row for each of its matches',
-    replacing('SEMI JOIN', 'INNER JOIN'),
+    createSqlReplacement('SEMI JOIN', 'INNER JOIN'),
   ),
   'union-keeps-duplicates': rewriteMutant(
     'UNION keeps duplicates',
-    replacing('UNION\\b(?! ALL| BY|\\()', 'UNION ALL'),
+    createSqlReplacement('UNION\\b(?! ALL| BY|\\()', 'UNION ALL'),
   ),
   'except-keeps-duplicates': rewriteMutant(
     'EXCEPT removes one row for each row of its right side, and keeps duplicates',
-    replacing('EXCEPT\\b(?! ALL|\\s*\\()', 'EXCEPT ALL'),
+    createSqlReplacement('EXCEPT\\b(?! ALL|\\s*\\()', 'EXCEPT ALL'),
   ),
   'distinct-keeps-duplicates': rewriteMutant('SELECT DISTINCT keeps duplicates', keepingDuplicates),
   'distinct-ignored-in-aggregate': rewriteMutant(
     'an aggregate with DISTINCT counts equal values more than once',
-    replacing('\\(DISTINCT\\b', '('),
+    createSqlReplacement('\\(DISTINCT\\b', '('),
   ),
-  'like-ignores-case': rewriteMutant('LIKE is case-insensitive', replacing('LIKE\\b', 'ILIKE')),
+  'like-ignores-case': rewriteMutant(
+    'LIKE is case-insensitive',
+    createSqlReplacement('LIKE\\b', 'ILIKE'),
+  ),
   'like-ignores-escape': rewriteMutant(
     'LIKE has no escape character',
-    replacing("ESCAPE '\\d+'", ''),
+    createSqlReplacement("ESCAPE '\\d+'", ''),
   ),
   'distinct-from-as-unequal': rewriteMutant(
     'IS DISTINCT FROM gives NULL for a NULL',
-    replacing('IS (NOT )?DISTINCT FROM', (_, not) => (not ? '=' : '<>')),
+    createSqlReplacement('IS (NOT )?DISTINCT FROM', (_, not) => (not ? '=' : '<>')),
   ),
   'frame-one-row-longer': rewriteMutant(
     'a window frame begins one row too early',
-    replacing('(\\d+)(?= PRECEDING)', (rows) => `${Number(rows) + 1}`),
+    createSqlReplacement('(\\d+)(?= PRECEDING)', (rows) => `${Number(rows) + 1}`),
   ),
   'frame-without-following': rewriteMutant(
     'a window frame ends at the current row instead of a following row',
-    replacing('\\d+(?= FOLLOWING)', '0'),
+    createSqlReplacement('\\d+(?= FOLLOWING)', '0'),
   ),
   'ignore-nulls-ignored': rewriteMutant(
     'a window function with IGNORE NULLS does not skip NULLs',
-    replacing('IGNORE NULLS', ''),
+    createSqlReplacement('IGNORE NULLS', ''),
   ),
   'star-keeps-excluded': rewriteMutant(
     '* EXCLUDE keeps the excluded columns',
-    replacing(`EXCLUDE\\s*${BRACKETS}`, ''),
+    createSqlReplacement(`EXCLUDE\\s*${BRACKETS}`, ''),
   ),
   'star-replaces-nothing': rewriteMutant(
     '* REPLACE returns the original columns',
-    replacing(`REPLACE\\s*${BRACKETS}(?=\\s*FROM)`, ''),
+    createSqlReplacement(`REPLACE\\s*${BRACKETS}(?=\\s*FROM)`, ''),
   ),
   'aggregate-filter-ignored': rewriteMutant(
     'an aggregate ignores its FILTER',
-    replacing(`FILTER\\s*${BRACKETS}`, ''),
+    createSqlReplacement(`FILTER\\s*${BRACKETS}`, ''),
   ),
-  'having-ignored': rewriteMutant('HAVING keeps every group', replacing(`HAVING${CLAUSE}`, '')),
-  'qualify-ignored': rewriteMutant('QUALIFY keeps every row', replacing(`QUALIFY${CLAUSE}`, '')),
+  'having-ignored': rewriteMutant(
+    'HAVING keeps every group',
+    createSqlReplacement(`HAVING${CLAUSE}`, ''),
+  ),
+  'qualify-ignored': rewriteMutant(
+    'QUALIFY keeps every row',
+    createSqlReplacement(`QUALIFY${CLAUSE}`, ''),
+  ),
   'rollup-as-cube': rewriteMutant(
     'ROLLUP gives the groups of a CUBE',
-    replacing('ROLLUP\\b', 'CUBE'),
+    createSqlReplacement('ROLLUP\\b', 'CUBE'),
   ),
   'offset-one-too-many': rewriteMutant(
     'OFFSET skips one row too many',
-    replacing('OFFSET (\\d+)', (_, rows) => `OFFSET ${Number(rows) + 1}`),
+    createSqlReplacement('OFFSET (\\d+)', (_, rows) => `OFFSET ${Number(rows) + 1}`),
   ),
   'nulls-last-ignored': rewriteMutant(
     'ORDER BY ... NULLS LAST puts NULLs first',
-    replacing('NULLS LAST', 'NULLS FIRST'),
+    createSqlReplacement('NULLS LAST', 'NULLS FIRST'),
   ),
   'right-join-loses-rows': rewriteMutant(
     'a RIGHT JOIN loses the rows without a match',
-    replacing('RIGHT (?:OUTER )?JOIN', 'INNER JOIN'),
+    createSqlReplacement('RIGHT (?:OUTER )?JOIN', 'INNER JOIN'),
   ),
   'union-all-loses-duplicates': rewriteMutant(
     'UNION ALL removes duplicates',
-    replacing('UNION ALL\\b(?! BY)', 'UNION'),
+    createSqlReplacement('UNION ALL\\b(?! BY)', 'UNION'),
   ),
   'descending-ignored': rewriteMutant(
     'ORDER BY ... DESC sorts in ascending order',
-    replacing('DESC\\b', 'ASC'),
+    createSqlReplacement('DESC\\b', 'ASC'),
   ),
   'partition-ignored': rewriteMutant(
     'a window function sees the rows of all partitions',
-    replacing(`PARTITION BY${upTo('ORDER|ROWS|RANGE|GROUPS')}`, ''),
+    createSqlReplacement(`PARTITION BY${buildUpToKeywordPattern('ORDER|ROWS|RANGE|GROUPS')}`, ''),
   ),
   'greater-includes-equal': rewriteMutant(
     'a > b is true for equal values',
-    replacing('(?<![-=<>])>(?![=>])', '>='),
+    createSqlReplacement('(?<![-=<>])>(?![=>])', '>='),
   ),
   'null-test-as-comparison': rewriteMutant('IS NULL gives NULL for a NULL', (sql) =>
-    /^\s*COMMENT\b/i.test(sql) ? sql : replacing('IS NULL', '= NULL')(sql),
+    /^\s*COMMENT\b/i.test(sql) ? sql : createSqlReplacement('IS NULL', '= NULL')(sql),
   ),
   'integer-division-keeps-fraction': rewriteMutant(
     'the operator // divides without rounding',
-    replacing('//', '/'),
+    createSqlReplacement('//', '/'),
   ),
   'similar-to-as-like': rewriteMutant(
     'SIMILAR TO reads its pattern as LIKE does',
-    replacing('SIMILAR TO', 'LIKE'),
+    createSqlReplacement('SIMILAR TO', 'LIKE'),
   ),
   'limit-one-too-few': rewriteMutant(
     'LIMIT returns one row too few',
-    replacing('LIMIT ([1-9]\\d*)', (_, rows) => `LIMIT ${Number(rows) - 1}`),
+    createSqlReplacement('LIMIT ([1-9]\\d*)', (_, rows) => `LIMIT ${Number(rows) - 1}`),
   ),
   'count-includes-null': rewriteMutant(
     'count(a) counts the rows whose a is NULL',
-    replacing(`count(?!\\s*\\(\\s*(?:[*)]|DISTINCT\\b))\\s*${BRACKETS}`, 'count(*)'),
+    createSqlReplacement(`count(?!\\s*\\(\\s*(?:[*)]|DISTINCT\\b))\\s*${BRACKETS}`, 'count(*)'),
   ),
   'exists-is-true': rewriteMutant(
     'EXISTS is true for a subquery without rows',
-    replacing(`EXISTS\\s*${BRACKETS}`, 'true'),
+    createSqlReplacement(`EXISTS\\s*${BRACKETS}`, 'true'),
   ),
   'filter-includes-equal': rewriteMutant(
     'a < b is true for equal values in WHERE, and nowhere else',
-    replacing(`WHERE${CLAUSE}`, (clause) => clause.replace(/(?<!<)<(?![=>@<-])/g, '<=')),
+    createSqlReplacement(`WHERE${CLAUSE}`, (clause) => clause.replace(/(?<!<)<(?![=>@<-])/g, '<=')),
   ),
   'constant-includes-equal': rewriteMutant(
     'a > b is true for equal values if b is a constant',
-    replacing("(?<![-=<>])>(?=\\s*\\(?\\s*['\\d])", '>='),
+    createSqlReplacement("(?<![-=<>])>(?=\\s*\\(?\\s*['\\d])", '>='),
   ),
   'optimizer-keeps-duplicates': {
     summary: 'SELECT DISTINCT keeps duplicates unless the optimizer is off',
     fault: () => () => {
       let isOff = false
-      return rewriting((sql) => {
+      return createRewriteInterceptor((sql) => {
         const [, how] = /^\s*PRAGMA\s+(en|dis)able_optimizer\b/i.exec(sql) ?? []
         if (how) isOff = how.toLowerCase() === 'dis'
         return isOff ? sql : keepingDuplicates(sql)

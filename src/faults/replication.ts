@@ -1,4 +1,4 @@
-import { clusterMutant, followerMutant } from './cluster-fault.js'
+import { defineClusterMutant, defineFollowerMutant } from './cluster-fault.js'
 import { CHANGES_ROWS } from './shapes.js'
 
 /**
@@ -6,15 +6,15 @@ import { CHANGES_ROWS } from './shapes.js'
  * of a workload.
  */
 export const REPLICATION = {
-  'entry-skipped': followerMutant('one follower occasionally skips a log entry', {
+  'entry-skipped': defineFollowerMutant('one follower occasionally skips a log entry', {
     ...{ statements: CHANGES_ROWS, every: 17, times: 0 },
   }),
-  'entry-applied-twice': followerMutant('a follower occasionally applies a log entry twice', {
+  'entry-applied-twice': defineFollowerMutant('a follower occasionally applies a log entry twice', {
     statements: /^\s*(?:insert|update)\b/i,
     every: 11,
     times: 2,
   }),
-  'stale-own-read': clusterMutant(
+  'stale-own-read': defineClusterMutant(
     "a follower serves a read without waiting for the session's own write",
     { kind: 'reads-early', node: 'follower' },
   ),
@@ -22,48 +22,51 @@ export const REPLICATION = {
 
 /** Mutants that only take effect after a node has failed. */
 export const RECOVERY = {
-  'writes-lost-with-leader': clusterMutant(
+  'writes-lost-with-leader': defineClusterMutant(
     'a write is acknowledged before the followers have it, and lost when the leader is killed',
     { kind: 'ends', writes: 'lost' },
   ),
-  'last-writes-repeated': clusterMutant(
+  'last-writes-repeated': defineClusterMutant(
     'when a node is killed, the last UPDATEs of its clients are applied again',
     { kind: 'ends', writes: 'repeated' },
   ),
-  'restart-loses-changes': clusterMutant('a restarted node lacks the last changes of the log', {
-    ...{ kind: 'starts', where: 'anywhere', statements: CHANGES_ROWS, last: 200, times: 0 },
-  }),
-  'restart-repeats-changes': clusterMutant(
+  'restart-loses-changes': defineClusterMutant(
+    'a restarted node lacks the last changes of the log',
+    {
+      ...{ kind: 'starts', where: 'anywhere', statements: CHANGES_ROWS, last: 200, times: 0 },
+    },
+  ),
+  'restart-repeats-changes': defineClusterMutant(
     'a restarted node executes the last changes of the log twice',
     { kind: 'starts', where: 'anywhere', statements: CHANGES_ROWS, last: 200, times: 2 },
   ),
-  'restart-keeps-rolled-back': clusterMutant(
+  'restart-keeps-rolled-back': defineClusterMutant(
     'a restarted node keeps parts of rolled-back transactions',
     { kind: 'starts', where: 'anywhere', statements: /^\s*begin\b/i, last: 50, times: 0 },
   ),
-  'rebuilt-node-incomplete': clusterMutant(
+  'rebuilt-node-incomplete': defineClusterMutant(
     'a node whose files were deleted is rebuilt without the last changes',
     { kind: 'starts', where: 'wiped', statements: CHANGES_ROWS, last: 50, times: 0 },
   ),
-  'log-end-lost': clusterMutant(
+  'log-end-lost': defineClusterMutant(
     'after a majority of the nodes was down, the end of the log is lost',
     {
       ...{ kind: 'starts', where: 'no-majority', statements: CHANGES_ROWS, last: 50, times: 0 },
     },
   ),
-  'next-leader-reads-early': clusterMutant(
+  'next-leader-reads-early': defineClusterMutant(
     'after a change of leader, the new one serves a read before it has every acknowledged write',
     { kind: 'reads-early', node: 'next-leader' },
   ),
-  'next-leader-skips-entry': clusterMutant(
+  'next-leader-skips-entry': defineClusterMutant(
     'after a change of leader, the new one occasionally skips a log entry',
     { kind: 'executes', node: 'next-leader', statements: CHANGES_ROWS, every: 5, times: 0 },
   ),
-  'returned-node-reads-early': clusterMutant(
+  'returned-node-reads-early': defineClusterMutant(
     'a node that was paused or down serves a read before it has every acknowledged write',
     { kind: 'reads-early', node: 'returned' },
   ),
-  'returned-node-skips-entry': clusterMutant(
+  'returned-node-skips-entry': defineClusterMutant(
     'a node that was paused or down skips some writes of the other nodes',
     { kind: 'executes', node: 'returned', statements: CHANGES_ROWS, every: 5, times: 0 },
   ),

@@ -1,23 +1,26 @@
-import { type PgKind, pgTypeOf } from '../types/sql-types.js'
+import { findPgTypeByOid, type PgKind } from '../types/sql-types.js'
 import type { Cell, Row } from '../wire/server/messages.js'
 import type { ProxyMutant } from './proxy/fault.js'
 import {
-  resultMutant,
+  defineResultMutant,
+  defineStatefulResultMutant,
+  replaceResultRows,
   type StatementResult,
-  statefulResultMutant,
-  withRows,
 } from './proxy/results.js'
-import { valueMutant } from './values.js'
+import { defineValueMutant } from './values.js'
 
 /** Mutants that pick the wrong row among duplicates, ties or group members. */
 export const CHOSEN_ROWS = {
-  'duplicate-row-lost': resultMutant('one of two equal rows of a result is lost', (result) => {
-    const texts = result.rows.map((row) => JSON.stringify(row))
-    const lost = texts.findIndex((text, at) => text === texts[at - 1])
-    return lost < 0 ? result : withRows(result, result.rows.toSpliced(lost, 1))
-  }),
+  'duplicate-row-lost': defineResultMutant(
+    'one of two equal rows of a result is lost',
+    (result) => {
+      const texts = result.rows.map((row) => JSON.stringify(row))
+      const lost = texts.findIndex((text, at) => text === texts[at - 1])
+      return lost < 0 ? result : replaceResultRows(result, result.rows.toSpliced(lost, 1))
+    },
+  ),
   // Simulates a sort that keeps only its key. Applies only to queries that sort by their first column alone.
-  'limit-row-from-another-tie': resultMutant(
+  'limit-row-from-another-tie': defineResultMutant(
     'the last row of a LIMIT has the values of the first row in the columns after the sort key',
     (result) => {
       const { sql, columns, rows } = result
@@ -27,7 +30,7 @@ export const CHOSEN_ROWS = {
       return { ...result, rows: rows.with(-1, [last[0] ?? null, ...first.slice(1)]) }
     },
   ),
-  'any-value-of-another-group': resultMutant(
+  'any-value-of-another-group': defineResultMutant(
     'any_value() returns a value of the next group',
     (result) => {
       const { sql, columns = [], rows } = result
@@ -41,23 +44,25 @@ export const CHOSEN_ROWS = {
 }
 
 export const LARGE_ANSWERS = {
-  'answer-cut-at-1024-rows': answerCutAt(1024, '1 024'),
-  'answer-cut-at-65535-rows': answerCutAt(65_535, '65 535'),
-  'cell-cut-at-64-kib': cellCutAt(65_536, '65 536'),
-  'cell-cut-at-1-mib': cellCutAt(1_048_576, '1 048 576'),
+  'answer-cut-at-1024-rows': defineTruncatedResultMutant(1024, '1 024'),
+  'answer-cut-at-65535-rows': defineTruncatedResultMutant(65_535, '65 535'),
+  'cell-cut-at-64-kib': defineTruncatedCellMutant(65_536, '65 536'),
+  'cell-cut-at-1-mib': defineTruncatedCellMutant(1_048_576, '1 048 576'),
 }
 
 /** Simulates a full buffer: later rows are lost, and the tag counts only the rows sent. */
-function answerCutAt(rowsMax: number, shown: string): ProxyMutant {
+function defineTruncatedResultMutant(rowsMax: number, shown: string): ProxyMutant {
   const summary = `a result is truncated to ${shown} rows but reported as complete`
-  return resultMutant(summary, (result) =>
-    result.rows.length > rowsMax ? withRows(result, result.rows.slice(0, rowsMax)) : result,
+  return defineResultMutant(summary, (result) =>
+    result.rows.length > rowsMax
+      ? replaceResultRows(result, result.rows.slice(0, rowsMax))
+      : result,
   )
 }
 
 /** Simulates a full buffer: a text cell is truncated at the last whole character that fits. */
-function cellCutAt(bytesMax: number, shown: string): ProxyMutant {
-  return valueMutant(`a text value is truncated to ${shown} bytes`, ['text'], {
+function defineTruncatedCellMutant(bytesMax: number, shown: string): ProxyMutant {
+  return defineValueMutant(`a text value is truncated to ${shown} bytes`, ['text'], {
     text: (text) => {
       const bytes = Buffer.from(text)
       let end = Math.min(bytesMax, bytes.length)
@@ -73,12 +78,12 @@ const WRONG_EVERY = 50
 
 /** Mutants with intermittently wrong results, like those of stale caches and races. */
 export const INTERMITTENT = {
-  'value-wrong-at-times': intermittentMutant(
+  'value-wrong-at-times': defineIntermittentMutant(
     'one result in fifty has a number with a wrong last digit',
     () =>
       ({ columns = [], rows, ...rest }) => {
         const at = columns.findIndex(({ oid, format }) => {
-          const type = pgTypeOf(oid)
+          const type = findPgTypeByOid(oid)
           return format === 0 && type?.isArray === false && WHOLE_NUMBERS.has(type.kind)
         })
         const row = rows.findIndex((cells) => /\d$/.test(cells[at]?.toString() ?? ''))
@@ -88,16 +93,16 @@ export const INTERMITTENT = {
         return { ...rest, columns, rows: rows.with(row, (rows[row] as Row).with(at, wrong)) }
       },
   ),
-  'row-lost-at-times': intermittentMutant(
+  'row-lost-at-times': defineIntermittentMutant(
     'one result in fifty lacks its last row',
     () => (right) =>
-      right.rows.length === 0 ? undefined : withRows(right, right.rows.slice(0, -1)),
+      right.rows.length === 0 ? undefined : replaceResultRows(right, right.rows.slice(0, -1)),
   ),
-  'stale-at-times': intermittentMutant(
+  'stale-at-times': defineIntermittentMutant(
     'one changed result in fifty is stale: the same query returned it earlier',
-    staleAnswers,
+    replayStaleResults,
   ),
-  'tag-wrong-at-times': intermittentMutant(
+  'tag-wrong-at-times': defineIntermittentMutant(
     'one result in fifty has the command tag of a different kind of statement',
     () => (right) => {
       const tag = right.tag?.replace(/^(INSERT 0|UPDATE|SELECT|DELETE)(?= )/, (verb) =>
@@ -121,8 +126,8 @@ const CATALOG_QUERY = /\b(?:duckdb_|pg_|information_schema|current_|pragma_|vers
  * Picks the wrong results pseudo-randomly. With a counter, a reduced case would seem to need every
  * statement that advances it.
  */
-function intermittentMutant(summary: string, fault: () => WrongAnswer): ProxyMutant {
-  return statefulResultMutant(summary, () => {
+function defineIntermittentMutant(summary: string, fault: () => WrongAnswer): ProxyMutant {
+  return defineStatefulResultMutant(summary, () => {
     const wrong = fault()
     let random = 1
     return () => (right) => {
@@ -138,7 +143,7 @@ const ROWS_MAX = 100
 const ANSWERS_MAX = 1_000
 
 /** Returns the previous result of the same query, if it was different. */
-function staleAnswers(): WrongAnswer {
+function replayStaleResults(): WrongAnswer {
   const answers = new Map<string, StatementResult>()
   return (right) => {
     const { sql, columns, rows, portal, tag } = right

@@ -2,10 +2,10 @@ import { openSync } from 'node:fs'
 import { devNull } from 'node:os'
 import { setTimeout as pause } from 'node:timers/promises'
 import { statementKind } from '../sql/statement-kind.js'
-import { ready } from '../wire/server/messages.js'
-import { type ClusterMutant, followerMutant } from './cluster-fault.js'
-import { fakeSuccess, lostStatementMutant } from './proxy/fake-responses.js'
-import { type Interceptor, type ProxyMutant, pass, requestMutant } from './proxy/fault.js'
+import { buildReadyForQuery } from '../wire/server/messages.js'
+import { type ClusterMutant, defineFollowerMutant } from './cluster-fault.js'
+import { defineLostStatementMutant, fakeSuccess } from './proxy/fake-responses.js'
+import { defineRequestMutant, type Interceptor, type ProxyMutant, pass } from './proxy/fault.js'
 import type { ClientRequest } from './proxy/requests.js'
 
 const LOCK_MS = 2_000
@@ -29,16 +29,16 @@ export const SESSIONS = {
     'a new session begins with the search path or default database of an earlier one',
     (count) => count === 1,
   ),
-  'place-survives-discard': lostStatementMutant(
+  'place-survives-discard': defineLostStatementMutant(
     'DISCARD ALL keeps the search path, the default database and the settings of a session',
     (sql) => statementKind(sql) === 'DISCARD',
   ),
-  'attach-polls-lock': requestMutant(
+  'attach-polls-lock': defineRequestMutant(
     'an ATTACH or CREATE SCHEMA that overlaps with another one waits two seconds before retrying',
     () => {
       const running = new Running()
       return () => async (request, connection) => {
-        if (!has(request, MAKES)) return pass(request, connection)
+        if (!hasStatementKind(request, MAKES)) return pass(request, connection)
         while (running.count > 0) await pause(LOCK_MS)
         return running.during(() => pass(request, connection))
       }
@@ -54,15 +54,15 @@ export const SESSIONS = {
       }
     },
   },
-  'attach-lost': concurrentLossMutant(
+  'attach-lost': defineConcurrentLossMutant(
     'one of two concurrent ATTACH or CREATE SCHEMA statements is acknowledged but lost',
     MAKES,
   ),
-  'detach-lost': concurrentLossMutant(
+  'detach-lost': defineConcurrentLossMutant(
     'one of two concurrent DETACH or DROP SCHEMA statements is acknowledged but lost',
     DROPS,
   ),
-  'attach-lost-on-follower': followerMutant('one follower skips every third ATTACH', {
+  'attach-lost-on-follower': defineFollowerMutant('one follower skips every third ATTACH', {
     ...{ statements: /^\s*attach\b/i, every: 3, times: 0 },
   }),
   'session-stays': {
@@ -102,7 +102,7 @@ class Running {
   }
 }
 
-function has({ statements }: ClientRequest, kinds: RegExp): boolean {
+function hasStatementKind({ statements }: ClientRequest, kinds: RegExp): boolean {
   return statements.some(({ sql }) => kinds.test(statementKind(sql)))
 }
 
@@ -115,7 +115,7 @@ export function searchPathLeakMutant(
   isDue: (count: number) => boolean,
   moves = /^\s*(?:use\b|set\s+(?:search_path|schema)\b)/i,
 ): ProxyMutant {
-  return requestMutant(summary, () => {
+  return defineRequestMutant(summary, () => {
     let lastChange: { readonly by: Interceptor; readonly sql: string } | undefined
     return () => {
       let count = 0
@@ -137,12 +137,13 @@ export function searchPathLeakMutant(
 }
 
 /** Defines a mutant that loses a statement of these kinds if another one is in progress. */
-function concurrentLossMutant(summary: string, kinds: RegExp): ProxyMutant {
-  return requestMutant(summary, () => {
+function defineConcurrentLossMutant(summary: string, kinds: RegExp): ProxyMutant {
+  return defineRequestMutant(summary, () => {
     const running = new Running()
     return () => async (request, connection) => {
-      if (!has(request, kinds)) return pass(request, connection)
-      if (running.count > 0) return [...fakeSuccess(request, []), ready(connection.status)]
+      if (!hasStatementKind(request, kinds)) return pass(request, connection)
+      if (running.count > 0)
+        return [...fakeSuccess(request, []), buildReadyForQuery(connection.status)]
       return running.during(() => pass(request, connection))
     }
   })

@@ -17,17 +17,17 @@ const LATEST = new RegExp(
 )
 
 /** The metadata table into which a statement inserts; undefined for any other statement. */
-export function insertedTable(sql: string): string | undefined {
+export function findInsertedTable(sql: string): string | undefined {
   return INSERTED.exec(sql)?.[1]?.toLowerCase()
 }
 
 /** The metadata table that an UPDATE changes, even if the statement begins with WITH. */
-export function updatedTable(sql: string): string | undefined {
+export function findUpdatedTable(sql: string): string | undefined {
   const kind = statementKind(sql)
   return kind === 'UPDATE' ? UPDATED.exec(sql)?.[1]?.toLowerCase() : undefined
 }
 
-export function createdTable(sql: string): string | undefined {
+export function findCreatedTable(sql: string): string | undefined {
   return CREATED.exec(sql)?.[1]?.toLowerCase()
 }
 
@@ -45,8 +45,8 @@ const WITH_KEY: ReadonlySet<string> = new Set([
   'ducklake_delete_file',
 ])
 
-export function insertsWithoutKey(sql: string): boolean {
-  const table = insertedTable(sql)
+export function isInsertIntoKeylessTable(sql: string): boolean {
+  const table = findInsertedTable(sql)
   return table !== undefined && !WITH_KEY.has(table)
 }
 

@@ -1,18 +1,22 @@
 import { statementKind } from '../sql/statement-kind.js'
 import { parseDuckType } from '../types/duck-type.js'
-import { type PgKind, pgTypeOf } from '../types/sql-types.js'
-import { type ArrayElement, parseArrayText, pgArrayText } from '../values/postgres/pg-array-text.js'
-import { numericText } from '../values/postgres/pg-numeric.js'
+import { findPgTypeByOid, type PgKind } from '../types/sql-types.js'
 import {
+  type ArrayElement,
+  formatPgArray,
+  parseArrayText,
+} from '../values/postgres/pg-array-text.js'
+import { decodeBinaryNumeric } from '../values/postgres/pg-numeric.js'
+import {
+  buildDataRow,
   type Cell,
-  cellsOf,
   type DescribedColumn,
-  dataRow,
   isRow,
+  readDataRowCells,
 } from '../wire/server/messages.js'
-import { type ProxyMutant, pass, requestMutant } from './proxy/fault.js'
-import { onlyStatement } from './proxy/requests.js'
-import { columnMutant, resultMutant, withCells } from './proxy/results.js'
+import { defineRequestMutant, type ProxyMutant, pass } from './proxy/fault.js'
+import { getSingleStatement } from './proxy/requests.js'
+import { defineColumnMutant, defineResultMutant, mapResultCells } from './proxy/results.js'
 
 /** How a mutant changes a value in each format. An omitted format stays correct. */
 interface ValueChange {
@@ -25,10 +29,14 @@ const TIMESTAMPS: readonly PgKind[] = ['timestamp', 'timestamptz']
 
 /** Mutants that corrupt individual values on the wire. */
 export const VALUES = {
-  'blob-as-raw-text': valueMutant('a BLOB is sent as its raw bytes in text format', ['bytea'], {
-    text: (text) => Buffer.from(text.slice(2), 'hex'),
-  }),
-  'microseconds-dropped': valueMutant(
+  'blob-as-raw-text': defineValueMutant(
+    'a BLOB is sent as its raw bytes in text format',
+    ['bytea'],
+    {
+      text: (text) => Buffer.from(text.slice(2), 'hex'),
+    },
+  ),
+  'microseconds-dropped': defineValueMutant(
     'timestamps and times lose their microseconds on the wire',
     ['time', 'timetz', ...TIMESTAMPS],
     {
@@ -43,41 +51,42 @@ export const VALUES = {
       },
     },
   ),
-  'array-null-unquoted': arrayMutant(
+  'array-null-unquoted': defineArrayMutant(
     "the string 'NULL' in an array is sent without quotes",
     (text) => text.replace(/(?<=[{,])"(null)"(?=[,}])/gi, '$1'),
   ),
-  'plus-inf': valueMutant('the text of an infinite FLOAT or DOUBLE is +Inf or -Inf', FLOATS, {
+  'plus-inf': defineValueMutant('the text of an infinite FLOAT or DOUBLE is +Inf or -Inf', FLOATS, {
     text: (text) => text.replace(/^(-?)Infinity$/, (_, sign) => `${sign || '+'}Inf`),
   }),
-  'negative-zero-lost': valueMutant('-0.0 is sent as 0', FLOATS, {
+  'negative-zero-lost': defineValueMutant('-0.0 is sent as 0', FLOATS, {
     text: (text) => (text === '-0' ? '0' : text),
     binary: (bytes) => (/^80*$/.test(bytes.toString('hex')) ? Buffer.alloc(bytes.length) : bytes),
   }),
-  'nan-as-null': valueMutant('NaN is sent as NULL', FLOATS, {
+  'nan-as-null': defineValueMutant('NaN is sent as NULL', FLOATS, {
     text: (text) => (text === 'NaN' ? null : text),
   }),
-  'double-fifteen-digits': valueMutant(
+  'double-fifteen-digits': defineValueMutant(
     'the text of a DOUBLE has 15 digits instead of 17',
     ['float8'],
     { text: (text) => (Number(text) ? String(Number(Number(text).toPrecision(15))) : text) },
   ),
-  'hugeint-as-double': integerMutant(
+  'hugeint-as-double': defineIntegerMutant(
     'HUGEINT and UHUGEINT go through a double and lose their last digits',
     (value) => BigInt(Number(value)),
   ),
-  'ubigint-as-bigint': integerMutant(
+  'ubigint-as-bigint': defineIntegerMutant(
     'a UBIGINT from 2^63 on is sent as a negative number',
     (value) => (value >= 0n && value < 1n << 64n ? BigInt.asIntN(64, value) : value),
   ),
-  'numeric-text-in-binary': valueMutant(
+  'numeric-text-in-binary': defineValueMutant(
     'a numeric column in binary format holds the bytes of its text',
     ['numeric'],
     {
-      binary: (bytes) => Buffer.from(numericText(bytes.toString('latin1'), 0, bytes.length) ?? ''),
+      binary: (bytes) =>
+        Buffer.from(decodeBinaryNumeric(bytes.toString('latin1'), 0, bytes.length) ?? ''),
     },
   ),
-  'numeric-weight-wrong': valueMutant(
+  'numeric-weight-wrong': defineValueMutant(
     'in a binary numeric the digits after the point count as digits before it',
     ['numeric'],
     {
@@ -86,28 +95,32 @@ export const VALUES = {
         patchCopy(bytes, (wrong) => wrong.writeInt16BE(Math.max(bytes.readInt16BE() - 1, 0), 2)),
     },
   ),
-  'zero-timestamp-empty': valueMutant(
+  'zero-timestamp-empty': defineValueMutant(
     'the text of the timestamp 0001-01-01 00:00:00 is empty',
     TIMESTAMPS,
     { text: (text) => text.replace(/^0001-01-01 00:00:00(?:\+00)?$/, '') },
   ),
   // PostgreSQL has no such type, so it is sent as text.
-  'timestamp-ns-truncated': valueMutant('a TIMESTAMP_NS loses its last three digits', ['text'], {
-    text: (text) => text.replace(/^(\d+-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6})\d{3}(?=$| )/, '$1'),
-  }),
-  'interval-month-as-days': valueMutant(
+  'timestamp-ns-truncated': defineValueMutant(
+    'a TIMESTAMP_NS loses its last three digits',
+    ['text'],
+    {
+      text: (text) => text.replace(/^(\d+-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6})\d{3}(?=$| )/, '$1'),
+    },
+  ),
+  'interval-month-as-days': defineValueMutant(
     'the months of an INTERVAL are sent as 30 days each',
     ['interval'],
-    { text: monthsAsDays },
+    { text: convertMonthsToDays },
   ),
-  'timetz-sign-kept': valueMutant(
+  'timetz-sign-kept': defineValueMutant(
     'the offset of a TIMETZ has the wrong sign in binary format',
     ['timetz'],
     {
       binary: (bytes) => patchCopy(bytes, (wrong) => wrong.writeInt32BE(-bytes.readInt32BE(8), 8)),
     },
   ),
-  'bc-year-off': valueMutant(
+  'bc-year-off': defineValueMutant(
     'the text of a BC date is one year off, as there is no year 0',
     ['date', ...TIMESTAMPS],
     {
@@ -115,7 +128,7 @@ export const VALUES = {
         text.replace(/^\d+(?=-.* BC$)/, (year) => String(Number(year) - 1).padStart(4, '0')),
     },
   ),
-  'date-infinity-as-date': valueMutant(
+  'date-infinity-as-date': defineValueMutant(
     'the text of an infinite DATE is the finite date that its internal number encodes',
     ['date'],
     {
@@ -123,35 +136,35 @@ export const VALUES = {
         text.replace('-infinity', '5877642-06-24 BC').replace('infinity', '5881580-07-11'),
     },
   ),
-  'time-24-wraps': valueMutant('the time 24:00:00 is sent as 00:00:00', ['time'], {
+  'time-24-wraps': defineValueMutant('the time 24:00:00 is sent as 00:00:00', ['time'], {
     text: (text) => text.replace('24:00:00', '00:00:00'),
   }),
-  'blob-cut-at-nul': valueMutant('a BLOB ends at its first zero byte', ['bytea'], {
+  'blob-cut-at-nul': defineValueMutant('a BLOB ends at its first zero byte', ['bytea'], {
     text: (text) => text.replace(/^(\\x(?:..)*?)00.*$/, '$1'),
     binary: (bytes) => (bytes.includes(0) ? bytes.subarray(0, bytes.indexOf(0)) : bytes),
   }),
-  'varchar-cut-at-nul': valueMutant('a VARCHAR ends at its first NUL character', ['text'], {
+  'varchar-cut-at-nul': defineValueMutant('a VARCHAR ends at its first NUL character', ['text'], {
     text: (text) => text.replace(/\0[\s\S]*$/, ''),
   }),
-  'empty-text-as-null': valueMutant('an empty VARCHAR is sent as NULL', ['text'], {
+  'empty-text-as-null': defineValueMutant('an empty VARCHAR is sent as NULL', ['text'], {
     text: (text) => text || null,
   }),
-  'json-reserialised': valueMutant(
+  'json-reserialised': defineValueMutant(
     'JSON is parsed and printed again: keys, spaces and long numbers change',
     ['json'],
     { text: (text) => JSON.stringify(JSON.parse(text)) },
   ),
-  'uuid-sign-bit': valueMutant('the highest bit of a UUID is flipped', ['uuid'], {
+  'uuid-sign-bit': defineValueMutant('the highest bit of a UUID is flipped', ['uuid'], {
     text: (text) => (Number.parseInt(text.slice(0, 1), 16) ^ 8).toString(16) + text.slice(1),
   }),
   // The protocol does not carry the labels, so query the server for them.
-  'enum-as-ordinal': requestMutant(
+  'enum-as-ordinal': defineRequestMutant(
     'an ENUM is sent as the number of its label',
     () => () => async (request, connection) => {
-      const sql = onlyStatement(request) ?? ''
+      const sql = getSingleStatement(request) ?? ''
       const isRead = statementKind(sql) === 'SELECT'
       const columns = isRead
-        ? (await connection.ask(`DESCRIBE ${sql}`)).filter(isRow).map(cellsOf)
+        ? (await connection.ask(`DESCRIBE ${sql}`)).filter(isRow).map(readDataRowCells)
         : []
       const types = columns.map(([, type]) => parseDuckType(type?.toString() ?? 'VARCHAR'))
       const ordinal = (cell: Cell, at: number) => {
@@ -160,94 +173,118 @@ export const VALUES = {
         return Buffer.from(String(type.labels.indexOf(cell.toString())))
       }
       const answer = await pass(request, connection)
-      return answer.map((one) => (isRow(one) ? dataRow(cellsOf(one).map(ordinal)) : one))
+      return answer.map((one) =>
+        isRow(one) ? buildDataRow(readDataRowCells(one).map(ordinal)) : one,
+      )
     },
   ),
-  'bit-zeros-lost': valueMutant('the text of a BIT string lacks its leading zeros', ['varbit'], {
-    text: (text) => text.replace(/^0+(?=.)/, ''),
-  }),
-  'list-nulls-dropped': arrayMutant('a LIST is sent without its NULL elements', (text) =>
-    pgArrayText((parseArrayText(text) ?? []).filter((item) => item !== null)),
+  'bit-zeros-lost': defineValueMutant(
+    'the text of a BIT string lacks its leading zeros',
+    ['varbit'],
+    {
+      text: (text) => text.replace(/^0+(?=.)/, ''),
+    },
   ),
-  'empty-list-as-null': arrayMutant('an empty LIST is sent as NULL', (text) =>
+  'list-nulls-dropped': defineArrayMutant('a LIST is sent without its NULL elements', (text) =>
+    formatPgArray((parseArrayText(text) ?? []).filter((item) => item !== null)),
+  ),
+  'empty-list-as-null': defineArrayMutant('an empty LIST is sent as NULL', (text) =>
     text === '{}' ? null : text,
   ),
   // Without names, the order is all that identifies a field.
-  'struct-fields-reversed': valueMutant(
+  'struct-fields-reversed': defineValueMutant(
     'the fields of a STRUCT are sent in a different order than its type declares',
     ['text'],
-    { text: (text) => withEntries(text, /^'(?:[^'\\]|\\.|'')*': /, (all) => all.toReversed()) },
+    { text: (text) => reorderEntries(text, /^'(?:[^'\\]|\\.|'')*': /, (all) => all.toReversed()) },
   ),
-  'map-entries-sorted': valueMutant(
+  'map-entries-sorted': defineValueMutant(
     'the entries of a MAP are sorted by the text of their keys',
     ['text'],
-    { text: (text) => withEntries(text, /^[^']*=|^'(?:[^'\\]|\\.)*'=/, (all) => all.toSorted()) },
+    {
+      text: (text) => reorderEntries(text, /^[^']*=|^'(?:[^'\\]|\\.)*'=/, (all) => all.toSorted()),
+    },
   ),
-  'boolean-array-bit-packed': resultMutant(
+  'boolean-array-bit-packed': defineResultMutant(
     'in binary format the elements of a BOOLEAN array are eight bits of a byte',
     (result) =>
-      withCells(result, (cell, { oid, format }) => {
-        const type = pgTypeOf(oid)
-        return format === 1 && type?.isArray && type.kind === 'bool' ? bitPacked(cell) : cell
+      mapResultCells(result, (cell, { oid, format }) => {
+        const type = findPgTypeByOid(oid)
+        return format === 1 && type?.isArray && type.kind === 'bool'
+          ? packArrayAsBitmap(cell)
+          : cell
       }),
   ),
   // Servers that forward DuckDB's own text format under PostgreSQL's OIDs.
-  'list-in-brackets': arrayMutant(
+  'list-in-brackets': defineArrayMutant(
     'a LIST of scalars is sent as [1, 2], but has an array OID',
-    (text) => inBrackets(parseArrayText(text) ?? []),
+    (text) => formatBracketedList(parseArrayText(text) ?? []),
   ),
-  'timestamp-with-t': valueMutant(
+  'timestamp-with-t': defineValueMutant(
     'the text of a timestamp has a T between date and time',
     TIMESTAMPS,
     { text: (text) => text.replace(/^(\d+-\d\d-\d\d) /, '$1T') },
   ),
-  'boolean-as-word': valueMutant(
+  'boolean-as-word': defineValueMutant(
     'the text of a BOOLEAN is true or false instead of t or f',
     ['bool'],
     {
       text: (text) => (text === 't' ? 'true' : 'false'),
     },
   ),
-  'decimal-zeros-lost': valueMutant('the text of a DECIMAL lacks its trailing zeros', ['numeric'], {
-    text: (text) => text.replace(/\.0+$|(?<=\..*)0+$/, ''),
-  }),
-  'infinity-as-inf': valueMutant('the text of an infinite FLOAT or DOUBLE is inf or -inf', FLOATS, {
-    text: (text) => text.replace('Infinity', 'inf'),
-  }),
-  'interval-with-months': valueMutant(
+  'decimal-zeros-lost': defineValueMutant(
+    'the text of a DECIMAL lacks its trailing zeros',
+    ['numeric'],
+    {
+      text: (text) => text.replace(/\.0+$|(?<=\..*)0+$/, ''),
+    },
+  ),
+  'infinity-as-inf': defineValueMutant(
+    'the text of an infinite FLOAT or DOUBLE is inf or -inf',
+    FLOATS,
+    {
+      text: (text) => text.replace('Infinity', 'inf'),
+    },
+  ),
+  'interval-with-months': defineValueMutant(
     'the text of an INTERVAL has "months" instead of "mons"',
     ['interval'],
     { text: (text) => text.replace(/\bmon(s?)\b/, 'month$1') },
   ),
   // Servers that give every column the same type.
-  'every-oid-zero': columnMutant('the OID of every column is 0', describedAs(0)),
-  'every-oid-int8': columnMutant('the OID of every column is that of int8', describedAs(20)),
-  'every-oid-text': columnMutant('the OID of every column is that of text', describedAs(25)),
+  'every-oid-zero': defineColumnMutant('the OID of every column is 0', overrideColumnOid(0)),
+  'every-oid-int8': defineColumnMutant(
+    'the OID of every column is that of int8',
+    overrideColumnOid(20),
+  ),
+  'every-oid-text': defineColumnMutant(
+    'the OID of every column is that of text',
+    overrideColumnOid(25),
+  ),
 }
 
 /**
  * Defines a mutant that changes values of the given types. In text format, it also changes array
  * elements.
  */
-export function valueMutant(
+export function defineValueMutant(
   summary: string,
   kinds: readonly PgKind[],
   { text, binary }: ValueChange,
 ): ProxyMutant {
-  return resultMutant(summary, (result) =>
-    withCells(result, (cell, { oid, format }) => {
-      const type = pgTypeOf(oid)
+  return defineResultMutant(summary, (result) =>
+    mapResultCells(result, (cell, { oid, format }) => {
+      const type = findPgTypeByOid(oid)
       if (!type || !kinds.includes(type.kind)) return cell
       // Strings have the same bytes in both formats.
       const isText = format === 0 || ['text', 'json'].includes(type.kind)
       if (type.isArray) return format === 0 && text ? mapElements(cell, text) : cell
-      if (isText && text) return bytesOf(text(cell.toString()))
+      if (isText && text) return toCellBytes(text(cell.toString()))
       return format === 1 && binary ? binary(cell) : cell
     }),
   )
 }
 
-function bytesOf(text: string | Buffer | null): Cell {
+function toCellBytes(text: string | Buffer | null): Cell {
   return typeof text === 'string' ? Buffer.from(text) : text
 }
 
@@ -260,27 +297,27 @@ function mapElements(cell: Buffer, change: NonNullable<ValueChange['text']>): Bu
       : element.map(changed)
   }
   const elements = parseArrayText(cell.toString())
-  return elements ? Buffer.from(pgArrayText(elements.map(changed))) : cell
+  return elements ? Buffer.from(formatPgArray(elements.map(changed))) : cell
 }
 
 /** Defines a mutant that changes whole arrays in text format. */
-function arrayMutant(summary: string, change: (text: string) => string | null): ProxyMutant {
-  return resultMutant(summary, (result) =>
-    withCells(result, (cell, { oid, format }) =>
-      format === 0 && pgTypeOf(oid)?.isArray ? bytesOf(change(cell.toString())) : cell,
+function defineArrayMutant(summary: string, change: (text: string) => string | null): ProxyMutant {
+  return defineResultMutant(summary, (result) =>
+    mapResultCells(result, (cell, { oid, format }) =>
+      format === 0 && findPgTypeByOid(oid)?.isArray ? toCellBytes(change(cell.toString())) : cell,
     ),
   )
 }
 
-function inBrackets(elements: readonly ArrayElement[]): string {
+function formatBracketedList(elements: readonly ArrayElement[]): string {
   const texts = elements.map((element) =>
-    Array.isArray(element) ? inBrackets(element) : (element ?? 'NULL'),
+    Array.isArray(element) ? formatBracketedList(element) : (element ?? 'NULL'),
   )
   return `[${texts.join(', ')}]`
 }
 
 /** Treats the elements as a bitmap: the first element holds the first eight values as bits, and so on. */
-function bitPacked(array: Buffer): Buffer {
+function packArrayAsBitmap(array: Buffer): Buffer {
   const values: number[] = []
   const end = array.length
   // Skip the header: dimension count, NULL flag and element OID, then two numbers per dimension.
@@ -304,13 +341,13 @@ function patchCopy(bytes: Buffer, write: (copy: Buffer) => unknown): Buffer {
 }
 
 /** Defines a mutant for integers that are sent as numeric because PostgreSQL has no integer type for them. */
-function integerMutant(summary: string, change: (value: bigint) => bigint): ProxyMutant {
-  return valueMutant(summary, ['numeric'], {
+function defineIntegerMutant(summary: string, change: (value: bigint) => bigint): ProxyMutant {
+  return defineValueMutant(summary, ['numeric'], {
     text: (text) => (/^-?\d+$/.test(text) ? String(change(BigInt(text))) : text),
   })
 }
 
-function monthsAsDays(text: string): string {
+function convertMonthsToDays(text: string): string {
   const count = (unit: string) => Number(new RegExp(`(\\S+) ${unit}`).exec(text)?.[1] ?? 0)
   const months = 12 * count('year') + count('mon')
   const days = count('day') + 30 * months
@@ -318,18 +355,18 @@ function monthsAsDays(text: string): string {
 }
 
 /** Reorders the entries in DuckDB's text for a struct or map, if all of them match `entry`. */
-function withEntries(
+function reorderEntries(
   text: string,
   entry: RegExp,
   order: (entries: readonly string[]) => readonly string[],
 ): string {
   if (!text.startsWith('{') || !text.endsWith('}')) return text
-  const entries = topLevelParts(text.slice(1, -1))
+  const entries = splitAtTopLevelCommas(text.slice(1, -1))
   return entries.every((one) => entry.test(one)) ? `{${order(entries).join(', ')}}` : text
 }
 
 /** Splits DuckDB's text of a nested value at the commas that are neither in quotes nor in brackets. */
-export function topLevelParts(text: string): readonly string[] {
+export function splitAtTopLevelCommas(text: string): readonly string[] {
   const parts: string[] = []
   let [start, depth] = [0, 0]
   for (const { 0: word, index } of text.matchAll(/'(?:[^'\\]|\\.)*'|[[{(]|[\]})]|, /g)) {
@@ -344,6 +381,6 @@ export function topLevelParts(text: string): readonly string[] {
 }
 
 /** Changes a column's declared type but not its values. */
-function describedAs(oid: number): (column: DescribedColumn) => DescribedColumn {
+function overrideColumnOid(oid: number): (column: DescribedColumn) => DescribedColumn {
   return (column) => ({ ...column, oid, modifier: -1 })
 }

@@ -1,18 +1,18 @@
 import { fakeTag } from './proxy/fake-responses.js'
-import { type Interceptor, requestMutant } from './proxy/fault.js'
-import { resultMutant, statefulResultMutant } from './proxy/results.js'
+import { defineRequestMutant, type Interceptor } from './proxy/fault.js'
+import { defineResultMutant, defineStatefulResultMutant } from './proxy/results.js'
 import {
   BRACKETS,
-  inKind,
-  replacing,
+  buildUpToKeywordPattern,
+  createSqlReplacement,
+  restrictToStatementKind,
   rewriteMessages,
   rewriteMutant,
-  upTo,
   withMaskedLiterals,
 } from './proxy/rewriting.js'
 
-const TO_RETURNING = upTo('RETURNING')
-const TO_BRANCH = upTo('WHEN|RETURNING')
+const TO_RETURNING = buildUpToKeywordPattern('RETURNING')
+const TO_BRANCH = buildUpToKeywordPattern('WHEN|RETURNING')
 const BRANCH = new RegExp(`\\bWHEN\\s+MATCHED\\b${TO_BRANCH}`, 'gi')
 /** Lazily matches any SQL with balanced parentheses, up to the next part of the pattern. */
 const SOME = `(?:[^()]|${BRACKETS})*?`
@@ -21,19 +21,19 @@ const SOME = `(?:[^()]|${BRACKETS})*?`
 export const WRITES = {
   'default-as-null': rewriteMutant(
     'DEFAULT in the values of an INSERT is NULL',
-    replacing('(?<=[(,]\\s*)DEFAULT\\b', 'NULL'),
+    createSqlReplacement('(?<=[(,]\\s*)DEFAULT\\b', 'NULL'),
   ),
   'replace-keeps-old-row': rewriteMutant(
     'INSERT OR REPLACE keeps the old row if the key already exists',
-    replacing('OR REPLACE INTO', 'OR IGNORE INTO'),
+    createSqlReplacement('OR REPLACE INTO', 'OR IGNORE INTO'),
   ),
   'merge-deletes-nothing': rewriteMutant(
     'MERGE leaves the rows that it should delete',
-    replacing('THEN DELETE', 'THEN DO NOTHING'),
+    createSqlReplacement('THEN DELETE', 'THEN DO NOTHING'),
   ),
   'conflict-changes-nothing': rewriteMutant(
     'ON CONFLICT DO UPDATE leaves the row as it is',
-    replacing(`DO UPDATE${TO_RETURNING}`, 'DO NOTHING'),
+    createSqlReplacement(`DO UPDATE${TO_RETURNING}`, 'DO NOTHING'),
   ),
   'merge-branches-reversed': rewriteMutant(
     'MERGE tries the branches for matched rows from the last to the first',
@@ -44,51 +44,60 @@ export const WRITES = {
   ),
   'merge-inserts-nothing': rewriteMutant(
     'MERGE does not insert the rows that are not matched',
-    replacing(`THEN INSERT\\b${TO_BRANCH}`, 'THEN DO NOTHING'),
+    createSqlReplacement(`THEN INSERT\\b${TO_BRANCH}`, 'THEN DO NOTHING'),
   ),
   'merge-condition-ignored': rewriteMutant(
     'WHEN MATCHED AND ... applies to every matched row',
-    replacing(`WHEN MATCHED AND\\b${upTo('THEN')}`, 'WHEN MATCHED AND true'),
+    createSqlReplacement(
+      `WHEN MATCHED AND\\b${buildUpToKeywordPattern('THEN')}`,
+      'WHEN MATCHED AND true',
+    ),
   ),
   'update-applied-twice': rewriteMutant(
     'an UPDATE adds twice what it should add',
-    inKind(
+    restrictToStatementKind(
       'UPDATE',
-      replacing('(\\w+) = \\1 \\+ (\\d+)', (_, column, number) => {
+      createSqlReplacement('(\\w+) = \\1 \\+ (\\d+)', (_, column, number) => {
         return `${column} = ${column} + ${2 * Number(number)}`
       }),
     ),
   ),
   'update-default-keeps-value': rewriteMutant(
     'an UPDATE to DEFAULT leaves the value as it is',
-    inKind('UPDATE', replacing('(\\w+|"\\d+") = DEFAULT\\b', '$1 = $1')),
+    restrictToStatementKind(
+      'UPDATE',
+      createSqlReplacement('(\\w+|"\\d+") = DEFAULT\\b', '$1 = $1'),
+    ),
   ),
   'update-sets-first-column': rewriteMutant(
     'an UPDATE of several columns changes only the first',
     // Keep assignments with parameters, because the client binds values for them.
-    inKind(
+    restrictToStatementKind(
       'UPDATE',
-      replacing(
-        `(SET (?:(?! (?:FROM|WHERE|RETURNING) )[^(),]|${BRACKETS})*)(,${upTo('FROM|WHERE|RETURNING')})`,
+      createSqlReplacement(
+        `(SET (?:(?! (?:FROM|WHERE|RETURNING) )[^(),]|${BRACKETS})*)(,${buildUpToKeywordPattern('FROM|WHERE|RETURNING')})`,
         (all, first, others) => (/[$?]/.test(others) ? all : first),
       ),
     ),
   ),
   'delete-using-ignores-condition': rewriteMutant(
     'DELETE ... USING applies only the first of its conditions',
-    inKind('DELETE', replacing(`(USING ${SOME})\\bAND\\b${TO_RETURNING}`, '$1')),
+    restrictToStatementKind(
+      'DELETE',
+      createSqlReplacement(`(USING ${SOME})\\bAND\\b${TO_RETURNING}`, '$1'),
+    ),
   ),
   'returning-shows-old-row': rewriteMutant(
     'RETURNING shows a counter as it was before the UPDATE',
-    inKind(
+    restrictToStatementKind(
       'UPDATE',
-      replacing(
+      createSqlReplacement(
         `(\\w+) = \\1 \\+ (\\d+)\\b(${SOME}\\bRETURNING\\b${SOME})\\b\\1\\b`,
         '$1 = $1 + $2$3$1 - $2 AS $1',
       ),
     ),
   ),
-  'conflict-counts-all-rows': resultMutant(
+  'conflict-counts-all-rows': defineResultMutant(
     'INSERT ... ON CONFLICT also counts the rows that it skipped',
     (result) => {
       const { sql, tag = '', columns, rows } = result
@@ -96,7 +105,7 @@ export const WRITES = {
       return isCounted && !columns && rows.length === 0 ? { ...result, tag: fakeTag(sql) } : result
     },
   ),
-  'count-of-earlier-write': statefulResultMutant(
+  'count-of-earlier-write': defineStatefulResultMutant(
     'a write returns the row count of the previous write',
     () => () => {
       let before: string | undefined
@@ -111,18 +120,18 @@ export const WRITES = {
   ),
   'default-drawn-twice': rewriteMutant(
     'a default takes two numbers from its sequence for each row',
-    replacing('INCREMENT (\\d+)', (_, number) => `INCREMENT ${2 * Number(number)}`),
+    createSqlReplacement('INCREMENT (\\d+)', (_, number) => `INCREMENT ${2 * Number(number)}`),
   ),
-  'generated-column-not-updated': requestMutant(
+  'generated-column-not-updated': defineRequestMutant(
     'a generated column keeps its value when an UPDATE changes its row',
-    () => generatedOnce,
+    () => freezeGeneratedColumns,
   ),
   'insert-loses-last-row': rewriteMutant(
     'a multi-row INSERT loses its last row',
     // Keep a row with parameters, because the client binds values for them.
-    inKind(
+    restrictToStatementKind(
       'INSERT',
-      replacing(
+      createSqlReplacement(
         `(VALUES\\s*${BRACKETS}(?:\\s*,\\s*${BRACKETS})*?)(\\s*,\\s*${BRACKETS})(?!\\s*,)`,
         (all, kept, last) => (/[$?]/.test(last) ? all : kept),
       ),
@@ -130,15 +139,15 @@ export const WRITES = {
   ),
   'conflict-nothing-fails': rewriteMutant(
     'ON CONFLICT DO NOTHING fails if the key already exists',
-    replacing('ON CONFLICT DO NOTHING', ''),
+    createSqlReplacement('ON CONFLICT DO NOTHING', ''),
   ),
   'conflict-condition-ignored': rewriteMutant(
     'ON CONFLICT DO UPDATE ... WHERE changes every row',
-    replacing(`(DO UPDATE SET ${SOME})\\bWHERE\\b${TO_RETURNING}`, '$1'),
+    createSqlReplacement(`(DO UPDATE SET ${SOME})\\bWHERE\\b${TO_RETURNING}`, '$1'),
   ),
   'excluded-is-old-row': rewriteMutant(
     'in ON CONFLICT DO UPDATE, excluded refers to the existing row',
-    inKind(
+    restrictToStatementKind(
       'INSERT',
       withMaskedLiterals((sql) => {
         const [, table = ''] = /\bINTO\s+(?:[\w"]+\.)*([\w"]+)/i.exec(sql) ?? []
@@ -148,15 +157,15 @@ export const WRITES = {
   ),
   'check-not-held': rewriteMutant(
     'CHECK constraints are accepted but not enforced',
-    replacing(`(?:CONSTRAINT \\w+ )?CHECK\\s*${BRACKETS}`, ''),
+    createSqlReplacement(`(?:CONSTRAINT \\w+ )?CHECK\\s*${BRACKETS}`, ''),
   ),
   'unique-not-held': rewriteMutant(
     'UNIQUE constraints are accepted but not enforced',
-    replacing('UNIQUE\\b(?!\\s*\\()', ''),
+    createSqlReplacement('UNIQUE\\b(?!\\s*\\()', ''),
   ),
   'foreign-key-not-held': rewriteMutant(
     'foreign keys are accepted but not enforced',
-    replacing(`REFERENCES [^(]*${BRACKETS}`, ''),
+    createSqlReplacement(`REFERENCES [^(]*${BRACKETS}`, ''),
   ),
 }
 
@@ -173,7 +182,7 @@ const GENERATED = new RegExp(
 )
 
 /** Replaces a generated column with a regular one that is computed only once, on insert. */
-function generatedOnce(): Interceptor {
+function freezeGeneratedColumns(): Interceptor {
   const updates: { readonly table: string; readonly sql: string }[] = []
   return async (request, connection) => {
     for (const { sql } of request.statements) {

@@ -1,6 +1,6 @@
 import { UsageError } from '../model/errors.js'
-import { wordTable } from '../model/word-table.js'
-import { unpack } from './unpack.js'
+import { createLookupTable } from '../model/word-table.js'
+import { decompressIfPacked } from './unpack.js'
 
 export interface DecodeOptions {
   /** The encoding that the user specified. It overrides what the file declares. */
@@ -14,16 +14,16 @@ export interface DecodeOptions {
  * because a wrong guess would silently change values.
  */
 export function decodeText(bytes: Uint8Array, name: string, options: DecodeOptions = {}): string {
-  const plain = unpack(bytes, name)
+  const plain = decompressIfPacked(bytes, name)
   const text = options.encoding
-    ? decodeAs(plain, labelOf(options.encoding), name)
+    ? decodeAs(plain, toTextDecoderLabel(options.encoding), name)
     : decodeMarked(plain, name, options)
-  return withUnixLineEnds(text.replace(/^\ufeff/, ''))
+  return normalizeLineEndings(text.replace(/^\ufeff/, ''))
 }
 
 /** Selects the encoding for streaming a file, given its first uncompressed bytes. Throws UsageError. */
-export function encodingOf(first: Uint8Array, { encoding }: DecodeOptions = {}): string {
-  return encoding ? labelOf(encoding) : (detectUtf16(first) ?? 'utf-8')
+export function chooseEncoding(first: Uint8Array, { encoding }: DecodeOptions = {}): string {
+  return encoding ? toTextDecoderLabel(encoding) : (detectUtf16(first) ?? 'utf-8')
 }
 
 function decodeMarked(bytes: Uint8Array, name: string, { next }: DecodeOptions): string {
@@ -31,14 +31,14 @@ function decodeMarked(bytes: Uint8Array, name: string, { next }: DecodeOptions):
   const text = utf16 === undefined ? tryDecode(bytes, 'utf-8') : tryDecode(bytes, utf16)
   if (text !== undefined) return text
   const declared =
-    utf16 === undefined ? declaredEncoding(new TextDecoder('latin1').decode(bytes)) : undefined
+    utf16 === undefined ? findDeclaredEncoding(new TextDecoder('latin1').decode(bytes)) : undefined
   if (declared !== undefined) return decodeAs(bytes, declared, name)
   const place = utf16 === undefined ? `${name}:${findFirstInvalidLine(bytes)}` : name
   const also = utf16 === undefined ? '' : ', and its UTF-16 is damaged'
   throw new UsageError(`${place}: this is not UTF-8 text${also}.`, next ?? 'Save it as UTF-8.')
 }
 
-function begins(bytes: Uint8Array, mark: readonly number[]): boolean {
+function startsWithBytes(bytes: Uint8Array, mark: readonly number[]): boolean {
   return mark.every((byte, index) => bytes[index] === byte)
 }
 
@@ -50,8 +50,8 @@ const SAMPLE_BYTES = 2000
  * zero bytes.
  */
 function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
-  if (begins(bytes, [0xff, 0xfe])) return 'utf-16le'
-  if (begins(bytes, [0xfe, 0xff])) return 'utf-16be'
+  if (startsWithBytes(bytes, [0xff, 0xfe])) return 'utf-16le'
+  if (startsWithBytes(bytes, [0xfe, 0xff])) return 'utf-16be'
   const zeros = [0, 0]
   const sample = bytes.subarray(0, SAMPLE_BYTES)
   for (const [index, byte] of sample.entries()) {
@@ -81,7 +81,7 @@ function decodeAs(bytes: Uint8Array, label: string, name: string): string {
 }
 
 /** PostgreSQL encoding names that differ from the WHATWG labels that TextDecoder knows. */
-const POSTGRES_NAMES = wordTable<string>({
+const POSTGRES_NAMES = createLookupTable<string>({
   unicode: 'utf-8',
   win: 'windows-1251',
   alt: 'ibm866',
@@ -104,7 +104,7 @@ const POSTGRES_NAMES = wordTable<string>({
  * Converts a name such as `WIN1252`, `LATIN1`, `cp1250` or `EUC_JP` to a TextDecoder label. Throws
  * UsageError.
  */
-function labelOf(encoding: string): string {
+function toTextDecoderLabel(encoding: string): string {
   const plain = encoding.toLowerCase().replaceAll(/[\s_-]/g, '')
   const page = /^(?:win|cp|windows)(125\d|874)$/.exec(plain)?.[1]
   const label = page ? `windows-${page}` : (POSTGRES_NAMES[plain] ?? encoding.trim())
@@ -121,10 +121,10 @@ function labelOf(encoding: string): string {
 const DECLARED = /^[ \t]*(?:\\encoding|set\s+client_encoding\s*(?:=|to))\s*'?([\w-]+)'?\s*;?\s*$/im
 
 /** Returns the encoding that a dump or psql script declares, or undefined if it declares none or UTF-8. */
-export function declaredEncoding(text: string): string | undefined {
+export function findDeclaredEncoding(text: string): string | undefined {
   const name = DECLARED.exec(text)?.[1]
   if (name === undefined || /^(?:utf-?8|unicode|sql_ascii)$/i.test(name)) return undefined
-  return labelOf(name)
+  return toTextDecoderLabel(name)
 }
 
 const LINE_FEED = 0x0a
@@ -148,7 +148,7 @@ export function findFirstInvalidLine(bytes: Uint8Array): number {
  * Converts line endings to LF. CR LF is converted only if every line uses it, because an isolated
  * one is part of a value.
  */
-export function withUnixLineEnds(text: string): string {
+export function normalizeLineEndings(text: string): string {
   if (!text.includes('\r')) return text
   if (!text.includes('\n')) return text.replaceAll('\r', '\n')
   return /(?:^|[^\r])\n/.test(text) ? text : text.replaceAll('\r\n', '\n')

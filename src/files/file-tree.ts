@@ -27,7 +27,7 @@ export function isZip(path: string): boolean {
  * Returns undefined for any other path.
  */
 export function listFiles(path: string): readonly string[] | undefined {
-  if (isFolder(path)) return walk(path, new Set()).toSorted()
+  if (isFolder(path)) return walkFolder(path, new Set()).toSorted()
   const found = findInArchive(path)
   if (!found) return undefined
   const prefix = found.inner === '' ? '' : join(found.inner, '/')
@@ -65,7 +65,7 @@ function findInArchive(path: string) {
 const IGNORED_FOLDERS: ReadonlySet<string> = new Set(['node_modules', '.git'])
 
 /** Reads each real folder once, because links may lead to it twice or form a cycle. */
-function walk(folder: string, seen: Set<string>): readonly string[] {
+function walkFolder(folder: string, seen: Set<string>): readonly string[] {
   const real = realpathSync(folder)
   // A recorded suite is not part of the corpus around it, so `corpus minimize` must not see its cases.
   if (seen.has(real) || existsSync(join(folder, SUITE_MANIFEST))) return []
@@ -79,7 +79,7 @@ function walk(folder: string, seen: Set<string>): readonly string[] {
   return [
     ...entries.filter((entry) => !folders.includes(entry)).map(({ name }) => name),
     ...folders.flatMap(({ name }) =>
-      walk(join(folder, name), seen).map((file) => join(name, file)),
+      walkFolder(join(folder, name), seen).map((file) => join(name, file)),
     ),
   ]
 }

@@ -37,13 +37,13 @@ function rejectDeepNesting(text: string): void {
   let depth = 0
   for (let found = sign.exec(text); found; found = sign.exec(text)) {
     const [one] = found
-    if (one === '"') sign.lastIndex = endOfString(text, found.index)
+    if (one === '"') sign.lastIndex = findStringEnd(text, found.index)
     else depth += one === '[' || one === '{' ? 1 : -1
     if (depth > NESTING_MAX) throw new NestingTooDeep()
   }
 }
 
-function endOfString(text: string, start: number): number {
+function findStringEnd(text: string, start: number): number {
   const sign = /["\\]/g
   sign.lastIndex = start + 1
   for (let found = sign.exec(text); found; found = sign.exec(text)) {

@@ -6,15 +6,15 @@ import { UsageError } from '../model/errors.js'
 import { formatLimit, TEXT_LENGTH_MAX } from '../model/limits.js'
 import { countSubstring } from './count-substring.js'
 import {
+  chooseEncoding,
   type DecodeOptions,
-  encodingOf,
   findFirstInvalidLine,
-  withUnixLineEnds,
+  normalizeLineEndings,
 } from './decode-text.js'
 import { readFirstBytes } from './read-bytes.js'
 import {
+  buildDamagedFileError,
   createZstdDecoder,
-  damaged,
   detectPacking,
   rejectPacked,
   SIGNATURE_BYTES,
@@ -44,15 +44,15 @@ export async function* streamText(
   let length = 0
   const cut = (text: string, at: number): string => {
     const whole = text.slice(0, at)
-    isWindows ??= whole.includes('\r') && !withUnixLineEnds(whole).includes('\r\n')
+    isWindows ??= whole.includes('\r') && !normalizeLineEndings(whole).includes('\r\n')
     parts = at < text.length ? [text.slice(at)] : []
     length = text.length - at
     return isWindows ? whole.replaceAll('\r\n', '\n') : whole
   }
   for await (const chunk of source.chunks) {
     if (!decoder) rejectPacked(chunk, path)
-    decoder ??= new TextDecoder(encodingOf(chunk, options), { fatal: true })
-    const decoded = decode(decoder, chunk, () => ({
+    decoder ??= new TextDecoder(chooseEncoding(chunk, options), { fatal: true })
+    const decoded = decodeChunk(decoder, chunk, () => ({
       path,
       linesBefore: linesBefore + countSubstring('\n', parts.join('')),
     }))
@@ -82,7 +82,7 @@ export function recordTooLongError(place: string): UsageError {
   )
 }
 
-function decode(
+function decodeChunk(
   decoder: Decoder,
   chunk: Uint8Array,
   where: () => { readonly path: string; readonly linesBefore: number },
@@ -138,7 +138,7 @@ async function* streamGzip(file: ReadStream, path: string): AsyncGenerator<Uint8
     yield* unpacked
   } catch (error) {
     const isDamaged = String((error as NodeJS.ErrnoException).code).startsWith('Z_')
-    throw isDamaged ? damaged(path, 'gzip') : error
+    throw isDamaged ? buildDamagedFileError(path, 'gzip') : error
   }
 }
 
@@ -149,7 +149,7 @@ async function* streamZstd(file: ReadStream, path: string): AsyncGenerator<Uint8
 }
 
 /** Whether a file has at least this many bytes after unpacking. */
-export async function holdsAtLeast(path: string, bytes: number): Promise<boolean> {
+export async function hasAtLeastBytes(path: string, bytes: number): Promise<boolean> {
   let length = 0
   for await (const chunk of openChunks(path, CHUNK_BYTES).chunks) {
     length += chunk.length

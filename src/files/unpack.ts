@@ -28,11 +28,11 @@ export function detectPacking(bytes: Uint8Array): Packing | undefined {
 }
 
 /** Unpacks gzip, zstd, or a zip archive with one file. Other bytes are returned as they are. Throws UsageError. */
-export function unpack(bytes: Uint8Array, name: string): Uint8Array {
+export function decompressIfPacked(bytes: Uint8Array, name: string): Uint8Array {
   const packing = detectPacking(bytes)
   let plain = bytes
   if (packing === 'gzip') plain = gunzip(bytes, name)
-  if (packing === 'zstd') plain = unzstd(bytes, name)
+  if (packing === 'zstd') plain = decompressZstd(bytes, name)
   if (packing === 'zip') plain = unzipOnlyFile(bytes, name)
   rejectPacked(plain, name)
   return plain
@@ -61,16 +61,16 @@ function gunzip(bytes: Uint8Array, name: string): Uint8Array {
     return gunzipSync(bytes, { maxOutputLength: TEXT_LENGTH_MAX })
   } catch (error) {
     const isTooLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'
-    throw isTooLarge ? tooLarge(name, 'gzip') : damaged(name, 'gzip')
+    throw isTooLarge ? buildTooLargeError(name, 'gzip') : buildDamagedFileError(name, 'gzip')
   }
 }
 
-function unzstd(bytes: Uint8Array, name: string): Uint8Array {
+function decompressZstd(bytes: Uint8Array, name: string): Uint8Array {
   const blocks: Uint8Array[] = []
   let length = 0
   for (const block of createZstdDecoder(name)(bytes, true)) {
     length += block.length
-    if (length > TEXT_LENGTH_MAX) throw tooLarge(name, 'zstd')
+    if (length > TEXT_LENGTH_MAX) throw buildTooLargeError(name, 'zstd')
     blocks.push(block)
   }
   return Buffer.concat(blocks)
@@ -87,7 +87,7 @@ export function createZstdDecoder(name: string) {
     try {
       decoder.push(slice, isLast)
     } catch {
-      throw damaged(name, 'zstd')
+      throw buildDamagedFileError(name, 'zstd')
     }
     return blocks.splice(0)
   }
@@ -114,7 +114,8 @@ export function unzip(bytes: Uint8Array, name: string): ReadonlyMap<string, Uint
       throw new UsageError(`${name}: this ZIP archive is an Office file.`, 'Save it as CSV UTF-8.')
     // The library never inflates more than the declared size.
     const sizes = entries.map(({ header }) => Math.max(header.size, header.compressedSize))
-    if (sizes.reduce((sum, size) => sum + size, 0) > TEXT_LENGTH_MAX) throw tooLarge(name, 'zip')
+    if (sizes.reduce((sum, size) => sum + size, 0) > TEXT_LENGTH_MAX)
+      throw buildTooLargeError(name, 'zip')
     return new Map(entries.map((entry) => [entry.entryName, entry.getData()]))
   } catch (error) {
     if (error instanceof UsageError) throw error
@@ -134,13 +135,13 @@ function unzipOnlyFile(bytes: Uint8Array, name: string): Uint8Array {
   )
 }
 
-function tooLarge(name: string, packing: Packing): UsageError {
+function buildTooLargeError(name: string, packing: Packing): UsageError {
   return new UsageError(
     `${name}: this ${packing} file contains more than ${formatLimit(TEXT_LENGTH_MAX)} characters, which is the limit.`,
     'Unpack it first. The replay command reads scripts and logs of any size from a file.',
   )
 }
 
-export function damaged(name: string, packing: Packing): UsageError {
+export function buildDamagedFileError(name: string, packing: Packing): UsageError {
   return new UsageError(`${name}: this ${packing} file is damaged.`, 'Copy it again.')
 }

@@ -9,7 +9,7 @@ import type { Workload } from '../model/workload.js'
  * Wraps a workload from the user's config file, which may not have used defineWorkload. Fills in
  * defaults, and reports the workload's errors as usage errors with their source location.
  */
-export function customWorkload(workload: Workload, file: string): Workload {
+export function wrapCustomWorkload(workload: Workload, file: string): Workload {
   checkCapabilityNames(workload, file)
   const blameUser = <T>(act: () => T): T => {
     try {
@@ -17,7 +17,7 @@ export function customWorkload(workload: Workload, file: string): Workload {
     } catch (error) {
       if (error instanceof UsageError) throw error
       throw new UsageError(
-        `the workload ${workload.name} failed: ${messageOf(error)}${formatErrorLocation(error, file)}`,
+        `the workload ${workload.name} failed: ${getErrorMessage(error)}${formatErrorLocation(error, file)}`,
         'fix the workload; docs/guides/extending.md explains how to write one',
       )
     }
@@ -28,7 +28,7 @@ export function customWorkload(workload: Workload, file: string): Workload {
     requires: workload.requires ?? [],
     features: workload.features ?? [],
     plan: (context) => {
-      const plans = blameUser(() => checkedArbitrary(workload.plan(context)))
+      const plans = blameUser(() => requirePlanArbitrary(workload.plan(context)))
       return new GuardedArbitrary(plans, blameUser)
     },
   }
@@ -76,7 +76,7 @@ function checkCapabilityNames({ name, requires, leavesOut }: Workload, file: str
   )
 }
 
-function checkedArbitrary(plans: unknown): fc.Arbitrary<Plan> {
+function requirePlanArbitrary(plans: unknown): fc.Arbitrary<Plan> {
   if (plans instanceof fc.Arbitrary) return plans
   // The config file may have another copy of fast-check.
   if (typeof plans === 'object' && plans !== null && 'generate' in plans)
@@ -100,7 +100,7 @@ function completeStep(step: Step): Step {
   return { ...step, statement: statement(sql, more) }
 }
 
-function messageOf(error: unknown): string {
+function getErrorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 

@@ -44,12 +44,12 @@ const SHAPES: readonly Shape[] = [
   shape('integer', ['date', 'date'], (a, b) => `date_diff('month', ${a}, ${b})`),
   shape('integer', ['list'], (a) => `len(${a})`),
   shape('integer', ['list'], (a) => `list_sum(${a})::BIGINT`),
-  shape('integer', ['boolean', 'integer', 'integer'], (a, b, c) => choice(a, b, c)),
+  shape('integer', ['boolean', 'integer', 'integer'], (a, b, c) => printCaseExpression(a, b, c)),
   shape('integer', ['integer', 'integer'], (a, b) => `coalesce(${a}, ${b})`),
   shape('decimal', ['decimal', 'decimal'], (a, b) => `(${a} + ${b})::DECIMAL(18,2)`),
   shape('decimal', ['decimal'], (a) => `round(${a}, 1)::DECIMAL(18,2)`),
   shape('decimal', ['integer'], (a) => `${a}::DECIMAL(18,2)`),
-  shape('decimal', ['boolean', 'decimal', 'decimal'], (a, b, c) => choice(a, b, c)),
+  shape('decimal', ['boolean', 'decimal', 'decimal'], (a, b, c) => printCaseExpression(a, b, c)),
   shape('double', ['double'], (a) => `(${a} / 8)`),
   shape('double', ['double', 'double'], (a, b) => `(${a} + ${b})`),
   shape('double', ['integer'], (a) => `(${a} / 4)`),
@@ -68,7 +68,7 @@ const SHAPES: readonly Shape[] = [
   shape('text', ['date'], (a) => `strftime(${a}, '%d.%m.%Y')`),
   shape('text', ['timestamp'], (a) => `${a}::VARCHAR`),
   shape('text', ['list'], (a) => `array_to_string(${a}, '-')`),
-  shape('text', ['boolean', 'text', 'text'], (a, b, c) => choice(a, b, c)),
+  shape('text', ['boolean', 'text', 'text'], (a, b, c) => printCaseExpression(a, b, c)),
   shape('boolean', ['integer', 'integer'], (a, b) => `(${a} < ${b})`),
   shape('boolean', ['integer', 'integer'], (a, b) => `(${a} IS DISTINCT FROM ${b})`),
   shape('boolean', ['text', 'text'], (a, b) => `(${a} >= ${b})`),
@@ -94,7 +94,7 @@ const SHAPES: readonly Shape[] = [
   shape('list', ['integer', 'integer'], (a, b) => `[${a}, ${b}, NULL]::BIGINT[]`),
 ]
 
-function choice(condition?: string, yes?: string, no?: string): string {
+function printCaseExpression(condition?: string, yes?: string, no?: string): string {
   return `CASE WHEN ${condition} THEN ${yes} ELSE ${no} END`
 }
 
@@ -120,7 +120,7 @@ export interface ExpressionChoice {
 export function drawExpression(kind: ValueKind, choices: ExpressionChoice): string {
   const { dice, depth, columns } = choices
   const shapes = SHAPES.filter(({ gives }) => gives === kind)
-  if (depth === 0 || shapes.length === 0) return leaf(kind, columns, dice)
+  if (depth === 0 || shapes.length === 0) return drawLeafExpression(kind, columns, dice)
   const { takes, sql } = dice.pick(shapes)
   const operands = takes.map((operand) =>
     drawExpression(operand, { ...choices, depth: dice.below(depth) }),
@@ -128,7 +128,11 @@ export function drawExpression(kind: ValueKind, choices: ExpressionChoice): stri
   return sql(...operands)
 }
 
-function leaf(kind: ValueKind, columns: readonly ExpressionColumn[], dice: Dice): string {
+function drawLeafExpression(
+  kind: ValueKind,
+  columns: readonly ExpressionColumn[],
+  dice: Dice,
+): string {
   const fit = columns.filter((column) => column.kind === kind)
   if (fit.length === 0 || dice.chance(1, 4)) return `(${dice.pick(CONSTANTS[kind])})`
   return dice.pick(fit).sql

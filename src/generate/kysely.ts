@@ -43,10 +43,10 @@ export function compiled(
 ): Statement {
   const { sql: text, parameters } = query.compile()
   assert(delivery !== 'simple' || parameters.length === 0, 'a simple query has no parameters')
-  return statement(text, { params: parameters.map(asTyped), delivery, ...more })
+  return statement(text, { params: parameters.map(requireTypedParameter), delivery, ...more })
 }
 
-function asTyped(value: unknown): Parameter {
+function requireTypedParameter(value: unknown): Parameter {
   const parameter = value as Parameter
   assert(typeof parameter?.type === 'string', 'a parameter has no type')
   return parameter

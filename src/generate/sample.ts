@@ -19,7 +19,7 @@ const DELIVERY_SALT = 0x5f37_59df
  */
 export function planOf(workload: Workload, context: WorkloadContext, caseSeed: bigint): Plan {
   const seed = Number(BigInt.asIntN(32, caseSeed ^ (caseSeed >> 32n)))
-  const [plan] = fc.sample(arbitraryOf(workload, context), {
+  const [plan] = fc.sample(getCachedArbitrary(workload, context), {
     seed,
     numRuns: 1,
     randomType: 'xoroshiro128plus',
@@ -33,7 +33,7 @@ export function planOf(workload: Workload, context: WorkloadContext, caseSeed: b
 }
 
 /** Keeps one arbitrary for each workload and context, because building it takes longer than drawing a plan from it. */
-function arbitraryOf(workload: Workload, context: WorkloadContext): fc.Arbitrary<Plan> {
+function getCachedArbitrary(workload: Workload, context: WorkloadContext): fc.Arbitrary<Plan> {
   const known = arbitraries.get(context) ?? new Map<Workload, fc.Arbitrary<Plan>>()
   arbitraries.set(context, known)
   const arbitrary = known.get(workload) ?? workload.plan(context)

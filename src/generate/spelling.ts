@@ -4,7 +4,7 @@ import type { WorkloadContext } from '../model/workload.js'
 import { identifierName } from '../sql/identifiers.js'
 import { isKeyword } from '../sql/keywords.js'
 import { significantTokens } from '../sql/lexer.js'
-import { respell } from '../sql/spelling.js'
+import { respellSql } from '../sql/spelling.js'
 import { splitStatements } from '../sql/split.js'
 import { isQuery, statementKind } from '../sql/statement-kind.js'
 import type { Dice } from './dice.js'
@@ -33,7 +33,9 @@ export function varySpelling(plan: Plan, supports: WorkloadContext['supports'], 
     const ofNames = [...used]
       .filter((name) => names.has(name))
       .map((name): Spelling => `${dice.pick(nameStyles)}:${name}`)
-    return [...ofNames, ...styles].filter((one) => dice.chance(1, 2) && respell(sql, one) !== sql)
+    return [...ofNames, ...styles].filter(
+      (one) => dice.chance(1, 2) && respellSql(sql, one) !== sql,
+    )
   }
   // Identical SQL gets identical spelling, so that it still shares a prepared statement.
   const bySql = new Map<string, readonly Spelling[]>()

@@ -1,16 +1,16 @@
 import { type Done, type Failure, isDiskFull, type Outcome, type Rows } from '../model/outcome.js'
 import type { Ignored } from '../model/verdict.js'
-import { errorName } from '../sql/duckdb-error.js'
+import { extractErrorPrefix } from '../sql/duckdb-error.js'
 import { type Described, type Difference, describeOutcome } from './describe.js'
 import {
-  classesOf,
   hasUnsupportedSqlstate,
+  isSameErrorClass,
   isUnsupportedError,
   isUnsupportedValidSql,
-  sameClass,
+  listPossibleErrorClasses,
 } from './error-class.js'
 import { compareRows, type RowRules } from './rows/compare-rows.js'
-import { sameTag } from './tags.js'
+import { isSameCommandTag } from './tags.js'
 
 export type OutcomeVerdict =
   | { readonly kind: 'same'; readonly ignored?: readonly Ignored[] }
@@ -193,7 +193,7 @@ function compareUnsent(
 }
 
 function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
-  const same = sameClass(reference, subject)
+  const same = isSameErrorClass(reference, subject)
   if (same !== false && subject.lacksSqlstate) {
     const summary = 'an error has no SQLSTATE, so clients cannot classify it'
     return buildDifferentVerdict(
@@ -242,7 +242,7 @@ function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
       subject,
     )
   }
-  const summary = `${reference.errorClass} became ${classesOf(subject).join(' or ')}`
+  const summary = `${reference.errorClass} became ${listPossibleErrorClasses(subject).join(' or ')}`
   return buildDifferentVerdict(
     'error-class',
     { code: 'wrong-error-class', facts, summary },
@@ -270,7 +270,7 @@ function compareAffectedRows(
 }
 
 function compareTags(reference: Done | Rows, subject: Done | Rows): OutcomeVerdict | undefined {
-  if (sameTag(reference.tag, subject.tag)) return undefined
+  if (isSameCommandTag(reference.tag, subject.tag)) return undefined
   const [left, right] = [reference.tag ?? '', subject.tag ?? '']
   const summary = `the command tag ${left} became ${right}`
   const difference: Difference = {
@@ -296,7 +296,7 @@ function isInternal(outcome: Outcome | undefined): boolean {
  * the message may differ, for example in a path.
  */
 function isNamedAlike(reference: Failure, subject: Failure): boolean {
-  const name = errorName(reference.message)
+  const name = extractErrorPrefix(reference.message)
   return (
     subject.message === reference.message || (name !== undefined && subject.message.includes(name))
   )

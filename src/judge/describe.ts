@@ -61,9 +61,9 @@ export function describeOutcome(outcome: Outcome | undefined): string {
   if (!outcome) return 'nothing was executed'
   switch (outcome.kind) {
     case 'rows':
-      return rowCountText(outcome.rows.length)
+      return formatRowCount(outcome.rows.length)
     case 'done':
-      return outcome.affected === undefined ? 'done' : `${rowCountText(outcome.affected)} changed`
+      return outcome.affected === undefined ? 'done' : `${formatRowCount(outcome.affected)} changed`
     case 'error': {
       const code = outcome.lacksSqlstate ? 'without SQLSTATE' : (outcome.sqlstate ?? '')
       return `${`error ${outcome.errorClass} ${code}`.trim()}: ${firstLine(outcome.message)}`
@@ -79,7 +79,7 @@ export function describeOutcome(outcome: Outcome | undefined): string {
   }
 }
 
-export function rowCountText(count: number): string {
+export function formatRowCount(count: number): string {
   return `${count} row${count === 1 ? '' : 's'}`
 }
 

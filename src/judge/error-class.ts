@@ -26,7 +26,7 @@ const CLASSES_BY_SQLSTATE: Readonly<Record<string, readonly ErrorClass[]>> = {
 }
 
 /** Returns the error classes that a failure may belong to, or an empty list if its code is unknown. */
-export function classesOf(failure: Failure): readonly ErrorClass[] {
+export function listPossibleErrorClasses(failure: Failure): readonly ErrorClass[] {
   const { sqlstate, errorClass, message } = failure
   if (sqlstate === undefined) return errorClass === 'other' ? [] : [errorClass]
   const known = CLASSES_BY_SQLSTATE[sqlstate] ?? CLASSES_BY_SQLSTATE[sqlstate.slice(0, 2)]
@@ -36,8 +36,8 @@ export function classesOf(failure: Failure): readonly ErrorClass[] {
 }
 
 /** Whether two failures can be the same error. Undefined if either side's class is unknown. */
-export function sameClass(reference: Failure, subject: Failure): boolean | undefined {
-  const [left, right] = [classesOf(reference), classesOf(subject)]
+export function isSameErrorClass(reference: Failure, subject: Failure): boolean | undefined {
+  const [left, right] = [listPossibleErrorClasses(reference), listPossibleErrorClasses(subject)]
   if (left.length === 0 || right.length === 0) return undefined
   return left.some((name) => right.includes(name))
 }

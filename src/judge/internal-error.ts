@@ -11,17 +11,17 @@ export const internalErrors = defineOracle({
   judgesSubjectAlone: true,
   standsForReference: true,
   mayMissCanary: true,
-  judge,
+  judge: judgeInternalErrors,
 })
 
 /**
  * Reports only the first internal error, which may have invalidated the database and made all later
  * statements fail.
  */
-function judge({ subject }: Evidence): Verdict {
+function judgeInternalErrors({ subject }: Evidence): Verdict {
   for (const { stepIndex, outcomes } of subject.records) {
     const failure = outcomes.find(
-      (one) => INTERNAL.test(messageOf(one)) || FATAL.test(messageOf(one)),
+      (one) => INTERNAL.test(getErrorMessage(one)) || FATAL.test(getErrorMessage(one)),
     )
     if (!failure) continue
     return {
@@ -55,13 +55,13 @@ const FATAL = /\bFATAL Error: (?!.*because of a previous fatal error)/
  * Returns the error message, even if the error invalidated the endpoint's database and so was
  * recorded as a crash.
  */
-function messageOf(outcome: Outcome): string {
+function getErrorMessage(outcome: Outcome): string {
   if (outcome.kind === 'error') return outcome.message
   return outcome.kind === 'unknown' && outcome.isInvalidated ? outcome.detail : ''
 }
 
 function extractErrorDetail(failure: Outcome): string {
-  const message = messageOf(failure)
+  const message = getErrorMessage(failure)
   const [, text = ''] = message.split(INTERNAL.test(message) ? INTERNAL : FATAL)
   return (text.split('\n', 1)[0] ?? '').trim()
 }

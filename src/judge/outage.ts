@@ -89,7 +89,7 @@ function findInvalidation(all: readonly Request[]): Mismatch | undefined {
     ({ outcome }) =>
       outcome?.kind === 'unknown' && outcome.isInvalidated && outcome.isSent !== false,
   )
-  const error = cause && detailOf(cause).replace(/^.*? Error: /, '')
+  const error = cause && getFailureDetail(cause).replace(/^.*? Error: /, '')
   const summary = `${INVALIDATES}: ${error}`
   return (
     cause &&
@@ -119,7 +119,7 @@ function isDown({ outcome }: Request): boolean {
   return outcome?.kind === 'unknown' && isNotListening(outcome.detail)
 }
 
-function detailOf({ outcome }: Request): string {
+function getFailureDetail({ outcome }: Request): string {
   if (outcome?.kind === 'error') return outcome.message
   return outcome?.kind === 'unknown' ? outcome.detail : ''
 }
@@ -145,6 +145,6 @@ function buildOutageMismatch(
   return {
     ...{ kind: 'mismatch', mismatch, stepIndex: undefined, ...described, ignored: [] },
     reference: 'the server goes on answering',
-    subject: [detailOf(proof), ...lines].join('\n'),
+    subject: [getFailureDetail(proof), ...lines].join('\n'),
   }
 }

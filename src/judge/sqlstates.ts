@@ -32,7 +32,7 @@ export function oneSqlstate(evidence: Evidence): Mismatch | undefined {
     const { sqlstate = '' } = failed.subject
     if (sqlstate === '' || SESSION_SQLSTATE.test(sqlstate)) continue
     const before = first.get(sqlstate)
-    if (before && groupOf(before) !== groupOf(failed)) return mismatchOf(before, failed)
+    if (before && groupOf(before) !== groupOf(failed)) return buildSqlstateMismatch(before, failed)
     if (!before) first.set(sqlstate, failed)
   }
   return undefined
@@ -52,7 +52,7 @@ function listSharedFailures({ reference, subject }: Evidence): readonly Failed[]
   )
 }
 
-function mismatchOf(before: Failed, failed: Failed): Mismatch {
+function buildSqlstateMismatch(before: Failed, failed: Failed): Mismatch {
   const classes = [before, failed].map(({ reference }) => reference.errorClass)
   const shown = (side: 'reference' | 'subject') =>
     [before, failed].map((one) => describeOutcome(one[side])).join('\n')

@@ -14,7 +14,10 @@ const ALIKE: readonly (readonly string[])[] = [
 ]
 
 /** Whether two command tags stand for the same command. A missing tag matches every tag. */
-export function sameTag(reference: string | undefined, subject: string | undefined): boolean {
+export function isSameCommandTag(
+  reference: string | undefined,
+  subject: string | undefined,
+): boolean {
   if (!reference || !subject) return true
   const [left, right] = [reference.toUpperCase(), subject.toUpperCase()]
   // Some servers add the kind of object and others do not: `CREATE VIEW` and `CREATE`.

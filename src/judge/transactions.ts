@@ -34,7 +34,7 @@ export function transactionsIn(events: readonly ClientEvent[]): readonly Transac
       if (event.note.kind !== 'transacts') continue
       const { does } = event.note
       if (does.kind === 'begin') {
-        const begun = begin(session, at, open.get(session))
+        const begun = createTransaction(session, at, open.get(session))
         open.set(session, begun)
         all.push(begun)
       }
@@ -46,19 +46,23 @@ export function transactionsIn(events: readonly ClientEvent[]): readonly Transac
       const step = current?.steps.at(-1)
       if (!current || !step || step.said) continue
       step.said = event
-      if (step.does.kind === 'end') end(current, event, at)
+      if (step.does.kind === 'end') recordTransactionEnd(current, event, at)
     }
   }
   return all
 }
 
-function begin(session: string, beganAt: number, before: Transaction | undefined): Transaction {
+function createTransaction(
+  session: string,
+  beganAt: number,
+  before: Transaction | undefined,
+): Transaction {
   const after = before?.end === 'committed' ? before : before?.after
   return { session, steps: [], end: 'failed', beganAt, endedAt: Infinity, after }
 }
 
 /** Records how a transaction ended. A COMMIT of an aborted transaction returns the tag ROLLBACK. */
-function end(transaction: Transaction, event: ClientStatement, at: number): void {
+function recordTransactionEnd(transaction: Transaction, event: ClientStatement, at: number): void {
   const outcome = event.outcomes.at(-1)
   const isUndone =
     event.statement.sql === 'ROLLBACK' || (isSuccess(outcome) && outcome.tag === 'ROLLBACK')

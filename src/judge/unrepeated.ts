@@ -63,7 +63,8 @@ function relaxComparison(
     ...columns.map((index) => ({ index, rule: 'any' as const })),
   ]
   const rest = dropUnstableSortKeys(determined, columns)
-  const rows = beyond === undefined ? rest.rows : weaker(rest.rows, REMAINING_COMPARISON[beyond])
+  const rows =
+    beyond === undefined ? rest.rows : pickWeakerComparison(rest.rows, REMAINING_COMPARISON[beyond])
   const because = rows === determined.rows ? determined.because : NOT_REPEATED
   const ignored = [...(determined.ignored ?? []), ...spared]
   return { ...rest, rows, because, columns: rules, ignored }
@@ -80,7 +81,10 @@ const REMAINING_COMPARISON = {
 /** From strictest to weakest. */
 const STRICTNESS = ['ordered', 'ties', 'bag', 'count', 'columns', 'none'] as const
 
-function weaker(one: Determined['rows'], other: Determined['rows']): Determined['rows'] {
+function pickWeakerComparison(
+  one: Determined['rows'],
+  other: Determined['rows'],
+): Determined['rows'] {
   return STRICTNESS.indexOf(one) > STRICTNESS.indexOf(other) ? one : other
 }
 
@@ -187,7 +191,11 @@ export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
     const key = `${one.stepIndex} ${one.answer}`
     const before = answers.get(key)
     const columns = [...new Set([...(before?.columns ?? []), ...one.columns])]
-    answers.set(key, { ...one, columns, beyond: wider(before?.beyond, one.beyond) })
+    answers.set(key, {
+      ...one,
+      columns,
+      beyond: pickWiderNondeterminism(before?.beyond, one.beyond),
+    })
   }
   return {
     answers: [...answers.values()],
@@ -195,9 +203,12 @@ export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
   }
 }
 
-function wider(one: UnrepeatedAnswer['beyond'], other: UnrepeatedAnswer['beyond']) {
+function pickWiderNondeterminism(
+  one: UnrepeatedAnswer['beyond'],
+  other: UnrepeatedAnswer['beyond'],
+) {
   if (one === undefined || other === undefined) return one ?? other
-  return weaker(REMAINING_COMPARISON[one], REMAINING_COMPARISON[other]) ===
+  return pickWeakerComparison(REMAINING_COMPARISON[one], REMAINING_COMPARISON[other]) ===
     REMAINING_COMPARISON[one]
     ? one
     : other

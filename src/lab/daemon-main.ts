@@ -17,14 +17,14 @@ import { type Lab, startLab } from './lab.js'
 type Options = LabUpOptions & { readonly directory: string }
 
 process.once('message', (options: Options) => {
-  run(options).then(
+  startLabDaemon(options).then(
     (state) => process.send?.({ state } satisfies DaemonStartResult),
     (error: Error) =>
       process.send?.({ error: error.message } satisfies DaemonStartResult, () => process.exit(1)),
   )
 })
 
-async function run(options: Options): Promise<LabState> {
+async function startLabDaemon(options: Options): Promise<LabState> {
   const lab = await startLab({ ...options, mutations: new Set(options.mutants ?? []) })
   const description = labFilePath(options.directory)
   const down = async () => {
@@ -37,8 +37,8 @@ async function run(options: Options): Promise<LabState> {
     const [, action, node = ''] = url.split('/')
     try {
       if (action === 'down') await down()
-      else await act(lab, action as LabAction | 'status', node)
-      response.end(JSON.stringify(await stateOf(lab, options)))
+      else await applyLabAction(lab, action as LabAction | 'status', node)
+      response.end(JSON.stringify(await readLabState(lab, options)))
     } catch (error) {
       response.writeHead(409).end((error as Error).message)
     }
@@ -51,14 +51,14 @@ async function run(options: Options): Promise<LabState> {
   writeFileSync(description, JSON.stringify(file), { mode: 0o600 })
   for (const signal of ['SIGTERM', 'SIGINT'])
     process.once(signal, () => void down().then(() => process.exit(0)))
-  return stateOf(lab, options)
+  return readLabState(lab, options)
 }
 
-async function act(lab: Lab, action: LabAction | 'status', node: string): Promise<void> {
+async function applyLabAction(lab: Lab, action: LabAction | 'status', node: string): Promise<void> {
   if (action !== 'status') await lab[action](node)
 }
 
-async function stateOf(lab: Lab, { directory, mutants = [] }: Options): Promise<LabState> {
+async function readLabState(lab: Lab, { directory, mutants = [] }: Options): Promise<LabState> {
   const nodes = await lab.status()
   const { endpoints } = lab
   return { directory, pid: process.pid, mutants, endpoints, leader: lab.leader(), nodes }

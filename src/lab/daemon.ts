@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { MutantName } from '../faults/mutants.js'
 import { UsageError } from '../model/errors.js'
-import { programFile } from '../targets/processes/package-folder.js'
+import { resolveCompiledProgram } from '../targets/processes/package-folder.js'
 import type { LabEndpoint, NodeReport } from './lab.js'
 
 /** The default data folder for `lab up`, relative to the working directory. */
@@ -54,7 +54,7 @@ export type DaemonStartResult = { readonly state: LabState } | { readonly error:
  * Starts a lab that outlives this process. Throws UsageError if startup fails or a lab is already
  * running in the directory.
  */
-export async function labUp(options: LabUpOptions = {}): Promise<LabState> {
+export async function startBackgroundLab(options: LabUpOptions = {}): Promise<LabState> {
   const directory = resolve(options.directory ?? LAB_DIRECTORY)
   if (await isUp(directory)) {
     throw new UsageError(
@@ -63,7 +63,7 @@ export async function labUp(options: LabUpOptions = {}): Promise<LabState> {
     )
   }
   makeFolder(directory)
-  const child = fork(programFile('src/lab/daemon-main.ts'), [], {
+  const child = fork(resolveCompiledProgram('src/lab/daemon-main.ts'), [], {
     execArgv: [],
     detached: true,
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
@@ -76,7 +76,7 @@ export async function labUp(options: LabUpOptions = {}): Promise<LabState> {
   if (child.connected) child.disconnect()
   child.unref()
   if ('state' in answer) return answer.state
-  throw failed(`the lab did not come up in ${directory}`, answer.error)
+  throw buildLabError(`the lab did not come up in ${directory}`, answer.error)
 }
 
 function makeFolder(directory: string): void {
@@ -92,21 +92,25 @@ function makeFolder(directory: string): void {
 }
 
 /** Stops every node and the supervisor, and keeps the data. Throws UsageError if no lab is running there. */
-export async function labDown(directory?: string): Promise<void> {
-  await call('down', '', directory)
+export async function stopBackgroundLab(directory?: string): Promise<void> {
+  await callSupervisor('down', '', directory)
   rmSync(labFilePath(directory), { force: true })
 }
 
-export function labStatus(directory?: string): Promise<LabState> {
-  return call('status', '', directory)
+export function fetchLabStatus(directory?: string): Promise<LabState> {
+  return callSupervisor('status', '', directory)
 }
 
 /** Applies an action to one node and returns the new state. Throws UsageError on failure. */
-export function labAct(action: LabAction, node: string, directory?: string): Promise<LabState> {
-  return call(action, node, directory)
+export function sendLabAction(
+  action: LabAction,
+  node: string,
+  directory?: string,
+): Promise<LabState> {
+  return callSupervisor(action, node, directory)
 }
 
-function failed(what: string, why: string): UsageError {
+function buildLabError(what: string, why: string): UsageError {
   return new UsageError(`${what}: ${why}`, 'npx --no-install goldeneye lab status shows the nodes')
 }
 
@@ -115,14 +119,14 @@ export function labFilePath(directory: string | undefined): string {
 }
 
 async function isUp(directory: string): Promise<boolean> {
-  return labStatus(directory).then(
+  return fetchLabStatus(directory).then(
     () => true,
     () => false,
   )
 }
 
 /** Sends a request to the supervisor and returns the lab's new state. */
-async function call(
+async function callSupervisor(
   request: LabAction | 'status' | 'down',
   node: string,
   directory: string | undefined,
@@ -142,5 +146,5 @@ async function call(
     throw noLab(`process ${pid}`)
   })
   if (answer.ok) return (await answer.json()) as LabState
-  throw failed(`lab ${request} ${node}`, await answer.text())
+  throw buildLabError(`lab ${request} ${node}`, await answer.text())
 }

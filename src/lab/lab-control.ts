@@ -18,7 +18,7 @@ export const LAB_ACTIONS: ReadonlySet<NodeAction> = new Set(
 )
 
 /** Lets a run inject faults into the nodes of its lab. */
-export function labControl(lab: Lab): NodeControl {
+export function createLabNodeControl(lab: Lab): NodeControl {
   return {
     nodes: lab.endpoints.map(({ name }) => name),
     actions: LAB_ACTIONS,

@@ -1,15 +1,15 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { ClusterFault, FaultyNode } from '../faults/cluster-fault.js'
-import { clusterFault, type Mutations, NO_MUTATIONS } from '../faults/mutants.js'
-import { freePorts } from '../targets/processes/free-ports.js'
+import { getClusterFault, type Mutations, NO_MUTATIONS } from '../faults/mutants.js'
+import { findFreePorts } from '../targets/processes/free-ports.js'
 import { createManagedFolder, type ManagedFolder } from '../targets/processes/managed-folder.js'
 import type { Entry } from './entry.js'
 import { Log } from './log.js'
 import { type LabOfNodes, NodeProcess } from './node-process.js'
 import { Replicator } from './replicator.js'
 import type { Snapshot } from './snapshot.js'
-import { entriesAtStart, repeatedAtEnd } from './wrong-entries.js'
+import { applyStartupFault, listWritesToRepeat } from './wrong-entries.js'
 
 const NODES = 3
 /** Small enough that a starting node quickly replays the log after the last snapshot. */
@@ -57,7 +57,7 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
     options.directory === undefined ? createManagedFolder('goldeneye-lab-') : undefined
   const directory = temporary?.path ?? resolve(options.directory ?? '')
   mkdirSync(directory, { recursive: true })
-  const ports = await freePorts(options.nodes ?? NODES)
+  const ports = await findFreePorts(options.nodes ?? NODES)
   const lab = new Lab({ ...options, directory }, ports, temporary)
   try {
     await lab.up()
@@ -229,13 +229,14 @@ export class Lab implements LabOfNodes {
   ended(node: NodeProcess): void {
     if (this.isClosing) return
     const { name } = node
-    for (const entry of repeatedAtEnd(this.fault, name, this.history.entries)) this.log(entry, node)
+    for (const entry of listWritesToRepeat(this.fault, name, this.history.entries))
+      this.log(entry, node)
     this.log({ kind: 'close', sessions: `${name}.` }, node)
     void this.assign()
   }
 
   private get fault(): ClusterFault | undefined {
-    return [...this.mutations].flatMap((name) => clusterFault(name) ?? [])[0]
+    return [...this.mutations].flatMap((name) => getClusterFault(name) ?? [])[0]
   }
 
   private hasFault(kind: ClusterFault['kind'], node: NodeProcess): boolean {
@@ -259,16 +260,17 @@ export class Lab implements LabOfNodes {
     const { options, endpoints, history, fault } = this
     const { snapshotEvery = SNAPSHOT_EVERY, library, copies } = options
     this.stoppedOnPurpose.delete(node)
-    if (!this.hasMajority()) history.entries = entriesAtStart(fault, 'no-majority', history.entries)
+    if (!this.hasMajority())
+      history.entries = applyStartupFault(fault, 'no-majority', history.entries)
     const directory = join(options.directory, node.name)
     const entries = existsSync(directory)
       ? history.entries
-      : entriesAtStart(fault, 'wiped', history.entries)
+      : applyStartupFault(fault, 'wiped', history.entries)
     mkdirSync(directory, { recursive: true })
     const { snapshot, snapshots } = history
     await node.start({
       ...{ name: node.name, directory, snapshots, snapshotEvery, library, copies, snapshot },
-      entries: entriesAtStart(fault, 'anywhere', entries),
+      entries: applyStartupFault(fault, 'anywhere', entries),
       port: endpoints.find(({ name }) => name === node.name)?.port ?? 0,
     })
   }

@@ -1,5 +1,5 @@
 import { DuckDBInstance } from '@duckdb/node-api'
-import { confine } from '../targets/duckdb/confine.js'
+import { restrictFileAccess } from '../targets/duckdb/confine.js'
 import { keepByteOrderMarks } from '../targets/duckdb/node-api-fixes.js'
 import type { EngineSession } from './engine.js'
 import { LocalSession } from './local/session.js'
@@ -30,7 +30,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Loca
   })
   if (folders) {
     const admin = await instance.connect()
-    await confine(admin, folders)
+    await restrictFileAccess(admin, folders)
     admin.disconnectSync()
   }
   const sessions = new Set<EngineSession>()

@@ -5,11 +5,11 @@ import { CHANGES_ROWS } from '../faults/shapes.js'
 import type { Description } from '../targets/duckdb/describe.js'
 import { EngineError, type EngineResult, type EngineSession, type Login } from './engine.js'
 import type { Abort, Describe, Entry, Execute } from './entry.js'
-import { attachedFile } from './local/full-path.js'
+import { findAttachedFile } from './local/full-path.js'
 import type { LocalEngine } from './local-engine.js'
 import type { ReadGate } from './read-gate.js'
 import type { SavedSession } from './snapshot.js'
-import { interruptionOf } from './statement/interruption.js'
+import { classifyInterruptibility } from './statement/interruption.js'
 
 /** DuckDB's CHECKPOINT fails while another connection reads. */
 const NEEDS_EXCLUSIVE = /^\s*(force\s+checkpoint|checkpoint|vacuum)\b/i
@@ -128,7 +128,7 @@ export class Machine {
   async restore({ id, login, settings }: SavedSession): Promise<void> {
     const session = await this.session(id, login)
     session.settings.push(...settings)
-    for (const sql of settings) await attempt(session.engine, sql)
+    for (const sql of settings) await executeIgnoringErrors(session.engine, sql)
   }
 
   /** Closes the sessions whose ids start with the prefix. */
@@ -136,7 +136,7 @@ export class Machine {
     for (const [id, { engine }] of this.sessions) {
       if (!id.startsWith(idPrefix)) continue
       this.sessions.delete(id)
-      if (engine.status() !== 'I') await attempt(engine, 'ROLLBACK')
+      if (engine.status() !== 'I') await executeIgnoringErrors(engine, 'ROLLBACK')
       await engine.close()
     }
   }
@@ -208,7 +208,7 @@ export class Machine {
     { engine }: MachineSession,
     { sql, parameters }: Execute,
   ): Promise<EngineResult> {
-    const file = attachedFile(sql)
+    const file = findAttachedFile(sql)
     // DuckDB creates the file but not its folder.
     if (file) mkdirSync(dirname(file.path), { recursive: true })
     // Otherwise the files of all cases pile up, and every snapshot copies them.
@@ -223,7 +223,7 @@ export class Machine {
    * agree on the transaction's state.
    */
   private logAbort(session: string, sql: string): void {
-    const undoes = interruptionOf(sql) !== 'always'
+    const undoes = classifyInterruptibility(sql) !== 'always'
     this.options.log({ kind: 'abort', session, index: this.index, undoes })
   }
 
@@ -231,14 +231,15 @@ export class Machine {
   private async abort({ session, undoes }: Abort): Promise<void> {
     const engine = this.sessions.get(session)?.engine
     if (engine && engine.status() !== 'I') {
-      if (undoes) for (const sql of ['ROLLBACK', 'BEGIN']) await attempt(engine, sql)
-      if (engine.status() === 'T') await attempt(engine, "SELECT error('interrupted')")
+      if (undoes) for (const sql of ['ROLLBACK', 'BEGIN']) await executeIgnoringErrors(engine, sql)
+      if (engine.status() === 'T')
+        await executeIgnoringErrors(engine, "SELECT error('interrupted')")
     }
     this.clients.get(session)?.reject(INTERRUPTED)
   }
 }
 
-async function attempt(engine: EngineSession, sql: string): Promise<void> {
+async function executeIgnoringErrors(engine: EngineSession, sql: string): Promise<void> {
   await engine.execute(sql, []).catch(ignoreEngineError)
 }
 

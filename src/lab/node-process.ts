@@ -1,9 +1,12 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { UsageError } from '../model/errors.js'
-import { libraryEnvironment } from '../targets/duckdb/other-versions.js'
+import { prepareLibraryEnvironment } from '../targets/duckdb/other-versions.js'
 import { Channel } from '../targets/processes/channel.js'
-import { packageArguments, programFile } from '../targets/processes/package-folder.js'
+import {
+  buildYarnPnpArguments,
+  resolveCompiledProgram,
+} from '../targets/processes/package-folder.js'
 import type { NodeCalls, NodeStart } from './calls.js'
 import type { Entry } from './entry.js'
 import type { Snapshot } from './snapshot.js'
@@ -115,15 +118,15 @@ export class NodeProcess {
 }
 
 function forkNode({ library, directory }: NodeStart): ChildProcess {
-  return fork(programFile('src/lab/node-main.ts'), [], {
-    execArgv: packageArguments(),
+  return fork(resolveCompiledProgram('src/lab/node-main.ts'), [], {
+    execArgv: buildYarnPnpArguments(),
     // Use a separate process group, so that Ctrl-C reaches only the supervisor. The node exits with
     // the supervisor.
     detached: true,
     env: {
       UV_THREADPOOL_SIZE: THREADS,
       TZ: 'UTC',
-      ...(library === undefined ? {} : libraryEnvironment(library, directory)),
+      ...(library === undefined ? {} : prepareLibraryEnvironment(library, directory)),
     },
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   })

@@ -20,9 +20,9 @@ export function readLevelStatement(
   const verb = first.toUpperCase()
   if (rest.slice(0, 3).join('').replaceAll('"', '') !== READ_LEVEL_SETTING) return undefined
   if (verb === 'SHOW') return { level: present, result: showResult(present) }
-  if (verb === 'RESET') return { level: 'local', result: done('RESET') }
+  if (verb === 'RESET') return { level: 'local', result: buildEmptyResult('RESET') }
   if (verb !== 'SET') return undefined
-  return { level: toReadLevel(rest[4] ?? ''), result: done('SET') }
+  return { level: toReadLevel(rest[4] ?? ''), result: buildEmptyResult('SET') }
 }
 
 /** Throws EngineError if the text is not a read level. */
@@ -41,6 +41,6 @@ function showResult(level: ReadLevel): EngineResult {
   return { columns, rows: [[level]], verb: 'SHOW', affected: undefined }
 }
 
-function done(verb: string): EngineResult {
+function buildEmptyResult(verb: string): EngineResult {
   return { columns: undefined, rows: [], verb, affected: undefined }
 }

@@ -55,7 +55,7 @@ export class Replicator {
     await this.isolated.until
     this.isolated = undefined
     const count = log.lastIndex - lastIndex
-    const lost = log.entries.slice(log.entries.length - count).map(skipped)
+    const lost = log.entries.slice(log.entries.length - count).map(markEntrySkipped)
     log.entries.splice(log.entries.length - count, count, ...lost)
     for (const other of nodes) if (other !== node) other.tell('execute', lost)
   }
@@ -69,6 +69,6 @@ export class Replicator {
   }
 }
 
-function skipped(entry: Entry): Entry {
+function markEntrySkipped(entry: Entry): Entry {
   return entry.kind === 'execute' ? { ...entry, times: 0 } : entry
 }

@@ -13,7 +13,7 @@ import type { ReadGate } from './read-gate.js'
 import { type ReadLevel, readLevelStatement } from './read-level.js'
 import { bindVolatile } from './statement/bind-volatile.js'
 import { classifyHandling } from './statement/classify.js'
-import { interruptionOf } from './statement/interruption.js'
+import { classifyInterruptibility } from './statement/interruption.js'
 
 /** How long a statement waits for a majority. This is long enough for a node to restart. */
 const MAJORITY_WAIT_MS = 3_000
@@ -66,7 +66,7 @@ export class ClusterSession implements EngineSession {
       sql,
       types: types.map((one) => one ?? ''),
     }
-    return withMajority(() => this.host.machine.submit({ kind: 'describe', ...entry }))
+    return retryUntilMajority(() => this.host.machine.submit({ kind: 'describe', ...entry }))
   }
 
   async execute(sql: string, parameters: readonly EngineParameter[]): Promise<EngineResult> {
@@ -76,7 +76,7 @@ export class ClusterSession implements EngineSession {
       return level.result
     }
     const handling = classifyHandling(sql)
-    if (handling.kind === 'refuse') throw notReplicated(handling.because)
+    if (handling.kind === 'refuse') throw buildCannotReplicateError(handling.because)
     // Reads in a transaction are logged, because a failed read must abort the transaction on every node.
     if (handling.kind === 'read' && this.status() === 'I')
       return this.interruptible(
@@ -102,7 +102,7 @@ export class ClusterSession implements EngineSession {
 
   private async read<T>(call: () => Promise<T>): Promise<T> {
     const { gate, catchUp } = this.host
-    if (this.level === 'linearizable' && this.status() === 'I') await withMajority(catchUp)
+    if (this.level === 'linearizable' && this.status() === 'I') await retryUntilMajority(catchUp)
     return gate.read(call)
   }
 
@@ -120,7 +120,7 @@ export class ClusterSession implements EngineSession {
     this.isLogged = true
     return this.interruptible(
       () => void (isOpen && this.interruptLogged(sql)),
-      () => withMajority(() => this.host.machine.submit(entry)),
+      () => retryUntilMajority(() => this.host.machine.submit(entry)),
     )
   }
 
@@ -131,7 +131,7 @@ export class ClusterSession implements EngineSession {
   private async interruptLogged(sql: string): Promise<void> {
     const { machine, gate } = this.host
     const { interrupt } = this
-    const interruption = interruptionOf(sql)
+    const interruption = classifyInterruptibility(sql)
     const mayUseSequence =
       interruption === 'without-sequences' && (await gate.read(() => machine.hasSequences()))
     // By now the statement may have finished, and the client may be waiting for the next one.
@@ -159,7 +159,7 @@ export class ClusterSession implements EngineSession {
   }
 }
 
-async function withMajority<T>(call: () => Promise<T>): Promise<T> {
+async function retryUntilMajority<T>(call: () => Promise<T>): Promise<T> {
   for (let left = MAJORITY_WAIT_MS; ; left -= RETRY_MS) {
     try {
       return await call()
@@ -170,7 +170,7 @@ async function withMajority<T>(call: () => Promise<T>): Promise<T> {
   }
 }
 
-function notReplicated(because: string): EngineError {
+function buildCannotReplicateError(because: string): EngineError {
   return new EngineError(
     `Not implemented Error: the lab cannot replicate this: ${because}`,
     'not-implemented',

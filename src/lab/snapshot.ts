@@ -44,7 +44,7 @@ export class SnapshotTaker {
   ) {}
 
   static async open(admin: EngineSession, folder: string): Promise<SnapshotTaker> {
-    return new SnapshotTaker(admin, folder, await settingsOf(admin))
+    return new SnapshotTaker(admin, folder, await readGlobalSettings(admin))
   }
 
   /** Takes a snapshot. The database must be idle. Returns undefined if DuckDB cannot copy its contents. */
@@ -59,7 +59,7 @@ export class SnapshotTaker {
       const databases = await this.databases()
       for (const database of databases) await this.save(database, place)
       cpSync('.', join(place, FILES), { recursive: true })
-      const settings = [...(await settingsOf(this.admin))].filter(
+      const settings = [...(await readGlobalSettings(this.admin))].filter(
         ([name, value]) => this.defaults.get(name) !== value,
       )
       const saved = [...sessions]
@@ -131,7 +131,7 @@ export class SnapshotTaker {
 }
 
 /** Reads the global settings, through a session that has not changed any. */
-async function settingsOf(admin: EngineSession): Promise<ReadonlyMap<string, string>> {
+async function readGlobalSettings(admin: EngineSession): Promise<ReadonlyMap<string, string>> {
   const { rows } = await admin.execute(
     `SELECT name, value FROM duckdb_settings() WHERE value IS NOT NULL
      AND name NOT IN ('schema', 'search_path', 'TimeZone', 'threads', 'memory_limit', 'max_memory')`,

@@ -2,7 +2,7 @@ import type { ClusterFault } from '../faults/cluster-fault.js'
 import type { Entry, Execute } from './entry.js'
 
 /** The log entries for a starting node. They are unchanged unless a matching `starts` fault is enabled. */
-export function entriesAtStart(
+export function applyStartupFault(
   fault: ClusterFault | undefined,
   where: Extract<ClusterFault, { kind: 'starts' }>['where'],
   entries: Entry[],
@@ -25,7 +25,7 @@ const REPEATED_COUNT = 50
  * With the last-writes-repeated mutant, returns the last UPDATEs from the clients of a node that
  * went down.
  */
-export function repeatedAtEnd(
+export function listWritesToRepeat(
   fault: ClusterFault | undefined,
   node: string,
   entries: readonly Entry[],

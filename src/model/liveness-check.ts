@@ -19,8 +19,8 @@ export function isLivenessCheck(plan: Plan, stepIndex: number | undefined): bool
  * Returns the first `stepCount` steps, followed by the liveness check in the session of their last
  * statement. Undefined if those steps contain no statement, or if the plan has concurrent clients.
  */
-export function withLivenessCheck(plan: Plan, stepCount: number): Plan | undefined {
-  const last = plan.steps[statementBefore(plan, stepCount) ?? -1]
+export function truncateWithLivenessCheck(plan: Plan, stepCount: number): Plan | undefined {
+  const last = plan.steps[findPreviousStatementIndex(plan, stepCount) ?? -1]
   if (!last || plan.clients) return undefined
   const { session } = last
   const check = { kind: 'statement', session, statement: statement(LIVENESS_CHECK) } as const
@@ -33,10 +33,10 @@ export function withLivenessCheck(plan: Plan, stepCount: number): Plan | undefin
  */
 export function findBlamedStatement(plan: Plan, stepIndex = -1): number | undefined {
   const isOwn = isLivenessCheck(plan, stepIndex) || plan.steps[stepIndex]?.session === OWN_SESSION
-  return isOwn ? statementBefore(plan, stepIndex) : undefined
+  return isOwn ? findPreviousStatementIndex(plan, stepIndex) : undefined
 }
 
-function statementBefore({ steps }: Plan, stepIndex: number): number | undefined {
+function findPreviousStatementIndex({ steps }: Plan, stepIndex: number): number | undefined {
   const at = steps.slice(0, stepIndex).findLastIndex(({ kind }) => kind === 'statement')
   return at < 0 ? undefined : at
 }

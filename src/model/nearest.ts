@@ -6,7 +6,7 @@ import { UsageError } from './errors.js'
  */
 export function findNearestWord(word: string, known: readonly string[]): string | undefined {
   const scored = known
-    .map((candidate) => ({ candidate, distance: distance(word, candidate) }))
+    .map((candidate) => ({ candidate, distance: computeEditDistance(word, candidate) }))
     .sort((a, b) => a.distance - b.distance)
   const best = scored[0]
   return best && best.distance <= Math.ceil(best.candidate.length / 3) ? best.candidate : undefined
@@ -27,7 +27,7 @@ export function unknownNameError(
  * The edit distance between two words, counting substitutions, insertions, deletions and swaps of
  * adjacent letters.
  */
-function distance(left: string, right: string): number {
+function computeEditDistance(left: string, right: string): number {
   let before: number[] = []
   let above = Array.from({ length: right.length + 1 }, (_, index) => index)
   for (let row = 0; row < left.length; row += 1) {

@@ -53,6 +53,6 @@ export function replacePasswords(
 }
 
 /** Replaces the passwords in a non-SQL text with `***`. */
-export function withoutPasswords(text: string): string {
+export function maskPasswords(text: string): string {
   return replacePasswords(text, () => MASK)
 }

@@ -2,7 +2,7 @@
  * Returns `inner` with some members replaced. Every other member is read from `inner` on each access, so the wrapper of a target
  * or a session cannot lose a capability, including one that is added to the interface later.
  */
-export function wrap<T extends object>(inner: T, overrides: Partial<T>): T {
+export function wrapWithOverrides<T extends object>(inner: T, overrides: Partial<T>): T {
   return new Proxy(inner, {
     get: (_, key) => {
       const owner = key in overrides ? overrides : inner

@@ -1,9 +1,9 @@
 import { describeMissingCapabilities } from '../model/missing-capabilities.js'
 import { CAPABILITIES } from '../model/profile.js'
-import { plural } from '../report/numbers.js'
-import { visible } from '../report/visible.js'
-import { oneLine, type ProfileFile } from '../targets/profile/profile-file.js'
-import { type ContractFile, entriesOf } from './contract/contract-file.js'
+import { pluralize } from '../report/numbers.js'
+import { escapeInvisible } from '../report/visible.js'
+import { formatOneLineJson, type ProfileFile } from '../targets/profile/profile-file.js'
+import { type ContractFile, flattenContractEntries } from './contract/contract-file.js'
 import type { FeatureResult } from './contract/report.js'
 
 export interface ProbeChange {
@@ -17,7 +17,7 @@ export interface ProbeChange {
 
 type Facts = ReadonlyMap<string, string>
 
-function changesBetween(before: Facts, after: Facts): readonly ProbeChange[] {
+function diffFacts(before: Facts, after: Facts): readonly ProbeChange[] {
   return [...new Set([...before.keys(), ...after.keys()])]
     .sort()
     .map((what) => ({ what, before: before.get(what), after: after.get(what) }))
@@ -28,11 +28,11 @@ function changesBetween(before: Facts, after: Facts): readonly ProbeChange[] {
  * Compares two profiles. It ignores the endpoint's version, and rejections learned by runs, which a
  * probe does not test.
  */
-export function profileChanges(before: ProfileFile, after: ProfileFile): readonly ProbeChange[] {
-  return changesBetween(profileFacts(before), profileFacts(after))
+export function diffProfiles(before: ProfileFile, after: ProfileFile): readonly ProbeChange[] {
+  return diffFacts(flattenProfile(before), flattenProfile(after))
 }
 
-function profileFacts(file: ProfileFile): Facts {
+function flattenProfile(file: ProfileFile): Facts {
   const { goldeneye: _, endpoint: _version, types, capabilities, refused: _seen, ...rest } = file
   const single = Object.entries(rest).filter(([, value]) => value !== undefined)
   return new Map([
@@ -43,22 +43,27 @@ function profileFacts(file: ProfileFile): Facts {
         : `no: ${describeMissingCapabilities([name])}`
       return [`capabilities.${name}`, value] as const
     }),
-    ...Object.entries(types).map(([name, entry]) => [`types.${name}`, oneLine(entry)] as const),
+    ...Object.entries(types).map(
+      ([name, entry]) => [`types.${name}`, formatOneLineJson(entry)] as const,
+    ),
   ])
 }
 
 /** Compares two contracts, ignoring changed examples. `features` supplies the endpoint's error messages. */
-export function contractChanges(
+export function diffContracts(
   before: ContractFile,
   after: ContractFile,
   features: readonly FeatureResult[],
 ): readonly ProbeChange[] {
   const behaviours = (file: ContractFile): Facts =>
     new Map(
-      [...entriesOf(file)].map(([name, one]) => [name, one.in ? `${one.is} in ${one.in}` : one.is]),
+      [...flattenContractEntries(file)].map(([name, one]) => [
+        name,
+        one.in ? `${one.is} in ${one.in}` : one.is,
+      ]),
     )
-  const examples = entriesOf(after)
-  return changesBetween(behaviours(before), behaviours(after)).map((change) => {
+  const examples = flattenContractEntries(after)
+  return diffFacts(behaviours(before), behaviours(after)).map((change) => {
     const now = features.find(({ kind, name }) => `${kind} ${name}` === change.what)
     const details = [now?.because, now?.error, examples.get(change.what)?.run]
     return { ...change, isWorse: isWorse(change), details }
@@ -75,9 +80,9 @@ function isWorse({ before = 'not asked', after = 'not asked' }: ProbeChange): bo
 /** With `since`, such as the name of the older file, the last line counts the changes. */
 export function formatProbeChanges(changes: readonly ProbeChange[], since?: string): string {
   const indented = (indent: string, texts: readonly (string | undefined)[]) =>
-    texts.flatMap((text) => (text ? `${indent}${visible(text)}` : []))
+    texts.flatMap((text) => (text ? `${indent}${escapeInvisible(text)}` : []))
   const lines = changes.flatMap(({ what, before, after, isWorse, details = [] }) => [
-    `${isWorse === undefined ? '' : isWorse ? '✗ ' : '· '}${visible(what)}`,
+    `${isWorse === undefined ? '' : isWorse ? '✗ ' : '· '}${escapeInvisible(what)}`,
     ...indented('  ', [before && `- ${before}`, after && `+ ${after}`]),
     ...indented('    ', details),
   ])
@@ -86,8 +91,9 @@ export function formatProbeChanges(changes: readonly ProbeChange[], since?: stri
 }
 
 function countOf(changes: readonly ProbeChange[]): string {
-  if (changes.every(({ isWorse }) => isWorse === undefined)) return plural(changes.length, 'change')
+  if (changes.every(({ isWorse }) => isWorse === undefined))
+    return pluralize(changes.length, 'change')
   const worse = changes.filter(({ isWorse }) => isWorse).length
-  const others = plural(changes.length - worse, 'other change')
-  return `${plural(worse, 'feature')} regressed, ${others}`
+  const others = pluralize(changes.length - worse, 'other change')
+  return `${pluralize(worse, 'feature')} regressed, ${others}`
 }

@@ -2,17 +2,17 @@ import { clip } from '../model/clip.js'
 import { createPainter, type Paint, type TextColour } from '../report/console/paint.js'
 import { renderPage } from '../report/html/frame.js'
 import {
-  card,
-  command,
-  fact,
   renderBothResults,
-  section,
-  tableSection,
-  visibleHtml,
+  renderCard,
+  renderCopyableCommand,
+  renderDefinition,
+  renderEscapedLine,
+  renderSection,
+  renderTableSection,
 } from '../report/html/parts.js'
 import { type Html, type HtmlFragment, html } from '../report/html/template.js'
 import type { ReportTable } from '../report/tables.js'
-import { visible } from '../report/visible.js'
+import { escapeInvisible } from '../report/visible.js'
 import type { ProbeReportHeader } from './report.js'
 
 export interface ProbeDocument {
@@ -57,40 +57,40 @@ export function probeText(document: ProbeDocument, color: boolean): string {
   const { endpoint, reference, date } = document.header
   const lists = document.lists.filter(({ rows }) => rows.length > 0)
   const lines = [
-    paint('strong', `${endpointName(endpoint)} against DuckDB ${reference}`),
+    paint('strong', `${formatEndpointName(endpoint)} against DuckDB ${reference}`),
     paint('soft', [`profile ${endpoint.profile}`, date, ...document.settings].join(' · ')),
     '',
     ...document.table.lines(paint),
-    ...document.findings.toReversed().flatMap((finding) => findingLines(finding, paint)),
+    ...document.findings.toReversed().flatMap((finding) => formatFindingLines(finding, paint)),
     ...lists.flatMap(({ title, rows }) => [
       '',
       title,
-      ...rows.map((cells) => `    ${cells.map((cell) => shown(cell)).join('  ')}`),
+      ...rows.map((cells) => `    ${cells.map((cell) => escapeAndClip(cell)).join('  ')}`),
     ]),
     '',
-    paint('strong', visible(document.conclusion)),
+    paint('strong', escapeInvisible(document.conclusion)),
   ]
   return `${lines.join('\n')}\n`
 }
 
-export function endpointName({ name, version }: { name: string; version: string }): string {
-  return `${visible(name)} ${visible(version)}`
+export function formatEndpointName({ name, version }: { name: string; version: string }): string {
+  return `${escapeInvisible(name)} ${escapeInvisible(version)}`
 }
 
-function shown(text: string, lengthMax = VALUE_LENGTH_MAX): string {
-  return clip(visible(text), lengthMax)
+function escapeAndClip(text: string, lengthMax = VALUE_LENGTH_MAX): string {
+  return clip(escapeInvisible(text), lengthMax)
 }
 
-function findingLines(finding: ProbeFinding, paint: Paint): readonly string[] {
+function formatFindingLines(finding: ProbeFinding, paint: Paint): readonly string[] {
   const { tone, mark, title, details, facts, reference, subject, run } = finding
   const fields = [...facts, ['reference', reference], ['subject', subject], ['run', run]] as const
   return [
     '',
-    `${paint(tone, mark)} ${[shown(title), ...details].join('  ')}`,
+    `${paint(tone, mark)} ${[escapeAndClip(title), ...details].join('  ')}`,
     ...fields.flatMap(([name, text]) => {
       const isValue = name === 'reference' || name === 'subject'
       const lengthMax = isValue ? VALUE_LENGTH_MAX : TEXT_LENGTH_MAX
-      return text === undefined ? [] : [`    ${name.padEnd(10)} ${shown(text, lengthMax)}`]
+      return text === undefined ? [] : [`    ${name.padEnd(10)} ${escapeAndClip(text, lengthMax)}`]
     }),
   ]
 }
@@ -100,39 +100,39 @@ export function probePage(document: ProbeDocument, tool: string): string {
   const { header, about, settings, findings, lists, verdict } = document
   const { endpoint, reference, date } = header
   const facts = [
-    fact('endpoint', visibleHtml(`${endpoint.name} ${endpoint.version}`)),
-    fact('reference', visibleHtml(`DuckDB ${reference}`)),
-    fact('profile', visibleHtml(endpoint.profile)),
-    settings.length > 0 && fact('settings', settings.join(', ')),
+    renderDefinition('endpoint', renderEscapedLine(`${endpoint.name} ${endpoint.version}`)),
+    renderDefinition('reference', renderEscapedLine(`DuckDB ${reference}`)),
+    renderDefinition('profile', renderEscapedLine(endpoint.profile)),
+    settings.length > 0 && renderDefinition('settings', settings.join(', ')),
   ]
   return renderPage({
-    title: html`${visibleHtml(endpoint.name)}: ${about}`,
+    title: html`${renderEscapedLine(endpoint.name)}: ${about}`,
     tool,
     about,
     date,
     verdict,
-    conclusion: visibleHtml(document.conclusion),
+    conclusion: renderEscapedLine(document.conclusion),
     below: html`<p class="soft">Every result is compared with that of standalone DuckDB.</p>`,
     content: html`<dl class="facts">${facts}</dl>
-${section('Results', card(document.table.html))}
-${findings.length > 0 && section('Differences', findings.map(article))}
-${lists.map(tableSection)}${document.more}`,
+${renderSection('Results', renderCard(document.table.html))}
+${findings.length > 0 && renderSection('Differences', findings.map(renderFindingArticle))}
+${lists.map(renderTableSection)}${document.more}`,
   })
 }
 
-function article(finding: ProbeFinding): Html {
+function renderFindingArticle(finding: ProbeFinding): Html {
   const { tone, mark, title, details, facts, reference, subject, run } = finding
   const hasBoth = reference !== undefined && subject !== undefined
   return html`<article class="finding ${tone}">
 <p class="chips"><span class="chip tone">${mark}</span>
 ${details.map((text) => html`<span class="chip">${text}</span>\n`)}</p>
-<h3>${visibleHtml(title)}</h3>
+<h3>${renderEscapedLine(title)}</h3>
 ${facts.map(
   ([name, text]) =>
     text !== undefined &&
-    html`<p class="small"><span class="soft">${name}</span> ${visibleHtml(text, TEXT_LENGTH_MAX)}</p>\n`,
+    html`<p class="small"><span class="soft">${name}</span> ${renderEscapedLine(text, TEXT_LENGTH_MAX)}</p>\n`,
 )}${hasBoth && renderBothResults(reference, subject)}
-${run !== undefined && html`<h4>Run it</h4>\n${command(clip(run, TEXT_LENGTH_MAX))}`}
+${run !== undefined && html`<h4>Run it</h4>\n${renderCopyableCommand(clip(run, TEXT_LENGTH_MAX))}`}
 </article>
 `
 }

@@ -36,7 +36,7 @@ export const DRIVER_TRAITS: Readonly<Record<string, DriverTraits>> = {
  * Replaces the parts of a response that the driver ignores with the expected ones. `run drivers`
  * still reports them.
  */
-export function asSeenByDriver(
+export function maskPartsDriverIgnores(
   answer: StepRecord,
   all: readonly StepRecord[],
   habits: DriverTraits,

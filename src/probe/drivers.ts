@@ -2,18 +2,18 @@ import { describeOutcome } from '../judge/describe.js'
 import { clipLine } from '../model/clip.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import { mismatchesIn, type Oracle } from '../model/verdict.js'
-import { table, visibleHtml } from '../report/html/parts.js'
+import { renderEscapedLine, renderTable } from '../report/html/parts.js'
 import { html } from '../report/html/template.js'
-import { plural } from '../report/numbers.js'
-import { visible } from '../report/visible.js'
+import { pluralize } from '../report/numbers.js'
+import { escapeInvisible } from '../report/visible.js'
 import { type Sides, type TrialSettings, tryPlan } from '../trial/trial.js'
 import { type ProbeDocument, probeVerdict } from './document.js'
 import {
-  asSeenByDriver,
   type DriverTraits,
   findDriverFailure,
   findVersionFailure,
   isUnsent,
+  maskPartsDriverIgnores,
 } from './driver-traits.js'
 import type { ProbeReportHeader } from './report.js'
 
@@ -54,14 +54,14 @@ export async function probeDrivers(
 ): Promise<readonly DriverResult[]> {
   const results: DriverResult[] = []
   for (const driver of drivers) {
-    const fails = versionFailure(driver, probe.sides)
+    const fails = checkServerVersion(driver, probe.sides)
     results.push({ driver: driver.name, ...(fails ? { fails } : await probeDriver(driver, probe)) })
     probe.onDriver(driver.name, results.length)
   }
   return results
 }
 
-function versionFailure({ habits: { versionMin } }: RecordedDriver, { subject }: Sides) {
+function checkServerVersion({ habits: { versionMin } }: RecordedDriver, { subject }: Sides) {
   const said = subject.reported?.get('server_version')
   if (versionMin === undefined || Number.parseInt(said ?? '', 10) >= versionMin) return undefined
   return {
@@ -80,7 +80,7 @@ async function probeDriver(
 ): Promise<Omit<DriverResult, 'driver'>> {
   const { evidence } = await tryPlan(plan, sides, [], settings)
   const [right, answers] = [evidence.reference.records, evidence.subject.records]
-  const records = answers.map((one) => asSeenByDriver(one, right, habits))
+  const records = answers.map((one) => maskPartsDriverIgnores(one, right, habits))
   const read = { ...evidence, subject: { ...evidence.subject, records } }
   const mismatches = mismatchesIn(oracle.judge(read, sides.profile))
   let unsent: Pick<DriverResult, 'unsent'> = {}
@@ -102,7 +102,7 @@ async function probeDriver(
 
 const STATEMENT_LENGTH_MAX = 100
 
-export function driversDocument(report: DriversReport): ProbeDocument {
+export function buildDriversDocument(report: DriversReport): ProbeDocument {
   const { drivers } = report
   const width = Math.max(...drivers.map(({ driver }) => driver.length)) + 3
   const failing = drivers.flatMap(({ driver, fails }) => (fails ? [{ driver, ...fails }] : []))
@@ -118,13 +118,15 @@ export function driversDocument(report: DriversReport): ProbeDocument {
     table: {
       lines: (paint) =>
         drivers.map(
-          (one) => one.driver.padEnd(width) + paint(one.fails ? 'fail' : 'ok', visible(shown(one))),
+          (one) =>
+            one.driver.padEnd(width) +
+            paint(one.fails ? 'fail' : 'ok', escapeInvisible(shown(one))),
         ),
-      html: table({
+      html: renderTable({
         heads: ['driver', 'answer'],
         rows: drivers.map((one) => [
           one.driver,
-          html`<span class="tone ${one.fails ? 'fail' : 'ok'}">${visibleHtml(shown(one))}</span>`,
+          html`<span class="tone ${one.fails ? 'fail' : 'ok'}">${renderEscapedLine(shown(one))}</span>`,
         ]),
       }),
     },
@@ -140,10 +142,10 @@ export function driversDocument(report: DriversReport): ProbeDocument {
     })),
     lists: [],
     verdict: probeVerdict(failing.length),
-    conclusion: `${works} of ${plural(drivers.length, 'driver')} ${works === 1 ? 'works' : 'work'}`,
+    conclusion: `${works} of ${pluralize(drivers.length, 'driver')} ${works === 1 ? 'works' : 'work'}`,
   }
 }
 
-export function driversJson(report: DriversReport): string {
+export function formatDriversJson(report: DriversReport): string {
   return `${JSON.stringify(report, null, 2)}\n`
 }

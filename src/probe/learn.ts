@@ -1,10 +1,10 @@
 import type { Loss, Profile, Projection, TypeSpelling } from '../model/profile.js'
-import { profileAsFile } from '../targets/profile/as-file.js'
+import { toProfileFile } from '../targets/profile/as-file.js'
 import { probeProfile } from '../targets/profile/probe.js'
 import type { ProfileFile, TypeEntry } from '../targets/profile/profile-file.js'
-import { typeKey } from '../types/duck-type.js'
+import { getBaseTypeName } from '../types/duck-type.js'
 import { probeRow } from './matrix-row.js'
-import { type MatrixCell, type MatrixRow, stateOf } from './report.js'
+import { classifyMatrixCell, type MatrixCell, type MatrixRow } from './report.js'
 import { ProbeSession } from './session.js'
 import { TRANSFER_METHODS } from './transfer-methods.js'
 import { PROBED_TYPES, type ProbedType } from './values/types.js'
@@ -52,11 +52,11 @@ export async function learnProfile(options: LearnOptions): Promise<ProfileFile> 
   for (const [index, probed] of types.entries()) {
     options.signal?.throwIfAborted()
     const { row, loss } = await learnType(probed, losses, { ...options, base: found })
-    if (loss) losses.set(typeKey(probed.type), loss)
-    learned[row.type] = entryOf(row, loss)
+    if (loss) losses.set(getBaseTypeName(probed.type), loss)
+    learned[row.type] = buildTypeEntry(row, loss)
     onType?.(row.type, index + 1, types.length)
   }
-  return profileAsFile(found, { endpoint: subject.target.facts.version, types: learned })
+  return toProfileFile(found, { endpoint: subject.target.facts.version, types: learned })
 }
 
 /** Compares exactly at first, then with the smallest loss that explains all differences, if there is one. */
@@ -65,7 +65,7 @@ async function learnType(
   known: ReadonlyMap<string, Loss>,
   { reference, subject, base }: LearnOptions,
 ) {
-  const key = typeKey(probed.type)
+  const key = getBaseTypeName(probed.type)
   const inside = new Map<string, TypeSpelling>()
   for (const [of, lossy] of known) if (of !== key) inside.set(of, { oids: [], lossy })
   const rowWith = (types: Profile['types']) =>
@@ -88,11 +88,13 @@ function isWrong({ cells }: MatrixRow): boolean {
   return cells.some((cell) => cell.wrong > 0)
 }
 
-function entryOf(row: MatrixRow, lossy: Loss | undefined): TypeEntry {
+function buildTypeEntry(row: MatrixRow, lossy: Loss | undefined): TypeEntry {
   if (row.missing !== undefined) return { missing: true }
   const refused = listMethodsInState(row.cells, 'refused')
   const wrong = listMethodsInState(row.cells, 'wrong')
-  const some = row.cells.filter((cell) => stateOf(cell) !== 'refused').map((cell) => cell.refused)
+  const some = row.cells
+    .filter((cell) => classifyMatrixCell(cell) !== 'refused')
+    .map((cell) => cell.refused)
   const refusedValues = Math.max(0, ...some)
   return {
     oid: row.oid ?? 0,
@@ -110,7 +112,8 @@ function entryOf(row: MatrixRow, lossy: Loss | undefined): TypeEntry {
  * group, as in `result binary`.
  */
 function listMethodsInState(cells: readonly MatrixCell[], state: 'refused' | 'wrong'): string[] {
-  const isSo = (way: string) => cells.some((cell) => cell.way === way && stateOf(cell) === state)
+  const isSo = (way: string) =>
+    cells.some((cell) => cell.way === way && classifyMatrixCell(cell) === state)
   const asked = TRANSFER_METHODS.filter((way) =>
     cells.some((cell) => cell.way === way.name && cell.notApplicable === undefined),
   )

@@ -1,17 +1,17 @@
 import { clip } from '../model/clip.js'
 import type { Paint, TextColour } from '../report/console/paint.js'
-import { visibleHtml } from '../report/html/parts.js'
+import { renderEscapedLine } from '../report/html/parts.js'
 import { type Html, html } from '../report/html/template.js'
-import { formatCount, plural } from '../report/numbers.js'
-import { visible } from '../report/visible.js'
+import { formatCount, pluralize } from '../report/numbers.js'
+import { escapeInvisible } from '../report/visible.js'
 import { type ProbeDocument, type ProbeFinding, probeVerdict } from './document.js'
 import {
   type CellState,
+  classifyMatrixCell,
+  computeMatrixTotals,
   type MatrixCell,
   type MatrixReport,
   type MatrixRow,
-  stateOf,
-  totalsOf,
   type WrongValueExample,
 } from './report.js'
 import { TRANSFER_METHODS } from './transfer-methods.js'
@@ -43,7 +43,7 @@ const LEGEND: Readonly<Record<CellState, string>> = {
 const STATES = Object.keys(SIGNS) as readonly CellState[]
 const DELIVERIES = 's simple, e extended, n named'
 
-export function matrixDocument(report: MatrixReport): ProbeDocument {
+export function buildMatrixDocument(report: MatrixReport): ProbeDocument {
   const { rows, unprobed, seed, valuesPerType } = report
   const missing = rows.flatMap(({ type, missing }) =>
     missing === undefined ? [] : [[type, missing]],
@@ -53,15 +53,15 @@ export function matrixDocument(report: MatrixReport): ProbeDocument {
     header: report,
     about: 'type matrix',
     settings: [`seed ${seed}`, `${valuesPerType} random values per type`],
-    table: { lines: (paint) => tableLines(there, paint), html: tableHtml(there) },
-    findings: wrongValues(report).map(findingOf),
+    table: { lines: (paint) => formatMatrixTable(there, paint), html: renderMatrixTable(there) },
+    findings: listWrongValues(report).map(buildWrongValueFinding),
     lists: [
       {
         title: 'Rejected',
         heads: ['type', 'method', 'error'],
         rows: rows.flatMap(listRejections),
       },
-      { title: 'Lossy as declared', heads: ['what'], rows: losses(rows) },
+      { title: 'Lossy as declared', heads: ['what'], rows: listTypesByLoss(rows) },
       { title: 'Unsupported types', heads: ['type', 'reason'], rows: missing },
       {
         title: 'Not probed (no test values)',
@@ -69,41 +69,46 @@ export function matrixDocument(report: MatrixReport): ProbeDocument {
         rows: unprobed.map((type) => [type]),
       },
     ],
-    verdict: probeVerdict(totalsOf(report).differences, report.ended),
-    conclusion: conclusionOf(report),
+    verdict: probeVerdict(computeMatrixTotals(report).differences, report.ended),
+    conclusion: formatMatrixConclusion(report),
   }
 }
 
-export function matrixJson(report: MatrixReport): string {
+export function formatMatrixJson(report: MatrixReport): string {
   const rows = report.rows.map((row) => ({
     ...row,
-    cells: row.cells.map((cell) => ({ ...cell, state: stateOf(cell) })),
+    cells: row.cells.map((cell) => ({ ...cell, state: classifyMatrixCell(cell) })),
   }))
-  const all = { ...report, conclusion: conclusionOf(report), totals: totalsOf(report), rows }
+  const all = {
+    ...report,
+    conclusion: formatMatrixConclusion(report),
+    totals: computeMatrixTotals(report),
+    rows,
+  }
   return `${JSON.stringify(all, null, 2)}\n`
 }
 
 /** Example: `0 differences in 19 760 cell comparisons: 85 types, 735 cells right, 18 lossy as declared, 0 wrong, 0 refused`. */
-function conclusionOf(report: MatrixReport): string {
-  const { comparisons, differences, cells, types, missing } = totalsOf(report)
+function formatMatrixConclusion(report: MatrixReport): string {
+  const { comparisons, differences, cells, types, missing } = computeMatrixTotals(report)
   const counted = [
-    `${plural(types, 'type')}${missing > 0 ? ` and ${formatCount(missing)} unsupported` : ''}`,
+    `${pluralize(types, 'type')}${missing > 0 ? ` and ${formatCount(missing)} unsupported` : ''}`,
     `${formatCount(cells.right)} cells right`,
     `${formatCount(cells.lossy)} lossy as declared`,
     `${formatCount(cells.wrong)} wrong`,
     `${formatCount(cells.refused)} rejected`,
   ]
   const end = report.ended === undefined ? '' : `. The probe ended early: ${report.ended}`
-  return `${plural(differences, 'difference')} in ${plural(comparisons, 'cell comparison')}: ${counted.join(', ')}${end}`
+  return `${pluralize(differences, 'difference')} in ${pluralize(comparisons, 'cell comparison')}: ${counted.join(', ')}${end}`
 }
 
 const TYPE_WIDTH = 34
 const OID_WIDTH = 6
 
-function tableLines(rows: readonly MatrixRow[], paint: Paint): readonly string[] {
+function formatMatrixTable(rows: readonly MatrixRow[], paint: Paint): readonly string[] {
   const line = (type: string, oid: string, signs: readonly string[]) => {
     const groups = [0, 3, 6, 9].map((at) => signs.slice(at, at + 3).join(' '))
-    const name = clip(visible(type), TYPE_WIDTH - 2)
+    const name = clip(escapeInvisible(type), TYPE_WIDTH - 2)
     const gap = ' '.repeat(TYPE_WIDTH - Array.from(name).length)
     return `${name}${gap}${oid.padEnd(OID_WIDTH)} ${groups.join('   ')}`
   }
@@ -111,7 +116,7 @@ function tableLines(rows: readonly MatrixRow[], paint: Paint): readonly string[]
   const heads = [
     `${indent}result            parameter`,
     `${indent}text    binary    text    binary`,
-    line('type', 'oid', TRANSFER_METHODS.map(letterOf)),
+    line('type', 'oid', TRANSFER_METHODS.map(abbreviateProtocolMode)),
   ]
   const sign = (state: CellState) => paint(TONES[state], SIGNS[state])
   const legend = STATES.map((state) => `${sign(state)} ${LEGEND[state]}`)
@@ -121,7 +126,7 @@ function tableLines(rows: readonly MatrixRow[], paint: Paint): readonly string[]
       line(
         type,
         String(oid ?? ''),
-        cells.map((cell) => sign(stateOf(cell))),
+        cells.map((cell) => sign(classifyMatrixCell(cell))),
       ),
     ),
     '',
@@ -129,11 +134,11 @@ function tableLines(rows: readonly MatrixRow[], paint: Paint): readonly string[]
   ]
 }
 
-function letterOf({ delivery }: (typeof TRANSFER_METHODS)[number]): string {
+function abbreviateProtocolMode({ delivery }: (typeof TRANSFER_METHODS)[number]): string {
   return delivery === 'prepared' ? 'n' : (delivery[0] as string)
 }
 
-function tableHtml(rows: readonly MatrixRow[]): Html {
+function renderMatrixTable(rows: readonly MatrixRow[]): Html {
   const legend = STATES.map(
     (state) =>
       html`<span class="chip tone ${TONES[state]}">${SIGNS[state]} ${LEGEND[state]}</span> `,
@@ -144,17 +149,17 @@ function tableHtml(rows: readonly MatrixRow[]): Html {
 <tr><th colspan="2"></th><th colspan="3">text</th><th colspan="3">binary</th><th colspan="3">text</th>
 <th colspan="3">binary</th></tr>
 <tr><th scope="col">type</th><th class="n" scope="col">OID</th>
-${TRANSFER_METHODS.map((way) => html`<th class="sign" scope="col">${letterOf(way)}</th>`)}</tr></thead>
+${TRANSFER_METHODS.map((way) => html`<th class="sign" scope="col">${abbreviateProtocolMode(way)}</th>`)}</tr></thead>
 <tbody>
 ${rows.map(
-  ({ type, oid, cells }) => html`<tr><th scope="row" class="type">${visibleHtml(type)}</th>
-<td class="n">${oid ?? ''}</td>${cells.map(cellHtml)}</tr>\n`,
+  ({ type, oid, cells }) => html`<tr><th scope="row" class="type">${renderEscapedLine(type)}</th>
+<td class="n">${oid ?? ''}</td>${cells.map(renderMatrixCell)}</tr>\n`,
 )}</tbody></table></div>`
 }
 
-function cellHtml(cell: MatrixCell): Html {
-  const state = stateOf(cell)
-  const compared = plural(cell.same + cell.lossy + cell.wrong, 'value')
+function renderMatrixCell(cell: MatrixCell): Html {
+  const state = classifyMatrixCell(cell)
+  const compared = pluralize(cell.same + cell.lossy + cell.wrong, 'value')
   const refused = cell.refused > 0 ? `, ${formatCount(cell.refused)} rejected` : ''
   const title = cell.notApplicable ?? `${LEGEND[state]}, ${compared} compared${refused}`
   return html`<td class="sign ${TONES[state]}" title="${cell.way}: ${title}">${SIGNS[state]}</td>`
@@ -170,7 +175,7 @@ export interface WrongValue extends WrongValueExample {
 const PER_TYPE_MAX = 4
 
 /** Lists a report's wrong values. A value that is wrong with several transfer methods is listed once. */
-export function wrongValues({ rows }: Pick<MatrixReport, 'rows'>): readonly WrongValue[] {
+export function listWrongValues({ rows }: Pick<MatrixReport, 'rows'>): readonly WrongValue[] {
   return rows.flatMap(({ type, cells }) => {
     const found = new Map<string, WrongValue>()
     for (const { way, examples, wrong } of cells) {
@@ -185,9 +190,9 @@ export function wrongValues({ rows }: Pick<MatrixReport, 'rows'>): readonly Wron
   })
 }
 
-function findingOf(wrong: WrongValue): ProbeFinding {
+function buildWrongValueFinding(wrong: WrongValue): ProbeFinding {
   const { type, ways, count, reference, subject, hex, statement } = wrong
-  const details = [formatMethods(ways), plural(count, 'wrong value')]
+  const details = [formatMethods(ways), pluralize(count, 'wrong value')]
   const facts = [['bytes', hex]] as const
   const answers = { reference, subject, run: statement }
   return { tone: 'fail', mark: '✗', title: type, details, facts, ...answers }
@@ -198,14 +203,14 @@ function listRejections({ type, cells }: MatrixRow): readonly (readonly string[]
   for (const cell of cells) {
     if (cell.refused === 0) continue
     const all = cell.same + cell.lossy + cell.wrong + cell.refused
-    const count = stateOf(cell) === 'refused' ? '' : `${cell.refused} of ${all} values: `
+    const count = classifyMatrixCell(cell) === 'refused' ? '' : `${cell.refused} of ${all} values: `
     const text = count + (cell.message ?? '')
     waysOf.set(text, [...(waysOf.get(text) ?? []), cell.way])
   }
   return [...waysOf].map(([text, ways]) => [type, formatMethods(ways), text])
 }
 
-function losses(rows: readonly MatrixRow[]): readonly (readonly string[])[] {
+function listTypesByLoss(rows: readonly MatrixRow[]): readonly (readonly string[])[] {
   const typesOf = new Map<string, Set<string>>()
   for (const { type, cells } of rows) {
     for (const { loss } of cells)

@@ -1,11 +1,11 @@
-import { canonicalRows, comparableRows } from '../judge/rows/cells.js'
+import { canonicalizeRows, comparableRows } from '../judge/rows/cells.js'
 import type { Cell, DeclaredType, Rows } from '../model/outcome.js'
 import type { Profile } from '../model/profile.js'
-import { type DuckType, typeKey } from '../types/duck-type.js'
-import { withoutTags } from '../values/canonical.js'
-import { pgBinaryParameter } from '../values/postgres/to-pg-binary.js'
+import { type DuckType, getBaseTypeName } from '../types/duck-type.js'
+import { stripRawTextTags } from '../values/canonical.js'
+import { encodePgBinaryParameter } from '../values/postgres/to-pg-binary.js'
 import type { MatrixCell, MatrixRow, WrongValueExample } from './report.js'
-import { outcomeText, type ProbeSession } from './session.js'
+import { type ProbeSession, summarizeOutcome } from './session.js'
 import {
   type ProbeExpression,
   printProbeQuery,
@@ -16,12 +16,12 @@ import {
   type ValueAnswer,
 } from './transfer-methods.js'
 import {
-  arrayText,
-  literal,
+  convertTextToDialect,
+  formatCastType,
+  formatPostgresArray,
+  formatTypedLiteral,
   type ProbeValue,
   type SqlDialect,
-  textFor,
-  typeSql,
 } from './values/literal.js'
 import type { ProbedType } from './values/types.js'
 
@@ -42,15 +42,15 @@ export async function probeRow(
   signal?: AbortSignal,
 ): Promise<MatrixRow> {
   const { type } = probed
-  const spelling = await spellingOf(probed, sides)
+  const spelling = await findAcceptedSpelling(probed, sides)
   if ('missing' in spelling) return { type: type.name, ...spelling, cells: [] }
   const cells = TRANSFER_METHODS.map((way): MutableCell => {
     const notApplicable = explainNotApplicable(way, probed, spelling.dialect, sides.profile)
     return { way: way.name, notApplicable, same: 0, lossy: 0, wrong: 0, refused: 0, examples: [] }
   })
-  for (const batch of batches(values)) {
+  for (const batch of splitIntoBatches(values)) {
     if (signal?.aborted) break
-    const samples = await samplesOf(sides.reference, type, batch)
+    const samples = await queryReferenceSamples(sides.reference, type, batch)
     for (const [at, way] of TRANSFER_METHODS.entries())
       await probeBatch(cells[at] as MutableCell, samples, { way, type, spelling, sides })
   }
@@ -60,7 +60,7 @@ export async function probeRow(
 
 type MutableCell = { -readonly [Name in keyof MatrixCell]: MatrixCell[Name] }
 
-function* batches<T>(values: Iterable<T>): Generator<readonly T[]> {
+function* splitIntoBatches<T>(values: Iterable<T>): Generator<readonly T[]> {
   let batch: T[] = []
   for (const value of values) {
     if (batch.push(value) < BATCH_SIZE) continue
@@ -78,13 +78,13 @@ function explainNotApplicable(
 ): string | undefined {
   if (way.impossible !== undefined) return way.impossible
   const isBinary = way.format === 'binary'
-  if (isBinary && types.get(typeKey(type))?.textOnly?.includes(`${way.of}s`))
+  if (isBinary && types.get(getBaseTypeName(type))?.textOnly?.includes(`${way.of}s`))
     return 'the profile declares it as text only'
   if (way.of === 'result') return undefined
   if (edges.length === 0) return 'it has no values'
-  if (isBinary && !pgBinaryParameter(type.name, null))
+  if (isBinary && !encodePgBinaryParameter(type.name, null))
     return 'PostgreSQL has no binary format for it'
-  return typeSql(type, dialect) === undefined ? 'no CAST can name the type' : undefined
+  return formatCastType(type, dialect) === undefined ? 'no CAST can name the type' : undefined
 }
 
 interface AcceptedSpelling {
@@ -98,7 +98,7 @@ interface AcceptedSpelling {
  * Finds the first dialect in which the endpoint accepts the type's first value, or else NULL. The
  * result is checked later.
  */
-async function spellingOf(
+async function findAcceptedSpelling(
   { type, edges }: ProbedType,
   { subject, profile }: MatrixSessions,
 ): Promise<AcceptedSpelling | { readonly missing: string }> {
@@ -112,38 +112,44 @@ async function spellingOf(
     : (['postgres', 'duckdb'] as const)
   let missing: string | undefined
   for (const dialect of dialects) {
-    if (dialect === 'postgres' && typeSql(type, dialect) === undefined) continue
+    if (dialect === 'postgres' && formatCastType(type, dialect) === undefined) continue
     for (const value of [edges[0] ?? null, null]) {
-      const [answer] = await queryValues(subject, SIMPLE, [{ sql: literal(value, type, dialect) }])
+      const [answer] = await queryValues(subject, SIMPLE, [
+        { sql: formatTypedLiteral(value, type, dialect) },
+      ])
       if (answer?.kind === 'value')
         return { dialect, type: answer.column.type, cell: answer.cells[0] }
       if (answer?.kind !== 'error') return { dialect }
-      missing ??= outcomeText(answer)
+      missing ??= summarizeOutcome(answer)
     }
   }
   return { missing: missing ?? 'no answer' }
 }
 
-type Sample = Awaited<ReturnType<typeof samplesOf>>[number]
+type Sample = Awaited<ReturnType<typeof queryReferenceSamples>>[number]
 
-async function samplesOf(reference: ProbeSession, type: DuckType, values: readonly ProbeValue[]) {
-  const name = typeSql(type, 'duckdb')
+async function queryReferenceSamples(
+  reference: ProbeSession,
+  type: DuckType,
+  values: readonly ProbeValue[],
+) {
+  const name = formatCastType(type, 'duckdb')
   const text = 'CAST(v AS VARCHAR)'
-  const items = values.map((value) => ({ sql: literal(value, type, 'duckdb') }))
+  const items = values.map((value) => ({ sql: formatTypedLiteral(value, type, 'duckdb') }))
   const more = name === undefined ? [] : [text, `TRY_CAST(${text} AS ${name})`]
   const answers = await queryValues(reference, SIMPLE, items, more)
   return answers.flatMap((answer, at) => {
     if (answer.kind !== 'value') return []
     const [cell = null, text, read = null] = answer.cells
     // A value can be a parameter only if DuckDB's text of it casts back to the same value.
-    const isReadBack = text !== undefined && untagged(read) === untagged(cell)
+    const isReadBack = text !== undefined && stripCellTags(read) === stripCellTags(cell)
     const parameter = isReadBack ? { text, cell: read } : undefined
     return [{ value: values[at] ?? null, cell, parameter }]
   })
 }
 
-function untagged(cell: Cell): Cell {
-  return cell === null ? null : withoutTags(cell)
+function stripCellTags(cell: Cell): Cell {
+  return cell === null ? null : stripRawTextTags(cell)
 }
 
 interface AskedBatch {
@@ -165,35 +171,39 @@ async function probeBatch(
   const isRefused = cell.refused > cell.same + cell.lossy + cell.wrong
   if (cell.notApplicable !== undefined || isRefused) return
   const asked = samples.flatMap((sample) => {
-    const item = itemFor(sample, batch)
+    const item = buildProbeExpression(sample, batch)
     const expected = batch.way.of === 'result' ? sample.cell : (sample.parameter?.cell ?? null)
     return item ? [{ item, expected }] : []
   })
   const items = asked.map(({ item }) => item)
   const answers = await queryValues(batch.sides.subject, batch.way, items)
   for (const [at, { item, expected }] of asked.entries())
-    count(cell, item, judge(expected, answers[at] as ValueAnswer, batch))
+    recordJudgement(cell, item, judgeProbedValue(expected, answers[at] as ValueAnswer, batch))
 }
 
-function itemFor(
+function buildProbeExpression(
   { value, parameter }: Sample,
   { way, type, spelling: { dialect } }: AskedBatch,
 ): ProbeExpression | undefined {
-  if (way.of === 'result') return { sql: literal(value, type, dialect) }
+  if (way.of === 'result') return { sql: formatTypedLiteral(value, type, dialect) }
   if (parameter === undefined) return undefined
-  const sql = `CAST($1 AS ${typeSql(type, dialect)})`
+  const sql = `CAST($1 AS ${formatCastType(type, dialect)})`
   // A value without a binary form would be sent as text instead.
-  if (way.format === 'binary' && !pgBinaryParameter(type.name, parameter.text)) return undefined
+  if (way.format === 'binary' && !encodePgBinaryParameter(type.name, parameter.text))
+    return undefined
   // The target itself converts a BLOB and binary parameters to PostgreSQL's format.
-  const isReady = dialect === 'duckdb' || way.format === 'binary' || typeKey(type) === 'BLOB'
-  const text = isReady ? parameter.text : postgresText(value, parameter.text, type)
+  const isReady =
+    dialect === 'duckdb' || way.format === 'binary' || getBaseTypeName(type) === 'BLOB'
+  const text = isReady ? parameter.text : formatPostgresValue(value, parameter.text, type)
   return { sql, parameter: { type: type.name, text } }
 }
 
-function postgresText(value: ProbeValue, text: Cell, type: DuckType): Cell {
+function formatPostgresValue(value: ProbeValue, text: Cell, type: DuckType): Cell {
   if (text === null) return null
   const isArray = typeof value === 'object' && value !== null && !('sql' in value)
-  return isArray && 'child' in type ? arrayText(value, type.child) : textFor(text, type, 'postgres')
+  return isArray && 'child' in type
+    ? formatPostgresArray(value, type.child)
+    : convertTextToDialect(text, type, 'postgres')
 }
 
 type Judgement =
@@ -206,7 +216,7 @@ type Judgement =
  * Compares as a run does: exactly at first, then allowing for the protocol's losses and those that
  * the profile declares.
  */
-function judge(
+function judgeProbedValue(
   expected: Cell,
   answer: ValueAnswer,
   { type, spelling, sides: { profile } }: AskedBatch,
@@ -214,13 +224,13 @@ function judge(
   const reference = expected ?? 'NULL'
   if (answer.kind !== 'value') {
     const isRefusal = answer.kind === 'error' || ('reason' in answer && answer.reason === 'timeout')
-    if (isRefusal) return { kind: 'refused', message: outcomeText(answer) }
+    if (isRefusal) return { kind: 'refused', message: summarizeOutcome(answer) }
     const hex = answer.kind === 'violation' && answer.hex !== '' ? answer.hex : undefined
-    return { kind: 'wrong', reference, subject: outcomeText(answer), hex }
+    return { kind: 'wrong', reference, subject: summarizeOutcome(answer), hex }
   }
   const { cells, column } = answer
-  const oids = profile.types.get(typeKey(type))?.oids ?? oidsOf(spelling.type)
-  const other = oidsOf(column.type).find((oid) => oids.length > 0 && !oids.includes(oid))
+  const oids = profile.types.get(getBaseTypeName(type))?.oids ?? listDeclaredOids(spelling.type)
+  const other = listDeclaredOids(column.type).find((oid) => oids.length > 0 && !oids.includes(oid))
   if (other !== undefined) {
     const [right, subject] = [`a column of OID ${oids.join(' or ')}`, `a column of OID ${other}`]
     return { kind: 'wrong', reference: right, subject }
@@ -228,7 +238,7 @@ function judge(
   const duckdb = { name: column.name, type: { kind: 'duckdb', name: type.name } } as const
   const left: Rows = { kind: 'rows', columns: [duckdb], rows: [[expected]] }
   const right: Rows = { kind: 'rows', columns: [column], rows: [cells] }
-  const received = canonicalRows(right, left.columns)[0]?.[0] ?? null
+  const received = canonicalizeRows(right, left.columns)[0]?.[0] ?? null
   if (received === expected) return { kind: 'same' }
   const reduced = comparableRows(left, right, profile.types)
   if (reduced.reference[0]?.[0] === reduced.subject[0]?.[0])
@@ -237,14 +247,14 @@ function judge(
 }
 
 /** Returns the type's OID as a list. In-process targets have no OIDs. */
-function oidsOf(type: DeclaredType | undefined): readonly number[] {
+function listDeclaredOids(type: DeclaredType | undefined): readonly number[] {
   return type?.kind === 'pg' ? [type.oid] : []
 }
 
 /** How many wrong values a cell keeps, preferring short statements. The rest are only counted. */
 const EXAMPLES_MAX = 3
 
-function count(cell: MutableCell, item: ProbeExpression, judgement: Judgement): void {
+function recordJudgement(cell: MutableCell, item: ProbeExpression, judgement: Judgement): void {
   cell[judgement.kind] += 1
   if (judgement.kind === 'lossy') cell.loss ??= { because: judgement.because }
   if (judgement.kind === 'refused') cell.message ??= judgement.message

@@ -3,7 +3,12 @@ import { deriveSeed } from '../generate/seed.js'
 import { TargetLost } from '../model/errors.js'
 import { type MatrixSessions, probeRow } from './matrix-row.js'
 import type { MatrixReport, MatrixRow } from './report.js'
-import { PROBED_TYPES, type ProbedType, unprobed, valuesOf } from './values/types.js'
+import {
+  generateProbeValues,
+  listUnprobedTypes,
+  PROBED_TYPES,
+  type ProbedType,
+} from './values/types.js'
 
 export interface MatrixOptions {
   readonly seed: bigint
@@ -25,7 +30,7 @@ export async function probeMatrix(
     for (const probed of types) {
       if (signal?.aborted) break
       const dice = diceOf(Number(BigInt.asIntN(32, deriveSeed(seed, probed.type.name))))
-      const row = await probeRow(probed, valuesOf(probed, values, dice), sides, signal)
+      const row = await probeRow(probed, generateProbeValues(probed, values, dice), sides, signal)
       rows.push(row)
       onRow?.(row, rows.length, types.length)
     }
@@ -47,7 +52,7 @@ export async function probeMatrix(
     seed: seed.toString(),
     valuesPerType: values,
     rows,
-    unprobed: unprobed(known),
+    unprobed: listUnprobedTypes(known),
     ended: ended ?? (signal?.aborted ? 'it was interrupted' : undefined),
   }
 }

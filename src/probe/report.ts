@@ -52,7 +52,7 @@ export type CellState = 'right' | 'lossy' | 'wrong' | 'refused' | 'not-applicabl
  * One wrong value makes a cell wrong. `refused` takes a majority, because an endpoint without the
  * type may still accept NULL.
  */
-export function stateOf(cell: MatrixCell): CellState {
+export function classifyMatrixCell(cell: MatrixCell): CellState {
   const isAsked = cell.same + cell.lossy + cell.wrong + cell.refused > 0
   if (cell.notApplicable !== undefined || !isAsked) return 'not-applicable'
   if (cell.wrong > 0) return 'wrong'
@@ -60,11 +60,11 @@ export function stateOf(cell: MatrixCell): CellState {
   return cell.refused > cell.same ? 'refused' : 'right'
 }
 
-export function totalsOf({ rows }: Pick<MatrixReport, 'rows'>) {
+export function computeMatrixTotals({ rows }: Pick<MatrixReport, 'rows'>) {
   const cells = { right: 0, lossy: 0, wrong: 0, refused: 0, 'not-applicable': 0 }
   let [comparisons, differences, refusedValues] = [0, 0, 0]
   for (const cell of rows.flatMap((row) => row.cells)) {
-    const state = stateOf(cell)
+    const state = classifyMatrixCell(cell)
     cells[state] += 1
     comparisons += cell.same + cell.lossy + cell.wrong
     differences += cell.wrong

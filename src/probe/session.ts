@@ -54,7 +54,7 @@ export class ProbeSession {
   async ask(...questions: readonly (Statement | string)[]): Promise<Outcome> {
     let last: Outcome = { kind: 'done', affected: undefined }
     for (const question of questions) {
-      last = lastOf(await this.reply(question))
+      last = getLastOutcome(await this.reply(question))
       if (!isSuccess(last)) break
     }
     return last
@@ -86,10 +86,10 @@ export class ProbeSession {
       const session = await this.connect()
       const reply = await session.send(statement('SELECT 1'), { timeoutMs: TIMEOUT_MS })
       if (isIntact(reply)) return session
-      last = lastOf(reply)
+      last = getLastOutcome(reply)
       await session.close()
     }
-    const reason = last ? outcomeText(last).replace(/\.$/, '') : 'no answer'
+    const reason = last ? summarizeOutcome(last).replace(/\.$/, '') : 'no answer'
     const before = `the last statement was ${clipLine(sql, STATEMENT_SHOWN_MAX)}`
     throw new TargetLost(this.target.facts.name, `${reason}; ${before}`)
   }
@@ -99,12 +99,12 @@ function isIntact({ outcomes, status }: Reply): boolean {
   return status !== undefined && !outcomes.some(({ kind }) => kind === 'unknown')
 }
 
-export function lastOf({ outcomes }: Pick<Reply, 'outcomes'>): Outcome {
+export function getLastOutcome({ outcomes }: Pick<Reply, 'outcomes'>): Outcome {
   return outcomes.at(-1) ?? { kind: 'done', affected: undefined }
 }
 
 /** An outcome in a few words, such as `42883 function abs does not exist`. */
-export function outcomeText(outcome: Outcome): string {
+export function summarizeOutcome(outcome: Outcome): string {
   switch (outcome.kind) {
     case 'error': {
       const line = outcome.message.trimStart().split('\n', 1)[0] ?? ''

@@ -5,7 +5,7 @@ import { type OptionalSyntax, type SharedSql, SYNTAX_PROBES } from '../model/sha
 import { statement } from '../model/statement.js'
 import { IN_PROCESS, type Scope, type Target } from '../model/target.js'
 import { isAbsent } from '../targets/absent.js'
-import { installedDuckDB } from '../targets/duckdb/installed.js'
+import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
 
 const TIMEOUT_MS = 30_000
 
@@ -25,7 +25,7 @@ export async function probeSharedSql(
   let syntax = Object.keys(SYNTAX_PROBES) as readonly OptionalSyntax[]
   let functions: ReadonlySet<string> | undefined
   const sides = [reference, subject].filter(({ facts }) => !isAbsent(facts))
-  const bundled = installedDuckDB().split('-')[0]
+  const bundled = readBundledDuckDBVersion().split('-')[0]
   const isBundled = sides.every(({ facts }) => (facts.duckdb ?? bundled) === bundled)
   // The generators are written for the bundled DuckDB.
   if (isBundled) return { missingTypes, syntax: new Set() }

@@ -7,7 +7,7 @@ import { DEFINITIONS } from './contract/definitions.js'
 import type { FeatureExample, FeatureExamples } from './contract/feature.js'
 import { SESSIONS } from './contract/sessions.js'
 import { FUNCTION_CALLS } from './function-checks.js'
-import { literal } from './values/literal.js'
+import { formatTypedLiteral } from './values/literal.js'
 import { PROBED_TYPES } from './values/types.js'
 
 /** The maximum number of smoke checks per plan. They are reads, so they are independent. */
@@ -252,7 +252,9 @@ const COUNTER: readonly Statement[] = [
 
 function buildTypeChecks(): readonly Statement[] {
   return PROBED_TYPES.flatMap(({ type, edges }) => {
-    const texts = edges.slice(0, VALUES_OF_TYPE).map((value) => literal(value, type, 'duckdb'))
+    const texts = edges
+      .slice(0, VALUES_OF_TYPE)
+      .map((value) => formatTypedLiteral(value, type, 'duckdb'))
     const [first = `SELECT NULL::${type.name} AS v`, ...others] = texts.map(
       (text) => `SELECT ${text} AS v`,
     )
@@ -269,7 +271,7 @@ function buildBoundaryChecks(): readonly Statement[] {
   return PROBED_TYPES.filter(({ type }) => type.id !== 'LIST').flatMap(({ type, edges }) =>
     edges
       .slice(VALUES_OF_TYPE)
-      .map((value) => statement(`SELECT ${literal(value, type, 'duckdb')} AS v`)),
+      .map((value) => statement(`SELECT ${formatTypedLiteral(value, type, 'duckdb')} AS v`)),
   )
 }
 

@@ -76,12 +76,12 @@ function buildValuesQuery(
     sql: `SELECT ${columns} FROM (VALUES ${rows.join(', ')}) AS t(i, v) ORDER BY i`,
     params: items.flatMap(({ parameter }) => parameter ?? []),
     delivery: way.delivery,
-    wire: wireOf(way),
+    wire: buildWireOptions(way),
   }
 }
 
 /** The wire options that differ from plain text. When parameters are tested, results are returned as text. */
-function wireOf({ of, format }: TransferMethod): WireForm | undefined {
+function buildWireOptions({ of, format }: TransferMethod): WireForm | undefined {
   if (format === 'text') return undefined
   return of === 'result' ? { results: 'binary' } : { parameters: 'binary' }
 }

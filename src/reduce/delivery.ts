@@ -11,10 +11,10 @@ import {
   type Statement,
   type WireForm,
 } from '../model/statement.js'
-import { withLiterals } from '../sql/parameters.js'
+import { inlineParametersAsLiterals } from '../sql/parameters.js'
 import { splitStatements } from '../sql/split.js'
 import type { Search } from './search.js'
-import { sweep } from './sweep.js'
+import { minimizeByChunks } from './sweep.js'
 
 /** Tries each protocol mode simplification on all statements together, then on as many as possible. */
 export async function simplifyDelivery(search: Search): Promise<void> {
@@ -23,7 +23,7 @@ export async function simplifyDelivery(search: Search): Promise<void> {
     const { plan } = search
     const indices = listChangedSteps(plan, change)
     if (indices.length === 0 || (await search.attempt(applyChange(plan, indices, change)))) continue
-    await sweep(search, indices, (kept) => {
+    await minimizeByChunks(search, indices, (kept) => {
       const others = indices.filter((index) => !kept.includes(index))
       return applyChange(plan, others, change)
     })
@@ -63,10 +63,13 @@ const SIMPLIFICATIONS: readonly { readonly what: string; readonly change: Change
   { what: 'without @waits', change: dropWaits },
   { what: 'as a simple query with literals', change: toSimpleWithLiterals },
   { what: 'without parameters', change: inlineParameters },
-  { what: 'as a simple query', change: asSimple },
+  { what: 'as a simple query', change: trySimpleProtocol },
   { what: 'without @same', change: dropSameLabel },
-  { what: 'with default protocol options', change: (statement) => withWire(statement, {}) },
-  { what: 'as an extended query', change: asExtended },
+  {
+    what: 'with default protocol options',
+    change: (statement) => replaceWireOptions(statement, {}),
+  },
+  { what: 'as an extended query', change: tryExtendedProtocol },
   { what: 'with its portal read to the end', change: dropWireOption('abandon') },
   { what: 'without a fetch size', change: dropWireOption('fetchRows') },
   { what: 'with the usual messages', change: dropWireOption('messages') },
@@ -112,23 +115,23 @@ function applyChange(plan: Plan, indices: readonly number[], change: Change): Pl
   return mapStatements(plan, (one, index) => chosen.has(index) && change(one))
 }
 
-function asSimple(statement: Statement): Statement {
-  return statement.params.length > 0 ? statement : withDelivery(statement, 'simple')
+function trySimpleProtocol(statement: Statement): Statement {
+  return statement.params.length > 0 ? statement : changeProtocolMode(statement, 'simple')
 }
 
 /** An extended query cannot contain several statements. */
-function asExtended(statement: Statement): Statement {
+function tryExtendedProtocol(statement: Statement): Statement {
   const { delivery, sql } = statement
   if (delivery === 'simple' || splitStatements(sql).length > 1) return statement
-  return withDelivery(statement, 'extended')
+  return changeProtocolMode(statement, 'extended')
 }
 
 /** Changes a statement's protocol mode, keeping the wire options that apply to the new mode. */
-function withDelivery(statement: Statement, delivery: Delivery): Statement {
+function changeProtocolMode(statement: Statement, delivery: Delivery): Statement {
   const { sync, cancelAfterMs, ...extended } = statement.wire ?? {}
   const { results, parameters } = extended
   const isExtended = delivery === 'extended' || delivery === 'prepared'
-  return withWire(
+  return replaceWireOptions(
     { ...statement, delivery },
     {
       cancelAfterMs,
@@ -159,11 +162,14 @@ function dropSameLabel({ same, ...statement }: Statement): Statement {
 function dropWireOption(part: keyof WireForm): (statement: Statement) => Statement {
   return (statement) => {
     const wire = { ...statement.wire, [part]: undefined }
-    return withWire(statement, part === 'fetchRows' ? { ...wire, abandon: undefined } : wire)
+    return replaceWireOptions(
+      statement,
+      part === 'fetchRows' ? { ...wire, abandon: undefined } : wire,
+    )
   }
 }
 
-function withWire({ wire: _, ...statement }: Statement, wire: WireForm): Statement {
+function replaceWireOptions({ wire: _, ...statement }: Statement, wire: WireForm): Statement {
   const parts = Object.entries(wire).filter(([, value]) => value !== undefined)
   return parts.length === 0 ? statement : { ...statement, wire: Object.fromEntries(parts) }
 }
@@ -176,11 +182,11 @@ export function toSimpleQuery(statement: Statement): Statement {
   const { params, postgres, wire } = statement
   const isOther =
     wire?.describeOnly || wire?.abandon || (postgres !== undefined && params.length > 0)
-  return isOther ? statement : withDelivery(inlineParameters(statement), 'simple')
+  return isOther ? statement : changeProtocolMode(inlineParameters(statement), 'simple')
 }
 
 /** Splits a step into one simple query per statement. */
-export function asSimpleQueries(step: Step): readonly Step[] {
+export function splitIntoSimpleQueries(step: Step): readonly Step[] {
   if (step.kind !== 'statement') return []
   const simple = toSimpleQuery(step.statement)
   const texts = splitStatements(simple.sql)
@@ -192,10 +198,14 @@ export function asSimpleQueries(step: Step): readonly Step[] {
 function toSimpleWithLiterals(statement: Statement): Statement {
   return statement.params.length === 0
     ? statement
-    : withDelivery(inlineParameters(statement), 'simple')
+    : changeProtocolMode(inlineParameters(statement), 'simple')
 }
 
 function inlineParameters(statement: Statement): Statement {
   if (statement.params.length === 0) return statement
-  return dropWireOption('parameters')({ ...statement, sql: withLiterals(statement), params: [] })
+  return dropWireOption('parameters')({
+    ...statement,
+    sql: inlineParametersAsLiterals(statement),
+    params: [],
+  })
 }

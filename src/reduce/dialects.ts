@@ -7,7 +7,7 @@ import { splitStatements } from '../sql/split.js'
  * Returns a filter that rejects candidates which send DuckDB's translation of a statement to PostgreSQL. There it means
  * something else, so the reduced case would fail even after the bug is fixed. Generated cases are not translations.
  */
-export function keepsTranslations(
+export function createDialectFilter(
   { header, plan }: Case,
   profile: Pick<Profile, 'sql'>,
 ): (candidate: Plan) => boolean {

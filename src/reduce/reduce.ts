@@ -3,20 +3,20 @@ import { type Plan, statementAt } from '../model/plan.js'
 import { splitStatements } from '../sql/split.js'
 import { simplifyBetween, simplifyDelivery } from './delivery.js'
 import { INSIDE_PHASES } from './inside/inside.js'
-import { listFinalCandidates, plansOf } from './removals.js'
+import { extractPlans, listFinalCandidates } from './removals.js'
 import { type ReduceOptions, Search, type StillFails } from './search.js'
-import { smallestSlice } from './slice.js'
+import { findSmallestSlice } from './slice.js'
 import { reduceSpelling } from './spelling.js'
 import {
   cutToMismatch,
   reduceActions,
   reduceEnds,
   reduceSessions,
+  removeUnneededSteps,
   simplifySchedule,
-  sweepSteps,
 } from './steps.js'
-import { sweep } from './sweep.js'
-import { withText } from './with-text.js'
+import { minimizeByChunks } from './sweep.js'
+import { replaceStepSql } from './with-text.js'
 
 export interface Reduction {
   readonly case: Case
@@ -61,7 +61,7 @@ const PHASES: readonly Phase[] = [
   { run: (search, { hasOlderJournal, isCut }) => reduceEnds(search, hasOlderJournal, isCut) },
   { run: reduceSessions },
   { run: reduceActions },
-  { run: sweepSteps },
+  { run: removeUnneededSteps },
   { run: reduceSpelling, isInside: true },
   { run: reduceMultiStatements, isInside: true },
   { run: simplifySchedule },
@@ -95,7 +95,8 @@ async function reduceAll(search: Search, options: ReduceOptions): Promise<void> 
   for (let round = 1; before !== search.plan && !search.isStopped; round += 1) {
     if (options.isFlaky) search.beginRound(`round ${round}`)
     const isCut = round === 1 && (await cutToMismatch(search, options))
-    if (round === 1) hasOlderJournal = search.beganWithout([smallestSlice(search.plan.steps) ?? []])
+    if (round === 1)
+      hasOlderJournal = search.beganWithout([findSmallestSlice(search.plan.steps) ?? []])
     before = search.plan
     const ofRound = { ...options, hasOlderJournal, isCut }
     for (const phase of phases) await runPhase(phase, search, ofRound)
@@ -109,7 +110,9 @@ async function reduceAll(search: Search, options: ReduceOptions): Promise<void> 
  */
 async function removeOne(search: Search, options: ReduceOptions): Promise<void> {
   const { case: before } = search
-  while ((await search.first(plansOf(listFinalCandidates(before.plan, options)))) !== undefined) {
+  while (
+    (await search.first(extractPlans(listFinalCandidates(before.plan, options)))) !== undefined
+  ) {
     if (!options.isSound || (await options.isSound(search.case))) return
     search.returnTo(before)
   }
@@ -143,6 +146,6 @@ async function reduceMultiStatements(search: Search): Promise<void> {
     const { plan } = search
     const all = splitStatements(statementAt(plan, index)?.sql ?? '').map(({ text }) => text)
     if (all.length < 2) continue
-    await sweep(search, all, (kept) => withText(plan, index, kept.join('; ')))
+    await minimizeByChunks(search, all, (kept) => replaceStepSql(plan, index, kept.join('; ')))
   }
 }

@@ -2,7 +2,7 @@ import { clipLine } from '../model/clip.js'
 import type { Plan, Step } from '../model/plan.js'
 import type { Grammar } from '../sql/peg/grammar.js'
 import { listSimplerModePlans } from './delivery.js'
-import { insideRemovals } from './inside/inside.js'
+import { listInStatementRemovals } from './inside/inside.js'
 
 const TEXT_SHOWN_MAX = 100
 
@@ -14,25 +14,25 @@ export function* listFinalCandidates(
   plan: Plan,
   { grammar, onlySteps }: { readonly grammar?: Grammar; onlySteps?: boolean },
 ) {
-  yield* stepRemovals(plan)
+  yield* listStepRemovals(plan)
   yield* listSessionMerges(plan)
   if (onlySteps) return
   yield* listSimplerModePlans(plan)
-  yield* insideOf(plan, grammar)
+  yield* labelInStatementRemovals(plan, grammar)
 }
 
-function* insideOf(plan: Plan, grammar: Grammar | undefined) {
-  for (const { what, plan: shorter } of insideRemovals(plan, grammar)) {
+function* labelInStatementRemovals(plan: Plan, grammar: Grammar | undefined) {
+  for (const { what, plan: shorter } of listInStatementRemovals(plan, grammar)) {
     // Quote a part that ends with a colon, because the report adds another one.
     yield { what: `without ${what.endsWith(':') ? `"${what}"` : what}`, plan: shorter }
   }
 }
 
-function* stepRemovals(plan: Plan) {
+function* listStepRemovals(plan: Plan) {
   for (let index = plan.steps.length - 1; index >= 0; index -= 1) {
     const step = plan.steps[index] as Step
     yield {
-      what: `without ${textOf(step)}`,
+      what: `without ${formatStepLabel(step)}`,
       plan: { ...plan, steps: plan.steps.toSpliced(index, 1) },
     }
   }
@@ -50,11 +50,11 @@ export function* listSessionMerges(plan: Plan) {
   }
 }
 
-function textOf(step: Step): string {
+function formatStepLabel(step: Step): string {
   if (step.kind !== 'statement') return `the ${step.kind} of session ${step.session}`
   return clipLine(step.statement.sql, TEXT_SHOWN_MAX)
 }
 
-export function* plansOf(removals: Iterable<{ readonly plan: Plan }>): Generator<Plan> {
+export function* extractPlans(removals: Iterable<{ readonly plan: Plan }>): Generator<Plan> {
   for (const { plan } of removals) yield plan
 }

@@ -4,7 +4,7 @@ import type { Plan } from '../model/plan.js'
 import { shortHash } from '../model/short-hash.js'
 import type { Mismatch } from '../model/verdict.js'
 import type { Grammar } from '../sql/peg/grammar.js'
-import { tidy } from './tidy.js'
+import { normalizePlan } from './tidy.js'
 
 export interface ReduceOptions {
   /** The maximum number of candidates to execute. Candidates with a result in `known` do not count. */
@@ -74,7 +74,7 @@ export class Search {
     private readonly stillFails: StillFails,
     private readonly options: ReduceOptions,
   ) {
-    this.passed.add(candidateKey(current.plan))
+    this.passed.add(hashCandidatePlan(current.plan))
     this.known = new Map(options.known)
     this.results = new Map(this.known)
   }
@@ -123,8 +123,8 @@ export class Search {
   }
 
   answerTo(plan: Plan): CandidateResult | undefined {
-    const tidied = tidy(plan)
-    return tidied && this.answerOf(this.round + candidateKey(tidied))
+    const tidied = normalizePlan(plan)
+    return tidied && this.answerOf(this.round + hashCandidatePlan(tidied))
   }
 
   /**
@@ -178,9 +178,9 @@ export class Search {
 
   /** Returns the tidied plan with its key, or undefined if it cannot fail or was accepted before. */
   private candidateOf(plan: Plan): { readonly plan: Plan; readonly key: string } | undefined {
-    const tidied = tidy(plan)
+    const tidied = normalizePlan(plan)
     if (!tidied || tidied.steps.length === 0 || this.options.mayFail?.(tidied) === false) return
-    const key = candidateKey(tidied)
+    const key = hashCandidatePlan(tidied)
     return this.passed.has(key) ? undefined : { plan: tidied, key }
   }
 
@@ -207,7 +207,7 @@ export class Search {
     if ('error' in result) throw result.error
     if (result.fails) {
       this.current = asked.case
-      this.passed.add(candidateKey(asked.case.plan))
+      this.passed.add(hashCandidatePlan(asked.case.plan))
     }
     this.options.onProgress?.(this)
     return result.fails
@@ -230,6 +230,6 @@ export type StillFails = (candidate: Case, worker: number) => Promise<CandidateR
  * Hashes what a plan executes, consistently across processes. Plans with the same key are the same
  * candidate.
  */
-export function candidateKey({ sessions, steps }: Plan): string {
+export function hashCandidatePlan({ sessions, steps }: Plan): string {
   return shortHash(JSON.stringify([sessions, steps]), 32)
 }

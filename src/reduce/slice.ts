@@ -5,7 +5,7 @@ import { isKeyword } from '../sql/keywords.js'
 import { significantTokens } from '../sql/lexer.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
-import { withSql } from './with-text.js'
+import { replaceSqlAndPruneParams } from './with-text.js'
 
 /** What the lexer finds in a step. No parser is needed, so this works for any SQL dialect. */
 interface StepInfo {
@@ -22,15 +22,15 @@ const SURROUNDING_KINDS = new Set(['ATTACH', 'USE', 'SET', 'CREATE SCHEMA'])
  * Yields guesses at the steps that the last one depends on, smallest first. A correct guess saves
  * most of a sweep.
  */
-export function* dependencySlices(
+export function* generateDependencySlices(
   steps: readonly Step[],
   { keepsQueries = false } = {},
 ): Generator<readonly Step[]> {
-  const readings = steps.map(read)
+  const readings = steps.map(analyzeStep)
   const last = readings.at(-1)
   if (!last) return
-  const created = createdBy(readings)
-  const names = addDependencies(readings, namesOfInterest(readings, created))
+  const created = collectCreatedNames(readings)
+  const names = addDependencies(readings, findLastUsedObjects(readings, created))
   const isRelevant = (reading: StepInfo) => [...reading.names].some((name) => names.has(name))
   for (const [hasQueries, hasTransactions] of GUESSES) {
     if (keepsQueries && !hasQueries) continue
@@ -52,29 +52,29 @@ export function* dependencySlices(
 }
 
 /** Returns the smallest guess, or undefined if the last step uses nothing that another step creates. */
-export function smallestSlice(steps: readonly Step[]): readonly Step[] | undefined {
-  const [smallest] = dependencySlices(steps)
+export function findSmallestSlice(steps: readonly Step[]): readonly Step[] | undefined {
+  const [smallest] = generateDependencySlices(steps)
   return smallest && smallest.length > 1 ? smallest : undefined
 }
 
 /**
- * Like `dependencySlices`, but also removes statements within multi-statement steps, for cases in
+ * Like `generateDependencySlices`, but also removes statements within multi-statement steps, for cases in
  * which one step creates several objects. A DuckLake catalog has thirty tables and each commit
  * writes to many of them, so no whole step can be dropped. `about` is a text that names the
  * relevant objects. By default they come from the last step.
  */
-export function* statementSlices(
+export function* generateStatementSlices(
   steps: readonly Step[],
   about?: string,
 ): Generator<readonly Step[]> {
-  const batches = steps.map((step) => statementsIn(step).map(read))
-  if (!batches.some((batch) => createdBy(batch).size > 1)) return
+  const batches = steps.map((step) => splitStepByStatement(step).map(analyzeStep))
+  if (!batches.some((batch) => collectCreatedNames(batch).size > 1)) return
   const readings = batches.flat()
-  const created = createdBy(readings)
+  const created = collectCreatedNames(readings)
   const used = ({ names }: Pick<StepInfo, 'names'>) => [...names].filter((one) => created.has(one))
   const sought = about
     ? new Set(used({ names: new Set(about.toLowerCase().split(/\W+/)) }))
-    : namesOfInterest(steps.map(read), created)
+    : findLastUsedObjects(steps.map(analyzeStep), created)
   if (sought.size === 0) return
   const names = addDependencies(readings, sought, (one) =>
     isSelect(one) ? undefined : used(one)[0],
@@ -84,13 +84,13 @@ export function* statementSlices(
   const needed = readings.filter(isNeeded)
   const writes = needed.filter((one) => !isSelect(one) || ofLast.has(textOf(one)))
   const plain = writes.filter((one) => !isTransaction(one))
-  for (const guess of [plain, withoutEmptyTransactions(writes), withoutEmptyTransactions(needed)]) {
+  for (const guess of [plain, dropEmptyTransactions(writes), dropEmptyTransactions(needed)]) {
     const kept = new Set(guess)
-    yield steps.flatMap((step, at) => withOnly(kept, step, batches[at] ?? []))
+    yield steps.flatMap((step, at) => filterStepStatements(kept, step, batches[at] ?? []))
   }
 }
 
-function statementsIn(step: Step): readonly Step[] {
+function splitStepByStatement(step: Step): readonly Step[] {
   if (step.kind !== 'statement') return [step]
   return textsIn(step.statement.sql).map((text) => ({ ...step, statement: statement(text) }))
 }
@@ -99,19 +99,23 @@ function statementsIn(step: Step): readonly Step[] {
  * Removes the same statements from the PostgreSQL variant. If that has a different number of
  * statements, the step is kept whole, so that both sides still do the same.
  */
-function withOnly(kept: ReadonlySet<StepInfo>, step: Step, batch: readonly StepInfo[]): Step[] {
+function filterStepStatements(
+  kept: ReadonlySet<StepInfo>,
+  step: Step,
+  batch: readonly StepInfo[],
+): Step[] {
   const isKept = batch.map((one) => kept.has(one))
   if (!isKept.includes(false)) return [step]
   if (!isKept.includes(true) || step.kind !== 'statement') return []
   const part = (text: string) => textsIn(text).filter((_, at) => isKept[at])
   const { sql, postgres } = step.statement
   if (postgres && textsIn(postgres).length !== batch.length) return [step]
-  const shorter = withSql(step.statement, part(sql).join('; '))
+  const shorter = replaceSqlAndPruneParams(step.statement, part(sql).join('; '))
   const second = postgres && { postgres: part(postgres).join('; ') }
   return [{ ...step, statement: { ...shorter, ...second } }]
 }
 
-function withoutEmptyTransactions(readings: readonly StepInfo[]): readonly StepInfo[] {
+function dropEmptyTransactions(readings: readonly StepInfo[]): readonly StepInfo[] {
   const kept = new Set(readings)
   const previous = new Map<string, StepInfo>()
   for (const one of readings) {
@@ -123,7 +127,7 @@ function withoutEmptyTransactions(readings: readonly StepInfo[]): readonly StepI
   return [...kept]
 }
 
-function createdBy(readings: readonly StepInfo[]): ReadonlySet<string> {
+function collectCreatedNames(readings: readonly StepInfo[]): ReadonlySet<string> {
   return new Set(readings.flatMap(({ defines }) => defines ?? []))
 }
 
@@ -165,7 +169,7 @@ function isTransaction({ kind, step }: StepInfo): boolean {
  * Returns the created objects that the last step uses. If it uses none, like a COMMIT, returns
  * those that its session used last.
  */
-function namesOfInterest(readings: readonly StepInfo[], created: ReadonlySet<string>) {
+function findLastUsedObjects(readings: readonly StepInfo[], created: ReadonlySet<string>) {
   const session = readings.at(-1)?.step.session
   const ofSession = readings.filter(({ step }) => step.session === session)
   const used = ofSession.findLast(({ names }) => [...names].some((name) => created.has(name)))
@@ -179,7 +183,7 @@ function addDependencies(
   targetOf = (one: StepInfo) => one.defines,
 ): ReadonlySet<string> {
   const names = new Set(seed)
-  const created = createdBy(readings)
+  const created = collectCreatedNames(readings)
   for (let size = -1; size !== names.size; ) {
     size = names.size
     for (const one of readings) {
@@ -190,7 +194,7 @@ function addDependencies(
   return names
 }
 
-function read(step: Step): StepInfo {
+function analyzeStep(step: Step): StepInfo {
   if (step.kind !== 'statement') return { step, kind: '', names: new Set(), defines: undefined }
   const tokens = significantTokens(step.statement.sql)
   const named = tokens.filter(
@@ -205,7 +209,7 @@ function read(step: Step): StepInfo {
     step,
     kind,
     names: new Set(names),
-    defines: definedName(
+    defines: parseCreatedName(
       kind,
       tokens.map((t) => t.text),
     ),
@@ -216,7 +220,7 @@ function read(step: Step): StepInfo {
  * Returns the name that a CREATE statement defines: `t` for `${db:x}.main."T"`. Schemas and
  * databases do not count.
  */
-function definedName(kind: string, words: readonly string[]): string | undefined {
+function parseCreatedName(kind: string, words: readonly string[]): string | undefined {
   const object = /^CREATE (TABLE|VIEW|MACRO|SEQUENCE|TYPE|INDEX|FUNCTION)$/.exec(kind)?.[1]
   if (object === undefined) return undefined
   let at = words.findIndex((word) => word.toUpperCase() === object) + 1

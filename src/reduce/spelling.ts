@@ -1,7 +1,7 @@
 import { mapStatements, type Plan, statementAt } from '../model/plan.js'
 import { applySpellings } from '../sql/spelling.js'
 import type { Search } from './search.js'
-import { sweep } from './sweep.js'
+import { minimizeByChunks } from './sweep.js'
 
 /** Removes the spellings that the mismatch does not need, and writes the others into the SQL. */
 export async function reduceSpelling(search: Search): Promise<void> {
@@ -15,6 +15,6 @@ export async function reduceSpelling(search: Search): Promise<void> {
       return spelling.length > 0 ? { ...plain, spelling } : plain
     })
   if (all.length === 0 || (await search.attempt(keep([])))) return
-  await sweep(search, all, keep)
+  await minimizeByChunks(search, all, keep)
   await search.attempt(applySpellings(search.plan))
 }

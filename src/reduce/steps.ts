@@ -1,18 +1,18 @@
 import type { Plan, Step } from '../model/plan.js'
 import { statementKind } from '../sql/statement-kind.js'
-import { listSessionMerges, plansOf } from './removals.js'
+import { extractPlans, listSessionMerges } from './removals.js'
 import type { ReduceOptions, Search } from './search.js'
-import { dependencySlices, smallestSlice, statementSlices } from './slice.js'
-import { sweep } from './sweep.js'
+import { findSmallestSlice, generateDependencySlices, generateStatementSlices } from './slice.js'
+import { minimizeByChunks } from './sweep.js'
 
 export async function reduceSessions(search: Search): Promise<void> {
   const { plan } = search
-  await sweep(search, plan.sessions, (kept) => {
+  await minimizeByChunks(search, plan.sessions, (kept) => {
     const names = new Set(kept.map(({ name }) => name))
     return { ...plan, steps: plan.steps.filter((step) => names.has(step.session)) }
   })
   for (let again = true; again; ) {
-    again = (await search.first(plansOf(listSessionMerges(search.plan)))) !== undefined
+    again = (await search.first(extractPlans(listSessionMerges(search.plan)))) !== undefined
   }
 }
 
@@ -27,8 +27,8 @@ export async function cutToMismatch(search: Search, { mismatch }: ReduceOptions)
   const { stepIndex, summary } = mismatch
   const isOfStep = stepIndex !== undefined
   const upToIt = isOfStep ? plan.steps.slice(0, stepIndex + 1) : plan.steps
-  const guesses = [...statementSlices(upToIt, isOfStep ? undefined : summary), upToIt]
-  if (!search.beganWithout(guesses)) await firstOf(search, guesses)
+  const guesses = [...generateStatementSlices(upToIt, isOfStep ? undefined : summary), upToIt]
+  if (!search.beganWithout(guesses)) await tryStepLists(search, guesses)
   return isOfStep && search.plan.steps.length <= upToIt.length
 }
 
@@ -41,15 +41,15 @@ export async function reduceEnds(
   keepsQueries: boolean,
   isCut: boolean,
 ): Promise<void> {
-  const likely = keepsQueries ? undefined : smallestSlice(search.plan.steps)
-  if (likely) await firstOf(search, [likely])
-  if (!isCut) await truncate(search)
-  await firstOf(search, dependencySlices(search.plan.steps, { keepsQueries }))
+  const likely = keepsQueries ? undefined : findSmallestSlice(search.plan.steps)
+  if (likely) await tryStepLists(search, [likely])
+  if (!isCut) await trimTrailingSteps(search)
+  await tryStepLists(search, generateDependencySlices(search.plan.steps, { keepsQueries }))
 }
 
 export async function reduceActions(search: Search): Promise<void> {
   const { steps } = search.plan
-  await firstOf(search, [
+  await tryStepLists(search, [
     steps.filter(({ kind }) => kind === 'statement'),
     steps.filter(({ kind }) => kind !== 'cancel'),
     ...search.plan.sessions.map(({ name }) =>
@@ -59,47 +59,47 @@ export async function reduceActions(search: Search): Promise<void> {
   await dropTransactions(search)
 }
 
-export async function sweepSteps(search: Search): Promise<void> {
+export async function removeUnneededSteps(search: Search): Promise<void> {
   const { plan } = search
-  await sweep(search, plan.steps, (steps) => ({ ...plan, steps }))
+  await minimizeByChunks(search, plan.steps, (steps) => ({ ...plan, steps }))
 }
 
-async function firstOf(search: Search, lists: Iterable<readonly Step[]>): Promise<void> {
+async function tryStepLists(search: Search, lists: Iterable<readonly Step[]>): Promise<void> {
   const { plan } = search
-  await search.first(map(lists, (steps) => ({ ...plan, steps })))
+  await search.first(mapIterable(lists, (steps) => ({ ...plan, steps })))
 }
 
-function* map<A, B>(items: Iterable<A>, change: (item: A) => B): Generator<B> {
+function* mapIterable<A, B>(items: Iterable<A>, change: (item: A) => B): Generator<B> {
   for (const item of items) yield change(item)
 }
 
 /** Removes steps from the end, starting with half of them, until the last step is needed for the failure. */
-async function truncate(search: Search): Promise<void> {
+async function trimTrailingSteps(search: Search): Promise<void> {
   for (let size = Math.ceil(search.plan.steps.length / 2); size >= 1; ) {
     const { plan } = search
-    const sizes = halves(size)
-    const shorter = map(sizes, (cut) => ({ ...plan, steps: plan.steps.slice(0, -cut) }))
+    const sizes = listHalvedSizes(size)
+    const shorter = mapIterable(sizes, (cut) => ({ ...plan, steps: plan.steps.slice(0, -cut) }))
     const found = await search.first(shorter)
     if (found === undefined) return
     size = Math.min(sizes[found] ?? 1, Math.max(1, Math.floor(search.plan.steps.length / 2)))
   }
 }
 
-function halves(size: number): readonly number[] {
-  return size <= 1 ? [1] : [size, ...halves(Math.ceil(size / 2))]
+function listHalvedSizes(size: number): readonly number[] {
+  return size <= 1 ? [1] : [size, ...listHalvedSizes(Math.ceil(size / 2))]
 }
 
 /** Removes a BEGIN and its COMMIT or ROLLBACK, with or without the session's steps in between. */
 async function dropTransactions(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const { steps } = search.plan
-    const end = endOfTransaction(steps, index)
+    const end = findTransactionEnd(steps, index)
     if (end === undefined) continue
     const session = steps[index]?.session
     const isWithin = (_: Step, at: number) => at >= index && at <= end
     const whole = steps.filter((step, at) => !(isWithin(step, at) && step.session === session))
     const unwrapped = steps.filter((_, at) => at !== index && at !== end)
-    await firstOf(search, [whole, unwrapped])
+    await tryStepLists(search, [whole, unwrapped])
   }
 }
 
@@ -107,20 +107,20 @@ async function dropTransactions(search: Search): Promise<void> {
  * Returns the index that ends the transaction beginning at `begin`, or undefined if none begins
  * there or it never ends.
  */
-function endOfTransaction(steps: readonly Step[], begin: number): number | undefined {
+function findTransactionEnd(steps: readonly Step[], begin: number): number | undefined {
   const first = steps[begin]
-  if (!first || kindOf(first) !== 'BEGIN') return undefined
+  if (!first || getStepStatementKind(first) !== 'BEGIN') return undefined
   const end = steps.findIndex(
     (step, at) =>
       at > begin &&
       step.session === first.session &&
-      ['COMMIT', 'ROLLBACK', 'BEGIN'].includes(kindOf(step)),
+      ['COMMIT', 'ROLLBACK', 'BEGIN'].includes(getStepStatementKind(step)),
   )
   const last = steps[end]
-  return last && kindOf(last) !== 'BEGIN' ? end : undefined
+  return last && getStepStatementKind(last) !== 'BEGIN' ? end : undefined
 }
 
-function kindOf(step: Step): string {
+function getStepStatementKind(step: Step): string {
   return step.kind === 'statement' ? statementKind(step.statement.sql) : ''
 }
 
@@ -148,7 +148,7 @@ function* listReorderings({ sessions, steps }: Plan): Generator<readonly Step[]>
   for (const order of [names, names.toReversed()]) {
     yield order.flatMap((name) => steps.filter((step) => step.session === name))
   }
-  const blocks = blocksOf(steps)
+  const blocks = splitIntoSessionBlocks(steps)
   for (const [index, block] of [...blocks.entries()].toReversed()) {
     const session = block[0]?.session
     const isOwn = (other: readonly Step[]) => other[0]?.session === session
@@ -160,7 +160,7 @@ function* listReorderings({ sessions, steps }: Plan): Generator<readonly Step[]>
   }
 }
 
-function blocksOf(steps: readonly Step[]): readonly (readonly Step[])[] {
+function splitIntoSessionBlocks(steps: readonly Step[]): readonly (readonly Step[])[] {
   const blocks: Step[][] = []
   for (const step of steps) {
     const last = blocks.at(-1)
@@ -171,5 +171,5 @@ function blocksOf(steps: readonly Step[]): readonly (readonly Step[])[] {
 }
 
 function countSessionSwitches(steps: readonly Step[]): number {
-  return Math.max(0, blocksOf(steps).length - 1)
+  return Math.max(0, splitIntoSessionBlocks(steps).length - 1)
 }

@@ -5,18 +5,18 @@ import type { Search } from './search.js'
  * Removes chunks of n/2, n/4, ... 1 items, working from the end. This needs a third of the
  * executions of ddmin.
  */
-export async function sweep<T>(
+export async function minimizeByChunks<T>(
   search: Search,
   items: readonly T[],
   planWith: (kept: readonly T[]) => Plan | undefined,
 ): Promise<readonly T[]> {
   let kept = items
   for (let size = Math.ceil(kept.length / 2); size > 1; size = Math.ceil(size / 2)) {
-    kept = await sweepOnce(search, kept, { size, planWith })
+    kept = await runChunkRemovalPass(search, kept, { size, planWith })
   }
   for (let before: number | undefined; before !== kept.length; ) {
     before = kept.length
-    kept = await sweepOnce(search, kept, { size: 1, planWith })
+    kept = await runChunkRemovalPass(search, kept, { size: 1, planWith })
   }
   return kept
 }
@@ -26,11 +26,11 @@ interface Pass<T> {
   readonly planWith: (kept: readonly T[]) => Plan | undefined
 }
 
-async function sweepOnce<T>(search: Search, items: readonly T[], pass: Pass<T>) {
+async function runChunkRemovalPass<T>(search: Search, items: readonly T[], pass: Pass<T>) {
   let kept = items
   for (let end = kept.length; end > 0; ) {
     const tried: Shorter<T>[] = []
-    const found = await search.first(withoutChunks(kept, end, pass, tried))
+    const found = await search.first(generateChunkRemovals(kept, end, pass, tried))
     const taken = found === undefined ? undefined : tried[found]
     if (!taken) return kept
     kept = taken.kept
@@ -49,7 +49,7 @@ interface Shorter<T> {
  * Yields plans that each lack one chunk, assuming that all earlier chunks must stay. `tried`
  * records how each plan was made.
  */
-function* withoutChunks<T>(
+function* generateChunkRemovals<T>(
   items: readonly T[],
   from: number,
   { size, planWith }: Pass<T>,

@@ -4,15 +4,15 @@ import type { Plan, Step } from '../model/plan.js'
  * Removes redundant open and close steps, unused sessions and unpaired `same` labels. Returns
  * undefined if a statement uses a closed session, which no target could run.
  */
-export function tidy(plan: Plan): Plan | undefined {
-  const kept = sensibleSteps(plan.steps)
+export function normalizePlan(plan: Plan): Plan | undefined {
+  const kept = dropRedundantSessionSteps(plan.steps)
   if (!kept) return undefined
   const steps = dropUnpairedLabels(kept)
   const used = new Set(steps.map((step) => step.session))
   return { ...plan, steps, sessions: plan.sessions.filter(({ name }) => used.has(name)) }
 }
 
-function sensibleSteps(steps: readonly Step[]): readonly Step[] | undefined {
+function dropRedundantSessionSteps(steps: readonly Step[]): readonly Step[] | undefined {
   const closed = new Set<string>()
   const kept: Step[] = []
   for (const step of steps) {
@@ -30,17 +30,17 @@ function sensibleSteps(steps: readonly Step[]): readonly Step[] | undefined {
 function dropUnpairedLabels(steps: readonly Step[]): readonly Step[] {
   const counts = new Map<string, number>()
   for (const step of steps) {
-    const name = sameName(step)
+    const name = getSameLabel(step)
     if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + 1)
   }
   return steps.map((step) => {
-    const name = sameName(step)
+    const name = getSameLabel(step)
     if (step.kind !== 'statement' || name === undefined || counts.get(name) !== 1) return step
     const { same, ...statement } = step.statement
     return { ...step, statement }
   })
 }
 
-function sameName(step: Step): string | undefined {
+function getSameLabel(step: Step): string | undefined {
   return step.kind === 'statement' ? step.statement.same : undefined
 }

@@ -7,17 +7,24 @@ import { replaceNumbered } from '../sql/parameters.js'
  * Replaces a step's SQL, also in the steps that send the same statement in other protocol modes.
  * Returns undefined if it has a PostgreSQL variant.
  */
-export function withText(plan: Plan, stepIndex: number, sql: string | undefined): Plan | undefined {
+export function replaceStepSql(
+  plan: Plan,
+  stepIndex: number,
+  sql: string | undefined,
+): Plan | undefined {
   const { same, sql: before, postgres } = statementAt(plan, stepIndex) ?? {}
   if (before === undefined || postgres !== undefined || !sql) return undefined
   const isSame = (one: Statement) => same !== undefined && one.same === same && one.sql === before
-  return mapStatements(plan, (one, at) => (at === stepIndex || isSame(one)) && withSql(one, sql))
+  return mapStatements(
+    plan,
+    (one, at) => (at === stepIndex || isSame(one)) && replaceSqlAndPruneParams(one, sql),
+  )
 }
 
 const NUMBERED = /^\$(\d+)$/
 
 /** Replaces a statement's SQL, dropping the parameters that are no longer used and renumbering the rest. */
-export function withSql(statement: Statement, sql: string): Statement {
+export function replaceSqlAndPruneParams(statement: Statement, sql: string): Statement {
   const { params } = statement
   if (params.length === 0) return { ...statement, sql }
   const tokens = tokenize(sql)
@@ -25,7 +32,9 @@ export function withSql(statement: Statement, sql: string): Statement {
   if (tokens.some(({ kind, text }) => kind === 'parameter' && !NUMBERED.test(text))) {
     return { ...statement, sql }
   }
-  const named = tokens.flatMap(({ kind, text }) => (kind === 'parameter' ? numberIn(text) : []))
+  const named = tokens.flatMap(({ kind, text }) =>
+    kind === 'parameter' ? parseParameterNumber(text) : [],
+  )
   const kept = params.flatMap((_, index) => (named.includes(index + 1) ? [index + 1] : []))
   if (kept.length === params.length) return { ...statement, sql }
   return {
@@ -35,7 +44,7 @@ export function withSql(statement: Statement, sql: string): Statement {
   }
 }
 
-function numberIn(text: string): readonly number[] {
+function parseParameterNumber(text: string): readonly number[] {
   const digits = NUMBERED.exec(text)?.[1]
   return digits === undefined ? [] : [Number(digits)]
 }

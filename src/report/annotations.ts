@@ -1,8 +1,13 @@
 import { isCounted } from './findings.js'
-import { describeSevereDuplicates, kindText, locateFinding, repeatPerFile } from './format.js'
-import { headlineOf } from './headline/headline.js'
+import {
+  describeSevereDuplicates,
+  formatMismatchKind,
+  locateFinding,
+  repeatPerFile,
+} from './format.js'
+import { buildHeadline } from './headline/headline.js'
 import type { RunSummary } from './summary.js'
-import { formatBothResults, statementsOf } from './writers/finding-text.js'
+import { formatBothResults, listReproStatements } from './writers/finding-text.js'
 
 export interface Annotation {
   readonly level: 'error' | 'warning'
@@ -21,11 +26,11 @@ export function listProblems(summary: RunSummary, folder: string): readonly Anno
       .filter(isCounted)
       .map((finding) => ({
         ...{ level: 'error' as const, ...locateFinding(finding, summary, folder) },
-        title: `${finding.id} ${kindText(finding.mismatch)}`,
+        title: `${finding.id} ${formatMismatchKind(finding.mismatch)}`,
         text: [
-          headlineOf(finding),
+          buildHeadline(finding),
           ...describeSevereDuplicates(summary.findings, [finding]),
-          ...statementsOf(finding),
+          ...listReproStatements(finding),
           ...formatBothResults(finding, summary),
         ].join('\n'),
       })),

@@ -28,7 +28,7 @@ export function isSmokeCheck(workload: string): boolean {
 }
 
 export function countSmokeChecks(workloads: readonly WorkloadSummary[]): number {
-  return sum(workloads, ({ workload, cases }) => (isSmokeCheck(workload) ? cases : 0))
+  return sumBy(workloads, ({ workload, cases }) => (isSmokeCheck(workload) ? cases : 0))
 }
 
 export type CaseTables = Readonly<ReturnType<typeof buildCaseTables>>
@@ -45,12 +45,12 @@ export function buildCaseTables(
     one.workload === group.workload && one.index === group.index
   const cut = waited.filter((group) => !cases.some(isOf(group)))
   return {
-    totals: { ...countStatements(cases), features: featuresOf(cases).length },
+    totals: { ...countStatements(cases), features: collectNewFeatures(cases).length },
     workloads: [...groupBy(cases, (event) => event.workload)].map(([workload, group]) => ({
       workload,
       ...countStatements(group),
-      features: featuresOf(group),
-      elapsedMs: sum(group, (event) => event.elapsedMs),
+      features: collectNewFeatures(group),
+      elapsedMs: sumBy(group, (event) => event.elapsedMs),
       oracles: countVerdicts(group),
     })),
     oracles: countVerdicts(cases),
@@ -74,26 +74,26 @@ export function mergeReasons(
   return [
     ...groupBy(reasons, ({ what, because }) => JSON.stringify([what, alike(because)])).values(),
   ]
-    .map((same) => ({ ...(same[0] as CountedReason), count: sum(same, (one) => one.count) }))
+    .map((same) => ({ ...(same[0] as CountedReason), count: sumBy(same, (one) => one.count) }))
     .sort((a, b) => b.count - a.count)
 }
 
 function countStatements(cases: readonly CaseFinished[]) {
   return {
     cases: cases.length,
-    statements: sum(cases, (event) => event.statements),
+    statements: sumBy(cases, (event) => event.statements),
     /**
      * Statements that concurrent clients sent to the subject. Some may have been replayed on the
      * reference.
      */
-    clientStatements: sum(cases, clientStatementsOf),
-    executedOnBoth: sum(cases, (event) => event.executedOnBoth),
-    failedOnBoth: sum(cases, (event) => event.failedOnBoth),
+    clientStatements: sumBy(cases, countClientStatements),
+    executedOnBoth: sumBy(cases, (event) => event.executedOnBoth),
+    failedOnBoth: sumBy(cases, (event) => event.failedOnBoth),
   }
 }
 
 /** Returns 0 if the case had no clients, and for older logs. */
-export function clientStatementsOf({ clients }: Pick<CaseFinished, 'clients'>): number {
+export function countClientStatements({ clients }: Pick<CaseFinished, 'clients'>): number {
   const { what, because } = CLIENT_STATEMENTS
   return clients.find((one) => one.what === what && one.because === because)?.count ?? 0
 }
@@ -112,21 +112,23 @@ function countVerdicts(cases: readonly CaseFinished[]) {
       inconclusive: count('inconclusive'),
       /** Cases that contained nothing for this oracle to judge. */
       notJudged: idle.filter((name) => name === oracle).length,
-      because: mergeReasons(group.flatMap((verdict) => reasonOf(verdict))),
+      because: mergeReasons(group.flatMap((verdict) => extractInconclusiveReason(verdict))),
     }
   })
 }
 
-function reasonOf(verdict: CaseFinished['verdicts'][number]): readonly CountedReason[] {
+function extractInconclusiveReason(
+  verdict: CaseFinished['verdicts'][number],
+): readonly CountedReason[] {
   if (verdict.verdict !== 'inconclusive') return []
   const because = verdict.because ?? 'no reason given'
   return [{ what: verdict.oracle, because, count: 1 }]
 }
 
-function featuresOf(cases: readonly CaseFinished[]): readonly string[] {
+function collectNewFeatures(cases: readonly CaseFinished[]): readonly string[] {
   return [...new Set(cases.flatMap((event) => event.newFeatures))]
 }
 
-export function sum<T>(items: readonly T[], count: (item: T) => number): number {
+export function sumBy<T>(items: readonly T[], count: (item: T) => number): number {
   return items.reduce((total, item) => total + count(item), 0)
 }

@@ -1,8 +1,8 @@
 import { groupBy } from '../model/group-by.js'
-import { sum } from './case-tables.js'
+import { sumBy } from './case-tables.js'
 import type { Claim } from './events.js'
-import { formatCount, plural } from './numbers.js'
-import { visible } from './visible.js'
+import { formatCount, pluralize } from './numbers.js'
+import { escapeInvisible } from './visible.js'
 
 /** Why a command is inconclusive, and what the user can do about it. */
 export interface MissingEvidence {
@@ -28,19 +28,19 @@ function isTested({ asked, verified, shareMin = 0 }: Claim): boolean {
 export function mergeClaims(claims: readonly Claim[]): readonly Claim[] {
   return [...groupBy(claims, ({ what }) => what).values()].map((same) => ({
     ...(same.findLast(({ because }) => because !== undefined) ?? (same[0] as Claim)),
-    asked: sum(same, ({ asked }) => asked),
-    verified: sum(same, ({ verified }) => verified),
+    asked: sumBy(same, ({ asked }) => asked),
+    verified: sumBy(same, ({ verified }) => verified),
   }))
 }
 
 /** Example: `checked whether the results are correct: 24 of 26 cases`. */
 export function formatClaim(claim: Claim): string {
   const cause = claim.verified < claim.asked ? formatCause(claim, '; the rest') : ''
-  return visible(`checked whether ${claim.what}: ${formatCounts(claim)}${cause}`)
+  return escapeInvisible(`checked whether ${claim.what}: ${formatCounts(claim)}${cause}`)
 }
 
 function formatCounts({ verified, asked, unit }: Claim): string {
-  return `${formatCount(verified)} of ${plural(asked, unit)}`
+  return `${formatCount(verified)} of ${pluralize(asked, unit)}`
 }
 
 function formatCause({ because }: Claim, prefix = ''): string {

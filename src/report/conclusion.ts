@@ -14,11 +14,11 @@ import {
   listFailingWithDuplicates,
 } from './findings.js'
 import type { InputSummary } from './input/input-summary.js'
-import { type KnownSummary, seenKnown } from './known.js'
-import { formatCount, percent, plural } from './numbers.js'
-import { onBoth, type WithReference } from './on-both.js'
+import { type KnownSummary, listSeenKnownDifferences } from './known.js'
+import { formatCount, formatPercent, pluralize } from './numbers.js'
+import { formatOnBothSuffix, type WithReference } from './on-both.js'
 import { formatRepair, formatUnrepaired } from './unrepaired.js'
-import { visible } from './visible.js'
+import { escapeInvisible } from './visible.js'
 
 /** The result of a run. It is never "passed": a search that finds nothing does not prove that there is nothing. */
 export type RunVerdict = 'agree' | 'findings' | 'inconclusive' | 'our-bug' | 'usage' | 'interrupted'
@@ -57,13 +57,13 @@ export type StopReason =
   | { readonly kind: 'interrupted'; readonly signal: 'SIGINT' | 'SIGTERM' }
   | { readonly kind: 'bug' | 'usage'; readonly message: string }
 
-export function stoppedBy(error: unknown): StopReason {
+export function classifyStopError(error: unknown): StopReason {
   const message = error instanceof Error ? error.message : String(error)
   return { kind: error instanceof UsageError ? 'usage' : 'bug', message }
 }
 
 /** A mismatch that could not be reproduced is a warning, not a finding. */
-export function exitCodeOf(
+export function decideExitCode(
   evidence: ConclusionFacts,
   ending: StopReason,
 ): { readonly exitCode: number; readonly reason: string } {
@@ -77,19 +77,19 @@ export function exitCodeOf(
   const { checks } = evidence
   if (checks && hasFailed(checks)) return { exitCode: 1, reason: formatCheckVerdict(checks) }
   const count = evidence.findings.filter(isCounted).length
-  if (count > 0) return { exitCode: 1, reason: plural(count, 'finding') }
-  const doubt = whyInconclusive(evidence)
+  if (count > 0) return { exitCode: 1, reason: pluralize(count, 'finding') }
+  const doubt = explainInconclusiveRun(evidence)
   if (doubt !== undefined) return { exitCode: 3, reason: doubt.reason }
-  return { exitCode: 0, reason: checks ? formatCheckVerdict(checks) : whyAgree(evidence) }
+  return { exitCode: 0, reason: checks ? formatCheckVerdict(checks) : explainAgreement(evidence) }
 }
 
 /** If the log has no end, the conclusion says so, and the exit code is computed from the events. */
-export function conclude(
+export function buildRunConclusion(
   evidence: ConclusionFacts,
   finish: Pick<EventOf<'run-finished'>, 'exitCode' | 'reason'> | undefined,
 ) {
   const { exitCode, reason } = finish ?? concludeUnfinished(evidence)
-  const verdict = verdictOf(exitCode)
+  const verdict = mapExitCodeToVerdict(exitCode)
   const isPlain = verdict === 'agree' || verdict === 'findings'
   const prefix = isPlain ? '' : `${verdict === 'our-bug' ? 'a bug in goldeneye' : verdict}: `
   const why = prefix === '' ? '' : `${reason}; `
@@ -99,16 +99,17 @@ export function conclude(
     ? `${prefix}${reason}; ${formatCheckCounts(checks)}`
     : `${prefix}${why}${formatTotals(evidence)}`
   // `next`: what to do about findings, or if the run proves nothing.
-  return { verdict, exitCode, reason, conclusion, next: nextStep(evidence, verdict) }
+  return { verdict, exitCode, reason, conclusion, next: chooseNextStep(evidence, verdict) }
 }
 
-function nextStep(evidence: ConclusionFacts, verdict: RunVerdict): string | undefined {
+function chooseNextStep(evidence: ConclusionFacts, verdict: RunVerdict): string | undefined {
   if (evidence.checks && (verdict === 'findings' || verdict === 'agree'))
     return suggestNextStep(evidence.checks)
-  if (verdict === 'findings') return howToAccept(evidence.findings)
+  if (verdict === 'findings') return suggestKnownAddCommand(evidence.findings)
   if (verdict !== 'inconclusive') return undefined
   return (
-    whyInconclusive(evidence)?.next ?? 'run the command again; the incomplete log has no findings'
+    explainInconclusiveRun(evidence)?.next ??
+    'run the command again; the incomplete log has no findings'
   )
 }
 
@@ -116,7 +117,7 @@ function nextStep(evidence: ConclusionFacts, verdict: RunVerdict): string | unde
  * Suggests the command that marks findings as known until they are fixed. Unconfirmed findings
  * cannot be marked.
  */
-function howToAccept(findings: readonly FindingSummary[]): string | undefined {
+function suggestKnownAddCommand(findings: readonly FindingSummary[]): string | undefined {
   const all = listFailingWithDuplicates(findings).filter(({ status }) => status !== 'unconfirmed')
   const ids = all.map(({ id }) => id)
   if (ids.length === 0) return undefined
@@ -126,9 +127,9 @@ function howToAccept(findings: readonly FindingSummary[]): string | undefined {
 }
 
 function concludeUnfinished(evidence: ConclusionFacts) {
-  const { exitCode } = exitCodeOf(evidence, { kind: 'budget' })
+  const { exitCode } = decideExitCode(evidence, { kind: 'budget' })
   const open = evidence.open.length + evidence.unfollowed.length
-  const what = open === 1 ? 'a mismatch' : plural(open, 'mismatch', 'mismatches')
+  const what = open === 1 ? 'a mismatch' : pluralize(open, 'mismatch', 'mismatches')
   const reason =
     open > 0 ? `the run was killed during triage of ${what}` : 'the event log is incomplete'
   return { exitCode: exitCode === 1 ? 1 : 3, reason }
@@ -136,14 +137,14 @@ function concludeUnfinished(evidence: ConclusionFacts) {
 
 const VERDICTS = ['agree', 'findings', 'usage', 'inconclusive', 'our-bug'] as const
 
-export function verdictOf(exitCode: number): RunVerdict {
+export function mapExitCodeToVerdict(exitCode: number): RunVerdict {
   return VERDICTS[exitCode] ?? 'interrupted'
 }
 
 /** If a smaller fraction of statements was executed, the canary had almost no result to corrupt. */
 const EXECUTED_MIN = 0.1
 
-function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined {
+function explainInconclusiveRun(evidence: ConclusionFacts): MissingEvidence | undefined {
   const { lost, canary, notRun } = evidence
   const [broken] = evidence.unrepaired
   if (broken) return { reason: formatUnrepaired(broken), next: formatRepair(broken) }
@@ -157,7 +158,7 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
   if (canary === false) {
     const { executedOnBoth, statements } = evidence.totals
     if (executedOnBoth < statements * EXECUTED_MIN) {
-      const reason = `only ${percent(executedOnBoth, statements)} of the statements were executed${onBoth(evidence)}`
+      const reason = `only ${formatPercent(executedOnBoth, statements)} of the statements were executed${formatOnBothSuffix(evidence)}`
       const next = 'see the report for why the others failed, or raise --timeout'
       return { reason, next }
     }
@@ -167,7 +168,7 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
   }
   const open = evidence.open.length + evidence.unfollowed.length
   if (open > 0) {
-    const reason = `${plural(open, 'mismatch', 'mismatches')} not triaged`
+    const reason = `${pluralize(open, 'mismatch', 'mismatches')} not triaged`
     return {
       reason,
       next: 'rerun with the same --seed, and with --cases instead of --duration so that triage can finish',
@@ -176,16 +177,16 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
   const unable = notRun.filter(({ isLeftOut }) => !isLeftOut).length
   if (unable > 0) {
     const next = 'fix or remove the cases that cannot be run'
-    return { reason: `${plural(unable, 'case')} cannot be run`, next }
+    return { reason: `${pluralize(unable, 'case')} cannot be run`, next }
   }
   // A command that runs no cases has only the claims in its log as evidence.
   const hasOnlyClaims = evidence.totals.cases === 0 && evidence.claims.length > 0
-  const unjudged = hasOnlyClaims ? undefined : whyNothingJudged(evidence)
+  const unjudged = hasOnlyClaims ? undefined : explainNothingJudged(evidence)
   return unjudged ?? findMissingEvidence(evidence.claims)
 }
 
 /** Suggests how to supply missing tables, for example if a log starts after they were created. */
-function howToCreateFirst(files: readonly string[]): string {
+function suggestMissingTablesFix(files: readonly string[]): string {
   const [first = ''] = files
   const isNumbered = files.every((file) => /(?:^|[\\/])V?\d[^\\/]*$/.test(file))
   const inOrder = isNumbered
@@ -204,7 +205,7 @@ function hasOnlyTransactionControl({ input }: ConclusionFacts): boolean {
   return verified === input.transactionControl && verified < input.statements
 }
 
-function whyNothingJudged(evidence: ConclusionFacts) {
+function explainNothingJudged(evidence: ConclusionFacts) {
   const { totals, workloads, oracles, notRun, failures, skipped, incidents = [] } = evidence
   if (workloads.every(({ workload }) => isSmokeCheck(workload))) {
     const next =
@@ -223,20 +224,23 @@ function whyNothingJudged(evidence: ConclusionFacts) {
       ? 'check that the input is DuckDB SQL; DuckDB cannot parse it'
       : isDefinition
         ? `fix or remove the statement at ${first.file}:${first.line}; later failures usually follow from it`
-        : howToCreateFirst(workloads.map(({ workload }) => workload))
-    const most = failures.slice(0, FAILURES_SHOWN_MAX).map(failureText).join(', ')
-    const count = failedText(failed, totals.statements)
-    return { reason: `${count}${onBoth(evidence, ' on both sides')}: ${most}`, next }
+        : suggestMissingTablesFix(workloads.map(({ workload }) => workload))
+    const most = failures.slice(0, FAILURES_SHOWN_MAX).map(formatCountedFailure).join(', ')
+    const count = formatFailedStatements(failed, totals.statements)
+    return { reason: `${count}${formatOnBothSuffix(evidence, ' on both sides')}: ${most}`, next }
   }
   // A file may consist only of statements that are expected to fail.
   const isMeant =
     totals.failedOnBoth === totals.statements && skipped.length + failures.length === 0
   if (totals.executedOnBoth === 0 && !isMeant) {
     const next =
-      seenKnown(evidence.known).length > 0
+      listSeenKnownDifferences(evidence.known).length > 0
         ? 'the statements only hit known differences; pass --no-known to report them'
         : 'see the responses in index.html, and check that this is the right server'
-    return { reason: `no statement was executed${onBoth(evidence, ' on both sides')}`, next }
+    return {
+      reason: `no statement was executed${formatOnBothSuffix(evidence, ' on both sides')}`,
+      next,
+    }
   }
   if (hasOnlyTransactionControl(evidence)) {
     const next =
@@ -274,9 +278,9 @@ export function isUnreadable({ failures }: Pick<CaseTables, 'failures'>): boolea
 }
 
 /** Examples: `21 of 40 statements fail`, `1 of 1 statement fails`. */
-export function failedText(failed: number, statements: number): string {
+export function formatFailedStatements(failed: number, statements: number): string {
   const verb = failed === 1 ? 'fails' : 'fail'
-  return `${formatCount(failed)} of ${plural(statements, 'statement')} ${verb}`
+  return `${formatCount(failed)} of ${pluralize(statements, 'statement')} ${verb}`
 }
 
 /** If the endpoint rejects a larger fraction of the connections, concurrency has not been tested. */
@@ -288,7 +292,7 @@ function explainRejectedConnections({ clients }: ConclusionFacts) {
   const refused = connections.filter(({ because }) => because !== 'opened')
   if (count(refused) <= REFUSED_SHARE_MAX * count(connections)) return undefined
   return {
-    reason: `${formatCount(count(refused))} of ${plural(count(connections), 'concurrent connection')} could not be opened`,
+    reason: `${formatCount(count(refused))} of ${pluralize(count(connections), 'concurrent connection')} could not be opened`,
     next: "raise the server's connection limit, or use fewer --sessions",
   }
 }
@@ -297,21 +301,21 @@ const FAILURES_SHOWN_MAX = 3
 const FAILURE_LENGTH_MAX = 120
 
 /** Example: `12 × Catalog Error: Table with name ... does not exist!`. */
-function failureText({ because, count }: CountedReason): string {
-  return `${formatCount(count)} × ${clip(visible(because), FAILURE_LENGTH_MAX)}`
+function formatCountedFailure({ because, count }: CountedReason): string {
+  return `${formatCount(count)} × ${clip(escapeInvisible(because), FAILURE_LENGTH_MAX)}`
 }
 
-function whyAgree({ findings, oracles, known }: ConclusionFacts): string {
+function explainAgreement({ findings, oracles, known }: ConclusionFacts): string {
   const [elsewhere] = findings.flatMap((one) => describeExternalBlame(one) ?? [])
   if (elsewhere) return `every mismatch is ${elsewhere}`
   if (findings.length > 0) return 'no mismatch was reproduced'
-  const seen = seenKnown(known).length
-  if (seen > 0) return `every verdict agrees except for ${plural(seen, 'known difference')}`
-  if (inconclusiveCount(oracles) > 0) return 'every conclusive verdict agrees'
+  const seen = listSeenKnownDifferences(known).length
+  if (seen > 0) return `every verdict agrees except for ${pluralize(seen, 'known difference')}`
+  if (countInconclusive(oracles) > 0) return 'every conclusive verdict agrees'
   return 'every verdict agrees'
 }
 
-function inconclusiveCount(oracles: CaseTables['oracles']): number {
+function countInconclusive(oracles: CaseTables['oracles']): number {
   return oracles.reduce((total, oracle) => total + oracle.inconclusive, 0)
 }
 
@@ -323,24 +327,24 @@ function formatTotals(evidence: ConclusionFacts): string {
   const [versions, before] = [blamed('version'), blamed('baseline')]
   const upstream = blamed('upstream')
   const once = causes.length - causes.filter(isCounted).length - versions - before - upstream
-  const inconclusive = inconclusiveCount(oracles)
-  const seen = seenKnown(evidence.known).length
-  const done = percent(totals.executedOnBoth, totals.statements)
+  const inconclusive = countInconclusive(oracles)
+  const seen = listSeenKnownDifferences(evidence.known).length
+  const done = formatPercent(totals.executedOnBoth, totals.statements)
   return [
-    `${plural(findings.filter(isCounted).length, 'finding')} after ${plural(totals.cases - smokeChecks, 'case')}`,
-    ...(smokeChecks > 0 ? [plural(smokeChecks, 'smoke check')] : []),
-    plural(totals.statements, 'statement') +
-      (totals.statements > 0 ? ` (${done} executed${onBoth(evidence)})` : ''),
+    `${pluralize(findings.filter(isCounted).length, 'finding')} after ${pluralize(totals.cases - smokeChecks, 'case')}`,
+    ...(smokeChecks > 0 ? [pluralize(smokeChecks, 'smoke check')] : []),
+    pluralize(totals.statements, 'statement') +
+      (totals.statements > 0 ? ` (${done} executed${formatOnBothSuffix(evidence)})` : ''),
     ...(totals.clientStatements > 0
-      ? [plural(totals.clientStatements, 'concurrent statement')]
+      ? [pluralize(totals.clientStatements, 'concurrent statement')]
       : []),
-    ...(totals.features > 0 ? [plural(totals.features, 'feature')] : []),
-    ...(seen > 0 ? [plural(seen, 'known difference')] : []),
-    ...(versions > 0 ? [`${plural(versions, 'difference')} between versions of DuckDB`] : []),
+    ...(totals.features > 0 ? [pluralize(totals.features, 'feature')] : []),
+    ...(seen > 0 ? [pluralize(seen, 'known difference')] : []),
+    ...(versions > 0 ? [`${pluralize(versions, 'difference')} between versions of DuckDB`] : []),
     ...(before > 0 ? [`${formatCount(before)} also in the baseline`] : []),
-    ...(upstream > 0 ? [plural(upstream, 'upstream bug')] : []),
-    ...(once > 0 ? [`${plural(once, 'mismatch', 'mismatches')} not reproduced`] : []),
+    ...(upstream > 0 ? [pluralize(upstream, 'upstream bug')] : []),
+    ...(once > 0 ? [`${pluralize(once, 'mismatch', 'mismatches')} not reproduced`] : []),
     ...(evidence.canary === true ? ['canary caught'] : []),
-    ...(inconclusive > 0 ? [`${plural(inconclusive, 'inconclusive verdict')}`] : []),
+    ...(inconclusive > 0 ? [`${pluralize(inconclusive, 'inconclusive verdict')}`] : []),
   ].join(', ')
 }

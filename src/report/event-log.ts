@@ -44,7 +44,7 @@ export class EventLog {
   static open(options: EventLogOptions): EventLog {
     const startedAtMs = options.now()
     const out = resolve(options.out)
-    const folder = join(out, folderName(options, startedAtMs))
+    const folder = join(out, buildRunFolderName(options, startedAtMs))
     const descriptor = openInNewFolder(out, folder)
     return new EventLog(folder, startedAtMs, descriptor, options)
   }
@@ -105,7 +105,7 @@ export class EventLog {
 }
 
 /** Example: `2026-11-22T102407Z-nightly-a1b2`. Such names sort by time and are valid file names on every system. */
-function folderName({ name, id }: EventLogOptions, startedAtMs: number): string {
+function buildRunFolderName({ name, id }: EventLogOptions, startedAtMs: number): string {
   const time = new Date(startedAtMs)
     .toISOString()
     .replace(/\.\d+Z$/, 'Z')

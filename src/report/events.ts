@@ -533,12 +533,15 @@ export type EventOf<T extends EventType> = Extract<RunEvent, { readonly type: T 
 /** An event's payload, without its type, sequence number and time. */
 export type FactsOf<T extends EventType> = Omit<EventOf<T>, 'v' | 'seq' | 't' | 'type'>
 
-export function factsOf<T extends EventType>(event: EventOf<T>): FactsOf<T> {
+export function stripEventEnvelope<T extends EventType>(event: EventOf<T>): FactsOf<T> {
   const { v: _v, seq: _seq, t: _t, type: _type, ...facts } = event
   return facts
 }
 
-export function targetDescription(role: 'reference' | 'subject', facts: TargetFacts): EventBody {
+export function buildTargetDescribedEvent(
+  role: 'reference' | 'subject',
+  facts: TargetFacts,
+): EventBody {
   return { type: 'target-described', role, facts: { ...facts, nodes: [...facts.nodes] } }
 }
 

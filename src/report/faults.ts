@@ -1,11 +1,11 @@
 import { groupBy } from '../model/group-by.js'
 import { UNDONE_BY } from '../model/node-control.js'
-import { wordTable } from '../model/word-table.js'
-import { sum } from './case-tables.js'
+import { createLookupTable } from '../model/word-table.js'
+import { sumBy } from './case-tables.js'
 import type { EventOf } from './events.js'
-import { formatCount, formatDuration, plural } from './numbers.js'
+import { formatCount, formatDuration, pluralize } from './numbers.js'
 import type { ReportTable } from './tables.js'
-import { visible } from './visible.js'
+import { escapeInvisible } from './visible.js'
 
 /** A case's injected faults, the write availability during them, and the lost writes. */
 export type CaseFaults = ReturnType<typeof listCaseFaults>[number]
@@ -25,7 +25,7 @@ export function listCaseFaults(
   })
 }
 
-const PAST_TENSE = wordTable({
+const PAST_TENSE = createLookupTable({
   ...{ kill: 'killed', drain: 'stopped', wipe: 'wiped', start: 'started', upgrade: 'upgraded' },
   ...{ pause: 'paused', continue: 'continued', isolate: 'isolated', reconnect: 'reconnected' },
   ...{ 'stop-replication': 'cut off from replication', 'start-replication': 'replicating again' },
@@ -40,8 +40,8 @@ export function formatFault({
 }: Pick<Fault, 'action' | 'node' | 'because'>): string {
   const done = PAST_TENSE[action] ?? action
   if (because !== undefined)
-    return visible(`${action}${node === undefined ? '' : ` of ${node}`} failed`)
-  return visible(node === undefined ? done : `${node} ${done}`)
+    return escapeInvisible(`${action}${node === undefined ? '' : ` of ${node}`} failed`)
+  return escapeInvisible(node === undefined ? done : `${node} ${done}`)
 }
 
 /** Whether the fault was injected successfully and disrupts a node until it is undone. */
@@ -69,14 +69,14 @@ export function formatCaseFaults(one: CaseFaults): string {
   const { workload, index, faults, sessions, lostWrites } = one
   const writes = sessions.flatMap((session) => session.writes)
   const isAcknowledged = ({ end }: (typeof writes)[number]) => end === 'acknowledged'
-  const acknowledged = sum(writes.filter(isAcknowledged), ({ count }) => count)
-  const caused = `${visible(workload)} #${index}: ${formatDisruptions(one)}`
+  const acknowledged = sumBy(writes.filter(isAcknowledged), ({ count }) => count)
+  const caused = `${escapeInvisible(workload)} #${index}: ${formatDisruptions(one)}`
   if (acknowledged === 0) return `${caused}, which proves nothing: no write was ever acknowledged`
   const lost = lostWrites?.count === 0 ? 'none' : formatCount(lostWrites?.count ?? 0)
   return [
-    `${caused} after ${plural(faults[0]?.acknowledged ?? 0, 'write')}`,
+    `${caused} after ${pluralize(faults[0]?.acknowledged ?? 0, 'write')}`,
     formatWriteOutage(faults),
-    `${plural(acknowledged, 'write')} acknowledged`,
+    `${pluralize(acknowledged, 'write')} acknowledged`,
     lostWrites ? `${lost} lost` : 'losses unknown: the data was not read afterward',
   ].join(', ')
 }
@@ -121,12 +121,12 @@ export function formatLostWrites({ lostWrites }: CaseFaults): string | undefined
   const { count = 0, first, last } = lostWrites ?? {}
   if (!first || !last) return undefined
   const named = ({ what, session, atMs }: typeof first) =>
-    visible(`${what} of ${session} at ${formatDuration(atMs)}`)
+    escapeInvisible(`${what} of ${session} at ${formatDuration(atMs)}`)
   if (count === 1) return `1 acknowledged write is lost: ${named(first)}`
   return `${formatCount(count)} acknowledged writes are lost: the first is ${named(first)}, the last ${named(last)}`
 }
 
-export function faultTable(one: CaseFaults): ReportTable {
+export function buildFaultTable(one: CaseFaults): ReportTable {
   const rows = one.faults.map((fault) => [
     formatDuration(fault.atMs),
     formatFault(fault) + (fault.because === undefined ? '' : `: ${fault.because}`),

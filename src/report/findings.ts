@@ -4,7 +4,7 @@ import { formatValueSymptom, type ValueSymptom } from '../model/value-format.js'
 import { isSingleValueSelect, type StatementForm } from '../sql/one-value.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
-import { type EventOf, type FactsOf, factsOf, type RunEvent } from './events.js'
+import { type EventOf, type FactsOf, type RunEvent, stripEventEnvelope } from './events.js'
 
 export interface Occurrence {
   readonly workload: string
@@ -102,7 +102,7 @@ export function groupFindings(events: readonly RunEvent[]) {
   const eventGroups = groupEventsByFinding(events)
   const byId = new Map<string, FindingSummary>()
   for (const group of eventGroups) {
-    const next = summaryOf(group)
+    const next = buildFindingSummary(group)
     if (next) byId.set(next.id, mergeOccurrences(byId.get(next.id), next))
   }
   const open = eventGroups.filter((group) => !group.closed).flatMap((group) => group.opened ?? [])
@@ -124,19 +124,19 @@ export function groupFindings(events: readonly RunEvent[]) {
     // An unconfirmed duplicate only resembles the finding, so it is no evidence of the bug's scope.
     if (!first || !sighting || status === 'unconfirmed') continue
     const step = steps[mismatch.stepIndex ?? -1]
-    const at = step?.driver ? undefined : kindOfText(step?.text)
+    const at = step?.driver ? undefined : getSingleStatementKind(step?.text)
     byId.set(first.id, addSymptom(first, { shows: formatFindingSymptom(sighting), at }))
   }
   // A group is as severe as its most severe member. Among equals, reduced findings come first.
   const isWaiting = ({ observed }: FindingSummary) => Number(observed === NOT_TRIAGED)
   const bySeverity = [...byId.values()].toSorted(
     (one, other) =>
-      findingSeverity(one) - findingSeverity(other) || isWaiting(one) - isWaiting(other),
+      rankFindingSeverity(one) - rankFindingSeverity(other) || isWaiting(one) - isWaiting(other),
   )
   const all = [...new Set(bySeverity.flatMap((one) => [byId.get(one.cause ?? '') ?? one, one]))]
   // Findings that fail the run come first, in order of severity.
   const findings = [...all.filter(isCounted), ...all.filter((one) => !isCounted(one))]
-  return { groups: groupsOf(findings), findings, open }
+  return { groups: groupFindingsByCause(findings), findings, open }
 }
 
 function addSymptom(
@@ -150,7 +150,7 @@ function addSymptom(
 }
 
 /** Returns the statement kind, or undefined for a batch, in which any statement could have the mismatch. */
-export function kindOfText(sql = ''): string | undefined {
+export function getSingleStatementKind(sql = ''): string | undefined {
   return splitStatements(sql).length === 1 ? statementKind(sql) : undefined
 }
 
@@ -164,11 +164,11 @@ export function formatFindingSymptom(seen: StatementForm & ValueSymptom): string
   return `${isNamed ? '' : `${seen.types.join()}: `}${formatValueSymptom(seen)}`
 }
 
-export function findingSeverity({ oracle, mismatch }: FindingSummary): number {
+export function rankFindingSeverity({ oracle, mismatch }: FindingSummary): number {
   return severityRankForOracle(oracle, mismatch.mismatch)
 }
 
-function uniqueCases(all: readonly Occurrence[]): readonly Occurrence[] {
+function deduplicateOccurrences(all: readonly Occurrence[]): readonly Occurrence[] {
   return [...new Map(all.map((one) => [`${one.workload} ${one.index} ${one.line}`, one])).values()]
 }
 
@@ -193,17 +193,17 @@ function groupEventsByFinding(events: readonly RunEvent[]): readonly FindingEven
   return [...eventGroups.values()]
 }
 
-function summaryOf(events: FindingEvents): FindingSummary | undefined {
+function buildFindingSummary(events: FindingEvents): FindingSummary | undefined {
   const { opened, closed, confirmed, reduced } = events
   if (!opened || !closed) return undefined
   const { workload, index, line, file, oracle } = opened
-  const { answers, ...facts } = withoutName(closed)
+  const { answers, ...facts } = dropProvisionalName(closed)
   return {
     ...facts,
     ...{ oracle, workload, index, line, file },
     openedMs: opened.t,
-    confirmed: confirmed && withoutName(confirmed),
-    reduced: reduced && withoutName(reduced),
+    confirmed: confirmed && dropProvisionalName(confirmed),
+    reduced: reduced && dropProvisionalName(reduced),
     seen: [{ workload, index, line, file }],
     shows: [],
     seenAt: [],
@@ -214,14 +214,18 @@ function summaryOf(events: FindingEvents): FindingSummary | undefined {
 type FindingEvent = 'finding-closed' | 'finding-confirmed' | 'finding-reduced'
 
 /** Drops the finding's provisional name, which is not needed once its events are joined. */
-function withoutName<T extends FindingEvent>(event: EventOf<T>): Omit<FactsOf<T>, 'finding'> {
-  const { finding: _, ...facts } = factsOf(event) as FactsOf<T> & { readonly finding: string }
+function dropProvisionalName<T extends FindingEvent>(
+  event: EventOf<T>,
+): Omit<FactsOf<T>, 'finding'> {
+  const { finding: _, ...facts } = stripEventEnvelope(event) as FactsOf<T> & {
+    readonly finding: string
+  }
   return facts
 }
 
 const CONFIDENCE = { confirmed: 3, flaky: 2, unconfirmed: 0 } as const
 
-function confidenceOf(finding: FindingSummary): number {
+function rankFindingConfidence(finding: FindingSummary): number {
   return finding.observed === undefined ? CONFIDENCE[finding.status] : 1
 }
 
@@ -236,20 +240,20 @@ function mergeOccurrences(
   const isOrdinary = (one: FindingSummary) => Number(one.sighting?.edge === undefined)
   const trust =
     counts(newer) - counts(older) ||
-    confidenceOf(newer) - confidenceOf(older) ||
+    rankFindingConfidence(newer) - rankFindingConfidence(older) ||
     isOrdinary(newer) - isOrdinary(older)
   const better = trust > 0 || (trust === 0 && newer.case.length < older.case.length)
   return {
     ...(better ? newer : older),
     cause: counts(newer) > counts(older) ? newer.cause : older.cause,
-    seen: uniqueCases([...older.seen, ...newer.seen]),
+    seen: deduplicateOccurrences([...older.seen, ...newer.seen]),
     answers: [...new Set([...older.answers, ...newer.answers])],
   }
 }
 
-export type FindingGroup = ReturnType<typeof groupsOf>[number]
+export type FindingGroup = ReturnType<typeof groupFindingsByCause>[number]
 
-export function groupsOf(findings: readonly Pick<FindingSummary, 'id' | 'cause'>[]) {
+export function groupFindingsByCause(findings: readonly Pick<FindingSummary, 'id' | 'cause'>[]) {
   return findings.flatMap(({ id }) => {
     const others = findings.filter(({ cause }) => cause === id)
     return others.length === 0 ? [] : [{ id, members: [id, ...others.map((one) => one.id)] }]

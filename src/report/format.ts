@@ -5,8 +5,8 @@ import { clip } from '../model/clip.js'
 import { groupBy } from '../model/group-by.js'
 import { quoteShellWord } from '../model/shell-word.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
-import { wordTable } from '../model/word-table.js'
-import { duckdbVersionIn } from '../targets/duckdb/version.js'
+import { createLookupTable } from '../model/word-table.js'
+import { extractDuckDBVersion } from '../targets/duckdb/version.js'
 import { type CaseTables, formatWorkloadName } from './case-tables.js'
 import { formatClaim } from './claims.js'
 import type {
@@ -21,45 +21,45 @@ import {
   describeExternalBlame,
   type FindingGroup,
   type FindingSummary,
-  findingSeverity,
   isCounted,
   type Occurrence,
+  rankFindingSeverity,
 } from './findings.js'
-import { type HeadlineInput, headlineOf } from './headline/headline.js'
+import { buildHeadline, type HeadlineInput } from './headline/headline.js'
 import { translateObserved } from './headline/stored-text.js'
-import { formatCount, formatDuration, plural } from './numbers.js'
+import { formatCount, formatDuration, pluralize } from './numbers.js'
 import type { RunSummary } from './summary.js'
 import { formatRepair, formatUnrepaired } from './unrepaired.js'
-import { visible } from './visible.js'
+import { escapeInvisible } from './visible.js'
 
 const STATEMENT_LENGTH_MAX = 160
 
 type Started = Pick<EventOf<'run-started'>, 'targetFlags'>
 
-const KINDS = wordTable({
+const KINDS = createLookupTable({
   ...{ crash: 'crash', hang: 'hang', nodes: 'nodes disagree', invariant: 'broken invariant' },
   'server-report': 'server-reported error',
 })
 
 /** The kind of a mismatch in words, such as `type mismatch` or `crash`. */
-export function kindText({ mismatch }: Pick<EventMismatch, 'mismatch'>): string {
-  return KINDS[mismatch] ?? `${visible(mismatch)} mismatch`
+export function formatMismatchKind({ mismatch }: Pick<EventMismatch, 'mismatch'>): string {
+  return KINDS[mismatch] ?? `${escapeInvisible(mismatch)} mismatch`
 }
 
 /** Example: `type mismatch · Wrong column type: expected DATE, got text`, on one line. */
-export function titleOf(finding: HeadlineInput): string {
-  return `${kindText(finding.mismatch)} · ${headlineOf(finding)}`
+export function formatFindingTitle(finding: HeadlineInput): string {
+  return `${formatMismatchKind(finding.mismatch)} · ${buildHeadline(finding)}`
 }
 
 /** Example: `corpus/x.case.sql:7: the secret "key" is not set`. The line number is omitted if unknown. */
-export function notRunText(event: FactsOf<'case-not-run'>): string {
+export function formatCaseNotRun(event: FactsOf<'case-not-run'>): string {
   const line = event.line === undefined ? '' : `:${event.line}`
-  return `${visible(formatWorkloadName(event.workload))}${line}: ${visible(event.because)}`
+  return `${escapeInvisible(formatWorkloadName(event.workload))}${line}: ${escapeInvisible(event.because)}`
 }
 
 /** Example: `corpus/x.case.sql: agrees now (was type mismatch)`. */
 export function formatFixedCase({ workload, mended = '', runs }: EventOf<'case-finished'>): string {
-  return `${visible(workload)}: agrees now${runs ? ` in ${runs} runs` : ''} (was ${kindText({ mismatch: mended })})`
+  return `${escapeInvisible(workload)}: agrees now${runs ? ` in ${runs} runs` : ''} (was ${formatMismatchKind({ mismatch: mended })})`
 }
 
 type LeftOpen = Pick<RunSummary, 'unfollowed' | 'open' | 'finished'>
@@ -69,13 +69,13 @@ export function formatUntriaged({ unfollowed, open, finished }: LeftOpen): reado
   const how = finished ? 'ended' : 'was killed'
   return [
     ...open.map((event) => {
-      const place = `${titleOf(event)} in ${formatOccurrence(event)}`
+      const place = `${formatFindingTitle(event)} in ${formatOccurrence(event)}`
       return `the run ${how} during triage of: ${place}`
     }),
     ...unfollowed.map((event) => {
       const statement = event.statement?.replaceAll(/\s+/g, ' ').trim() ?? ''
-      const text = statement && `: ${clip(visible(statement), STATEMENT_LENGTH_MAX)}`
-      return `not triaged: ${titleOf(event)} in ${formatOccurrence(event)}${text}`
+      const text = statement && `: ${clip(escapeInvisible(statement), STATEMENT_LENGTH_MAX)}`
+      return `not triaged: ${formatFindingTitle(event)} in ${formatOccurrence(event)}${text}`
     }),
   ]
 }
@@ -91,7 +91,7 @@ type WithFiles = Pick<RunSummary, 'findings' | 'started'>
  * Lists the other replayed files with the same bug. The finding itself is attached only to the
  * first file.
  */
-function otherFilesOf(
+function listOtherAffectedFiles(
   first: FindingSummary,
   { findings, started }: WithFiles,
 ): readonly Occurrence[] {
@@ -107,7 +107,7 @@ function otherFilesOf(
 /** Repeats each finding for every file with the same bug, so that none of these files looks clean in CI. */
 export function repeatPerFile(summary: WithFiles): readonly FindingSummary[] {
   const further = summary.findings.flatMap((one) =>
-    otherFilesOf(one, summary).map((place) => ({
+    listOtherAffectedFiles(one, summary).map((place) => ({
       ...one,
       line: undefined,
       file: undefined,
@@ -119,13 +119,16 @@ export function repeatPerFile(summary: WithFiles): readonly FindingSummary[] {
 }
 
 /** Example: `GE-1 is also in b.sql:3, c.sql:1`. */
-export function otherFilesText(first: FindingSummary, summary: WithFiles): string | undefined {
-  const others = otherFilesOf(first, summary).map(formatOccurrence)
+export function formatOtherAffectedFiles(
+  first: FindingSummary,
+  summary: WithFiles,
+): string | undefined {
+  const others = listOtherAffectedFiles(first, summary).map(formatOccurrence)
   return others.length > 0 ? `${first.id} is also in ${others.join(', ')}` : undefined
 }
 
 /** What to do next. `known add` needs `--out` to find a run that is not in the folder `reports`. */
-export function nextText(
+export function formatNextStep(
   { next, verdict, checks }: RunSummary,
   folder: string,
 ): string | undefined {
@@ -144,9 +147,11 @@ export function describeSevereDuplicates(
 ): readonly string[] {
   return causes.filter(isCounted).flatMap((first) => {
     const worse = findings.find(
-      (one) => one.cause === first.id && findingSeverity(one) < findingSeverity(first),
+      (one) => one.cause === first.id && rankFindingSeverity(one) < rankFindingSeverity(first),
     )
-    return worse ? `${first.id} has a more severe duplicate, ${worse.id}: ${titleOf(worse)}` : []
+    return worse
+      ? `${first.id} has a more severe duplicate, ${worse.id}: ${formatFindingTitle(worse)}`
+      : []
   })
 }
 
@@ -154,10 +159,10 @@ export function describeSevereDuplicates(
  * Examples: `confirmed 5/5`, `flaky 3/5`, `unconfirmed 0/5`, or what was observed if it could not
  * be rerun.
  */
-export function statusText(finding: FindingSummary): string {
+export function formatFindingStatus(finding: FindingSummary): string {
   const { status, confirmed, observed } = finding
   if (observed !== undefined && finding.blame !== 'upstream')
-    return `seen${hasOccurrenceCount(observed) ? '' : ' once'}: ${visible(translateObserved(observed))}`
+    return `seen${hasOccurrenceCount(observed) ? '' : ' once'}: ${escapeInvisible(translateObserved(observed))}`
   const seen = confirmed ? `${status} ${confirmed.times}/${confirmed.of}` : status
   return describeExternalBlame(finding) ?? seen
 }
@@ -167,8 +172,8 @@ export function statusText(finding: FindingSummary): string {
  * `shop.log:17`.
  */
 export function formatOccurrence({ workload, index, line, file = workload }: Occurrence): string {
-  if (line !== undefined) return `${visible(file)}:${line}`
-  return `${visible(formatWorkloadName(workload))} #${index}`
+  if (line !== undefined) return `${escapeInvisible(file)}:${line}`
+  return `${escapeInvisible(formatWorkloadName(workload))} #${index}`
 }
 
 /**
@@ -193,27 +198,29 @@ export function locateFinding(
 /** Formats a statement's protocol mode and parameter values as a trailing SQL comment. */
 export function formatSendComment(step: Pick<EventStep, 'delivery' | 'params'>): string {
   const text = [step.delivery, step.params].filter(Boolean).join('; ')
-  return text && ` /* ${clip(visible(text), STATEMENT_LENGTH_MAX).replaceAll('*/', '* /')} */`
+  return (
+    text && ` /* ${clip(escapeInvisible(text), STATEMENT_LENGTH_MAX).replaceAll('*/', '* /')} */`
+  )
 }
 
 /** Example: `step 4 of 4, session a`, as far as that is known. */
-export function stepText({ oracle, mismatch, steps }: FindingSummary): string {
+export function formatMismatchStep({ oracle, mismatch, steps }: FindingSummary): string {
   if (oracle === OUTAGE_ORACLE) return 'under concurrent load'
   if (mismatch.stepIndex === undefined) return 'the final state'
   const of = steps.length > 0 ? ` of ${steps.length}` : ''
   const session = steps[mismatch.stepIndex]?.session
-  const where = session === undefined ? '' : `, session ${visible(session)}`
+  const where = session === undefined ? '' : `, session ${escapeInvisible(session)}`
   return `step ${mismatch.stepIndex + 1}${of}${where}`
 }
 
 /** Example: `reduced from 41 to 4 steps with 120 executions in 38 s`; undefined if nothing was reduced. */
-export function reducedText({ reduced, status }: FindingSummary): string | undefined {
+export function formatReductionSummary({ reduced, status }: FindingSummary): string | undefined {
   if (!reduced) return undefined
   const { stepsBefore, stepsAfter, executions, elapsedMs, minimal } = reduced
-  const work = `${plural(executions, 'execution')} in ${formatDuration(elapsedMs)}`
+  const work = `${pluralize(executions, 'execution')} in ${formatDuration(elapsedMs)}`
   const or = status === 'flaky' ? ' or the bug reproduces too rarely' : ''
   const open = minimal ? '' : `; not minimal, because the budget ran out${or}`
-  return `reduced from ${stepsBefore} to ${plural(stepsAfter, 'step')} with ${work}${open}`
+  return `reduced from ${stepsBefore} to ${pluralize(stepsAfter, 'step')} with ${work}${open}`
 }
 
 /**
@@ -225,15 +232,15 @@ export function formatRequiredParts({ reduced }: FindingSummary, max: number): r
 }
 
 /** Example: `duckdb 1.5.6`; only the name if the version is unknown. */
-export function targetText(facts: TargetFactsOfRun | undefined): string {
+export function formatTargetAndVersion(facts: TargetFactsOfRun | undefined): string {
   if (!facts) return 'not reached'
-  return visible(`${facts.name} ${facts.version}`.trim())
+  return escapeInvisible(`${facts.name} ${facts.version}`.trim())
 }
 
 /** Names the subject of a run and its unrepaired nodes, and says how much of each claim was verified. */
 export function formatEvidence(summary: RunSummary): readonly string[] {
   return [
-    `subject ${visible(summary.subject?.name ?? 'not reached')}`,
+    `subject ${escapeInvisible(summary.subject?.name ?? 'not reached')}`,
     ...formatUnrepairedLines(summary),
     ...summary.claims.map(formatClaim),
   ]
@@ -270,21 +277,23 @@ export function replayLines(
 }
 
 /** Example: `3 × row order: no ORDER BY`. */
-export function reasonText({ what, because, count }: CountedReason): string {
+export function formatCountedReason({ what, because, count }: CountedReason): string {
   return `${formatCount(count)} × ${what}: ${because}`
 }
 
 /** Example: `3 × an error: Division by zero in expression; lines 3, 7, 9 (queries.sql)`. */
-export function changeText({ count, because, what }: CountedReason): string {
+export function formatCountedChange({ count, because, what }: CountedReason): string {
   return `${formatCount(count)} × ${because} (${what})`
 }
 
 /** What concurrent clients did, such as `commits: 24 acknowledged` or `lost-race: 27 at the batch, 2 at COMMIT`. */
-export function clientLines({ clients }: Pick<CaseTables, 'clients'>): readonly string[] {
+export function formatClientCounts({ clients }: Pick<CaseTables, 'clients'>): readonly string[] {
   const whats = [...new Set(clients.map(({ what }) => what))].sort()
   return whats.map((what) => {
     const counts = clients.filter((one) => one.what === what)
-    const parts = counts.map(({ because, count }) => `${formatCount(count)} ${visible(because)}`)
+    const parts = counts.map(
+      ({ because, count }) => `${formatCount(count)} ${escapeInvisible(because)}`,
+    )
     return `${what}: ${parts.join(', ')}`
   })
 }
@@ -293,12 +302,12 @@ export function clientLines({ clients }: Pick<CaseTables, 'clients'>): readonly 
  * Warns if the two sides run different DuckDB versions. Undefined if they match, one is unknown, or
  * there are no findings.
  */
-export function versionsText(
+export function formatVersionWarning(
   run: Pick<RunSummary, 'reference' | 'subject'> & { readonly findings: readonly unknown[] },
 ): string | undefined {
   const { findings, reference, subject } = run
   const [right, other] = [reference, subject].map(
-    (facts) => facts?.duckdb ?? duckdbVersionIn(facts?.version ?? ''),
+    (facts) => facts?.duckdb ?? extractDuckDBVersion(facts?.version ?? ''),
   )
   if (findings.length === 0 || !right || !other || right === other) return undefined
   const said = `the reference runs DuckDB v${right} and the subject v${other}: a finding may be a difference between these versions`

@@ -1,6 +1,6 @@
 import type { EventOf, RunEvent } from './events.js'
-import { plural } from './numbers.js'
-import { visible } from './visible.js'
+import { pluralize } from './numbers.js'
+import { escapeInvisible } from './visible.js'
 
 export type KnownSummary = EventOf<'known-listed'>['known'][number] & {
   readonly cases: number
@@ -18,40 +18,44 @@ export function summarizeKnown(events: readonly RunEvent[]): readonly KnownSumma
   })
 }
 
-export function seenKnown(known: readonly KnownSummary[]): readonly KnownSummary[] {
+export function listSeenKnownDifferences(known: readonly KnownSummary[]): readonly KnownSummary[] {
   return known.filter(({ cases }) => cases > 0)
 }
 
 /** Example: `2 known differences not seen: a, b`; undefined if all that apply were seen. */
-export function unseenText(known: readonly KnownSummary[]): string | undefined {
+export function formatUnseenDifferences(known: readonly KnownSummary[]): string | undefined {
   const unseen = known.filter(({ cases, notHere }) => cases === 0 && notHere === undefined)
-  return countedText('not seen', unseen, ({ name }) => name)
+  return formatKnownDifferenceList('not seen', unseen, ({ name }) => name)
 }
 
 /** The known differences whose expiry date has passed. They are still accepted, but somebody should review them. */
-export function expiredText(known: readonly KnownSummary[]): string | undefined {
+export function formatExpiredDifferences(known: readonly KnownSummary[]): string | undefined {
   const expired = known.filter(({ isExpired, notHere }) => isExpired && notHere === undefined)
-  return countedText('expired', expired, ({ name, expires }) => `${name} (${expires})`)
+  return formatKnownDifferenceList(
+    'expired',
+    expired,
+    ({ name, expires }) => `${name} (${expires})`,
+  )
 }
 
 const NAMES_SHOWN_MAX = 5
 
-function countedText(
+function formatKnownDifferenceList(
   what: string,
   known: readonly KnownSummary[],
   textOf: (one: KnownSummary) => string,
 ): string | undefined {
   if (known.length === 0) return undefined
-  const names = known.slice(0, NAMES_SHOWN_MAX).map((one) => visible(textOf(one)))
+  const names = known.slice(0, NAMES_SHOWN_MAX).map((one) => escapeInvisible(textOf(one)))
   const rest = known.length - names.length
   const more = rest > 0 ? ` and ${rest} more` : ''
-  return `${plural(known.length, 'known difference')} ${what}: ${names.join(', ')}${more}`
+  return `${pluralize(known.length, 'known difference')} ${what}: ${names.join(', ')}${more}`
 }
 
 /** Example: `blob-raw  in 3 cases  https://...  because ...`, on one line. */
-export function knownText({ name, cases, issue, reason, owner }: KnownSummary): string {
-  const who = owner === undefined ? '' : ` (${visible(owner)})`
-  return `${visible(name)}  in ${plural(cases, 'case')}  ${visible(issue)}  ${visible(reason)}${who}`
+export function formatKnownDifference({ name, cases, issue, reason, owner }: KnownSummary): string {
+  const who = owner === undefined ? '' : ` (${escapeInvisible(owner)})`
+  return `${escapeInvisible(name)}  in ${pluralize(cases, 'case')}  ${escapeInvisible(issue)}  ${escapeInvisible(reason)}${who}`
 }
 
 export interface KnownUse {

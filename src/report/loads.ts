@@ -14,7 +14,7 @@ export function loadText(load: CaseLoad): string {
 }
 
 /** Describes goldeneye's own load, so that its slowness is not mistaken for the endpoint's. */
-export function ownLoadText({ own }: CaseLoad): string {
+export function describeOwnLoad({ own }: CaseLoad): string {
   const { memoryBytesMax, pausedMs, pauseMsMax } = own
   const paused = `paused for ${formatDuration(pausedMs)} in total (longest pause ${formatDuration(pauseMsMax)}), which is subtracted from these latencies`
   return `goldeneye: ${formatCount(memoryBytesMax / 2 ** 20)} MB of memory, ${paused}`

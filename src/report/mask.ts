@@ -18,7 +18,7 @@ const PASSWORD_CONTEXT = String.raw`(?<=\bpass(?:word|wd|phrase)?\b[\s:='"(]{1,4
 /** Masks the given secrets, those of all files that were read, and the passwords in URLs and connection strings. */
 export function createMasker(secrets: readonly string[]): Masker {
   const given = [...new Set([...secrets, ...listFileSecrets()].filter(Boolean))]
-  const forms = given.filter((secret) => !isOrdinaryWord(secret)).flatMap(formsOf)
+  const forms = given.filter((secret) => !isOrdinaryWord(secret)).flatMap(listSecretEncodings)
   const words = given
     .filter(isOrdinaryWord)
     .map((word) => PASSWORD_CONTEXT + wholeWordPattern(word))
@@ -58,7 +58,7 @@ export function maskDeep(value: unknown, mask: Masker): unknown {
   )
 }
 
-function formsOf(secret: string): readonly string[] {
+function listSecretEncodings(secret: string): readonly string[] {
   return [
     secret,
     encodeURIComponent(secret),

@@ -23,7 +23,7 @@ const NAMES: Readonly<Record<string, string>> = {
  * finding ids and known differences depend on its text. Bytes with an impossible length may not be
  * a message at all, so they get no name.
  */
-export function withMessageNames(text: string): string {
+export function expandMessageTypeBytes(text: string): string {
   return text.replace(
     /a message of type '(\w)'(?! cannot have the length)/,
     (whole, type: string) => (NAMES[type] ? `the message ${NAMES[type]}` : whole),
@@ -40,6 +40,6 @@ const FRONTEND_NAMES: Readonly<Record<string, string>> = {
   H: 'Flush',
 }
 
-export function clientMessages(letters: string): string {
+export function formatFrontendMessages(letters: string): string {
   return [...letters].map((letter) => FRONTEND_NAMES[letter] ?? letter).join(', ')
 }

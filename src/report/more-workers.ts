@@ -1,4 +1,4 @@
-import { percent } from './numbers.js'
+import { formatPercent } from './numbers.js'
 import type { RunSummary } from './summary.js'
 
 /**
@@ -35,6 +35,6 @@ export function suggestMoreWorkers(
   const filling = Math.round(BUSY_PER_WORKER / Math.max(perWorker, 0.01))
   const useful = Math.min(WORKERS_MAX, filling, roomFor)
   if (useful <= workers) return undefined
-  const waited = percent(Math.round((1 - busy) * 100), 100)
+  const waited = formatPercent(Math.round((1 - busy) * 100), 100)
   return `goldeneye spent ${waited} of the time waiting for the server: --workers ${useful} runs up to ${useful} cases concurrently, with the same verdicts`
 }

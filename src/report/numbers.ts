@@ -4,12 +4,12 @@ export function formatCount(count: number): string {
 }
 
 /** Example: `1 case`, `2 cases`. */
-export function plural(count: number, noun: string, many = `${noun}s`): string {
+export function pluralize(count: number, noun: string, many = `${noun}s`): string {
   return `${formatCount(count)} ${count === 1 ? noun : many}`
 }
 
 /** Example: `83%`. Shows 0 or 100 only if that is exact, and `–` if the whole is 0. */
-export function percent(part: number, whole: number): string {
+export function formatPercent(part: number, whole: number): string {
   if (whole === 0) return '–'
   if (part === 0 || part === whole) return part === 0 ? '0%' : '100%'
   return `${Math.min(99, Math.max(1, Math.round((100 * part) / whole)))}%`
@@ -22,8 +22,8 @@ export function formatDuration(ms: number): string {
   const seconds = Math.round(ms / 1000)
   if (seconds < 60) return `${seconds} s`
   const minutes = Math.floor(seconds / 60)
-  if (minutes < 60) return `${minutes}m${pad(seconds % 60)}s`
-  return `${Math.floor(minutes / 60)}h${pad(minutes % 60)}m`
+  if (minutes < 60) return `${minutes}m${padToTwoDigits(seconds % 60)}s`
+  return `${Math.floor(minutes / 60)}h${padToTwoDigits(minutes % 60)}m`
 }
 
 /** A rate per second such as `2.6/s` or `71/s`; `–` before any time has passed. */
@@ -33,7 +33,7 @@ export function formatRate(count: number, ms: number): string {
   return `${rate < 10 ? rate.toFixed(1) : formatCount(rate)}/s`
 }
 
-function pad(number: number): string {
+function padToTwoDigits(number: number): string {
   return String(number).padStart(2, '0')
 }
 

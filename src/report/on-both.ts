@@ -9,6 +9,6 @@ export function hasNoReference({ reference }: WithReference): boolean {
 }
 
 /** Returns a suffix such as ` on both`, or an empty string if the run has no reference. */
-export function onBoth(run: WithReference, words = ' on both'): string {
+export function formatOnBothSuffix(run: WithReference, words = ' on both'): string {
   return hasNoReference(run) ? '' : words
 }

@@ -27,7 +27,7 @@ function readText(file: string): string {
 
 function parseLine(line: string, where: string): readonly RunEvent[] {
   const raw = versioned.safeParse(parseJson(line, where))
-  if (!raw.success) throw damaged(where, z.prettifyError(raw.error))
+  if (!raw.success) throw buildInvalidEventError(where, z.prettifyError(raw.error))
   const { v: version, type } = raw.data
   if (version > EVENT_VERSION)
     throw new UsageError(
@@ -36,7 +36,7 @@ function parseLine(line: string, where: string): readonly RunEvent[] {
     )
   if (!EVENT_TYPES.has(type)) return []
   const parsed = eventSchema.safeParse(raw.data)
-  if (!parsed.success) throw damaged(where, z.prettifyError(parsed.error))
+  if (!parsed.success) throw buildInvalidEventError(where, z.prettifyError(parsed.error))
   return [parsed.data]
 }
 
@@ -44,11 +44,11 @@ function parseJson(line: string, where: string): unknown {
   try {
     return JSON.parse(line)
   } catch {
-    throw damaged(where, 'invalid JSON')
+    throw buildInvalidEventError(where, 'invalid JSON')
   }
 }
 
-function damaged(where: string, why: string): UsageError {
+function buildInvalidEventError(where: string, why: string): UsageError {
   return new UsageError(
     `${where} is not a valid version ${EVENT_VERSION} event: ${why}`,
     'the log was changed after it was written; restore it, or run again',

@@ -1,38 +1,43 @@
 import { clip } from '../model/clip.js'
 import { parseValueSymptom } from '../model/value-format.js'
 import { WITHOUT_PROFILE } from '../model/without-profile.js'
-import { mergeReasons, type OracleSummary, sum } from './case-tables.js'
+import { mergeReasons, type OracleSummary, sumBy } from './case-tables.js'
 import { listCheckRemarks } from './checks/check-format.js'
-import { failedText, isUnreadable } from './conclusion.js'
+import { formatFailedStatements, isUnreadable } from './conclusion.js'
 import type { TextColour } from './console/paint.js'
 import type { CountedReason } from './events.js'
 import { formatCaseFaults } from './faults.js'
 import type { FindingSummary } from './findings.js'
 import {
-  changeText,
-  clientLines,
   describeSevereDuplicates,
+  formatCaseNotRun,
+  formatClientCounts,
+  formatCountedChange,
+  formatCountedReason,
+  formatFindingStatus,
   formatFixedCase,
+  formatMismatchStep,
   formatOccurrence,
+  formatOtherAffectedFiles,
+  formatReductionSummary,
   formatRequiredParts,
   formatUntriaged,
+  formatVersionWarning,
   groupText,
-  notRunText,
-  otherFilesText,
-  reasonText,
-  reducedText,
-  statusText,
-  stepText,
-  versionsText,
 } from './format.js'
 import { translateSymptom } from './headline/stored-text.js'
 import { formatFailure, formatGroups, formatInputTotals } from './input/input-summary.js'
-import { expiredText, knownText, seenKnown, unseenText } from './known.js'
+import {
+  formatExpiredDifferences,
+  formatKnownDifference,
+  formatUnseenDifferences,
+  listSeenKnownDifferences,
+} from './known.js'
 import { suggestMoreWorkers } from './more-workers.js'
-import { formatCount, formatDuration, plural } from './numbers.js'
-import { onBoth } from './on-both.js'
+import { formatCount, formatDuration, pluralize } from './numbers.js'
+import { formatOnBothSuffix } from './on-both.js'
 import type { RunSummary } from './summary.js'
-import { oneLine, visible } from './visible.js'
+import { collapseToOneLine, escapeInvisible } from './visible.js'
 
 export interface Remarks {
   readonly title: string
@@ -68,7 +73,7 @@ export function listRemarks(
   const isShort = place === 'terminal'
   const placesMax = isShort ? PLACES_ON_TERMINAL : PLACES_ON_PAGE
   const hasInput = input.groups.length > 0
-  const bothSides = onBoth(summary, ' on both sides')
+  const bothSides = formatOnBothSuffix(summary, ' on both sides')
   const isUnchecked = summary.ignored.some(({ what }) => what === WITHOUT_PROFILE.what)
   return dropEmpty([
     ['Workloads that did not run', [describeIdleWorkloads(summary)], '! ', 'info'],
@@ -79,7 +84,12 @@ export function listRemarks(
       '! ',
       'fail',
     ],
-    ['Other files', summary.findings.map((one) => otherFilesText(one, summary)), '! ', 'fail'],
+    [
+      'Other files',
+      summary.findings.map((one) => formatOtherAffectedFiles(one, summary)),
+      '! ',
+      'fail',
+    ],
     ...listCheckRemarks(summary.checks).map(({ title, lines, mark }): Row => [title, lines, mark]),
     [
       'Input',
@@ -92,14 +102,14 @@ export function listRemarks(
       '! first failure: ',
       'info',
     ],
-    ['Versions', [versionsText(summary)], ''],
+    ['Versions', [formatVersionWarning(summary)], ''],
     // Report files have a table for each case with faults.
     ['Faults', isShort ? summary.faults.map(formatCaseFaults) : [], ''],
-    ['Unreachable', summary.lost.map((one) => lostText(one, summary)), '! ', 'info'],
+    ['Unreachable', summary.lost.map((one) => formatLostTarget(one, summary)), '! ', 'info'],
     ['Untriaged mismatches', formatUntriaged(summary), summary.checks ? undefined : '! ', 'info'],
-    ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(notRunText), '! ', 'info'],
-    ['Incidents', summary.incidents.map(incidentText), '! '],
-    ['Skipped', notRun.filter((one) => one.isLeftOut).map(notRunText), 'skipped: '],
+    ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(formatCaseNotRun), '! ', 'info'],
+    ['Incidents', summary.incidents.map(formatIncident), '! '],
+    ['Skipped', notRun.filter((one) => one.isLeftOut).map(formatCaseNotRun), 'skipped: '],
     ['Mostly failing', describeMostlyFailing(summary), '! ', 'info'],
     [
       'Inconclusive',
@@ -107,9 +117,9 @@ export function listRemarks(
       summary.checks ? undefined : 'inconclusive: ',
       'info',
     ],
-    ['Known differences', seenKnown(known).map(knownText), 'known: '],
-    ['Expired', [expiredText(known)], '! ', 'info'],
-    ['Not seen', [unseenText(known)]],
+    ['Known differences', listSeenKnownDifferences(known).map(formatKnownDifference), 'known: '],
+    ['Expired', [formatExpiredDifferences(known)], '! ', 'info'],
+    ['Not seen', [formatUnseenDifferences(known)]],
     ['Fixed', summary.mended.map(formatFixedCase), '', 'ok'],
     [`Failed${bothSides}`, formatGroups(input, 'failed', placesMax)],
     ['Failed as expected', formatGroups(input, 'failed-as-expected', placesMax)],
@@ -122,7 +132,7 @@ export function listRemarks(
     ['Probable duplicates', summary.groups.map(groupText), ''],
     [
       'Coverage',
-      coverageLines(summary, isShort ? NAMES_ON_TERMINAL : Number.POSITIVE_INFINITY),
+      formatCoverageLines(summary, isShort ? NAMES_ON_TERMINAL : Number.POSITIVE_INFINITY),
       '',
     ],
     [
@@ -131,9 +141,9 @@ export function listRemarks(
       'not checked: ',
     ],
     ['Performance tip', [suggestMoreWorkers(summary)], '', 'soft'],
-    ['Changes', summary.changes.map(changeText)],
-    ['Ignored by the oracles', summary.ignored.map(reasonText)],
-    ['Concurrent clients', clientLines(summary)],
+    ['Changes', summary.changes.map(formatCountedChange)],
+    ['Ignored by the oracles', summary.ignored.map(formatCountedReason)],
+    ['Concurrent clients', formatClientCounts(summary)],
   ])
 }
 
@@ -160,7 +170,7 @@ export function listIdleWorkloads(summary: RunSummary): readonly string[] {
 function describeIdleWorkloads(summary: RunSummary): string | undefined {
   const idle = listIdleWorkloads(summary)
   return idle.length > 0
-    ? `${plural(idle.length, 'workload')} finished no case: ${idle.join(', ')}`
+    ? `${pluralize(idle.length, 'workload')} finished no case: ${idle.join(', ')}`
     : undefined
 }
 
@@ -184,16 +194,16 @@ function describeMostlyFailing(summary: RunSummary): readonly string[] {
   return summary.workloads
     .filter(({ statements, failedOnBoth }) => failedOnBoth * 2 > statements)
     .map(({ workload, statements, failedOnBoth }) => {
-      const count = failedText(failedOnBoth, statements)
-      return `${workload}: ${count}${onBoth(summary, ' on both sides')}; ${advice}`
+      const count = formatFailedStatements(failedOnBoth, statements)
+      return `${workload}: ${count}${formatOnBothSuffix(summary, ' on both sides')}; ${advice}`
     })
 }
 
-function coverageLines({ coverage }: RunSummary, namesMax: number): readonly string[] {
+function formatCoverageLines({ coverage }: RunSummary, namesMax: number): readonly string[] {
   if (!coverage) return []
   const { plans, newPlans, never } = coverage
   return [
-    `${plural(plans, 'query plan')}, ${formatCount(newPlans)} of them new`,
+    `${pluralize(plans, 'query plan')}, ${formatCount(newPlans)} of them new`,
     ...never
       .filter(({ names }) => names.length > 0)
       .map(({ what, of, names }) => {
@@ -205,10 +215,16 @@ function coverageLines({ coverage }: RunSummary, namesMax: number): readonly str
 }
 
 function countText({ what, because, count }: RunSummary['skipped'][number]): string {
-  return `${plural(count, what)}, ${because}`
+  return `${pluralize(count, what)}, ${because}`
 }
 
-function incidentText({ t, kind, target, detail, times }: RunSummary['incidents'][number]): string {
+function formatIncident({
+  t,
+  kind,
+  target,
+  detail,
+  times,
+}: RunSummary['incidents'][number]): string {
   const event = kind === 'other' ? '' : `${kind.replace('-', ' ')}: `
   return `${formatDuration(t)}  ${event}${target}, ${detail}${times ? ` (${times} times)` : ''}`
 }
@@ -217,7 +233,7 @@ const MATTERED_MAX = 20
 const CASES_MAX = 10
 const SYMPTOMS_MAX = 100
 
-export function findingRemarks(
+export function buildFindingRemarks(
   finding: FindingSummary,
   { started, groups }: RunSummary,
 ): readonly Remarks[] {
@@ -235,10 +251,10 @@ export function findingRemarks(
     [
       'How it was found',
       [
-        `oracle ${oracle}, ${statusText(finding)}, ${stepText(finding)}`,
+        `oracle ${oracle}, ${formatFindingStatus(finding)}, ${formatMismatchStep(finding)}`,
         `seed ${started.seed}, first seen ${formatDuration(openedMs)} into the run`,
-        `seen in ${plural(finding.seen.length, 'case')}: ${where}`,
-        reducedText(finding),
+        `seen in ${pluralize(finding.seen.length, 'case')}: ${where}`,
+        formatReductionSummary(finding),
         attribution && `attribution: ${attribution}`,
         signature.length > 0 ? `signature: ${signature.join(' | ')}` : undefined,
         group && (group.id === id ? groupText(group) : `probably a duplicate of ${group.id}`),
@@ -254,7 +270,10 @@ const OCCURRENCE_LENGTH_MAX = 300
 function listOccurrences({ statements = [] }: FindingSummary): readonly string[] {
   const lines = statements
     .slice(0, OCCURRENCES_MAX)
-    .map((one) => `${formatOccurrence(one)}: ${clip(oneLine(one.sql), OCCURRENCE_LENGTH_MAX)}`)
+    .map(
+      (one) =>
+        `${formatOccurrence(one)}: ${clip(collapseToOneLine(one.sql), OCCURRENCE_LENGTH_MAX)}`,
+    )
   const rest = statements.length - lines.length
   return rest > 0 ? [...lines, `and ${formatCount(rest)} more, all in report.json`] : lines
 }
@@ -291,15 +310,15 @@ export function formatInconclusiveReasons(
 ): readonly string[] {
   const all = listInconclusiveReasons(oracles)
   const lines = all.slice(0, reasonsMax).map(({ what, because, count }) => {
-    const text = visible(`${what}: ${because}`.replaceAll(/\s+/g, ' '))
+    const text = escapeInvisible(`${what}: ${because}`.replaceAll(/\s+/g, ' '))
     return `${formatCount(count)} × ${clip(text, lengthMax)}`
   })
-  const rest = sum(all.slice(reasonsMax), ({ count }) => count)
-  const others = plural(all.length - reasonsMax, 'other reason')
+  const rest = sumBy(all.slice(reasonsMax), ({ count }) => count)
+  const others = pluralize(all.length - reasonsMax, 'other reason')
   return rest > 0 ? [...lines, `${formatCount(rest)} for ${others}, all in report.json`] : lines
 }
 
-function lostText(
+function formatLostTarget(
   { target, reason }: RunSummary['lost'][number],
   { incidents }: RunSummary,
 ): string {

@@ -6,10 +6,10 @@ import { type FindingSummary, isCounted } from './findings.js'
 import { replayLines } from './format.js'
 import { renderReportPage } from './html/page.js'
 import { readEvents } from './read-events.js'
-import { type RunSummary, summarize } from './summary.js'
-import { codeQuality } from './writers/codequality.js'
-import { junitXml } from './writers/junit.js'
-import { findingMarkdown, summaryMarkdown } from './writers/markdown.js'
+import { type RunSummary, summarizeRun } from './summary.js'
+import { formatCodeQualityReport } from './writers/codequality.js'
+import { formatJunitXml } from './writers/junit.js'
+import { renderFindingMarkdown, renderSummaryMarkdown } from './writers/markdown.js'
 
 /** The reports that can be requested by name (`--reporter html,junit`); run.json and findings/ are always written. */
 export const FILE_REPORTERS = ['json', 'html', 'junit', 'markdown', 'codequality'] as const
@@ -17,11 +17,14 @@ export const FILE_REPORTERS = ['json', 'html', 'junit', 'markdown', 'codequality
 export type FileReporter = (typeof FILE_REPORTERS)[number]
 
 const FILES: Readonly<Record<FileReporter, ReportFile>> = {
-  json: { file: 'report.json', text: (summary, folder) => jsonText(reportJson(summary, folder)) },
+  json: {
+    file: 'report.json',
+    text: (summary, folder) => stringifyWithBigInts(reportJson(summary, folder)),
+  },
   html: { file: 'index.html', text: renderReportPage },
-  junit: { file: 'junit.xml', text: junitXml },
-  markdown: { file: 'summary.md', text: summaryMarkdown },
-  codequality: { file: 'codequality.json', text: codeQuality },
+  junit: { file: 'junit.xml', text: formatJunitXml },
+  markdown: { file: 'summary.md', text: renderSummaryMarkdown },
+  codequality: { file: 'codequality.json', text: formatCodeQualityReport },
 }
 
 interface ReportFile {
@@ -30,7 +33,7 @@ interface ReportFile {
 }
 
 export function readRun(folder: string): RunSummary {
-  return summarize(readEvents(join(folder, EVENTS_FILE)))
+  return summarizeRun(readEvents(join(folder, EVENTS_FILE)))
 }
 
 /** Regenerates all reports from the event log, overwriting any edits. Throws UsageError. */
@@ -39,9 +42,9 @@ export function renderRun(
   reporters: readonly FileReporter[] = FILE_REPORTERS,
 ): RunSummary {
   const summary = readRun(folder)
-  const shown = shownPath(folder)
-  writeOrThrowUsageError(`the report in ${folder}`, freeSpaceHint(folder), () => {
-    writeFileAtomically(join(folder, 'run.json'), jsonText(runJson(summary)))
+  const shown = formatDisplayPath(folder)
+  writeOrThrowUsageError(`the report in ${folder}`, formatFreeSpaceHint(folder), () => {
+    writeFileAtomically(join(folder, 'run.json'), stringifyWithBigInts(runJson(summary)))
     for (const finding of summary.findings) writeFinding(finding, summary, folder)
     for (const { file, text } of reporters.map((name) => FILES[name]))
       writeFileAtomically(join(folder, file), text(summary, shown))
@@ -49,17 +52,17 @@ export function renderRun(
   return summary
 }
 
-export function rememberRun(folder: string, summary: RunSummary): void {
-  writeOrThrowUsageError(`the report in ${dirname(folder)}`, freeSpaceHint(folder), () => {
+export function writeLastRunFile(folder: string, summary: RunSummary): void {
+  writeOrThrowUsageError(`the report in ${dirname(folder)}`, formatFreeSpaceHint(folder), () => {
     const { started, exitCode: exit, findings } = summary
     const last = { run: started.run, exit, findings: findings.map(({ id }) => id) }
-    writeFileAtomically(join(dirname(folder), '.last-run.json'), jsonText(last))
+    writeFileAtomically(join(dirname(folder), '.last-run.json'), stringifyWithBigInts(last))
     updateSymlink(join(dirname(folder), 'latest'), basename(folder))
   })
 }
 
 /** Shortens a folder for display: relative to the working directory if it is inside it. */
-export function shownPath(folder: string): string {
+export function formatDisplayPath(folder: string): string {
   const path = relative('', folder)
   return path === '' || path.startsWith('..') ? folder : path
 }
@@ -68,7 +71,7 @@ function writeFinding(finding: FindingSummary, summary: RunSummary, folder: stri
   const directory = join(folder, 'findings', finding.id)
   writeFileAtomically(
     join(directory, 'finding.md'),
-    findingMarkdown(finding, summary, shownPath(folder)),
+    renderFindingMarkdown(finding, summary, formatDisplayPath(folder)),
   )
   writeFileAtomically(join(directory, 'case.sql'), finding.case)
   writeFileAtomically(join(directory, 'original.case.sql'), finding.originalCase)
@@ -76,10 +79,13 @@ function writeFinding(finding: FindingSummary, summary: RunSummary, folder: stri
   const { mismatch, oracle, status, attribution, seen, steps } = finding
   const record = { schema: 'goldeneye.mismatch/1', id: finding.id, oracle, status }
   const rest = { attribution: attribution ?? null, mismatch, steps, seen }
-  writeFileAtomically(join(directory, 'mismatch.json'), jsonText({ ...record, ...rest }))
+  writeFileAtomically(
+    join(directory, 'mismatch.json'),
+    stringifyWithBigInts({ ...record, ...rest }),
+  )
 }
 
-function freeSpaceHint(folder: string): string {
+function formatFreeSpaceHint(folder: string): string {
   return `free up disk space, then run: npx --no-install goldeneye report ${folder}`
 }
 
@@ -113,7 +119,7 @@ function updateSymlink(link: string, target: string): void {
   }
 }
 
-function jsonText(value: unknown): string {
+function stringifyWithBigInts(value: unknown): string {
   const decimal = (_key: string, item: unknown) => (typeof item === 'bigint' ? `${item}` : item)
   return `${JSON.stringify(value, decimal, 2)}\n`
 }

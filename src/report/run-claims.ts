@@ -1,6 +1,6 @@
 import { isSmokeCheck } from './case-tables.js'
 import { mergeClaims } from './claims.js'
-import { type Claim, type EventOf, factsOf } from './events.js'
+import { type Claim, type EventOf, stripEventEnvelope } from './events.js'
 import type { CaseFaults } from './faults.js'
 
 interface RunEvidence {
@@ -12,12 +12,15 @@ interface RunEvidence {
 
 /** Lists the claims that a command has logged, and those that follow from its cases. */
 export function listClaims(evidence: RunEvidence): readonly Claim[] {
-  const stated = evidence.stated.map((event) => factsOf<'claim'>(event))
-  const main = stated.length > 0 ? stated : claimCases(evidence)
-  return mergeClaims([...main, ...evidence.faults.flatMap((one) => claimFaults(one, evidence))])
+  const stated = evidence.stated.map((event) => stripEventEnvelope<'claim'>(event))
+  const main = stated.length > 0 ? stated : buildCaseClaims(evidence)
+  return mergeClaims([
+    ...main,
+    ...evidence.faults.flatMap((one) => buildFaultClaims(one, evidence)),
+  ])
 }
 
-function claimCases({ finished, notRun }: RunEvidence): readonly Claim[] {
+function buildCaseClaims({ finished, notRun }: RunEvidence): readonly Claim[] {
   const cases = finished.filter(({ workload }) => !isSmokeCheck(workload))
   if (cases.length === 0) return []
   const judged = cases.filter(({ verdicts }) =>
@@ -28,7 +31,7 @@ function claimCases({ finished, notRun }: RunEvidence): readonly Claim[] {
 }
 
 /** Each kind of fault is a claim of its own, so that a command that works cannot hide one that does nothing. */
-function claimFaults(one: CaseFaults, { finished }: RunEvidence): readonly Claim[] {
+function buildFaultClaims(one: CaseFaults, { finished }: RunEvidence): readonly Claim[] {
   const isFinished = finished.some(
     ({ workload, index }) => workload === one.workload && index === one.index,
   )

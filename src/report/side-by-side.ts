@@ -14,7 +14,7 @@ export type ValueSide = ReturnType<typeof buildSide>
  * Marks the lines that only one side has or that moved, and the differing cells in them. For a long
  * value, it keeps the header line, the differing lines and a few others.
  */
-export function sideBySide(reference: string, subject: string) {
+export function buildSideBySideDiff(reference: string, subject: string) {
   const left = reference.split('\n')
   const right = subject.split('\n')
   const [marksLeft, marksRight] = markDifferences(left, right)
@@ -66,7 +66,7 @@ function buildSide(texts: readonly string[], marks: Marks, opposite: readonly st
   const lines = texts.map((text, index) => {
     if (!marks[index]) return { text, differs: false, cells: [{ text, differs: false }] }
     differing += 1
-    return { text, differs: true, cells: cellsOf(text, opposite[differing - 1]) }
+    return { text, differs: true, cells: markDifferingCells(text, opposite[differing - 1]) }
   })
   if (lines.length <= LINES_SHOWN_MAX) return { lines, hidden: 0 }
   const [first, ...rest] = lines
@@ -76,7 +76,7 @@ function buildSide(texts: readonly string[], marks: Marks, opposite: readonly st
   return { lines: shown, hidden: lines.length - shown.length }
 }
 
-function cellsOf(line: string, opposite: string | undefined) {
+function markDifferingCells(line: string, opposite: string | undefined) {
   const cells = line.split(CELL_SEPARATOR)
   const others = opposite?.split(CELL_SEPARATOR)
   const comparable = others?.length === cells.length && line !== opposite

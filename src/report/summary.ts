@@ -2,20 +2,20 @@ import { UsageError } from '../model/errors.js'
 import { groupBy } from '../model/group-by.js'
 import { buildCaseTables } from './case-tables.js'
 import { listCheckClaims, summarizeChecks } from './checks/check-summary.js'
-import { conclude } from './conclusion.js'
-import { type EventOf, type EventType, factsOf, type RunEvent } from './events.js'
+import { buildRunConclusion } from './conclusion.js'
+import { type EventOf, type EventType, type RunEvent, stripEventEnvelope } from './events.js'
 import { listCaseFaults } from './faults.js'
 import { groupFindings } from './findings.js'
 import { summarizeInput } from './input/input-summary.js'
 import { summarizeKnown } from './known.js'
 import { listClaims } from './run-claims.js'
 import { listUnrepaired } from './unrepaired.js'
-import { largestGroups } from './waited.js'
+import { pickLargestGroupPerCase } from './waited.js'
 
-export type RunSummary = Readonly<ReturnType<typeof summarize>>
+export type RunSummary = Readonly<ReturnType<typeof summarizeRun>>
 
 /** Summarizes an event log. Throws UsageError if it has no `run-started` event. */
-export function summarize(events: readonly RunEvent[]) {
+export function summarizeRun(events: readonly RunEvent[]) {
   const started = eventsOfType(events, 'run-started')[0]
   if (!started)
     throw new UsageError(
@@ -23,9 +23,9 @@ export function summarize(events: readonly RunEvent[]) {
       'the run stopped during startup; run it again',
     )
   const finish = eventsOfType(events, 'run-finished').at(-1)
-  const waited = largestGroups(eventsOfType(events, 'clients-waited'))
+  const waited = pickLargestGroupPerCase(eventsOfType(events, 'clients-waited'))
   const finished = eventsOfType(events, 'case-finished')
-  const notRun = deduplicate(eventsOfType(events, 'case-not-run'))
+  const notRun = deduplicateEvents(eventsOfType(events, 'case-not-run'))
   const checks = summarizeChecks(events)
   const tables = buildCaseTables(finished, waited)
   const faults = listCaseFaults(eventsOfType(events, 'faults-caused'), finished)
@@ -51,15 +51,15 @@ export function summarize(events: readonly RunEvent[]) {
     changes: eventsOfType(events, 'version-change'),
     lost: eventsOfType(events, 'target-lost'),
     known: summarizeKnown(events),
-    canary: canaryOf(eventsOfType(events, 'canary')),
+    canary: wereAllCanariesCaught(eventsOfType(events, 'canary')),
     coverage: eventsOfType(events, 'coverage').at(-1),
-    reference: targetIn(events, 'reference'),
+    reference: findTargetFacts(events, 'reference'),
   }
   return {
     ...parts,
-    ...conclude(parts, finish),
-    started: factsOf(started),
-    subject: targetIn(events, 'subject'),
+    ...buildRunConclusion(parts, finish),
+    started: stripEventEnvelope(started),
+    subject: findTargetFacts(events, 'subject'),
     elapsedMs: events.at(-1)?.t ?? 0,
     finished: finish !== undefined,
     /** Fractions of the elapsed time: goldeneye's CPU time, and the machine's idle time. */
@@ -74,7 +74,7 @@ export function summarize(events: readonly RunEvent[]) {
 }
 
 /** Removes duplicate events, which each process of a resumed or sharded run logs again. */
-function deduplicate<T extends RunEvent>(events: readonly T[]): readonly T[] {
+function deduplicateEvents<T extends RunEvent>(events: readonly T[]): readonly T[] {
   return groupIdentical(events).map((same) => same.at(-1) as T)
 }
 
@@ -87,10 +87,10 @@ function countIncidents(all: readonly EventOf<'incident'>[]) {
 }
 
 function groupIdentical<T extends RunEvent>(events: readonly T[]): readonly (readonly T[])[] {
-  return [...groupBy(events, (event) => JSON.stringify(factsOf(event))).values()]
+  return [...groupBy(events, (event) => JSON.stringify(stripEventEnvelope(event))).values()]
 }
 
-function canaryOf(all: readonly EventOf<'canary'>[]): boolean | undefined {
+function wereAllCanariesCaught(all: readonly EventOf<'canary'>[]): boolean | undefined {
   return all.length === 0 ? undefined : all.every(({ caught }) => caught)
 }
 
@@ -114,6 +114,6 @@ export function eventsOfType<T extends EventType>(
   return events.filter((event): event is EventOf<T> => event.type === type)
 }
 
-function targetIn(events: readonly RunEvent[], role: 'reference' | 'subject') {
+function findTargetFacts(events: readonly RunEvent[], role: 'reference' | 'subject') {
   return eventsOfType(events, 'target-described').findLast((event) => event.role === role)?.facts
 }

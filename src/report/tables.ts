@@ -1,8 +1,8 @@
 import { clip } from '../model/clip.js'
 import { formatWorkloadName } from './case-tables.js'
 import type { FindingSummary } from './findings.js'
-import { formatCount, formatDuration, percent } from './numbers.js'
-import { onBoth } from './on-both.js'
+import { formatCount, formatDuration, formatPercent } from './numbers.js'
+import { formatOnBothSuffix } from './on-both.js'
 import type { RunSummary } from './summary.js'
 
 export interface ReportTable {
@@ -14,7 +14,7 @@ export interface ReportTable {
 
 const VOTE_LENGTH_MAX = 300
 
-export function oracleTable({ oracles }: RunSummary): ReportTable {
+export function buildOracleTable({ oracles }: RunSummary): ReportTable {
   const numbers = ['agree', 'mismatch', 'inconclusive', 'nothing to judge']
   const rows = oracles.map(({ oracle, agree, mismatch, inconclusive, notJudged }) => [
     oracle,
@@ -23,16 +23,16 @@ export function oracleTable({ oracles }: RunSummary): ReportTable {
   return { title: 'Oracles', heads: ['oracle', ...numbers], rows, numbers }
 }
 
-export function workloadTable(summary: RunSummary): ReportTable {
-  const both = onBoth(summary, 'both ')
+export function buildWorkloadTable(summary: RunSummary): ReportTable {
+  const both = formatOnBothSuffix(summary, 'both ')
   const shares = [`${both}executed`, `${both}rejected`]
   const numbers = ['cases', 'statements', ...shares, 'concurrent statements', 'features', 'time']
   const rows = summary.workloads.map((one) => [
     formatWorkloadName(one.workload),
     formatCount(one.cases),
     formatCount(one.statements),
-    percent(one.executedOnBoth, one.statements),
-    percent(one.failedOnBoth, one.statements),
+    formatPercent(one.executedOnBoth, one.statements),
+    formatPercent(one.failedOnBoth, one.statements),
     formatCount(one.clientStatements),
     formatCount(one.features.length),
     formatDuration(one.elapsedMs),
@@ -41,7 +41,7 @@ export function workloadTable(summary: RunSummary): ReportTable {
 }
 
 /** Builds the table of a finding's attribution runs. Undefined if there were none. */
-export function attributionTable({ votes }: FindingSummary): ReportTable | undefined {
+export function buildAttributionTable({ votes }: FindingSummary): ReportTable | undefined {
   if (votes.length === 0) return undefined
   return {
     title: 'Attribution: does a rerun of the minimal case return the expected result?',

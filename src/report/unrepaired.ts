@@ -1,5 +1,5 @@
 import { type FaultState, findUndo } from '../model/node-control.js'
-import { visible } from './visible.js'
+import { escapeInvisible } from './visible.js'
 
 /** Returns the faults whose last logged state is not "repaired". */
 export function listUnrepaired(states: readonly FaultState[]): readonly FaultState[] {
@@ -9,10 +9,10 @@ export function listUnrepaired(states: readonly FaultState[]): readonly FaultSta
 
 /** Example: `n1 may still be affected by "pause"`. */
 export function formatUnrepaired({ action, node }: FaultState): string {
-  return visible(`${node} may still be affected by "${action}"`)
+  return escapeInvisible(`${node} may still be affected by "${action}"`)
 }
 
 /** Names the repair command without its text, which reports do not store. */
 export function formatRepair({ action, node }: FaultState): string {
-  return visible(`run your "${findUndo(action)}" command for ${node}`)
+  return escapeInvisible(`run your "${findUndo(action)}" command for ${node}`)
 }

@@ -14,7 +14,7 @@ export interface VisiblePart {
 }
 
 /** Splits one line into visible text and escapes for invisible characters. Spaces at either end become `␣`. */
-export function visibleParts(line: string): readonly VisiblePart[] {
+export function splitAtInvisibleChars(line: string): readonly VisiblePart[] {
   const parts: VisiblePart[] = []
   let end = 0
   for (const match of line.matchAll(INVISIBLE)) {
@@ -27,8 +27,8 @@ export function visibleParts(line: string): readonly VisiblePart[] {
 }
 
 /** One line with all invisible characters escaped, so that it is safe to print on a terminal. */
-export function visible(line: string): string {
-  return visibleParts(line)
+export function escapeInvisible(line: string): string {
+  return splitAtInvisibleChars(line)
     .map((part) => part.text)
     .join('')
 }
@@ -37,25 +37,25 @@ export function visible(line: string): string {
  * Collapses a text to one line. Runs of plain spaces are kept, because their length may be the
  * difference.
  */
-export function oneLine(text: string): string {
-  return visible(text.trim().replaceAll(/\s+/g, (gap) => (/[^ ]/.test(gap) ? ' ' : gap)))
+export function collapseToOneLine(text: string): string {
+  return escapeInvisible(text.trim().replaceAll(/\s+/g, (gap) => (/[^ ]/.test(gap) ? ' ' : gap)))
 }
 
 /**
- * Escapes the whitespace that `oneLine` must not collapse: tabs and line breaks in strings, and the
+ * Escapes the whitespace that `collapseToOneLine` must not collapse: tabs and line breaks in strings, and the
  * line break that ends a comment.
  */
-export function withVisibleStrings(sql: string): string {
+export function escapeSignificantWhitespace(sql: string): string {
   return sql.replaceAll(/--.*\n?|'[^']*'/g, (part) =>
-    part.startsWith("'") ? visible(part) : part.replace('\n', '\\n\n'),
+    part.startsWith("'") ? escapeInvisible(part) : part.replace('\n', '\\n\n'),
   )
 }
 
 /** Like `visible`, for a text of several lines. Line feeds and indentation stay as they are. */
-export function visibleLines(text: string): readonly string[] {
+export function escapeInvisibleLines(text: string): readonly string[] {
   return text.split('\n').map((line) => {
     const indent = /^ */.exec(line)?.[0] ?? ''
-    return indent + visible(line.slice(indent.length))
+    return indent + escapeInvisible(line.slice(indent.length))
   })
 }
 

@@ -7,7 +7,7 @@ export type WaitedGroup = FactsOf<'clients-waited'>
 export type Wait = WaitedGroup['waits'][number]
 
 /** Picks each case's group with the most sessions. If a case was rerun, its last run counts. */
-export function largestGroups(
+export function pickLargestGroupPerCase(
   events: readonly EventOf<'clients-waited'>[],
 ): readonly WaitedGroup[] {
   const largest = new Map<string, EventOf<'clients-waited'>>()

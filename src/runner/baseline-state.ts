@@ -5,16 +5,16 @@ import type { Trial } from '../trial/trial.js'
 type Hashes = EventOf<'case-finished'>['hashes']
 
 /** A key for a plan together with its final state. Undefined if no state was read. */
-function finalStateKey(hashes: Hashes): string | undefined {
+function buildFinalStateKey(hashes: Hashes): string | undefined {
   return hashes?.states.length ? [hashes.plan, ...hashes.states].join() : undefined
 }
 
 /** Returns a predicate that checks whether a plan ended in the same state in the baseline run's log. */
 export function createBaselineStateMatcher(log: readonly RunEvent[]): (hashes: Hashes) => boolean {
   const ends = new Set(
-    eventsOfType(log, 'case-finished').flatMap(({ hashes }) => finalStateKey(hashes) ?? []),
+    eventsOfType(log, 'case-finished').flatMap(({ hashes }) => buildFinalStateKey(hashes) ?? []),
   )
-  return (hashes) => ends.has(finalStateKey(hashes) ?? '')
+  return (hashes) => ends.has(buildFinalStateKey(hashes) ?? '')
 }
 
 /**

@@ -20,7 +20,7 @@ import { type CaseInParts, runCaseInParts } from '../triage/rest-of-case.js'
 import { unanswered } from '../triage/unanswered.js'
 import { type CutShort, isCutShort } from '../trial/cut-short.js'
 import { ReconnectingTarget } from '../trial/reconnecting-target.js'
-import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
+import { findFirstMismatch, type Sides, type Trial } from '../trial/trial.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import { Agenda, trackOf } from './agenda.js'
 import { type createBaselineStateMatcher, dropMaskedStateMismatch } from './baseline-state.js'
@@ -28,13 +28,13 @@ import type { CaseJudge } from './case-judge.js'
 import { CaseRemarks } from './case-remarks.js'
 import { type CaseRun, mustRunAlone, runCasesConcurrently } from './concurrent-cases.js'
 import { buildCaseFinishedEvent } from './events/case-events.js'
-import { hashesOf } from './events/hashes.js'
+import { computeCaseHashes } from './events/hashes.js'
 import { WaitRecorder } from './events/wait-recorder.js'
 import type { Learned } from './guidance/learned.js'
 import type { Refusals } from './refusals/refusals.js'
 import { type SupportedTrial, SupportedTrials } from './refusals/supported-trials.js'
-import { type RunProgress, SEEN_BEFORE, withEarlierMismatch } from './run-progress.js'
-import { type Budget, caseKey, type ScheduledCase, type Shard } from './schedule.js'
+import { type RunProgress, restoreEarlierMismatch, SEEN_BEFORE } from './run-progress.js'
+import { type Budget, buildCaseKey, type ScheduledCase, type Shard } from './schedule.js'
 import { TimeShares } from './time-shares.js'
 
 export interface CampaignSettings extends Investigation {
@@ -158,7 +158,7 @@ class Campaign {
   private readonly log: FindingsLog
   private readonly remarks: CaseRemarks
   /**
-   * Untriaged mismatches from before the run was resumed, by `caseKey`. An entry is removed once
+   * Untriaged mismatches from before the run was resumed, by `buildCaseKey`. An entry is removed once
    * its case has run again.
    */
   private readonly left: Map<string, readonly EventOf<'mismatch-seen'>[]>
@@ -406,7 +406,7 @@ class Campaign {
   private async judge({ id, plan }: PlannedCase, first: SupportedTrial): Promise<JudgedCase> {
     const { profile } = this.sides
     const isAsBefore = this.options.endsAsBefore?.(
-      hashesOf(first.trial.evidence, { plan, profile }),
+      computeCaseHashes(first.trial.evidence, { plan, profile }),
     )
     const consider = async ({ trial, hung }: SupportedTrial) => {
       for (const one of hung) await this.findings.consider(one, id)
@@ -447,11 +447,11 @@ class Campaign {
 
   /** Reports the mismatches that this case had before the run was resumed, even if it passes now. */
   private reportEarlierMismatches(id: CaseId, trial: Trial): void {
-    const left = this.left.get(caseKey(id)) ?? []
-    this.left.delete(caseKey(id))
-    if (mismatchOf(trial)) return
+    const left = this.left.get(buildCaseKey(id)) ?? []
+    this.left.delete(buildCaseKey(id))
+    if (findFirstMismatch(trial)) return
     for (const again of left.flatMap(
-      (seen) => withEarlierMismatch(trial, seen, this.options.oracles) ?? [],
+      (seen) => restoreEarlierMismatch(trial, seen, this.options.oracles) ?? [],
     ))
       this.findings.reportAsSeen(again, id, SEEN_BEFORE)
   }
@@ -503,5 +503,5 @@ interface JudgedCase extends CaseInParts {
 }
 
 function hasDifference({ part: { trial, hung } }: CaseRun): boolean {
-  return hung.length > 0 || mismatchOf(trial) !== undefined
+  return hung.length > 0 || findFirstMismatch(trial) !== undefined
 }

@@ -16,7 +16,7 @@ export function isCanaryCaught(
   oracles: readonly Oracle[],
   profile: Profile,
 ): boolean | undefined {
-  const corrupted = corrupt(evidence)
+  const corrupted = corruptEvidence(evidence)
   const hasChecks = evidence.subject.checks !== undefined
   if (!corrupted || (!hasChecks && oracles.every(({ checks }) => checks))) return undefined
   const applicable = oracles.filter((oracle) => oracle.appliesTo?.(corrupted, profile) ?? true)
@@ -29,14 +29,14 @@ export function isCanaryCaught(
  * loses its last row, the final state gains an object, and each check gains a row. Prefers a
  * statement that was sent in several protocol modes, for the oracle that compares them.
  */
-function corrupt(evidence: Evidence): Evidence | undefined {
+function corruptEvidence(evidence: Evidence): Evidence | undefined {
   const full = evidence.subject.records.filter(({ outcomes }) => outcomes.some(hasRows))
   const shared = findMultiModeSteps(evidence.plan)
   const at = (full.find(({ stepIndex }) => shared.has(stepIndex)) ?? full[0])?.stepIndex ?? -1
   const record = evidence.subject.records[at]
   if (!record) return undefined
   const outcomes = record.outcomes.map((outcome) =>
-    hasRows(outcome) ? withoutLastRow(outcome) : outcome,
+    hasRows(outcome) ? dropLastRow(outcome) : outcome,
   )
   const changed: StepRecord = { ...record, outcomes }
   const records = evidence.subject.records.with(at, changed)
@@ -72,6 +72,6 @@ function hasRows(outcome: Outcome): outcome is Extract<Outcome, { kind: 'rows' }
   return outcome.kind === 'rows' && outcome.rows.length > 0
 }
 
-function withoutLastRow(outcome: Extract<Outcome, { kind: 'rows' }>): Outcome {
+function dropLastRow(outcome: Extract<Outcome, { kind: 'rows' }>): Outcome {
   return { ...outcome, rows: outcome.rows.slice(0, -1) }
 }

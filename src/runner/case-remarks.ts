@@ -4,7 +4,7 @@ import type { Oracle } from '../model/verdict.js'
 import type { EventBody } from '../report/events.js'
 import { skeleton } from '../sql/skeleton.js'
 import { formatStepText } from '../triage/steps-shown.js'
-import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
+import { findFirstMismatch, type Sides, type Trial } from '../trial/trial.js'
 import { isCanaryCaught } from './canary.js'
 import { listLossIncidents } from './events/indeterminate-events.js'
 import type { SupportedTrial } from './refusals/supported-trials.js'
@@ -67,7 +67,7 @@ export class CaseRemarks {
 
   /** Sends one canary in each run: in the first case that agrees and has a row that can be removed. */
   private sendCanary(id: CaseId, trial: Trial): void {
-    if (this.canarySent || mismatchOf(trial)) return
+    if (this.canarySent || findFirstMismatch(trial)) return
     const caught = isCanaryCaught(trial.evidence, this.options.oracles, this.sides.profile)
     if (caught === undefined) return
     this.canarySent = true

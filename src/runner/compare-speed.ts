@@ -64,10 +64,10 @@ async function measureSteps(
   const limits = { timeoutMs, signal }
   const execution = { scope: nextScope(), limits, nowNs, readState: false }
   const { records } = await executePlan(plan, target, execution)
-  return records.map(elapsedMs)
+  return records.map(getSuccessfulStepMs)
 }
 
-function elapsedMs({ invokedNs, completedNs, outcomes }: StepRecord): number {
+function getSuccessfulStepMs({ invokedNs, completedNs, outcomes }: StepRecord): number {
   if (!outcomes.every(isSuccess)) return Number.NaN
   return Number(completedNs - invokedNs) / 1e6
 }
@@ -83,16 +83,16 @@ export function findSpeedChanges(
     ) as [number[], number[]]
     // A statement that fails quickly is not faster.
     if ([...left, ...right].some(Number.isNaN)) return []
-    const [referenceMs, subjectMs] = [medianOf(left), medianOf(right)]
+    const [referenceMs, subjectMs] = [getMedianOfSorted(left), getMedianOfSorted(right)]
     const [fast, slow] = referenceMs < subjectMs ? [left, right] : [right, left]
     const isApart = (slow[0] ?? 0) > (fast.at(-1) ?? 0)
     const isSignificant =
-      medianOf(slow) >= FACTOR_MIN * medianOf(fast) &&
-      medianOf(slow) - medianOf(fast) >= DIFFERENCE_MS_MIN
+      getMedianOfSorted(slow) >= FACTOR_MIN * getMedianOfSorted(fast) &&
+      getMedianOfSorted(slow) - getMedianOfSorted(fast) >= DIFFERENCE_MS_MIN
     return isApart && isSignificant ? [{ stepIndex, referenceMs, subjectMs }] : []
   })
 }
 
-function medianOf(sorted: readonly number[]): number {
+function getMedianOfSorted(sorted: readonly number[]): number {
   return sorted[Math.floor(sorted.length / 2)] ?? 0
 }

@@ -1,8 +1,8 @@
 import type { LostConnection } from '../execute/execute.js'
 import type { Plan } from '../model/plan.js'
-import { unlessCutShort } from '../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../trial/cut-short.js'
 import type { Sides } from '../trial/trial.js'
-import { exclusiveReason } from './exclusive-access.js'
+import { findExclusiveAccessReason } from './exclusive-access.js'
 import {
   type SupportedTrial,
   SupportedTrials,
@@ -66,7 +66,7 @@ export async function runCasesConcurrently<Ready extends ReadyCase>(
       sides,
       untilReached: (act) => act(),
     })
-    const part = await unlessCutShort(() => trials.run(ready.plan)).finally(() =>
+    const part = await ignoreLossOrInterrupt(() => trials.run(ready.plan)).finally(() =>
       running.delete(ready),
     )
     if (part) onDone(ready, { part, elapsedMs: nowMs() - startedMs })
@@ -78,5 +78,5 @@ export async function runCasesConcurrently<Ready extends ReadyCase>(
  * its own clients.
  */
 export function mustRunAlone(plan: Plan): boolean {
-  return plan.clients !== undefined || exclusiveReason(plan) !== undefined
+  return plan.clients !== undefined || findExclusiveAccessReason(plan) !== undefined
 }

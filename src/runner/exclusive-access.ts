@@ -1,27 +1,27 @@
 import type { Plan, Step } from '../model/plan.js'
 import { significantTokens, type Token, wordOf } from '../sql/lexer.js'
-import { placeholdersIn } from '../sql/placeholders.js'
+import { findPlaceholders } from '../sql/placeholders.js'
 
 /**
  * Returns why a plan needs exclusive access to an endpoint: it uses shared state, such as attached
  * databases, or depends on timing. Undefined if it can run concurrently with other plans.
  */
-export function exclusiveReason({ steps }: Plan): string | undefined {
+export function findExclusiveAccessReason({ steps }: Plan): string | undefined {
   for (const step of steps) {
-    const why = exclusiveReasonOfStep(step)
+    const why = findExclusiveReasonInStep(step)
     if (why !== undefined) return why
   }
   return undefined
 }
 
-function exclusiveReasonOfStep(step: Step): string | undefined {
+function findExclusiveReasonInStep(step: Step): string | undefined {
   if (step.kind === 'cancel') return 'it cancels'
   if (step.kind !== 'statement') return undefined
   const { sql, wire } = step.statement
   if (wire?.cancelAfterMs !== undefined) return 'it cancels'
-  const named = placeholdersIn(sql).find(({ kind }) => kind === 'db' || kind === 'dir')
+  const named = findPlaceholders(sql).find(({ kind }) => kind === 'db' || kind === 'dir')
   if (named) return 'it attaches databases'
-  return exclusiveReasonOfTokens(significantTokens(sql))
+  return findExclusiveReasonInTokens(significantTokens(sql))
 }
 
 /** First words of statements that use shared objects or settings. */
@@ -43,13 +43,13 @@ const OWN_SETTINGS = new Set(['SEARCH_PATH', 'SCHEMA', 'TIMEZONE', 'VARIABLE'])
 
 const SHARED_NAME = /^(?:duckdb_\w+|pragma_\w+|information_schema|pg_\w+|sqlite_master)$/i
 
-function exclusiveReasonOfTokens(tokens: readonly Token[]): string | undefined {
+function findExclusiveReasonInTokens(tokens: readonly Token[]): string | undefined {
   for (const [at, token] of tokens.entries()) {
     const word = wordOf(token)
     const isFirst = at === 0 || tokens[at - 1]?.text === ';'
     const why = isFirst ? STATEMENTS[word] : undefined
     if (why !== undefined) return why
-    if (isFirst && changesSettings(tokens.slice(at, at + 3))) return 'it changes settings'
+    if (isFirst && changesSharedSettings(tokens.slice(at, at + 3))) return 'it changes settings'
     // CREATE SECRET, DROP PERSISTENT SECRET, SHOW DATABASES, FORCE CHECKPOINT.
     if (word === 'SECRET' || word === 'DATABASES' || word === 'CHECKPOINT') return SHARED
     if (token.kind === 'word' && SHARED_NAME.test(token.text)) return SHARED
@@ -59,7 +59,7 @@ function exclusiveReasonOfTokens(tokens: readonly Token[]): string | undefined {
 
 const SHARED = 'it reads state that all cases share'
 
-function changesSettings(tokens: readonly Token[]): boolean {
+function changesSharedSettings(tokens: readonly Token[]): boolean {
   const [verb = '', scope = '', name = ''] = tokens.map(wordOf)
   if (verb !== 'SET' && verb !== 'RESET') return false
   if (scope === 'GLOBAL') return true

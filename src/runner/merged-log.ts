@@ -1,8 +1,8 @@
 import { UsageError } from '../model/errors.js'
 import type { EventOf, RunEvent } from '../report/events.js'
-import { summarize } from '../report/summary.js'
+import { summarizeRun } from '../report/summary.js'
 import { Duplicates } from '../triage/duplicates.js'
-import { caseKey, type Shard } from './schedule.js'
+import { buildCaseKey, type Shard } from './schedule.js'
 
 /** The settings that all shards of a run must share. Otherwise they would run different cases. */
 const IN_COMMON = {
@@ -11,7 +11,7 @@ const IN_COMMON = {
   'list of workloads': ({ workloads }) => workloads.join(', '),
   'number of cases': ({ budget }) => budget.cases,
   'recorded suite': ({ config }) => config.suite,
-  'number of shards': ({ config }) => shardOf(config)?.of,
+  'number of shards': ({ config }) => getRunShard(config)?.of,
 } satisfies Record<string, (started: EventOf<'run-started'>) => unknown>
 
 type Log = readonly RunEvent[]
@@ -21,14 +21,14 @@ function startOf([first]: Log): EventOf<'run-started'> {
   throw new UsageError('an event log has no run-started event', 'omit runs that did not start')
 }
 
-function shardOf(config: EventOf<'run-started'>['config']): Shard | undefined {
+function getRunShard(config: EventOf<'run-started'>['config']): Shard | undefined {
   return config.shard as Shard | undefined
 }
 
 /** Merges the shards' events in time order, as if they came from one run, and lists the missing shards. */
 export function mergeShardLogs(logs: readonly Log[]) {
   const parts = logs
-    .map((log) => ({ log, started: startOf(log), shard: shardOf(startOf(log).config) }))
+    .map((log) => ({ log, started: startOf(log), shard: getRunShard(startOf(log).config) }))
     .sort((one, other) => (one.shard?.part ?? 0) - (other.shard?.part ?? 0))
   const [first, ...others] = parts
   if (!first) throw new UsageError('there are no runs to merge', 'name the folders of the shards')
@@ -50,8 +50,8 @@ export function mergeShardLogs(logs: readonly Log[]) {
       }
       if (event.type !== 'case-finished') return [event]
       // A shard that was run twice counts once.
-      const isFirst = !finished.has(caseKey(event))
-      finished.add(caseKey(event))
+      const isFirst = !finished.has(buildCaseKey(event))
+      finished.add(buildCaseKey(event))
       return isFirst ? [event] : []
     })
   const { shard: _, ...config } = first.started.config
@@ -82,7 +82,7 @@ function findMissingShards(
   }[],
 ): readonly string[] {
   const whole = parts.filter(({ log }) => {
-    const { finished, verdict } = summarize(log)
+    const { finished, verdict } = summarizeRun(log)
     return finished && ['agree', 'findings', 'inconclusive'].includes(verdict)
   })
   const count = parts[0]?.shard?.of

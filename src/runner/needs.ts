@@ -10,7 +10,7 @@ const QUERY_TIMEOUT_MS = 30_000
 const LOADED_EXTENSIONS_QUERY = 'SELECT lower(extension_name) FROM duckdb_extensions() WHERE loaded'
 
 /** Reads the loaded extensions of both sides, each in a separate scope. Throws TargetLost. */
-async function extensionsOf(
+async function queryExtensionsOfBothSides(
   { reference, subject }: Sides,
   nextScope: () => Scope,
 ): Promise<readonly LoadedExtensions[]> {
@@ -45,7 +45,7 @@ export async function createNeedsChecker(
   nextScope: () => Scope,
 ): Promise<(needs: FileNeeds | undefined) => string | undefined> {
   const isAsked = files.some((needs) => needs !== undefined && needs.extensions.length > 0)
-  const has = isAsked ? await extensionsOf(sides, nextScope) : []
+  const has = isAsked ? await queryExtensionsOfBothSides(sides, nextScope) : []
   return (needs) => needs && findUnmetNeed(needs, has, sides)
 }
 

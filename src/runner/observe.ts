@@ -5,10 +5,10 @@ import type { Reply } from '../model/outcome.js'
 import type { Plan } from '../model/plan.js'
 import { type Statement, statement } from '../model/statement.js'
 import type { Limits, Scope, Session, Target } from '../model/target.js'
-import { parametersOf } from '../sql/parameters.js'
+import { takeRequiredParameters } from '../sql/parameters.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
-import { withSessions } from './with-sessions.js'
+import { overrideTargetSessions } from './with-sessions.js'
 
 export interface ObserveSettings {
   readonly timeoutMs: number
@@ -39,11 +39,11 @@ export async function observePlan(
     readState: false,
   })
   const ms = Number(settings.nowNs() - startedNs - explainer.spentNs) / 1e6
-  return { records: untilCrash(records), explained: explainer.explained, ms }
+  return { records: dropRecordsAfterCrash(records), explained: explainer.explained, ms }
 }
 
 /** Drops the records after a crash, because they say nothing about the case. */
-function untilCrash(records: readonly StepRecord[]): readonly StepRecord[] {
+function dropRecordsAfterCrash(records: readonly StepRecord[]): readonly StepRecord[] {
   const crashAt = records.findIndex(({ outcomes }) =>
     outcomes.some((outcome) => outcome.kind === 'unknown' && outcome.reason === 'crash'),
   )
@@ -54,7 +54,7 @@ function untilCrash(records: readonly StepRecord[]): readonly StepRecord[] {
  * Measures a plan's duration in milliseconds, without sending any extra queries. Throws the same
  * errors as observePlan.
  */
-export async function timePlan(
+export async function measurePlanDurationMs(
   plan: Plan,
   target: Target,
   { timeoutMs, nowNs, nextScope }: ObserveSettings,
@@ -67,7 +67,7 @@ export async function timePlan(
 
 const FUNCTIONS = 'SELECT DISTINCT lower(function_name) FROM duckdb_functions() WHERE internal'
 
-export async function functionNames(
+export async function queryFunctionNames(
   target: Target,
   { timeoutMs, nextScope }: ObserveSettings,
 ): Promise<FunctionNames> {
@@ -98,7 +98,7 @@ class Explainer {
   constructor(private readonly nowNs: () => bigint) {}
 
   around(target: Target): Target {
-    return withSessions(target, (session) => this.session(session))
+    return overrideTargetSessions(target, (session) => this.session(session))
   }
 
   private session(session: Session): Session {
@@ -145,7 +145,7 @@ class Explainer {
   ): Promise<Reply> {
     const startedNs = this.nowNs()
     this.asked.add(text)
-    const params = parametersOf(text, one.params)
+    const params = takeRequiredParameters(text, one.params)
     const delivery = params.length === 0 ? 'simple' : 'extended'
     const asked = statement(`EXPLAIN (FORMAT JSON) ${text}`, { params, delivery })
     const reply = await session.send(asked, limits)

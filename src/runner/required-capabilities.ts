@@ -2,7 +2,7 @@ import type { Plan, Step } from '../model/plan.js'
 import type { Capability, Profile } from '../model/profile.js'
 import type { Statement } from '../model/statement.js'
 import { significantTokens } from '../sql/lexer.js'
-import { placeholdersIn } from '../sql/placeholders.js'
+import { findPlaceholders } from '../sql/placeholders.js'
 import { statementKind } from '../sql/statement-kind.js'
 
 export interface RequiredCapability {
@@ -36,7 +36,7 @@ function listStatementCapabilities({
   wire,
   copyData,
 }: Statement): readonly Capability[] {
-  const kinds = new Set(placeholdersIn(sql).map(({ kind }) => kind))
+  const kinds = new Set(findPlaceholders(sql).map(({ kind }) => kind))
   const asked: readonly (readonly [Capability, boolean])[] = [
     ['attach-file', kinds.has('dir')],
     ['attach-memory', isAttachOfMemory(sql)],
@@ -91,7 +91,7 @@ export function findMissingSecret(
     const { sql, postgres = '', params } = step.statement
     const texts = [sql, postgres, ...params.map(({ text }) => text ?? '')]
     const name = texts
-      .flatMap((text) => placeholdersIn(text))
+      .flatMap((text) => findPlaceholders(text))
       .find((one) => one.kind === 'secret' && one.name !== undefined && !isGiven(one.name))?.name
     if (name !== undefined) return { name, stepIndex }
   }

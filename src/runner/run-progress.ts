@@ -5,7 +5,7 @@ import { NOT_TRIAGED } from '../report/findings.js'
 import { eventsOfType } from '../report/summary.js'
 import { isUnanswered } from '../triage/unanswered.js'
 import type { Trial } from '../trial/trial.js'
-import { caseKey } from './schedule.js'
+import { buildCaseKey } from './schedule.js'
 
 /** The progress of a killed run, read from its log so that another process can resume it. */
 export type RunProgress = Readonly<ReturnType<typeof readRunProgress>>
@@ -24,12 +24,12 @@ export function readRunProgress(whole: readonly RunEvent[]) {
   // checkpoints are ignored.
   const settled = hasEnded ? -1 : log.findLastIndex(({ type }) => type === 'checkpoint')
   const open = eventsOfType(log.slice(settled + 1), 'mismatch-seen')
-  const again = new Set(open.map(caseKey))
+  const again = new Set(open.map(buildCaseKey))
   const found = eventsOfType(log, 'finding-closed')
   const closed = new Set(found.map(({ finding }) => finding))
   const isKept = (event: RunEvent) => {
     if ('finding' in event) return closed.has(event.finding)
-    if (event.type === 'case-finished') return !again.has(caseKey(event))
+    if (event.type === 'case-finished') return !again.has(buildCaseKey(event))
     const isEnd = event.type === 'run-finished' || event.type === 'target-lost'
     return !isEnd && !(hasEnded && event.type === 'checkpoint')
   }
@@ -37,17 +37,17 @@ export function readRunProgress(whole: readonly RunEvent[]) {
   return {
     /** The events to keep in the log. */
     events,
-    /** The `caseKey` of each case that need not run again. */
-    finished: new Set(eventsOfType(events, 'case-finished').map(caseKey)),
+    /** The `buildCaseKey` of each case that need not run again. */
+    finished: new Set(eventsOfType(events, 'case-finished').map(buildCaseKey)),
     /** The highest finding number. The numbers can have gaps, where a killed shard's findings are missing. */
     opened: Math.max(0, ...found.map(({ finding }) => Number(finding.replaceAll(/\D/g, '')))),
     /**
-     * Untriaged wrong results, by `caseKey`. Lost connections are excluded, because killing the run
+     * Untriaged wrong results, by `buildCaseKey`. Lost connections are excluded, because killing the run
      * may have caused them.
      */
     left: groupBy(
       open.filter((seen) => isUntriagedMismatch(seen, log)),
-      caseKey,
+      buildCaseKey,
     ),
   }
 }
@@ -82,7 +82,7 @@ function isUntriagedMismatch(seen: EventOf<'mismatch-seen'>, log: readonly RunEv
  * Returns the trial with a mismatch from an earlier run of the same case. Undefined if that
  * statement is no longer sent.
  */
-export function withEarlierMismatch(
+export function restoreEarlierMismatch(
   trial: Trial,
   { mismatch, oracle: name, statement }: EventOf<'mismatch-seen'>,
   oracles: readonly Oracle[],

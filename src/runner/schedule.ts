@@ -23,13 +23,13 @@ export interface Shard {
 /** Which cases of a campaign this process runs. */
 export interface CaseSelection {
   readonly shard?: Shard
-  /** The `caseKey` of each case that finished before the run was resumed. */
+  /** The `buildCaseKey` of each case that finished before the run was resumed. */
   readonly finished?: ReadonlySet<string>
   /** Restricts the schedule to some workloads without changing which of their cases run. */
   readonly includes?: (workload: Workload) => boolean
 }
 
-export function caseKey({ workload, index }: Pick<CaseId, 'workload' | 'index'>): string {
+export function buildCaseKey({ workload, index }: Pick<CaseId, 'workload' | 'index'>): string {
   return `${workload} ${index}`
 }
 
@@ -42,7 +42,7 @@ function isSelectedCase(
   id: Pick<CaseId, 'workload' | 'index'>,
   place = 0,
 ): boolean {
-  return (id.index + place + 1 - part) % of === 0 && !finished?.has(caseKey(id))
+  return (id.index + place + 1 - part) % of === 0 && !finished?.has(buildCaseKey(id))
 }
 
 /** Numbers the smoke checks as cases, and returns those that this process runs. */

@@ -1,15 +1,15 @@
 import type { Session, Target } from '../model/target.js'
-import { wrap } from '../model/wrap.js'
+import { wrapWithOverrides } from '../model/wrap.js'
 
 /** Wraps a target so that each session it opens has the overrides that `change` returns. */
-export function withSessions(
+export function overrideTargetSessions(
   target: Target,
   change: (session: Session) => Partial<Session>,
 ): Target {
-  return wrap(target, {
+  return wrapWithOverrides(target, {
     open: async (...where) => {
       const session = await target.open(...where)
-      return wrap(session, change(session))
+      return wrapWithOverrides(session, change(session))
     },
   })
 }

@@ -1,7 +1,7 @@
 import type { Token } from './lexer.js'
 
 /** 1 for an opening bracket of any kind, -1 for a closing one. */
-export function depthChange({ kind, text }: Pick<Token, 'kind' | 'text'>): -1 | 0 | 1 {
+export function getBracketDepthChange({ kind, text }: Pick<Token, 'kind' | 'text'>): -1 | 0 | 1 {
   if (kind !== 'operator' || !/^[()[\]{}]$/.test(text)) return 0
   return '([{'.includes(text) ? 1 : -1
 }
@@ -10,29 +10,29 @@ export function depthChange({ kind, text }: Pick<Token, 'kind' | 'text'>): -1 | 
  * Returns the index of the bracket that closes the one at `open`, or `tokens.length` if it is never
  * closed.
  */
-export function closingBracket(tokens: readonly Token[], open: number): number {
+export function findClosingBracket(tokens: readonly Token[], open: number): number {
   let depth = 0
   for (let at = open; at < tokens.length; at += 1) {
-    depth += depthChange(tokens[at] as Token)
+    depth += getBracketDepthChange(tokens[at] as Token)
     if (depth === 0) return at
   }
   return tokens.length
 }
 
 /** Yields the indexes of the top-level tokens from `from` to `end`, skipping brackets and their contents. */
-export function* outsideBrackets(
+export function* iterateTopLevelIndexes(
   tokens: readonly Token[],
   from = 0,
   end = tokens.length,
 ): Generator<number> {
   for (let at = from; at < end; at += 1) {
-    const change = depthChange(tokens[at] as Token)
-    if (change === 1) at = closingBracket(tokens, at)
+    const change = getBracketDepthChange(tokens[at] as Token)
+    if (change === 1) at = findClosingBracket(tokens, at)
     else if (change === 0) yield at
   }
 }
 
 export function splitAtCommas(tokens: readonly Token[]): readonly (readonly Token[])[] {
-  const commas = [...outsideBrackets(tokens)].filter((at) => tokens[at]?.text === ',')
+  const commas = [...iterateTopLevelIndexes(tokens)].filter((at) => tokens[at]?.text === ',')
   return [-1, ...commas].map((before, index) => tokens.slice(before + 1, commas[index]))
 }

@@ -11,7 +11,7 @@ interface LongText<T> {
 }
 
 /** Caches the results of a pure function of a text: the guard and every oracle read the same few statements. */
-export function cachedByText<T>(compute: (text: string) => T): (text: string) => T {
+export function memoizeByText<T>(compute: (text: string) => T): (text: string) => T {
   const kept = new Map<string, T>()
   let characters = 0
   let long: LongText<T> | undefined

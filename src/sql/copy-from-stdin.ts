@@ -2,7 +2,7 @@ import { splitAtCommas } from './brackets.js'
 import { identifierName } from './identifiers.js'
 import { significantTokens, type Token } from './lexer.js'
 import { splitStatements } from './split.js'
-import { stringValue } from './string-value.js'
+import { parseStringLiteral } from './string-value.js'
 
 export type CopyFormat = 'text' | 'csv' | 'binary'
 
@@ -40,7 +40,7 @@ export class CopyOptionError extends Error {
   }
 }
 
-export function asksForCopyData(sql: string): boolean {
+export function hasCopyFromStdin(sql: string): boolean {
   return /\bstdin\b/i.test(sql) && splitStatements(sql).some(({ text }) => isCopyFromStdin(text))
 }
 
@@ -73,7 +73,7 @@ export function parseCopyFromStdin(sql: string): CopyFromStdin | undefined {
   return {
     table: target.map(({ text }) => text).join(''),
     columns: columns.filter(({ text }) => text !== ',').map(({ text }) => text),
-    ...withDefaults(options),
+    ...resolveCopyOptions(options),
   }
 }
 
@@ -106,10 +106,10 @@ function readOptions(tokens: readonly Token[]): ReadonlyMap<string, readonly Tok
 
 /** `(FORMAT csv, FORCE_NULL (a, b))` */
 function parseOptionList(tokens: readonly Token[]): readonly Option[] {
-  return splitAtCommas(tokens).map(([name, ...value]) => [nameOf(name), value])
+  return splitAtCommas(tokens).map(([name, ...value]) => [readLowercaseName(name), value])
 }
 
-function nameOf(token: Token | undefined): string {
+function readLowercaseName(token: Token | undefined): string {
   return identifierName(token?.text ?? '').toLowerCase()
 }
 
@@ -151,7 +151,7 @@ const KNOWN = new Set([
 const NOT_SUPPORTED = new Set(['default', 'on_error', 'reject_limit'])
 const ONLY_CSV = ['quote', 'escape', 'force_null', 'force_not_null']
 
-function withDefaults(given: ReadonlyMap<string, readonly Token[]>) {
+function resolveCopyOptions(given: ReadonlyMap<string, readonly Token[]>) {
   for (const name of given.keys()) {
     if (NOT_SUPPORTED.has(name))
       throw new CopyOptionError(`COPY with ${name.toUpperCase()} is not supported`, '0A000')
@@ -168,23 +168,23 @@ function withDefaults(given: ReadonlyMap<string, readonly Token[]>) {
       `cannot specify ${misplaced.toUpperCase()} in ${format} mode`,
       misplaced === 'delimiter' || misplaced === 'null' ? '42601' : '0A000',
     )
-  checkEncoding(textOf(given.get('encoding')))
+  checkEncoding(readOptionText(given.get('encoding')))
   const isCsv = format === 'csv'
-  const quote = character(given, 'quote', '"')
+  const quote = readSingleByteOption(given, 'quote', '"')
   return {
     format,
-    delimiter: character(given, 'delimiter', isCsv ? ',' : '\t'),
-    nullText: textOf(given.get('null')) ?? (isCsv ? '' : '\\N'),
-    header: headerOf(given.get('header')),
+    delimiter: readSingleByteOption(given, 'delimiter', isCsv ? ',' : '\t'),
+    nullText: readOptionText(given.get('null')) ?? (isCsv ? '' : '\\N'),
+    header: parseHeaderOption(given.get('header')),
     quote,
-    escape: character(given, 'escape', quote),
-    forceNull: columnsOf(given.get('force_null')),
-    forceNotNull: columnsOf(given.get('force_not_null')),
+    escape: readSingleByteOption(given, 'escape', quote),
+    forceNull: parseColumnListOption(given.get('force_null')),
+    forceNotNull: parseColumnListOption(given.get('force_not_null')),
   }
 }
 
 function formatOf(value: readonly Token[] | undefined): CopyFormat {
-  const format = textOf(value)?.toLowerCase() ?? 'text'
+  const format = readOptionText(value)?.toLowerCase() ?? 'text'
   if (format === 'text' || format === 'csv' || format === 'binary') return format
   throw new CopyOptionError(`COPY format "${format}" not recognized`, '22023')
 }
@@ -194,16 +194,20 @@ function checkEncoding(name: string | undefined): void {
   throw new CopyOptionError(`COPY with the encoding ${name} is not supported`, '0A000')
 }
 
-function character(given: ReadonlyMap<string, readonly Token[]>, name: string, otherwise: string) {
-  const text = textOf(given.get(name)) ?? otherwise
+function readSingleByteOption(
+  given: ReadonlyMap<string, readonly Token[]>,
+  name: string,
+  otherwise: string,
+) {
+  const text = readOptionText(given.get(name)) ?? otherwise
   if (Buffer.byteLength(text) === 1) return text
   throw new CopyOptionError(`COPY ${name} must be a single one-byte character`, '0A000')
 }
 
 /** Without a value, the option is switched on. */
-function headerOf(value: readonly Token[] | undefined): CopyFromStdin['header'] {
+function parseHeaderOption(value: readonly Token[] | undefined): CopyFromStdin['header'] {
   if (value === undefined) return 'no'
-  const text = textOf(value)?.toLowerCase() ?? 'true'
+  const text = readOptionText(value)?.toLowerCase() ?? 'true'
   if (text === 'match') return 'match'
   if (/^(?:true|on|1)$/.test(text)) return 'yes'
   if (/^(?:false|off|0)$/.test(text)) return 'no'
@@ -211,7 +215,7 @@ function headerOf(value: readonly Token[] | undefined): CopyFromStdin['header'] 
 }
 
 /** `(a, b)`, `a, b` or `*` */
-function columnsOf(value: readonly Token[] | undefined): ColumnChoice {
+function parseColumnListOption(value: readonly Token[] | undefined): ColumnChoice {
   const tokens = (value ?? []).filter(({ text }) => !/^[(),]$/.test(text))
   return tokens.some(({ text }) => text === '*')
     ? 'all'
@@ -219,8 +223,8 @@ function columnsOf(value: readonly Token[] | undefined): ColumnChoice {
 }
 
 /** Reads an option value, which may be a string or a bare word. */
-function textOf(value: readonly Token[] | undefined): string | undefined {
+function readOptionText(value: readonly Token[] | undefined): string | undefined {
   const [token] = value ?? []
   if (!token) return undefined
-  return token.kind === 'string' ? stringValue(token.text) : identifierName(token.text)
+  return token.kind === 'string' ? parseStringLiteral(token.text) : identifierName(token.text)
 }

@@ -67,12 +67,12 @@ OverlayOperands <- Expression 'PLACING' Expression 'FROM' Expression ('FOR' Expr
 `
 
 /** Adds the query syntax of DuckDB 2.0 to an older grammar. */
-export function withNewerSyntax(duckdb: string): string {
+export function addDuckDB2Syntax(duckdb: string): string {
   return duckdb.includes("'NEAREST'") ? duckdb : `${duckdb}\n${DUCKDB_2}`
 }
 
 /** Adds the syntax of PostgreSQL's clients to DuckDB's grammar. Both are texts in DuckDB's notation. */
-export function withPostgresStatements(duckdb: string): string {
+export function addPostgresSyntax(duckdb: string): string {
   const [head, ...rest] = duckdb.split(/^Statement\s*<-/m)
   if (rest.length !== 1) return duckdb
   return `${head}Statement <- PostgresStatement / DuckDBStatement\nDuckDBStatement <-${rest[0]}\n${ALSO_POSTGRES}`

@@ -1,7 +1,7 @@
 import type { ErrorClass } from '../model/error-class.js'
-import { wordTable } from '../model/word-table.js'
+import { createLookupTable } from '../model/word-table.js'
 
-const CLASS_BY_PREFIX = wordTable<ErrorClass>({
+const CLASS_BY_PREFIX = createLookupTable<ErrorClass>({
   Parser: 'parser',
   Syntax: 'parser',
   Binder: 'binder',
@@ -32,11 +32,11 @@ const CLASS_BY_PREFIX = wordTable<ErrorClass>({
 })
 
 /** Returns the prefix of a DuckDB error message, such as `Binder Error:`. */
-export function errorName(message: string): string | undefined {
+export function extractErrorPrefix(message: string): string | undefined {
   return /^[A-Za-z ]+? Error:/.exec(message)?.[0]
 }
 
-export function classOfDuckDBError(message: string): ErrorClass {
+export function classifyDuckDBError(message: string): ErrorClass {
   const prefix = /^([A-Za-z ]+?) Error:/.exec(message)?.[1]
   return (prefix !== undefined && CLASS_BY_PREFIX[prefix]) || 'other'
 }
@@ -46,8 +46,8 @@ export function classOfDuckDBError(message: string): ErrorClass {
  * Binder Error: ...`.
  */
 export function classifyForwardedError(message: string): ErrorClass {
-  const errorClass = classOfDuckDBError(message)
+  const errorClass = classifyDuckDBError(message)
   if (errorClass !== 'other') return errorClass
   const at = /: [A-Z][A-Za-z ]+? Error: /.exec(message)?.index
-  return at === undefined ? 'other' : classOfDuckDBError(message.slice(at + 2))
+  return at === undefined ? 'other' : classifyDuckDBError(message.slice(at + 2))
 }

@@ -1,4 +1,4 @@
-import { cachedByText } from './cached-by-text.js'
+import { memoizeByText } from './cached-by-text.js'
 
 /** DuckDB's lexical rules, which are PostgreSQL's, with `?` as a parameter and placeholders `${kind:name}`. */
 export type TokenKind =
@@ -41,17 +41,17 @@ const CLASSES = Uint8Array.from({ length: 128 }, (_, code) => {
 })
 
 /** A non-ASCII character is either whitespace or part of a word. */
-function classOf(code: number): number {
+function classifyCharacter(code: number): number {
   if (code < 128) return CLASSES[code] ?? 0
   return /\s/.test(String.fromCharCode(code)) ? SPACE : LETTER | IN_WORD
 }
 
 /** Tokenizes any text losslessly: joining the tokens gives the original text. */
-export const tokenize = cachedByText((text): readonly Token[] => {
+export const tokenize = memoizeByText((text): readonly Token[] => {
   const tokens: Token[] = []
   let at = 0
   while (at < text.length) {
-    const token = tokenAt(text, at)
+    const token = scanTokenAt(text, at)
     tokens.push(token)
     at += token.text.length
   }
@@ -70,101 +70,110 @@ export function isSignificant(token: Token): boolean {
   return token.kind !== 'whitespace' && token.kind !== 'comment'
 }
 
-export const significantTokens = cachedByText((text): readonly Token[] =>
+export const significantTokens = memoizeByText((text): readonly Token[] =>
   tokenize(text).filter(isSignificant),
 )
 
 /** The token that begins at `start`, which must be inside the text. */
-export function tokenAt(text: string, start: number): Token {
+export function scanTokenAt(text: string, start: number): Token {
   const code = text.charCodeAt(start)
-  const kinds = classOf(code)
-  if (kinds & SPACE) return token('whitespace', text, start, endOf(SPACE, text, start))
+  const kinds = classifyCharacter(code)
+  if (kinds & SPACE)
+    return createToken('whitespace', text, start, findCharClassEnd(SPACE, text, start))
   if (kinds & LETTER) {
     const next = text[start + 1]
-    return (next === "'" || next === '&' ? quoted(text, start) : undefined) ?? word(text, start)
+    return (
+      (next === "'" || next === '&' ? scanQuotedToken(text, start) : undefined) ??
+      scanWord(text, start)
+    )
   }
-  if (kinds & DIGIT) return matched('number', NUMBER, text, start)
+  if (kinds & DIGIT) return scanPattern('number', NUMBER, text, start)
   switch (text[start]) {
     case "'":
     case '"':
-      return quoted(text, start) ?? word(text, start)
+      return scanQuotedToken(text, start) ?? scanWord(text, start)
     case '$':
-      return dollar(text, start)
+      return scanDollarToken(text, start)
     case '?':
-      return matched('parameter', /\?\d*/y, text, start)
+      return scanPattern('parameter', /\?\d*/y, text, start)
     case '-':
-      return text[start + 1] === '-' ? lineComment(text, start) : operator(text, start)
+      return text[start + 1] === '-' ? scanLineComment(text, start) : scanOperator(text, start)
     case '/':
-      return text[start + 1] === '*' ? blockComment(text, start) : operator(text, start)
+      return text[start + 1] === '*' ? scanBlockComment(text, start) : scanOperator(text, start)
     case '.':
-      return matched('number', NUMBER, text, start, 1)
+      return scanPattern('number', NUMBER, text, start, 1)
     default:
-      return operator(text, start)
+      return scanOperator(text, start)
   }
 }
 
 const NUMBER = /(?:\d[\d_]*(?:\.(?!\.)[\d_]*)?|\.\d[\d_]*)(?:[eE][+-]?\d+)?/y
 
-function token(kind: TokenKind, text: string, start: number, end: number): Token {
+function createToken(kind: TokenKind, text: string, start: number, end: number): Token {
   return { kind, text: text.slice(start, end), start }
 }
 
 /** Builds a delimited token. An unterminated one extends to the end of the text. */
-function closedAt(end: number | undefined, kind: TokenKind, text: string, start: number): Token {
+function createDelimitedToken(
+  end: number | undefined,
+  kind: TokenKind,
+  text: string,
+  start: number,
+): Token {
   return end === undefined
-    ? token('unterminated', text, start, text.length)
-    : token(kind, text, start, end)
+    ? createToken('unterminated', text, start, text.length)
+    : createToken(kind, text, start, end)
 }
 
 /**
  * Finds the end of a run of characters of one class. This is a loop because most regular
  * expressions overflow the stack on megabytes of text.
  */
-function endOf(kinds: number, text: string, start: number): number {
+function findCharClassEnd(kinds: number, text: string, start: number): number {
   let end = start + 1
-  while (end < text.length && classOf(text.charCodeAt(end)) & kinds) end += 1
+  while (end < text.length && classifyCharacter(text.charCodeAt(end)) & kinds) end += 1
   return end
 }
 
-function word(text: string, start: number): Token {
-  return token('word', text, start, endOf(IN_WORD, text, start))
+function scanWord(text: string, start: number): Token {
+  return createToken('word', text, start, findCharClassEnd(IN_WORD, text, start))
 }
 
 /**
  * Matches a sticky pattern. If it does not match, the first `otherwise` characters become an
  * operator token.
  */
-function matched(kind: TokenKind, pattern: RegExp, text: string, start: number, otherwise = 0) {
+function scanPattern(kind: TokenKind, pattern: RegExp, text: string, start: number, otherwise = 0) {
   pattern.lastIndex = start
-  if (pattern.test(text)) return token(kind, text, start, pattern.lastIndex)
-  return token('operator', text, start, start + otherwise)
+  if (pattern.test(text)) return createToken(kind, text, start, pattern.lastIndex)
+  return createToken('operator', text, start, start + otherwise)
 }
 
 /** Reads a quoted token such as `'a'`, `E'a'`, `U&'a'` or `"a"`. Undefined if no quote follows the prefix. */
-function quoted(text: string, start: number): Token | undefined {
+function scanQuotedToken(text: string, start: number): Token | undefined {
   const first = text[start] ?? ''
   const isUnicode = /[uU]/.test(first) && text[start + 1] === '&'
   const at = isUnicode ? start + 2 : /[eExXbBnN]/.test(first) ? start + 1 : start
   const quote = text[at]
   if (quote === '"' && (isUnicode || at === start))
-    return closedAt(endOfQuoted(text, at, '"'), 'quoted-identifier', text, start)
+    return createDelimitedToken(findQuotedTokenEnd(text, at, '"'), 'quoted-identifier', text, start)
   if (quote !== "'") return undefined
   const hasEscapes = first === 'e' || first === 'E'
-  const end = hasEscapes ? endOfEscaped(text, at) : endOfQuoted(text, at, "'")
-  return closedAt(end, 'string', text, start)
+  const end = hasEscapes ? findEscapeStringEnd(text, at) : findQuotedTokenEnd(text, at, "'")
+  return createDelimitedToken(end, 'string', text, start)
 }
 
 /**
  * Finds the end of a quoted token, in which a doubled quote is an escaped quote. A regular
  * expression would overflow the stack on multi-megabyte values.
  */
-export function endOfQuoted(text: string, start: number, quote: string): number | undefined {
+export function findQuotedTokenEnd(text: string, start: number, quote: string): number | undefined {
   let at = text.indexOf(quote, start + 1)
   while (at >= 0 && text[at + 1] === quote) at = text.indexOf(quote, at + 2)
   return at < 0 ? undefined : at + 1
 }
 
-function endOfEscaped(text: string, start: number): number | undefined {
+function findEscapeStringEnd(text: string, start: number): number | undefined {
   for (let at = start + 1; at < text.length; at += 1) {
     if (text[at] === '\\') at += 1
     else if (text[at] !== "'") continue
@@ -180,29 +189,29 @@ const PLACEHOLDER = /\$\{[^{}\s;]*\}/y
 const DOLLAR_QUOTE = new RegExp(`\\$(?:${NAME})?\\$`, 'y')
 const PARAMETER = new RegExp(`\\$(?:\\d+|${NAME})`, 'y')
 
-function dollar(text: string, start: number): Token {
+function scanDollarToken(text: string, start: number): Token {
   PLACEHOLDER.lastIndex = start
-  if (PLACEHOLDER.test(text)) return token('placeholder', text, start, PLACEHOLDER.lastIndex)
+  if (PLACEHOLDER.test(text)) return createToken('placeholder', text, start, PLACEHOLDER.lastIndex)
   DOLLAR_QUOTE.lastIndex = start
   const quote = DOLLAR_QUOTE.exec(text)?.[0]
-  if (quote === undefined) return matched('parameter', PARAMETER, text, start, 1)
+  if (quote === undefined) return scanPattern('parameter', PARAMETER, text, start, 1)
   const close = text.indexOf(quote, start + quote.length)
-  return closedAt(close < 0 ? undefined : close + quote.length, 'string', text, start)
+  return createDelimitedToken(close < 0 ? undefined : close + quote.length, 'string', text, start)
 }
 
-function lineComment(text: string, start: number): Token {
-  return matched('comment', /--[^\r\n]*/y, text, start)
+function scanLineComment(text: string, start: number): Token {
+  return scanPattern('comment', /--[^\r\n]*/y, text, start)
 }
 
-function blockComment(text: string, start: number): Token {
+function scanBlockComment(text: string, start: number): Token {
   const edge = /\/\*|\*\//g
   edge.lastIndex = start
   let depth = 0
   for (let found = edge.exec(text); found; found = edge.exec(text)) {
     depth += found[0] === '/*' ? 1 : -1
-    if (depth === 0) return token('comment', text, start, edge.lastIndex)
+    if (depth === 0) return createToken('comment', text, start, edge.lastIndex)
   }
-  return closedAt(undefined, 'comment', text, start)
+  return createDelimitedToken(undefined, 'comment', text, start)
 }
 
 /** PostgreSQL's limit on the length of an operator. */
@@ -210,16 +219,16 @@ const OPERATOR_LENGTH_MAX = 63
 const KEEPS_SIGN = /[~!@#%^&|`]/
 
 /** Reads an operator by PostgreSQL's rules: it ends before a comment, and `=-` is two operators while `@-` is one. */
-function operator(text: string, start: number): Token {
+function scanOperator(text: string, start: number): Token {
   const code = text.charCodeAt(start)
-  if (classOf(code) & PUNCTUATION) {
+  if (classifyCharacter(code) & PUNCTUATION) {
     const isDouble = text[start] === ':' && /[:=]/.test(text[start + 1] ?? '')
-    return token('operator', text, start, start + (isDouble ? 2 : 1))
+    return createToken('operator', text, start, start + (isDouble ? 2 : 1))
   }
-  if (!(classOf(code) & OPERATOR))
+  if (!(classifyCharacter(code) & OPERATOR))
     return { kind: 'operator', text: String.fromCodePoint(text.codePointAt(start) ?? 0), start }
-  if (text.startsWith('=>', start)) return token('operator', text, start, start + 2)
-  const end = Math.min(endOf(OPERATOR, text, start), start + OPERATOR_LENGTH_MAX)
+  if (text.startsWith('=>', start)) return createToken('operator', text, start, start + 2)
+  const end = Math.min(findCharClassEnd(OPERATOR, text, start), start + OPERATOR_LENGTH_MAX)
   let found = text.slice(start, end)
   const comment = found.slice(1).search(/--|\/\*/)
   if (comment >= 0) found = found.slice(0, comment + 1)
@@ -233,10 +242,10 @@ function operator(text: string, start: number): Token {
  * Returns up to `count` leading words in uppercase, without tokenizing the rest. Stops at the first
  * token that is not a word.
  */
-export function leadingWords(sql: string, count: number): readonly string[] {
+export function readLeadingWords(sql: string, count: number): readonly string[] {
   const words: string[] = []
   for (let at = 0; at < sql.length && words.length < count; ) {
-    const token = tokenAt(sql, at)
+    const token = scanTokenAt(sql, at)
     at += token.text.length
     if (!isSignificant(token)) continue
     if (token.kind !== 'word') break

@@ -1,4 +1,9 @@
-import { closingBracket, depthChange, outsideBrackets, splitAtCommas } from './brackets.js'
+import {
+  findClosingBracket,
+  getBracketDepthChange,
+  iterateTopLevelIndexes,
+  splitAtCommas,
+} from './brackets.js'
 import { isKeyword } from './keywords.js'
 import type { Token } from './lexer.js'
 
@@ -10,38 +15,44 @@ export type TokenMask = (tokens: readonly Token[], index: number) => string
  * valid SQL.
  */
 export function normalizeTokens(tokens: readonly Token[], mask: TokenMask): readonly Token[] {
-  const steps = [withoutCasts, withoutAliases, withoutSigns, withoutDoubleBrackets]
-  const plain = steps.reduce((current, step) => step(current), withoutEnd(tokens))
+  const steps = [rewriteCastsAsOperators, removeAliases, removeUnarySigns, collapseDoubleBrackets]
+  const plain = steps.reduce((current, step) => step(current), dropTrailingSemicolons(tokens))
   return shortenClauses(plain, mask)
 }
 
-function withoutEnd(tokens: readonly Token[]): readonly Token[] {
-  return tokens.at(-1)?.text === ';' ? withoutEnd(tokens.slice(0, -1)) : tokens
+function dropTrailingSemicolons(tokens: readonly Token[]): readonly Token[] {
+  return tokens.at(-1)?.text === ';' ? dropTrailingSemicolons(tokens.slice(0, -1)) : tokens
 }
 
 /** Rewrites `CAST(x AS T)` to `x::T`, or to `(x)::T` if x has more than one token. */
-function withoutCasts(tokens: readonly Token[]): readonly Token[] {
+function rewriteCastsAsOperators(tokens: readonly Token[]): readonly Token[] {
   const at = tokens.findIndex(
     (token, index) => /^cast$/i.test(token.text) && tokens[index + 1]?.text === '(',
   )
   if (at < 0) return tokens
-  const end = closingBracket(tokens, at + 1)
-  const as = castAs(tokens, at + 2, end)
+  const end = findClosingBracket(tokens, at + 1)
+  const as = findCastAsKeyword(tokens, at + 2, end)
   if (as === undefined) return tokens
   const value = tokens.slice(at + 2, as)
   const opened =
     value.length > 1 ? [tokens[at + 1] as Token, ...value, tokens[end] as Token] : value
   const cast: Token = { kind: 'operator', text: '::', start: tokens[as]?.start ?? 0 }
   const inside = [...tokens.slice(0, at), ...opened, cast, ...tokens.slice(as + 1, end)]
-  return withoutCasts([...inside, ...tokens.slice(end + 1)])
+  return rewriteCastsAsOperators([...inside, ...tokens.slice(end + 1)])
 }
 
-function castAs(tokens: readonly Token[], from: number, end: number): number | undefined {
-  return [...outsideBrackets(tokens, from, end)].find((at) => /^as$/i.test(tokens[at]?.text ?? ''))
+function findCastAsKeyword(
+  tokens: readonly Token[],
+  from: number,
+  end: number,
+): number | undefined {
+  return [...iterateTopLevelIndexes(tokens, from, end)].find((at) =>
+    /^as$/i.test(tokens[at]?.text ?? ''),
+  )
 }
 
 /** Removes aliases. `WITH c AS (...)`, `AS SELECT` and the names in an ATTACH are kept. */
-function withoutAliases(tokens: readonly Token[]): readonly Token[] {
+function removeAliases(tokens: readonly Token[]): readonly Token[] {
   const kept: Token[] = []
   for (let at = 0; at < tokens.length; at += 1) {
     if (!isAlias(tokens, at)) {
@@ -49,7 +60,7 @@ function withoutAliases(tokens: readonly Token[]): readonly Token[] {
       continue
     }
     at += 1
-    if (tokens[at + 1]?.text === '(') at = closingBracket(tokens, at + 1)
+    if (tokens[at + 1]?.text === '(') at = findClosingBracket(tokens, at + 1)
   }
   return kept
 }
@@ -65,7 +76,7 @@ function isAlias(tokens: readonly Token[], at: number): boolean {
   return name?.kind === 'quoted-identifier' || (name?.kind === 'word' && !isKeyword(name.text))
 }
 
-function withoutSigns(tokens: readonly Token[]): readonly Token[] {
+function removeUnarySigns(tokens: readonly Token[]): readonly Token[] {
   return tokens.filter(({ text }, at) => {
     if (text !== '-' && text !== '+') return true
     const before = tokens[at - 1]
@@ -83,11 +94,11 @@ function withoutSigns(tokens: readonly Token[]): readonly Token[] {
 }
 
 /** Rewrites `((x))` to `(x)`. */
-function withoutDoubleBrackets(tokens: readonly Token[]): readonly Token[] {
+function collapseDoubleBrackets(tokens: readonly Token[]): readonly Token[] {
   const dropped = new Set<number>()
   tokens.forEach(({ text }, at) => {
     if (text !== '(' || tokens[at + 1]?.text !== '(') return
-    const [outer, inner] = [closingBracket(tokens, at), closingBracket(tokens, at + 1)]
+    const [outer, inner] = [findClosingBracket(tokens, at), findClosingBracket(tokens, at + 1)]
     if (outer !== inner + 1) return
     dropped.add(at)
     dropped.add(outer)
@@ -111,17 +122,17 @@ function shortenClauses(tokens: readonly Token[], mask: TokenMask): readonly Tok
     const token = tokens[at] as Token
     if (isLead(token)) clauses.push([])
     clauses.at(-1)?.push(token)
-    if (depthChange(token) !== 1) continue
-    const end = closingBracket(tokens, at)
+    if (getBracketDepthChange(token) !== 1) continue
+    const end = findClosingBracket(tokens, at)
     const inside = shortenClauses(tokens.slice(at + 1, end), mask)
     clauses.at(-1)?.push(...inside, ...tokens.slice(end, end + 1))
     at = end
   }
-  return clauses.flatMap((clause) => shortenedClause(clause, mask))
+  return clauses.flatMap((clause) => deduplicateClauseItems(clause, mask))
 }
 
 /** Removes items that have the same shape as the item before them, and sorts the items of a SELECT by their shapes. */
-function shortenedClause(clause: readonly Token[], mask: TokenMask): readonly Token[] {
+function deduplicateClauseItems(clause: readonly Token[], mask: TokenMask): readonly Token[] {
   const lead = clause.slice(0, clause[0] && isLead(clause[0]) ? 1 : 0)
   const items = splitAtCommas(clause.slice(lead.length)).map((item) => ({
     item,
@@ -129,7 +140,7 @@ function shortenedClause(clause: readonly Token[], mask: TokenMask): readonly To
   }))
   const word = lead[0]?.text ?? ''
   const ordered = /^(?:select|distinct|returning)$/i.test(word)
-    ? items.toSorted((one, other) => compare(one.shape, other.shape))
+    ? items.toSorted((one, other) => compareStrings(one.shape, other.shape))
     : items
   // Keep all tables in a FROM, because two tables are a join even if they have the same shape.
   const isFrom = /^from$/i.test(word)
@@ -139,6 +150,6 @@ function shortenedClause(clause: readonly Token[], mask: TokenMask): readonly To
 
 const COMMA: Token = { kind: 'operator', text: ',', start: 0 }
 
-function compare(one: string, other: string): number {
+function compareStrings(one: string, other: string): number {
   return one < other ? -1 : one > other ? 1 : 0
 }

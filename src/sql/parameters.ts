@@ -3,7 +3,10 @@ import { quoteString } from './identifiers.js'
 import { type Token, tokenize } from './lexer.js'
 
 /** The parameters that one statement of a text needs: all up to the highest `$n` in the statement. */
-export function parametersOf<P>(statement: string, parameters: readonly P[]): readonly P[] {
+export function takeRequiredParameters<P>(
+  statement: string,
+  parameters: readonly P[],
+): readonly P[] {
   if (parameters.length === 0) return parameters
   const numbers = [...tokenize(statement)]
     .filter(({ text }) => /^\$\d+$/.test(text))
@@ -28,7 +31,7 @@ export function replaceNumbered(
 }
 
 /** Rewrites `?` parameters to `$1`, `$2`, ... */
-export function withNumbers(sql: string): string {
+export function numberPositionalParameters(sql: string): string {
   let position = 0
   const texts = tokenize(sql).map(({ kind, text }) =>
     kind === 'parameter' && text.startsWith('?') ? `$${text.slice(1) || ++position}` : text,
@@ -37,20 +40,23 @@ export function withNumbers(sql: string): string {
 }
 
 /** Returns a statement's SQL with its parameters inlined as typed literals. */
-export function withLiterals({ sql, params }: Pick<Statement, 'sql' | 'params'>): string {
+export function inlineParametersAsLiterals({
+  sql,
+  params,
+}: Pick<Statement, 'sql' | 'params'>): string {
   if (params.length === 0) return sql
-  return replaceNumbered(withNumbers(sql), (number) => {
+  return replaceNumbered(numberPositionalParameters(sql), (number) => {
     const param = params[number - 1]
-    return param && literal(param)
+    return param && formatParameterLiteral(param)
   })
 }
 
-function literal({ type, text }: Parameter): string {
-  return `CAST(${text === null ? 'NULL' : textLiteral(text)} AS ${type})`
+function formatParameterLiteral({ type, text }: Parameter): string {
+  return `CAST(${text === null ? 'NULL' : formatTextLiteral(text)} AS ${type})`
 }
 
 /** A statement cannot contain a NUL character, so it is added with chr(0). */
-export function textLiteral(text: string): string {
+export function formatTextLiteral(text: string): string {
   if (!text.includes('\0')) return quoteString(text)
   return `(${text.split('\0').map(quoteString).join(' || chr(0) || ')})`
 }

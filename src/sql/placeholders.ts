@@ -17,21 +17,23 @@ export function bindPlaceholders(
   resolve: (placeholder: Placeholder) => string,
 ): string {
   if (!text.includes('${')) return text
-  return text.replace(PLACEHOLDER, (_, bare, kind, name) => resolve(placeholder(bare, kind, name)))
-}
-
-/** The placeholders of a text in order of appearance, repeated ones included. */
-export function placeholdersIn(text: string): readonly Placeholder[] {
-  return [...text.matchAll(PLACEHOLDER)].map(([, bare, kind, name]) =>
-    placeholder(bare, kind, name),
+  return text.replace(PLACEHOLDER, (_, bare, kind, name) =>
+    resolve(createPlaceholder(bare, kind, name)),
   )
 }
 
-function placeholder(bare?: string, kind?: string, name?: string): Placeholder {
+/** The placeholders of a text in order of appearance, repeated ones included. */
+export function findPlaceholders(text: string): readonly Placeholder[] {
+  return [...text.matchAll(PLACEHOLDER)].map(([, bare, kind, name]) =>
+    createPlaceholder(bare, kind, name),
+  )
+}
+
+function createPlaceholder(bare?: string, kind?: string, name?: string): Placeholder {
   return { kind: (bare ?? kind) as Placeholder['kind'], name }
 }
 
-export function placeholderText({ kind, name }: Placeholder): string {
+export function formatPlaceholder({ kind, name }: Placeholder): string {
   return name === undefined ? `\${${kind}}` : `\${${kind}:${name}}`
 }
 
@@ -58,11 +60,11 @@ export function resolvePlaceholder(
     case 'dir':
       return directory(name)
     case 'secret':
-      return secret(name) ?? unknownSecret(name)
+      return secret(name) ?? throwMissingSecret(name)
   }
 }
 
-function unknownSecret(name: string): never {
+function throwMissingSecret(name: string): never {
   throw new UsageError(
     `The secret "${name}" is not set.`,
     `Export GOLDENEYE_SECRET_${name.toUpperCase()}, or remove the statements that use it.`,

@@ -1,7 +1,7 @@
 import { identifierName } from './identifiers.js'
 import type { Token } from './lexer.js'
 import { splitStatements } from './split.js'
-import { stringValue } from './string-value.js'
+import { parseStringLiteral } from './string-value.js'
 import { type TokenWithDepth, tokenizeWithDepth } from './token-depth.js'
 
 /** A path that a SQL text reads, and the position of its literal in the text. */
@@ -33,7 +33,7 @@ export function readPaths(sql: string): readonly ReadPath[] {
     return tokens.flatMap(({ token }, at) => {
       const isName = token.kind === 'quoted-identifier'
       if (!isName && token.kind !== 'string') return []
-      const path = isName ? identifierName(token.text) : stringValue(token.text)
+      const path = isName ? identifierName(token.text) : parseStringLiteral(token.text)
       const kind = path.includes('${') ? undefined : classifyRead(tokens, at, path)
       const from = start + token.start
       return kind ? [{ path, start: from, end: from + token.text.length, kind }] : []
@@ -47,7 +47,7 @@ function classifyRead(tokens: readonly TokenWithDepth[], at: number, path: strin
   if (verb === 'IMPORT' || (verb === 'PRAGMA' && tokens[1]?.word === 'IMPORT_DATABASE'))
     return 'folder'
   if (verb === 'ATTACH')
-    return at === pathOfAttach(tokens) && isReadOnly(tokens.map(({ token }) => token))
+    return at === findAttachPathIndex(tokens) && isReadOnly(tokens.map(({ token }) => token))
       ? 'database'
       : undefined
   if (verb === 'COPY' && before === 'FROM') return 'data'
@@ -58,7 +58,7 @@ function classifyRead(tokens: readonly TokenWithDepth[], at: number, path: strin
     : undefined
 }
 
-function pathOfAttach(tokens: readonly TokenWithDepth[]): number {
+function findAttachPathIndex(tokens: readonly TokenWithDepth[]): number {
   return tokens.findIndex(({ token }) => token.kind === 'string')
 }
 

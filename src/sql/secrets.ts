@@ -71,7 +71,7 @@ export function replaceSecrets(sql: string, replace: (secret: WrittenSecret) => 
 }
 
 /** Replaces the secrets in a SQL text with `***`. */
-export function withoutSecrets(sql: string): string {
+export function redactSecrets(sql: string): string {
   return replaceSecrets(sql, ({ isPart }) => (isPart ? MASK : `'${MASK}'`))
 }
 
@@ -87,11 +87,11 @@ function replaceInStatement(tokens: readonly Token[], replace: Replace): readonl
   const isSecret = chooseSecretDetector(kind, sql)
   const options = new Map<Token, string>()
   for (const [at, token] of significant.entries())
-    if (isSecret(significant, at)) options.set(token, optionBefore(significant, at))
+    if (isSecret(significant, at)) options.set(token, getPrecedingOptionName(significant, at))
   return tokens.map((token) => {
     const option = options.get(token)
-    if (option === undefined) return textOf(token, kind, replace)
-    const { text, quotes } = unquoted(token)
+    if (option === undefined) return replaceSecretsInToken(token, kind, replace)
+    const { text, quotes } = splitQuotesFromText(token)
     return isRealSecret(text) ? replace({ ...NOT_PART, option, text, quotes }) : token.text
   })
 }
@@ -104,7 +104,7 @@ function chooseSecretDetector(
   if (CREDENTIAL_STATEMENT.test(kind) || PARQUET_KEY.test(sql)) return isCredential
   if (kind === 'ATTACH')
     return (tokens, at) =>
-      isSecretValue(tokens, at) && !NAME_OF_SECRET.test(optionBefore(tokens, at))
+      isSecretValue(tokens, at) && !NAME_OF_SECRET.test(getPrecedingOptionName(tokens, at))
   // In other statements, `password` is an application column and its values are data.
   return SETTING_STATEMENT.test(kind) ? isSecretValue : isNamedSecret
 }
@@ -118,11 +118,11 @@ function isNamedSecret(tokens: readonly Token[], at: number): boolean {
   const before = tokens[at - 1]?.text ?? ''
   if (isSetConfig(tokens, at)) return isSecretValue(tokens, at)
   if (/^(?::=|=>)$/.test(before)) return isSecretValue(tokens, at)
-  if (before === ':') return SECRET_KEY.test(optionBefore(tokens, at))
+  if (before === ':') return SECRET_KEY.test(getPrecedingOptionName(tokens, at))
   return /^password$/i.test(before)
 }
 
-function textOf({ kind, text }: Token, statement: string, replace: Replace): string {
+function replaceSecretsInToken({ kind, text }: Token, statement: string, replace: Replace): string {
   if (kind !== 'string' && kind !== 'unterminated') return text
   // The body of a DO block or function is itself SQL.
   const body = /^(\$\w*\$)([\s\S]*)\1$/.exec(text)
@@ -151,7 +151,7 @@ function isCredential(tokens: readonly Token[], at: number): boolean {
   // The keys of a MAP are names.
   if (tokens[at + 1]?.text === ':') return false
   if (token?.kind === 'string' || token?.kind === 'unterminated')
-    return !ORDINARY_OPTION.test(optionBefore(tokens, at))
+    return !ORDINARY_OPTION.test(getPrecedingOptionName(tokens, at))
   // An unquoted value only counts inside the parentheses. Before them, the word after SECRET is the
   // secret's name.
   return tokens.slice(0, at).some(({ text }) => text === '(') && isSecretValue(tokens, at)
@@ -160,11 +160,11 @@ function isCredential(tokens: readonly Token[], at: number): boolean {
 function isSecretValue(tokens: readonly Token[], at: number): boolean {
   const token = tokens[at]
   if (!token || !VALUES.has(token.kind) || /^(?:null|to)$/i.test(token.text)) return false
-  return SECRET_OPTION.test(optionBefore(tokens, at))
+  return SECRET_OPTION.test(getPrecedingOptionName(tokens, at))
 }
 
 /** The name of the option whose value this token is. */
-function optionBefore(tokens: readonly Token[], at: number): string {
+function getPrecedingOptionName(tokens: readonly Token[], at: number): string {
   const before = tokens[at - 1]?.text ?? ''
   const isBetween = BETWEEN.test(before) || isSetConfig(tokens, at)
   const name = isBetween ? (tokens[at - 2]?.text ?? '') : before
@@ -176,7 +176,7 @@ function isSetConfig(tokens: readonly Token[], at: number): boolean {
   return tokens[at - 1]?.text === ',' && tokens[at - 4]?.text.toLowerCase() === 'set_config'
 }
 
-function unquoted({ text }: Token): Pick<WrittenSecret, 'text' | 'quotes'> {
+function splitQuotesFromText({ text }: Token): Pick<WrittenSecret, 'text' | 'quotes'> {
   const [, open = ''] = /^(\$\w*\$|(?:[a-z]|u&)?['"])/i.exec(text) ?? []
   const close = open.replace(/^[^'"$]+/, '')
   const isClosed = text.length >= open.length + close.length && text.endsWith(close)

@@ -1,4 +1,4 @@
-import { cachedByText } from './cached-by-text.js'
+import { memoizeByText } from './cached-by-text.js'
 import { identifierName } from './identifiers.js'
 import { isKeyword } from './keywords.js'
 import { significantTokens, type Token } from './lexer.js'
@@ -8,14 +8,14 @@ import { normalizeTokens } from './normalize-tokens.js'
  * Reduces a statement to its shape, without names or values. `insert into t values (1, 'x'), (2,
  * 'y')` has the skeleton `INSERT INTO i1 VALUES (INTEGER, VARCHAR)`.
  */
-export const skeleton = cachedByText((sql): string => {
+export const skeleton = memoizeByText((sql): string => {
   const tokens = normalizeTokens(significantTokens(sql), maskOf)
   const names = new Map<string, string>()
   const words = tokens.map((token, index) => {
     const mask = maskOf(tokens, index)
-    return mask === NAME ? nameOf(token, names) : mask
+    return mask === NAME ? assignNumberedName(token, names) : mask
   })
-  return layOut(words)
+  return joinSkeletonWords(words)
 })
 
 /** The mask for any name, before names are numbered. */
@@ -31,11 +31,11 @@ function maskOf(tokens: readonly Token[], index: number): string {
     case 'string':
       return 'VARCHAR'
     case 'number':
-      return numberType(token.text)
+      return inferNumberType(token.text)
     case 'parameter':
       return '?'
     case 'word':
-      return wordMask(token.text, tokens[index - 1], tokens[index + 1])
+      return maskWord(token.text, tokens[index - 1], tokens[index + 1])
     case 'quoted-identifier':
     case 'placeholder':
       return NAME
@@ -44,7 +44,7 @@ function maskOf(tokens: readonly Token[], index: number): string {
   }
 }
 
-function wordMask(text: string, before: Token | undefined, after: Token | undefined): string {
+function maskWord(text: string, before: Token | undefined, after: Token | undefined): string {
   if (/^(true|false)$/i.test(text)) return 'BOOLEAN'
   if (isKeyword(text) || isKeyOfConstraint(text, before) || isType(before)) {
     return text.toUpperCase()
@@ -66,14 +66,14 @@ function isType(before: Token | undefined): boolean {
   )
 }
 
-function nameOf(token: Token, names: Map<string, string>): string {
+function assignNumberedName(token: Token, names: Map<string, string>): string {
   const key = identifierName(token.text).toLowerCase()
   const known = names.get(key) ?? `${NAME}${names.size + 1}`
   names.set(key, known)
   return known
 }
 
-function numberType(text: string): string {
+function inferNumberType(text: string): string {
   if (/e/i.test(text)) return 'DOUBLE'
   return text.includes('.') ? 'DECIMAL' : 'INTEGER'
 }
@@ -81,7 +81,7 @@ function numberType(text: string): string {
 const NO_SPACE_BEFORE = new Set([')', ']', '}', ',', ';', '.', '::', ':'])
 const NO_SPACE_AFTER = new Set(['(', '[', '{', '.', '::'])
 
-function layOut(words: readonly string[]): string {
+function joinSkeletonWords(words: readonly string[]): string {
   return words.reduce((text, word, index) => {
     const before = words[index - 1] ?? ''
     const opensCall =

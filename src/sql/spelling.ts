@@ -24,11 +24,11 @@ export function applySpellings(plan: Plan): Plan {
 export function applySpelling(statement: Statement): Statement {
   if (!statement.spelling) return statement
   const { spelling, ...plain } = statement
-  return { ...plain, sql: spelling.reduce(respell, plain.sql) }
+  return { ...plain, sql: spelling.reduce(respellSql, plain.sql) }
 }
 
 /** Rewrites a text without changing its meaning. */
-export function respell(sql: string, spelling: Spelling): string {
+export function respellSql(sql: string, spelling: Spelling): string {
   if (spelling === 'leading-comment') return `/* ${COMMENT} */ ${sql}`
   const tokens = significantTokens(sql)
   let [text, end] = ['', 0]

@@ -1,4 +1,4 @@
-import { cachedByText } from './cached-by-text.js'
+import { memoizeByText } from './cached-by-text.js'
 import { isSignificant, type Token, tokenize } from './lexer.js'
 
 /** One statement of a text: from its first to its last token, without the semicolon. */
@@ -12,7 +12,7 @@ export interface StatementSlice {
  * Splits a text into statements as DuckDB's extractStatements does. Drops empty statements and the
  * comments around each statement.
  */
-export const splitStatements = cachedByText((text): readonly StatementSlice[] => {
+export const splitStatements = memoizeByText((text): readonly StatementSlice[] => {
   const slices: StatementSlice[] = []
   let current: Token[] = []
   const finish = () => {

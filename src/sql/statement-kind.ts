@@ -1,5 +1,5 @@
-import { outsideBrackets } from './brackets.js'
-import { cachedByText } from './cached-by-text.js'
+import { iterateTopLevelIndexes } from './brackets.js'
+import { memoizeByText } from './cached-by-text.js'
 import { significantTokens, type Token } from './lexer.js'
 import { splitStatements } from './split.js'
 
@@ -26,23 +26,26 @@ const RETURN_ROWS = new Set([
  * Returns the statement's kind in uppercase, such as `CREATE TABLE` or `SELECT` (also for FROM,
  * VALUES and WITH ... SELECT). Empty for an empty text.
  */
-export const statementKind = cachedByText((sql) => kindOf(significantTokens(sql)))
+export const statementKind = memoizeByText((sql) => classifyStatementTokens(significantTokens(sql)))
 
 export function isQuery(sql: string): boolean {
   const tokens = significantTokens(sql)
-  const kind = kindOf(tokens)
+  const kind = classifyStatementTokens(tokens)
   if (RETURN_ROWS.has(kind)) return true
   const isChange = ['INSERT', 'UPDATE', 'DELETE', 'MERGE'].includes(kind)
-  return isChange && plainTokens(tokens).some((token) => upper(token) === 'RETURNING')
+  return (
+    isChange &&
+    listTopLevelTokens(tokens).some((token) => uppercaseWordOrOperator(token) === 'RETURNING')
+  )
 }
 
-function kindOf(tokens: readonly Token[]): string {
-  const first = upper(tokens[0])
+function classifyStatementTokens(tokens: readonly Token[]): string {
+  const first = uppercaseWordOrOperator(tokens[0])
   if (QUERY_WORDS.has(first)) return 'SELECT'
-  if (first === 'WITH') return kindOfBody(tokens)
+  if (first === 'WITH') return classifyWithStatement(tokens)
   if (['CREATE', 'DROP', 'ALTER'].includes(first)) {
-    const object = tokens.slice(1).find((token) => !MODIFIERS.has(upper(token)))
-    return object ? `${first} ${upper(object)}` : first
+    const object = tokens.slice(1).find((token) => !MODIFIERS.has(uppercaseWordOrOperator(token)))
+    return object ? `${first} ${uppercaseWordOrOperator(object)}` : first
   }
   return SYNONYMS[first] ?? first
 }
@@ -51,16 +54,20 @@ function kindOf(tokens: readonly Token[]): string {
  * Finds the main verb of a WITH statement. CTE bodies are in parentheses, and no top-level FROM can
  * precede the verb.
  */
-function kindOfBody(tokens: readonly Token[]): string {
-  const verb = plainTokens(tokens).find((token) => WITH_BODIES.has(upper(token)))
-  return !verb || QUERY_WORDS.has(upper(verb)) ? 'SELECT' : upper(verb)
+function classifyWithStatement(tokens: readonly Token[]): string {
+  const verb = listTopLevelTokens(tokens).find((token) =>
+    WITH_BODIES.has(uppercaseWordOrOperator(token)),
+  )
+  return !verb || QUERY_WORDS.has(uppercaseWordOrOperator(verb))
+    ? 'SELECT'
+    : uppercaseWordOrOperator(verb)
 }
 
-function plainTokens(tokens: readonly Token[]): readonly Token[] {
-  return [...outsideBrackets(tokens)].map((at) => tokens[at] as Token)
+function listTopLevelTokens(tokens: readonly Token[]): readonly Token[] {
+  return [...iterateTopLevelIndexes(tokens)].map((at) => tokens[at] as Token)
 }
 
-function upper(token: Token | undefined): string {
+function uppercaseWordOrOperator(token: Token | undefined): string {
   if (!token) return ''
   return token.kind === 'word' || token.kind === 'operator' ? token.text.toUpperCase() : ''
 }

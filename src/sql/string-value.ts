@@ -1,7 +1,7 @@
 const ESCAPES: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' }
 
 /** The text that a string literal stands for: `'it''s'`, `E'\t'` or `$$it's$$`. */
-export function stringValue(literal: string): string {
+export function parseStringLiteral(literal: string): string {
   const [, dollars] = /^(\$[^$]*\$)/.exec(literal) ?? []
   if (dollars !== undefined) return literal.slice(dollars.length, -dollars.length)
   const inside = literal.slice(literal.indexOf("'") + 1, -1).replaceAll("''", "'")

@@ -6,7 +6,7 @@ export interface TextEdit {
 }
 
 /** Applies edits to a text. An edit that starts inside an earlier one is ignored. */
-export function withEdits(sql: string, edits: readonly TextEdit[]): string {
+export function applyTextEdits(sql: string, edits: readonly TextEdit[]): string {
   let [result, at] = ['', 0]
   for (const { start, end, text } of edits.toSorted((a, b) => a.start - b.start)) {
     if (start < at) continue

@@ -1,6 +1,6 @@
 import { type TokenWithDepth, tokenizeWithDepth } from './token-depth.js'
 
-export function rowsOfValues(
+export function findValuesRowRanges(
   tokens: readonly TokenWithDepth[],
   values: number,
 ): readonly { readonly start: number; readonly end: number }[] {
@@ -18,8 +18,8 @@ export function rowsOfValues(
 }
 
 /** Returns the text ranges of the rows in an INSERT ... VALUES. Empty for any other statement. */
-export function insertedRows(sql: string): ReturnType<typeof rowsOfValues> {
+export function findInsertRowRanges(sql: string): ReturnType<typeof findValuesRowRanges> {
   const tokens = /\binsert\b/i.test(sql) ? tokenizeWithDepth(sql) : []
   const values = tokens.findIndex(({ word, depth }) => word === 'VALUES' && depth === 0)
-  return tokens[0]?.word === 'INSERT' && values > 0 ? rowsOfValues(tokens, values) : []
+  return tokens[0]?.word === 'INSERT' && values > 0 ? findValuesRowRanges(tokens, values) : []
 }

@@ -45,7 +45,7 @@ export function isAbsent({ profile }: Pick<TargetFacts, 'profile'>): boolean {
 const AGREEMENT = { ofSides: 'both sides agree', ofOracles: 'every oracle agrees' }
 
 /** The message for a case in which no oracle found a mismatch. */
-export function agreementText(reference: Pick<TargetFacts, 'profile'>): string {
+export function getAgreementMessage(reference: Pick<TargetFacts, 'profile'>): string {
   return isAbsent(reference) ? AGREEMENT.ofOracles : AGREEMENT.ofSides
 }
 

@@ -4,17 +4,17 @@ import type { Outcome, Reply } from '../model/outcome.js'
 import { isOrdinaryWord, wholeWordPattern } from '../model/secret.js'
 import {
   bindPlaceholders,
+  formatPlaceholder,
   type Placeholder,
   type PlaceholderNames,
-  placeholderText,
   resolvePlaceholder,
 } from '../sql/placeholders.js'
 import { readPaths } from '../sql/read-paths.js'
-import { stringValue } from '../sql/string-value.js'
+import { parseStringLiteral } from '../sql/string-value.js'
 import { MessageReader } from '../wire/server/message-reader.js'
 import { MessageWriter } from '../wire/server/message-writer.js'
 import { ProtocolError } from '../wire/server/protocol-error.js'
-import { withCopies } from './user-files.js'
+import { redirectPathsToCopies } from './user-files.js'
 
 /** Size of a binary array's flags and element type, which follow its dimension count. */
 const ARRAY_HEADER_BYTES = 8
@@ -120,7 +120,7 @@ export class Binder {
     const paths = copies === undefined ? [] : readPaths(sql)
     if (copies === undefined || paths.length === 0) return sql
     this.copies = copies
-    return withCopies(sql, paths, copies)
+    return redirectPathsToCopies(sql, paths, copies)
   }
 
   /** Replaces bound values with their placeholders, and paths of copies with the original paths. */
@@ -185,9 +185,9 @@ export class Binder {
   private redactHex(hex: string): string {
     let clean = hex
     for (const [said, placeholder] of this.bound)
-      clean = clean.replaceAll(hexOf(said), hexOf(placeholder))
+      clean = clean.replaceAll(encodeUtf8AsHex(said), encodeUtf8AsHex(placeholder))
     const begun = this.secrets.flatMap((secret) =>
-      Array.from(secret, (_, i) => hexOf(secret.slice(0, i + 1)))
+      Array.from(secret, (_, i) => encodeUtf8AsHex(secret.slice(0, i + 1)))
         .slice(SECRET_FRAGMENT_MAX)
         .filter((part) => clean.endsWith(part)),
     )
@@ -197,7 +197,7 @@ export class Binder {
   private remember(replacement: string, placeholder: Placeholder): void {
     if (replacement === '' || this.bound.has(replacement)) return
     // An endpoint may echo a literal's value instead of its source text.
-    const text = placeholderText(placeholder)
+    const text = formatPlaceholder(placeholder)
     const forms =
       placeholder.kind === 'secret'
         ? listSecretForms(replacement, text)
@@ -229,7 +229,7 @@ export class Binder {
   }
 }
 
-function hexOf(text: string): string {
+function encodeUtf8AsHex(text: string): string {
   return Buffer.from(text, 'utf8').toString('hex')
 }
 
@@ -238,7 +238,7 @@ function listSecretForms(
   secret: string,
   placeholder: string,
 ): readonly (readonly [string, string])[] {
-  const values = [`'${secret}'`, `E'${secret}'`].map(stringValue)
+  const values = [`'${secret}'`, `E'${secret}'`].map(parseStringLiteral)
   const forms = new Set([
     secret,
     secret.replaceAll(/^'+|'+$/g, ''),
@@ -247,7 +247,10 @@ function listSecretForms(
   ])
   const texts = [...forms].filter(Boolean).map((form) => [form, placeholder] as const)
   if (isOrdinaryWord(secret)) return texts
-  return [...texts, ...texts.map(([form]) => [hexOf(form), hexOf(placeholder)] as const)]
+  return [
+    ...texts,
+    ...texts.map(([form]) => [encodeUtf8AsHex(form), encodeUtf8AsHex(placeholder)] as const),
+  ]
 }
 
 /** Decodes a percent-encoded password. */
@@ -274,8 +277,8 @@ function removeSecretFragments(message: string, secret: string): string {
   const clean = parts.map((part, at) => {
     const [isAfter, isBefore] = [at > 0, at < parts.length - 1]
     if (isAfter && isBefore && part.length > SECRET_FRAGMENT_MAX && secret.includes(part)) return ''
-    const begun = isAfter ? overlapLength(secret, part) : 0
-    const ended = isBefore ? overlapLength(part, secret) : 0
+    const begun = isAfter ? measureOverlap(secret, part) : 0
+    const ended = isBefore ? measureOverlap(part, secret) : 0
     return part.slice(begun, part.length - ended)
   })
   return clean.join(ELLIPSIS)
@@ -287,7 +290,7 @@ const ELLIPSIS = '...'
  * The length of the longest suffix of `left` that is a prefix of `right`, or 0 if it is short
  * enough to be a coincidence.
  */
-function overlapLength(left: string, right: string): number {
+function measureOverlap(left: string, right: string): number {
   for (let length = Math.min(left.length, right.length); length > SECRET_FRAGMENT_MAX; length -= 1)
     if (right.startsWith(left.slice(-length))) return length
   return 0

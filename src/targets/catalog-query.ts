@@ -17,7 +17,7 @@ export interface CatalogEntry {
 const SEPARATOR = '\u001f'
 
 /** A SQL condition that selects the catalog rows of a scope's schemas and databases. */
-function scopeCondition(schema: string): string {
+function buildScopeCondition(schema: string): string {
   const prefix = quoteString(`${schema}_`)
   return `(schema_name = ${quoteString(schema)} OR starts_with(schema_name, ${prefix}) OR starts_with(database_name, ${prefix}))`
 }
@@ -29,8 +29,8 @@ function scopeCondition(schema: string): string {
  * lazily. A table gets one row per column and constraint: joining those on the client takes a third
  * of the time that DuckDB needs to plan the aggregation.
  */
-export function catalogQuery(schema: string): string {
-  const where = `WHERE ${scopeCondition(schema)}`
+export function buildCatalogQuery(schema: string): string {
+  const where = `WHERE ${buildScopeCondition(schema)}`
   return `SELECT 'database', database_name, '', database_name, 'readonly=' || readonly::VARCHAR
 FROM duckdb_databases() WHERE starts_with(database_name, ${quoteString(`${schema}_`)})
 UNION ALL
@@ -74,19 +74,19 @@ FROM duckdb_types() ${where} AND NOT internal`
  * duckdb_functions() is slower than the rest of the catalog, so macros are read only if the case
  * may have created one.
  */
-export function macroQuery(schema: string): string {
+export function buildMacroQuery(schema: string): string {
   return `
 UNION ALL
 SELECT 'macro', database_name, schema_name, function_name,
   concat(parameters::VARCHAR, chr(31), concat_ws(' ', function_type, parameters::VARCHAR, macro_definition))
-FROM duckdb_functions() WHERE ${scopeCondition(schema)}
+FROM duckdb_functions() WHERE ${buildScopeCondition(schema)}
   AND NOT internal AND function_type IN ('macro', 'table_macro')`
 }
 
-export function catalogEntries(rows: readonly Row[]): readonly CatalogEntry[] {
+export function parseCatalogRows(rows: readonly Row[]): readonly CatalogEntry[] {
   const entries: CatalogEntry[] = []
   const inParts = new Map<string, CatalogEntry[]>()
-  for (const entry of rows.map(catalogEntry)) {
+  for (const entry of rows.map(parseCatalogRow)) {
     if (!(entry.kind in MERGERS)) entries.push(entry)
     else {
       const key = JSON.stringify([entry.kind, entry.database, entry.schema, entry.name])
@@ -98,7 +98,7 @@ export function catalogEntries(rows: readonly Row[]): readonly CatalogEntry[] {
   return [...entries, ...[...inParts.values()].map(mergeEntries)]
 }
 
-function catalogEntry([kind, database, schema, name, definition]: Row): CatalogEntry {
+function parseCatalogRow([kind, database, schema, name, definition]: Row): CatalogEntry {
   return {
     kind: kind ?? '',
     database: database ?? '',

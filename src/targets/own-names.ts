@@ -26,7 +26,7 @@ export interface OwnName {
  * Builds a name such as `goldeneye_htkxx_3fa9b2_c12`. It is short because PostgreSQL truncates
  * names at 63 bytes.
  */
-export function scopeName({ madeMs, run, count }: ScopeParts): string {
+export function buildScopeName({ madeMs, run, count }: ScopeParts): string {
   const made = Math.floor(madeMs / MINUTE_MS)
     .toString(36)
     .padStart(MADE_DIGITS, '0')

@@ -19,15 +19,15 @@ const BETWEEN_PARTS = 'chr(31)'
  * Builds a SQL expression that serializes a row. Nested values are serialized part by part, because
  * DuckDB's quoting of nested strings varies by version.
  */
-export function rowText(table: string, columns: readonly StoredColumn[]): string {
+export function buildRowTextSql(table: string, columns: readonly StoredColumn[]): string {
   const texts = columns.map(({ name, type }) =>
-    textOf(`${table}.${quoteIdentifier(name)}`, anyDuckType(type), 1),
+    buildValueTextSql(`${table}.${quoteIdentifier(name)}`, anyDuckType(type), 1),
   )
   return `concat_ws(${BETWEEN_COLUMNS}, ${texts.join(', ')})`
 }
 
 /** `depth` numbers the loop variables, so that nested lists use different ones. */
-function textOf(value: string, type: DuckType, depth: number): string {
+function buildValueTextSql(value: string, type: DuckType, depth: number): string {
   switch (type.id) {
     case 'DECIMAL':
     case 'ENUM':
@@ -35,26 +35,26 @@ function textOf(value: string, type: DuckType, depth: number): string {
       return `coalesce(${value}::VARCHAR, ${NULL})`
     case 'LIST':
     case 'ARRAY':
-      return listText(value, (item) => textOf(item, type.child, depth + 1), depth)
+      return listText(value, (item) => buildValueTextSql(item, type.child, depth + 1), depth)
     case 'MAP': {
       const pair = (item: string) =>
-        joined([
-          textOf(`struct_extract(${item}, 'key')`, type.key, depth + 1),
-          textOf(`struct_extract(${item}, 'value')`, type.value, depth + 1),
+        buildConcatSql([
+          buildValueTextSql(`struct_extract(${item}, 'key')`, type.key, depth + 1),
+          buildValueTextSql(`struct_extract(${item}, 'value')`, type.value, depth + 1),
         ])
       return listText(`map_entries(${value})`, pair, depth)
     }
     case 'STRUCT': {
       const parts = type.fields.map(({ name, type: inner }, at) => {
         const field = name === '' ? at + 1 : quoteString(name)
-        return textOf(`struct_extract(${value}, ${field})`, inner, depth)
+        return buildValueTextSql(`struct_extract(${value}, ${field})`, inner, depth)
       })
-      return unlessNull(value, joined(parts))
+      return wrapInNullCheck(value, buildConcatSql(parts))
     }
     case 'UNION': {
       const member = (name: string) => `union_extract(${value}, ${quoteString(name)})`
-      const members = type.fields.map((one) => textOf(member(one.name), one.type, depth))
-      return unlessNull(value, joined([`union_tag(${value})::VARCHAR`, ...members]))
+      const members = type.fields.map((one) => buildValueTextSql(member(one.name), one.type, depth))
+      return wrapInNullCheck(value, buildConcatSql([`union_tag(${value})::VARCHAR`, ...members]))
     }
   }
 }
@@ -63,16 +63,16 @@ function listText(list: string, textOfItem: (item: string) => string, depth: num
   const item = `goldeneye_${depth}`
   const texts = `[${textOfItem(item)} FOR ${item} IN ${list}]`
   // The length distinguishes an empty list from a list of one empty string.
-  return unlessNull(
+  return wrapInNullCheck(
     list,
-    joined([`len(${list})::VARCHAR`, `array_to_string(${texts}, ${BETWEEN_PARTS})`]),
+    buildConcatSql([`len(${list})::VARCHAR`, `array_to_string(${texts}, ${BETWEEN_PARTS})`]),
   )
 }
 
-function joined(parts: readonly string[]): string {
+function buildConcatSql(parts: readonly string[]): string {
   return `concat('(', ${parts.join(`, ${BETWEEN_PARTS}, `)}, ')')`
 }
 
-function unlessNull(value: string, text: string): string {
+function wrapInNullCheck(value: string, text: string): string {
   return `CASE WHEN ${value} IS NULL THEN ${NULL} ELSE ${text} END`
 }

@@ -1,7 +1,7 @@
 import type { ErrorClass } from '../model/error-class.js'
 import { isSuccess, type Outcome } from '../model/outcome.js'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
-import { firstCell } from './first-cell.js'
+import { getFirstCell } from './first-cell.js'
 
 /** The error classes that mean the schema exists, or another client is creating it. */
 const TAKEN: readonly ErrorClass[] = ['catalog', 'constraint', 'transaction']
@@ -34,7 +34,7 @@ export class ScopeSchemas {
       `SELECT database_name FROM duckdb_schemas() WHERE schema_name = ${quoteString(schema)}`,
     )
     // The name goes into search paths unescaped, so one with a quote, backslash, comma or dollar sign counts as unknown.
-    const name = firstCell(found)?.match(/^[^'"\\,$]+$/)?.[0]
+    const name = getFirstCell(found)?.match(/^[^'"\\,$]+$/)?.[0]
     if (name !== undefined) this.databases.set(node, name)
     return name
   }

@@ -2,8 +2,13 @@ import type { Outcome, Rows } from '../model/outcome.js'
 import type { StateReport, StateUnavailable } from '../model/state.js'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
 import { sentText } from '../values/postgres/cell-encoding.js'
-import { type CatalogEntry, catalogEntries, catalogQuery, macroQuery } from './catalog-query.js'
-import { rowText, type StoredColumn } from './row-text.js'
+import {
+  buildCatalogQuery,
+  buildMacroQuery,
+  type CatalogEntry,
+  parseCatalogRows,
+} from './catalog-query.js'
+import { buildRowTextSql, type StoredColumn } from './row-text.js'
 
 type StoredTable = CatalogEntry & { readonly columns: readonly StoredColumn[] }
 
@@ -12,12 +17,12 @@ type StoredTable = CatalogEntry & { readonly columns: readonly StoredColumn[] }
  * which treats 0 and -0, or 1 month and 30 days, as equal. The scope's name is masked in rows,
  * because it differs between runs.
  */
-function contentsQuery(scope: string, tables: readonly StoredTable[]): string {
+function buildTableChecksumQuery(scope: string, tables: readonly StoredTable[]): string {
   return tables
     .map(
       ({ database, schema, name, columns }, i) =>
         `SELECT '${i}', count(*)::VARCHAR, concat_ws(':', sum(md5_number_lower(text)), sum(md5_number_upper(text)))
-FROM (SELECT replace(${rowText('goldeneye_row', columns)}, ${quoteString(scope)}, 'goldeneye_scope') AS text
+FROM (SELECT replace(${buildRowTextSql('goldeneye_row', columns)}, ${quoteString(scope)}, 'goldeneye_scope') AS text
   FROM ${[database, schema, name].filter(Boolean).map(quoteIdentifier).join('.')} AS goldeneye_row)`,
     )
     .join('\nUNION ALL\n')
@@ -41,29 +46,33 @@ export async function readState(
   { schema, mayHaveMacros }: StateScope,
   run: RunQuery,
 ): Promise<StateReport | StateUnavailable> {
-  const catalog = await run(catalogQuery(schema) + (mayHaveMacros ? macroQuery(schema) : ''))
-  if (catalog.kind !== 'rows') return unavailable(node, 'the catalog could not be read', catalog)
+  const catalog = await run(
+    buildCatalogQuery(schema) + (mayHaveMacros ? buildMacroQuery(schema) : ''),
+  )
+  if (catalog.kind !== 'rows')
+    return buildUnavailableState(node, 'the catalog could not be read', catalog)
   // Older DuckLake clients list their catalog database, which contains paths and timestamps.
-  const all = catalogEntries(asTexts(catalog)).filter(
+  const all = parseCatalogRows(decodeRowsAsText(catalog)).filter(
     ({ database }) => !database.startsWith('__ducklake_metadata_'),
   )
   const stored = new Map(
-    all.flatMap((one) => (one.columns ? [[qualifiedKey(one), one.columns]] : [])),
+    all.flatMap((one) => (one.columns ? [[buildQualifiedNameKey(one), one.columns]] : [])),
   )
   const tables = all
     .filter((entry) => entry.kind === 'table')
-    .map((entry) => ({ ...entry, columns: stored.get(qualifiedKey(entry)) ?? [] }))
-  const entries = withoutViewColumns(all, tables)
-  if (tables.length === 0) return report(node, schema, entries, [])
+    .map((entry) => ({ ...entry, columns: stored.get(buildQualifiedNameKey(entry)) ?? [] }))
+  const entries = dropViewColumns(all, tables)
+  if (tables.length === 0) return buildStateReport(node, schema, entries, [])
   const contents = await readContents(schema, tables, run)
-  if (contents.kind !== 'rows') return unavailable(node, 'the tables could not be read', contents)
+  if (contents.kind !== 'rows')
+    return buildUnavailableState(node, 'the tables could not be read', contents)
   const rows = contents.rows.map(([index, count, digest]) => ({
     ...(tables[Number(index)] as CatalogEntry),
     kind: 'rows',
     // Some endpoints send an empty string as NULL.
     definition: `${count} rows ${digest ?? ''}`,
   }))
-  return report(node, schema, entries, rows)
+  return buildStateReport(node, schema, entries, rows)
 }
 
 /**
@@ -75,7 +84,7 @@ async function readContents(
   tables: readonly StoredTable[],
   run: RunQuery,
 ): Promise<Outcome> {
-  const qualified = await run(contentsQuery(scope, tables))
+  const qualified = await run(buildTableChecksumQuery(scope, tables))
   const isAttached = ({ database }: StoredTable) => database.startsWith(`${scope}_`)
   const others = new Set(
     tables.filter((table) => !isAttached(table)).map(({ database }) => database),
@@ -84,26 +93,28 @@ async function readContents(
   const unqualified = tables.map((table) =>
     isAttached(table) ? table : { ...table, database: '' },
   )
-  return run(contentsQuery(scope, unqualified))
+  return run(buildTableChecksumQuery(scope, unqualified))
 }
 
 /**
  * Drops the columns of views. They follow from the view's SQL, and a node knows them only after the
  * view was used.
  */
-function withoutViewColumns(
+function dropViewColumns(
   entries: readonly CatalogEntry[],
   tables: readonly CatalogEntry[],
 ): readonly CatalogEntry[] {
-  const tableKeys = new Set(tables.map(qualifiedKey))
-  return entries.filter((entry) => entry.kind !== 'columns' || tableKeys.has(qualifiedKey(entry)))
+  const tableKeys = new Set(tables.map(buildQualifiedNameKey))
+  return entries.filter(
+    (entry) => entry.kind !== 'columns' || tableKeys.has(buildQualifiedNameKey(entry)),
+  )
 }
 
-function qualifiedKey({ database, schema, name }: CatalogEntry): string {
+function buildQualifiedNameKey({ database, schema, name }: CatalogEntry): string {
   return JSON.stringify([database, schema, name])
 }
 
-function report(
+function buildStateReport(
   node: string,
   schema: string,
   entries: readonly CatalogEntry[],
@@ -111,12 +122,12 @@ function report(
 ): StateReport {
   const objects = new Map<string, string>()
   // The SQL of a view or index contains the schema name, which differs between runs.
-  for (const entry of [...entries, ...contents].sort(byKindAndName))
-    objects.set(objectKey(schema, entry), entry.definition.replaceAll(schema, '${schema}'))
+  for (const entry of [...entries, ...contents].sort(compareByKindAndName))
+    objects.set(buildObjectKey(schema, entry), entry.definition.replaceAll(schema, '${schema}'))
   return { node, kind: 'state', objects }
 }
 
-function byKindAndName(a: CatalogEntry, b: CatalogEntry): number {
+function compareByKindAndName(a: CatalogEntry, b: CatalogEntry): number {
   const [left, right] = [a, b].map((e) => JSON.stringify([e.kind, e.database, e.schema, e.name]))
   return (left as string) < (right as string) ? -1 : left === right ? 0 : 1
 }
@@ -125,7 +136,7 @@ function byKindAndName(a: CatalogEntry, b: CatalogEntry): number {
  * Builds a key such as `table:${schema}.t`. It uses placeholders and omits the main database, so
  * that it is the same on every target.
  */
-function objectKey(scope: string, { kind, database, schema, name }: CatalogEntry): string {
+function buildObjectKey(scope: string, { kind, database, schema, name }: CatalogEntry): string {
   const db = database.startsWith(`${scope}_`) ? `\${db:${database.slice(scope.length + 1)}}` : ''
   const inSchema = schema.startsWith(`${scope}_`)
     ? `\${schema:${schema.slice(scope.length + 1)}}`
@@ -136,7 +147,7 @@ function objectKey(scope: string, { kind, database, schema, name }: CatalogEntry
   return `${kind}:${[db, inSchema, object].filter((part) => part !== '').join('.')}`
 }
 
-function unavailable(node: string, what: string, outcome: Outcome): StateUnavailable {
+function buildUnavailableState(node: string, what: string, outcome: Outcome): StateUnavailable {
   const why = describeFailure(outcome)
   return { node, kind: 'unavailable', reason: `${what}: ${why.split('\n')[0]}`, outcome }
 }
@@ -148,7 +159,7 @@ function describeFailure(outcome: Outcome): string {
 }
 
 /** Decodes every cell as text, whatever type the endpoint declares. */
-function asTexts({ columns, rows }: Rows): Rows['rows'] {
+function decodeRowsAsText({ columns, rows }: Rows): Rows['rows'] {
   return rows.map((row) =>
     columns.map(({ type }, at) => (row[at] ? sentText(row[at], type) : (row[at] ?? null))),
   )

@@ -8,7 +8,7 @@ import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
 import type { ReadPath } from '../sql/read-paths.js'
 
 /** The folder for copies of the user's files, inside a run's directory. */
-export function copiesFolder(directory: string): string {
+export function resolveCopiesFolder(directory: string): string {
   return resolve(directory, 'copies')
 }
 
@@ -16,7 +16,7 @@ export function copiesFolder(directory: string): string {
  * Rewrites a statement to use copies of the user's files, so that the originals are never touched.
  * Throws UsageError.
  */
-export async function withCopies(
+export async function redirectPathsToCopies(
   sql: string,
   paths: readonly ReadPath[],
   folder: string,
@@ -80,7 +80,8 @@ async function listMatches(folder: string, pattern: string): Promise<readonly st
 const copying = new Map<string, Promise<void>>()
 
 async function ensureCopy(file: string, copy: string): Promise<void> {
-  const running = copying.get(copy) ?? refresh(file, copy).finally(() => copying.delete(copy))
+  const running =
+    copying.get(copy) ?? refreshStaleCopy(file, copy).finally(() => copying.delete(copy))
   copying.set(copy, running)
   await running
 }
@@ -89,7 +90,7 @@ async function ensureCopy(file: string, copy: string): Promise<void> {
  * Updates a copy if it is stale. The copy gets the original's modification time, so that a change
  * to either is detected.
  */
-async function refresh(file: string, copy: string): Promise<void> {
+async function refreshStaleCopy(file: string, copy: string): Promise<void> {
   const [original, present] = await Promise.all([stat(file), stat(copy).catch(() => undefined)])
   const isSame = present?.size === original.size && Math.abs(present.mtimeMs - original.mtimeMs) < 1
   if (isSame) return

@@ -1,7 +1,7 @@
 import { findLostOutcome } from '../execute/ends-connection.js'
 import type { History } from '../model/history.js'
-import { isLivenessCheck, withLivenessCheck } from '../model/liveness-check.js'
-import { unlessCutShort } from '../trial/cut-short.js'
+import { isLivenessCheck, truncateWithLivenessCheck } from '../model/liveness-check.js'
+import { ignoreLossOrInterrupt } from '../trial/cut-short.js'
 import { type Sides, type Trial, type TrialSettings, tryPlan } from '../trial/trial.js'
 import { hasReconnected, listCaseDifferences } from './differences.js'
 import type { TriageContext } from './isolate.js'
@@ -21,7 +21,7 @@ export async function locateDelayedCrash(
   const { stepIndex = 0 } = mismatch
   if (mismatch.mismatch !== 'crash' || hasReconnected(waiting.difference)) return undefined
   const endingAfter = async (stepCount: number): Promise<Trial | undefined> => {
-    const plan = withLivenessCheck(evidence.plan, stepCount)
+    const plan = truncateWithLivenessCheck(evidence.plan, stepCount)
     const trial = plan && (await tryPlan(plan, sides, oracles, settings))
     const check = trial?.evidence.subject.records[stepCount]
     return check && findLostOutcome(check) && trial
@@ -59,10 +59,10 @@ export async function checkCrashAfterCase(
   const lost = findLostOutcome({ outcomes: [findEndStateLoss(subject) ?? []].flat() })
   const stepIndex = whole.steps.length
   const isNew = lost && !concurrent && !subject.records.some((one) => findLostOutcome(one))
-  const plan = isNew && withLivenessCheck(whole, stepIndex)
+  const plan = isNew && truncateWithLivenessCheck(whole, stepIndex)
   const last = subject.records.at(-1)
   if (!plan || !last) return undefined
-  const again = await unlessCutShort(() => tryPlan(plan, sides, [unanswered], settings))
+  const again = await ignoreLossOrInterrupt(() => tryPlan(plan, sides, [unanswered], settings))
   if (again) return again
   const records = [...subject.records, { ...last, stepIndex, outcomes: [lost] }]
   return (await judgeLostConnection({ plan, records }, sides, { settings, oracles: [] })).trial

@@ -1,5 +1,5 @@
 import { ANY_STATEMENT } from '../cases/known-match-line.js'
-import { constantFault } from '../compat/symptoms.js'
+import { generalizeSymptom } from '../compat/symptoms.js'
 import { isOutage } from '../judge/outage.js'
 import type { Evidence } from '../model/history.js'
 import type { KnownMatch } from '../model/known.js'
@@ -12,10 +12,10 @@ import { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
 import { computeResultsId } from './identity/answers-id.js'
 import {
+  buildBaseSymptomKey,
+  buildDifferenceKey,
   type DifferenceKey,
-  differenceKeyOf,
   isReportingDifference,
-  symptomOf,
 } from './identity/difference-key.js'
 import { rememberEvidence } from './identity/seen-in.js'
 import {
@@ -162,7 +162,7 @@ class Search {
    */
   private differenceOf(mismatch: Mismatch, evidence: Evidence): CaseDifference {
     const { known: accepted, profile, asRun } = this.options
-    const key = differenceKeyOf(this.oracle.name, mismatch, { evidence, types: profile.types })
+    const key = buildDifferenceKey(this.oracle.name, mismatch, { evidence, types: profile.types })
     const { oracle, kind, skeleton, shows } = key
     const found = { oracle: this.oracle, mismatch, evidence, key }
     const known = accepted.find(key)
@@ -181,8 +181,8 @@ class Search {
   private without(found: CaseDifference, verdict: Verdict): Evidence | undefined {
     const { mismatch, evidence, match, key, known } = found
     const { profile } = this.options
-    const times = (this.times.get(symptomOf(key)) ?? 0) + 1
-    this.times.set(symptomOf(key), times)
+    const times = (this.times.get(buildBaseSymptomKey(key)) ?? 0) + 1
+    this.times.set(buildBaseSymptomKey(key), times)
     if (!this.mayBeOnlyCount(found) && hasConsequences(mismatch, evidence, profile))
       return undefined
     const mask = { oracle: this.oracle, mismatch, match, profile }
@@ -203,7 +203,7 @@ class Search {
   private mayBeOnlyCount({ key, known, match }: CaseDifference): boolean {
     if (key.kind !== 'affected-rows') return false
     return known && match
-      ? match.shows === constantFault(key)
+      ? match.shows === generalizeSymptom(key)
       : !this.options.known.mayBecomeKnown(key)
   }
 

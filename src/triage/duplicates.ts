@@ -3,8 +3,12 @@ import type { Plan } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
 import type { EventBody } from '../report/events.js'
 import { describeExternalBlame } from '../report/findings.js'
-import { featuresOfCase, listDistinctiveFeatures } from './identity/case-features.js'
-import { type DifferenceKey, isSystematicMismatch, symptomOf } from './identity/difference-key.js'
+import { collectCaseFeatures, listDistinctiveFeatures } from './identity/case-features.js'
+import {
+  buildBaseSymptomKey,
+  type DifferenceKey,
+  isSystematicMismatch,
+} from './identity/difference-key.js'
 
 /** The facts by which a finding is grouped. */
 export interface GroupMember {
@@ -39,13 +43,13 @@ export class Duplicates {
   }
 
   private findGroup({ key, plan, elsewhere }: GroupMember): string | undefined {
-    const features = featuresOfCase(plan)
+    const features = collectCaseFeatures(plan)
     const original = this.minimal.find((one) => {
       if (one.key.kind !== key.kind || one.elsewhere !== elsewhere) return false
       // Every case has all features of `SELECT 1`, so those alone say nothing.
       const isGeneric =
         isSystematicMismatch(key) || listDistinctiveFeatures(new Set(one.needs)).length === 0
-      if (isGeneric && symptomOf(one.key) !== symptomOf(key)) return false
+      if (isGeneric && buildBaseSymptomKey(one.key) !== buildBaseSymptomKey(key)) return false
       return one.needs.every((feature) => features.has(feature))
     })
     return original && this.groups.get(original.id)
@@ -78,7 +82,7 @@ export class Duplicates {
 
 /** Lists the features of a minimal case. Features that only produce rows count if there are no others. */
 export function listNeededFeatures(plan: Plan): readonly string[] {
-  const all = featuresOfCase(plan)
+  const all = collectCaseFeatures(plan)
   const distinctive = listDistinctiveFeatures(all)
   return distinctive.length > 0 ? distinctive : [...all]
 }

@@ -4,9 +4,9 @@ import type { Profile } from '../model/profile.js'
 import type { EventBody } from '../report/events.js'
 import type { Occurrence } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
-import { differenceKeyOf } from './identity/difference-key.js'
+import { buildDifferenceKey } from './identity/difference-key.js'
 import type { Finding } from './investigate/finding.js'
-import { referenceAnswers } from './reference-answers.js'
+import { collectReferenceResults } from './reference-answers.js'
 import { describeStepsForReport } from './steps-shown.js'
 
 const MATTERED_MAX = 40
@@ -91,7 +91,7 @@ function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
 /** The properties by which a known difference would match this finding, except for its oracle and kind. */
 function buildMatchKeyFields({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
-  const sighting = differenceKeyOf(oracle, mismatch, { evidence, types: readAs })
+  const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: readAs })
   const { skeleton, types, shows, format, limit, fault, change, uses, edge } = sighting
   return { skeleton, types, shows, format, limit, fault, change, uses, edge }
 }
@@ -106,6 +106,6 @@ function exportFindingTest(conclusion: Finding): string | undefined {
   const { header } = conclusion.case
   return exportTest(
     { header, plan: evidence.plan },
-    { name: `test/goldeneye/${conclusion.id}`, answers: referenceAnswers(evidence) },
+    { name: `test/goldeneye/${conclusion.id}`, answers: collectReferenceResults(evidence) },
   )
 }

@@ -3,7 +3,7 @@ import { clip, clipLine } from '../model/clip.js'
 import type { Evidence } from '../model/history.js'
 import { type CaseId, type Step, statementAt } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
-import { formatFindingSymptom, kindOfText } from '../report/findings.js'
+import { formatFindingSymptom, getSingleStatementKind } from '../report/findings.js'
 import type { Sides } from '../trial/trial.js'
 import { buildKnownMatchedEvent, type KnownOccurrence } from './accepted/known-events.js'
 import type { CaseDifference } from './differences.js'
@@ -101,7 +101,8 @@ export class FindingsLog implements FindingsRecord {
       : computeResultsId(trial.evidence, mismatch)
     const { sql, postgres } = statementAt(difference.evidence.plan, mismatch.stepIndex) ?? {}
     // If a statement has a PostgreSQL variant, only the profile knows which text was sent to the subject.
-    const at = postgres === undefined && !isUnparsable(difference) ? kindOfText(sql) : undefined
+    const at =
+      postgres === undefined && !isUnparsable(difference) ? getSingleStatementKind(sql) : undefined
     const how = isConsequence ? {} : { shows: formatFindingSymptom(key), at }
     const statement = sql && !this.options.withholding ? clip(sql, STATEMENT_LOGGED_MAX) : undefined
     if (this.isFirst(JSON.stringify([id, how, answers]), from))

@@ -6,7 +6,7 @@ import type { RunEvent } from '../report/events.js'
 import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
 import type { CutShort } from '../trial/cut-short.js'
-import { mismatchOf, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
+import { findFirstMismatch, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownOccurrence } from './accepted/known-events.js'
@@ -18,14 +18,14 @@ import { Duplicates } from './duplicates.js'
 import { computeResultsId } from './identity/answers-id.js'
 import { type DifferenceKey, isSystematicMismatch } from './identity/difference-key.js'
 import { getCulpritSql } from './identity/signature.js'
-import { buildFinding, type Finding, keyOfFinding } from './investigate/finding.js'
+import { buildFinding, buildFindingDifferenceKey, type Finding } from './investigate/finding.js'
 import type { Investigation, InvestigationResult } from './investigate/investigate.js'
 import { type Cause, Investigator, type InvestigatorContext } from './investigator.js'
 import { confirmLaggingResponses, findFirstLagging } from './lagging-responses.js'
 import { isInternalStatement, Losses } from './losses.js'
 import { reportsTransactions } from './masks/mask-difference.js'
 import { Queue, type WaitingDifference } from './queue.js'
-import { Repeats, symptomKey } from './repeats.js'
+import { buildSymptomKey, Repeats } from './repeats.js'
 import type { JudgedPart } from './rest-of-case.js'
 import { mayFollowWrite } from './symptoms.js'
 import { applyDeadline, DeadlinePassed } from './trial-deadline.js'
@@ -191,7 +191,7 @@ export class Findings {
     })
     if (!mismatch) return undefined
     const difference = { ...late, mismatch }
-    this.record.seen(difference, mismatchSqlOf(difference), from)
+    this.record.seen(difference, getDifferenceSql(difference), from)
     const found = { trial, oracle: late.oracle, mismatch }
     const runs = { seen: 1, of: 1, instead: [] }
     const finding = buildFinding(found, { from: this.originOf(from), sides: this.sides, runs })
@@ -229,7 +229,7 @@ export class Findings {
       !this.repeats.find(one)
     if (evidence.unrepeated || evidence.concurrent || isAbsent(this.sides.reference.facts))
       return trial
-    if (!mismatchOf(trial) || !this.differencesIn(trial).all.some(isNew)) return trial
+    if (!findFirstMismatch(trial) || !this.differencesIn(trial).all.some(isNew)) return trial
     const { signal, settings, oracles, perturbed } = this.options
     const onReruns = (reruns: readonly Repetition[]) => {
       const bug = findOptimizerBug(trial, reruns, this.sides)
@@ -278,7 +278,7 @@ export class Findings {
     const cause = this.repeats.find(difference) ?? this.byResultsId.get(answers)
     if (cause !== undefined) this.record.again(cause, waiting)
     else if (this.queue.add(waiting) && !isFurther && !this.losses.isWritten(difference))
-      this.record.seen({ oracle, mismatch }, mismatchSqlOf(difference), from)
+      this.record.seen({ oracle, mismatch }, getDifferenceSql(difference), from)
   }
 
   /** Triages the most severe mismatch; returns false if none waits. `limitMs` caps its reduction. Throws TargetLost and Interrupted. */
@@ -336,7 +336,7 @@ export class Findings {
     const listed = new Set<string>()
     for (const waiting of all) {
       const { difference, from, alike = [] } = waiting
-      const symptom = symptomKey(difference.key)
+      const symptom = buildSymptomKey(difference.key)
       const id = this.repeats.find(difference) ?? this.untriaged.get(symptom)
       this.queue.takeLike(difference)
       if (id !== undefined) this.again(id, waiting)
@@ -345,7 +345,7 @@ export class Findings {
       // A connection lost during one of goldeneye's internal statements may only mean that someone
       // restarted the server.
       else if (isInternalStatement(waiting) || this.count >= countMax) {
-        if (!listed.has(symptom)) this.record.seen(difference, mismatchSqlOf(difference), from)
+        if (!listed.has(symptom)) this.record.seen(difference, getDifferenceSql(difference), from)
         listed.add(symptom)
       } else {
         const reported = this.reportUnreduced(waiting, NOT_TRIAGED)
@@ -483,7 +483,7 @@ export class Findings {
     if (conclusion.kind === 'doubtful') return void this.record.nothing(conclusion.because, from)
     const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
     if (often) return void this.reportUnrepeatable(waiting, often)
-    const reducedKey = keyOfFinding(conclusion, this.sides)
+    const reducedKey = buildFindingDifferenceKey(conclusion, this.sides)
     const known = this.options.known.ofFinding(conclusion, reducedKey)
     this.options.known.learn(difference.key, known)
     if (known) {
@@ -538,6 +538,6 @@ function buildKnownOccurrence(
   return { known, oracle, kind, shows: way, isReduced }
 }
 
-function mismatchSqlOf({ mismatch, evidence }: CaseDifference): string {
+function getDifferenceSql({ mismatch, evidence }: CaseDifference): string {
   return getCulpritSql(mismatch, evidence.plan)
 }

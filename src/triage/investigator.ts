@@ -1,6 +1,6 @@
 import type { CaseId, Plan } from '../model/plan.js'
 import { isDataMismatch, severityRank } from '../model/severity.js'
-import { unlessCutShort } from '../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../trial/cut-short.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
@@ -9,16 +9,16 @@ import { tryOnBaseline } from './attribution/baseline.js'
 import { findSimulatedBug } from './attribution/diagnosis.js'
 import { type CaseDifference, listCaseDifferences } from './differences.js'
 import { WriteKind } from './identity/write-kind.js'
-import { type Finding, keyOfFinding } from './investigate/finding.js'
+import { buildFindingDifferenceKey, type Finding } from './investigate/finding.js'
 import {
+  enableReferenceRerunsIfUsed,
   type Investigation,
   type InvestigationResult,
-  investigate,
-  withReferenceReruns,
-  withShortTimeout,
+  investigateMismatch,
+  shortenRerunTimeout,
 } from './investigate/investigate.js'
 import { type Replay, replayInterleaved, replaySerially } from './investigate/lockstep.js'
-import { buildLiteralsPlan, symptomSignatureOf } from './investigate/repro-templates.js'
+import { buildLiteralsPlan, buildSymptomSignature } from './investigate/repro-templates.js'
 import {
   labelAsStale,
   probeStaleResult,
@@ -82,8 +82,8 @@ export class Investigator {
   ) {
     const isExplained = (one: CaseDifference) =>
       (context.known.find(one.key) ?? context.explaining(one)) !== undefined
-    const all = withReferenceReruns({ ...investigation, isExplained }, waiting.trial)
-    this.investigation = withShortTimeout(this.found, all)
+    const all = enableReferenceRerunsIfUsed({ ...investigation, isExplained }, waiting.trial)
+    this.investigation = shortenRerunTimeout(this.found, all)
   }
 
   async run(): Promise<Cause | undefined> {
@@ -107,7 +107,7 @@ export class Investigator {
     const result = await this.retryUntilReachable(() => this.reduceAndAttribute())
     const cause = this.context.conclude(result)
     if (typeof cause === 'string' && result.kind === 'finding')
-      await unlessCutShort(() => this.rerunWithoutWrite(result))
+      await ignoreLossOrInterrupt(() => this.rerunWithoutWrite(result))
     return cause
   }
 
@@ -146,14 +146,20 @@ export class Investigator {
     const replay = () => this.retryUntilReachable(() => order(found, { ...place, investigation }))
     const first = await replay()
     if (!first) return undefined
-    if (!place.explaining(first.difference) && kindAndStep(first) !== kindAndStep(await replay()))
+    if (
+      !place.explaining(first.difference) &&
+      buildKindAndStepKey(first) !== buildKindAndStepKey(await replay())
+    )
       return undefined
     await place.consider(first.trial)
     return first.difference
   }
 
   private findKnownForFinding(finding: Finding): KnownCase | undefined {
-    return this.context.known.ofFinding(finding, keyOfFinding(finding, this.context.sides))
+    return this.context.known.ofFinding(
+      finding,
+      buildFindingDifferenceKey(finding, this.context.sides),
+    )
   }
 
   private get found() {
@@ -169,9 +175,9 @@ export class Investigator {
     const literals = buildLiteralsPlan(found, sides.profile)
     if (literals.steps.length === 0) return undefined
     const trial = await this.runPlan(literals)
-    const wanted = symptomSignatureOf(found, sides.profile)
+    const wanted = buildSymptomSignature(found, sides.profile)
     const same = listCaseDifferences(trial, sides.profile, known).all.find(
-      (one) => symptomSignatureOf({ ...one, trial }, sides.profile) === wanted,
+      (one) => buildSymptomSignature({ ...one, trial }, sides.profile) === wanted,
     )
     if (same?.known) known.learn(this.waiting.difference.key, same.known)
     return same?.known
@@ -208,7 +214,7 @@ export class Investigator {
     const reduceBudgetMs = investigation.reduceBudgetMs * KNOWN_BUDGET_FACTOR
     const largerBudget = mayBeKnown && { reduceBudgetMs }
     const how = { ...investigation, oracles, ...largerBudget }
-    const found = await investigate(alone, origin, sides, how)
+    const found = await investigateMismatch(alone, origin, sides, how)
     if (found.kind !== 'finding' || (mayBeKnown && this.findKnownForFinding(found))) return found
     const search = { sides, investigation }
     const finding = await attachWrongWrite(await blameCheckQueryIfWrong(found, sides, how), search)
@@ -275,7 +281,7 @@ export class Investigator {
     const { context: place, investigation } = this
     const alone = await isolateDifference(asked, { ...place, investigation })
     const how = { ...investigation, oracles: alone.oracles }
-    const found = await investigate(alone, place.origin, place.sides, how)
+    const found = await investigateMismatch(alone, place.origin, place.sides, how)
     if (found.kind !== 'finding') return undefined
     const finding = labelAsStale(staleness, found, this.waiting.trial.evidence.plan)
     return place.conclude(await tryOnBaseline(finding, how))
@@ -302,7 +308,7 @@ export class Investigator {
   }
 }
 
-function kindAndStep(shown: Replay | undefined): string {
+function buildKindAndStepKey(shown: Replay | undefined): string {
   const { mismatch, stepIndex } = shown?.difference.mismatch ?? {}
   return JSON.stringify([mismatch, stepIndex])
 }

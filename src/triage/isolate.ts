@@ -37,7 +37,10 @@ export async function isolateDifference(
   const { plan } = trial.evidence
   const { oracles, settings } = context.investigation
   const before = others.slice(0, others.indexOf(difference))
-  for (const gone of [listStepsUnneededByQuery(difference, trial), stepsOf(before)]) {
+  for (const gone of [
+    listStepsUnneededByQuery(difference, trial),
+    collectMismatchStepIndexes(before),
+  ]) {
     if (difference.mismatch.stepIndex !== undefined) gone.delete(difference.mismatch.stepIndex)
     if (gone.size === 0) continue
     const steps = plan.steps.filter((_, index) => !gone.has(index))
@@ -64,7 +67,7 @@ function listStepsUnneededByQuery(
   return gone
 }
 
-function stepsOf(differences: readonly CaseDifference[]): Set<number> {
+function collectMismatchStepIndexes(differences: readonly CaseDifference[]): Set<number> {
   return new Set(differences.flatMap(({ mismatch }) => mismatch.stepIndex ?? []))
 }
 

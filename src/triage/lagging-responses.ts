@@ -3,7 +3,7 @@ import type { Evidence } from '../model/history.js'
 import type { Plan, Step } from '../model/plan.js'
 import { statement } from '../model/statement.js'
 import type { Mismatch } from '../model/verdict.js'
-import { execute, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
+import { executeOnTarget, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
 import type { CaseDifference } from './differences.js'
 
 /** Marker values that reveal a lagging response. */
@@ -20,7 +20,7 @@ export function findFirstLagging(
 ): CaseDifference | undefined {
   if (evidence.concurrent) return undefined
   return all.find(({ mismatch: { stepIndex }, known }) => {
-    return !known && stepIndex !== undefined && looksLate(evidence, stepIndex, sides)
+    return !known && stepIndex !== undefined && looksLikeLaggingResponse(evidence, stepIndex, sides)
   })
 }
 
@@ -43,7 +43,7 @@ export async function confirmLaggingResponses(
   const steps = [...evidence.plan.steps.slice(0, stepIndex + 1), ...MARKERS.map(ask)]
   const plan: Plan = { ...evidence.plan, steps, clients: undefined }
   const side = { settings, oracles: [], profile: undefined }
-  const { records } = await execute(plan, sides.subject, side)
+  const { records } = await executeOnTarget(plan, sides.subject, side)
   const last = records.at(-1)?.outcomes[0]
   const said = last?.kind === 'rows' ? last.rows[0]?.[0] : undefined
   if (said !== MARKERS[0]) return undefined
@@ -59,7 +59,7 @@ export async function confirmLaggingResponses(
   }
 }
 
-function looksLate(
+function looksLikeLaggingResponse(
   { reference, subject }: Evidence,
   stepIndex: number,
   { profile }: Sides,

@@ -10,9 +10,9 @@ import type { Profile } from '../model/profile.js'
 import type { Mismatch, Oracle } from '../model/verdict.js'
 import type { CutShort } from '../trial/cut-short.js'
 import {
-  execute,
+  executeOnTarget,
+  findFirstMismatch,
   judgeWithOracles,
-  mismatchOf,
   type Sides,
   type TrialSettings,
 } from '../trial/trial.js'
@@ -68,12 +68,12 @@ export async function judgeLostConnection(
   const side = { settings, oracles: [], profile }
   const nothing: History = { target: target.facts, records: [], state: [] }
   // The loss is reported even if the reference fails.
-  const reference = await execute(plan, target, side).catch(() => nothing)
+  const reference = await executeOnTarget(plan, target, side).catch(() => nothing)
   const subject: History = { target: lost.facts, records, state: [] }
   const evidence: Evidence = { plan, reference, subject }
   const reading = oracles.filter(({ readsLog }) => readsLog)
   const said = judgeWithOracles(evidence, sides, reading)
-  const reported = mismatchOf(said)
+  const reported = findFirstMismatch(said)
   if (reported) return { trial: said, ...reported }
   const mismatch = buildLossMismatch(loss, profile, reference.records[records.length - 1])
   const trial = { evidence, verdicts: [{ oracle: unanswered, verdict: mismatch }] }
@@ -88,7 +88,7 @@ export function describeObservation(
 ): string {
   if (!(because instanceof TargetLost)) return `${summary}; time ran out before a rerun`
   return isLast
-    ? `${summary}${LOST_SINCE}${lowerFirst(because.reason)}`
+    ? `${summary}${LOST_SINCE}${lowercaseFirstLetter(because.reason)}`
     : `${summary}; the server kept running, but became unreachable before a rerun`
 }
 
@@ -96,6 +96,6 @@ export function describeObservation(
  * Lowercases the first letter of a reason such as `Nothing listens on ...`, so that it fits into a
  * sentence. Acronyms are kept.
  */
-function lowerFirst(text: string): string {
+function lowercaseFirstLetter(text: string): string {
   return /^[A-Z][a-z]* /.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text
 }

@@ -92,7 +92,7 @@ export class Losses {
    * subject is gone.
    */
   private hasRespondedSince(waiting: WaitingDifference): boolean {
-    const completedNs = completedNsOf(waiting)
+    const completedNs = getMismatchCompletedNs(waiting)
     return hasReconnected(waiting.difference) || (completedNs > 0n && completedNs < this.reachedNs)
   }
 
@@ -215,7 +215,7 @@ export class Losses {
 }
 
 /** An internal statement has no timestamps, so use the time of the step before it. */
-function completedNsOf(waiting: WaitingDifference): bigint {
+function getMismatchCompletedNs(waiting: WaitingDifference): bigint {
   const { evidence, mismatch } = waiting.difference
   const stepIndex = (mismatch.stepIndex ?? -1) - Number(isInternalStatement(waiting))
   return evidence.subject.records[stepIndex]?.completedNs ?? 0n

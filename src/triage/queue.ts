@@ -3,7 +3,7 @@ import { FIRST_DEFERRABLE_RANK, severityRankForOracle } from '../model/severity.
 import type { Trial } from '../trial/trial.js'
 import type { CaseDifference } from './differences.js'
 import { isSystematicMismatch } from './identity/difference-key.js'
-import { mismatchKey, symptomKey } from './repeats.js'
+import { buildMismatchFingerprint, buildSymptomKey } from './repeats.js'
 
 /** A mismatch that waits for triage. */
 export interface WaitingDifference {
@@ -29,7 +29,9 @@ export class Queue {
   get all(): readonly WaitingDifference[] {
     return [...this.waiting.values()]
       .map((one) => ({ one, rank: this.rank(one) }))
-      .sort((a, b) => a.rank - b.rank || sizeOf(a.one) - sizeOf(b.one))
+      .sort(
+        (a, b) => a.rank - b.rank || estimateDifferenceSize(a.one) - estimateDifferenceSize(b.one),
+      )
       .map(({ one }) => one)
   }
 
@@ -39,19 +41,22 @@ export class Queue {
 
   /** Whether a wrong result, crash or hang waits. */
   get isUrgent(): boolean {
-    return [...this.waiting.values()].some((one) => severityOf(one) < FIRST_DEFERRABLE_RANK)
+    return [...this.waiting.values()].some(
+      (one) => rankDifferenceSeverity(one) < FIRST_DEFERRABLE_RANK,
+    )
   }
 
   has(difference: CaseDifference): boolean {
-    return this.waiting.has(mismatchKey(difference))
+    return this.waiting.has(buildMismatchFingerprint(difference))
   }
 
   /** Returns false if a mismatch with the same fingerprint waits already. */
   add(one: WaitingDifference): boolean {
-    const name = mismatchKey(one.difference)
+    const name = buildMismatchFingerprint(one.difference)
     const before = this.waiting.get(name)
     const { alike = [], ...last } = before ?? one
-    const [kept, other] = sizeOf(one) < sizeOf(last) ? [one, last] : [last, one]
+    const [kept, other] =
+      estimateDifferenceSize(one) < estimateDifferenceSize(last) ? [one, last] : [last, one]
     const isKept = before && !isSystematicMismatch(one.difference.key) && alike.length < ALIKE_MAX
     this.waiting.set(name, { ...kept, alike: isKept ? [...alike, other] : alike })
     return before === undefined
@@ -60,15 +65,15 @@ export class Queue {
   take(): WaitingDifference | undefined {
     const [next] = this.all
     if (!next) return undefined
-    const symptom = symptomKey(next.difference.key)
+    const symptom = buildSymptomKey(next.difference.key)
     this.taken.set(symptom, (this.taken.get(symptom) ?? 0) + 1)
     return this.takeLike(next.difference)
   }
 
   /** Dequeues the mismatch with this fingerprint, regardless of its position. */
   takeLike(difference: CaseDifference): WaitingDifference | undefined {
-    const like = this.waiting.get(mismatchKey(difference))
-    this.waiting.delete(mismatchKey(difference))
+    const like = this.waiting.get(buildMismatchFingerprint(difference))
+    this.waiting.delete(buildMismatchFingerprint(difference))
     return like
   }
 
@@ -82,11 +87,13 @@ export class Queue {
 
   /** A symptom drops by one severity class each time it is taken, so that one bug cannot use all the time. */
   private rank(one: WaitingDifference): number {
-    return severityOf(one) + (this.taken.get(symptomKey(one.difference.key)) ?? 0)
+    return rankDifferenceSeverity(one) + (this.taken.get(buildSymptomKey(one.difference.key)) ?? 0)
   }
 }
 
-function severityOf({ difference: { key, evidence, mismatch } }: WaitingDifference): number {
+function rankDifferenceSeverity({
+  difference: { key, evidence, mismatch },
+}: WaitingDifference): number {
   const [outcome] = evidence.subject.records[mismatch.stepIndex ?? -1]?.outcomes ?? []
   const isUnsent = outcome?.kind === 'unknown' && outcome.isSent === false
   // The wrong rows of a write say more than its count, and the statement that caused a crash says
@@ -103,7 +110,7 @@ const STEP_WEIGHT = 10
 /** A bug is easier to understand with an ordinary value, so edge values count as large cases. */
 const EDGE_WEIGHT = 1_000
 
-function sizeOf({ difference: { mismatch, key } }: WaitingDifference): number {
+function estimateDifferenceSize({ difference: { mismatch, key } }: WaitingDifference): number {
   return (
     (key.edge === undefined ? 0 : EDGE_WEIGHT) +
     key.skeleton.length +

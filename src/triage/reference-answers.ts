@@ -11,7 +11,7 @@ import type { Statement } from '../model/statement.js'
 import { splitStatements } from '../sql/split.js'
 
 /** Returns the reference's results for an export, each with how far its query determines it. */
-export function referenceAnswers(
+export function collectReferenceResults(
   { plan, reference }: Pick<Evidence, 'plan' | 'reference'>,
   functions?: UnstableFunctions,
 ): ReferenceAnswers {
@@ -30,11 +30,14 @@ function describeResults(
   const slices = splitStatements(statement.sql)
   return outcomes.map((outcome, at) => {
     const sql = slices.length > 1 ? (slices[at]?.text ?? '') : statement.sql
-    return { outcome, sureness: sureness(determinedBy({ ...statement, sql }, outcome, functions)) }
+    return {
+      outcome,
+      sureness: classifyDeterminacy(determinedBy({ ...statement, sql }, outcome, functions)),
+    }
   })
 }
 
-function sureness({
+function classifyDeterminacy({
   rows,
   because,
   columns = [],

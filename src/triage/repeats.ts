@@ -1,25 +1,29 @@
 import { FAULTS } from '../compat/symptoms.js'
 import type { CaseDifference } from './differences.js'
 import { type GroupMember, listNeededFeatures } from './duplicates.js'
-import { featuresOfCase } from './identity/case-features.js'
-import { type DifferenceKey, isSystematicMismatch, symptomOf } from './identity/difference-key.js'
+import { collectCaseFeatures } from './identity/case-features.js'
+import {
+  buildBaseSymptomKey,
+  type DifferenceKey,
+  isSystematicMismatch,
+} from './identity/difference-key.js'
 import { moveToBlamedStep } from './identity/signature.js'
 
 /** Identifies how two results differ, whatever the statement. Unexpected errors also differ by their message. */
-export function symptomKey(key: DifferenceKey): string {
+export function buildSymptomKey(key: DifferenceKey): string {
   const message = key.kind === 'outcome' && !isSystematicMismatch(key) ? key.change : undefined
   // Other values of `fault` are shapes of the wrong text, which vary with the value.
   const fault = Object.values(FAULTS).find((one) => one === key.fault)
-  return JSON.stringify([symptomOf(key), key.limit, message, fault])
+  return JSON.stringify([buildBaseSymptomKey(key), key.limit, message, fault])
 }
 
 /** The fingerprint of an unreduced mismatch: its symptom, and the statement's skeleton if the symptom depends on the statement. */
-export function mismatchKey({ key, mismatch, evidence }: CaseDifference): string {
+export function buildMismatchFingerprint({ key, mismatch, evidence }: CaseDifference): string {
   const hasNoStatement = evidence.concurrent !== undefined && mismatch.stepIndex === undefined
-  if (hasNoStatement) return JSON.stringify([symptomKey(key), key.oracle])
-  if (key.operations) return JSON.stringify([symptomKey(key), key.operations])
-  if (isSystematicMismatch(key) || key.kind === 'invariant') return symptomKey(key)
-  return JSON.stringify([symptomKey(key), key.skeleton, key.format, key.edge])
+  if (hasNoStatement) return JSON.stringify([buildSymptomKey(key), key.oracle])
+  if (key.operations) return JSON.stringify([buildSymptomKey(key), key.operations])
+  if (isSystematicMismatch(key) || key.kind === 'invariant') return buildSymptomKey(key)
+  return JSON.stringify([buildSymptomKey(key), key.skeleton, key.format, key.edge])
 }
 
 /** Whether a mismatch came after all the operations that a finding with the same symptom needs. */
@@ -36,12 +40,12 @@ export class Repeats {
   private readonly withOperations: GroupMember[] = []
 
   addMismatch(id: string, difference: CaseDifference): void {
-    this.byKey.set(mismatchKey(difference), id)
+    this.byKey.set(buildMismatchFingerprint(difference), id)
   }
 
   /** Adds a finding that cannot be reduced. Its symptom is all that identifies it. */
   addSymptom(id: string, key: DifferenceKey): void {
-    this.byKey.set(symptomKey(key), id)
+    this.byKey.set(buildSymptomKey(key), id)
   }
 
   addReduced(member: GroupMember): void {
@@ -49,8 +53,11 @@ export class Repeats {
     if (key.operations) this.withOperations.push(member)
     // A finding that does not fail the run must not excuse other statements.
     if (!isMinimal || plan.steps.length > 1 || elsewhere !== undefined) return
-    const others = this.bySymptom.get(symptomKey(key)) ?? []
-    this.bySymptom.set(symptomKey(key), [...others, { ...member, needs: listNeededFeatures(plan) }])
+    const others = this.bySymptom.get(buildSymptomKey(key)) ?? []
+    this.bySymptom.set(buildSymptomKey(key), [
+      ...others,
+      { ...member, needs: listNeededFeatures(plan) },
+    ])
   }
 
   /**
@@ -60,12 +67,12 @@ export class Repeats {
   find(difference: CaseDifference): string | undefined {
     const { key } = difference
     const same =
-      this.byKey.get(mismatchKey(difference)) ??
-      this.byKey.get(symptomKey(key)) ??
+      this.byKey.get(buildMismatchFingerprint(difference)) ??
+      this.byKey.get(buildSymptomKey(key)) ??
       this.withOperations.find(
-        (one) => symptomKey(one.key) === symptomKey(key) && hasOperationsOf(key, one.key),
+        (one) => buildSymptomKey(one.key) === buildSymptomKey(key) && hasOperationsOf(key, one.key),
       )?.id
-    const candidates = this.bySymptom.get(symptomKey(key))
+    const candidates = this.bySymptom.get(buildSymptomKey(key))
     if (same !== undefined || !candidates) return same
     const features = readStatementFeatures(difference)
     return candidates.find(
@@ -83,7 +90,7 @@ function readStatementFeatures(difference: CaseDifference): ReadonlySet<string> 
   const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
   const features =
     statementFeatures.get(difference) ??
-    featuresOfCase({ ...plan, steps: only(plan.steps) }, only(reference.records))
+    collectCaseFeatures({ ...plan, steps: only(plan.steps) }, only(reference.records))
   statementFeatures.set(difference, features)
   return features
 }

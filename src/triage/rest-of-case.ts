@@ -1,9 +1,9 @@
 import type { Evidence } from '../model/history.js'
 import { isSuccess, isTimeout } from '../model/outcome.js'
 import type { Plan, Step } from '../model/plan.js'
-import { asSimpleQueries, toSimpleQuery } from '../reduce/delivery.js'
+import { splitIntoSimpleQueries, toSimpleQuery } from '../reduce/delivery.js'
 import { isRead } from '../sql/statement-kind.js'
-import { type Trial, withMismatchesOf } from '../trial/trial.js'
+import { keepEarlierMismatches, type Trial } from '../trial/trial.js'
 import { hasMissingResults } from './masks/mask-difference.js'
 
 /** A judged trial, and the step whose difference makes all later steps inconclusive. */
@@ -31,7 +31,7 @@ export async function runCaseInParts(
     const next = rest && (await run(rest.plan, done.length + 1))
     if (!rest || !next) break
     done.push([trial.evidence, rest.done])
-    trial = withMismatchesOf(trial, next.trial)
+    trial = keepEarlierMismatches(trial, next.trial)
     blockedAt = next.blockedAt
   }
   return { trial, done }
@@ -75,7 +75,7 @@ export function buildRestOfCase(evidence: Evidence, blockedAt: number): RestOfCa
     hasMissingResults(evidence, blockedAt) &&
     subject.records[blockedAt]?.outcomes.every(isSuccess)
   const steps = plan.steps.flatMap((one, index) => {
-    if (isSplit && index >= blockedAt && isBatch(one)) return asSimpleQueries(one)
+    if (isSplit && index >= blockedAt && isBatch(one)) return splitIntoSimpleQueries(one)
     if (index === blockedAt) return plain ?? []
     return done.has(index) ? [] : [one]
   })
@@ -95,5 +95,5 @@ function toSimpleQueryStep(step: Step): Step | undefined {
 
 function isBatch(step: Step): boolean {
   const isSimple = step.kind === 'statement' && step.statement.delivery === 'simple'
-  return isSimple && asSimpleQueries(step).length > 1
+  return isSimple && splitIntoSimpleQueries(step).length > 1
 }

@@ -40,10 +40,12 @@ function judgeEach(evidence: Evidence, profile: Profile): Verdict {
   const silent = records.filter(({ outcomes }) => outcomes.some(isNoAnswer))
   const last = silent.findIndex(({ isReopened }) => !isReopened)
   const independent = last < 0 ? silent : silent.slice(0, last + 1)
-  return verdictOf(independent.flatMap((record) => mismatchAt(record, evidence, profile) ?? []))
+  return verdictOf(
+    independent.flatMap((record) => findUnansweredMismatch(record, evidence, profile) ?? []),
+  )
 }
 
-function mismatchAt(
+function findUnansweredMismatch(
   subject: StepRecord,
   evidence: Evidence,
   profile: Profile,

@@ -12,10 +12,10 @@ import type { Sides, Trial } from '../trial/trial.js'
 import type { VariantBug } from './attribution/variant-bugs.js'
 import { listCaseDifferences } from './differences.js'
 import type { FindingsOptions, FindingsRecord } from './findings.js'
-import { messageTemplate } from './identity/message-template.js'
+import { buildMessageTemplate } from './identity/message-template.js'
 import { getCulpritSql } from './identity/signature.js'
 import type { Finding } from './investigate/finding.js'
-import { investigate } from './investigate/investigate.js'
+import { investigateMismatch } from './investigate/investigate.js'
 import type { WaitingDifference } from './queue.js'
 import { unanswered } from './unanswered.js'
 import { buildUnreduced } from './unreduced.js'
@@ -113,7 +113,7 @@ export class UpstreamFindings {
     const { settings, confirm, reduceBudgetMs, nowMs, signal, grammar, tell } = this.options
     const { timeoutMs, nowNs, nextScope, checkpointsMax } = settings
     const found = { trial: seen.trial, oracle, mismatch }
-    const result = await investigate(found, this.getOrigin(seen), seen.sides, {
+    const result = await investigateMismatch(found, this.getOrigin(seen), seen.sides, {
       ...{ confirm, nowMs, signal, grammar, tell },
       settings: { timeoutMs, nowNs, nextScope, checkpointsMax, signal: settings.signal },
       oracles: [oracle],
@@ -154,7 +154,7 @@ function formatSymptom({
   difference: { oracle, mismatch, evidence, key },
 }: WaitingDifference): string {
   const { plan } = evidence
-  const shows = messageTemplate(key.shows, plan)
+  const shows = buildMessageTemplate(key.shows, plan)
   return JSON.stringify([
     oracle.name,
     mismatch.code,

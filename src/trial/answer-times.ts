@@ -21,7 +21,7 @@ export const LONG_SILENCE_MS = 10_000
  * statements get a shorter one, because a server that hangs once may hang in every case.
  */
 export class AnswerTimes {
-  /** The slowest response in ms, indexed by the statement's `sizeOf`. */
+  /** The slowest response in ms, indexed by the statement's `computeSizeClass`. */
   private readonly slowest: number[] = []
   /** The SQL of statements that timed out. */
   private readonly silent = new Set<string>()
@@ -62,7 +62,7 @@ export class AnswerTimes {
       this.silent.add(statement.sql)
     // The wait for the rest of a truncated message must not raise later time limits.
     const isBroken = reply.outcomes.some(({ kind }) => kind === 'violation')
-    const size = sizeOf(statement)
+    const size = computeSizeClass(statement)
     if (!isHung && !isBroken)
       this.slowest[size] = Math.max(this.slowestMs(size), this.nowMs() - startedMs)
     return reply
@@ -72,7 +72,7 @@ export class AnswerTimes {
     if (this.silent.size === 0 || limits.isTimeoutFixed) return Infinity
     const ms = this.silent.has(statement.sql)
       ? REPEATED_HANG_TIMEOUT_MS
-      : Math.max(ANSWER_MS_MIN, this.slowestMs(sizeOf(statement)) * SLOWER_MAX)
+      : Math.max(ANSWER_MS_MIN, this.slowestMs(computeSizeClass(statement)) * SLOWER_MAX)
     return this.usesShortTimeout(statement, limits) ? Math.ceil(ms / SLOWER_MAX) : ms
   }
 
@@ -93,7 +93,7 @@ export class AnswerTimes {
  * A statement's size class: the number of digits in its length, or in the row count that it
  * generates. The time of a large batch or series does not predict the time of a small statement.
  */
-function sizeOf({ sql, params, copyData }: Statement): number {
+function computeSizeClass({ sql, params, copyData }: Statement): number {
   const length = sql.length + params.length + Object.values(copyData ?? {}).join().length
   const counts = (GENERATES.test(sql) && sql.match(/\d+/g)) || []
   return counts.reduce((most, count) => Math.max(most, count.length), String(length).length)

@@ -8,7 +8,7 @@ export function isCutShort(error: unknown): error is CutShort {
 }
 
 /** Returns the result of `act`, or undefined if it throws TargetLost or Interrupted. */
-export async function unlessCutShort<T>(act: () => Promise<T>): Promise<T | undefined> {
+export async function ignoreLossOrInterrupt<T>(act: () => Promise<T>): Promise<T | undefined> {
   try {
     return await act()
   } catch (error) {

@@ -75,32 +75,34 @@ function reportUnanswered(session: Session, onUnanswered: UnansweredHandler | un
   }
 }
 
-async function ask(session: Asked, sql: string): Promise<Rows['rows'] | undefined> {
+async function queryRows(session: Asked, sql: string): Promise<Rows['rows'] | undefined> {
   const { outcomes } = await session.send(statement(sql), { timeoutMs: ASK_TIMEOUT_MS })
   const [outcome] = outcomes
   return outcome?.kind === 'rows' ? outcome.rows : undefined
 }
 
 async function readUnstableFunctions(session: Asked): Promise<UnstableFunctions | undefined> {
-  const rows = await ask(
+  const rows = await queryRows(
     session,
     "SELECT DISTINCT function_name, stability FROM duckdb_functions() WHERE stability <> 'CONSISTENT'",
   )
   const named = (stability: string) =>
     new Set(
-      (rows ?? []).flatMap(([name, said]) => (said === stability && name ? [lower(name)] : [])),
+      (rows ?? []).flatMap(([name, said]) =>
+        said === stability && name ? [toLowercase(name)] : [],
+      ),
     )
   return rows && { volatile: named('VOLATILE'), withinQuery: named('CONSISTENT_WITHIN_QUERY') }
 }
 
 async function readSettingValues(session: Asked): Promise<EndpointSettings['settings']> {
   const names = [...RESULT_SETTINGS, ...ROW_ORDER_SETTINGS].map((name) => `'${name}'`).join(', ')
-  const rows = await ask(
+  const rows = await queryRows(
     session,
     `SELECT name, value FROM duckdb_settings() WHERE lower(name) IN (${names})`,
   )
   if (!rows) return readTimeZoneOnly(session)
-  return new Map(rows.map(([name, value]) => [lower(name ?? ''), value ?? '']))
+  return new Map(rows.map(([name, value]) => [toLowercase(name ?? ''), value ?? '']))
 }
 
 /**
@@ -108,11 +110,11 @@ async function readSettingValues(session: Asked): Promise<EndpointSettings['sett
  * time zone.
  */
 async function readTimeZoneOnly(session: Asked): Promise<EndpointSettings['settings']> {
-  const zone = (await ask(session, 'SHOW TimeZone'))?.[0]?.[0]
+  const zone = (await queryRows(session, 'SHOW TimeZone'))?.[0]?.[0]
   return zone ? new Map([['timezone', zone]]) : undefined
 }
 
-function lower(text: string): string {
+function toLowercase(text: string): string {
   return text.toLowerCase()
 }
 
@@ -150,6 +152,6 @@ export function describeSettingDifferences(
 
 /** Normalizes a setting's value for comparison: ignores case and unifies the aliases of UTC. */
 function normalizeSettingValue(value: string): string {
-  const text = lower(value)
+  const text = toLowercase(value)
   return ['utc', 'etc/utc', 'gmt', 'z', 'zulu'].includes(text) ? 'utc' : text
 }

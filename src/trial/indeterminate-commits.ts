@@ -47,10 +47,13 @@ export async function resolveLostCommits(
   let branch = { plan: evidence.plan, reference: evidence.reference }
   const commits: DecidedCommit[] = []
   for (const stepIndex of lost) {
-    const plan = withoutCommit(branch.plan, stepIndex)
+    const plan = replaceCommitWithRollback(branch.plan, stepIndex)
     const without = { plan, reference: await runReference(plan) }
     const [kept, undone] = [branch, without].map((one) =>
-      distances({ ...one, subject: fillLostResponses(subject, one.reference, lost) }, profile),
+      measureStepDistances(
+        { ...one, subject: fillLostResponses(subject, one.reference, lost) },
+        profile,
+      ),
     ) as [number[], number[]]
     const decidedAt = kept.findIndex((distance, at) => distance !== undone[at])
     const isUndone = (kept[decidedAt] ?? 0) > (undone[decidedAt] ?? 0)
@@ -73,7 +76,7 @@ function findLostCommitSteps({ plan, subject: { records } }: Evidence): readonly
 }
 
 /** The plan with a ROLLBACK in place of a COMMIT. */
-function withoutCommit(plan: Plan, stepIndex: number): Plan {
+function replaceCommitWithRollback(plan: Plan, stepIndex: number): Plan {
   const rollback = { sql: 'ROLLBACK', postgres: undefined, expect: undefined }
   return mapStatements(plan, (one, index) => index === stepIndex && { ...one, ...rollback })
 }
@@ -99,11 +102,11 @@ function keepSharedChecks(
   checks: readonly CheckRecord[],
   { checks: others = [] }: History,
 ): readonly CheckRecord[] {
-  const asked = new Set(others.map(({ check }) => keyOf(check)))
-  return checks.filter(({ check }) => asked.has(keyOf(check)))
+  const asked = new Set(others.map(({ check }) => buildCheckKey(check)))
+  return checks.filter(({ check }) => asked.has(buildCheckKey(check)))
 }
 
-function keyOf({ oracle, label, after, session, statement }: Check): string {
+function buildCheckKey({ oracle, label, after, session, statement }: Check): string {
   return JSON.stringify([oracle, label, after, session, statement.sql])
 }
 
@@ -114,18 +117,25 @@ function keyOf({ oracle, label, after, session, statement }: Check): string {
 const DISTANCE = { none: 0, reporting: 1, values: 2, rows: 3 }
 
 /** The distance between the two sides at each step, and then in the end state. */
-function distances({ plan, reference, subject }: Evidence, profile: Profile): number[] {
+function measureStepDistances({ plan, reference, subject }: Evidence, profile: Profile): number[] {
   const steps = plan.steps.map((step, at) => {
     const [left, right] = [reference.records[at]?.outcomes, subject.records[at]?.outcomes]
     if (step.kind !== 'statement' || !left || !right) return DISTANCE.none
     if (left.length !== right.length) return DISTANCE.rows
-    const all = left.map((one, index) => distanceOf(step.statement, one, right[index], profile))
+    const all = left.map((one, index) =>
+      measureOutcomeDistance(step.statement, one, right[index], profile),
+    )
     return all.reduce((most, one) => Math.max(most, one), DISTANCE.none)
   })
   return [...steps, hasStateDiverged(reference, subject) ? DISTANCE.rows : DISTANCE.none]
 }
 
-function distanceOf(sent: Statement, right: Outcome, said: Outcome | undefined, profile: Profile) {
+function measureOutcomeDistance(
+  sent: Statement,
+  right: Outcome,
+  said: Outcome | undefined,
+  profile: Profile,
+) {
   const comparison = determinedBy(sent, right, profile.unstable)
   const compared = compareOutcomes(right, said, { comparison, profile })
   if (compared.kind !== 'different') return DISTANCE.none
@@ -147,7 +157,9 @@ function hasStateDiverged({ state: [one] }: History, { state: [other] }: History
  * Summarizes the indeterminate commits in one sentence for the report. Returns undefined if there
  * are none.
  */
-export function lostCommitsText(commits: readonly DecidedCommit[]): string | undefined {
+export function describeIndeterminateCommits(
+  commits: readonly DecidedCommit[],
+): string | undefined {
   if (commits.length === 0) return undefined
   const isOne = commits.length === 1
   const many = isOne ? '1 commit' : `${commits.length} commits`
@@ -155,11 +167,11 @@ export function lostCommitsText(commits: readonly DecidedCommit[]): string | und
   const by =
     read.length === 0
       ? `and no later result depends on ${isOne ? 'it' : 'them'}`
-      : `decided by ${isOne ? 'a later read' : 'later reads'}: ${countsText(commits)}`
+      : `decided by ${isOne ? 'a later read' : 'later reads'}: ${formatCommitCounts(commits)}`
   return `${many} unknown, ${by}; the client gets an error whether or not the commit was applied`
 }
 
-function countsText(commits: readonly DecidedCommit[]): string {
+function formatCommitCounts(commits: readonly DecidedCommit[]): string {
   if (commits.length === 1) return commits[0]?.found ?? ''
   const kinds = ['applied', 'not applied', 'unread'] as const
   return kinds

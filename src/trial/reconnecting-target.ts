@@ -1,6 +1,6 @@
 import { Interrupted, TargetLost } from '../model/errors.js'
 import type { Scope, Session, Target } from '../model/target.js'
-import { type AllMembers, wrap } from '../model/wrap.js'
+import { type AllMembers, wrapWithOverrides } from '../model/wrap.js'
 import { type RetryPolicy, retryUntilBack } from '../targets/retry-until-back.js'
 import { AnswerTimes, isAnswer } from './answer-times.js'
 
@@ -89,7 +89,7 @@ export class ReconnectingTarget implements AllMembers<Target> {
 
   async open(...where: Parameters<Target['open']>) {
     const session = await this.times.asked(this.target.open(...where))
-    return wrap(session, {
+    return wrapWithOverrides(session, {
       send: async (statement, limits) => {
         const reply = await this.times.send(session, statement, limits)
         if (this.reconnectPolicy.restart && reply.outcomes.some(({ kind }) => kind === 'unknown'))
@@ -114,7 +114,7 @@ export class ReconnectingTarget implements AllMembers<Target> {
       if (made.kind !== 'open') return made
       const send: Session['send'] = (...sent) =>
         this.times.asked(made.session.send(...sent), isAnswer)
-      return { ...made, session: wrap(made.session, { send }) }
+      return { ...made, session: wrapWithOverrides(made.session, { send }) }
     }
   }
 

@@ -1,5 +1,5 @@
 import type { Case } from '../model/case.js'
-import { mismatchOf, type Trial } from './trial.js'
+import { findFirstMismatch, type Trial } from './trial.js'
 
 /**
  * Repeats a case up to its header's `repeat` count to catch flaky bugs, stopping at the first run
@@ -12,13 +12,13 @@ export async function repeatCase(
 ): Promise<Trial> {
   for (let runs = 1; ; runs += 1) {
     const trial = await run()
-    if (runs >= repeat || signal.aborted || !agrees(trial)) return { ...trial, runs }
+    if (runs >= repeat || signal.aborted || !isAgreeingTrial(trial)) return { ...trial, runs }
   }
 }
 
 /** Also checks for lost responses, which most oracles do not treat as a mismatch. */
-function agrees(trial: Trial): boolean {
+function isAgreeingTrial(trial: Trial): boolean {
   const outcomes = trial.evidence.subject.records.flatMap((record) => record.outcomes)
-  if (mismatchOf(trial) || outcomes.some(({ kind }) => kind === 'unknown')) return false
+  if (findFirstMismatch(trial) || outcomes.some(({ kind }) => kind === 'unknown')) return false
   return trial.verdicts.some(({ verdict }) => verdict.kind === 'agree')
 }

@@ -3,15 +3,15 @@ import type { History } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
-import { agreementText } from '../targets/absent.js'
-import { mismatchOf, type Trial } from './trial.js'
+import { getAgreementMessage } from '../targets/absent.js'
+import { findFirstMismatch, type Trial } from './trial.js'
 
 /** Maximum length of a description, in characters. */
 const SHOWN_MAX = 160
 
 /** Briefly describes a trial that did not reproduce a finding, such as `both sides agree`. */
 export function describeOutcomeOf(trial: Trial): string {
-  const shown = mismatchOf(trial)
+  const shown = findFirstMismatch(trial)
   if (shown) {
     const { mismatch, summary, stepIndex } = shown.mismatch
     const where = stepIndex === undefined ? 'at the end' : `at step ${stepIndex + 1}`
@@ -21,7 +21,7 @@ export function describeOutcomeOf(trial: Trial): string {
   if (unclear?.kind === 'inconclusive')
     return clipLine(`inconclusive: ${unclear.because}`, SHOWN_MAX)
   return trial.verdicts.length > 0
-    ? agreementText(trial.evidence.reference.target)
+    ? getAgreementMessage(trial.evidence.reference.target)
     : 'no oracle applies'
 }
 

@@ -102,7 +102,7 @@ export async function tryPlan(
   }
   const asSubject = { ...common, profile: undefined, watch: watches?.subject }
   if (plan.clients) {
-    const ran = await execute(plan, sides.subject, asSubject)
+    const ran = await executeOnTarget(plan, sides.subject, asSubject)
     const on = { target: sides.reference, asReference }
     const { evidence, lost } = await buildConcurrentEvidence(plan, ran, on)
     const trial = judgeWithOracles(evidence, sides, oracles)
@@ -119,7 +119,11 @@ export async function tryPlan(
     sides,
     oracles,
     askReference: () =>
-      execute(plan, sides.reference, { ...asReference, scope: undefined, watch: undefined }),
+      executeOnTarget(plan, sides.reference, {
+        ...asReference,
+        scope: undefined,
+        watch: undefined,
+      }),
   })
   return commits.length > 0 ? { ...trial, commits } : trial
 }
@@ -132,25 +136,25 @@ async function executeOnBoth(
 ): Promise<[History, History]> {
   // Observers may wait for each other, so with observers the screening needs a separate run.
   if (subject.crashScreen && !asSubject.watch) {
-    const screened = await execute(plan, reference, asReference)
-    return [screened, await execute(plan, subject, { ...asSubject, screened })]
+    const screened = await executeOnTarget(plan, reference, asReference)
+    return [screened, await executeOnTarget(plan, subject, { ...asSubject, screened })]
   }
-  const screened = await screenPlan(plan, subject, asSubject)
+  const screened = await runOnCrashScreen(plan, subject, asSubject)
   return awaitBoth(
-    execute(plan, reference, { ...asReference, isAskedLater: true }),
-    execute(plan, subject, { ...asSubject, screened }),
+    executeOnTarget(plan, reference, { ...asReference, isAskedLater: true }),
+    executeOnTarget(plan, subject, { ...asSubject, screened }),
   )
 }
 
 /** Runs a plan on the target's crash screen. Concurrent clients cannot be screened: their statements depend on the target's results. */
-async function screenPlan(
+async function runOnCrashScreen(
   plan: Plan,
   { crashScreen }: Target,
   { settings, oracles }: OneSide,
 ): Promise<History | undefined> {
   if (!crashScreen || plan.clients) return undefined
   const { reference, profile } = crashScreen
-  return execute(plan, reference, { settings, oracles, profile, isOnlyCompared: true })
+  return executeOnTarget(plan, reference, { settings, oracles, profile, isOnlyCompared: true })
 }
 
 /**
@@ -193,7 +197,7 @@ export async function markNondeterministicResults(
 ): Promise<Evidence> {
   if (!settings.repeatsReference) return evidence
   const { plan } = evidence
-  const again = await execute(plan, reference, { settings, oracles, profile })
+  const again = await executeOnTarget(plan, reference, { settings, oracles, profile })
   const unrepeated = findNondeterministicResults(
     plan,
     { first: evidence.reference, again },
@@ -211,7 +215,7 @@ export function resolveCommitOutcomes(
   const { settings, oracles } = by
   if (settings.keepsLostCommits) return Promise.resolve({ evidence, commits: [] })
   return resolveLostCommits(evidence, profile, (plan) => {
-    return execute(plan, reference, { settings, oracles, profile })
+    return executeOnTarget(plan, reference, { settings, oracles, profile })
   })
 }
 
@@ -239,7 +243,7 @@ async function buildConcurrentEvidence(
       checks: ran.checks && moveFinalChecks(serial, plan, ran.checks),
     },
     concurrent,
-    faults: faultsText(clients.flat()),
+    faults: formatInjectedFaults(clients.flat()),
   }
   return { evidence, lost }
 }
@@ -258,7 +262,7 @@ function replaySerialOrder(
   const run = () => {
     const scope = times === 0 ? asReference.scope : undefined
     times += 1
-    return execute(serial, target, { ...asReference, scope, settings: patient })
+    return executeOnTarget(serial, target, { ...asReference, scope, settings: patient })
   }
   return retryReference(run, () => settings.signal?.aborted === true)
 }
@@ -336,17 +340,17 @@ export interface OneSide {
  * Executes a plan on one target with the campaign's settings. This is the only place that adds the
  * oracles' checks and predictions.
  */
-export async function execute(plan: Plan, target: Target, side: OneSide): Promise<History> {
-  const screened = side.screened ?? (await screenPlan(plan, target, side))
+export async function executeOnTarget(plan: Plan, target: Target, side: OneSide): Promise<History> {
+  const screened = side.screened ?? (await runOnCrashScreen(plan, target, side))
   if (target.crashScreen && screened && hasCrashed(screened)) {
     side.watch?.ended?.()
     return buildWithheldHistory(plan, target.facts)
   }
-  const execution = executionOf(plan, target, side)
+  const execution = buildExecutionOptions(plan, target, side)
   const history = await executePlan(plan, target, execution)
   if (execution.limits.isRetried && history.records.some((one) => one.outcomes.some(isTimeout))) {
     const settings = { ...side.settings, retriesHang: false }
-    return execute(plan, target, { ...side, settings, scope: undefined })
+    return executeOnTarget(plan, target, { ...side, settings, scope: undefined })
   }
   if (plan.clients || isAbsent(target.facts)) return history
   const predictions = new Map<string, readonly Prediction[]>()
@@ -359,7 +363,7 @@ export async function execute(plan: Plan, target: Target, side: OneSide): Promis
 }
 
 /** Builds the options for executing a plan on one target. */
-export function executionOf(plan: Plan, target: Target, side: OneSide): Execution {
+export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide): Execution {
   const { settings, scope = settings.nextScope(), oracles, profile, watch } = side
   const { programs } = settings
   // A reference with the same profile as the subject does not need to emulate it.
@@ -376,7 +380,7 @@ export function executionOf(plan: Plan, target: Target, side: OneSide): Executio
     nowNs: settings.nowNs,
     opensInOrder: settings.opensInOrder,
     readState: oracles.some((oracle) => oracle.readsState === true),
-    checks: checksOf(plan, target, side),
+    checks: collectOracleChecks(plan, target, side),
     watch,
     programs,
     allowedRows:
@@ -402,7 +406,7 @@ function isRepeatable(plan: Plan): boolean {
 }
 
 /** The checks for a plan. A target with a single node skips those that repeat a check on another node. */
-function checksOf(
+function collectOracleChecks(
   plan: Plan,
   { facts }: Target,
   { oracles, settings, isAlone, isAskedLater }: OneSide,
@@ -414,7 +418,7 @@ function checksOf(
 }
 
 /** Merges two trials of one case: the later verdicts, except where the earlier trial found a mismatch. */
-export function withMismatchesOf(earlier: Trial, later: Trial): Trial {
+export function keepEarlierMismatches(earlier: Trial, later: Trial): Trial {
   const verdicts = later.verdicts.map((one) => {
     const before = earlier.verdicts.find(({ oracle }) => oracle === one.oracle)
     return before?.verdict.kind === 'mismatch' ? before : one
@@ -429,18 +433,18 @@ export interface JudgedMismatch {
 }
 
 /** The first mismatch of a trial. */
-export function mismatchOf(trial: Trial): JudgedMismatch | undefined {
-  return mismatchesOf(trial)[0]
+export function findFirstMismatch(trial: Trial): JudgedMismatch | undefined {
+  return listFirstOracleMismatches(trial)[0]
 }
 
 /** All mismatches of the first oracle that found any. Those of later oracles may follow from them. */
-export function mismatchesOf({ verdicts }: Trial): readonly JudgedMismatch[] {
+export function listFirstOracleMismatches({ verdicts }: Trial): readonly JudgedMismatch[] {
   const first = verdicts.find(({ verdict }) => verdict.kind === 'mismatch')
   if (!first) return []
   return mismatchesIn(first.verdict).map((mismatch) => ({ oracle: first.oracle, mismatch }))
 }
 
-function faultsText(events: readonly ClientEvent[]): string | undefined {
+function formatInjectedFaults(events: readonly ClientEvent[]): string | undefined {
   const actions = events.flatMap((event) =>
     event.kind === 'fault' && (event.action in UNDONE_BY || event.action === 'cut')
       ? [event.action]

@@ -4,7 +4,9 @@ import type { Evidence } from '../model/history.js'
  * Explains why a case tests nothing: each of its statements is a parser error on the reference or
  * is not sent. Otherwise returns undefined.
  */
-export function whyUnreadable({ reference }: Pick<Evidence, 'reference'>): string | undefined {
+export function explainUnparsableCase({
+  reference,
+}: Pick<Evidence, 'reference'>): string | undefined {
   const answers = reference.records.flatMap(({ outcomes }) => outcomes)
   const errors = answers.flatMap((one) =>
     one.kind === 'error' && /^(?:parser|not-sent)$/.test(one.errorClass) ? [one.message] : [],

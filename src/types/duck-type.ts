@@ -50,7 +50,7 @@ export function isList(type: DuckType): type is ListType {
 }
 
 /** The type's name without parameters, as used in profiles: `DECIMAL`, `TIMESTAMP WITH TIME ZONE`. */
-export function typeKey(type: DuckType): string {
+export function getBaseTypeName(type: DuckType): string {
   if (type.id !== 'SCALAR') return type.id
   const bracket = type.name.indexOf('(')
   return bracket < 0 ? type.name : type.name.slice(0, bracket)

@@ -1,5 +1,5 @@
-import { type DuckType, isList, typeKey } from './duck-type.js'
-import { COUNTERPARTS, type PgKind, pgTypeOf, sharedKind } from './sql-types.js'
+import { type DuckType, getBaseTypeName, isList } from './duck-type.js'
+import { COUNTERPARTS, findPgTypeByOid, getPgKindOfSharedType, type PgKind } from './sql-types.js'
 
 /**
  * Groups the PostgreSQL types that clients read as the same kind of value. Every other type is its
@@ -24,22 +24,23 @@ const NUMBERS: ReadonlySet<string> = new Set(['whole number', 'float', 'numeric'
  * them.
  */
 export function isFittingOid(type: DuckType, oid: number): boolean {
-  const reported = pgTypeOf(oid)
-  if (typeKey(type) === '"NULL"') return true
-  if (reported?.isArray) return isList(type) && isFittingKind(innermost(type), reported.kind)
+  const reported = findPgTypeByOid(oid)
+  if (getBaseTypeName(type) === '"NULL"') return true
+  if (reported?.isArray)
+    return isList(type) && isFittingKind(getInnermostElementType(type), reported.kind)
   return isFittingKind(type, reported?.kind)
 }
 
 function isFittingKind(type: DuckType, reported: PgKind | undefined): boolean {
-  const key = typeKey(type)
-  const family = reported && familyOf(reported)
+  const key = getBaseTypeName(type)
+  const family = reported && getTypeFamily(reported)
   const isText = family === undefined || family === 'text'
   if (key === 'VARCHAR') return isText
   // DuckDB's JSON is an alias of VARCHAR, and drivers return a BIT as a string of bits.
   if (key === 'JSON' || key === 'BIT')
-    return isText || family === familyOf(sharedKind(key) ?? 'text')
-  const exact = sharedKind(key)
-  if (exact !== undefined) return family === familyOf(exact)
+    return isText || family === getTypeFamily(getPgKindOfSharedType(key) ?? 'text')
+  const exact = getPgKindOfSharedType(key)
+  if (exact !== undefined) return family === getTypeFamily(exact)
   return isText || family === 'json' || canHold(key, family)
 }
 
@@ -47,7 +48,7 @@ function isFittingKind(type: DuckType, reported: PgKind | undefined): boolean {
 function canHold(key: string, family: string): boolean {
   const wider = SENT_AS[key] ?? COUNTERPARTS.get(key)?.kind
   if (wider === undefined) return false
-  return NUMBERS.has(familyOf(wider)) ? NUMBERS.has(family) : family === familyOf(wider)
+  return NUMBERS.has(getTypeFamily(wider)) ? NUMBERS.has(family) : family === getTypeFamily(wider)
 }
 
 /**
@@ -60,10 +61,10 @@ const SENT_AS: Readonly<Record<string, PgKind>> = {
   GEOMETRY: 'bytea',
 }
 
-function familyOf(kind: PgKind): string {
+function getTypeFamily(kind: PgKind): string {
   return FAMILIES[kind] ?? kind
 }
 
-export function innermost(type: DuckType): DuckType {
-  return isList(type) ? innermost(type.child) : type
+export function getInnermostElementType(type: DuckType): DuckType {
+  return isList(type) ? getInnermostElementType(type.child) : type
 }

@@ -1,4 +1,4 @@
-import { type DuckType, typeKey } from './duck-type.js'
+import { type DuckType, getBaseTypeName } from './duck-type.js'
 
 const sentences = new WeakMap<DuckType, { readonly sentence: string | undefined }>()
 
@@ -9,7 +9,7 @@ const sentences = new WeakMap<DuckType, { readonly sentence: string | undefined 
 export function lostOnWire(type: DuckType): string | undefined {
   const known = sentences.get(type)
   if (known) return known.sentence
-  const lost = [...lostParts(type)]
+  const lost = [...collectLossyTypeKinds(type)]
   const sentence = lost.length === 0 ? undefined : lost.map((part) => LOST[part]).join(', and ')
   sentences.set(type, { sentence })
   return sentence
@@ -20,19 +20,19 @@ const LOST = {
   VARIANT: "a VARIANT's text has no type",
 } as const
 
-function lostParts(type: DuckType): ReadonlySet<keyof typeof LOST> {
+function collectLossyTypeKinds(type: DuckType): ReadonlySet<keyof typeof LOST> {
   const lost = new Set<keyof typeof LOST>()
   const visit = (inner: DuckType): void => {
-    const key = typeKey(inner)
+    const key = getBaseTypeName(inner)
     if (key === 'UNION' || key === 'VARIANT') lost.add(key)
-    for (const child of childrenOf(inner)) visit(child)
+    for (const child of listChildTypes(inner)) visit(child)
   }
   visit(type)
   return lost
 }
 
 /** The types that are directly inside of a type. */
-export function childrenOf(type: DuckType): readonly DuckType[] {
+export function listChildTypes(type: DuckType): readonly DuckType[] {
   switch (type.id) {
     case 'LIST':
     case 'ARRAY':

@@ -1,5 +1,5 @@
-import { type DuckType, typeKey } from './duck-type.js'
-import { childrenOf } from './loss-on-wire.js'
+import { type DuckType, getBaseTypeName } from './duck-type.js'
+import { listChildTypes } from './loss-on-wire.js'
 import { SCALAR_SPELLINGS } from './sql-types.js'
 
 /** Scalar types whose value is determined by their text. Each has its own decoder. */
@@ -21,5 +21,7 @@ function computeIsTextual(type: DuckType): boolean {
   if (type.id === 'UNION') return true
   if (type.id === 'SCALAR') return !READABLE.has(type.name)
   const isList = type.id === 'LIST' || type.id === 'ARRAY'
-  return childrenOf(type).some((one) => isTextual(one) || (isList && typeKey(one) === 'JSON'))
+  return listChildTypes(type).some(
+    (one) => isTextual(one) || (isList && getBaseTypeName(one) === 'JSON'),
+  )
 }

@@ -1,8 +1,8 @@
 import type { TypeSpelling } from '../model/profile.js'
-import { OID, oidsOf } from './sql-types.js'
+import { mapNamesToOids, OID } from './sql-types.js'
 
 /** Builds a profile's table of types: the accepted OIDs for each DuckDB type. */
-export function spellings(
+export function buildTypeSpellingMap(
   table: Readonly<Record<string, number | readonly number[] | TypeSpelling>>,
 ): ReadonlyMap<string, TypeSpelling> {
   return new Map(
@@ -18,9 +18,9 @@ export function spellings(
  * type tables.
  */
 export const COMMON_TYPES = {
-  ...oidsOf('BOOLEAN', 'TINYINT', 'SMALLINT', 'INTEGER', 'USMALLINT', 'BIGINT', 'UBIGINT'),
-  ...oidsOf('DECIMAL', 'FLOAT', 'DOUBLE'),
+  ...mapNamesToOids('BOOLEAN', 'TINYINT', 'SMALLINT', 'INTEGER', 'USMALLINT', 'BIGINT', 'UBIGINT'),
+  ...mapNamesToOids('DECIMAL', 'FLOAT', 'DOUBLE'),
   VARCHAR: [OID.text, OID.varchar],
-  ...oidsOf('BLOB', 'DATE', 'TIME', 'TIME WITH TIME ZONE', 'TIMESTAMP'),
-  ...oidsOf('TIMESTAMP WITH TIME ZONE', 'INTERVAL', 'UUID'),
+  ...mapNamesToOids('BLOB', 'DATE', 'TIME', 'TIME WITH TIME ZONE', 'TIMESTAMP'),
+  ...mapNamesToOids('TIMESTAMP WITH TIME ZONE', 'INTERVAL', 'UUID'),
 }

@@ -91,7 +91,7 @@ export const SCALAR_SPELLINGS = [...SCALAR_NAMES, ...Object.keys(ALIASES)]
  * Builds a codec table keyed by DuckDB type name, including aliases. Omitting the codec for a type
  * is a compile error.
  */
-export function codecs<T>(
+export function buildCodecTable<T>(
   integer: T,
   others: Readonly<Record<Exclude<DuckName, 'DECIMAL' | (typeof INTEGERS)[number]>, T>>,
 ): Readonly<Record<string, T>> {
@@ -124,7 +124,7 @@ export const NAMES_BY_KIND = Object.fromEntries(
 ) as Readonly<Record<SharedKind, SharedName>>
 
 /** Returns the PostgreSQL kind of a shared type, or undefined for other types. */
-export function sharedKind(name: string): PgKind | undefined {
+export function getPgKindOfSharedType(name: string): PgKind | undefined {
   return (SHARED as Readonly<Record<string, readonly [PgKind, ...unknown[]]>>)[name]?.[0]
 }
 
@@ -137,7 +137,7 @@ export interface PostgresCounterpart {
   readonly isWider: boolean
 }
 
-function counterpart(name: SharedName, isWider: boolean): PostgresCounterpart {
+function buildPostgresCounterpart(name: SharedName, isWider: boolean): PostgresCounterpart {
   const [kind, oid, arrayOid] = SHARED[name]
   return { kind, oid, arrayOid, isWider }
 }
@@ -147,15 +147,17 @@ function counterpart(name: SharedName, isWider: boolean): PostgresCounterpart {
  * all its values.
  */
 export const COUNTERPARTS: ReadonlyMap<string, PostgresCounterpart> = new Map([
-  ...sharedNames.map((name) => [name, counterpart(name, name === 'DECIMAL')] as const),
-  ...Object.entries(ALIASES).map(([alias, name]) => [alias, counterpart(name, false)] as const),
+  ...sharedNames.map((name) => [name, buildPostgresCounterpart(name, name === 'DECIMAL')] as const),
+  ...Object.entries(ALIASES).map(
+    ([alias, name]) => [alias, buildPostgresCounterpart(name, false)] as const,
+  ),
   ...Object.entries(DUCKDB_ONLY).flatMap(([name, wider]) =>
-    wider === null ? [] : [[name, counterpart(wider, true)] as const],
+    wider === null ? [] : [[name, buildPostgresCounterpart(wider, true)] as const],
   ),
 ])
 
 /** The OIDs of the counterparts of these types, by DuckDB's name. */
-export function oidsOf(...names: readonly DuckName[]): Readonly<Record<string, number>> {
+export function mapNamesToOids(...names: readonly DuckName[]): Readonly<Record<string, number>> {
   return Object.fromEntries(names.map((name) => [name, COUNTERPARTS.get(name)?.oid ?? 0]))
 }
 
@@ -172,12 +174,12 @@ const BY_OID = new Map<number, OidType>(
   ]),
 )
 
-export function pgTypeOf(oid: number): OidType | undefined {
+export function findPgTypeByOid(oid: number): OidType | undefined {
   return BY_OID.get(oid)
 }
 
 /** Returns PostgreSQL's name for an OID. Unlike the kind, this distinguishes `varchar[]` from `text[]`. */
-export function nameOfOid(oid: number): string | undefined {
+export function findTypeNameByOid(oid: number): string | undefined {
   const [name, , own] = PG_TYPES.find(([, , ...oids]) => oid > 0 && oids.includes(oid)) ?? []
   return name && `${name}${own === oid ? '' : '[]'}`
 }
@@ -186,7 +188,7 @@ const WITH_ANY_LETTERS: ReadonlySet<PgKind> = new Set(['text', 'json', 'jsonb'])
 
 /** Whether the text of all values of this type has only ASCII characters. False for types that are not known here. */
 export function isAsciiType(oid: number): boolean {
-  const known = pgTypeOf(oid)
+  const known = findPgTypeByOid(oid)
   return known !== undefined && !WITH_ANY_LETTERS.has(known.kind)
 }
 

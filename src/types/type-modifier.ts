@@ -1,6 +1,6 @@
-import { type DuckType, typeKey } from './duck-type.js'
-import { innermost } from './fitting-oid.js'
-import { OID, type PgKind, pgTypeOf } from './sql-types.js'
+import { type DuckType, getBaseTypeName } from './duck-type.js'
+import { getInnermostElementType } from './fitting-oid.js'
+import { findPgTypeByOid, OID, type PgKind } from './sql-types.js'
 
 /** The modifier of a type without parameters. */
 const NONE = -1
@@ -27,11 +27,11 @@ export function describeWrongModifier(
   oid: number,
   modifier: number,
 ): string | undefined {
-  const kind = pgTypeOf(oid)?.kind
+  const kind = findPgTypeByOid(oid)?.kind
   if (kind === undefined || modifier === NONE) return undefined
   if (WITH_SECONDS.has(kind)) {
     const digits = modifier & DIGITS_BITS
-    const isCut = digits < (DIGITS[typeKey(innermost(type))] ?? DIGITS_MAX)
+    const isCut = digits < (DIGITS[getBaseTypeName(getInnermostElementType(type))] ?? DIGITS_MAX)
     return isCut ? `${digits} digits after the second` : undefined
   }
   const hasHeader = kind === 'numeric' || WITH_LENGTH.has(oid)

@@ -1,7 +1,12 @@
 import type { Cell } from '../model/outcome.js'
 import type { DuckType, Field } from '../types/duck-type.js'
 import { isTextual } from '../types/opaque-types.js'
-import { elementText, listText, mapText, structText } from './canonical.js'
+import {
+  formatCanonicalElement,
+  formatCanonicalMap,
+  formatCanonicalStruct,
+  listText,
+} from './canonical.js'
 import { TextScanner } from './text/text-scanner.js'
 
 /**
@@ -26,10 +31,10 @@ export type KeyedValue = readonly [key: string, value: string]
 /** The identity fold, which rebuilds the canonical text. Other folds override parts of it. */
 export const CANONICAL_FOLD: CanonicalValueFold = {
   leaf: (cell) => cell,
-  element: elementText,
+  element: formatCanonicalElement,
   list: listText,
-  map: mapText,
-  struct: structText,
+  map: formatCanonicalMap,
+  struct: formatCanonicalStruct,
 }
 
 /** Rebuilds a canonical cell with `fold`, innermost parts first. Non-canonical text is returned unchanged. */

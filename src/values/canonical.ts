@@ -1,7 +1,7 @@
 import type { Cell } from '../model/outcome.js'
-import { type DuckType, typeKey } from '../types/duck-type.js'
+import { type DuckType, getBaseTypeName } from '../types/duck-type.js'
 import { INTEGERS, SCALAR_SPELLINGS } from '../types/sql-types.js'
-import { closingQuote } from './text/text-scanner.js'
+import { findClosingQuote } from './text/text-scanner.js'
 
 /**
  * Canonical text: within a type, each value has exactly one text and each text exactly one value.
@@ -35,30 +35,34 @@ const QUOTED = new Set(['ENUM', ...SCALAR_SPELLINGS])
 for (const bare of [...INTEGERS, 'BOOLEAN', 'FLOAT', 'DOUBLE', '"NULL"']) QUOTED.delete(bare)
 
 /** The text of a canonical cell inside of a list, struct, map or union. */
-export function elementText(cell: Cell, type: DuckType): string {
+export function formatCanonicalElement(cell: Cell, type: DuckType): string {
   if (cell === null) return 'NULL'
   return isQuoted(type) ? JSON.stringify(cell) : cell
 }
 
 /** Whether values of a type are quoted inside of nested values. */
 export function isQuoted(type: DuckType): boolean {
-  return QUOTED.has(typeKey(type))
+  return QUOTED.has(getBaseTypeName(type))
 }
 
 export function listText(elements: readonly string[]): string {
   return `[${elements.join(', ')}]`
 }
 
-export function structText(entries: readonly (readonly [name: string, element: string])[]): string {
+export function formatCanonicalStruct(
+  entries: readonly (readonly [name: string, element: string])[],
+): string {
   return `{${entries.map(([name, element]) => `${JSON.stringify(name)}: ${element}`).join(', ')}}`
 }
 
-export function mapText(entries: readonly (readonly [key: string, value: string])[]): string {
+export function formatCanonicalMap(
+  entries: readonly (readonly [key: string, value: string])[],
+): string {
   return `{${entries.map(([key, value]) => `${key} => ${value}`).join(', ')}}`
 }
 
 /** Marks a text that does not fully determine its value, or whose type goldeneye does not know. */
-export function rawText(text: string, tags: readonly string[] = []): string {
+export function markAsRawText(text: string, tags: readonly string[] = []): string {
   const marked = `?${JSON.stringify(text)}`
   return tags.length === 0 ? marked : `${marked}${BEFORE_TAGS}${tags.join(', ')}`
 }
@@ -69,19 +73,19 @@ const BEFORE_TAGS = ' as '
  * Extracts the original text, without tags, from the output of rawText. Undefined for other
  * canonical texts.
  */
-export function textInRaw(canonical: string): string | undefined {
-  const end = endOfRaw(canonical)
+export function unwrapRawText(canonical: string): string | undefined {
+  const end = findRawTextEnd(canonical)
   return end < 0 ? undefined : (JSON.parse(canonical.slice(1, end)) as string)
 }
 
 /** Removes the tags that rawText has added, because the PostgreSQL protocol does not send them. */
-export function withoutTags(canonical: string): string {
-  const end = endOfRaw(canonical)
+export function stripRawTextTags(canonical: string): string {
+  const end = findRawTextEnd(canonical)
   return end < 0 || end === canonical.length ? canonical : canonical.slice(0, end)
 }
 
-function endOfRaw(canonical: string): number {
+function findRawTextEnd(canonical: string): number {
   if (!canonical.startsWith('?"')) return -1
-  const quote = closingQuote(canonical, 1, '"')
+  const quote = findClosingQuote(canonical, 1, '"')
   return quote < 0 ? -1 : quote + 1
 }

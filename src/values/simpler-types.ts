@@ -1,5 +1,5 @@
 import type { Cell } from '../model/outcome.js'
-import { parseDuckType, typeKey } from '../types/duck-type.js'
+import { getBaseTypeName, parseDuckType } from '../types/duck-type.js'
 
 interface TypedCell {
   readonly cell: Cell
@@ -32,11 +32,12 @@ const SIMPLER: Readonly<Record<string, readonly string[]>> = {
  * Suggests simpler types for a value: TIMESTAMP for dates and times, INTEGER for numbers, VARCHAR
  * for strings. These are guesses, and a query with a wrong one simply fails.
  */
-export function simplerTypes(cell: Cell, type: string): readonly TypedCell[] {
-  const key = typeKey(parseDuckType(type))
-  const moment = momentOf(cell, key)
+export function suggestSimplerTypes(cell: Cell, type: string): readonly TypedCell[] {
+  const key = getBaseTypeName(parseDuckType(type))
+  const moment = convertToTimestamp(cell, key)
   if (moment !== undefined) return [{ cell: moment, type: 'TIMESTAMP' }]
-  if (key === 'LIST' || key === 'ARRAY') return [{ cell: numbered(cell), type: 'INTEGER[]' }]
+  if (key === 'LIST' || key === 'ARRAY')
+    return [{ cell: replaceElementsWithPositions(cell), type: 'INTEGER[]' }]
   return (SIMPLER[key] ?? []).map((simpler) => ({ cell, type: simpler }))
 }
 
@@ -44,7 +45,7 @@ export function simplerTypes(cell: Cell, type: string): readonly TypedCell[] {
  * Converts a date (at midnight) or a time (on 2000-01-01) to a timestamp. Undefined for other types
  * and for TIMESTAMP itself.
  */
-function momentOf(cell: Cell, key: string): Cell | undefined {
+function convertToTimestamp(cell: Cell, key: string): Cell | undefined {
   if (key === 'TIMESTAMP' || !/^(?:DATE|TIME)/.test(key)) return undefined
   if (cell === null || /infinity/.test(cell)) return cell
   if (key === 'DATE') return cell.replace(/( BC)?$/, ' 00:00:00$1')
@@ -56,7 +57,7 @@ function momentOf(cell: Cell, key: string): Cell | undefined {
  * Replaces a list's elements with their positions, for bugs that depend only on the list's shape.
  * NULLs are kept.
  */
-function numbered(cell: Cell): Cell {
+function replaceElementsWithPositions(cell: Cell): Cell {
   if (cell === null || cell === '[]') return cell
   const elements = cell.slice(1, -1).split(', ')
   return `[${elements.map((element, at) => (element === 'NULL' ? 'NULL' : at + 1)).join(', ')}]`

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { UNPROTECTED } from '../../src/targets/containment/containment.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
-import { loadableExtensions } from '../../src/targets/duckdb/extension-files.js'
+import { findLoadableExtensions } from '../../src/targets/duckdb/extension-files.js'
 import {
   findDefaultCatalogs,
   narrowCatalogs,
@@ -21,7 +21,7 @@ test('a default DuckLake is found although current_database() hides it, and need
 }) => {
   const extensions = findExtensions()
   if ('missing' in extensions) return skip(extensions.missing)
-  const found = loadableExtensions(extensions.folder, ['ducklake'])
+  const found = findLoadableExtensions(extensions.folder, ['ducklake'])
   if (found.kind === 'missing') return skip(found.reason)
   const { folder: directory } = newPlace()
   const { files, module } = found

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { ownPlatform } from '../../src/targets/duckdb/extension-files.js'
+import { detectDuckDBPlatform } from '../../src/targets/duckdb/extension-files.js'
 import {
   findLakeExtensions,
   installLakeExtensions,
@@ -19,7 +19,7 @@ function makeFolder(): string {
 
 test.skipIf('missing' in extensions)('INSTALL fetches the extensions once', async () => {
   const [repository, folder] = [makeFolder(), makeFolder()]
-  const release = join('v1.5.5', ownPlatform())
+  const release = join('v1.5.5', detectDuckDBPlatform())
   const { files } = findLakeExtensions('folder' in extensions ? extensions.folder : '')
   mkdirSync(join(repository, release), { recursive: true })
   for (const file of files) symlinkSync(file, join(repository, release, basename(file)))
@@ -41,7 +41,7 @@ test('a failed INSTALL points to --extension-dir', async () => {
   })
 })
 
-test.each(['', `v1.5.0/${ownPlatform()}`])(
+test.each(['', `v1.5.0/${detectDuckDBPlatform()}`])(
   'extensions in <folder>/%s select their DuckDB release',
   (below) => {
     const folder = makeFolder()

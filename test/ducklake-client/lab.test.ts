@@ -17,7 +17,7 @@ import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target
 import { parsePgUrl } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { ducklake } from '../../src/targets/profile/ducklake.js'
 import { lab as labProfile } from '../../src/targets/profile/lab.js'
-import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeClient } from '../../workloads/ducklake-client/ducklake-client.js'
 import { findExtensions } from './extensions.js'
 
@@ -115,7 +115,7 @@ if ('missing' in extensions) {
           return { schema: `goldeneye_lake_lab_${scopeCount}` }
         },
       })
-      const found = mismatchOf(tried)
+      const found = findFirstMismatch(tried)
       return found && `${found.oracle.name}: ${found.mismatch.summary}`
     }
 

@@ -6,11 +6,11 @@ import { differential } from '../../oracles/differential/differential.js'
 import { lakeModel } from '../../oracles/lake-model/lake-model.js'
 import { planOfSessions } from '../../src/model/plan.js'
 import type { Target } from '../../src/model/target.js'
-import { wrap } from '../../src/model/wrap.js'
+import { wrapWithOverrides } from '../../src/model/wrap.js'
 import { absentTarget } from '../../src/targets/absent.js'
 import { openLakeTarget } from '../../src/targets/ducklake/open-lake.js'
 import { ducklake } from '../../src/targets/profile/ducklake.js'
-import { mismatchOf, type Trial, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, type Trial, tryPlan } from '../../src/trial/trial.js'
 import { findExtensions } from './extensions.js'
 
 const extensions = findExtensions()
@@ -39,10 +39,10 @@ function runScript(script: string, subject: Target, reference = absentTarget): P
 
 /** Wraps a client so that it replaces `from` with `to` in each statement. */
 function mutate(target: Target, from: string, to: string): Target {
-  return wrap(target, {
+  return wrapWithOverrides(target, {
     open: async (node, scope) => {
       const session = await target.open(node, scope)
-      return wrap(session, {
+      return wrapWithOverrides(session, {
         send: (sent, limits) => session.send({ ...sent, sql: sent.sql.replace(from, to) }, limits),
       })
     },
@@ -119,7 +119,10 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
     ['read fails', 'ALTER TABLE LAKE.t RENAME TO u\nFROM LAKE.u', 'TO u', 'TO w'],
   ])('catches a mutant: %s', async (variant, script, from, to) => {
     const trial = await runScript(script, mutate(client, from, to))
-    expect(mismatchOf(trial)?.mismatch).toMatchObject({ code: 'lake-model', facts: { variant } })
+    expect(findFirstMismatch(trial)?.mismatch).toMatchObject({
+      code: 'lake-model',
+      facts: { variant },
+    })
   })
 
   const FLUSH = "FROM ducklake_flush_inlined_data('LAKE')"
@@ -148,7 +151,7 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
       'FROM ducklake_flush',
       "SELECT error('Failed to flush: conflict') --",
     )
-    expect(mismatchOf(await runScript(FLUSH, failing))?.mismatch.code).toBe('lake-model')
+    expect(findFirstMismatch(await runScript(FLUSH, failing))?.mismatch.code).toBe('lake-model')
   })
 
   test('is inconclusive after a write that it cannot follow', async () => {
@@ -158,10 +161,10 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
 
   test('blames the subject only if the reference matches the model', async () => {
     const [wrong, wrongReference] = [mutate(client, '=> 2', '=> 3'), mutate(other, '=> 2', '=> 3')]
-    expect(mismatchOf(await runScript(TRAVEL, wrong, other))?.mismatch.stepIndex).toBe(4)
+    expect(findFirstMismatch(await runScript(TRAVEL, wrong, other))?.mismatch.stepIndex).toBe(4)
     for (const subject of [wrong, client]) {
       const trial = await runScript(TRAVEL, subject, wrongReference)
-      expect([mismatchOf(trial), trial.evidence.upstreamFrom]).toEqual([undefined, 4])
+      expect([findFirstMismatch(trial), trial.evidence.upstreamFrom]).toEqual([undefined, 4])
     }
   })
 })

@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { startLab } from '../../src/lab/lab.js'
-import { parseOwnName, scopeName } from '../../src/targets/own-names.js'
+import { buildScopeName, parseOwnName } from '../../src/targets/own-names.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import {
   type PostgresCluster,
@@ -73,7 +73,7 @@ const HOUR_MS = 3_600_000
 async function expectOnlyTheDead(endpoint: Endpoint): Promise<void> {
   const { url, ask } = endpoint
   const place = newPlace()
-  const elsewhere = scopeName({ madeMs: Date.now() - 3 * HOUR_MS, run: 'abcdef', count: 7 })
+  const elsewhere = buildScopeName({ madeMs: Date.now() - 3 * HOUR_MS, run: 'abcdef', count: 7 })
   for (const name of ['goldeneye_notes', EARLIER, elsewhere]) await ask(`CREATE SCHEMA ${name}`)
   await ask('CREATE TABLE mine AS SELECT 1 AS i')
   const dead = await inMidCase(place, endpoint)
@@ -183,7 +183,7 @@ test('rejects a missing or temporary subject, and an invalid --older-than', asyn
 })
 
 test('scope names encode their creation time and run, and other names are not mistaken for them', () => {
-  const name = scopeName({ madeMs: 1_800_000_059_999, run: '00ff00', count: 12 })
+  const name = buildScopeName({ madeMs: 1_800_000_059_999, run: '00ff00', count: 12 })
   const scope = { scope: name, madeMs: 1_800_000_000_000, run: '00ff00' }
   expect(parseOwnName(name)).toEqual(scope)
   expect(parseOwnName(`${name}_lake`)).toEqual(scope)

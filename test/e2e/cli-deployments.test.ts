@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, onTestFinished, test } from 'vitest'
-import { freePorts } from '../../src/targets/processes/free-ports.js'
+import { findFreePorts } from '../../src/targets/processes/free-ports.js'
 import { MAIN } from './built.js'
 import { eventsOf, goldeneye, newPlace, start, untilCases } from './cli.js'
 
@@ -26,7 +26,7 @@ async function serveFile(path: string, port: number): Promise<() => Promise<void
 test('a file opens after its server is killed, although another client blocked every checkpoint', async () => {
   const [replayed, fuzzed] = [newPlace(), newPlace()]
   const path = join(replayed.folder, 'shop.db')
-  const [port] = (await freePorts(1)) as [number]
+  const [port] = (await findFreePorts(1)) as [number]
   const subject = ['--subject', `postgres://u@127.0.0.1:${port}/shop`]
   let kill = await serveFile(path, port)
   const script =

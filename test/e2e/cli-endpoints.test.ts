@@ -1,7 +1,7 @@
 import { createServer as createHttpServer, type Server as HttpServer } from 'node:http'
 import { type AddressInfo, connect, createServer, type Server } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
-import { freePorts } from '../../src/targets/processes/free-ports.js'
+import { findFreePorts } from '../../src/targets/processes/free-ports.js'
 import { passwordsOf } from '../unit/lab/pgwire/scram.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectUsageError, goldeneye, newPlace, start } from './cli.js'
@@ -30,7 +30,7 @@ async function expectRefused(port: number, says: string, next: string): Promise<
 }
 
 test('reports a port on which nothing listens', async () => {
-  const [port = 0] = await freePorts(1)
+  const [port = 0] = await findFreePorts(1)
   await expectRefused(port, `Nothing listens on 127.0.0.1:${port}`, 'Start the server')
 })
 
@@ -41,7 +41,7 @@ test('--wait waits for a server that is not up yet', async () => {
     for (const one of [socket, behind]) one.on('error', () => undefined)
     socket.pipe(behind).pipe(socket)
   })
-  const [port = 0] = await freePorts(1)
+  const [port = 0] = await findFreePorts(1)
   const args = ['--subject', `postgres://u@127.0.0.1:${port}/db`, '--wait', '10m']
   const running = start(newPlace(), ['run', 'queries', '--seed', '1', '--cases', '1', ...args])
   await expect.poll(running.printed, { timeout: 600_000 }).toContain('Waiting up to')
@@ -51,7 +51,7 @@ test('--wait waits for a server that is not up yet', async () => {
 })
 
 test('reports a usage error if the server is not up when --wait expires', async () => {
-  const [port = 0] = await freePorts(1)
+  const [port = 0] = await findFreePorts(1)
   const place = newPlace()
   const args = ['run', '--subject', `postgres://u@127.0.0.1:${port}/db`, '--wait', '1s']
   const says = `Nothing listens on 127.0.0.1:${port}`

@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer } from 'node:net'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { FrameReader } from '../../src/wire/server/frame-reader.js'
-import { bytesOf } from '../../src/wire/server/messages.js'
+import { serializeMessage } from '../../src/wire/server/messages.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { eventsOf, goldeneye, newPlace } from './cli.js'
 import { unrulyServer } from './unruly-server.js'
@@ -30,7 +30,8 @@ async function serverWithout(lost: RegExp, after = /^/): Promise<string> {
     server.on('data', (bytes) => {
       frames.push(bytes)
       for (let frame = next(); frame; frame = next()) {
-        if (!isMeant || !lost.test(`${before}\n${frame.type}`)) client.write(bytesOf(frame))
+        if (!isMeant || !lost.test(`${before}\n${frame.type}`))
+          client.write(serializeMessage(frame))
         before = frame.type + frame.body.toString('latin1', 0, 200)
       }
     })

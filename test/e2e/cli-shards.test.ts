@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { isCounted } from '../../src/report/findings.js'
 import { readEvents } from '../../src/report/read-events.js'
 import { findRunFolders } from '../../src/report/runs.js'
-import { type RunSummary, summarize } from '../../src/report/summary.js'
+import { type RunSummary, summarizeRun } from '../../src/report/summary.js'
 import { newPlace, type Place, start, until } from './cli.js'
 
 const ROOT = join(import.meta.dirname, '../..')
@@ -46,7 +46,7 @@ function argumentsIn(manifest: string, { folder }: Place, index = 0): readonly s
 
 function lastRun(place: Place, folder: string): RunSummary {
   const run = findRunFolders(join(place.folder, folder)).at(-1) ?? ''
-  return summarize(readEvents(join(run, 'events.ndjson')))
+  return summarizeRun(readEvents(join(run, 'events.ndjson')))
 }
 
 function shown({ totals, findings, exitCode, finished }: RunSummary) {

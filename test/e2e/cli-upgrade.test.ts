@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { installedBindings } from '../../src/targets/duckdb/installed.js'
+import { findBindingsPackage } from '../../src/targets/duckdb/installed.js'
 import { LIBRARY_NAME, OTHER_LIBRARY } from '../other-library.js'
 import { expectUsageError, goldeneye, newPlace, type Place } from './cli.js'
 
@@ -38,7 +38,14 @@ test('installs a version from npm only once', async ({ skip }) => {
 test('bisect finds the first version with a different result', async () => {
   const place = newPlace()
   const cache = join(place.folder, 'cache')
-  const bindings = join(cache, 'goldeneye', 'duckdb', '1.5.5', 'node_modules', installedBindings())
+  const bindings = join(
+    cache,
+    'goldeneye',
+    'duckdb',
+    '1.5.5',
+    'node_modules',
+    findBindingsPackage(),
+  )
   mkdirSync(bindings, { recursive: true })
   symlinkSync(OTHER_LIBRARY, join(bindings, LIBRARY_NAME))
   const offline = { XDG_CACHE_HOME: cache, npm_config_offline: 'true' }

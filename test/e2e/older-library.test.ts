@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { type Statement, statement } from '../../src/model/statement.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
-import { libraryOfVersion } from '../../src/targets/duckdb/other-versions.js'
+import { findOrInstallLibrary } from '../../src/targets/duckdb/other-versions.js'
 
 const TIMEOUT_MS = 180_000
 
@@ -14,7 +14,7 @@ test('describes and binds statements on an old DuckDB that lacks newer API funct
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-older-'))
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }))
   const versions = { versions: directory, onInstall: () => undefined }
-  const library = await libraryOfVersion('1.1.3', versions).catch((error: Error) =>
+  const library = await findOrInstallLibrary('1.1.3', versions).catch((error: Error) =>
     skip(error.message),
   )
   const target = await openDuckDBTarget({ name: 'old', directory, library })

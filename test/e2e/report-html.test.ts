@@ -8,8 +8,8 @@ import type { RunEvent } from '../../src/report/events.js'
 import { toPastRun } from '../../src/report/history/past-run.js'
 import { renderHistoryPage } from '../../src/report/html/history-page.js'
 import { renderReportPage } from '../../src/report/html/page.js'
-import { summarize } from '../../src/report/summary.js'
-import { junitXml } from '../../src/report/writers/junit.js'
+import { summarizeRun } from '../../src/report/summary.js'
+import { formatJunitXml } from '../../src/report/writers/junit.js'
 import {
   buildChecks,
   buildFailover,
@@ -47,7 +47,7 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
     folder = mkdtempSync(join(tmpdir(), 'goldeneye-html-'))
     const write = (name: string, events: readonly RunEvent[]) => {
       const file = join(folder, name)
-      writeFileSync(file, renderReportPage(summarize(events), 'reports/a-run'))
+      writeFileSync(file, renderReportPage(summarizeRun(events), 'reports/a-run'))
       return pathToFileURL(file).href
     }
     url = write('index.html', syntheticRun())
@@ -67,7 +67,7 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
         ...Array.from({ length: 40 }, (_, at) => buildFinding(4 + at, 'type', 'types')).flat(),
       ]),
     )
-    const past = toPastRun(summarize(syntheticRun()), 'index.html')
+    const past = toPastRun(summarizeRun(syntheticRun()), 'index.html')
     const history = join(folder, 'history.html')
     writeFileSync(history, renderHistoryPage(Array.from({ length: 40 }, () => past)))
     historyUrl = pathToFileURL(history).href
@@ -251,7 +251,7 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
 
   test('the JUnit file is well-formed XML', async () => {
     const { page } = await visit()
-    const xml = JSON.stringify(junitXml(summarize(syntheticRun()), 'reports/a-run'))
+    const xml = JSON.stringify(formatJunitXml(summarizeRun(syntheticRun()), 'reports/a-run'))
     const read = `new DOMParser().parseFromString(${xml}, 'application/xml')`
     expect(await page.evaluate(`${read}.querySelector('parsererror')?.textContent ?? 'fine'`)).toBe(
       'fine',

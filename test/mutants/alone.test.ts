@@ -7,8 +7,8 @@ import { ORACLES } from '../../src/cli/registry.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { statementsOf } from '../../src/model/plan.js'
 import { absentTarget } from '../../src/targets/absent.js'
-import { investigate } from '../../src/triage/investigate/investigate.js'
-import { mismatchesOf, tryPlan } from '../../src/trial/trial.js'
+import { investigateMismatch } from '../../src/triage/investigate/investigate.js'
+import { listFirstOracleMismatches, tryPlan } from '../../src/trial/trial.js'
 
 let mutants: MutantSides
 beforeAll(async () => {
@@ -43,9 +43,9 @@ test('reduces a case to its setup followed by the oracle query', async () => {
     reduceBudgetMs: 60_000,
   }
   const trial = await tryPlan(plan, sides, investigation.oracles, investigation.settings)
-  const [found] = mismatchesOf(trial)
+  const [found] = listFirstOracleMismatches(trial)
   if (!found) throw new Error('nothing was found')
-  const result = await investigate({ ...found, trial }, undefined, sides, investigation)
+  const result = await investigateMismatch({ ...found, trial }, undefined, sides, investigation)
   const texts = result.kind === 'finding' ? statementsOf(result.case.plan) : []
   expect(texts.map(({ sql }) => sql)).toEqual([
     expect.stringMatching(/^CREATE TABLE t AS .{1,40}$/),

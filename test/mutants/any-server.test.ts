@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { INVESTIGATION, openBoth } from '../../bench/sides.js'
 import type { OpenedSides } from '../../src/cli/sides/sides.js'
-import { urlMutantNamed } from '../../src/config/mutant.js'
+import { parseUrlMutants } from '../../src/config/mutant.js'
 import { startLab } from '../../src/lab/lab.js'
 import type { Plan } from '../../src/model/plan.js'
 import { type Statement, statement } from '../../src/model/statement.js'
-import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../src/trial/trial.js'
 import { onPostgres, type Server, subjectByUrl } from './server-by-url.js'
 
 const ORDERED = { rows: 'ordered', because: 'the query has a total order' } as const
@@ -118,11 +118,11 @@ function onServer(profile: 'lab' | 'postgres', start: () => Promise<Server>): vo
   async function mismatchIn(opened: OpenedSides, statements: readonly Statement[]) {
     const { oracles, settings } = INVESTIGATION
     const sides = { ...healthy.sides, subject: opened.sides.subject }
-    return mismatchOf(await tryPlan(planOf(statements), sides, oracles, settings))?.mismatch
+    return findFirstMismatch(await tryPlan(planOf(statements), sides, oracles, settings))?.mismatch
   }
 
   test.each(REPRODUCERS)('%s is found', async (mutant, statements) => {
-    const opened = await openBoth(subjectWith(urlMutantNamed(mutant)), { reference: 'none' })
+    const opened = await openBoth(subjectWith(parseUrlMutants(mutant)), { reference: 'none' })
     try {
       expect(await mismatchIn(opened, statements)).toMatchObject({ kind: 'mismatch' })
     } finally {

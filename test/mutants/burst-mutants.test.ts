@@ -8,7 +8,7 @@ import type { Plan } from '../../src/model/plan.js'
 import type { MismatchKind } from '../../src/model/verdict.js'
 import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
 import { replaySerially } from '../../src/triage/investigate/lockstep.js'
-import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../src/trial/trial.js'
 import { writeBursts } from '../../workloads/write-bursts/write-bursts.js'
 import { type Lie, lyingTarget } from '../unit/runner/lying-target.js'
 
@@ -26,7 +26,7 @@ afterAll(() => sides.close())
 async function kindIn(mutant: MutantName | undefined): Promise<MismatchKind | undefined> {
   const settings = { ...INVESTIGATION.settings, programs }
   const trial = await tryPlan(plan, await sides.with(mutant), [acknowledgedWrites], settings)
-  return mismatchOf(trial)?.mismatch.mismatch
+  return findFirstMismatch(trial)?.mismatch.mismatch
 }
 
 const EXPECTED_KINDS: Readonly<Partial<Record<MutantName, MismatchKind>>> = {
@@ -59,7 +59,7 @@ async function countSerialReplaySteps(mutant: MutantName, burst: Plan, lie: Lie 
   const lying = { ...on, subject: lyingTarget(on.subject, lie) }
   for (let left = BURSTS_MAX; left > 0; left -= 1) {
     const trial = await tryPlan(burst, on, [acknowledgedWrites], settings)
-    const found = mismatchOf(trial)
+    const found = findFirstMismatch(trial)
     if (!found) continue
     const alone = await replaySerially(
       { ...found, trial },

@@ -11,9 +11,9 @@ import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { History } from '../../src/model/history.js'
 import type { Plan } from '../../src/model/plan.js'
 import type { Oracle, Verdict } from '../../src/model/verdict.js'
-import { fitnessOf } from '../../src/probe/ducklake/fitness.js'
+import { probeDuckLakeFitness } from '../../src/probe/ducklake/fitness.js'
 import { createCapabilityChecker } from '../../src/runner/requirements.js'
-import { execute, type Trial, type TrialSettings, tryPlan } from '../../src/trial/trial.js'
+import { executeOnTarget, type Trial, type TrialSettings, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-metadata.js'
 
 const SEED = 1n
@@ -100,7 +100,7 @@ export class CatalogHunt {
     const scope = this.settings.nextScope()
     await subject.reset(scope)
     try {
-      const fitness = await fitnessOf(subject, scope)
+      const fitness = await probeDuckLakeFitness(subject, scope)
       if (fitness.kind !== 'asked') return [fitness.because]
       const commits = fitness.needs.filter(({ group }) => group === 'commits')
       return commits.filter(({ state }) => state === 'missing').map(({ what }) => what)
@@ -136,6 +136,11 @@ export class CatalogHunt {
   ): Promise<History> {
     const { settings } = this
     const { profile } = this.opened.sides
-    return execute(plan, target, { scope: settings.nextScope(), settings, oracles, profile })
+    return executeOnTarget(plan, target, {
+      scope: settings.nextScope(),
+      settings,
+      oracles,
+      profile,
+    })
   }
 }

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { catalogInvariants } from '../../oracles/catalog-invariants/catalog-invariants.js'
 import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js'
 import { MUTANTS, type MutantName } from '../../src/faults/mutants.js'
-import { lostCommitsText } from '../../src/trial/indeterminate-commits.js'
+import { describeIndeterminateCommits } from '../../src/trial/indeterminate-commits.js'
 import { CatalogHunt } from './catalog-hunt.js'
 import { PLACES } from './places.js'
 
@@ -109,7 +109,7 @@ describe('findings explain how an incompatible server affects the client', () =>
     expect(commits.map(({ found }) => found)).toEqual(
       expect.arrayContaining(['applied', 'not applied']),
     )
-    expect(lostCommitsText(commits)).toMatch(/ commits? unknown, decided by/)
+    expect(describeIndeterminateCommits(commits)).toMatch(/ commits? unknown, decided by/)
   })
 })
 

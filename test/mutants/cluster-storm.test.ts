@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { INVESTIGATION, openBoth } from '../../bench/sides.js'
 import { catalogConvergence } from '../../oracles/catalog-convergence/catalog-convergence.js'
 import { leaks } from '../../oracles/leaks/leaks.js'
-import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../src/trial/trial.js'
 import { burst, PROGRAMS } from './burst.js'
 import { retryUntilDetected } from './shown-by.js'
 
@@ -19,7 +19,7 @@ test.each([
     const storm = async () => {
       const trial = await tryPlan(burst(), opened.sides, [catalogConvergence, leaks], settings)
       expect(trial.notJudgedBy).toEqual([])
-      return mismatchOf(trial)?.oracle.name
+      return findFirstMismatch(trial)?.oracle.name
     }
     expect(await retryUntilDetected(storm, oracle !== undefined)).toBe(oracle?.name)
   } finally {

@@ -7,7 +7,7 @@ import type { OpenedSides } from '../../src/cli/sides/sides.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
 import type { MismatchKind } from '../../src/model/verdict.js'
-import { mismatchOf, type Sides, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, type Sides, tryPlan } from '../../src/trial/trial.js'
 import { transactions } from '../../workloads/transactions/transactions.js'
 import { onPostgres, type Server, subjectByUrl } from './server-by-url.js'
 
@@ -26,7 +26,7 @@ async function kindsUntil(sides: Sides, wanted?: MismatchKind): Promise<readonly
   const kinds = new Set<MismatchKind>()
   for (let seed = 1n; seed <= (wanted ? CASES_MAX : HEALTHY_CASES); seed += 1n) {
     const plan = planOf(transactions, contextOf(sides), seed)
-    const found = mismatchOf(await tryPlan(plan, sides, [isolation], settings))
+    const found = findFirstMismatch(await tryPlan(plan, sides, [isolation], settings))
     if (found) kinds.add(found.mismatch.mismatch)
     if (wanted && kinds.has(wanted)) break
   }

@@ -9,7 +9,12 @@ import { assert } from '../../src/model/errors.js'
 import type { History } from '../../src/model/history.js'
 import type { Plan } from '../../src/model/plan.js'
 import type { Mismatch } from '../../src/model/verdict.js'
-import { execute, judgeWithOracles, mismatchOf, type Sides } from '../../src/trial/trial.js'
+import {
+  executeOnTarget,
+  findFirstMismatch,
+  judgeWithOracles,
+  type Sides,
+} from '../../src/trial/trial.js'
 import type { Place } from './places.js'
 
 const SEED = 1n
@@ -36,8 +41,12 @@ export class KnownCases {
     const known = this.answered.get(key) ?? this.answer(place, sides)
     this.answered.set(key, known)
     const { plan, reference } = await known
-    const subject = await execute(plan, sides.subject, { ...this.side(), profile: undefined })
-    return mismatchOf(judgeWithOracles({ plan, reference, subject }, sides, oracles))?.mismatch
+    const subject = await executeOnTarget(plan, sides.subject, {
+      ...this.side(),
+      profile: undefined,
+    })
+    return findFirstMismatch(judgeWithOracles({ plan, reference, subject }, sides, oracles))
+      ?.mismatch
   }
 
   private async answer({ workload: name, index, steps }: Place, sides: Sides) {
@@ -46,7 +55,10 @@ export class KnownCases {
     const whole = planOf(workload, contextOf(sides), caseSeed(SEED, name, index))
     const plan = { ...whole, steps: whole.steps.slice(0, steps) }
     const { profile } = sides
-    return { plan, reference: await execute(plan, sides.reference, { ...this.side(), profile }) }
+    return {
+      plan,
+      reference: await executeOnTarget(plan, sides.reference, { ...this.side(), profile }),
+    }
   }
 
   private side() {

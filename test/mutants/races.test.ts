@@ -12,7 +12,7 @@ import { assert } from '../../src/model/errors.js'
 import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
 import { replayInterleaved } from '../../src/triage/investigate/lockstep.js'
 import { triageCase } from '../../src/triage/whole-case.js'
-import { mismatchOf, type Sides, type Trial, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, type Sides, type Trial, tryPlan } from '../../src/trial/trial.js'
 import { transactions } from '../../workloads/transactions/transactions.js'
 import { lyingTarget } from '../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../unit/runner/two-duckdbs.js'
@@ -36,7 +36,7 @@ beforeAll(async () => {
   const plan = planOf(transactions, contextOf(sides), 1n)
   const shown = await retryUntilDetected(async () => {
     const trial = await tryPlan(plan, sides, oracles, settings)
-    return mismatchOf(trial)?.mismatch.mismatch === 'lost-commit' ? trial : undefined
+    return findFirstMismatch(trial)?.mismatch.mismatch === 'lost-commit' ? trial : undefined
   })
   assert(shown !== undefined, 'no run has lost a commit')
   lost = shown
@@ -97,7 +97,7 @@ test('the replay adds no finding if the lost commit is a known difference', asyn
 })
 
 test('does not attribute a commit lost in a kill to a race', async () => {
-  const found = mismatchOf(lost)
+  const found = findFirstMismatch(lost)
   assert(found !== undefined, 'the run has a mismatch')
   const sides = await mutants.with(MUTANT)
   const place = { sides, known: NONE, investigation: { oracles, settings } }

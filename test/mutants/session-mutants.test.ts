@@ -5,7 +5,7 @@ import { catalogConvergence } from '../../oracles/catalog-convergence/catalog-co
 import { leaks } from '../../oracles/leaks/leaks.js'
 import { sessionIsolation } from '../../oracles/session-isolation/session-isolation.js'
 import type { MutantName } from '../../src/faults/mutants.js'
-import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../src/trial/trial.js'
 import { burst, PROGRAMS } from './burst.js'
 import { retryUntilDetected } from './shown-by.js'
 
@@ -18,7 +18,7 @@ afterAll(() => sides.close())
 async function mismatchIn(mutant: MutantName | undefined) {
   const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }
   const oracles = [sessionIsolation, catalogConvergence, leaks]
-  return mismatchOf(await tryPlan(burst(), await sides.with(mutant), oracles, settings))
+  return findFirstMismatch(await tryPlan(burst(), await sides.with(mutant), oracles, settings))
 }
 
 // Stalls depend on machine speed, so test/unit/oracles/no-stall.test.ts covers those bugs instead.

@@ -7,7 +7,7 @@ import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
 import { absentTarget } from '../../src/targets/absent.js'
-import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../src/trial/trial.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import { PLACES } from './places.js'
 
@@ -35,7 +35,8 @@ afterAll(() => mutants.close())
 async function mismatchIn(index: number, mutant: MutantName | undefined) {
   const sides = { ...(await mutants.with(mutant)), reference: absentTarget }
   const plan = planOf(typedMutations, contextOf(sides), caseSeed(1n, typedMutations.name, index))
-  return mismatchOf(await tryPlan(plan, sides, [tableModel], INVESTIGATION.settings))?.mismatch
+  return findFirstMismatch(await tryPlan(plan, sides, [tableModel], INVESTIGATION.settings))
+    ?.mismatch
 }
 
 test.each(FOUND)('the model alone finds %s', async (name) => {

@@ -7,7 +7,7 @@ import { type MutantName, NO_MUTATIONS } from '../../src/faults/mutants.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { Plan } from '../../src/model/plan.js'
 import { statement } from '../../src/model/statement.js'
-import { execute, type TrialSettings } from '../../src/trial/trial.js'
+import { executeOnTarget, type TrialSettings } from '../../src/trial/trial.js'
 
 /** One value of each type that clients parse. Each is selected in its own statement. */
 const VALUES = [
@@ -63,8 +63,8 @@ async function verdictOf(mutant?: MutantName) {
   const { profile, reference, subject } = opened.sides
   const options = { scope: nextScope(), settings, oracles: [], profile }
   const histories = {
-    reference: await execute(PLAN, reference, options),
-    subject: await execute(PLAN, subject, options),
+    reference: await executeOnTarget(PLAN, reference, options),
+    subject: await executeOnTarget(PLAN, subject, options),
   }
   return differential.judge({ plan: PLAN, ...histories }, profile)
 }

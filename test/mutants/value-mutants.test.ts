@@ -10,7 +10,7 @@ import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { History } from '../../src/model/history.js'
 import type { Plan, Step } from '../../src/model/plan.js'
 import type { Verdict } from '../../src/model/verdict.js'
-import { execute, type TrialSettings } from '../../src/trial/trial.js'
+import { executeOnTarget, type TrialSettings } from '../../src/trial/trial.js'
 import { types } from '../../workloads/types/types.js'
 
 const VALUE_MUTANTS = MUTANTS.filter(({ area }) => area === 'values')
@@ -66,7 +66,12 @@ afterAll(async () => {
 
 function run(target: OpenedSides['sides']['subject'], plan: Plan): Promise<History> {
   const { profile } = opened.sides
-  return execute(plan, target, { scope: settings.nextScope(), settings, oracles: [], profile })
+  return executeOnTarget(plan, target, {
+    scope: settings.nextScope(),
+    settings,
+    oracles: [],
+    profile,
+  })
 }
 
 async function verdictOf(plan: Plan): Promise<Verdict> {

@@ -2,10 +2,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { contextOf } from '../../bench/mutant-runs/one-campaign.js'
 import { INVESTIGATION, openBoth } from '../../bench/sides.js'
 import type { OpenedSides } from '../../src/cli/sides/sides.js'
-import { urlMutantNamed } from '../../src/config/mutant.js'
+import { parseUrlMutants } from '../../src/config/mutant.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
-import { mismatchOf, type Sides, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, type Sides, tryPlan } from '../../src/trial/trial.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import { onPostgres, type Server, subjectByUrl } from './server-by-url.js'
 
@@ -38,7 +38,7 @@ onPostgres('typed-mutations on PostgreSQL finds', (start) => {
   })
 
   test.each(SHOWN)('%s', async (mutant) => {
-    const opened = await openBoth(subjectWith(urlMutantNamed(mutant)), { reference: 'none' })
+    const opened = await openBoth(subjectWith(parseUrlMutants(mutant)), { reference: 'none' })
     try {
       const sides = { ...healthy.sides, subject: opened.sides.subject }
       expect(await firstMismatch(sides)).toMatchObject({ kind: 'mismatch' })
@@ -60,7 +60,7 @@ async function firstMismatch(sides: Sides) {
       contextOf(sides),
       caseSeed(SEED, typedMutations.name, index),
     )
-    const found = mismatchOf(await tryPlan(plan, sides, oracles, settings))
+    const found = findFirstMismatch(await tryPlan(plan, sides, oracles, settings))
     if (found) return found.mismatch
   }
   return undefined

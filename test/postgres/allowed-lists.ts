@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { significantTokens } from '../../src/sql/lexer.js'
 import { Containment } from '../../src/targets/containment/containment.js'
 import { FunctionCatalog } from '../../src/targets/containment/functions.js'
-import { statementReader } from '../../src/targets/containment/reader.js'
+import { getSharedStatementReader } from '../../src/targets/containment/reader.js'
 import { NEW_SESSION } from '../../src/targets/containment/session-namespace.js'
 import { checkSettingStatement } from '../../src/targets/containment/settings.js'
 import { findPsql } from './psql.js'
@@ -110,7 +110,7 @@ export function allowedLists(postgres: Postgres): void {
     const all = lines
       .flatMap((line) => [line.slice(0, second).trim(), line.slice(second).trim()])
       .filter((name) => name !== '')
-    const reader = await statementReader()
+    const reader = await getSharedStatementReader()
     const rules = { isOwnServer: false, hasFiles: false, functions: new FunctionCatalog() }
     const isSent = (sql: string) =>
       new Containment(reader, rules).contain(sql, NEW_SESSION, 'pg_temp').kind === 'send'

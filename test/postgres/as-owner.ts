@@ -1,5 +1,5 @@
 import type { Outcome } from '../../src/model/outcome.js'
-import { PgNode, reasonOf } from '../../src/targets/postgres-protocol/pg-node.js'
+import { describeFailureReason, PgNode } from '../../src/targets/postgres-protocol/pg-node.js'
 import { resolveProfile } from '../../src/targets/profile/named.js'
 import type { Postgres } from './server.js'
 
@@ -17,5 +17,5 @@ export async function asOwner({ settings }: Postgres, ...statements: string[]): 
 
 function refuseFailure(sql: string, outcome: Outcome): void {
   if (outcome.kind !== 'done' && outcome.kind !== 'rows')
-    throw new Error(`${sql}: ${reasonOf(outcome)}`)
+    throw new Error(`${sql}: ${describeFailureReason(outcome)}`)
 }

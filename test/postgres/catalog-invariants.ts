@@ -2,8 +2,8 @@ import pg from 'pg'
 import { afterAll, beforeAll } from 'vitest'
 import {
   type CreatedTables,
-  changeTexts,
-  tablesAfter,
+  trackTableDefinitions,
+  translateWriteForPostgres,
 } from '../../workloads/ducklake-metadata/postgres/changes.js'
 import { corruptedCatalogs } from '../unit/oracles/catalog-invariants/corrupted-catalogs.js'
 import type { Postgres } from './server.js'
@@ -19,8 +19,8 @@ function translator(): (sql: string) => string {
   let tables: CreatedTables = new Map()
   return (sql) => {
     const text = sql.replaceAll(/\blake\./g, SCOPED)
-    tables = tablesAfter(tables, text)
-    const texts = changeTexts({ sql: text }, tables)
+    tables = trackTableDefinitions(tables, text)
+    const texts = translateWriteForPostgres({ sql: text }, tables)
     return (texts.postgres ?? texts.sql).replaceAll(SCOPED, 'lake.')
   }
 }

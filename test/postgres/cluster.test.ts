@@ -6,8 +6,8 @@ import type { Session, Target } from '../../src/model/target.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { PgLink } from '../../src/targets/postgres-protocol/pg-link.js'
 import {
-  addressOf,
   type ConnectionSettings,
+  formatAddress,
   parsePgUrl,
 } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
@@ -142,7 +142,7 @@ if (found.kind === 'none') {
       ['prefer-standby', 'on'],
     ])('target_session_attrs=%s with a standby listed first', async (wanted, isReadOnly) => {
       const [primary, standby] = cluster.endpoints as [ConnectionSettings, ConnectionSettings]
-      const hosts = [standby, primary].map(addressOf).join(',')
+      const hosts = [standby, primary].map(formatAddress).join(',')
       const url = `postgres://${primary.user}@${hosts}/postgres?target_session_attrs=${wanted}`
       const [endpoint] = parsePgUrl(url, { environment: {} }) as [ConnectionSettings]
       const link = await PgLink.open(endpoint)

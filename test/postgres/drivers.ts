@@ -5,7 +5,7 @@ import type { Plan } from '../../src/model/plan.js'
 import type { Capability } from '../../src/model/profile.js'
 import { tryPlan } from '../../src/trial/trial.js'
 import { drivers } from '../../workloads/drivers/drivers.js'
-import { DRIVERS, recordingOf } from '../../workloads/drivers/recordings.js'
+import { DRIVERS, loadRecording } from '../../workloads/drivers/recordings.js'
 import { buildRecordingPlan } from '../../workloads/drivers/world.js'
 import type { Postgres } from './server.js'
 import { openWithDuckDB, settingsOf } from './workload.js'
@@ -24,7 +24,7 @@ export function recordedDrivers(postgres: Postgres): void {
   }
 
   test.each(DRIVERS)('%s', async (name) => {
-    expect(await mismatchIn(buildRecordingPlan(recordingOf(name), supports))).toBeUndefined()
+    expect(await mismatchIn(buildRecordingPlan(loadRecording(name), supports))).toBeUndefined()
   })
 
   test.each(Array.from({ length: CASES }, (_, seed) => seed))('seed %i', async (seed) => {

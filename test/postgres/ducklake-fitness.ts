@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { conclusions, type DuckLakeFitness, fitnessOf } from '../../src/probe/ducklake/fitness.js'
+import {
+  type DuckLakeFitness,
+  formatSuitabilityLines,
+  probeDuckLakeFitness,
+} from '../../src/probe/ducklake/fitness.js'
 import type { PgTarget } from '../../src/targets/postgres-protocol/pg-target.js'
 import { asOwner } from './as-owner.js'
 import type { Postgres } from './server.js'
@@ -11,7 +15,7 @@ async function needsOn(target: PgTarget): Promise<Needs> {
   const scope = { schema: 'goldeneye_fitness' }
   await target.reset(scope)
   try {
-    const fitness = await fitnessOf(target, scope)
+    const fitness = await probeDuckLakeFitness(target, scope)
     return fitness.kind === 'asked' ? fitness.needs : []
   } finally {
     await target.clean(scope)
@@ -27,7 +31,7 @@ export function ducklakeFitness(postgres: Postgres): void {
       'aborts its transaction, as in PostgreSQL',
       expect.stringContaining('older ones cannot read the rows they inlined'),
     ])
-    expect(conclusions(needs)).toEqual([
+    expect(formatSuitabilityLines(needs)).toEqual([
       'suitable for commits: all 11 requirements are met',
       "suitable for 'ducklake:postgres:...': all 15 requirements are met",
     ])
@@ -47,7 +51,7 @@ export function ducklakeFitness(postgres: Postgres): void {
       'pg_description: 42501 permission denied for table pg_description',
       'pg_enum: 42501 permission denied for table pg_enum',
     ])
-    expect(conclusions(needs)[1]).toBe(
+    expect(formatSuitabilityLines(needs)[1]).toBe(
       "suitable for 'ducklake:postgres:...' only after SET pg_use_information_schema_introspection = true: 2 of 15 requirements are not met without it",
     )
   })

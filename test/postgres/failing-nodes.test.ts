@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { NodeControl } from '../../src/model/node-control.js'
-import { firstCell } from '../../src/targets/first-cell.js'
+import { getFirstCell } from '../../src/targets/first-cell.js'
 import { createCommandControl } from '../../src/targets/postgres-protocol/command-control.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { PgLink } from '../../src/targets/postgres-protocol/pg-link.js'
 import {
-  addressOf,
   type ConnectionSettings,
+  formatAddress,
 } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import {
@@ -22,7 +22,7 @@ const LIMITS = { timeoutMs: 30_000, cancelGraceMs: 1000 }
 async function ask(settings: ConnectionSettings, sql: string): Promise<string> {
   const link = await PgLink.open(settings)
   try {
-    return firstCell(await link.query(sql, LIMITS)) ?? ''
+    return getFirstCell(await link.query(sql, LIMITS)) ?? ''
   } finally {
     await link.close()
   }
@@ -47,7 +47,7 @@ if (found.kind === 'none') {
     const pids = `case {node} in n1) p=${await pidOf(first)};; *) p=${await pidOf(second)};; esac`
     const signal = (name: string) => `${pids}; kill -${name} $p $(pgrep -P $p)`
     const commands = {
-      nodes: { n1: addressOf(first), n2: addressOf(second) },
+      nodes: { n1: formatAddress(first), n2: formatAddress(second) },
       pause: signal('STOP'),
       continue: signal('CONT'),
     }
@@ -72,7 +72,7 @@ if (found.kind === 'none') {
     const target = await openPgTarget({
       ...{ name: 'subject', profile: postgres, files: undefined, containment: OWN_SERVER },
       endpoints: others,
-      control: (nodes) => createCommandControl({ nodes: { n2: addressOf(first) } }, nodes),
+      control: (nodes) => createCommandControl({ nodes: { n2: formatAddress(first) } }, nodes),
     })
     onTestFinished(() => target.close())
     await ask(first, 'CREATE TABLE ahead AS SELECT 1')

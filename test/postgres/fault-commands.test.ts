@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { NodeFaults } from '../../src/execute/node-faults.js'
 import type { NodeAction } from '../../src/model/node-control.js'
-import { firstCell } from '../../src/targets/first-cell.js'
+import { getFirstCell } from '../../src/targets/first-cell.js'
 import {
   createCommandControl,
   type NodeCommands,
@@ -12,8 +12,8 @@ import {
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { PgLink } from '../../src/targets/postgres-protocol/pg-link.js'
 import {
-  addressOf,
   type ConnectionSettings,
+  formatAddress,
 } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import { startPostgresCluster } from '../../src/targets/postgres-server/cluster.js'
@@ -28,7 +28,7 @@ if (programs.kind === 'none')
 async function query(settings: ConnectionSettings, sql: string): Promise<string> {
   const link = await PgLink.open(settings)
   try {
-    return firstCell(await link.query(sql, { timeoutMs: 60_000, cancelGraceMs: 1000 })) ?? ''
+    return getFirstCell(await link.query(sql, { timeoutMs: 60_000, cancelGraceMs: 1000 })) ?? ''
   } finally {
     await link.close()
   }
@@ -50,7 +50,7 @@ async function startCluster(standbys = 0) {
     execSync(signal('CONT'), { stdio: 'ignore' })
     await stop()
   })
-  return { endpoints, last, pid, signal, nodes: { n1: addressOf(last) } }
+  return { endpoints, last, pid, signal, nodes: { n1: formatAddress(last) } }
 }
 
 type Cluster = Awaited<ReturnType<typeof startCluster>>
@@ -70,7 +70,7 @@ async function inject({ endpoints, nodes }: Cluster, action: NodeAction, command
 }
 
 function configure(place: Place, { last, nodes }: Cluster, commands: Commands): void {
-  const url = `postgres://${last.user}@${addressOf(last)}/postgres`
+  const url = `postgres://${last.user}@${formatAddress(last)}/postgres`
   const db = { kind: 'pg', url, profile: 'postgres', faults: { nodes, ...commands } }
   writeFileSync(
     join(place.folder, 'goldeneye.config.json'),
@@ -131,7 +131,9 @@ describe.skipIf(programs.kind === 'none')('fault commands', () => {
     const rules = await query(last, 'SHOW hba_file')
     writeFileSync(rules, 'host all all 127.0.0.1/32 scram-sha-256\n')
     await query(last, 'SELECT pg_reload_conf()')
-    const env = { GOLDENEYE_SUBJECT: `postgres://tester:k3y-of-tester@${addressOf(last)}/postgres` }
+    const env = {
+      GOLDENEYE_SUBJECT: `postgres://tester:k3y-of-tester@${formatAddress(last)}/postgres`,
+    }
     const command = 'run typed-mutations --duration 1h --profile postgres --resume'.split(' ')
     const countStarts = () => eventsOf(place).filter(({ role }) => role === 'subject').length
     for (const count of [1, 2]) {

@@ -4,7 +4,7 @@ import type { Statement } from '../../src/model/statement.js'
 import { type DuckType, parseDuckType } from '../../src/types/duck-type.js'
 import { duckdbTextOf } from '../../src/values/duckdb/canonical-to-duckdb.js'
 import { columnReader } from '../../src/values/postgres/column-reader.js'
-import { pgBinaryParameter } from '../../src/values/postgres/to-pg-binary.js'
+import { encodePgBinaryParameter } from '../../src/values/postgres/to-pg-binary.js'
 import type { Postgres } from './server.js'
 import { send, sharedSession } from './session.js'
 import { canonicalValues, TYPE_VALUES } from './type-values.js'
@@ -28,7 +28,8 @@ export function parameters(postgres: Postgres): void {
       const params = cells.map((cell) => ({ type: values.duck, text: duckdbTextOf(cell, type) }))
       const columns = params.map((_, i) => `CAST($${i + 1} AS ${values.postgres}) AS c${i}`)
       // Without a binary form, every mode would fall back to text.
-      for (const { text } of params) expect(pgBinaryParameter(values.duck, text)).toBeDefined()
+      for (const { text } of params)
+        expect(encodePgBinaryParameter(values.duck, text)).toBeDefined()
       for (const [name, way] of Object.entries(WAYS)) {
         const { outcomes } = await send(session(), `SELECT ${columns}`, { params, ...way })
         expect(rowOf(outcomes[0], type), name).toEqual(cells)

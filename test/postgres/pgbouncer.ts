@@ -4,7 +4,7 @@ import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { onTestFinished } from 'vitest'
-import { freePorts } from '../../src/targets/processes/free-ports.js'
+import { findFreePorts } from '../../src/targets/processes/free-ports.js'
 
 /** Undefined if PgBouncer is not installed. */
 export const PGBOUNCER: string | undefined = [
@@ -21,7 +21,7 @@ export async function startPgBouncer(
 ): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-pgbouncer-'))
   chmodSync(folder, 0o755)
-  const [port] = (await freePorts(1)) as [number]
+  const [port] = (await findFreePorts(1)) as [number]
   const config = join(folder, 'pgbouncer.ini')
   writeFileSync(
     config,

@@ -12,7 +12,7 @@ import {
   startServer,
   waitForServer,
 } from '../../src/targets/postgres-server/server.js'
-import { freePorts } from '../../src/targets/processes/free-ports.js'
+import { findFreePorts } from '../../src/targets/processes/free-ports.js'
 import { type Certificate, makeCertificate } from './certificate.js'
 
 /** A free port may be taken before the server binds it, so startup is retried. */
@@ -74,7 +74,7 @@ async function start(
     runInitdb(programs, data)
     const sealed = `hostssl all ${SEALED_USER} 127.0.0.1/32 scram-sha-256`
     appendFileSync(join(data, 'pg_hba.conf'), `${[sealed, ...rules].join('\n')}\n`)
-    const [port] = (await freePorts(1)) as [number]
+    const [port] = (await findFreePorts(1)) as [number]
     const settings = { ...settingsFor(certificate, major), ...own({ directory }) }
     const server = startServer({ programs, data, port, settings })
     await waitForServer(server, data).catch(async (error: unknown) => {

@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import pg from 'pg'
 import { afterAll, assert, beforeAll, describe, expect, test, vi } from 'vitest'
 import { openOwnLink } from '../../src/cli/commands/shadow/servers.js'
-import { addressOf } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
+import { formatAddress } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import {
   type PostgresCluster,
@@ -266,7 +266,7 @@ CREATE SCHEMA other; BEGIN; SET LOCAL search_path = other; COMMIT; SELECT v FROM
     })
 
     test('the proxy honors target_session_attrs', async () => {
-      const hosts = cluster.endpoints.map(addressOf).toReversed()
+      const hosts = cluster.endpoints.map(formatAddress).toReversed()
       const to = `postgres://${settings.user}@${hosts}/postgres?target_session_attrs=read-write`
       const { port } = await startProxy(['record', '--to', to])
       expect(await psql(url('postgres', port), 'SELECT pg_is_in_recovery()')).toBe('f')

@@ -5,9 +5,9 @@ import { expect, onTestFinished, test } from 'vitest'
 import { probeMatrix } from '../../src/probe/matrix.js'
 import {
   type CellState,
+  classifyMatrixCell,
   type MatrixReport,
   type MatrixRow,
-  stateOf,
 } from '../../src/probe/report.js'
 import { ProbeSession } from '../../src/probe/session.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
@@ -95,11 +95,11 @@ const FINE: ReadonlySet<CellState> = new Set(['right', 'not-applicable'])
 
 /** Whether at least one mode applies and all applicable modes are correct. */
 function isRight({ cells }: MatrixRow): boolean {
-  const states = cells.map(stateOf)
+  const states = cells.map(classifyMatrixCell)
   return states.every((state) => FINE.has(state)) && states.includes('right')
 }
 
 function statesOf({ type, cells }: MatrixRow): string {
-  const others = cells.filter((cell) => !FINE.has(stateOf(cell)))
-  return `${type}: ${others.map((cell) => `${cell.way} ${stateOf(cell)}`).join(', ')}`
+  const others = cells.filter((cell) => !FINE.has(classifyMatrixCell(cell)))
+  return `${type}: ${others.map((cell) => `${cell.way} ${classifyMatrixCell(cell)}`).join(', ')}`
 }

@@ -3,8 +3,8 @@ import type { Column, Outcome } from '../../src/model/outcome.js'
 import type { Statement } from '../../src/model/statement.js'
 import type { Session } from '../../src/model/target.js'
 import { postgres as profile } from '../../src/targets/profile/postgres.js'
-import { parseDuckType, typeKey } from '../../src/types/duck-type.js'
-import { elementText, listText } from '../../src/values/canonical.js'
+import { getBaseTypeName, parseDuckType } from '../../src/types/duck-type.js'
+import { formatCanonicalElement, listText } from '../../src/values/canonical.js'
 import { columnReader } from '../../src/values/postgres/column-reader.js'
 import { arraysQuery, rowsQuery } from './queries.js'
 import type { Postgres } from './server.js'
@@ -54,7 +54,9 @@ export function types(postgres: Postgres): void {
 
   test.each(named.filter(([, { duck }]) => hasArrays(duck)))('arrays of %s', async (_, values) => {
     const type = parseDuckType(values.duck)
-    const elements = [...canonicalValues(values), null].map((cell) => elementText(cell, type))
+    const elements = [...canonicalValues(values), null].map((cell) =>
+      formatCanonicalElement(cell, type),
+    )
     for (const [name, way] of Object.entries(WAYS)) {
       const sql = arraysQuery(values)
       const cells = await fetch(session(), { sql, duck: `${values.duck}[]`, way })
@@ -80,7 +82,7 @@ async function fetch(session: Session, { sql, duck, way }: Fetch): Promise<reado
   const rows = rowsOf(outcomes)
   const [column] = rows.columns as [Column]
   const type = parseDuckType(duck)
-  const spelling = profile.types.get(typeKey(type))
+  const spelling = profile.types.get(getBaseTypeName(type))
   // COPY does not transmit types.
   if (spelling && way.delivery !== 'copy')
     expect(spelling.oids).toContain((column.type as PgType).oid)

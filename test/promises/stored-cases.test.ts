@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { decodeBlob } from '../../src/cases/blob.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import { loadConfig } from '../../src/config/config.js'
-import { profileFromFile, readProfileFile } from '../../src/targets/profile/profile-file.js'
+import { loadProfileFromFile, readProfileFile } from '../../src/targets/profile/profile-file.js'
 import { storedPath, storedText } from './stored.js'
 
 test.each([
@@ -26,7 +26,7 @@ test.each(['lab', 'everything'])('reads every field of the profile %s', (name) =
 })
 
 test('a stored profile still describes its endpoint the same way', () => {
-  const profile = profileFromFile(storedPath('profiles/everything.profile.json'))
+  const profile = loadProfileFromFile(storedPath('profiles/everything.profile.json'))
   expect(profile).toMatchObject({
     name: 'everything',
     statusAfterError: 'postgres',

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { corpusCheck } from '../../src/cli/commands/corpus/corpus-check.js'
-import { corpusList } from '../../src/cli/commands/corpus/corpus-list.js'
-import { replay } from '../../src/cli/commands/replay/replay.js'
-import { FeatureIndex, keyOf } from '../../src/corpus/minimize/feature-index.js'
+import { runCorpusCheckCommand } from '../../src/cli/commands/corpus/corpus-check.js'
+import { runCorpusListCommand } from '../../src/cli/commands/corpus/corpus-list.js'
+import { runReplayCommand } from '../../src/cli/commands/replay/replay.js'
+import { FeatureIndex, hashCaseFile } from '../../src/corpus/minimize/feature-index.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
 import { newFolder, printedBy, storedCopy, storedPath, storedText } from './stored.js'
 
@@ -29,7 +29,7 @@ beforeAll(async () => {
 afterAll(() => lab?.close())
 
 test('a corpus is listed', async () => {
-  const { code, stdout } = await printedBy(() => corpusList([CORPUS], { json: true }))
+  const { code, stdout } = await printedBy(() => runCorpusListCommand([CORPUS], { json: true }))
   expect(code).toBe(0)
   const listed: { file: string }[] = JSON.parse(stdout)
   expect(
@@ -71,7 +71,7 @@ test('a stored feature index keeps its cases and the last selection', () => {
   const facts = { duckdb: '1.5.6-r.1', version: 1, timeoutMs: 30_000 }
   const index = new FeatureIndex(storedCopy(name), facts)
   const kept = (file: string) => {
-    const key = keyOf(file, readFileSync(join(CORPUS, 'seeds', file)))
+    const key = hashCaseFile(file, readFileSync(join(CORPUS, 'seeds', file)))
     expect(index.get(key)).toEqual(lines.find((line) => line.key === key))
     return index.wasKept(key)
   }
@@ -82,7 +82,7 @@ test('a stored feature index keeps its cases and the last selection', () => {
 
 test('a corpus is checked, with its known difference and the profile of the endpoint', async () => {
   const flags = { ...targets, known: KNOWN, out: newFolder(), quiet: true }
-  const { code, stdout } = await printedBy(() => corpusCheck([CORPUS], flags))
+  const { code, stdout } = await printedBy(() => runCorpusCheckCommand([CORPUS], flags))
   expect(stdout).toMatch(/^0 differ, 2 known, 2 agree$/m)
   expect(code).toBe(0)
 })
@@ -90,7 +90,7 @@ test('a corpus is checked, with its known difference and the profile of the endp
 test('a stored finding reproduces with the same id', async () => {
   const out = storedCopy('runs')
   const flags = { ...targets, known: false as const, out, reduceBudget: '0s', quiet: true }
-  const { code } = await printedBy(() => replay(['GE-fa5f5fab'], flags))
+  const { code } = await printedBy(() => runReplayCommand(['GE-fa5f5fab'], flags))
   expect(code).toBe(1)
   const { findings } = JSON.parse(readFileSync(join(out, 'latest', 'report.json'), 'utf8'))
   expect(findings).toMatchObject([{ id: 'GE-fa5f5fab', oracle: 'differential' }])

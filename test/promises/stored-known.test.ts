@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { ORACLES } from '../../src/cli/registry.js'
 import type { Outcome, TransactionStatus } from '../../src/model/outcome.js'
 import { statement } from '../../src/model/statement.js'
-import { classOfPgError } from '../../src/targets/postgres-protocol/sqlstate.js'
+import { classifyPgError } from '../../src/targets/postgres-protocol/sqlstate.js'
 import { lab } from '../../src/targets/profile/lab.js'
-import { covers } from '../../src/triage/accepted/covers.js'
+import { coversDifference } from '../../src/triage/accepted/covers.js'
 import { type KnownCase, loadKnown } from '../../src/triage/accepted/load.js'
-import { differenceKeyOf } from '../../src/triage/identity/difference-key.js'
+import { buildDifferenceKey } from '../../src/triage/identity/difference-key.js'
 import { evidenceOf, type Side, stateOf } from '../unit/oracles/evidence.js'
 import { storedPath, storedText } from './stored.js'
 
@@ -30,7 +30,7 @@ const answers: Readonly<Record<string, StoredAnswers>> = JSON.parse(
 /** Reclassifies a stored error with the current code. */
 function asReceived(outcome: Outcome): Outcome {
   if (outcome.kind !== 'error' || outcome.sqlstate === undefined) return outcome
-  return { ...outcome, errorClass: classOfPgError(outcome.sqlstate, outcome.message) }
+  return { ...outcome, errorClass: classifyPgError(outcome.sqlstate, outcome.message) }
 }
 
 function sideOf(stored: StoredAnswers, index: 0 | 1): Side {
@@ -52,7 +52,7 @@ function seenToday(stored: StoredAnswers) {
   const evidence = evidenceOf(sideOf(stored, 0), sideOf(stored, 1), statements)
   const verdict = ORACLES.find(({ name }) => name === stored.oracle)?.judge(evidence, lab)
   if (verdict?.kind !== 'mismatch') throw new Error(`${stored.oracle} sees no mismatch`)
-  return differenceKeyOf(stored.oracle, verdict, { evidence, types: lab.types })
+  return buildDifferenceKey(stored.oracle, verdict, { evidence, types: lab.types })
 }
 
 const known: readonly KnownCase[] = await loadKnown(storedPath('known'))
@@ -64,7 +64,9 @@ test('every stored known difference has stored results', () => {
 test.each(known.map((one) => [one.name, one] as const))(
   '%s matches its own results and no others',
   (name, { known: { match } }) => {
-    const covered = Object.entries(answers).filter(([, one]) => covers(match, seenToday(one)))
+    const covered = Object.entries(answers).filter(([, one]) =>
+      coversDifference(match, seenToday(one)),
+    )
     expect(covered.map(([other]) => other)).toEqual([name])
   },
 )

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { loadCase } from '../../src/cases/import/load.js'
-import { reduce } from '../../src/cli/commands/reduce/reduce.js'
+import { runReduceCommand } from '../../src/cli/commands/reduce/reduce.js'
 import { openJournal } from '../../src/cli/commands/reduce/reduce-journal.js'
 import { parseTargetSpec } from '../../src/config/target-spec.js'
-import { candidateKey } from '../../src/reduce/search.js'
-import { installedDuckDB } from '../../src/targets/duckdb/installed.js'
+import { hashCandidatePlan } from '../../src/reduce/search.js'
+import { readBundledDuckDBVersion } from '../../src/targets/duckdb/installed.js'
 import { printedBy, storedCopy, storedPath } from './stored.js'
 
 const CASE = storedPath('reductions/interrupted.sql')
@@ -19,7 +19,7 @@ test('a stored journal still matches its case and targets', async () => {
   const loaded = await loadCase(CASE)
   const key = {
     tool: '0.1.0',
-    case: candidateKey(loaded.case.plan),
+    case: hashCandidatePlan(loaded.case.plan),
     sides: ['duckdb', SUBJECT].map((text) => parseTargetSpec(text, '--subject')),
     versions: [`v${DUCKDB}`, `v${DUCKDB}`],
   }
@@ -32,13 +32,13 @@ test('a stored journal still matches its case and targets', async () => {
 test('an interrupted reduction resumes from its stored results', async () => {
   const journal = storedCopy(JOURNAL)
   const flags = { subject: SUBJECT, workers: '1', journal }
-  const { code, stdout, stderr } = await printedBy(() => reduce(CASE, flags))
+  const { code, stdout, stderr } = await printedBy(() => runReduceCommand(CASE, flags))
   expect(code).toBe(1)
   expect(stdout).toContain("SELECT current_setting('debug_verify_vector');\n")
   expect(stdout).not.toContain('CREATE')
   expect(existsSync(journal)).toBe(true)
   // A different DuckDB version may give different results, so the reduction starts over and reports that.
-  if (installedDuckDB().startsWith(`${DUCKDB}-`)) {
+  if (readBundledDuckDBVersion().startsWith(`${DUCKDB}-`)) {
     expect(stderr).toContain(`${ANSWERS} results are cached`)
     expect(stderr).toContain(`${ANSWERS} more reused from the journal`)
   } else expect(stderr).toContain('is not used: it belongs to a different case, target or version')

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { caseOfFinding } from '../../src/cli/case-files.js'
-import { knownAdd } from '../../src/cli/commands/known/known-add.js'
-import { report } from '../../src/cli/commands/report/report.js'
-import { withOriginalTargets } from '../../src/cli/one-case.js'
+import { requireFindingCaseFile } from '../../src/cli/case-files.js'
+import { addKnownDifference } from '../../src/cli/commands/known/known-add.js'
+import { runReportCommand } from '../../src/cli/commands/report/report.js'
+import { applyOriginalTargets } from '../../src/cli/one-case.js'
 import { countKnownUse } from '../../src/report/known.js'
 import { readEvents } from '../../src/report/read-events.js'
 import { renderRun } from '../../src/report/render.js'
@@ -24,7 +24,7 @@ test.each([FIRST, EVERY_EVENT])('reads every event of %s', (run) => {
 
 test('regenerates the reports of a stored run, with its finding', async () => {
   const run = storedCopy(`runs/${FIRST}`)
-  const { code, stdout } = await printedBy(() => report(run))
+  const { code, stdout } = await printedBy(() => runReportCommand(run))
   expect(code).toBe(0)
   expect(stdout).toContain('1 finding')
   const read = (name: string) => readFileSync(join(run, name), 'utf8')
@@ -54,8 +54,8 @@ test('counts how often a stored run matched a known difference', () => {
 })
 
 test('looks up a finding by id, with its original target', () => {
-  const file = caseOfFinding('GE-fa5f5fab', storedPath('runs'))
-  expect(withOriginalTargets([file], {})).toEqual({ subject: 'lab:mutant=nulls-order-swapped' })
+  const file = requireFindingCaseFile('GE-fa5f5fab', storedPath('runs'))
+  expect(applyOriginalTargets([file], {})).toEqual({ subject: 'lab:mutant=nulls-order-swapped' })
 })
 
 test('a finding is accepted as a known difference from the record of its run', async () => {
@@ -66,7 +66,7 @@ test('a finding is accepted as a known difference from the record of its run', a
     expires: '2999-12-31',
   }
   const flags = { ...said, out: storedPath('runs'), known: newFolder() }
-  const { code, stdout } = await printedBy(() => knownAdd('GE-fa5f5fab', flags))
+  const { code, stdout } = await printedBy(() => addKnownDifference('GE-fa5f5fab', flags))
   expect(code).toBe(0)
   const written = readFileSync(stdout.trim(), 'utf8')
   expect(written).toBe(storedText('corpus/known/order-select.case.sql'))

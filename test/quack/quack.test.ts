@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { statement } from '../../src/model/statement.js'
-import { loadableExtensions } from '../../src/targets/duckdb/extension-files.js'
+import { findLoadableExtensions } from '../../src/targets/duckdb/extension-files.js'
 import { openQuackTarget } from '../../src/targets/quack/open-quack.js'
 import { findExtensions } from '../ducklake-client/extensions.js'
 import { goldeneye, newPlace } from '../e2e/cli.js'
@@ -16,7 +16,7 @@ const LIMITS = { timeoutMs: 60_000 }
 const extensions = findExtensions(['httpfs', 'quack'])
 const program =
   'folder' in extensions
-    ? loadableExtensions(extensions.folder, ['httpfs', 'quack'])
+    ? findLoadableExtensions(extensions.folder, ['httpfs', 'quack'])
     : { kind: 'missing' as const, reason: extensions.missing }
 
 if (program.kind === 'missing' || 'missing' in extensions) {

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { freePorts } from '../../src/targets/processes/free-ports.js'
+import { findFreePorts } from '../../src/targets/processes/free-ports.js'
 
 /** Runs in a separate process, with the DuckDB version that the extensions were built for. */
 const PROGRAM = `
@@ -24,7 +24,7 @@ export async function startQuack(
   token: string,
   host = 'localhost',
 ): Promise<RunningServer> {
-  const [port] = await freePorts(1)
+  const [port] = await findFreePorts(1)
   const address = `quack:${host}:${port}`
   const env = { ...process.env, MODULE: module, FILES: JSON.stringify(files), ADDRESS: address }
   const server = spawn(process.execPath, ['--input-type=module', '--eval', PROGRAM], {

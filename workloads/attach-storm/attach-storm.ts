@@ -6,23 +6,29 @@ import {
   statement,
   story,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
+import { listWorkloadFeatures } from '../features.js'
 import { ORDERED } from '../plan-state.js'
 import { attachStormWithSessions } from './at-once/concurrent-storm.js'
-import { attachFile, attachInTransaction, attachMemory, detach, replaceFile } from './attaching.js'
+import {
+  attachFile,
+  attachInMemoryDatabase,
+  attachInTransaction,
+  detachRandomDatabase,
+  replaceFile,
+} from './attaching.js'
 import { listDatabases } from './catalog-reads.js'
 import { addAttachScenario } from './scenarios.js'
 import {
-  beginSomewhere,
-  busySessions,
+  addCrossDatabaseStatement,
+  beginRandomTransaction,
   createTable,
-  crossDatabases,
-  finishSomewhere,
+  finishRandomTransaction,
   finishTransaction,
   insertRow,
+  listSessionsInTransaction,
   readDetached,
   readRows,
-  reconnectSomewhere,
+  reconnectRandomSession,
   resetDefaultDatabase,
   useDatabase,
   writeHome,
@@ -31,10 +37,10 @@ import { exerciseStorage } from './storage.js'
 import {
   type AttachPlanState,
   addStatement,
-  expectingSuccess,
+  buildSucceedingStatement,
+  createAttachPlanState,
+  getSessionState,
   isStranded,
-  newWorld,
-  stateOf,
 } from './world.js'
 
 /** Steps reserved for ending transactions and for the final reads. */
@@ -45,25 +51,25 @@ export const attachStorm = defineWorkload({
   atOnce: attachStormWithSessions,
   summary: 'Many sessions attach, use and detach the same databases while others commit.',
   requires: ['multi-session', 'schemas', 'transactions', 'attach-memory', 'duckdb-catalog'],
-  features: featuresOf('attach-storm'),
+  features: listWorkloadFeatures('attach-storm'),
   plan: (context) =>
     story<AttachPlanState>({
-      begin: () => createHomeTable(newWorld(context)),
+      begin: () => createHomeTable(createAttachPlanState(context)),
       intents: [
-        { weight: 8, act: attachMemory },
+        { weight: 8, act: attachInMemoryDatabase },
         { weight: 8, act: attachFile },
         { weight: 3, act: attachInTransaction },
         { weight: 1, act: replaceFile },
-        { weight: 6, act: detach },
+        { weight: 6, act: detachRandomDatabase },
         { weight: 6, act: useDatabase },
         { weight: 3, act: resetDefaultDatabase },
-        { weight: 2, act: reconnectSomewhere },
-        { weight: 8, act: beginSomewhere },
-        { weight: 5, act: finishSomewhere },
+        { weight: 2, act: reconnectRandomSession },
+        { weight: 8, act: beginRandomTransaction },
+        { weight: 5, act: finishRandomTransaction },
         { weight: 3, act: createTable },
         { weight: 14, act: insertAndStore },
         { weight: 8, act: readRows },
-        { weight: 4, act: crossDatabases },
+        { weight: 4, act: addCrossDatabaseStatement },
         { weight: 1, act: readDetached },
         { weight: 4, act: writeHome },
         { weight: 4, act: listDatabases },
@@ -82,12 +88,16 @@ function insertAndStore(world: AttachPlanState, dice: Dice): void {
 
 function createHomeTable(world: AttachPlanState): AttachPlanState {
   const key = world.context.supports('on-conflict') ? ' PRIMARY KEY' : ''
-  addStatement(world, 'a', expectingSuccess(`CREATE TABLE home (i INTEGER${key}, v VARCHAR)`))
+  addStatement(
+    world,
+    'a',
+    buildSucceedingStatement(`CREATE TABLE home (i INTEGER${key}, v VARCHAR)`),
+  )
   return world
 }
 
 function finishAttachPlan(world: AttachPlanState, dice: Dice) {
-  for (const session of busySessions(world)) finishTransaction(world, session, dice)
+  for (const session of listSessionsInTransaction(world)) finishTransaction(world, session, dice)
   const clear = world.script.sessions.filter(({ name }) => !isStranded(world, name))
   listDatabases(world, dice)
   for (const { alias, tables } of world.attached.values()) {
@@ -97,7 +107,7 @@ function finishAttachPlan(world: AttachPlanState, dice: Dice) {
     const sql = `SELECT i, v FROM \${db:${alias}}.${table} ORDER BY i`
     addStatement(world, session, statement(sql, { compare: ORDERED }))
   }
-  const atHome = clear.filter(({ name }) => stateOf(world, name).home === undefined)
+  const atHome = clear.filter(({ name }) => getSessionState(world, name).home === undefined)
   for (const { name } of atHome.slice(0, 2)) {
     addStatement(world, name, statement('SELECT i, v FROM home ORDER BY i', { compare: ORDERED }))
   }

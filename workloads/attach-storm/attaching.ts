@@ -5,17 +5,17 @@ import {
   statement,
   transactionOf,
 } from '../../src/building-blocks.js'
-import { allIdle } from '../plan-state.js'
+import { areAllSessionsIdle } from '../plan-state.js'
 import { listDatabases } from './catalog-reads.js'
 import {
   type AttachedDatabase,
   type AttachPlanState,
   addStatement,
-  expectingSuccess,
+  buildSucceedingStatement,
+  getSessionState,
   isHeld,
   pickAttachedDatabase,
   pickUsableSession,
-  stateOf,
 } from './world.js'
 
 const MEMORY_ALIASES = ['m0', 'm1', 'm2', 'm3']
@@ -26,7 +26,7 @@ const FILES = ['first', 'second']
  * Never reuses an alias while an open transaction uses its previous database, because DuckDB 1.5.6
  * then raises an INTERNAL error.
  */
-export function attachMemory(world: AttachPlanState, dice: Dice): void {
+export function attachInMemoryDatabase(world: AttachPlanState, dice: Dice): void {
   const session = pickUsableSession(world, dice)
   if (!session) return
   const alias = dice.pick(MEMORY_ALIASES)
@@ -36,7 +36,7 @@ export function attachMemory(world: AttachPlanState, dice: Dice): void {
   }
   if (isHeld(world, alias)) return
   reach(world, 'attach')
-  addStatement(world, session, expectingSuccess(`ATTACH ':memory:' AS \${db:${alias}}`))
+  addStatement(world, session, buildSucceedingStatement(`ATTACH ':memory:' AS \${db:${alias}}`))
   world.attached.set(alias, { alias, file: undefined, readOnly: false, tables: [] })
   addTable(world, session, alias)
   if (dice.chance(1, 3)) listDatabases(world, dice)
@@ -64,7 +64,7 @@ function attachUsedAlias(
     return
   }
   reach(world, how === 'OR REPLACE ' ? 'attach-or-replace' : 'attach-if-not-exists')
-  addStatement(world, session, expectingSuccess(sql))
+  addStatement(world, session, buildSucceedingStatement(sql))
 }
 
 export function addTable(world: AttachPlanState, session: string, alias: string): void {
@@ -73,9 +73,9 @@ export function addTable(world: AttachPlanState, session: string, alias: string)
   addStatement(
     world,
     session,
-    expectingSuccess(`CREATE TABLE ${name} (i INTEGER PRIMARY KEY, v VARCHAR)`),
+    buildSucceedingStatement(`CREATE TABLE ${name} (i INTEGER PRIMARY KEY, v VARCHAR)`),
   )
-  addStatement(world, session, expectingSuccess(`INSERT INTO ${name} VALUES (0, 'first')`))
+  addStatement(world, session, buildSucceedingStatement(`INSERT INTO ${name} VALUES (0, 'first')`))
   world.attached.get(alias)?.tables.push(table)
 }
 
@@ -85,7 +85,7 @@ export function attachFile(world: AttachPlanState, dice: Dice): void {
   const free = FILE_ALIASES.filter((alias) => !world.attached.has(alias) && !isHeld(world, alias))
   const alias = free[0]
   if (!alias) return
-  const { file, readOnly } = fileAndMode(world, dice)
+  const { file, readOnly } = pickFileAndMode(world, dice)
   const options = readOnly ? ' (READ_ONLY)' : ''
   const sql = `ATTACH '\${dir:files}/${file}.duckdb' AS \${db:${alias}}${options}`
   const attachment = { alias, file, readOnly, sql }
@@ -98,7 +98,7 @@ export function attachFile(world: AttachPlanState, dice: Dice): void {
 }
 
 /** Picks a file and a mode. If a file is already attached read-only, picks it again half of the time. */
-function fileAndMode(
+function pickFileAndMode(
   world: AttachPlanState,
   dice: Dice,
 ): Pick<FileAttachment, 'file' | 'readOnly'> {
@@ -143,14 +143,14 @@ function attachFreeFile(world: AttachPlanState, session: string, attachment: Fil
   }
   reach(world, readOnly ? 'attach-read-only' : 'attach-file')
   if (known) reach(world, 'attach-file-again')
-  addStatement(world, session, expectingSuccess(sql))
+  addStatement(world, session, buildSucceedingStatement(sql))
   const tables = known ?? []
   world.files.set(file, tables)
   world.attached.set(alias, { alias, file, readOnly, tables })
   if (!known) addTable(world, session, alias)
 }
 
-export function detach(world: AttachPlanState, dice: Dice): void {
+export function detachRandomDatabase(world: AttachPlanState, dice: Dice): void {
   const session = pickUsableSession(world, dice)
   if (!session) return
   const database = dice.chance(1, 12) ? undefined : pickDatabaseToDetach(world, dice)
@@ -159,7 +159,7 @@ export function detach(world: AttachPlanState, dice: Dice): void {
     addStatement(world, session, statement('DETACH ${db:nobody}', { expect: 'binder' }))
     return
   }
-  detachFrom(world, session, database)
+  detachDatabaseInSession(world, session, database)
   if (dice.chance(1, 3)) listDatabases(world, dice)
 }
 
@@ -171,9 +171,13 @@ function pickDatabaseToDetach(world: AttachPlanState, dice: Dice): AttachedDatab
   return used.length > 0 && dice.chance(1, 2) ? dice.pick(used) : pickAttachedDatabase(world, dice)
 }
 
-function detachFrom(world: AttachPlanState, session: string, { alias }: AttachedDatabase): void {
+function detachDatabaseInSession(
+  world: AttachPlanState,
+  session: string,
+  { alias }: AttachedDatabase,
+): void {
   const sql = `DETACH \${db:${alias}}`
-  if (stateOf(world, session).home === alias) {
+  if (getSessionState(world, session).home === alias) {
     reach(world, 'detach-own-default')
     addStatement(world, session, statement(sql, { expect: 'binder' }))
     return
@@ -184,7 +188,7 @@ function detachFrom(world: AttachPlanState, session: string, { alias }: Attached
   if (others.every(({ touched, home }) => !touched.has(alias) && home !== alias)) {
     reach(world, 'detach')
   }
-  addStatement(world, session, expectingSuccess(sql))
+  addStatement(world, session, buildSucceedingStatement(sql))
   world.attached.delete(alias)
 }
 
@@ -195,11 +199,11 @@ export function attachInTransaction(world: AttachPlanState, dice: Dice): void {
   if (!session || !alias) return
   const commits = dice.chance(1, 2)
   reach(world, commits ? 'attach-commit' : 'attach-rollback')
-  addStatement(world, session, expectingSuccess('BEGIN'))
-  addStatement(world, session, expectingSuccess(`ATTACH ':memory:' AS \${db:${alias}}`))
+  addStatement(world, session, buildSucceedingStatement('BEGIN'))
+  addStatement(world, session, buildSucceedingStatement(`ATTACH ':memory:' AS \${db:${alias}}`))
   world.attached.set(alias, { alias, file: undefined, readOnly: false, tables: [] })
   addTable(world, session, alias)
-  addStatement(world, session, expectingSuccess(commits ? 'COMMIT' : 'ROLLBACK'))
+  addStatement(world, session, buildSucceedingStatement(commits ? 'COMMIT' : 'ROLLBACK'))
   if (!commits) world.attached.delete(alias)
   listDatabases(world, dice)
 }
@@ -211,10 +215,14 @@ export function attachInTransaction(world: AttachPlanState, dice: Dice): void {
 export function replaceFile(world: AttachPlanState, dice: Dice): void {
   const session = pickUsableSession(world, dice)
   const files = [...world.attached.values()].filter(({ file }) => file !== undefined)
-  if (!session || files.length === 0 || !allIdle(world)) return
+  if (!session || files.length === 0 || !areAllSessionsIdle(world)) return
   const { alias } = dice.pick(files)
   reach(world, 'replace-file')
-  addStatement(world, session, expectingSuccess(`ATTACH OR REPLACE ':memory:' AS \${db:${alias}}`))
+  addStatement(
+    world,
+    session,
+    buildSucceedingStatement(`ATTACH OR REPLACE ':memory:' AS \${db:${alias}}`),
+  )
   world.attached.set(alias, { alias, file: undefined, readOnly: false, tables: [] })
   addTable(world, session, alias)
 }
@@ -226,7 +234,7 @@ export function markDatabaseInUse(
 ): void {
   const { alias, file, readOnly } = database
   if (transactionOf(world.script, session) === 'idle') return
-  const { touched } = stateOf(world, session)
+  const { touched } = getSessionState(world, session)
   touched.add(alias)
   if (file !== undefined) touched.add(readOnly ? readerOf(file) : writerOf(file))
 }

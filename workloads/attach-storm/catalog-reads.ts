@@ -1,6 +1,6 @@
 import { type Dice, reach, statement, transactionOf } from '../../src/building-blocks.js'
 import { ANY_ORDER, ONE_ROW, ORDERED } from '../plan-state.js'
-import { type AttachPlanState, addStatement, isStranded, stateOf } from './world.js'
+import { type AttachPlanState, addStatement, getSessionState, isStranded } from './world.js'
 
 const LIST = [
   "SELECT substr(database_name, length('${schema}_') + 1) AS name, readonly",
@@ -52,7 +52,7 @@ export function checkOtherSessionDefault(world: AttachPlanState, session: string
   if (!before || isStranded(world, before)) return
   if (transactionOf(world.script, before) === 'aborted') return
   reach(world, 'default-of-another')
-  const atHome = stateOf(world, before).home === undefined
+  const atHome = getSessionState(world, before).home === undefined
   const what = atHome
     ? statement('SELECT i, v FROM home ORDER BY i', { compare: ORDERED })
     : statement(DEFAULT_NAME, { compare: ONE_ROW })

@@ -1,6 +1,11 @@
 import { type Dice, type ErrorClass, reach, statement } from '../../src/building-blocks.js'
 import { listInEveryCatalog } from './catalog-reads.js'
-import { type AttachPlanState, addStatement, expectingSuccess, pickUsableSession } from './world.js'
+import {
+  type AttachPlanState,
+  addStatement,
+  buildSucceedingStatement,
+  pickUsableSession,
+} from './world.js'
 
 /** A self-contained scenario. It uses its own databases and detaches them at the end. */
 type AttachScenario = (world: AttachPlanState, session: string, dice: Dice) => void
@@ -8,7 +13,13 @@ type AttachScenario = (world: AttachPlanState, session: string, dice: Dice) => v
 export function addAttachScenario(world: AttachPlanState, dice: Dice): void {
   const session = pickUsableSession(world, dice)
   if (!session) return
-  const forms = [withOptions, withUnusualName, detachedInTransaction, copyDatabase, acrossDatabases]
+  const forms = [
+    addAttachWithOptions,
+    addAttachWithUnusualName,
+    addDetachInTransaction,
+    copyDatabase,
+    addCrossDatabaseTransaction,
+  ]
   const all: readonly AttachScenario[] = world.context.supports('attach-file')
     ? [...forms, attachByTwoPaths]
     : forms
@@ -21,7 +32,7 @@ const WRONG_OPTIONS = [
   ['READ_ONLY', 'catalog'],
 ] as const satisfies readonly (readonly [string, ErrorClass])[]
 
-function withOptions(world: AttachPlanState, session: string, dice: Dice): void {
+function addAttachWithOptions(world: AttachPlanState, session: string, dice: Dice): void {
   const attach = (options: string) => `ATTACH ':memory:' AS \${db:options} (${options})`
   if (dice.chance(1, 3)) {
     const [option, expect] = dice.pick(WRONG_OPTIONS)
@@ -30,34 +41,38 @@ function withOptions(world: AttachPlanState, session: string, dice: Dice): void 
     return
   }
   reach(world, 'attach-options')
-  addStatement(world, session, expectingSuccess(attach(dice.pick(OPTIONS))))
+  addStatement(world, session, buildSucceedingStatement(attach(dice.pick(OPTIONS))))
   listInEveryCatalog(world)
-  addStatement(world, session, expectingSuccess('DETACH ${db:options}'))
+  addStatement(world, session, buildSucceedingStatement('DETACH ${db:options}'))
 }
 
 /** Names that need quoting. They are still case-insensitive. */
 const UNUSUAL = ['"${db:odd} ö"', '"${db:odd}.main"', '"${db:odd}""q"""', '"${db:odd}_SELECT"']
 
-function withUnusualName(world: AttachPlanState, session: string, dice: Dice): void {
+function addAttachWithUnusualName(world: AttachPlanState, session: string, dice: Dice): void {
   const name = dice.pick(UNUSUAL)
   reach(world, 'attach-unusual-name')
-  addStatement(world, session, expectingSuccess(`ATTACH ':memory:' AS ${name}`))
-  addStatement(world, session, expectingSuccess(`CREATE TABLE ${name}.main.t AS SELECT 1 AS i`))
+  addStatement(world, session, buildSucceedingStatement(`ATTACH ':memory:' AS ${name}`))
+  addStatement(
+    world,
+    session,
+    buildSucceedingStatement(`CREATE TABLE ${name}.main.t AS SELECT 1 AS i`),
+  )
   addStatement(
     world,
     pickUsableSession(world, dice) ?? session,
-    expectingSuccess(`SELECT i FROM ${name}.main.t`),
+    buildSucceedingStatement(`SELECT i FROM ${name}.main.t`),
   )
   listInEveryCatalog(world)
-  addStatement(world, session, expectingSuccess(`DETACH ${name}`))
+  addStatement(world, session, buildSucceedingStatement(`DETACH ${name}`))
 }
 
 /** Neither COMMIT nor ROLLBACK brings the database back. */
-function detachedInTransaction(world: AttachPlanState, session: string, dice: Dice): void {
+function addDetachInTransaction(world: AttachPlanState, session: string, dice: Dice): void {
   const end = dice.pick(['COMMIT', 'ROLLBACK'])
   reach(world, 'detach-in-transaction')
   for (const sql of ["ATTACH ':memory:' AS ${db:brief}", 'BEGIN', 'DETACH ${db:brief}', end])
-    addStatement(world, session, expectingSuccess(sql))
+    addStatement(world, session, buildSucceedingStatement(sql))
   listInEveryCatalog(world)
 }
 
@@ -73,11 +88,11 @@ function copyDatabase(world: AttachPlanState, session: string, dice: Dice): void
     copy,
     'SELECT count(*) AS row_count, max(v) AS v_max FROM ${db:copy}.t',
   ])
-    addStatement(world, session, expectingSuccess(sql))
+    addStatement(world, session, buildSucceedingStatement(sql))
   if (dice.chance(1, 2)) addStatement(world, session, statement(copy, { expect: 'catalog' }))
   listInEveryCatalog(world)
   for (const name of ['source', 'copy'])
-    addStatement(world, session, expectingSuccess(`DETACH \${db:${name}}`))
+    addStatement(world, session, buildSucceedingStatement(`DETACH \${db:${name}}`))
 }
 
 /** Statements that fail in a transaction that has read from `${db:read}` and written to `${db:written}`. */
@@ -88,7 +103,7 @@ const FORBIDDEN_IN_TRANSACTION = [
   ['detach-own-work', 'DETACH ${db:written}'],
 ] as const
 
-function acrossDatabases(world: AttachPlanState, session: string, dice: Dice): void {
+function addCrossDatabaseTransaction(world: AttachPlanState, session: string, dice: Dice): void {
   reach(world, 'transaction-across-databases')
   for (const sql of [
     "ATTACH ':memory:' AS ${db:read}",
@@ -98,17 +113,17 @@ function acrossDatabases(world: AttachPlanState, session: string, dice: Dice): v
     'BEGIN',
     'INSERT INTO ${db:written}.t SELECT i + 10 FROM ${db:read}.t',
   ])
-    addStatement(world, session, expectingSuccess(sql))
+    addStatement(world, session, buildSucceedingStatement(sql))
   if (dice.chance(1, 2)) {
     const [feature, sql] = dice.pick(FORBIDDEN_IN_TRANSACTION)
     reach(world, feature)
     addStatement(world, session, statement(sql, { expect: 'transaction' }))
-    addStatement(world, session, expectingSuccess('ROLLBACK'))
-  } else addStatement(world, session, expectingSuccess(dice.pick(['COMMIT', 'ROLLBACK'])))
+    addStatement(world, session, buildSucceedingStatement('ROLLBACK'))
+  } else addStatement(world, session, buildSucceedingStatement(dice.pick(['COMMIT', 'ROLLBACK'])))
   const both = 'SELECT i FROM ${db:read}.t UNION ALL SELECT i FROM ${db:written}.t ORDER BY i'
-  addStatement(world, pickUsableSession(world, dice) ?? session, expectingSuccess(both))
+  addStatement(world, pickUsableSession(world, dice) ?? session, buildSucceedingStatement(both))
   for (const name of ['read', 'written'])
-    addStatement(world, session, expectingSuccess(`DETACH \${db:${name}}`))
+    addStatement(world, session, buildSucceedingStatement(`DETACH \${db:${name}}`))
 }
 
 const SPELLINGS = ['./spelled.duckdb', '/spelled.duckdb'] as const
@@ -120,16 +135,16 @@ function attachByTwoPaths(world: AttachPlanState, session: string, dice: Dice): 
   const other = dice.pick(SPELLINGS)
   const another = pickUsableSession(world, dice) ?? session
   reach(world, 'two-spellings')
-  addStatement(world, session, expectingSuccess(attach('spelled.duckdb', 'spelled')))
+  addStatement(world, session, buildSucceedingStatement(attach('spelled.duckdb', 'spelled')))
   addStatement(world, another, statement(attach(other, 'respelled'), { expect: 'binder' }))
-  addStatement(world, session, expectingSuccess('DETACH ${db:spelled}'))
+  addStatement(world, session, buildSucceedingStatement('DETACH ${db:spelled}'))
   addStatement(
     world,
     session,
-    expectingSuccess(attach('spelled.duckdb', 'spelled', ' (READ_ONLY)')),
+    buildSucceedingStatement(attach('spelled.duckdb', 'spelled', ' (READ_ONLY)')),
   )
-  addStatement(world, another, expectingSuccess(attach(other, 'respelled', ' (READ_ONLY)')))
+  addStatement(world, another, buildSucceedingStatement(attach(other, 'respelled', ' (READ_ONLY)')))
   listInEveryCatalog(world)
-  addStatement(world, session, expectingSuccess('DETACH ${db:spelled}'))
-  addStatement(world, another, expectingSuccess('DETACH ${db:respelled}'))
+  addStatement(world, session, buildSucceedingStatement('DETACH ${db:spelled}'))
+  addStatement(world, another, buildSucceedingStatement('DETACH ${db:respelled}'))
 }

@@ -15,30 +15,30 @@ import {
   type AttachedDatabase,
   type AttachPlanState,
   addStatement,
-  expectingSuccess,
+  buildSucceedingStatement,
+  getSessionState,
   isStranded,
   pickAttachedDatabase,
   pickUsableSession,
-  stateOf,
 } from './world.js'
 
-export function beginSomewhere(world: AttachPlanState, dice: Dice): void {
+export function beginRandomTransaction(world: AttachPlanState, dice: Dice): void {
   const session = pickUsableSession(world, dice)
   if (session) begin(world.script, session)
 }
 
-export function finishSomewhere(world: AttachPlanState, dice: Dice): void {
-  const busy = busySessions(world)
+export function finishRandomTransaction(world: AttachPlanState, dice: Dice): void {
+  const busy = listSessionsInTransaction(world)
   if (busy.length > 0) finishTransaction(world, dice.pick(busy), dice)
 }
 
-export function busySessions(world: AttachPlanState): readonly string[] {
+export function listSessionsInTransaction(world: AttachPlanState): readonly string[] {
   const names = world.script.sessions.map(({ name }) => name)
   return names.filter((name) => transactionOf(world.script, name) !== 'idle')
 }
 
 export function finishTransaction(world: AttachPlanState, session: string, dice: Dice): void {
-  const state = stateOf(world, session)
+  const state = getSessionState(world, session)
   const writers = [...world.sessions.values()].filter(({ wrote }) => wrote !== undefined)
   if (writers.length > 1) reach(world, 'concurrent-commit')
   const detached = [...state.touched].some((alias) => isGone(world, alias))
@@ -62,8 +62,8 @@ export function useDatabase(world: AttachPlanState, dice: Dice): void {
     return
   }
   reach(world, 'use')
-  addStatement(world, session, expectingSuccess(`USE \${db:${database.alias}}`))
-  stateOf(world, session).home = database.alias
+  addStatement(world, session, buildSucceedingStatement(`USE \${db:${database.alias}}`))
+  getSessionState(world, session).home = database.alias
   if (dice.chance(2, 3)) checkOtherSessionDefault(world, session)
 }
 
@@ -74,7 +74,7 @@ export function useDatabase(world: AttachPlanState, dice: Dice): void {
 export function resetDefaultDatabase(world: AttachPlanState, dice: Dice): void {
   const away = world.script.sessions
     .map(({ name }) => name)
-    .filter((name) => stateOf(world, name).home !== undefined)
+    .filter((name) => getSessionState(world, name).home !== undefined)
     .filter((name) => transactionOf(world.script, name) === 'idle')
   if (away.length === 0) return
   const session = dice.pick(away)
@@ -82,31 +82,31 @@ export function resetDefaultDatabase(world: AttachPlanState, dice: Dice): void {
     reach(world, 'stranded')
     addStatement(world, session, statement('SELECT current_schema() AS name', { expect: 'binder' }))
   }
-  if (dice.chance(1, 2)) reconnect(world, session)
-  else returnHome(world, session)
+  if (dice.chance(1, 2)) reconnectSession(world, session)
+  else restoreDefaultDatabase(world, session)
 }
 
 /** `USE` alone looks for the schema in the current default database, so the search path is reset first. */
-function returnHome(world: AttachPlanState, session: string): void {
+function restoreDefaultDatabase(world: AttachPlanState, session: string): void {
   reach(world, 'use-home')
   addStatement(world, session, statement('RESET search_path'))
   addStatement(world, session, statement('USE ${schema}'))
-  stateOf(world, session).home = undefined
+  getSessionState(world, session).home = undefined
 }
 
-function reconnect(world: AttachPlanState, session: string): void {
+function reconnectSession(world: AttachPlanState, session: string): void {
   reach(world, 'reconnect')
   world.script.steps.push({ kind: 'close', session }, { kind: 'open', session })
-  stateOf(world, session).home = undefined
+  getSessionState(world, session).home = undefined
 }
 
 /**
  * Reconnects an idle session. Sessions in a transaction are excluded, because the time at which the
  * server notices the disconnect is nondeterministic.
  */
-export function reconnectSomewhere(world: AttachPlanState, dice: Dice): void {
+export function reconnectRandomSession(world: AttachPlanState, dice: Dice): void {
   const session = pickUsableSession(world, dice)
-  if (session) reconnect(world, session)
+  if (session) reconnectSession(world, session)
 }
 
 interface SessionTable {
@@ -123,7 +123,7 @@ function pickSessionTable(world: AttachPlanState, dice: Dice): SessionTable | un
   const database = pickAttachedDatabase(world, dice)
   if (!session || !database || database.tables.length === 0) return undefined
   const table = dice.pick(database.tables)
-  const short = stateOf(world, session).home === database.alias && dice.chance(2, 3)
+  const short = getSessionState(world, session).home === database.alias && dice.chance(2, 3)
   if (short) reach(world, 'unqualified-name')
   return { session, database, table, name: short ? table : `\${db:${database.alias}}.${table}` }
 }
@@ -137,8 +137,8 @@ export function insertRow(world: AttachPlanState, dice: Dice): void {
   const refusal = predictWriteError(world, session, database)
   markDatabaseInUse(world, session, database)
   addStatement(world, session, statement(sql, { expect: refusal }))
-  if (refusal) abort(world, session)
-  else wrote(world, session, database.alias)
+  if (refusal) markTransactionAborted(world, session)
+  else recordWrittenDatabase(world, session, database.alias)
 }
 
 function predictWriteError(
@@ -150,17 +150,17 @@ function predictWriteError(
     reach(world, 'write-read-only')
     return 'invalid-input'
   }
-  const { wrote: before } = stateOf(world, session)
+  const { wrote: before } = getSessionState(world, session)
   if (before === undefined || before === alias) return undefined
   reach(world, 'write-two-databases')
   return 'transaction'
 }
 
-function wrote(world: AttachPlanState, session: string, where: string): void {
-  if (transactionOf(world.script, session) === 'open') stateOf(world, session).wrote = where
+function recordWrittenDatabase(world: AttachPlanState, session: string, where: string): void {
+  if (transactionOf(world.script, session) === 'open') getSessionState(world, session).wrote = where
 }
 
-function abort(world: AttachPlanState, session: string): void {
+function markTransactionAborted(world: AttachPlanState, session: string): void {
   const { transactions } = world.script
   if (transactions.get(session) === 'open') transactions.set(session, 'aborted')
 }
@@ -176,7 +176,7 @@ export function readRows(world: AttachPlanState, dice: Dice): void {
   addStatement(world, session, dice.chance(2, 3) ? whole : statement(sql, { compare: ONE_ROW }))
 }
 
-export function crossDatabases(world: AttachPlanState, dice: Dice): void {
+export function addCrossDatabaseStatement(world: AttachPlanState, dice: Dice): void {
   const [from, to] = [pickSessionTable(world, dice), pickSessionTable(world, dice)]
   if (!from || !to || from.database === to.database) return
   if (from.session !== to.session || transactionOf(world.script, to.session) !== 'idle') return
@@ -210,12 +210,12 @@ export function createTable(world: AttachPlanState, dice: Dice): void {
 
 export function writeHome(world: AttachPlanState, dice: Dice): void {
   const session = pickUsableSession(world, dice, ['idle', 'open'])
-  if (!session || stateOf(world, session).home !== undefined) return
-  const { wrote: before } = stateOf(world, session)
+  if (!session || getSessionState(world, session).home !== undefined) return
+  const { wrote: before } = getSessionState(world, session)
   const refused = before !== undefined && before !== AT_HOME
   reach(world, refused ? 'write-two-databases' : 'write-home')
   const sql = `INSERT INTO home VALUES (${freshNumber(world)}, 'row of ${session}')`
   addStatement(world, session, statement(sql, { expect: refused ? 'transaction' : undefined }))
-  if (refused) abort(world, session)
-  else wrote(world, session, AT_HOME)
+  if (refused) markTransactionAborted(world, session)
+  else recordWrittenDatabase(world, session, AT_HOME)
 }

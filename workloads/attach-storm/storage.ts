@@ -5,7 +5,7 @@ import {
   reach,
   STORAGE_SESSION,
 } from '../../src/building-blocks.js'
-import { allIdle } from '../plan-state.js'
+import { areAllSessionsIdle } from '../plan-state.js'
 import { type AttachPlanState, addStatement } from './world.js'
 
 /** Limits the reads, so that the storage steps fit into the plan's step budget. */
@@ -14,7 +14,7 @@ const TABLES_READ_MAX = 2
 /** Checkpoints, reopens or exports an attached file, which other sessions may have as their default database. */
 export function exerciseStorage(world: AttachPlanState, dice: Dice, reservedSteps: number): void {
   const writable = [...world.attached.values()].filter(({ file, readOnly }) => file && !readOnly)
-  if (writable.length === 0 || !allIdle(world)) return
+  if (writable.length === 0 || !areAllSessionsIdle(world)) return
   const database = dice.pick(writable)
   const { alias, file = '', tables } = database
   const stored = { alias, file, options: [], tables: tables.slice(-TABLES_READ_MAX) }

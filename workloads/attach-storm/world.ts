@@ -5,7 +5,11 @@ import {
   statement,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import { someSession as anySessionIn, newPlan, type PlanState } from '../plan-state.js'
+import {
+  pickMatchingSession as anySessionIn,
+  createPlanState,
+  type PlanState,
+} from '../plan-state.js'
 
 export interface AttachedDatabase {
   /** The name inside `${db:...}`. */
@@ -33,16 +37,16 @@ export interface AttachPlanState extends PlanState {
 
 export const AT_HOME = 'the schema of the case'
 
-export function newWorld(context: WorkloadContext): AttachPlanState {
+export function createAttachPlanState(context: WorkloadContext): AttachPlanState {
   return {
-    ...newPlan(context, { a: 'leader', b: 'follower', c: 'any', d: 'any' }),
+    ...createPlanState(context, { a: 'leader', b: 'follower', c: 'any', d: 'any' }),
     attached: new Map(),
     files: new Map(),
     sessions: new Map(),
   }
 }
 
-export function stateOf(world: AttachPlanState, session: string): AttachSessionState {
+export function getSessionState(world: AttachPlanState, session: string): AttachSessionState {
   const state = world.sessions.get(session) ?? {
     home: undefined,
     touched: new Set(),
@@ -56,7 +60,7 @@ export function addStatement(world: AttachPlanState, session: string, what: Stat
   send(world.script, session, what)
 }
 
-export function expectingSuccess(sql: string): Statement {
+export function buildSucceedingStatement(sql: string): Statement {
   return statement(sql, { expect: 'ok' })
 }
 
@@ -65,7 +69,7 @@ export function expectingSuccess(sql: string): Statement {
  * until the default is reset.
  */
 export function isStranded(world: AttachPlanState, session: string): boolean {
-  const { home } = stateOf(world, session)
+  const { home } = getSessionState(world, session)
   return home !== undefined && !world.attached.has(home)
 }
 

@@ -8,7 +8,7 @@ import {
   statement,
   story,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
+import { listWorkloadFeatures } from '../features.js'
 import type { LogicalStatement } from './logical.js'
 import { drawProtocolModes, PROTOCOL_MODES } from './modes.js'
 import {
@@ -17,9 +17,20 @@ import {
   sendInSeparateTransactions,
   sendOne,
 } from './sending.js'
-import { batch, drawLogicalRead, drawLogicalWrite, everyColumn, wholeTable } from './statements.js'
-import { changeTable, createInitialTable } from './table.js'
-import { addStatement, countStepsLeft, type DeliveryPlanState, newWorld } from './world.js'
+import {
+  buildOrderedTableRead,
+  buildSelectStarRead,
+  drawLogicalRead,
+  drawLogicalWrite,
+  drawReadBatch,
+} from './statements.js'
+import { addRandomTableDdl, createInitialTable } from './table.js'
+import {
+  addStatement,
+  countStepsLeft,
+  createDeliveryPlanState,
+  type DeliveryPlanState,
+} from './world.js'
 
 const FAILING: readonly (readonly [ErrorClass, LogicalStatement['kind'], string])[] = [
   ['parser', 'write', 'SELEC 1'],
@@ -58,18 +69,18 @@ export const deliveries = defineWorkload({
   name: 'deliveries',
   summary: 'The same statement in every protocol mode; all results must match.',
   requires: ['multi-session', 'schemas', 'transactions', 'returning', 'duckdb-types'],
-  features: featuresOf('deliveries'),
+  features: listWorkloadFeatures('deliveries'),
   plan: (context) =>
     story<DeliveryPlanState>({
-      begin: (dice) => createInitialTable(newWorld(context), dice),
+      begin: (dice) => createInitialTable(createDeliveryPlanState(context), dice),
       intents: [
         { weight: 10, act: readInManyWays },
         { weight: 4, act: readInTransaction },
         { weight: 4, act: readBatch },
         { weight: 4, act: readAfterChange },
         { weight: 5, act: writeInManyWays },
-        { weight: 4, act: failInManyWays },
-        { weight: 2, act: failInTransaction },
+        { weight: 4, act: addFailureInManyModes },
+        { weight: 2, act: addFailureInTransaction },
       ],
       length: { min: 3, max: 10 },
       full: (world) => countStepsLeft(world, CLOSING_STEPS) < WAYS_MIN * 2,
@@ -81,7 +92,7 @@ export const deliveries = defineWorkload({
 })
 
 /** Draws as many protocol modes as fit into the plan. Each takes `each` steps, after `before` setup steps. */
-function ways(world: DeliveryPlanState, logical: LogicalStatement, fit: Fit) {
+function drawModesThatFit(world: DeliveryPlanState, logical: LogicalStatement, fit: Fit) {
   const { dice, each = 1, before = 0, inside } = fit
   const most = Math.floor((countStepsLeft(world, CLOSING_STEPS) - before - EXTRA_MODE_STEPS) / each)
   const count = Math.max(1, Math.min(WAYS_MIN + dice.below(WAYS_MAX - WAYS_MIN), most))
@@ -103,18 +114,18 @@ interface Fit {
 
 function readInManyWays(world: DeliveryPlanState, dice: Dice): void {
   const logical = drawLogicalRead(world, dice)
-  sendInModes(world, logical, { ways: ways(world, logical, { dice }), dice })
+  sendInModes(world, logical, { ways: drawModesThatFit(world, logical, { dice }), dice })
 }
 
 function readInTransaction(world: DeliveryPlanState, dice: Dice): void {
   const logical = drawLogicalRead(world, dice)
-  const sent = ways(world, logical, { dice, before: 2, inside: true })
+  const sent = drawModesThatFit(world, logical, { dice, before: 2, inside: true })
   sendInOneTransaction(world, logical, { ways: sent, dice })
 }
 
 function readBatch(world: DeliveryPlanState, dice: Dice): void {
-  const logical = batch(world, dice)
-  sendInModes(world, logical, { ways: ways(world, logical, { dice }), dice })
+  const logical = drawReadBatch(world, dice)
+  sendInModes(world, logical, { ways: drawModesThatFit(world, logical, { dice }), dice })
 }
 
 const STEPS_OF_CHANGE = 6
@@ -127,10 +138,10 @@ function readAfterChange(world: DeliveryPlanState, dice: Dice): void {
   if (countStepsLeft(world, CLOSING_STEPS) < STEPS_OF_CHANGE + WAYS_MIN) return
   reach(world, 'named-after-ddl')
   const named = PROTOCOL_MODES.filter(({ feature }) => feature === 'named')
-  sendInModes(world, everyColumn(world), { ways: named, dice })
-  changeTable(world, dice)
-  const again = everyColumn(world)
-  const [first, ...others] = ways(world, again, { dice, before: 1 })
+  sendInModes(world, buildSelectStarRead(world), { ways: named, dice })
+  addRandomTableDdl(world, dice)
+  const again = buildSelectStarRead(world)
+  const [first, ...others] = drawModesThatFit(world, again, { dice, before: 1 })
   const same = `q${freshNumber(world)}`
   for (const way of [first, ...named, ...others]) {
     if (way) sendOne(world, again, { way, same, dice })
@@ -139,20 +150,24 @@ function readAfterChange(world: DeliveryPlanState, dice: Dice): void {
 
 function writeInManyWays(world: DeliveryPlanState, dice: Dice): void {
   const logical = drawLogicalWrite(world, dice)
-  const sent = ways(world, logical, { dice, each: 4, inside: true })
-  sendInSeparateTransactions(world, logical, { ways: sent, look: wholeTable(world), dice })
+  const sent = drawModesThatFit(world, logical, { dice, each: 4, inside: true })
+  sendInSeparateTransactions(world, logical, {
+    ways: sent,
+    look: buildOrderedTableRead(world),
+    dice,
+  })
 }
 
-function failInManyWays(world: DeliveryPlanState, dice: Dice): void {
+function addFailureInManyModes(world: DeliveryPlanState, dice: Dice): void {
   const logical = drawFailure(world, dice)
-  sendInModes(world, logical, { ways: ways(world, logical, { dice }), dice })
+  sendInModes(world, logical, { ways: drawModesThatFit(world, logical, { dice }), dice })
 }
 
-function failInTransaction(world: DeliveryPlanState, dice: Dice): void {
+function addFailureInTransaction(world: DeliveryPlanState, dice: Dice): void {
   const logical = drawFailure(world, dice)
   reach(world, 'fails-inside-transaction')
   sendInSeparateTransactions(world, logical, {
-    ways: ways(world, logical, { dice, each: 3, inside: true }),
+    ways: drawModesThatFit(world, logical, { dice, each: 3, inside: true }),
     dice,
   })
 }

@@ -47,13 +47,13 @@ export function buildStatementForMode(
     params.push(parameter)
     return sql(`$${params.length}`)
   }
-  const sql = logical.text(sending.parameters ? asPlaceholder : asLiteral)
+  const sql = logical.text(sending.parameters ? asPlaceholder : formatTypedLiteral)
   const { delivery, wire } = sending
   const { expect, compare } = logical
   return statement(sql, { params, delivery, wire, same, expect, compare })
 }
 
 /** The type is always printed, so that the column has the same type as with a parameter. */
-function asLiteral(value: TypedText): string {
+function formatTypedLiteral(value: TypedText): string {
   return value.text === null ? `NULL::${value.type}` : literal(value, true)
 }

@@ -28,13 +28,19 @@ export const PROTOCOL_MODES: readonly NamedDelivery[] = [
   { feature: 'named-twice', sending: { delivery: 'prepared' }, twice: true },
   { feature: 'pipeline', sending: { delivery: 'pipeline' } },
   { feature: 'pipeline-each', sending: { delivery: 'pipeline', wire: { sync: 'each' } } },
-  ...inBinary('extended-binary', { delivery: 'extended', wire: binary }),
-  ...inBinary('named-binary', { delivery: 'prepared', wire: binary }),
-  ...inBinary('pipeline-binary', { delivery: 'pipeline', wire: { ...binary, sync: 'each' } }),
-  ...byPages('portal-1', { delivery: 'extended', wire: { fetchRows: 1 } }),
-  ...byPages('portal-2', { delivery: 'prepared', wire: { fetchRows: 2 } }),
-  ...byPages('portal-all', { delivery: 'extended', wire: { fetchRows: ROWS_OF_ALL } }),
-  ...byPages('portal-abandoned', { delivery: 'extended', wire: { fetchRows: 2, abandon: true } }),
+  ...defineBinaryResultMode('extended-binary', { delivery: 'extended', wire: binary }),
+  ...defineBinaryResultMode('named-binary', { delivery: 'prepared', wire: binary }),
+  ...defineBinaryResultMode('pipeline-binary', {
+    delivery: 'pipeline',
+    wire: { ...binary, sync: 'each' },
+  }),
+  ...definePagedMode('portal-1', { delivery: 'extended', wire: { fetchRows: 1 } }),
+  ...definePagedMode('portal-2', { delivery: 'prepared', wire: { fetchRows: 2 } }),
+  ...definePagedMode('portal-all', { delivery: 'extended', wire: { fetchRows: ROWS_OF_ALL } }),
+  ...definePagedMode('portal-abandoned', {
+    delivery: 'extended',
+    wire: { fetchRows: 2, abandon: true },
+  }),
   {
     feature: 'portal-binary',
     sending: { delivery: 'prepared', wire: { ...binary, fetchRows: 2 } },
@@ -47,14 +53,14 @@ export const PROTOCOL_MODES: readonly NamedDelivery[] = [
     kinds: ['read'],
   },
   { feature: 'copy', sending: { delivery: 'copy' }, needs: 'copy-to-stdout', kinds: ['read'] },
-  ...withParameters('parameters', { delivery: 'extended', parameters: true }),
-  ...withParameters('named-parameters', { delivery: 'prepared', parameters: true }),
-  ...withParameters('binary-parameters', {
+  ...defineParameterMode('parameters', { delivery: 'extended', parameters: true }),
+  ...defineParameterMode('named-parameters', { delivery: 'prepared', parameters: true }),
+  ...defineParameterMode('binary-parameters', {
     delivery: 'extended',
     parameters: true,
     wire: { parameters: 'binary' },
   }),
-  ...withParameters('all-binary', {
+  ...defineParameterMode('all-binary', {
     delivery: 'prepared',
     parameters: true,
     wire: { ...binary, parameters: 'binary' },
@@ -85,15 +91,15 @@ const BATCH_MODES: readonly NamedDelivery[] = [
   },
 ]
 
-function inBinary(feature: string, sending: DeliveryForm): readonly NamedDelivery[] {
+function defineBinaryResultMode(feature: string, sending: DeliveryForm): readonly NamedDelivery[] {
   return [{ feature, sending, needs: 'binary-results', kinds: WITH_ROWS }]
 }
 
-function byPages(feature: string, sending: DeliveryForm): readonly NamedDelivery[] {
+function definePagedMode(feature: string, sending: DeliveryForm): readonly NamedDelivery[] {
   return [{ feature, sending, needs: 'portals', kinds: WITH_ROWS }]
 }
 
-function withParameters(feature: string, sending: DeliveryForm): readonly NamedDelivery[] {
+function defineParameterMode(feature: string, sending: DeliveryForm): readonly NamedDelivery[] {
   const needs =
     sending.wire?.parameters === 'binary' ? ({ needs: 'binary-parameters' } as const) : {}
   return [{ feature, sending, ...needs }]

@@ -1,7 +1,13 @@
 import { begin, type Dice, finish, freshNumber, reach } from '../../src/building-blocks.js'
 import { buildStatementForMode, type LogicalStatement } from './logical.js'
 import type { NamedDelivery } from './modes.js'
-import { addStatement, type DeliveryPlanState, HOME, pickOtherSession, reconnect } from './world.js'
+import {
+  addStatement,
+  type DeliveryPlanState,
+  HOME,
+  pickOtherSession,
+  reconnectSession,
+} from './world.js'
 
 /**
  * Sends a statement in each of the given protocol modes. The steps share one `same` name, so all
@@ -12,7 +18,7 @@ export function sendInModes(
   logical: LogicalStatement,
   sent: DeliveryPlan,
 ): void {
-  const same = sent.same ?? newName(world)
+  const same = sent.same ?? generateQueryName(world)
   for (const way of sent.ways) sendOne(world, logical, { way, same, dice: sent.dice })
 }
 
@@ -22,7 +28,7 @@ interface DeliveryPlan {
   readonly same?: string
 }
 
-function newName(world: DeliveryPlanState): string {
+function generateQueryName(world: DeliveryPlanState): string {
   return `q${freshNumber(world)}`
 }
 
@@ -40,7 +46,7 @@ export function sendOne(
 ): void {
   reach(world, way.feature)
   const what = buildStatementForMode(logical, way.sending, same)
-  if (way.place === 'reconnected') reconnect(world)
+  if (way.place === 'reconnected') reconnectSession(world)
   const session = way.place === 'elsewhere' ? pickOtherSession(world, dice) : HOME
   addStatement(world, what, session)
   if (way.twice) addStatement(world, what, session)
@@ -64,7 +70,7 @@ export function sendInSeparateTransactions(
   logical: LogicalStatement,
   sent: WriteDeliveryPlan,
 ): void {
-  const [same, after] = [newName(world), newName(world)]
+  const [same, after] = [generateQueryName(world), generateQueryName(world)]
   for (const way of sent.ways.filter(({ twice }) => !twice)) {
     begin(world.script, HOME)
     sendOne(world, logical, { way, same, dice: sent.dice })

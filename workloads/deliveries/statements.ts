@@ -9,10 +9,10 @@ import {
 } from '../../src/building-blocks.js'
 import { ANY_ORDER, ONE_ROW, ORDERED, RETURNED } from '../plan-state.js'
 import type { LogicalStatement, ValuePrinter } from './logical.js'
-import { drawType, keyValue, selectList } from './table.js'
+import { drawType, drawTypedKey, selectList } from './table.js'
 import type { DeliveryPlanState } from './world.js'
 
-function read(
+function buildLogicalRead(
   text: (value: ValuePrinter) => string,
   compare: Comparison,
   hasValues = false,
@@ -22,51 +22,54 @@ function read(
 
 export function drawLogicalRead(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   const reads = [
-    wholeTable,
-    everyColumn,
-    asBag,
-    byKey,
-    echo,
-    echo,
-    nested,
-    aggregates,
-    noRows,
-    manyRows,
+    buildOrderedTableRead,
+    buildSelectStarRead,
+    buildUnorderedTableRead,
+    drawKeyFilteredRead,
+    drawValueEchoRead,
+    drawValueEchoRead,
+    drawNestedValueRead,
+    buildAggregateRead,
+    buildEmptyResultRead,
+    buildMultiPageRead,
   ]
   return dice.pick(reads)(world, dice)
 }
 
-export function wholeTable({ table }: DeliveryPlanState): LogicalStatement {
-  return read(() => `SELECT ${selectList(table)} FROM ${table.name} ORDER BY k`, ORDERED)
+export function buildOrderedTableRead({ table }: DeliveryPlanState): LogicalStatement {
+  return buildLogicalRead(
+    () => `SELECT ${selectList(table)} FROM ${table.name} ORDER BY k`,
+    ORDERED,
+  )
 }
 
-export function everyColumn({ table }: DeliveryPlanState): LogicalStatement {
-  return read(() => `SELECT * FROM ${table.name} ORDER BY k`, ORDERED)
+export function buildSelectStarRead({ table }: DeliveryPlanState): LogicalStatement {
+  return buildLogicalRead(() => `SELECT * FROM ${table.name} ORDER BY k`, ORDERED)
 }
 
-function asBag({ table }: DeliveryPlanState): LogicalStatement {
-  return read(() => `SELECT ${selectList(table)} FROM ${table.name}`, ANY_ORDER)
+function buildUnorderedTableRead({ table }: DeliveryPlanState): LogicalStatement {
+  return buildLogicalRead(() => `SELECT ${selectList(table)} FROM ${table.name}`, ANY_ORDER)
 }
 
-function byKey(world: DeliveryPlanState, dice: Dice): LogicalStatement {
+function drawKeyFilteredRead(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   const { table, rowCount } = world
   reach(world, 'value-in-condition')
-  const key = keyValue(1 + dice.below(rowCount + 1), dice)
+  const key = drawTypedKey(1 + dice.below(rowCount + 1), dice)
   const operator = dice.pick(['=', '<=', '>'])
   const text = `SELECT ${selectList(table)} FROM ${table.name} WHERE k ${operator} `
-  return read((value) => `${text}${value(key)} ORDER BY k`, ORDERED, true)
+  return buildLogicalRead((value) => `${text}${value(key)} ORDER BY k`, ORDERED, true)
 }
 
 const ECHOED = 6
 
-function echo(world: DeliveryPlanState, dice: Dice): LogicalStatement {
+function drawValueEchoRead(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   reach(world, 'echo')
   const values = Array.from({ length: ECHOED }, () => drawValue(drawType(world, dice), dice))
   const list = (value: ValuePrinter) => values.map((one, i) => `${value(one)} AS x${i}`).join(', ')
-  return read((value) => `SELECT ${list(value)}`, ONE_ROW, true)
+  return buildLogicalRead((value) => `SELECT ${list(value)}`, ONE_ROW, true)
 }
 
-function nested(world: DeliveryPlanState, dice: Dice): LogicalStatement {
+function drawNestedValueRead(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   const { table } = world
   reach(world, 'nested-expression')
   const items = plainColumns(table).map(({ name }) =>
@@ -77,14 +80,17 @@ function nested(world: DeliveryPlanState, dice: Dice): LogicalStatement {
       `[[${name}]] AS ${name}_lists`,
     ]),
   )
-  return read(() => `SELECT ${['k', ...items].join(', ')} FROM ${table.name} ORDER BY k`, ORDERED)
+  return buildLogicalRead(
+    () => `SELECT ${['k', ...items].join(', ')} FROM ${table.name} ORDER BY k`,
+    ORDERED,
+  )
 }
 
 /**
  * Selects counts, and minima and sums for the types where they are exact. Sums have wider types
  * than their columns.
  */
-function aggregates(world: DeliveryPlanState): LogicalStatement {
+function buildAggregateRead(world: DeliveryPlanState): LogicalStatement {
   const { table } = world
   reach(world, 'aggregate')
   const items = plainColumns(table).flatMap(({ name, type }) => {
@@ -95,16 +101,16 @@ function aggregates(world: DeliveryPlanState): LogicalStatement {
       ...(summable ? [`sum(${name}) AS ${name}_sum`] : []),
     ]
   })
-  return read(
+  return buildLogicalRead(
     () => `SELECT ${['sum(k) AS k_sum', ...items].join(', ')} FROM ${table.name}`,
     ONE_ROW,
   )
 }
 
-function noRows(world: DeliveryPlanState): LogicalStatement {
+function buildEmptyResultRead(world: DeliveryPlanState): LogicalStatement {
   const { table } = world
   reach(world, 'no-rows')
-  return read(
+  return buildLogicalRead(
     () => `SELECT ${selectList(table)} FROM ${table.name} WHERE k < 0 ORDER BY k`,
     ORDERED,
   )
@@ -113,7 +119,7 @@ function noRows(world: DeliveryPlanState): LogicalStatement {
 const MANY_ROWS = 40
 
 /** An ordered result that spans several pages for most fetch sizes. */
-function manyRows(world: DeliveryPlanState): LogicalStatement {
+function buildMultiPageRead(world: DeliveryPlanState): LogicalStatement {
   reach(world, 'many-rows')
   const list = [
     'i',
@@ -123,10 +129,10 @@ function manyRows(world: DeliveryPlanState): LogicalStatement {
     'CASE WHEN i % 3 = 0 THEN i::DOUBLE / 7 END AS d',
   ]
   const text = `SELECT ${list.join(', ')} FROM range(${MANY_ROWS}) AS r(i) ORDER BY i`
-  return read(() => text, { rows: 'ordered', because: 'ordered by a key' })
+  return buildLogicalRead(() => text, { rows: 'ordered', because: 'ordered by a key' })
 }
 
-export function batch(world: DeliveryPlanState, dice: Dice): LogicalStatement {
+export function drawReadBatch(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   const parts = Array.from({ length: 2 + dice.below(2) }, () => drawLogicalRead(world, dice))
   const text = (value: ValuePrinter) => parts.map((part) => part.text(value)).join('; ')
   return { kind: 'batch', text, expect: 'ok' }
@@ -141,7 +147,7 @@ interface Writing {
 }
 
 export function drawLogicalWrite(world: DeliveryPlanState, dice: Dice): LogicalStatement {
-  const { feature, text } = dice.pick([insert, update, remove])(world, dice)
+  const { feature, text } = dice.pick([drawInsert, drawUpdate, drawDelete])(world, dice)
   const returning = dice.chance(1, 2)
   reach(world, feature, ...(returning ? ['returning'] : []))
   const columns = ['k', ...plainColumns(world.table).map(({ name }) => name)].join(', ')
@@ -154,9 +160,9 @@ export function drawLogicalWrite(world: DeliveryPlanState, dice: Dice): LogicalS
   }
 }
 
-function insert({ table }: DeliveryPlanState, dice: Dice): Writing {
+function drawInsert({ table }: DeliveryPlanState, dice: Dice): Writing {
   const rows = [NEW_KEY, NEW_KEY + 1].map((key) => [
-    keyValue(key, dice),
+    drawTypedKey(key, dice),
     ...plainColumns(table).map(({ type }) => drawValue(columnType(type), dice)),
   ])
   const list = (value: ValuePrinter) =>
@@ -165,10 +171,10 @@ function insert({ table }: DeliveryPlanState, dice: Dice): Writing {
 }
 
 /** DuckDB cannot update a nested value in place in a table with an index, so the key may change instead. */
-function update({ table, rowCount }: DeliveryPlanState, dice: Dice): Writing {
+function drawUpdate({ table, rowCount }: DeliveryPlanState, dice: Dice): Writing {
   const flat = plainColumns(table).filter(({ type }) => !columnType(type).nested)
-  const bound = keyValue(1 + dice.below(rowCount), dice)
-  const shift = keyValue(NEW_KEY, dice)
+  const bound = drawTypedKey(1 + dice.below(rowCount), dice)
+  const shift = drawTypedKey(NEW_KEY, dice)
   const set = flat.length > 0 ? setColumn(dice.pick(flat), dice) : undefined
   const text = (value: ValuePrinter) =>
     set
@@ -182,8 +188,8 @@ function setColumn({ name, type }: TrackedColumn, dice: Dice): (value: ValuePrin
   return (value) => `${name} = ${value(drawn)}`
 }
 
-function remove({ table, rowCount }: DeliveryPlanState, dice: Dice): Writing {
-  const bound = keyValue(1 + dice.below(rowCount), dice)
+function drawDelete({ table, rowCount }: DeliveryPlanState, dice: Dice): Writing {
+  const bound = drawTypedKey(1 + dice.below(rowCount), dice)
   const operator = dice.pick(['=', '>', '<>'])
   return {
     feature: 'delete',

@@ -29,7 +29,7 @@ export function createInitialTable(world: DeliveryPlanState, dice: Dice): Delive
   const plain = Array.from({ length: count }, () => drawColumn(world, dice))
   const key: TrackedColumn = { name: 'k', type: 'INTEGER', role: 'key' }
   createTable(world, { name: 't', columns: [key, ...plain] })
-  fill(world, dice)
+  fillTable(world, dice)
   return world
 }
 
@@ -65,10 +65,12 @@ function createTable(world: DeliveryPlanState, table: TrackedTable): void {
   world.rowCount = 0
 }
 
-function fill(world: DeliveryPlanState, dice: Dice): void {
+function fillTable(world: DeliveryPlanState, dice: Dice): void {
   const count = ROWS_MIN + dice.below(ROWS_MAX - ROWS_MIN + 1)
   const rows = Array.from({ length: count }, (_, index) => {
-    const values = plainColumns(world.table).map((column) => valueIn(column, index, dice))
+    const values = plainColumns(world.table).map((column) =>
+      drawColumnValueSql(column, index, dice),
+    )
     return `(${[index + 1, ...values].join(', ')})`
   })
   const text = `INSERT INTO ${world.table.name} VALUES ${rows.join(', ')}`
@@ -76,7 +78,7 @@ function fill(world: DeliveryPlanState, dice: Dice): void {
   world.rowCount = count
 }
 
-function valueIn({ type }: TrackedColumn, rowIndex: number, dice: Dice): string {
+function drawColumnValueSql({ type }: TrackedColumn, rowIndex: number, dice: Dice): string {
   if (rowIndex === 0) return 'NULL'
   const expressions = BY_EXPRESSION[type]
   if (expressions && dice.chance(1, 2)) return dice.pick(expressions)
@@ -101,22 +103,22 @@ const BY_EXPRESSION: Readonly<Record<string, readonly string[]>> = {
 }
 
 export function selectList({ columns }: TrackedTable): string {
-  return columns.flatMap(({ name, type }) => [name, ...companion(name, type)]).join(', ')
+  return columns.flatMap(({ name, type }) => [name, ...buildTypeTagColumns(name, type)]).join(', ')
 }
 
-function companion(name: string, type: string): readonly string[] {
+function buildTypeTagColumns(name: string, type: string): readonly string[] {
   if (type.startsWith('UNION')) return [`union_tag(${name}) AS ${name}_tag`]
   return type === 'VARIANT' ? [`variant_typeof(${name}) AS ${name}_type`] : []
 }
 
 const KEY_TYPES = ['INTEGER', 'INTEGER', 'BIGINT', 'BIGINT', 'SMALLINT', 'DECIMAL(18,2)', 'DOUBLE']
 
-export function keyValue(key: number, dice: Dice): TypedText {
+export function drawTypedKey(key: number, dice: Dice): TypedText {
   return { type: dice.pick(KEY_TYPES), text: String(key) }
 }
 
 /** Runs DDL on the table, which may change the columns of a statement that is already prepared. */
-export function changeTable(world: DeliveryPlanState, dice: Dice): void {
+export function addRandomTableDdl(world: DeliveryPlanState, dice: Dice): void {
   dice.pick([addColumn, dropColumn, recreateTable, addIndex])(world, dice)
 }
 
@@ -150,7 +152,7 @@ function recreateTable(world: DeliveryPlanState, dice: Dice): void {
   addStatement(world, statement(`DROP TABLE ${world.table.name}`, { expect: 'ok' }))
   const columns = [...(key ? [key] : []), drawColumn(world, dice), drawColumn(world, dice)]
   createTable(world, { ...world.table, columns })
-  fill(world, dice)
+  fillTable(world, dice)
 }
 
 function addIndex(world: DeliveryPlanState, dice: Dice): void {

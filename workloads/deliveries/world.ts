@@ -5,7 +5,7 @@ import {
   type TrackedTable,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import { newPlan, type PlanState } from '../plan-state.js'
+import { createPlanState, type PlanState } from '../plan-state.js'
 
 /**
  * The session that sends most statements. One other session is on the same node and has its own
@@ -19,9 +19,9 @@ export interface DeliveryPlanState extends PlanState {
   rowCount: number
 }
 
-export function newWorld(context: WorkloadContext): DeliveryPlanState {
+export function createDeliveryPlanState(context: WorkloadContext): DeliveryPlanState {
   const table = { name: 't', columns: [] }
-  const plan = newPlan(context, { [HOME]: 'leader', b: 'follower', c: 'any', d: 'leader' })
+  const plan = createPlanState(context, { [HOME]: 'leader', b: 'follower', c: 'any', d: 'leader' })
   return { ...plan, table, rowCount: 0 }
 }
 
@@ -37,7 +37,7 @@ export function addStatement(
   send(world.script, session, what)
 }
 
-export function reconnect(world: DeliveryPlanState, session = HOME): void {
+export function reconnectSession(world: DeliveryPlanState, session = HOME): void {
   world.script.steps.push({ kind: 'close', session }, { kind: 'open', session })
 }
 

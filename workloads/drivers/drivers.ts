@@ -7,16 +7,20 @@ import {
   story,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
-import { commentBeforeBegin, longNames, temporaryTables } from './others.js'
-import { DRIVERS, recordingOf } from './recordings.js'
-import { withValues } from './values.js'
+import { listWorkloadFeatures } from '../features.js'
+import {
+  addCommentedBeginScenario,
+  addLongNameScenario,
+  addTemporaryTableScenario,
+} from './others.js'
+import { DRIVERS, loadRecording } from './recordings.js'
+import { randomizeRecordedValues } from './values.js'
 import {
   addDriverStatement,
+  createDriverPlanState,
   type DriverPlanState,
   finishWithTableRead,
   isSupportedByEndpoint,
-  newWorld,
 } from './world.js'
 
 /** Steps reserved for the longest action and the final read. */
@@ -29,7 +33,7 @@ function replayAction(world: DriverPlanState, dice: Dice): void {
   if (!all.every((one) => isPossible(one, context))) return
   reach(world, action, recording.driver.name.split(' ')[0] ?? '')
   const first = 100 * freshNumber(world)
-  for (const one of all) addDriverStatement(world, withValues(one, first, dice))
+  for (const one of all) addDriverStatement(world, randomizeRecordedValues(one, first, dice))
 }
 
 function isPossible(one: Statement, { supports }: WorkloadContext): boolean {
@@ -49,15 +53,15 @@ export const drivers = defineWorkload({
   name: 'drivers',
   summary: 'Recorded protocol messages of drivers and frameworks, starting with their first query.',
   requires: ['schemas', 'transactions'],
-  features: featuresOf('drivers'),
+  features: listWorkloadFeatures('drivers'),
   plan: (context) =>
     story<DriverPlanState>({
-      begin: (dice) => newWorld(context, recordingOf(dice.pick(DRIVERS)), dice),
+      begin: (dice) => createDriverPlanState(context, loadRecording(dice.pick(DRIVERS)), dice),
       intents: [
         { weight: 8, act: replayAction },
-        { weight: 1, act: temporaryTables },
-        { weight: 1, act: commentBeforeBegin },
-        { weight: 1, act: longNames },
+        { weight: 1, act: addTemporaryTableScenario },
+        { weight: 1, act: addCommentedBeginScenario },
+        { weight: 1, act: addLongNameScenario },
       ],
       length: { min: 4, max: 8 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,

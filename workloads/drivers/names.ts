@@ -36,7 +36,7 @@ export function drawNames({ supports }: WorkloadContext, dice: Dice): Names {
   return new Map(renamed)
 }
 
-export function withNames(sql: string, names: Names): string {
+export function replaceIdentifiers(sql: string, names: Names): string {
   return significantTokens(sql).reduceRight((text, token) => {
     const name = names.get(identifierName(token.text))
     if (name === undefined || token.kind === 'string') return text

@@ -2,7 +2,7 @@ import { type Dice, freshNumber, reach, statement } from '../../src/building-blo
 import { addDriverStatement, type DriverPlanState, reconnectDriver } from './world.js'
 
 /** Two consecutive connections each create a temporary table with the same name. */
-export function temporaryTables(world: DriverPlanState): void {
+export function addTemporaryTableScenario(world: DriverPlanState): void {
   reach(world, 'temporary-tables')
   const name = `basket_${freshNumber(world)}`
   for (const client of [1, 2]) {
@@ -24,7 +24,7 @@ const BEGINS = [
   'BEGIN READ WRITE',
 ]
 
-export function commentBeforeBegin(world: DriverPlanState, dice: Dice): void {
+export function addCommentedBeginScenario(world: DriverPlanState, dice: Dice): void {
   reach(world, 'begin-in-other-words')
   const key = 100 * freshNumber(world)
   addDriverStatement(world, statement(dice.pick(BEGINS)))
@@ -39,7 +39,7 @@ const LONG = 'a_name_of_which_only_the_end_behind_sixty_three_bytes_says_what_it
  * Creates tables whose names differ only after 63 bytes. PostgreSQL truncates such names, but
  * DuckDB does not.
  */
-export function longNames(world: DriverPlanState): void {
+export function addLongNameScenario(world: DriverPlanState): void {
   if (!world.context.supports('duckdb-types')) return
   reach(world, 'long-names')
   const tables = [freshNumber(world), freshNumber(world)].map((number) => LONG + number)

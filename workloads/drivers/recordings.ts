@@ -37,7 +37,7 @@ export const DRIVERS: readonly string[] = Object.keys(TEXTS)
 
 const read = new Map<string, Recording>()
 
-export function recordingOf(name: string): Recording {
+export function loadRecording(name: string): Recording {
   const known = read.get(name) ?? readRecording(TEXTS[name as keyof typeof TEXTS], name)
   read.set(name, known)
   return known

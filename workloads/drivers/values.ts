@@ -35,7 +35,7 @@ const BY_TYPE: Readonly<Record<string, readonly string[]>> = {
  * Replaces the recorded values with random ones. The keys of new rows, recorded as 100 and up, are
  * shifted to start at `first`.
  */
-export function withValues(recorded: Statement, first: number, dice: Dice): Statement {
+export function randomizeRecordedValues(recorded: Statement, first: number, dice: Dice): Statement {
   const key = (text: string) => String(Number(text) < 100 ? text : Number(text) - 100 + first)
   const name = dice.pick(TEXTS)
   const parameter = ({ type, text }: Parameter): Parameter => {

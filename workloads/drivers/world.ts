@@ -9,7 +9,7 @@ import {
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import type { PlanState } from '../plan-state.js'
-import { COLUMNS, drawNames, type Names, withNames } from './names.js'
+import { COLUMNS, drawNames, type Names, replaceIdentifiers } from './names.js'
 import type { Recording } from './recordings.js'
 
 export interface DriverPlanState extends PlanState {
@@ -33,7 +33,7 @@ function makeTable(): readonly Statement[] {
   ]
 }
 
-export function newWorld(
+export function createDriverPlanState(
   context: WorkloadContext,
   recording: Recording,
   dice: Dice,
@@ -42,7 +42,7 @@ export function newWorld(
   const names = drawNames(context, dice)
   const world = { script, context, nextNumber: 1, recording, names }
   for (const one of makeTable()) addDriverStatement(world, one)
-  greet(world)
+  addDriverStartupStatements(world)
   return world
 }
 
@@ -52,11 +52,11 @@ export function addDriverStatement(world: DriverPlanState, what: Statement): voi
   const { sql, postgres } = shortenCanceledQuery(what, context.supports)
   // Only rename in statements about `duck`, because catalog tables also have a `name` column.
   const isAboutTable = postgres !== undefined && /\bduck\b/.test(postgres)
-  const named = isAboutTable ? { postgres: withNames(postgres, names) } : { postgres }
-  send(script, SESSION, { expect: 'ok', ...what, sql: withNames(sql, names), ...named })
+  const named = isAboutTable ? { postgres: replaceIdentifiers(postgres, names) } : { postgres }
+  send(script, SESSION, { expect: 'ok', ...what, sql: replaceIdentifiers(sql, names), ...named })
 }
 
-function greet(world: DriverPlanState): void {
+function addDriverStartupStatements(world: DriverPlanState): void {
   const { recording, context } = world
   for (const one of recording.greeting)
     if (isSupportedByEndpoint(one, context.supports)) addDriverStatement(world, one)
@@ -88,7 +88,7 @@ export function isSupportedByEndpoint(
 /** Reconnects, as when a pool has no connection left and gives the next client a new one. */
 export function reconnectDriver(world: DriverPlanState): void {
   world.script.steps.push({ kind: 'close', session: SESSION }, { kind: 'open', session: SESSION })
-  greet(world)
+  addDriverStartupStatements(world)
 }
 
 export function finishWithTableRead(world: DriverPlanState): Plan {

@@ -4,23 +4,23 @@ import { LAKE } from './state.js'
 /** The schema of the catalog's own tables on either side. The quotes make it one name for a parser. */
 const METADATA = `"__ducklake_metadata_${LAKE}".\${schema}`
 
-function bag(sql: string, because: string): Statement {
+function buildUnorderedRead(sql: string, because: string): Statement {
   return statement(sql, { compare: { rows: 'bag', because } })
 }
 
-function ordered(sql: string, because: string): Statement {
+function buildOrderedRead(sql: string, because: string): Statement {
   return statement(sql, { compare: { rows: 'ordered', because } })
 }
 
 /** The time of a snapshot is left out, because it differs between the sides. */
-const SNAPSHOTS = ordered(
+const SNAPSHOTS = buildOrderedRead(
   `SELECT snapshot_id, schema_version, changes, author, commit_message, commit_extra_info
 FROM ${LAKE}.snapshots() ORDER BY snapshot_id`,
   'ordered by the snapshot, without its time',
 )
 
 /** UUIDs and file sizes are left out, because they differ between the sides. */
-const TABLE_INFO = bag(
+const TABLE_INFO = buildUnorderedRead(
   `SELECT table_name, schema_id, table_id, file_count, delete_file_count FROM ${LAKE}.table_info()`,
   'no order was asked for; UUIDs and sizes of files are left out',
 )
@@ -49,7 +49,7 @@ const CATALOG: Readonly<Record<string, string>> = {
 }
 
 /** A transaction has one time, so a file that it replaces is scheduled for deletion at the time of its snapshot. */
-const REPLACED_FILES = ordered(
+const REPLACED_FILES = buildOrderedRead(
   `SELECT count(*) AS files, count(snapshot_id) AS files_of_snapshots
 FROM ${METADATA}.ducklake_files_scheduled_for_deletion LEFT JOIN ${METADATA}.ducklake_snapshot ON snapshot_time = schedule_start`,
   'one row',
@@ -60,11 +60,11 @@ export const CATALOG_READS: readonly Statement[] = [
   SNAPSHOTS,
   TABLE_INFO,
   REPLACED_FILES,
-  bag(
+  buildUnorderedRead(
     `SELECT option_name, value, scope, scope_entry FROM ${LAKE}.options() WHERE option_name <> 'data_path'`,
     'no ORDER BY',
   ),
   ...Object.entries(CATALOG).map(([table, columns]) =>
-    bag(`SELECT ${columns} FROM ${METADATA}.${table}`, 'no ORDER BY'),
+    buildUnorderedRead(`SELECT ${columns} FROM ${METADATA}.${table}`, 'no ORDER BY'),
   ),
 ]

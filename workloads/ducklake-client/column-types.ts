@@ -103,10 +103,13 @@ const WIDER: Readonly<Record<string, string>> = {
 }
 
 /** Applies every type promotion that DuckLake allows. */
-export function widen(type: LakeType): LakeType {
+export function widenLakeType(type: LakeType): LakeType {
   if ('name' in type) return { ...type, name: WIDER[type.name] ?? type.name }
-  if (type.kind !== 'struct') return { ...type, element: widen(type.element) }
-  return { ...type, fields: type.fields.map((field) => ({ ...field, type: widen(field.type) })) }
+  if (type.kind !== 'struct') return { ...type, element: widenLakeType(type.element) }
+  return {
+    ...type,
+    fields: type.fields.map((field) => ({ ...field, type: widenLakeType(field.type) })),
+  }
 }
 
 /** The columns, with each struct followed by its fields under their dotted names. */

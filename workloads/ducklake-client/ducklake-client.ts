@@ -8,22 +8,22 @@ import {
   story,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
-import { newPlan } from '../plan-state.js'
+import { listWorkloadFeatures } from '../features.js'
+import { createPlanState } from '../plan-state.js'
 import { LAYOUTS } from './alters.js'
-import { attach } from './attach.js'
+import { emitLakeAttach } from './attach.js'
 import { CATALOG_READS } from './catalog-reads.js'
 import { addBookmark, READS, readBookmark } from './reads.js'
 import { INSERTS } from './rows.js'
 import {
   type Actions,
-  emit,
+  emitStatement,
   type LakeState,
   listTables,
-  qualify,
+  qualifyTableName,
   runAction,
+  shouldUseFeature,
   type Turn,
-  uses,
 } from './state.js'
 import { CHANGES, drawChange, drawFeatures, listEnabled } from './swarm.js'
 import { createTable } from './tables.js'
@@ -38,7 +38,7 @@ export const ducklakeClient = defineWorkload({
   summary:
     'The real DuckLake client: writes, DDL, conflicts and maintenance, checked against plain tables.',
   requires: ['ducklake-client'],
-  features: featuresOf('ducklake-client'),
+  features: listWorkloadFeatures('ducklake-client'),
   plan: (context) =>
     story<LakeState>({
       begin: (dice) => startCase(context, dice),
@@ -51,7 +51,7 @@ export const ducklakeClient = defineWorkload({
 
 function startCase(context: WorkloadContext, dice: Dice): LakeState {
   const state: LakeState = {
-    ...newPlan(context, { a: 'leader', b: 'leader' }),
+    ...createPlanState(context, { a: 'leader', b: 'leader' }),
     enabled: drawFeatures(dice),
     tables: [],
     transactions: new Map(),
@@ -59,15 +59,16 @@ function startCase(context: WorkloadContext, dice: Dice): LakeState {
     bookmarks: [],
   }
   const author = { state, session: 'a', dice }
-  attach(state, dice)
-  if (uses(author, 'read-as-text')) emit(author, 'SET GLOBAL pg_use_text_protocol = true')
+  emitLakeAttach(state, dice)
+  if (shouldUseFeature(author, 'read-as-text'))
+    emitStatement(author, 'SET GLOBAL pg_use_text_protocol = true')
   if (state.enabled.has('transaction') && dice.chance(1, 6)) beginTransaction(author)
   for (let left = dice.pick([1, 2]); left > 0; left -= 1) {
     createTable(author)
     if (dice.chance(1, 2)) runEnabled(LAYOUTS, takeTurn(author))
     runEnabled(INSERTS, takeTurn(author))
   }
-  bookmarkIfRead(state, dice)
+  maybeBookmarkSnapshot(state, dice)
   return state
 }
 
@@ -88,20 +89,20 @@ function addChange(state: LakeState, dice: Dice): void {
   const endsOneIn = enabled.has('conflict') ? 3 : 4
   for (const session of [...transactions.keys()])
     if (dice.chance(1, endsOneIn)) endTransaction({ ...author, session })
-  bookmarkIfRead(state, dice)
+  maybeBookmarkSnapshot(state, dice)
   if (dice.chance(1, 2)) runEnabled(READS, takeTurn(author))
 }
 
 function finishCase(state: LakeState, dice: Dice): Plan {
   for (const session of [...state.transactions.keys()]) endTransaction({ state, session, dice })
   const turn = takeTurn({ state, session: 'a', dice })
-  for (const table of state.tables) emit(turn, `SELECT * FROM ${qualify(table)}`)
+  for (const table of state.tables) emitStatement(turn, `SELECT * FROM ${qualifyTableName(table)}`)
   for (let left = 3; left > 0; left -= 1) runEnabled(READS, turn)
   const bookmarks = state.enabled.has('time-travel') ? [...state.bookmarks] : []
   while (bookmarks.length > FINAL_BOOKMARKS_MAX) bookmarks.splice(dice.below(bookmarks.length), 1)
   for (const bookmark of bookmarks) readBookmark(turn, bookmark)
   const hasRoom = state.script.steps.length + CATALOG_READS.length <= state.context.maxSteps
-  if (hasRoom && uses(turn, 'snapshots'))
+  if (hasRoom && shouldUseFeature(turn, 'snapshots'))
     for (const read of CATALOG_READS) send(state.script, 'a', read)
   return planFrom(state.script)
 }
@@ -121,7 +122,7 @@ function runEnabled(actions: Actions, turn: Turn): void {
   if (names.length > 0) runAction(actions, turn.dice.pick(names), turn)
 }
 
-function bookmarkIfRead(state: LakeState, dice: Dice): void {
+function maybeBookmarkSnapshot(state: LakeState, dice: Dice): void {
   const isRead = state.enabled.has('time-travel') || state.enabled.has('table-changes')
   if (isRead && dice.chance(3, 4)) addBookmark({ state, dice })
 }

@@ -1,4 +1,4 @@
-import { type Actions, emit, LAKE, type Turn } from './state.js'
+import { type Actions, emitStatement, LAKE, type Turn } from './state.js'
 
 const OPTIONS: readonly (readonly [name: string, values: readonly string[]])[] = [
   ['data_inlining_row_limit', ['0', '2', '100']],
@@ -17,12 +17,13 @@ export const COMPACTION: Actions = {
     const scope = turn.dice.chance(1, 3)
       ? `, schema_name => '${schema}', table_name => '${name}'`
       : ''
-    emit(turn, `SELECT * FROM ducklake_flush_inlined_data('${LAKE}'${scope})`)
+    emitStatement(turn, `SELECT * FROM ducklake_flush_inlined_data('${LAKE}'${scope})`)
   },
-  'merge-adjacent': (turn) => emit(turn, `SELECT * FROM ducklake_merge_adjacent_files('${LAKE}')`),
+  'merge-adjacent': (turn) =>
+    emitStatement(turn, `SELECT * FROM ducklake_merge_adjacent_files('${LAKE}')`),
   rewrite: (turn) => {
     const threshold = turn.dice.pick(['0', '0.1', '0.5'])
-    emit(
+    emitStatement(
       turn,
       `SELECT * FROM ducklake_rewrite_data_files('${LAKE}', delete_threshold => ${threshold})`,
     )
@@ -34,22 +35,25 @@ export const CLEANUP: Actions = {
   expire: expireSnapshots,
   cleanup: (turn) => {
     const name = `ducklake_${turn.dice.pick(['cleanup_old', 'cleanup_old', 'delete_orphaned'])}_files`
-    emit(turn, `SELECT count(*) AS files FROM ${name}('${LAKE}', cleanup_all => true)`)
+    emitStatement(turn, `SELECT count(*) AS files FROM ${name}('${LAKE}', cleanup_all => true)`)
   },
-  checkpoint: (turn) => emit(turn, `CHECKPOINT ${LAKE}`),
+  checkpoint: (turn) => emitStatement(turn, `CHECKPOINT ${LAKE}`),
   'set-option': (turn) => {
     const { table, dice } = turn
     const [name, values] = dice.pick(OPTIONS)
     const scope = dice.chance(1, 3)
       ? `, schema => '${table.schema}', table_name => '${table.name}'`
       : ''
-    emit(turn, `CALL ${LAKE}.set_option('${name}', ${dice.pick(values)}${scope})`)
+    emitStatement(turn, `CALL ${LAKE}.set_option('${name}', ${dice.pick(values)}${scope})`)
   },
   // Most statements write to the catalog only at COMMIT. This one makes the server roll something back.
   'upkeep-rolled-back': (turn) => {
-    emit(turn, 'BEGIN')
-    emit(turn, `CALL ${LAKE}.set_option('target_file_size', '${1 + turn.dice.below(9)}MB')`)
-    emit(turn, 'ROLLBACK')
+    emitStatement(turn, 'BEGIN')
+    emitStatement(
+      turn,
+      `CALL ${LAKE}.set_option('target_file_size', '${1 + turn.dice.below(9)}MB')`,
+    )
+    emitStatement(turn, 'ROLLBACK')
   },
 }
 
@@ -62,7 +66,7 @@ function expireSnapshots({ state, dice }: Turn): void {
   const isSingle = bookmark?.unit === 'VERSION' && dice.chance(1, 2)
   const versions = isSingle ? `[${value}]` : `range(${value})`
   const which = bookmark?.unit === 'VERSION' ? `versions => ${versions}` : `older_than => ${value}`
-  emit(
+  emitStatement(
     { state, session: 'a' },
     `SELECT snapshot_id FROM ducklake_expire_snapshots('${LAKE}', ${which})`,
   )

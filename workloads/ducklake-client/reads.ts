@@ -1,10 +1,18 @@
 import { freshNumber } from '../../src/building-blocks.js'
 import { listPaths } from './column-types.js'
 import { drawFilter } from './filters.js'
-import { type Actions, type Bookmark, emit, LAKE, qualify, type Turn, uses } from './state.js'
+import {
+  type Actions,
+  type Bookmark,
+  emitStatement,
+  LAKE,
+  qualifyTableName,
+  shouldUseFeature,
+  type Turn,
+} from './state.js'
 
 export const READS: Actions = {
-  read: (turn) => emit(turn, drawQuery(turn, qualify(turn.table))),
+  read: (turn) => emitStatement(turn, drawQuery(turn, qualifyTableName(turn.table))),
   'time-travel': (turn) => {
     const { bookmarks } = turn.state
     if (bookmarks.length > 0 && mayReadHistory(turn)) readBookmark(turn, turn.dice.pick(bookmarks))
@@ -13,7 +21,7 @@ export const READS: Actions = {
 }
 
 function mayReadHistory(turn: Turn): boolean {
-  return !turn.state.transactions.has('a') || uses(turn, 'history-in-transaction')
+  return !turn.state.transactions.has('a') || shouldUseFeature(turn, 'history-in-transaction')
 }
 
 /** Remembers the newest snapshot in session `a`. */
@@ -21,19 +29,19 @@ export function addBookmark(turn: Pick<Turn, 'state' | 'dice'>): void {
   const { state } = turn
   if (state.transactions.has('a') || state.tables.length === 0) return
   const variable = `v${freshNumber(state)}`
-  const isTime = uses(turn, 'time-travel-by-time')
+  const isTime = shouldUseFeature(turn, 'time-travel-by-time')
   const query = isTime
     ? `SELECT max(snapshot_time) FROM ${LAKE}.snapshots()`
     : `SELECT id::BIGINT FROM ${LAKE}.current_snapshot()`
-  emit({ state, session: 'a' }, `SET VARIABLE ${variable} = (${query})`)
+  emitStatement({ state, session: 'a' }, `SET VARIABLE ${variable} = (${query})`)
   const unit = isTime ? 'TIMESTAMP' : 'VERSION'
   state.bookmarks = [...state.bookmarks, { variable, unit, tables: state.tables }]
 }
 
 export function readBookmark(turn: Turn, { variable, unit, tables }: Bookmark): void {
   const table = tables.find(({ id }) => id === turn.table.id) ?? turn.dice.pick(tables)
-  const source = `${qualify(table)} AT (${unit} => getvariable('${variable}'))`
-  emit({ ...turn, session: 'a' }, drawQuery({ ...turn, table }, source))
+  const source = `${qualifyTableName(table)} AT (${unit} => getvariable('${variable}'))`
+  emitStatement({ ...turn, session: 'a' }, drawQuery({ ...turn, table }, source))
 }
 
 function readChanges(turn: Turn): void {
@@ -54,19 +62,19 @@ function readChanges(turn: Turn): void {
   if (dice.chance(1, 3)) chosen.reverse()
   const list = chosen.length > 0 && dice.chance(2, 3) ? chosen.join(', ') : '*'
   const filter = dice.chance(1, 5) ? ` WHERE ${drawFilter(table, dice)}` : ''
-  emit({ state, session: 'a' }, `SELECT ${list} FROM ${source}${filter}`)
+  emitStatement({ state, session: 'a' }, `SELECT ${list} FROM ${source}${filter}`)
 }
 
 /** Counts, bounds, sorts and filters each use the catalog's statistics in a different way. */
 function drawQuery(turn: Turn, source: string): string {
   const { table, dice } = turn
   const { name } = dice.pick(listPaths(table.columns).filter(({ type }) => type.kind === 'small'))
-  const from = `FROM ${source}${uses(turn, 'filter') ? ` WHERE ${drawFilter(table, dice)}` : ''}`
-  if (uses(turn, 'count')) {
+  const from = `FROM ${source}${shouldUseFeature(turn, 'filter') ? ` WHERE ${drawFilter(table, dice)}` : ''}`
+  if (shouldUseFeature(turn, 'count')) {
     const bounds = `min(${name}) AS low, max(${name}) AS high`
     return `SELECT ${dice.pick(['count(*) AS n', `count(${name}) AS n`, bounds])} ${from}`
   }
-  if (!uses(turn, 'order-by')) return `SELECT * ${from}`
+  if (!shouldUseFeature(turn, 'order-by')) return `SELECT * ${from}`
   const order = dice.pick(['', ' DESC', ' NULLS FIRST'])
   return `SELECT ${name} ${from} ORDER BY 1${order}${dice.pick(['', '', ' LIMIT 3'])}`
 }

@@ -1,7 +1,13 @@
 import type { Dice } from '../../src/building-blocks.js'
 import { drawLiteral, type LakeColumn, printType } from './column-types.js'
 import { drawFilter, drawKey, drawKeyFilter } from './filters.js'
-import { type Actions, emit, qualify, type Turn, uses } from './state.js'
+import {
+  type Actions,
+  emitStatement,
+  qualifyTableName,
+  shouldUseFeature,
+  type Turn,
+} from './state.js'
 
 /** By default, the client writes more than ten rows to a data file. The largest count exceeds one vector. */
 const MANY_ROWS = [11, 12, 30, 40, 40, 60, 60, 90]
@@ -18,26 +24,31 @@ export const INSERTS: Actions = {
       drawRow(columns, `${drawKey(dice)}`, dice),
     )
     const names = isPartial ? ` (${columns.map(({ name }) => name).join(', ')})` : ''
-    emit(turn, `INSERT INTO ${qualify(table)}${names} VALUES ${rows.join(', ')}`)
+    emitStatement(turn, `INSERT INTO ${qualifyTableName(table)}${names} VALUES ${rows.join(', ')}`)
   },
-  'insert-many': (turn) => emit(turn, `INSERT INTO ${qualify(turn.table)} ${selectManyRows(turn)}`),
+  'insert-many': (turn) =>
+    emitStatement(turn, `INSERT INTO ${qualifyTableName(turn.table)} ${selectManyRows(turn)}`),
 }
 
 export const MODIFICATIONS: Actions = {
-  delete: (turn) => emit(turn, `DELETE FROM ${qualify(turn.table)} WHERE ${drawCondition(turn)}`),
+  delete: (turn) =>
+    emitStatement(turn, `DELETE FROM ${qualifyTableName(turn.table)} WHERE ${drawCondition(turn)}`),
   update: (turn) =>
-    emit(
+    emitStatement(
       turn,
-      `UPDATE ${qualify(turn.table)} SET ${drawAssignment(turn)} WHERE ${drawCondition(turn)}`,
+      `UPDATE ${qualifyTableName(turn.table)} SET ${drawAssignment(turn)} WHERE ${drawCondition(turn)}`,
     ),
 }
 
 export const RARE_WRITES: Actions = {
   'delete-all': (turn) =>
-    emit(turn, `${turn.dice.pick(['DELETE FROM', 'TRUNCATE'])} ${qualify(turn.table)}`),
+    emitStatement(
+      turn,
+      `${turn.dice.pick(['DELETE FROM', 'TRUNCATE'])} ${qualifyTableName(turn.table)}`,
+    ),
   'insert-select': (turn) => {
-    const name = qualify(turn.table)
-    emit(turn, `INSERT INTO ${name} SELECT * FROM ${name} WHERE k = ${drawKey(turn.dice)}`)
+    const name = qualifyTableName(turn.table)
+    emitStatement(turn, `INSERT INTO ${name} SELECT * FROM ${name} WHERE k = ${drawKey(turn.dice)}`)
   },
   merge: (turn) => {
     const { table, dice } = turn
@@ -46,13 +57,16 @@ export const RARE_WRITES: Actions = {
     const matched = `WHEN MATCHED THEN ${dice.pick(['DELETE', `UPDATE SET ${drawAssignment(turn)}`])}`
     const missing = `WHEN NOT MATCHED THEN INSERT VALUES ${drawRow(table.columns, 'i', dice)}`
     const branches = dice.pick([matched, missing, `${matched} ${missing}`, `${matched} ${missing}`])
-    emit(turn, `MERGE INTO ${qualify(table)} USING ${source} ON k = i ${branches}`)
+    emitStatement(
+      turn,
+      `MERGE INTO ${qualifyTableName(table)} USING ${source} ON k = i ${branches}`,
+    )
   },
 }
 
 export function selectManyRows(turn: Turn): string {
   const { table, dice } = turn
-  const isLarge = dice.chance(1, 4) && uses(turn, 'insert-large')
+  const isLarge = dice.chance(1, 4) && shouldUseFeature(turn, 'insert-large')
   const values = table.columns.map((column) => {
     const draw = (): string => `CAST(${drawLiteral(column, dice)} AS ${printType(column.type)})`
     if (column.name === 'k') return `${isLarge ? '(i % 40)' : 'i'}::INTEGER AS k`

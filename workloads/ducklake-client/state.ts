@@ -53,13 +53,19 @@ export function runAction(actions: Actions, feature: string, turn: Turn): void {
   if (steps.length > stepCount) reach(turn.state, feature)
 }
 
-export function emit({ state, session }: Pick<Turn, 'state' | 'session'>, sql: string): void {
+export function emitStatement(
+  { state, session }: Pick<Turn, 'state' | 'session'>,
+  sql: string,
+): void {
   const isUnordered = sql.startsWith('SELECT') && !sql.includes('ORDER BY')
   send(state.script, session, statement(sql, isUnordered ? { compare: ANY_ORDER } : {}))
 }
 
 /** Decides whether to use an optional feature here. */
-export function uses({ state, dice }: Pick<Turn, 'state' | 'dice'>, feature: string): boolean {
+export function shouldUseFeature(
+  { state, dice }: Pick<Turn, 'state' | 'dice'>,
+  feature: string,
+): boolean {
   const isUsed = state.enabled.has(feature) && dice.chance(1, 2)
   if (isUsed) reach(state, feature)
   return isUsed
@@ -82,6 +88,6 @@ export function replaceTable(
   view.tables = [...view.tables.filter((table) => table !== old), ...added]
 }
 
-export function qualify({ schema, name }: Pick<LakeTable, 'schema' | 'name'>): string {
+export function qualifyTableName({ schema, name }: Pick<LakeTable, 'schema' | 'name'>): string {
   return `${LAKE}.${schema}.${name}`
 }

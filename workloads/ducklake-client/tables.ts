@@ -12,14 +12,14 @@ import { drawKeyFilter } from './filters.js'
 import { selectManyRows } from './rows.js'
 import {
   type Actions,
-  emit,
+  emitStatement,
   LAKE,
   type LakeTable,
   listTables,
-  qualify,
+  qualifyTableName,
   replaceTable,
+  shouldUseFeature,
   type Turn,
-  uses,
 } from './state.js'
 
 /** Names are few, so that dropped and renamed objects are followed by others of the same name. */
@@ -34,29 +34,29 @@ export const TABLE_DDL: Actions = {
     const table = drawTable(turn)
     if (!table) return
     const isCopy = turn.dice.chance(1, 2)
-    const copy = `SELECT * FROM ${qualify(turn.table)} WHERE ${drawKeyFilter(turn.dice)}`
-    emit(
+    const copy = `SELECT * FROM ${qualifyTableName(turn.table)} WHERE ${drawKeyFilter(turn.dice)}`
+    emitStatement(
       turn,
-      `CREATE TABLE ${qualify(table)} AS ${isCopy ? copy : selectManyRows({ ...turn, table })}`,
+      `CREATE TABLE ${qualifyTableName(table)} AS ${isCopy ? copy : selectManyRows({ ...turn, table })}`,
     )
     replaceTable(turn, undefined, isCopy ? { ...table, columns: turn.table.columns } : table)
   },
   'replace-table': (turn) => {
-    const name = qualify(turn.table)
-    emit(
+    const name = qualifyTableName(turn.table)
+    emitStatement(
       turn,
       `CREATE OR REPLACE TABLE ${name} AS SELECT * FROM ${name} WHERE ${drawKeyFilter(turn.dice)}`,
     )
     replaceTable(turn, turn.table, { ...turn.table, id: freshNumber(turn.state) })
   },
   'drop-table': (turn) => {
-    emit(turn, `DROP TABLE ${qualify(turn.table)}`)
+    emitStatement(turn, `DROP TABLE ${qualifyTableName(turn.table)}`)
     replaceTable(turn, turn.table)
   },
   'rename-table': (turn) => {
     const name = findFreeName(TABLE_NAMES, listTables(turn))
     if (!name) return
-    emit(turn, `ALTER TABLE ${qualify(turn.table)} RENAME TO ${name}`)
+    emitStatement(turn, `ALTER TABLE ${qualifyTableName(turn.table)} RENAME TO ${name}`)
     replaceTable(turn, turn.table, { ...turn.table, name })
   },
 }
@@ -65,36 +65,42 @@ export const OTHER_DDL: Actions = {
   'create-schema': (turn) => {
     if (turn.state.transactions.size > 0) return
     const name = `s${freshNumber(turn.state)}`
-    emit(turn, `CREATE SCHEMA ${LAKE}.${name}`)
+    emitStatement(turn, `CREATE SCHEMA ${LAKE}.${name}`)
     turn.state.schemas.push(name)
     createTable(turn)
   },
   'create-view': (turn) => {
     const name = `${LAKE}.main.v${turn.dice.below(2)}`
-    const query = `SELECT k, count(*) AS row_count FROM ${qualify(turn.table)} GROUP BY k`
-    emit(turn, `CREATE OR REPLACE VIEW ${name} AS ${query}`)
-    emit(turn, `SELECT * FROM ${name}`)
+    const query = `SELECT k, count(*) AS row_count FROM ${qualifyTableName(turn.table)} GROUP BY k`
+    emitStatement(turn, `CREATE OR REPLACE VIEW ${name} AS ${query}`)
+    emitStatement(turn, `SELECT * FROM ${name}`)
   },
   'create-macro': (turn) => {
     const name = `${LAKE}.main.m${freshNumber(turn.state)}`
-    emit(turn, `CREATE MACRO ${name}(x, y := ${turn.dice.below(9)}) AS x + y`)
-    emit(turn, `SELECT ${name}(1) AS one, ${name}(1, y := 2) AS two`)
+    emitStatement(turn, `CREATE MACRO ${name}(x, y := ${turn.dice.below(9)}) AS x + y`)
+    emitStatement(turn, `SELECT ${name}(1) AS one, ${name}(1, y := 2) AS two`)
   },
   comment: (turn) => {
     const { table, dice } = turn
     const text = dice.chance(1, 4) ? 'NULL' : `'it''s "comment" ${freshNumber(turn.state)}, ü'`
-    const column = `COLUMN ${qualify(table)}.${dice.pick(table.columns).name}`
-    emit(turn, `COMMENT ON ${dice.pick([`TABLE ${qualify(table)}`, column])} IS ${text}`)
+    const column = `COLUMN ${qualifyTableName(table)}.${dice.pick(table.columns).name}`
+    emitStatement(
+      turn,
+      `COMMENT ON ${dice.pick([`TABLE ${qualifyTableName(table)}`, column])} IS ${text}`,
+    )
   },
 }
 
 export function createTable(turn: Author): void {
   const table = drawTable(turn)
   if (!table) return
-  const columns = table.columns.map((column) => ({ ...column, isRequired: uses(turn, 'not-null') }))
-  emit(
+  const columns = table.columns.map((column) => ({
+    ...column,
+    isRequired: shouldUseFeature(turn, 'not-null'),
+  }))
+  emitStatement(
     turn,
-    `CREATE TABLE ${qualify(table)} (${columns.map((column) => defineColumn(column, turn)).join(', ')})`,
+    `CREATE TABLE ${qualifyTableName(table)} (${columns.map((column) => defineColumn(column, turn)).join(', ')})`,
   )
   replaceTable(turn, undefined, { ...table, columns })
 }
@@ -112,17 +118,19 @@ function drawTable(turn: Author): LakeTable | undefined {
 }
 
 export function drawType(turn: Author): LakeType {
-  if (uses(turn, 'nested-types')) return drawNestedType(turn.dice)
-  return uses(turn, 'boundary-values') ? drawBoundaryType(turn.dice) : drawSmallType(turn.dice)
+  if (shouldUseFeature(turn, 'nested-types')) return drawNestedType(turn.dice)
+  return shouldUseFeature(turn, 'boundary-values')
+    ? drawBoundaryType(turn.dice)
+    : drawSmallType(turn.dice)
 }
 
 export function drawColumnName(taken: readonly LakeColumn[], turn: Author): string {
-  if (uses(turn, 'quoted-names')) return `"c ${freshNumber(turn.state)}'s"`
+  if (shouldUseFeature(turn, 'quoted-names')) return `"c ${freshNumber(turn.state)}'s"`
   return findFreeName(COLUMN_NAMES, taken) ?? `d${freshNumber(turn.state)}`
 }
 
 export function defineColumn({ name, type, isRequired }: LakeColumn, turn: Author): string {
-  const value = uses(turn, 'defaults') && drawDefault(type, turn.dice)
+  const value = shouldUseFeature(turn, 'defaults') && drawDefault(type, turn.dice)
   return `${name} ${printType(type)}${value ? ` DEFAULT ${value}` : ''}${isRequired ? ' NOT NULL' : ''}`
 }
 

@@ -1,7 +1,7 @@
 import type { Catalog } from './catalog/catalog.js'
 import type { OperationChoices, OperationMaker } from './operation.js'
 import { createTable } from './operations/create.js'
-import { race } from './races/race.js'
+import { buildRaceScene } from './races/race.js'
 import type { RacePlan, RaceWriter } from './races/writer.js'
 import type { SessionOperation } from './scenes.js'
 import type { CommitDelivery, PlanFragment } from './steps.js'
@@ -26,7 +26,7 @@ export interface PlannedOperation {
   readonly pick: OperationChoices
 }
 
-function sessionsFrom({ sessions }: Stage, first: number): readonly string[] {
+function rotateSessions({ sessions }: Stage, first: number): readonly string[] {
   const at = first % sessions.length
   return [...sessions.slice(at), ...sessions.slice(0, at)]
 }
@@ -35,20 +35,20 @@ function sessionsFrom({ sessions }: Stage, first: number): readonly string[] {
  * Assigns each planned operation to its own session. An operation with nothing to act on becomes a
  * CREATE TABLE.
  */
-function writersOf(
+function assignRaceWriters(
   stage: Stage,
   wanted: readonly PlannedOperation[],
   first: number,
 ): readonly RaceWriter[] {
-  return sessionsFrom(stage, first).flatMap((session, i) => {
+  return rotateSessions(stage, first).flatMap((session, i) => {
     const { make, pick } = wanted[i] ?? {}
     const operation = pick && (make?.(stage.catalog, pick) ?? createTable(stage.catalog, pick))
     return operation ? [{ session, operation, number: stage.number + i }] : []
   })
 }
 
-export function inSession(session: number, scene: SessionScene): PlannedAction {
-  return (stage) => scene(stage.catalog, sessionsFrom(stage, session)[0] ?? '')
+export function planSceneInSession(session: number, scene: SessionScene): PlannedAction {
+  return (stage) => scene(stage.catalog, rotateSessions(stage, session)[0] ?? '')
 }
 
 type SessionScene = (base: Catalog, session: string) => PlanFragment | undefined
@@ -69,8 +69,8 @@ export type OperationScene = (
 export function planOperationAction(planned: OperationPlan, scene: OperationScene): PlannedAction {
   const { wanted, session, style = 'batch' } = planned
   return (stage) => {
-    const [writer] = writersOf(stage, [wanted], session)
-    return writer && scene(stage.catalog, { ...writer, style }, sessionsFrom(stage, session))
+    const [writer] = assignRaceWriters(stage, [wanted], session)
+    return writer && scene(stage.catalog, { ...writer, style }, rotateSessions(stage, session))
   }
 }
 
@@ -83,9 +83,9 @@ interface PlannedRace extends Pick<RacePlan, 'turns' | 'style' | 'rollsBackAlway
 
 export function planRaceAction({ wanted, session, watched, ...how }: PlannedRace): PlannedAction {
   return (stage) => {
-    const writers = writersOf(stage, wanted, session)
+    const writers = assignRaceWriters(stage, wanted, session)
     if (writers.length < 2) return undefined
-    const reader = watched ? sessionsFrom(stage, session)[writers.length] : undefined
-    return race(stage.catalog, { ...how, writers, reader, waits: stage.waits })
+    const reader = watched ? rotateSessions(stage, session)[writers.length] : undefined
+    return buildRaceScene(stage.catalog, { ...how, writers, reader, waits: stage.waits })
   }
 }

@@ -1,7 +1,7 @@
 import { applyCatalogChanges, type Catalog, type RowEffect } from './catalog/catalog.js'
 import { printChange, type SnapshotChange } from './catalog/change.js'
-import { type BatchStatement, type Draft, insert, SECTION } from './catalog/draft.js'
-import { now } from './catalog/value.js'
+import { addMetadataInserts, type BatchStatement, type Draft, SECTION } from './catalog/draft.js'
+import { buildDeterministicNow } from './catalog/value.js'
 import type { Operation } from './operation.js'
 import type { ClientQuery } from './read.js'
 
@@ -22,22 +22,22 @@ export function buildCommit(operation: Operation, base: Catalog, number: number)
   operation.write(draft)
   const { spec, schemaVersion, nextCatalogId, nextFileId, changes } = draft
   // The batch begins with the snapshot's row and ends with the row of its changes, as the protocol requires.
-  insert(draft, 'snapshot', {
+  addMetadataInserts(draft, 'snapshot', {
     ducklake_snapshot: [
       {
         snapshot_id: snapshotId,
-        snapshot_time: now(snapshotId),
+        snapshot_time: buildDeterministicNow(snapshotId),
         schema_version: schemaVersion,
         next_catalog_id: nextCatalogId,
         next_file_id: nextFileId,
       },
     ],
   })
-  const signature = number % 7 === 3 ? signatureOf(number) : {}
+  const signature = number % 7 === 3 ? buildCommitInfo(number) : {}
   // Use NULL if there are no changes. The client cannot parse an empty string when it joins the
   // changes of several snapshots.
   const made = changes.length > 0 ? changes.map(printChange).join(',') : null
-  insert(draft, 'changes', {
+  addMetadataInserts(draft, 'changes', {
     ducklake_snapshot_changes: [{ snapshot_id: snapshotId, changes_made: made, ...signature }],
   })
   const statements = [...draft.statements].sort((a, b) => SECTION[a.section] - SECTION[b.section])
@@ -46,7 +46,7 @@ export function buildCommit(operation: Operation, base: Catalog, number: number)
   return { statements, changes, effects: statements.flatMap((one) => one.effects), after }
 }
 
-function signatureOf(number: number) {
+function buildCommitInfo(number: number) {
   return { author: 'ge', commit_message: `operation ${number}`, commit_extra_info: '{}' }
 }
 
@@ -59,7 +59,7 @@ export interface CommitTransaction {
  * Builds a client's first attempt, including the operation's prelude queries. A retry is just
  * `buildCommit`.
  */
-export function firstAttempt(
+export function buildFirstCommitAttempt(
   operation: Operation,
   base: Catalog,
   number: number,

@@ -6,14 +6,14 @@ import {
   type SessionSpec,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
+import { listWorkloadFeatures } from '../features.js'
 import { planOperationAction } from './actions.js'
 import { intents } from './intents.js'
 import type { LakeCreationPlan } from './lake-creation.js'
 import { createTable } from './operations/create.js'
 import { insertFiles } from './operations/data.js'
 import { planOf } from './plan.js'
-import { forEndpoint } from './postgres/in-postgres.js'
+import { adaptPlansToEndpoint } from './postgres/in-postgres.js'
 import { commitScene } from './scenes.js'
 
 const sessions: fc.Arbitrary<readonly SessionSpec[]> = fc
@@ -30,7 +30,7 @@ const sessions: fc.Arbitrary<readonly SessionSpec[]> = fc
 
 const oneIn = (n: number) => fc.nat({ max: n - 1 }).map((one) => one === n - 1)
 
-function attaches(supports: WorkloadContext['supports']): boolean {
+function canAttachInMemory(supports: WorkloadContext['supports']): boolean {
   return supports('attach-memory')
 }
 
@@ -82,20 +82,20 @@ export const ducklakeMetadata = defineWorkload({
   summary:
     'DuckLake clients create a catalog, commit changes, race for snapshot ids and read snapshots.',
   requires: ['multi-session', 'schemas', 'transactions'],
-  features: featuresOf('ducklake-metadata'),
+  features: listWorkloadFeatures('ducklake-metadata'),
   makesLakes: true,
-  plan: (context) => forEndpoint(plans(context), context),
+  plan: (context) => adaptPlansToEndpoint(generateMetadataPlans(context), context),
 })
 
-function plans(context: WorkloadContext): fc.Arbitrary<Plan> {
+function generateMetadataPlans(context: WorkloadContext): fc.Arbitrary<Plan> {
   const { supports, maxSteps } = context
   // The commit protocol needs keys. If the default database may lack them, the catalog goes into an attached one.
   const attached = supports('on-conflict') ? oneIn(4) : fc.constant(true)
   return fc
     .record({
       sessions,
-      attached: attaches(supports) ? attached : fc.constant(false),
-      hidden: attaches(supports) ? oneIn(8) : fc.constant(false),
+      attached: canAttachInMemory(supports) ? attached : fc.constant(false),
+      hidden: canAttachInMemory(supports) ? oneIn(8) : fc.constant(false),
       birth: anyLakeCreation(context),
       parts: fc.array(intents, { minLength: 4, maxLength: INTENTS_MAX, size: 'max' }),
     })

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import {
-  inSession,
   type PlannedAction,
   type PlannedOperation,
   planOperationAction,
   planRaceAction,
+  planSceneInSession,
 } from './actions.js'
-import { nowCommittedScene, nowInBatchScene } from './now.js'
+import { buildNowCommitScene, buildNowRollbackScene } from './now.js'
 import type { OperationChoices } from './operation.js'
 import { OPERATIONS } from './operations/all.js'
 import { deletePartial } from './operations/data.js'
@@ -14,18 +14,18 @@ import { flushInlined } from './operations/flush.js'
 import { mergeFiles } from './operations/merge-files.js'
 import { READERS } from './reads/all.js'
 import {
-  brokenThenCommit,
-  brokenThenRollback,
+  buildFailedBatchCommit,
+  buildFailedBatchRollback,
+  buildOpenReaderScene,
+  buildRollbackScene,
+  buildSetOptionScene,
   commitScene,
-  holdScene,
-  optionScene,
   readScene,
-  rollbackScene,
 } from './scenes.js'
-import { CONFLICTING_PAIRS, OPERATION_SEQUENCES, wantedOf } from './sequences.js'
+import { CONFLICTING_PAIRS, instantiateOperation, OPERATION_SEQUENCES } from './sequences.js'
 import type { CommitDelivery } from './steps.js'
-import { cleanupScene, orphansScene } from './upkeep/cleanup.js'
-import { expireScene } from './upkeep/expire.js'
+import { buildFileCleanupScene, buildOrphanedFilesScene } from './upkeep/cleanup.js'
+import { buildExpireSnapshotsScene } from './upkeep/expire.js'
 
 const NUMBER_MAX = 9_999
 
@@ -58,7 +58,7 @@ const rivals: fc.Arbitrary<readonly PlannedOperation[]> = fc.oneof(
   wanted.map((one) => [one, one]),
   fc
     .record({ makers: pair, pick })
-    .map(({ makers, pick: one }) => makers.map((wish) => wantedOf(wish, one))),
+    .map(({ makers, pick: one }) => makers.map((wish) => instantiateOperation(wish, one))),
   fc.array(wanted, { minLength: 3, maxLength: WRITERS_MAX }),
   fc
     .record({ one: wanted, count: fc.integer({ min: 3, max: WRITERS_MAX }) })
@@ -68,7 +68,7 @@ const rivals: fc.Arbitrary<readonly PlannedOperation[]> = fc.oneof(
 /** The order of turns in a race. A writer needs four turns, and four more after a lost race. */
 const turns = fc.array(fc.nat({ max: 11 }), { minLength: 4, maxLength: 24, size: 'max' })
 
-const undo = fc.constantFrom(rollbackScene, brokenThenRollback, brokenThenCommit)
+const undo = fc.constantFrom(buildRollbackScene, buildFailedBatchRollback, buildFailedBatchCommit)
 
 const action: fc.Arbitrary<PlannedAction> = fc.oneof(
   {
@@ -96,7 +96,7 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
         ...{ target: number, value: number, session, inTransaction: fc.boolean() },
       })
       .map(({ reader, session: one, inTransaction, ...numbers }) =>
-        inSession(one, (base, name) =>
+        planSceneInSession(one, (base, name) =>
           readScene(base, name, { reads: reader(base, numbers), inTransaction }),
         ),
       ),
@@ -111,17 +111,21 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
     weight: 1,
     arbitrary: fc
       .record({ wanted, session })
-      .map((planned) => planOperationAction(planned, holdScene)),
+      .map((planned) => planOperationAction(planned, buildOpenReaderScene)),
   },
   {
     weight: 3,
     arbitrary: fc.oneof(
-      ...[optionScene, expireScene, cleanupScene].map((scene) =>
+      ...[buildSetOptionScene, buildExpireSnapshotsScene, buildFileCleanupScene].map((scene) =>
         fc
           .record({ one: session, value: number })
-          .map(({ one, value }) => inSession(one, (base, name) => scene(base, name, value))),
+          .map(({ one, value }) =>
+            planSceneInSession(one, (base, name) => scene(base, name, value)),
+          ),
       ),
-      fc.record({ one: session }).map(({ one }) => inSession(one, orphansScene)),
+      fc
+        .record({ one: session })
+        .map(({ one }) => planSceneInSession(one, buildOrphanedFilesScene)),
       fc
         .record({
           wanted: fc.record({
@@ -131,7 +135,7 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
           ...{ session, keeps: fc.boolean() },
         })
         .map(({ keeps, ...planned }) =>
-          planOperationAction(planned, keeps ? nowCommittedScene : nowInBatchScene),
+          planOperationAction(planned, keeps ? buildNowCommitScene : buildNowRollbackScene),
         ),
     ),
   },

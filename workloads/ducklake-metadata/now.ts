@@ -1,21 +1,21 @@
 import {
   applyCatalogChanges,
+  buildDeleteByIds,
   type Catalog,
-  deletion,
-  idsIn,
   type MetadataRow,
+  pluckNumbers,
 } from './catalog/catalog.js'
 import type { BatchStatement } from './catalog/draft.js'
-import { type Commit, firstAttempt } from './commit.js'
-import { oneRow } from './read.js'
+import { buildFirstCommitAttempt, type Commit } from './commit.js'
+import { buildSingleRowQuery } from './read.js'
 import { latestSnapshot } from './reads/snapshots.js'
 import type { SessionOperation } from './scenes.js'
 import {
   begin,
+  buildQueryStep,
   commit,
   countSnapshots,
   type PlanFragment,
-  queryStep,
   rollback,
   sendBatch,
 } from './steps.js'
@@ -27,19 +27,25 @@ const BOUND_TIME = /TIMESTAMPTZ '[^']*'/g
  * Checks that every NOW() in a batch returns the same time. The batch is rolled back, because the
  * two sides have different clocks.
  */
-export function nowInBatchScene(base: Catalog, work: SessionOperation): PlanFragment | undefined {
+export function buildNowRollbackScene(
+  base: Catalog,
+  work: SessionOperation,
+): PlanFragment | undefined {
   const { session } = work
-  const { prelude, commit: made } = firstAttempt(work.operation, base, work.number)
-  const files = scheduledBy(made)
+  const { prelude, commit: made } = buildFirstCommitAttempt(work.operation, base, work.number)
+  const files = listFilesScheduledByCommit(made)
   if (files.length === 0) return undefined
   const times = `SELECT snapshot_time AS moment FROM {M}.ducklake_snapshot \
-WHERE snapshot_id = ${made.after.snapshotId} UNION ALL ${scheduleTimes(files)}`
+WHERE snapshot_id = ${made.after.snapshotId} UNION ALL ${buildScheduleTimesSql(files)}`
   return {
     steps: [
       begin(session),
-      ...[latestSnapshot, ...prelude].map((read) => queryStep(session, read)),
-      ...sendBatch(session, { statements: made.statements.map(withNow), style: 'batch' }),
-      queryStep(session, distinctTimes(times)),
+      ...[latestSnapshot, ...prelude].map((read) => buildQueryStep(session, read)),
+      ...sendBatch(session, {
+        statements: made.statements.map(replaceTimestampWithNow),
+        style: 'batch',
+      }),
+      buildQueryStep(session, buildDistinctTimesQuery(times)),
       rollback(session),
       countSnapshots(session),
     ],
@@ -49,56 +55,63 @@ WHERE snapshot_id = ${made.after.snapshotId} UNION ALL ${scheduleTimes(files)}`
 }
 
 /**
- * Like `nowInBatchScene`, but commits. The rows with these times are deleted before any query can
+ * Like `buildNowRollbackScene`, but commits. The rows with these times are deleted before any query can
  * return one.
  */
-export function nowCommittedScene(
+export function buildNowCommitScene(
   base: Catalog,
   work: SessionOperation,
   sessions: readonly string[],
 ): PlanFragment | undefined {
   const { session } = work
-  const { prelude, commit: made } = firstAttempt(work.operation, base, work.number)
-  const files = scheduledBy(made)
+  const { prelude, commit: made } = buildFirstCommitAttempt(work.operation, base, work.number)
+  const files = listFilesScheduledByCommit(made)
   if (files.length < 2) return undefined
-  const statements = made.statements.map((one) => (schedules(one).length > 0 ? withNow(one) : one))
-  const gone = deletion(made.after, SCHEDULED, ['data_file_id', idsIn(files, 'data_file_id')])
+  const statements = made.statements.map((one) =>
+    listScheduledFileInserts(one).length > 0 ? replaceTimestampWithNow(one) : one,
+  )
+  const gone = buildDeleteByIds(made.after, SCHEDULED, [
+    'data_file_id',
+    pluckNumbers(files, 'data_file_id'),
+  ])
   return {
     steps: [
       begin(session),
-      ...[latestSnapshot, ...prelude].map((read) => queryStep(session, read)),
+      ...[latestSnapshot, ...prelude].map((read) => buildQueryStep(session, read)),
       ...sendBatch(session, { statements, style: 'batch' }),
       commit(session),
-      ...sessions.map((one) => queryStep(one, distinctTimes(scheduleTimes(files)))),
-      queryStep(session, gone),
+      ...sessions.map((one) =>
+        buildQueryStep(one, buildDistinctTimesQuery(buildScheduleTimesSql(files))),
+      ),
+      buildQueryStep(session, gone),
     ],
     features: [...work.operation.features, 'now-committed'],
     catalog: applyCatalogChanges(made.after, [gone]),
   }
 }
 
-function scheduledBy(made: Commit): readonly MetadataRow[] {
-  return made.statements.flatMap(schedules)
+function listFilesScheduledByCommit(made: Commit): readonly MetadataRow[] {
+  return made.statements.flatMap(listScheduledFileInserts)
 }
 
-function schedules({ effects }: BatchStatement): readonly MetadataRow[] {
+function listScheduledFileInserts({ effects }: BatchStatement): readonly MetadataRow[] {
   return effects.flatMap((one) =>
     one.kind === 'insert' && one.table === SCHEDULED ? one.rows : [],
   )
 }
 
-function withNow(one: BatchStatement): BatchStatement {
+function replaceTimestampWithNow(one: BatchStatement): BatchStatement {
   return { ...one, sql: one.sql.replace(BOUND_TIME, 'NOW()') }
 }
 
-function scheduleTimes(files: readonly MetadataRow[]): string {
-  const ids = idsIn(files, 'data_file_id')
+function buildScheduleTimesSql(files: readonly MetadataRow[]): string {
+  const ids = pluckNumbers(files, 'data_file_id')
   return `SELECT schedule_start AS moment FROM {M}.${SCHEDULED} WHERE data_file_id IN (${ids})`
 }
 
 /** A query that counts distinct times. The count is 1 if every NOW() returned the same time. */
-function distinctTimes(times: string) {
-  return oneRow(
+function buildDistinctTimesQuery(times: string) {
+  return buildSingleRowQuery(
     `SELECT COUNT(DISTINCT moment) AS ge_moments, COUNT(*) AS ge_times FROM (${times}) ge_all`,
   )
 }

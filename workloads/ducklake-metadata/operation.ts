@@ -1,6 +1,6 @@
-import { type Catalog, liveRows, type MetadataRow, rowsOf } from './catalog/catalog.js'
+import { type Catalog, getMetadataRows, listLiveRows, type MetadataRow } from './catalog/catalog.js'
 import type { Draft } from './catalog/draft.js'
-import { now } from './catalog/value.js'
+import { buildDeterministicNow } from './catalog/value.js'
 import type { ClientQuery, ClientQueryMaker, QueryChoices } from './read.js'
 
 /**
@@ -31,7 +31,7 @@ export type OperationMaker = (catalog: Catalog, pick: OperationChoices) => Opera
 /** Makes `choose` return the last element, which is the newest row. */
 export const NEWEST = -1
 
-export function choose<T>(from: readonly T[], n: number): T | undefined {
+export function pickByIndex<T>(from: readonly T[], n: number): T | undefined {
   if (n === NEWEST) return from.at(-1)
   return from.length === 0 ? undefined : from[n % from.length]
 }
@@ -39,7 +39,8 @@ export function choose<T>(from: readonly T[], n: number): T | undefined {
 export type ObjectKind = 'schema' | 'table' | 'view' | 'macro' | 'data_file'
 
 export function requireLive(kind: ObjectKind, id: number): Operation['applies'] {
-  return (catalog) => liveRows(catalog, `ducklake_${kind}`).some((row) => row[`${kind}_id`] === id)
+  return (catalog) =>
+    listLiveRows(catalog, `ducklake_${kind}`).some((row) => row[`${kind}_id`] === id)
 }
 
 interface TableInCatalog {
@@ -49,12 +50,12 @@ interface TableInCatalog {
 }
 
 function chooseTable<T extends QueryChoices>(catalog: Catalog, pick: T) {
-  const table = choose(liveRows(catalog, 'ducklake_table'), pick.target)
+  const table = pickByIndex(listLiveRows(catalog, 'ducklake_table'), pick.target)
   return table && { ...pick, catalog, table, tableId: Number(table.table_id) }
 }
 
 /** Defines an operation on a live table. The table must still exist when the operation commits. */
-export function onTable(
+export function defineTableOperation(
   plan: (chosen: TableInCatalog & OperationChoices) => Omit<Operation, 'applies'>,
 ): OperationMaker {
   return (catalog, pick) => {
@@ -63,7 +64,7 @@ export function onTable(
   }
 }
 
-export function queriesOnTable(
+export function defineTableQueries(
   make: (chosen: TableInCatalog & QueryChoices) => readonly ClientQuery[],
 ): ClientQueryMaker {
   return (catalog, pick) => {
@@ -76,19 +77,25 @@ export function queriesOnTable(
  * Builds the row that schedules a data or delete file for deletion. Its path is relative to the
  * lake's data path.
  */
-export function scheduledRow(catalog: Catalog, file: MetadataRow, key: string): MetadataRow {
-  const directory = file.path_is_relative ? directoryOf(catalog, file) : ''
+export function buildScheduledDeletionRow(
+  catalog: Catalog,
+  file: MetadataRow,
+  key: string,
+): MetadataRow {
+  const directory = file.path_is_relative ? getFileDirectory(catalog, file) : ''
   return {
     data_file_id: Number(file[key]),
     path: directory + String(file.path),
     path_is_relative: file.path_is_relative ?? true,
-    schedule_start: now(catalog.snapshotId + 1),
+    schedule_start: buildDeterministicNow(catalog.snapshotId + 1),
   }
 }
 
-function directoryOf(catalog: Catalog, file: MetadataRow): string {
-  const table = rowsOf(catalog, 'ducklake_table').find((row) => row.table_id === file.table_id)
-  const schemas = rowsOf(catalog, 'ducklake_schema')
+function getFileDirectory(catalog: Catalog, file: MetadataRow): string {
+  const table = getMetadataRows(catalog, 'ducklake_table').find(
+    (row) => row.table_id === file.table_id,
+  )
+  const schemas = getMetadataRows(catalog, 'ducklake_schema')
   const schema = schemas.find((row) => row.schema_id === table?.schema_id)
   return (schema ? String(schema.path) : '') + (table ? String(table.path) : '')
 }

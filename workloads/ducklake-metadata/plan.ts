@@ -1,11 +1,11 @@
 import type { Plan, SessionSpec, Step } from '../../src/building-blocks.js'
 import { type PlannedAction, planOperationAction } from './actions.js'
 import type { Catalog } from './catalog/catalog.js'
-import { createdCatalog, DEFAULT_CREATION } from './catalog/creation.js'
+import { buildInitialCatalog, DEFAULT_CREATION } from './catalog/creation.js'
 import { WRITERS_MAX } from './intents.js'
-import { type LakeCreationPlan, lakeCreationScene } from './lake-creation.js'
+import { buildLakeCreationScene, type LakeCreationPlan } from './lake-creation.js'
 import { migrate } from './operations/migrate.js'
-import { closing, holdScene } from './scenes.js'
+import { buildFinalReadSteps, buildOpenReaderScene } from './scenes.js'
 import type { PlanFragment } from './steps.js'
 
 interface PlanInputs extends LakeCreationPlan {
@@ -26,27 +26,31 @@ interface PlanProgress {
 /** Applies each action to the catalog in turn, and skips those that would make the plan too long. */
 export function planOf(recipe: PlanInputs): Plan {
   const names = recipe.sessions.map((one) => one.name)
-  const ending = closing(names)
-  const schema = metadataSchema(recipe.attached)
+  const ending = buildFinalReadSteps(names)
+  const schema = getMetadataSchemaName(recipe.attached)
   const place =
     recipe.maxSteps < MIGRATION_PLAN_STEPS_MIN ? { ...recipe, ...SHORT_CREATION } : recipe
-  const start = append(EMPTY_PROGRESS, lakeCreationScene(place, names, schema))
+  const start = appendScene(EMPTY_PROGRESS, buildLakeCreationScene(place, names, schema))
   const room = recipe.maxSteps - ending.length
-  const actions = isMigratedLater(place.birth) ? withMigration(recipe.actions) : recipe.actions
+  const actions = isMigratedLater(place.birth)
+    ? insertMigrationAction(recipe.actions)
+    : recipe.actions
   const done = actions.reduce((progress, action) => {
     if (room - progress.stepCount < SCENE_MIN) return progress
     const { catalog, operations: number } = progress
     const scene = action({ catalog, number, sessions: names, waits: recipe.waits })
     const fits = scene && progress.stepCount + scene.steps.length <= room
-    const next = fits ? append(progress, scene) : progress
+    const next = fits ? appendScene(progress, scene) : progress
     return { ...next, operations: progress.operations + OPERATIONS_PER_ACTION }
   }, start)
   const steps = [...done.scenes.flatMap((scene) => scene.steps), ...ending]
   const features = new Set(done.scenes.flatMap((scene) => scene.features))
   return {
     sessions: recipe.sessions,
-    steps: steps.map((step) => withCopies(inSchema(step, schema), recipe.copies === true)),
-    features: [...features, ...placeFeatures(recipe)],
+    steps: steps.map((step) =>
+      downgradeCopyIfUnused(substituteMetadataSchema(step, schema), recipe.copies === true),
+    ),
+    features: [...features, ...listTopologyFeatures(recipe)],
   }
 }
 
@@ -58,9 +62,12 @@ function isMigratedLater(birth: LakeCreationPlan['birth']): boolean {
 const BEFORE_MIGRATION = 5
 
 /** Another session keeps a transaction open while the client migrates the lake. */
-function withMigration(actions: readonly PlannedAction[]): readonly PlannedAction[] {
+function insertMigrationAction(actions: readonly PlannedAction[]): readonly PlannedAction[] {
   const pick = { target: 0, value: 0, flag: false }
-  const migration = planOperationAction({ wanted: { make: migrate, pick }, session: 1 }, holdScene)
+  const migration = planOperationAction(
+    { wanted: { make: migrate, pick }, session: 1 },
+    buildOpenReaderScene,
+  )
   return [...actions.slice(0, BEFORE_MIGRATION), migration, ...actions.slice(BEFORE_MIGRATION)]
 }
 
@@ -79,12 +86,12 @@ const OPERATIONS_PER_ACTION = WRITERS_MAX
 
 const EMPTY_PROGRESS: PlanProgress = {
   scenes: [],
-  catalog: createdCatalog(),
+  catalog: buildInitialCatalog(),
   stepCount: 0,
   operations: 1,
 }
 
-function append(progress: PlanProgress, scene: PlanFragment): PlanProgress {
+function appendScene(progress: PlanProgress, scene: PlanFragment): PlanProgress {
   return {
     scenes: [...progress.scenes, scene],
     catalog: scene.catalog,
@@ -93,11 +100,11 @@ function append(progress: PlanProgress, scene: PlanFragment): PlanProgress {
   }
 }
 
-function metadataSchema(attached: boolean): string {
+function getMetadataSchemaName(attached: boolean): string {
   return attached ? '"${db:meta}"."main"' : '"${schema:lake}"'
 }
 
-function inSchema(step: Step, schema: string): Step {
+function substituteMetadataSchema(step: Step, schema: string): Step {
   if (step.kind !== 'statement') return step
   const { sql, postgres } = step.statement
   const words = postgres === undefined ? {} : { postgres: postgres.replaceAll('{M}', schema) }
@@ -106,12 +113,12 @@ function inSchema(step: Step, schema: string): Step {
 }
 
 /** If the endpoint does not use COPY, sends the same query as a simple query. */
-function withCopies(step: Step, copies: boolean): Step {
+function downgradeCopyIfUnused(step: Step, copies: boolean): Step {
   if (copies || step.kind !== 'statement' || step.statement.delivery !== 'copy') return step
   return { ...step, statement: { ...step.statement, delivery: 'simple' } }
 }
 
-function placeFeatures({ sessions, attached }: PlanInputs): readonly string[] {
+function listTopologyFeatures({ sessions, attached }: PlanInputs): readonly string[] {
   return [
     ...(attached ? ['attached-catalog'] : []),
     ...(sessions.length === 3 ? ['three-sessions'] : []),

@@ -24,20 +24,24 @@ export const ORDERED: Comparison = { rows: 'ordered', because: 'ORDER BY is tota
 export const BAG: Comparison = { rows: 'bag', because: 'no total ORDER BY' }
 export const ONE_ROW: Comparison = { rows: 'ordered', because: 'one row' }
 
-export function bag(sql: string, ...features: readonly string[]): ClientQuery {
+export function buildUnorderedQuery(sql: string, ...features: readonly string[]): ClientQuery {
   return { sql, compare: BAG, features }
 }
 
-export function ordered(sql: string, ...features: readonly string[]): ClientQuery {
+export function buildOrderedQuery(sql: string, ...features: readonly string[]): ClientQuery {
   return { sql, compare: ORDERED, features }
 }
 
-export function oneRow(sql: string, ...features: readonly string[]): ClientQuery {
+export function buildSingleRowQuery(sql: string, ...features: readonly string[]): ClientQuery {
   return { sql, compare: ONE_ROW, features }
 }
 
 /** A query that tests whether a table exists. A catalog error means that it does not. */
-export function probe(table: string, exists: boolean, ...features: readonly string[]): ClientQuery {
+export function buildTableExistsQuery(
+  table: string,
+  exists: boolean,
+  ...features: readonly string[]
+): ClientQuery {
   return {
     sql: `SELECT NULL AS ge_probe FROM {M}.${table} LIMIT 1`,
     compare: { rows: 'count', because: 'the type of a bare NULL is not determined' },
@@ -49,7 +53,7 @@ export function probe(table: string, exists: boolean, ...features: readonly stri
 const PLAIN = { begin: 'begin_snapshot', end: 'end_snapshot' }
 
 /** The SQL condition for the rows visible at a snapshot. Inlined tables may use different column names. */
-export function visible(version: number, alias = '', names = PLAIN): string {
+export function formatVisibleAtSnapshot(version: number, alias = '', names = PLAIN): string {
   const [begin, end] = [`${alias}${names.begin}`, `${alias}${names.end}`]
   return `${version} >= ${begin} AND (${version} < ${end} OR ${end} IS NULL)`
 }

@@ -1,12 +1,12 @@
 import {
-  inSession,
   type OperationScene,
   type PlannedAction,
   type PlannedOperation,
   planOperationAction,
   planRaceAction,
+  planSceneInSession,
 } from './actions.js'
-import { nowCommittedScene, nowInBatchScene } from './now.js'
+import { buildNowCommitScene, buildNowRollbackScene } from './now.js'
 import { NEWEST, type OperationChoices, type OperationMaker } from './operation.js'
 import { addColumn, alterField, dropColumn, widenColumn } from './operations/alter.js'
 import {
@@ -28,15 +28,15 @@ import type { ClientQueryMaker, QueryChoices } from './read.js'
 import { deletedFiles } from './reads/deletions.js'
 import { scanFiles } from './reads/files.js'
 import { inlinedChanges, inlinedDeletes, inlinedRows } from './reads/inlined.js'
-import { commitScene, optionScene, readScene } from './scenes.js'
-import { cleanupScene } from './upkeep/cleanup.js'
-import { expireScene } from './upkeep/expire.js'
+import { buildSetOptionScene, commitScene, readScene } from './scenes.js'
+import { buildFileCleanupScene } from './upkeep/cleanup.js'
+import { buildExpireSnapshotsScene } from './upkeep/expire.js'
 
 interface OperationTemplate extends Partial<OperationChoices> {
   readonly make: OperationMaker
 }
 
-export function wantedOf(
+export function instantiateOperation(
   { make, ...fixed }: OperationTemplate,
   pick: OperationChoices,
 ): PlannedOperation {
@@ -62,17 +62,20 @@ interface CommitStep extends SequenceStep {
 function commitOperation(make: OperationMaker, fixed: Partial<OperationChoices> = {}): CommitStep {
   const wish = { make, ...fixed }
   const chapter: SequenceStep = ({ pick, session }) =>
-    planOperationAction({ wanted: wantedOf(wish, pick), session }, commitScene)
+    planOperationAction({ wanted: instantiateOperation(wish, pick), session }, commitScene)
   return Object.assign(chapter, { wish })
 }
 
-function onNewest(make: OperationMaker, fixed: Partial<OperationChoices> = {}): CommitStep {
+function commitOnNewestTarget(
+  make: OperationMaker,
+  fixed: Partial<OperationChoices> = {},
+): CommitStep {
   return commitOperation(make, { ...fixed, target: NEWEST })
 }
 
 function runReads(reader: ClientQueryMaker, fixed: Partial<QueryChoices> = {}): SequenceStep {
   return ({ pick, session }) =>
-    inSession(session, (base, name) =>
+    planSceneInSession(session, (base, name) =>
       readScene(base, name, { reads: reader(base, { ...pick, ...fixed }) }),
     )
 }
@@ -81,20 +84,23 @@ function runReadsOnNewest(reader: ClientQueryMaker, value: number): SequenceStep
   return runReads(reader, { value, target: NEWEST })
 }
 
-function raceOf(...deeds: readonly CommitStep[]): SequenceStep {
+function defineRaceStep(...deeds: readonly CommitStep[]): SequenceStep {
   return ({ pick, ...by }) => {
-    const wanted = deeds.map(({ wish }) => wantedOf(wish, pick))
+    const wanted = deeds.map(({ wish }) => instantiateOperation(wish, pick))
     return planRaceAction({ wanted, ...by, style: 'batch', watched: false, rollsBackAlways: false })
   }
 }
 
-function upkeep(scene: typeof expireScene, value: number): SequenceStep {
-  return ({ session }) => inSession(session, (base, name) => scene(base, name, value))
+function defineMaintenanceStep(
+  scene: typeof buildExpireSnapshotsScene,
+  value: number,
+): SequenceStep {
+  return ({ session }) => planSceneInSession(session, (base, name) => scene(base, name, value))
 }
 
-function nowIn({ wish }: CommitStep, scene: OperationScene): SequenceStep {
+function defineStepWithScene({ wish }: CommitStep, scene: OperationScene): SequenceStep {
   return ({ pick, session }) =>
-    planOperationAction({ wanted: wantedOf(wish, pick), session }, scene)
+    planOperationAction({ wanted: instantiateOperation(wish, pick), session }, scene)
 }
 
 /**
@@ -125,45 +131,45 @@ const TABLE = { nested: 16, integers: 8, texts: 6, everyType: 18, times: 12 } as
 const INLINED_SEQUENCES: readonly (readonly SequenceStep[])[] = [
   [
     commitOperation(createTable, { value: TABLE.nested, flag: false }),
-    onNewest(inlinedInsert, { value: 4, flag: false }),
-    onNewest(inlinedInsert, { value: 13, flag: true }),
+    commitOnNewestTarget(inlinedInsert, { value: 4, flag: false }),
+    commitOnNewestTarget(inlinedInsert, { value: 13, flag: true }),
     runReadsOnNewest(inlinedRows, 5),
     runReadsOnNewest(inlinedRows, 3),
-    onNewest(inlinedDelete, { flag: true }),
-    onNewest(inlinedInsert, { value: 12, flag: true }),
+    commitOnNewestTarget(inlinedDelete, { flag: true }),
+    commitOnNewestTarget(inlinedInsert, { value: 12, flag: true }),
     runReadsOnNewest(inlinedChanges, 2),
     runReadsOnNewest(inlinedChanges, 3),
   ],
   [
     commitOperation(createTable, { value: TABLE.nested, flag: false }),
-    onNewest(inlinedInsert, { value: 4, flag: false }),
-    onNewest(addColumn, { value: 0, flag: false }),
-    onNewest(inlinedInsert, { value: 3, flag: true }),
+    commitOnNewestTarget(inlinedInsert, { value: 4, flag: false }),
+    commitOnNewestTarget(addColumn, { value: 0, flag: false }),
+    commitOnNewestTarget(inlinedInsert, { value: 3, flag: true }),
     runReadsOnNewest(inlinedRows, 5),
-    onNewest(dropColumn, { value: 2 }),
+    commitOnNewestTarget(dropColumn, { value: 2 }),
     runReadsOnNewest(inlinedRows, 5),
-    onNewest(flushInlined),
+    commitOnNewestTarget(flushInlined),
   ],
   [
     commitOperation(createTable, { value: TABLE.texts, flag: true }),
-    onNewest(inlinedInsert, { value: 3, flag: false }),
-    onNewest(inlinedDelete, { flag: false }),
+    commitOnNewestTarget(inlinedInsert, { value: 3, flag: false }),
+    commitOnNewestTarget(inlinedDelete, { flag: false }),
     runReadsOnNewest(inlinedChanges, 5),
-    onNewest(inlineFileDelete, { flag: true }),
+    commitOnNewestTarget(inlineFileDelete, { flag: true }),
     runReadsOnNewest(deletedFiles, 2),
-    onNewest(flushInlined, { flag: false }),
+    commitOnNewestTarget(flushInlined, { flag: false }),
   ],
   [
     commitOperation(createTable, { value: TABLE.everyType, flag: false }),
-    onNewest(inlinedInsert, { value: 8, flag: true }),
-    onNewest(inlinedInsert, { value: 6, flag: true }),
-    onNewest(inlinedInsert, { flag: false }),
+    commitOnNewestTarget(inlinedInsert, { value: 8, flag: true }),
+    commitOnNewestTarget(inlinedInsert, { value: 6, flag: true }),
+    commitOnNewestTarget(inlinedInsert, { flag: false }),
     runReadsOnNewest(inlinedRows, 5),
-    onNewest(flushInlined),
+    commitOnNewestTarget(flushInlined),
   ],
   [
     commitOperation(createTable, { value: TABLE.integers, flag: false }),
-    onNewest(inlinedInsert, { flag: false }),
+    commitOnNewestTarget(inlinedInsert, { flag: false }),
     runReadsOnNewest(inlinedRows, 1),
     runReadsOnNewest(inlinedRows, 4),
   ],
@@ -172,48 +178,55 @@ const INLINED_SEQUENCES: readonly (readonly SequenceStep[])[] = [
 /** Deletes rows and rewrites the files, and then merges the rewritten files and some newer ones. */
 const CHECKPOINT: readonly SequenceStep[] = [
   commitOperation(createTable, { value: TABLE.integers, flag: true }),
-  onNewest(insertFiles, { flag: true }),
-  onNewest(deletePartial, { value: 1, flag: false }),
+  commitOnNewestTarget(insertFiles, { flag: true }),
+  commitOnNewestTarget(deletePartial, { value: 1, flag: false }),
   commitOperation(rewriteFiles),
-  onNewest(addColumn, { value: 0, flag: false }),
-  onNewest(insertFiles, { flag: true }),
+  commitOnNewestTarget(addColumn, { value: 0, flag: false }),
+  commitOnNewestTarget(insertFiles, { flag: true }),
   commitOperation(mergeFiles),
 ]
 
-const twoFiles = onNewest(insertFiles, { flag: true })
-const someDeleted = onNewest(deletePartial, { flag: false })
+const twoFiles = commitOnNewestTarget(insertFiles, { flag: true })
+const someDeleted = commitOnNewestTarget(deletePartial, { flag: false })
 
 /** Races over objects that were just created, so that all writers choose the same newest object. */
 const RACE_SEQUENCES: readonly (readonly SequenceStep[])[] = [
-  [twoFiles, raceOf(onNewest(inlineFileDelete), onNewest(mergeFiles))],
+  [
+    twoFiles,
+    defineRaceStep(commitOnNewestTarget(inlineFileDelete), commitOnNewestTarget(mergeFiles)),
+  ],
   [
     commitOperation(createTable, { value: TABLE.integers, flag: false }),
-    onNewest(inlinedInsert, { flag: false }),
-    raceOf(onNewest(flushInlined), onNewest(flushInlined)),
+    commitOnNewestTarget(inlinedInsert, { flag: false }),
+    defineRaceStep(commitOnNewestTarget(flushInlined), commitOnNewestTarget(flushInlined)),
   ],
   [
     commitOperation(createTable, { value: TABLE.texts, flag: false }),
-    onNewest(inlinedInsert, { flag: false }),
-    raceOf(onNewest(inlinedDelete), onNewest(flushInlined), onNewest(inlinedInsert)),
+    commitOnNewestTarget(inlinedInsert, { flag: false }),
+    defineRaceStep(
+      commitOnNewestTarget(inlinedDelete),
+      commitOnNewestTarget(flushInlined),
+      commitOnNewestTarget(inlinedInsert),
+    ),
   ],
-  [raceOf(twoFiles, twoFiles, twoFiles, twoFiles)],
+  [defineRaceStep(twoFiles, twoFiles, twoFiles, twoFiles)],
 ]
 
 /** Maintenance after objects were created and dropped, batches with NOW(), and settings that are set twice. */
 const UPKEEP: readonly (readonly SequenceStep[])[] = [
   [
     commitOperation(createTable, { value: TABLE.texts, flag: true }),
-    onNewest(dropTable),
-    upkeep(expireScene, 0),
+    commitOnNewestTarget(dropTable),
+    defineMaintenanceStep(buildExpireSnapshotsScene, 0),
     commitOperation(createSchema),
-    upkeep(cleanupScene, 0),
+    defineMaintenanceStep(buildFileCleanupScene, 0),
   ],
-  [twoFiles, nowIn(commitOperation(mergeFiles), nowCommittedScene)],
-  [twoFiles, someDeleted, nowIn(someDeleted, nowInBatchScene)],
-  [upkeep(optionScene, 3), upkeep(optionScene, 3)],
+  [twoFiles, defineStepWithScene(commitOperation(mergeFiles), buildNowCommitScene)],
+  [twoFiles, someDeleted, defineStepWithScene(someDeleted, buildNowRollbackScene)],
+  [defineMaintenanceStep(buildSetOptionScene, 3), defineMaintenanceStep(buildSetOptionScene, 3)],
   [
-    onNewest(setPartition, { flag: false }),
-    onNewest(insertFiles, { flag: false }),
+    commitOnNewestTarget(setPartition, { flag: false }),
+    commitOnNewestTarget(insertFiles, { flag: false }),
     runReadsOnNewest(scanFiles, 1),
   ],
   [

@@ -2,7 +2,7 @@ import { type Delivery, type Statement, type Step, statement } from '../../src/b
 import { applyCatalogChanges, type Catalog, type RowEffect } from './catalog/catalog.js'
 import type { BatchStatement } from './catalog/draft.js'
 import { TABLES } from './catalog/tables.js'
-import { textOf } from './catalog/value.js'
+import { formatMetadataText } from './catalog/value.js'
 import { type ClientQuery, ONE_ROW } from './read.js'
 
 /** How the statements of a commit are sent: `batch` as one simple query, the others one by one. */
@@ -15,27 +15,44 @@ export interface PlanFragment {
 }
 
 /** A step that sends a simple query, which must succeed unless `more` says otherwise. */
-export function statementStep(session: string, sql: string, more: Partial<Statement> = {}): Step {
+export function buildStatementStep(
+  session: string,
+  sql: string,
+  more: Partial<Statement> = {},
+): Step {
   return { kind: 'statement', session, statement: statement(sql, { expect: 'ok', ...more }) }
 }
 
-export const begin = (session: string) => statementStep(session, 'BEGIN TRANSACTION')
-export const commit = (session: string) => statementStep(session, 'COMMIT')
-export const rollback = (session: string) => statementStep(session, 'ROLLBACK')
+export const begin = (session: string) => buildStatementStep(session, 'BEGIN TRANSACTION')
+export const commit = (session: string) => buildStatementStep(session, 'COMMIT')
+export const rollback = (session: string) => buildStatementStep(session, 'ROLLBACK')
 
-export function queryStep(session: string, read: ClientQuery, delivery: Delivery = 'simple'): Step {
+export function buildQueryStep(
+  session: string,
+  read: ClientQuery,
+  delivery: Delivery = 'simple',
+): Step {
   const { sql, compare, params = [], expect } = read
   const how = params.length > 0 && delivery === 'simple' ? 'extended' : (read.delivery ?? delivery)
-  return statementStep(session, sql, { compare, params, delivery: how, expect: expect ?? 'ok' })
+  return buildStatementStep(session, sql, {
+    compare,
+    params,
+    delivery: how,
+    expect: expect ?? 'ok',
+  })
 }
 
-export function transaction(
+export function buildTransactionScene(
   base: Catalog,
   session: string,
   did: { readonly said: readonly ClientQuery[]; readonly features: readonly string[] },
 ): PlanFragment {
   const { said, features } = did
-  const steps = [begin(session), ...said.map((one) => queryStep(session, one)), commit(session)]
+  const steps = [
+    begin(session),
+    ...said.map((one) => buildQueryStep(session, one)),
+    commit(session),
+  ]
   return { steps, features, catalog: applyCatalogChanges(base, said) }
 }
 
@@ -57,13 +74,13 @@ export function sendBatch(
   const { statements, style, failure } = sent
   if (style === 'batch') {
     const text = statements.map((one) => `${one.sql};`).join('')
-    return [statementStep(session, text, { expect: failure?.expect ?? 'ok' })]
+    return [buildStatementStep(session, text, { expect: failure?.expect ?? 'ok' })]
   }
   return statements.slice(0, failure ? failure.at + 1 : undefined).map((one, index) => {
     const expect = index === failure?.at ? failure.expect : 'ok'
     return style === 'split'
-      ? statementStep(session, one.sql, { expect })
-      : extended(session, one, expect)
+      ? buildStatementStep(session, one.sql, { expect })
+      : buildExtendedProtocolStep(session, one, expect)
   })
 }
 
@@ -71,10 +88,18 @@ export function sendBatch(
  * Sends a statement over the extended protocol. INSERTs into metadata tables use parameters, and
  * other statements use literals.
  */
-function extended(session: string, one: BatchStatement, expect: Statement['expect']): Step {
+function buildExtendedProtocolStep(
+  session: string,
+  one: BatchStatement,
+  expect: Statement['expect'],
+): Step {
   const inserted = one.effects.find(isMetadataInsert)
-  const more = inserted && byParameters(inserted)
-  return statementStep(session, more?.sql ?? one.sql, { expect, ...more, delivery: 'extended' })
+  const more = inserted && buildParameterizedInsert(inserted)
+  return buildStatementStep(session, more?.sql ?? one.sql, {
+    expect,
+    ...more,
+    delivery: 'extended',
+  })
 }
 
 type Insert = Extract<RowEffect, { readonly kind: 'insert' }>
@@ -84,13 +109,13 @@ function isMetadataInsert(effect: RowEffect): effect is Insert {
 }
 
 /** `insert into table (columns) values ($1::TYPE, ...), ...`, so that no server has to guess the type of a parameter. */
-function byParameters({ table, rows }: Insert) {
+function buildParameterizedInsert({ table, rows }: Insert) {
   const names = Object.keys(rows[0] ?? {})
   const types = new Map(TABLES['1.1'].get(table))
   const params = rows.flatMap((row) =>
     names.map((name) => ({
       type: types.get(name)?.replace(/ (NOT NULL|PRIMARY KEY)$/, '') ?? 'VARCHAR',
-      text: textOf(row[name] ?? null),
+      text: formatMetadataText(row[name] ?? null),
     })),
   )
   const places = rows.map((_, i) => {
@@ -101,11 +126,11 @@ function byParameters({ table, rows }: Insert) {
   return { sql: `insert into {M}."${table}" (${columns}) values ${places.join(', ')}`, params }
 }
 
-export function styleFeature(style: CommitDelivery): string {
+export function getCommitStyleFeature(style: CommitDelivery): string {
   return { batch: 'commit-batch', split: 'commit-split', extended: 'commit-extended' }[style]
 }
 
-export function featuresOf(reads: readonly ClientQuery[]): readonly string[] {
+export function collectQueryFeatures(reads: readonly ClientQuery[]): readonly string[] {
   return [...new Set(reads.flatMap(({ features = [] }) => features))]
 }
 
@@ -113,5 +138,5 @@ export function featuresOf(reads: readonly ClientQuery[]): readonly string[] {
 export function countSnapshots(session: string): Step {
   const sql = `SELECT (SELECT COUNT(*) FROM {M}.ducklake_snapshot) AS ge_snapshots, \
 (SELECT COUNT(*) FROM {M}.ducklake_snapshot_changes) AS ge_changes`
-  return statementStep(session, sql, { compare: ONE_ROW })
+  return buildStatementStep(session, sql, { compare: ONE_ROW })
 }

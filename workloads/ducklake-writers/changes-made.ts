@@ -1,4 +1,4 @@
-import { type Catalog, liveRows } from '../ducklake-metadata/catalog/catalog.js'
+import { type Catalog, listLiveRows } from '../ducklake-metadata/catalog/catalog.js'
 import type { SnapshotChange } from '../ducklake-metadata/catalog/change.js'
 
 const ENTRY = /([a-z_]+):(?:(\d+)|("(?:[^"]|"")*")(?:\.("(?:[^"]|"")*"))?)(?:,|$)/y
@@ -14,7 +14,12 @@ export function readChanges(
     const found = ENTRY.exec(changesText)
     if (!found) return undefined
     const [, kind = '', id, first, second] = found
-    changes.push(changeOf({ kind, id, names: [first, second].map(unquoted) }, catalog))
+    changes.push(
+      convertEntryToChange(
+        { kind, id, names: [first, second].map(stripIdentifierQuotes) },
+        catalog,
+      ),
+    )
   }
   return changes
 }
@@ -29,7 +34,7 @@ interface Entry {
  * Change kinds that only other programs produce need no special handling, because none of
  * goldeneye's changes conflict with them.
  */
-function changeOf(
+function convertEntryToChange(
   { kind, id, names: [first = '', second] }: Entry,
   catalog: Catalog,
 ): SnapshotChange {
@@ -40,11 +45,11 @@ function changeOf(
       : { kind, id: Number(id) }) as unknown as SnapshotChange
   }
   if (second === undefined) return { kind: 'created_schema', name: first }
-  const schema = liveRows(catalog, 'ducklake_schema').find((row) => row.schema_name === first)
+  const schema = listLiveRows(catalog, 'ducklake_schema').find((row) => row.schema_name === first)
   const schemaId = schema ? Number(schema.schema_id) : -1
   return { kind, schemaId, schema: first, name: second } as SnapshotChange
 }
 
-function unquoted(quoted: string | undefined): string | undefined {
+function stripIdentifierQuotes(quoted: string | undefined): string | undefined {
   return quoted?.slice(1, -1).replaceAll('""', '"')
 }

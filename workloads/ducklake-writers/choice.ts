@@ -1,5 +1,5 @@
 import type { Dice } from '../../src/building-blocks.js'
-import { type Catalog, liveRows } from '../ducklake-metadata/catalog/catalog.js'
+import { type Catalog, listLiveRows } from '../ducklake-metadata/catalog/catalog.js'
 import type { Operation, OperationMaker } from '../ducklake-metadata/operation.js'
 import { OPERATIONS } from '../ducklake-metadata/operations/all.js'
 import { createSchema, createTable } from '../ducklake-metadata/operations/create.js'
@@ -23,20 +23,24 @@ export function chooseOperation(catalog: Catalog, dice: Dice, tablesMax: number)
     value: dice.below(NUMBER_MAX),
     flag: dice.chance(1, 2),
   }
-  const make = wanted(liveRows(catalog, 'ducklake_table').length, dice, tablesMax)
+  const make = drawOperationForTableCount(
+    listLiveRows(catalog, 'ducklake_table').length,
+    dice,
+    tablesMax,
+  )
   const operation = make(catalog, pick) ?? insertFiles(catalog, pick) ?? createTable(catalog, pick)
   // This is never undefined: the schema main is never dropped, so a table can always be created.
   return operation as Operation
 }
 
-function wanted(tables: number, dice: Dice, tablesMax: number): OperationMaker {
-  const drawn = draw(dice)
+function drawOperationForTableCount(tables: number, dice: Dice, tablesMax: number): OperationMaker {
+  const drawn = drawWeightedOperation(dice)
   if (tables < TABLES_MIN) return createTable
   const isGrowing = drawn === createTable || drawn === createSchema
   return tables >= tablesMax && isGrowing ? insertFiles : drawn
 }
 
-function draw(dice: Dice): OperationMaker {
+function drawWeightedOperation(dice: Dice): OperationMaker {
   let at = dice.below(WEIGHTS)
   for (const { weight, make } of OPERATIONS) {
     at -= weight
@@ -49,7 +53,7 @@ function draw(dice: Dice): OperationMaker {
  * Draws extra reads. Reads that fail on purpose are excluded, because an error aborts the
  * transaction on some endpoints.
  */
-export function extraReads(
+export function drawExtraReads(
   catalog: Catalog,
   { dice, reads }: { readonly dice: Dice; readonly reads: number },
 ): readonly ClientQuery[] {

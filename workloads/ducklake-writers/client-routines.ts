@@ -7,12 +7,16 @@ import {
   type Statement,
   statement,
 } from '../../src/building-blocks.js'
-import { type ClientRoutine, isDone, wait } from '../attach-storm/at-once/client-routines.js'
+import {
+  type ClientRoutine,
+  isDone,
+  waitMilliseconds,
+} from '../attach-storm/at-once/client-routines.js'
 import type { ClientQuery } from '../ducklake-metadata/read.js'
 
 const SCHEMA = '"${schema:lake}"'
 
-export function withLakeSchema(sql: string): string {
+export function substituteLakeSchema(sql: string): string {
   return sql.replaceAll('{M}', SCHEMA)
 }
 
@@ -21,10 +25,14 @@ export function* sendLakeStatement(
   more: Partial<Statement> = {},
 ): ClientRoutine<Reply> {
   const { postgres } = more
-  const words = postgres === undefined ? {} : { postgres: withLakeSchema(postgres) }
+  const words = postgres === undefined ? {} : { postgres: substituteLakeSchema(postgres) }
   return yield {
     kind: 'send',
-    statement: { ...statement(withLakeSchema(sql), more), ...words, sql: withLakeSchema(sql) },
+    statement: {
+      ...statement(substituteLakeSchema(sql), more),
+      ...words,
+      sql: substituteLakeSchema(sql),
+    },
   }
 }
 
@@ -45,7 +53,7 @@ type Columns = NonNullable<Comparison['columns']>
 export type ResultRows = readonly Row[]
 
 /** Begins a transaction that reads one snapshot. PostgreSQL needs an isolation level for that, which the client sets, too. */
-export function begin(): ClientRoutine<void> {
+export function beginSnapshotTransaction(): ClientRoutine<void> {
   return sendLakeOrThrow('BEGIN TRANSACTION', {
     postgres: 'BEGIN TRANSACTION ISOLATION LEVEL REPEATABLE READ',
   })
@@ -56,15 +64,15 @@ export function* sendLakeOrThrow(sql: string, more: Partial<Statement> = {}): Cl
   if (!isDone(reply)) throw new Failed(reply)
 }
 
-export function* note(clientNote: Note): ClientRoutine<void> {
+export function* emitNote(clientNote: Note): ClientRoutine<void> {
   yield { kind: 'note', note: clientNote }
 }
 
-export function fact(what: string, because: string): ClientRoutine<void> {
-  return note({ kind: 'fact', what, because })
+export function emitFactNote(what: string, because: string): ClientRoutine<void> {
+  return emitNote({ kind: 'fact', what, because })
 }
 
-export function* reopen(): ClientRoutine<void> {
+export function* reopenConnection(): ClientRoutine<void> {
   yield { kind: 'reopen' }
 }
 
@@ -75,7 +83,7 @@ export function* reopen(): ClientRoutine<void> {
 export class Failed extends Error {
   override readonly name = 'Failed'
   constructor(readonly reply: Reply) {
-    super(messageOf(reply))
+    super(getFailureMessage(reply))
   }
 }
 
@@ -84,20 +92,21 @@ export function* runReadAttempt(
   reading: ClientRoutine<unknown>,
   isLast = true,
 ): ClientRoutine<void> {
-  yield* note({ kind: 'begin', attempt: 0 })
+  yield* emitNote({ kind: 'begin', attempt: 0 })
   try {
     yield* reading
-    yield* note({ kind: 'end', as: 'committed' })
+    yield* emitNote({ kind: 'end', as: 'committed' })
   } catch (error) {
     if (!(error instanceof Failed)) throw error
-    yield* note({ kind: 'end', as: 'failed' })
-    if (isLast) yield* fact('reader-failed', messageOf(error.reply))
+    yield* emitNote({ kind: 'end', as: 'failed' })
+    if (isLast) yield* emitFactNote('reader-failed', getFailureMessage(error.reply))
     const { status } = error.reply
-    if (status !== 'I' && (yield* sendLakeStatement('ROLLBACK')).status !== 'I') yield* reopen()
+    if (status !== 'I' && (yield* sendLakeStatement('ROLLBACK')).status !== 'I')
+      yield* reopenConnection()
   }
 }
 
-export function messageOf({ outcomes }: Reply): string {
+export function getFailureMessage({ outcomes }: Reply): string {
   const last = outcomes.at(-1)
   switch (last?.kind) {
     case 'error':
@@ -111,11 +120,11 @@ export function messageOf({ outcomes }: Reply): string {
   }
 }
 
-export function numberIn(rows: ResultRows, column: number): number | undefined {
+export function readFirstRowInteger(rows: ResultRows, column: number): number | undefined {
   const cell = rows[0]?.[column]
   if (cell === null || cell === undefined || !/^\d+$/.test(cell)) return undefined
   return Number(cell)
 }
 
 export type { Client }
-export { type ClientRoutine, isDone, wait }
+export { type ClientRoutine, isDone, waitMilliseconds }

@@ -9,7 +9,7 @@ export function isRetried(message: string): boolean {
 }
 
 /** Sets the touched files on each delete in the other clients' changes. */
-export function withFiles(
+export function setFilesOnDeletes(
   theirs: readonly SnapshotChange[],
   files: readonly number[],
 ): readonly SnapshotChange[] {

@@ -7,9 +7,9 @@ import {
   type Step,
   statement,
 } from '../../src/building-blocks.js'
-import { creationText } from '../ducklake-metadata/catalog/creation.js'
+import { buildCatalogCreationSql } from '../ducklake-metadata/catalog/creation.js'
 import { latestSnapshot } from '../ducklake-metadata/reads/snapshots.js'
-import { withLakeSchema } from './client-routines.js'
+import { substituteLakeSchema } from './client-routines.js'
 import { NEW_LAKE } from './ledger.js'
 import { ducklakeReader, ducklakeWatcher } from './readers.js'
 import { ducklakeWriter } from './writer.js'
@@ -24,7 +24,7 @@ const READERS = 3
  * The DuckLake extension waits 100 ms before a retry. With few writers, a shorter wait saves time.
  * With many, it would only cause more lost races.
  */
-function pace(writers: number) {
+function chooseWriterPacing(writers: number) {
   if (writers <= FEW) return { waitMs: 10 }
   return { waitMs: 100, thinkMs: THINK_MS_PER_WRITER * writers }
 }
@@ -38,7 +38,7 @@ const THINK_MS_PER_WRITER = 40
  */
 const WATCHER = 'v1'
 
-function watching(writers: number) {
+function chooseWatcherPacing(writers: number) {
   if (writers <= FEW) return { waitMs: 20, reads: 1 }
   return { waitMs: THINK_MS_PER_WRITER * writers, reads: 4 }
 }
@@ -62,7 +62,7 @@ export const ducklakeWriters = defineWorkload({
       const { writers = WRITERS, commits = COMMITS } = clients ?? {}
       const reads = supports('duckdb-types') ? 1 : 0
       const waits = !supports('optimistic-writes')
-      return planOf({ seed, writers, commits, reads, waits, ...lakeOf(seed, ducklake) })
+      return planOf({ seed, writers, commits, reads, waits, ...chooseLakeVariant(seed, ducklake) })
     }),
 })
 
@@ -76,7 +76,7 @@ interface Lake {
  * The seed selects a 1.0 lake, a 1.1 lake, or a migrated one. If the user set version 1.1, both of
  * the latter qualify.
  */
-function lakeOf(seed: number, version: DuckLakeVersion | undefined): Lake {
+function chooseLakeVariant(seed: number, version: DuckLakeVersion | undefined): Lake {
   const all: readonly Lake[] = [
     { spec: '1.0', migrates: false },
     { spec: '1.1', migrates: false },
@@ -103,9 +103,12 @@ function planOf({ seed, writers, commits, reads, waits, spec, migrates }: Recipe
   const version = spec === '1.0' ? {} : { lake: NEW_LAKE }
   const names = Array.from({ length: writers }, (_, i) => `w${i + 1}`)
   const readers = Array.from({ length: READERS }, (_, i) => `r${i + 1}`)
-  const [before, between] = [opening(names[0] ?? 'w1', spec), newest('r1')]
+  const [before, between] = [
+    buildLakeCreationSteps(names[0] ?? 'w1', spec),
+    buildLatestSnapshotStep('r1'),
+  ]
   const steps = [...before, between]
-  const looks = watching(writers)
+  const looks = chooseWatcherPacing(writers)
   const at = before.length
   return {
     sessions: [
@@ -122,7 +125,7 @@ function planOf({ seed, writers, commits, reads, waits, spec, migrates }: Recipe
           seed: seed + number,
           commits: share,
           reads: writers > FEW ? 0 : reads,
-          ...pace(writers),
+          ...chooseWriterPacing(writers),
           ...version,
           ...(migrates && number === 0 && { migratesAt: MIGRATES_AT, waits }),
         }
@@ -152,16 +155,20 @@ function planOf({ seed, writers, commits, reads, waits, spec, migrates }: Recipe
 }
 
 /** This step between the writers and the readers makes the readers wait until all writers have ended. */
-function newest(session: string): Step {
+function buildLatestSnapshotStep(session: string): Step {
   const { sql, compare } = latestSnapshot
-  return { kind: 'statement', session, statement: statement(withLakeSchema(sql), { compare }) }
+  return {
+    kind: 'statement',
+    session,
+    statement: statement(substituteLakeSchema(sql), { compare }),
+  }
 }
 
-function opening(session: string, spec: DuckLakeVersion): readonly Step[] {
-  const creation = creationText({ spec, encrypted: false })
+function buildLakeCreationSteps(session: string, spec: DuckLakeVersion): readonly Step[] {
+  const creation = buildCatalogCreationSql({ spec, encrypted: false })
   return ['CREATE SCHEMA IF NOT EXISTS {M}', creation].map((sql) => ({
     kind: 'statement',
     session,
-    statement: statement(withLakeSchema(sql), { expect: 'ok' }),
+    statement: statement(substituteLakeSchema(sql), { expect: 'ok' }),
   }))
 }

@@ -1,5 +1,5 @@
 import type { Catalog } from '../ducklake-metadata/catalog/catalog.js'
-import { createdCatalog } from '../ducklake-metadata/catalog/creation.js'
+import { buildInitialCatalog } from '../ducklake-metadata/catalog/creation.js'
 import type { CreatedTables } from '../ducklake-metadata/postgres/changes.js'
 
 /** The number of catalog versions to keep. A correct endpoint never returns an older one. */
@@ -45,13 +45,13 @@ export class Ledger {
 export const OLD_LAKE = 1
 export const NEW_LAKE = 1.1
 
-const oldLake = (): Ledger => new Ledger(createdCatalog({ spec: '1.0', encrypted: false }))
-const newLake = (): Ledger => new Ledger(createdCatalog({ spec: '1.1', encrypted: false }))
+const oldLake = (): Ledger => new Ledger(buildInitialCatalog({ spec: '1.0', encrypted: false }))
+const newLake = (): Ledger => new Ledger(buildInitialCatalog({ spec: '1.1', encrypted: false }))
 
 /**
  * Returns the ledger factory for a lake version. Pass it to `share`, so that all clients get the
  * same ledger.
  */
-export function ledgerOf(lake: number): () => Ledger {
+export function getLedgerFactory(lake: number): () => Ledger {
   return lake >= NEW_LAKE ? newLake : oldLake
 }

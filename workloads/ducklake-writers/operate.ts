@@ -1,42 +1,45 @@
 import { type AttemptEnd, type Dice, type Reply, warningOfLoss } from '../../src/building-blocks.js'
-import { type Catalog, rowsOf } from '../ducklake-metadata/catalog/catalog.js'
+import { type Catalog, getMetadataRows } from '../ducklake-metadata/catalog/catalog.js'
 import { deleteFromSameTable, type SnapshotChange } from '../ducklake-metadata/catalog/change.js'
-import { tuple } from '../ducklake-metadata/catalog/value.js'
+import { formatValuesTuple } from '../ducklake-metadata/catalog/value.js'
 import { buildCommit, type Commit } from '../ducklake-metadata/commit.js'
 import type { Operation } from '../ducklake-metadata/operation.js'
 import { migrate } from '../ducklake-metadata/operations/migrate.js'
-import { changeTexts, tablesAfter } from '../ducklake-metadata/postgres/changes.js'
+import {
+  trackTableDefinitions,
+  translateWriteForPostgres,
+} from '../ducklake-metadata/postgres/changes.js'
 import { type ClientQuery, ONE_ROW } from '../ducklake-metadata/read.js'
 import { latestSnapshot, retryQuery } from '../ducklake-metadata/reads/snapshots.js'
-import { touchedFiles } from '../ducklake-metadata/reads/table-reads.js'
+import { buildTouchedFilesQuery } from '../ducklake-metadata/reads/table-reads.js'
 import { readChanges } from './changes-made.js'
-import { chooseOperation, extraReads } from './choice.js'
+import { chooseOperation, drawExtraReads } from './choice.js'
 import {
-  begin,
+  beginSnapshotTransaction,
   type ClientRoutine,
+  emitNote,
   Failed,
+  getFailureMessage,
   isDone,
-  messageOf,
-  note,
-  numberIn,
   queryLakeRows,
-  reopen,
+  readFirstRowInteger,
+  reopenConnection,
   sendLakeOrThrow,
   sendLakeStatement,
-  withLakeSchema,
+  substituteLakeSchema,
 } from './client-routines.js'
-import { findConflictReason, withFiles } from './conflict.js'
+import { findConflictReason, setFilesOnDeletes } from './conflict.js'
 import type { Ledger } from './ledger.js'
 
 const TABLE = 'ducklake_snapshot_changes'
 
 /** Stores a unique key in the commit, so that it can be found later whatever its COMMIT returned. */
-function withCommitKey(made: Commit, key: string): Commit {
-  const rows = rowsOf(made.after, TABLE)
+function embedCommitKey(made: Commit, key: string): Commit {
+  const rows = getMetadataRows(made.after, TABLE)
   const last = rows.at(-1)
   if (!last) return made
   const row = { ...last, commit_extra_info: key }
-  const sql = `INSERT INTO {M}.${TABLE} VALUES ${tuple(Object.values(row))}`
+  const sql = `INSERT INTO {M}.${TABLE} VALUES ${formatValuesTuple(Object.values(row))}`
   const statements = made.statements.map((one) =>
     one.section === 'changes'
       ? { ...one, sql, effects: [{ kind: 'insert', table: TABLE, rows: [row] } as const] }
@@ -87,21 +90,24 @@ export type CommitResult =
  * One commit attempt. A retry first reads what other clients have committed, and aborts if that
  * conflicts.
  */
-export function* attempt(
+export function* runCommitAttempt(
   writer: LakeWriterState,
   goal: PendingOperation,
   number: number,
 ): ClientRoutine<CommitResult> {
-  yield* note({ kind: 'begin', attempt: number })
+  yield* emitNote({ kind: 'begin', attempt: number })
   const place: AttemptProgress = { at: 'BEGIN', writes: undefined }
   try {
-    const ending = yield* transaction(writer, goal, place)
-    yield* note({ kind: 'end', as: ending.kind === 'committed' ? endOf(ending) : 'rolled-back' })
-    if (ending.kind === 'given-up') yield* end('T')
+    const ending = yield* runCommitTransaction(writer, goal, place)
+    yield* emitNote({
+      kind: 'end',
+      as: ending.kind === 'committed' ? classifyCommitOutcome(ending) : 'rolled-back',
+    })
+    if (ending.kind === 'given-up') yield* restoreIdleConnection('T')
     return ending
   } catch (error) {
     if (!(error instanceof Failed)) throw error
-    return yield* failed(error.reply, goal, { writer, place })
+    return yield* handleFailedAttempt(error.reply, goal, { writer, place })
   }
 }
 
@@ -111,30 +117,30 @@ interface AttemptProgress {
   writes: number | undefined
 }
 
-function* transaction(
+function* runCommitTransaction(
   writer: LakeWriterState,
   goal: PendingOperation,
   place: AttemptProgress,
 ): ClientRoutine<Extract<CommitResult, { kind: 'committed' | 'given-up' }>> {
-  yield* goal.migrates && writer.waits ? beginExclusive() : begin()
+  yield* goal.migrates && writer.waits ? beginExclusiveTransaction() : beginSnapshotTransaction()
   place.at = 'a read'
   const conflictReason = goal.first && (yield* checkForConflict(writer, goal.first))
   if (conflictReason !== undefined) return { kind: 'given-up', because: conflictReason }
   const position = yield* readPosition(writer, latestSnapshot)
-  const base = yield* catalogAt(writer, position)
+  const base = yield* loadCatalogAtSnapshot(writer, position)
   if (!base) return { kind: 'given-up', because: NOT_KNOWN, isLost: true }
-  const operation = goal.first?.operation ?? operationFor(goal, base, writer)
+  const operation = goal.first?.operation ?? chooseMigrationOrOperation(goal, base, writer)
   if (!operation.applies(base)) return { kind: 'given-up', because: 'what it is about is gone' }
-  for (const read of goal.first ? [] : extraReads(base, writer)) yield* queryLakeRows(read)
-  const made = withCommitKey(buildCommit(operation, base, goal.number), goal.key)
+  for (const read of goal.first ? [] : drawExtraReads(base, writer)) yield* queryLakeRows(read)
+  const made = embedCommitKey(buildCommit(operation, base, goal.number), goal.key)
   goal.first ??= { position, base, operation, changes: made.changes }
-  const batch = withLakeSchema(made.statements.map(({ sql }) => `${sql};`).join(''))
-  const tables = tablesAfter(writer.ledger.madeIn(base), batch)
+  const batch = substituteLakeSchema(made.statements.map(({ sql }) => `${sql};`).join(''))
+  const tables = trackTableDefinitions(writer.ledger.madeIn(base), batch)
   writer.ledger.intend(goal.key, made.after, tables)
   const what = operation.features[0] ?? 'operation'
-  yield* note({ kind: 'write', position: position + 1, key: goal.key, what })
+  yield* emitNote({ kind: 'write', position: position + 1, key: goal.key, what })
   place.at = 'the batch'
-  yield* sendLakeOrThrow(batch, changeTexts({ sql: batch }, tables))
+  yield* sendLakeOrThrow(batch, translateWriteForPostgres({ sql: batch }, tables))
   place.at = 'COMMIT'
   place.writes = position + 1
   const reply = yield* sendLakeStatement('COMMIT')
@@ -145,7 +151,7 @@ function* transaction(
   return { kind: 'committed', warning }
 }
 
-function operationFor(
+function chooseMigrationOrOperation(
   { migrates }: PendingOperation,
   base: Catalog,
   { dice, tablesMax }: LakeWriterState,
@@ -160,7 +166,7 @@ function operationFor(
  * table that is altered here, so this ALTER waits for all of them. READ COMMITTED then shows their
  * commits.
  */
-function* beginExclusive(): ClientRoutine<void> {
+function* beginExclusiveTransaction(): ClientRoutine<void> {
   yield* sendLakeOrThrow('BEGIN TRANSACTION')
   yield* sendLakeOrThrow("SET VARIABLE ge_alone = 'yes'", {
     postgres: 'ALTER TABLE {M}.ducklake_snapshot_changes ALTER COLUMN author DROP DEFAULT',
@@ -168,7 +174,9 @@ function* beginExclusive(): ClientRoutine<void> {
 }
 
 /** The client treats a commit with a warning as committed, but the oracles treat its outcome as unknown. */
-function endOf({ warning }: Extract<CommitResult, { kind: 'committed' }>): AttemptEnd {
+function classifyCommitOutcome({
+  warning,
+}: Extract<CommitResult, { kind: 'committed' }>): AttemptEnd {
   return warning === undefined ? 'committed' : 'unknown'
 }
 
@@ -184,15 +192,15 @@ function* checkForConflict(
   const rows = yield* queryLakeRows(retryQuery(base.spec, position, 1), [
     { index: CHANGES, rule: 'bag' },
   ])
-  yield* recordReadPosition(writer, numberIn(rows, 0))
+  yield* recordReadPosition(writer, readFirstRowInteger(rows, 0))
   const theirs = readChanges(rows[0]?.[CHANGES] ?? '', base)
   if (!theirs) return 'the changes of others cannot be read'
   const files = deleteFromSameTable(changes, theirs)
-    ? yield* queryLakeRows(touchedFiles(position))
+    ? yield* queryLakeRows(buildTouchedFilesQuery(position))
     : []
   return findConflictReason(
     changes,
-    withFiles(
+    setFilesOnDeletes(
       theirs,
       files.map(([file]) => Number(file)),
     ),
@@ -206,7 +214,7 @@ function* readPosition(writer: LakeWriterState, read: ClientQuery): ClientRoutin
   const rows = yield* queryLakeRows(read)
   // The client treats several newest snapshots as a corrupt catalog, and does not retry.
   if (rows.length > 1) throw new Failed(CORRUPT)
-  return yield* recordReadPosition(writer, numberIn(rows, 0))
+  return yield* recordReadPosition(writer, readFirstRowInteger(rows, 0))
 }
 
 function* recordReadPosition(
@@ -214,7 +222,7 @@ function* recordReadPosition(
   position: number | undefined,
 ): ClientRoutine<number> {
   if (position === undefined) throw new Failed({ outcomes: [], status: 'T' })
-  yield* note({ kind: 'read', position })
+  yield* emitNote({ kind: 'read', position })
   writer.seen = Math.max(writer.seen, position)
   return position
 }
@@ -231,7 +239,7 @@ const CORRUPT: Reply = {
 }
 
 /** A real client would load the catalog. This one reads the snapshot's commit key, and looks up the catalog in the ledger. */
-export function* catalogAt(
+export function* loadCatalogAtSnapshot(
   { ledger }: Pick<LakeWriterState, 'ledger'>,
   position: number,
 ): ClientRoutine<Catalog | undefined> {
@@ -261,27 +269,27 @@ function mayHaveHappened({ outcomes, status }: Reply): boolean {
   return last?.kind === 'unknown' || last?.kind === 'violation'
 }
 
-function* failed(
+function* handleFailedAttempt(
   reply: Reply,
   { key }: PendingOperation,
   { writer, place }: { readonly writer: LakeWriterState; readonly place: AttemptProgress },
 ): ClientRoutine<CommitResult> {
   const { at, writes } = place
-  const message = messageOf(reply)
+  const message = getFailureMessage(reply)
   if (writes !== undefined && mayHaveHappened(reply)) {
-    yield* note({ kind: 'end', as: 'unknown' })
-    yield* end(reply.status)
+    yield* emitNote({ kind: 'end', as: 'unknown' })
+    yield* restoreIdleConnection(reply.status)
     return { kind: 'unknown', position: writes, message }
   }
-  yield* note({ kind: 'end', as: 'failed' })
+  yield* emitNote({ kind: 'end', as: 'failed' })
   writer.ledger.forget(key)
-  yield* end(reply.status)
+  yield* restoreIdleConnection(reply.status)
   return { kind: 'failed', at, message, reply }
 }
 
 /** Rolls back if needed. If the connection is still not idle, opens a new one. */
-function* end(status: Reply['status']): ClientRoutine<void> {
+function* restoreIdleConnection(status: Reply['status']): ClientRoutine<void> {
   if (status === 'I') return
   const after = status === undefined ? undefined : (yield* sendLakeStatement('ROLLBACK')).status
-  if (after !== 'I') yield* reopen()
+  if (after !== 'I') yield* reopenConnection()
 }

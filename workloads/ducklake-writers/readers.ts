@@ -6,29 +6,29 @@ import {
   diceOf,
   readArguments,
 } from '../../src/building-blocks.js'
-import { tablesOf } from '../ducklake-metadata/catalog/tables.js'
+import { listTableSpecs } from '../ducklake-metadata/catalog/tables.js'
 import type { CreatedTables } from '../ducklake-metadata/postgres/changes.js'
-import { comparisonOf, scanTexts } from '../ducklake-metadata/postgres/scan.js'
+import { chooseScanComparison, scanTexts } from '../ducklake-metadata/postgres/scan.js'
 import { BAG, type ClientQuery, ORDERED } from '../ducklake-metadata/read.js'
 import { latestSnapshot } from '../ducklake-metadata/reads/snapshots.js'
-import { extraReads } from './choice.js'
+import { drawExtraReads } from './choice.js'
 import {
-  begin,
+  beginSnapshotTransaction,
   type Client,
   type ClientRoutine,
+  emitFactNote,
+  emitNote,
   Failed,
-  fact,
-  note,
-  numberIn,
   queryLakeRows,
   type ResultRows,
+  readFirstRowInteger,
   runReadAttempt,
   sendLakeOrThrow,
   sendLakeStatement,
-  wait,
+  waitMilliseconds,
 } from './client-routines.js'
-import { type Ledger, ledgerOf, OLD_LAKE } from './ledger.js'
-import { catalogAt } from './operate.js'
+import { getLedgerFactory, type Ledger, OLD_LAKE } from './ledger.js'
+import { loadCatalogAtSnapshot } from './operate.js'
 
 const READER_DEFAULTS = {
   /** The maximum number of polls for the newest commit. After that, the reader reads whatever is visible. */
@@ -47,18 +47,18 @@ export const ducklakeReader = defineProgram({
   name: 'ducklake-reader',
   summary: 'Reads every row of a catalog after the writers have finished.',
   read: (args) => readArguments('ducklake-reader', args, READER_DEFAULTS),
-  start: look,
+  start: runLakeReader,
 })
 
-function* look(
+function* runLakeReader(
   { tries, waitMs, apart, lake }: typeof READER_DEFAULTS,
   { share }: ClientCall,
 ): Client {
-  const ledger = share(ledgerOf(lake))
+  const ledger = share(getLedgerFactory(lake))
   for (let left = tries; left > 0; left -= 1) {
     const isOver = yield* readOnce(ledger, left === 1)
     if (isOver) break
-    yield* wait(waitMs)
+    yield* waitMilliseconds(waitMs)
   }
   if (apart) yield* runReadAttempt(readWithoutTransaction(ledger))
 }
@@ -67,9 +67,9 @@ function* look(
 function* readOnce(ledger: Ledger, isLast: boolean): ClientRoutine<boolean> {
   let isWhole = false
   const reading = function* (): ClientRoutine<void> {
-    yield* begin()
-    const position = numberIn(yield* queryLakeRows(latestSnapshot), 0) ?? -1
-    yield* note({ kind: 'read', position })
+    yield* beginSnapshotTransaction()
+    const position = readFirstRowInteger(yield* queryLakeRows(latestSnapshot), 0) ?? -1
+    yield* emitNote({ kind: 'read', position })
     const isBehind = position < ledger.acknowledged
     if (!isBehind || isLast) yield* readWholeCatalog(ledger)
     yield* sendLakeOrThrow('COMMIT')
@@ -84,36 +84,43 @@ function* readOnce(ledger: Ledger, isLast: boolean): ClientRoutine<boolean> {
  * recorded.
  */
 function* readWithoutTransaction(ledger: Ledger): ClientRoutine<void> {
-  const before = numberIn(yield* queryLakeRows(latestSnapshot), 0)
-  const commits = (yield* queryLakeRows(allCommits)).map(committed)
-  yield* allTablesOf(ledger, commits)
-  const after = numberIn(yield* queryLakeRows(latestSnapshot), 0)
-  if (before !== undefined && before === after) yield* note({ kind: 'read', position: before })
+  const before = readFirstRowInteger(yield* queryLakeRows(latestSnapshot), 0)
+  const commits = (yield* queryLakeRows(allCommits)).map(parseCommitRow)
+  yield* readAllMetadataTables(ledger, commits)
+  const after = readFirstRowInteger(yield* queryLakeRows(latestSnapshot), 0)
+  if (before !== undefined && before === after) yield* emitNote({ kind: 'read', position: before })
 }
 
 function* readWholeCatalog(ledger: Ledger): ClientRoutine<void> {
-  const commits = (yield* queryLakeRows(allCommits)).map(committed)
-  yield* note({ kind: 'order', commits })
-  yield* allTablesOf(ledger, commits)
+  const commits = (yield* queryLakeRows(allCommits)).map(parseCommitRow)
+  yield* emitNote({ kind: 'order', commits })
+  yield* readAllMetadataTables(ledger, commits)
 }
 
-function* allTablesOf(ledger: Ledger, commits: readonly Committed[]): ClientRoutine<void> {
+function* readAllMetadataTables(
+  ledger: Ledger,
+  commits: readonly Committed[],
+): ClientRoutine<void> {
   yield* queryLakeRows(allTables)
   const catalog = ledger.catalogOf(commits.at(-1)?.key ?? null)
-  const known = tablesOf(catalog?.spec ?? '1.0').map(([table]) => table)
-  for (const table of known) yield* queryLakeRows(allRows(table))
-  if (!catalog) yield* fact('reader-failed', 'the newest commit has a key that nobody knows')
+  const known = listTableSpecs(catalog?.spec ?? '1.0').map(([table]) => table)
+  for (const table of known) yield* queryLakeRows(buildSelectAllQuery(table))
+  if (!catalog)
+    yield* emitFactNote('reader-failed', 'the newest commit has a key that nobody knows')
   const made = [...(catalog?.tables.keys() ?? [])].filter((table) => !known.includes(table))
   const types: CreatedTables = catalog ? ledger.madeIn(catalog) : new Map()
-  for (const table of made) yield* userRows(table, types)
+  for (const table of made) yield* readClientCreatedTable(table, types)
 }
 
 /** The rows of a table that a client has created. PostgreSQL stores some of its columns with other types. */
-function* userRows(table: string, made: CreatedTables): ClientRoutine<void> {
+function* readClientCreatedTable(table: string, made: CreatedTables): ClientRoutine<void> {
   const columns = [...(made.get(table)?.keys() ?? [])]
   const scan = { table, columns, conditions: [] }
   const texts = scanTexts(scan, made)
-  const reply = yield* sendLakeStatement(texts.sql, { ...texts, compare: comparisonOf(scan, made) })
+  const reply = yield* sendLakeStatement(texts.sql, {
+    ...texts,
+    compare: chooseScanComparison(scan, made),
+  })
   if (reply.outcomes.at(-1)?.kind !== 'rows') throw new Failed(reply)
 }
 
@@ -131,11 +138,11 @@ const allTables: ClientQuery = {
   features: [],
 }
 
-function committed([position, key = null]: ResultRows[number]): Committed {
+function parseCommitRow([position, key = null]: ResultRows[number]): Committed {
   return { position: Number(position), key }
 }
 
-function allRows(table: string): ClientQuery {
+function buildSelectAllQuery(table: string): ClientQuery {
   return { sql: `SELECT * FROM {M}.${table}`, compare: BAG, features: [] }
 }
 
@@ -155,14 +162,14 @@ export const ducklakeWatcher = defineProgram({
   name: 'ducklake-watcher',
   summary: 'Reads a catalog repeatedly while other clients write.',
   read: (args) => readArguments('ducklake-watcher', args, WATCHER_DEFAULTS),
-  start: watch,
+  start: runSnapshotWatcher,
 })
 
-function* watch(args: typeof WATCHER_DEFAULTS, { share }: ClientCall): Client {
-  const ledger = share(ledgerOf(args.lake))
+function* runSnapshotWatcher(args: typeof WATCHER_DEFAULTS, { share }: ClientCall): Client {
+  const ledger = share(getLedgerFactory(args.lake))
   const watching: Watching = { ledger, dice: diceOf(args.seed), reads: args.reads }
   for (let look = 0; look < args.looks && ledger.ended < args.writers; look += 1) {
-    yield* runReadAttempt(look % 2 === 0 ? readNewestSnapshot() : transaction(watching))
+    yield* runReadAttempt(look % 2 === 0 ? readNewestSnapshot() : runWatcherTransaction(watching))
     yield { kind: 'wait', ms: args.waitMs }
   }
 }
@@ -174,15 +181,15 @@ interface Watching {
 }
 
 function* readNewestSnapshot(): ClientRoutine<number> {
-  const position = numberIn(yield* queryLakeRows(latestSnapshot), 0) ?? -1
-  yield* note({ kind: 'read', position })
+  const position = readFirstRowInteger(yield* queryLakeRows(latestSnapshot), 0) ?? -1
+  yield* emitNote({ kind: 'read', position })
   return position
 }
 
-function* transaction(watching: Watching): ClientRoutine<void> {
-  yield* begin()
+function* runWatcherTransaction(watching: Watching): ClientRoutine<void> {
+  yield* beginSnapshotTransaction()
   const position = yield* readNewestSnapshot()
-  const catalog = watching.reads > 0 ? yield* catalogAt(watching, position) : undefined
-  for (const read of catalog ? extraReads(catalog, watching) : []) yield* queryLakeRows(read)
+  const catalog = watching.reads > 0 ? yield* loadCatalogAtSnapshot(watching, position) : undefined
+  for (const read of catalog ? drawExtraReads(catalog, watching) : []) yield* queryLakeRows(read)
   yield* sendLakeOrThrow('COMMIT')
 }

@@ -6,14 +6,19 @@ import {
   readArguments,
 } from '../../src/building-blocks.js'
 import { newStorm } from '../attach-storm/at-once/storm.js'
-import { type Client, type ClientRoutine, fact, wait } from './client-routines.js'
-import { isRetried } from './conflict.js'
-import { type Ledger, ledgerOf, OLD_LAKE } from './ledger.js'
 import {
-  attempt,
+  type Client,
+  type ClientRoutine,
+  emitFactNote,
+  waitMilliseconds,
+} from './client-routines.js'
+import { isRetried } from './conflict.js'
+import { getLedgerFactory, type Ledger, OLD_LAKE } from './ledger.js'
+import {
   type CommitResult,
   type LakeWriterState,
   type PendingOperation,
+  runCommitAttempt,
 } from './operate.js'
 
 /** The arguments of a writer. Most defaults are those of the DuckLake extension. */
@@ -63,11 +68,11 @@ export const ducklakeWriter = defineProgram({
   name: 'ducklake-writer',
   summary: 'Commits one operation at a time and retries on conflicts, like a DuckLake client.',
   read: (args) => readArguments('ducklake-writer', args, DEFAULTS),
-  start: write,
+  start: runLakeWriter,
 })
 
-function* write(args: WriterArgs, call: ClientCall): Client {
-  const ledger = call.share(ledgerOf(args.lake))
+function* runLakeWriter(args: WriterArgs, call: ClientCall): Client {
+  const ledger = call.share(getLedgerFactory(args.lake))
   try {
     yield* commitAll(args, call, ledger)
   } finally {
@@ -99,8 +104,8 @@ function* commitAll(
       number: args.number * NUMBERS_PER_WRITER + n,
       migrates: n === args.migratesAt,
     }
-    yield* wait((pauseFactor * args.thinkMs * writer.dice.below(1001)) / 1000)
-    const { ending, attempts } = yield* operate(writer, goal, args)
+    yield* waitMilliseconds((pauseFactor * args.thinkMs * writer.dice.below(1001)) / 1000)
+    const { ending, attempts } = yield* commitOperationWithRetries(writer, goal, args)
     // The pause shrinks as fast as it grows, so that the last remaining writer does not wait needlessly.
     pauseFactor =
       attempts > ATTEMPTS_FEW
@@ -110,10 +115,13 @@ function* commitAll(
     if (ending.kind === 'unknown') openAt = Math.max(openAt, ending.position)
     unanswered = isUnanswered(ending) ? unanswered + 1 : 0
     if (unanswered >= UNANSWERED_MAX && !storm.isHeld) {
-      return yield* fact('client-ended', `${UNANSWERED_MAX} operations in a row came to nothing`)
+      return yield* emitFactNote(
+        'client-ended',
+        `${UNANSWERED_MAX} operations in a row came to nothing`,
+      )
     }
   }
-  yield* fact('client-ended', `${operationsMax} operations were not enough`)
+  yield* emitFactNote('client-ended', `${operationsMax} operations were not enough`)
 }
 
 /** Whether COMMIT got no response, the error is not retryable, or the catalog is unknown. */
@@ -128,21 +136,21 @@ interface Operated {
   readonly attempts: number
 }
 
-function* operate(
+function* commitOperationWithRetries(
   writer: LakeWriterState,
   goal: PendingOperation,
   args: WriterArgs,
 ): ClientRoutine<Operated> {
   for (let number = 0; ; number += 1) {
-    const ending = yield* attempt(writer, goal, number)
+    const ending = yield* runCommitAttempt(writer, goal, number)
     const because = yield* recordAttemptEnd(ending, number + 1 >= args.attempts)
     if (because !== undefined || ending.kind !== 'failed') {
-      if (because !== undefined) yield* fact('gave-up', because)
-      if (isUnanswered(ending)) yield* wait(args.waitMs)
+      if (because !== undefined) yield* emitFactNote('gave-up', because)
+      if (isUnanswered(ending)) yield* waitMilliseconds(args.waitMs)
       return { ending, attempts: number + 1 }
     }
     const share = (500 + writer.dice.below(501)) / 1000
-    yield* wait(args.waitMs * share * args.backoff ** number)
+    yield* waitMilliseconds(args.waitMs * share * args.backoff ** number)
   }
 }
 
@@ -154,12 +162,12 @@ function* recordAttemptEnd(
   switch (ending.kind) {
     case 'committed':
       if (ending.warning !== undefined)
-        yield* fact('commit-at-risk', summarizeMessage(ending.warning))
+        yield* emitFactNote('commit-at-risk', summarizeMessage(ending.warning))
       return undefined
     case 'given-up':
       return ending.because
     case 'unknown':
-      yield* fact('unknown-commit', summarizeMessage(ending.message))
+      yield* emitFactNote('unknown-commit', summarizeMessage(ending.message))
       return isRetried(ending.message)
         ? 'nobody knows what became of its COMMIT, and a DuckLake client would try it again'
         : 'nobody knows what became of its COMMIT'
@@ -167,7 +175,7 @@ function* recordAttemptEnd(
       if (!isRetried(ending.message)) {
         return `an error without a word that it retries on, at ${ending.at}: ${summarizeMessage(ending.message)}`
       }
-      yield* fact('lost-race', `at ${ending.at}`)
+      yield* emitFactNote('lost-race', `at ${ending.at}`)
       return isLast ? 'all of its attempts lost' : undefined
   }
 }

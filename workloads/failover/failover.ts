@@ -44,12 +44,17 @@ export const failover = defineWorkload({
     return fc
       .tuple(fc.constantFrom(...(asked ?? fitting)), fc.constantFrom(...WRITERS))
       .chain(([schedule, [workload, writes]]) =>
-        workload.plan(context).map((plan) => withFaults(plan, { schedule, ...writes })),
+        workload
+          .plan(context)
+          .map((plan) => addFaultInjectionClient(plan, { schedule, ...writes })),
       )
   },
 })
 
-function withFaults(plan: Plan, args: WritesBetween & { readonly schedule: string }): Plan {
+function addFaultInjectionClient(
+  plan: Plan,
+  args: WritesBetween & { readonly schedule: string },
+): Plan {
   // The fault schedule ends the storm, so the clock client is removed.
   const clients = (plan.clients ?? []).filter(({ program }) => program !== stormClock.name)
   const client = { session: 'f1', program: faults.name, args, at: clients[0]?.at ?? 0 }

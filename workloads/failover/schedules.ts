@@ -1,5 +1,9 @@
 import type { FaultAction, NodeAction, Reply } from '../../src/building-blocks.js'
-import { type ClientRoutine, isDone, wait } from '../attach-storm/at-once/client-routines.js'
+import {
+  type ClientRoutine,
+  isDone,
+  waitMilliseconds,
+} from '../attach-storm/at-once/client-routines.js'
 
 /** A sequence of faults to inject while clients write. It ends with all nodes up again. */
 export interface FaultSchedule {
@@ -26,27 +30,32 @@ interface NodeInCluster {
 }
 
 export const SCHEDULES = {
-  'kill-leader': onLeader('kill'),
-  'pause-leader': onLeader('pause'),
-  'isolate-leader': onLeader('isolate'),
-  'kill-follower': onSome('kill', followers(1)),
-  'pause-follower': onSome('pause', followers(1)),
-  'kill-majority': onSome('kill', (nodes) => nodes.slice(0, Math.floor(nodes.length / 2) + 1)),
-  'kill-all': { ...onSome('kill', (nodes) => nodes), needsFollower: false },
+  'kill-leader': defineLeaderFaultSchedule('kill'),
+  'pause-leader': defineLeaderFaultSchedule('pause'),
+  'isolate-leader': defineLeaderFaultSchedule('isolate'),
+  'kill-follower': defineNodeFaultSchedule('kill', createFollowerSelector(1)),
+  'pause-follower': defineNodeFaultSchedule('pause', createFollowerSelector(1)),
+  'kill-majority': defineNodeFaultSchedule('kill', (nodes) =>
+    nodes.slice(0, Math.floor(nodes.length / 2) + 1),
+  ),
+  'kill-all': { ...defineNodeFaultSchedule('kill', (nodes) => nodes), needsFollower: false },
   'replication-stops': {
     needs: ['stop-replication', 'kill'],
     needsFollower: true,
     run: function* ({ before, between }) {
       yield* waitForWrites(before)
-      for (const { name } of followers()(yield* listNodes())) yield* act('stop-replication', name)
+      for (const { name } of createFollowerSelector()(yield* listNodes()))
+        yield* applyNodeAction('stop-replication', name)
       yield* waitForWrites(between)
       yield* failLeader('kill', between)
     },
   },
-  'rolling-restart': rolling(['drain']),
-  'rolling-upgrade': rolling(['upgrade']),
-  'rebuild-follower': rolling(['kill', 'wipe'], followers(1)),
-  'rebuild-leader': rolling(['kill', 'wipe'], (nodes) => nodes.filter(({ leads }) => leads)),
+  'rolling-restart': defineRollingSchedule(['drain']),
+  'rolling-upgrade': defineRollingSchedule(['upgrade']),
+  'rebuild-follower': defineRollingSchedule(['kill', 'wipe'], createFollowerSelector(1)),
+  'rebuild-leader': defineRollingSchedule(['kill', 'wipe'], (nodes) =>
+    nodes.filter(({ leads }) => leads),
+  ),
   'cut-connections': {
     needs: [],
     run: function* ({ before, between }) {
@@ -60,7 +69,7 @@ export const SCHEDULES = {
   },
 } satisfies Readonly<Record<string, FaultSchedule>>
 
-function onLeader(fault: FaultAction): FaultSchedule {
+function defineLeaderFaultSchedule(fault: FaultAction): FaultSchedule {
   return {
     needs: [fault],
     needsFollower: true,
@@ -73,11 +82,11 @@ function onLeader(fault: FaultAction): FaultSchedule {
 
 type Choose = (nodes: readonly NodeInCluster[]) => readonly NodeInCluster[]
 
-function followers(most?: number): Choose {
+function createFollowerSelector(most?: number): Choose {
   return (nodes) => nodes.filter(({ leads }) => !leads).slice(0, most)
 }
 
-function onSome(fault: FaultAction, choose: Choose): FaultSchedule {
+function defineNodeFaultSchedule(fault: FaultAction, choose: Choose): FaultSchedule {
   return {
     needs: [fault],
     needsFollower: true,
@@ -86,7 +95,7 @@ function onSome(fault: FaultAction, choose: Choose): FaultSchedule {
       const nodes = yield* listNodes()
       const chosen = choose(nodes)
       yield { kind: 'until', writes: 'sent', count: 1 }
-      for (const { name } of chosen) yield* act(fault, name)
+      for (const { name } of chosen) yield* applyNodeAction(fault, name)
       if (chosen.length * 2 < nodes.length) yield* waitForWrites(between)
       yield* repairCluster(between)
     },
@@ -97,7 +106,7 @@ function onSome(fault: FaultAction, choose: Choose): FaultSchedule {
  * Applies the actions to one chosen node at a time, with writes in between, and repairs each node
  * before the next.
  */
-function rolling(actions: readonly NodeAction[], choose?: Choose): FaultSchedule {
+function defineRollingSchedule(actions: readonly NodeAction[], choose?: Choose): FaultSchedule {
   return {
     needs: actions,
     ...(choose && { needsFollower: true }),
@@ -108,7 +117,7 @@ function rolling(actions: readonly NodeAction[], choose?: Choose): FaultSchedule
         yield { kind: 'until', writes: 'sent', count: 1 }
         for (const [at, action] of actions.entries()) {
           if (at > 0) yield* waitForWrites(between)
-          yield* act(action, name)
+          yield* applyNodeAction(action, name)
         }
         yield* repairCluster(between)
       }
@@ -121,7 +130,7 @@ function* waitForWrites(count: number): ClientRoutine<void> {
   yield { kind: 'until', writes: 'acknowledged', count }
 }
 
-function* act(action: NodeAction, node: string): ClientRoutine<boolean> {
+function* applyNodeAction(action: NodeAction, node: string): ClientRoutine<boolean> {
   return isDone(yield { kind: 'act', action, node })
 }
 
@@ -131,13 +140,13 @@ function* act(action: NodeAction, node: string): ClientRoutine<boolean> {
  */
 function* failLeader(fault: FaultAction, between: number): ClientRoutine<void> {
   // If there is no leader, the action fails and reports that.
-  const before = leaderOf(yield* listNodes()) ?? 'leader'
+  const before = findLeaderName(yield* listNodes()) ?? 'leader'
   yield { kind: 'until', writes: 'sent', count: 1 }
-  if (!(yield* act(fault, before))) return
+  if (!(yield* applyNodeAction(fault, before))) return
   for (let left = LEADER_POLLS_MAX; left > 0; left -= 1) {
-    const leader = leaderOf(yield* listNodes())
+    const leader = findLeaderName(yield* listNodes())
     if (leader !== undefined && leader !== before) break
-    yield* wait(POLL_MS)
+    yield* waitMilliseconds(POLL_MS)
   }
   yield { kind: 'cut' }
   yield* waitForWrites(between)
@@ -156,6 +165,6 @@ function* listNodes(): ClientRoutine<readonly NodeInCluster[]> {
   return answer.rows.map(([name, role]) => ({ name: name ?? '', leads: role === 'leader' }))
 }
 
-function leaderOf(nodes: readonly NodeInCluster[]): string | undefined {
+function findLeaderName(nodes: readonly NodeInCluster[]): string | undefined {
   return nodes.find(({ leads }) => leads)?.name
 }

@@ -10,8 +10,8 @@ import {
   statement,
   story,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
-import { newPlan, ONE_ROW, ORDERED, type PlanState } from '../plan-state.js'
+import { listWorkloadFeatures } from '../features.js'
+import { createPlanState, ONE_ROW, ORDERED, type PlanState } from '../plan-state.js'
 
 type Reading = Pick<Statement, 'delivery' | 'wire'> & { readonly feature: string }
 
@@ -47,7 +47,7 @@ const ROW_COUNTS = [100, 1000, 1024, 2048, 4096, 10_000]
 const ROWS_MOST = 65_536
 const COLUMN_COUNTS = [255, 256, 257, 500, 1000, 1600]
 
-function around(size: number, dice: Dice): number {
+function drawSizeNear(size: number, dice: Dice): number {
   return size - 1 + dice.below(3)
 }
 
@@ -55,7 +55,7 @@ function around(size: number, dice: Dice): number {
  * Sends a query in several protocol modes. The server generates the rows, so that the case file
  * stays short.
  */
-function read(
+function addReadInSeveralModes(
   world: PlanState,
   dice: Dice,
   {
@@ -72,53 +72,61 @@ function read(
   }
 }
 
-function rowsQuery(count: number): string {
+function buildRowSeriesQuery(count: number): string {
   return `SELECT i, 'row ' || i AS v FROM generate_series(1, ${count}::BIGINT) AS r(i) ORDER BY i`
 }
 
-function manyRows(world: PlanState, dice: Dice): void {
+function addManyRowsRead(world: PlanState, dice: Dice): void {
   const size = dice.pick(ROW_COUNTS)
   reach(world, `rows-${size}`)
-  const sql = rowsQuery(around(size, dice))
-  read(world, dice, { sql, ways: 1 + dice.below(3), compare: ORDERED })
+  const sql = buildRowSeriesQuery(drawSizeNear(size, dice))
+  addReadInSeveralModes(world, dice, { sql, ways: 1 + dice.below(3), compare: ORDERED })
 }
 
 /** Reads the largest result in one mode only, because all results stay in memory until they are compared. */
-function mostRows(world: PlanState, dice: Dice): void {
+function addLargestResultRead(world: PlanState, dice: Dice): void {
   reach(world, `rows-${ROWS_MOST}`)
-  read(world, dice, { sql: rowsQuery(around(ROWS_MOST, dice)), ways: 1, compare: ORDERED })
+  addReadInSeveralModes(world, dice, {
+    sql: buildRowSeriesQuery(drawSizeNear(ROWS_MOST, dice)),
+    ways: 1,
+    compare: ORDERED,
+  })
 }
 
 /** A few rows with hundreds of columns. PostgreSQL allows 1,664. */
-function wideRow(world: PlanState, dice: Dice): void {
+function addWideRowRead(world: PlanState, dice: Dice): void {
   reach(world, 'wide-row')
   const count = dice.pick(COLUMN_COUNTS)
   const items = Array.from({ length: count - 1 }, (_, at) => `i + ${at} AS c${at}`)
   const from = 'FROM generate_series(1, 3::BIGINT) AS r(i) ORDER BY i'
-  read(world, dice, { sql: `SELECT i, ${items.join(', ')} ${from}`, ways: 1, compare: ORDERED })
+  addReadInSeveralModes(world, dice, {
+    sql: `SELECT i, ${items.join(', ')} ${from}`,
+    ways: 1,
+    compare: ORDERED,
+  })
 }
 
 /** Cells of 64 KiB, a size that every client should handle. */
-function longCells(world: PlanState, dice: Dice): void {
+function add64KibCellRead(world: PlanState, dice: Dice): void {
   reach(world, 'cells-64-kib')
-  cellsAround(world, dice, 65_536)
+  addCellSizeBoundaryRead(world, dice, 65_536)
 }
 
-function longestCells(world: PlanState, dice: Dice): void {
+function add1MibCellRead(world: PlanState, dice: Dice): void {
   reach(world, 'cells-1-mib')
-  cellsAround(world, dice, 1_048_576)
+  addCellSizeBoundaryRead(world, dice, 1_048_576)
 }
 
 const PATTERN = '0123456789'
 
 /** Reads a row with cells of `size - 1`, `size` and `size + 1` bytes, between two short cells. */
-function cellsAround(world: PlanState, dice: Dice, size: number): void {
+function addCellSizeBoundaryRead(world: PlanState, dice: Dice, size: number): void {
   const cells = [size - 1, size, size + 1].map((length, at) => {
     const times = Math.ceil(length / PATTERN.length)
     return `left(repeat('${PATTERN}', ${times}), ${length}) AS v${at}`
   })
   const sql = `SELECT 1 AS a, ${cells.join(', ')}, 2 AS b`
-  read(world, dice, { sql, ways: 1, compare: ONE_ROW })
+  addReadInSeveralModes(world, dice, { sql, ways: 1, compare: ONE_ROW })
 }
 
 /** Steps reserved for one more result in several modes, and for the large result at the end. */
@@ -130,19 +138,19 @@ export const largeResults = defineWorkload({
   summary: 'Results near buffer and page size limits: many rows, many columns, long values.',
   isLarge: true,
   requires: [],
-  features: featuresOf('large-results'),
+  features: listWorkloadFeatures('large-results'),
   plan: (context) =>
     story<PlanState>({
-      begin: () => newPlan(context, { a: 'any' }),
+      begin: () => createPlanState(context, { a: 'any' }),
       intents: [
-        { weight: 4, act: manyRows },
-        { weight: 1, act: wideRow },
-        { weight: 1, act: longCells },
+        { weight: 4, act: addManyRowsRead },
+        { weight: 1, act: addWideRowRead },
+        { weight: 1, act: add64KibCellRead },
       ],
       length: { min: 2, max: 4 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
       end: (world, dice) => {
-        dice.pick([mostRows, longestCells])(world, dice)
+        dice.pick([addLargestResultRead, add1MibCellRead])(world, dice)
         return planFrom(world.script)
       },
     }),

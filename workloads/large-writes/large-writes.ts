@@ -1,6 +1,6 @@
 import { defineWorkload, planFrom, story } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
-import { newPlan, type PlanState } from '../plan-state.js'
+import { listWorkloadFeatures } from '../features.js'
+import { createPlanState, type PlanState } from '../plan-state.js'
 import { deleteAcrossGroups, updateAgain, updateMany, writeLongText } from './writes.js'
 
 const ACT_STEPS_MAX = 8
@@ -11,11 +11,11 @@ export const largeWrites = defineWorkload({
     'Writes of 100 000 rows or a megabyte, and rows rewritten a thousand times, read back on a different node.',
   isLarge: true,
   requires: ['multi-session', 'schemas'],
-  features: featuresOf('large-writes'),
+  features: listWorkloadFeatures('large-writes'),
   plan: (context) =>
     story<PlanState>({
       // One session writes, and the other one reads the same tables on another node.
-      begin: () => newPlan(context, { a: 'leader', b: 'reader' }),
+      begin: () => createPlanState(context, { a: 'leader', b: 'reader' }),
       intents: [
         { weight: 2, act: updateMany },
         { weight: 1, act: deleteAcrossGroups },

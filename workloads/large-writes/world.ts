@@ -1,7 +1,11 @@
 import { type Dice, type Statement, send, statement } from '../../src/building-blocks.js'
 import { ONE_ROW, ORDERED, type PlanState } from '../plan-state.js'
 
-export function write({ script }: PlanState, sql: string, how: Partial<Statement> = {}) {
+export function addWriteStatement(
+  { script }: PlanState,
+  sql: string,
+  how: Partial<Statement> = {},
+) {
   send(script, 'a', statement(sql, { expect: 'ok', ...how }))
 }
 

@@ -1,6 +1,6 @@
 import { anySession, type Dice, reach } from '../../src/building-blocks.js'
 import type { PlanState } from '../plan-state.js'
-import { addStatement, drawProtocolMode, newRow, readWholeTable } from './world.js'
+import { addStatement, drawProtocolMode, generateInsertSql, readWholeTable } from './world.js'
 
 const CANCEL_AFTER_MS = 50
 
@@ -13,13 +13,13 @@ const longQuery = (steps: number): string =>
 const STEPS = 40_000
 const STEPS_INSIDE = 8_000
 
-export function cancelRunning(world: PlanState, dice: Dice): void {
+export function addRunningQueryCancel(world: PlanState, dice: Dice): void {
   if (!world.context.supports('cancel')) return
   const session = anySession(world, dice)
   const inside = dice.chance(1, 2)
   reach(world, inside ? 'cancel-in-transaction' : 'cancel-running')
   if (inside) addStatement(world, session, 'BEGIN', { expect: 'ok' })
-  if (inside) addStatement(world, session, newRow(world), { expect: 'ok' })
+  if (inside) addStatement(world, session, generateInsertSql(world), { expect: 'ok' })
   const delivery = dice.pick(['simple', 'extended', 'prepared'] as const)
   const wire = { cancelAfterMs: CANCEL_AFTER_MS }
   addStatement(world, session, longQuery(inside ? STEPS_INSIDE : STEPS), {
@@ -32,13 +32,13 @@ export function cancelRunning(world: PlanState, dice: Dice): void {
 }
 
 /** A cancel request for an idle session must affect neither its transaction nor its next statement. */
-export function cancelIdle(world: PlanState, dice: Dice): void {
+export function addIdleSessionCancel(world: PlanState, dice: Dice): void {
   if (!world.context.supports('cancel')) return
   const session = anySession(world, dice)
   const inside = dice.chance(1, 2)
   reach(world, inside ? 'cancel-idle-in-transaction' : 'cancel-idle')
   if (inside) addStatement(world, session, 'BEGIN', { expect: 'ok' })
-  if (inside) addStatement(world, session, newRow(world), { expect: 'ok' })
+  if (inside) addStatement(world, session, generateInsertSql(world), { expect: 'ok' })
   world.script.steps.push({ kind: 'cancel', session })
   addStatement(world, session, 'SELECT 1 AS one', {
     ...drawProtocolMode(world, dice),

@@ -1,16 +1,16 @@
 import { anySession, type Dice, freshNumber, reach } from '../../src/building-blocks.js'
 import type { PlanState } from '../plan-state.js'
-import { addStatement, newRow, readWholeTable } from './world.js'
+import { addStatement, generateInsertSql, readWholeTable } from './world.js'
 
 const DESCRIBE = { delivery: 'extended', wire: { describeOnly: true } } as const
 
 export function describeSideEffects(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   const writes = [
-    () => `${newRow(world)} RETURNING k, v, n`,
+    () => `${generateInsertSql(world)} RETURNING k, v, n`,
     () => 'UPDATE t SET n = n + 1 RETURNING k, n',
     () => 'DELETE FROM t WHERE k > 0 RETURNING k',
-    () => newRow(world),
+    () => generateInsertSql(world),
     () => `CREATE TABLE d${freshNumber(world)} (i INTEGER)`,
   ]
   reach(world, 'described-write')
@@ -37,7 +37,10 @@ export function describeInTransaction(world: PlanState, dice: Dice): void {
   reach(world, 'described-in-transaction')
   addStatement(world, session, 'BEGIN', { expect: 'ok' })
   addStatement(world, session, 'SELECT k, v, n FROM t ORDER BY k', { ...DESCRIBE, expect: 'ok' })
-  addStatement(world, session, `${newRow(world)} RETURNING k`, { ...DESCRIBE, expect: 'ok' })
+  addStatement(world, session, `${generateInsertSql(world)} RETURNING k`, {
+    ...DESCRIBE,
+    expect: 'ok',
+  })
   addStatement(world, session, 'SELECT no_such_column AS x FROM t', {
     ...DESCRIBE,
     expect: 'binder',

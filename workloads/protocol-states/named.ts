@@ -4,17 +4,17 @@ import { addStatement } from './world.js'
 
 const NAMED = { delivery: 'prepared' } as const
 
-export function namedAfterError(world: PlanState, dice: Dice): void {
+export function addPreparedRerunAfterError(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'named-after-error')
-  const table = newTable(world, session, "(1, '10'), (2, 'x')")
+  const table = addPopulatedTable(world, session, "(1, '10'), (2, 'x')")
   const read = `SELECT i, v::INTEGER AS n FROM ${table} ORDER BY i`
   addStatement(world, session, read, { ...NAMED, expect: 'conversion' })
   addStatement(world, session, `UPDATE ${table} SET v = '20' WHERE i = 2`, { expect: 'ok' })
   addStatement(world, session, read, { ...NAMED, expect: 'ok', compare: ORDERED })
 }
 
-export function namedWithOtherValues(world: PlanState, dice: Dice): void {
+export function addPreparedRerunWithNewParams(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'named-other-parameters')
   const insert = 'INSERT INTO t (k, v) VALUES ($1::INTEGER, $2::VARCHAR) RETURNING k, v'
@@ -32,10 +32,10 @@ export function namedWithOtherValues(world: PlanState, dice: Dice): void {
  * Reruns a named statement after writes. The written key is a new maximum, so a query plan cached
  * with the old statistics would miss it.
  */
-export function namedAfterWrite(world: PlanState, dice: Dice): void {
+export function addPreparedRerunAfterWrite(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'named-after-write')
-  const table = newTable(world, session, "(1, 'one'), (2, 'two')")
+  const table = addPopulatedTable(world, session, "(1, 'one'), (2, 'two')")
   const key = 100 + dice.below(100)
   const read = dice.pick([
     `SELECT count(*) AS c FROM ${table} WHERE i = ${key}`,
@@ -54,10 +54,10 @@ export function namedAfterWrite(world: PlanState, dice: Dice): void {
   }
 }
 
-export function namedAfterChange(world: PlanState, dice: Dice): void {
+export function addPreparedRerunAfterDdl(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'named-after-change')
-  const table = newTable(world, session, "(1, 'one')")
+  const table = addPopulatedTable(world, session, "(1, 'one')")
   const read = `SELECT * FROM ${table} ORDER BY i`
   addStatement(world, session, read, { ...NAMED, expect: 'ok', compare: ORDERED })
   const other = anySession(world, dice)
@@ -70,7 +70,7 @@ export function namedAfterChange(world: PlanState, dice: Dice): void {
   addStatement(world, session, read, { ...NAMED, compare: ORDERED })
 }
 
-export function namedTooEarly(world: PlanState, dice: Dice): void {
+export function addPrepareBeforeTableExists(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'named-too-early')
   const name = `e${freshNumber(world)}`
@@ -81,7 +81,7 @@ export function namedTooEarly(world: PlanState, dice: Dice): void {
 }
 
 /** Uses two sessions on one node. Drivers number their statements, so both sessions use the same names. */
-export function namedInTwoSessions(world: PlanState): void {
+export function addPreparedInTwoSessions(world: PlanState): void {
   reach(world, 'named-in-two-sessions')
   const reads = ['a', 'c', 'a', 'c'].map((session) => {
     const number = freshNumber(world)
@@ -92,7 +92,7 @@ export function namedInTwoSessions(world: PlanState): void {
   }
 }
 
-function newTable(world: PlanState, session: string, rows: string): string {
+function addPopulatedTable(world: PlanState, session: string, rows: string): string {
   const name = `n${freshNumber(world)}`
   addStatement(world, session, `CREATE TABLE ${name} (i INTEGER, v VARCHAR)`, { expect: 'ok' })
   addStatement(world, session, `INSERT INTO ${name} VALUES ${rows}`, { expect: 'ok' })

@@ -1,6 +1,6 @@
 import { anySession, type Dice, freshNumber, reach } from '../../src/building-blocks.js'
 import { ORDERED, type PlanState } from '../plan-state.js'
-import { addStatement, drawProtocolMode, newRow, readWholeTable } from './world.js'
+import { addStatement, drawProtocolMode, generateInsertSql, readWholeTable } from './world.js'
 
 export function abandonPortal(world: PlanState, dice: Dice): void {
   if (!world.context.supports('portals')) return
@@ -15,14 +15,14 @@ export function abandonPortal(world: PlanState, dice: Dice): void {
   const delivery = dice.pick(['extended', 'prepared'] as const)
   const wire = { fetchRows: 1 + dice.below(2), abandon: true } as const
   addStatement(world, session, read, { delivery, wire, expect: 'ok', compare: ORDERED })
-  if (dice.chance(1, 2)) addStatement(world, session, newRow(world), { expect: 'ok' })
+  if (dice.chance(1, 2)) addStatement(world, session, generateInsertSql(world), { expect: 'ok' })
   if (dice.chance(1, 2)) readWholeTable(world, session)
-  changeOrDrop(world, { session, table, dice })
+  addTableChangeOrDrop(world, { session, table, dice })
   if (inside) addStatement(world, session, dice.pick(['COMMIT', 'ROLLBACK']), { expect: 'ok' })
   addStatement(world, session, read, { ...drawProtocolMode(world, dice), compare: ORDERED })
 }
 
-function changeOrDrop(world: PlanState, place: PortalContext): void {
+function addTableChangeOrDrop(world: PlanState, place: PortalContext): void {
   const { session, table, dice } = place
   const change = dice.pick([
     `ALTER TABLE ${table} ADD COLUMN extra INTEGER DEFAULT 7`,
@@ -38,16 +38,16 @@ interface PortalContext {
   readonly dice: Dice
 }
 
-export function pagesInTransaction(world: PlanState, dice: Dice): void {
+export function addPagedReadInTransaction(world: PlanState, dice: Dice): void {
   if (!world.context.supports('portals')) return
   const session = anySession(world, dice)
   reach(world, 'pages-in-transaction')
   addStatement(world, session, 'BEGIN', { expect: 'ok' })
-  addStatement(world, session, newRow(world), { expect: 'ok' })
+  addStatement(world, session, generateInsertSql(world), { expect: 'ok' })
   const delivery = dice.pick(['extended', 'prepared'] as const)
   const wire = { fetchRows: dice.pick([1, 2, 1000]) }
   addStatement(world, session, 'SELECT * FROM t ORDER BY k', { delivery, wire, compare: ORDERED })
-  addStatement(world, session, newRow(world), { expect: 'ok' })
+  addStatement(world, session, generateInsertSql(world), { expect: 'ok' })
   addStatement(world, session, 'SELECT * FROM t ORDER BY k', { delivery, wire, compare: ORDERED })
   addStatement(world, session, dice.pick(['COMMIT', 'ROLLBACK']), { expect: 'ok' })
 }

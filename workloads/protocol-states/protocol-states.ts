@@ -6,33 +6,33 @@ import {
   reach,
   story,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
+import { listWorkloadFeatures } from '../features.js'
 import type { PlanState } from '../plan-state.js'
-import { cancelIdle, cancelRunning } from './cancels.js'
+import { addIdleSessionCancel, addRunningQueryCancel } from './cancels.js'
 import { describeInTransaction, describeSequence, describeSideEffects } from './describing.js'
 import {
-  namedAfterChange,
-  namedAfterError,
-  namedAfterWrite,
-  namedInTwoSessions,
-  namedTooEarly,
-  namedWithOtherValues,
+  addPrepareBeforeTableExists,
+  addPreparedInTwoSessions,
+  addPreparedRerunAfterDdl,
+  addPreparedRerunAfterError,
+  addPreparedRerunAfterWrite,
+  addPreparedRerunWithNewParams,
 } from './named.js'
-import { abandonPortal, pagesInTransaction } from './portals.js'
+import { abandonPortal, addPagedReadInTransaction } from './portals.js'
 import {
-  compileError,
-  failedTransaction,
-  leaveTransaction,
-  readsAroundError,
-  transactionInPipeline,
-  twoStatements,
-  writesAroundError,
+  addAbortedTransaction,
+  addBatchWithFailure,
+  addCompileErrorInTransaction,
+  addDisconnectInTransaction,
+  addPipelinedTransaction,
+  addReadsAroundError,
+  addWritesAroundError,
 } from './transactions.js'
-import { addStatement, drawProtocolMode, newWorld, readWholeTable } from './world.js'
+import { addStatement, createProtocolPlanState, drawProtocolMode, readWholeTable } from './world.js'
 
 const NOTHING = ['', ' ', ';', ' ; ; ', '-- only a comment', '/* only a comment */', ';-- x\n;']
 
-function emptyText(world: PlanState, dice: Dice): void {
+function addEmptyQuery(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   const inside = dice.chance(1, 3)
   reach(world, inside ? 'empty-in-transaction' : 'empty')
@@ -42,7 +42,7 @@ function emptyText(world: PlanState, dice: Dice): void {
 }
 
 /** Empty statements and comments between other statements. They produce no result. */
-function emptyBetween(world: PlanState, dice: Dice): void {
+function addBatchWithEmptyStatements(world: PlanState, dice: Dice): void {
   reach(world, 'empty-between')
   const text = dice.pick([
     'SELECT 1 AS one;; SELECT 2 AS two;',
@@ -62,33 +62,33 @@ export const protocolStates = defineWorkload({
     'Errors, cancels, abandoned portals and half-sent transactions, and the session state after each.',
   // The SQL is valid in PostgreSQL, too, because the workload tests PostgreSQL's protocol.
   requires: ['multi-session', 'schemas', 'transactions', 'returning'],
-  features: featuresOf('protocol-states'),
+  features: listWorkloadFeatures('protocol-states'),
   plan: (context) =>
     story<PlanState>({
-      begin: () => newWorld(context),
+      begin: () => createProtocolPlanState(context),
       intents: [
-        { weight: 6, act: readsAroundError },
-        { weight: 6, act: writesAroundError },
-        { weight: 6, act: transactionInPipeline },
-        { weight: 5, act: twoStatements },
-        { weight: 6, act: failedTransaction },
-        { weight: 4, act: compileError },
-        { weight: 2, act: leaveTransaction },
-        { weight: 1, act: cancelRunning },
-        { weight: 3, act: cancelIdle },
+        { weight: 6, act: addReadsAroundError },
+        { weight: 6, act: addWritesAroundError },
+        { weight: 6, act: addPipelinedTransaction },
+        { weight: 5, act: addBatchWithFailure },
+        { weight: 6, act: addAbortedTransaction },
+        { weight: 4, act: addCompileErrorInTransaction },
+        { weight: 2, act: addDisconnectInTransaction },
+        { weight: 1, act: addRunningQueryCancel },
+        { weight: 3, act: addIdleSessionCancel },
         { weight: 5, act: abandonPortal },
-        { weight: 3, act: pagesInTransaction },
+        { weight: 3, act: addPagedReadInTransaction },
         { weight: 4, act: describeSideEffects },
         { weight: 2, act: describeSequence },
         { weight: 2, act: describeInTransaction },
-        { weight: 3, act: namedAfterError },
-        { weight: 3, act: namedAfterWrite },
-        { weight: 3, act: namedWithOtherValues },
-        { weight: 3, act: namedAfterChange },
-        { weight: 2, act: namedTooEarly },
-        { weight: 4, act: namedInTwoSessions },
-        { weight: 3, act: emptyText },
-        { weight: 2, act: emptyBetween },
+        { weight: 3, act: addPreparedRerunAfterError },
+        { weight: 3, act: addPreparedRerunAfterWrite },
+        { weight: 3, act: addPreparedRerunWithNewParams },
+        { weight: 3, act: addPreparedRerunAfterDdl },
+        { weight: 2, act: addPrepareBeforeTableExists },
+        { weight: 4, act: addPreparedInTwoSessions },
+        { weight: 3, act: addEmptyQuery },
+        { weight: 2, act: addBatchWithEmptyStatements },
       ],
       length: { min: 5, max: 14 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,

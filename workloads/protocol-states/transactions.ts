@@ -1,6 +1,6 @@
 import { anySession, type Dice, type ErrorClass, reach } from '../../src/building-blocks.js'
 import type { PlanState } from '../plan-state.js'
-import { addStatement, drawProtocolMode, newRow, readWholeTable } from './world.js'
+import { addStatement, drawProtocolMode, generateInsertSql, readWholeTable } from './world.js'
 
 interface FailingStatement {
   readonly sql: string
@@ -24,11 +24,11 @@ const COMPILING: readonly FailingStatement[] = [
 
 const UNREADABLE: readonly FailingStatement[] = [{ sql: 'SELEC 1', expect: 'parser' }]
 
-function aborting(dice: Dice): FailingStatement {
+function drawAbortingStatement(dice: Dice): FailingStatement {
   return dice.pick(ABORTING)
 }
 
-function compiling(dice: Dice): FailingStatement {
+function drawCompileErrorStatement(dice: Dice): FailingStatement {
   return dice.pick(COMPILING)
 }
 
@@ -37,7 +37,7 @@ function anyFailing(dice: Dice): FailingStatement {
   return dice.pick([...ABORTING, ...COMPILING])
 }
 
-function unreadable(dice: Dice): FailingStatement {
+function drawUnparsableStatement(dice: Dice): FailingStatement {
   return dice.pick(UNREADABLE)
 }
 
@@ -45,15 +45,22 @@ function unreadable(dice: Dice): FailingStatement {
  * An aborted transaction rejects every statement, in every protocol mode. COMMIT ends it like
  * ROLLBACK, without an error.
  */
-export function failedTransaction(world: PlanState, dice: Dice): void {
+export function addAbortedTransaction(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   addStatement(world, session, 'BEGIN', { ...drawProtocolMode(world, dice), expect: 'ok' })
-  addStatement(world, session, newRow(world), { ...drawProtocolMode(world, dice), expect: 'ok' })
-  const { sql, expect } = aborting(dice)
+  addStatement(world, session, generateInsertSql(world), {
+    ...drawProtocolMode(world, dice),
+    expect: 'ok',
+  })
+  const { sql, expect } = drawAbortingStatement(dice)
   addStatement(world, session, sql, { ...drawProtocolMode(world, dice), expect })
   for (let refused = dice.below(3); refused > 0; refused -= 1) {
     reach(world, 'refused-in-failed-transaction')
-    const what = dice.pick(['SELECT 1 AS one', newRow(world), 'SELECT k FROM t ORDER BY k'])
+    const what = dice.pick([
+      'SELECT 1 AS one',
+      generateInsertSql(world),
+      'SELECT k FROM t ORDER BY k',
+    ])
     addStatement(world, session, what, { ...drawProtocolMode(world, dice), expect: 'transaction' })
   }
   const ending = dice.pick(['COMMIT', 'ROLLBACK'])
@@ -66,24 +73,30 @@ export function failedTransaction(world: PlanState, dice: Dice): void {
  * A compile error inside a transaction. The endpoint may or may not abort the transaction, but must
  * then behave consistently.
  */
-export function compileError(world: PlanState, dice: Dice): void {
+export function addCompileErrorInTransaction(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'compile-error-in-transaction')
   addStatement(world, session, 'BEGIN', { expect: 'ok' })
-  addStatement(world, session, newRow(world), { ...drawProtocolMode(world, dice), expect: 'ok' })
-  const { sql, expect } = compiling(dice)
+  addStatement(world, session, generateInsertSql(world), {
+    ...drawProtocolMode(world, dice),
+    expect: 'ok',
+  })
+  const { sql, expect } = drawCompileErrorStatement(dice)
   addStatement(world, session, sql, { ...drawProtocolMode(world, dice), expect })
-  addStatement(world, session, newRow(world), drawProtocolMode(world, dice))
+  addStatement(world, session, generateInsertSql(world), drawProtocolMode(world, dice))
   addStatement(world, session, dice.pick(['COMMIT', 'ROLLBACK']), drawProtocolMode(world, dice))
   readWholeTable(world, anySession(world, dice))
 }
 
 /** Closes the connection in the middle of a transaction. None of its changes may persist. */
-export function leaveTransaction(world: PlanState, dice: Dice): void {
+export function addDisconnectInTransaction(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'connection-ends-in-transaction')
   addStatement(world, session, 'BEGIN', { expect: 'ok' })
-  addStatement(world, session, newRow(world), { ...drawProtocolMode(world, dice), expect: 'ok' })
+  addStatement(world, session, generateInsertSql(world), {
+    ...drawProtocolMode(world, dice),
+    expect: 'ok',
+  })
   world.script.steps.push({ kind: 'close', session }, { kind: 'open', session })
   readWholeTable(world, session)
 }
@@ -92,10 +105,10 @@ const EACH = { delivery: 'pipeline', wire: { sync: 'each' } } as const
 const ONE = { delivery: 'pipeline' } as const
 
 /** With one Sync at the end, the server skips what follows the error; with one after each statement it does not. */
-export function readsAroundError(world: PlanState, dice: Dice): void {
+export function addReadsAroundError(world: PlanState, dice: Dice): void {
   const each = dice.chance(1, 2)
   reach(world, each ? 'pipeline-error-each' : 'pipeline-error-one-sync')
-  const { sql, expect } = dice.chance(1, 4) ? unreadable(dice) : anyFailing(dice)
+  const { sql, expect } = dice.chance(1, 4) ? drawUnparsableStatement(dice) : anyFailing(dice)
   const reads = [
     'SELECT 1 AS one',
     'SELECT k, v FROM t WHERE k = 0',
@@ -108,13 +121,13 @@ export function readsAroundError(world: PlanState, dice: Dice): void {
 }
 
 /** An error between two writes in a transaction. A write that was skipped must not be in the table afterwards. */
-export function writesAroundError(world: PlanState, dice: Dice): void {
+export function addWritesAroundError(world: PlanState, dice: Dice): void {
   const each = dice.chance(1, 2)
   reach(world, each ? 'pipeline-writes-each' : 'skip-until-sync')
   const { sql, expect } = anyFailing(dice)
   const session = anySession(world, dice)
   addStatement(world, session, 'BEGIN', { expect: 'ok' })
-  addStatement(world, session, `${newRow(world)}; ${sql}; ${newRow(world)}`, {
+  addStatement(world, session, `${generateInsertSql(world)}; ${sql}; ${generateInsertSql(world)}`, {
     ...(each ? EACH : ONE),
     expect,
   })
@@ -123,21 +136,29 @@ export function writesAroundError(world: PlanState, dice: Dice): void {
 }
 
 /** A whole transaction in one pipeline. If it has an error and one Sync, its COMMIT is skipped and the transaction stays open. */
-export function transactionInPipeline(world: PlanState, dice: Dice): void {
+export function addPipelinedTransaction(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   const how = dice.pick([ONE, EACH, { delivery: 'simple' } as const])
   if (dice.chance(1, 2)) {
     reach(world, 'pipeline-transaction')
-    addStatement(world, session, `BEGIN; ${newRow(world)}; ${newRow(world)}; COMMIT`, {
-      ...how,
-      expect: 'ok',
-    })
+    addStatement(
+      world,
+      session,
+      `BEGIN; ${generateInsertSql(world)}; ${generateInsertSql(world)}; COMMIT`,
+      {
+        ...how,
+        expect: 'ok',
+      },
+    )
     readWholeTable(world, anySession(world, dice))
     return
   }
   reach(world, 'pipeline-transaction-fails')
-  const { sql, expect } = aborting(dice)
-  addStatement(world, session, `BEGIN; ${newRow(world)}; ${sql}; COMMIT`, { ...how, expect })
+  const { sql, expect } = drawAbortingStatement(dice)
+  addStatement(world, session, `BEGIN; ${generateInsertSql(world)}; ${sql}; COMMIT`, {
+    ...how,
+    expect,
+  })
   addStatement(world, session, 'SELECT 1 AS one')
   if (how !== EACH) addStatement(world, session, 'ROLLBACK')
   readWholeTable(world, session)
@@ -147,9 +168,9 @@ export function transactionInPipeline(world: PlanState, dice: Dice): void {
  * Sends a batch with a failing statement. The statements before it return results, unless the text
  * does not parse.
  */
-export function twoStatements(world: PlanState, dice: Dice): void {
+export function addBatchWithFailure(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
-  const { sql, expect } = dice.chance(1, 4) ? unreadable(dice) : anyFailing(dice)
+  const { sql, expect } = dice.chance(1, 4) ? drawUnparsableStatement(dice) : anyFailing(dice)
   if (dice.chance(1, 2)) {
     reach(world, 'second-statement-fails')
     addStatement(world, session, `SELECT 1 AS one; ${sql}; SELECT 2 AS two`, { expect })
@@ -157,7 +178,9 @@ export function twoStatements(world: PlanState, dice: Dice): void {
   }
   reach(world, 'second-statement-fails-in-transaction')
   addStatement(world, session, 'BEGIN', { expect: 'ok' })
-  addStatement(world, session, `${newRow(world)}; ${sql}; ${newRow(world)}`, { expect })
+  addStatement(world, session, `${generateInsertSql(world)}; ${sql}; ${generateInsertSql(world)}`, {
+    expect,
+  })
   addStatement(world, session, dice.pick(['COMMIT', 'ROLLBACK']))
   readWholeTable(world, anySession(world, dice))
 }

@@ -8,11 +8,11 @@ import {
   type WireForm,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import { newPlan, ORDERED, type PlanState } from '../plan-state.js'
+import { createPlanState, ORDERED, type PlanState } from '../plan-state.js'
 
 /** The row with key 0 is never deleted. Between two scenarios no transaction is open. */
-export function newWorld(context: WorkloadContext): PlanState {
-  const world = newPlan(context, { a: 'leader', b: 'follower', c: 'leader' })
+export function createProtocolPlanState(context: WorkloadContext): PlanState {
+  const world = createPlanState(context, { a: 'leader', b: 'follower', c: 'leader' })
   addStatement(world, 'a', 'CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR, n BIGINT)', {
     expect: 'ok',
   })
@@ -30,7 +30,7 @@ export function addStatement(
   send(world.script, session, statement(sql, more))
 }
 
-export function newRow(world: PlanState): string {
+export function generateInsertSql(world: PlanState): string {
   const key = freshNumber(world)
   return `INSERT INTO t VALUES (${key}, 'row ${key}', ${key * 10})`
 }

@@ -1,6 +1,6 @@
 import type { CellRule } from '../../src/building-blocks.js'
 import { drawOperand, drawPredicate } from './conditions.js'
-import { type Draft, drawOrder, type Relation, scopeIn, shouldUse } from './draft.js'
+import { buildWorldScope, type Draft, drawOrder, type Relation, shouldUse } from './draft.js'
 import { drawExpression, type Named, pickOverload, type Scope, wrapInTry } from './expressions.js'
 import type { Form } from './functions/forms.js'
 import { AGGREGATING } from './functions/notes.js'
@@ -27,7 +27,7 @@ const TOLERANCE: CellRule = { absolute: 0.000_001 }
  */
 const LIST_ROWS_MAX = 20
 
-function determinismOf({ name, holes }: Form): Determinism {
+function classifyDeterminism({ name, holes }: Form): Determinism {
   if (ESTIMATES.test(name) || UNSORTED.test(name)) return 'estimate'
   if (RATIOS.test(name)) return 'ratio-of-floats'
   if (FLOAT_SUMS.test(name)) return 'sum-of-floats'
@@ -47,7 +47,7 @@ export interface Aggregate {
 /** Draws an aggregate over a relation. With `isExact`, draws only deterministic aggregates. */
 export function drawAggregate(draft: Draft, from: Relation, isExact: boolean): Aggregate {
   const { world, dice } = draft
-  const scope = scopeIn(world, from.columns)
+  const scope = buildWorldScope(world, from.columns)
   for (;;) {
     if (dice.chance(isExact ? 3 : 1, 6)) {
       const common = drawCommonAggregate(draft, from.columns)
@@ -55,14 +55,14 @@ export function drawAggregate(draft: Draft, from: Relation, isExact: boolean): A
     }
     const form = pickOverload(dice.pick(scope.vocabulary.aggregates), scope, dice)
     if (isExact && (form.isWide || !form.returns)) continue
-    const determinism = determinismOf(form)
+    const determinism = classifyDeterminism(form)
     const needsOrder = determinism === 'by-order'
     if (isExact && determinism !== 'exact' && !(needsOrder && from.keys)) continue
     const call = drawAggregateCall(draft, form, scope)
     if (call === undefined) continue
     const isOrdered = needsOrder && from.keys !== undefined
     const order = isOrdered && from.keys?.length ? ` ${drawOrder(from.keys, dice)}` : ''
-    const rule = isOrdered ? undefined : ruleOf(determinism)
+    const rule = isOrdered ? undefined : chooseCellRule(determinism)
     const sql = order ? `${call.slice(0, -1)}${order})` : call
     const filter = drawFilter(draft, from.columns)
     const type = form.isWide ? undefined : form.returns
@@ -106,7 +106,7 @@ function isPlainCall({ name }: Form): boolean {
   return !AGGREGATING.test(name)
 }
 
-function ruleOf(determinism: Determinism): CellRule | undefined {
+function chooseCellRule(determinism: Determinism): CellRule | undefined {
   if (determinism === 'exact') return undefined
   if (determinism === 'sum-of-floats') return TOLERANCE
   return determinism === 'by-order' ? 'any' : 'presence'
@@ -148,5 +148,5 @@ export function drawAggregateCall(draft: Draft, form: Form, scope: Scope): strin
  * floating-point summation order.
  */
 export function isExactForm(form: Form): boolean {
-  return isPlainCall(form) && determinismOf(form) === 'exact'
+  return isPlainCall(form) && classifyDeterminism(form) === 'exact'
 }

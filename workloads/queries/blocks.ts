@@ -3,7 +3,7 @@ import {
   canNest,
   type Draft,
   drawOrder,
-  freshAlias,
+  generateUniqueAlias,
   recordFeature,
   shouldUse,
 } from './draft.js'
@@ -35,7 +35,7 @@ function drawWith(draft: Draft, depth: number): Block {
   const ctes = [...draft.ctes]
   const definitions = Array.from({ length: dice.pick([1, 1, 2]) }, () => {
     const block = drawBlock({ ...draft, ctes }, depth - 1)
-    const name = `q${freshAlias(draft)}`
+    const name = `q${generateUniqueAlias(draft)}`
     ctes.push({ ...block, sql: name })
     return `${name} AS${dice.pick(['', '', ' MATERIALIZED', ' NOT MATERIALIZED'])} (${block.sql})`
   })

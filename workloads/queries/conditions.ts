@@ -1,5 +1,11 @@
-import { type Draft, type Relation, recordFeature, scopeIn, shouldUse } from './draft.js'
-import { drawCallOn, drawCondition, guard, literal, type Named } from './expressions.js'
+import { buildWorldScope, type Draft, type Relation, recordFeature, shouldUse } from './draft.js'
+import {
+  drawCallOn,
+  drawCondition,
+  drawLiteral,
+  type Named,
+  wrapInTryKeepingType,
+} from './expressions.js'
 import { isComparable } from './functions/types.js'
 import { canUseSubquery, drawSubqueryTest } from './subqueries.js'
 
@@ -42,7 +48,7 @@ export function drawPredicate(draft: Draft, columns: readonly Named[], depth = 2
   }
   if (shouldUse(draft, 'empty', 16)) return dice.pick([...NEVER_TRUE, 'true'])
   if (shouldUse(draft, 'functions', 3))
-    return drawCondition(scopeIn(world, columns), 1 + dice.below(2), dice)
+    return drawCondition(buildWorldScope(world, columns), 1 + dice.below(2), dice)
   return drawTest(draft, drawOperand(draft, columns), columns)
 }
 
@@ -70,7 +76,7 @@ function drawLike({ dice }: Draft): string {
 /** Draws a column of the same type, or a constant if there is none. */
 export function drawPeer({ dice }: Draft, { type }: Named, columns: readonly Named[]): Named {
   const same = columns.filter((column) => column.type === type)
-  return same.length > 0 ? dice.pick(same) : literal(type, dice)
+  return same.length > 0 ? dice.pick(same) : drawLiteral(type, dice)
 }
 
 /** Lists the pairs of columns that can be compared. */
@@ -104,8 +110,8 @@ export function drawOperand(draft: Draft, columns: readonly Named[]): Named {
   const { world, dice } = draft
   const column = dice.pick(columns)
   if (shouldUse(draft, 'functions', 2))
-    return guard(drawCallOn(column, scopeIn(world, columns), dice))
-  if (dice.chance(1, 20)) return literal(column.type, dice)
+    return wrapInTryKeepingType(drawCallOn(column, buildWorldScope(world, columns), dice))
+  if (dice.chance(1, 20)) return drawLiteral(column.type, dice)
   return dice.chance(1, 4) ? drawVariation(draft, column, columns) : column
 }
 

@@ -1,5 +1,5 @@
 import { type Dice, reach } from '../../src/building-blocks.js'
-import { type Named, type Scope, scopeOf } from './expressions.js'
+import { buildScope, type Named, type Scope } from './expressions.js'
 import { isExact } from './functions/types.js'
 import type { Construct } from './swarm.js'
 import type { Column, World } from './world.js'
@@ -19,17 +19,17 @@ export interface Draft {
 /** Nesting stops at this many relations, which keeps statements readable and fast. */
 const ALIASES_MAX = 6
 
-export function newDraft(world: World, dice: Dice): Draft {
+export function createQueryDraft(world: World, dice: Dice): Draft {
   return { world, dice, ctes: [], outer: [], used: { aliases: 0 } }
 }
 
 /** Makes columns visible to a subquery. Decorrelation merges equal values, so they must be identical. */
-export function correlate(draft: Draft, columns: readonly Named[]): Draft {
+export function exposeOuterColumns(draft: Draft, columns: readonly Named[]): Draft {
   return { ...draft, outer: [...draft.outer, ...columns.filter(isExact)] }
 }
 
 /** Returns an alias that is unique in the statement. */
-export function freshAlias({ used }: Draft): string {
+export function generateUniqueAlias({ used }: Draft): string {
   used.aliases += 1
   return used.aliases === 1 ? 'a' : `a${used.aliases}`
 }
@@ -47,8 +47,8 @@ export function recordFeature({ world }: Draft, feature: string): void {
   reach(world, feature)
 }
 
-export function scopeIn({ swarm }: World, columns: readonly Named[]): Scope {
-  return scopeOf(columns, swarm.vocabulary)
+export function buildWorldScope({ swarm }: World, columns: readonly Named[]): Scope {
+  return buildScope(columns, swarm.vocabulary)
 }
 
 export interface Relation {
@@ -73,7 +73,10 @@ export interface Block {
 }
 
 /** Names select items x0, x1 and so on. */
-export function nameItems(items: readonly Named[]): { list: string; columns: readonly Column[] } {
+export function aliasSelectItems(items: readonly Named[]): {
+  list: string
+  columns: readonly Column[]
+} {
   return {
     list: items.map(({ sql }, at) => `${sql} AS x${at}`).join(', '),
     columns: items.map(({ type, hasEdges }, at) => ({ sql: `x${at}`, type, hasEdges })),

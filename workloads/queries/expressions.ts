@@ -1,13 +1,13 @@
 import type { Dice } from '../../src/building-blocks.js'
 import {
+  classifyLooseness,
   type Form,
+  getSharedVocabulary,
   type Looseness,
-  loosenessOf,
   type Vocabulary,
-  vocabulary,
 } from './functions/forms.js'
 import { UNORDERED, UNSAFE_IN_TRY } from './functions/notes.js'
-import { CONSTANTS, literalOf, QUERY_TYPES, type QueryType } from './functions/types.js'
+import { CONSTANTS, formatCastLiteral, QUERY_TYPES, type QueryType } from './functions/types.js'
 
 /** A typed operand, such as a column or a macro parameter. */
 export interface Named {
@@ -26,7 +26,10 @@ export interface Scope {
   readonly rejectsTry: boolean
 }
 
-export function scopeOf(all: readonly Named[], available: Vocabulary = vocabulary()): Scope {
+export function buildScope(
+  all: readonly Named[],
+  available: Vocabulary = getSharedVocabulary(),
+): Scope {
   const byType = new Map<string, readonly Named[]>()
   for (const one of all) byType.set(one.type, [...(byType.get(one.type) ?? []), one])
   return { byType, vocabulary: available, rejectsTry: all.some((one) => one.rejectsTry) }
@@ -103,7 +106,7 @@ export function drawFormCall(form: Form, scope: Scope, depth: number, dice: Dice
 
 function drawLeaf(type: string, scope: Scope, dice: Dice): Expression {
   const named = scope.byType.get(type)
-  return named && !dice.chance(1, 8) ? dice.pick(named) : literal(type, dice)
+  return named && !dice.chance(1, 8) ? dice.pick(named) : drawLiteral(type, dice)
 }
 
 /** Returns the first column of this type, or else a fixed constant. Uses no randomness. */
@@ -112,7 +115,7 @@ function getPlainArgument(type: string, scope: Scope): string {
 }
 
 /** Draws a constant. One in eight is a boundary value, and one in 32 is NULL. */
-export function literal(type: string, dice: Dice): Expression {
+export function drawLiteral(type: string, dice: Dice): Expression {
   const known = LITERALS.get(type)
   if (!known) return { sql: 'NULL', type, hasEdges: false, isConstant: true }
   const roll = dice.below(32)
@@ -140,7 +143,7 @@ const LITERALS: ReadonlyMap<string, Literals> = new Map(
 function formatLiteral(type: QueryType, value: string): string {
   const isPlain =
     type.key === 'i32' ? /^\d+$/.test(value) : type.key === 'bool' || type.key === 'text'
-  return isPlain ? value : literalOf(type, value)
+  return isPlain ? value : formatCastLiteral(type, value)
 }
 
 /** Returns the expression's SQL, wrapped in TRY if it may fail, so that failing rows give NULL. */
@@ -149,7 +152,7 @@ export function wrapInTry({ sql, isRisky }: Expression): string {
 }
 
 /** Like `wrapInTry`, but keeps the type information. */
-export function guard(expression: Expression): Named {
+export function wrapInTryKeepingType(expression: Expression): Named {
   return { sql: wrapInTry(expression), type: expression.type, hasEdges: expression.hasEdges }
 }
 
@@ -181,5 +184,5 @@ export function drawItem(scope: Scope, depth: number, dice: Dice): Item {
   const call = drawFormCall({ ...form, isWide: false }, scope, depth, dice)
   if (call.isRisky && call.isConstant) return drawItem(scope, depth, dice)
   const type = form.isWide ? undefined : form.returns
-  return { sql: wrapInTry(call), type, hasEdges: call.hasEdges, looseness: loosenessOf(form) }
+  return { sql: wrapInTry(call), type, hasEdges: call.hasEdges, looseness: classifyLooseness(form) }
 }

@@ -1,9 +1,9 @@
 import { drawBlock } from './blocks.js'
 import { drawLink, drawPeer, drawPredicate, listPairs } from './conditions.js'
 import {
-  correlate,
   type Draft,
-  freshAlias,
+  exposeOuterColumns,
+  generateUniqueAlias,
   type Relation,
   recordFeature,
   shouldUse,
@@ -45,7 +45,7 @@ export function drawJoin(draft: Draft, sides: Sides): Relation | undefined {
   return joined ?? joinOn(['JOIN', 'LEFT JOIN'])(draft, sides)
 }
 
-function combine({ left, right }: Sides, kind: string, condition: string): Relation {
+function buildJoinRelation({ left, right }: Sides, kind: string, condition: string): Relation {
   const sql = `${left.sql} ${kind} ${right.sql}${condition}`
   if (/SEMI|ANTI/.test(kind)) return { ...(kind.includes('RIGHT') ? right : left), sql }
   // In a full join, unmatched rows of both sides can have all keys NULL.
@@ -69,7 +69,7 @@ function joinOn(kinds: readonly string[]): Join {
     const kind = draft.dice.pick(kinds)
     recordFeature(draft, `join-${kind.split(' ')[0]?.toLowerCase()}`)
     if (isSmall(draft, sides)) {
-      const joined = combine(sides, kind, drawOn(draft, sides))
+      const joined = buildJoinRelation(sides, kind, drawOn(draft, sides))
       const hasSubquery =
         kind === 'JOIN' && canUseSubquery(draft, joined, depth) && draft.dice.chance(1, 4)
       return hasSubquery
@@ -82,7 +82,7 @@ function joinOn(kinds: readonly string[]): Join {
     if (pairs.length === 0) return undefined
     const [one, other] = draft.dice.pick(pairs)
     return {
-      ...combine(sides, kind, ` ON ${one.sql} = ${other.sql}`),
+      ...buildJoinRelation(sides, kind, ` ON ${one.sql} = ${other.sql}`),
       rows: left.rows + right.rows,
     }
   }
@@ -103,14 +103,14 @@ function isUnique({ keys }: Relation, columns: readonly Named[]): boolean {
 }
 
 /** A join that picks among tied rows exposes only the columns on which they tie. */
-function hideTies(relation: Relation, columns: readonly Named[]): Relation {
+function restrictToTiedColumns(relation: Relation, columns: readonly Named[]): Relation {
   return isUnique(relation, columns) ? relation : { ...relation, columns, keys: undefined }
 }
 
 function joinCross(draft: Draft, sides: Sides): Relation | undefined {
   if (!isSmall(draft, sides)) return undefined
   recordFeature(draft, 'join-cross')
-  return combine(sides, 'CROSS JOIN', '')
+  return buildJoinRelation(sides, 'CROSS JOIN', '')
 }
 
 function joinAsOf(draft: Draft, sides: Sides): Relation | undefined {
@@ -129,9 +129,9 @@ function joinAsOf(draft: Draft, sides: Sides): Relation | undefined {
   const matched = used.map(([, other]) => other)
   // DuckDB 1.5.6 hangs in ASOF RIGHT and FULL joins with an empty left side.
   const kind = dice.pick(['', '', 'LEFT ', 'LEFT ', 'SEMI ', 'ANTI '])
-  const visible = { ...sides, right: hideTies(right, matched) }
+  const visible = { ...sides, right: restrictToTiedColumns(right, matched) }
   return {
-    ...combine(visible, `ASOF ${kind}JOIN`, ` ON ${terms.join(' AND ')}`),
+    ...buildJoinRelation(visible, `ASOF ${kind}JOIN`, ` ON ${terms.join(' AND ')}`),
     rows: left.rows + right.rows,
   }
 }
@@ -147,8 +147,8 @@ function joinNearest(draft: Draft, sides: Sides): Relation | undefined {
   // The fraction gives different values different distances.
   const by = `${dice.pick(['DISTANCE', 'SIMILARITY'])} abs(${one.sql} + 0.25 - ${other.sql})`
   const nearest = `${dice.pick(['', ' EXACT'])} NEAREST ${1 + dice.below(3)} BY ${by}`
-  return combine(
-    { ...sides, right: hideTies(sides.right, [other]) },
+  return buildJoinRelation(
+    { ...sides, right: restrictToTiedColumns(sides.right, [other]) },
     dice.pick(['JOIN', 'LEFT JOIN']),
     nearest,
   )
@@ -157,18 +157,18 @@ function joinNearest(draft: Draft, sides: Sides): Relation | undefined {
 function joinByType(draft: Draft, sides: Sides): Relation | undefined {
   if (!draft.world.swarm.sql?.syntax.has('join-by-type') || !isSmall(draft, sides)) return undefined
   const type = draft.dice.pick(['RIGHT_SEMI', 'RIGHT_ANTI', 'SEMI', 'ANTI', 'LEFT', 'INNER'])
-  return combine(sides, `JOIN BY (TYPE ${type})`, drawOn(draft, sides))
+  return buildJoinRelation(sides, `JOIN BY (TYPE ${type})`, drawOn(draft, sides))
 }
 
 export function drawLateralJoin(draft: Draft, left: Relation, depth: number): Relation {
   const { dice } = draft
   recordFeature(draft, 'join-lateral')
-  const right = drawLateralSource(correlate(draft, left.columns), depth)
+  const right = drawLateralSource(exposeOuterColumns(draft, left.columns), depth)
   const sides = { left, right, depth }
   if (countPairs(left, right) > PAIRS_MAX) return left
-  if (dice.chance(1, 2)) return combine(sides, 'LEFT JOIN LATERAL', ' ON true')
-  if (dice.chance(1, 2)) return combine(sides, 'CROSS JOIN LATERAL', '')
-  return combine(sides, 'JOIN LATERAL', drawOn(draft, sides))
+  if (dice.chance(1, 2)) return buildJoinRelation(sides, 'LEFT JOIN LATERAL', ' ON true')
+  if (dice.chance(1, 2)) return buildJoinRelation(sides, 'CROSS JOIN LATERAL', '')
+  return buildJoinRelation(sides, 'JOIN LATERAL', drawOn(draft, sides))
 }
 
 function drawLateralSource(draft: Draft, depth: number): Relation {
@@ -177,7 +177,7 @@ function drawLateralSource(draft: Draft, depth: number): Relation {
     const block = drawBlock(draft, depth - 1)
     return addAlias(draft, `(${block.sql})`, block)
   }
-  const [alias, first] = [freshAlias(draft), dice.pick(outer)]
+  const [alias, first] = [generateUniqueAlias(draft), dice.pick(outer)]
   const isList = first.type.endsWith('[]')
   const list = isList ? first.sql : `[${first.sql}, ${drawPeer(draft, first, outer).sql}]`
   const value = { sql: `${alias}.x`, type: first.type.replace(/\[\]$/, ''), hasEdges: true }

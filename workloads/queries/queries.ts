@@ -7,49 +7,49 @@ import {
   planFrom,
   statementsOf,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
-import { functionNames } from './functions/forms.js'
-import { changeRows, createViewOrMacro } from './schema/definitions.js'
+import { listWorkloadFeatures } from '../features.js'
+import { listFunctionNames } from './functions/forms.js'
+import { addRandomRowChange, createViewOrMacro } from './schema/definitions.js'
 import { createTables } from './schema/tables.js'
 import { sendFailingQuery } from './statements/failures.js'
 import { sendPreparedQuery } from './statements/prepared.js'
 import {
-  queryAggregates,
-  queryColumnFunctions,
-  queryFunctions,
-  queryMacros,
-  queryRandomBlock,
-  queryWholeTable,
+  addAggregateQuery,
+  addColumnFunctionQuery,
+  addFunctionCallQuery,
+  addMacroQuery,
+  addRandomQuery,
+  addWholeTableQuery,
 } from './statements/selects.js'
-import { querySpecialForm } from './statements/shapes.js'
+import { addSpecialFormQuery } from './statements/shapes.js'
 import {
-  queryDistinctOn,
-  queryLimit,
-  queryOrderBy,
-  queryOrderDependentAggregate,
+  addDistinctOnQuery,
+  addLimitQuery,
+  addOrderByQuery,
+  addOrderDependentAggregate,
 } from './statements/ties.js'
-import { queryUncommitted } from './statements/transactions.js'
+import { addQueriesOnUncommittedRows } from './statements/transactions.js'
 import { drawSwarm } from './swarm.js'
-import { forkWorld, mergeWorld, newWorld, type World } from './world.js'
+import { createQueryWorld, forkWorld, mergeWorld, type World } from './world.js'
 
 type Act = (world: World, dice: Dice) => void
 
 /** The weight of each kind of statement in wide cases and in dense cases. */
 const ACTS: readonly (readonly [wide: number, dense: number, act: Act])[] = [
-  [30, 0, queryFunctions],
-  [6, 20, queryColumnFunctions],
-  [20, 62, queryRandomBlock],
-  [10, 4, queryAggregates],
-  [10, 3, querySpecialForm],
+  [30, 0, addFunctionCallQuery],
+  [6, 20, addColumnFunctionQuery],
+  [20, 62, addRandomQuery],
+  [10, 4, addAggregateQuery],
+  [10, 3, addSpecialFormQuery],
   [6, 2, sendPreparedQuery],
-  [3, 1, queryOrderBy],
-  [4, 1, queryLimit],
-  [4, 1, queryOrderDependentAggregate],
-  [3, 1, queryDistinctOn],
-  [1, 0, queryMacros],
-  [1, 0, queryWholeTable],
-  [4, 2, changeRows],
-  [0, 1, queryUncommitted],
+  [3, 1, addOrderByQuery],
+  [4, 1, addLimitQuery],
+  [4, 1, addOrderDependentAggregate],
+  [3, 1, addDistinctOnQuery],
+  [1, 0, addMacroQuery],
+  [1, 0, addWholeTableQuery],
+  [4, 2, addRandomRowChange],
+  [0, 1, addQueriesOnUncommittedRows],
   [2, 2, createViewOrMacro],
   [2, 0, sendFailingQuery],
 ]
@@ -58,7 +58,7 @@ const WIDE_ACTS = ACTS.flatMap(([weight, , act]) => Array<Act>(weight).fill(act)
 const DENSE_ACTS = ACTS.flatMap(([, weight, act]) => Array<Act>(weight).fill(act))
 
 /** Actions that later statements depend on. Guidance only rejects them if their weight is 0. */
-const CHANGES: ReadonlySet<Act> = new Set([changeRows, createViewOrMacro])
+const CHANGES: ReadonlySet<Act> = new Set([addRandomRowChange, createViewOrMacro])
 /** A plan ends early after guidance rejects this many statements in a row. */
 const REJECTIONS_MAX = 200
 /** The resolution at which a probability is converted to an integer for `dice.chance`. */
@@ -97,13 +97,13 @@ export const queries = defineWorkload({
   summary:
     'Queries over all of DuckDB’s SQL and its functions, compared as far as their results are deterministic.',
   requires: ['duckdb-types'],
-  features: featuresOf('queries'),
-  functions: functionNames,
+  features: listWorkloadFeatures('queries'),
+  functions: listFunctionNames,
   // Generate the whole plan from one seed, because drawing each part from fast-check is many times slower.
   plan: (context) =>
     fc.integer({ min: 0, max: 0x7fff_ffff }).map((salt) => {
       const dice = diceOf(salt)
-      const world = newWorld(context, drawSwarm(context, dice))
+      const world = createQueryWorld(context, drawSwarm(context, dice))
       createTables(world, dice)
       const { wanted } = context
       const act = (draw: () => Act) => {
@@ -111,7 +111,7 @@ export const queries = defineWorkload({
         draw()(world, dice)
         return true
       }
-      for (let changes = dice.below(3); changes > 0; changes -= 1) act(() => changeRows)
+      for (let changes = dice.below(3); changes > 0; changes -= 1) act(() => addRandomRowChange)
       const length = Math.min(QUERIES_MIN + dice.below(QUERIES_SPREAD), context.maxSteps)
       while (world.script.steps.length < length) {
         if (!act(() => dice.pick(world.swarm.isDense ? DENSE_ACTS : WIDE_ACTS))) break

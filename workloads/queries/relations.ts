@@ -4,12 +4,12 @@ import {
   type Block,
   canNest,
   type Draft,
-  freshAlias,
+  generateUniqueAlias,
   type Relation,
   recordFeature,
   shouldUse,
 } from './draft.js'
-import { literal, type Named } from './expressions.js'
+import { drawLiteral, type Named } from './expressions.js'
 import { drawJoin, drawLateralJoin } from './joins.js'
 import { OUTER_ROWS_MAX } from './subqueries.js'
 import type { Column } from './world.js'
@@ -85,7 +85,7 @@ export function addAlias(
     rows,
   }: Pick<Relation, 'keys' | 'rows'> & { readonly columns: readonly Column[] },
 ): Relation {
-  const alias = freshAlias(draft)
+  const alias = generateUniqueAlias(draft)
   return {
     sql: `${sql} AS ${alias}`,
     columns: qualifyColumns(columns, alias),
@@ -111,7 +111,7 @@ function qualifyColumns(columns: readonly Column[], alias: string): readonly Nam
 
 function drawInlineSource(draft: Draft): Relation {
   const { dice } = draft
-  const alias = freshAlias(draft)
+  const alias = generateUniqueAlias(draft)
   const column = (type: string, hasEdges = false) => ({ sql: `${alias}.x`, type, hasEdges })
   const count = 1 + dice.below(5)
   if (dice.chance(1, 3)) {
@@ -121,7 +121,7 @@ function drawInlineSource(draft: Draft): Relation {
     return { sql, columns: [column('i64')], keys: [`${alias}.x`], rows: count + 1 }
   }
   const type = dice.pick(['i32', 'text', 'date'])
-  const drawn = Array.from({ length: count }, () => literal(type, dice))
+  const drawn = Array.from({ length: count }, () => drawLiteral(type, dice))
   const columns = [
     column(
       type,

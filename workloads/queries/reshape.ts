@@ -1,21 +1,28 @@
 import { drawLink, drawPeer, drawPredicate } from './conditions.js'
-import { type Block, type Draft, freshAlias, nameItems, recordFeature, scopeIn } from './draft.js'
-import { drawExpression, guard, literal, type Named } from './expressions.js'
+import {
+  aliasSelectItems,
+  type Block,
+  buildWorldScope,
+  type Draft,
+  generateUniqueAlias,
+  recordFeature,
+} from './draft.js'
+import { drawExpression, drawLiteral, type Named, wrapInTryKeepingType } from './expressions.js'
 import { isExact } from './functions/types.js'
 import { drawSource, SMALL_ROWS_MAX } from './relations.js'
 import { drawFiltered } from './select.js'
 
-function column(sql: string, type: string, hasEdges = false): Named {
+function buildNamedColumn(sql: string, type: string, hasEdges = false): Named {
   return { sql, type, hasEdges }
 }
 
 function drawExact({ dice }: Draft, columns: readonly Named[]): Named {
   const exact = columns.filter(isExact)
-  return exact.length > 0 ? dice.pick(exact) : literal('i32', dice)
+  return exact.length > 0 ? dice.pick(exact) : drawLiteral('i32', dice)
 }
 
 function selectFrom(items: readonly Named[], from: string, rows: number): Block {
-  const { list, columns } = nameItems(items)
+  const { list, columns } = aliasSelectItems(items)
   return { sql: `SELECT ${list} FROM ${from}`, columns, keys: undefined, rows }
 }
 
@@ -25,8 +32,10 @@ export function drawUnnest(draft: Draft, depth: number): Block {
   const from = drawFiltered(draft, depth)
   const lists = Array.from({ length: 1 + dice.below(2) }, () => {
     const type = dice.pick(['i32', 'i32', 'text', 'date', 'i64', 'i32[]'])
-    const list = guard(drawExpression(`${type}[]`, scopeIn(world, from.columns), 1, dice))
-    return column(`unnest(${list.sql})`, type, true)
+    const list = wrapInTryKeepingType(
+      drawExpression(`${type}[]`, buildWorldScope(world, from.columns), 1, dice),
+    )
+    return buildNamedColumn(`unnest(${list.sql})`, type, true)
   })
   return selectFrom([dice.pick(from.columns), ...lists], from.sql, from.rows * 4)
 }
@@ -40,8 +49,8 @@ export function drawPivot(draft: Draft, depth: number): Block {
   const [by, on, value] = [pick(), pick(), pick()]
   const source = `(SELECT ${by.sql} AS g, (${on.sql})::VARCHAR AS p, ${value.sql} AS v FROM ${from.sql})`
   const call = dice.pick([
-    column('count(*)', 'i64'),
-    column('count(v)', 'i64'),
+    buildNamedColumn('count(*)', 'i64'),
+    buildNamedColumn('count(v)', 'i64'),
     { ...value, sql: 'max(v)' },
   ])
   const values = `p IN ('1' AS p1, ${dice.pick(["'2'", "'a'", "'true'", 'NULL'])} AS p2)`
@@ -66,7 +75,11 @@ export function drawUnpivot(draft: Draft, depth: number): Block {
   const unpivot = dice.chance(1, 2)
     ? `${source} UNPIVOT${dice.pick(['', ' INCLUDE NULLS'])} (v FOR n IN (p, q))`
     : `(UNPIVOT ${source} ON p, q INTO NAME n VALUE v)`
-  const items = [{ ...kept, sql: 'g' }, column('n', 'text'), column('v', first.type, true)]
+  const items = [
+    { ...kept, sql: 'g' },
+    buildNamedColumn('n', 'text'),
+    buildNamedColumn('v', first.type, true),
+  ]
   return selectFrom(items, unpivot, from.rows * 2)
 }
 
@@ -74,10 +87,13 @@ export function drawUnpivot(draft: Draft, depth: number): Block {
 export function drawRecursion(draft: Draft, depth: number): Block {
   const { world, dice } = draft
   recordFeature(draft, 'cte-recursive')
-  const name = `r${freshAlias(draft)}`
+  const name = `r${generateUniqueAlias(draft)}`
   const from = drawFiltered(draft, depth - 1)
   const start = drawExact(draft, from.columns)
-  const [counter, value] = [column(`${name}.n`, 'i32'), column(`${name}.v`, start.type, true)]
+  const [counter, value] = [
+    buildNamedColumn(`${name}.n`, 'i32'),
+    buildNamedColumn(`${name}.v`, start.type, true),
+  ]
   const other = drawSource(draft, depth - 1)
   const hasJoin = other.rows <= SMALL_ROWS_MAX && dice.chance(2, 3)
   const join = hasJoin

@@ -1,15 +1,15 @@
 import { drawOperand, drawPredicate, drawWhere } from './conditions.js'
 import {
+  aliasSelectItems,
   type Block,
+  buildWorldScope,
   type Draft,
   drawOrder,
-  nameItems,
   type Relation,
   recordFeature,
-  scopeIn,
   shouldUse,
 } from './draft.js'
-import { drawExpression, guard, type Named } from './expressions.js'
+import { drawExpression, type Named, wrapInTryKeepingType } from './expressions.js'
 import { isExact } from './functions/types.js'
 import { drawGrouping } from './grouping.js'
 import { drawFrom } from './relations.js'
@@ -29,25 +29,27 @@ interface Select extends Relation {
 export function drawSelect(draft: Draft, depth: number): Block {
   const from = drawFiltered(draft, depth)
   if (shouldUse(draft, 'window', 8) && from.columns.some(isExact))
-    return finish(draft, selectTiedWindow(draft, from))
+    return finishSelectBlock(draft, selectTiedWindow(draft, from))
   const hasWindows = shouldUse(draft, 'window', 3)
   const isGrouped = shouldUse(draft, 'group', 3) || shouldUse(draft, 'grouping-sets', 4)
   const select = isGrouped ? selectGroups(draft, from, hasWindows) : selectRows(draft, from, depth)
-  if (!hasWindows) return finish(draft, select)
+  if (!hasWindows) return finishSelectBlock(draft, select)
   const windows = Array.from({ length: draft.dice.pick([1, 1, 2, 3]) }, () =>
     drawWindow(draft, select),
   )
-  return finish(draft, addWindows(draft, select, windows))
+  return finishSelectBlock(draft, addWindows(draft, select, windows))
 }
 
 /** Draws a SELECT with the same column types as `like`. */
 export function drawProjection(draft: Draft, depth: number, like: readonly Named[]): Block {
   const { world, dice } = draft
   const from = drawFiltered(draft, depth)
-  const scope = scopeIn(world, from.columns)
-  const { list, columns } = nameItems(
+  const scope = buildWorldScope(world, from.columns)
+  const { list, columns } = aliasSelectItems(
     like.map(({ type }) =>
-      guard(drawExpression(type, scope, shouldUse(draft, 'functions', 3) ? 1 : 0, dice)),
+      wrapInTryKeepingType(
+        drawExpression(type, scope, shouldUse(draft, 'functions', 3) ? 1 : 0, dice),
+      ),
     ),
   )
   return { sql: `SELECT ${list} FROM ${from.sql}`, columns, keys: undefined, rows: from.rows }
@@ -114,10 +116,10 @@ function addWindows(draft: Draft, select: Select, windows: readonly WindowCall[]
 }
 
 /** Builds the SELECT, adding DISTINCT, ORDER BY and LIMIT only if the result stays deterministic. */
-function finish(draft: Draft, select: Select): Block {
+function finishSelectBlock(draft: Draft, select: Select): Block {
   const { dice } = draft
   const { items, rows } = select
-  const { list, columns } = nameItems(items)
+  const { list, columns } = aliasSelectItems(items)
   const names = columns.map(({ sql }) => sql)
   const isComparable = items.every(isExact)
   const isDistinct = isComparable && shouldUse(draft, 'distinct', 3)

@@ -3,9 +3,9 @@ import { drawBlock } from './blocks.js'
 import { COMPARISONS, drawPeer, drawTest } from './conditions.js'
 import {
   canNest,
-  correlate,
   type Draft,
   drawOrder,
+  exposeOuterColumns,
   type Relation,
   recordFeature,
   shouldUse,
@@ -23,8 +23,8 @@ export function canUseSubquery(draft: Draft, from: Relation, depth: number): boo
   return isAffordable && canNest(draft, depth) && shouldUse(draft, 'subquery')
 }
 
-function enter(draft: Draft, from: Relation): Draft {
-  return from.rows <= OUTER_ROWS_MAX ? correlate(draft, from.columns) : draft
+function correlateIfOuterIsSmall(draft: Draft, from: Relation): Draft {
+  return from.rows <= OUTER_ROWS_MAX ? exposeOuterColumns(draft, from.columns) : draft
 }
 
 /** Draws EXISTS, IN, ANY or ALL over any query, or a test of a scalar subquery. */
@@ -34,7 +34,10 @@ export function drawSubqueryTest(draft: Draft, from: Relation, depth: number): s
   if (dice.chance(1, 4))
     return drawTest(draft, drawScalarSubquery(draft, from, depth), from.columns)
   const isCorrelated = dice.chance(3, 4)
-  const block = drawBlock(isCorrelated ? enter(draft, from) : { ...draft, outer: [] }, depth - 1)
+  const block = drawBlock(
+    isCorrelated ? correlateIfOuterIsSmall(draft, from) : { ...draft, outer: [] },
+    depth - 1,
+  )
   const not = dice.pick(['', 'NOT '])
   if (dice.chance(1, 3) || !block.columns.every(isComparable)) return `${not}EXISTS (${block.sql})`
   const peer = (column: Named) => drawPeer(draft, column, from.columns).sql
@@ -50,7 +53,7 @@ export function drawSubqueryTest(draft: Draft, from: Relation, depth: number): s
 export function drawScalarSubquery(draft: Draft, from: Relation, depth: number): Named {
   const { dice } = draft
   recordFeature(draft, 'subquery-as-value')
-  const inner = drawFiltered(enter(draft, from), depth - 1)
+  const inner = drawFiltered(correlateIfOuterIsSmall(draft, from), depth - 1)
   const column = dice.pick(inner.columns)
   if (isExact(column) && dice.chance(1, 3)) {
     const cut = `${drawOrder([column.sql], dice)} LIMIT 1${dice.pick(['', '', ' OFFSET 1'])}`

@@ -1,5 +1,5 @@
 import type { Dice, WorkloadContext } from '../../src/building-blocks.js'
-import { type Vocabulary, vocabulary } from './functions/forms.js'
+import { getSharedVocabulary, type Vocabulary } from './functions/forms.js'
 
 const CONSTRUCTS = [
   ...(['inner-join', 'left-join', 'right-join', 'full-join', 'semi-join', 'cross-join'] as const),
@@ -26,7 +26,7 @@ export function drawSwarm({ sql }: WorkloadContext, dice: Dice): Swarm {
   const isDense = dice.chance(2, 3)
   const tenths = isDense ? 2 + dice.below(4) : 8
   const constructs = new Set(CONSTRUCTS.filter(() => dice.chance(tenths, 10)))
-  return { isDense, constructs, vocabulary: vocabulary(sql), sql }
+  return { isDense, constructs, vocabulary: getSharedVocabulary(sql), sql }
 }
 
 /** Draws up to `count` different items, in random order. */

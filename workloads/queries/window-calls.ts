@@ -2,12 +2,12 @@ import type { Dice } from '../../src/building-blocks.js'
 import { drawAggregateCall, drawCommonAggregate, drawFilter, isExactForm } from './aggregates.js'
 import { drawPeer } from './conditions.js'
 import {
+  buildWorldScope,
   type Draft,
   drawOrder,
-  freshAlias,
+  generateUniqueAlias,
   type Relation,
   recordFeature,
-  scopeIn,
 } from './draft.js'
 import type { Named } from './expressions.js'
 import { isExact } from './functions/types.js'
@@ -89,7 +89,7 @@ function drawOver(draft: Draft, window: Window): WindowCall {
   const specification = clauses.filter(Boolean).join(' ')
   if (!dice.chance(1, 5)) return { ...call, sql: `${call.sql} OVER (${specification})` }
   recordFeature(draft, 'window-named')
-  const name = `w${freshAlias(draft)}`
+  const name = `w${generateUniqueAlias(draft)}`
   return { ...call, sql: `${call.sql} OVER ${name}`, definition: `${name} AS (${specification})` }
 }
 
@@ -137,7 +137,7 @@ function drawCall(draft: Draft, window: Window): Call {
   const { name, returns: type } = form
   const isDetermined = isAggregate ? isExactForm(form) : isTotal || RANKS.test(name)
   const fits = isDetermined && !form.isWide && (name !== 'fill' || hasNumericOrder(window))
-  const sql = fits ? drawAggregateCall(draft, form, scopeIn(world, columns)) : undefined
+  const sql = fits ? drawAggregateCall(draft, form, buildWorldScope(world, columns)) : undefined
   if (!sql || !type) return drawCall(draft, window)
   return { sql, type, hasEdges: true, readsFrame: isAggregate || name.endsWith('_value') }
 }

@@ -58,7 +58,7 @@ interface PreparedQuery {
 
 const WRITER = 'a'
 
-export function newWorld({ supports, maxSteps }: WorkloadContext, swarm: Swarm): World {
+export function createQueryWorld({ supports, maxSteps }: WorkloadContext, swarm: Swarm): World {
   const isTemporary = !supports('schemas')
   const isAlone = isTemporary || !supports('multi-session')
   const script = newScript(isAlone ? SESSIONS.slice(0, 1) : SESSIONS)
@@ -116,7 +116,7 @@ export function sendRead(world: World, dice: Dice, sql: string, compare?: Compar
   send(world.script, session, statement(sql, { compare }))
 }
 
-export function execute(
+export function addPreparedExecution(
   world: World,
   { session, sql, compare, values }: PreparedQuery,
   dice: Dice,

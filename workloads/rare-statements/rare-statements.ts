@@ -9,8 +9,8 @@ import {
   statement,
   story,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
-import { newPlan, ORDERED, type PlanState } from '../plan-state.js'
+import { listWorkloadFeatures } from '../features.js'
+import { createPlanState, ORDERED, type PlanState } from '../plan-state.js'
 import { SESSION_SCENARIOS, type Situation } from './session-scenarios.js'
 
 const CHANGES = {
@@ -174,13 +174,13 @@ export const rareStatements = defineWorkload({
     ...(['multi-session', 'schemas', 'transactions'] as const),
     ...(['on-conflict', 'duckdb-types', 'duckdb-catalog'] as const),
   ],
-  features: featuresOf('rare-statements'),
+  features: listWorkloadFeatures('rare-statements'),
   plan: (context) =>
     story<PlanState>({
-      begin: () => newPlan(context, { a: 'leader', b: 'follower' }),
+      begin: () => createPlanState(context, { a: 'leader', b: 'follower' }),
       intents: Object.entries(SITUATIONS).map(([feature, situation]) => ({
         weight: 1,
-        act: (world, dice) => act(world, { feature, situation }, dice),
+        act: (world, dice) => addScenario(world, { feature, situation }, dice),
       })),
       length: { min: 4, max: 8 },
       full: ({ script }) => script.steps.length >= context.maxSteps - LINES_MAX,
@@ -189,7 +189,7 @@ export const rareStatements = defineWorkload({
 })
 
 /** Adds a scenario. One session makes all changes, and either session may read. */
-function act(
+function addScenario(
   world: PlanState,
   { feature, situation }: { readonly feature: string; readonly situation: Situation },
   dice: Dice,

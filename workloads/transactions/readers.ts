@@ -1,9 +1,13 @@
 import { type ClientCall, defineProgram, readArguments } from '../../src/building-blocks.js'
-import { type Client, type ClientRoutine, wait } from '../attach-storm/at-once/client-routines.js'
-import { newStorm, reconnecting } from '../attach-storm/at-once/storm.js'
+import {
+  type Client,
+  type ClientRoutine,
+  waitMilliseconds,
+} from '../attach-storm/at-once/client-routines.js'
+import { newStorm, runWithReconnects } from '../attach-storm/at-once/storm.js'
 import { newProgress } from './progress.js'
-import { BALANCE, select } from './texts.js'
-import { read, sendTransactionStep, transaction } from './transaction.js'
+import { BALANCE, buildSelectStatement } from './texts.js'
+import { readTableRows, runInTransaction, sendTransactionStep } from './transaction.js'
 
 const DEFAULTS = {
   /** Read the active keys until this many writers have finished. With 0, read everything once. */
@@ -19,10 +23,10 @@ export const transactionsReader = defineProgram({
   summary: 'Reads lists, registers and accounts during and after concurrent writes.',
   connects: true,
   read: (args) => readArguments('transactions-reader', args, DEFAULTS),
-  start: look,
+  start: runTransactionReader,
 })
 
-function* look(args: typeof DEFAULTS, { share }: ClientCall): Client {
+function* runTransactionReader(args: typeof DEFAULTS, { share }: ClientCall): Client {
   const { writers, keys, lists, serializable: isSerializable } = args
   const [storm, progress] = [share(newStorm), share(newProgress)]
   let isRead = false
@@ -34,19 +38,19 @@ function* look(args: typeof DEFAULTS, { share }: ClientCall): Client {
       writers === 0 ? undefined : `k BETWEEN ${first} AND ${first + keys - 1}`,
     )
   }
-  yield* reconnecting(storm, isOver, function* () {
+  yield* runWithReconnects(storm, isOver, function* () {
     do {
-      isRead = yield* transaction({ isSerializable, isKept: true }, readAll)
-      yield* wait(args.waitMs)
+      isRead = yield* runInTransaction({ isSerializable, isKept: true }, readAll)
+      yield* waitMilliseconds(args.waitMs)
     } while (isRead && !isOver())
   })
 }
 
 function* readTables(accounts: number, lists: string | undefined): ClientRoutine<void> {
-  yield* read('registers')
+  yield* readTableRows('registers')
   yield* sendTransactionStep(
     { kind: 'read', table: 'accounts', total: accounts * BALANCE },
-    select('accounts'),
+    buildSelectStatement('accounts'),
   )
-  yield* read('lists', lists)
+  yield* readTableRows('lists', lists)
 }

@@ -9,7 +9,7 @@ import {
   type TransactionStep,
 } from '../../src/building-blocks.js'
 import type { ClientRoutine } from '../attach-storm/at-once/client-routines.js'
-import { begin, select, type TableName } from './texts.js'
+import { buildBeginStatement, buildSelectStatement, type TableName } from './texts.js'
 
 /** Sends one statement of a transaction. A failure throws, which ends the transaction. */
 export function* sendTransactionStep(
@@ -23,8 +23,11 @@ export function* sendTransactionStep(
   return last.kind === 'rows' ? last.rows : []
 }
 
-export function* read(table: TableName, condition?: string): ClientRoutine<readonly Row[]> {
-  return yield* sendTransactionStep({ kind: 'read', table }, select(table, condition))
+export function* readTableRows(
+  table: TableName,
+  condition?: string,
+): ClientRoutine<readonly Row[]> {
+  return yield* sendTransactionStep({ kind: 'read', table }, buildSelectStatement(table, condition))
 }
 
 interface TransactionOptions {
@@ -33,23 +36,23 @@ interface TransactionOptions {
 }
 
 /** Runs `work` in a transaction. Returns false if the connection is unusable afterwards. */
-export function* transaction(
+export function* runInTransaction(
   { isSerializable, isKept }: TransactionOptions,
   work: () => ClientRoutine<void>,
 ): ClientRoutine<boolean> {
   try {
-    yield* sendTransactionStep({ kind: 'begin' }, begin(isSerializable))
+    yield* sendTransactionStep({ kind: 'begin' }, buildBeginStatement(isSerializable))
     yield* work()
     yield* sendTransactionStep({ kind: 'end' }, statement(isKept ? 'COMMIT' : 'ROLLBACK'))
     return true
   } catch (error) {
     if (!(error instanceof Failed)) throw error
-    return error.isLost ? false : yield* rollBack(error)
+    return error.isLost ? false : yield* rollBackAfterFailure(error)
   }
 }
 
 /** Rolls back after a failure, unless a failed COMMIT has already ended the transaction. */
-function* rollBack({ reply }: Failed): ClientRoutine<boolean> {
+function* rollBackAfterFailure({ reply }: Failed): ClientRoutine<boolean> {
   if (reply.status === 'I') return true
   yield { kind: 'note', note: { kind: 'transacts', does: { kind: 'end' } } }
   const { outcomes }: Reply = yield { kind: 'send', statement: statement('ROLLBACK') }

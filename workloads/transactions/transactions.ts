@@ -6,10 +6,10 @@ import {
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { stormClock } from '../attach-storm/at-once/clock.js'
-import { planOfBurst, sizeOfBurst } from '../write-bursts/burst.js'
+import { computeBurstSize, planOfBurst } from '../write-bursts/burst.js'
 import { countListsNeeded } from './progress.js'
 import { transactionsReader } from './readers.js'
-import { creation } from './texts.js'
+import { buildTableSetupSql } from './texts.js'
 import { transactionsWriter } from './writer.js'
 
 /** The number of transactions per session. */
@@ -42,7 +42,7 @@ interface Drawn {
 }
 
 function planOf({ seed, serializable }: Drawn, context: WorkloadContext): Plan {
-  const size = sizeOfBurst(context, TRANSACTIONS)
+  const size = computeBurstSize(context, TRANSACTIONS)
   const keys = size.sessions
   const lists = countListsNeeded(size.total, keys)
   const waitMs = PAUSE_MS + size.sessions * PAUSE_MS_PER_SESSION
@@ -53,7 +53,7 @@ function planOf({ seed, serializable }: Drawn, context: WorkloadContext): Plan {
   })
   return planOfBurst({
     ...size,
-    creation: creation({ lists, others: keys }, context.supports('on-conflict')),
+    creation: buildTableSetupSql({ lists, others: keys }, context.supports('on-conflict')),
     writer: (number, transactions) => ({
       program: transactionsWriter.name,
       args: { seed: seed + number, transactions, keys, lists, serializable },

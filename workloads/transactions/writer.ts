@@ -6,10 +6,10 @@ import {
   readArguments,
 } from '../../src/building-blocks.js'
 import type { Client, ClientRoutine } from '../attach-storm/at-once/client-routines.js'
-import { isBusy, newStorm, reconnecting, type Storm } from '../attach-storm/at-once/storm.js'
+import { isBusy, newStorm, runWithReconnects, type Storm } from '../attach-storm/at-once/storm.js'
 import { newProgress, type Progress } from './progress.js'
-import { type TableName, update } from './texts.js'
-import { read, sendTransactionStep, transaction } from './transaction.js'
+import { buildUpdateStatement, type TableName } from './texts.js'
+import { readTableRows, runInTransaction, sendTransactionStep } from './transaction.js'
 
 const DEFAULTS = {
   seed: 0,
@@ -31,7 +31,7 @@ export const transactionsWriter = defineProgram({
   summary: 'Runs short transactions on lists, registers and accounts that all sessions share.',
   connects: true,
   read: (args) => readArguments('transactions-writer', args, DEFAULTS),
-  start: write,
+  start: runTransactionWriter,
 })
 
 interface Writing {
@@ -42,7 +42,7 @@ interface Writing {
   left: number
 }
 
-function* write(args: WriterArgs, { share }: ClientCall): Client {
+function* runTransactionWriter(args: WriterArgs, { share }: ClientCall): Client {
   const [storm, progress] = [share(newStorm), share(newProgress)]
   const writing = {
     args,
@@ -52,11 +52,11 @@ function* write(args: WriterArgs, { share }: ClientCall): Client {
     left: args.transactions,
   }
   const isOver = () => !isBusy(writing)
-  yield* reconnecting(storm, isOver, () => transactions(writing))
+  yield* runWithReconnects(storm, isOver, () => runTransactionLoop(writing))
   storm.ended += 1
 }
 
-function* transactions(writing: Writing): ClientRoutine<void> {
+function* runTransactionLoop(writing: Writing): ClientRoutine<void> {
   const { args, dice, progress } = writing
   const isSerializable = args.serializable
   let isUsable = true
@@ -64,7 +64,9 @@ function* transactions(writing: Writing): ClientRoutine<void> {
     writing.left -= 1
     progress.transactions += 1
     const isKept = !dice.chance(1, ROLLBACK_EVERY)
-    isUsable = yield* transaction({ isSerializable, isKept }, () => operations(writing))
+    isUsable = yield* runInTransaction({ isSerializable, isKept }, () =>
+      runRandomOperations(writing),
+    )
   }
 }
 
@@ -72,7 +74,7 @@ function* transactions(writing: Writing): ClientRoutine<void> {
  * Runs a few operations on two adjacent keys, so that transactions often conflict and often revisit
  * a key.
  */
-function* operations(writing: Writing): ClientRoutine<void> {
+function* runRandomOperations(writing: Writing): ClientRoutine<void> {
   const { args, dice } = writing
   const first = dice.below(args.keys)
   const both: KeyPair = [first, (first + 1) % args.keys]
@@ -83,20 +85,26 @@ function* operations(writing: Writing): ClientRoutine<void> {
 type KeyPair = readonly [one: number, other: number]
 type Operation = (writing: Writing, keys: KeyPair) => ClientRoutine<void>
 
-const OPERATIONS: readonly Operation[] = [readList, append, readRegister, changeRegister, transfer]
+const OPERATIONS: readonly Operation[] = [
+  readList,
+  appendToList,
+  readRegister,
+  changeRegister,
+  transferBalance,
+]
 
 function* readList({ args, progress }: Writing, [one]: KeyPair): ClientRoutine<void> {
-  yield* read('lists', `k = ${progress.list(one, args.lists)}`)
+  yield* readTableRows('lists', `k = ${progress.list(one, args.lists)}`)
 }
 
-function* append({ args, progress }: Writing, [one]: KeyPair): ClientRoutine<void> {
+function* appendToList({ args, progress }: Writing, [one]: KeyPair): ClientRoutine<void> {
   const [key, value] = [progress.list(one, args.lists), progress.newValue()]
   const step = { kind: 'append', table: 'lists', key, value } as const
-  yield* sendTransactionStep(step, update('lists', key, `v = v || ',${value}'`))
+  yield* sendTransactionStep(step, buildUpdateStatement('lists', key, `v = v || ',${value}'`))
 }
 
 function* readRegister(_: Writing, [one]: KeyPair): ClientRoutine<void> {
-  yield* read('registers', `k = ${one}`)
+  yield* readTableRows('registers', `k = ${one}`)
 }
 
 /**
@@ -104,24 +112,24 @@ function* readRegister(_: Writing, [one]: KeyPair): ClientRoutine<void> {
  * serializability requires that one sees the other's write.
  */
 function* changeRegister(writing: Writing, [one, other]: KeyPair): ClientRoutine<void> {
-  yield* read('registers', `k IN (${one}, ${other})`)
-  yield* replace(writing, 'registers', one)
+  yield* readTableRows('registers', `k IN (${one}, ${other})`)
+  yield* overwriteRowValue(writing, 'registers', one)
 }
 
 /** Computes the new balances from those that it read, so that a lost update changes their sum. */
-function* transfer(writing: Writing, [from, to]: KeyPair): ClientRoutine<void> {
-  const rows = yield* read('accounts', `k IN (${from}, ${to})`)
+function* transferBalance(writing: Writing, [from, to]: KeyPair): ClientRoutine<void> {
+  const rows = yield* readTableRows('accounts', `k IN (${from}, ${to})`)
   const amount = 1 + writing.dice.below(AMOUNT_MAX)
   for (const [key, more] of [
     [from, -amount],
     [to, amount],
   ] as const) {
     const balance = rows.find(([name]) => name === String(key))?.[2]
-    yield* replace(writing, 'accounts', key, `, balance = ${Number(balance) + more}`)
+    yield* overwriteRowValue(writing, 'accounts', key, `, balance = ${Number(balance) + more}`)
   }
 }
 
-function* replace(
+function* overwriteRowValue(
   { progress }: Writing,
   table: TableName,
   key: number,
@@ -130,6 +138,6 @@ function* replace(
   const value = progress.newValue()
   yield* sendTransactionStep(
     { kind: 'write', table, key, value },
-    update(table, key, `v = ${value}${more}`),
+    buildUpdateStatement(table, key, `v = ${value}${more}`),
   )
 }

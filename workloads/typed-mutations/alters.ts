@@ -3,7 +3,7 @@ import { builder, columnType, freshNumber } from '../../src/building-blocks.js'
 import type { Query } from './compile.js'
 import { drawScalar } from './expressions.js'
 import { canIndex, canValidate } from './indexes.js'
-import { drawDefault, nameColumn } from './tables.js'
+import { createColumnFromBlueprint, drawDefault } from './tables.js'
 import { isInteger, pickAny, pickSome, SMALL_STRUCT } from './values.js'
 import {
   type Action,
@@ -23,12 +23,12 @@ export const ALTERS: readonly Action[] = [
   defineAlter('drop-column', dropColumn, { weight: 2 }),
   defineAlter('rename-column', renameColumn),
   defineAlter('rename-table', renameTable),
-  defineAlter('alter-type', changeType, { weight: 2, scansRows: true }),
-  defineAlter('alter-default', changeDefault),
-  defineAlter('alter-not-null', changeNullability, { weight: 2, scansRows: true }),
+  defineAlter('alter-type', drawTypeChange, { weight: 2, scansRows: true }),
+  defineAlter('alter-default', drawDefaultChange),
+  defineAlter('alter-not-null', drawNullabilityChange, { weight: 2, scansRows: true }),
   defineAlter('add-primary-key', addPrimaryKey, { weight: 2, scansRows: true, needs: ['keys'] }),
-  defineAlter('alter-struct-field', changeField, { needs: ['duckdb'] }),
-  defineAlter('comment', comment),
+  defineAlter('alter-struct-field', drawStructFieldChange, { needs: ['duckdb'] }),
+  defineAlter('comment', drawCommentOn),
 ]
 
 interface Alteration {
@@ -60,11 +60,15 @@ function defineAlter(
   return { name, kind: 'ddl', weight: 1, run, ...more }
 }
 
-function alter({ table }: Turn) {
+function startAlterTable({ table }: Turn) {
   return builder.schema.alterTable(table.name)
 }
 
-function changeColumn({ table }: Turn, column: Column, changes: Partial<Column>): Partial<Table> {
+function applyColumnChanges(
+  { table }: Turn,
+  column: Column,
+  changes: Partial<Column>,
+): Partial<Table> {
   const changed = { ...column, ...changes }
   return {
     columns: table.columns.map((one) => (one === column ? changed : one)),
@@ -80,10 +84,12 @@ function isConstrained({ table }: Turn, column: Column): boolean {
 function addColumn(turn: Turn, existing: Column): Alteration {
   const { world, table, dice } = turn
   const isNew = dice.chance(3, 4)
-  const column = isNew ? nameColumn(turn, dice.pick(dice.pick(world.blueprints).columns)) : existing
+  const column = isNew
+    ? createColumnFromBlueprint(turn, dice.pick(dice.pick(world.blueprints).columns))
+    : existing
   // In DuckDB 1.5.6, a nested default can invalidate the database for all of its clients.
   const hasDefault = dice.chance(2, 3) && !columnType(column.type).nested
-  const query = alter(turn).addColumn(
+  const query = startAlterTable(turn).addColumn(
     column.name,
     sql.raw(world.language.inColumn(column.type)),
     (empty) => {
@@ -101,7 +107,7 @@ function dropColumn(turn: Turn, column: Column): Alteration | undefined {
   const later = table.columns.slice(table.columns.indexOf(column))
   const ifExists = sql`ALTER TABLE ${sql.table(table.name)} DROP COLUMN IF EXISTS ${sql.ref(column.name)}`
   return {
-    queries: [dice.chance(1, 4) ? ifExists : alter(turn).dropColumn(column.name)],
+    queries: [dice.chance(1, 4) ? ifExists : startAlterTable(turn).dropColumn(column.name)],
     changes: { columns: table.columns.filter((one) => one !== column) },
     isBlocked:
       later.some((one) => isInKey(table, one) || one.usedBy === 'foreign-key') ||
@@ -112,8 +118,8 @@ function dropColumn(turn: Turn, column: Column): Alteration | undefined {
 function renameColumn(turn: Turn, column: Column): Alteration {
   const name = `c${freshNumber(turn.world)}`
   return {
-    queries: [alter(turn).renameColumn(column.name, name)],
-    changes: changeColumn(turn, column, { name }),
+    queries: [startAlterTable(turn).renameColumn(column.name, name)],
+    changes: applyColumnChanges(turn, column, { name }),
     isBlocked: column.usedBy === 'foreign-key',
   }
 }
@@ -122,11 +128,11 @@ function renameTable(turn: Turn): Alteration | undefined {
   // DuckDB leaves the old name in the parent table, which then cannot be dropped.
   if (turn.table.parentId !== undefined) return undefined
   const name = `t${freshNumber(turn.world)}`
-  return { queries: [alter(turn).renameTo(name)], changes: { name } }
+  return { queries: [startAlterTable(turn).renameTo(name)], changes: { name } }
 }
 
 /** The conversion never fails, because DuckDB also converts deleted rows until a checkpoint removes them. */
-function changeType(turn: Turn, column: Column): Alteration | undefined {
+function drawTypeChange(turn: Turn, column: Column): Alteration | undefined {
   const { world, table, dice } = turn
   const { isShared, inColumn } = world.language
   if (!canValidate(turn) || (isShared && !isInteger(column))) return undefined
@@ -135,32 +141,32 @@ function changeType(turn: Turn, column: Column): Alteration | undefined {
   world.retyped.add(column.name)
   const hasUsing = !column.isRequired && dice.chance(1, 2)
   const using = hasUsing ? sql` USING ${drawScalar(turn, column, listStored(table))}` : sql``
-  const query = alter(turn).alterColumn(column.name, (one) =>
+  const query = startAlterTable(turn).alterColumn(column.name, (one) =>
     one.setDataType(sql`${sql.raw(inColumn(type))}${using}`),
   )
   // PostgreSQL rejects a prepared statement whose result type has changed. A new name avoids reusing one.
   const name = isShared ? `c${freshNumber(world)}` : column.name
   return {
-    queries: isShared ? [query, alter(turn).renameColumn(column.name, name)] : [query],
-    changes: changeColumn(turn, column, { type, name }),
+    queries: isShared ? [query, startAlterTable(turn).renameColumn(column.name, name)] : [query],
+    changes: applyColumnChanges(turn, column, { type, name }),
     isBlocked: isConstrained(turn, column),
   }
 }
 
-function changeDefault(turn: Turn, column: Column): Alteration {
-  const query = alter(turn).alterColumn(column.name, (one) =>
+function drawDefaultChange(turn: Turn, column: Column): Alteration {
+  const query = startAlterTable(turn).alterColumn(column.name, (one) =>
     turn.dice.chance(1, 3) ? one.dropDefault() : one.setDefault(drawDefault(turn, column)),
   )
   return { queries: [query] }
 }
 
-function changeNullability(turn: Turn, column: Column): Alteration | undefined {
+function drawNullabilityChange(turn: Turn, column: Column): Alteration | undefined {
   const isRequired = !column.isRequired
   if (isRequired ? !canValidate(turn) : isInKey(turn.table, column)) return undefined
-  const query = alter(turn).alterColumn(column.name, (one) =>
+  const query = startAlterTable(turn).alterColumn(column.name, (one) =>
     isRequired ? one.setNotNull() : one.dropNotNull(),
   )
-  return { queries: [query], changes: changeColumn(turn, column, { isRequired }) }
+  return { queries: [query], changes: applyColumnChanges(turn, column, { isRequired }) }
 }
 
 function addPrimaryKey(turn: Turn): Alteration | undefined {
@@ -174,14 +180,14 @@ function addPrimaryKey(turn: Turn): Alteration | undefined {
   )
   if (key.length === 0 || !canValidate(turn)) return undefined
   return {
-    queries: [alter(turn).addPrimaryKeyConstraint(`k${freshNumber(world)}`, key)],
+    queries: [startAlterTable(turn).addPrimaryKeyConstraint(`k${freshNumber(world)}`, key)],
     changes: { keys: [key, ...table.keys], hasPrimaryKey: true },
     isBlocked: table.hasPrimaryKey,
   }
 }
 
 /** Leaves the declared fields in place, so that later values still fit the column. */
-function changeField({ world, table, dice }: Turn): Alteration | undefined {
+function drawStructFieldChange({ world, table, dice }: Turn): Alteration | undefined {
   const column = pickAny(
     dice,
     table.columns.filter(({ type }) => type === SMALL_STRUCT),
@@ -199,7 +205,7 @@ function changeField({ world, table, dice }: Turn): Alteration | undefined {
   return { queries: actions.map((action) => sql.raw(`ALTER TABLE ${table.name} ${action}`)) }
 }
 
-function comment({ table, dice }: Turn, column: Column): Alteration {
+function drawCommentOn({ table, dice }: Turn, column: Column): Alteration {
   const object = dice.pick([`TABLE ${table.name}`, `COLUMN ${table.name}.${column.name}`])
   const query = sql.raw(`COMMENT ON ${object} IS ${dice.pick(["'a note'", "'it''s'", 'NULL'])}`)
   return { queries: [query], ignoresDependents: true }

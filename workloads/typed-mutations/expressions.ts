@@ -2,7 +2,7 @@ import { type Expression, expressionBuilder, type SqlBool, sql } from 'kysely'
 import { type AnySchema, builder, columnType, reach } from '../../src/building-blocks.js'
 import { RETURNED } from '../plan-state.js'
 import type { Query } from './compile.js'
-import { drawCell, drawNonNull, isInteger, pickAny, pickSome, typedLiteral } from './values.js'
+import { buildTypedLiteral, drawCell, drawNonNull, isInteger, pickAny, pickSome } from './values.js'
 import {
   type Column,
   isInKey,
@@ -18,7 +18,7 @@ export const eb = expressionBuilder<AnySchema, string>()
 /** The columns that an expression may read, with their names qualified as needed. */
 export type Scope = readonly Column[]
 
-export function qualify(relation: string, columns: Scope): Scope {
+export function qualifyColumns(relation: string, columns: Scope): Scope {
   return columns.map((column) => ({ ...column, name: `${relation}.${column.name}` }))
 }
 
@@ -72,7 +72,7 @@ function drawSubquery(turn: Turn, column: Column) {
   const { world, dice } = turn
   if (!world.swarm.traits.has('subquery') || dice.chance(1, 2)) return undefined
   const other = dice.pick(listTables(turn))
-  const scope = qualify('q', other.columns)
+  const scope = qualifyColumns('q', other.columns)
   const found = pickAny(dice, listAlike(scope, column))
   if (!found) return undefined
   reach(world, 'subquery')
@@ -88,7 +88,7 @@ export function selectFrom(table: string) {
 export function drawScalar(turn: Turn, column: Column, scope: Scope): Expression<unknown> {
   const { dice } = turn
   const other = pickAny(dice, listAlike(scope, column))
-  const constant = typedLiteral(turn, drawCell(turn, column))
+  const constant = buildTypedLiteral(turn, drawCell(turn, column))
   if (!other) return constant
   const ref = sql.ref(other.name)
   if (!column.isSmall || dice.chance(1, 2)) return ref
@@ -125,7 +125,11 @@ function drawAssigned(turn: Turn, column: Column, source: Scope): Expression<unk
   const inner = isInteger(column) && !isJoined ? drawSubquery(turn, column) : undefined
   if (inner) return inner.from.select(eb.fn.max(inner.name).as('m'))
   if (dice.chance(2, 3)) return sql.val(drawCell(turn, column))
-  return drawScalar(turn, column, isJoined ? qualify(table.name, table.columns) : table.columns)
+  return drawScalar(
+    turn,
+    column,
+    isJoined ? qualifyColumns(table.name, table.columns) : table.columns,
+  )
 }
 
 /** Sends a write, in some cases with RETURNING. The clause is appended as text because some writes are `sql` templates. */
@@ -140,7 +144,7 @@ export function sendWrite(turn: Turn, write: Query, canReturn = true): void {
   }
   reach(world, 'returning')
   const columns = dice.chance(1, 2) ? table.columns : pickSome(dice, table.columns)
-  const names = listNames(world.language.isShared ? qualify(table.name, columns) : columns)
+  const names = listNames(world.language.isShared ? qualifyColumns(table.name, columns) : columns)
   sendQuery(turn, sql`${write} RETURNING ${joinNames(names)}`, { compare: RETURNED })
 }
 

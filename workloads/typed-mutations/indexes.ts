@@ -14,7 +14,14 @@ import {
 } from './world.js'
 
 export const INDEX_ACTIONS: readonly Action[] = [
-  { name: 'index', kind: 'ddl', weight: 3, scansRows: true, needs: ['keys'], run: changeIndexes },
+  {
+    name: 'index',
+    kind: 'ddl',
+    weight: 3,
+    scansRows: true,
+    needs: ['keys'],
+    run: createOrDropIndex,
+  },
 ]
 
 export function canIndex({ world }: Actor, column: Column): boolean {
@@ -54,7 +61,7 @@ export function createIndex(turn: Turn): void {
   setTable(turn, table.id, { ...table, indexes: [...table.indexes, index] })
 }
 
-function changeIndexes(turn: Turn): void {
+function createOrDropIndex(turn: Turn): void {
   const { world, table, dice } = turn
   const index = dice.chance(1, 2) && pickAny(dice, table.indexes)
   if (!index) {

@@ -1,6 +1,12 @@
 import { type OnConflictBuilder, sql } from 'kysely'
 import { type AnySchema, builder, reach, type TypedText } from '../../src/building-blocks.js'
-import { drawAssignments, drawCondition, drawScalar, qualify, sendWrite } from './expressions.js'
+import {
+  drawAssignments,
+  drawCondition,
+  drawScalar,
+  qualifyColumns,
+  sendWrite,
+} from './expressions.js'
 import { readTable } from './reads.js'
 import { drawJoin, selectManyRows } from './sources.js'
 import {
@@ -34,14 +40,14 @@ export const INSERTS: readonly Action[] = [
     kind: 'insert',
     weight: 2,
     needs: ['keys', 'duckdb'],
-    run: upsert((insert) => insert.orIgnore()),
+    run: defineUpsertAction((insert) => insert.orIgnore()),
   },
   {
     name: 'insert-or-replace',
     kind: 'change',
     weight: 4,
     needs: ['keys', 'duckdb'],
-    run: upsert((insert, { table }) =>
+    run: defineUpsertAction((insert, { table }) =>
       listKeys(table).length === 1 ? insert.orReplace() : undefined,
     ),
   },
@@ -50,9 +56,15 @@ export const INSERTS: readonly Action[] = [
     kind: 'insert',
     weight: 4,
     needs: ['keys'],
-    run: upsert(doNothing),
+    run: defineUpsertAction(addOnConflictDoNothing),
   },
-  { name: 'on-conflict-update', kind: 'change', weight: 9, needs: ['keys'], run: upsert(doUpdate) },
+  {
+    name: 'on-conflict-update',
+    kind: 'change',
+    weight: 9,
+    needs: ['keys'],
+    run: defineUpsertAction(addOnConflictDoUpdate),
+  },
 ]
 
 const ROWS_MAX = 4
@@ -179,11 +191,13 @@ function insertByName(turn: Turn): void {
   if (!query) return
   const insert = builder.insertInto(table.name).expression(sql`BY NAME ${query}`)
   const isUpsert = listKeys(table).length > 0 && dice.chance(2, 3)
-  sendWrite(turn, isUpsert ? doNothing(insert, turn) : insert)
+  sendWrite(turn, isUpsert ? addOnConflictDoNothing(insert, turn) : insert)
 }
 
 /** Falls back to a plain INSERT if the table does not have the keys that the clause needs. */
-function upsert(addClause: (insert: Insert, turn: Turn) => Insert | undefined): Action['run'] {
+function defineUpsertAction(
+  addClause: (insert: Insert, turn: Turn) => Insert | undefined,
+): Action['run'] {
   return (turn) => {
     const isFree = !turn.world.language.isShared && turn.dice.chance(1, 2)
     const insert = listKeys(turn.table).length > 0 && addClause(buildColliding(turn, isFree), turn)
@@ -210,21 +224,21 @@ function addTarget(conflict: OnConflictBuilder<AnySchema, string>, { table, dice
   return conflict.columns(shuffle(dice, dice.pick(listKeys(table))))
 }
 
-function doNothing(insert: Insert, turn: Turn): Insert {
+function addOnConflictDoNothing(insert: Insert, turn: Turn): Insert {
   return insert.onConflict((conflict) =>
     (turn.dice.chance(1, 3) ? addTarget(conflict, turn) : conflict).doNothing(),
   )
 }
 
-function doUpdate(insert: Insert, turn: Turn): Insert | undefined {
+function addOnConflictDoUpdate(insert: Insert, turn: Turn): Insert | undefined {
   const { world, table, dice } = turn
-  const excluded = qualify('excluded', listStored(table))
+  const excluded = qualifyColumns('excluded', listStored(table))
   const assignments = drawAssignments(turn, excluded)
   if (!assignments) return undefined
   const isImplied = !world.language.isShared && listKeys(table).length === 1 && dice.chance(1, 4)
   return insert.onConflict((conflict) => {
     const update = (isImplied ? conflict : addTarget(conflict, turn)).doUpdateSet(assignments)
-    const scope = [...excluded, ...qualify(table.name, listStored(table))]
+    const scope = [...excluded, ...qualifyColumns(table.name, listStored(table))]
     return dice.chance(1, 2) ? update.where(drawCondition(turn, scope)) : update
   })
 }

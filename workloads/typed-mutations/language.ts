@@ -34,7 +34,7 @@ export interface Language extends Dialect {
   readonly hasKeys: boolean
 }
 
-export function languageFor(context: WorkloadContext): Language {
+export function chooseSqlDialect(context: WorkloadContext): Language {
   const { supports } = context
   const dialect = supports('duckdb-types') ? DUCKDB : SHARED
   return {

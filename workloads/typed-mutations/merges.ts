@@ -1,17 +1,23 @@
 import { type MergeResult, sql, type WheneableMergeQueryBuilder } from 'kysely'
 import { type AnySchema, builder, reach } from '../../src/building-blocks.js'
-import { drawAssignments, drawCondition, drawScalar, qualify, sendWrite } from './expressions.js'
+import {
+  drawAssignments,
+  drawCondition,
+  drawScalar,
+  qualifyColumns,
+  sendWrite,
+} from './expressions.js'
 import { drawJoin, type Join } from './sources.js'
 import { type Action, type Column, isInKey, listKeys, listStored, type Turn } from './world.js'
 
 export const MERGES: readonly Action[] = [
-  { name: 'merge', kind: 'change', weight: 10, run: merge },
+  { name: 'merge', kind: 'change', weight: 10, run: addMergeStatement },
   { name: 'merge-shorthand', kind: 'change', weight: 2, needs: ['duckdb'], run: mergeShorthand },
 ]
 
 type Merge = WheneableMergeQueryBuilder<AnySchema, string, string, MergeResult>
 
-function merge(turn: Turn): void {
+function addMergeStatement(turn: Turn): void {
   const { world, table, dice } = turn
   const { isShared } = world.language
   const join = drawJoin(turn)
@@ -19,7 +25,7 @@ function merge(turn: Turn): void {
   if (!join || (isShared && listKeys(table).some((key) => !key.includes(join.target.name)))) return
   let query = builder.mergeInto(table.name).using(join.relation, (on) => on.on(join.on)) as Merge
   const matchedCount = dice.pick([0, 1, 1, 2, 2, 3])
-  const scope = [...join.columns, ...qualify(table.name, table.columns)]
+  const scope = [...join.columns, ...qualifyColumns(table.name, table.columns)]
   for (let left = matchedCount; left > 0; left -= 1) {
     const isLast = left === 1 && dice.chance(1, 3)
     const branch = isLast ? query.whenMatched() : query.whenMatchedAnd(drawCondition(turn, scope))
@@ -53,7 +59,7 @@ function addInsert(turn: Turn, query: Merge, join: Join): Merge {
 function sendWithBySource(turn: Turn, query: Merge): void {
   const { world, table, dice } = turn
   reach(world, 'merge-by-source')
-  const scope = qualify(table.name, table.columns)
+  const scope = qualifyColumns(table.name, table.columns)
   const branch = query.whenNotMatchedBySourceAnd(drawCondition(turn, scope))
   const assignments = dice.chance(1, 2) && drawAssignments(turn, scope)
   // RETURNING shows uninitialized memory for such an update: https://github.com/duckdb/duckdb/issues/24666

@@ -1,7 +1,14 @@
 import fc from 'fast-check'
 import type { Language } from './language.js'
 import type { Move, Outline } from './moves.js'
-import { anyAction, anyBlueprint, chance, meetsNeeds, type Swarm, type Trait } from './swarm.js'
+import {
+  anyAction,
+  anyBlueprint,
+  generateWeightedBoolean,
+  meetsDialectRequirements,
+  type Swarm,
+  type Trait,
+} from './swarm.js'
 import type { Action } from './world.js'
 
 /** More than fit into a case, because a move that does not suit its table sends nothing. */
@@ -24,7 +31,7 @@ export function anyMigration(
   base: Swarm,
   all: readonly Action[],
 ): fc.Arbitrary<Outline> {
-  const supported = all.filter((action) => meetsNeeds(language, action))
+  const supported = all.filter((action) => meetsDialectRequirements(language, action))
   const actions = [
     ...base.actions,
     ...supported
@@ -43,12 +50,12 @@ export function anyMigration(
     swarm: fc.constant(swarm),
     // With two columns, a write and the DDL after it often concern the same one.
     blueprints: fc
-      .tuple(anyBlueprint(language, swarm), chance(KEYS_PERCENT))
+      .tuple(anyBlueprint(language, swarm), generateWeightedBoolean(KEYS_PERCENT))
       .map(([one, keepsKeys]) => [
         { ...one, ...(!keepsKeys && NO_KEYS), columns: one.columns.slice(1, 3) },
       ]),
     moves: fc
-      .array(sessionCount > 1 ? withOlderReader(transaction, read) : transaction, {
+      .array(sessionCount > 1 ? maybeAddOldSnapshotReader(transaction, read) : transaction, {
         minLength: TRANSACTION_COUNT,
         maxLength: TRANSACTION_COUNT,
       })
@@ -70,7 +77,12 @@ function anyTransaction(
   const writes = (minLength: number, maxLength: number) =>
     fc.array(anyMoveOf(write, { begins: true }), { minLength, maxLength })
   return fc
-    .tuple(writes(1, 2), anyMoveOf(ddl, {}), fc.oneof(writes(0, 0), writes(0, 1)), chance(25))
+    .tuple(
+      writes(1, 2),
+      anyMoveOf(ddl, {}),
+      fc.oneof(writes(0, 0), writes(0, 1)),
+      generateWeightedBoolean(25),
+    )
     .map(([before, change, after, commits]) =>
       [...before, change, ...after].map(
         (move, index, moves): Move =>
@@ -82,7 +94,7 @@ function anyTransaction(
 }
 
 /** Now and then a second session takes a snapshot before the transaction, and holds it during the next ones. */
-function withOlderReader(
+function maybeAddOldSnapshotReader(
   transaction: fc.Arbitrary<readonly Move[]>,
   read: fc.Arbitrary<Action>,
 ): fc.Arbitrary<readonly Move[]> {

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { anyAction, type Blueprint, chance, type Swarm } from './swarm.js'
+import { anyAction, type Blueprint, generateWeightedBoolean, type Swarm } from './swarm.js'
 import type { Action } from './world.js'
 
 const FINISH_PERCENT = 30
@@ -29,8 +29,8 @@ export function anyMove({ actions, sessionCount, beginPercent }: Swarm): fc.Arbi
     action: anyAction(actions),
     // The first session does most of the work, so the others hold old snapshots.
     sessionIndex: fc.oneof(fc.constant(0), fc.nat(sessionCount - 1)),
-    begins: chance(beginPercent),
-    finishes: chance(FINISH_PERCENT),
+    begins: generateWeightedBoolean(beginPercent),
+    finishes: generateWeightedBoolean(FINISH_PERCENT),
     salt: fc.nat(),
   })
 }

@@ -19,7 +19,7 @@ export const READS: readonly Action[] = [
   { name: 'null-order', kind: 'read', weight: 2, run: readSorted },
   { name: 'aggregate', kind: 'read', weight: 2, run: readAggregates },
   { name: 'group-by', kind: 'read', weight: 1, run: readGroups },
-  { name: 'echo', kind: 'read', weight: 1, run: echo },
+  { name: 'echo', kind: 'read', weight: 1, run: addParameterEchoQuery },
 ]
 
 const SORTED_ROWS_MAX = 40
@@ -98,7 +98,7 @@ function readGroups(turn: Turn): void {
 }
 
 /** Selects a boundary value that is sent as a parameter. */
-function echo({ world, session, dice }: Turn): void {
+function addParameterEchoQuery({ world, session, dice }: Turn): void {
   const { isShared, types, cast } = world.language
   const type = dice.pick(types)
   const hasNul = !isShared && dice.chance(1, 3)

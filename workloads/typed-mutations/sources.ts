@@ -6,11 +6,12 @@ import {
   isComparable,
   joinNames,
   listAlike,
-  qualify,
+  qualifyColumns,
   type Scope,
   selectFrom,
 } from './expressions.js'
 import {
+  buildTypedLiteral,
   DOMAIN_SIZE,
   drawCell,
   drawPositions,
@@ -18,7 +19,6 @@ import {
   getValue,
   isInteger,
   pickAny,
-  typedLiteral,
 } from './values.js'
 import { type Column, isInKey, listNames, listStored, listTables, type Turn } from './world.js'
 
@@ -59,17 +59,17 @@ function drawTableSource(turn: Turn, target: Column): Source | undefined {
   const common = { key: `s.${key.name}`, isAligned: false }
   if (key.isUnique) {
     const relation = sql.table(other.name).$castTo<Record<string, unknown>>().as('s')
-    return { ...common, relation, columns: qualify('s', other.columns) }
+    return { ...common, relation, columns: qualifyColumns('s', other.columns) }
   }
   const rest = other.columns.filter((column) => column !== key && isInteger(column))
   const relation = selectFrom(other.name)
     .select([key.name, ...rest.map(({ name }) => eb.fn.max(name).as(name))])
     .$if(dice.chance(1, 3), (query) =>
-      query.where(drawCondition(turn, qualify(other.name, other.columns))),
+      query.where(drawCondition(turn, qualifyColumns(other.name, other.columns))),
     )
     .groupBy(key.name)
     .as('s')
-  return { ...common, relation, columns: qualify('s', [key, ...rest]) }
+  return { ...common, relation, columns: qualifyColumns('s', [key, ...rest]) }
 }
 
 function drawValuesSource(turn: Turn, target: Column): Source {
@@ -79,11 +79,16 @@ function drawValuesSource(turn: Turn, target: Column): Source {
       columns.indexOf(target),
       getValue(turn, target, position),
     )
-    return sql`(${sql.join(row.map((value) => typedLiteral(turn, value)))})`
+    return sql`(${sql.join(row.map((value) => buildTypedLiteral(turn, value)))})`
   })
   const values = sql<Record<string, unknown>>`(VALUES ${sql.join(rows)})`
   const relation = values.as<string>(sql`s(${joinNames(listNames(columns))})`)
-  return { relation, columns: qualify('s', columns), key: `s.${target.name}`, isAligned: true }
+  return {
+    relation,
+    columns: qualifyColumns('s', columns),
+    key: `s.${target.name}`,
+    isAligned: true,
+  }
 }
 
 /** Row counts around DuckDB's vector size. */
@@ -102,7 +107,7 @@ export function selectManyRows(turn: Turn) {
   reach(world, 'write-many')
   const drawItem = (column: Column) => {
     if (isInKey(table, column)) return sql`i::${sql.raw(column.type)}`
-    if (!isInteger(column)) return typedLiteral(turn, drawCell(turn, column))
+    if (!isInteger(column)) return buildTypedLiteral(turn, drawCell(turn, column))
     const cycle = sql`i % ${sql.lit(DOMAIN_SIZE)}`
     return column.isRequired || dice.chance(1, 2) ? cycle : sql`nullif(${cycle}, 0)`
   }

@@ -50,7 +50,7 @@ export interface Blueprint {
   readonly uniqueKeys: readonly (readonly number[])[]
 }
 
-export function meetsNeeds(
+export function meetsDialectRequirements(
   language: Language,
   { needs = [] }: { percent?: number; needs?: readonly Need[] },
 ) {
@@ -58,7 +58,7 @@ export function meetsNeeds(
   return needs.every((need) => met[need])
 }
 
-export function chance(percent: number): fc.Arbitrary<boolean> {
+export function generateWeightedBoolean(percent: number): fc.Arbitrary<boolean> {
   return fc.nat(99).map((roll) => roll >= 100 - percent)
 }
 
@@ -71,14 +71,16 @@ function anyTraits(
   percentOf: (trait: Trait) => number,
 ): fc.Arbitrary<ReadonlySet<Trait>> {
   return fc
-    .tuple(...traits.map((trait) => chance(percentOf(trait))))
+    .tuple(...traits.map((trait) => generateWeightedBoolean(percentOf(trait))))
     .map((enabled) => new Set(traits.filter((_, index) => enabled[index])))
 }
 
 /** Most cases are short and narrow. The others enable every action, so that a short run covers the common statements. */
 export function anySwarm(language: Language, all: readonly Action[]): fc.Arbitrary<Swarm> {
-  const actions = all.filter((action) => meetsNeeds(language, action))
-  const traits = (Object.keys(TRAITS) as Trait[]).filter((one) => meetsNeeds(language, TRAITS[one]))
+  const actions = all.filter((action) => meetsDialectRequirements(language, action))
+  const traits = (Object.keys(TRAITS) as Trait[]).filter((one) =>
+    meetsDialectRequirements(language, TRAITS[one]),
+  )
   const some = (kinds: readonly Action['kind'][], minLength: number, maxLength: number) =>
     fc.array(anyAction(actions.filter(({ kind }) => kinds.includes(kind))), {
       minLength,
@@ -104,7 +106,7 @@ export function anySwarm(language: Language, all: readonly Action[]): fc.Arbitra
         groups.flat().map((action) => ({ ...action, weight: action.kind === 'ddl' ? 2 : 3 })),
       ),
     isNarrow: fc.constant(true),
-    isSmall: chance(80),
+    isSmall: generateWeightedBoolean(80),
     beginPercent: fc.constantFrom(0, 25, 60),
     stepCount: fc.integer({ min: 16, max: 36 }),
   })
@@ -113,7 +115,7 @@ export function anySwarm(language: Language, all: readonly Action[]): fc.Arbitra
     traits: anyTraits(traits, (trait) => 1.7 * TRAITS[trait].percent),
     actions: fc.constant(actions),
     isNarrow: fc.constant(false),
-    isSmall: chance(20),
+    isSmall: generateWeightedBoolean(20),
     beginPercent: fc.constantFrom(5, 20),
     stepCount: fc.constant(80),
   })

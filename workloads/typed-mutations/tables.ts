@@ -33,7 +33,10 @@ interface Reference {
   readonly column: string
 }
 
-export function nameColumn({ world }: Actor, { type, isSmall }: ColumnBlueprint): Column {
+export function createColumnFromBlueprint(
+  { world }: Actor,
+  { type, isSmall }: ColumnBlueprint,
+): Column {
   reach(world, columnType(type).feature)
   return { name: `c${freshNumber(world)}`, type, isSmall }
 }
@@ -48,7 +51,12 @@ export function drawDefault(actor: Actor, column: Column): Expression<unknown> {
 export function createTable(actor: Actor, blueprint: Blueprint, replaced?: Table): void {
   const { world, dice } = actor
   const id = replaced?.id ?? freshNumber(world)
-  const draft = { ...layOut(actor, blueprint), id, name: replaced?.name ?? `t${id}`, indexes: [] }
+  const draft = {
+    ...resolveTableBlueprint(actor, blueprint),
+    id,
+    name: replaced?.name ?? `t${id}`,
+    indexes: [],
+  }
   const reference = drawReference({ ...actor, table: draft })
   const columns = draft.columns.map(
     (column): Column =>
@@ -66,11 +74,11 @@ export function createTable(actor: Actor, blueprint: Blueprint, replaced?: Table
 }
 
 /** Names the columns, and drops the parts of a blueprint that contradict each other. */
-function layOut(
+function resolveTableBlueprint(
   actor: Actor,
   blueprint: Blueprint,
 ): Pick<Table, 'columns' | 'keys' | 'hasPrimaryKey'> {
-  const named = blueprint.columns.map((column) => nameColumn(actor, column))
+  const named = blueprint.columns.map((column) => createColumnFromBlueprint(actor, column))
   const toKey = (positions: readonly number[]) =>
     positions
       .flatMap((at) => named[at] ?? [])

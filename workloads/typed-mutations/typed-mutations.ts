@@ -9,20 +9,20 @@ import {
   reach,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
-import { newPlan } from '../plan-state.js'
+import { listWorkloadFeatures } from '../features.js'
+import { createPlanState } from '../plan-state.js'
 import { ALTERS } from './alters.js'
 import { COPY_IN } from './copies.js'
 import { ERRORS } from './errors.js'
 import { INDEX_ACTIONS } from './indexes.js'
 import { INSERTS } from './inserts.js'
-import { languageFor } from './language.js'
+import { chooseSqlDialect } from './language.js'
 import { MERGES } from './merges.js'
 import { anyMigration } from './migrations.js'
 import { anyMove, type Move, type Outline } from './moves.js'
 import { OBJECTS } from './objects.js'
 import { READS, readByIndex, readTable } from './reads.js'
-import { anyBlueprint, anySwarm, chance } from './swarm.js'
+import { anyBlueprint, anySwarm, generateWeightedBoolean } from './swarm.js'
 import { createTable, TABLE_ACTIONS } from './tables.js'
 import { beginTransaction, canRun, finishTransaction, recordWrite } from './transactions.js'
 import { UPDATES } from './updates.js'
@@ -61,21 +61,21 @@ export const typedMutations = defineWorkload({
     returning: 'RETURNING clauses',
     'on-conflict': 'upserts, keys and CHECK constraints',
   },
-  features: featuresOf('typed-mutations'),
+  features: listWorkloadFeatures('typed-mutations'),
   plan: (context) => {
-    const language = languageFor(context)
+    const language = chooseSqlDialect(context)
     return anySwarm(language, ACTIONS)
       .chain((swarm) =>
         fc.record({
           swarm: fc.constant(swarm),
-          isScratch: chance(SCRATCH_PERCENT),
+          isScratch: generateWeightedBoolean(SCRATCH_PERCENT),
           blueprints: fc.array(anyBlueprint(language, swarm), {
             minLength: swarm.traits.has('foreign-key') ? 2 : 1,
             maxLength: 2,
           }),
           moves: fc.array(anyMove(swarm), { minLength: MOVE_COUNT, maxLength: MOVE_COUNT }),
           salt: fc.nat(),
-          migration: chance(MIGRATION_PERCENT).chain((isChosen) =>
+          migration: generateWeightedBoolean(MIGRATION_PERCENT).chain((isChosen) =>
             isChosen && swarm.isNarrow ? anyMigration(language, swarm, ACTIONS) : fc.constant(null),
           ),
         }),
@@ -107,13 +107,13 @@ function buildPlan(
   { swarm, blueprints, moves, isScratch, salt }: Draft,
 ): Plan {
   const world: World = {
-    ...newPlan(context, {
+    ...createPlanState(context, {
       a: 'leader',
       b: 'follower',
       ...(swarm.sessionCount > 2 && { c: 'any' }),
     }),
     nextNumber: 0,
-    language: languageFor(context),
+    language: chooseSqlDialect(context),
     swarm,
     blueprints,
     isScratch,
@@ -133,7 +133,7 @@ function buildPlan(
   for (const move of new Set([...early, ...moves])) {
     if (world.script.steps.length >= Math.min(swarm.stepCount, context.maxSteps - CLOSING_STEPS))
       break
-    play({ world, session: sessions[move.sessionIndex] ?? 'a', dice: diceOf(move.salt) }, move)
+    applyMove({ world, session: sessions[move.sessionIndex] ?? 'a', dice: diceOf(move.salt) }, move)
   }
   for (const session of sessions) finishTransaction({ world, session, dice })
   readAllTables({ world, session: 'b', dice })
@@ -141,7 +141,7 @@ function buildPlan(
   return planFrom(world.script)
 }
 
-function play(actor: Actor, { action, begins, finishes, finishesWith }: Move): void {
+function applyMove(actor: Actor, { action, begins, finishes, finishesWith }: Move): void {
   const { world, session, dice } = actor
   const isBeginning = begins && !world.open.has(session)
   if (isBeginning) beginTransaction(actor)

@@ -13,16 +13,16 @@ import { drawNonNull, pickAny } from './values.js'
 import { type Action, isInKey, isParent, listStored, sendDdl, type Turn } from './world.js'
 
 export const UPDATES: readonly Action[] = [
-  { name: 'update', kind: 'change', weight: 12, run: update },
+  { name: 'update', kind: 'change', weight: 12, run: addUpdateStatement },
   { name: 'update-from', kind: 'change', weight: 3, run: updateFrom },
   { name: 'update-tuple', kind: 'change', weight: 1, run: updateTuple },
   { name: 'key-update', kind: 'change', weight: 2, run: moveKey },
-  { name: 'delete', kind: 'change', weight: 8, run: remove },
+  { name: 'delete', kind: 'change', weight: 8, run: addDeleteStatement },
   { name: 'delete-using', kind: 'change', weight: 4, run: removeUsing },
-  { name: 'truncate', kind: 'change', weight: 1, run: truncate },
+  { name: 'truncate', kind: 'change', weight: 1, run: addTruncateStatement },
 ]
 
-function update(turn: Turn): void {
+function addUpdateStatement(turn: Turn): void {
   const assignments = drawAssignments(turn)
   if (!assignments) return
   const query = builder.updateTable(turn.table.name).set(assignments)
@@ -63,11 +63,11 @@ function moveKey(turn: Turn): void {
   )
 }
 
-function remove(turn: Turn): void {
+function addDeleteStatement(turn: Turn): void {
   const query = builder.deleteFrom(turn.table.name)
   const isAll = turn.dice.chance(1, 8)
   sendWrite(turn, isAll ? query : query.where(drawFilter(turn)))
-  if (isAll) reuseKeys(turn)
+  if (isAll) resetKeyCounter(turn)
 }
 
 function removeUsing(turn: Turn): void {
@@ -77,14 +77,14 @@ function removeUsing(turn: Turn): void {
   sendWrite(turn, query.where(drawCondition(turn, join.columns)))
 }
 
-function truncate(turn: Turn): void {
+function addTruncateStatement(turn: Turn): void {
   const { world, table } = turn
   // In PostgreSQL, TRUNCATE waits for readers and ignores their snapshots.
   if (world.language.isShared && (world.open.size > 0 || isParent(turn))) return
   sendDdl(turn, sql`TRUNCATE ${sql.table(table.name)}`)
-  reuseKeys(turn)
+  resetKeyCounter(turn)
 }
 
-function reuseKeys({ world, table }: Turn): void {
+function resetKeyCounter({ world, table }: Turn): void {
   world.nextKeys.delete(table.id)
 }

@@ -68,7 +68,7 @@ export function drawPositions(dice: Dice, countMax: number): readonly number[] {
 }
 
 /** A literal that has its type in any context, even if it is NULL. */
-export function typedLiteral({ world }: Actor, value: TypedText): RawBuilder<unknown> {
+export function buildTypedLiteral({ world }: Actor, value: TypedText): RawBuilder<unknown> {
   const text =
     value.text === null ? `NULL::${value.type}` : literal(value, value.type !== 'INTEGER')
   return sql.raw(world.language.cast(text))

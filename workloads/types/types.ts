@@ -19,23 +19,25 @@ import {
   type WireForm,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import { featuresOf } from '../features.js'
+import { listWorkloadFeatures } from '../features.js'
 
 /** The number of ordinary values per type, in addition to its boundary values. */
 const ORDINARY = 2
 
 /** Selects the boundary values of each type as a column, after a row of NULLs. A type with fewer values repeats them. */
-function inRows(types: readonly ScalarType[], dice: Dice): Statement {
-  return statement(`SELECT * FROM ${valuesOf(types, dice)} ORDER BY k`, { expect: 'ok' })
+function drawBoundaryRowsQuery(types: readonly ScalarType[], dice: Dice): Statement {
+  return statement(`SELECT * FROM ${drawValuesClause(types, dice)} ORDER BY k`, { expect: 'ok' })
 }
 
-function inLists(types: readonly ScalarType[], dice: Dice): Statement {
+function drawBoundaryListsQuery(types: readonly ScalarType[], dice: Dice): Statement {
   const lists = types.map((_, at) => `list(x${at} ORDER BY k) AS l${at}`)
-  return statement(`SELECT ${lists.join(', ')} FROM ${valuesOf(types, dice)}`, { expect: 'ok' })
+  return statement(`SELECT ${lists.join(', ')} FROM ${drawValuesClause(types, dice)}`, {
+    expect: 'ok',
+  })
 }
 
 /** Sends the boundary values as parameters and selects them back. Only a parameter can carry the NUL character. */
-function echoed(types: readonly ScalarType[], dice: Dice): Statement {
+function drawParameterEchoQuery(types: readonly ScalarType[], dice: Dice): Statement {
   const values = types.flatMap((type): TypedText[] => [
     ...type.edges.map((text) => ({ type: type.name, text })),
     type.name === NUL_TEXT.type ? NUL_TEXT : drawValue(type, dice),
@@ -46,23 +48,27 @@ function echoed(types: readonly ScalarType[], dice: Dice): Statement {
   return statement(`SELECT ${list.join(', ')}`, { params, delivery: 'extended', expect: 'ok' })
 }
 
-function valuesOf(types: readonly ScalarType[], dice: Dice): string {
-  const columns = types.map((type) => [null, ...type.edges, ...ordinary(type, dice)])
+function drawValuesClause(types: readonly ScalarType[], dice: Dice): string {
+  const columns = types.map((type) => [null, ...type.edges, ...drawOrdinaryValues(type, dice)])
   const height = Math.max(...columns.map(({ length }) => length))
   const rows = Array.from({ length: height }, (_, row) => {
-    const cells = types.map((type, at) => cell(type, columns[at] ?? [], row))
+    const cells = types.map((type, at) => formatCellLiteral(type, columns[at] ?? [], row))
     return `(${[row, ...cells].join(', ')})`
   })
   const names = types.map((_, at) => `x${at}`)
   return `(VALUES ${rows.join(', ')}) AS v(${['k', ...names].join(', ')})`
 }
 
-function ordinary(type: ScalarType, dice: Dice): readonly string[] {
+function drawOrdinaryValues(type: ScalarType, dice: Dice): readonly string[] {
   return Array.from({ length: ORDINARY }, () => type.ordinary(dice))
 }
 
 /** NULL is cast too, because the all-NULL first row determines the column types. */
-function cell(type: ScalarType, values: readonly (string | null)[], row: number): string {
+function formatCellLiteral(
+  type: ScalarType,
+  values: readonly (string | null)[],
+  row: number,
+): string {
   const text = values[row % values.length] ?? null
   return text === null ? `NULL::${type.name}` : literal({ type: type.name, text })
 }
@@ -84,29 +90,29 @@ export const types = defineWorkload({
   summary:
     'Boundary values of every type in text and binary format: as columns, in lists, and as parameters.',
   requires: ['duckdb-types'],
-  features: featuresOf('types'),
+  features: listWorkloadFeatures('types'),
   plan: (context) =>
     story<World>({
       begin: (dice) => ({
         context,
         script: newScript([{ name: 'a', node: 'any' }]),
-        waiting: shuffled(filterSharedTypes(COLUMN_TYPES, context), dice),
+        waiting: shuffleList(filterSharedTypes(COLUMN_TYPES, context), dice),
         statements: 0,
       }),
-      intents: [{ weight: 1, act: nextTypes }],
+      intents: [{ weight: 1, act: addQueriesForNextTypes }],
       length: { min: STATEMENTS_MAX, max: STATEMENTS_MAX },
       full: ({ script }) => script.steps.length > context.maxSteps - STEPS_TOGETHER_MAX,
       end: ({ script }) => planFrom(script),
     }),
 })
 
-function nextTypes(world: World, dice: Dice): void {
+function addQueriesForNextTypes(world: World, dice: Dice): void {
   const next = world.waiting.splice(0, TYPES_TOGETHER)
   if (next.length === 0) return
   for (const { feature } of next) world.script.features.add(feature)
-  sendInAllFormats(world, 'in-rows', inRows(next, dice))
-  if (dice.chance(1, 2)) sendInAllFormats(world, 'in-lists', inLists(next, dice))
-  else sendInAllFormats(world, 'as-parameters', echoed(next, dice))
+  sendInAllFormats(world, 'in-rows', drawBoundaryRowsQuery(next, dice))
+  if (dice.chance(1, 2)) sendInAllFormats(world, 'in-lists', drawBoundaryListsQuery(next, dice))
+  else sendInAllFormats(world, 'as-parameters', drawParameterEchoQuery(next, dice))
 }
 
 /**
@@ -127,7 +133,7 @@ function sendInAllFormats(world: World, feature: string, statement: Statement): 
   send(script, 'a', { ...statement, same, delivery: 'extended', wire })
 }
 
-function shuffled<T>(list: readonly T[], dice: Dice): T[] {
+function shuffleList<T>(list: readonly T[], dice: Dice): T[] {
   const left = [...list]
   return list.map(() => left.splice(dice.below(left.length), 1)[0] as T)
 }

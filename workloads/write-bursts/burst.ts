@@ -1,6 +1,11 @@
 import type { ClientSpec, Plan, SessionSpec, WorkloadContext } from '../../src/building-blocks.js'
 import { stormClock } from '../attach-storm/at-once/clock.js'
-import { HOME, homeSessionStep, LEAVE, numbers } from '../attach-storm/at-once/concurrent-storm.js'
+import {
+  buildHomeSessionStep,
+  HOME,
+  LEAVE,
+  listNumbersFromOne,
+} from '../attach-storm/at-once/concurrent-storm.js'
 
 const SESSIONS = 8
 /** The number of writes per session if the user sets the number of sessions. */
@@ -12,7 +17,7 @@ export const READERS = 3
  * Returns the number of writing sessions and their total writes. `each` is the default number of
  * writes per session.
  */
-export function sizeOfBurst({ clients }: WorkloadContext, each: number) {
+export function computeBurstSize({ clients }: WorkloadContext, each: number) {
   const sessions = clients?.sessions ?? clients?.writers ?? SESSIONS
   const most = sessions * (clients?.sessions === undefined ? each : WRITES_PER_REQUESTED_SESSION)
   // If the user sets the number of writes, there is no time limit.
@@ -21,7 +26,7 @@ export function sizeOfBurst({ clients }: WorkloadContext, each: number) {
 
 type Program = Pick<ClientSpec, 'program' | 'args'>
 
-interface Burst extends ReturnType<typeof sizeOfBurst> {
+interface Burst extends ReturnType<typeof computeBurstSize> {
   readonly creation: readonly string[]
   readonly writer: (number: number, writes: number) => Program
   readonly watcher: (number: number) => Program
@@ -38,7 +43,7 @@ interface Burst extends ReturnType<typeof sizeOfBurst> {
  * read afterwards.
  */
 export function planOfBurst({ sessions: count, total, ...burst }: Burst): Plan {
-  const steps = burst.creation.map(homeSessionStep)
+  const steps = burst.creation.map(buildHomeSessionStep)
   const sessions = [HOME]
   const clients: ClientSpec[] = []
   const add = (name: string, node: SessionSpec['node'], runs: Program, later = 0) => {
@@ -48,9 +53,9 @@ export function planOfBurst({ sessions: count, total, ...burst }: Burst): Plan {
   const byRole = (number: number) => (number === 1 ? 'leader' : 'reader')
   const share = (number: number) => Math.floor(total / count) + (number <= total % count ? 1 : 0)
   if (burst.hasClock) add('clock', 'any', { program: stormClock.name, args: { sessions: count } })
-  for (const n of numbers(count)) add(`s${n}`, 'any', burst.writer(n, share(n)))
-  for (const n of numbers(WATCHERS)) add(`v${n}`, byRole(n), burst.watcher(n))
-  for (const n of numbers(READERS))
+  for (const n of listNumbersFromOne(count)) add(`s${n}`, 'any', burst.writer(n, share(n)))
+  for (const n of listNumbersFromOne(WATCHERS)) add(`v${n}`, byRole(n), burst.watcher(n))
+  for (const n of listNumbersFromOne(READERS))
     add(`r${n}`, burst.readsEachNode ? clients.length % READERS : byRole(n), burst.reader(n), 1)
   return { sessions, steps: [...steps, LEAVE, LEAVE], clients, features: [] }
 }

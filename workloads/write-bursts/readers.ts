@@ -3,10 +3,10 @@ import {
   type Client,
   type ClientRoutine,
   sendCheckedQuery,
-  wait,
+  waitMilliseconds,
   withConnection,
 } from '../attach-storm/at-once/client-routines.js'
-import { newStorm, reconnecting } from '../attach-storm/at-once/storm.js'
+import { newStorm, runWithReconnects } from '../attach-storm/at-once/storm.js'
 import { ALL_COUNTERS, ALL_ROWS, SUMS_BY_SESSION, TOTALS } from './texts.js'
 
 const WATCH = {
@@ -20,16 +20,16 @@ export const burstWatcher = defineProgram({
   summary: 'Repeatedly counts the rows that each session has written, while the writers run.',
   connects: true,
   read: (args) => readArguments('burst-watcher', args, WATCH),
-  start: watch,
+  start: pollSessionSums,
 })
 
-function* watch({ writers, waitMs }: typeof WATCH, { share }: ClientCall): Client {
+function* pollSessionSums({ writers, waitMs }: typeof WATCH, { share }: ClientCall): Client {
   const storm = share(newStorm)
   const isOver = () => storm.isOver || storm.ended >= writers
-  yield* reconnecting(storm, isOver, function* () {
+  yield* runWithReconnects(storm, isOver, function* () {
     while (!isOver()) {
       yield* sendCheckedQuery('sums by session', SUMS_BY_SESSION)
-      yield* wait(waitMs)
+      yield* waitMilliseconds(waitMs)
     }
   })
 }
@@ -55,7 +55,7 @@ export const burstReader = defineProgram({
         yield* sendCheckedQuery('all counters', ALL_COUNTERS)
       })
       if (isRead) return
-      yield* wait(args.waitMs)
+      yield* waitMilliseconds(args.waitMs)
     }
   },
 })
@@ -69,6 +69,6 @@ function* waitForNodesToAgree(
     const last = (yield* sendCheckedQuery('totals', TOTALS)).outcomes.at(-1)
     lists.set(session, last?.kind === 'rows' ? JSON.stringify(last.rows) : '')
     if (lists.size >= readers && new Set(lists.values()).size === 1) return
-    yield* wait(waitMs)
+    yield* waitMilliseconds(waitMs)
   }
 }

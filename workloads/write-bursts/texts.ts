@@ -8,7 +8,7 @@ export const COUNTERS = '${schema}.counters'
 
 export const COUNTERS_MAX = 4
 
-export function creation({ hasKeys }: { readonly hasKeys: boolean }): readonly string[] {
+export function buildTableSetupSql({ hasKeys }: { readonly hasKeys: boolean }): readonly string[] {
   const key = hasKeys ? ' PRIMARY KEY' : ''
   const counters = Array.from({ length: COUNTERS_MAX }, (_, counter) => `(${counter}, 0)`)
   return [
@@ -29,7 +29,11 @@ export const ALL_COUNTERS = `SELECT k, n FROM ${COUNTERS}`
 
 export const SUMS_BY_SESSION = `SELECT min(k) AS first, count(*) AS rows, sum(v) AS total FROM ${ALL} GROUP BY k - k % ${KEYS_PER_SESSION}`
 
-export function ownSums(table: string, sessionNumber: number, except: readonly string[]): string {
+export function buildSessionSumsSql(
+  table: string,
+  sessionNumber: number,
+  except: readonly string[],
+): string {
   const first = sessionNumber * KEYS_PER_SESSION
   const own = `k BETWEEN ${first} AND ${first + KEYS_PER_SESSION - 1}`
   const sure = except.length > 0 ? ` AND k NOT IN (${except.join(', ')})` : ''

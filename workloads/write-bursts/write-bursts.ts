@@ -6,9 +6,9 @@ import {
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { stormClock } from '../attach-storm/at-once/clock.js'
-import { planOfBurst, READERS, sizeOfBurst } from './burst.js'
+import { computeBurstSize, planOfBurst, READERS } from './burst.js'
 import { burstReader, burstWatcher } from './readers.js'
-import { creation } from './texts.js'
+import { buildTableSetupSql } from './texts.js'
 import { burstWriter } from './writer.js'
 
 /** The number of writes per session. */
@@ -34,13 +34,13 @@ export const writeBursts = defineWorkload({ ...bursts, atOnce: defineWorkload(bu
 
 function planOf(seed: number, context: WorkloadContext): Plan {
   const { supports } = context
-  const size = sizeOfBurst(context, WRITES)
+  const size = computeBurstSize(context, WRITES)
   const keys = supports('on-conflict')
   const can = { keys, returning: supports('returning'), binary: supports('binary-parameters') }
   const waitMs = PAUSE_MS + size.sessions * PAUSE_MS_PER_SESSION
   return planOfBurst({
     ...size,
-    creation: creation({ hasKeys: keys }),
+    creation: buildTableSetupSql({ hasKeys: keys }),
     writer: (number, writes) => ({
       program: burstWriter.name,
       args: { number, seed: seed + number, writes, ...can },

@@ -18,9 +18,9 @@ import {
   type ClientRoutine,
   sendCheckedQuery,
 } from '../attach-storm/at-once/client-routines.js'
-import { isBusy, newStorm, reconnecting, type Storm } from '../attach-storm/at-once/storm.js'
+import { isBusy, newStorm, runWithReconnects, type Storm } from '../attach-storm/at-once/storm.js'
 import { OwnRows } from './own-rows.js'
-import { COUNTERS, COUNTERS_MAX, KEYED, ownSums, PLAIN } from './texts.js'
+import { buildSessionSumsSql, COUNTERS, COUNTERS_MAX, KEYED, PLAIN } from './texts.js'
 
 interface WritePlace {
   readonly table: string
@@ -43,28 +43,28 @@ type Draw = (place: WritePlace, writer: StatementWriter) => DrawnWrite
 function drawWrite(place: WritePlace, delivery: Delivery): DrawnWrite {
   const { dice, rows, canReturn } = place
   const choices: readonly Draw[] = [
-    ...[insert, insert, insert, insertRefused],
-    ...(rows.count > 0 ? [update, update, update, remove] : []),
-    ...(canReturn ? [count] : []),
+    ...[drawInsert, drawInsert, drawInsert, insertRefused],
+    ...(rows.count > 0 ? [drawUpdate, drawUpdate, drawUpdate, drawDelete] : []),
+    ...(canReturn ? [drawCounterIncrement] : []),
   ]
   return dice.pick(choices)(place, statementWriter(delivery))
 }
 
-function insert(place: WritePlace, writer: StatementWriter): DrawnWrite {
+function drawInsert(place: WritePlace, writer: StatementWriter): DrawnWrite {
   const { table, rows, dice } = place
   const changed = Array.from({ length: 1 + dice.below(ROWS_MAX) }, () => ({
     key: rows.newKey(),
     before: null,
     after: String(1 + dice.below(VALUE_MAX)),
   }))
-  const values = changed.map(({ key, after }) => rowText(writer, key, after))
-  return changing(place, writer, {
+  const values = changed.map(({ key, after }) => formatRowTuple(writer, key, after))
+  return buildRowChangeWrite(place, writer, {
     sql: `INSERT INTO ${table} VALUES ${values.join(', ')}`,
     changed,
   })
 }
 
-function update(place: WritePlace, writer: StatementWriter): DrawnWrite {
+function drawUpdate(place: WritePlace, writer: StatementWriter): DrawnWrite {
   const { table, rows, dice } = place
   const more = 1 + dice.below(VALUE_MAX)
   const changed = rows.take(dice, ROWS_MAX).map(([key, value]) => ({
@@ -73,21 +73,21 @@ function update(place: WritePlace, writer: StatementWriter): DrawnWrite {
     after: String(value + more),
   }))
   const added = writer.value({ type: 'INTEGER', text: String(more) })
-  return changing(place, writer, {
-    sql: `UPDATE ${table} SET v = v + ${added} WHERE k IN (${keysText(writer, changed)})`,
+  return buildRowChangeWrite(place, writer, {
+    sql: `UPDATE ${table} SET v = v + ${added} WHERE k IN (${formatKeyList(writer, changed)})`,
     changed,
   })
 }
 
-function remove(place: WritePlace, writer: StatementWriter): DrawnWrite {
+function drawDelete(place: WritePlace, writer: StatementWriter): DrawnWrite {
   const { table, rows, dice } = place
   const changed = rows.take(dice, ROWS_MAX).map(([key, value]) => ({
     key,
     before: String(value),
     after: null,
   }))
-  return changing(place, writer, {
-    sql: `DELETE FROM ${table} WHERE k IN (${keysText(writer, changed)})`,
+  return buildRowChangeWrite(place, writer, {
+    sql: `DELETE FROM ${table} WHERE k IN (${formatKeyList(writer, changed)})`,
     changed,
   })
 }
@@ -97,7 +97,7 @@ interface Change {
   readonly changed: Extract<ExpectedWrite, { kind: 'changes' }>['rows']
 }
 
-function changing(
+function buildRowChangeWrite(
   { dice, canReturn }: WritePlace,
   writer: StatementWriter,
   { sql, changed }: Change,
@@ -116,15 +116,17 @@ function insertRefused(
   const [first, last] = [rows.newKey(), rows.newKey()]
   const known = hasKey ? rows.someKey(dice) : undefined
   const flaw =
-    known === undefined ? rowText(writer, rows.newKey(), null) : rowText(writer, known, '1')
-  const values = [rowText(writer, first, '1'), flaw, rowText(writer, last, '1')]
+    known === undefined
+      ? formatRowTuple(writer, rows.newKey(), null)
+      : formatRowTuple(writer, known, '1')
+  const values = [formatRowTuple(writer, first, '1'), flaw, formatRowTuple(writer, last, '1')]
   return {
     statement: writer.done(`INSERT INTO ${table} VALUES ${values.join(', ')}`),
     expected: { kind: 'violates', keys: [first, last] },
   }
 }
 
-function count({ dice }: WritePlace, writer: StatementWriter): DrawnWrite {
+function drawCounterIncrement({ dice }: WritePlace, writer: StatementWriter): DrawnWrite {
   const counter = String(dice.below(COUNTERS_MAX))
   const key = writer.value({ type: 'INTEGER', text: counter })
   return {
@@ -133,7 +135,7 @@ function count({ dice }: WritePlace, writer: StatementWriter): DrawnWrite {
   }
 }
 
-function rowText(writer: StatementWriter, key: string, value: string | null): string {
+function formatRowTuple(writer: StatementWriter, key: string, value: string | null): string {
   const [k, v] = [
     writer.value({ type: 'BIGINT', text: key }),
     writer.value({ type: 'INTEGER', text: value }),
@@ -141,7 +143,7 @@ function rowText(writer: StatementWriter, key: string, value: string | null): st
   return `(${k}, ${v})`
 }
 
-function keysText(writer: StatementWriter, changed: Change['changed']): string {
+function formatKeyList(writer: StatementWriter, changed: Change['changed']): string {
   return changed.map(({ key }) => writer.value({ type: 'BIGINT', text: key })).join(', ')
 }
 
@@ -172,7 +174,7 @@ export const burstWriter = defineProgram({
   summary: 'Writes its own rows and shared counters as fast as the server responds.',
   connects: true,
   read: (args) => readArguments('burst-writer', args, DEFAULTS),
-  start: write,
+  start: runBurstWriter,
 })
 
 interface Writing {
@@ -182,7 +184,7 @@ interface Writing {
   left: number
 }
 
-function* write(args: WriterArgs, { share }: ClientCall): Client {
+function* runBurstWriter(args: WriterArgs, { share }: ClientCall): Client {
   const storm = share(newStorm)
   const hasKey = args.keys && Math.floor(args.number / MODE_COUNT) % 2 === 0
   const place = {
@@ -194,15 +196,15 @@ function* write(args: WriterArgs, { share }: ClientCall): Client {
   }
   const writing: Writing = { args, place, storm, left: args.writes }
   const isOver = () => !isBusy(writing)
-  yield* reconnecting(storm, isOver, () => burst(writing))
+  yield* runWithReconnects(storm, isOver, () => sendWriteBurst(writing))
   storm.ended += 1
 }
 
-function* burst(writing: Writing): ClientRoutine<void> {
+function* sendWriteBurst(writing: Writing): ClientRoutine<void> {
   const { args, place } = writing
   const { rows, dice, table } = place
   while (isBusy(writing)) {
-    const { request, drawn } = draw(writing)
+    const { request, drawn } = drawWriteRequest(writing)
     yield { kind: 'note', note: { kind: 'writes', writes: drawn.map(({ expected }) => expected) } }
     const reply: Reply = yield { kind: 'send', statement: request }
     const { outcomes } = reply
@@ -211,7 +213,7 @@ function* burst(writing: Writing): ClientRoutine<void> {
     if (outcomes.length < drawn.length || outcomes.some(isLost)) return
     if (!dice.chance(1, READS_EVERY)) continue
     const { row, except } = rows.sums
-    yield* sendCheckedQuery('own rows', ownSums(table, args.number, except), row)
+    yield* sendCheckedQuery('own rows', buildSessionSumsSql(table, args.number, except), row)
   }
 }
 
@@ -224,7 +226,7 @@ interface DrawnRequest {
   readonly drawn: readonly DrawnWrite[]
 }
 
-function draw({ args, place, left }: Writing): DrawnRequest {
+function drawWriteRequest({ args, place, left }: Writing): DrawnRequest {
   const binary = args.binary ? ({ wire: { parameters: 'binary' } } as const) : {}
   const one = (write: DrawnWrite, more: Partial<Statement> = {}) => ({
     request: { ...write.statement, ...more },

@@ -1,14 +1,14 @@
-import { type Invariant, invariant } from '../invariant.js'
+import { defineInvariant, type Invariant } from '../invariant.js'
 
 export const REGISTRY: readonly Invariant[] = [
-  invariant('I1', {
+  defineInvariant('I1', {
     says: 'the name of an inlined table contains its table id and schema_version',
     why: 'a client derives the name itself, and would not find the rows',
     sql: `SELECT CAST(NULL AS BIGINT), concat('table ', table_id, ' at schema_version ', schema_version, ' has its rows in ', table_name)
 FROM {M}ducklake_inlined_data_tables WHERE table_name IS NULL
 OR table_name <> concat('ducklake_inlined_data_', table_id, '_', schema_version)`,
   }),
-  invariant('I2', {
+  defineInvariant('I2', {
     says: 'an inlined table is registered once, for a table that exists',
     why: 'its rows would be read twice, or never removed',
     sql: `SELECT CAST(NULL AS BIGINT), concat('table ', table_id, ' at schema_version ', schema_version, ' is registered ', COUNT(*), ' times')
@@ -25,14 +25,14 @@ WHERE NOT EXISTS (SELECT 1 FROM ge_lives l WHERE l.table_id = i.table_id)`,
 export const ROWS = '{M}{T} r(ge_id, ge_begin, ge_end)'
 
 export const INLINED_ROWS: readonly Invariant[] = [
-  invariant('I3', {
+  defineInvariant('I3', {
     says: 'an inlined row begins and ends at existing snapshots, and ends after it begins',
     why: 'a row beyond the newest snapshot was left by a commit that was rolled back or lost',
     sql: `SELECT COALESCE(ge_begin, ge_end), concat('{T} row ', ge_id, ' from ', ge_begin, ' to ', ge_end, ' where the newest is ', n.snapshot_id)
 FROM ${ROWS} CROSS JOIN ge_newest n WHERE ge_begin IS NULL OR ge_begin < 0 OR ge_begin > n.snapshot_id
 OR ge_end <= ge_begin OR ge_end > n.snapshot_id`,
   }),
-  invariant('I4', {
+  defineInvariant('I4', {
     says: 'the row ids of live inlined rows are unique and less than next_row_id of their table',
     why: 'two rows would share a row id, so deleting one would delete both',
     sql: `SELECT MAX(ge_begin), concat('{T} row ', ge_id, ' is there ', COUNT(*), ' times') FROM ${ROWS} WHERE ge_end IS NULL
@@ -45,7 +45,7 @@ WHERE NOT EXISTS (SELECT 1 FROM {M}ducklake_table_stats s WHERE s.table_id = {t}
 ]
 
 export const INLINED_DELETES: readonly Invariant[] = [
-  invariant('I5', {
+  defineInvariant('I5', {
     says: 'a position in a data file is deleted only once, between the first snapshot of the file and the newest snapshot',
     why: 'a count computed from metadata would subtract the row twice, or include a delete that was rolled back',
     sql: `SELECT MAX(begin_snapshot), concat('{T} file ', file_id, ' row ', row_id, ' is deleted ', COUNT(*), ' times') FROM {M}{T}
@@ -54,7 +54,7 @@ UNION ALL SELECT d.begin_snapshot, concat('{T} file ', d.file_id, ' row ', d.row
 CROSS JOIN ge_newest n LEFT JOIN {M}ducklake_data_file f ON f.data_file_id = d.file_id
 WHERE d.begin_snapshot IS NULL OR d.begin_snapshot > n.snapshot_id OR d.begin_snapshot < f.begin_snapshot`,
   }),
-  invariant('I6', {
+  defineInvariant('I6', {
     says: 'a deleted position exists in a data file of the table',
     why: 'a count computed from metadata would subtract a row that does not exist',
     clientBreaks:
@@ -63,7 +63,7 @@ WHERE d.begin_snapshot IS NULL OR d.begin_snapshot > n.snapshot_id OR d.begin_sn
 FROM {M}{T} d LEFT JOIN {M}ducklake_data_file f ON f.data_file_id = d.file_id AND f.table_id = {t}
 WHERE f.data_file_id IS NULL OR d.row_id IS NULL OR d.row_id < 0 OR d.row_id >= f.record_count`,
   }),
-  invariant('I7', {
+  defineInvariant('I7', {
     severity: 'soft',
     says: 'the delete file and inlined deletes of a live data file together remove at most its number of rows',
     why: 'soft: the client detects no conflict between the two kinds of delete (ducklake #1084, #1215)',

@@ -1,7 +1,7 @@
-import { type Invariant, invariant } from '../invariant.js'
+import { defineInvariant, type Invariant } from '../invariant.js'
 
 export const REFERENCES: readonly Invariant[] = [
-  invariant('R1', {
+  defineInvariant('R1', {
     says: 'a table, view or macro exists only while its schema exists',
     why: 'a client would fail to load the catalog, because the schema is missing',
     sql: `SELECT t.b, concat(t.kind, ' ', t.id, ' from ', t.b, ' to ', t.e, ' is in schema ', t.schema_id)
@@ -12,7 +12,7 @@ LEFT JOIN {M}ducklake_schema s ON s.schema_id = t.schema_id
 WHERE s.schema_id IS NULL OR s.begin_snapshot > t.b
 OR (s.end_snapshot IS NOT NULL AND (t.e IS NULL OR t.e > s.end_snapshot))`,
   }),
-  invariant('R2', {
+  defineInvariant('R2', {
     says: 'columns, files, partition keys and sort orders exist only while their table exists',
     why: 'an entry that outlives its table is never read or cleaned up, and an earlier one belongs to a different table',
     sql: `SELECT v.b, concat(v.kind, ' ', v.id, ' from ', v.b, ' to ', v.e, ' is of table ', v.table_id)
@@ -24,14 +24,14 @@ UNION ALL SELECT 'sorting', sort_id, table_id, begin_snapshot, end_snapshot FROM
 LEFT JOIN ge_lives l ON l.table_id = v.table_id
 WHERE l.table_id IS NULL OR l.b > v.b OR (l.e IS NOT NULL AND (v.e IS NULL OR v.e > l.e))`,
   }),
-  invariant('R3', {
+  defineInvariant('R3', {
     says: 'a live table has at least one live top-level column',
     why: 'a client cannot load a table without columns',
     sql: `SELECT t.begin_snapshot, concat('table ', t.table_id, ' has no column') FROM {M}ducklake_table t
 WHERE t.end_snapshot IS NULL AND NOT EXISTS (SELECT 1 FROM {M}ducklake_column c
 WHERE c.table_id = t.table_id AND c.end_snapshot IS NULL AND c.parent_column IS NULL)`,
   }),
-  invariant('R4', {
+  defineInvariant('R4', {
     says: 'the parent of a live column is a live column of the same table',
     why: 'a client would fail to build the nested type',
     sql: `SELECT c.begin_snapshot, concat('column ', c.column_id, ' of table ', c.table_id, ' is in column ', c.parent_column)
@@ -39,7 +39,7 @@ FROM {M}ducklake_column c WHERE c.end_snapshot IS NULL AND c.parent_column IS NO
 AND NOT EXISTS (SELECT 1 FROM {M}ducklake_column p WHERE p.table_id = c.table_id AND p.column_id = c.parent_column
 AND p.end_snapshot IS NULL AND p.column_id <> c.column_id)`,
   }),
-  invariant('R5', {
+  defineInvariant('R5', {
     says: 'a live tag references a live schema, table, view or macro, and a live column tag references a current or former column of a live table',
     why: 'a comment would reappear on an object that reuses the id; DROP COLUMN keeps its tags, and column ids are never reused',
     sql: `SELECT t.begin_snapshot, concat('tag ', t.key, ' is of ', t.object_id) FROM {M}ducklake_tag t
@@ -50,7 +50,7 @@ FROM {M}ducklake_column_tag t WHERE t.end_snapshot IS NULL AND (NOT EXISTS (SELE
 WHERE c.table_id = t.table_id AND c.column_id = t.column_id)
 OR NOT EXISTS (SELECT 1 FROM ge_versions v WHERE v.id = t.table_id AND v.e IS NULL AND v.kind = 'table'))`,
   }),
-  invariant('R6', {
+  defineInvariant('R6', {
     severity: 'soft',
     says: 'the data file of a live delete file is live',
     why: 'soft: TRUNCATE and deleting all rows of a file end the data file but keep its delete file',
@@ -58,7 +58,7 @@ OR NOT EXISTS (SELECT 1 FROM ge_versions v WHERE v.id = t.table_id AND v.e IS NU
 FROM {M}ducklake_delete_file d JOIN {M}ducklake_data_file f ON f.data_file_id = d.data_file_id
 WHERE d.end_snapshot IS NULL AND f.end_snapshot IS NOT NULL`,
   }),
-  invariant('R7', {
+  defineInvariant('R7', {
     says: 'every macro has an implementation, and every implementation and parameter is unique and references a macro',
     why: 'a client would fail to load the macro, or load parts of a different one',
     sql: `SELECT m.begin_snapshot, concat('macro ', m.macro_id, ' has no implementation') FROM {M}ducklake_macro m
@@ -73,7 +73,7 @@ WHERE i.macro_id = p.macro_id AND i.impl_id = p.impl_id)
 UNION ALL SELECT CAST(NULL AS BIGINT), concat('parameter ', column_id, ' of macro ', macro_id, ' is there twice')
 FROM {M}ducklake_macro_parameters GROUP BY macro_id, impl_id, column_id HAVING COUNT(*) > 1`,
   }),
-  invariant('R8', {
+  defineInvariant('R8', {
     says: 'a partition column references a partitioning of its table and has a unique index',
     why: 'files would be pruned by a key that they do not have',
     sql: `SELECT CAST(NULL AS BIGINT), concat('column ', c.column_id, ' is of partitioning ', c.partition_id, ' of table ', c.table_id)
@@ -83,7 +83,7 @@ OR NOT EXISTS (SELECT 1 FROM {M}ducklake_column k WHERE k.table_id = c.table_id 
 UNION ALL SELECT CAST(NULL AS BIGINT), concat('key ', partition_key_index, ' of partitioning ', partition_id, ' is there twice')
 FROM {M}ducklake_partition_column GROUP BY partition_id, partition_key_index HAVING COUNT(*) > 1`,
   }),
-  invariant('R9', {
+  defineInvariant('R9', {
     says: 'a sort order has at least one expression, and each expression references a sort order of its table and has a unique index',
     why: 'files would be written in a different order than the table specifies',
     sql: `SELECT CAST(NULL AS BIGINT), concat('expression ', e.sort_key_index, ' is of sorting ', e.sort_id, ' of table ', e.table_id)
@@ -94,7 +94,7 @@ FROM {M}ducklake_sort_expression GROUP BY sort_id, sort_key_index HAVING COUNT(*
 UNION ALL SELECT i.begin_snapshot, concat('sorting ', i.sort_id, ' has no expression') FROM {M}ducklake_sort_info i
 WHERE i.end_snapshot IS NULL AND NOT EXISTS (SELECT 1 FROM {M}ducklake_sort_expression e WHERE e.sort_id = i.sort_id)`,
   }),
-  invariant('R10', {
+  defineInvariant('R10', {
     says: 'the mapping of a file or source name exists exactly once, and the mapping of a file belongs to its table',
     why: 'the columns of an externally added file could not be identified',
     sql: `SELECT f.begin_snapshot, concat('data file ', f.data_file_id, ' of table ', f.table_id, ' has mapping ', f.mapping_id)
@@ -106,7 +106,7 @@ WHERE m.mapping_id = n.mapping_id)
 UNION ALL SELECT CAST(NULL AS BIGINT), concat('column ', column_id, ' of mapping ', mapping_id, ' is there twice')
 FROM {M}ducklake_name_mapping GROUP BY mapping_id, column_id HAVING COUNT(*) > 1`,
   }),
-  invariant('R11', {
+  defineInvariant('R11', {
     since: '1.1',
     says: 'a live tag on a view column references a live view',
     why: 'a comment would reappear on a view that reuses the id',
@@ -114,7 +114,7 @@ FROM {M}ducklake_name_mapping GROUP BY mapping_id, column_id HAVING COUNT(*) > 1
 FROM {M}ducklake_view_column_tag t WHERE t.end_snapshot IS NULL AND NOT EXISTS (SELECT 1 FROM {M}ducklake_view v
 WHERE v.view_id = t.view_id AND v.end_snapshot IS NULL)`,
   }),
-  invariant('R12', {
+  defineInvariant('R12', {
     since: '1.1',
     says: 'a nested schema exists only while its parent schema exists',
     why: 'a client would fail to load the catalog, because the path of the schema is missing',

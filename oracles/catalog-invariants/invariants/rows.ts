@@ -1,4 +1,4 @@
-import { type Invariant, invariant } from '../invariant.js'
+import { defineInvariant, type Invariant } from '../invariant.js'
 
 const INTEGERS = `('int8', 'int16', 'int32', 'int64', 'uint8', 'uint16', 'uint32')`
 const NESTED = `('struct', 'list', 'map', 'variant', 'geometry', 'interval')`
@@ -16,7 +16,7 @@ JOIN {M}ducklake_data_file f ON f.data_file_id = s.data_file_id AND f.end_snapsh
 JOIN {M}ducklake_column c ON c.table_id = s.table_id AND c.column_id = s.column_id AND c.end_snapshot IS NULL`
 
 export const ROWS: readonly Invariant[] = [
-  invariant('N1', {
+  defineInvariant('N1', {
     says: 'the row ids of a file are less than next_row_id of its table',
     why: 'the next insert would reuse those row ids',
     sql: `SELECT f.begin_snapshot, concat('data file ', f.data_file_id, ' has ', f.record_count, ' rows from row id ',
@@ -24,7 +24,7 @@ f.row_id_start, ' where next_row_id of table ', f.table_id, ' is ', s.next_row_i
 FROM {M}ducklake_data_file f JOIN {M}ducklake_table_stats s ON s.table_id = f.table_id
 WHERE f.row_id_start + f.record_count > s.next_row_id OR f.row_id_start < 0`,
   }),
-  invariant('N2', {
+  defineInvariant('N2', {
     says: 'the row id ranges of live files do not overlap, unless the files store their own row ids',
     why: 'two rows would share a row id, so deleting one would delete both',
     sql: `SELECT begin_snapshot, concat('data file ', data_file_id, ' of table ', table_id, ' begins at row id ', row_id_start,
@@ -34,7 +34,7 @@ ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS taken FROM {M}ducklake_data
 WHERE end_snapshot IS NULL AND partial_max IS NULL AND row_id_start IS NOT NULL AND record_count > 0) f
 WHERE row_id_start < taken`,
   }),
-  invariant('N3', {
+  defineInvariant('N3', {
     says: 'table and column statistics are unique, and a table with a live file has statistics',
     why: 'the next commit updates the statistics and next_row_id, which fails with a missing or duplicate row',
     sql: `SELECT CAST(NULL AS BIGINT), concat('table ', table_id, ' has ', COUNT(*), ' rows of statistics') FROM {M}ducklake_table_stats
@@ -45,7 +45,7 @@ UNION ALL SELECT f.begin_snapshot, concat('table ', f.table_id, ' has data file 
 FROM {M}ducklake_data_file f WHERE f.end_snapshot IS NULL
 AND NOT EXISTS (SELECT 1 FROM {M}ducklake_table_stats s WHERE s.table_id = f.table_id)`,
   }),
-  invariant('N4', {
+  defineInvariant('N4', {
     severity: 'soft',
     says: 'value_count and null_count of a top-level column add up to the row count of the file',
     why: 'soft: the client writes 0 and 0 for some types, and counts the inner values of some nested types',
@@ -53,7 +53,7 @@ AND NOT EXISTS (SELECT 1 FROM {M}ducklake_table_stats s WHERE s.table_id = f.tab
 s.null_count, ' NULLs in ', f.record_count, ' rows') FROM ${LIVE_STATS}
 WHERE c.parent_column IS NULL AND NOT c.column_type IN ${NESTED} AND s.value_count + s.null_count <> f.record_count`,
   }),
-  invariant('N5', {
+  defineInvariant('N5', {
     says: 'min_value and max_value of an integer column enclose those of the live files of its table',
     why: 'a query that relies on the table statistics would miss rows',
     clientBreaks:
@@ -64,7 +64,7 @@ JOIN {M}ducklake_table_column_stats t ON t.table_id = s.table_id AND t.column_id
 WHERE c.column_type IN ${INTEGERS} AND (${castToInteger('s.min_value')} < ${castToInteger('t.min_value')}
 OR ${castToInteger('s.max_value')} > ${castToInteger('t.max_value')})`,
   }),
-  invariant('N6', {
+  defineInvariant('N6', {
     says: 'if contains_null of a column is false, its live files contain no NULL',
     why: 'an IS NULL filter would return no rows',
     sql: `SELECT f.begin_snapshot, concat('column ', s.column_id, ' of table ', s.table_id, ' is told to have no NULL, and data file ',
@@ -72,7 +72,7 @@ s.data_file_id, ' has ', s.null_count) FROM ${LIVE_STATS}
 JOIN {M}ducklake_table_column_stats t ON t.table_id = s.table_id AND t.column_id = s.column_id
 WHERE t.contains_null = FALSE AND s.null_count > 0`,
   }),
-  invariant('N7', {
+  defineInvariant('N7', {
     severity: 'soft',
     says: 'record_count of a table is at least the number of undeleted rows in its live files',
     why: 'soft: only inserts and rewrites update it; a lost update of the statistics shows up here',
@@ -82,7 +82,7 @@ FROM {M}ducklake_data_file d LEFT JOIN {M}ducklake_delete_file x
 ON x.data_file_id = d.data_file_id AND x.end_snapshot IS NULL WHERE d.end_snapshot IS NULL GROUP BY d.table_id) f
 ON f.table_id = t.table_id WHERE t.record_count < f.n`,
   }),
-  invariant('N8', {
+  defineInvariant('N8', {
     says: 'the row count computed from metadata equals the sum over the live files and is not negative',
     why: 'COUNT(*) is computed from metadata, and would differ from a scan',
     sql: `SELECT CAST(NULL AS BIGINT), concat('table ', a.table_id, ' counts ', a.n, ' rows from metadata and ', b.n, ' file by file')
@@ -96,7 +96,7 @@ LEFT JOIN (SELECT data_file_id, MAX(delete_count) AS n FROM {M}ducklake_delete_f
 GROUP BY data_file_id) d ON d.data_file_id = f.data_file_id WHERE f.end_snapshot IS NULL GROUP BY f.table_id) b
 ON b.table_id = a.table_id WHERE b.n IS NULL OR a.n <> b.n OR a.n < 0`,
   }),
-  invariant('N9', {
+  defineInvariant('N9', {
     since: '1.1',
     says: 'a minimum or maximum that is marked as exact has a value',
     why: 'MIN and MAX are computed from it',

@@ -1,15 +1,15 @@
 import type { Cell } from '../../model/outcome.js'
 import type { Statement } from '../../model/statement.js'
-import { closingBracket, splitAtCommas } from '../../sql/brackets.js'
+import { findClosingBracket, splitAtCommas } from '../../sql/brackets.js'
 import { copyBytes } from '../../sql/copy-data.js'
 import { type CopyFromStdin, knownCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { identifierName, quoteString } from '../../sql/identifiers.js'
 import { significantTokens, type Token } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { fieldReader } from '../../targets/duckdb/copy-in/cell-readers.js'
+import { createTextFieldReader } from '../../targets/duckdb/copy-in/cell-readers.js'
 import { CopyDataError } from '../../targets/duckdb/copy-in/copy-data-error.js'
-import { csvRows, textRows } from '../../targets/duckdb/copy-in/field-rows.js'
+import { parseCsvRows, parseTextFormatRows } from '../../targets/duckdb/copy-in/field-rows.js'
 import { type ArrayElement, parseArrayText } from '../../values/postgres/pg-array-text.js'
 
 interface Column {
@@ -31,9 +31,10 @@ export class CopyRewriter {
     for (const { text } of parts) this.learnColumns(text)
     const copy = parts.length === 1 ? knownCopyFromStdin(statement.sql) : undefined
     if (!copy || copy.format === 'binary') return statement
-    const known = this.tables.get(foldName(significantTokens(copy.table).at(-1)?.text)) ?? []
+    const known =
+      this.tables.get(normalizeIdentifier(significantTokens(copy.table).at(-1)?.text)) ?? []
     const named = copy.columns
-      .map(foldName)
+      .map(normalizeIdentifier)
       .map((name) => known.findLast((one) => one.name === name) ?? { name, type: '' })
     const columns = named.length > 0 ? named : known
     const rows = readRows(copyBytes(copyData), copy, columns)
@@ -56,10 +57,10 @@ export class CopyRewriter {
     const tokens = significantTokens(sql)
     const at = tokens.findIndex(({ text }) => /^(?:\(|add)$/i.test(text))
     if (at < 0) return
-    const table = foldName(tokens[at - 1]?.text)
+    const table = normalizeIdentifier(tokens[at - 1]?.text)
     const isNew = kind === 'CREATE TABLE'
     const definitions = isNew
-      ? splitAtCommas(tokens.slice(at + 1, closingBracket(tokens, at)))
+      ? splitAtCommas(tokens.slice(at + 1, findClosingBracket(tokens, at)))
       : [tokens.slice(at + (/^column$/i.test(tokens[at + 1]?.text ?? '') ? 2 : 1))]
     const earlier = isNew ? [] : (this.tables.get(table) ?? [])
     this.tables.set(table, [...earlier, ...definitions.flatMap((one) => readColumn(sql, one))])
@@ -73,7 +74,10 @@ function readColumn(sql: string, [name, ...rest]: readonly Token[]): readonly Co
   if (!name || !last || CLAUSE.test(name.text) || /^(?:generated|as)$/i.test(rest[end]?.text ?? ''))
     return []
   return [
-    { name: foldName(name.text), type: sql.slice(rest[0]?.start, last.start + last.text.length) },
+    {
+      name: normalizeIdentifier(name.text),
+      type: sql.slice(rest[0]?.start, last.start + last.text.length),
+    },
   ]
 }
 
@@ -86,12 +90,12 @@ function readRows(
     const bytes = data.toString('latin1')
     const rows =
       copy.format === 'csv'
-        ? csvRows(
+        ? parseCsvRows(
             bytes,
             copy,
             columns.map(({ name }) => name),
           )
-        : textRows(bytes, copy)
+        : parseTextFormatRows(bytes, copy)
     return rows.slice(copy.header === 'no' ? 0 : 1)
   } catch (error) {
     if (error instanceof CopyDataError) return undefined
@@ -100,7 +104,8 @@ function readRows(
 }
 
 function printLiteral(cell: Cell, type: string, isDuckDB: boolean): string {
-  const convert = isDuckDB && /^(?:bytea|blob)\b/i.test(type) ? fieldReader('BLOB') : String
+  const convert =
+    isDuckDB && /^(?:bytea|blob)\b/i.test(type) ? createTextFieldReader('BLOB') : String
   const print = (value: ArrayElement): string => {
     if (value === null) return 'NULL'
     return typeof value === 'string'
@@ -111,6 +116,6 @@ function printLiteral(cell: Cell, type: string, isDuckDB: boolean): string {
   return elements ? `${print(elements)}::${type}` : print(cell)
 }
 
-function foldName(written = ''): string {
+function normalizeIdentifier(written = ''): string {
   return identifierName(written).toLowerCase()
 }

@@ -3,7 +3,7 @@ import type { Step } from '../../model/plan.js'
 import type { Delivery, Statement } from '../../model/statement.js'
 import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
-import { parseDuckType, typeKey } from '../../types/duck-type.js'
+import { getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
 import { printDelivery } from '../wire-form.js'
 import { SCRIPT_COMPARISON } from './script-comparison.js'
 import { SCRIPT_RUNTIME } from './script-runtime.js'
@@ -29,7 +29,7 @@ export interface ScriptOptions {
 export function exportScript(whole: Case, { answers, oids }: ScriptOptions): string {
   const plan = makeStandalone(applySpellings(whole.plan))
   const steps = plan.steps.map((step, index) => printScriptStep(step, answers[index] ?? []))
-  const used = usedOids(answers, oids)
+  const used = selectUsedOids(answers, oids)
   return `${[
     ...printIntro(whole),
     ...IMPORTS,
@@ -78,7 +78,7 @@ const IMPORTS = [
 function printScriptStep(step: Step, answers: readonly ReferenceAnswer[]): string {
   const { kind, session } = step
   if (kind === 'statement')
-    return JSON.stringify({ session, ...statementFields(step.statement, answers) })
+    return JSON.stringify({ session, ...buildStatementFields(step.statement, answers) })
   const isKnown = kind === 'open' || kind === 'close'
   return JSON.stringify({
     session,
@@ -87,7 +87,7 @@ function printScriptStep(step: Step, answers: readonly ReferenceAnswer[]): strin
   })
 }
 
-function statementFields(statement: Statement, answers: readonly ReferenceAnswer[]) {
+function buildStatementFields(statement: Statement, answers: readonly ReferenceAnswer[]) {
   const { sql, postgres, params, delivery } = statement
   const parts = splitStatements(sql).map(({ text }) => text)
   const rows = answers.map(({ sureness }) => (sureness.kind === 'unsure' ? 'none' : sureness.kind))
@@ -98,7 +98,7 @@ function statementFields(statement: Statement, answers: readonly ReferenceAnswer
     ...(parts.length > 1 ? { parts } : {}),
     ...(params.length > 0 ? { params } : {}),
     ...(rows.some((rule) => rule !== 'bag') ? { rows } : {}),
-    ...notesOf(statement),
+    ...explainPgLimitations(statement),
     ...(isNotSent(answers) && { skip: 'goldeneye did not send it' }),
   }
 }
@@ -112,7 +112,10 @@ const QUERY_MODES: Readonly<Record<Delivery, 'simple' | 'extended' | 'named'>> =
 }
 
 /** Adds a note to a statement, or skips it, if the `pg` library cannot send it as the case does. */
-function notesOf(statement: Statement): { readonly note?: string; readonly skip?: string } {
+function explainPgLimitations(statement: Statement): {
+  readonly note?: string
+  readonly skip?: string
+} {
   const { wire = {}, delivery } = statement
   if (wire.describeOnly) return { skip: 'it is only described, not executed' }
   if (statement.copyData) return { skip: 'pg cannot send the data of COPY FROM STDIN' }
@@ -121,10 +124,12 @@ function notesOf(statement: Statement): { readonly note?: string; readonly skip?
   return isAsInCase ? {} : { note: `the case sends it as ${printDelivery(statement)}` }
 }
 
-function usedOids(answers: ReferenceAnswers, oids: ScriptOptions['oids']) {
+function selectUsedOids(answers: ReferenceAnswers, oids: ScriptOptions['oids']) {
   const types = answers
     .flat()
     .flatMap(({ outcome }) => (outcome.kind === 'rows' ? outcome.columns : []))
-    .map(({ type }) => (type.kind === 'duckdb' ? typeKey(parseDuckType(type.name)) : undefined))
+    .map(({ type }) =>
+      type.kind === 'duckdb' ? getBaseTypeName(parseDuckType(type.name)) : undefined,
+    )
   return Object.fromEntries([...oids].filter(([type]) => types.includes(type)))
 }

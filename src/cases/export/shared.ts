@@ -3,20 +3,23 @@ import type { Outcome } from '../../model/outcome.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
 import {
   bindPlaceholders,
+  findPlaceholders,
+  formatPlaceholder,
   type Placeholder,
-  placeholdersIn,
-  placeholderText,
 } from '../../sql/placeholders.js'
 
 export const EXPORTED_SCHEMA = 'goldeneye_case'
 
-export function placeholdersOf(plan: Plan, setup: readonly string[] = []): readonly Placeholder[] {
+export function listPlanPlaceholders(
+  plan: Plan,
+  setup: readonly string[] = [],
+): readonly Placeholder[] {
   const all = statementsOf(plan).flatMap(({ sql, postgres = '', params }) =>
-    [sql, postgres, ...params.map(({ text }) => text ?? '')].flatMap(placeholdersIn),
+    [sql, postgres, ...params.map(({ text }) => text ?? '')].flatMap(findPlaceholders),
   )
   return [
     ...new Map(
-      [...all, ...setup.flatMap(placeholdersIn)].map((one) => [placeholderText(one), one]),
+      [...all, ...setup.flatMap(findPlaceholders)].map((one) => [formatPlaceholder(one), one]),
     ).values(),
   ]
 }
@@ -26,13 +29,16 @@ export function fillPlaceholders(
   text: string,
   special: (placeholder: Placeholder) => string | undefined,
 ): string {
-  return bindPlaceholders(text, (placeholder) => special(placeholder) ?? nameOf(placeholder))
+  return bindPlaceholders(
+    text,
+    (placeholder) => special(placeholder) ?? getExportedName(placeholder),
+  )
 }
 
-function nameOf(placeholder: Placeholder): string {
+function getExportedName(placeholder: Placeholder): string {
   const { kind, name } = placeholder
   if (name === undefined) return EXPORTED_SCHEMA
-  return kind === 'secret' ? placeholderText(placeholder) : `${EXPORTED_SCHEMA}_${name}`
+  return kind === 'secret' ? formatPlaceholder(placeholder) : `${EXPORTED_SCHEMA}_${name}`
 }
 
 /** Builds a title from the case's header: `GE-7f3a9c21: type mismatch (oracle differential)`. */

@@ -1,11 +1,11 @@
 import type { Case } from '../../model/case.js'
 import { type Plan, type Step, statementAt, statementsOf } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
-import { asksForCopyData } from '../../sql/copy-from-stdin.js'
+import { hasCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { isSignificant, tokenize } from '../../sql/lexer.js'
-import { withLiterals } from '../../sql/parameters.js'
-import { type Placeholder, placeholderText } from '../../sql/placeholders.js'
+import { inlineParametersAsLiterals } from '../../sql/parameters.js'
+import { formatPlaceholder, type Placeholder } from '../../sql/placeholders.js'
 import { applySpellings } from '../../sql/spelling.js'
 import { printDelivery } from '../wire-form.js'
 import {
@@ -13,7 +13,7 @@ import {
   EXPORTED_SCHEMA,
   fillPlaceholders,
   formatCaseTitle,
-  placeholdersOf,
+  listPlanPlaceholders,
 } from './shared.js'
 import { findLakeSetup, makeStandalone } from './standalone.js'
 
@@ -21,14 +21,14 @@ import { findLakeSetup, makeStandalone } from './standalone.js'
 export function exportSql(whole: Case): string {
   const plan = makeStandalone(applySpellings(whole.plan))
   const setup = findLakeSetup(plan)
-  const places = placeholdersOf(plan, setup)
+  const places = listPlanPlaceholders(plan, setup)
   const lines = [
     `-- ${formatCaseTitle(whole)}`,
-    ...usageLines(plan, setup.length > 0),
-    ...sessionNotes(whole),
+    ...printUsageComments(plan, setup.length > 0),
+    ...printSessionComments(whole),
     ...places.flatMap(describePlaceholder),
     '',
-    ...schemaLines(places),
+    ...printSchemaSetup(places),
     ...setup.flatMap((sql) => ['LOAD ducklake;', `${fillPlaceholders(sql, () => undefined)};`]),
   ]
   let current = plan.sessions.length > 1 ? undefined : plan.sessions[0]?.name
@@ -36,12 +36,12 @@ export function exportSql(whole: Case): string {
     if (step.session !== current) lines.push(`-- session ${step.session}`)
     current = step.session
     if (statementAt(whole.plan, index)?.copyData) lines.push('-- sent as: COPY FROM STDIN')
-    lines.push(...stepLines(step))
+    lines.push(...printStepLines(step))
   }
   return `${lines.join('\n')}\n`
 }
 
-function usageLines(plan: Plan, usesLake: boolean): readonly string[] {
+function printUsageComments(plan: Plan, usesLake: boolean): readonly string[] {
   const duckdb = '-- In a shell: duckdb < this.sql'
   if (usesLake) return [duckdb]
   return statementsOf(plan).some(({ postgres }) => postgres !== undefined)
@@ -52,7 +52,7 @@ function usageLines(plan: Plan, usesLake: boolean): readonly string[] {
     : [`${duckdb}, or psql -f this.sql`]
 }
 
-function sessionNotes({ plan }: Case): readonly string[] {
+function printSessionComments({ plan }: Case): readonly string[] {
   const nodes = describeSessionNodes(plan)
   const names = plan.sessions.map(({ name }) => name).join(', ')
   return [
@@ -68,16 +68,17 @@ function sessionNotes({ plan }: Case): readonly string[] {
 
 function describePlaceholder(placeholder: Placeholder): readonly string[] {
   const { kind, name } = placeholder
-  if (kind === 'dir') return [`-- ${folderOf(name)} is a folder on the server: create it first.`]
+  if (kind === 'dir')
+    return [`-- ${getExportedFolderName(name)} is a folder on the server: create it first.`]
   if (kind !== 'secret') return []
-  return [`-- ${placeholderText(placeholder)} is a secret: replace it with its value.`]
+  return [`-- ${formatPlaceholder(placeholder)} is a secret: replace it with its value.`]
 }
 
-function folderOf(name: string | undefined): string {
+function getExportedFolderName(name: string | undefined): string {
   return `${EXPORTED_SCHEMA}_${name}`
 }
 
-function schemaLines(places: readonly Placeholder[]): readonly string[] {
+function printSchemaSetup(places: readonly Placeholder[]): readonly string[] {
   if (!places.some(({ kind }) => kind === 'schema')) return []
   const name = quoteIdentifier(EXPORTED_SCHEMA)
   return [
@@ -88,13 +89,13 @@ function schemaLines(places: readonly Placeholder[]): readonly string[] {
   ]
 }
 
-function stepLines(step: Step): readonly string[] {
-  if (step.kind === 'statement') return statementLines(step.statement)
+function printStepLines(step: Step): readonly string[] {
+  if (step.kind === 'statement') return printStatementLines(step.statement)
   return [`-- here: ${step.kind} session ${step.session}`]
 }
 
-function statementLines(statement: Statement): readonly string[] {
-  const text = fillPlaceholders(withLiterals(statement), () => undefined)
+function printStatementLines(statement: Statement): readonly string[] {
+  const text = fillPlaceholders(inlineParametersAsLiterals(statement), () => undefined)
   const delivery = printDelivery(statement)
   const { expect, postgres } = statement
   return [
@@ -109,7 +110,7 @@ function statementLines(statement: Statement): readonly string[] {
             '--     ',
           ),
         ]),
-    ...(asksForCopyData(text)
+    ...(hasCopyFromStdin(text)
       ? [
           '-- a script cannot contain the data of this COPY; see the case file:',
           ...commentOut(text),

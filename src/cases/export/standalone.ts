@@ -1,6 +1,6 @@
 import { mapStatements, type Plan, statementsOf } from '../../model/plan.js'
 import { significantTokens } from '../../sql/lexer.js'
-import { withEdits } from '../../sql/text-edits.js'
+import { applyTextEdits } from '../../sql/text-edits.js'
 import { buildCreateSecrets } from '../../targets/ducklake/lake-catalog.js'
 import { CopyRewriter } from './copy-as-insert.js'
 
@@ -40,5 +40,5 @@ function mapPublicSchema(sql: string): string {
       text: text.replace(/(?<=^|[', ])"?public"?(?=$|[.,'])/i, () => '${schema}'),
     }
   })
-  return withEdits(sql, edits)
+  return applyTextEdits(sql, edits)
 }

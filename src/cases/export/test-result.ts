@@ -2,19 +2,19 @@ import { createHash } from 'node:crypto'
 import type { Cell, Column, Rows } from '../../model/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { type Token, tokenize } from '../../sql/lexer.js'
-import { stringValue } from '../../sql/string-value.js'
-import { type DuckType, parseDuckType, typeKey } from '../../types/duck-type.js'
+import { parseStringLiteral } from '../../sql/string-value.js'
+import { type DuckType, getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 
 const VALUES_MAX = 2_000
 
 /** One letter for each column: `I` for integers, `R` for other numbers, `T` for everything else. */
-export function typeLetters(columns: readonly Column[]): string {
+export function formatTypeLetters(columns: readonly Column[]): string {
   const letterOf = (type: string) => {
     if (/^U?(?:(?:TINY|SMALL|BIG|HUGE)INT|INTEGER)$/.test(type)) return 'I'
     return /^(?:DECIMAL|FLOAT|DOUBLE)$/.test(type) ? 'R' : 'T'
   }
-  return columns.map((column) => letterOf(typeKey(typeOf(column)))).join('')
+  return columns.map((column) => letterOf(getBaseTypeName(parseColumnType(column)))).join('')
 }
 
 /**
@@ -22,7 +22,7 @@ export function typeLetters(columns: readonly Column[]): string {
  * cannot be written.
  */
 export function formatResultLines({ columns, rows }: Rows, isSorted: boolean): readonly string[] {
-  const types = columns.map(typeOf)
+  const types = columns.map(parseColumnType)
   const texts = rows.map((row) => row.map((cell, at) => formatValue(cell, types[at] as DuckType)))
   const ordered = isSorted ? texts.toSorted(compareRows) : texts
   const values = ordered.flat()
@@ -30,7 +30,7 @@ export function formatResultLines({ columns, rows }: Rows, isSorted: boolean): r
   return ordered.map((row) => row.join('\t'))
 }
 
-function typeOf({ type }: Column): DuckType {
+function parseColumnType({ type }: Column): DuckType {
   return parseDuckType(type.kind === 'duckdb' ? type.name : 'VARCHAR')
 }
 
@@ -87,7 +87,7 @@ function toSingleLine(token: Token): string | undefined {
 
 /** Rewrites a quoted or dollar-quoted string as E'...'; undefined for a string with a prefix of its own. */
 function toEscapeString(text: string): string | undefined {
-  const value = /^['$]/.test(text) ? stringValue(text) : undefined
+  const value = /^['$]/.test(text) ? parseStringLiteral(text) : undefined
   if (value === undefined || value.includes('\0')) return undefined
   const inside = quoteString(value.replaceAll('\\', '\\\\'))
   return `E${inside.replaceAll('\n', '\\n').replaceAll('\r', '\\r')}`

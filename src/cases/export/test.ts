@@ -3,13 +3,13 @@ import { unreachable } from '../../model/errors.js'
 import type { Done, Failure, Rows } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
-import { asksForCopyData } from '../../sql/copy-from-stdin.js'
-import { withLiterals } from '../../sql/parameters.js'
+import { hasCopyFromStdin } from '../../sql/copy-from-stdin.js'
+import { inlineParametersAsLiterals } from '../../sql/parameters.js'
 import type { Placeholder } from '../../sql/placeholders.js'
 import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { secretVariable } from '../file-secrets.js'
+import { getSecretVariableName } from '../file-secrets.js'
 import { printDelivery } from '../wire-form.js'
 import {
   describeSessionNodes,
@@ -17,12 +17,12 @@ import {
   fillPlaceholders,
   formatCaseTitle,
   isNotSent,
-  placeholdersOf,
+  listPlanPlaceholders,
   type ReferenceAnswer,
   type ReferenceAnswers,
 } from './shared.js'
 import { findLakeSetup, makeStandalone } from './standalone.js'
-import { formatRecordSql, formatResultLines, typeLetters } from './test-result.js'
+import { formatRecordSql, formatResultLines, formatTypeLetters } from './test-result.js'
 
 export interface TestOptions {
   readonly name: string
@@ -34,7 +34,7 @@ export function exportTest(whole: Case, options: TestOptions): string {
   const plan = makeStandalone(applySpellings(whole.plan))
   const setup = findLakeSetup(plan)
   const main = chooseMainSession(plan, options.answers)
-  const writer = new TestWriter(main, placeholdersOf(plan, setup))
+  const writer = new TestWriter(main, listPlanPlaceholders(plan, setup))
   const records = plan.steps.flatMap((step, index) => {
     const answers = options.answers[index] ?? []
     // An INSERT would not fail in the same way as the COPY that it replaces.
@@ -45,13 +45,13 @@ export function exportTest(whole: Case, options: TestOptions): string {
       answers[0]?.outcome.kind === 'error'
     return writer.step(isFailedCopy ? original : step, answers)
   })
-  return `${[...header(whole, options.name), ...writer.lakeSetup(setup), ...writer.places(plan), ...records].join('\n\n')}\n`
+  return `${[...printTestHeader(whole, options.name), ...writer.lakeSetup(setup), ...writer.places(plan), ...records].join('\n\n')}\n`
 }
 
-function header(whole: Case, name: string): readonly string[] {
+function printTestHeader(whole: Case, name: string): readonly string[] {
   const nodes = describeSessionNodes(whole.plan)
   return [
-    `# name: ${oneLine(name)}.test\n# description: ${oneLine(formatCaseTitle(whole))}\n# group: [goldeneye]`,
+    `# name: ${collapseWhitespace(name)}.test\n# description: ${collapseWhitespace(formatCaseTitle(whole))}\n# group: [goldeneye]`,
     ...(nodes === undefined ? [] : [`# not supported in this format: ${nodes}`]),
   ]
 }
@@ -97,7 +97,7 @@ class TestWriter {
 
   places({ sessions }: Plan): readonly Record[] {
     const secrets = this.placeholders.filter(({ kind }) => kind === 'secret')
-    const needed = secrets.map(({ name }) => `require-env ${secretVariable(name ?? '')}`)
+    const needed = secrets.map(({ name }) => `require-env ${getSecretVariableName(name ?? '')}`)
     const hasSchema = this.placeholders.some(({ kind, name }) => kind === 'schema' && !name)
     if (!hasSchema) return needed
     const use = sessions.map(({ name }) =>
@@ -112,14 +112,14 @@ class TestWriter {
   }
 
   private statement(session: string, statement: Statement, answers: readonly ReferenceAnswer[]) {
-    const note = noteOf(statement)
+    const note = printProtocolComment(statement)
     const { describeOnly, cancelAfterMs, abandon } = statement.wire ?? {}
     if (describeOnly) return [`${note}\n${commentOut(statement.sql)}`]
     if (isNotSent(answers))
       return [commentOutWithReason('goldeneye did not send this statement', statement.sql)]
-    if (asksForCopyData(statement.sql))
+    if (hasCopyFromStdin(statement.sql))
       return [commentOutWithReason('sends data, which this format cannot express', statement.sql)]
-    const whole = this.withPlaces(withLiterals(statement))
+    const whole = this.withPlaces(inlineParametersAsLiterals(statement))
     const slices = splitStatements(whole).map(({ text }) => text)
     const isWhole =
       slices.length !== 1 && answers.length === 1 && answers[0]?.outcome.kind === 'error'
@@ -150,7 +150,7 @@ class TestWriter {
       case 'done':
         return this.done(session, text, outcome)
       case 'error':
-        return this.record('statement error', session, text, [errorText(outcome)])
+        return this.record('statement error', session, text, [extractExceptionType(outcome)])
       case 'violation':
       case 'unknown':
         return commentOutWithReason('got no response from the reference', sql)
@@ -163,9 +163,9 @@ class TestWriter {
     const why = sureness.kind === 'unsure' ? sureness.why : explainUnexportable(rows)
     if (why !== undefined) {
       const record = this.record('statement ok', session, text)
-      return `# the result is not checked: ${oneLine(why)}\n${record}`
+      return `# the result is not checked: ${collapseWhitespace(why)}\n${record}`
     }
-    const letters = typeLetters(rows.columns)
+    const letters = formatTypeLetters(rows.columns)
     const isBag = sureness.kind === 'bag' && rows.rows.length > 1
     const isLabelled = session !== this.main
     const sort = isBag && !isLabelled ? ' rowsort' : ''
@@ -184,7 +184,7 @@ class TestWriter {
   }
 
   private record(head: string, session: string, text: string, result?: readonly string[]): Record {
-    const label = session === this.main ? '' : ` ${connectionName(session)}`
+    const label = session === this.main ? '' : ` ${toConnectionName(session)}`
     const lines = result === undefined ? [] : ['----', ...result]
     return [`${head}${label}`, text, ...lines].join('\n').replace(/\n$/, '')
   }
@@ -203,7 +203,7 @@ class TestWriter {
     )
     return fillPlaceholders(inFolders, ({ kind, name }) => {
       if (kind === 'dir') return '__TEST_DIR__'
-      return kind === 'secret' ? `\${${secretVariable(name ?? '')}}` : undefined
+      return kind === 'secret' ? `\${${getSecretVariableName(name ?? '')}}` : undefined
     })
   }
 }
@@ -213,7 +213,7 @@ const COUNTED: ReadonlySet<string> = new Set(['INSERT', 'UPDATE', 'DELETE', 'MER
 /** A connection with one of these names would be read as a sort mode. */
 const SORT_MODES: ReadonlySet<string> = new Set(['nosort', 'sort', 'rowsort', 'valuesort'])
 
-function connectionName(session: string): string {
+function toConnectionName(session: string): string {
   return SORT_MODES.has(session) ? `con_${session}` : session
 }
 
@@ -228,12 +228,12 @@ function explainUnexportable({ rows }: Rows): string | undefined {
  * Returns only DuckDB's exception type, which is all that is compared. Empty if the message is not
  * from DuckDB.
  */
-function errorText({ message }: Failure): string {
+function extractExceptionType({ message }: Failure): string {
   const type = /^[A-Za-z ]+ Error(?=:)/.exec(message)?.[0]
   return type ?? ''
 }
 
-function noteOf(statement: Statement): string {
+function printProtocolComment(statement: Statement): string {
   const delivery = printDelivery(statement)
   return delivery === undefined ? '' : `# sent as: ${delivery}`
 }
@@ -249,6 +249,6 @@ function commentOut(text: string): string {
     .join('\n')
 }
 
-function oneLine(text: string): string {
+function collapseWhitespace(text: string): string {
   return text.replaceAll(/\s+/g, ' ').trim()
 }

@@ -5,8 +5,8 @@ import type { Case } from '../../model/case.js'
 import { UsageError } from '../../model/errors.js'
 import type { SourceStatement } from '../../model/input.js'
 import { statementsOf } from '../../model/plan.js'
-import { blobName, decodeBlob, isBlob } from '../blob.js'
-import { withoutFileSecrets } from '../file-secrets.js'
+import { abbreviateBlob, decodeBlob, isBlob } from '../blob.js'
+import { redactFileSecrets } from '../file-secrets.js'
 import { DatabaseChoice } from './databases.js'
 import {
   chooseReader,
@@ -52,38 +52,44 @@ export interface LoadOptions extends StreamOptions {
 }
 
 /** The name of a case in messages and reports: its file, or the beginning of a blob. */
-export function caseName(word: string): string {
+export function getCaseDisplayName(word: string): string {
   if (isStandardInput(word)) return 'stdin'
-  return isBlob(word) ? blobName(word) : word
+  return isBlob(word) ? abbreviateBlob(word) : word
 }
 
 /** Loads a case from a token, a file, standard input or a migration folder. Throws UsageError with the line. */
 export async function loadCase(path: string, options: LoadOptions = {}): Promise<LoadedCase> {
-  if (isBlob(path)) return withoutSecrets(loadBlob(path), options)
+  if (isBlob(path)) return redactCaseSecrets(loadBlob(path), options)
   if (/^GE-[^./]*$/.test(path) && !existsSync(path))
     throw new UsageError(
       `${path} is not a valid finding id.`,
       'An id is GE- followed by eight lowercase hexadecimal digits, as in the reports.',
     )
-  const name = caseName(path)
+  const name = getCaseDisplayName(path)
   const files = isStandardInput(path) ? undefined : listFiles(path)
   const migrations = files && (await findMigrations(path, files))
   if (migrations) {
     const { loadMigrations } = await import('./migrations/load.js')
-    return withoutSecrets(validate(await loadMigrations(path, migrations, options), name), options)
+    return redactCaseSecrets(
+      validateLoadedCase(await loadMigrations(path, migrations, options), name),
+      options,
+    )
   }
   const text = await readInput(path, options)
   if (text.trim() === '')
     throw new UsageError(`${name}: no statements to run: the file is empty.`, KNOWN_FORMATS)
   const reader = chooseReader(text, path, options)
   const loaded = await loadText(text, name, { ...options, reader })
-  return withoutSecrets(validate(loaded, name, 'open' in reader ? reader : undefined), options)
+  return redactCaseSecrets(
+    validateLoadedCase(loaded, name, 'open' in reader ? reader : undefined),
+    options,
+  )
 }
 
 /** A valid log without statements. In a folder, it is skipped instead of failing the run. */
 export class EmptyLogError extends UsageError {}
 
-function validate(loaded: LoadedCase, name: string, log?: LogFormatReader): LoadedCase {
+function validateLoadedCase(loaded: LoadedCase, name: string, log?: LogFormatReader): LoadedCase {
   rejectUnsendable({ steps: loaded.case.plan.steps, lines: loaded.lines }, name)
   if (statementsOf(loaded.case.plan).length > 0 || loaded.isTest) return loaded
   const skipped = loaded.skipped.find(({ unit }) => unit === 'statement')
@@ -96,9 +102,9 @@ function validate(loaded: LoadedCase, name: string, log?: LogFormatReader): Load
   )
 }
 
-function withoutSecrets(loaded: LoadedCase, { environment }: LoadOptions): LoadedCase {
+function redactCaseSecrets(loaded: LoadedCase, { environment }: LoadOptions): LoadedCase {
   const { plan } = loaded.case
-  const steps = withoutFileSecrets(plan.steps, environment)
+  const steps = redactFileSecrets(plan.steps, environment)
   return { ...loaded, case: { ...loaded.case, plan: { ...plan, steps } } }
 }
 
@@ -132,7 +138,7 @@ async function loadScript(
   { fromDatabase }: LoadOptions,
 ): Promise<LoadedCase> {
   const { convertScript } = await import('./stream/script-steps.js')
-  const { plan, ...read } = convertScript(withSchema(text, path), path, fromDatabase)
+  const { plan, ...read } = convertScript(prependExportedSchema(text, path), path, fromDatabase)
   return { case: { header: {}, plan }, ...read }
 }
 
@@ -140,7 +146,7 @@ async function loadScript(
  * Prepends schema.sql to the load.sql of an `EXPORT DATABASE` folder, and reads its CSV files with
  * `\copy`.
  */
-function withSchema(text: string, path: string): string {
+function prependExportedSchema(text: string, path: string): string {
   if (basename(path) !== 'load.sql' || !existsSync(join(dirname(path), 'schema.sql'))) return text
   const copy = /^COPY (.*?) FROM '(?:[^'\n]*[\\/])?([^'\\/\n]+\.csv)'/gm
   return `\\i schema.sql ${text.replaceAll(copy, "\\copy $1 from '$2'")}`

@@ -14,7 +14,7 @@ export function readCaseFile(text: string, fileName: string) {
   const skips = new SkipCount()
   const { case: read, lines } = parseCaseWithLines(text, fileName)
   const kept = read.plan.steps.flatMap((step, index) =>
-    withoutShellLines(step, lines[index] ?? 1, skips).map((one) => ({
+    stripShellCommands(step, lines[index] ?? 1, skips).map((one) => ({
       step: one,
       line: lines[index] ?? 1,
     })),
@@ -30,7 +30,7 @@ export function readCaseFile(text: string, fileName: string) {
 
 const SHELL_LINE = /^[.\\][A-Za-z?!][^\n]*(?:\n\s*|$)/
 
-function withoutShellLines(step: Step, firstLine: number, skips: SkipCount): readonly Step[] {
+function stripShellCommands(step: Step, firstLine: number, skips: SkipCount): readonly Step[] {
   if (step.kind !== 'statement') return [step]
   let { sql } = step.statement
   for (let line = SHELL_LINE.exec(sql); line; line = SHELL_LINE.exec(sql)) {

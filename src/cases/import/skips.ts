@@ -1,6 +1,6 @@
 import { clipLine } from '../../model/clip.js'
 import { type InputUnit, PLACES_MAX, type SourcePlace } from '../../model/input.js'
-import { withoutSecrets } from '../../sql/secrets.js'
+import { redactSecrets } from '../../sql/secrets.js'
 
 export interface SkippedInput {
   readonly reason: string
@@ -34,7 +34,7 @@ export class SkipCount {
     if (unit === 'statement') this.total += 1
     if (group.places.length < PLACES_MAX) group.places.push({ line, file })
     if (group.examples.length >= EXAMPLES_MAX) return
-    const example = clipLine(withoutSecrets(text), EXAMPLE_LENGTH_MAX)
+    const example = clipLine(redactSecrets(text), EXAMPLE_LENGTH_MAX)
     if (!group.examples.includes(example)) group.examples.push(example)
   }
 

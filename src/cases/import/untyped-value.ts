@@ -8,13 +8,15 @@ const ARITHMETIC = /^[-+*/%]$/
  * Prints an untyped parameter as a string literal. A number next to an arithmetic operator stays
  * unquoted.
  */
-export function untypedLiteral(value: string, tokens: readonly Token[], at: number): string {
-  const isTerm = ([-1, 1] as const).some((way) => ARITHMETIC.test(neighbourText(tokens, at, way)))
+export function printUntypedLiteral(value: string, tokens: readonly Token[], at: number): string {
+  const isTerm = ([-1, 1] as const).some((way) =>
+    ARITHMETIC.test(findAdjacentTokenText(tokens, at, way)),
+  )
   if (!isTerm || !NUMBER.test(value)) return quoteString(value)
   return value.startsWith('-') ? `(${value})` : value
 }
 
-function neighbourText(tokens: readonly Token[], from: number, way: -1 | 1): string {
+function findAdjacentTokenText(tokens: readonly Token[], from: number, way: -1 | 1): string {
   for (let at = from + way; ; at += way) {
     const token = tokens[at]
     if (token === undefined || isSignificant(token)) return token?.text ?? ''

@@ -1,12 +1,17 @@
 import { type Dirent, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseDuration } from '../../config/duration.js'
-import { flagOr, reportsFolder, resolveSides, type SideSpecs } from '../../config/settings.js'
+import {
+  resolveReportsFolder,
+  resolveSetting,
+  resolveSides,
+  type SideSpecs,
+} from '../../config/settings.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../model/errors.js'
 import { disruptsNode } from '../../report/faults.js'
 import { createMasker } from '../../report/mask.js'
-import { formatDuration, plural } from '../../report/numbers.js'
+import { formatDuration, pluralize } from '../../report/numbers.js'
 import { readRun } from '../../report/render.js'
 import { findRunFolders } from '../../report/runs.js'
 import { OWN_PREFIX, parseOwnName } from '../../targets/own-names.js'
@@ -15,20 +20,20 @@ import {
   OwnNamesOnEndpoint,
 } from '../../targets/postgres-protocol/cleanup/find-own.js'
 import {
-  addressOf,
   type ConnectionSettings,
+  formatAddress,
 } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import {
   detectAbandonedTransaction,
-  rollBackShared,
+  rollBackSharedSession,
 } from '../../targets/postgres-protocol/shared-session.js'
 import { type CleaningRules, type CleanupDecision, decideCleanup } from '../../targets/to-clean.js'
 import { EXIT } from '../exit.js'
 import { printRepairCommands } from '../output/fault-journal.js'
-import { noteLine, printLine } from '../output/lines.js'
+import { printLine, printStderrLine } from '../output/lines.js'
 import { lookUpRunState } from '../sides/own-run.js'
-import { endpointsOf } from '../sides/pg-side.js'
-import { ownNamesOnQuack } from '../sides/quack-side.js'
+import { resolveEndpoints } from '../sides/pg-side.js'
+import { connectForQuackCleanup } from '../sides/quack-side.js'
 import { clock } from '../surroundings.js'
 import type { GivenFlags } from './flags.js'
 
@@ -40,7 +45,7 @@ interface Leftover {
 }
 
 /** `goldeneye clean`: removes objects that killed runs left on an endpoint. Returns the exit code. */
-export async function clean(flags: GivenFlags): Promise<number> {
+export async function runCleanCommand(flags: GivenFlags): Promise<number> {
   const { olderThan, dryRun = false } = flags
   const rules: CleaningRules = {
     nowMs: clock.nowMs(),
@@ -58,7 +63,7 @@ export async function removeLeftoversOf(
   flags: GivenFlags,
 ): Promise<void> {
   const rules = { nowMs: clock.nowMs(), olderThanMs: 0, runNamed: lookUpRunState }
-  await cleanEndpoint(flags, { rules, isDry: false, print: noteLine, owners })
+  await cleanEndpoint(flags, { rules, isDry: false, print: printStderrLine, owners })
 }
 
 /** How many of the latest runs `clean` searches for unrepaired faults. */
@@ -68,7 +73,9 @@ const RUNS_READ_MAX = 20
 function printUnrepairedFaults(flags: GivenFlags): void {
   const { subject, faults } = resolveSides({ ...flags, reference: 'none' })
   if (!faults) return
-  for (const folder of findRunFolders(reportsFolder(flags)).slice(-RUNS_READ_MAX).toReversed()) {
+  for (const folder of findRunFolders(resolveReportsFolder(flags))
+    .slice(-RUNS_READ_MAX)
+    .toReversed()) {
     try {
       const run = readRun(folder)
       if (run.subject?.name !== subject.name) continue
@@ -78,7 +85,7 @@ function printUnrepairedFaults(flags: GivenFlags): void {
         return
     } catch (error) {
       if (!(error instanceof UsageError)) throw error
-      noteLine(`could not check ${folder} for unrepaired faults: ${error.message}`)
+      printStderrLine(`could not check ${folder} for unrepaired faults: ${error.message}`)
     }
   }
 }
@@ -96,10 +103,10 @@ async function cleanEndpoint(
   const { spec, passwords, extensionDirectory } = resolveEndpointToClean(flags)
   const secrets: string[] = []
   const onSecret = (secret: string) => secrets.push(secret)
-  const endpoints = spec.kind === 'pg' ? endpointsOf(spec, { passwords, onSecret }) : []
+  const endpoints = spec.kind === 'pg' ? resolveEndpoints(spec, { passwords, onSecret }) : []
   const others =
     spec.kind === 'quack' &&
-    (await ownNamesOnQuack(spec, { passwords, onSecret, extensionDirectory }))
+    (await connectForQuackCleanup(spec, { passwords, onSecret, extensionDirectory }))
   const mask = createMasker(secrets)
   const say = (line: string) => print(mask(line))
   if (!owners) for (const one of endpoints) await endAbandonedTransaction(one, { isDry, say })
@@ -108,14 +115,14 @@ async function cleanEndpoint(
     const isOwned = ({ name }: Leftover) => owners?.includes(parseOwnName(name)?.run ?? '') ?? true
     const found = (await listLeftovers(endpoint, spec)).filter(isOwned)
     if (found.length === 0) {
-      const places = endpoints.map(addressOf).join(', ') || spec.name
+      const places = endpoints.map(formatAddress).join(', ') || spec.name
       if (!owners) say(`nothing on ${places} has a name that begins with goldeneye_`)
       return EXIT.agree
     }
     return await removeAll(found, { rules, isDry, say })
   } finally {
     await endpoint.close()
-    for (const warning of endpoint.warnings) noteLine(mask(warning))
+    for (const warning of endpoint.warnings) printStderrLine(mask(warning))
   }
 }
 
@@ -134,7 +141,7 @@ function resolveEndpointToClean(flags: GivenFlags): {
   })
   const next =
     'pass the server: npx --no-install goldeneye clean --subject postgres://user@host:5432/db'
-  if (flagOr(flags.subject, 'subject', config.subject) === undefined)
+  if (resolveSetting(flags.subject, 'subject', config.subject) === undefined)
     throw new UsageError('no server to clean was given', next)
   const spec = subject.kind === 'ducklake' ? (subject.catalog ?? subject) : subject
   if (spec.kind === 'pg' || spec.kind === 'quack') return { spec, passwords, extensionDirectory }
@@ -156,9 +163,9 @@ async function endAbandonedTransaction(
   if (kind === 'none') return
   // A failed transaction blocks even reads and can only be rolled back, so a dry run ends it too.
   const isKept = isDry && kind === 'open'
-  if (!isKept) await rollBackShared(endpoint)
+  if (!isKept) await rollBackSharedSession(endpoint)
   const verb = isKept ? 'would end' : 'ended  '
-  say(`${verb}  an abandoned transaction that all clients of ${addressOf(endpoint)} share`)
+  say(`${verb}  an abandoned transaction that all clients of ${formatAddress(endpoint)} share`)
 }
 
 async function listLeftovers(
@@ -214,7 +221,7 @@ async function removeAll(
     say(formatLeftover(leftover, fate, { isDry, refusal }))
   }
   const verb = isDry ? 'would be removed' : 'removed'
-  say(`${plural(removed, 'object')} ${verb}, ${found.length - removed} left`)
+  say(`${pluralize(removed, 'object')} ${verb}, ${found.length - removed} left`)
   if (fates.some(({ fate }) => fate.isAbandonable)) say(HOW_TO_REMOVE_MORE)
   return refused === 0 ? EXIT.agree : EXIT.inconclusive
 }

@@ -45,20 +45,20 @@ const FLAG = /^(?:--[\w-]|-[hV]$)/
  */
 export function rejectFlagsAsValues(command: Command): void {
   for (const option of command.options) {
-    if (option.required || option.optional) guard(option)
+    if (option.required || option.optional) rejectFlagAsValue(option)
   }
   for (const verb of command.commands) rejectFlagsAsValues(verb)
 }
 
-function guard(option: Option): void {
-  const parse = option.parseArg ?? (option.variadic ? collect : (value: string) => value)
+function rejectFlagAsValue(option: Option): void {
+  const parse = option.parseArg ?? (option.variadic ? appendOptionValue : (value: string) => value)
   option.argParser((value: string, before: unknown) => {
     if (FLAG.test(value)) throw missingValueError(option, value)
     return parse(value, before)
   })
 }
 
-function collect(value: string, before: unknown): readonly string[] {
+function appendOptionValue(value: string, before: unknown): readonly string[] {
   return [...(Array.isArray(before) ? before : []), value]
 }
 

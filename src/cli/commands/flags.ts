@@ -197,6 +197,6 @@ export const ANONYMISE: Flags = {
  * Expands a bare `--anonymise` to its default value. Commander would otherwise take the next
  * argument as the value.
  */
-export function withAnonymiseValue(argv: readonly string[]): readonly string[] {
+export function expandAnonymiseFlag(argv: readonly string[]): readonly string[] {
   return argv.map((word) => (word === '--anonymise' ? '--anonymise=values' : word))
 }

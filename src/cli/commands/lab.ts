@@ -1,25 +1,25 @@
 import { resolve } from 'node:path'
 import { parseCount } from '../../config/duration.js'
-import { duckdbTarget, LAB_NODES_MAX, parseTargetSpec } from '../../config/target-spec.js'
+import { LAB_NODES_MAX, parseTargetSpec, toDuckDBTargetName } from '../../config/target-spec.js'
 import { parseMutants } from '../../faults/stack.js'
 import {
+  fetchLabStatus,
   LAB_ACTIONS,
   type LabAction,
   type LabState,
-  labAct,
-  labDown,
-  labStatus,
-  labUp,
+  sendLabAction,
+  startBackgroundLab,
+  stopBackgroundLab,
 } from '../../lab/daemon.js'
 import { UsageError } from '../../model/errors.js'
 import { unknownNameError } from '../../model/nearest.js'
-import { plural } from '../../report/numbers.js'
-import { noteLine, printLine } from '../output/lines.js'
-import { libraryFor } from '../sides/duckdb-side.js'
+import { pluralize } from '../../report/numbers.js'
+import { printLine, printStderrLine } from '../output/lines.js'
+import { ensureDuckDBLibrary } from '../sides/duckdb-side.js'
 import type { GivenFlags } from './flags.js'
 
 /** `goldeneye lab <action> [node]`: controls a lab cluster that runs in the background until `lab down`. */
-export async function lab(
+export async function runLabCommand(
   action: string,
   node: string | undefined,
   flags: GivenFlags,
@@ -30,19 +30,26 @@ export async function lab(
       const mutants = flags.mutant === undefined ? [] : parseMutants(flags.mutant)
       const library =
         flags.duckdb === undefined ? undefined : await resolveLibraryFlag(flags.duckdb)
-      print(await labUp({ directory: flags.directory, nodes, mutants, library }), flags)
+      printLabState(
+        await startBackgroundLab({ directory: flags.directory, nodes, mutants, library }),
+        flags,
+      )
       return 0
     }
     case 'status':
-      print(await labStatus(flags.directory), flags)
+      printLabState(await fetchLabStatus(flags.directory), flags)
       return 0
     case 'down':
-      await labDown(flags.directory)
+      await stopBackgroundLab(flags.directory)
       printLine('the lab is stopped; its data is kept')
       return 0
     default:
-      print(
-        await labAct(parseLabAction(action), requireNodeArgument(action, node), flags.directory),
+      printLabState(
+        await sendLabAction(
+          parseLabAction(action),
+          requireNodeArgument(action, node),
+          flags.directory,
+        ),
         flags,
       )
       return 0
@@ -50,14 +57,14 @@ export async function lab(
 }
 
 async function resolveLibraryFlag(text: string): Promise<string | undefined> {
-  const spec = parseTargetSpec(duckdbTarget(text), '--duckdb')
+  const spec = parseTargetSpec(toDuckDBTargetName(text), '--duckdb')
   if (spec.kind !== 'duckdb')
     throw new UsageError(
       `--duckdb "${text}" is not a DuckDB version`,
       'write a version such as 1.4.4, or the path of a libduckdb.so',
     )
-  const say = ({ detail }: { readonly detail: string }) => noteLine(detail)
-  const library = await libraryFor(spec, {
+  const say = ({ detail }: { readonly detail: string }) => printStderrLine(detail)
+  const library = await ensureDuckDBLibrary(spec, {
     role: 'subject',
     onIncident: say,
     untimed: (work) => work(),
@@ -79,16 +86,22 @@ function requireNodeArgument(action: string, node: string | undefined): string {
   )
 }
 
-function print(state: LabState, { json }: GivenFlags): void {
+function printLabState(state: LabState, { json }: GivenFlags): void {
   process.stdout.write(
-    json ? `${JSON.stringify(state, null, 2)}\n` : `${lines(state).join('\n')}\n`,
+    json ? `${JSON.stringify(state, null, 2)}\n` : `${formatLabState(state).join('\n')}\n`,
   )
 }
 
-function lines({ directory, mutants, endpoints, leader, nodes }: LabState): readonly string[] {
+function formatLabState({
+  directory,
+  mutants,
+  endpoints,
+  leader,
+  nodes,
+}: LabState): readonly string[] {
   const hosts = endpoints.map(({ host, port }) => `${host}:${port}`).join(',')
   return [
-    `${plural(nodes.length, 'node')} in ${directory}, ${leader === undefined ? 'no leader' : `${leader} leads`}${mutants.length > 0 ? `, mutant ${mutants.join(', ')}` : ''}`,
+    `${pluralize(nodes.length, 'node')} in ${directory}, ${leader === undefined ? 'no leader' : `${leader} leads`}${mutants.length > 0 ? `, mutant ${mutants.join(', ')}` : ''}`,
     ...nodes.map(({ name, state, appliedIndex, reason }) => {
       const endpoint = endpoints.find((one) => one.name === name)
       const applied = appliedIndex === undefined ? '' : `  applied ${appliedIndex}`

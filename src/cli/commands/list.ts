@@ -31,17 +31,21 @@ const LISTS: readonly Entry[] = [
  * `goldeneye list <what>`: prints names with a one-line summary each. Without `what`, prints the
  * available lists.
  */
-export async function list(
+export async function runListCommand(
   what: string | undefined,
   options: { readonly json?: boolean },
 ): Promise<number> {
-  const entries = what === undefined ? LISTS : await entriesOf(what)
-  process.stdout.write(options.json ? `${JSON.stringify(entries, null, 2)}\n` : table(entries))
+  const entries = what === undefined ? LISTS : await loadListEntries(what)
+  process.stdout.write(
+    options.json ? `${JSON.stringify(entries, null, 2)}\n` : formatEntryTable(entries),
+  )
   return 0
 }
 
-async function entriesOf(what: string): Promise<readonly Entry[]> {
-  const { allOracles, allWorkloads } = await import('../registry.js')
+async function loadListEntries(what: string): Promise<readonly Entry[]> {
+  const { listAllOracles: allOracles, listAllWorkloads: allWorkloads } = await import(
+    '../registry.js'
+  )
   const described = (all: readonly Entry[]) => all.map(({ name, summary }) => ({ name, summary }))
   switch (what) {
     case 'workloads':
@@ -51,7 +55,7 @@ async function entriesOf(what: string): Promise<readonly Entry[]> {
     case 'oracles':
       return described(allOracles())
     case 'mutants':
-      return mutants()
+      return listMutantEntries()
     case 'profiles':
       return described((await import('../../targets/profile/named.js')).PROFILES)
     case 'types':
@@ -64,7 +68,7 @@ async function entriesOf(what: string): Promise<readonly Entry[]> {
         features.map((feature) => ({ name: feature, summary: `covered by ${name}` })),
       )
     case 'invariants':
-      return invariants()
+      return listInvariantEntries()
     default: {
       const known = LISTS.map(({ name }) => name)
       throw unknownNameError('there is no list of', what, known)
@@ -72,7 +76,7 @@ async function entriesOf(what: string): Promise<readonly Entry[]> {
   }
 }
 
-async function invariants(): Promise<readonly Entry[]> {
+async function listInvariantEntries(): Promise<readonly Entry[]> {
   const { INVARIANTS } = await import('../../../oracles/catalog-invariants/invariants/all.js')
   const { BEHAVIOR: BEHAVIOUR } = await import(
     '../../../oracles/catalog-invariants/violation-messages.js'
@@ -95,7 +99,7 @@ const TRIGGER_HINTS: Readonly<Record<string, string>> = {
   isolation: 'shown by transactions',
 }
 
-async function mutants(): Promise<readonly Entry[]> {
+async function listMutantEntries(): Promise<readonly Entry[]> {
   const { isForAnyServer, isProxyMutant, MUTANTS } = await import('../../faults/mutants.js')
   return MUTANTS.map((mutant) => {
     const { name } = mutant
@@ -104,12 +108,14 @@ async function mutants(): Promise<readonly Entry[]> {
   })
 }
 
-function table(entries: readonly Entry[]): string {
+function formatEntryTable(entries: readonly Entry[]): string {
   const width = Math.max(...entries.map((entry) => entry.name.length))
-  return entries.map((entry) => `${entry.name.padEnd(width)}  ${sentenceOf(entry)}\n`).join('')
+  return entries
+    .map((entry) => `${entry.name.padEnd(width)}  ${formatEntrySummary(entry)}\n`)
+    .join('')
 }
 
-function sentenceOf({ summary, targets = ['url'], area = '' }: Entry): string {
+function formatEntrySummary({ summary, targets = ['url'], area = '' }: Entry): string {
   const only = targets.length > 1 ? 'not available for a URL' : 'needs the lab'
   const marks = [targets.includes('url') ? undefined : only, TRIGGER_HINTS[area]].filter(
     (mark) => mark,

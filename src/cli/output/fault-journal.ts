@@ -4,7 +4,7 @@ import {
   type NodeAction,
   type NodeControl,
 } from '../../model/node-control.js'
-import { wrap } from '../../model/wrap.js'
+import { wrapWithOverrides } from '../../model/wrap.js'
 import { createMasker } from '../../report/mask.js'
 import { formatRepair, formatUnrepaired, listUnrepaired } from '../../report/unrepaired.js'
 import {
@@ -12,7 +12,7 @@ import {
   type NodeCommands,
 } from '../../targets/postgres-protocol/command-control.js'
 import type { SideEnvironment, TargetIncident } from '../sides/opened-side.js'
-import { noteLine } from './lines.js'
+import { printStderrLine } from './lines.js'
 
 /** Logs each fault before its command runs. On exit, prints the repair commands for unrepaired faults. */
 export class FaultJournal {
@@ -34,7 +34,7 @@ export class FaultJournal {
   }
 
   watch(control: NodeControl): NodeControl {
-    return wrap(control, {
+    return wrapWithOverrides(control, {
       act: (action, node) => this.act(control, action, node),
       isUp: async (node) => {
         const isUp = (await control.isUp?.(node)) === true
@@ -102,6 +102,6 @@ export function printRepairCommands(
   const mask = createMasker([process.env.PGPASSWORD ?? ''])
   for (const fault of faults) {
     const command = findRepairCommand(fault, commands) ?? formatRepair(fault)
-    noteLine(mask(`! ${formatUnrepaired(fault)}\n  to repair it: ${command}`))
+    printStderrLine(mask(`! ${formatUnrepaired(fault)}\n  to repair it: ${command}`))
   }
 }

@@ -20,19 +20,24 @@ export type OwnPart = 'colours' | 'commands'
  * Escapes text, so that a file name, value or server message cannot control a terminal or a GitHub
  * Actions job.
  */
-export function printable(text: string, own?: OwnPart): string {
-  const shown = own === 'colours' ? printableExceptOwn(text) : text.replace(CONTROL, escaped)
+export function escapeForTerminal(text: string, own?: OwnPart): string {
+  const shown =
+    own === 'colours'
+      ? escapeExceptOwnSequences(text)
+      : text.replace(CONTROL, escapeControlCharacter)
   if (own === 'commands' || !process.env.GITHUB_ACTIONS) return shown
   return shown.replace(COMMAND, (found) => `${found} `)
 }
 
-function printableExceptOwn(text: string): string {
-  const others = text.split(OWN_SEQUENCE).map((part) => part.replace(CONTROL, escaped))
+function escapeExceptOwnSequences(text: string): string {
+  const others = text
+    .split(OWN_SEQUENCE)
+    .map((part) => part.replace(CONTROL, escapeControlCharacter))
   const own = text.match(OWN_SEQUENCE) ?? []
   return others.map((part, at) => part + (own[at] ?? '')).join('')
 }
 
-function escaped(character: string): string {
+function escapeControlCharacter(character: string): string {
   if (character === '\n') return character
   if (character === '\t') return '    '
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
@@ -43,15 +48,15 @@ type Write = NodeJS.WriteStream['write']
 const unguarded = new WeakMap<NodeJS.WriteStream, Write>()
 
 /** Patches the stream so that every string written to it is escaped. */
-export function guard(stream: NodeJS.WriteStream): void {
+export function escapeStreamWrites(stream: NodeJS.WriteStream): void {
   const write = stream.write.bind(stream) as Write
   unguarded.set(stream, write)
   stream.write = ((chunk: string | Uint8Array, ...rest: []) =>
-    write(typeof chunk === 'string' ? printable(chunk) : chunk, ...rest)) as Write
+    write(typeof chunk === 'string' ? escapeForTerminal(chunk) : chunk, ...rest)) as Write
 }
 
 export function writeOwn(stream: NodeJS.WriteStream, text: string, own: OwnPart): void {
-  writeUnescaped(stream, printable(text, own))
+  writeUnescaped(stream, escapeForTerminal(text, own))
 }
 
 /**
@@ -63,7 +68,7 @@ export function writeCaseText(text: string): void {
   const isInLog = process.env.GITHUB_ACTIONS && !fstatSync(stdout.fd).isFile()
   if (stdout.isTTY || isInLog) stdout.write(text)
   else writeUnescaped(stdout, text)
-  if (isInLog && printable(text) !== text)
+  if (isInLog && escapeForTerminal(text) !== text)
     stderr.write(
       'some text was escaped so that GitHub Actions does not run it as a command; --output FILE writes the exact text\n',
     )

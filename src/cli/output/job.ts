@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs'
 import { formatAnnotations, listProblems } from '../../report/annotations.js'
 import type { RunSummary } from '../../report/summary.js'
-import { summaryMarkdown } from '../../report/writers/markdown.js'
+import { renderSummaryMarkdown } from '../../report/writers/markdown.js'
 import { writeOwn } from './guard.js'
 
 /** In GitHub Actions, publishes the findings as annotations and in the job summary. */
@@ -10,5 +10,6 @@ export function publishToGitHubJob(summary: RunSummary, folder: string): void {
   if (!GITHUB_ACTIONS) return
   for (const line of formatAnnotations(listProblems(summary, folder)))
     writeOwn(process.stdout, `${line}\n`, 'commands')
-  if (GITHUB_STEP_SUMMARY) appendFileSync(GITHUB_STEP_SUMMARY, summaryMarkdown(summary, folder))
+  if (GITHUB_STEP_SUMMARY)
+    appendFileSync(GITHUB_STEP_SUMMARY, renderSummaryMarkdown(summary, folder))
 }

@@ -4,6 +4,6 @@ export function printLine(text: string): void {
 }
 
 /** Prints a progress or diagnostic line to stderr. */
-export function noteLine(text: string): void {
+export function printStderrLine(text: string): void {
   process.stderr.write(`${text}\n`)
 }

@@ -1,8 +1,8 @@
 import { clip } from '../../model/clip.js'
-import { terminalOf } from '../../report/console/terminal.js'
+import { detectTerminal } from '../../report/console/terminal.js'
 import { clock } from '../surroundings.js'
 import { writeOwn } from './guard.js'
-import { noteLine } from './lines.js'
+import { printStderrLine } from './lines.js'
 
 /** How often progress is printed if the line cannot be repainted. */
 const PROGRESS_EVERY_MS = 5000
@@ -12,14 +12,14 @@ export type ProgressPrinter = (line: string, isLast: boolean) => void
 /** Repaints one line on a terminal, and otherwise prints a line periodically. Prints nothing if `isQuiet`. */
 export function probeProgress(isQuiet: boolean): ProgressPrinter {
   if (isQuiet) return () => undefined
-  const { live, columns } = terminalOf(process.stderr, process.env)
+  const { live, columns } = detectTerminal(process.stderr, process.env)
   let lastMs = clock.nowMs()
   return (line, isLast) => {
     if (live) {
       writeOwn(process.stderr, `\r\u001b[2K${isLast ? '' : clip(line, columns - 1)}`, 'colours')
     } else if (clock.nowMs() - lastMs >= PROGRESS_EVERY_MS) {
       lastMs = clock.nowMs()
-      noteLine(line)
+      printStderrLine(line)
     }
   }
 }

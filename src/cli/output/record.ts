@@ -3,34 +3,34 @@ import { cpus } from 'node:os'
 import { basename, join } from 'node:path'
 import { type Logger, pino } from 'pino'
 import type { Config } from '../../config/config.js'
-import { flagOr, flagWords, targetFlags } from '../../config/settings.js'
+import { listTargetFlags, resolveSetting, toCommandLineArgs } from '../../config/settings.js'
 import { unknownNameError } from '../../model/nearest.js'
 import type { TargetFacts } from '../../model/target.js'
-import { exitCodeOf, type StopReason } from '../../report/conclusion.js'
+import { decideExitCode, type StopReason } from '../../report/conclusion.js'
 import { formatFinalSummary } from '../../report/console/final.js'
 import { LiveConsole } from '../../report/console/live-console.js'
-import { terminalOf } from '../../report/console/terminal.js'
+import { detectTerminal } from '../../report/console/terminal.js'
 import { EventLog } from '../../report/event-log.js'
 import {
+  buildTargetDescribedEvent,
   type EventBody,
   type EventOf,
   type RunEvent,
-  targetDescription,
 } from '../../report/events.js'
 import { createMasker, type Masker } from '../../report/mask.js'
 import {
   FILE_REPORTERS,
   type FileReporter,
-  rememberRun,
+  formatDisplayPath,
   renderRun,
-  shownPath,
+  writeLastRunFile,
 } from '../../report/render.js'
-import { type RunSummary, summarize } from '../../report/summary.js'
+import { type RunSummary, summarizeRun } from '../../report/summary.js'
 import { Redactor } from '../../runner/events/redact-events.js'
 import type { Budget } from '../../runner/schedule.js'
 import type { GivenFlags } from '../commands/flags.js'
 import { EXIT } from '../exit.js'
-import { clock, THIS_RUN, version } from '../surroundings.js'
+import { clock, readPackageVersion, THIS_RUN } from '../surroundings.js'
 import { writeOwn } from './guard.js'
 import { publishToGitHubJob } from './job.js'
 
@@ -61,11 +61,11 @@ export interface RunRecord {
 const KEY_BYTES = 32
 
 export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
-  const reporters = reportersOf(flags)
+  const reporters = resolveReporters(flags)
   const mask = createMasker(facts.secrets)
   const name = flags.name ?? facts.verb
   const id = randomBytes(2).toString('hex')
-  const out = flagOr(flags.out, 'out', facts.config.out) ?? 'reports'
+  const out = resolveSetting(flags.out, 'out', facts.config.out) ?? 'reports'
   const options = { out, name, id, now: clock.nowMs, mask }
   const { resumed } = flags
   const log = resumed
@@ -85,12 +85,12 @@ export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
   })
   const screen = reporters.has('console') ? openConsole(flags.quiet === true) : undefined
   if (screen) log.subscribe((event) => screen.show(event))
-  const timeout = flagOr(flags.timeout, 'timeout', facts.config.timeout)
+  const timeout = resolveSetting(flags.timeout, 'timeout', facts.config.timeout)
   const run = {
     run: basename(log.folder),
     name,
     // Record the timeout, because it decides whether a slow response counts as a hang.
-    targetFlags: [...targetFlags(flags, facts.config), ...flagWords({ timeout })],
+    targetFlags: [...listTargetFlags(flags, facts.config), ...toCommandLineArgs({ timeout })],
     startedAt: new Date(log.startedAtMs).toISOString(),
     config: { ...facts.settings },
     seed: facts.seed.toString(),
@@ -99,7 +99,8 @@ export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
     budget: { ...facts.budget },
   }
   // A resumed run's log already has its `run-started` event.
-  for (const event of firstEvents(run, facts.facts).slice(resumed ? 1 : 0)) log.append(event)
+  for (const event of buildRunStartEvents(run, facts.facts).slice(resumed ? 1 : 0))
+    log.append(event)
   const withholding = flags.digest ? new Redactor(randomBytes(KEY_BYTES)) : undefined
   const append = (event: EventBody) => log.append(withholding?.event(event) ?? event)
   return {
@@ -113,7 +114,7 @@ export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
       if (ending.kind === 'lost')
         append({ type: 'target-lost', target: ending.target, reason: ending.reason })
       const how: StopReason = ending.kind === 'lost' ? { kind: 'budget' } : ending
-      log.append({ type: 'run-finished', ...exitCodeOf(summarize(events), how), ...busy() })
+      log.append({ type: 'run-finished', ...decideExitCode(summarizeRun(events), how), ...busy() })
       finished = true
       log.close()
       screen?.stop()
@@ -126,16 +127,16 @@ export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
 export function reportRun(folder: string, reporters: ReadonlySet<Reporter>): number {
   const files = FILE_REPORTERS.filter((reporter) => reporters.has(reporter))
   const summary = renderRun(folder, files)
-  rememberRun(folder, summary)
+  writeLastRunFile(folder, summary)
   if (reporters.has('console')) printSummary(summary, folder)
   return summary.exitCode
 }
 
 function printSummary(summary: RunSummary, folder: string): void {
-  const { color } = terminalOf(process.stdout, process.env)
-  const lines = formatFinalSummary(summary, { color, folder: shownPath(folder) })
+  const { color } = detectTerminal(process.stdout, process.env)
+  const lines = formatFinalSummary(summary, { color, folder: formatDisplayPath(folder) })
   writeOwn(process.stdout, `${lines.join('\n')}\n`, 'colours')
-  publishToGitHubJob(summary, shownPath(folder))
+  publishToGitHubJob(summary, formatDisplayPath(folder))
 }
 
 /**
@@ -143,19 +144,19 @@ function printSummary(summary: RunSummary, folder: string): void {
  * idle share since then.
  */
 function startCpuMeter(): () => Pick<EventOf<'run-finished'>, 'busy' | 'idle'> {
-  const [startedMs, before, coresBefore] = [clock.nowMs(), process.cpuUsage(), coreTimes()]
+  const [startedMs, before, coresBefore] = [clock.nowMs(), process.cpuUsage(), readCpuTimes()]
   return () => {
     const { user, system } = process.cpuUsage(before)
-    const busy = hundredths((user + system) / 1000 / Math.max(1, clock.nowMs() - startedMs))
-    const cores = coreTimes()
+    const busy = roundToHundredths((user + system) / 1000 / Math.max(1, clock.nowMs() - startedMs))
+    const cores = readCpuTimes()
     const allMs = cores.allMs - coresBefore.allMs
     if (allMs <= 0) return { busy } // Some systems do not report per-core times.
-    const idle = hundredths((cores.idleMs - coresBefore.idleMs) / allMs)
+    const idle = roundToHundredths((cores.idleMs - coresBefore.idleMs) / allMs)
     return { busy, idle: Math.min(1, Math.max(0, idle)) }
   }
 }
 
-function coreTimes() {
+function readCpuTimes() {
   const times = cpus().map((core) => core.times)
   const sum = (all: readonly number[]) => all.reduce((total, one) => total + one, 0)
   return {
@@ -164,14 +165,14 @@ function coreTimes() {
   }
 }
 
-function hundredths(share: number): number {
+function roundToHundredths(share: number): number {
   return Math.round(share * 100) / 100
 }
 
 type Reporter = FileReporter | 'console'
 
-export function reportersOf(flags: GivenFlags): ReadonlySet<Reporter> {
-  const list = flagOr(flags.reporter, 'reporter')
+export function resolveReporters(flags: GivenFlags): ReadonlySet<Reporter> {
+  const list = resolveSetting(flags.reporter, 'reporter')
   const known: readonly Reporter[] = ['console', ...FILE_REPORTERS]
   const names = list === undefined ? known : list.split(',').map((name) => name.trim())
   const unknown = names.find((name) => !known.some((reporter) => reporter === name))
@@ -183,7 +184,7 @@ function openConsole(quiet: boolean) {
   const startedMs = clock.nowMs()
   const live = new LiveConsole({
     stream: { write: (text) => writeOwn(process.stderr, text, 'colours') },
-    terminal: () => terminalOf(process.stderr, process.env),
+    terminal: () => detectTerminal(process.stderr, process.env),
     elapsedMs: () => clock.nowMs() - startedMs,
   })
   if (!quiet) live.start()
@@ -207,14 +208,14 @@ export function openLog(folder: string, level: string, mask: Masker): Logger {
 
 type RunStarted = Extract<EventBody, { readonly type: 'run-started' }>
 
-export function firstEvents(
+export function buildRunStartEvents(
   run: Omit<RunStarted, 'type' | 'tool' | 'node' | 'platform'>,
   facts: Readonly<Record<'reference' | 'subject', TargetFacts>>,
 ): readonly EventBody[] {
   const platform = `${process.platform} ${process.arch}`
   return [
-    { type: 'run-started', ...run, tool: version(), node: process.version, platform },
-    targetDescription('reference', facts.reference),
+    { type: 'run-started', ...run, tool: readPackageVersion(), node: process.version, platform },
+    buildTargetDescribedEvent('reference', facts.reference),
     { type: 'target-described', role: 'subject', facts: facts.subject, owner: THIS_RUN },
   ]
 }

@@ -2,7 +2,7 @@ import type { SideSpecs } from '../../config/settings.js'
 
 const SAY_EVERY_MS = 10_000
 
-export async function whileStarting<T>(
+export async function withStartupNotice<T>(
   { reference, subject }: SideSpecs,
   { quiet = false }: { readonly quiet?: boolean },
   open: () => Promise<T>,

@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { endpointOf, type SideSpecs } from '../../config/settings.js'
+import { getLoginTarget, type SideSpecs } from '../../config/settings.js'
 import { ConnectFailure } from '../../targets/postgres-protocol/connection/connect-failure.js'
 import { PgLink } from '../../targets/postgres-protocol/pg-link.js'
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
-import { noteLine } from '../output/lines.js'
-import { endpointsOf } from './pg-side.js'
+import { printStderrLine } from '../output/lines.js'
+import { resolveEndpoints } from './pg-side.js'
 
 const PAUSE_MS = 500
 
@@ -21,8 +21,8 @@ export async function awaitEndpoints(
   if (waitMs === undefined) return 0
   const onSecret = () => undefined // No log exists yet, so there is nothing to mask.
   const endpoints = [specs.reference, specs.subject, ...(specs.baseline ? [specs.baseline] : [])]
-    .map(endpointOf)
-    .flatMap((spec) => (spec.kind === 'pg' ? endpointsOf(spec, { passwords, onSecret }) : []))
+    .map(getLoginTarget)
+    .flatMap((spec) => (spec.kind === 'pg' ? resolveEndpoints(spec, { passwords, onSecret }) : []))
   await Promise.all(
     endpoints.map((endpoint) => waitForEndpoint({ ...endpoint, over }, startedMs + waitMs)),
   )
@@ -38,7 +38,8 @@ async function waitForEndpoint(endpoint: ConnectionSettings, untilMs: number): P
       if (!(error instanceof ConnectFailure)) throw error
       const leftMs = untilMs - performance.now()
       if (!error.mayPass || leftMs <= 0) throw error.asUsageError()
-      if (isFirst) noteLine(`${error.message} Waiting up to ${Math.ceil(leftMs / 1000)} s ...`)
+      if (isFirst)
+        printStderrLine(`${error.message} Waiting up to ${Math.ceil(leftMs / 1000)} s ...`)
       await pause(Math.min(PAUSE_MS, leftMs), undefined, { signal: endpoint.over }).catch(
         () => undefined,
       )

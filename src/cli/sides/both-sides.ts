@@ -4,13 +4,13 @@ import type { Oracle } from '../../model/verdict.js'
 import type { Investigation } from '../../triage/investigate/investigate.js'
 import { repeatCase } from '../../trial/repeat.js'
 import { type Trial, tryPlan } from '../../trial/trial.js'
-import { interruptible } from '../interrupt.js'
-import { noteLine } from '../output/lines.js'
-import { allOracles, trialSettings } from '../registry.js'
+import { runInterruptibly } from '../interrupt.js'
+import { printStderrLine } from '../output/lines.js'
+import { buildTrialSettings, listAllOracles } from '../registry.js'
 import { clock } from '../surroundings.js'
 import { openRestartedSides } from './restarted-sides.js'
 import type { OpenedSides } from './sides.js'
-import { supportedOracles } from './supported.js'
+import { filterSupportedOracles } from './supported.js'
 
 export interface BothSides {
   readonly opened: OpenedSides
@@ -42,16 +42,20 @@ export function withBothSides<T>(
   work: (both: BothSides) => Promise<T>,
 ): Promise<T> {
   const { timeoutMs, stopsItself } = options
-  const say = (text: string) => void (options.isQuiet || noteLine(text))
-  return interruptible(async (signal) => {
+  const say = (text: string) => void (options.isQuiet || printStderrLine(text))
+  return runInterruptibly(async (signal) => {
     const specs = { skipsCancelProbe: true, ...options }
     const opened = await openRestartedSides(specs, ({ detail }) => say(detail), signal)
     try {
       const { sides, perturbed, disturbances } = opened
-      const settings = trialSettings(timeoutMs, stopsItself ? undefined : signal)
-      const oracles = supportedOracles(options.oracles ?? allOracles(), sides, (event) => {
-        if (event.type === 'incident') say(event.detail)
-      })
+      const settings = buildTrialSettings(timeoutMs, stopsItself ? undefined : signal)
+      const oracles = filterSupportedOracles(
+        options.oracles ?? listAllOracles(),
+        sides,
+        (event) => {
+          if (event.type === 'incident') say(event.detail)
+        },
+      )
       const investigation: Investigation = {
         ...{ settings, oracles, signal, perturbed, disturbances },
         confirm: CONFIRM,

@@ -7,7 +7,7 @@ import { FunctionCatalog } from '../../targets/containment/functions.js'
  * What plans may do outside their own schemas. The rules are the same on both sides, and stricter
  * if either is an external server.
  */
-export function containmentRules(specs: SideSpecs): ContainmentRules {
+export function buildContainmentRules(specs: SideSpecs): ContainmentRules {
   const sides = [specs.reference, specs.subject].flatMap((spec) =>
     spec.kind === 'ducklake' && spec.catalog ? [spec, spec.catalog] : [spec],
   )

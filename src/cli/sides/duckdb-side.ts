@@ -5,7 +5,7 @@ import { homeDirectory } from '../../files/home-directory.js'
 import type { Profile } from '../../model/profile.js'
 import type { Target } from '../../model/target.js'
 import { openDuckDBTarget } from '../../targets/duckdb/duckdb-target.js'
-import { libraryOfVersion } from '../../targets/duckdb/other-versions.js'
+import { findOrInstallLibrary } from '../../targets/duckdb/other-versions.js'
 import { ALL_OPTIMIZERS } from '../../targets/duckdb/protocol.js'
 import { duckdb } from '../../targets/profile/duckdb.js'
 import type { ReferenceVariant } from '../../triage/attribution/reference-stability.js'
@@ -42,7 +42,7 @@ export const PERTURBATIONS: Readonly<Record<Perturbation, Settings>> = {
   all: Object.assign({}, ...Object.values(SINGLE)),
 }
 
-export function perturbationText(perturbation: Perturbation): string {
+export function formatPerturbation(perturbation: Perturbation): string {
   return Object.entries(PERTURBATIONS[perturbation])
     .map(([name, value]) => `${name}=${value}`)
     .join(', ')
@@ -65,17 +65,17 @@ export async function openDuckDBSide(
   const { name: label, threads, perturbation } = spec
   const settings = perturbation ? PERTURBATIONS[perturbation] : {}
   if (perturbation) {
-    const detail = `it is perturbed with ${perturbationText(perturbation)}`
+    const detail = `it is perturbed with ${formatPerturbation(perturbation)}`
     around.onIncident({ kind: 'other', target: around.role, detail })
   }
-  const library = await libraryFor(spec, around)
+  const library = await ensureDuckDBLibrary(spec, around)
   const allSettings = { threads: String(threads), ...settings }
   const how = { settings: allSettings, label, library, storage: spec.storage }
-  const target = await start(around.role, how, around)
+  const target = await startDuckDBTarget(around.role, how, around)
   return {
     target,
     profile: profileForDuckDBVersion(target.facts.duckdb),
-    again: async (name) => ({ target: await start(name, how, around) }),
+    again: async (name) => ({ target: await startDuckDBTarget(name, how, around) }),
   }
 }
 
@@ -90,7 +90,7 @@ function profileForDuckDBVersion(version = ''): Profile {
  * The path of the target's DuckDB library, installed first if needed. Returns undefined for the
  * bundled one. Throws UsageError.
  */
-export async function libraryFor(
+export async function ensureDuckDBLibrary(
   { version, library }: DuckDBSpec,
   { role, onIncident, untimed }: Pick<SideEnvironment, 'role' | 'onIncident' | 'untimed'>,
   { msMax }: { readonly msMax?: number } = {},
@@ -102,16 +102,20 @@ export async function libraryFor(
       target: role,
       detail: `installing DuckDB ${version} into ${folder} (first use only)`,
     })
-  const how = { versions: versionsFolder(), onInstall, msMax, flag: `--${role}` }
-  return untimed(() => libraryOfVersion(version, how))
+  const how = { versions: getDuckDBCacheFolder(), onInstall, msMax, flag: `--${role}` }
+  return untimed(() => findOrInstallLibrary(version, how))
 }
 
-export function versionsFolder(): string {
+export function getDuckDBCacheFolder(): string {
   const caches = process.env.XDG_CACHE_HOME || join(homeDirectory(), '.cache')
   return join(caches, 'goldeneye', 'duckdb')
 }
 
-async function start(name: string, how: DuckDBSettings, around: SideEnvironment): Promise<Target> {
+async function startDuckDBTarget(
+  name: string,
+  how: DuckDBSettings,
+  around: SideEnvironment,
+): Promise<Target> {
   const { directory, secrets, containment } = around
   const onReplaced = (death: string) => reportTargetReplaced(name, death, around.onIncident)
   const common = { name, directory, secrets, containment, onReplaced }
@@ -152,8 +156,12 @@ export function createReferenceVariants(
   return REFERENCE_VARIANTS.map(({ what, path, ...how }, index) => {
     let opened: Promise<Target> | undefined
     const open = (): Promise<Target> => {
-      opened ??= libraryFor(spec, around).then((library) =>
-        start(`reference-${index + 2}`, { ...how, library, storage: spec.storage }, around),
+      opened ??= ensureDuckDBLibrary(spec, around).then((library) =>
+        startDuckDBTarget(
+          `reference-${index + 2}`,
+          { ...how, library, storage: spec.storage },
+          around,
+        ),
       )
       return opened
     }

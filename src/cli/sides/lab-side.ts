@@ -2,17 +2,17 @@ import { join } from 'node:path'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { parseMutants } from '../../faults/stack.js'
 import { type Lab, type LabOptions, startLab } from '../../lab/lab.js'
-import { labControl } from '../../lab/lab-control.js'
+import { createLabNodeControl } from '../../lab/lab-control.js'
 import { TargetLost } from '../../model/errors.js'
-import { usageOf } from '../../targets/processes/usage.js'
-import { copiesFolder } from '../../targets/user-files.js'
+import { sumProcessTreeUsage } from '../../targets/processes/usage.js'
+import { resolveCopiesFolder } from '../../targets/user-files.js'
 import type { OpenedSide, SideEnvironment, TargetIncident } from './opened-side.js'
 import { openPgSide } from './pg-side.js'
 
 type LabSpec = Extract<TargetSpec, { kind: 'lab' }>
 
 export async function openLabSide(spec: LabSpec, around: SideEnvironment): Promise<OpenedSide> {
-  const copies = copiesFolder(around.directory)
+  const copies = resolveCopiesFolder(around.directory)
   const lab = await startLabOrThrow(spec, {
     directory: join(around.directory, `lab-${around.role}`),
     copies,
@@ -24,8 +24,8 @@ export async function openLabSide(spec: LabSpec, around: SideEnvironment): Promi
   const url = `postgres://goldeneye@${hosts}/lab?sslmode=disable`
   const endpoint = { kind: 'pg', name: spec.name, url, profile: 'lab', files: undefined } as const
   return openPgSide(endpoint, {
-    ...{ ...around, copies, usage: () => usageOf(lab.processIds()) },
-    control: () => labControl(lab),
+    ...{ ...around, copies, usage: () => sumProcessTreeUsage(lab.processIds()) },
+    control: () => createLabNodeControl(lab),
   })
 }
 

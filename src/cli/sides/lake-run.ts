@@ -1,7 +1,12 @@
 import { loadConfig } from '../../config/config.js'
-import { configFromEnvironment } from '../../config/find-config.js'
-import { findBaselineRun, flagOr, type SideSpecs, type TargetFlags } from '../../config/settings.js'
-import { lakeCatalogText, type TargetSpec } from '../../config/target-spec.js'
+import { getConfigPathFromEnv } from '../../config/find-config.js'
+import {
+  findBaselineRun,
+  resolveSetting,
+  type SideSpecs,
+  type TargetFlags,
+} from '../../config/settings.js'
+import { extractLakeCatalogTarget, type TargetSpec } from '../../config/target-spec.js'
 import type { Workload } from '../../model/workload.js'
 import { LakeUnavailable } from '../../targets/ducklake/lake-extensions.js'
 import { findPostgres } from '../../targets/postgres-server/binaries.js'
@@ -14,35 +19,37 @@ export function allNeedLakeClient(workloads: readonly Workload[]): boolean {
 }
 
 /** The same flags with the DuckLake client in front of both sides: `--subject lab` becomes `--subject ducklake:lab`. */
-export function withClients<T extends TargetFlags>(flags: T): T {
-  const config = loadConfig(flags.config ?? configFromEnvironment())
-  const baseline = findBaselineRun(flags) ? undefined : flagOr(flags.baseline, 'baseline')
+export function addLakeClients<T extends TargetFlags>(flags: T): T {
+  const config = loadConfig(flags.config ?? getConfigPathFromEnv())
+  const baseline = findBaselineRun(flags) ? undefined : resolveSetting(flags.baseline, 'baseline')
   return {
     ...flags,
     ...(baseline && { baseline: prefixWithLakeClient(baseline) }),
     reference: prefixWithLakeClient(
-      flagOr(flags.reference, 'reference', config.reference) ?? 'duckdb',
+      resolveSetting(flags.reference, 'reference', config.reference) ?? 'duckdb',
     ),
-    subject: prefixWithLakeClient(flagOr(flags.subject, 'subject', config.subject) ?? 'lab'),
+    subject: prefixWithLakeClient(
+      resolveSetting(flags.subject, 'subject', config.subject) ?? 'lab',
+    ),
   }
 }
 
 /**
- * Like `withClients`, but a catalog server is compared with real PostgreSQL by default, if that is installed. The client has separate
+ * Like `addLakeClients`, but a catalog server is compared with real PostgreSQL by default, if that is installed. The client has separate
  * code for PostgreSQL catalogs, and only such a reference shows that a bug in this code is not the server's.
  */
-export function withClientsForRun<T extends TargetFlags>(flags: T): T {
-  const wrapped = withClients(flags)
-  const config = loadConfig(flags.config ?? configFromEnvironment())
-  const isNamed = flagOr(flags.reference, 'reference', config.reference) !== undefined
-  if (isNamed || !lakeCatalogText(wrapped.subject ?? '')) return wrapped
-  const directory = flagOr(flags.postgresDir, 'postgres-dir')
+export function addLakeClientsForRun<T extends TargetFlags>(flags: T): T {
+  const wrapped = addLakeClients(flags)
+  const config = loadConfig(flags.config ?? getConfigPathFromEnv())
+  const isNamed = resolveSetting(flags.reference, 'reference', config.reference) !== undefined
+  if (isNamed || !extractLakeCatalogTarget(wrapped.subject ?? '')) return wrapped
+  const directory = resolveSetting(flags.postgresDir, 'postgres-dir')
   const { kind } = findPostgres({ directory, path: process.env.PATH })
   return kind === 'found' ? { ...wrapped, reference: 'ducklake:postgres' } : wrapped
 }
 
 function prefixWithLakeClient(target: string): string {
-  if (target === 'none' || lakeCatalogText(target) !== undefined) return target
+  if (target === 'none' || extractLakeCatalogTarget(target) !== undefined) return target
   return target === 'duckdb' ? 'ducklake' : `ducklake:${target}`
 }
 
@@ -61,14 +68,17 @@ export async function openSidesForRun(
     return { opened: await openSides(specs, onIncident, care), withoutClient: undefined }
   } catch (error) {
     if (!(error instanceof LakeUnavailable)) throw error
-    const [reference, subject] = [catalogTarget(specs.reference), catalogTarget(specs.subject)]
-    const baseline = specs.baseline && catalogTarget(specs.baseline)
+    const [reference, subject] = [
+      getCatalogTarget(specs.reference),
+      getCatalogTarget(specs.subject),
+    ]
+    const baseline = specs.baseline && getCatalogTarget(specs.baseline)
     const opened = await openSides({ ...specs, reference, subject, baseline }, onIncident, care)
     return { opened, withoutClient: `${error.message}; ${error.hint}` }
   }
 }
 
-function catalogTarget(spec: TargetSpec): TargetSpec {
+function getCatalogTarget(spec: TargetSpec): TargetSpec {
   if (spec.kind !== 'ducklake') return spec
   return spec.catalog ?? { kind: 'duckdb', name: 'duckdb', threads: 1 }
 }

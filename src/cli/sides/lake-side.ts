@@ -9,7 +9,7 @@ import {
 } from '../../targets/ducklake/lake-extensions.js'
 import { openLakeTarget } from '../../targets/ducklake/open-lake.js'
 import { ducklake } from '../../targets/profile/ducklake.js'
-import { libraryFor, reportTargetReplaced, versionsFolder } from './duckdb-side.js'
+import { ensureDuckDBLibrary, getDuckDBCacheFolder, reportTargetReplaced } from './duckdb-side.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
 /** Opens the catalog and the real DuckLake client that uses it. Throws LakeUnavailable. */
@@ -20,7 +20,10 @@ export async function openLakeSide(
 ): Promise<OpenedSide> {
   const extensionDirectory = around.extensionDirectory ?? (await installExtensions(around))
   const version = findLakeExtensions(extensionDirectory).missingRelease
-  const library = await libraryFor({ kind: 'duckdb', name: spec.name, threads: 1, version }, around)
+  const library = await ensureDuckDBLibrary(
+    { kind: 'duckdb', name: spec.name, threads: 1, version },
+    around,
+  )
   const opened = spec.catalog && (await openCatalog(spec.catalog))
   const open = async (name: string, catalog: LakeCatalog): Promise<DuckLakeTarget> => {
     const { directory, secrets } = around
@@ -32,18 +35,18 @@ export async function openLakeSide(
     return target
   }
   return {
-    target: await open(around.role, catalogIn(opened)),
+    target: await open(around.role, resolveLakeCatalog(opened)),
     profile: ducklake,
     again: async (name) => {
       const again = opened && (await opened.again(name))
-      return { target: await open(name, catalogIn(opened && { ...opened, ...again })) }
+      return { target: await open(name, resolveLakeCatalog(opened && { ...opened, ...again })) }
     },
   }
 }
 
 /** Installs into goldeneye's cache, so that the user's own DuckDB extensions stay as they are. */
 async function installExtensions({ role, onIncident, untimed }: SideEnvironment): Promise<string> {
-  const folder = join(dirname(versionsFolder()), 'extensions')
+  const folder = join(dirname(getDuckDBCacheFolder()), 'extensions')
   const detail = `installing the DuckLake extensions into ${folder}`
   await untimed(() =>
     installLakeExtensions({
@@ -56,7 +59,7 @@ async function installExtensions({ role, onIncident, untimed }: SideEnvironment)
   return folder
 }
 
-function catalogIn(opened: OpenedSide | undefined): LakeCatalog {
+function resolveLakeCatalog(opened: OpenedSide | undefined): LakeCatalog {
   if (opened === undefined) return { kind: 'file' }
   const { target, profile, endpoints = [] } = opened
   const [first] = endpoints

@@ -1,6 +1,11 @@
 import { join } from 'node:path'
 import { homeDirectory } from '../../files/home-directory.js'
-import { forgetRun, markRun, type RunState, runState } from '../../targets/processes/run-marks.js'
+import {
+  deleteRunMark,
+  markRun,
+  type RunState,
+  runState,
+} from '../../targets/processes/run-marks.js'
 import { clock, THIS_RUN } from '../surroundings.js'
 
 /** The number of open external endpoints, and whether this run left objects on any of them. */
@@ -12,21 +17,21 @@ let hasLeftNames = false
  * stays if cleanup was incomplete.
  */
 export function markRunActive(): (end: { readonly isClean: boolean }) => void {
-  if (endpoints === 0) markRun(runsFolder(), THIS_RUN, clock.nowMs())
+  if (endpoints === 0) markRun(getRunStateFolder(), THIS_RUN, clock.nowMs())
   endpoints += 1
   return ({ isClean }) => {
     endpoints -= 1
     hasLeftNames ||= !isClean
-    if (endpoints === 0 && !hasLeftNames) forgetRun(runsFolder(), THIS_RUN)
+    if (endpoints === 0 && !hasLeftNames) deleteRunMark(getRunStateFolder(), THIS_RUN)
   }
 }
 
 export function lookUpRunState(run: string): RunState {
-  return runState(runsFolder(), run)
+  return runState(getRunStateFolder(), run)
 }
 
 /** Under the user's home, because `clean` may run in a different working directory than `run`. */
-function runsFolder(): string {
+function getRunStateFolder(): string {
   const state = process.env.XDG_STATE_HOME || join(homeDirectory(), '.local', 'state')
   return join(state, 'goldeneye', 'runs')
 }

@@ -1,9 +1,9 @@
 import type { TargetSpec } from '../../config/target-spec.js'
 import { TargetLost, UsageError } from '../../model/errors.js'
-import { installedDuckDB } from '../../targets/duckdb/installed.js'
+import { readBundledDuckDBVersion } from '../../targets/duckdb/installed.js'
 import type { EmbeddedDuckDB } from '../../targets/postgres-protocol/embedded-duckdb.js'
 import type { ReferenceVariant } from '../../triage/attribution/reference-stability.js'
-import { libraryFor, openDuckDBSide } from './duckdb-side.js'
+import { ensureDuckDBLibrary, openDuckDBSide } from './duckdb-side.js'
 import type { SideEnvironment } from './opened-side.js'
 
 type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
@@ -14,8 +14,8 @@ const INSTALL_MS_MAX = 30_000
 const RELEASE = /^\d+\.\d+\.\d+$/
 
 /** The DuckDB version bundled with goldeneye, such as `1.5.6`. */
-export function bundledVersion(): string {
-  return installedDuckDB().split('-')[0] ?? ''
+export function getBundledDuckDBVersion(): string {
+  return readBundledDuckDBVersion().split('-')[0] ?? ''
 }
 
 export type OwnVersion =
@@ -31,11 +31,11 @@ export async function findMatchingDuckDB(
   around: SideEnvironment,
 ): Promise<OwnVersion> {
   const spec = { kind: 'duckdb', name: 'duckdb', threads: 1 } as const
-  if (version === bundledVersion()) return { spec }
+  if (version === getBundledDuckDBVersion()) return { spec }
   if (!RELEASE.test(version)) return { missing: `DuckDB ${version} is not a release` }
   const named: DuckDBSpec = { ...spec, name: `duckdb@${version}`, version }
   try {
-    await libraryFor(named, around, { msMax: INSTALL_MS_MAX })
+    await ensureDuckDBLibrary(named, around, { msMax: INSTALL_MS_MAX })
     return { spec: named }
   } catch (error) {
     if (error instanceof UsageError) return { missing: error.message }
@@ -60,7 +60,7 @@ export async function selectMatchingReference(
   around.onIncident({
     kind: 'other',
     target: named.name,
-    detail: `the server runs DuckDB ${version} but is compared with ${bundledVersion()}, because ${missing}; --reference ${flag}duckdb:path/to/libduckdb.so compares it with its own version`,
+    detail: `the server runs DuckDB ${version} but is compared with ${getBundledDuckDBVersion()}, because ${missing}; --reference ${flag}duckdb:path/to/libduckdb.so compares it with its own version`,
   })
   return named
 }
@@ -69,7 +69,10 @@ export async function selectMatchingReference(
  * A reference variant in the endpoint's DuckDB version, used to distinguish version differences
  * from endpoint bugs.
  */
-export function ownVersion(within: EmbeddedDuckDB, around: SideEnvironment): ReferenceVariant {
+export function createSameVersionReference(
+  within: EmbeddedDuckDB,
+  around: SideEnvironment,
+): ReferenceVariant {
   const name = 'own-version'
   const start = async () => {
     const { spec, missing } = await findMatchingDuckDB(within, around)

@@ -1,6 +1,6 @@
 import { userInfo } from 'node:os'
 import { resolve } from 'node:path'
-import { urlMutantNamed } from '../../config/mutant.js'
+import { parseUrlMutants } from '../../config/mutant.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { homeDirectory } from '../../files/home-directory.js'
 import type { Profile } from '../../model/profile.js'
@@ -19,7 +19,7 @@ import {
 import { generic } from '../../targets/profile/generic.js'
 import { resolveProfile } from '../../targets/profile/named.js'
 import { FaultJournal } from '../output/fault-journal.js'
-import { noteLine } from '../output/lines.js'
+import { printStderrLine } from '../output/lines.js'
 import { nextScope } from '../surroundings.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 import { markRunActive } from './own-run.js'
@@ -51,8 +51,8 @@ export async function openPgSide(
   around: SideEnvironment,
   begin: typeof markRunActive = () => () => undefined,
 ): Promise<OpenedSide> {
-  const endpoints = await endpointsWithFault(spec, around)
-  const shared = filesOf(spec)
+  const endpoints = await openEndpointsWithMutant(spec, around)
+  const shared = resolveFilesDirectory(spec)
   const files = shared && { ...shared, copies: around.copies }
   const open = async (asked: Profile | string, check?: EndpointCheck): Promise<PgTarget> => {
     const { secrets, containment, usage, control, scratch, skipsCancelProbe } = around
@@ -97,16 +97,16 @@ export async function openPgSide(
   }
 }
 
-async function endpointsWithFault(
+async function openEndpointsWithMutant(
   spec: PgSpec,
   around: SideEnvironment,
 ): Promise<readonly ConnectionSettings[]> {
-  const endpoints = endpointsOf(spec, around)
+  const endpoints = resolveEndpoints(spec, around)
   if (spec.mutant === undefined) return endpoints
   const { startFaultProxies: withFault } = await import(
     '../../targets/postgres-protocol/faulty-endpoints.js'
   )
-  const faulty = await withFault(endpoints, urlMutantNamed(spec.mutant))
+  const faulty = await withFault(endpoints, parseUrlMutants(spec.mutant))
   around.onOpened(() => faulty.stop())
   return faulty.endpoints
 }
@@ -115,7 +115,7 @@ async function endpointsWithFault(
  * Resolves a URL to connection settings. A password in the config file overrides one in the URL,
  * the environment or pgpass.
  */
-export function endpointsOf(
+export function resolveEndpoints(
   spec: PgSpec,
   around: Pick<SideEnvironment, 'passwords' | 'onSecret' | 'care'>,
 ): readonly ConnectionSettings[] {
@@ -123,7 +123,7 @@ export function endpointsOf(
   const surroundings: ConnectionDefaults = {
     environment: process.env,
     home: homeDirectory(),
-    systemUser: systemUser(),
+    systemUser: getSystemUserName(),
     onWarning: warnOnce,
   }
   const { connectMsMax, awayMsMax } = resolveProfile(spec.profile ?? generic.name)
@@ -144,7 +144,7 @@ const printedWarnings = new Set<string>()
 
 /** Prints each warning only once, because a run parses the same URL several times. */
 function warnOnce(sentence: string): void {
-  if (!printedWarnings.has(sentence)) noteLine(sentence)
+  if (!printedWarnings.has(sentence)) printStderrLine(sentence)
   printedWarnings.add(sentence)
 }
 
@@ -152,7 +152,7 @@ function warnOnce(sentence: string): void {
  * The folder for database files. Each lab node has its own; any other endpoint needs a folder that
  * both sides can read.
  */
-export function filesOf(spec: PgSpec): FilesDirectory | undefined {
+export function resolveFilesDirectory(spec: PgSpec): FilesDirectory | undefined {
   if (spec.profile === 'lab') return { kind: 'endpoint', directory: '.' }
   return spec.files === undefined ? undefined : { kind: 'shared', directory: resolve(spec.files) }
 }
@@ -168,7 +168,7 @@ export function restrictFileCapability(
 }
 
 /** Undefined if the current user has no name, as in some containers. */
-function systemUser(): string | undefined {
+function getSystemUserName(): string | undefined {
   try {
     return userInfo().username
   } catch {

@@ -1,4 +1,4 @@
-import { postgresMutantNamed } from '../../config/mutant.js'
+import { parsePostgresMutants } from '../../config/mutant.js'
 import type { PostgresSpec } from '../../config/target-spec.js'
 import { TargetLost, UsageError } from '../../model/errors.js'
 import type { Profile } from '../../model/profile.js'
@@ -11,7 +11,7 @@ import {
   startPostgresCluster,
 } from '../../targets/postgres-server/cluster.js'
 import { ReplayWatch } from '../../targets/postgres-server/replication.js'
-import { usageOf } from '../../targets/processes/usage.js'
+import { sumProcessTreeUsage } from '../../targets/processes/usage.js'
 import { postgres } from '../../targets/profile/postgres.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
@@ -19,7 +19,7 @@ export async function openPostgresSide(
   spec: PostgresSpec,
   { secrets, containment, onOpened }: SideEnvironment,
 ): Promise<OpenedSide> {
-  const mutant = spec.mutant === undefined ? undefined : postgresMutantNamed(spec.mutant)
+  const mutant = spec.mutant === undefined ? undefined : parsePostgresMutants(spec.mutant)
   const cluster = await startClusterOrThrow(spec)
   onOpened(() => cluster.stop())
   const fault = mutant && (await startFaultProxies(cluster.endpoints, mutant, (at) => at > 0))
@@ -29,7 +29,7 @@ export async function openPostgresSide(
   const profile: Profile = { ...postgres, reads: spec.reads }
   const open = async (): Promise<Target> => {
     const { name } = spec
-    const usage = () => usageOf(cluster.processIds)
+    const usage = () => sumProcessTreeUsage(cluster.processIds)
     const common = { name, endpoints, profile, secrets, containment, usage }
     const mayLag = spec.replication === 'async' && spec.reads === 'linearizable'
     const catchUp = mayLag ? new ReplayWatch(endpoints) : undefined

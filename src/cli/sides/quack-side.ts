@@ -69,7 +69,7 @@ function resolveQuackConnection(spec: QuackSpec, { passwords, onSecret }: Secret
  * Connects in order to list and drop goldeneye's objects on the server. Throws UsageError like
  * `openQuackSide`.
  */
-export async function ownNamesOnQuack(
+export async function connectForQuackCleanup(
   spec: QuackSpec,
   given: Secrets & Pick<SideEnvironment, 'extensionDirectory'>,
 ): Promise<OwnNamesOnEndpoint> {

@@ -1,10 +1,10 @@
-import { givenSecret } from '../../config/secret.js'
+import { lookUpSecret } from '../../config/secret.js'
 import type { SideSpecs } from '../../config/settings.js'
 import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
 import type { Profile } from '../../model/profile.js'
 import type { ServerLog } from '../../model/server-report.js'
 import { IN_PROCESS, type Target } from '../../model/target.js'
-import { wrap } from '../../model/wrap.js'
+import { wrapWithOverrides } from '../../model/wrap.js'
 import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
 import type { ContainmentRules } from '../../targets/containment/containment.js'
 import type { EndpointHooks } from '../../targets/postgres-protocol/endpoint-hooks.js'
@@ -18,9 +18,9 @@ import {
 } from '../../trial/endpoint-settings.js'
 import { isStandalone } from '../../trial/reference-crash.js'
 import type { Sides } from '../../trial/trial.js'
-import { noteLine } from '../output/lines.js'
+import { printStderrLine } from '../output/lines.js'
 import { nextScope } from '../surroundings.js'
-import { containmentRules } from './containment-rules.js'
+import { buildContainmentRules } from './containment-rules.js'
 import type { OpenedSide, SideEnvironment, TargetIncident } from './opened-side.js'
 import { Restarter } from './restarter.js'
 
@@ -70,7 +70,7 @@ export async function openSides(
       ({ facts }) => Number.parseInt(facts.duckdb ?? '', 10) >= 2,
     )
     const aborts = isSince2 && { statusAfterError: 'postgres' as const }
-    const profile = { ...right.profile, capabilities: sharedCapabilities(left, right) }
+    const profile = { ...right.profile, capabilities: intersectCapabilities(left, right) }
     const sides = opener.addCrashScreen({
       reference,
       subject,
@@ -89,7 +89,7 @@ export async function openSides(
           subject: before.target,
           profile: {
             ...before.profile,
-            capabilities: sharedCapabilities(left, before),
+            capabilities: intersectCapabilities(left, before),
             unstable,
             ...aborts,
           },
@@ -139,7 +139,7 @@ class Opener {
     private readonly care: SidesCallbacks,
   ) {
     this.reference = specs.reference
-    this.containment = containmentRules(specs)
+    this.containment = buildContainmentRules(specs)
     // Report a restart without counting it as a disturbance: a statement caused it, so it does not
     // invalidate a confirmation.
     const say = (detail: string, kind: TargetIncident['kind'] = 'other') =>
@@ -214,7 +214,7 @@ class Opener {
     return {
       role,
       directory: this.folder.path,
-      secrets: givenSecret,
+      secrets: lookUpSecret,
       containment: this.containment,
       unprotected: role === 'subject' ? this.specs.unprotected : undefined,
       scratch:
@@ -265,7 +265,10 @@ class Opener {
     const isScreened =
       isStandalone({ target: reference.facts }) && subject.facts.address !== IN_PROCESS
     if (!isScreened || this.specs.sendsCrashes) return sides
-    return { ...sides, subject: wrap(subject, { crashScreen: { reference, profile } }) }
+    return {
+      ...sides,
+      subject: wrapWithOverrides(subject, { crashScreen: { reference, profile } }),
+    }
   }
 
   /**
@@ -324,7 +327,7 @@ class Opener {
     const { left, right } = this.both ?? {}
     if (!right?.duckdb || this.specs.isReferenceOpen) return []
     if (left?.target.facts.duckdb === right.duckdb.version) return []
-    const { ownVersion } = await import('./own-version.js')
+    const { createSameVersionReference: ownVersion } = await import('./own-version.js')
     return [ownVersion(right.duckdb, this.around('own-version'))]
   }
 
@@ -334,14 +337,14 @@ class Opener {
     for (const close of this.closers.splice(0).reverse())
       await close().catch((error: unknown) => failures.push(error))
     await this.folder.close()
-    for (const warning of this.warnings) noteLine(warning)
+    for (const warning of this.warnings) printStderrLine(warning)
     this.warnings.clear()
     if (failures.length > 0) throw failures[0]
   }
 }
 
 /** The subject's capabilities that the reference, if there is one, also has. */
-function sharedCapabilities(left: OpenedSide, right: OpenedSide): Profile['capabilities'] {
+function intersectCapabilities(left: OpenedSide, right: OpenedSide): Profile['capabilities'] {
   const { capabilities } = right.profile
   if (left === ABSENT) return capabilities
   return new Set([...capabilities].filter((one) => left.profile.capabilities.has(one)))

@@ -23,7 +23,7 @@ interface SupportCheckOptions {
  * Filters workloads or oracles to those that the subject supports. Emits an event for each that is
  * fully or partly skipped.
  */
-export function supportedWorkloads<T extends CapabilityRequirements>(
+export function filterSupported<T extends CapabilityRequirements>(
   all: readonly T[],
   { noun, sides, withoutClient = NO_CLIENT }: SupportCheckOptions,
   emit: (event: EventBody) => void,
@@ -52,13 +52,13 @@ export function supportedWorkloads<T extends CapabilityRequirements>(
  * The oracles that can judge these sides. If there is a reference, an oracle that substitutes for
  * one is used only if it is the only oracle selected.
  */
-export function supportedOracles(
+export function filterSupportedOracles(
   all: readonly Oracle[],
   sides: Sides,
   emit: (event: EventBody) => void,
 ): readonly Oracle[] {
   const logged = all.filter(({ readsLog }) => !readsLog || sides.subject.log)
-  const able = supportedWorkloads(logged, { noun: 'oracle', sides }, emit)
+  const able = filterSupported(logged, { noun: 'oracle', sides }, emit)
   const keep = (left: readonly Oracle[], has: (oracle: Oracle) => boolean, because: string) => {
     for (const { name } of left.filter((oracle) => !has(oracle))) {
       const detail = `the oracle ${name} is skipped: ${because}`

@@ -3,17 +3,17 @@ import { type Plan, type Step, statementsOf } from '../../model/plan.js'
 import type { Parameter, Statement } from '../../model/statement.js'
 import { identifierName, quoteIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
-import { placeholdersIn } from '../../sql/placeholders.js'
-import { changeCopied } from './copied-rows.js'
+import { findPlaceholders } from '../../sql/placeholders.js'
+import { transformCopyData } from './copied-rows.js'
 import { anonymizeNumber } from './numbers.js'
 import type { NumberReplacer } from './swap.js'
-import { anonymizeDigits, anonymizeText, changeLiteral } from './texts.js'
+import { anonymizeDigits, anonymizeText, transformStringLiteral } from './texts.js'
 import {
+  explainKeptLiteral,
   isBits,
   isStructKey,
   type TokenContext,
   tokenizeWithContext,
-  whyKept,
 } from './token-context.js'
 import { anonymizeValue } from './value.js'
 
@@ -73,7 +73,7 @@ class Anonymizer {
 
   /** Returns undefined for unreadable data, such as the binary format. */
   private copied(statement: Statement): Statement['copyData'] {
-    return changeCopied(statement, {
+    return transformCopyData(statement, {
       value: (text) => (BOOLEAN.test(text) ? text : this.value(text)),
       name: (text) => this.ownName(text) ?? text,
     })
@@ -92,12 +92,12 @@ class Anonymizer {
     if (kind === 'unterminated') return this.broken(text)
     if (kind === 'word' || kind === 'quoted-identifier') return this.name(around)
     if (kind !== 'string' && kind !== 'number') return text
-    const because = whyKept(around)
+    const because = explainKeptLiteral(around)
     if (because === 'names' && this.isRenaming)
-      return changeLiteral(text, (name) => this.ownName(name) ?? name)
+      return transformStringLiteral(text, (name) => this.ownName(name) ?? name)
     if (because !== undefined) return this.keep(text, because)
     if (kind === 'number') return anonymizeNumber(this.swap, text)
-    return changeLiteral(text, (value) => {
+    return transformStringLiteral(text, (value) => {
       if (isBits(around) || /^b/i.test(text)) return anonymizeDigits(this.swap, value, 2)
       return /^x/i.test(text) ? anonymizeDigits(this.swap, value, 16) : this.value(value)
     })
@@ -151,7 +151,7 @@ class Anonymizer {
   }
 
   private paramText(type: string, text: string): string {
-    if (/^BOOL/i.test(type) || placeholdersIn(text).length > 0) return text
+    if (/^BOOL/i.test(type) || findPlaceholders(text).length > 0) return text
     return /^(?:VAR)?BIT\b/i.test(type) ? anonymizeDigits(this.swap, text, 2) : this.value(text)
   }
 }
@@ -181,7 +181,7 @@ function collectDefinedNames(plan: Plan): DefinedNames {
 }
 
 function isOwnName({ token, after }: TokenContext, { things, parts }: DefinedNames) {
-  const name = nameOf(token.text)
+  const name = normalizeIdentifier(token.text)
   const isCall = token.kind === 'word' && after === '('
   return things.has(name) || (parts.has(name) && !isCall)
 }
@@ -200,10 +200,11 @@ function collect(tokens: readonly TokenContext[], { things, parts }: DefinedName
   if (!last) return
   const { token, before, after, afterNext, inside } = last
   if (isStructKey(last)) parts.add(token.text.slice(1, -1).toLowerCase())
-  const name = nameOf(token.text)
+  const name = normalizeIdentifier(token.text)
   if (!/^(?:word|quoted-identifier)$/.test(token.kind) || isKeyword(name)) return
   const words = tokens.slice(0, -1).map((one) => one.token.text.replaceAll(/\s/g, '').toUpperCase())
-  const isColumn = /^(?:STRUCT|UNION)$/.test(inside.word) || things.has(nameOf(inside.word))
+  const isColumn =
+    /^(?:STRUCT|UNION)$/.test(inside.word) || things.has(normalizeIdentifier(inside.word))
   const isPart =
     token.kind === 'quoted-identifier' ||
     (/^[(,]$/.test(before) && isColumn && after !== ':=') ||
@@ -214,6 +215,6 @@ function collect(tokens: readonly TokenContext[], { things, parts }: DefinedName
   else if (isPart) parts.add(name)
 }
 
-function nameOf(text: string): string {
+function normalizeIdentifier(text: string): string {
   return identifierName(text).toLowerCase()
 }

@@ -18,7 +18,7 @@ export interface CopiedChange {
  * Transforms each field of a COPY's data, keeping its format. Returns undefined for binary or
  * malformed data.
  */
-export function changeCopied(
+export function transformCopyData(
   { sql, copyData }: Pick<Statement, 'sql' | 'copyData'>,
   change: CopiedChange,
 ): CopyData | undefined {
@@ -28,7 +28,7 @@ export function changeCopied(
     return undefined
   const rows = pieces.rows.map((row, at) => {
     const other = at === 0 && copy.header !== 'no' ? change.name : change.value
-    return row.map((field) => changeField(field, copy, other))
+    return row.map((field) => transformCopyField(field, copy, other))
   })
   return pieces.join(rows)
 }
@@ -36,7 +36,7 @@ export function changeCopied(
 /** Whether a COPY's data can be transformed field by field. */
 export function isReadableCopy(statement: Pick<Statement, 'sql' | 'copyData'>): boolean {
   const same = (text: string) => text
-  return changeCopied(statement, { value: same, name: same }) !== undefined
+  return transformCopyData(statement, { value: same, name: same }) !== undefined
 }
 
 /** The COPY may follow other statements in the same text. */
@@ -53,13 +53,23 @@ function hasBytes(field: string, { format }: CopyFromStdin): boolean {
   return format === 'text' && /^(?:[^\\]|\\[^\dx])*\\[\dx]/.test(field)
 }
 
-function changeField(field: string, copy: CopyFromStdin, change: CopiedChange['name']): string {
+function transformCopyField(
+  field: string,
+  copy: CopyFromStdin,
+  change: CopiedChange['name'],
+): string {
   const [, text = '', lineEnd = ''] = /^([\s\S]*?)(\r?)$/.exec(field) ?? []
   if (text === copy.nullText || text === '\\.') return field
-  return (copy.format === 'text' ? escaped : quoted)(text, copy, change) + lineEnd
+  return (
+    (copy.format === 'text' ? transformTextField : transformCsvField)(text, copy, change) + lineEnd
+  )
 }
 
-function escaped(text: string, { delimiter }: CopyFromStdin, change: CopiedChange['name']): string {
+function transformTextField(
+  text: string,
+  { delimiter }: CopyFromStdin,
+  change: CopiedChange['name'],
+): string {
   const value = text.replaceAll(
     /\\([\s\S])/g,
     (_, letter: string) => COPY_ESCAPES[letter] ?? letter,
@@ -75,7 +85,11 @@ function escapeOf(character: string): string {
 }
 
 /** A partly quoted field is transformed together with its quotes, which the transformation preserves. */
-function quoted(text: string, copy: CopyFromStdin, change: CopiedChange['name']): string {
+function transformCsvField(
+  text: string,
+  copy: CopyFromStdin,
+  change: CopiedChange['name'],
+): string {
   const { quote, escape: escaper } = copy
   const isWhole = text.length > 1 && text.startsWith(quote) && text.endsWith(quote)
   if (!isWhole) return change(text)

@@ -51,7 +51,7 @@ function anonymizeLetter(swap: NumberReplacer, before: string, letter: string): 
   if (!kind) return letter
   const block = (letter.codePointAt(0) ?? 0) & ~0xff
   const id = `${block} ${Buffer.byteLength(letter)} ${kind}`
-  const alphabet = alphabets.get(id) ?? alphabetOf(letter, block, kind)
+  const alphabet = alphabets.get(id) ?? listSimilarCharacters(letter, block, kind)
   alphabets.set(id, alphabet)
   // Upper- and lower-case ASCII letters map to the same letter, because their alphabets have the same length.
   const at = swap(before, BigInt(alphabet.indexOf(letter)), BigInt(alphabet.length))
@@ -62,7 +62,7 @@ function anonymizeLetter(swap: NumberReplacer, before: string, letter: string): 
  * Returns the letters or digits of the same kind and byte length in the same block of 256 code
  * points, such as a to z.
  */
-function alphabetOf(letter: string, block: number, kind: RegExp): readonly string[] {
+function listSimilarCharacters(letter: string, block: number, kind: RegExp): readonly string[] {
   return Array.from({ length: 256 }, (_, at) => String.fromCodePoint(block + at)).filter(
     (one) => kind.test(one) && Buffer.byteLength(one) === Buffer.byteLength(letter),
   )
@@ -76,7 +76,7 @@ const CHARACTERS = "\b\f\n\r\t\\'"
  * Transforms a string literal. `change` receives the unquoted, unescaped value, with unknown escape
  * sequences left as they are.
  */
-export function changeLiteral(literal: string, change: (value: string) => string): string {
+export function transformStringLiteral(literal: string, change: (value: string) => string): string {
   const [, dollars, text = ''] = /^(\$[^$]*\$)([\s\S]*)\1$/.exec(literal) ?? []
   if (dollars) return dollars + change(text) + dollars
   const [, prefix = '', inside = ''] = /^((?:[eExXbBnN]|[uU]&)?)'([\s\S]*)'$/.exec(literal) ?? []

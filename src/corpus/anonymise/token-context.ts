@@ -1,5 +1,5 @@
 import { isSignificant, significantTokens, type Token, tokenize } from '../../sql/lexer.js'
-import { placeholdersIn } from '../../sql/placeholders.js'
+import { findPlaceholders } from '../../sql/placeholders.js'
 import { statementKind } from '../../sql/statement-kind.js'
 
 export interface TokenContext {
@@ -30,9 +30,9 @@ interface Bracket {
 }
 
 /** Explains why a number or string is not data and must be kept. Returns undefined for data. */
-export function whyKept(around: TokenContext): string | undefined {
+export function explainKeptLiteral(around: TokenContext): string | undefined {
   if (SETTINGS.has(around.statement)) return 'settings'
-  return around.token.kind === 'number' ? whyNumberKept(around) : whyStringKept(around)
+  return around.token.kind === 'number' ? explainKeptNumber(around) : explainKeptString(around)
 }
 
 const SETTINGS = new Set('SET RESET PRAGMA USE LOAD INSTALL CHECKPOINT VACUUM'.split(' '))
@@ -51,7 +51,7 @@ const MEASURES = new Set(
   SYSTEM LIST_RESIZE TIME_BUCKET RESERVOIR_QUANTILE PG_SLEEP`.split(/\s+/),
 )
 
-function whyNumberKept({ before, after, inside, isTerm, statement }: TokenContext) {
+function explainKeptNumber({ before, after, inside, isTerm, statement }: TokenContext) {
   if (COUNTS_BEFORE.has(before) || COUNTS_AFTER.has(after)) return 'row counts'
   if (isTerm) return 'column positions'
   if (statement === 'CREATE SEQUENCE') return 'settings'
@@ -67,10 +67,10 @@ const NAMES = new Set(['NEXTVAL', 'CURRVAL', 'CURRENT_SETTING', 'GETVARIABLE', '
 /** COPY options whose string values describe the data format. */
 const COPY_OPTIONS = /^(?:FORMAT|DELIMITER|NULL|QUOTE|ESCAPE|ENCODING|HEADER)$/
 
-function whyStringKept(around: TokenContext) {
+function explainKeptString(around: TokenContext) {
   const { token, before, inside } = around
   if (around.statement === 'COPY' && COPY_OPTIONS.test(before)) return 'formats'
-  if (placeholdersIn(token.text).length > 0) return 'placeholders'
+  if (findPlaceholders(token.text).length > 0) return 'placeholders'
   if (FORMATS.has(inside.word) && token.text.includes('%')) return 'formats'
   if (NAMES.has(inside.word)) return 'names'
   if (before === '->' || before === '->>') return 'JSON paths'
@@ -103,8 +103,11 @@ export function tokenizeWithContext(sql: string): readonly (Token | TokenContext
   return tokenize(sql).map((token) => {
     if (!isSignificant(token)) return token
     at += 1
-    const [word, before] = [upper(token), upper(significant[at - 1])]
-    const [after, afterNext] = [upper(significant[at + 1]), upper(significant[at + 2])]
+    const [word, before] = [getUpperCaseText(token), getUpperCaseText(significant[at - 1])]
+    const [after, afterNext] = [
+      getUpperCaseText(significant[at + 1]),
+      getUpperCaseText(significant[at + 2]),
+    ]
     if (/^[)\]}]$/.test(word)) inside = inside.outer ?? inside
     const isTerm = inside.hasTerms && /^(?:BY|,)$/.test(before) && AFTER_TERM.test(after)
     const around = { token, before, after, afterNext, inside: { ...inside }, isTerm, statement }
@@ -120,12 +123,12 @@ const BEFORE_LIST =
   /^(?:ARRAY|SELECT|VALUES|IN|THEN|ELSE|WHEN|AND|OR|DEFAULT|BETWEEN|RETURNING|FROM|ON|LIKE)$/
 
 function openBracket(previous: Token | undefined, text: string, outer?: Bracket): Bracket {
-  const before = upper(previous)
+  const before = getUpperCaseText(previous)
   const isWord = /^(?:word|quoted-identifier)$/.test(previous?.kind ?? '') || /^[)\]]$/.test(before)
   const isList = text === '[' && BEFORE_LIST.test(before)
   return { text, word: isWord && !isList ? before : '', outer, argument: 0, hasTerms: false }
 }
 
-function upper(token: Token | undefined): string {
+function getUpperCaseText(token: Token | undefined): string {
   return token?.text.toUpperCase() ?? ''
 }

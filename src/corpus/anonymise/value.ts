@@ -1,4 +1,4 @@
-import { dateText, daysFromCivil, isCivilDate } from '../../values/text/calendar.js'
+import { convertCivilDateToDays, formatDate, isCivilDate } from '../../values/text/calendar.js'
 import { anonymizeNumber, isNumber } from './numbers.js'
 import type { NumberReplacer } from './swap.js'
 import { anonymizeDigits, anonymizeText } from './texts.js'
@@ -74,8 +74,8 @@ function anonymizePiece(swap: NumberReplacer, piece: string): string {
  * TIMESTAMP_NS, the narrowest type.
  */
 const YEARS = [1678, 2261] as const
-const FIRST_DAY = daysFromCivil({ year: YEARS[0], month: 1, day: 1 })
-const LAST_DAY = daysFromCivil({ year: YEARS[1], month: 12, day: 31 })
+const FIRST_DAY = convertCivilDateToDays({ year: YEARS[0], month: 1, day: 1 })
+const LAST_DAY = convertCivilDateToDays({ year: YEARS[1], month: 12, day: 31 })
 
 /** A date, a time with its zone, or both. */
 const MOMENT =
@@ -102,8 +102,8 @@ function anonymizeDate(swap: NumberReplacer, text: string): string | undefined {
   const [year = 0, month = 0, day = 0] = text.split('-').map(Number)
   if (!isCivilDate({ year, month, day })) return undefined
   if (year < YEARS[0] || year > YEARS[1]) return text
-  const days = BigInt(daysFromCivil({ year, month, day }) - FIRST_DAY)
-  return dateText(FIRST_DAY + Number(swap('date', days, BigInt(LAST_DAY - FIRST_DAY + 1))))
+  const days = BigInt(convertCivilDateToDays({ year, month, day }) - FIRST_DAY)
+  return formatDate(FIRST_DAY + Number(swap('date', days, BigInt(LAST_DAY - FIRST_DAY + 1))))
 }
 
 /** Replaces hours, minutes, seconds and the fraction separately; zero stays zero. */

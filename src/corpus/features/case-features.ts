@@ -3,16 +3,16 @@ import type { Plan } from '../../model/plan.js'
 import { identifierName } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { type Token, wordOf } from '../../sql/lexer.js'
-import { deliveryFeatures, sessionFeatures } from './delivery-features.js'
+import { listProtocolFeatures, listSessionFeatures } from './delivery-features.js'
 import {
   type FunctionNames,
+  formatOutcomeLabel,
   type Observation,
-  outcomeLabelOf,
   type ParsedPlanStatement,
   readStatements,
 } from './reading.js'
-import { statementFeatures } from './statement-features.js'
-import { typeFeatures } from './type-features.js'
+import { listSyntaxFeatures } from './statement-features.js'
+import { listTypeFeatures } from './type-features.js'
 
 const CATALOG_KIND = /^(?:CREATE|DROP|ALTER|ATTACH|DETACH|USE|COMMENT|TRUNCATE)\b/
 
@@ -22,11 +22,11 @@ const DDL_MODIFIERS = new Set(
 )
 
 /** `catalog:DROP TABLE in transaction: ok`, and for a variant `catalog:CREATE TABLE TEMP` */
-function* catalogFeatures(read: ParsedPlanStatement): Generator<string> {
+function* listCatalogFeatures(read: ParsedPlanStatement): Generator<string> {
   const { kind, tokens, before, outcome } = read
   if (!CATALOG_KIND.test(kind)) return
   const where = before === 'I' ? '' : ' in transaction'
-  yield `catalog:${kind}${where}: ${outcomeLabelOf(outcome)}`
+  yield `catalog:${kind}${where}: ${formatOutcomeLabel(outcome)}`
   const kindWords = new Set(kind.split(' '))
   for (const word of tokens.map(wordOf)) {
     if (DDL_MODIFIERS.has(word) && !kindWords.has(word)) yield `catalog:${kind} ${word}`
@@ -34,21 +34,21 @@ function* catalogFeatures(read: ParsedPlanStatement): Generator<string> {
 }
 
 /** `answer:SELECT none`, `answer:UPDATE one`, `answer:SELECT NULL` for a result with a NULL. */
-function* answerFeatures({ kind, outcome }: ParsedPlanStatement): Generator<string> {
-  const count = outcome?.kind === 'rows' ? outcome.rows.length : affectedBy(outcome)
-  if (count !== undefined) yield `answer:${kind} ${amountOf(count)}`
+function* listResultFeatures({ kind, outcome }: ParsedPlanStatement): Generator<string> {
+  const count = outcome?.kind === 'rows' ? outcome.rows.length : getAffectedRowCount(outcome)
+  if (count !== undefined) yield `answer:${kind} ${classifyRowCount(count)}`
   if (outcome?.kind !== 'rows') return
   if (outcome.rows.some((row) => row.includes(null))) yield `answer:${kind} NULL`
 }
 
-function affectedBy(outcome: Outcome | undefined): number | undefined {
+function getAffectedRowCount(outcome: Outcome | undefined): number | undefined {
   return outcome?.kind === 'done' ? outcome.affected : undefined
 }
 
 /** DuckDB's vector size. A result with more rows spans several vectors. */
 const VECTOR_ROWS = 2048
 
-function amountOf(count: number): string {
+function classifyRowCount(count: number): string {
   if (count === 0) return 'none'
   if (count === 1) return 'one'
   return count > VECTOR_ROWS ? 'more than a vector' : 'some'
@@ -61,7 +61,7 @@ export const FEATURE_VERSION = 1
  * Lists a case's features. Their names come from SQL keywords and the reference, never from the
  * case's identifiers, so the total number of features stays bounded.
  */
-export function featuresOf(
+export function listCaseFeatures(
   plan: Plan,
   observed: Observation,
   known: FunctionNames,
@@ -71,9 +71,9 @@ export function featuresOf(
     ...plan.features.map((feature) => `feature:${feature}`),
     ...reads.flatMap((read) => [...listStatementFeatures(read, known)]),
     ...observed.explained.flatMap(planFeatures),
-    ...meetingFeatures(reads),
-    ...faultFeatures(plan, observed),
-    ...sessionFeatures(plan),
+    ...listCrossSessionFeatures(reads),
+    ...listFaultFeatures(plan, observed),
+    ...listSessionFeatures(plan),
   ]
   return [...new Set(features)].sort()
 }
@@ -82,13 +82,13 @@ function* listStatementFeatures(
   read: ParsedPlanStatement,
   known: FunctionNames,
 ): Generator<string> {
-  yield* statementFeatures(read, known)
-  yield* typeFeatures(read)
-  yield* errorFeatures(read)
-  yield* deliveryFeatures(read)
-  yield* catalogFeatures(read)
-  yield* transactionFeatures(read)
-  yield* answerFeatures(read)
+  yield* listSyntaxFeatures(read, known)
+  yield* listTypeFeatures(read)
+  yield* listErrorFeatures(read)
+  yield* listProtocolFeatures(read)
+  yield* listCatalogFeatures(read)
+  yield* listTransactionFeatures(read)
+  yield* listResultFeatures(read)
 }
 
 const BEFORE_TABLE = /^(?:FROM|JOIN|INTO|UPDATE|TABLE|VIEW)$/
@@ -98,17 +98,17 @@ const BETWEEN = /^(?:IF|NOT|EXISTS|ONLY)$/
  * Returns the tables and views that a statement names, in lower case and unqualified. Table
  * functions are excluded.
  */
-export function tablesOf(tokens: readonly Token[]): ReadonlySet<string> {
+export function collectTableNames(tokens: readonly Token[]): ReadonlySet<string> {
   const names = new Set<string>()
   for (const [at, token] of tokens.entries()) {
     if (!BEFORE_TABLE.test(wordOf(token))) continue
-    const name = nameAt(tokens, at + 1)
+    const name = readTableName(tokens, at + 1)
     if (name !== undefined) names.add(name)
   }
   return names
 }
 
-function nameAt(tokens: readonly Token[], from: number): string | undefined {
+function readTableName(tokens: readonly Token[], from: number): string | undefined {
   let at = from
   while (BETWEEN.test(wordOf(tokens[at]))) at += 1
   while (tokens[at + 1]?.text === '.') at += 2
@@ -133,10 +133,10 @@ const STATUS_WORDS: Readonly<Record<TransactionStatus, string>> = {
 }
 
 /** `transaction:COMMIT when open: ok`, `transaction:INSERT fails it` */
-function* transactionFeatures(read: ParsedPlanStatement): Generator<string> {
+function* listTransactionFeatures(read: ParsedPlanStatement): Generator<string> {
   const { kind, before, after, outcome } = read
   if (TRANSACTION_KIND.test(kind)) {
-    yield `transaction:${kind} when ${STATUS_WORDS[before]}: ${outcomeLabelOf(outcome)}`
+    yield `transaction:${kind} when ${STATUS_WORDS[before]}: ${formatOutcomeLabel(outcome)}`
   } else if (before !== 'I') {
     yield `transaction:${kind} when ${STATUS_WORDS[before]}`
     if (before === 'T' && after === 'E') yield `transaction:${kind} fails it`
@@ -144,26 +144,29 @@ function* transactionFeatures(read: ParsedPlanStatement): Generator<string> {
 }
 
 /** Two successive statements on one table from different sessions: `meeting:INSERT > SELECT`. */
-function* meetingFeatures(reads: readonly ParsedPlanStatement[]): Generator<string> {
+function* listCrossSessionFeatures(reads: readonly ParsedPlanStatement[]): Generator<string> {
   const last = new Map<string, ParsedPlanStatement>()
   const status = new Map<string, TransactionStatus>()
   for (const read of reads) {
-    for (const table of tablesOf(read.tokens)) {
+    for (const table of collectTableNames(read.tokens)) {
       const other = last.get(table)
       last.set(table, read)
       if (!other || other.session === read.session) continue
-      yield `meeting:${inState(other, status.get(other.session))} > ${inState(read, read.before)}`
+      yield `meeting:${formatKindWithStatus(other, status.get(other.session))} > ${formatKindWithStatus(read, read.before)}`
     }
     status.set(read.session, read.after)
   }
 }
 
-function inState({ kind }: ParsedPlanStatement, status: TransactionStatus = 'I'): string {
+function formatKindWithStatus(
+  { kind }: ParsedPlanStatement,
+  status: TransactionStatus = 'I',
+): string {
   return status === 'I' ? kind : `${kind} ${STATUS_WORDS[status]}`
 }
 
 /** `fault:close when open`, `fault:cancel`, and `fault:left open` for a transaction that was never ended. */
-function* faultFeatures({ steps }: Plan, { records }: Observation): Generator<string> {
+function* listFaultFeatures({ steps }: Plan, { records }: Observation): Generator<string> {
   const status = new Map<string, TransactionStatus>()
   for (const [index, step] of steps.entries()) {
     const before = status.get(step.session) ?? 'I'
@@ -191,20 +194,20 @@ interface Operator {
 export function planFeatures(explained: string): readonly string[] {
   try {
     const plans = JSON.parse(explained) as readonly Operator[]
-    return plans.flatMap((top) => [`plan:${labelOf(top)}`, ...edgesBelow(top)])
+    return plans.flatMap((top) => [`plan:${formatOperatorLabel(top)}`, ...listQueryPlanEdges(top)])
   } catch {
     return []
   }
 }
 
-function edgesBelow(parent: Operator): readonly string[] {
+function listQueryPlanEdges(parent: Operator): readonly string[] {
   return parent.children.flatMap((child) => [
-    `plan:${labelOf(parent)} > ${labelOf(child)}`,
-    ...edgesBelow(child),
+    `plan:${formatOperatorLabel(parent)} > ${formatOperatorLabel(child)}`,
+    ...listQueryPlanEdges(child),
   ])
 }
 
-function labelOf({ name, extra_info: info }: Operator): string {
+function formatOperatorLabel({ name, extra_info: info }: Operator): string {
   const join = info?.['Join Type']
   const scan = info?.Type
   const label = name.trim().toUpperCase()
@@ -213,12 +216,12 @@ function labelOf({ name, extra_info: info }: Operator): string {
 }
 
 /** `error:binder`, `message:Table with name _ does not exist!`, `refused:INSERT constraint` */
-function* errorFeatures({ outcome, kind, tokens }: ParsedPlanStatement): Generator<string> {
+function* listErrorFeatures({ outcome, kind, tokens }: ParsedPlanStatement): Generator<string> {
   if (outcome?.kind !== 'error' && outcome?.kind !== 'unknown') return
-  const end = outcomeLabelOf(outcome)
+  const end = formatOutcomeLabel(outcome)
   yield `error:${end}`
   yield `refused:${kind} ${end}`
-  if (outcome.kind === 'error') yield `message:${messageTemplate(outcome.message, tokens)}`
+  if (outcome.kind === 'error') yield `message:${toMessageTemplate(outcome.message, tokens)}`
 }
 
 /** A longer message usually quotes parts of the statement. */
@@ -228,7 +231,7 @@ const BEFORE_NAME =
   '(?:name|column|table|view|schema|type|function|macro|catalog|database|alias|sequence|index|key)'
 
 /** Replaces names, numbers, quoted text and strings from the statement with `_`. */
-export function messageTemplate(message: string, tokens: readonly Token[]): string {
+export function toMessageTemplate(message: string, tokens: readonly Token[]): string {
   const [line = ''] = message.split(/\r?\n/)
   const sentence = line
     .replace(/^[A-Za-z ]+ Error: ?/, '')

@@ -3,7 +3,7 @@ import { splitStatements } from '../../sql/split.js'
 import type { ParsedPlanStatement } from './reading.js'
 
 /** How a statement was sent: `delivery:extended`, `delivery:INSERT extended`, `wire:prepared results`. */
-export function* deliveryFeatures({ kind, sent }: ParsedPlanStatement): Generator<string> {
+export function* listProtocolFeatures({ kind, sent }: ParsedPlanStatement): Generator<string> {
   const { delivery, wire = {}, params, compare, same } = sent
   yield `delivery:${delivery}`
   yield `delivery:${kind} ${delivery}`
@@ -18,7 +18,7 @@ export function* deliveryFeatures({ kind, sent }: ParsedPlanStatement): Generato
 }
 
 /** The number of sessions and their nodes: `sessions:2`, `node:follower`. */
-export function* sessionFeatures({ sessions }: Plan): Generator<string> {
+export function* listSessionFeatures({ sessions }: Plan): Generator<string> {
   yield `sessions:${sessions.length < SESSIONS_MAX ? sessions.length : 'many'}`
   for (const { node } of sessions) yield `node:${typeof node === 'number' ? 'by number' : node}`
 }

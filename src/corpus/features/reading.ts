@@ -55,17 +55,21 @@ function readStep(
   const slices = splitStatements(sent.sql)
   let status = before
   return slices.map(({ text }, at) => {
-    const [kind, outcome] = [knownKind(text), outcomes[at]]
+    const [kind, outcome] = [normalizeStatementKind(text), outcomes[at]]
     const now = status
-    status = at === slices.length - 1 ? after : statusAfter(now, kind, outcome)
+    status = at === slices.length - 1 ? after : deriveTransactionStatus(now, kind, outcome)
     const tokens = significantTokens(text)
     return { session, sent, text, tokens, kind, outcome, before: now, after: status }
   })
 }
 
 /** The server reports no status between the statements of one text, so this derives it. */
-function statusAfter(before: TransactionStatus, kind: string, outcome: Outcome | undefined) {
-  if (outcomeLabelOf(outcome) !== 'ok') return before
+function deriveTransactionStatus(
+  before: TransactionStatus,
+  kind: string,
+  outcome: Outcome | undefined,
+) {
+  if (formatOutcomeLabel(outcome) !== 'ok') return before
   if (kind === 'BEGIN') return 'T'
   return kind === 'COMMIT' || kind === 'ROLLBACK' ? 'I' : before
 }
@@ -81,7 +85,7 @@ const OBJECTS = new Set(
 )
 
 /** Returns the statement kind, making sure that it contains none of the case's identifiers. */
-function knownKind(text: string): string {
+function normalizeStatementKind(text: string): string {
   const kind = statementKind(text)
   const [verb = '', object = ''] = kind.split(' ')
   if (VERBS.has(kind)) return kind
@@ -90,7 +94,7 @@ function knownKind(text: string): string {
 }
 
 /** Summarizes an outcome in one word: `ok`, `timeout`, or the error class. */
-export function outcomeLabelOf(outcome: Outcome | undefined): string {
+export function formatOutcomeLabel(outcome: Outcome | undefined): string {
   if (outcome === undefined) return 'not reached'
   if (outcome.kind === 'error') return outcome.errorClass
   if (outcome.kind === 'unknown') return outcome.reason

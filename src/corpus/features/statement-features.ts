@@ -1,11 +1,11 @@
-import { closingBracket, outsideBrackets } from '../../sql/brackets.js'
+import { findClosingBracket, iterateTopLevelIndexes } from '../../sql/brackets.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { type Token, wordOf } from '../../sql/lexer.js'
 import type { FunctionNames, ParsedPlanStatement } from './reading.js'
 import { isTypeWord } from './type-names.js'
 
 /** `statement:SELECT`, `clause:SELECT HAVING`, `function:sum`, `call:sum over`, `operator:||` */
-export function* statementFeatures(
+export function* listSyntaxFeatures(
   { kind, tokens }: ParsedPlanStatement,
   known: FunctionNames,
 ): Generator<string> {
@@ -16,7 +16,7 @@ export function* statementFeatures(
     if (token.kind === 'operator' && isOperator(token.text)) yield `operator:${token.text}`
     if (word === '') continue
     if (tokens[at + 1]?.text === '(' && !isTableWithColumns(tokens, at, kind))
-      yield* callFeatures(tokens, at, known)
+      yield* listCallFeatures(tokens, at, known)
     const isClause =
       kind !== 'other' && isKeyword(word) && !isTypeWord(word) && !kindWords.has(word)
     if (isClause) yield `clause:${kind} ${word}`
@@ -48,26 +48,26 @@ function isTableWithColumns(tokens: readonly Token[], at: number, kind: string):
   return before === 'AS' && kind !== 'CREATE MACRO' && kind !== 'CREATE FUNCTION'
 }
 
-function* callFeatures(tokens: readonly Token[], at: number, known: FunctionNames) {
+function* listCallFeatures(tokens: readonly Token[], at: number, known: FunctionNames) {
   const name = tokens[at]?.text.toLowerCase() ?? ''
   if (name === 'filter' && tokens[at - 1]?.text === ')') return // It belongs to the previous call.
-  const end = closingBracket(tokens, at + 1)
+  const end = findClosingBracket(tokens, at + 1)
   const follower = wordOf(tokens[end + 1])
   if (follower === 'AS' && tokens[end + 2]?.text === '(') return // `WITH t(a) AS (...)`
-  const isOver = follower === 'OVER' || wordOf(afterFilter(tokens, end)) === 'OVER'
+  const isOver = follower === 'OVER' || wordOf(findTokenAfterFilter(tokens, end)) === 'OVER'
   // `duckdb_functions()` does not list window functions, so any call with OVER counts.
   if (!known.has(name) && !isOver) return
   yield `function:${name}`
   if (isOver) yield `call:${name} over`
   if (follower === 'FILTER') yield `call:${name} filter`
   if (wordOf(tokens[at + 2]) === 'DISTINCT') yield `call:${name} distinct`
-  for (const inside of outsideBrackets(tokens, at + 2, end)) {
+  for (const inside of iterateTopLevelIndexes(tokens, at + 2, end)) {
     if (wordOf(tokens[inside]) !== 'ORDER' || wordOf(tokens[inside + 1]) !== 'BY') continue
     yield `call:${name} ordered`
   }
 }
 
-function afterFilter(tokens: readonly Token[], end: number): Token | undefined {
+function findTokenAfterFilter(tokens: readonly Token[], end: number): Token | undefined {
   if (wordOf(tokens[end + 1]) !== 'FILTER') return undefined
-  return tokens[closingBracket(tokens, end + 2) + 1]
+  return tokens[findClosingBracket(tokens, end + 2) + 1]
 }

@@ -66,7 +66,7 @@ function readBase(tokens: readonly Token[], at: number): ParsedType | undefined 
   // DuckDB also quotes the names of some built-in types, such as JSON.
   const word = token.text.replaceAll('"', '').toUpperCase()
   const name = CANONICAL.get(word) ?? 'of the case'
-  const zoned = withZone(tokens, at + 1, name)
+  const zoned = readTimeZoneSuffix(tokens, at + 1, name)
   if (zoned) return zoned
   const next = /^(?:PRECISION|VARYING)$/.test(wordOf(tokens[at + 1])) ? at + 2 : at + 1
   if (tokens[next]?.text !== '(') return { name, inside: [], end: next }
@@ -74,7 +74,11 @@ function readBase(tokens: readonly Token[], at: number): ParsedType | undefined 
 }
 
 /** Reads `TIMESTAMP WITH TIME ZONE` or `TIME WITHOUT TIME ZONE`. */
-function withZone(tokens: readonly Token[], at: number, name: string): ParsedType | undefined {
+function readTimeZoneSuffix(
+  tokens: readonly Token[],
+  at: number,
+  name: string,
+): ParsedType | undefined {
   const words = [0, 1, 2].map((offset) => wordOf(tokens[at + offset])).join(' ')
   if (words === 'WITH TIME ZONE') return { name: `${name}TZ`, inside: [], end: at + 3 }
   return words === 'WITHOUT TIME ZONE' ? { name, inside: [], end: at + 3 } : undefined
@@ -98,10 +102,10 @@ function readBrackets(tokens: readonly Token[], open: number, name: string): Par
 }
 
 /** `LIST`, `LIST of STRUCT`, `STRUCT of DECIMAL` */
-export function* typeEdges({ name, inside }: ParsedType): Generator<string> {
+export function* listTypeEdges({ name, inside }: ParsedType): Generator<string> {
   yield name
   for (const part of inside) {
     yield `${name} of ${part.name}`
-    if (part.inside.length > 0) yield* typeEdges(part)
+    if (part.inside.length > 0) yield* listTypeEdges(part)
   }
 }

@@ -34,7 +34,7 @@ export function indexCandidates(candidates: readonly Candidate[]): IndexedCandid
     numbers.set(feature, known)
     return known
   }
-  const items = candidates.toSorted(byPrecedence).map((candidate) => ({
+  const items = candidates.toSorted(compareByPrecedence).map((candidate) => ({
     candidate,
     features: Int32Array.from(new Set(candidate.features), numberOf),
   }))
@@ -42,7 +42,7 @@ export function indexCandidates(candidates: readonly Candidate[]): IndexedCandid
 }
 
 /** Sorts previously kept cases first, then older ones, then by name. */
-export function byPrecedence(one: Candidate, other: Candidate): number {
+export function compareByPrecedence(one: Candidate, other: Candidate): number {
   if (one.wasKept !== other.wasKept) return one.wasKept ? -1 : 1
   if (one.age !== other.age) return one.age - other.age
   return one.name < other.name ? -1 : Number(one.name > other.name)

@@ -4,7 +4,7 @@ import {
   type IndexedCandidates,
   indexCandidates,
 } from './candidate.js'
-import { completeCover, type FeatureCover, updateCover, weightOf } from './cover.js'
+import { completeCover, type FeatureCover, sumCoverWeight, updateCover } from './cover.js'
 
 export interface KeptCase {
   readonly candidate: Candidate
@@ -35,7 +35,7 @@ export function chooseCases(candidates: readonly Candidate[]): CorpusSelection {
   const free = items.filter(({ candidate }) => !candidate.isPinned)
   const { counts } = updateCover(nothing, { taken: pinned })
   const cover = findStableCover(free, { items: [], counts })
-  return choiceOf({ items, names }, { ...cover, items: [...pinned, ...cover.items] })
+  return buildSelectionFromCover({ items, names }, { ...cover, items: [...pinned, ...cover.items] })
 }
 
 function findStableCover(free: readonly IndexedCandidate[], pinned: FeatureCover): FeatureCover {
@@ -43,10 +43,13 @@ function findStableCover(free: readonly IndexedCandidate[], pinned: FeatureCover
   const before = free.filter(({ candidate }) => candidate.wasKept)
   const steady = completeCover(free, updateCover(pinned, { taken: before }))
   const isKept = before.length > 0 && steady !== undefined
-  return isKept && weightOf(fresh) >= WORTH_A_CHANGE * weightOf(steady) ? steady : fresh
+  return isKept && sumCoverWeight(fresh) >= WORTH_A_CHANGE * sumCoverWeight(steady) ? steady : fresh
 }
 
-function choiceOf({ items, names }: IndexedCandidates, { items: kept, counts }: FeatureCover) {
+function buildSelectionFromCover(
+  { items, names }: IndexedCandidates,
+  { items: kept, counts }: FeatureCover,
+) {
   const stays = new Set(kept)
   const aloneOf = ({ features }: IndexedCandidate): readonly string[] =>
     Array.from(features)
@@ -78,7 +81,7 @@ function findCheapCover(free: readonly IndexedCandidate[], pinned: FeatureCover)
   for (let before: FeatureCover | undefined; before !== best; ) {
     before = best
     for (const other of listNeighbors(free, best, pinned))
-      if (other && weightOf(other) < weightOf(best)) best = other
+      if (other && sumCoverWeight(other) < sumCoverWeight(best)) best = other
   }
   return best
 }

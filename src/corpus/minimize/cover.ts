@@ -1,4 +1,4 @@
-import { byPrecedence, type IndexedCandidate } from './candidate.js'
+import { compareByPrecedence, type IndexedCandidate } from './candidate.js'
 
 /** A set of chosen items. It is complete when no feature has a count of 0. */
 export interface FeatureCover {
@@ -18,17 +18,17 @@ export function updateCover(
   }: { readonly out?: readonly IndexedCandidate[]; readonly taken?: readonly IndexedCandidate[] },
 ): FeatureCover {
   const after = counts.slice()
-  for (const item of items) if (out.includes(item)) count(after, item, -1)
-  for (const item of taken) count(after, item, 1)
+  for (const item of items) if (out.includes(item)) adjustFeatureCounts(after, item, -1)
+  for (const item of taken) adjustFeatureCounts(after, item, 1)
   return { items: [...items.filter((item) => !out.includes(item)), ...taken], counts: after }
 }
 
 /** Adds an item's features to the counts, or subtracts them if `by` is -1. */
-function count(counts: Int32Array, { features }: IndexedCandidate, by: 1 | -1): void {
+function adjustFeatureCounts(counts: Int32Array, { features }: IndexedCandidate, by: 1 | -1): void {
   for (const feature of features) counts[feature] = (counts[feature] ?? 0) + by
 }
 
-export function weightOf({ items }: FeatureCover): number {
+export function sumCoverWeight({ items }: FeatureCover): number {
   return items.reduce((sum, { candidate }) => sum + candidate.weight, 0)
 }
 
@@ -39,47 +39,50 @@ export function completeCover(
 ): FeatureCover | undefined {
   const counts = cover.counts.slice()
   const items = [...cover.items, ...coverGreedily(free, counts)]
-  return counts.includes(0) ? undefined : withoutRedundant({ items, counts })
+  return counts.includes(0) ? undefined : removeRedundantItems({ items, counts })
 }
 
 /** Repeatedly picks the item with the most uncovered features per unit of weight, and updates `counts`. */
 function coverGreedily(items: readonly IndexedCandidate[], counts: Int32Array) {
   const chosen: IndexedCandidate[] = []
-  const worths = items.map((item) => worthOf(item, counts))
+  const worths = items.map((item) => computeGainPerWeight(item, counts))
   for (;;) {
     let [best, most] = [-1, 0]
     for (let at = 0; at < items.length; at += 1) {
       // An item's worth only decreases as others are chosen, so one that was already too low need
       // not be recomputed.
       if ((worths[at] as number) <= most) continue
-      const worth = worthOf(items[at] as IndexedCandidate, counts)
+      const worth = computeGainPerWeight(items[at] as IndexedCandidate, counts)
       worths[at] = worth
       if (worth > most) [best, most] = [at, worth]
     }
     const item = items[best]
     if (!item) return chosen
     chosen.push(item)
-    count(counts, item, 1)
+    adjustFeatureCounts(counts, item, 1)
   }
 }
 
-function worthOf({ features, candidate }: IndexedCandidate, counts: Int32Array): number {
+function computeGainPerWeight(
+  { features, candidate }: IndexedCandidate,
+  counts: Int32Array,
+): number {
   let gain = 0
   for (const feature of features) if (counts[feature] === 0) gain += 1
   return gain / candidate.weight
 }
 
 /** Removes redundant items, most expensive first. On a tie, the item with lower precedence goes first. */
-function withoutRedundant(cover: FeatureCover): FeatureCover {
+function removeRedundantItems(cover: FeatureCover): FeatureCover {
   const counts = cover.counts.slice()
   const byWeight = cover.items.toSorted(
     ({ candidate: one }, { candidate: other }) =>
-      other.weight - one.weight || byPrecedence(other, one),
+      other.weight - one.weight || compareByPrecedence(other, one),
   )
   const gone = new Set<IndexedCandidate>()
   for (const item of byWeight) {
     if (!isRedundant(item, counts)) continue
-    count(counts, item, -1)
+    adjustFeatureCounts(counts, item, -1)
     gone.add(item)
   }
   return { items: cover.items.filter((item) => !gone.has(item)), counts }

@@ -146,7 +146,7 @@ function parseIndexLine(text: string): IndexLine | undefined {
 const KEY_DIGITS = 32
 
 /** A hash of the file's contents and its extension, because the extension decides how the contents are read. */
-export function keyOf(path: string, contents: Uint8Array): string {
+export function hashCaseFile(path: string, contents: Uint8Array): string {
   const hash = createHash('sha256')
     .update(`${extname(path).toLowerCase()}\0`)
     .update(contents)

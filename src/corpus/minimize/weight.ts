@@ -13,13 +13,15 @@ const SLOW_FACTOR = 4
  * Weights each case by its statement count, multiplied by 4, 16 and so on for slow cases. Timings
  * are noisy, so only large differences count.
  */
-export function weightsOf(costs: readonly CaseCost[]): readonly number[] {
+export function computeCaseWeights(costs: readonly CaseCost[]): readonly number[] {
   const middle = medianMsPerStatement(costs)
-  return costs.map((cost) => expected(cost) * slowness(cost, middle))
+  return costs.map(
+    (cost) => countStatementsWithOverhead(cost) * computeSlownessFactor(cost, middle),
+  )
 }
 
 /** Whether a case is close enough to slow that it is worth measuring again. */
-export function seemsSlow(cost: CaseCost, middleMs: number): boolean {
+export function isNearlySlow(cost: CaseCost, middleMs: number): boolean {
   return msPerStatement(cost) >= (middleMs * SLOW_FACTOR) / 2
 }
 
@@ -29,16 +31,16 @@ export function medianMsPerStatement(costs: readonly CaseCost[]): number {
   return sorted[sorted.length >> 1] ?? 0
 }
 
-function slowness(cost: CaseCost, middle: number): number {
+function computeSlownessFactor(cost: CaseCost, middle: number): number {
   let factor = 1
   while (middle > 0 && msPerStatement(cost) >= middle * factor * SLOW_FACTOR) factor *= SLOW_FACTOR
   return factor
 }
 
-function expected({ statements }: CaseCost): number {
+function countStatementsWithOverhead({ statements }: CaseCost): number {
   return OVERHEAD_STATEMENTS + statements
 }
 
 function msPerStatement(cost: CaseCost): number {
-  return cost.ms / expected(cost)
+  return cost.ms / countStatementsWithOverhead(cost)
 }

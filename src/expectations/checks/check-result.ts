@@ -88,6 +88,6 @@ export function isFatal(failure: CheckFailure | undefined): boolean {
 
 type FailureText = Omit<CheckFailure, 'observed'> & Partial<Pick<CheckFailure, 'observed'>>
 
-export function verify(name: string, isPassed: boolean, failure: FailureText): NamedCheck {
+export function buildNamedCheck(name: string, isPassed: boolean, failure: FailureText): NamedCheck {
   return isPassed ? { name } : { name, failure: { observed: failure.actual, ...failure } }
 }

@@ -1,4 +1,4 @@
-import { anomalyOf } from '../../compat/mismatches.js'
+import { getAnomalyName } from '../../compat/mismatches.js'
 import type { Profile } from '../../model/profile.js'
 import { type Mismatch, mismatchesIn } from '../../model/verdict.js'
 import type { Trial } from '../../trial/trial.js'
@@ -55,5 +55,5 @@ function listAnomalies(
 }
 
 function getAnomalyType(mismatch: Mismatch): string {
-  return `${mismatch.mismatch}/${escapeWord(anomalyOf(mismatch)).replaceAll(':', '/')}`
+  return `${mismatch.mismatch}/${escapeWord(getAnomalyName(mismatch)).replaceAll(':', '/')}`
 }

@@ -1,10 +1,10 @@
 import { compareOutcomes } from '../../judge/compare-outcomes.js'
 import { describeOutcome } from '../../judge/describe.js'
 import type { RowRules } from '../../judge/rows/compare-rows.js'
-import { sameTag } from '../../judge/tags.js'
+import { isSameCommandTag } from '../../judge/tags.js'
 import { firstLine } from '../../model/clip.js'
 import { type Done, type Failure, isSuccess, type Outcome, type Rows } from '../../model/outcome.js'
-import { type NamedCheck, verify } from './check-result.js'
+import { buildNamedCheck, type NamedCheck } from './check-result.js'
 import { checkRows } from './row-checks.js'
 
 /** Checks the result of one statement. A clean rejection fails `outcome`: the feature may have worked before. */
@@ -15,7 +15,7 @@ export function checkOutcome(
 ): NamedCheck[] {
   const isSameKind = reference.kind === subject?.kind
   const isTolerated = !isSameKind && compareOutcomes(reference, subject, rules).kind === 'ignored'
-  const outcome = verify('outcome', isSameKind || isTolerated, {
+  const outcome = buildNamedCheck('outcome', isSameKind || isTolerated, {
     kind: 'outcome',
     title: describeWrongOutcome(reference, subject),
     expected: describeOutcome(reference),
@@ -55,7 +55,7 @@ function checkError(reference: Failure, subject: Failure, rules: RowRules): Name
   const { kind } = compareOutcomes(reference, subject, rules)
   if (kind === 'ignored') return []
   return [
-    verify('error-class', kind === 'same', {
+    buildNamedCheck('error-class', kind === 'same', {
       kind: 'error-class',
       title: `Wrong error class for a ${reference.errorClass} error`,
       expected: describeOutcome(reference),
@@ -68,7 +68,14 @@ function checkError(reference: Failure, subject: Failure, rules: RowRules): Name
 function checkTag({ tag: expected }: Rows | Done, { tag: actual }: Rows | Done): NamedCheck[] {
   if (!expected || !actual) return []
   const title = 'Wrong command tag'
-  return [verify('tag', sameTag(expected, actual), { kind: 'tag', title, expected, actual })]
+  return [
+    buildNamedCheck('tag', isSameCommandTag(expected, actual), {
+      kind: 'tag',
+      title,
+      expected,
+      actual,
+    }),
+  ]
 }
 
 function checkBody(reference: Rows | Done, subject: Rows | Done, rules: RowRules): NamedCheck[] {
@@ -84,7 +91,7 @@ function checkBody(reference: Rows | Done, subject: Rows | Done, rules: RowRules
 function checkCount(expected: number | undefined, actual: number | undefined): NamedCheck[] {
   if (expected === undefined || actual === undefined) return []
   return [
-    verify('tag-count', expected === actual, {
+    buildNamedCheck('tag-count', expected === actual, {
       kind: 'affected-rows',
       title: 'Wrong row count in the command tag',
       expected: `${expected}`,

@@ -9,14 +9,14 @@ import {
 } from '../../judge/rows/compare-rows.js'
 import { inferSentFormats } from '../../judge/rows/sent-formats.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
-import { type NamedCheck, verify } from './check-result.js'
+import { buildNamedCheck, type NamedCheck } from './check-result.js'
 import { type CanonicalResults, checkValues, listComparedColumns } from './value-checks.js'
 
 /** Checks two result sets. No check is skipped because a different column or aspect failed. */
 export function checkRows(reference: Rows, subject: Rows, rules: RowRules): NamedCheck[] {
   const { rows } = rules.comparison
   if (rows === 'none') return []
-  const width = verify('columns', reference.columns.length === subject.columns.length, {
+  const width = buildNamedCheck('columns', reference.columns.length === subject.columns.length, {
     kind: 'type',
     title: 'Wrong number of columns',
     expected: `${reference.columns.length}`,
@@ -37,7 +37,7 @@ export function checkRows(reference: Rows, subject: Rows, rules: RowRules): Name
 }
 
 function checkRowCount({ rows: expected }: Rows, { rows: actual }: Rows): NamedCheck {
-  return verify('row-count', expected.length === actual.length, {
+  return buildNamedCheck('row-count', expected.length === actual.length, {
     kind: 'row-count',
     title: actual.length < expected.length ? 'Too few rows' : 'Too many rows',
     expected: `${expected.length}`,
@@ -57,13 +57,13 @@ function checkColumn(
     // Whether other columns have a precision must not decide this column's result.
     { profile: rules.profile, comparison: { rows: 'columns', because: '' } },
   )
-  const type = verify(`type:${at + 1}`, difference?.mismatch !== 'type', {
+  const type = buildNamedCheck(`type:${at + 1}`, difference?.mismatch !== 'type', {
     kind: 'type',
     title: `Wrong type for a ${typeName(expected.type)} column`,
     expected: typeName(expected.type),
     actual: typeName(actual.type),
   })
-  const name = verify(`name:${at + 1}`, expected.name === actual.name, {
+  const name = buildNamedCheck(`name:${at + 1}`, expected.name === actual.name, {
     kind: 'column-names',
     title: 'Wrong column name',
     expected: expected.name,
@@ -108,7 +108,7 @@ function checkFormat(
   const isUnasked = described?.type.kind === 'pg' && described.type.isUnasked
   const [expected, actual] = [isUnasked ? 'text' : getFormat(described), getFormat(sent)]
   const title = 'Wrong result format'
-  return verify(`format:${at + 1}`, expected === actual, {
+  return buildNamedCheck(`format:${at + 1}`, expected === actual, {
     kind: 'protocol',
     title,
     expected,
@@ -140,12 +140,12 @@ function checkWholeRows(
   const suffix = wrong.length > 0 ? `:except-${wrong.map((at) => at + 1).join('+')}` : ''
   const note = wrong.length > 0 ? ' (columns with wrong values are shown as NULL)' : ''
   const sides = { expected: difference?.reference ?? '', actual: difference?.subject ?? '' }
-  const rows = verify(`rows${suffix}`, !difference || difference.mismatch === 'order', {
+  const rows = buildNamedCheck(`rows${suffix}`, !difference || difference.mismatch === 'order', {
     kind: 'value',
     title: `Values are in the wrong rows${note}`,
     ...sides,
   })
   if (rows.failure || !isOrdered(comparison)) return [rows]
   const order = { kind: 'order', title: `Wrong row order${note}`, ...sides } as const
-  return [rows, verify(`order${suffix}`, !difference, order)]
+  return [rows, buildNamedCheck(`order${suffix}`, !difference, order)]
 }

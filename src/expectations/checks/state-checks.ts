@@ -1,6 +1,6 @@
 import type { Evidence, History } from '../../model/history.js'
 import type { StateReport } from '../../model/state.js'
-import { type NamedCheck, verify } from './check-result.js'
+import { buildNamedCheck, type NamedCheck } from './check-result.js'
 
 /** Checks each object of the final state, on every node. */
 export function checkState({ reference, subject, unrepeated }: Evidence): NamedCheck[] {
@@ -14,14 +14,14 @@ export function checkState({ reference, subject, unrepeated }: Evidence): NamedC
   return [
     ...objects.map(([key, digest]) => {
       const wrong = nodes.find((node) => node.objects.get(key) !== digest)
-      return verify(formatObjectCheck(key), !wrong, {
+      return buildNamedCheck(formatObjectCheck(key), !wrong, {
         kind: 'state',
         title: `Wrong final state of ${key}`,
         expected: digest,
         actual: wrong?.objects.get(key) ?? 'no such object',
       })
     }),
-    verify('no-extra-objects', extra.length === 0, {
+    buildNamedCheck('no-extra-objects', extra.length === 0, {
       kind: 'state',
       title: 'Unexpected objects in the final state',
       expected: 'none',

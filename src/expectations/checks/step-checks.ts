@@ -5,7 +5,12 @@ import { isDiskFull, isTimeout, type Outcome } from '../../model/outcome.js'
 import { statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import type { Mismatch, Verdict } from '../../model/verdict.js'
-import { type CheckFailure, type CheckResult, type NamedCheck, verify } from './check-result.js'
+import {
+  buildNamedCheck,
+  type CheckFailure,
+  type CheckResult,
+  type NamedCheck,
+} from './check-result.js'
 import { checkOutcome } from './outcome-checks.js'
 
 type StepCheck = Omit<CheckResult, 'oracle' | 'stepIndex'>
@@ -32,7 +37,9 @@ export function checkStep(evidence: Evidence, step: JudgedStep, profile: Profile
   const isItemized = isAnswered && statement.wire?.cancelAfterMs === undefined
   const status = profile.status === 'untold' ? [] : checkStatus(reference, subject).map(place)
   const details = isItemized ? [...checkOutcomes(evidence, stepIndex, profile), ...status] : []
-  const checks = [...connection, ...details].flatMap((check) => reconcile(check, verdict))
+  const checks = [...connection, ...details].flatMap((check) =>
+    clearToleratedFailure(check, verdict),
+  )
   const failed = checks.filter(({ failure }) => failure)
   if (failed.length === 0)
     return [
@@ -46,7 +53,7 @@ export function checkStep(evidence: Evidence, step: JudgedStep, profile: Profile
 }
 
 /** The oracle tolerates some differences in context, such as the error class in an aborted transaction. */
-function reconcile(check: StepCheck, verdict: Verdict): StepCheck {
+function clearToleratedFailure(check: StepCheck, verdict: Verdict): StepCheck {
   const isTolerated = verdict.kind === 'agree' && check.name !== 'tag-count'
   return isTolerated ? { ...check, failure: undefined } : check
 }
@@ -107,7 +114,7 @@ function checkConnection(reference: StepRecord, subject: StepRecord): NamedCheck
   const expected = describeOutcome(reference.outcomes.at(-1))
   return CONNECTION_CHECKS.map(([name, kind, title, isWrong]) => {
     const wrong = subject.outcomes.find(isWrong)
-    return verify(name, !wrong, {
+    return buildNamedCheck(name, !wrong, {
       kind,
       title,
       expected,
@@ -139,7 +146,7 @@ function checkStatus(
 ): NamedCheck[] {
   if (!expected || !actual) return []
   return [
-    verify('status', expected === actual, {
+    buildNamedCheck('status', expected === actual, {
       kind: 'status',
       title: 'Wrong transaction status',
       expected: STATUS_NAMES[expected],

@@ -1,5 +1,5 @@
 import type { Determined } from '../../judge/determined/determine.js'
-import { tieGroups } from '../../judge/determined/tie-groups.js'
+import { findTieGroups } from '../../judge/determined/tie-groups.js'
 import { applyRules, type RuledRows } from '../../judge/rows/cell-rule.js'
 import { matchRows } from '../../judge/rows/row-match.js'
 import type { Cell, Column, Row } from '../../model/outcome.js'
@@ -56,7 +56,7 @@ function dropCutTies(
 ): readonly Row[] {
   if (rows !== 'ties' || !ties) return result.rows
   const { first, last } = ties.cut
-  return tieGroups(result, ties.keys)
+  return findTieGroups(result, ties.keys)
     .filter(({ from, to }) => !(first && from === 0) && !(last && to === result.rows.length))
     .flatMap(({ from, to }) => result.rows.slice(from, to))
 }

@@ -2,7 +2,7 @@ import { clip, clipLine } from '../../model/clip.js'
 import { UsageError } from '../../model/errors.js'
 import { groupBy } from '../../model/group-by.js'
 import { type Plan, statementAt } from '../../model/plan.js'
-import { visible } from '../../report/visible.js'
+import { escapeInvisible } from '../../report/visible.js'
 import { formatCheckId, parseStepIndex } from '../checks/check-result.js'
 import type { Expectation, Expectations } from '../expectation.js'
 
@@ -24,7 +24,7 @@ export function printExpectations(expectations: Expectations, plan: Plan): strin
       const sorted = checks.toSorted((left, right) => compareNames(left.name, right.name))
       const printNames = (status: Expectation['status']): string[] => {
         const names = sorted.filter((check) => check.status === status).map(({ name }) => name)
-        return names.length > 0 ? [`${status} ${foldColumns(names).join(' ')}`] : []
+        return names.length > 0 ? [`${status} ${collapseColumnRanges(names).join(' ')}`] : []
       }
       return [
         `[${section}]${printComment(describeSection(section, plan))}`,
@@ -46,7 +46,7 @@ function describeSection(section: string, plan: Plan): string | undefined {
 }
 
 function printComment(text: string | undefined): string {
-  return text ? ` # ${visible(text.replaceAll(/\s+/g, ' ').trim())}` : ''
+  return text ? ` # ${escapeInvisible(text.replaceAll(/\s+/g, ' ').trim())}` : ''
 }
 
 function printFailure({ status, name, positions, digest, note }: Expectation): string {
@@ -62,7 +62,7 @@ function printFailure({ status, name, positions, digest, note }: Expectation): s
 const OF_COLUMNS = /^(name|type|format|value):([\d,-]+)$/
 
 /** `type:1 type:2 type:3` becomes `type:1-3`. */
-function foldColumns(names: readonly string[]): string[] {
+function collapseColumnRanges(names: readonly string[]): string[] {
   return [...groupBy(names, (name) => OF_COLUMNS.exec(name)?.[1] ?? ` ${name}`)].flatMap(
     ([aspect, all]) =>
       aspect.startsWith(' ')

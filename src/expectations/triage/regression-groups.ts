@@ -107,10 +107,10 @@ function getGroupKey(check: FailedCheck): string {
 function isSimpler(one: Regression, other: Regression): boolean {
   const rank = ({ check: { failure } }: Regression): number =>
     failure.cells ? rankUnusual(failure.expected) : 0
-  return (rank(one) - rank(other) || measure(one) - measure(other)) < 0
+  return (rank(one) - rank(other) || measureRegressionSize(one) - measureRegressionSize(other)) < 0
 }
 
-function measure({ plan, check }: Regression): number {
+function measureRegressionSize({ plan, check }: Regression): number {
   const { length } = statementAt(plan, check.stepIndex)?.sql ?? ''
   return length + plan.steps.length
 }

@@ -5,9 +5,9 @@ import type { EventBody } from '../../report/events.js'
 import { buildFindingEvents } from '../../triage/finding-events.js'
 import { extractConcurrentExcerpt } from '../../triage/investigate/concurrent-excerpt.js'
 import { buildFinding, type Finding } from '../../triage/investigate/finding.js'
-import { cutAfter } from '../../triage/investigate/up-to-mismatch.js'
+import { truncateEvidenceAfterStep } from '../../triage/investigate/up-to-mismatch.js'
 import { unanswered } from '../../triage/unanswered.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import { getAspect, isAnomaly } from '../checks/check-result.js'
 import { describeFailure } from '../expectation.js'
 import type { CheckContext } from '../run-checks.js'
@@ -31,7 +31,7 @@ export async function reportRegressions(
     const isReduced =
       at < REDUCED_GROUPS_MAX && context.reduceBudgetMs > 0 && !context.signal.aborted
     const reduced = isReduced
-      ? await unlessCutShort(() => reduceRegression(example, context.old, context))
+      ? await ignoreLossOrInterrupt(() => reduceRegression(example, context.old, context))
       : undefined
     const finding = {
       ...toFinding(example, reduced, context),
@@ -67,7 +67,10 @@ function toFinding(
   }
   const found = evidence.concurrent
     ? extractConcurrentExcerpt(whole, evidence.concurrent)
-    : { ...whole, trial: { ...run.trial, evidence: cutAfter(evidence, check.stepIndex) } }
+    : {
+        ...whole,
+        trial: { ...run.trial, evidence: truncateEvidenceAfterStep(evidence, check.stepIndex) },
+      }
   const repetition = reduced
     ? { runs: { seen: 1, of: reduced.isReproduced ? 1 : 2, instead: [] } }
     : { observed: 'a check that passed before has failed' }

@@ -2,7 +2,12 @@ import type { Socket } from 'node:net'
 import type { TransactionStatus } from '../../model/outcome.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { FrameReader, type WireMessage } from '../../wire/server/frame-reader.js'
-import { bytesOf, query, statusOf, unreachableServerError } from '../../wire/server/messages.js'
+import {
+  buildQueryMessage,
+  buildUnreachableServerError,
+  readTransactionStatus,
+  serializeMessage,
+} from '../../wire/server/messages.js'
 import type { Fault, Interceptor } from './fault.js'
 import { type ProxiedConnection, type RequestedStatement, RequestReader } from './requests.js'
 
@@ -94,7 +99,7 @@ export class Conversation implements ProxiedConnection {
 
   /** Between an error and its Sync the server would ignore the query, so it is not sent. */
   ask(sql: string): Promise<readonly WireMessage[]> {
-    return this.isSkipped ? Promise.resolve([]) : this.exchange([query(sql)])
+    return this.isSkipped ? Promise.resolve([]) : this.exchange([buildQueryMessage(sql)])
   }
 
   wasCancelledIdle(): boolean {
@@ -139,7 +144,7 @@ export class Conversation implements ProxiedConnection {
     }
     if (code !== CANCEL) this.intercept = await this.options.fault()
     this.server = await this.connectToServer(code === CANCEL)
-    this.server.write(bytesOf(packet))
+    this.server.write(serializeMessage(packet))
     if (code !== CANCEL) return true
     this.options.cancelled.get(packet.body.toString('hex', 4))?.()
     // The server closes a cancel connection. Some poolers crash if the client closes it first.
@@ -148,7 +153,7 @@ export class Conversation implements ProxiedConnection {
 
   private async connectToServer(isCancel: boolean): Promise<Socket> {
     const server = await this.options.connect(isCancel).catch((error: Error) => {
-      this.client.write(bytesOf(unreachableServerError(error.message)))
+      this.client.write(serializeMessage(buildUnreachableServerError(error.message)))
       throw error
     })
     if (this.client.destroyed) server.destroy()
@@ -188,7 +193,7 @@ export class Conversation implements ProxiedConnection {
     this.fromServer.push(bytes)
     const unasked: WireMessage[] = []
     for (let frame = this.fromServer.nextMessage(MESSAGE_BYTES_MAX); frame; ) {
-      if (frame.type === 'Z') this.status = statusOf(frame)
+      if (frame.type === 'Z') this.status = readTransactionStatus(frame)
       if (frame.type === 'Z' || frame.type === 'E') this.isSkipped = frame.type === 'E'
       if (frame.type === 'K') this.expectCancel(frame.body.toString('hex'))
       if (this.waiting) this.collectResponse(this.waiting, frame)
@@ -218,10 +223,10 @@ export class Conversation implements ProxiedConnection {
   }
 
   private forward(frames: readonly WireMessage[]): void {
-    this.server?.write(Buffer.concat(frames.map(bytesOf)))
+    this.server?.write(Buffer.concat(frames.map(serializeMessage)))
   }
 
   private sendToClient(frames: readonly WireMessage[]): void {
-    if (frames.length > 0) this.client.write(Buffer.concat(frames.map(bytesOf)))
+    if (frames.length > 0) this.client.write(Buffer.concat(frames.map(serializeMessage)))
   }
 }

@@ -30,7 +30,7 @@ export const pass: Interceptor = (asked, talk) => talk.exchange(asked.frames)
  * Defines a mutant that may send its own statements around a request. Requests that end in Flush
  * pass through, because extra statements would close the client's portals.
  */
-export function requestMutant(
+export function defineRequestMutant(
   summary: string,
   fault: (server: FaultyServer) => () => Interceptor,
 ): ProxyMutant {
@@ -46,7 +46,7 @@ export function requestMutant(
   }
 }
 
-export function responseMutant(
+export function defineResponseMutant(
   summary: string,
   change: (answer: readonly WireMessage[], asked: ClientRequest) => readonly WireMessage[],
 ): ProxyMutant {

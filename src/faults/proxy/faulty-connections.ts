@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import { proxyFault } from '../mutants.js'
+import { getProxyFault } from '../mutants.js'
 import { type MutantStack, parseMutants } from '../stack.js'
 import { Conversation, type ConversationOptions } from './conversation.js'
 import type { FaultyServer } from './fault.js'
@@ -19,7 +19,7 @@ export class FaultyConnections {
     { connect, ...server }: FaultyServer & Pick<ConversationOptions, 'connect'>,
   ) {
     this.outermost = parseMutants(stack)
-      .map((name) => ({ connect, fault: proxyFault(name)(server), cancelled: new Map() }))
+      .map((name) => ({ connect, fault: getProxyFault(name)(server), cancelled: new Map() }))
       .reduceRight((inner, outer) => {
         const link = new Loopback((socket) => this.serve(socket, inner))
         this.links.push(link)

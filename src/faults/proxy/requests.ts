@@ -76,15 +76,15 @@ export class RequestReader {
 }
 
 /** The request's statement if it has exactly one, otherwise undefined. */
-export function onlyStatement({ statements }: ClientRequest): string | undefined {
+export function getSingleStatement({ statements }: ClientRequest): string | undefined {
   return statements.length === 1 ? statements[0]?.sql : undefined
 }
 
 /** Returns BEGIN, COMMIT or ROLLBACK if the request consists of just that statement. */
-export function transactionCommandOf(
+export function getTransactionCommand(
   request: ClientRequest,
 ): 'BEGIN' | 'COMMIT' | 'ROLLBACK' | undefined {
-  const kind = statementKind(onlyStatement(request) ?? '')
+  const kind = statementKind(getSingleStatement(request) ?? '')
   return kind === 'BEGIN' || kind === 'COMMIT' || kind === 'ROLLBACK' ? kind : undefined
 }
 

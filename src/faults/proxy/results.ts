@@ -1,17 +1,17 @@
 import type { WireMessage } from '../../wire/server/frame-reader.js'
 import {
-  bare,
+  buildCommandComplete,
+  buildDataRow,
+  buildEmptyMessage,
+  buildRowDescription,
   type Cell,
-  cellsOf,
-  columnsOf,
-  completed,
   type DescribedColumn,
-  dataRow,
   type Row,
-  rowDescription,
-  tagOf,
+  readCommandTag,
+  readDataRowCells,
+  readDescribedColumns,
 } from '../../wire/server/messages.js'
-import { type ProxyMutant, responseMutant } from './fault.js'
+import { defineResponseMutant, type ProxyMutant } from './fault.js'
 import type { BoundPortal, ClientRequest } from './requests.js'
 
 /** The server's result for one statement, or one page of it. */
@@ -29,12 +29,14 @@ export interface StatementResult {
 export type ResultChange = (result: StatementResult) => StatementResult
 
 /** Defines a mutant that changes the results that clients receive. The stored data stays correct. */
-export function resultMutant(summary: string, change: ResultChange): ProxyMutant {
-  return responseMutant(summary, (answer, request) => withResults(answer, request, change))
+export function defineResultMutant(summary: string, change: ResultChange): ProxyMutant {
+  return defineResponseMutant(summary, (answer, request) =>
+    mapStatementResults(answer, request, change),
+  )
 }
 
-/** Like `resultMutant`, for a mutant that keeps state per server or per connection. */
-export function statefulResultMutant(
+/** Like `defineResultMutant`, for a mutant that keeps state per server or per connection. */
+export function defineStatefulResultMutant(
   summary: string,
   fault: () => () => ResultChange,
 ): ProxyMutant {
@@ -45,7 +47,7 @@ export function statefulResultMutant(
       return () => {
         const change = connected()
         return async (request, connection) =>
-          withResults(await connection.exchange(request.frames), request, change)
+          mapStatementResults(await connection.exchange(request.frames), request, change)
       }
     },
   }
@@ -55,7 +57,7 @@ export function statefulResultMutant(
  * Groups the response's messages into results with their statement and columns, and applies
  * `change` to each.
  */
-function withResults(
+function mapStatementResults(
   answer: readonly WireMessage[],
   { isSimple, ...request }: ClientRequest,
   change: ResultChange,
@@ -69,7 +71,7 @@ function withResults(
       rows.push(frame)
       return []
     }
-    if (frame.type === 'T') columns = columnsOf(frame)
+    if (frame.type === 'T') columns = readDescribedColumns(frame)
     if (!isSimple && (frame.type === 'T' || frame.type === 'n')) {
       const what = described.shift()
       if (what) what.columns = columns
@@ -78,21 +80,27 @@ function withResults(
     if (frame.type === 'E') return [...rows.splice(0), frame]
     if (frame.type !== 'C' && frame.type !== 's') return [frame]
     const { sql = '', portal } = statements.shift() ?? {}
-    const known = portal ? columnsOfPortal(portal) : columns
-    const right = { sql, columns: known, rows: rows.map(cellsOf), tag: tagOf(frame), portal }
+    const known = portal ? getPortalColumns(portal) : columns
+    const right = {
+      sql,
+      columns: known,
+      rows: rows.map(readDataRowCells),
+      tag: readCommandTag(frame),
+      portal,
+    }
     const result = change(right)
     if (portal) portal.pages += 1
     rows = []
     columns = undefined
     return [
-      ...result.rows.map((row) => dataRow(row)),
-      result.tag === undefined ? bare('s') : completed(result.tag),
+      ...result.rows.map((row) => buildDataRow(row)),
+      result.tag === undefined ? buildEmptyMessage('s') : buildCommandComplete(result.tag),
     ]
   })
 }
 
 /** A statement's description lacks the result formats, so they are taken from the Bind. */
-function columnsOfPortal(portal: BoundPortal): readonly DescribedColumn[] | undefined {
+function getPortalColumns(portal: BoundPortal): readonly DescribedColumn[] | undefined {
   const { statement, formats } = portal
   const format = (at: number) => (formats.length === 1 ? formats[0] : formats[at]) ?? 0
   const ofStatement = statement.columns?.map((one, at) => ({ ...one, format: format(at) }))
@@ -102,22 +110,22 @@ function columnsOfPortal(portal: BoundPortal): readonly DescribedColumn[] | unde
 const READ = /^SELECT \d+$/
 
 /** Replaces a result's rows and updates the count in its SELECT tag. */
-export function withRows(result: StatementResult, rows: readonly Row[]): StatementResult {
+export function replaceResultRows(result: StatementResult, rows: readonly Row[]): StatementResult {
   return { ...result, rows, tag: result.tag?.replace(READ, `SELECT ${rows.length}`) }
 }
 
 /** Defines a mutant that changes command tags. */
-export function tagMutant(
+export function defineTagMutant(
   summary: string,
   change: (tag: string, result: StatementResult) => string,
 ): ProxyMutant {
-  return resultMutant(summary, (result) =>
+  return defineResultMutant(summary, (result) =>
     result.tag === undefined ? result : { ...result, tag: change(result.tag, result) },
   )
 }
 
 /** Applies `change` to every non-NULL cell whose column is known. */
-export function withCells(
+export function mapResultCells(
   result: StatementResult,
   change: (cell: Buffer, column: DescribedColumn) => Cell,
 ): StatementResult {
@@ -130,14 +138,16 @@ export function withCells(
 }
 
 /** Defines a mutant that changes column descriptions but not the values. */
-export function columnMutant(
+export function defineColumnMutant(
   summary: string,
   change: (column: DescribedColumn, isDescribed: boolean) => DescribedColumn,
 ): ProxyMutant {
-  return responseMutant(summary, (answer, { isSimple }) =>
+  return defineResponseMutant(summary, (answer, { isSimple }) =>
     answer.map((frame) =>
       frame.type === 'T'
-        ? rowDescription(columnsOf(frame).map((column) => change(column, !isSimple)))
+        ? buildRowDescription(
+            readDescribedColumns(frame).map((column) => change(column, !isSimple)),
+          )
         : frame,
     ),
   )

@@ -3,7 +3,7 @@ import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { WireMessage } from '../../wire/server/frame-reader.js'
 import { readFrontendMessage } from '../../wire/server/frontend-message.js'
-import { frame, query } from '../../wire/server/messages.js'
+import { buildQueryMessage, buildWireMessage } from '../../wire/server/messages.js'
 import type { Interceptor, ProxyMutant } from './fault.js'
 
 export type SqlRewrite = (sql: string) => string
@@ -40,14 +40,16 @@ const HIDDEN: Readonly<Record<string, readonly string[]>> = {
 const DEPTH_MAX = 12
 
 /** Matches balanced parentheses and their contents. */
-export const BRACKETS = String.raw`\((?:${inside(DEPTH_MAX)})\)`
+export const BRACKETS = String.raw`\((?:${buildNestedParensPattern(DEPTH_MAX)})\)`
 
-function inside(depth: number): string {
-  return depth === 0 ? '[^()]*' : String.raw`[^()]*(?:\((?:${inside(depth - 1)})\)[^()]*)*`
+function buildNestedParensPattern(depth: number): string {
+  return depth === 0
+    ? '[^()]*'
+    : String.raw`[^()]*(?:\((?:${buildNestedParensPattern(depth - 1)})\)[^()]*)*`
 }
 
 /** Matches up to one of these words, the closing parenthesis, or the end of the statement. */
-export function upTo(words: string): string {
+export function buildUpToKeywordPattern(words: string): string {
   return String.raw`(?:[^()]|${BRACKETS})*?(?=\s*(?:\b(?:${words})\b|[;)]|$))`
 }
 
@@ -57,7 +59,7 @@ type Replacement = string | ((found: string, ...groups: string[]) => string)
  * Builds a case-insensitive SQL replacement that also applies inside parentheses. A space in the
  * pattern matches any whitespace.
  */
-export function replacing(pattern: string, by: Replacement): SqlRewrite {
+export function createSqlReplacement(pattern: string, by: Replacement): SqlRewrite {
   const source = pattern.replaceAll(' ', String.raw`\s+`)
   const isWord = /^\w/.test(pattern)
   const found = new RegExp(isWord ? String.raw`\b${source}` : source, 'gi')
@@ -71,7 +73,7 @@ export function replacing(pattern: string, by: Replacement): SqlRewrite {
 }
 
 /** Changes only the statements of one kind (see statementKind). */
-export function inKind(kind: string, rewrite: SqlRewrite): SqlRewrite {
+export function restrictToStatementKind(kind: string, rewrite: SqlRewrite): SqlRewrite {
   return (sql) => (statementKind(sql) === kind ? rewrite(sql) : sql)
 }
 
@@ -80,13 +82,13 @@ export function rewriteMutant(
   summary: string,
   rewrite: SqlRewrite,
 ): ProxyMutant & { readonly rewrite: SqlRewrite } {
-  return { summary, rewrite, fault: () => () => rewriting(rewrite) }
+  return { summary, rewrite, fault: () => () => createRewriteInterceptor(rewrite) }
 }
 
 /** Splits a COPY around its inner query, which is how DuckDB's postgres extension reads. */
 const COPIED = /^(\s*copy\s*\()([\s\S]*)(\)\s*to\s+stdout\b[\s\S]*)$/i
 
-export function rewriting(rewrite: SqlRewrite): Interceptor {
+export function createRewriteInterceptor(rewrite: SqlRewrite): Interceptor {
   const withCopied: SqlRewrite = (sql) => {
     const [, before, copied, after] = COPIED.exec(sql) ?? []
     return copied === undefined ? rewrite(sql) : `${before}${rewrite(copied)}${after}`
@@ -102,10 +104,10 @@ export function rewriteMessages(
     const message = readFrontendMessage(one)
     if (message.kind === 'query') {
       const statements = splitStatements(message.sql).map(({ text }) => rewrite(text))
-      return statements.length === 0 ? one : query(statements.join(';\n'))
+      return statements.length === 0 ? one : buildQueryMessage(statements.join(';\n'))
     }
     if (message.kind !== 'parse') return one
-    return frame('P', (writer) => {
+    return buildWireMessage('P', (writer) => {
       writer.cstring(message.name).cstring(rewrite(message.sql))
       writer.uint16(message.parameterOids.length)
       for (const oid of message.parameterOids) writer.uint32(oid)

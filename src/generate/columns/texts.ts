@@ -11,7 +11,7 @@ const bytes = (dice: Dice): string =>
 const bits = (dice: Dice): string =>
   Array.from({ length: 1 + dice.below(20) }, () => dice.below(2)).join('')
 
-function uuid(dice: Dice): string {
+function drawUuid(dice: Dice): string {
   const hex = Array.from({ length: 32 }, () => dice.below(16).toString(16)).join('')
   return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
 }
@@ -55,7 +55,7 @@ export const TEXTS: readonly ScalarType[] = [
       '80000000-0000-0000-0000-000000000000',
       '7fffffff-ffff-ffff-ffff-ffffffffffff',
     ],
-    uuid,
+    drawUuid,
   ),
   scalar(
     "ENUM('sad','ok','NULL','it''s','')",

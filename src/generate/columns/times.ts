@@ -9,7 +9,12 @@ const date = (dice: Dice): string =>
 const time = (dice: Dice, digits: number): string =>
   `${two(dice.below(24))}:${two(dice.below(60))}:${two(dice.below(60))}${fraction(dice, digits)}`
 
-function timestamp(name: string, digits: number, edges: readonly string[], zone = ''): ScalarType {
+function defineTimestampType(
+  name: string,
+  digits: number,
+  edges: readonly string[],
+  zone = '',
+): ScalarType {
   const all = [...edges, 'infinity', '-infinity', `1970-01-01 00:00:00${zone}`]
   return scalar(name, all, (dice) => `${date(dice)} ${time(dice, digits)}${zone}`)
 }
@@ -52,7 +57,7 @@ export const TIMES: readonly ScalarType[] = [
     (dice) => `${time(dice, 6)}${dice.pick(['+00', '-05', '+05:45', '+14'])}`,
     { exact: false },
   ),
-  timestamp('TIMESTAMP', 6, [
+  defineTimestampType('TIMESTAMP', 6, [
     '1969-12-31 23:59:59.999999',
     '2024-02-29 12:34:56.000001',
     '0001-01-01 00:00:00',
@@ -60,14 +65,14 @@ export const TIMES: readonly ScalarType[] = [
     '9999-12-31 23:59:59.999999',
     '294247-01-10 04:00:54.775806',
   ]),
-  timestamp('TIMESTAMP_S', 0, ['1969-12-31 23:59:59', '2024-02-29 12:34:56']),
-  timestamp('TIMESTAMP_MS', 3, ['1969-12-31 23:59:59.999', '2024-02-29 12:34:56.001']),
-  timestamp('TIMESTAMP_NS', 9, [
+  defineTimestampType('TIMESTAMP_S', 0, ['1969-12-31 23:59:59', '2024-02-29 12:34:56']),
+  defineTimestampType('TIMESTAMP_MS', 3, ['1969-12-31 23:59:59.999', '2024-02-29 12:34:56.001']),
+  defineTimestampType('TIMESTAMP_NS', 9, [
     '2024-02-29 12:34:56.000000001',
     '1677-09-22 00:00:00',
     '2262-04-11 23:47:16.854775806',
   ]),
-  timestamp(
+  defineTimestampType(
     'TIMESTAMP WITH TIME ZONE',
     6,
     ['2024-02-29 12:34:56.000001+05:30', '0044-03-15 (BC) 01:02:03+00', '1883-11-18 12:00:00+00'],

@@ -4,31 +4,31 @@ import { type ScalarType, scalar } from './scalar.js'
 import { TEXTS } from './texts.js'
 import { TIMES } from './times.js'
 
-function nested(name: string, feature: string, edges: readonly string[]): ScalarType {
+function defineNestedType(name: string, feature: string, edges: readonly string[]): ScalarType {
   const ordinary: ScalarType['ordinary'] = (dice) => dice.pick(edges)
   return scalar(name, edges, ordinary, { feature, parameter: 'text', exact: false, nested: true })
 }
 
-function list(name: string, edges: readonly string[]): ScalarType {
-  return nested(name, 'type-list', ['[]', '[NULL]', ...edges])
+function defineListType(name: string, edges: readonly string[]): ScalarType {
+  return defineNestedType(name, 'type-list', ['[]', '[NULL]', ...edges])
 }
 
 /** Lists of scalars. They contain NULL next to the string 'NULL', and text that needs quotes in every notation. */
 const LISTS: readonly ScalarType[] = [
-  list('INTEGER[]', ['[1, NULL, -2147483648]', '[3, 2, 1]']),
-  list('VARCHAR[]', [
+  defineListType('INTEGER[]', ['[1, NULL, -2147483648]', '[3, 2, 1]']),
+  defineListType('VARCHAR[]', [
     "['NULL', NULL]",
     "['a,b', '{}', '']",
     `['"', 'back\\\\slash', ' x ']`,
     "['null', 'NULL', NULL, 'é𝄞']",
   ]),
-  list('DECIMAL(18,2)[]', ['[1.50, NULL, -9999999999999999.99]']),
-  list('BOOLEAN[]', ['[true, NULL, false]', '[true]', '[false, true, true]']),
-  list('DOUBLE[]', ['[nan, -0.0, inf, NULL, 0.1]']),
-  list('DATE[]', ["['2024-02-29', NULL, 'infinity']"]),
-  list('TIMESTAMP[]', ["['2024-02-29 12:34:56.000001', NULL]"]),
-  list('BLOB[]', ["['\\xFF\\x00', NULL]"]),
-  list('UUID[]', ["['7fffffff-ffff-ffff-ffff-ffffffffffff', NULL]"]),
+  defineListType('DECIMAL(18,2)[]', ['[1.50, NULL, -9999999999999999.99]']),
+  defineListType('BOOLEAN[]', ['[true, NULL, false]', '[true]', '[false, true, true]']),
+  defineListType('DOUBLE[]', ['[nan, -0.0, inf, NULL, 0.1]']),
+  defineListType('DATE[]', ["['2024-02-29', NULL, 'infinity']"]),
+  defineListType('TIMESTAMP[]', ["['2024-02-29 12:34:56.000001', NULL]"]),
+  defineListType('BLOB[]', ["['\\xFF\\x00', NULL]"]),
+  defineListType('UUID[]', ["['7fffffff-ffff-ffff-ffff-ffffffffffff', NULL]"]),
 ]
 
 /** A struct with a field name that needs quotes. */
@@ -37,34 +37,47 @@ const DEEP = 'STRUCT(i BIGINT, s STRUCT(d DATE[], m MAP(VARCHAR, DECIMAL(9,4))))
 
 /** Nested types, plus VARIANT and GEOMETRY. The sample values include NULLs at each nesting level. */
 const NESTED: readonly ScalarType[] = [
-  nested('INTEGER[3]', 'type-array', ['[1, NULL, -2147483648]', '[0, 0, 0]', '[NULL, NULL, NULL]']),
-  nested('VARCHAR[2]', 'type-array', ["['a,b', NULL]", "['NULL', '']", `['"', 'é𝄞']`]),
-  nested('DOUBLE[2]', 'type-array', ['[nan, -0.0]', '[inf, 0.1]']),
-  nested('INTEGER[][]', 'type-nested-list', [
+  defineNestedType('INTEGER[3]', 'type-array', [
+    '[1, NULL, -2147483648]',
+    '[0, 0, 0]',
+    '[NULL, NULL, NULL]',
+  ]),
+  defineNestedType('VARCHAR[2]', 'type-array', ["['a,b', NULL]", "['NULL', '']", `['"', 'é𝄞']`]),
+  defineNestedType('DOUBLE[2]', 'type-array', ['[nan, -0.0]', '[inf, 0.1]']),
+  defineNestedType('INTEGER[][]', 'type-nested-list', [
     '[]',
     '[[]]',
     '[[1, 2], NULL, [], [NULL]]',
     '[[1], [2, 3]]',
   ]),
-  nested('VARCHAR[2][]', 'type-nested-list', ["[['a', NULL], NULL]", "[['{}', '[]']]"]),
-  nested(STRUCT, 'type-struct', [
+  defineNestedType('VARCHAR[2][]', 'type-nested-list', ["[['a', NULL], NULL]", "[['{}', '[]']]"]),
+  defineNestedType(STRUCT, 'type-struct', [
     "{'a': 1, 'b c': 'x, y'}",
     "{'a': NULL, 'b c': 'NULL'}",
     "{'a': -1, 'b c': NULL}",
     `{'a': 0, 'b c': '{"}'}`,
   ]),
-  nested(DEEP, 'type-struct', [
+  defineNestedType(DEEP, 'type-struct', [
     "{'i': 9007199254740993, 's': {'d': [2024-02-29, NULL], 'm': {a=1.5}}}",
     "{'i': NULL, 's': NULL}",
     "{'i': 0, 's': {'d': NULL, 'm': {}}}",
   ]),
-  nested(`${STRUCT}[]`, 'type-struct', ["[{'a': 1, 'b c': 'x'}, NULL]", '[]']),
-  nested('MAP(VARCHAR, INTEGER)', 'type-map', ['{}', '{b=1, a=NULL}', "{'NULL'=1, ''=2, 'x=y'=3}"]),
-  nested('MAP(INTEGER, VARCHAR[])', 'type-map', ['{1=[a, NULL], 2=NULL}', '{-1=[]}']),
-  nested('UNION(num INTEGER, str VARCHAR)', 'type-union', ['5', 'abc', 'NULL or not', '']),
-  nested("ENUM('sad','ok')[]", 'type-enum', ['[sad, NULL, ok]', '[]']),
-  nested('VARIANT', 'type-variant', ['', '42', '[1, 2]', 'null']),
-  nested('GEOMETRY', 'type-geometry', [
+  defineNestedType(`${STRUCT}[]`, 'type-struct', ["[{'a': 1, 'b c': 'x'}, NULL]", '[]']),
+  defineNestedType('MAP(VARCHAR, INTEGER)', 'type-map', [
+    '{}',
+    '{b=1, a=NULL}',
+    "{'NULL'=1, ''=2, 'x=y'=3}",
+  ]),
+  defineNestedType('MAP(INTEGER, VARCHAR[])', 'type-map', ['{1=[a, NULL], 2=NULL}', '{-1=[]}']),
+  defineNestedType('UNION(num INTEGER, str VARCHAR)', 'type-union', [
+    '5',
+    'abc',
+    'NULL or not',
+    '',
+  ]),
+  defineNestedType("ENUM('sad','ok')[]", 'type-enum', ['[sad, NULL, ok]', '[]']),
+  defineNestedType('VARIANT', 'type-variant', ['', '42', '[1, 2]', 'null']),
+  defineNestedType('GEOMETRY', 'type-geometry', [
     'POINT (1 2)',
     'POINT EMPTY',
     'LINESTRING (0 0, 1.5 -1)',

@@ -7,8 +7,8 @@ import { findNondeterministicColumns, type Nondeterminism } from './nondetermini
 import { orderKeys } from './order-keys.js'
 import { type QueryShape, queryShape } from './query-shape.js'
 import { placedTokens } from './query-tokens.js'
-import { tieGroups } from './tie-groups.js'
-import { findVolatileInCondition, unstableFunctions } from './volatile.js'
+import { findTieGroups } from './tie-groups.js'
+import { findVolatileInCondition, getUnstableFunctionNames } from './volatile.js'
 
 export const AS_BAG: Determined = { rows: 'bag', because: 'no total order is known' }
 
@@ -53,7 +53,7 @@ function determineRows(sql: string, reference: Rows, { functions, allowed }: Det
   const listed = new Set(allowed?.values?.lists)
   const ignored = hazards.columns
     .filter(({ index }) => !listed.has(index))
-    .map((hazard) => ignoredColumn(hazard, reference.columns))
+    .map((hazard) => describeIgnoredColumn(hazard, reference.columns))
   return { ...order, columns, ignored: [...(order.ignored ?? []), ...ignored], allowed }
 }
 
@@ -73,14 +73,14 @@ function refineWithAllowedParts(order: Determined): Determined {
 
 /** A volatile function in a condition makes the affected-row count unpredictable. */
 function determineAffectedRows(sql: string, functions: UnstableFunctions | undefined): Determined {
-  const call = findVolatileInCondition(placedTokens(sql), unstableFunctions(functions))
+  const call = findVolatileInCondition(placedTokens(sql), getUnstableFunctionNames(functions))
   if (!call) return AS_BAG
   return { rows: 'columns', because: `${call.text} is nondeterministic` }
 }
 
 function orderOf(shape: QueryShape, reference: Rows, hazards: Nondeterminism): Determined {
   if (hazards.whole) return hazards.whole
-  const cut = cutOf(shape, reference)
+  const cut = findTruncatedEnds(shape, reference)
   const keys = orderKeys(shape, reference)?.keys ?? []
   const loose = new Map(hazards.columns.map(({ index, rule }) => [index, rule]))
   const firstLoose = keys.findIndex((key) => loose.has(key))
@@ -94,7 +94,7 @@ function orderOf(shape: QueryShape, reference: Rows, hazards: Nondeterminism): D
  * Returns which ends of the result OFFSET and LIMIT may have cut off. A result shorter than its
  * limit is complete at the end.
  */
-function cutOf({ limit }: QueryShape, { rows }: Rows): Ties['cut'] {
+function findTruncatedEnds({ limit }: QueryShape, { rows }: Rows): Ties['cut'] {
   if (!limit) return { first: false, last: false }
   const isFull = limit.count === undefined || rows.length >= limit.count
   return { first: limit.hasOffset, last: isFull }
@@ -103,7 +103,7 @@ function cutOf({ limit }: QueryShape, { rows }: Rows): Ties['cut'] {
 const AT_CUT = 'non-key values of the rows at the LIMIT or OFFSET boundary'
 
 function determineTies(ties: Ties, reference: Rows): Determined {
-  const groups = tieGroups(reference, ties.keys)
+  const groups = findTieGroups(reference, ties.keys)
   const hasTies = groups.some(({ from, to }) => to - from > 1)
   const isAllKeys = ties.keys.length === reference.columns.length
   const ignored: Ignored[] = []
@@ -117,7 +117,7 @@ function determineTies(ties: Ties, reference: Rows): Determined {
   return { rows: 'ties', because: 'ORDER BY', ties, ignored }
 }
 
-function ignoredColumn(
+function describeIgnoredColumn(
   { index, rule, because }: Nondeterminism['columns'][number],
   columns: readonly Column[],
 ): Ignored {

@@ -48,13 +48,20 @@ export const POSITIONAL: ReadonlySet<string> = new Set([
  * are well above that error.
  */
 export const FLOAT_ULPS: ReadonlyMap<string, number> = new Map([
-  ...bounds(16, ['fsum', 'kahan_sum', 'sumkahan', 'favg', 'entropy']),
-  ...bounds(256, ['sum', 'avg', 'mean']),
-  ...bounds(2 ** 14, ['product', 'geometric_mean', 'geomean']),
-  ...bounds(2 ** 22, ['var_pop', 'var_samp', 'variance', 'stddev', 'stddev_pop', 'stddev_samp']),
-  ...bounds(2 ** 22, ['sem', 'regr_avgx', 'regr_avgy', 'regr_sxx', 'regr_syy']),
-  ...bounds(2 ** 32, ['corr', 'covar_pop', 'covar_samp', 'regr_slope', 'regr_intercept']),
-  ...bounds(2 ** 32, ['regr_r2', 'regr_sxy']),
+  ...assignUlpBound(16, ['fsum', 'kahan_sum', 'sumkahan', 'favg', 'entropy']),
+  ...assignUlpBound(256, ['sum', 'avg', 'mean']),
+  ...assignUlpBound(2 ** 14, ['product', 'geometric_mean', 'geomean']),
+  ...assignUlpBound(2 ** 22, [
+    'var_pop',
+    'var_samp',
+    'variance',
+    'stddev',
+    'stddev_pop',
+    'stddev_samp',
+  ]),
+  ...assignUlpBound(2 ** 22, ['sem', 'regr_avgx', 'regr_avgy', 'regr_sxx', 'regr_syy']),
+  ...assignUlpBound(2 ** 32, ['corr', 'covar_pop', 'covar_samp', 'regr_slope', 'regr_intercept']),
+  ...assignUlpBound(2 ** 32, ['regr_r2', 'regr_sxy']),
 ])
 
 /**
@@ -67,7 +74,10 @@ export const FLOAT_UNBOUNDED: ReadonlySet<string> = new Set([
   'kurtosis_pop',
 ])
 
-function bounds(ulps: number, names: readonly string[]): readonly (readonly [string, number])[] {
+function assignUlpBound(
+  ulps: number,
+  names: readonly string[],
+): readonly (readonly [string, number])[] {
   return names.map((name) => [name, ulps] as const)
 }
 

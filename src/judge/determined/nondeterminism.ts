@@ -2,23 +2,27 @@ import type { Column, Rows } from '../../model/outcome.js'
 import type { UnstableFunctions } from '../../model/profile.js'
 import type { CellRule } from '../../model/statement.js'
 import type { Determined } from './determine.js'
-import { columnOf, findPlainColumn, withoutDirection } from './order-keys.js'
+import { findPlainColumn, resolveResultColumn, stripSortDirection } from './order-keys.js'
 import type { QueryShape } from './query-shape.js'
 import { type PlacedToken, splitAtCommas } from './query-tokens.js'
-import { columnsOfItems } from './select-items.js'
+import { mapItemsToColumns } from './select-items.js'
 import { sortKeys } from './tie-groups.js'
 import {
+  explainUnorderedCall,
   findUnorderedCalls,
   type IsProvenWindow,
-  reasonOf,
   type UnorderedCall,
 } from './unordered-calls.js'
-import { findUnstableCall, type UnstableFunctionNames, unstableFunctions } from './volatile.js'
 import {
+  findUnstableCall,
+  getUnstableFunctionNames,
+  type UnstableFunctionNames,
+} from './volatile.js'
+import {
+  compareOnlyColumns,
+  compareOnlyRowCount,
   findQueryNondeterminism,
   hasUnorderedInnerLimit,
-  onlyColumns,
-  onlyCount,
 } from './whole-nondeterminism.js'
 
 type Tokens = readonly PlacedToken[]
@@ -49,21 +53,23 @@ export function findNondeterministicColumns(
   reference: Rows,
   functions: UnstableFunctions | undefined,
 ): Nondeterminism {
-  const unstable = unstableFunctions(functions)
+  const unstable = getUnstableFunctionNames(functions)
   const isProven = buildWindowProver(shape, reference)
   const whole = findQueryNondeterminism(shape, unstable, isProven)
   if (whole) return { columns: [], whole }
   const columns = [
-    ...shape.arms.flatMap((items) => itemHazards(items, reference, { unstable, isProven })),
-    ...floatsFromElsewhere(shape, reference.columns, isProven),
-    ...distinctOnHazards(shape, reference),
+    ...shape.arms.flatMap((items) =>
+      findSelectListHazards(items, reference, { unstable, isProven }),
+    ),
+    ...findIndirectFloatHazards(shape, reference.columns, isProven),
+    ...findDistinctOnHazards(shape, reference),
   ]
   const unsure = columns.find(({ index, rule }) => index < 0 || !isFloatRule(rule))
   const byIndex = new Map(columns.map((hazard) => [hazard.index, hazard]))
   if (!unsure) return { columns: [...byIndex.values()] }
-  if (unsure.index < 0) return { columns: [], whole: onlyCount(unsure.because) }
+  if (unsure.index < 0) return { columns: [], whole: compareOnlyRowCount(unsure.because) }
   const comparesRows = !shape.isUnionAll || shape.distinct === 'all'
-  if (comparesRows) return { columns: [], whole: onlyColumns(unsure.because) }
+  if (comparesRows) return { columns: [], whole: compareOnlyColumns(unsure.because) }
   return { columns: [...byIndex.values()] }
 }
 
@@ -77,26 +83,29 @@ interface UnstableCallSearch {
 }
 
 /** Index -1 means that the item cannot be matched to a column of the result. */
-function itemHazards(
+function findSelectListHazards(
   items: readonly Tokens[] | undefined,
   { columns }: Rows,
   search: UnstableCallSearch,
 ): readonly NondeterministicColumn[] {
   if (!items) return []
-  const places = columnsOfItems(items, columns.length)
+  const places = mapItemsToColumns(items, columns.length)
   return items.flatMap((item, at) => {
-    const found = itemHazard(item, search)
+    const found = findSelectItemHazard(item, search)
     if (!found) return []
-    if (!places && isFloatRule(found.rule)) return inFloatColumns(columns, found)
+    if (!places && isFloatRule(found.rule)) return applyHazardToFloatColumns(columns, found)
     if (!places) return [{ index: -1, ...found }]
     return (places[at] ?? []).flatMap((index) => {
-      const rule = ruleForType(found.rule, columns[index])
+      const rule = adjustRuleForType(found.rule, columns[index])
       return rule === 'exact' ? [] : [{ index, ...found, rule }]
     })
   })
 }
 
-function itemHazard(item: Tokens, { unstable, isProven }: UnstableCallSearch): Hazard | undefined {
+function findSelectItemHazard(
+  item: Tokens,
+  { unstable, isProven }: UnstableCallSearch,
+): Hazard | undefined {
   const call = findUnstableCall(item, unstable)
   if (call) return { rule: 'any', because: `${call.text} is nondeterministic` }
   if (hasUnorderedInnerLimit(item))
@@ -105,9 +114,9 @@ function itemHazard(item: Tokens, { unstable, isProven }: UnstableCallSearch): H
     return { rule: 'any', because: 'rowid depends on physical storage' }
   }
   const calls = findUnorderedCalls(item, isProven)
-  const [first] = calls.toSorted((one, other) => weight(other) - weight(one))
+  const [first] = calls.toSorted((one, other) => getCallWeight(other) - getCallWeight(one))
   if (!first) return undefined
-  const because = reasonOf(first)
+  const because = explainUnorderedCall(first)
   if (first.kind === 'float') return { rule: pickWidestTolerance(calls, first.rule), because }
   return {
     rule: first.isWhole && item.length > 0 ? first.rule : 'any',
@@ -118,7 +127,7 @@ function itemHazard(item: Tokens, { unstable, isProven }: UnstableCallSearch): H
 
 const WEIGHTS = { float: 0, gathered: 1, estimate: 2, chosen: 3, window: 4 } as const
 
-function weight({ kind }: UnorderedCall): number {
+function getCallWeight({ kind }: UnorderedCall): number {
   return WEIGHTS[kind]
 }
 
@@ -133,13 +142,13 @@ function pickWidestTolerance(calls: readonly UnorderedCall[], otherwise: CellRul
 const HOLDS_FLOATS = /\b(FLOAT|DOUBLE)\b|^VARCHAR$|\bVARCHAR\b.*[\])]$/
 
 /** Only floating-point additions are inexact; sums of integers and decimals are compared exactly. */
-function ruleForType(rule: CellRule, column: Column | undefined): CellRule {
+function adjustRuleForType(rule: CellRule, column: Column | undefined): CellRule {
   if (!isFloatRule(rule) || column?.type.kind !== 'duckdb') return rule
   return HOLDS_FLOATS.test(column.type.name) ? rule : 'exact'
 }
 
 /** A float sum outside of the SELECT items, such as in a subquery, may end up in any float column. */
-function floatsFromElsewhere(
+function findIndirectFloatHazards(
   shape: QueryShape,
   columns: readonly Column[],
   isProven: IsProvenWindow,
@@ -150,10 +159,10 @@ function floatsFromElsewhere(
   const rule = calls.some((call) => call.rule === 'presence')
     ? 'presence'
     : pickWidestTolerance(calls, first.rule)
-  return inFloatColumns(columns, { rule, because: reasonOf(first) })
+  return applyHazardToFloatColumns(columns, { rule, because: explainUnorderedCall(first) })
 }
 
-function inFloatColumns(columns: readonly Column[], hazard: Hazard) {
+function applyHazardToFloatColumns(columns: readonly Column[], hazard: Hazard) {
   return columns.flatMap(({ type }, index) => {
     const isFloat = type.kind === 'duckdb' && /^(FLOAT|DOUBLE)$/.test(type.name)
     return isFloat ? [{ index, ...hazard }] : []
@@ -164,10 +173,13 @@ function inFloatColumns(columns: readonly Column[], hazard: Hazard) {
  * DISTINCT ON keeps an arbitrary row of each group, so only its key columns and the ORDER BY
  * columns are deterministic.
  */
-function distinctOnHazards(shape: QueryShape, reference: Rows): readonly NondeterministicColumn[] {
+function findDistinctOnHazards(
+  shape: QueryShape,
+  reference: Rows,
+): readonly NondeterministicColumn[] {
   if (typeof shape.distinct === 'string') return []
-  const terms = [...shape.distinct.on, ...(shape.order ?? []).map(withoutDirection)]
-  const known = new Set(terms.map((term) => columnOf(term, shape, reference)))
+  const terms = [...shape.distinct.on, ...(shape.order ?? []).map(stripSortDirection)]
+  const known = new Set(terms.map((term) => resolveResultColumn(term, shape, reference)))
   const because = 'DISTINCT ON may return any row of a group'
   return reference.columns.flatMap((_, index) =>
     known.has(index) ? [] : [{ index, rule: 'any' as const, because }],
@@ -184,7 +196,10 @@ function buildWindowProver(shape: QueryShape, reference: Rows): IsProvenWindow {
     if (!hasEveryRow || shape.arms.length !== 1) return false
     const at = specification.findIndex(({ word }) => word === 'ORDER')
     if (at < 0) return false
-    const names = [...partitionOf(specification), ...termsOf(specification.slice(at + 2))]
+    const names = [
+      ...listPartitionTerms(specification),
+      ...parseTermNames(specification.slice(at + 2)),
+    ]
     const keys = names.map((name) =>
       name === undefined ? undefined : findPlainColumn(name, shape, reference),
     )
@@ -197,18 +212,18 @@ function buildWindowProver(shape: QueryShape, reference: Rows): IsProvenWindow {
   }
 }
 
-function partitionOf(specification: Tokens): readonly (string | undefined)[] {
+function listPartitionTerms(specification: Tokens): readonly (string | undefined)[] {
   const at = specification.findIndex(({ word }) => word === 'PARTITION')
   const end = specification.findIndex(({ word }) => word === 'ORDER')
-  return at < 0 ? [] : termsOf(specification.slice(at + 2, end))
+  return at < 0 ? [] : parseTermNames(specification.slice(at + 2, end))
 }
 
 const ENDS_ORDER = new Set(['ROWS', 'RANGE', 'GROUPS', 'EXCLUDE'])
 
-function termsOf(tokens: Tokens): readonly (string | undefined)[] {
+function parseTermNames(tokens: Tokens): readonly (string | undefined)[] {
   const depth = tokens[0]?.depth ?? 0
   const end = tokens.findIndex((token) => token.depth === depth && ENDS_ORDER.has(token.word))
-  const terms = splitAtCommas(end < 0 ? tokens : tokens.slice(0, end)).map(withoutDirection)
+  const terms = splitAtCommas(end < 0 ? tokens : tokens.slice(0, end)).map(stripSortDirection)
   return terms.map((term) => {
     const [first, dot, last] = term
     if (term.length === 1 && first?.kind === 'word') return first.text.toLowerCase()

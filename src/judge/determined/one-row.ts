@@ -1,5 +1,5 @@
 import { queryShape } from './query-shape.js'
-import { closingOf, type PlacedToken } from './query-tokens.js'
+import { findClosingBracket, type PlacedToken } from './query-tokens.js'
 
 const AGGREGATES: ReadonlySet<string> = new Set(['COUNT', 'SUM', 'AVG', 'MIN', 'MAX'])
 const CHANGES_ROW_COUNT: ReadonlySet<string> = new Set(['GROUP', 'HAVING'])
@@ -20,6 +20,6 @@ export function hasOneRow(sql: string): boolean {
 function isAggregate(item: readonly PlacedToken[]): boolean {
   const [name, bracket] = item
   if (!name || !AGGREGATES.has(name.word) || bracket?.text !== '(') return false
-  const rest = item.slice(closingOf(item, 1) + 1)
+  const rest = item.slice(findClosingBracket(item, 1) + 1)
   return rest.length === 0 || (rest.length === 2 && rest[0]?.word === 'AS')
 }

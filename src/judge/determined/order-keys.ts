@@ -1,7 +1,7 @@
 import type { Rows } from '../../model/outcome.js'
 import type { QueryShape } from './query-shape.js'
-import { nameOf, type PlacedToken } from './query-tokens.js'
-import { isNamedStar, itemNames } from './select-items.js'
+import { normalizeIdentifier, type PlacedToken } from './query-tokens.js'
+import { getPlainColumnName, isNamedStar } from './select-items.js'
 
 type Tokens = readonly PlacedToken[]
 
@@ -10,12 +10,12 @@ type Tokens = readonly PlacedToken[]
  * no ORDER BY.
  */
 export function orderKeys(shape: QueryShape, result: Rows) {
-  const terms = shape.order?.map(withoutDirection)
+  const terms = shape.order?.map(stripSortDirection)
   if (!terms || terms.length === 0) return undefined
   if (terms.length === 1 && terms[0]?.length === 1 && terms[0][0]?.word === 'ALL') {
     return { keys: result.columns.map((_, at) => at), isComplete: true }
   }
-  const columns = terms.map((term) => columnOf(term, shape, result))
+  const columns = terms.map((term) => resolveResultColumn(term, shape, result))
   const first = columns.indexOf(undefined)
   const keys = columns.slice(0, first < 0 ? columns.length : first)
   return { keys: keys.filter((key) => key !== undefined), isComplete: first < 0 }
@@ -24,7 +24,7 @@ export function orderKeys(shape: QueryShape, result: Rows) {
 const DIRECTIONS = new Set(['ASC', 'DESC', 'NULLS', 'FIRST', 'LAST', 'ASCENDING', 'DESCENDING'])
 
 /** Strips a trailing direction such as `DESC NULLS LAST` from an ORDER BY term. */
-export function withoutDirection(term: Tokens): Tokens {
+export function stripSortDirection(term: Tokens): Tokens {
   const end = term.findLastIndex(({ word }) => !DIRECTIONS.has(word))
   return term.slice(0, Math.max(1, end + 1))
 }
@@ -33,7 +33,11 @@ export function withoutDirection(term: Tokens): Tokens {
  * Returns the index of the result column that a term unambiguously refers to by name, by position,
  * or as `table.column`.
  */
-export function columnOf(term: Tokens, shape: QueryShape, { columns }: Rows): number | undefined {
+export function resolveResultColumn(
+  term: Tokens,
+  shape: QueryShape,
+  { columns }: Rows,
+): number | undefined {
   const [token, dot, name] = term
   if (!token) return undefined
   if (term.length === 1 && token.kind === 'number') {
@@ -43,9 +47,9 @@ export function columnOf(term: Tokens, shape: QueryShape, { columns }: Rows): nu
       : undefined
   }
   if (term.length === 3 && dot?.text === '.')
-    return findPlainColumn(nameOf(name), shape, { columns })
+    return findPlainColumn(normalizeIdentifier(name), shape, { columns })
   if (term.length !== 1 || !NAMES.has(token.kind)) return undefined
-  return findUniqueColumn(nameOf(token), columns)
+  return findUniqueColumn(normalizeIdentifier(token), columns)
 }
 
 const NAMES = new Set(['word', 'quoted-identifier'])
@@ -67,8 +71,8 @@ export function findPlainColumn(
   const [items] = shape.arms
   const at = findUniqueColumn(name, columns)
   if (at === undefined || !items || shape.arms.length !== 1) return undefined
-  const named = items.filter((item) => itemNames(item) === name)
+  const named = items.filter((item) => getPlainColumnName(item) === name)
   const isPlain = named.length === 1 || (named.length === 0 && items.some(isNamedStar))
-  const hides = items.some((item) => itemNames(item) === undefined && !isNamedStar(item))
+  const hides = items.some((item) => getPlainColumnName(item) === undefined && !isNamedStar(item))
   return isPlain && !(named.length === 0 && hides) ? at : undefined
 }

@@ -1,5 +1,10 @@
-import { cachedByText } from '../../sql/cached-by-text.js'
-import { closingOf, type PlacedToken, placedTokens, splitAtCommas } from './query-tokens.js'
+import { memoizeByText } from '../../sql/cached-by-text.js'
+import {
+  findClosingBracket,
+  type PlacedToken,
+  placedTokens,
+  splitAtCommas,
+} from './query-tokens.js'
 
 type Tokens = readonly PlacedToken[]
 
@@ -47,19 +52,19 @@ const LIMITS = new Set(['LIMIT', 'OFFSET', 'FETCH'])
  * Splits a statement into its clauses. It never guesses: a branch that it cannot analyze is
  * undefined in `arms`.
  */
-export const queryShape = cachedByText(shapeOf)
+export const queryShape = memoizeByText(parseQueryShape)
 
-function shapeOf(sql: string): QueryShape {
-  const tokens = withoutOuterBrackets(placedTokens(sql))
+function parseQueryShape(sql: string): QueryShape {
+  const tokens = stripOuterParentheses(placedTokens(sql))
   const top = tokens[0]?.depth ?? 0
   const isTop = (token: PlacedToken): boolean => token.depth === top
   const body = Math.max(
     0,
     tokens.findIndex((token) => isTop(token) && BODIES.has(token.word)),
   )
-  const tail = tailOf(tokens, body)
-  const arms = armsOf(tokens.slice(body, tail.start), top)
-  const parsed = arms.lists.map((arm) => itemsOf(arm, top))
+  const tail = findOrderAndLimit(tokens, body)
+  const arms = splitSetOperationArms(tokens.slice(body, tail.start), top)
+  const parsed = arms.lists.map((arm) => parseSelectList(arm, top))
   const inItems = new Set(parsed.flatMap(({ items = [] }) => items.flat()))
   return {
     tokens,
@@ -73,20 +78,20 @@ function shapeOf(sql: string): QueryShape {
   }
 }
 
-function withoutOuterBrackets(tokens: Tokens): Tokens {
-  const isEnclosed = tokens[0]?.text === '(' && closingOf(tokens, 0) === tokens.length - 1
-  return isEnclosed && tokens.length > 2 ? withoutOuterBrackets(tokens.slice(1, -1)) : tokens
+function stripOuterParentheses(tokens: Tokens): Tokens {
+  const isEnclosed = tokens[0]?.text === '(' && findClosingBracket(tokens, 0) === tokens.length - 1
+  return isEnclosed && tokens.length > 2 ? stripOuterParentheses(tokens.slice(1, -1)) : tokens
 }
 
 /** Finds the ORDER BY and LIMIT outside all parentheses, which apply to the whole statement. */
-function tailOf(tokens: Tokens, from: number) {
+function findOrderAndLimit(tokens: Tokens, from: number) {
   const top = tokens[0]?.depth ?? 0
   const find = (matches: (token: PlacedToken, at: number) => boolean): number =>
     tokens.findIndex((token, at) => at >= from && token.depth === top && matches(token, at))
   const order = find(({ word }, at) => word === 'ORDER' && tokens[at + 1]?.word === 'BY')
   const limit = find(({ word }, at) => at > 0 && LIMITS.has(word) && isClause(tokens, at))
   const starts = [order, limit].filter((at) => at >= 0)
-  const orderEnd = limit > order ? limit : endOf(tokens, order, top)
+  const orderEnd = limit > order ? limit : findClauseEnd(tokens, order, top)
   return {
     start: starts.length > 0 ? Math.min(...starts) : tokens.length,
     order: order < 0 ? undefined : splitAtCommas(tokens.slice(order + 2, orderEnd)),
@@ -103,7 +108,7 @@ function isClause(tokens: Tokens, at: number): boolean {
   return next !== undefined && (next.kind !== 'operator' || next.text === '(')
 }
 
-function endOf(tokens: Tokens, from: number, top: number): number {
+function findClauseEnd(tokens: Tokens, from: number, top: number): number {
   const at = tokens.findIndex(
     (token, index) => index > from && token.depth === top && ['USING', ';'].includes(token.word),
   )
@@ -117,7 +122,7 @@ function limitOf(tokens: Tokens, top: number): Omit<LimitClause, 'tokens'> {
     )
   const at = clause(['LIMIT', 'FETCH'])
   const offsetAt = clause(['OFFSET'])
-  const skipped = offsetAt < 0 ? 0 : plainNumber(tokens[offsetAt + 1])
+  const skipped = offsetAt < 0 ? 0 : parseIntegerToken(tokens[offsetAt + 1])
   const offset = { hasOffset: offsetAt >= 0, offset: skipped }
   if (at < 0) return { count: Number.POSITIVE_INFINITY, ...offset }
   const [, number, next] = tokens.slice(at)
@@ -125,11 +130,11 @@ function limitOf(tokens: Tokens, top: number): Omit<LimitClause, 'tokens'> {
   return { count: isPlain ? Number(number.text) : undefined, ...offset }
 }
 
-function plainNumber(token: PlacedToken | undefined): number | undefined {
+function parseIntegerToken(token: PlacedToken | undefined): number | undefined {
   return token && /^\d+$/.test(token.text) ? Number(token.text) : undefined
 }
 
-function armsOf(tokens: Tokens, top: number) {
+function splitSetOperationArms(tokens: Tokens, top: number) {
   const lists: PlacedToken[][] = [[]]
   let isUnionAll = true
   for (const [at, token] of tokens.entries()) {
@@ -145,7 +150,7 @@ function armsOf(tokens: Tokens, top: number) {
   return { lists, isUnionAll }
 }
 
-function itemsOf(
+function parseSelectList(
   arm: Tokens,
   top: number,
 ): {
@@ -158,7 +163,7 @@ function itemsOf(
   const returning = find('RETURNING')
   const at = returning >= 0 ? returning : find('SELECT')
   if (at < 0) return { items: isWhole(arm) ? [[STAR]] : undefined, distinct: 'no' }
-  const { distinct, next } = distinctOf(arm, at + 1)
+  const { distinct, next } = parseDistinctClause(arm, at + 1)
   const end = arm.findIndex(
     (token, index) =>
       index >= next && isTop(token) && ENDS_ITEMS.has(token.word) && !isDistinctFrom(arm, index),
@@ -177,11 +182,11 @@ function isDistinctFrom(tokens: Tokens, at: number): boolean {
   return tokens[at]?.word === 'FROM' && tokens[at - 1]?.word === 'DISTINCT'
 }
 
-function distinctOf(arm: Tokens, at: number) {
+function parseDistinctClause(arm: Tokens, at: number) {
   if (arm[at]?.word !== 'DISTINCT') {
     return { distinct: 'no' as const, next: arm[at]?.word === 'ALL' ? at + 1 : at }
   }
   if (arm[at + 1]?.word !== 'ON') return { distinct: 'all' as const, next: at + 1 }
-  const close = closingOf(arm, at + 2)
+  const close = findClosingBracket(arm, at + 2)
   return { distinct: { on: splitAtCommas(arm.slice(at + 3, close)) }, next: close + 1 }
 }

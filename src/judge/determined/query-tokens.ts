@@ -1,4 +1,4 @@
-import { cachedByText } from '../../sql/cached-by-text.js'
+import { memoizeByText } from '../../sql/cached-by-text.js'
 import { significantTokens, type Token } from '../../sql/lexer.js'
 
 /** A token with its bracket nesting depth. A bracket itself has the depth of the text around it. */
@@ -12,7 +12,7 @@ const OPENS = new Set(['(', '[', '{'])
 const CLOSES = new Set([')', ']', '}'])
 
 /** The tokens of a statement without spaces, comments and trailing semicolons, each with its depth. */
-export const placedTokens = cachedByText(placeTokens)
+export const placedTokens = memoizeByText(placeTokens)
 
 function placeTokens(sql: string): readonly PlacedToken[] {
   let depth = 0
@@ -27,7 +27,7 @@ function placeTokens(sql: string): readonly PlacedToken[] {
 }
 
 /** The index of the bracket that closes the one at `open`, or the last index if none does. */
-export function closingOf(tokens: readonly PlacedToken[], open: number): number {
+export function findClosingBracket(tokens: readonly PlacedToken[], open: number): number {
   const depth = tokens[open]?.depth ?? 0
   for (let at = open + 1; at < tokens.length; at += 1) {
     if ((tokens[at]?.depth ?? 0) <= depth) return at
@@ -46,7 +46,7 @@ export function splitAtCommas(tokens: readonly PlacedToken[]): readonly (readonl
 }
 
 /** Normalizes an identifier for comparison: unquoted and in lower case. */
-export function nameOf(token: Token | undefined): string {
+export function normalizeIdentifier(token: Token | undefined): string {
   const text = token?.text ?? ''
   return text
     .replace(/^"(.*)"$/s, '$1')

@@ -1,14 +1,14 @@
-import { nameOf, type PlacedToken } from './query-tokens.js'
+import { normalizeIdentifier, type PlacedToken } from './query-tokens.js'
 
 type Tokens = readonly PlacedToken[]
 
 /** The column's name, if the item is only `a` or `t.a`. */
-export function itemNames(item: Tokens): string | undefined {
+export function getPlainColumnName(item: Tokens): string | undefined {
   const isName = (token: PlacedToken | undefined): boolean =>
     token?.kind === 'word' || token?.kind === 'quoted-identifier'
-  if (item.length === 1 && isName(item[0])) return nameOf(item[0])
+  if (item.length === 1 && isName(item[0])) return normalizeIdentifier(item[0])
   const isQualified = item.length === 3 && isName(item[0]) && item[1]?.text === '.'
-  return isQualified && isName(item[2]) ? nameOf(item[2]) : undefined
+  return isQualified && isName(item[2]) ? normalizeIdentifier(item[2]) : undefined
 }
 
 /** Whether the item is `*` or `t.*`, which returns every column under its own name. */
@@ -23,7 +23,7 @@ function isWide(item: Tokens): boolean {
 }
 
 /** Maps each SELECT item to its result columns. Returns undefined if the mapping is ambiguous. */
-export function columnsOfItems(
+export function mapItemsToColumns(
   items: readonly Tokens[],
   width: number,
 ): readonly (readonly number[])[] | undefined {

@@ -3,7 +3,7 @@ import { parseDuckType } from '../../types/duck-type.js'
 import { orderKeys } from './order-keys.js'
 import { queryShape } from './query-shape.js'
 
-export function tieGroups(
+export function findTieGroups(
   { rows, columns }: Pick<Rows, 'rows' | 'columns'>,
   keys: readonly number[],
 ) {
@@ -36,14 +36,14 @@ function sortKeyReader(column: Column | undefined): (cell: Cell) => Cell {
   if (/\b(FLOAT|DOUBLE)\b/.test(name)) {
     return (cell) => cell?.replaceAll(/(?<![\w.])-0(?![\w.])/g, '0') ?? null
   }
-  if (name === 'INTERVAL') return intervalKey
+  if (name === 'INTERVAL') return toIntervalSortKey
   return (cell) => cell
 }
 
 const MICROS_PER_DAY = 86_400_000_000n
 
 /** DuckDB sorts intervals as if every month had thirty days. */
-function intervalKey(cell: Cell): Cell {
+function toIntervalSortKey(cell: Cell): Cell {
   const parts = /^(-?\d+) months (-?\d+) days (-?\d+) microseconds$/.exec(cell ?? '')
   if (!parts) return cell
   const [months, days, micros] = parts.slice(1).map((part) => BigInt(part))
@@ -57,5 +57,5 @@ function intervalKey(cell: Cell): Cell {
 export function isTotallyOrdered(sql: string, result: Rows): boolean {
   const order = orderKeys(queryShape(sql), result)
   if (!order?.isComplete || result.rows.length < 2) return false
-  return tieGroups(result, order.keys).every(({ from, to }) => to - from === 1)
+  return findTieGroups(result, order.keys).every(({ from, to }) => to - from === 1)
 }

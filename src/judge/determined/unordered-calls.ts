@@ -9,8 +9,8 @@ import {
   ORDER_INSENSITIVE,
   POSITIONAL,
 } from './function-classes.js'
-import { withoutDirection } from './order-keys.js'
-import { closingOf, type PlacedToken, splitAtCommas } from './query-tokens.js'
+import { stripSortDirection } from './order-keys.js'
+import { findClosingBracket, type PlacedToken, splitAtCommas } from './query-tokens.js'
 
 type Tokens = readonly PlacedToken[]
 
@@ -35,18 +35,18 @@ export function findUnorderedCalls(
 ): readonly UnorderedCall[] {
   return tokens.flatMap((token, at) => {
     if (tokens[at + 1]?.text !== '(' || token.kind === 'operator') return []
-    const found = callAt(tokens, at, isProvenWindow)
+    const found = readUnorderedCall(tokens, at, isProvenWindow)
     return found && !isOrderIgnoredByCaller(tokens, at, found) ? [found] : []
   })
 }
 
-function callAt(
+function readUnorderedCall(
   tokens: Tokens,
   at: number,
   isProvenWindow: IsProvenWindow,
 ): UnorderedCall | undefined {
   const name = tokens[at]?.text.toLowerCase() ?? ''
-  const close = closingOf(tokens, at + 1)
+  const close = findClosingBracket(tokens, at + 1)
   const window = findWindowAfter(tokens, close)
   const end = window?.end ?? close
   const call = { name, isWhole: at === 0 && isOnlyAlias(tokens, end) }
@@ -56,14 +56,14 @@ function callAt(
       return { kind: 'window', rule: 'any', ...call }
     }
   } else {
-    const rule = ruleOf(name)
+    const rule = classifyUnorderedFunction(name)
     const isOrdered = sortsOwnInput(tokens, at + 1, close)
     if (rule && !isOrdered) return { ...rule, ...call }
   }
-  return floatRule(name, call)
+  return classifyFloatCall(name, call)
 }
 
-function ruleOf(name: string): Pick<UnorderedCall, 'kind' | 'rule'> | undefined {
+function classifyUnorderedFunction(name: string): Pick<UnorderedCall, 'kind' | 'rule'> | undefined {
   if (GATHERING.has(name)) return { kind: 'gathered', rule: 'bag' }
   if (CHOOSING.has(name)) return { kind: 'chosen', rule: 'presence' }
   if (CHOOSING_ANY.has(name)) return { kind: 'chosen', rule: 'any' }
@@ -75,7 +75,7 @@ function isGatheringRows(name: string): boolean {
   return GATHERING.has(name) || CHOOSING.has(name) || CHOOSING_ANY.has(name)
 }
 
-function floatRule(
+function classifyFloatCall(
   name: string,
   call: Pick<UnorderedCall, 'name' | 'isWhole'>,
 ): UnorderedCall | undefined {
@@ -94,12 +94,12 @@ function sortsOwnInput(tokens: Tokens, open: number, close: number): boolean {
   const at = inside.findIndex((token) => token.depth === depth && token.word === 'ORDER')
   if (at < 0) return tokens[close + 1]?.word === 'WITHIN'
   const [first = []] = splitAtCommas(inside.slice(0, at))
-  const gathered = textOf(first[0]?.word === 'DISTINCT' ? first.slice(1) : first)
-  const terms = splitAtCommas(inside.slice(at + 2)).map(withoutDirection)
-  return terms.some((term) => textOf(term) === gathered)
+  const gathered = joinTokenTexts(first[0]?.word === 'DISTINCT' ? first.slice(1) : first)
+  const terms = splitAtCommas(inside.slice(at + 2)).map(stripSortDirection)
+  return terms.some((term) => joinTokenTexts(term) === gathered)
 }
 
-function textOf(tokens: Tokens): string {
+function joinTokenTexts(tokens: Tokens): string {
   return tokens.map(({ text, word }) => word || text).join(' ')
 }
 
@@ -111,7 +111,7 @@ export function findWindowAfter(tokens: Tokens, close: number) {
   let at = close + 1
   for (;;) {
     const word = tokens[at]?.word ?? ''
-    if (word === 'FILTER') at = closingOf(tokens, at + 1) + 1
+    if (word === 'FILTER') at = findClosingBracket(tokens, at + 1) + 1
     else if (['IGNORE', 'RESPECT', 'NULLS'].includes(word)) at += 1
     else break
   }
@@ -119,7 +119,7 @@ export function findWindowAfter(tokens: Tokens, close: number) {
   if (tokens[at + 1]?.text !== '(') {
     return { specification: undefined, countsRows: true, end: at + 1 }
   }
-  const end = closingOf(tokens, at + 1)
+  const end = findClosingBracket(tokens, at + 1)
   const specification = tokens.slice(at + 2, end)
   return { specification, countsRows: specification.some(({ word }) => word === 'ROWS'), end }
 }
@@ -133,13 +133,13 @@ function isOrderIgnoredByCaller(tokens: Tokens, at: number, { kind }: UnorderedC
 /** Whether only `FILTER (...)` and an alias follow. */
 function isOnlyAlias(tokens: Tokens, end: number): boolean {
   let at = end + 1
-  if (tokens[at]?.word === 'FILTER') at = closingOf(tokens, at + 1) + 1
+  if (tokens[at]?.word === 'FILTER') at = findClosingBracket(tokens, at + 1) + 1
   const rest = tokens.slice(at)
   if (rest.length === 2) return rest[0]?.word === 'AS'
   return rest.length === 0 || (rest.length === 1 && rest[0]?.kind !== 'operator')
 }
 
-export function reasonOf({ kind, name }: UnorderedCall): string {
+export function explainUnorderedCall({ kind, name }: UnorderedCall): string {
   switch (kind) {
     case 'float':
       return `${name}() of floating-point numbers depends on the order of addition`

@@ -10,7 +10,7 @@ export interface UnstableCall {
 
 /** Returns the text of the first call in a statement whose value cannot be compared, if any. */
 export function volatileCall(sql: string, functions?: UnstableFunctions): string | undefined {
-  const unstable = unstableFunctions(functions)
+  const unstable = getUnstableFunctionNames(functions)
   return findUnstableCall(placedTokens(sql), unstable)?.text
 }
 
@@ -21,14 +21,14 @@ export function findUnstableCall(
 ): UnstableCall | undefined {
   let first: UnstableCall | undefined
   for (const [at, token] of tokens.entries()) {
-    const call = token.kind === 'word' ? kindOf(tokens, at, unstable) : undefined
+    const call = token.kind === 'word' ? classifyUnstableCall(tokens, at, unstable) : undefined
     if (call?.kind === 'volatile') return call
     first ??= call
   }
   return first
 }
 
-function kindOf(
+function classifyUnstableCall(
   tokens: readonly PlacedToken[],
   at: number,
   unstable: UnstableFunctionNames,
@@ -52,13 +52,13 @@ const namesOf = new WeakMap<UnstableFunctions, UnstableFunctionNames>()
 const NONE_REPORTED: UnstableFunctions = { volatile: new Set(), withinQuery: new Set() }
 
 /** Merges the functions that the two sides report as unstable with the built-in lists. */
-export function unstableFunctions(functions = NONE_REPORTED): UnstableFunctionNames {
-  const known = namesOf.get(functions) ?? withBuiltIn(functions)
+export function getUnstableFunctionNames(functions = NONE_REPORTED): UnstableFunctionNames {
+  const known = namesOf.get(functions) ?? mergeWithBuiltInLists(functions)
   namesOf.set(functions, known)
   return known
 }
 
-function withBuiltIn(functions: UnstableFunctions): UnstableFunctionNames {
+function mergeWithBuiltInLists(functions: UnstableFunctions): UnstableFunctionNames {
   const merged = (floor: readonly string[], said: ReadonlySet<string>) =>
     new Set([...floor, ...said].filter((name) => !DETERMINED_HERE.has(name)))
   return {

@@ -1,7 +1,7 @@
 import type { Determined } from './determine.js'
 import type { QueryShape } from './query-shape.js'
 import type { PlacedToken } from './query-tokens.js'
-import { findUnorderedCalls, type IsProvenWindow, reasonOf } from './unordered-calls.js'
+import { explainUnorderedCall, findUnorderedCalls, type IsProvenWindow } from './unordered-calls.js'
 import {
   findUnstableCall,
   findVolatileInCondition,
@@ -10,12 +10,12 @@ import {
 
 type Tokens = readonly PlacedToken[]
 
-export function onlyCount(because: string): Determined {
+export function compareOnlyRowCount(because: string): Determined {
   return { rows: 'count', because }
 }
 
 /** Compares only column names and types, because even the row count is nondeterministic. */
-export function onlyColumns(because: string): Determined {
+export function compareOnlyColumns(because: string): Determined {
   return { rows: 'columns', because }
 }
 
@@ -26,10 +26,10 @@ export function findQueryNondeterminism(
   isProven: IsProvenWindow,
 ): Determined | undefined {
   const keyword = shape.tokens[0]?.word
-  if (keyword === 'EXPLAIN') return onlyColumns('query plans are specific to each engine')
-  if (keyword === 'SUMMARIZE') return onlyCount('SUMMARIZE estimates')
+  if (keyword === 'EXPLAIN') return compareOnlyColumns('query plans are specific to each engine')
+  if (keyword === 'SUMMARIZE') return compareOnlyRowCount('SUMMARIZE estimates')
   const limit = findUnstableCall(shape.limit?.tokens ?? [], unstable)
-  if (limit) return onlyColumns(`${limit.text} in LIMIT is nondeterministic`)
+  if (limit) return compareOnlyColumns(`${limit.text} in LIMIT is nondeterministic`)
   const call = findUnstableCall(shape.elsewhere, unstable)
   if (call?.kind === 'volatile') {
     const because = `${call.text} is nondeterministic`
@@ -37,20 +37,20 @@ export function findQueryNondeterminism(
     // one in a condition does.
     const isOnlyWritten =
       CHANGES.has(keyword ?? '') && !findVolatileInCondition(shape.elsewhere, unstable)
-    return isOnlyWritten ? onlyCount(because) : onlyColumns(because)
+    return isOnlyWritten ? compareOnlyRowCount(because) : compareOnlyColumns(because)
   }
-  const sample = sampleOf(shape.tokens)
+  const sample = determineSampleComparison(shape.tokens)
   if (sample) return sample
   const inner = hasUnorderedInnerLimit(shape.elsewhere)
-  if (inner) return onlyColumns('a nested LIMIT may return any rows')
+  if (inner) return compareOnlyColumns('a nested LIMIT may return any rows')
   if (shape.elsewhere.some(({ word }) => word === 'ROWID')) {
-    return onlyColumns('rowid depends on physical storage')
+    return compareOnlyColumns('rowid depends on physical storage')
   }
-  if (call) return onlyCount(`${call.text} is nondeterministic`)
+  if (call) return compareOnlyRowCount(`${call.text} is nondeterministic`)
   const unordered = findUnorderedCalls(shape.elsewhere, isProven).find(
     ({ kind }) => kind !== 'float',
   )
-  return unordered && onlyCount(reasonOf(unordered))
+  return unordered && compareOnlyRowCount(explainUnorderedCall(unordered))
 }
 
 const CHANGES = new Set(['INSERT', 'UPDATE', 'MERGE'])
@@ -59,7 +59,7 @@ const CHANGES = new Set(['INSERT', 'UPDATE', 'MERGE'])
  * A top-level `USING SAMPLE 10 ROWS` returns a fixed number of rows. A percentage, or a sample of
  * one table, does not.
  */
-function sampleOf(tokens: Tokens): Determined | undefined {
+function determineSampleComparison(tokens: Tokens): Determined | undefined {
   const at = tokens.findIndex(
     ({ word }, index) =>
       word === 'TABLESAMPLE' || (word === 'SAMPLE' && tokens[index - 1]?.word === 'USING'),
@@ -69,7 +69,7 @@ function sampleOf(tokens: Tokens): Determined | undefined {
   const words = tokens.slice(at + 1, at + 6).map(({ word, text }) => word || text)
   const isPercentage = words.includes('%') || words.includes('PERCENT')
   const isWholeResult = tokens[at]?.word === 'SAMPLE' && tokens[at]?.depth === tokens[0]?.depth
-  return isPercentage || !isWholeResult ? onlyColumns(because) : onlyCount(because)
+  return isPercentage || !isWholeResult ? compareOnlyColumns(because) : compareOnlyRowCount(because)
 }
 
 /** Whether a subquery has a LIMIT without an ORDER BY. Any ORDER BY is assumed to be a total order. */

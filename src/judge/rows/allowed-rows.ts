@@ -13,7 +13,7 @@ import {
 import type { Determined } from '../determined/determine.js'
 import { applyRules, type ListedValue } from './cell-rule.js'
 import { type ComparableRows, comparableRows } from './cells.js'
-import { diffRows, type RowDiff, rowKey } from './row-diff.js'
+import { diffRows, type RowDiff, serializeRow } from './row-diff.js'
 import { matchRows } from './row-match.js'
 
 interface AllowedRules {
@@ -68,11 +68,11 @@ export function findDisallowedRow(
 ): RowOutsidePart | undefined {
   for (const part of parts) {
     const left = new Map<string, number>()
-    for (const row of part.rows) left.set(rowKey(row), (left.get(rowKey(row)) ?? 0) + 1)
+    for (const row of part.rows) left.set(serializeRow(row), (left.get(serializeRow(row)) ?? 0) + 1)
     for (const row of rows.slice(part.from, part.to)) {
-      const count = left.get(rowKey(row)) ?? 0
+      const count = left.get(serializeRow(row)) ?? 0
       if (count === 0) return { row, part }
-      left.set(rowKey(row), count - 1)
+      left.set(serializeRow(row), count - 1)
     }
   }
   return undefined

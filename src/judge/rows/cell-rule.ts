@@ -1,8 +1,8 @@
 import type { Cell, Column, Row } from '../../model/outcome.js'
 import type { CellRule, ColumnRule } from '../../model/statement.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
-import { elementText } from '../../values/canonical.js'
-import { withinTolerance } from './tolerance.js'
+import { formatCanonicalElement } from '../../values/canonical.js'
+import { isWithinTolerance } from './tolerance.js'
 
 const CONTAINERS = new Set(['LIST', 'ARRAY', 'MAP'])
 
@@ -14,14 +14,14 @@ function isContainer(column: Column | undefined): boolean {
  * Splits a canonical list or map (see values/canonical.ts) into its elements, ignoring commas
  * within an element.
  */
-function elementsOf(canonical: string): readonly string[] {
+function splitCanonicalElements(canonical: string): readonly string[] {
   const inside = canonical.slice(1, -1)
   if (inside === '') return []
   const elements: string[] = []
   let [start, depth] = [0, 0]
   for (let at = 0; at < inside.length; at += 1) {
     const char = inside[at] as string
-    if (char === '"') at = endOfQuote(inside, at)
+    if (char === '"') at = findClosingQuote(inside, at)
     else if ('[{('.includes(char)) depth += 1
     else if (']})'.includes(char)) depth -= 1
     else if (char === ',' && depth === 0) {
@@ -32,7 +32,7 @@ function elementsOf(canonical: string): readonly string[] {
   return [...elements, inside.slice(start)]
 }
 
-function endOfQuote(text: string, start: number): number {
+function findClosingQuote(text: string, start: number): number {
   for (let at = start + 1; at < text.length; at += 1) {
     if (text[at] === '\\') at += 1
     else if (text[at] === '"') return at
@@ -67,7 +67,7 @@ export function applyRules(
   )
   const readers = rules
     .filter(({ rule }) => rule !== 'exact' && !isTolerance(rule))
-    .map(({ index, rule }) => ({ index, read: readerOf(rule, index, columns) }))
+    .map(({ index, rule }) => ({ index, read: createRuleCellReader(rule, index, columns) }))
   if (readers.length === 0) return { rows, tolerant }
   const ruled = rows.map((row) => {
     const changed = [...row]
@@ -82,32 +82,39 @@ export function isNear(one: Row, other: Row, tolerant: RuledRows['tolerant']): b
   return [...tolerant].every(([index, rule]) => {
     const [left, right] = [one[index] ?? null, other[index] ?? null]
     if ('elementOf' in rule) return isListed(left, right, rule.elementOf)
-    return withinTolerance(left, right, rule)
+    return isWithinTolerance(left, right, rule)
   })
 }
 
 /** A list of an unknown type cannot be split, so it allows every value. */
 function isListed(list: Cell, cell: Cell, type: DuckType): boolean {
   if (list === null) return cell === null
-  return list.startsWith('?') || elementsOf(list).includes(elementText(cell, type))
+  return (
+    list.startsWith('?') ||
+    splitCanonicalElements(list).includes(formatCanonicalElement(cell, type))
+  )
 }
 
 function isTolerance(rule: CellRule): rule is Tolerance {
   return typeof rule === 'object' && !('memberOf' in rule)
 }
 
-function readerOf(rule: CellRule, index: number, columns: readonly Column[]): (row: Row) => Cell {
+function createRuleCellReader(
+  rule: CellRule,
+  index: number,
+  columns: readonly Column[],
+): (row: Row) => Cell {
   const cellOf = (row: Row): Cell => row[index] ?? null
   if (rule === 'any') return () => '…'
   if (rule === 'presence') return (row) => (cellOf(row) === null ? null : '…')
-  if (rule === 'bag') return (row) => asBag(cellOf(row), columns[index])
+  if (rule === 'bag') return (row) => sortCellElements(cellOf(row), columns[index])
   if (typeof rule === 'object' && 'memberOf' in rule) {
-    return (row) => asMember(row, index, { list: rule.memberOf, columns })
+    return (row) => maskIfListMember(row, index, { list: rule.memberOf, columns })
   }
   return cellOf
 }
 
-function asBag(cell: Cell, column: Column | undefined): Cell {
+function sortCellElements(cell: Cell, column: Column | undefined): Cell {
   if (cell === null) return null
   // In DuckDB's own text form, elements may contain commas. Sorting the comma-separated pieces is
   // still independent of the element order.
@@ -116,14 +123,14 @@ function asBag(cell: Cell, column: Column | undefined): Cell {
       all.split(', ').sort().join(', '),
     )
   if (!isContainer(column)) return [...cell].sort().join('')
-  return `${cell[0]}${[...elementsOf(cell)].sort().join(', ')}${cell.at(-1)}`
+  return `${cell[0]}${[...splitCanonicalElements(cell)].sort().join(', ')}${cell.at(-1)}`
 }
 
 /**
  * Replaces a cell with a placeholder if it is an element of the list column. Any other cell is
  * kept, and so differs.
  */
-function asMember(
+function maskIfListMember(
   row: Row,
   index: number,
   { list, columns }: { readonly list: number; readonly columns: readonly Column[] },
@@ -131,7 +138,7 @@ function asMember(
   const [cell, elements] = [row[index] ?? null, row[list] ?? null]
   if (elements === null || !isContainer(columns[list])) return cell
   const texts = [cell === null ? 'NULL' : cell, JSON.stringify(cell)]
-  return elementsOf(elements).some((element) => texts.includes(element))
+  return splitCanonicalElements(elements).some((element) => texts.includes(element))
     ? `(an element of column ${list + 1})`
     : cell
 }

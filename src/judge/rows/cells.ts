@@ -5,7 +5,12 @@ import type { Ignored } from '../../model/verdict.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { lostOnWire } from '../../types/loss-on-wire.js'
 import { OID } from '../../types/sql-types.js'
-import { type ColumnLoss, lossesOf, project, projectLoss } from '../../values/compare/projection.js'
+import {
+  applyLossProjection,
+  applyProjection,
+  type ColumnLoss,
+  listColumnLosses,
+} from '../../values/compare/projection.js'
 import { columnReader } from '../../values/postgres/column-reader.js'
 
 /** Both sides' rows as canonical text, and a list of the details that were removed from them. */
@@ -25,20 +30,20 @@ export function comparableRows(
   types: Profile['types'] = new Map(),
 ): ComparableRows {
   const losses = reference.columns.map((column, at) =>
-    columnLoss(column, subject.columns[at], types),
+    findColumnLosses(column, subject.columns[at], types),
   )
   return {
     reference: applyLosses(reference.rows, losses),
-    subject: applyLosses(canonicalRows(subject, reference.columns), losses),
+    subject: applyLosses(canonicalizeRows(subject, reference.columns), losses),
     ignored: losses.flatMap((loss) => loss?.ignored ?? []),
   }
 }
 
 /** Converts the subject's rows to canonical text without removing anything. */
-export function canonicalRows(subject: Rows, reference: readonly Column[]): readonly Row[] {
+export function canonicalizeRows(subject: Rows, reference: readonly Column[]): readonly Row[] {
   const rows = subject.rows.map((row) => row.slice())
   for (const [index, column] of subject.columns.entries()) {
-    const read = cellReader(column, reference[index])
+    const read = createCellReader(column, reference[index])
     if (read) rewriteColumn(rows, index, read)
   }
   return rows
@@ -52,7 +57,7 @@ function rewriteColumn(rows: readonly Cell[][], index: number, read: (cell: Cell
   }
 }
 
-function cellReader(
+function createCellReader(
   subject: Column,
   reference: Column | undefined,
 ): ((cell: Cell) => Cell) | undefined {
@@ -66,7 +71,7 @@ interface ColumnLosses {
 }
 
 /** Returns undefined if nothing is lost, which is true of most columns and of any in-process subject. */
-function columnLoss(
+function findColumnLosses(
   reference: Column,
   subject: Column | undefined,
   types: Profile['types'],
@@ -74,7 +79,7 @@ function columnLoss(
   if (reference.type.kind !== 'duckdb' || subject?.type.kind !== 'pg') return undefined
   const type = parseDuckType(reference.type.name)
   const onWire = lostOnWire(type)
-  const declared = lossesOf(type, types)
+  const declared = listColumnLosses(type, types)
   if (onWire === undefined && declared.length === 0) return undefined
   const what = `part of ${type.name}`
   return {
@@ -88,8 +93,8 @@ function columnLoss(
 
 function applyCellLosses(cell: Cell, type: DuckType, declared: readonly ColumnLoss[]): Cell {
   return declared.reduce(
-    (left, loss) => projectLoss(left, type, loss),
-    project(cell, type, 'untagged'),
+    (left, loss) => applyLossProjection(left, type, loss),
+    applyProjection(cell, type, 'untagged'),
   )
 }
 

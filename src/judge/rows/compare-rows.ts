@@ -2,9 +2,9 @@ import type { Column, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import type { Ignored } from '../../model/verdict.js'
 import { WITHOUT_PROFILE } from '../../model/without-profile.js'
-import { parseDuckType, typeKey } from '../../types/duck-type.js'
+import { getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
 import { isFittingOid } from '../../types/fitting-oid.js'
-import { OID, pgTypeOf, sharedKind } from '../../types/sql-types.js'
+import { findPgTypeByOid, getPgKindOfSharedType, OID } from '../../types/sql-types.js'
 import { describeWrongModifier } from '../../types/type-modifier.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
 import {
@@ -16,7 +16,7 @@ import {
   typeName,
 } from '../describe.js'
 import type { Determined, Ties } from '../determined/determine.js'
-import { sortKeys, tieGroups } from '../determined/tie-groups.js'
+import { findTieGroups, sortKeys } from '../determined/tie-groups.js'
 import { compareAllowed } from './allowed-rows.js'
 import { applyRules, type RuledRows } from './cell-rule.js'
 import { comparableRows } from './cells.js'
@@ -39,8 +39,8 @@ export function compareRows(reference: Rows, subject: Rows, rules: RowRules) {
   const compared = compareInSentFormat(reference, subject, rules)
   const ignored = [
     ...compared.ignored,
-    ...unknownTypes(subject.columns),
-    ...undeclaredTypes(reference.columns, subject.columns, rules.profile),
+    ...noteUnknownTypeOids(subject.columns),
+    ...noteUndeclaredTypes(reference.columns, subject.columns, rules.profile),
   ]
   return { ...compared, ignored }
 }
@@ -49,15 +49,15 @@ export function compareRows(reference: Rows, subject: Rows, rules: RowRules) {
  * Notes DuckDB-only types that cannot be checked exactly: several OIDs are valid for them, and only
  * a profile says which one the endpoint uses.
  */
-function undeclaredTypes(
+function noteUndeclaredTypes(
   reference: readonly Column[],
   subject: readonly Column[],
   { types }: Profile,
 ): readonly Ignored[] {
   const isUndeclared = reference.some(({ type }, at) => {
     if (type.kind !== 'duckdb' || subject[at]?.type.kind !== 'pg') return false
-    const key = typeKey(parseDuckType(type.name))
-    return sharedKind(key) === undefined && !types.has(key)
+    const key = getBaseTypeName(parseDuckType(type.name))
+    return getPgKindOfSharedType(key) === undefined && !types.has(key)
   })
   return isUndeclared ? [WITHOUT_PROFILE] : []
 }
@@ -66,9 +66,9 @@ function undeclaredTypes(
  * Notes columns with an unknown type OID that the profile allows. Their text is parsed as the
  * reference's type.
  */
-function unknownTypes(columns: readonly Column[]): readonly Ignored[] {
+function noteUnknownTypeOids(columns: readonly Column[]): readonly Ignored[] {
   return columns.flatMap(({ name, type }) => {
-    const isKnown = type.kind !== 'pg' || type.oid === 0 || pgTypeOf(type.oid) !== undefined
+    const isKnown = type.kind !== 'pg' || type.oid === 0 || findPgTypeByOid(type.oid) !== undefined
     if (isKnown) return []
     return [{ what: `the type of column ${name}`, because: `type oid ${type.oid} is not known` }]
   })
@@ -76,10 +76,10 @@ function unknownTypes(columns: readonly Column[]): readonly Ignored[] {
 
 function compareColumns(reference: readonly Column[], subject: readonly Column[], rules: RowRules) {
   if (reference.length !== subject.length) {
-    return difference(
+    return buildDifference(
       'type',
       { code: 'wrong-column-count', summary: 'the number of columns differs' },
-      [columns(reference), columns(subject)],
+      [formatColumns(reference), formatColumns(subject)],
     )
   }
   for (const [index, column] of reference.entries()) {
@@ -87,13 +87,13 @@ function compareColumns(reference: readonly Column[], subject: readonly Column[]
     if (isUndescribed(other)) continue
     if (isWrittenName(column.name) && column.name !== other.name) {
       const summary = `column ${index + 1} has the wrong name`
-      return difference('column-names', { code: 'wrong-column-name', summary }, [
+      return buildDifference('column-names', { code: 'wrong-column-name', summary }, [
         column.name,
         other.name,
       ])
     }
     const fault = describeWrongType(column, other, rules)
-    if (fault) return difference('type', fault, [typeName(column.type), typeName(other.type)])
+    if (fault) return buildDifference('type', fault, [typeName(column.type), typeName(other.type)])
     const misread = findMisreadModifier(column, other)
     if (misread) return misread
   }
@@ -120,7 +120,7 @@ export function findMisreadModifier({ name, type: left }: Column, { type: right 
   if (misread === undefined) return undefined
   const said = `a type with the modifier ${right.modifier}`
   const summary = `column ${name} has ${said}, from which clients read ${misread}`
-  return difference('type', { code: 'wrong-type-modifier', summary }, [left.name, said])
+  return buildDifference('type', { code: 'wrong-type-modifier', summary }, [left.name, said])
 }
 
 /** Describes a wrong column type and how clients would read it. Returns undefined if the type is correct. */
@@ -138,10 +138,10 @@ function describeWrongType(
   if (left.kind === 'pg' && right.kind === 'pg') return left.oid === right.oid ? undefined : wrong
   if (left.kind !== 'duckdb' || right.kind !== 'pg') return undefined
   const type = parseDuckType(left.name)
-  const declared = rules.profile.types.get(typeKey(type))
+  const declared = rules.profile.types.get(getBaseTypeName(type))
   if (declared && !declared.oids.includes(right.oid)) return wrong
   if (!declared && !isFittingOid(type, right.oid))
-    return { ...wrong, summary: `${summary}: clients read ${clientTypeName(right.oid)}` }
+    return { ...wrong, summary: `${summary}: clients read ${getClientTypeName(right.oid)}` }
   const isBare = type.id === 'DECIMAL' && right.oid === OID.numeric && right.modifier < 0
   return isBare && rules.hasPrecisions
     ? { code: 'lost-precision', summary: `${summary}: it has lost its precision` }
@@ -149,8 +149,8 @@ function describeWrongType(
 }
 
 /** Returns the PostgreSQL type as which clients parse a column, or text for an unknown OID. */
-function clientTypeName(oid: number): string {
-  const type = pgTypeOf(oid)
+function getClientTypeName(oid: number): string {
+  const type = findPgTypeByOid(oid)
   return type ? `${type.kind}${type.isArray ? '[]' : ''}` : 'text'
 }
 
@@ -172,14 +172,17 @@ function findWrongFormat(subject: Rows, sent: Rows): Difference | undefined {
     const [said = 'text', really = 'text'] = [type.format, came.format]
     const facts = { expected: said, actual: really }
     if (type.isUnasked && really === 'binary')
-      return difference(
+      return buildDifference(
         'protocol',
         { code: 'unrequested-binary', facts: { actual: really }, summary: BINARY_UNASKED },
         ['text', 'binary'],
       )
     if (said === really) continue
     const summary = `results are described as ${said} and come as ${really}`
-    return difference('protocol', { code: 'misdescribed-format', facts, summary }, [said, really])
+    return buildDifference('protocol', { code: 'misdescribed-format', facts, summary }, [
+      said,
+      really,
+    ])
   }
   return undefined
 }
@@ -201,7 +204,12 @@ function compareContents(reference: Rows, subject: Rows, rules: RowRules) {
       ? matchInTies(left.rows, right.rows, comparison.ties, { columns, tolerant: left.tolerant })
       : matchRows(left.rows, right.rows, comparison.rows === 'ordered', left.tolerant)
   const difference =
-    differenceOf(diff, { columns, left: left.rows, right: right.rows, tolerant: left.tolerant }) ??
+    describeRowDiff(diff, {
+      columns,
+      left: left.rows,
+      right: right.rows,
+      tolerant: left.tolerant,
+    }) ??
     (comparison.allowed && compareAllowed(reference, subject, { ...rules, both }))
   return { difference, ignored: both.ignored }
 }
@@ -209,7 +217,7 @@ function compareContents(reference: Rows, subject: Rows, rules: RowRules) {
 function compareCounts(reference: Rows, subject: Rows): Difference | undefined {
   const [left, right] = [reference.rows.length, subject.rows.length]
   if (left === right) return undefined
-  return difference('row-count', describeRowCounts(left, right), [`${left}`, `${right}`])
+  return buildDifference('row-count', describeRowCounts(left, right), [`${left}`, `${right}`])
 }
 
 interface RowsOfBothSides {
@@ -219,17 +227,17 @@ interface RowsOfBothSides {
   readonly tolerant: RuledRows['tolerant']
 }
 
-function differenceOf(diff: RowDiff, { columns, left, right, tolerant }: RowsOfBothSides) {
+function describeRowDiff(diff: RowDiff, { columns, left, right, tolerant }: RowsOfBothSides) {
   if (diff.kind === 'same') return undefined
   const shown = (sides: readonly (readonly Row[])[]) =>
     sides.map((rows) => describeRows(columns, rows))
   if (diff.kind === 'order') {
     const summary = `the rows are the same, but row ${diff.rowIndex + 1} is in the wrong position`
-    return difference('order', { code: 'wrong-order', summary }, shown([left, right]))
+    return buildDifference('order', { code: 'wrong-order', summary }, shown([left, right]))
   }
   if (left.length !== right.length) {
     const sides = shown([diff.onlyReference, diff.onlySubject])
-    return difference('row-count', describeRowCounts(left.length, right.length), sides)
+    return buildDifference('row-count', describeRowCounts(left.length, right.length), sides)
   }
   const pair = pickRowPair(diff, columns)
   const summary = describeChange(columns, pair, tolerant)
@@ -239,7 +247,7 @@ function differenceOf(diff: RowDiff, { columns, left, right, tolerant }: RowsOfB
   ])
   const rule = hasWrongFormat(pair, columns) && { postgresRule: 'value-format' as const }
   const facts = { ...rowFacts(pair), ...rule }
-  return difference('value', { code: 'wrong-value', facts, summary }, sides)
+  return buildDifference('value', { code: 'wrong-value', facts, summary }, sides)
 }
 
 function moveFirst(rows: readonly Row[], row: Row): readonly Row[] {
@@ -262,11 +270,11 @@ function describeRowCounts(reference: number, subject: number): Described {
   }
 }
 
-function columns(list: readonly Column[]): string {
+function formatColumns(list: readonly Column[]): string {
   return list.map((column) => `${column.name} ${typeName(column.type)}`).join(', ')
 }
 
-function difference(
+function buildDifference(
   mismatch: Difference['mismatch'],
   described: Described,
   [reference, subject]: readonly string[],
@@ -291,7 +299,7 @@ function matchInTies(
     const diff = matchRows(reference, subject, false, tolerant)
     return diff.kind === 'same' ? { kind: 'order', rowIndex: firstOutOfPlace } : diff
   }
-  for (const { from, to } of tieGroups({ columns, rows: reference }, keys)) {
+  for (const { from, to } of findTieGroups({ columns, rows: reference }, keys)) {
     if ((cut.first && from === 0) || (cut.last && to === reference.length)) continue
     const [left, right] = [reference.slice(from, to), subject.slice(from, to)]
     const diff = matchRows(left, right, false, tolerant)

@@ -2,9 +2,9 @@ import { SYMPTOMS } from '../../compat/symptoms.js'
 import type { Cell, Column, Outcome, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { anyDuckType } from '../../types/duck-type.js'
-import { valueDifferenceOf } from '../../values/compare/value-difference.js'
+import { classifyValueDifference } from '../../values/compare/value-difference.js'
 import { rankUnusual } from '../../values/ordinary.js'
-import { isMarked, misreadValue } from '../../values/postgres/column-reader.js'
+import { isMarked, recoverIntendedValue } from '../../values/postgres/column-reader.js'
 import { comparableRows } from './cells.js'
 import { diffRows, type RowDiff } from './row-diff.js'
 import { inferSentFormats } from './sent-formats.js'
@@ -33,7 +33,7 @@ function findFirstPairCells(reference: Rows, subject: Rows, types: Profile['type
   const diff = diffRows(both.reference, both.subject, false)
   if (diff.kind !== 'content') return []
   const [row, partner] = pickRowPair(diff, reference.columns)
-  return row.length > 0 && partner.length > 0 ? cellsOf(reference, row, partner) : []
+  return row.length > 0 && partner.length > 0 ? diffRowCells(reference, row, partner) : []
 }
 
 /**
@@ -78,7 +78,7 @@ function findSymptom(
   const at = row.findIndex((cell, index) => cell !== partner[index])
   const declared = columns[at]?.type
   const type = declared?.kind === 'duckdb' && anyDuckType(declared.name)
-  const difference = type && valueDifferenceOf(row[at] ?? null, partner[at] ?? null, type)
+  const difference = type && classifyValueDifference(row[at] ?? null, partner[at] ?? null, type)
   if (!difference || difference.how === SYMPTOMS.truncated) return undefined
   return { at, key: JSON.stringify([at, difference]) }
 }
@@ -90,14 +90,14 @@ function findSymptom(
 export function findMostSimilarRow(row: Row, others: readonly Row[], columns: readonly Column[]) {
   const types = columns.map(({ type }) => type.kind === 'duckdb' && anyDuckType(type.name))
   const likeness = (cell: Cell, at: number) => {
-    const meant = cell && types[at] ? (misreadValue(cell, types[at]) ?? cell) : cell
+    const meant = cell && types[at] ? (recoverIntendedValue(cell, types[at]) ?? cell) : cell
     return cell === row[at] || meant === row[at] ? 2 : Number(isMarked(cell))
   }
   const counts = others.map((other) => other.reduce((sum, cell, at) => sum + likeness(cell, at), 0))
   return others[counts.indexOf(Math.max(...counts))]
 }
 
-function cellsOf({ columns }: Rows, row: Row, partner: Row) {
+function diffRowCells({ columns }: Rows, row: Row, partner: Row) {
   return columns.flatMap((column, at) => {
     const [reference, subject] = [row[at] ?? null, partner[at] ?? null]
     return reference === subject ? [] : [{ column, reference, subject }]

@@ -1,6 +1,6 @@
 import type { Evidence, History } from '../../model/history.js'
 import type { Cell, Column, DeclaredType, Outcome, Rows } from '../../model/outcome.js'
-import { cellDecoder } from '../../values/postgres/column-reader.js'
+import { createCellDecoder } from '../../values/postgres/column-reader.js'
 import { DecodeError, duckTypeOfOid, wireCanonical } from '../../values/postgres/wire-canonical.js'
 
 /** Decodes all values in the evidence to one readable text form, whether they arrived as text or binary. */
@@ -10,12 +10,15 @@ export function decodeEvidenceValues(evidence: Evidence): Evidence {
 }
 
 export function decodeHistoryValues(history: History): History {
-  const checks = history.checks?.map((one) => ({ ...one, outcome: read(one.outcome) }))
-  const records = history.records.map((one) => ({ ...one, outcomes: one.outcomes.map(read) }))
+  const checks = history.checks?.map((one) => ({ ...one, outcome: decodeOutcome(one.outcome) }))
+  const records = history.records.map((one) => ({
+    ...one,
+    outcomes: one.outcomes.map(decodeOutcome),
+  }))
   return { ...history, records, ...(checks && { checks }) }
 }
 
-function read<T extends Outcome | undefined>(outcome: T): T {
+function decodeOutcome<T extends Outcome | undefined>(outcome: T): T {
   return outcome?.kind === 'rows' ? (decodeRows(outcome) as T) : outcome
 }
 
@@ -24,7 +27,7 @@ function decodeRows(answer: Rows): Rows {
   if (values.every((one) => one === undefined)) return answer
   return {
     ...answer,
-    columns: answer.columns.map((column, at) => (values[at] ? asRead(column) : column)),
+    columns: answer.columns.map((column, at) => (values[at] ? markColumnDecoded(column) : column)),
     rows: answer.rows.map((row, index) => row.map((cell, at) => values[at]?.[index] ?? cell)),
   }
 }
@@ -38,7 +41,7 @@ function decodeColumn(
   if (type.kind === 'duckdb') return undefined
   const duckType = duckTypeOfOid(type.oid, type.modifier)
   // Only a numeric without precision has no corresponding DuckDB type.
-  const read = duckType ? cellDecoder(duckType, type) : (cell: string) => readAs(cell, type)
+  const read = duckType ? createCellDecoder(duckType, type) : (cell: string) => readAs(cell, type)
   const values = rows.map((row) => {
     const cell = row[at] ?? null
     return cell === null ? null : read(cell)
@@ -56,7 +59,7 @@ export function readAs(cell: string, type: DeclaredType): string | undefined {
   }
 }
 
-function asRead({ name, type }: Column): Column {
+function markColumnDecoded({ name, type }: Column): Column {
   if (type.kind === 'duckdb') return { name, type }
   const { kind, oid, modifier } = type
   return { name, type: { kind, oid, modifier, isRead: true } }

@@ -21,7 +21,7 @@ export function diffRows(
     reference.every((row, at) => isSameRow(row, subject[at]))
   )
     return { kind: 'same' }
-  const [left, right] = [reference.map(rowKey), subject.map(rowKey)]
+  const [left, right] = [reference.map(serializeRow), subject.map(serializeRow)]
   const firstOutOfPlace = left.findIndex((key, index) => key !== right[index])
   if (firstOutOfPlace === -1 && left.length === right.length) return { kind: 'same' }
   const onlyReference = subtractRows(reference, left, right)
@@ -37,7 +37,7 @@ export function isSameRow(one: Row, other: Row | undefined): boolean {
 }
 
 /** Returns a key that is the same for two rows exactly when their cells are equal. */
-export function rowKey(row: Row): string {
+export function serializeRow(row: Row): string {
   return JSON.stringify(row)
 }
 

@@ -1,7 +1,7 @@
 import { groupBy } from '../../model/group-by.js'
 import type { Row } from '../../model/outcome.js'
 import { isNear, type RuledRows } from './cell-rule.js'
-import { diffRows, type RowDiff, rowKey } from './row-diff.js'
+import { diffRows, type RowDiff, serializeRow } from './row-diff.js'
 
 type Tolerant = RuledRows['tolerant']
 
@@ -35,7 +35,10 @@ export function matchRows(
 const SAME: RowDiff = { kind: 'same' }
 
 function isSameRow(one: Row, other: Row, tolerant: Tolerant): boolean {
-  return exactKey(one, tolerant) === exactKey(other, tolerant) && isNear(one, other, tolerant)
+  return (
+    serializeExactCells(one, tolerant) === serializeExactCells(other, tolerant) &&
+    isNear(one, other, tolerant)
+  )
 }
 
 function findFirstMisplaced(
@@ -46,13 +49,13 @@ function findFirstMisplaced(
   return reference.findIndex((row, at) => !isSameRow(row, subject[at] as Row, tolerant))
 }
 
-function exactKey(row: Row, tolerant: Tolerant): string {
-  return rowKey(row.filter((_, index) => !tolerant.has(index)))
+function serializeExactCells(row: Row, tolerant: Tolerant): string {
+  return serializeRow(row.filter((_, index) => !tolerant.has(index)))
 }
 
 /** Pairs rows within the tolerance, and returns those without a partner. */
 function findUnpairedRows(reference: readonly Row[], subject: readonly Row[], tolerant: Tolerant) {
-  const keyOf = (row: Row) => exactKey(row, tolerant)
+  const keyOf = (row: Row) => serializeExactCells(row, tolerant)
   const [left, right] = [groupBy(reference, keyOf), groupBy(subject, keyOf)]
   const onlyReference: Row[] = []
   const onlySubject: Row[] = []
@@ -69,7 +72,7 @@ function unpairedInGroup(left: readonly Row[], right: readonly Row[], tolerant: 
     const diff = diffRows(left, right, false)
     return diff.kind === 'content' ? diff : { onlyReference: [], onlySubject: [] }
   }
-  const partners = pair(left, right, tolerant)
+  const partners = findMaximumMatching(left, right, tolerant)
   const taken = new Set(partners.filter((partner) => partner !== undefined))
   return {
     onlyReference: left.filter((_, at) => !taken.has(at)),
@@ -78,7 +81,7 @@ function unpairedInGroup(left: readonly Row[], right: readonly Row[], tolerant: 
 }
 
 /** Finds a partner on the left for as many rows on the right as possible (Kuhn's algorithm for bipartite matching). */
-function pair(left: readonly Row[], right: readonly Row[], tolerant: Tolerant) {
+function findMaximumMatching(left: readonly Row[], right: readonly Row[], tolerant: Tolerant) {
   const partners: (number | undefined)[] = right.map(() => undefined)
   const place = (at: number, tried: Set<number>): boolean => {
     for (const [other, row] of right.entries()) {

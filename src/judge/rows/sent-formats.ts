@@ -1,7 +1,7 @@
 import type { Cell, DeclaredType, Rows } from '../../model/outcome.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
-import { sentBytes, sentText } from '../../values/postgres/cell-encoding.js'
-import { cellDecoder } from '../../values/postgres/column-reader.js'
+import { getCellWireBytes, sentText } from '../../values/postgres/cell-encoding.js'
+import { createCellDecoder } from '../../values/postgres/column-reader.js'
 
 /**
  * Infers the format (text or binary) that each column really arrived in. It switches to the other
@@ -13,7 +13,10 @@ export function inferSentFormats(subject: Rows, reference: Rows): Rows {
     if (type?.kind !== 'duckdb' || column.type.kind !== 'pg' || column.type.oid === 0) return column
     const cells = subject.rows.flatMap((row) => row[at] ?? [])
     const right = new Set(reference.rows.map((row) => row[at] ?? null))
-    return { ...column, type: sentType(parseDuckType(type.name), column.type, { cells, right }) }
+    return {
+      ...column,
+      type: detectSentFormat(parseDuckType(type.name), column.type, { cells, right }),
+    }
   })
   const changed = subject.columns.map(({ type }, at) => type !== columns[at]?.type && type)
   if (!changed.some(Boolean)) return subject
@@ -29,10 +32,10 @@ export function inferSentFormats(subject: Rows, reference: Rows): Rows {
 function reinterpretCell(cell: string, declared: DeclaredType): string {
   return declared.kind === 'pg' && declared.format === 'binary'
     ? sentText(cell, declared)
-    : sentBytes(cell, declared)
+    : getCellWireBytes(cell, declared)
 }
 
-function sentType(
+function detectSentFormat(
   type: DuckType,
   declared: Extract<DeclaredType, { kind: 'pg' }>,
   { cells, right }: { readonly cells: readonly string[]; readonly right: ReadonlySet<Cell> },
@@ -45,7 +48,7 @@ function sentType(
   // `+Inf` would read as 7e-13.
   const isText = cells.every((cell) => /^[ -~]+$/.test(cell))
   const fitOf = (from: typeof declared) => {
-    const read = cellDecoder(type, from)
+    const read = createCellDecoder(type, from)
     const values = cells.map((cell) =>
       read(from === declared ? cell : reinterpretCell(cell, declared)),
     )

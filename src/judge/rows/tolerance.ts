@@ -2,7 +2,7 @@ import type { Cell } from '../../model/outcome.js'
 import type { Tolerance } from './cell-rule.js'
 
 /** NULL, NaN, infinities and -0 only match themselves. Nested values are compared number by number. */
-export function withinTolerance(one: Cell, other: Cell, tolerance: Tolerance): boolean {
+export function isWithinTolerance(one: Cell, other: Cell, tolerance: Tolerance): boolean {
   if (one === other) return true
   if (one === null || other === null) return false
   if (!/^[[{]/.test(one) || !/^[[{]/.test(other)) return isNearNumber(one, other, tolerance)
@@ -23,7 +23,7 @@ function splitNested(nested: string): readonly string[] {
 }
 
 function isNearNumber(one: string, other: string, tolerance: Tolerance): boolean {
-  const [left, right] = [finite(one), finite(other)]
+  const [left, right] = [parseFiniteNumber(one), parseFiniteNumber(other)]
   if (left === undefined || right === undefined) return false
   if ('absolute' in tolerance) return Math.abs(left - right) <= tolerance.absolute
   return ulpsBetween(left, right) <= BigInt(Math.floor(tolerance.ulps))
@@ -31,7 +31,7 @@ function isNearNumber(one: string, other: string, tolerance: Tolerance): boolean
 
 const NUMBER = /^-?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i
 
-function finite(cell: string): number | undefined {
+function parseFiniteNumber(cell: string): number | undefined {
   if (!NUMBER.test(cell)) return undefined
   const value = Number(cell)
   return Number.isFinite(value) && !Object.is(value, -0) ? value : undefined
@@ -39,14 +39,14 @@ function finite(cell: string): number | undefined {
 
 /** The distance between two doubles in units in the last place (ULP): 0 if equal, 1 if adjacent. */
 export function ulpsBetween(one: number, other: number): bigint {
-  const distance = ordinalOf(one) - ordinalOf(other)
+  const distance = getDoubleOrdinal(one) - getDoubleOrdinal(other)
   return distance < 0n ? -distance : distance
 }
 
 const view = new DataView(new ArrayBuffer(8))
 
 /** The position of a double among all doubles in ascending order, counted from zero. */
-function ordinalOf(value: number): bigint {
+function getDoubleOrdinal(value: number): bigint {
   view.setFloat64(0, value)
   const bits = view.getBigInt64(0)
   return bits < 0n ? -(bits & 0x7fff_ffff_ffff_ffffn) : bits

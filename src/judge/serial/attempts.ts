@@ -33,7 +33,7 @@ export function attemptsOf(events: readonly ClientEvent[]): readonly Attempt[] {
   for (const event of events) {
     const { session } = event
     if (event.kind === 'note' && event.note.kind === 'begin') {
-      const begun = begin(session, event.note.attempt, event.atNs)
+      const begun = createOpenAttempt(session, event.note.attempt, event.atNs)
       open.set(session, begun)
       all.push(begun)
     }
@@ -46,7 +46,7 @@ export function attemptsOf(events: readonly ClientEvent[]): readonly Attempt[] {
 
 type OpenAttempt = { -readonly [K in keyof Attempt]: Attempt[K] }
 
-function begin(session: string, attempt: number, atNs: bigint): OpenAttempt {
+function createOpenAttempt(session: string, attempt: number, atNs: bigint): OpenAttempt {
   const nothing = { position: undefined, write: undefined, end: undefined }
   const times = { beganNs: atNs, endedNs: atNs }
   return { session, what: '', attempt, statements: [], readCount: 0, ...nothing, ...times }

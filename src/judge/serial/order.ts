@@ -184,10 +184,10 @@ export interface StaleRead {
 export function staleReads(attempts: readonly Attempt[]): readonly StaleRead[] {
   const acks = attempts
     .filter(({ write, end }) => write !== undefined && end === 'committed')
-    .toSorted(byTime((one) => one.endedNs))
+    .toSorted(createTimeComparator((one) => one.endedNs))
   const reads = attempts
     .filter(({ position }) => position !== undefined)
-    .toSorted(byTime((one) => one.beganNs))
+    .toSorted(createTimeComparator((one) => one.beganNs))
   const stale: StaleRead[] = []
   let at = 0
   let newest: Committed | undefined
@@ -201,6 +201,6 @@ export function staleReads(attempts: readonly Attempt[]): readonly StaleRead[] {
   return stale
 }
 
-function byTime(timeOf: (one: Attempt) => bigint) {
+function createTimeComparator(timeOf: (one: Attempt) => bigint) {
   return (a: Attempt, b: Attempt) => Number(timeOf(a) - timeOf(b))
 }

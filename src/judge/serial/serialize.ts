@@ -6,7 +6,7 @@ import type { Plan, Step } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isInUnreportedTransaction } from '../../sql/unreported-transaction.js'
-import { classesOf } from '../error-class.js'
+import { listPossibleErrorClasses } from '../error-class.js'
 import { type Attempt, attemptsOf, newestOrder, ordersIn, type TellsOrder } from './attempts.js'
 import { faultsOf } from './order.js'
 
@@ -34,10 +34,10 @@ export function serializeClients(plan: Plan, { records, clients = [] }: History)
   for (const [index, at] of [0, ...starts].entries()) {
     if (index > 0 && (faults.length > 0 || !order)) break
     if (index > 0 && order) all.push(...serializeAttempts(groups[index - 1] ?? [], order, leftOut))
-    all.push(...ownSteps(plan, records.slice(at, starts[index])))
+    all.push(...pairStepsWithRecords(plan, records.slice(at, starts[index])))
   }
   const { clients: _, ...rest } = plan
-  const features = [...new Set([...plan.features, ...clients.flatMap(factsIn)])]
+  const features = [...new Set([...plan.features, ...clients.flatMap(collectFactNotes)])]
   return {
     plan: { ...rest, steps: all.map(({ step }) => step), features },
     records: all.map(({ record }, stepIndex) => ({ ...record, stepIndex })),
@@ -47,14 +47,17 @@ export function serializeClients(plan: Plan, { records, clients = [] }: History)
   }
 }
 
-function ownSteps({ steps }: Plan, records: readonly StepRecord[]): readonly SerialStep[] {
+function pairStepsWithRecords(
+  { steps }: Plan,
+  records: readonly StepRecord[],
+): readonly SerialStep[] {
   return records.flatMap((record) => {
     const step = steps[record.stepIndex]
     return step ? [{ step, record, position: undefined }] : []
   })
 }
 
-function factsIn(events: readonly ClientEvent[]): readonly string[] {
+function collectFactNotes(events: readonly ClientEvent[]): readonly string[] {
   return events.flatMap((event) =>
     event.kind === 'note' && event.note.kind === 'fact' ? [event.note.what] : [],
   )
@@ -75,7 +78,7 @@ function serializeAttempts(
   order: TellsOrder,
   leftOut: Map<string, number>,
 ): readonly SerialStep[] {
-  const winners = winnersOf(attempts, order)
+  const winners = findWinningAttempts(attempts, order)
   const leave = (because: string) => leftOut.set(because, (leftOut.get(because) ?? 0) + 1)
   return attempts
     .toSorted((a, b) => compareAttempts(a, b, winners))
@@ -92,7 +95,10 @@ function serializeAttempts(
     })
 }
 
-function winnersOf(attempts: readonly Attempt[], { commits }: TellsOrder): ReadonlySet<Attempt> {
+function findWinningAttempts(
+  attempts: readonly Attempt[],
+  { commits }: TellsOrder,
+): ReadonlySet<Attempt> {
   const places = new Map(commits.map(({ key, position }) => [key, position]))
   return new Set(
     attempts.filter(({ write, end }) => {
@@ -127,7 +133,7 @@ function hasLostConflict({ statements }: Attempt): boolean {
   if (last?.kind !== 'error') return true
   const isClass = last.errorClass === 'constraint' || last.errorClass === 'transaction'
   // If the endpoint does not distinguish error classes, clients rely on the message.
-  const isSaid = classesOf(last).length === 0 && isToldToRetry(last.message)
+  const isSaid = listPossibleErrorClasses(last).length === 0 && isToldToRetry(last.message)
   return isClass || isSaid || LOST_STATES.has(last.sqlstate ?? '')
 }
 

@@ -1,13 +1,13 @@
 import { resolve } from 'node:path'
 import { quoteString } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
-import { stringValue } from '../../sql/string-value.js'
+import { parseStringLiteral } from '../../sql/string-value.js'
 
 /** For an ATTACH of a file, returns its absolute path and the token that names it. */
-export function attachedFile(sql: string) {
+export function findAttachedFile(sql: string) {
   if (!/^\s*attach\b/i.test(sql)) return undefined
   const token = significantTokens(sql).find(({ kind }) => kind === 'string')
-  const name = token && stringValue(token.text)
+  const name = token && parseStringLiteral(token.text)
   return !name || /^\w+:|^:/.test(name) ? undefined : { token, path: resolve(name) }
 }
 
@@ -15,8 +15,8 @@ export function attachedFile(sql: string) {
  * Makes the path in an ATTACH absolute. DuckDB before 1.5 does not recognize that a relative path
  * is in an allowed folder.
  */
-export function withFullPath(sql: string): string {
-  const file = attachedFile(sql)
+export function makeAttachPathAbsolute(sql: string): string {
+  const file = findAttachedFile(sql)
   if (!file) return sql
   const { start, text } = file.token
   return `${sql.slice(0, start)}${quoteString(file.path)}${sql.slice(start + text.length)}`

@@ -2,8 +2,8 @@ import type { DuckDBConnection, DuckDBPreparedStatement } from '@duckdb/node-api
 import { canMake } from '../../targets/duckdb/bind-parameters.js'
 import {
   castTexts,
-  indexOfParameter,
-  resolvedType,
+  findParameterIndex,
+  getResolvedParameterType,
   type TypedText,
   type TypedValue,
 } from '../../targets/duckdb/parameters.js'
@@ -17,9 +17,9 @@ export async function bindParameters(
 ): Promise<void> {
   const casts: Cast[] = []
   for (const [at, { type, text }] of parameters.entries()) {
-    const index = indexOfParameter(prepared, at + 1)
+    const index = findParameterIndex(prepared, at + 1)
     if (index === undefined) continue
-    const wanted = type ?? resolvedType(prepared, index) ?? 'VARCHAR'
+    const wanted = type ?? getResolvedParameterType(prepared, index) ?? 'VARCHAR'
     if (text === null) prepared.bindNull(index)
     else if (wanted === 'VARCHAR' || TEXT_BOUND_TYPES.test(wanted))
       prepared.bindVarchar(index, text)
@@ -70,9 +70,9 @@ export function inferNumericTypes(
 ): readonly EngineParameter[] | undefined {
   let changed = false
   const typed = parameters.map((parameter, at) => {
-    const index = indexOfParameter(prepared, at + 1)
-    const known = parameter.type ?? (index && resolvedType(prepared, index))
-    const type = known === undefined ? numberType(parameter.text) : undefined
+    const index = findParameterIndex(prepared, at + 1)
+    const known = parameter.type ?? (index && getResolvedParameterType(prepared, index))
+    const type = known === undefined ? inferNumberType(parameter.text) : undefined
     if (type === undefined) return parameter
     changed = true
     return { ...parameter, type }
@@ -80,7 +80,7 @@ export function inferNumericTypes(
   return changed ? typed : undefined
 }
 
-function numberType(text: string | null): string | undefined {
+function inferNumberType(text: string | null): string | undefined {
   if (text === null) return undefined
   if (/^[+-]?\d{1,9}$/.test(text)) return 'INTEGER'
   if (/^[+-]?\d{1,18}$/.test(text)) return 'BIGINT'

@@ -1,21 +1,21 @@
 import { type DuckDBMaterializedResult, ResultReturnType, StatementType } from '@duckdb/node-api'
 import { statementKind } from '../../sql/statement-kind.js'
-import { columnsOf } from '../../targets/duckdb/describe.js'
-import { rowsOf } from '../../targets/duckdb/read-result.js'
+import { readResultColumns } from '../../targets/duckdb/describe.js'
+import { readResultRows } from '../../targets/duckdb/read-result.js'
 import type { EngineResult } from '../engine.js'
 
 /** Copies a finished statement's whole result out of DuckDB's memory. */
 export function readResult(sql: string, result: DuckDBMaterializedResult): EngineResult {
   const type = result.statementType
   if (result.returnType === ResultReturnType.QUERY_RESULT) {
-    const columns = columnsOf(result)
-    const rows = rowsOf(result, columns, (value) => value)
-    const verb = commandVerb(sql, type, false)
+    const columns = readResultColumns(result)
+    const rows = readResultRows(result, columns, (value) => value)
+    const verb = deriveCommandTag(sql, type, false)
     const counts = verb !== 'SELECT' && CHANGES.has(type)
     return { columns, rows, verb, affected: counts ? rows.length : undefined }
   }
-  const created = type === StatementType.CREATE ? createdRows(result) : undefined
-  const verb = commandVerb(sql, type, created !== undefined)
+  const created = type === StatementType.CREATE ? readCreatedRowCount(result) : undefined
+  const verb = deriveCommandTag(sql, type, created !== undefined)
   const changed = result.returnType === ResultReturnType.CHANGED_ROWS
   return { columns: undefined, rows: [], verb, affected: changed ? result.rowsChanged : created }
 }
@@ -28,7 +28,7 @@ const CHANGES: ReadonlyMap<StatementType, string> = new Map([
 ])
 
 /** PostgreSQL's command tag without the count. PostgreSQL tags CREATE TABLE AS as SELECT. */
-function commandVerb(sql: string, type: StatementType, createdRows: boolean): string {
+function deriveCommandTag(sql: string, type: StatementType, createdRows: boolean): string {
   const kind = statementKind(sql)
   if (kind === 'TRUNCATE') return 'TRUNCATE TABLE'
   if (type === StatementType.SELECT) return kind === 'SHOW' ? kind : 'SELECT'
@@ -36,7 +36,7 @@ function commandVerb(sql: string, type: StatementType, createdRows: boolean): st
 }
 
 /** CREATE TABLE AS returns its row count. Other CREATE statements return no rows. */
-function createdRows(result: DuckDBMaterializedResult): number | undefined {
+function readCreatedRowCount(result: DuckDBMaterializedResult): number | undefined {
   const count = result.rowCount > 0 ? result.getChunk(0).getColumnValues(0)[0] : undefined
   return typeof count === 'bigint' ? Number(count) : undefined
 }

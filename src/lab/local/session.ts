@@ -5,19 +5,19 @@ import type {
 } from '@duckdb/node-api'
 import { AssertionFailure, assert } from '../../model/errors.js'
 import type { TransactionStatus } from '../../model/outcome.js'
-import { classOfDuckDBError } from '../../sql/duckdb-error.js'
+import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { splitStatements } from '../../sql/split.js'
 import { type Description, describeStatement } from '../../targets/duckdb/describe.js'
 import { NOT_PREPARED, prepareStatement } from '../../targets/duckdb/prepare.js'
-import { duckdbMessage, Transaction } from '../../targets/duckdb/transaction.js'
-import { transactionVerb } from '../../targets/duckdb/transaction-state.js'
+import { extractDuckDBMessage, Transaction } from '../../targets/duckdb/transaction.js'
+import { parseTransactionVerb } from '../../targets/duckdb/transaction-state.js'
 import {
   EngineError,
   type EngineParameter,
   type EngineResult,
   type EngineSession,
 } from '../engine.js'
-import { withFullPath } from './full-path.js'
+import { makeAttachPathAbsolute } from './full-path.js'
 import { bindParameters, inferNumericTypes } from './parameters.js'
 import { readResult } from './read-result.js'
 
@@ -41,7 +41,7 @@ export class LocalSession implements EngineSession {
   }
 
   describe(sql: string, declared: readonly (string | undefined)[]): Promise<Description> {
-    if (transactionVerb(sql)) return Promise.resolve({ parameters: [], columns: undefined })
+    if (parseTransactionVerb(sql)) return Promise.resolve({ parameters: [], columns: undefined })
     return this.runTracked(sql, () => describeStatement(this.connection, sql, declared))
   }
 
@@ -83,7 +83,7 @@ export class LocalSession implements EngineSession {
     sql: string,
     parameters: readonly EngineParameter[],
   ): Promise<DuckDBMaterializedResult> {
-    if (parameters.length === 0) return this.connection.run(withFullPath(sql))
+    if (parameters.length === 0) return this.connection.run(makeAttachPathAbsolute(sql))
     const prepared = await prepareStatement(this.connection, sql)
     if (!prepared) throw new Error(NOT_PREPARED)
     // Do this before binding. Afterwards, DuckDB reports the value's type instead of the inferred one.
@@ -113,7 +113,7 @@ export class LocalSession implements EngineSession {
   private afterSuccess(sql: string, result: EngineResult): EngineResult {
     const wasFailed = this.transaction.status === 'E'
     this.transaction.succeeded(sql)
-    const isRollback = wasFailed && transactionVerb(sql) === 'COMMIT'
+    const isRollback = wasFailed && parseTransactionVerb(sql) === 'COMMIT'
     return isRollback ? { ...result, verb: 'ROLLBACK' } : result
   }
 
@@ -139,7 +139,7 @@ export class LocalSession implements EngineSession {
 
 /** A binder error leaves the transaction intact, so a retry is harmless. */
 function isBinderError(error: unknown): boolean {
-  return classOfDuckDBError(duckdbMessage(error)) === 'binder'
+  return classifyDuckDBError(extractDuckDBMessage(error)) === 'binder'
 }
 
 /**

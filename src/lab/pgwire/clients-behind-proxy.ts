@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import { clusterFault, type Mutations } from '../../faults/mutants.js'
+import { getClusterFault, type Mutations } from '../../faults/mutants.js'
 import { FaultyConnections } from '../../faults/proxy/faulty-connections.js'
 import { Loopback } from '../../faults/proxy/loopback.js'
 import type { MutantStack } from '../../faults/stack.js'
@@ -20,7 +20,7 @@ export class ClientsBehindProxy {
 
   accept(client: Socket): void {
     const { mutations, isStandby, accept } = this.options
-    const mutants = [...mutations].filter((name) => !clusterFault(name))
+    const mutants = [...mutations].filter((name) => !getClusterFault(name))
     if (mutants.length === 0) {
       accept(client)
       return

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { FrameReader, type WireMessage } from '../../wire/server/frame-reader.js'
-import { bytesOf, completed } from '../../wire/server/messages.js'
+import { buildCommandComplete, serializeMessage } from '../../wire/server/messages.js'
 import type { EngineSession } from '../engine.js'
 
 const MESSAGE_BYTES_MAX = 256 << 20
@@ -52,14 +52,14 @@ export class Connection {
 
   /** Buffers a message until the next flush, so that small messages are sent together. */
   send(message: WireMessage): void {
-    const bytes = bytesOf(message)
+    const bytes = serializeMessage(message)
     this.unsent.push(bytes)
     this.unsentBytes += bytes.length
   }
 
   complete(verb: string, count = 0): void {
-    if (verb === 'INSERT') this.send(completed(`INSERT 0 ${count}`))
-    else this.send(completed(COUNTING.has(verb) ? `${verb} ${count}` : verb))
+    if (verb === 'INSERT') this.send(buildCommandComplete(`INSERT 0 ${count}`))
+    else this.send(buildCommandComplete(COUNTING.has(verb) ? `${verb} ${count}` : verb))
   }
 
   /** Sends the buffered messages, and waits if the client is not reading. */

@@ -4,8 +4,8 @@ import {
   parseCopyFromStdin,
 } from '../../sql/copy-from-stdin.js'
 import { CopyDataError } from '../../targets/duckdb/copy-in/copy-data-error.js'
-import { insertStatement, storedColumns } from '../../targets/duckdb/copy-in/copy-target.js'
-import { rowsOrError } from '../../targets/duckdb/copy-in/read-rows.js'
+import { insertStatement, resolveCopyColumns } from '../../targets/duckdb/copy-in/copy-target.js'
+import { readRowsOrAbortTransaction } from '../../targets/duckdb/copy-in/read-rows.js'
 import { readFrontendMessage } from '../../wire/server/frontend-message.js'
 import { copyResponse } from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
@@ -32,18 +32,20 @@ export async function copyIn(
   { connection, session }: ServedClient,
 ): Promise<void> {
   refuseIfAborted(session) // With no rows, DuckDB would get no statement to reject.
-  const columns = await storedColumns(
+  const columns = await resolveCopyColumns(
     copy,
     async (sql) => (await session.describe(sql, [])).columns ?? [],
   )
   connection.send(copyResponse('G', columns.length, copy.format === 'binary' ? 1 : 0))
   const data = Buffer.concat(await copyMessages(connection))
   const execute = (text: string) => session.execute(text, [])
-  const rows = await rowsOrError(data, { copy, columns }, execute).catch((error: unknown) => {
-    throw error instanceof CopyDataError
-      ? new EngineError(error.message, 'conversion', '22P04')
-      : error
-  })
+  const rows = await readRowsOrAbortTransaction(data, { copy, columns }, execute).catch(
+    (error: unknown) => {
+      throw error instanceof CopyDataError
+        ? new EngineError(error.message, 'conversion', '22P04')
+        : error
+    },
+  )
   const parameter = { type: 'VARCHAR', text: JSON.stringify(rows) }
   await session.execute(insertStatement({ copy, columns }, '$1'), [parameter])
   connection.complete('COPY', rows.length)

@@ -1,12 +1,17 @@
 import { significantTokens } from '../../sql/lexer.js'
 import { BINARY_HEADER, copyField, END_OF_BINARY_ROWS } from '../../wire/client/copy-writer.js'
-import { bare, copyResponse, dataRow, type Row } from '../../wire/server/messages.js'
+import {
+  buildDataRow,
+  buildEmptyMessage,
+  copyResponse,
+  type Row,
+} from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import { EngineError } from '../engine.js'
 import type { ServedClient } from './connection.js'
 import { copyIn, parseCopyIn } from './copy-in.js'
 import { emulateCtid } from './ctid.js'
-import { cellsOfRow, wireColumns } from './portal.js'
+import { buildWireColumns, encodeRow } from './portal.js'
 
 /** `COPY (query) TO STDOUT` or `COPY table (columns) TO STDOUT`, with PostgreSQL's defaults for the format. */
 export interface CopyOut {
@@ -63,26 +68,26 @@ async function copyOut(
     throw new EngineError(message, 'not-implemented', '0A000')
   }
   const format = isBinary ? 1 : 0
-  const wire = wireColumns(columns, [format])
+  const wire = buildWireColumns(columns, [format])
   const send = (body: Buffer) => connection.send({ type: 'd', body })
   connection.send(copyResponse('H', wire.length, format))
   // As in PostgreSQL, the header and the first row share one message. DuckDB's postgres extension
   // relies on this.
   let before = isBinary ? BINARY_HEADER : NOTHING
   for (const row of rows) {
-    const cells = cellsOfRow(wire, row)
+    const cells = encodeRow(wire, row)
     // A binary row is laid out like a DataRow.
-    send(isBinary ? Buffer.concat([before, dataRow(cells).body]) : textLine(cells))
+    send(isBinary ? Buffer.concat([before, buildDataRow(cells).body]) : encodeCopyTextRow(cells))
     before = NOTHING
     await connection.flushIfLarge()
   }
   if (isBinary) send(Buffer.concat([before, END_OF_BINARY_ROWS]))
-  connection.send(bare('c'))
+  connection.send(buildEmptyMessage('c'))
   connection.complete('COPY', rows.length)
 }
 
 const NOTHING = Buffer.alloc(0)
 
-function textLine(cells: Row): Buffer {
+function encodeCopyTextRow(cells: Row): Buffer {
   return Buffer.from(`${cells.map((cell) => copyField(cell?.toString() ?? null)).join('\t')}\n`)
 }

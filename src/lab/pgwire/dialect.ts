@@ -9,8 +9,8 @@ import {
   type EngineSession,
 } from '../engine.js'
 import { emulateCtid } from './ctid.js'
-import { withTypeOids } from './pg-attribute.js'
-import { type Shim, shimFor } from './shims.js'
+import { rewritePgAttributeOids } from './pg-attribute.js'
+import { findShim, type Shim } from './shims.js'
 
 /** A session for clients that expect PostgreSQL. It emulates or rewrites PostgreSQL-only statements. */
 export class DialectSession extends DelegatingSession {
@@ -29,7 +29,7 @@ export class DialectSession extends DelegatingSession {
   /** Bypasses DuckDB's parser if the SQL contains a PostgreSQL-only statement. */
   override async split(sql: string): Promise<readonly string[]> {
     const texts = splitStatements(sql).map(({ text }) => text)
-    if (texts.some((text) => shimFor(text))) return texts
+    if (texts.some((text) => findShim(text))) return texts
     return this.inner.split(sql)
   }
 
@@ -37,7 +37,7 @@ export class DialectSession extends DelegatingSession {
     sql: string,
     parameterTypes: readonly (string | undefined)[],
   ): Promise<Description> {
-    const shim = shimFor(sql)
+    const shim = findShim(sql)
     switch (shim?.kind) {
       case undefined:
         return this.inner.describe(translateForDuckDB(sql), parameterTypes)
@@ -52,7 +52,7 @@ export class DialectSession extends DelegatingSession {
     sql: string,
     parameters: readonly EngineParameter[],
   ): Promise<EngineResult> {
-    const shim = shimFor(sql)
+    const shim = findShim(sql)
     return shim ? this.answer(shim) : this.inner.execute(translateForDuckDB(sql), parameters)
   }
 
@@ -102,7 +102,7 @@ export class DialectSession extends DelegatingSession {
 function translateForDuckDB(sql: string): string {
   const connectQuery = CONNECT_QUERIES.find(([asked]) => asked.test(sql))
   if (connectQuery) return sql.replace(...connectQuery)
-  return emulateCtid(withInlinedBytes(withTypeOids(sql)), 'text')
+  return emulateCtid(rewriteByteaLiterals(rewritePgAttributeOids(sql)), 'text')
 }
 
 /**
@@ -130,7 +130,7 @@ const HEX = /^'\\x((?:[0-9a-f]{2})*)'$/i
  * Rewrites bytea literals. DuckLake writes `'\xc3a9'` for two bytes, as in PostgreSQL, but DuckDB
  * reads one byte and the letters `a9`.
  */
-export function withInlinedBytes(sql: string): string {
+export function rewriteByteaLiterals(sql: string): string {
   if (!INLINED.test(sql)) return sql
   const texts = tokenize(sql).map(({ kind, text }) => {
     const hex = kind === 'string' ? HEX.exec(text)?.[1] : undefined

@@ -2,20 +2,25 @@ import { unreachable } from '../../model/errors.js'
 import { splitStatements } from '../../sql/split.js'
 import type { Description } from '../../targets/duckdb/describe.js'
 import type { Bind, FrontendMessage, Parse } from '../../wire/server/frontend-message.js'
-import { bare, dataRow, parameterDescription, rowDescription } from '../../wire/server/messages.js'
+import {
+  buildDataRow,
+  buildEmptyMessage,
+  buildParameterDescription,
+  buildRowDescription,
+} from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import type { EngineResult } from '../engine.js'
-import { bindParameters, violation } from './bind-parameters.js'
+import { bindParameters, buildProtocolViolation } from './bind-parameters.js'
 import type { ServedClient } from './connection.js'
 import { parseCopyIn } from './copy-in.js'
 import { executeCopy, parseCopyOut } from './copy-out.js'
-import { declaredType, parameterOid } from './formats/parameters.js'
+import { getDuckDBTypeForOid, getParameterOid } from './formats/parameters.js'
 import {
-  cellsOfRow,
+  buildWireColumns,
   checkDescribed,
+  encodeRow,
   type Portal,
   type PreparedStatement,
-  wireColumns,
 } from './portal.js'
 
 const COPIED: EngineResult = { columns: undefined, rows: [], verb: 'COPY', affected: undefined }
@@ -45,7 +50,7 @@ export class ExtendedQuery {
       case 'close':
         if (message.of === 'portal') this.portals.delete(message.name)
         else this.deallocate(message.name)
-        return this.options.connection.send(bare('3'))
+        return this.options.connection.send(buildEmptyMessage('3'))
       case 'flush':
         return this.options.connection.flush()
       // The remaining messages of a COPY that has failed are ignored.
@@ -56,7 +61,7 @@ export class ExtendedQuery {
       case 'query':
       case 'sync':
       case 'terminate':
-        throw violation(`${message.kind} is no message of the extended protocol`)
+        throw buildProtocolViolation(`${message.kind} is no message of the extended protocol`)
       default:
         return unreachable(message)
     }
@@ -117,7 +122,7 @@ export class ExtendedQuery {
       fresh: true,
       describedOids: undefined,
     })
-    this.options.connection.send(bare('1'))
+    this.options.connection.send(buildEmptyMessage('1'))
   }
 
   /** A COPY is described without columns, because its rows are sent without a description. */
@@ -126,7 +131,7 @@ export class ExtendedQuery {
     const copied = parseCopyOut(sql)
     const found = await this.options.session.describe(
       copied?.query ?? sql,
-      parameterOids.map(declaredType),
+      parameterOids.map(getDuckDBTypeForOid),
     )
     return copied === undefined ? found : { parameters: [], columns: undefined }
   }
@@ -141,22 +146,22 @@ export class ExtendedQuery {
     const parameters = bindParameters(message, statement)
     const columns = statement.columns ?? []
     if (formats.length > 1 && formats.length !== columns.length) {
-      throw violation(
+      throw buildProtocolViolation(
         `bind message has ${formats.length} result formats but query has ${columns.length} columns`,
       )
     }
-    wireColumns(columns, formats)
+    buildWireColumns(columns, formats)
     const unused = { describedOids: undefined, running: undefined }
     this.portals.set(name, { statement, parameters, formats, ...unused })
-    this.options.connection.send(bare('2'))
+    this.options.connection.send(buildEmptyMessage('2'))
   }
 
   private describeStatement({ name }: Described): void {
     const statement = this.statement(name)
     const oids = statement.parameterTypes.map(
-      (type, index) => statement.parameterOids[index] || parameterOid(type),
+      (type, index) => statement.parameterOids[index] || getParameterOid(type),
     )
-    this.options.connection.send(parameterDescription(oids))
+    this.options.connection.send(buildParameterDescription(oids))
     statement.describedOids = this.sendColumns(statement, [])
   }
 
@@ -176,15 +181,15 @@ export class ExtendedQuery {
     { columns }: PreparedStatement,
     formats: readonly number[],
   ): readonly number[] | undefined {
-    const wire = columns && wireColumns(columns, formats)
-    this.options.connection.send(wire ? rowDescription(wire) : bare('n'))
+    const wire = columns && buildWireColumns(columns, formats)
+    this.options.connection.send(wire ? buildRowDescription(wire) : buildEmptyMessage('n'))
     return wire?.map(({ oid }) => oid)
   }
 
   private async execute({ portal: name, rowsMax }: Executed): Promise<void> {
     const portal = this.portal(name)
     const { sql } = portal.statement
-    if (sql === undefined) return this.options.connection.send(bare('I'))
+    if (sql === undefined) return this.options.connection.send(buildEmptyMessage('I'))
     if (portal.running) {
       if (!portal.running.result.columns) {
         throw new ProtocolError(`portal "${name}" cannot be run`, '55000', false)
@@ -204,7 +209,7 @@ export class ExtendedQuery {
     const wasOpen = session.status() !== 'I'
     const result = await session.execute(sql, portal.parameters)
     if (wasOpen && session.status() === 'I') this.portals.clear()
-    const columns = wireColumns(result.columns ?? [], portal.formats)
+    const columns = buildWireColumns(result.columns ?? [], portal.formats)
     checkDescribed(portal.describedOids ?? portal.statement.describedOids, columns)
     return { result, columns, next: 0 }
   }
@@ -216,11 +221,11 @@ export class ExtendedQuery {
     const start = running.next
     const end = rowsMax > 0 ? Math.min(start + rowsMax, result.rows.length) : result.rows.length
     for (; running.next < end; running.next += 1) {
-      connection.send(dataRow(cellsOfRow(columns, result.rows[running.next] ?? [])))
+      connection.send(buildDataRow(encodeRow(columns, result.rows[running.next] ?? [])))
       await connection.flushIfLarge()
     }
     const sent = end - start
-    if (rowsMax > 0 && sent === rowsMax) return connection.send(bare('s'))
+    if (rowsMax > 0 && sent === rowsMax) return connection.send(buildEmptyMessage('s'))
     connection.complete(result.verb, countOf(result, sent))
   }
 

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto'
 import type { WireMessage } from '../../wire/server/frame-reader.js'
 import { MessageReader } from '../../wire/server/message-reader.js'
-import { frame } from '../../wire/server/messages.js'
+import { buildWireMessage } from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import type { Login } from '../engine.js'
 import type { Connection } from './connection.js'
@@ -37,7 +37,7 @@ const ACCEPTED = 0
  * Handles startup and authentication. Returns undefined if no statements will follow, as after a
  * cancel request.
  */
-export async function handshake(
+export async function performHandshake(
   connection: Connection,
   options: HandshakeOptions,
 ): Promise<Login | undefined> {
@@ -55,12 +55,12 @@ export async function handshake(
         options.cancel({ processId: reader.int32(), secret: reader.int32() })
         return undefined
       default:
-        return startup(connection, code, reader, options)
+        return handleStartupMessage(connection, code, reader, options)
     }
   }
 }
 
-async function startup(
+async function handleStartupMessage(
   connection: Connection,
   version: number,
   reader: MessageReader,
@@ -73,11 +73,12 @@ async function startup(
   }
   const parameters = readParameters(reader)
   const unknown = [...parameters.keys()].filter((name) => name.startsWith('_pq_.'))
-  if ((version & 0xffff) > 0 || unknown.length > 0) connection.send(negotiation(unknown))
+  if ((version & 0xffff) > 0 || unknown.length > 0)
+    connection.send(buildVersionNegotiation(unknown))
   const user = parameters.get('user')
   if (!user) throw new ProtocolError('no PostgreSQL user name specified', '28000', true)
   if (authenticate && !(await authenticate(connection, user))) return undefined
-  connection.send(frame('R', (writer) => writer.int32(ACCEPTED)))
+  connection.send(buildWireMessage('R', (writer) => writer.int32(ACCEPTED)))
   return { user, database: parameters.get('database') || user }
 }
 
@@ -85,8 +86,8 @@ async function startup(
  * Builds a NegotiateProtocolVersion. It has the full version, as PostgreSQL sends and clients
  * expect, although the specification says only the minor version.
  */
-function negotiation(unknownOptions: readonly string[]): WireMessage {
-  return frame('v', (writer) => {
+function buildVersionNegotiation(unknownOptions: readonly string[]): WireMessage {
+  return buildWireMessage('v', (writer) => {
     writer.int32(PROTOCOL_MAJOR << 16).int32(unknownOptions.length)
     for (const option of unknownOptions) writer.cstring(option)
   })
@@ -111,6 +112,6 @@ export function newBackendKey(processId: number): BackendKey {
 /** Sends what a client gets after its authentication: the server's settings, and the key for cancel requests. */
 export function sendWelcome(connection: Connection, key: BackendKey): void {
   for (const [name, value] of PARAMETER_STATUS)
-    connection.send(frame('S', (writer) => writer.cstring(name).cstring(value)))
-  connection.send(frame('K', (writer) => writer.int32(key.processId).int32(key.secret)))
+    connection.send(buildWireMessage('S', (writer) => writer.cstring(name).cstring(value)))
+  connection.send(buildWireMessage('K', (writer) => writer.int32(key.processId).int32(key.secret)))
 }

@@ -1,5 +1,5 @@
 import { significantTokens, type Token } from '../../sql/lexer.js'
-import { OID, sharedKind } from '../../types/sql-types.js'
+import { getPgKindOfSharedType, OID } from '../../types/sql-types.js'
 
 /**
  * The scalar types that DuckDB's pg_type lists with PostgreSQL's OID. It lists strings as varchar,
@@ -10,13 +10,13 @@ const TYPES = [
   ...['DATE', 'TIME', 'TIME WITH TIME ZONE', 'TIMESTAMP', 'TIMESTAMP WITH TIME ZONE', 'INTERVAL'],
 ]
 
-function oidOf(type: string): number {
-  const kind = sharedKind(type)
+function getTypeOid(type: string): number {
+  const kind = getPgKindOfSharedType(type)
   return kind === undefined ? OID.varchar : OID[kind]
 }
 
 const TYPE_OID = `CASE split_part(data_type, '(', 1) ${TYPES.map(
-  (type) => `WHEN '${type}' THEN ${oidOf(type)}`,
+  (type) => `WHEN '${type}' THEN ${getTypeOid(type)}`,
 ).join(' ')} ELSE ${OID.varchar} END`
 
 /** Precision and scale as PostgreSQL packs them. */
@@ -41,7 +41,7 @@ const NO_ALIAS = new Set(
 )
 
 /** Clients join pg_attribute with pg_type to find out the types of a table's columns, so both need the same OIDs. */
-export function withTypeOids(sql: string): string {
+export function rewritePgAttributeOids(sql: string): string {
   if (!/\bpg_attribute\b/i.test(sql)) return sql
   const tokens = significantTokens(sql)
   const word = (at: number) => tokens[at]?.text.toUpperCase() ?? ''

@@ -1,14 +1,20 @@
-import { asksForCopyData } from '../../sql/copy-from-stdin.js'
+import { hasCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { splitStatements } from '../../sql/split.js'
 import { type FrontendMessage, readFrontendMessage } from '../../wire/server/frontend-message.js'
-import { bare, dataRow, errorResponse, ready, rowDescription } from '../../wire/server/messages.js'
+import {
+  buildDataRow,
+  buildEmptyMessage,
+  buildErrorResponse,
+  buildReadyForQuery,
+  buildRowDescription,
+} from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import { EngineError, type EngineResult, type EngineSession } from '../engine.js'
 import type { Connection, ServedClient } from './connection.js'
 import { executeCopy } from './copy-out.js'
 import { DialectSession } from './dialect.js'
 import { ExtendedQuery } from './extended-query.js'
-import { cellsOfRow, wireColumns } from './portal.js'
+import { buildWireColumns, encodeRow } from './portal.js'
 import { sqlstateOf } from './sqlstate.js'
 
 const CANCEL_AGAIN_MS = 10
@@ -80,16 +86,16 @@ export class PgSession implements ServedClient {
   private ready(): void {
     clearInterval(this.cancelling)
     this.extended.endOfBatch()
-    this.connection.send(ready(this.session.status()))
+    this.connection.send(buildReadyForQuery(this.session.status()))
   }
 
   private failed(error: unknown, kind: FrontendMessage['kind']): void {
     if (error instanceof EngineError) {
       const report = { sqlstate: sqlstateOf(error), message: error.message }
-      this.connection.send(errorResponse({ severity: 'ERROR', ...report }))
+      this.connection.send(buildErrorResponse({ severity: 'ERROR', ...report }))
     } else if (error instanceof ProtocolError && !error.fatal) {
       const { sqlstate, message } = error
-      this.connection.send(errorResponse({ severity: 'ERROR', sqlstate, message }))
+      this.connection.send(buildErrorResponse({ severity: 'ERROR', sqlstate, message }))
     } else throw error
     this.skipping = EXTENDED.has(kind)
   }
@@ -98,10 +104,10 @@ export class PgSession implements ServedClient {
   private async simpleQuery(sql: string): Promise<void> {
     this.extended.forgetUnnamed()
     // DuckDB's parser rejects some COPY forms that PostgreSQL clients send, such as `(FORMAT BINARY)`.
-    const texts = asksForCopyData(sql)
+    const texts = hasCopyFromStdin(sql)
       ? splitStatements(sql).map(({ text }) => text)
       : await this.session.split(sql)
-    if (texts.length === 0) this.connection.send(bare('I'))
+    if (texts.length === 0) this.connection.send(buildEmptyMessage('I'))
     for (const text of texts) await this.oneStatement(text)
   }
 
@@ -113,10 +119,10 @@ export class PgSession implements ServedClient {
   private async sendResult({ columns, rows, verb, affected }: EngineResult): Promise<void> {
     const { connection } = this
     if (columns) {
-      const wire = wireColumns(columns, [])
-      connection.send(rowDescription(wire))
+      const wire = buildWireColumns(columns, [])
+      connection.send(buildRowDescription(wire))
       for (const row of rows) {
-        connection.send(dataRow(cellsOfRow(wire, row)))
+        connection.send(buildDataRow(encodeRow(wire, row)))
         await connection.flushIfLarge()
       }
     }

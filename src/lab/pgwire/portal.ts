@@ -2,7 +2,7 @@ import type { ResultColumn } from '../../targets/duckdb/describe.js'
 import type { DescribedColumn, Row } from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import type { EngineParameter, EngineResult } from '../engine.js'
-import { wireType } from './formats/wire-type.js'
+import { toWireType } from './formats/wire-type.js'
 
 export interface PreparedStatement {
   /** Undefined for an empty query. */
@@ -35,12 +35,12 @@ export interface WireColumn extends DescribedColumn {
 }
 
 /** Builds the wire columns. A single format applies to all columns, and no format means text. */
-export function wireColumns(
+export function buildWireColumns(
   columns: readonly ResultColumn[],
   formats: readonly number[],
 ): readonly WireColumn[] {
   return columns.map(({ name, type }, index) => {
-    const { text, binary, ...described } = wireType(type)
+    const { text, binary, ...described } = toWireType(type)
     const format = formatOf(formats, index)
     const encode = format === 0 ? (value: unknown) => Buffer.from(text(value)) : binary
     return { name, table: 0, attribute: 0, ...described, format, encode }
@@ -48,7 +48,7 @@ export function wireColumns(
 }
 
 /** Throws if a value cannot be represented in its column's format. */
-export function cellsOfRow(columns: readonly WireColumn[], row: readonly unknown[]): Row {
+export function encodeRow(columns: readonly WireColumn[], row: readonly unknown[]): Row {
   return columns.map(({ encode }, at) => {
     const value = row[at]
     return value === null || value === undefined ? null : encode(value)

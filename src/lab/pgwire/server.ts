@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer, type Socket } from 'node:net'
 import type { Mutations } from '../../faults/mutants.js'
-import { errorResponse } from '../../wire/server/messages.js'
+import { buildErrorResponse } from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import { type Engine, EngineError } from '../engine.js'
 import { ClientsBehindProxy } from './clients-behind-proxy.js'
@@ -9,8 +9,8 @@ import { Connection } from './connection.js'
 import {
   type Authenticate,
   type BackendKey,
-  handshake,
   newBackendKey,
+  performHandshake,
   sendWelcome,
 } from './handshake.js'
 import { PgSession } from './pg-session.js'
@@ -98,14 +98,14 @@ class Clients {
     try {
       await this.converse(connection, key)
     } catch (error) {
-      connection.send(errorResponse({ severity: 'FATAL', ...reportOf(error) }))
+      connection.send(buildErrorResponse({ severity: 'FATAL', ...reportOf(error) }))
     }
     connection.end()
   }
 
   private async converse(connection: Connection, key: BackendKey): Promise<void> {
     const tooLate = setTimeout(() => connection.destroy(), AUTHENTICATION_MS_MAX)
-    const login = await handshake(connection, {
+    const login = await performHandshake(connection, {
       authenticate: this.options.authenticate,
       cancel: (wanted) => this.cancel(wanted),
     }).finally(() => clearTimeout(tooLate))

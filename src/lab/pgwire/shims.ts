@@ -20,7 +20,7 @@ export type Shim =
     }
 
 /** Returns undefined for statements that go to DuckDB unchanged, which is nearly all of them. */
-export function shimFor(sql: string): Shim | undefined {
+export function findShim(sql: string): Shim | undefined {
   const first = /^[\s(]*([A-Za-z]+)/.exec(sql)?.[1]?.toUpperCase()
   const shim = first === undefined ? undefined : SHIMS[first]
   return shim?.(
@@ -34,22 +34,24 @@ const SHIMS: Readonly<Record<string, (words: readonly string[], sql: string) => 
   {
     SET: setStatement,
     RESET: ([, name = '']) =>
-      /^all$/i.test(name) || POSTGRES_SETTINGS.has(settingName(name)) ? done('RESET') : undefined,
+      /^all$/i.test(name) || POSTGRES_SETTINGS.has(normalizeSettingName(name))
+        ? buildNoOpShim('RESET')
+        : undefined,
     SHOW: showStatement,
     DISCARD: ([, what = '']) =>
-      /^all$/i.test(what) ? { kind: 'renew' } : done(`DISCARD ${what.toUpperCase()}`),
-    DEALLOCATE: deallocateStatement,
-    UNLISTEN: () => done('UNLISTEN'),
+      /^all$/i.test(what) ? { kind: 'renew' } : buildNoOpShim(`DISCARD ${what.toUpperCase()}`),
+    DEALLOCATE: buildDeallocateShim,
+    UNLISTEN: () => buildNoOpShim('UNLISTEN'),
     // There are no cursors to close.
-    CLOSE: ([, what = '']) => (/^all$/i.test(what) ? done('CLOSE CURSOR ALL') : undefined),
-    BEGIN: beginStatement,
-    START: beginStatement,
-    DROP: (_, sql) => forEachName(sql, /^\s*drop\s+\w+\s+(?:if\s+exists\s+)?/i),
-    TRUNCATE: (_, sql) => forEachName(sql, /^\s*truncate\s+(?:table\s+)?/i),
+    CLOSE: ([, what = '']) => (/^all$/i.test(what) ? buildNoOpShim('CLOSE CURSOR ALL') : undefined),
+    BEGIN: buildBeginShim,
+    START: buildBeginShim,
+    DROP: (_, sql) => splitPerObjectName(sql, /^\s*drop\s+\w+\s+(?:if\s+exists\s+)?/i),
+    TRUNCATE: (_, sql) => splitPerObjectName(sql, /^\s*truncate\s+(?:table\s+)?/i),
     CREATE: createStatement,
   }
 
-function done(verb: string): Shim {
+function buildNoOpShim(verb: string): Shim {
   return {
     kind: 'answer',
     result: { columns: undefined, rows: [], verb, affected: undefined },
@@ -59,10 +61,12 @@ function done(verb: string): Shim {
 function setStatement([, ...words]: readonly string[]): Shim | undefined {
   const isIgnored = /^(?:session characteristics|transaction|names)\b/i.test(words.join(' '))
   const name = /^(?:session|local)$/i.test(words[0] ?? '') ? words[1] : words[0]
-  return isIgnored || POSTGRES_SETTINGS.has(settingName(name ?? '')) ? done('SET') : undefined
+  return isIgnored || POSTGRES_SETTINGS.has(normalizeSettingName(name ?? ''))
+    ? buildNoOpShim('SET')
+    : undefined
 }
 
-function settingName(word: string): string {
+function normalizeSettingName(word: string): string {
   return word.replace(/^"(.*)"$/, '$1').toLowerCase()
 }
 
@@ -70,7 +74,7 @@ function settingName(word: string): string {
 function showStatement([, ...words]: readonly string[]): Shim | undefined {
   const isLevel = /^transaction isolation level\b/i.test(words.join(' '))
   if (!isLevel && words.length !== 1) return undefined
-  const name = isLevel ? 'transaction_isolation' : settingName(words[0] ?? '')
+  const name = isLevel ? 'transaction_isolation' : normalizeSettingName(words[0] ?? '')
   if (name === 'timezone') return showResult('TimeZone', 'UTC')
   const value = POSTGRES_SETTINGS.get(name)
   return value === undefined ? undefined : showResult(name, value)
@@ -81,7 +85,7 @@ function showResult(name: string, value: string): Shim {
   return { kind: 'answer', result: { columns, rows: [[value]], verb: 'SHOW', affected: undefined } }
 }
 
-function deallocateStatement([, ...words]: readonly string[], sql: string): Shim {
+function buildDeallocateShim([, ...words]: readonly string[], sql: string): Shim {
   const [name = ''] = /^prepare$/i.test(words[0] ?? '') ? words.slice(1) : words
   if (/^all$/i.test(name))
     return { kind: 'deallocate', name: undefined, verb: 'DEALLOCATE ALL', otherwise: undefined }
@@ -90,7 +94,7 @@ function deallocateStatement([, ...words]: readonly string[], sql: string): Shim
 }
 
 /** Drops the isolation level, because DuckDB has only one. READ ONLY is kept. */
-function beginStatement(words: readonly string[]): Shim | undefined {
+function buildBeginShim(words: readonly string[]): Shim | undefined {
   const has = (pattern: RegExp) => words.some((word) => pattern.test(word))
   if (!has(/^(?:isolation|deferrable)$/i)) return undefined
   const readOnly = has(/^only$/i) ? ' READ ONLY' : ''
@@ -101,7 +105,7 @@ const NAME = '(?:"[^",]+"|\\w+)(?:\\.(?:"[^",]+"|\\w+))*'
 const NAMES = new RegExp(`^(${NAME}(?:\\s*,\\s*${NAME})+)(\\s+(?:cascade|restrict))?\\s*$`, 'i')
 
 /** DuckDB drops and truncates one object at a time, so `DROP TABLE a, b` becomes two statements. */
-function forEachName(sql: string, head: RegExp): Shim | undefined {
+function splitPerObjectName(sql: string, head: RegExp): Shim | undefined {
   const [begin = ''] = head.exec(sql) ?? []
   const [, names, end = ''] = NAMES.exec(sql.slice(begin.length)) ?? []
   if (begin === '' || names === undefined) return undefined

@@ -36,15 +36,15 @@ export async function bindVolatile(sql: string, evaluate: Evaluate): Promise<str
   const kind = statementKind(sql)
   const tokens = tokenizeWithDepth(sql)
   if (!CHANGES.has(kind) && !DEFINITIONS.has(kind)) return sql
-  const found = volatiles(tokens).filter(({ at }) => !isAfterReturning(tokens, at))
+  const found = findVolatileCalls(tokens).filter(({ at }) => !isAfterReturning(tokens, at))
   if (found.length === 0) return sql
-  for (const one of found) check(kind, tokens, one)
+  for (const one of found) rejectUnbindableVolatile(kind, tokens, one)
   return replaceAll(sql, tokens, found, evaluate)
 }
 
 const MAYBE = /now|current|today|transaction_timestamp|local|uuid|random|nextval/i
 
-function volatiles(tokens: readonly TokenWithDepth[]): readonly Volatile[] {
+function findVolatileCalls(tokens: readonly TokenWithDepth[]): readonly Volatile[] {
   return tokens.flatMap((placed, at): readonly Volatile[] => {
     const { token, word } = placed
     if (token.kind !== 'word' || tokens[at - 1]?.word === '.') return []
@@ -56,7 +56,7 @@ function volatiles(tokens: readonly TokenWithDepth[]): readonly Volatile[] {
   })
 }
 
-function check(
+function rejectUnbindableVolatile(
   kind: string,
   tokens: readonly TokenWithDepth[],
   { kind: what, at, tokenCount }: Volatile,

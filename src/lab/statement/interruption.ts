@@ -14,7 +14,7 @@ const UNSEEN = new Set(['EXECUTE', 'EXPLAIN'])
 const NEXTVAL = new Set(['NEXTVAL'])
 
 /** Quick statements, and those that ROLLBACK does not undo (DETACH, SET), are `never`. */
-export function interruptionOf(sql: string): Interruption {
+export function classifyInterruptibility(sql: string): Interruption {
   const kind = statementKind(sql)
   if (hasWord(tokenizeWithDepth(sql), NEXTVAL)) return 'never'
   if (READS.has(kind)) return 'always'

@@ -26,11 +26,11 @@ export function findReplicationObstacle(
     case 'COPY':
       return copyRefusal(tokens)
     case 'ATTACH':
-      return attachRefusal(tokens)
+      return explainRejectedAttach(tokens)
     case 'SET':
     case 'RESET':
     case 'PRAGMA':
-      return settingRefusal(tokens)
+      return explainRejectedSetting(tokens)
     case 'SELECT':
     case 'SHOW':
     case 'DESCRIBE':
@@ -59,7 +59,7 @@ function copyRefusal(tokens: readonly TokenWithDepth[]): string | undefined {
   const isOwnRead = (at: number) =>
     tokens[at]?.word === 'READ_BLOB' && isNodePath(tokens[at + 2]) && tokens[at + 3]?.word === ')'
   return (
-    volatileRefusal('COPY', tokens) ??
+    explainRejectedVolatile('COPY', tokens) ??
     writeRefusal(
       'COPY',
       tokens.filter((_, at) => !isOwnRead(at)),
@@ -73,7 +73,7 @@ function isNodePath(path: TokenWithDepth | undefined): boolean {
   return /^'[\w.][\w./-]*'$/.test(text) && !text.includes('..')
 }
 
-function attachRefusal(tokens: readonly TokenWithDepth[]): string | undefined {
+function explainRejectedAttach(tokens: readonly TokenWithDepth[]): string | undefined {
   const path = tokens.find(({ token }) => token.kind === 'string')?.token.text.slice(1, -1)
   if (path === undefined) return 'ATTACH without a path in quotes'
   if (path === ':memory:' || path === '') return undefined
@@ -88,10 +88,10 @@ function attachRefusal(tokens: readonly TokenWithDepth[]): string | undefined {
   return undefined
 }
 
-function settingRefusal(tokens: readonly TokenWithDepth[]): string | undefined {
+function explainRejectedSetting(tokens: readonly TokenWithDepth[]): string | undefined {
   const scoped = ['GLOBAL', 'SESSION', 'LOCAL', 'PERSISTENT'].includes(tokens[1]?.word ?? '')
   const name = identifierName(tokens[scoped ? 2 : 1]?.token.text ?? '')
-  if (tokens[1]?.word === 'VARIABLE') return volatileRefusal('SET VARIABLE', tokens)
+  if (tokens[1]?.word === 'VARIABLE') return explainRejectedVolatile('SET VARIABLE', tokens)
   if (/^import_database$/i.test(name)) return 'IMPORT changes one node and not the cluster'
   if (!UNSAFE_SETTING.test(name)) return undefined
   return `the setting ${name} is the node's own`
@@ -112,7 +112,10 @@ function writeRefusal(kind: string, tokens: readonly TokenWithDepth[]): string |
   return undefined
 }
 
-function volatileRefusal(kind: string, tokens: readonly TokenWithDepth[]): string | undefined {
+function explainRejectedVolatile(
+  kind: string,
+  tokens: readonly TokenWithDepth[],
+): string | undefined {
   const found = tokens.find(
     ({ word }, at) =>
       /^(RANDOM|UUID|GEN_RANDOM_UUID|UUIDV4|UUIDV7)$/.test(word) && tokens[at + 1]?.word === '(',

@@ -1,12 +1,12 @@
 import { compareOutcomes } from '../../judge/compare-outcomes.js'
 import { type Determined, determinedBy } from '../../judge/determined/determine.js'
-import { classesOf } from '../../judge/error-class.js'
+import { listPossibleErrorClasses } from '../../judge/error-class.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import { TargetLost } from '../../model/errors.js'
 import type { Failure, Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
-import { outcomeText, type ProbeSession } from '../session.js'
+import { type ProbeSession, summarizeOutcome } from '../session.js'
 import type { FeatureExample } from './feature.js'
 import { type ExampleResult, hasSideEffects, runExample, type Side } from './play.js'
 import type { BehaviourDetails } from './report.js'
@@ -20,7 +20,7 @@ export interface ContractSubject {
  * Runs an example on the endpoint and compares it with the reference. It is blamed for a lost
  * connection only if that happens twice.
  */
-export async function behaviourOf(
+export async function probeExampleBehaviour(
   example: FeatureExample,
   reference: ExampleResult,
   subject: ContractSubject,
@@ -56,7 +56,10 @@ async function runOnce(
   const { played, state } = await side.in(example, async (session) => {
     const played = await runExample(example, session)
     const isRefused = played.answer.kind === 'error' && played.answer.errorClass !== 'not-sent'
-    return { played, state: isRefused ? await stateAfter(example, session, played) : undefined }
+    return {
+      played,
+      state: isRefused ? await inspectStateAfterRejection(example, session, played) : undefined,
+    }
   })
   const { answer, said, failedSetup } = played
   switch (answer.kind) {
@@ -80,7 +83,7 @@ async function runOnce(
       const needs = failedSetup === undefined ? [] : [`its setup was also rejected: ${failedSetup}`]
       const because = [...wrong, ...needs].join('; ') || undefined
       const behaviour = wrong.length === 0 ? 'refused' : 'refused badly'
-      return { details: { behaviour, error: outcomeText(answer), because } }
+      return { details: { behaviour, error: summarizeOutcome(answer), because } }
     }
     default:
       return { details: compareResults(example, { reference, subject: played }, profile) }
@@ -149,17 +152,18 @@ const UNSUPPORTED_CLASSES: readonly ErrorClass[] = [
 
 function explainWrongError(failure: Failure): string | undefined {
   if (failure.lacksSqlstate) return 'the error has no SQLSTATE'
-  if (classesOf(failure).some((name) => UNSUPPORTED_CLASSES.includes(name))) return undefined
+  if (listPossibleErrorClasses(failure).some((name) => UNSUPPORTED_CLASSES.includes(name)))
+    return undefined
   return `${failure.sqlstate ?? failure.errorClass} does not indicate an unsupported feature`
 }
 
-type StateAfterRefusal = Awaited<ReturnType<typeof stateAfter>>
+type StateAfterRefusal = Awaited<ReturnType<typeof inspectStateAfterRejection>>
 
 /**
  * Inspects the session after a rejected statement. An open transaction is rolled back, so its
  * changes need no check.
  */
-async function stateAfter(
+async function inspectStateAfterRejection(
   example: FeatureExample,
   session: ProbeSession,
   { before, after, failedSetup }: ExampleResult,
@@ -172,7 +176,10 @@ async function stateAfter(
   const isUsable = (await session.cell('SELECT 42 AS v')) === '42'
   if (!isUsable) return { fault: 'the session is no longer usable', contents: undefined }
   const mayHaveChanged = hasSideEffects(example) && failedSetup === undefined && before === 'I'
-  return { fault: undefined, contents: mayHaveChanged ? await contentsOf(session) : undefined }
+  return {
+    fault: undefined,
+    contents: mayHaveChanged ? await serializeSchemaContents(session) : undefined,
+  }
 }
 
 /**
@@ -191,7 +198,7 @@ async function hasChanged(
   }
   return side.in(withoutFeature, async (session) => {
     await runExample(withoutFeature, session)
-    const without = session.isLost ? undefined : await contentsOf(session)
+    const without = session.isLost ? undefined : await serializeSchemaContents(session)
     return without !== undefined && without !== contents
   })
 }
@@ -201,7 +208,7 @@ const TABLES = `SELECT table_schema, table_name FROM information_schema.tables
   WHERE table_schema LIKE '\${schema}%' ORDER BY 1, 2`
 
 /** Serializes all objects in a schema with their contents. Undefined if the endpoint cannot list them. */
-async function contentsOf(session: ProbeSession): Promise<string | undefined> {
+async function serializeSchemaContents(session: ProbeSession): Promise<string | undefined> {
   const nodes = await session.target.state(session.scope)
   if (nodes.every((node) => node.kind === 'state'))
     return JSON.stringify(nodes.map(({ objects }) => [...objects]))

@@ -1,8 +1,8 @@
 import type { Outcome } from '../../model/outcome.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
-import { typeKey } from '../../types/duck-type.js'
-import { outcomeText } from '../session.js'
-import { literal } from '../values/literal.js'
+import { getBaseTypeName } from '../../types/duck-type.js'
+import { summarizeOutcome } from '../session.js'
+import { formatTypedLiteral } from '../values/literal.js'
 import { PROBED_TYPES } from '../values/types.js'
 import type { Feature, FeatureExample, FeatureKind } from './feature.js'
 import { OWN_CALLS, OWN_TABLE_CALLS } from './own-calls.js'
@@ -32,7 +32,7 @@ export type QueryReference = (sql: string) => Promise<Outcome>
  * Lists the reference's types and functions as features: one per type alias, and one per function
  * name across overloads.
  */
-export async function catalogFeatures(
+export async function listCatalogFeatures(
   ask: QueryReference,
   functionCalls: FunctionCalls,
 ): Promise<readonly WantedFeature[]> {
@@ -56,7 +56,7 @@ export async function catalogFeatures(
   return [
     ...types.map((type) => {
       const name = type.name.toLowerCase()
-      return { kind: 'type' as const, name, example: async () => typeExample(type) }
+      return { kind: 'type' as const, name, example: async () => buildTypeExample(type) }
     }),
     ...functions.map((called) => {
       const { kind, name } = called
@@ -83,13 +83,14 @@ async function findWorkingCall(
   if (handWritten) return handWritten
   let first: string | undefined
   let refusal: string | undefined
-  for (const sql of candidateCalls(called, functionCalls(name))) {
+  for (const sql of listCandidateCalls(called, functionCalls(name))) {
     const outcome = await ask(sql)
-    if (outcome.kind !== 'rows') refusal ??= outcomeText(outcome)
-    else if (outcome.rows.some((row) => row.at(-1) != null)) return withComparisonRule(called, sql)
+    if (outcome.kind !== 'rows') refusal ??= summarizeOutcome(outcome)
+    else if (outcome.rows.some((row) => row.at(-1) != null))
+      return buildFunctionExample(called, sql)
     else first ??= sql
   }
-  if (first !== undefined) return withComparisonRule(called, first)
+  if (first !== undefined) return buildFunctionExample(called, first)
   return { notAsked: `goldeneye found no call that DuckDB accepts: ${refusal ?? 'no response'}` }
 }
 
@@ -98,7 +99,7 @@ const LISTS = /^(?:duckdb_|pragma_|pg_)/
 const SERVER_INFO_FUNCTIONS =
   /^(?:user|session_user|current_(?:user|role|catalog|setting)|inet_.*|pg_conf_load_time|pg_postmaster_start_time)$/
 
-function withComparisonRule(
+function buildFunctionExample(
   { kind, name, stability }: CatalogFunction,
   sql: string,
 ): FeatureExample {
@@ -125,7 +126,7 @@ export interface CatalogFunction {
 const ANY_VALUES = ['1', "'[1, 2]'", '[1, 2]', "TIMESTAMP '2024-02-29 12:34:56'", 'NULL'] as const
 
 /** Statements that may call the function. DuckDB decides which of them are valid. */
-export function candidateCalls(
+export function listCandidateCalls(
   { kind, name, forms, examples }: CatalogFunction,
   known: readonly string[],
 ): readonly string[] {
@@ -155,17 +156,19 @@ export interface CatalogType {
 }
 
 /** Each name is a feature of its own: an endpoint may support `int8` but not `bigint`. */
-export function typeExample({ name, logical }: CatalogType): Feature['example'] {
+export function buildTypeExample({ name, logical }: CatalogType): Feature['example'] {
   const key = name.toLowerCase()
   if (key === 'row') return { sql: "SELECT CAST(ROW(1, 'x') AS ROW(a INTEGER, b VARCHAR)) AS v" }
   const wanted = key === 'json' ? 'JSON' : logical
-  const probed = PROBED_TYPES.find(({ type }) => typeKey(type).replaceAll('"', '') === wanted)
+  const probed = PROBED_TYPES.find(
+    ({ type }) => getBaseTypeName(type).replaceAll('"', '') === wanted,
+  )
   if (!probed) return { notAsked: 'goldeneye has no test value for this type' }
   // Only DuckDB can parse its own format for BC dates.
   const value = probed.edges.find((one) => typeof one !== 'string' || !one.includes('(BC)')) ?? null
   const text = SHARED[key] ?? value
   if (typeof text !== 'string' || probed.type.id === 'ENUM')
-    return { sql: `SELECT ${literal(value, probed.type, 'duckdb')} AS v` }
+    return { sql: `SELECT ${formatTypedLiteral(value, probed.type, 'duckdb')} AS v` }
   const written = /^[\w ]+$/.test(name) ? name : quoteIdentifier(name)
   return { sql: `SELECT CAST(${quoteString(text)} AS ${written}) AS v` }
 }

@@ -1,4 +1,4 @@
-import { type FeatureExamples, onTable, T } from './feature.js'
+import { buildTableExamples, type FeatureExamples, T } from './feature.js'
 
 const KEYED = [
   'CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR)',
@@ -8,7 +8,7 @@ const WITH_DEFAULT = 'CREATE TABLE t (i INTEGER DEFAULT 42, v VARCHAR)'
 const NEWS = [...T, "CREATE TABLE news AS SELECT * FROM (VALUES (2, 'B'), (4, 'D')) AS r(i, v)"]
 
 export const CHANGES: FeatureExamples = {
-  ...onTable(T, {
+  ...buildTableExamples(T, {
     'INSERT ... VALUES': "INSERT INTO t VALUES (4, 'd'), (5, NULL)",
     'INSERT ... SELECT': 'INSERT INTO t SELECT i + 3, v FROM t',
     'INSERT ... BY NAME': "INSERT INTO t BY NAME SELECT 'd' AS v, 4 AS i",
@@ -20,14 +20,14 @@ export const CHANGES: FeatureExamples = {
     TRUNCATE: 'TRUNCATE t',
     'WITH ... INSERT': "WITH n AS (SELECT 4 AS i, 'd' AS v) INSERT INTO t SELECT * FROM n",
   }),
-  ...onTable([WITH_DEFAULT], {
+  ...buildTableExamples([WITH_DEFAULT], {
     'INSERT ... DEFAULT VALUES': 'INSERT INTO t DEFAULT VALUES',
     'INSERT ... VALUES (DEFAULT)': "INSERT INTO t VALUES (DEFAULT, 'a')",
   }),
-  ...onTable([WITH_DEFAULT, "INSERT INTO t VALUES (1, 'a')"], {
+  ...buildTableExamples([WITH_DEFAULT, "INSERT INTO t VALUES (1, 'a')"], {
     'UPDATE to DEFAULT': 'UPDATE t SET i = DEFAULT',
   }),
-  ...onTable(KEYED, {
+  ...buildTableExamples(KEYED, {
     'INSERT OR REPLACE': "INSERT OR REPLACE INTO t VALUES (2, 'B'), (3, 'c')",
     'INSERT OR IGNORE': "INSERT OR IGNORE INTO t VALUES (2, 'B'), (3, 'c')",
     'INSERT ... ON CONFLICT DO NOTHING':
@@ -35,7 +35,7 @@ export const CHANGES: FeatureExamples = {
     'INSERT ... ON CONFLICT DO UPDATE':
       "INSERT INTO t VALUES (2, 'B'), (3, 'c') ON CONFLICT (i) DO UPDATE SET v = excluded.v",
   }),
-  ...onTable(NEWS, {
+  ...buildTableExamples(NEWS, {
     'UPDATE ... FROM': 'UPDATE t SET v = news.v FROM news WHERE news.i = t.i',
     'DELETE ... USING': "DELETE FROM t USING news WHERE news.v = 'B' AND news.i = t.i",
     'MERGE INTO':
@@ -52,17 +52,17 @@ export const CHANGES: FeatureExamples = {
  * happens to exist.
  */
 export const FILES: FeatureExamples = {
-  ...onTable(
+  ...buildTableExamples(
     T,
     { 'COPY ... TO a CSV file': "COPY t TO 't.csv' (HEADER)" },
     "SELECT * FROM 't.csv'",
   ),
-  ...onTable(
+  ...buildTableExamples(
     T,
     { 'COPY ... TO a Parquet file': "COPY t TO 't.parquet' (FORMAT parquet)" },
     "SELECT * FROM 't.parquet'",
   ),
-  ...onTable([...T, "COPY t TO 't.csv' (HEADER)"], {
+  ...buildTableExamples([...T, "COPY t TO 't.csv' (HEADER)"], {
     'COPY ... FROM a CSV file': "COPY t FROM 't.csv' (HEADER)",
   }),
 }

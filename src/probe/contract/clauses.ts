@@ -1,4 +1,4 @@
-import { type FeatureExamples, singleStatementExamples } from './feature.js'
+import { buildSingleStatementExamples, type FeatureExamples } from './feature.js'
 
 const T = "(VALUES (1, 'a'), (2, 'b'), (2, 'c'), (4, 'd')) AS t(i, v)"
 const GAPS = "(VALUES (1, 'a'), (NULL, 'b'), (3, 'c')) AS t(i, v)"
@@ -12,7 +12,7 @@ const QUARTERS = '(VALUES (1, 10, 20), (2, 30, 40)) AS q(id, q1, q2)'
  * from a similar one, such as EXCEPT from EXCEPT ALL, because a server that translates SQL may
  * confuse them.
  */
-export const CLAUSES: FeatureExamples = singleStatementExamples({
+export const CLAUSES: FeatureExamples = buildSingleStatementExamples({
   // Rows and their order
   'SELECT without FROM': "SELECT 42 AS i, 'duck' AS v",
   'SELECT without FROM and an alias in front': 'SELECT answer: 42',

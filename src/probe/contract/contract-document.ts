@@ -2,15 +2,21 @@ import { omitColumnName } from '../../compat/findings.js'
 import { parseMisformattedType } from '../../compat/outcomes.js'
 import { groupBy } from '../../model/group-by.js'
 import type { Paint, TextColour } from '../../report/console/paint.js'
-import { card, details, section, table, visibleHtml } from '../../report/html/parts.js'
+import {
+  renderCard,
+  renderCollapsible,
+  renderEscapedLine,
+  renderSection,
+  renderTable,
+} from '../../report/html/parts.js'
 import { type HtmlFragment, html } from '../../report/html/template.js'
-import { formatCount, plural } from '../../report/numbers.js'
+import { formatCount, pluralize } from '../../report/numbers.js'
 import { type ProbeDocument, type ProbeFinding, probeVerdict } from '../document.js'
 import { FEATURE_KINDS } from './feature.js'
 import {
   BEHAVIOURS,
   type ContractReport,
-  countsOf,
+  countBehaviours,
   type FeatureBehaviour,
   type FeatureResult,
 } from './report.js'
@@ -26,51 +32,59 @@ const TONES: Readonly<Record<FeatureBehaviour, TextColour>> = {
 /** The behaviors that the report explains, most severe first. */
 const EXPLAINED = ['refused badly', 'differs', 'refused', 'not asked'] as const
 
-export function contractDocument(report: ContractReport): ProbeDocument {
+export function buildContractDocument(report: ContractReport): ProbeDocument {
   const { features } = report
   const kinds = FEATURE_KINDS.flatMap((kind) => {
     const all = features.filter((one) => one.kind === kind)
     return all.length === 0 ? [] : [{ kind, all }]
   })
   const rows = kinds.map(({ kind, all }) => {
-    const counts = countsOf(all)
+    const counts = countBehaviours(all)
     return [kind, ...BEHAVIOURS.map((behaviour) => formatCount(counts[behaviour]))]
   })
-  const counts = countsOf(features)
+  const counts = countBehaviours(features)
   return {
     header: report,
     about: 'SQL contract',
     settings: [],
     table: {
-      lines: (_: Paint) => [['', ...BEHAVIOURS], ...rows].map(line),
-      html: table({ heads: ['', ...BEHAVIOURS], rows, numbers: BEHAVIOURS }),
+      lines: (_: Paint) => [['', ...BEHAVIOURS], ...rows].map(formatCountsRow),
+      html: renderTable({ heads: ['', ...BEHAVIOURS], rows, numbers: BEHAVIOURS }),
     },
     findings: EXPLAINED.flatMap((behaviour) =>
-      findingsOf(features.filter((one) => one.behaviour === behaviour)),
+      groupIntoFindings(features.filter((one) => one.behaviour === behaviour)),
     ),
     lists: [],
-    more: section('Every feature', card(kinds.map(({ kind, all }) => kindList(kind, all)))),
+    more: renderSection(
+      'Every feature',
+      renderCard(kinds.map(({ kind, all }) => renderFeatureList(kind, all))),
+    ),
     verdict: probeVerdict(counts.differs + counts['refused badly'], report.ended),
-    conclusion: conclusionOf(report),
+    conclusion: formatContractConclusion(report),
   }
 }
 
-export function contractJson(report: ContractReport): string {
+export function formatContractJson(report: ContractReport): string {
   const { features, ...rest } = report
-  const all = { ...rest, conclusion: conclusionOf(report), counts: countsOf(features), features }
+  const all = {
+    ...rest,
+    conclusion: formatContractConclusion(report),
+    counts: countBehaviours(features),
+    features,
+  }
   return `${JSON.stringify(all, null, 2)}\n`
 }
 
 /** Example: `1 180 of 1 240 features behave the same: 12 differ, 40 refused, 2 refused badly; 6 were not asked`. */
-function conclusionOf({ features, ended }: ContractReport): string {
-  const counts = countsOf(features)
+function formatContractConclusion({ features, ended }: ContractReport): string {
+  const counts = countBehaviours(features)
   const unasked = counts['not asked']
   const said = [
     `${formatCount(counts.differs)} ${counts.differs === 1 ? 'differs' : 'differ'}`,
     `${formatCount(counts.refused)} refused`,
     `${formatCount(counts['refused badly'])} refused badly`,
   ]
-  const asked = plural(features.length - unasked, 'feature')
+  const asked = pluralize(features.length - unasked, 'feature')
   const rest = `${formatCount(unasked)} ${unasked === 1 ? 'was' : 'were'} not asked`
   const end = ended === undefined ? '' : `. The probe ended early: ${ended}`
   return `${formatCount(counts.same)} of ${asked} behave the same: ${said.join(', ')}; ${rest}${end}`
@@ -78,14 +92,14 @@ function conclusionOf({ features, ended }: ContractReport): string {
 
 const KIND_WIDTH = 16
 
-function line([kind = '', ...cells]: readonly string[]): string {
+function formatCountsRow([kind = '', ...cells]: readonly string[]): string {
   const columns = cells.map((cell, at) => cell.padStart((BEHAVIOURS[at] ?? '').length + 3))
   return kind.padEnd(KIND_WIDTH) + columns.join('')
 }
 
-function findingsOf(features: readonly FeatureResult[]): readonly ProbeFinding[] {
+function groupIntoFindings(features: readonly FeatureResult[]): readonly ProbeFinding[] {
   const groups = groupBy(features, (one) =>
-    [generalReason(one), one.error && generalError(one.error, one.name)]
+    [generalizeReason(one), one.error && generalizeErrorMessage(one.error, one.name)]
       .filter((text) => text !== undefined)
       .join(': '),
   )
@@ -101,7 +115,7 @@ function findingsOf(features: readonly FeatureResult[]): readonly ProbeFinding[]
         tone: TONES[behaviour],
         mark: behaviour,
         title,
-        details: [plural(group.length, 'feature')],
+        details: [pluralize(group.length, 'feature')],
         facts: [...names, ['error', error]],
         reference,
         subject,
@@ -111,7 +125,7 @@ function findingsOf(features: readonly FeatureResult[]): readonly ProbeFinding[]
 }
 
 /** Generalizes a reason by dropping feature-specific details, so that features group by cause. */
-function generalReason({ because, differsIn, subject = '' }: FeatureResult): string | undefined {
+function generalizeReason({ because, differsIn, subject = '' }: FeatureResult): string | undefined {
   if (differsIn === 'tag') return `the command tag is ${subject.replace(/(?: -?\d+)+$/, '')}`
   if (differsIn !== 'value') return because && omitColumnName(because)
   const type = parseMisformattedType(subject)
@@ -119,7 +133,7 @@ function generalReason({ because, differsIn, subject = '' }: FeatureResult): str
 }
 
 /** Generalizes an error message by masking quoted names, values, calls and the feature's own name. */
-function generalError(error: string, name: string): string {
+function generalizeErrorMessage(error: string, name: string): string {
   const shape = error
     .replaceAll(/"[^"]*"|'[^']*'|`[^`]*`/g, '…')
     .replace(/\{.*\}/s, '…')
@@ -127,13 +141,13 @@ function generalError(error: string, name: string): string {
   return /^\w+$/.test(name) ? shape.replaceAll(new RegExp(`\\b${name}\\b`, 'g'), '…') : shape
 }
 
-function kindList(kind: string, features: readonly FeatureResult[]): HtmlFragment {
+function renderFeatureList(kind: string, features: readonly FeatureResult[]): HtmlFragment {
   const rows = features.map(({ name, behaviour, example, because, error }) => [
-    visibleHtml(name),
+    renderEscapedLine(name),
     html`<span class="chip tone ${TONES[behaviour]}">${behaviour}</span>`,
-    example !== undefined && html`<code>${visibleHtml(example)}</code>`,
-    visibleHtml([because, error].filter((text) => text !== undefined).join(': ')),
+    example !== undefined && html`<code>${renderEscapedLine(example)}</code>`,
+    renderEscapedLine([because, error].filter((text) => text !== undefined).join(': ')),
   ])
   const heads = ['feature', 'behavior', 'example', 'details']
-  return details(plural(rows.length, kind), table({ heads, rows }))
+  return renderCollapsible(pluralize(rows.length, kind), renderTable({ heads, rows }))
 }

@@ -33,9 +33,11 @@ const fileSchema = z.strictObject({
 export type ContractFile = z.output<typeof fileSchema>
 export type ContractEntry = z.output<typeof entrySchema>
 
-export function contractOf({ endpoint, reference, features }: ContractReport): ContractFile {
+export function buildContractFile({ endpoint, reference, features }: ContractReport): ContractFile {
   const byKind = FEATURE_KINDS.flatMap((kind) => {
-    const entries = features.flatMap((one) => (one.kind === kind ? [[one.name, entryOf(one)]] : []))
+    const entries = features.flatMap((one) =>
+      one.kind === kind ? [[one.name, toContractEntry(one)]] : [],
+    )
     return entries.length === 0 ? [] : [[kind, Object.fromEntries(entries)]]
   })
   return {
@@ -46,7 +48,7 @@ export function contractOf({ endpoint, reference, features }: ContractReport): C
   }
 }
 
-function entryOf({ behaviour, differsIn, example }: FeatureResult): ContractEntry {
+function toContractEntry({ behaviour, differsIn, example }: FeatureResult): ContractEntry {
   return {
     is: behaviour,
     ...(differsIn !== undefined && { in: differsIn }),
@@ -66,7 +68,9 @@ export function printContract({ endpoint, reference, features }: ContractFile): 
   return `${printByLine({ ...head, features: Object.fromEntries(kinds) }, 3)}\n`
 }
 
-export function entriesOf({ features }: ContractFile): ReadonlyMap<string, ContractEntry> {
+export function flattenContractEntries({
+  features,
+}: ContractFile): ReadonlyMap<string, ContractEntry> {
   return new Map(
     Object.entries(features).flatMap(([kind, named]) =>
       Object.entries(named).map(([name, entry]) => [`${kind} ${name}`, entry] as const),

@@ -1,10 +1,15 @@
-import { type FeatureExamples, onTable, singleStatementExamples, T } from './feature.js'
+import {
+  buildSingleStatementExamples,
+  buildTableExamples,
+  type FeatureExamples,
+  T,
+} from './feature.js'
 
 const VIEW = [...T, 'CREATE VIEW w AS SELECT i FROM t']
 const MOOD = "CREATE TYPE mood AS ENUM ('sad', 'happy')"
 
 const TABLES: FeatureExamples = {
-  ...onTable(undefined, {
+  ...buildTableExamples(undefined, {
     'CREATE TABLE': 'CREATE TABLE t (i INTEGER, v VARCHAR)',
     'CREATE TABLE ... AS': "CREATE TABLE t AS SELECT 42 AS i, 'duck' AS v",
     'CREATE TABLE ... AS ... WITH NO DATA':
@@ -21,7 +26,7 @@ const TABLES: FeatureExamples = {
     'CREATE TABLE ... GENERATED ALWAYS AS':
       'CREATE TABLE t (i INTEGER, twice INTEGER GENERATED ALWAYS AS (i * 2)); INSERT INTO t VALUES (21)',
   }),
-  ...onTable(
+  ...buildTableExamples(
     ['CREATE TABLE parent (id INTEGER PRIMARY KEY)', 'INSERT INTO parent VALUES (1)'],
     {
       'CREATE TABLE ... REFERENCES':
@@ -29,13 +34,13 @@ const TABLES: FeatureExamples = {
     },
     'SELECT * FROM child',
   ),
-  ...onTable(T, {
+  ...buildTableExamples(T, {
     'CREATE TABLE IF NOT EXISTS': 'CREATE TABLE IF NOT EXISTS t (x DATE)',
     'CREATE OR REPLACE TABLE': 'CREATE OR REPLACE TABLE t (x DATE)',
     'DROP TABLE': 'DROP TABLE t',
   }),
-  ...singleStatementExamples({ 'DROP TABLE IF EXISTS': 'DROP TABLE IF EXISTS t' }),
-  ...singleStatementExamples(
+  ...buildSingleStatementExamples({ 'DROP TABLE IF EXISTS': 'DROP TABLE IF EXISTS t' }),
+  ...buildSingleStatementExamples(
     {
       'COMMENT ON TABLE': "COMMENT ON TABLE t IS 'all of them'",
       'COMMENT ON COLUMN': "COMMENT ON COLUMN t.v IS 'a letter'",
@@ -45,7 +50,7 @@ const TABLES: FeatureExamples = {
 }
 
 const COLUMNS: FeatureExamples = {
-  ...onTable(T, {
+  ...buildTableExamples(T, {
     'ALTER TABLE ... ADD COLUMN': "ALTER TABLE t ADD COLUMN n VARCHAR DEFAULT 'new'",
     'ALTER TABLE ... ADD COLUMN IF NOT EXISTS': 'ALTER TABLE t ADD COLUMN IF NOT EXISTS v VARCHAR',
     'ALTER TABLE ... DROP COLUMN': 'ALTER TABLE t DROP COLUMN v',
@@ -60,20 +65,20 @@ const COLUMNS: FeatureExamples = {
     'ALTER TABLE ... ADD PRIMARY KEY':
       "ALTER TABLE t ADD PRIMARY KEY (i); INSERT INTO t VALUES (1, 'again')",
   }),
-  ...onTable(["CREATE TABLE t (i INTEGER, v VARCHAR DEFAULT 'x')"], {
+  ...buildTableExamples(["CREATE TABLE t (i INTEGER, v VARCHAR DEFAULT 'x')"], {
     'ALTER TABLE ... DROP DEFAULT':
       'ALTER TABLE t ALTER COLUMN v DROP DEFAULT; INSERT INTO t (i) VALUES (4)',
   }),
-  ...onTable(['CREATE TABLE t (i INTEGER NOT NULL)'], {
+  ...buildTableExamples(['CREATE TABLE t (i INTEGER NOT NULL)'], {
     'ALTER TABLE ... DROP NOT NULL':
       'ALTER TABLE t ALTER COLUMN i DROP NOT NULL; INSERT INTO t VALUES (NULL)',
   }),
-  ...onTable(
+  ...buildTableExamples(
     ["CREATE TABLE t AS SELECT {'a': 1} AS s"],
     { 'ALTER TABLE ... ADD COLUMN in a struct': 'ALTER TABLE t ADD COLUMN s.b VARCHAR' },
     'SELECT s.a, s.b FROM t',
   ),
-  ...onTable(
+  ...buildTableExamples(
     T,
     { 'ALTER TABLE ... RENAME TO': 'ALTER TABLE t RENAME TO other' },
     'SELECT * FROM other',
@@ -81,7 +86,7 @@ const COLUMNS: FeatureExamples = {
 }
 
 const VIEWS_AND_INDEXES: FeatureExamples = {
-  ...onTable(
+  ...buildTableExamples(
     T,
     {
       'CREATE VIEW': 'CREATE VIEW w AS SELECT i FROM t',
@@ -89,7 +94,7 @@ const VIEWS_AND_INDEXES: FeatureExamples = {
     },
     'SELECT * FROM w',
   ),
-  ...onTable(
+  ...buildTableExamples(
     VIEW,
     {
       'CREATE OR REPLACE VIEW': 'CREATE OR REPLACE VIEW w AS SELECT i FROM t WHERE i > 1',
@@ -97,17 +102,17 @@ const VIEWS_AND_INDEXES: FeatureExamples = {
     },
     'SELECT * FROM w',
   ),
-  ...onTable(
+  ...buildTableExamples(
     VIEW,
     { 'ALTER VIEW ... RENAME TO': 'ALTER VIEW w RENAME TO other' },
     'SELECT * FROM other',
   ),
-  ...onTable(T, {
+  ...buildTableExamples(T, {
     'CREATE INDEX': 'CREATE INDEX by_i ON t (i)',
     'CREATE INDEX on an expression': 'CREATE INDEX by_name ON t (lower(v))',
     'CREATE UNIQUE INDEX': "CREATE UNIQUE INDEX by_i ON t (i); INSERT INTO t VALUES (1, 'again')",
   }),
-  ...onTable([...T, 'CREATE UNIQUE INDEX by_i ON t (i)'], {
+  ...buildTableExamples([...T, 'CREATE UNIQUE INDEX by_i ON t (i)'], {
     'DROP INDEX': "DROP INDEX by_i; INSERT INTO t VALUES (1, 'again')",
   }),
 }
@@ -156,13 +161,17 @@ const OTHERS: FeatureExamples = {
     sql: 'DROP MACRO plus_one',
     shows: 'SELECT plus_one(41) AS v',
   },
-  ...onTable(undefined, { 'CREATE SCHEMA': `CREATE SCHEMA sales; ${CREATE_ORDERS}` }, ORDERS),
-  ...onTable(
+  ...buildTableExamples(
+    undefined,
+    { 'CREATE SCHEMA': `CREATE SCHEMA sales; ${CREATE_ORDERS}` },
+    ORDERS,
+  ),
+  ...buildTableExamples(
     ['CREATE SCHEMA sales'],
     { 'DROP SCHEMA': `DROP SCHEMA sales; ${CREATE_ORDERS}` },
     ORDERS,
   ),
-  ...onTable(
+  ...buildTableExamples(
     ['CREATE SCHEMA sales', CREATE_ORDERS],
     { 'DROP SCHEMA ... CASCADE': 'DROP SCHEMA sales CASCADE' },
     ORDERS,

@@ -36,7 +36,10 @@ export type FeatureExamples = Readonly<Record<string, Feature['example']>>
 type Texts = Readonly<Record<string, string>>
 
 /** Builds single-statement examples with a shared setup. */
-export function singleStatementExamples(all: Texts, setup?: readonly string[]): FeatureExamples {
+export function buildSingleStatementExamples(
+  all: Texts,
+  setup?: readonly string[],
+): FeatureExamples {
   const examples = Object.entries(all).map(([name, sql]) => [
     name,
     { ...(setup && { setup }), sql },
@@ -52,7 +55,7 @@ export const T = [
  * Builds examples whose effect is visible in table t. The text after `; ` becomes the follow-up
  * statement.
  */
-export function onTable(
+export function buildTableExamples(
   setup: readonly string[] | undefined,
   all: Texts,
   shows = 'SELECT * FROM t',
@@ -65,7 +68,7 @@ export function onTable(
 }
 
 /** Returns the script that reproduces the behavior in an empty schema. */
-export function scriptOf({ setup = [], sql, tries, shows }: FeatureExample): string {
+export function printExampleScript({ setup = [], sql, tries, shows }: FeatureExample): string {
   return [...setup, sql, tries, shows]
     .flatMap((one) => (one === undefined ? [] : `${one};`))
     .join(' ')

@@ -1,6 +1,6 @@
 import { isSuccess, type Outcome, type TransactionStatus } from '../../model/outcome.js'
 import type { Scope, Target } from '../../model/target.js'
-import { lastOf, ProbeSession } from '../session.js'
+import { getLastOutcome, ProbeSession } from '../session.js'
 import type { FeatureExample } from './feature.js'
 
 /** One side of the probe. Read-only examples share a schema, and every other example gets its own. */
@@ -18,7 +18,7 @@ export class Side {
     try {
       return await run(session)
     } finally {
-      await undo(session, example.undo ?? [])
+      await runCleanupStatements(session, example.undo ?? [])
       if (isOwn || session.isLost) await session.close()
       if (session.isLost && session === this.shared) this.shared = undefined
     }
@@ -43,7 +43,10 @@ export class Side {
  * Runs the cleanup statements. Failed ones are retried in a new session, because a database in use
  * cannot be detached.
  */
-async function undo(session: ProbeSession, statements: readonly string[]): Promise<void> {
+async function runCleanupStatements(
+  session: ProbeSession,
+  statements: readonly string[],
+): Promise<void> {
   const failed: string[] = []
   for (const one of statements) if (!isSuccess(await session.ask(one))) failed.push(one)
   if (failed.length > 0) await session.disconnect()
@@ -72,13 +75,13 @@ export async function runExample(
   let before: TransactionStatus | undefined = 'I'
   for (const failedSetup of setup) {
     const reply = await session.reply(failedSetup)
-    const answer = lastOf(reply)
+    const answer = getLastOutcome(reply)
     if (!isSuccess(answer)) return { answer, failedSetup }
     before = reply.status
   }
   const reply = await session.reply(sql)
   const said = reply.outcomes.find((outcome) => outcome.kind === 'error')?.message
-  const played = { answer: lastOf(reply), said, before, after: reply.status }
+  const played = { answer: getLastOutcome(reply), said, before, after: reply.status }
   if (!isSuccess(played.answer) || shows === undefined) return played
   if (tries !== undefined) await session.ask(tries)
   return { ...played, shown: await session.ask(shows) }

@@ -4,23 +4,28 @@ import { findNearestWord } from '../../model/nearest.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import type { Scope, Target } from '../../model/target.js'
-import { behaviourOf, type ContractSubject } from './behaviour.js'
-import { catalogFeatures, type FunctionCalls, type QueryReference } from './catalog.js'
+import { type ContractSubject, probeExampleBehaviour } from './behaviour.js'
+import { type FunctionCalls, listCatalogFeatures, type QueryReference } from './catalog.js'
 import { CHANGES, FILES } from './changes.js'
 import { CLAUSES } from './clauses.js'
 import { DEFINITIONS } from './definitions.js'
-import { type Feature, type FeatureExamples, type FeatureKind, scriptOf } from './feature.js'
+import {
+  type Feature,
+  type FeatureExamples,
+  type FeatureKind,
+  printExampleScript,
+} from './feature.js'
 import { type ExampleResult, runExample, Side } from './play.js'
 import type { BehaviourDetails, ContractReport, FeatureResult } from './report.js'
 import { SESSIONS } from './sessions.js'
 
 /** The features that are not listed in any of DuckDB's catalogs. */
 export const HAND_WRITTEN: readonly Feature[] = [
-  ...featuresOf('statement', { ...DEFINITIONS, ...CHANGES, ...FILES, ...SESSIONS }),
-  ...featuresOf('clause', CLAUSES),
+  ...toFeatures('statement', { ...DEFINITIONS, ...CHANGES, ...FILES, ...SESSIONS }),
+  ...toFeatures('clause', CLAUSES),
 ]
 
-function featuresOf(kind: FeatureKind, examples: FeatureExamples): readonly Feature[] {
+function toFeatures(kind: FeatureKind, examples: FeatureExamples): readonly Feature[] {
   return Object.entries(examples).map(([name, example]) => ({ kind, name, example }))
 }
 
@@ -57,7 +62,7 @@ export async function probeContract(
   try {
     const known = HAND_WRITTEN.map((one) => ({ ...one, example: async () => one.example }))
     const wanted = selectFeatures(
-      [...known, ...(await catalogFeatures(ask, options.functionCalls ?? (() => [])))],
+      [...known, ...(await listCatalogFeatures(ask, options.functionCalls ?? (() => [])))],
       options.names,
     )
     const asked = await probeFeatures(wanted, { reference, subject }, options)
@@ -100,7 +105,7 @@ async function probeFeatures(
       const next = wanted[at + 1]
       ahead = next && prepare(next)
       ahead?.catch(() => undefined) // The error surfaces when the promise is awaited.
-      const answered = await resultOf(prepared, subject)
+      const answered = await probeFeature(prepared, subject)
       features.push(answered)
       onFeature?.(answered, features.length, wanted.length)
     }
@@ -113,7 +118,7 @@ async function probeFeatures(
   }
 }
 
-async function resultOf(
+async function probeFeature(
   { kind, name, example, reference }: PreparedFeature,
   subject: ContractSubject,
 ): Promise<FeatureResult> {
@@ -121,15 +126,17 @@ async function resultOf(
   if ('notAsked' in example) return notAsked(example.notAsked)
   if (!reference || !isSuccess(reference.answer))
     return notAsked(`the example fails on the reference: ${describeOutcome(reference?.answer)}`)
-  const details = withoutPlaceholders(await behaviourOf(example, reference, subject))
-  const script = details.behaviour === 'not asked' ? undefined : scriptOf(example)
+  const details = replaceDetailPlaceholders(
+    await probeExampleBehaviour(example, reference, subject),
+  )
+  const script = details.behaviour === 'not asked' ? undefined : printExampleScript(example)
   return { kind, name, example: script, ...details }
 }
 
 /** Matches the placeholder that the guard has substituted for a schema, database or folder name. */
 const PLACEHOLDER = /"?\$\{(?:schema|db|dir):([a-z0-9_]+)\}"?/g
 
-function withoutPlaceholders(details: BehaviourDetails): BehaviourDetails {
+function replaceDetailPlaceholders(details: BehaviourDetails): BehaviourDetails {
   const plain = (text: string) => text.replaceAll(PLACEHOLDER, '$1').replaceAll('${schema}', 'main')
   const entries = Object.entries(details).map(([name, text]) => [name, text && plain(text)])
   return Object.fromEntries(entries)

@@ -33,7 +33,7 @@ export type BehaviourDetails = Omit<FeatureResult, 'kind' | 'name' | 'example'>
 
 export type BehaviourCounts = Readonly<Record<FeatureBehaviour, number>>
 
-export function countsOf(features: readonly FeatureResult[]): BehaviourCounts {
+export function countBehaviours(features: readonly FeatureResult[]): BehaviourCounts {
   const counts = { same: 0, differs: 0, refused: 0, 'refused badly': 0, 'not asked': 0 }
   for (const { behaviour } of features) counts[behaviour] += 1
   return counts

@@ -1,4 +1,9 @@
-import { type FeatureExamples, onTable, singleStatementExamples, T } from './feature.js'
+import {
+  buildSingleStatementExamples,
+  buildTableExamples,
+  type FeatureExamples,
+  T,
+} from './feature.js'
 
 const ATTACHED = ["ATTACH ':memory:' AS crm"]
 /** Some servers can attach a database but do not understand `DETACH crm`. */
@@ -14,18 +19,18 @@ const TOKYO = "SET TimeZone = 'Asia/Tokyo'"
 const ANSWER = "SELECT getvariable('answer') AS v"
 
 export const SESSIONS: FeatureExamples = {
-  ...onTable(T, {
+  ...buildTableExamples(T, {
     BEGIN: 'BEGIN; DELETE FROM t',
     'BEGIN TRANSACTION READ ONLY': 'BEGIN TRANSACTION READ ONLY; DELETE FROM t',
     'START TRANSACTION': 'START TRANSACTION; DELETE FROM t',
     'VACUUM of a table': 'VACUUM t',
     'ANALYZE of a table': 'ANALYZE t',
   }),
-  ...onTable([...T, 'BEGIN', 'DELETE FROM t WHERE i = 1'], {
+  ...buildTableExamples([...T, 'BEGIN', 'DELETE FROM t WHERE i = 1'], {
     COMMIT: 'COMMIT',
     ROLLBACK: 'ROLLBACK',
   }),
-  ...onTable(['BEGIN', 'CREATE TABLE t (i INTEGER)'], {
+  ...buildTableExamples(['BEGIN', 'CREATE TABLE t (i INTEGER)'], {
     'CREATE TABLE in a transaction': 'ROLLBACK',
   }),
   PREPARE: {
@@ -106,7 +111,7 @@ export const SESSIONS: FeatureExamples = {
     shows: 'SELECT * FROM t',
     looseBecause: 'DuckDB returns an empty result for it',
   },
-  ...singleStatementExamples(
+  ...buildSingleStatementExamples(
     {
       PRAGMA: "PRAGMA table_info('t')",
       CALL: "CALL pragma_table_info('t')",
@@ -118,7 +123,7 @@ export const SESSIONS: FeatureExamples = {
     },
     T,
   ),
-  ...singleStatementExamples({
+  ...buildSingleStatementExamples({
     'DESCRIBE of a query': "DESCRIBE SELECT 42 AS i, 'duck' AS v",
     'SUMMARIZE of a query': "SUMMARIZE SELECT 42 AS i, 'duck' AS v",
   }),

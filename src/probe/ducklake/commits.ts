@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { isToldToRetry, RACE_SQLSTATES, RETRY_WORDS } from '../../model/error-class.js'
 import { isSuccess, type Outcome } from '../../model/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
-import { outcomeText } from '../session.js'
+import { summarizeOutcome } from '../session.js'
 import type { Clients, DuckLakeRequirement } from './fitness.js'
 
 export async function checkCommitRequirements(
@@ -41,7 +41,7 @@ async function checkCommitRaces(clients: Clients): Promise<readonly DuckLakeRequ
   }
   const [kept, strays] = [await rowsOf('ge_snapshot'), await rowsOf('ge_change')]
   const isOne = (count: string | undefined) => count === '1'
-  const answers = losers.map(outcomeText).join('; ')
+  const answers = losers.map(summarizeOutcome).join('; ')
   const errors = losers.flatMap((one) => (one.kind === 'error' ? [one] : []))
   const areAll = (test: (error: (typeof errors)[number]) => boolean) =>
     errors.length === losers.length && errors.every(test)
@@ -140,7 +140,7 @@ async function checkFailedBatch({ a, b, begin }: Clients): Promise<DuckLakeRequi
     'a batch that fails leaves neither rows nor tables',
     'part of a commit stays in the catalog, under a snapshot that does not exist',
     rows === '0' && table.kind === 'error' && !isSuccess(failed),
-    `${outcomeText(failed)}; ${rows} rows are left, and the table ${isSuccess(table) ? 'exists' : 'does not exist'}`,
+    `${summarizeOutcome(failed)}; ${rows} rows are left, and the table ${isSuccess(table) ? 'exists' : 'does not exist'}`,
   )
 }
 
@@ -150,7 +150,7 @@ async function checkFailedCommit({ a, begin }: Clients): Promise<DuckLakeRequire
   const end = await a.ask('COMMIT')
   await a.ask('ROLLBACK')
   const rows = await a.cell('SELECT COUNT(*) FROM ge_snapshot WHERE snapshot_id = 400')
-  const tag = end.kind === 'done' ? (end.tag ?? 'no tag') : outcomeText(end)
+  const tag = end.kind === 'done' ? (end.tag ?? 'no tag') : summarizeOutcome(end)
   const isHonest = end.kind === 'error' || (end.kind === 'done' && end.tag !== 'COMMIT')
   return toRequirement(
     'COMMIT of a failed transaction is not reported as successful',
@@ -170,7 +170,7 @@ async function checkMissingTable({ a, begin }: Clients): Promise<DuckLakeRequire
     'querying a missing table',
     'clients cannot tell whether the transaction is usable: with a DuckDB catalog they continue in it, with PostgreSQL they query pg_catalog instead',
     false,
-    `the transaction status is ${status}, but the next statement got: ${outcomeText(next)}`,
+    `the transaction status is ${status}, but the next statement got: ${summarizeOutcome(next)}`,
   )
   if (isAlive !== (status === 'T')) return found
   const seen = isAlive
@@ -188,7 +188,7 @@ async function checkStableNow({ a, begin }: Clients): Promise<DuckLakeRequiremen
     'NOW() is constant within a transaction',
     'the rows of one commit get different timestamps, so time-based expiry and cleanup remove only part of it',
     moments === '1',
-    isSuccess(made) ? `${moments} moments` : outcomeText(made),
+    isSuccess(made) ? `${moments} moments` : summarizeOutcome(made),
   )
 }
 

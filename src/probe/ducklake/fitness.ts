@@ -2,9 +2,9 @@ import { clip } from '../../model/clip.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { Scope, Target } from '../../model/target.js'
 import { createPainter, type Paint } from '../../report/console/paint.js'
-import { visible } from '../../report/visible.js'
-import { endpointName } from '../document.js'
-import { outcomeText, ProbeSession } from '../session.js'
+import { escapeInvisible } from '../../report/visible.js'
+import { formatEndpointName } from '../document.js'
+import { ProbeSession, summarizeOutcome } from '../session.js'
 import { checkCommitRequirements } from './commits.js'
 import { checkExtensionRequirements } from './postgres.js'
 
@@ -46,13 +46,13 @@ export type DuckLakeFitness =
   | { readonly kind: 'not asked'; readonly because: string }
 
 /** Imitates two DuckLake clients with about fifty statements in the caller's schema. Throws TargetLost. */
-export async function fitnessOf(target: Target, scope: Scope): Promise<DuckLakeFitness> {
+export async function probeDuckLakeFitness(target: Target, scope: Scope): Promise<DuckLakeFitness> {
   const [a, b] = [new ProbeSession(target, scope), new ProbeSession(target, scope)]
   try {
     const made = await a.ask(...TABLES)
     const second = await b.ask('SELECT 1')
-    if (!isSuccess(second)) return { kind: 'not asked', because: outcomeText(second) }
-    if (!isSuccess(made)) return { kind: 'refused', because: outcomeText(made) }
+    if (!isSuccess(second)) return { kind: 'not asked', because: summarizeOutcome(second) }
+    if (!isSuccess(made)) return { kind: 'refused', because: summarizeOutcome(made) }
     const hasSnapshots = isSuccess(await a.ask(REPEATABLE_READ))
     await a.ask('ROLLBACK')
     const begin = hasSnapshots ? REPEATABLE_READ : 'BEGIN TRANSACTION'
@@ -81,34 +81,36 @@ const GROUPS = [
 
 const SEEN_LENGTH_MAX = 300
 
-export function fitnessText(
+export function formatFitnessReport(
   fitness: DuckLakeFitness,
   endpoint: { readonly name: string; readonly version: string },
   color: boolean,
 ): string {
   const paint = createPainter(color)
-  const title = paint('strong', `${endpointName(endpoint)} as a DuckLake catalog`)
+  const title = paint('strong', `${formatEndpointName(endpoint)} as a DuckLake catalog`)
   if (fitness.kind !== 'asked') {
     const what =
       fitness.kind === 'refused'
         ? 'not suitable: cannot create a table with a primary key'
         : 'inconclusive: the probe needs two concurrent connections, and the second one failed'
-    return `${title}\n\n${what}: ${clip(visible(fitness.because), SEEN_LENGTH_MAX)}\n`
+    return `${title}\n\n${what}: ${clip(escapeInvisible(fitness.because), SEEN_LENGTH_MAX)}\n`
   }
   const groups = GROUPS.flatMap(({ group, title }) => [
     '',
     paint('soft', title),
-    ...fitness.needs.filter((need) => need.group === group).flatMap((need) => linesOf(need, paint)),
+    ...fitness.needs
+      .filter((need) => need.group === group)
+      .flatMap((need) => formatRequirementLines(need, paint)),
   ])
-  const ends = conclusions(fitness.needs).map((line) => paint('strong', line))
+  const ends = formatSuitabilityLines(fitness.needs).map((line) => paint('strong', line))
   return `${[title, ...groups, '', ...ends].join('\n')}\n`
 }
 
-function linesOf(
+function formatRequirementLines(
   { state, what, seen, consequence, setting }: DuckLakeRequirement,
   paint: Paint,
 ): readonly string[] {
-  const shown = clip(visible(seen), SEEN_LENGTH_MAX)
+  const shown = clip(escapeInvisible(seen), SEEN_LENGTH_MAX)
   const [tone, sign] = SIGNS[state]
   const line = `${paint(tone, sign)} ${what}`
   if (state !== 'missing') return [state === 'there' ? line : `${line} ${shown}`]
@@ -120,7 +122,7 @@ function linesOf(
   ]
 }
 
-export function conclusions(needs: readonly DuckLakeRequirement[]): readonly string[] {
+export function formatSuitabilityLines(needs: readonly DuckLakeRequirement[]): readonly string[] {
   return GROUPS.map(({ group, what }) => {
     const all = needs.filter((need) => need.group === group)
     const missing = all.filter(({ state }) => state === 'missing')

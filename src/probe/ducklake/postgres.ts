@@ -1,6 +1,6 @@
 import { isSuccess, type Outcome, type Reply } from '../../model/outcome.js'
 import { type Statement, statement } from '../../model/statement.js'
-import { lastOf, outcomeText } from '../session.js'
+import { getLastOutcome, summarizeOutcome } from '../session.js'
 import type { Clients, DuckLakeRequirement } from './fitness.js'
 
 interface ExtensionNeed {
@@ -166,9 +166,9 @@ async function checkRequirement(
   const { last, rows } = await runStatements(asks, clients)
   const need = { group: 'postgres', what, consequence } as const
   if (isSuccess(last) && rows >= rowsMin)
-    return { ...need, state: 'there', seen: outcomeText(last) }
+    return { ...need, state: 'there', seen: summarizeOutcome(last) }
   if (instead !== undefined) return { ...need, state: 'other', seen: `is missing: ${instead}` }
-  const seen = isSuccess(last) ? `${rows} rows` : outcomeText(last)
+  const seen = isSuccess(last) ? `${rows} rows` : summarizeOutcome(last)
   const helps = setting && (await runStatements([setting.asks], clients)).rows > 0
   return { ...need, state: 'missing', seen, ...(helps && { setting: setting.sql }) }
 }
@@ -180,9 +180,9 @@ async function runStatements(
   let reply: Reply = { outcomes: [], status: undefined }
   for (const one of statements) {
     reply = await b.reply(one)
-    if (!isSuccess(lastOf(reply))) break
+    if (!isSuccess(getLastOutcome(reply))) break
   }
   await b.ask('ROLLBACK')
   const rows = reply.outcomes.flatMap((one) => (one.kind === 'rows' ? one.rows : []))
-  return { last: lastOf(reply), rows: rows.length }
+  return { last: getLastOutcome(reply), rows: rows.length }
 }

@@ -1,6 +1,6 @@
-import { textLiteral } from '../../sql/parameters.js'
-import { type DuckType, typeKey } from '../../types/duck-type.js'
-import { sharedKind } from '../../types/sql-types.js'
+import { formatTextLiteral } from '../../sql/parameters.js'
+import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
+import { getPgKindOfSharedType } from '../../types/sql-types.js'
 
 /**
  * Text that DuckDB casts to the type, the elements of a list, or a SQL expression for a value
@@ -17,23 +17,24 @@ const POSTGRES_NAMES: Readonly<Record<string, string>> = {
   DOUBLE: 'DOUBLE PRECISION',
 }
 
-export function literal(value: ProbeValue, type: DuckType, dialect: SqlDialect): string {
-  const name = typeSql(type, dialect)
-  if (name !== undefined) return `CAST(${expression(value, type, dialect)} AS ${name})`
-  if (value !== null || type.id !== 'STRUCT') return expression(value, type, dialect)
-  const fields = type.fields.map((field) => literal(null, field.type, dialect))
+export function formatTypedLiteral(value: ProbeValue, type: DuckType, dialect: SqlDialect): string {
+  const name = formatCastType(type, dialect)
+  if (name !== undefined) return `CAST(${formatValueExpression(value, type, dialect)} AS ${name})`
+  if (value !== null || type.id !== 'STRUCT') return formatValueExpression(value, type, dialect)
+  const fields = type.fields.map((field) => formatTypedLiteral(null, field.type, dialect))
   return `CASE WHEN false THEN row(${fields.join(', ')}) END`
 }
 
-function expression(value: ProbeValue, type: DuckType, dialect: SqlDialect): string {
+function formatValueExpression(value: ProbeValue, type: DuckType, dialect: SqlDialect): string {
   if (value === null) return 'NULL'
-  if (typeof value === 'string') return textLiteral(textFor(value, type, dialect))
+  if (typeof value === 'string')
+    return formatTextLiteral(convertTextToDialect(value, type, dialect))
   if ('sql' in value) return value.sql
-  const child = childOf(type)
-  return `ARRAY[${value.map((item) => literal(item, child, dialect)).join(', ')}]`
+  const child = getElementType(type)
+  return `ARRAY[${value.map((item) => formatTypedLiteral(item, child, dialect)).join(', ')}]`
 }
 
-function childOf(type: DuckType): DuckType {
+function getElementType(type: DuckType): DuckType {
   return type.id === 'LIST' || type.id === 'ARRAY' ? type.child : type
 }
 
@@ -41,9 +42,9 @@ function childOf(type: DuckType): DuckType {
  * Returns the type's name for a CAST. Undefined if it has none, such as a DuckDB struct with
  * unnamed fields.
  */
-export function typeSql(type: DuckType, dialect: SqlDialect): string | undefined {
+export function formatCastType(type: DuckType, dialect: SqlDialect): string | undefined {
   if (type.id === 'LIST' || type.id === 'ARRAY') {
-    const child = typeSql(type.child, dialect)
+    const child = formatCastType(type.child, dialect)
     if (dialect === 'duckdb') return child && type.name
     return type.child.id === 'LIST' ? undefined : child && `${child}[]`
   }
@@ -51,31 +52,31 @@ export function typeSql(type: DuckType, dialect: SqlDialect): string | undefined
     const isUnnamed = type.id === 'STRUCT' && type.fields.some(({ name }) => name === '')
     return isUnnamed ? undefined : type.name
   }
-  const key = typeKey(type)
-  return POSTGRES_NAMES[key] ?? (sharedKind(key) ? type.name : undefined)
+  const key = getBaseTypeName(type)
+  return POSTGRES_NAMES[key] ?? (getPgKindOfSharedType(key) ? type.name : undefined)
 }
 
 /** Converts DuckDB's text of a scalar to the text that the dialect casts to the same value. */
-export function textFor(text: string, type: DuckType, dialect: SqlDialect): string {
+export function convertTextToDialect(text: string, type: DuckType, dialect: SqlDialect): string {
   if (dialect === 'duckdb') return text
-  if (typeKey(type) === 'BLOB') return byteaText(text)
+  if (getBaseTypeName(type) === 'BLOB') return convertBlobToBytea(text)
   return text.replace(/^(\d+-\d+-\d+) \(BC\)(.*)$/, '$1$2 BC')
 }
 
 /** Both `\x61\xFF` and `a\xFF` become `\x61ff`. */
-function byteaText(text: string): string {
+function convertBlobToBytea(text: string): string {
   const parts = text.split(/\\x([0-9a-fA-F]{2})/)
   const hex = parts.map((part, i) => (i % 2 === 0 ? Buffer.from(part).toString('hex') : part))
   return `\\x${hex.join('').toLowerCase()}`
 }
 
 /** PostgreSQL's text of an array, such as `{1,NULL,"a b"}` or `{{1},{2}}`. */
-export function arrayText(items: readonly ProbeValue[], child: DuckType): string {
+export function formatPostgresArray(items: readonly ProbeValue[], child: DuckType): string {
   const texts = items.map((item) => {
     if (item === null) return 'NULL'
     if (typeof item === 'string')
-      return `"${textFor(item, child, 'postgres').replace(/["\\]/g, '\\$&')}"`
-    return 'sql' in item ? item.sql : arrayText(item, childOf(child))
+      return `"${convertTextToDialect(item, child, 'postgres').replace(/["\\]/g, '\\$&')}"`
+    return 'sql' in item ? item.sql : formatPostgresArray(item, getElementType(child))
   })
   return `{${texts.join(',')}}`
 }

@@ -1,10 +1,10 @@
-import { decimal } from '../../generate/columns/numbers.js'
+import { defineDecimalType } from '../../generate/columns/numbers.js'
 import type { ScalarType } from '../../generate/columns/scalar.js'
 import { columnType } from '../../generate/columns/types.js'
 import type { Dice } from '../../generate/dice.js'
-import { type DuckType, parseDuckType, typeKey } from '../../types/duck-type.js'
+import { type DuckType, getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
 import type { ProbeValue } from './literal.js'
-import { wholeRange } from './whole-range.js'
+import { createFullRangeGenerator } from './whole-range.js'
 
 export interface ProbedType {
   readonly type: DuckType
@@ -14,45 +14,64 @@ export interface ProbedType {
 }
 
 /** Builds a probed type from the given values, followed by those that workloads use. */
-function scalar(column: ScalarType | string, ...first: readonly string[]): ProbedType {
+function buildScalarType(column: ScalarType | string, ...first: readonly string[]): ProbedType {
   const { name, edges, ordinary } = typeof column === 'string' ? columnType(column) : column
   const type = parseDuckType(name)
-  return { type, edges: [...new Set([...first, ...edges])], random: wholeRange(type) ?? ordinary }
+  return {
+    type,
+    edges: [...new Set([...first, ...edges])],
+    random: createFullRangeGenerator(type) ?? ordinary,
+  }
 }
 
-function only(name: string, edges: readonly ProbeValue[]): ProbedType {
+function buildFixedValuesType(name: string, edges: readonly ProbeValue[]): ProbedType {
   return { type: parseDuckType(name), edges, random: (dice) => dice.pick(edges) }
 }
 
 const INTEGERS = ['TINYINT', 'SMALLINT', 'INTEGER', 'BIGINT', 'HUGEINT']
 
 const SCALARS: readonly ProbedType[] = [
-  scalar('BOOLEAN'),
-  ...[...INTEGERS, ...INTEGERS.map((name) => `U${name}`)].map((name) => scalar(name, '42')),
-  scalar('BIGNUM', '42', '340282366920938463463374607431768211456'),
-  ...[decimal(4, 1), decimal(9, 4), decimal(18, 2), decimal(18, 18)].map((one) => scalar(one, '0')),
-  ...[decimal(38, 0), decimal(38, 10), decimal(38, 38)].map((one) => scalar(one, '0')),
-  scalar('FLOAT', '1.5'),
-  scalar('DOUBLE', '1.5'),
-  scalar('VARCHAR', 'duck', '', 'a\0b', '\u{feff}', '[1, 2]'),
-  scalar('BLOB', '\\x00\\xFFab'),
-  scalar('BIT', '10101'),
-  scalar('UUID', '01234567-89ab-cdef-0123-456789abcdef'),
-  only("ENUM('sad', 'ok', 'NULL', 'it''s', '', 'é𝄞')", ['sad', 'NULL', "it's", '', 'é𝄞']),
-  scalar('JSON', '{"a": 1}'),
-  scalar('DATE', '0044-03-15 (BC)', '5877642-06-25 (BC)'),
-  scalar('TIME', '12:34:56.789'),
-  scalar('TIME_NS', '12:34:56.123456789'),
-  scalar('TIME WITH TIME ZONE', '12:34:56+02'),
-  scalar('TIMESTAMP', '0044-03-15 (BC) 01:02:03'),
-  scalar('TIMESTAMP_S'),
-  scalar('TIMESTAMP_MS'),
-  scalar('TIMESTAMP_NS'),
-  scalar('TIMESTAMP WITH TIME ZONE', '0044-03-15 (BC) 01:02:03+00'),
-  scalar('INTERVAL', '1 month 2 days 03:04:05.000006'),
+  buildScalarType('BOOLEAN'),
+  ...[...INTEGERS, ...INTEGERS.map((name) => `U${name}`)].map((name) =>
+    buildScalarType(name, '42'),
+  ),
+  buildScalarType('BIGNUM', '42', '340282366920938463463374607431768211456'),
+  ...[
+    defineDecimalType(4, 1),
+    defineDecimalType(9, 4),
+    defineDecimalType(18, 2),
+    defineDecimalType(18, 18),
+  ].map((one) => buildScalarType(one, '0')),
+  ...[defineDecimalType(38, 0), defineDecimalType(38, 10), defineDecimalType(38, 38)].map((one) =>
+    buildScalarType(one, '0'),
+  ),
+  buildScalarType('FLOAT', '1.5'),
+  buildScalarType('DOUBLE', '1.5'),
+  buildScalarType('VARCHAR', 'duck', '', 'a\0b', '\u{feff}', '[1, 2]'),
+  buildScalarType('BLOB', '\\x00\\xFFab'),
+  buildScalarType('BIT', '10101'),
+  buildScalarType('UUID', '01234567-89ab-cdef-0123-456789abcdef'),
+  buildFixedValuesType("ENUM('sad', 'ok', 'NULL', 'it''s', '', 'é𝄞')", [
+    'sad',
+    'NULL',
+    "it's",
+    '',
+    'é𝄞',
+  ]),
+  buildScalarType('JSON', '{"a": 1}'),
+  buildScalarType('DATE', '0044-03-15 (BC)', '5877642-06-25 (BC)'),
+  buildScalarType('TIME', '12:34:56.789'),
+  buildScalarType('TIME_NS', '12:34:56.123456789'),
+  buildScalarType('TIME WITH TIME ZONE', '12:34:56+02'),
+  buildScalarType('TIMESTAMP', '0044-03-15 (BC) 01:02:03'),
+  buildScalarType('TIMESTAMP_S'),
+  buildScalarType('TIMESTAMP_MS'),
+  buildScalarType('TIMESTAMP_NS'),
+  buildScalarType('TIMESTAMP WITH TIME ZONE', '0044-03-15 (BC) 01:02:03+00'),
+  buildScalarType('INTERVAL', '1 month 2 days 03:04:05.000006'),
 ]
 
-const GEOMETRY = only('GEOMETRY', [
+const GEOMETRY = buildFixedValuesType('GEOMETRY', [
   'POINT (1 2)',
   'POINT EMPTY',
   'POINT Z (1 2 3)',
@@ -98,8 +117,8 @@ const NESTED: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
-function nested(name: string): ProbedType {
-  return only(
+function buildNestedType(name: string): ProbedType {
+  return buildFixedValuesType(
     name,
     (NESTED[name] ?? []).map((sql) => ({ sql })),
   )
@@ -111,7 +130,7 @@ const ITEMS_MAX = 4
  * Builds a list type with four shapes: one ordinary element, empty, one NULL, and all boundary
  * values. With `size`, a fixed-size array.
  */
-function list(child: ProbedType, size?: number): ProbedType {
+function buildListType(child: ProbedType, size?: number): ProbedType {
   const { type, edges, random } = child
   const first = edges.slice(0, 1)
   const shapes = [first, [], [null], [...edges, null]]
@@ -127,42 +146,46 @@ function list(child: ProbedType, size?: number): ProbedType {
   }
 }
 
-function named(name: string): ProbedType {
-  return SCALARS.find(({ type }) => type.name === name) ?? scalar(name)
+function resolveScalarType(name: string): ProbedType {
+  return SCALARS.find(({ type }) => type.name === name) ?? buildScalarType(name)
 }
 
 export const PROBED_TYPES: readonly ProbedType[] = [
   { type: parseDuckType('"NULL"'), edges: [], random: () => null },
   ...SCALARS,
-  ...SCALARS.filter(({ type }) => type.id !== 'DECIMAL').map((one) => list(one)),
-  list(named('DECIMAL(18,2)')),
-  list(named('INTEGER'), 3),
-  list(named('VARCHAR'), 2),
-  list(named('DOUBLE'), 2),
-  list(list(named('INTEGER'))),
-  list(list(named('VARCHAR'), 2)),
-  ...Object.keys(NESTED).map(nested),
-  list(nested(MIXED)),
+  ...SCALARS.filter(({ type }) => type.id !== 'DECIMAL').map((one) => buildListType(one)),
+  buildListType(resolveScalarType('DECIMAL(18,2)')),
+  buildListType(resolveScalarType('INTEGER'), 3),
+  buildListType(resolveScalarType('VARCHAR'), 2),
+  buildListType(resolveScalarType('DOUBLE'), 2),
+  buildListType(buildListType(resolveScalarType('INTEGER'))),
+  buildListType(buildListType(resolveScalarType('VARCHAR'), 2)),
+  ...Object.keys(NESTED).map(buildNestedType),
+  buildListType(buildNestedType(MIXED)),
   GEOMETRY,
-  list(GEOMETRY),
+  buildListType(GEOMETRY),
 ]
 
 /** NULL and the boundary values, then the requested number of random values, of which one in sixteen is NULL. */
-export function* valuesOf(probed: ProbedType, count: number, dice: Dice): Generator<ProbeValue> {
+export function* generateProbeValues(
+  probed: ProbedType,
+  count: number,
+  dice: Dice,
+): Generator<ProbeValue> {
   yield* [null, ...probed.edges]
   for (let drawn = 0; drawn < count; drawn += 1)
     yield dice.chance(1, 16) ? null : probed.random(dice)
 }
 
 /** Finds the types that match a name, ignoring case: one type, or a whole kind such as `LIST`. */
-export function probedTypesNamed(name: string): readonly ProbedType[] {
+export function findProbedTypesByName(name: string): readonly ProbedType[] {
   const wanted = name.toUpperCase()
   return PROBED_TYPES.filter(
-    ({ type }) => type.name.toUpperCase() === wanted || typeKey(type) === wanted,
+    ({ type }) => type.name.toUpperCase() === wanted || getBaseTypeName(type) === wanted,
   )
 }
 
-export function unprobed(logicalTypes: readonly string[]): readonly string[] {
-  const probed = new Set(PROBED_TYPES.map(({ type }) => typeKey(type)))
+export function listUnprobedTypes(logicalTypes: readonly string[]): readonly string[] {
+  const probed = new Set(PROBED_TYPES.map(({ type }) => getBaseTypeName(type)))
   return logicalTypes.filter((name) => !probed.has(name) && !probed.has(`"${name}"`))
 }

@@ -1,5 +1,5 @@
 import type { Dice } from '../../generate/dice.js'
-import { type DuckType, typeKey } from '../../types/duck-type.js'
+import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
 
 const BITS: Readonly<Record<string, number>> = {
   TINYINT: 8,
@@ -14,27 +14,29 @@ const BIGNUM_DIGITS = 60
  * Returns a generator for the type's full range, as workloads store only small values. Undefined if
  * theirs is enough.
  */
-export function wholeRange(type: DuckType): ((dice: Dice) => string) | undefined {
-  const key = typeKey(type)
+export function createFullRangeGenerator(type: DuckType): ((dice: Dice) => string) | undefined {
+  const key = getBaseTypeName(type)
   const bits = BITS[key.replace(/^U/, '')]
-  if (bits !== undefined) return (dice) => integer(dice, bits, key.startsWith('U'))
-  if (type.id === 'DECIMAL') return (dice) => decimal(dice, type.width, type.scale)
-  if (key === 'BIGNUM') return (dice) => decimal(dice, BIGNUM_DIGITS, 0)
-  if (key === 'FLOAT') return (dice) => float(dice, (view) => view.getFloat32(0))
-  if (key === 'DOUBLE') return (dice) => float(dice, (view) => view.getFloat64(0))
-  if (key === 'VARCHAR') return text
-  return key === 'JSON' ? (dice) => JSON.stringify({ [text(dice)]: [text(dice)] }) : undefined
+  if (bits !== undefined) return (dice) => drawInteger(dice, bits, key.startsWith('U'))
+  if (type.id === 'DECIMAL') return (dice) => drawDecimal(dice, type.width, type.scale)
+  if (key === 'BIGNUM') return (dice) => drawDecimal(dice, BIGNUM_DIGITS, 0)
+  if (key === 'FLOAT') return (dice) => drawFloat(dice, (view) => view.getFloat32(0))
+  if (key === 'DOUBLE') return (dice) => drawFloat(dice, (view) => view.getFloat64(0))
+  if (key === 'VARCHAR') return drawText
+  return key === 'JSON'
+    ? (dice) => JSON.stringify({ [drawText(dice)]: [drawText(dice)] })
+    : undefined
 }
 
 /** Every length is equally likely, so that small numbers occur, too. */
-function integer(dice: Dice, bits: number, isUnsigned: boolean): string {
+function drawInteger(dice: Dice, bits: number, isUnsigned: boolean): string {
   const length = dice.below(isUnsigned ? bits + 1 : bits)
   let size = 0n
   for (let at = 0; at < length; at += 1) size = size * 2n + BigInt(dice.below(2))
   return String(isUnsigned || dice.chance(1, 2) ? size : -size - 1n)
 }
 
-function decimal(dice: Dice, width: number, scale: number): string {
+function drawDecimal(dice: Dice, width: number, scale: number): string {
   const length = 1 + dice.below(width)
   const digits = Array.from({ length }, () => dice.below(10))
     .join('')
@@ -45,7 +47,7 @@ function decimal(dice: Dice, width: number, scale: number): string {
 }
 
 /** Interprets random bits as a float. Falls back to a short decimal for NaN and infinity. */
-function float(dice: Dice, read: (view: DataView) => number): string {
+function drawFloat(dice: Dice, read: (view: DataView) => number): string {
   const view = new DataView(new ArrayBuffer(8))
   for (const at of [0, 4]) view.setUint32(at, dice.below(2 ** 32))
   const number = read(view)
@@ -65,7 +67,7 @@ const SPECIAL = [...`"'\\{}[](),=: ;`, 'NULL', '$1']
 const TEXT_LENGTH_MAX = 16
 
 /** Any text without NUL, which a statement cannot contain. */
-function text(dice: Dice): string {
+function drawText(dice: Dice): string {
   const characters = Array.from({ length: dice.below(TEXT_LENGTH_MAX) }, () => {
     if (dice.chance(1, 4)) return dice.pick(SPECIAL)
     const [first, last] = dice.pick(RANGES)

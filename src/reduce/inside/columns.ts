@@ -3,19 +3,19 @@ import type { Grammar } from '../../sql/peg/grammar.js'
 import { parseText, type SyntaxNode, type SyntaxTree } from '../../sql/peg/parse.js'
 import { listIn, nodeOf } from '../../sql/peg/tree.js'
 import type { Search } from '../search.js'
-import { sweep } from '../sweep.js'
-import { withSql } from '../with-text.js'
+import { minimizeByChunks } from '../sweep.js'
+import { replaceSqlAndPruneParams } from '../with-text.js'
 import { applyEditsAndFormat } from './edits.js'
-import { type PruneEdits, pruneColumnMentions, withoutItems } from './prune.js'
+import { buildItemRemovalEdits, type PruneEdits, pruneColumnMentions } from './prune.js'
 import {
   type CreatedColumn,
   type CreatedRelation,
-  columnOf,
-  insertedValues,
+  collectTableAndDependents,
   listCreatedRelations,
+  listReferencedTables,
+  parseColumnDefinition,
+  parseInsertValues,
   parseSteps,
-  tablesOf,
-  withDependents,
 } from './shapes.js'
 
 /** Removes columns. Each candidate removes a column from its table and from every statement that uses it. */
@@ -23,13 +23,13 @@ export async function reduceColumns(search: Search, grammar: Grammar): Promise<v
   for (const { name } of listCreatedRelations(parseSteps(search.plan, grammar))) {
     const drop = createColumnDropper(search.plan, name, grammar)
     const columns = drop?.columns ?? []
-    await sweep(search, columns, (kept) =>
+    await minimizeByChunks(search, columns, (kept) =>
       kept.length === 0 ? undefined : drop?.without(columns.filter((one) => !kept.includes(one))),
     )
   }
 }
 
-export function* columnRemovals(plan: Plan, grammar: Grammar) {
+export function* listColumnRemovals(plan: Plan, grammar: Grammar) {
   for (const { name } of listCreatedRelations(parseSteps(plan, grammar))) {
     const drop = createColumnDropper(plan, name, grammar)
     if (!drop || drop.columns.length < 2) continue
@@ -40,7 +40,7 @@ export function* columnRemovals(plan: Plan, grammar: Grammar) {
   }
 }
 
-export function withColumns(
+export function filterTableColumns(
   plan: Plan,
   stays: (column: CreatedColumn) => boolean,
   grammar: Grammar,
@@ -53,7 +53,7 @@ export function withColumns(
   return left
 }
 
-export function tableOfStep(
+export function findTableOfStep(
   plan: Plan,
   stepIndex: number,
   grammar: Grammar,
@@ -62,9 +62,10 @@ export function tableOfStep(
   const [statement] = parsed.get(stepIndex)?.statements ?? []
   const tree = parsed.get(stepIndex)
   if (!statement || !tree) return undefined
-  const [name] = tablesOf(statement, tree)
+  const [name] = listReferencedTables(statement, tree)
   const table = listCreatedRelations(parsed).find((shape) => shape.name === name)
-  const isUse = table && (table.stepIndex === stepIndex || insertedValues(statement, tree, table))
+  const isUse =
+    table && (table.stepIndex === stepIndex || parseInsertValues(statement, tree, table))
   return isUse ? table : undefined
 }
 
@@ -73,7 +74,7 @@ function createColumnDropper(plan: Plan, name: string, grammar: Grammar) {
   const shapes = listCreatedRelations(parsed)
   const table = shapes.find((shape) => shape.name === name)
   if (!table || table.columns.length === 0) return undefined
-  const users = withDependents(name, shapes)
+  const users = collectTableAndDependents(name, shapes)
   return {
     columns: table.columns.map((column) => column.name),
     /**
@@ -84,7 +85,7 @@ function createColumnDropper(plan: Plan, name: string, grammar: Grammar) {
       const drop = { table, users, names: new Set(columns) }
       const steps = plan.steps.map((step, index) => {
         const tree = parsed.get(index)
-        return tree ? withoutColumns(step, tree, { drop, grammar }) : step
+        return tree ? dropColumnsFromStep(step, tree, { drop, grammar }) : step
       })
       const changesOneOfTwoTexts = (step: Step | undefined, index: number) =>
         step?.kind === 'statement' && step !== plan.steps[index] && step.statement.postgres
@@ -100,32 +101,32 @@ interface Drop {
   readonly names: ReadonlySet<string>
 }
 
-function withoutColumns(
+function dropColumnsFromStep(
   step: Step,
   tree: SyntaxTree,
   { drop, grammar }: { readonly drop: Drop; readonly grammar: Grammar },
 ): Step | undefined {
   if (step.kind !== 'statement') return step
-  const edits = tree.statements.map((statement) => statementEdits(statement, tree, drop))
+  const edits = tree.statements.map((statement) => buildColumnDropEdits(statement, tree, drop))
   if (edits.includes('gone')) return undefined
   const all = edits.flatMap((one) => (one === 'gone' ? [] : one))
   if (all.length === 0) return step
   const shorter = applyEditsAndFormat(tree.sql, all)
   if (!parseText(shorter, grammar)) return undefined
-  return { ...step, statement: withSql(step.statement, shorter) }
+  return { ...step, statement: replaceSqlAndPruneParams(step.statement, shorter) }
 }
 
-function statementEdits(statement: SyntaxNode, tree: SyntaxTree, drop: Drop): PruneEdits {
-  const tables = tablesOf(statement, tree)
+function buildColumnDropEdits(statement: SyntaxNode, tree: SyntaxTree, drop: Drop): PruneEdits {
+  const tables = listReferencedTables(statement, tree)
   if (!tables.some((table) => drop.users.has(table))) return []
   const create = nodeOf(statement, 'CreateTableColumnList')
-  if (create) return tables[0] === drop.table.name ? definitionEdits(create, tree, drop) : []
+  if (create) return tables[0] === drop.table.name ? buildCreateTableEdits(create, tree, drop) : []
   const edits = pruneColumnMentions(statement, tree, drop.names)
-  const inserted = insertedValues(statement, tree, drop.table)
+  const inserted = parseInsertValues(statement, tree, drop.table)
   if (edits === 'gone' || !inserted) return edits
   const stays = (index: number) => !drop.names.has(inserted.columns[index] ?? '')
   const values = inserted.rows.flatMap((row) =>
-    withoutItems(
+    buildItemRemovalEdits(
       row,
       row.children.filter((_, index) => stays(index)),
       tree,
@@ -135,14 +136,14 @@ function statementEdits(statement: SyntaxNode, tree: SyntaxTree, drop: Drop): Pr
 }
 
 /** Removes columns from a CREATE TABLE, along with the constraints that name them. */
-function definitionEdits(create: SyntaxNode, tree: SyntaxTree, { names }: Drop): PruneEdits {
+function buildCreateTableEdits(create: SyntaxNode, tree: SyntaxTree, { names }: Drop): PruneEdits {
   const list = listIn(create)
   if (!list) return []
   const inner = list.children.map((element): PruneEdits => {
-    const column = columnOf(tree, element)
+    const column = parseColumnDefinition(tree, element)
     return column && names.has(column.name) ? 'gone' : pruneColumnMentions(element, tree, names)
   })
   const kept = list.children.filter((_, index) => inner[index] !== 'gone')
   const left = inner.flatMap((edits) => (edits === 'gone' ? [] : edits))
-  return kept.length === 0 ? 'gone' : [...left, ...withoutItems(list, kept, tree)]
+  return kept.length === 0 ? 'gone' : [...left, ...buildItemRemovalEdits(list, kept, tree)]
 }

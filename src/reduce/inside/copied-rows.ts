@@ -1,11 +1,11 @@
 import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { knownCopyFromStdin } from '../../sql/copy-from-stdin.js'
-import { insertedRows } from '../../sql/values-rows.js'
+import { findInsertRowRanges } from '../../sql/values-rows.js'
 import { type CopyPieces, splitCopyData } from '../../wire/client/copy-pieces.js'
 import type { Search } from '../search.js'
-import { sweep } from '../sweep.js'
-import { withText } from '../with-text.js'
+import { minimizeByChunks } from '../sweep.js'
+import { replaceStepSql } from '../with-text.js'
 
 /**
  * Removes rows from the data of each COPY FROM STDIN, then columns from both its column list and
@@ -15,18 +15,20 @@ export async function reduceCopiedRows(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const copied = readCopyStep(search.plan, index)
     if (!copied) continue
-    await sweep(search, copied.pieces.rows, (rows) => withRows(search.plan, index, rows))
+    await minimizeByChunks(search, copied.pieces.rows, (rows) =>
+      replaceCopyRows(search.plan, index, rows),
+    )
     const columns = [...copied.copy.columns.keys()]
     const base = search.plan
-    await sweep(search, columns, (kept) => withColumns(base, index, kept))
+    await minimizeByChunks(search, columns, (kept) => keepCopyColumns(base, index, kept))
   }
 }
 
-export function* copiedRowRemovals(plan: Plan) {
+export function* listCopyRowRemovals(plan: Plan) {
   for (let index = plan.steps.length - 1; index >= 0; index -= 1) {
     const rows = readCopyStep(plan, index)?.pieces.rows ?? []
     for (let at = rows.length - 1; at >= 0; at -= 1) {
-      const shorter = withRows(plan, index, rows.toSpliced(at, 1))
+      const shorter = replaceCopyRows(plan, index, rows.toSpliced(at, 1))
       if (shorter) yield { what: `row ${at + 1} of the data that it copies`, plan: shorter }
     }
   }
@@ -41,13 +43,13 @@ function readCopyStep({ steps }: Plan, index: number) {
   return pieces && { statement, copy, pieces }
 }
 
-function withRows(plan: Plan, index: number, rows: CopyPieces['rows']): Plan | undefined {
+function replaceCopyRows(plan: Plan, index: number, rows: CopyPieces['rows']): Plan | undefined {
   const copied = readCopyStep(plan, index)
   return copied && updateStatement(plan, copied.statement, { copyData: copied.pieces.join(rows) })
 }
 
 /** The omitted columns get their default values. */
-function withColumns(plan: Plan, index: number, kept: readonly number[]): Plan | undefined {
+function keepCopyColumns(plan: Plan, index: number, kept: readonly number[]): Plan | undefined {
   const copied = readCopyStep(plan, index)
   if (!copied || kept.length === 0 || copied.statement.postgres !== undefined) return undefined
   const { sql } = copied.statement
@@ -74,13 +76,15 @@ export async function reduceInsertedRows(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const { plan } = search
     const sql = statementAt(plan, index)?.sql ?? ''
-    const rows = insertedRows(sql)
+    const rows = findInsertRowRanges(sql)
     const [first, last] = [rows[0], rows.at(-1)]
     if (!first || !last || rows.length < ROWS_MIN) continue
     const texts = rows.map(({ start, end }) => sql.slice(start, end))
     const [before, behind] = [sql.slice(0, first.start), sql.slice(last.end)]
-    await sweep(search, texts, (kept) =>
-      kept.length === 0 ? undefined : withText(plan, index, before + kept.join(', ') + behind),
+    await minimizeByChunks(search, texts, (kept) =>
+      kept.length === 0
+        ? undefined
+        : replaceStepSql(plan, index, before + kept.join(', ') + behind),
     )
   }
 }

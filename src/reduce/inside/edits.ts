@@ -1,17 +1,17 @@
 import { tokenize } from '../../sql/lexer.js'
-import { type TextEdit, withEdits } from '../../sql/text-edits.js'
+import { applyTextEdits, type TextEdit } from '../../sql/text-edits.js'
 
 /** Applies the edits and normalizes whitespace. */
 export function applyEditsAndFormat(sql: string, edits: readonly TextEdit[]): string {
   const apart = edits.map((edit) => ({ ...edit, text: ` ${edit.text} ` }))
-  return layOut(withEdits(sql, apart))
+  return formatSqlOnOneLine(applyTextEdits(sql, apart))
 }
 
 const NO_SPACE_BEFORE = /^(?:[,;)\].]|::)$/
 const NO_SPACE_AFTER = /^(?:[([.]|::)$/
 
 /** Formats SQL on one line without comments. Tokens that had no space between them stay adjacent. */
-export function layOut(sql: string): string {
+export function formatSqlOnOneLine(sql: string): string {
   let text = ''
   let before = ''
   let hasGap = false

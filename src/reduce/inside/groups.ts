@@ -2,7 +2,7 @@ import { significantTokens } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { parseText } from '../../sql/peg/parse.js'
 import { buildSanityCheck } from './sensible.js'
-import { treeGroups } from './tree-groups.js'
+import { listTreeGroups } from './tree-groups.js'
 
 export interface RemovableParts {
   readonly labels: readonly string[]
@@ -14,11 +14,15 @@ export interface RemovableParts {
  * Lists the groups of removable parts in a statement. If the statement parses, the groups produce
  * only well-formed SQL.
  */
-export function groupsOf(sql: string, grammar: Grammar | undefined): readonly RemovableParts[] {
+export function listRemovableGroups(
+  sql: string,
+  grammar: Grammar | undefined,
+): readonly RemovableParts[] {
   const tree = grammar && parseText(sql, grammar)
-  if (!grammar || !tree) return treeGroups({ sql, tokens: significantTokens(sql), statements: [] })
+  if (!grammar || !tree)
+    return listTreeGroups({ sql, tokens: significantTokens(sql), statements: [] })
   const isSensible = buildSanityCheck(tree, grammar)
-  return treeGroups(tree).map((group) => ({
+  return listTreeGroups(tree).map((group) => ({
     ...group,
     textWith: (kept) => {
       const text = group.textWith(kept)

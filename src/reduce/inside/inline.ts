@@ -1,16 +1,16 @@
 import type { Plan } from '../../model/plan.js'
-import { replaceNumbered, withNumbers } from '../../sql/parameters.js'
+import { numberPositionalParameters, replaceNumbered } from '../../sql/parameters.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
-import { charsOf, lastName, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
+import { getCharacterRange, lastName, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
 import type { Search } from '../search.js'
-import { withText } from '../with-text.js'
+import { replaceStepSql } from '../with-text.js'
 import { applyEditsAndFormat } from './edits.js'
 import {
   type CreatedColumn,
   type CreatedRelation,
-  insertedValues,
   listCreatedRelations,
+  parseInsertValues,
   parseSteps,
 } from './shapes.js'
 
@@ -56,7 +56,7 @@ function* inlineView(
   let changed: Plan | undefined = plan
   for (const [at, other] of parsed) {
     const sql = replaceTable(other, lastName(tree, name), `(${textOf(tree, query)})`)
-    if (at !== index && sql !== undefined) changed = changed && withText(changed, at, sql)
+    if (at !== index && sql !== undefined) changed = changed && replaceStepSql(changed, at, sql)
   }
   if (changed !== plan && changed) yield { ...changed, steps: changed.steps.toSpliced(index, 1) }
 }
@@ -69,12 +69,16 @@ function* inlineCte(plan: Plan, { index, tree, statement }: Found): Generator<Pl
     const name = cte && nodeOf(cte, 'ColIdOrString')
     const query = cte && nodeOf(cte, 'SelectStatementInternal')
     if (!name || !query || nodeOf(cte, 'InsertColumnList') || nodeOf(clause, 'Recursive')) continue
-    const without = [{ ...charsOf(tree, clause), text: '' }]
+    const without = [{ ...getCharacterRange(tree, clause), text: '' }]
     const uses = usesOf(tree, lastName(tree, name)).map((use) => ({
-      ...charsOf(tree, use),
-      text: asSubquery(tree, use, `(${textOf(tree, query)})`),
+      ...getCharacterRange(tree, use),
+      text: formatAliasedSubquery(tree, use, `(${textOf(tree, query)})`),
     }))
-    const changed = withText(plan, index, applyEditsAndFormat(tree.sql, [...without, ...uses]))
+    const changed = replaceStepSql(
+      plan,
+      index,
+      applyEditsAndFormat(tree.sql, [...without, ...uses]),
+    )
     if (changed && uses.length > 0) yield changed
   }
 }
@@ -87,7 +91,7 @@ function* inlineTable(
 ): Generator<Plan> {
   const lastIndex = plan.steps.length - 1
   const last = parsed.get(lastIndex)
-  const filled = [...parsed].flatMap(([index, tree]) => rowsOf(index, tree, table))
+  const filled = [...parsed].flatMap(([index, tree]) => readInsertedRows(index, tree, table))
   const rows = filled.flatMap((insert) => insert.rows)
   if (!last || table.columns.length === 0 || filled.length > 1 || filled[0]?.index === lastIndex)
     return
@@ -95,28 +99,31 @@ function* inlineTable(
   for (const sql of substituteRows(
     last,
     table,
-    rows.length > 0 ? rows : [table.columns.map((column) => castOf(column, 'NULL'))],
+    rows.length > 0
+      ? rows
+      : [table.columns.map((column) => formatCastToColumnType(column, 'NULL'))],
   )) {
-    const changed = withText(plan, lastIndex, sql)
+    const changed = replaceStepSql(plan, lastIndex, sql)
     if (changed) yield { ...changed, steps: changed.steps.filter((_, at) => !gone.has(at)) }
   }
 }
 
 /** Returns an INSERT's rows, with the values in the table's column order. */
-function rowsOf(index: number, tree: SyntaxTree, table: CreatedRelation) {
+function readInsertedRows(index: number, tree: SyntaxTree, table: CreatedRelation) {
   const [statement, ...more] = tree.statements
-  const values = statement && more.length === 0 ? insertedValues(statement, tree, table) : undefined
+  const values =
+    statement && more.length === 0 ? parseInsertValues(statement, tree, table) : undefined
   if (!values || values.rows.length === 0) return []
   const rows = values.rows.map((row) =>
     table.columns.map((column) => {
       const item = row.children[values.columns.indexOf(column.name)]
-      return castOf(column, item ? textOf(tree, item) : 'NULL')
+      return formatCastToColumnType(column, item ? textOf(tree, item) : 'NULL')
     }),
   )
   return [{ index, rows }]
 }
 
-function castOf({ type }: CreatedColumn, value: string): string {
+function formatCastToColumnType({ type }: CreatedColumn, value: string): string {
   return `CAST(${value} AS ${type})`
 }
 
@@ -160,9 +167,9 @@ function substituteSingleRow(
   const edits = columns.flatMap((column) => {
     const at = table.columns.findIndex(({ name }) => name === lastName(tree, column))
     const text = textOf(tree, column) === '*' && !isCounted(tree, column) ? row.join(', ') : row[at]
-    return text === undefined ? [] : [{ ...charsOf(tree, column), text }]
+    return text === undefined ? [] : [{ ...getCharacterRange(tree, column), text }]
   })
-  return applyEditsAndFormat(tree.sql, [...edits, { ...charsOf(tree, from), text: '' }])
+  return applyEditsAndFormat(tree.sql, [...edits, { ...getCharacterRange(tree, from), text: '' }])
 }
 
 function isCounted({ tokens }: SyntaxTree, star: SyntaxNode): boolean {
@@ -171,8 +178,8 @@ function isCounted({ tokens }: SyntaxTree, star: SyntaxNode): boolean {
 
 function replaceTable(tree: SyntaxTree, name: string, query: string, isNamed?: 'is named') {
   const edits = usesOf(tree, name).map((use) => ({
-    ...charsOf(tree, use),
-    text: isNamed ? query : asSubquery(tree, use, query),
+    ...getCharacterRange(tree, use),
+    text: isNamed ? query : formatAliasedSubquery(tree, use, query),
   }))
   return edits.length === 0 ? undefined : applyEditsAndFormat(tree.sql, edits)
 }
@@ -187,7 +194,7 @@ function usesOf(tree: SyntaxTree, name: string): readonly SyntaxNode[] {
 }
 
 /** Gives a subquery the alias of the table reference that it replaces, or else the table's name. */
-function asSubquery(tree: SyntaxTree, use: SyntaxNode, query: string): string {
+function formatAliasedSubquery(tree: SyntaxTree, use: SyntaxNode, query: string): string {
   const alias = nodeOf(use, 'TableAlias')
   const table = nodeOf(use, 'BaseTableName')
   return `${query} ${alias ? textOf(tree, alias) : table ? lastName(tree, table) : ''}`
@@ -203,12 +210,12 @@ export async function inlinePrepared(search: Search, grammar: Grammar): Promise<
 function* listInlinedPrepared(plan: Plan, grammar: Grammar): Generator<Plan> {
   const parsed = parseSteps(plan, grammar)
   for (const tree of parsed.values()) {
-    const prepare = onlyNode(tree, 'PrepareStatement')
+    const prepare = matchSingleStatement(tree, 'PrepareStatement')
     const body = prepare?.children.find(({ rule }) => rule === 'Statement')
     if (prepare && body)
       yield inlinePreparedStatement(
         plan,
-        { name: nameIn(prepare, tree), body: textOf(tree, body) },
+        { name: readIdentifierName(prepare, tree), body: textOf(tree, body) },
         parsed,
       )
   }
@@ -227,31 +234,45 @@ function inlinePreparedStatement(
   const gone = new Set<number>()
   let changed = plan
   for (const [index, tree] of parsed) {
-    const use = onlyNode(tree, 'PrepareStatement', 'ExecuteStatement', 'DeallocateStatement')
-    if (!use || nameIn(use, tree) !== name) continue
+    const use = matchSingleStatement(
+      tree,
+      'PrepareStatement',
+      'ExecuteStatement',
+      'DeallocateStatement',
+    )
+    if (!use || readIdentifierName(use, tree) !== name) continue
     if (use.rule !== 'ExecuteStatement') gone.add(index)
-    else changed = withText(changed, index, withValues(body, argumentsOf(use, tree))) ?? changed
+    else
+      changed =
+        replaceStepSql(
+          changed,
+          index,
+          substituteArguments(body, listExecuteArguments(use, tree)),
+        ) ?? changed
   }
   return { ...changed, steps: changed.steps.filter((_, index) => !gone.has(index)) }
 }
 
 /** Returns the syntax node of a single-statement text if it matches one of these rules. */
-function onlyNode({ statements }: SyntaxTree, ...rules: readonly string[]): SyntaxNode | undefined {
+function matchSingleStatement(
+  { statements }: SyntaxTree,
+  ...rules: readonly string[]
+): SyntaxNode | undefined {
   const [statement, ...more] = statements
   const node = statement?.children[0]
   return node && more.length === 0 && rules.includes(node.rule) ? node : undefined
 }
 
-function nameIn(node: SyntaxNode, tree: SyntaxTree): string {
+function readIdentifierName(node: SyntaxNode, tree: SyntaxTree): string {
   const name = nodeOf(node, 'Identifier')
   return name ? lastName(tree, name) : ''
 }
 
-function argumentsOf(execute: SyntaxNode, tree: SyntaxTree): readonly string[] {
+function listExecuteArguments(execute: SyntaxNode, tree: SyntaxTree): readonly string[] {
   const list = listIn(nodeOf(execute, 'TableFunctionArguments'))
   return (list?.children ?? []).map((item) => textOf(tree, item))
 }
 
-function withValues(body: string, values: readonly string[]): string {
-  return replaceNumbered(withNumbers(body), (number) => values[number - 1])
+function substituteArguments(body: string, values: readonly string[]): string {
+  return replaceNumbered(numberPositionalParameters(body), (number) => values[number - 1])
 }

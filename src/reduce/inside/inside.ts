@@ -1,20 +1,25 @@
 import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { parseText, type SyntaxTree } from '../../sql/peg/parse.js'
-import { charsOf, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
+import { getCharacterRange, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
 import type { Search } from '../search.js'
-import { sweep } from '../sweep.js'
-import { withText } from '../with-text.js'
-import { columnRemovals, reduceColumns } from './columns.js'
-import { copiedRowRemovals, reduceCopiedRows, reduceInsertedRows } from './copied-rows.js'
-import { applyEditsAndFormat, layOut } from './edits.js'
-import { groupsOf } from './groups.js'
+import { minimizeByChunks } from '../sweep.js'
+import { replaceStepSql } from '../with-text.js'
+import { listColumnRemovals, reduceColumns } from './columns.js'
+import { listCopyRowRemovals, reduceCopiedRows, reduceInsertedRows } from './copied-rows.js'
+import { applyEditsAndFormat, formatSqlOnOneLine } from './edits.js'
+import { listRemovableGroups } from './groups.js'
 import { inlinePrepared, inlineQueries, inlineTables } from './inline.js'
-import { lowerCounts, shortenStrings, simplifyLiterals } from './literals.js'
+import { minimizeCounts, shortenStrings, simplifyLiterals } from './literals.js'
 import { renameAll } from './names.js'
 import { listReplacementSites, replaceInsertQueries } from './replacements.js'
 import { buildSanityCheck } from './sensible.js'
-import { type CreatedRelation, listCreatedRelations, parseSteps, tablesOf } from './shapes.js'
+import {
+  type CreatedRelation,
+  listCreatedRelations,
+  listReferencedTables,
+  parseSteps,
+} from './shapes.js'
 import { simplifyTypes } from './types.js'
 
 export type InsidePhase = (search: Search, grammar: Grammar | undefined) => Promise<void>
@@ -34,11 +39,11 @@ export const INSIDE_PHASES: readonly InsidePhase[] = [
   requireGrammar(replaceInsertSelects),
   reduceTexts,
   (search) => simplifyLiterals(search),
-  (search) => lowerCounts(search),
+  (search) => minimizeCounts(search),
   requireGrammar(simplifyTypes),
   (search) => shortenStrings(search),
   requireGrammar(inlineTables),
-  requireGrammar(nameColumns),
+  requireGrammar(expandSingleColumnStars),
 ]
 
 function requireGrammar(phase: (search: Search, grammar: Grammar) => Promise<void>): InsidePhase {
@@ -49,7 +54,7 @@ async function replaceInsertSelects(search: Search, grammar: Grammar): Promise<v
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const tree = parseText(statementAt(search.plan, index)?.sql ?? '', grammar)
     const edits = tree ? replaceInsertQueries(tree) : []
-    const plan = tree && withText(search.plan, index, applyEditsAndFormat(tree.sql, edits))
+    const plan = tree && replaceStepSql(search.plan, index, applyEditsAndFormat(tree.sql, edits))
     if (plan && edits.length > 0) await search.attempt(plan)
   }
 }
@@ -64,7 +69,7 @@ async function reduceTexts(search: Search, grammar: Grammar | undefined): Promis
 function normalizeWhitespace(plan: Plan): Plan {
   return mapStatements(
     plan,
-    (one) => one.postgres === undefined && { ...one, sql: layOut(one.sql) },
+    (one) => one.postgres === undefined && { ...one, sql: formatSqlOnOneLine(one.sql) },
   )
 }
 
@@ -81,7 +86,7 @@ function memoizeLast<T>(compute: (sql: string) => T): (sql: string) => T {
 }
 
 async function reduceText(search: Search, index: number, grammar: Grammar | undefined) {
-  const groupsIn = memoizeLast((sql) => groupsOf(sql, grammar))
+  const groupsIn = memoizeLast((sql) => listRemovableGroups(sql, grammar))
   for (let at = 0; !search.isStopped; at += 1) {
     const base = search.plan
     const sql = statementAt(base, index)?.sql
@@ -89,7 +94,9 @@ async function reduceText(search: Search, index: number, grammar: Grammar | unde
     if (!group) return
     const items = [...group.labels.keys()]
     if (items.length > 0)
-      await sweep(search, items, (kept) => withText(base, index, group.textWith(kept)))
+      await minimizeByChunks(search, items, (kept) =>
+        replaceStepSql(base, index, group.textWith(kept)),
+      )
   }
 }
 
@@ -113,22 +120,22 @@ async function simplifyText(search: Search, index: number, grammar: Grammar): Pr
     if (!place || !tree || !isSensible) return
     const plans = place.flatMap((edit) => {
       const plainer = applyEditsAndFormat(tree.sql, [edit])
-      return isSensible(plainer) ? (withText(plan, index, plainer) ?? []) : []
+      return isSensible(plainer) ? (replaceStepSql(plan, index, plainer) ?? []) : []
     })
     await search.first(plans)
   }
 }
 
 /** Yields every single removal within a statement: a column, a row, a list item, a clause or a token. */
-export function* insideRemovals(plan: Plan, grammar: Grammar | undefined) {
-  yield* copiedRowRemovals(plan)
-  if (grammar) yield* columnRemovals(plan, grammar)
+export function* listInStatementRemovals(plan: Plan, grammar: Grammar | undefined) {
+  yield* listCopyRowRemovals(plan)
+  if (grammar) yield* listColumnRemovals(plan, grammar)
   for (let index = plan.steps.length - 1; index >= 0; index -= 1) {
     const sql = statementAt(plan, index)?.sql
-    for (const { labels, textWith } of sql === undefined ? [] : groupsOf(sql, grammar)) {
+    for (const { labels, textWith } of sql === undefined ? [] : listRemovableGroups(sql, grammar)) {
       const all = [...labels.keys()]
       for (const [item, what] of [...labels.entries()].toReversed()) {
-        const shorter = withText(plan, index, textWith(all.toSpliced(item, 1)))
+        const shorter = replaceStepSql(plan, index, textWith(all.toSpliced(item, 1)))
         if (shorter) yield { what, plan: shorter }
       }
     }
@@ -136,7 +143,7 @@ export function* insideRemovals(plan: Plan, grammar: Grammar | undefined) {
 }
 
 /** Replaces `SELECT * FROM t` with `SELECT c FROM t` if c is the only column. */
-async function nameColumns(search: Search, grammar: Grammar): Promise<void> {
+async function expandSingleColumnStars(search: Search, grammar: Grammar): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const plan = expandStar(search.plan, index, grammar)
     if (plan) await search.attempt(plan)
@@ -146,19 +153,22 @@ async function nameColumns(search: Search, grammar: Grammar): Promise<void> {
 function expandStar(plan: Plan, index: number, grammar: Grammar): Plan | undefined {
   const parsed = parseSteps(plan, grammar)
   const tree = parsed.get(index)
-  const column = tree && onlyColumn(tree, listCreatedRelations(parsed))
+  const column = tree && findSoleColumnName(tree, listCreatedRelations(parsed))
   const stars = (tree?.statements ?? []).flatMap((one) => nodesOf(one, 'TargetList'))
   const star = stars.find((list) => tree && textOf(tree, list) === '*')
   if (!tree || !star || column === undefined) return undefined
-  return withText(
+  return replaceStepSql(
     plan,
     index,
-    applyEditsAndFormat(tree.sql, [{ ...charsOf(tree, star), text: column }]),
+    applyEditsAndFormat(tree.sql, [{ ...getCharacterRange(tree, star), text: column }]),
   )
 }
 
-function onlyColumn(tree: SyntaxTree, shapes: readonly CreatedRelation[]): string | undefined {
-  const [table, ...others] = tree.statements.flatMap((one) => tablesOf(one, tree))
+function findSoleColumnName(
+  tree: SyntaxTree,
+  shapes: readonly CreatedRelation[],
+): string | undefined {
+  const [table, ...others] = tree.statements.flatMap((one) => listReferencedTables(one, tree))
   const shape = shapes.find(({ name }) => name === table)
   const isOne = others.length === 0 && shape?.columns.length === 1
   const isTable = !tree.statements.some((one) => listIn(nodeOf(one, 'CreateTableColumnList')))

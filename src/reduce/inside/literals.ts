@@ -5,9 +5,9 @@ import { isSignificant, type Token, tokenize } from '../../sql/lexer.js'
 import { findEnclosingCall } from '../../sql/read-paths.js'
 import { tokenizeWithDepth } from '../../sql/token-depth.js'
 import type { Search } from '../search.js'
-import { sweep } from '../sweep.js'
-import { withText } from '../with-text.js'
-import { isTextual, simplestText } from './simplest.js'
+import { minimizeByChunks } from '../sweep.js'
+import { replaceStepSql } from '../with-text.js'
+import { isTextual, listSimplestValues } from './simplest.js'
 
 interface Value {
   readonly step: number
@@ -24,8 +24,8 @@ interface Value {
 export async function simplifyLiterals(search: Search): Promise<void> {
   for (let choice = 0, hasMore = true; hasMore; choice += 1) {
     const base = search.plan
-    hasMore = valuesOf(base).some(({ simpler }) => simpler.length > choice + 1)
-    const values = valuesOf(base).filter(({ simpler }) => simpler[choice] !== undefined)
+    hasMore = listPlanValues(base).some(({ simpler }) => simpler.length > choice + 1)
+    const values = listPlanValues(base).filter(({ simpler }) => simpler[choice] !== undefined)
     const planWith = (kept: readonly Value[]) => {
       const isKept = new Set(kept)
       return applySimplifications(
@@ -35,17 +35,17 @@ export async function simplifyLiterals(search: Search): Promise<void> {
       )
     }
     if (values.length === 0 || (await search.attempt(planWith([])))) continue
-    if (values.length > 1) await sweep(search, values, planWith)
+    if (values.length > 1) await minimizeByChunks(search, values, planWith)
   }
 }
 
-function valuesOf({ steps }: Plan): readonly Value[] {
+function listPlanValues({ steps }: Plan): readonly Value[] {
   return steps.flatMap((step, index) =>
-    step.kind === 'statement' ? valuesIn(step.statement, index) : [],
+    step.kind === 'statement' ? listStatementValues(step.statement, index) : [],
   )
 }
 
-function valuesIn({ sql, postgres, params }: Statement, step: number): readonly Value[] {
+function listStatementValues({ sql, postgres, params }: Statement, step: number): readonly Value[] {
   if (/\brecursive\b/i.test(sql)) return [] // Different numbers could make the recursion endless.
   // A PostgreSQL variant would keep its old literals, so only the shared parameters can change.
   const tokens = postgres === undefined ? tokenize(sql) : []
@@ -53,23 +53,27 @@ function valuesIn({ sql, postgres, params }: Statement, step: number): readonly 
     step,
     at,
     isParameter: false,
-    simpler: simplerLiterals(token, tokens, at),
+    simpler: listSimplerLiterals(token, tokens, at),
   }))
   const parameters = params.map(({ type, text }, at) => ({
     step,
     at,
     isParameter: true,
-    simpler: text === null ? [] : before(simplestText(type), text),
+    simpler: text === null ? [] : takeEntriesBefore(listSimplestValues(type), text),
   }))
   return [...literals, ...parameters].filter(({ simpler }) => simpler.length > 0)
 }
 
-function simplerLiterals(token: Token, tokens: readonly Token[], at: number): readonly string[] {
+function listSimplerLiterals(
+  token: Token,
+  tokens: readonly Token[],
+  at: number,
+): readonly string[] {
   if (token.kind === 'number')
-    return isTypeParameter(tokens, at) ? [] : before(['0', '1'], token.text)
+    return isTypeParameter(tokens, at) ? [] : takeEntriesBefore(['0', '1'], token.text)
   if (token.kind !== 'string') return []
-  const type = typeAround(tokens, at)
-  return before(simplestText(type).map(quoteString), token.text)
+  const type = inferLiteralType(tokens, at)
+  return takeEntriesBefore(listSimplestValues(type).map(quoteString), token.text)
 }
 
 /** How many tokens around a literal are searched for its type. */
@@ -88,7 +92,7 @@ function isTypeParameter(tokens: readonly Token[], at: number): boolean {
  * Returns the entries before `text` in a list sorted from simple to complex, or all entries if
  * `text` is not in the list.
  */
-function before(list: readonly string[], text: string): readonly string[] {
+function takeEntriesBefore(list: readonly string[], text: string): readonly string[] {
   const at = list.indexOf(text)
   return at < 0 ? list : list.slice(0, at)
 }
@@ -97,7 +101,7 @@ function before(list: readonly string[], text: string): readonly string[] {
  * Returns a literal's type from `DATE '...'`, `'...'::DATE` or `CAST('...' AS DATE)`. Without a
  * cast, returns the previous word or an empty string.
  */
-export function typeAround(tokens: readonly Token[], at: number): string {
+export function inferLiteralType(tokens: readonly Token[], at: number): string {
   const near = tokens.slice(Math.max(0, at - NEAR), at + NEAR).filter(isSignificant)
   const here = near.findIndex(({ start }) => start === tokens[at]?.start)
   const [previous, next, afterNext] = [near[here - 1], near[here + 1], near[here + 2]]
@@ -114,11 +118,15 @@ export function typeAround(tokens: readonly Token[], at: number): string {
 function applySimplifications(plan: Plan, values: readonly Value[], choice: number): Plan {
   return mapStatements(plan, (one, index) => {
     const ofStep = values.filter((value) => value.step === index)
-    return ofStep.length > 0 && withValues(one, ofStep, choice)
+    return ofStep.length > 0 && substituteSimplerValues(one, ofStep, choice)
   })
 }
 
-function withValues(statement: Statement, values: readonly Value[], choice: number): Statement {
+function substituteSimplerValues(
+  statement: Statement,
+  values: readonly Value[],
+  choice: number,
+): Statement {
   const texts = tokenize(statement.sql).map(({ text }) => text)
   const params = [...statement.params]
   for (const { at, isParameter, simpler } of values) {
@@ -142,7 +150,7 @@ const COUNT_MIN = 16
  * Calls `shrink` for each token that `find` returns, passing a function that builds the plan with
  * that token replaced.
  */
-async function eachToken(
+async function shrinkEachToken(
   search: Search,
   find: (sql: string) => readonly Token[],
   shrink: (token: Token, planWith: (text: string) => Plan | undefined) => Promise<void>,
@@ -157,7 +165,7 @@ async function eachToken(
         sql.slice(0, token.start),
         sql.slice(token.start + token.text.length),
       ]
-      await shrink(token, (text) => withText(plan, index, before + text + behind))
+      await shrink(token, (text) => replaceStepSql(plan, index, before + text + behind))
     }
   }
 }
@@ -166,8 +174,8 @@ async function eachToken(
  * Finds the smallest row or character count that still fails, which hints at the buffer or page
  * size involved.
  */
-export async function lowerCounts(search: Search): Promise<void> {
-  await eachToken(search, countsIn, async (token, planWith) => {
+export async function minimizeCounts(search: Search): Promise<void> {
+  await shrinkEachToken(search, findCountLiterals, async (token, planWith) => {
     // `simplifyLiterals` has already tried 0 and 1.
     let [enough, tooFew] = [Number(token.text), 1]
     while (enough - tooFew > 1) {
@@ -179,7 +187,7 @@ export async function lowerCounts(search: Search): Promise<void> {
   })
 }
 
-function countsIn(sql: string): readonly Token[] {
+function findCountLiterals(sql: string): readonly Token[] {
   const tokens = tokenizeWithDepth(sql)
   return tokens.flatMap(({ token }, at) => {
     const isCount = /^\d+$/.test(token.text) && Number(token.text) >= COUNT_MIN
@@ -192,16 +200,18 @@ const LENGTH_MAX = 64
 
 /** Removes elements from list literals, then characters from strings. */
 export async function shortenStrings(search: Search): Promise<void> {
-  await eachToken(search, listsIn, async ({ text }, planWith) => {
+  await shrinkEachToken(search, findListLiterals, async ({ text }, planWith) => {
     const elements = text.slice(2, -2).match(ELEMENT) ?? []
     if (elements.length < 2 || elements.length > LENGTH_MAX) return
-    await sweep(search, elements, (kept) => planWith(`'[${kept.join(',').trimStart()}]'`))
+    await minimizeByChunks(search, elements, (kept) =>
+      planWith(`'[${kept.join(',').trimStart()}]'`),
+    )
   })
-  await eachToken(search, textsIn, async ({ text }, planWith) => {
+  await shrinkEachToken(search, findTextLiterals, async ({ text }, planWith) => {
     // A doubled quote and a placeholder such as `${x}` each count as one character.
     const characters = text.slice(1, -1).match(/''|\$\{[^}]*\}|[\s\S]/gu) ?? []
     if (characters.length < 2 || characters.length > LENGTH_MAX) return
-    await sweep(search, characters, (kept) => planWith(`'${kept.join('')}'`))
+    await minimizeByChunks(search, characters, (kept) => planWith(`'${kept.join('')}'`))
   })
 }
 
@@ -211,14 +221,14 @@ export async function shortenStrings(search: Search): Promise<void> {
  */
 const ELEMENT = /(?:\[[^[\]]*\]|\{[^{}]*\}|[^,])+/g
 
-function listsIn(sql: string): readonly Token[] {
+function findListLiterals(sql: string): readonly Token[] {
   return tokenize(sql).filter(({ text }) => text.startsWith("'[") && text.endsWith("]'"))
 }
 
 /** Excludes dates, numbers and the like, whose substrings are different values rather than simpler ones. */
-function textsIn(sql: string): readonly Token[] {
+function findTextLiterals(sql: string): readonly Token[] {
   return tokenize(sql).filter(({ text }, at, tokens) => {
     const isText = text.startsWith("'") && !/^'[-+\d:.\s]*'$/.test(text)
-    return isText && isTextual(typeAround(tokens, at))
+    return isText && isTextual(inferLiteralType(tokens, at))
   })
 }

@@ -6,7 +6,7 @@ import type { Grammar } from '../../sql/peg/grammar.js'
 import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
 import { lastName, nodeOf, nodesOf } from '../../sql/peg/tree.js'
 import type { Search } from '../search.js'
-import { columnOf, parseSteps } from './shapes.js'
+import { parseColumnDefinition, parseSteps } from './shapes.js'
 
 const LETTERS = {
   table: 'tuvw',
@@ -19,21 +19,21 @@ type NameKind = keyof typeof LETTERS
 
 /** Renames sessions to a, b, c, tables and views to t, u, v, and columns to c, d, e. */
 export async function renameAll(search: Search, grammar: Grammar | undefined): Promise<void> {
-  await search.attempt(withSessionsRenamed(search.plan))
+  await search.attempt(renameSessionsInOrder(search.plan))
   if (!grammar) return
-  const renames = renamesOf(search.plan, grammar)
+  const renames = buildRenameMap(search.plan, grammar)
   if (renames.size === 0 || (await search.attempt(applyRenames(search.plan, renames)))) return
   for (const [from, to] of renames) {
-    const isTaken = [...namesIn(search.plan)].includes(to)
+    const isTaken = [...collectPlanNames(search.plan)].includes(to)
     if (!isTaken) await search.attempt(applyRenames(search.plan, new Map([[from, to]])))
   }
 }
 
-function withSessionsRenamed(plan: Plan): Plan {
+function renameSessionsInOrder(plan: Plan): Plan {
   const names = new Map(
     [...new Set(plan.steps.map(({ session }) => session))].map((name, index) => [
       name,
-      sessionName(index),
+      generateSessionName(index),
     ]),
   )
   const of = (name: string) => names.get(name) ?? name
@@ -44,28 +44,28 @@ function withSessionsRenamed(plan: Plan): Plan {
   }
 }
 
-function sessionName(index: number): string {
+function generateSessionName(index: number): string {
   return index < 26 ? String.fromCharCode('a'.charCodeAt(0) + index) : `s${index}`
 }
 
 /** Maps old lower-case names to new ones, omitting names that do not change. */
-function renamesOf(plan: Plan, grammar: Grammar): ReadonlyMap<string, string> {
+function buildRenameMap(plan: Plan, grammar: Grammar): ReadonlyMap<string, string> {
   const defined = new Map<string, NameKind>()
   for (const tree of parseSteps(plan, grammar).values()) {
     for (const statement of tree.statements) collectDefinedNames(statement, tree, defined)
   }
-  for (const name of namesInPostgres(plan)) defined.delete(name)
-  const taken = new Set([...namesIn(plan)].filter((name) => !defined.has(name)))
+  for (const name of collectPostgresNames(plan)) defined.delete(name)
+  const taken = new Set([...collectPlanNames(plan)].filter((name) => !defined.has(name)))
   const renames = new Map<string, string>()
   for (const [name, kind] of defined) {
-    const short = freeName(LETTERS[kind], taken)
+    const short = pickUnusedName(LETTERS[kind], taken)
     taken.add(short)
     if (short !== name) renames.set(name, short)
   }
   return renames
 }
 
-function freeName(letters: string, taken: ReadonlySet<string>): string {
+function pickUnusedName(letters: string, taken: ReadonlySet<string>): string {
   for (const letter of letters) if (!taken.has(letter)) return letter
   for (let number = 1; ; number += 1) {
     const name = `${letters.charAt(0)}${number}`
@@ -91,7 +91,7 @@ function collectDefinedNames(
     add(kind, [nodeOf(create, 'QualifiedName', 'IndexName')])
   }
   for (const element of nodesOf(statement, 'CreateTableColumnElement')) {
-    const name = columnOf(tree, element)?.name
+    const name = parseColumnDefinition(tree, element)?.name
     if (name !== undefined && mayBeRenamed(name, defined)) defined.set(name, 'column')
   }
   for (const [rule, kind, ...names] of DEFINING)
@@ -120,19 +120,21 @@ function mayBeRenamed(name: string, defined: ReadonlyMap<string, NameKind>): boo
 }
 
 /** Names in a statement's PostgreSQL variant are kept, because that text is never changed. */
-function namesInPostgres({ steps }: Plan): ReadonlySet<string> {
+function collectPostgresNames({ steps }: Plan): ReadonlySet<string> {
   const texts = steps.flatMap((step) =>
     step.kind === 'statement' ? [step.statement.postgres ?? ''] : [],
   )
-  return new Set(texts.flatMap((text) => [...tokenize(text)].flatMap((one) => nameOf(one) ?? [])))
+  return new Set(
+    texts.flatMap((text) => [...tokenize(text)].flatMap((one) => readTokenName(one) ?? [])),
+  )
 }
 
-function namesIn({ steps }: Plan): ReadonlySet<string> {
+function collectPlanNames({ steps }: Plan): ReadonlySet<string> {
   const names = new Set<string>()
   for (const step of steps) {
     if (step.kind !== 'statement') continue
     for (const token of tokenize(step.statement.sql)) {
-      const name = nameOf(token)
+      const name = readTokenName(token)
       if (name !== undefined) names.add(name)
     }
   }
@@ -140,7 +142,7 @@ function namesIn({ steps }: Plan): ReadonlySet<string> {
 }
 
 /** Returns the lower-case name in a token. A string literal may also hold a name. */
-function nameOf({ kind, text }: Token): string | undefined {
+function readTokenName({ kind, text }: Token): string | undefined {
   if (kind === 'word' || kind === 'quoted-identifier') return identifierName(text).toLowerCase()
   return kind === 'string' && /^'[A-Za-z_]\w*'$/.test(text)
     ? text.slice(1, -1).toLowerCase()
@@ -150,7 +152,7 @@ function nameOf({ kind, text }: Token): string | undefined {
 function applyRenames(plan: Plan, renames: ReadonlyMap<string, string>): Plan {
   return mapStatements(plan, (one) => {
     const texts = tokenize(one.sql).map((token) => {
-      const to = renames.get(nameOf(token) ?? '')
+      const to = renames.get(readTokenName(token) ?? '')
       if (to === undefined) return token.text
       return token.kind === 'string' ? `'${to}'` : to
     })

@@ -1,5 +1,5 @@
 import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
-import { charsOf, lastName, type TokenRange } from '../../sql/peg/tree.js'
+import { getCharacterRange, lastName, type TokenRange } from '../../sql/peg/tree.js'
 import type { TextEdit } from '../../sql/text-edits.js'
 
 /**
@@ -45,7 +45,7 @@ class Pruner {
     if (NAME_LISTS.has(node.rule)) return this.nameList(node)
     if (CHAINS.has(node.rule)) return this.chain(node, around)
     if (node.kind === 'list' && !around.inExpression) return this.list(node, around)
-    const inside = aroundChildren(node, around)
+    const inside = deriveChildContext(node, around)
     const edits: TextEdit[] = []
     for (const child of node.children) {
       const inner = this.prune(child, inside)
@@ -60,7 +60,7 @@ class Pruner {
     const list = node.children.find(({ kind }) => kind === 'list')
     if (!list) return []
     const kept = list.children.filter((item) => !this.mentions(item))
-    return kept.length === 0 ? 'gone' : withoutItems(list, kept, this.tree)
+    return kept.length === 0 ? 'gone' : buildItemRemovalEdits(list, kept, this.tree)
   }
 
   private list(list: SyntaxNode, around: Around): PruneEdits {
@@ -69,7 +69,7 @@ class Pruner {
 
   /** Keeps the operands of `a AND b AND c` that do not depend on the columns. */
   private chain(chain: SyntaxNode, around: Around): PruneEdits {
-    return this.parts(chain, operandsOf(chain), around)
+    return this.parts(chain, listChainOperands(chain), around)
   }
 
   private parts(whole: SyntaxNode, parts: readonly SyntaxNode[], around: Around): PruneEdits {
@@ -88,11 +88,11 @@ class Pruner {
   }
 
   private cut(extent: TokenRange): TextEdit {
-    return { ...charsOf(this.tree, extent), text: '' }
+    return { ...getCharacterRange(this.tree, extent), text: '' }
   }
 }
 
-function aroundChildren({ rule }: SyntaxNode, around: Around): Around {
+function deriveChildContext({ rule }: SyntaxNode, around: Around): Around {
   if (rule === 'Expression') return { inExpression: true }
   return rule === 'SelectStatementInternal' ? { inExpression: false } : around
 }
@@ -102,13 +102,13 @@ function isRemovable(parent: SyntaxNode, { kind, children }: SyntaxNode): boolea
   return kind === 'optional' && !children.some(({ rule }) => NEEDED.has(rule))
 }
 
-export function operandsOf(chain: SyntaxNode): readonly SyntaxNode[] {
+export function listChainOperands(chain: SyntaxNode): readonly SyntaxNode[] {
   return chain.children.flatMap((child) =>
     child.kind === 'repeat' ? child.children.flatMap((item) => item.children.slice(-1)) : [child],
   )
 }
 
-export function withoutItems(
+export function buildItemRemovalEdits(
   list: SyntaxNode,
   kept: readonly SyntaxNode[],
   tree: SyntaxTree,
@@ -131,9 +131,10 @@ function removeGaps({ whole, parts, kept }: Parts, tree: SyntaxTree): readonly T
     // Keep the separator before a part, unless it is the first kept part.
     const separator = before.get(part)?.end ?? part.start
     const from = index === 0 ? part.start : separator
-    if (from > end) cuts.push({ ...charsOf(tree, { start: end, end: from }), text: '' })
+    if (from > end) cuts.push({ ...getCharacterRange(tree, { start: end, end: from }), text: '' })
     end = part.end
   }
-  if (whole.end > end) cuts.push({ ...charsOf(tree, { start: end, end: whole.end }), text: '' })
+  if (whole.end > end)
+    cuts.push({ ...getCharacterRange(tree, { start: end, end: whole.end }), text: '' })
   return cuts
 }

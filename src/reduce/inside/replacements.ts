@@ -1,5 +1,12 @@
 import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
-import { charsOf, listIn, nodeOf, nodesOf, type TokenRange, textOf } from '../../sql/peg/tree.js'
+import {
+  getCharacterRange,
+  listIn,
+  nodeOf,
+  nodesOf,
+  type TokenRange,
+  textOf,
+} from '../../sql/peg/tree.js'
 import type { TextEdit } from '../../sql/text-edits.js'
 
 export type Simplifications = readonly TextEdit[]
@@ -39,8 +46,8 @@ export function listReplacementSites(tree: SyntaxTree): readonly Simplifications
       const key = `${node.start}-${node.end}`
       if (!family || seen.has(key) || node.rule === 'ReservedColumnName') continue
       seen.add(key)
-      const texts = [...constants(node, tree), ...parts(node, tree, family)]
-      const place = texts.map((text) => ({ ...charsOf(tree, node), text }))
+      const texts = [...suggestConstants(node, tree), ...suggestDescendants(node, tree, family)]
+      const place = texts.map((text) => ({ ...getCharacterRange(tree, node), text }))
       if (place.length > 0) places.push(place)
     }
     const below = level.flatMap(({ children }) => children)
@@ -54,10 +61,12 @@ export function listReplacementSites(tree: SyntaxTree): readonly Simplifications
 export function replaceInsertQueries(tree: SyntaxTree): readonly TextEdit[] {
   return tree.statements
     .flatMap((statement) => nodesOf(statement, 'InsertValues'))
-    .flatMap((node) => values(node).map((text) => ({ ...charsOf(tree, node), text })))
+    .flatMap((node) =>
+      suggestValuesClause(node).map((text) => ({ ...getCharacterRange(tree, node), text })),
+    )
 }
 
-function values(node: SyntaxNode): readonly string[] {
+function suggestValuesClause(node: SyntaxNode): readonly string[] {
   if (
     node.rule !== 'InsertValues' ||
     nodeOf(node, 'ValuesClause', 'SelectClause')?.rule !== 'SelectClause'
@@ -68,12 +77,16 @@ function values(node: SyntaxNode): readonly string[] {
 }
 
 /** Any expression may be replaced with a constant. Literals are simplified in literals.ts instead. */
-function constants(node: SyntaxNode, tree: SyntaxTree): readonly string[] {
+function suggestConstants(node: SyntaxNode, tree: SyntaxTree): readonly string[] {
   return EXPRESSIONS.has(node.rule) && !isLiteral(node, tree) ? ['1', 'NULL'] : []
 }
 
 /** Returns the descendants that may replace a node, smallest first. */
-function parts(node: SyntaxNode, tree: SyntaxTree, family: ReadonlySet<string>): readonly string[] {
+function suggestDescendants(
+  node: SyntaxNode,
+  tree: SyntaxTree,
+  family: ReadonlySet<string>,
+): readonly string[] {
   const size = ({ start, end }: TokenRange) => end - start
   const found = new Map<string, TokenRange>()
   const visit = (one: SyntaxNode) => {

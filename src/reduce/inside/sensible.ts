@@ -1,21 +1,21 @@
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { parseText, type SyntaxNode, type SyntaxTree } from '../../sql/peg/parse.js'
 import { lastName, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
-import { layOut } from './edits.js'
+import { formatSqlOnOneLine } from './edits.js'
 
 /**
  * Returns a predicate that accepts an edited text if it parses and has no new oddity, such as `FROM
  * t` for `SELECT * FROM t`.
  */
 export function buildSanityCheck(before: SyntaxTree, grammar: Grammar): (text: string) => boolean {
-  const known = new Set(oddities(before))
-  const recursive = new Set(recursiveBodies(before))
+  const known = new Set(listFailedSanityChecks(before))
+  const recursive = new Set(listRecursiveCteBodies(before))
   return (text) => {
     const after = parseText(text, grammar)
     return (
       after !== undefined &&
-      oddities(after).every((oddity) => known.has(oddity)) &&
-      recursiveBodies(after).every((body) => recursive.has(body))
+      listFailedSanityChecks(after).every((oddity) => known.has(oddity)) &&
+      listRecursiveCteBodies(after).every((body) => recursive.has(body))
     )
   }
 }
@@ -31,11 +31,11 @@ const ODDITIES: readonly IsOdd[] = [
   (statement) => nodesOf(statement, 'ValuesClause').some(isUneven),
   (statement) => nodesOf(statement, 'TypeModifiers').some((one) => !listIn(one)),
   hasIncompleteList,
-  selectsFromNothing,
+  hasColumnsWithoutFrom,
   usesSchemaAsTable,
 ]
 
-function oddities(tree: SyntaxTree): readonly IsOdd[] {
+function listFailedSanityChecks(tree: SyntaxTree): readonly IsOdd[] {
   return ODDITIES.filter((isOdd) => tree.statements.some((one) => isOdd(one, tree)))
 }
 
@@ -43,12 +43,12 @@ function oddities(tree: SyntaxTree): readonly IsOdd[] {
  * Lists the bodies of recursive CTEs. They must not change, because removing any part could make
  * the recursion endless.
  */
-function recursiveBodies(tree: SyntaxTree): readonly string[] {
+function listRecursiveCteBodies(tree: SyntaxTree): readonly string[] {
   return tree.statements
     .flatMap((statement) => nodesOf(statement, 'WithClause'))
     .filter((clause) => nodeOf(clause, 'Recursive'))
     .flatMap((clause) => nodesOf(clause, 'CTEBody'))
-    .map((body) => layOut(textOf(tree, body)))
+    .map((body) => formatSqlOnOneLine(textOf(tree, body)))
 }
 
 /** Whether the statement is a bare `VALUES (1)`. */
@@ -96,7 +96,7 @@ const OWN_NAMES = ['SingleArrowPair', 'LambdaExpression', 'ListComprehensionExpr
 const CONSTANT = /^(?:current_|local|session_|user$|rowid$)/
 
 /** Whether a query without FROM refers to columns. */
-function selectsFromNothing(statement: SyntaxNode, tree: SyntaxTree): boolean {
+function hasColumnsWithoutFrom(statement: SyntaxNode, tree: SyntaxTree): boolean {
   if (statement.children[0]?.rule !== 'SelectStatement') return false
   if (nodeOf(statement, 'FromClause', ...OWN_NAMES)) return false
   return nodesOf(statement, 'ColumnReference').some(

@@ -34,25 +34,31 @@ export function listCreatedRelations(
   return [...parsed].flatMap(([stepIndex, tree]) =>
     tree.statements.flatMap((statement) => {
       const create = nodeOf(statement, 'CreateTableStmt', 'CreateViewStmt')
-      return create ? [{ stepIndex, ...shapeOf(tree, create) }] : []
+      return create ? [{ stepIndex, ...parseCreatedRelation(tree, create) }] : []
     }),
   )
 }
 
-function shapeOf(tree: SyntaxTree, create: SyntaxNode): Omit<CreatedRelation, 'stepIndex'> {
+function parseCreatedRelation(
+  tree: SyntaxTree,
+  create: SyntaxNode,
+): Omit<CreatedRelation, 'stepIndex'> {
   const name = nodeOf(create, 'QualifiedName')
   const elements = listIn(nodeOf(create, 'CreateTableColumnList'))?.children ?? []
   const query = nodeOf(create, 'SelectStatementInternal')
   const sources = query ? nodesOf(query, 'BaseTableName') : []
   return {
     name: name ? lastName(tree, name) : '',
-    columns: elements.flatMap((element) => columnOf(tree, element) ?? []),
+    columns: elements.flatMap((element) => parseColumnDefinition(tree, element) ?? []),
     from: new Set(sources.map((table) => lastName(tree, table))),
   }
 }
 
 /** Returns the column that a CREATE TABLE element defines, or undefined for a constraint. */
-export function columnOf(tree: SyntaxTree, element: SyntaxNode): CreatedColumn | undefined {
+export function parseColumnDefinition(
+  tree: SyntaxTree,
+  element: SyntaxNode,
+): CreatedColumn | undefined {
   const definition = nodeOf(element, 'ColumnDefinition')
   const name = definition && nodeOf(definition, 'DottedIdentifier')
   if (!name) return undefined
@@ -61,7 +67,7 @@ export function columnOf(tree: SyntaxTree, element: SyntaxNode): CreatedColumn |
 }
 
 /** Returns a table and all views and tables derived from it, directly or indirectly. */
-export function withDependents(
+export function collectTableAndDependents(
   name: string,
   shapes: readonly CreatedRelation[],
 ): ReadonlySet<string> {
@@ -76,25 +82,25 @@ export function withDependents(
 }
 
 /** Lists the tables that a statement names, starting with the one that it creates or changes. */
-export function tablesOf(statement: SyntaxNode, tree: SyntaxTree): readonly string[] {
+export function listReferencedTables(statement: SyntaxNode, tree: SyntaxTree): readonly string[] {
   const names = nodesOf(statement, 'BaseTableName', 'QualifiedName')
   return names.map((node) => lastName(tree, node))
 }
 
 /** Returns an INSERT's columns in their written order, and the rows that have one value per column. */
-export function insertedValues(statement: SyntaxNode, tree: SyntaxTree, table: CreatedRelation) {
+export function parseInsertValues(statement: SyntaxNode, tree: SyntaxTree, table: CreatedRelation) {
   const insert = nodeOf(statement, 'InsertStatement')
-  if (!insert || tablesOf(insert, tree)[0] !== table.name) return undefined
+  if (!insert || listReferencedTables(insert, tree)[0] !== table.name) return undefined
   const columnList = insert.children.map((child) => nodeOf(child, 'InsertColumnList')).find(Boolean)
   const columns =
     listIn(columnList)?.children.map((item) => lastName(tree, item)) ??
     table.columns.map((column) => column.name)
   const values = nodeOf(insert, 'InsertValues')
-  const rows = values ? rowsOf(values) : []
+  const rows = values ? listInsertRowNodes(values) : []
   return { columns, rows: rows.filter(({ children }) => children.length === columns.length) }
 }
 
-function rowsOf(values: SyntaxNode): readonly SyntaxNode[] {
+function listInsertRowNodes(values: SyntaxNode): readonly SyntaxNode[] {
   const clause = nodeOf(values, 'ValuesClause', 'SelectClause')
   if (clause?.rule === 'ValuesClause') {
     return nodesOf(clause, 'ValuesExpressions').flatMap((row) => listIn(row) ?? [])

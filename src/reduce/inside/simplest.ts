@@ -32,12 +32,12 @@ const SIMPLEST: readonly (readonly [RegExp, readonly string[]])[] = [
 const SIMPLEST_STRINGS = ['', 'a']
 
 /** Returns a type's simplest values as text. An unknown type gets those of VARCHAR. */
-export function simplestText(type: string): readonly string[] {
+export function listSimplestValues(type: string): readonly string[] {
   if (/\[\]\)?$/.test(type)) return ['[]', '[NULL]']
   return SIMPLEST.find(([pattern]) => pattern.test(type))?.[1] ?? SIMPLEST_STRINGS
 }
 
 /** Whether any string is a valid value of the type. */
 export function isTextual(type: string): boolean {
-  return simplestText(type) === SIMPLEST_STRINGS
+  return listSimplestValues(type) === SIMPLEST_STRINGS
 }

@@ -1,9 +1,9 @@
 import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
-import { charsOf, nodeOf, nodesOf, type TokenRange, textOf } from '../../sql/peg/tree.js'
+import { getCharacterRange, nodeOf, nodesOf, type TokenRange, textOf } from '../../sql/peg/tree.js'
 import type { TextEdit } from '../../sql/text-edits.js'
 import { applyEditsAndFormat } from './edits.js'
 import type { RemovableParts } from './groups.js'
-import { withoutItems } from './prune.js'
+import { buildItemRemovalEdits } from './prune.js'
 
 /** Individual tokens are not removed from statements with more tokens than this. */
 const TOKENS_MAX = 120
@@ -18,23 +18,23 @@ const BOUND = new Set(['ValuesExpressions', 'InsertColumnList'])
  * Lists the groups of removable parts, outermost first. Empty groups are included, so that indices
  * stay stable as parts are removed.
  */
-export function treeGroups(tree: SyntaxTree): readonly RemovableParts[] {
+export function listTreeGroups(tree: SyntaxTree): readonly RemovableParts[] {
   const { tokens, statements } = tree
-  const groups = [statementGroup(tree)]
+  const groups = [buildStatementGroup(tree)]
   let level: readonly NodeWithAncestors[] = statements.map((node) => ({ node, parents: [] }))
-  for (; level.length > 0; level = level.flatMap(childrenOf)) {
+  for (; level.length > 0; level = level.flatMap(listChildrenWithAncestors)) {
     groups.push(
-      clauseGroup(
+      buildClauseGroup(
         tree,
         level.map(({ node }) => node),
       ),
     )
     for (const { node, parents } of level) {
-      if (node.rule === 'ValuesClause') groups.push(positionGroup(tree, node, parents))
-      if (node.kind === 'list') groups.push(itemGroup(tree, node, parents))
+      if (node.rule === 'ValuesClause') groups.push(buildValuesColumnGroup(tree, node, parents))
+      if (node.kind === 'list') groups.push(buildListItemGroup(tree, node, parents))
     }
   }
-  if (tokens.length <= TOKENS_MAX || statements.length === 0) groups.push(tokenGroup(tree))
+  if (tokens.length <= TOKENS_MAX || statements.length === 0) groups.push(buildTokenGroup(tree))
   return groups
 }
 
@@ -44,11 +44,14 @@ interface NodeWithAncestors {
   readonly parents: readonly SyntaxNode[]
 }
 
-function childrenOf({ node, parents }: NodeWithAncestors): readonly NodeWithAncestors[] {
+function listChildrenWithAncestors({
+  node,
+  parents,
+}: NodeWithAncestors): readonly NodeWithAncestors[] {
   return node.children.map((child) => ({ node: child, parents: [...parents, node] }))
 }
 
-function statementGroup(tree: SyntaxTree): RemovableParts {
+function buildStatementGroup(tree: SyntaxTree): RemovableParts {
   const { statements } = tree
   return {
     labels: statements.length > 1 ? statements.map((one) => textOf(tree, one)) : [],
@@ -62,22 +65,22 @@ function statementGroup(tree: SyntaxTree): RemovableParts {
 }
 
 /** Groups the optional clauses at one depth, each with its keywords. */
-function clauseGroup(tree: SyntaxTree, level: readonly SyntaxNode[]): RemovableParts {
+function buildClauseGroup(tree: SyntaxTree, level: readonly SyntaxNode[]): RemovableParts {
   const clauses = level.flatMap((node) => {
     if (node.kind === 'optional') return [node]
     return node.kind === 'repeat' ? node.children : []
   })
-  return cutGroup(tree, clauses)
+  return buildTokenRangeGroup(tree, clauses)
 }
 
-function tokenGroup(tree: SyntaxTree): RemovableParts {
-  return cutGroup(
+function buildTokenGroup(tree: SyntaxTree): RemovableParts {
+  return buildTokenRangeGroup(
     tree,
     tree.tokens.map((_, index) => ({ start: index, end: index + 1 })),
   )
 }
 
-function cutGroup(tree: SyntaxTree, parts: readonly TokenRange[]): RemovableParts {
+function buildTokenRangeGroup(tree: SyntaxTree, parts: readonly TokenRange[]): RemovableParts {
   return {
     labels: parts.map((part) => textOf(tree, part)),
     textWith: (kept) => {
@@ -85,13 +88,13 @@ function cutGroup(tree: SyntaxTree, parts: readonly TokenRange[]): RemovablePart
       const cuts = parts.filter((_, index) => !isKept.has(index))
       return applyEditsAndFormat(
         tree.sql,
-        cuts.map((part) => ({ ...charsOf(tree, part), text: '' })),
+        cuts.map((part) => ({ ...getCharacterRange(tree, part), text: '' })),
       )
     },
   }
 }
 
-function itemGroup(
+function buildListItemGroup(
   tree: SyntaxTree,
   list: SyntaxNode,
   parents: readonly SyntaxNode[],
@@ -108,7 +111,7 @@ function itemGroup(
       const left = list.children.filter((item) => stay.has(item))
       return left.length === 0
         ? undefined
-        : applyEditsAndFormat(tree.sql, withoutItems(list, left, tree))
+        : applyEditsAndFormat(tree.sql, buildItemRemovalEdits(list, left, tree))
     },
   }
 }
@@ -132,7 +135,7 @@ function isColumn(item: SyntaxNode): boolean {
  * Groups the columns of `(VALUES (1, 2), (3, 4)) v(a, b)`. An INSERT's columns are instead removed
  * along with its table's.
  */
-function positionGroup(
+function buildValuesColumnGroup(
   tree: SyntaxTree,
   values: SyntaxNode,
   parents: readonly SyntaxNode[],
@@ -154,7 +157,7 @@ function positionGroup(
     textWith: (kept) => {
       if (kept.length === 0) return undefined
       const edits: TextEdit[] = lists.flatMap((list) =>
-        withoutItems(
+        buildItemRemovalEdits(
           list,
           list.children.filter((_, index) => kept.includes(index)),
           tree,

@@ -1,16 +1,16 @@
 import type { Plan } from '../../model/plan.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
-import { charsOf, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
+import { getCharacterRange, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
 import type { TextEdit } from '../../sql/text-edits.js'
 import type { Search } from '../search.js'
-import { withText } from '../with-text.js'
+import { replaceStepSql } from '../with-text.js'
 import { applyEditsAndFormat } from './edits.js'
 import {
   type CreatedRelation,
-  columnOf,
-  insertedValues,
   listCreatedRelations,
+  parseColumnDefinition,
+  parseInsertValues,
   parseSteps,
 } from './shapes.js'
 
@@ -33,12 +33,14 @@ const PLAIN: readonly (readonly [type: string, value: string])[] = [
 export async function simplifyTypes(search: Search, grammar: Grammar): Promise<void> {
   for (const { name, columns } of listCreatedRelations(parseSteps(search.plan, grammar))) {
     for (const column of columns) {
-      await search.first(withOtherTypes(search.plan, { table: name, column: column.name }, grammar))
+      await search.first(
+        trySimplerColumnTypes(search.plan, { table: name, column: column.name }, grammar),
+      )
     }
   }
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
-    for (let at = 0; at < castsIn(search.plan, index, grammar).length; at += 1) {
-      await search.first(withOtherCasts(search.plan, { index, at }, grammar))
+    for (let at = 0; at < listCastsInStep(search.plan, index, grammar).length; at += 1) {
+      await search.first(trySimplerCastTypes(search.plan, { index, at }, grammar))
     }
   }
 }
@@ -53,7 +55,7 @@ interface TableColumn {
   readonly column: string
 }
 
-function* withOtherTypes(plan: Plan, place: TableColumn, grammar: Grammar): Generator<Plan> {
+function* trySimplerColumnTypes(plan: Plan, place: TableColumn, grammar: Grammar): Generator<Plan> {
   const parsed = parseSteps(plan, grammar)
   const table = listCreatedRelations(parsed).find(({ name }) => name === place.table)
   const type = table?.columns.find(({ name }) => name === place.column)?.type
@@ -63,20 +65,24 @@ function* withOtherTypes(plan: Plan, place: TableColumn, grammar: Grammar): Gene
       let changed: Plan | undefined = plan
       for (const [index, tree] of parsed) {
         const edits = tree.statements.flatMap((statement) => [
-          ...definitionEdits(statement, tree, { ...place, type: plain }),
+          ...buildColumnTypeEdits(statement, tree, { ...place, type: plain }),
           ...(newValue === undefined
             ? []
-            : valueEdits(statement, tree, { table, column: place.column, value: newValue })),
+            : buildColumnValueEdits(statement, tree, {
+                table,
+                column: place.column,
+                value: newValue,
+              })),
         ])
         if (edits.length > 0)
-          changed = changed && withText(changed, index, applyEditsAndFormat(tree.sql, edits))
+          changed = changed && replaceStepSql(changed, index, applyEditsAndFormat(tree.sql, edits))
       }
       if (changed) yield changed
     }
   }
 }
 
-function definitionEdits(
+function buildColumnTypeEdits(
   statement: SyntaxNode,
   tree: SyntaxTree,
   { table, column, type }: TableColumn & { readonly type: string },
@@ -85,13 +91,13 @@ function definitionEdits(
   const name = create && nodeOf(create, 'QualifiedName')
   if (!name || !textOf(tree, name).toLowerCase().endsWith(table)) return []
   const elements = listIn(nodeOf(create, 'CreateTableColumnList'))?.children ?? []
-  const element = elements.find((one) => columnOf(tree, one)?.name === column)
+  const element = elements.find((one) => parseColumnDefinition(tree, one)?.name === column)
   const old = element && nodeOf(element, 'Type')
-  return old ? [{ ...charsOf(tree, old), text: type }] : []
+  return old ? [{ ...getCharacterRange(tree, old), text: type }] : []
 }
 
 /** Replaces the values written to the column, except NULL and DEFAULT. */
-function valueEdits(
+function buildColumnValueEdits(
   statement: SyntaxNode,
   tree: SyntaxTree,
   {
@@ -100,17 +106,17 @@ function valueEdits(
     value,
   }: { readonly table: CreatedRelation; readonly column: string; value: string },
 ): readonly TextEdit[] {
-  const inserted = insertedValues(statement, tree, table)
+  const inserted = parseInsertValues(statement, tree, table)
   const at = inserted?.columns.indexOf(column) ?? -1
   if (!inserted || at < 0) return []
   return inserted.rows.flatMap((row) => {
     const item = row.children[at]
     if (!item || /^(?:null|default)$/i.test(textOf(tree, item))) return []
-    return [{ ...charsOf(tree, item), text: value }]
+    return [{ ...getCharacterRange(tree, item), text: value }]
   })
 }
 
-function castsIn(plan: Plan, index: number, grammar: Grammar) {
+function listCastsInStep(plan: Plan, index: number, grammar: Grammar) {
   const tree = parseSteps({ ...plan, steps: plan.steps.slice(index, index + 1) }, grammar).get(0)
   const casts = tree?.statements.flatMap((one) => nodesOf(one, 'CastExpression', 'CastOperator'))
   return (casts ?? []).flatMap((cast) => {
@@ -119,16 +125,16 @@ function castsIn(plan: Plan, index: number, grammar: Grammar) {
   })
 }
 
-function* withOtherCasts(
+function* trySimplerCastTypes(
   plan: Plan,
   { index, at }: { readonly index: number; readonly at: number },
   grammar: Grammar,
 ): Generator<Plan> {
-  const cast = castsIn(plan, index, grammar)[at]
+  const cast = listCastsInStep(plan, index, grammar)[at]
   if (!cast) return
   for (const [plain] of listSimplerTypes(textOf(cast.tree, cast.type))) {
-    const edit = { ...charsOf(cast.tree, cast.type), text: plain }
-    const changed = withText(plan, index, applyEditsAndFormat(cast.tree.sql, [edit]))
+    const edit = { ...getCharacterRange(cast.tree, cast.type), text: plain }
+    const changed = replaceStepSql(plan, index, applyEditsAndFormat(cast.tree.sql, [edit]))
     if (changed) yield changed
   }
 }

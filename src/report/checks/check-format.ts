@@ -1,6 +1,6 @@
-import { formatCount, plural } from '../numbers.js'
+import { formatCount, pluralize } from '../numbers.js'
 import type { Remarks } from '../remarks.js'
-import { visible } from '../visible.js'
+import { escapeInvisible } from '../visible.js'
 import { CHANGE_KINDS, type CheckChange } from './check-events.js'
 import { type CheckSummary, hasFailed } from './check-summary.js'
 
@@ -10,7 +10,7 @@ export function formatCheckVerdict(checks: CheckSummary): string {
   if (mode === 'update') return `recorded the expectations in ${source}`
   const regressed = cases.filter((one) => one.counts.regression > 0).length
   if (regressed > 0)
-    return `${plural(counts.regression, 'check')} regressed in ${plural(regressed, 'case')}`
+    return `${pluralize(counts.regression, 'check')} regressed in ${pluralize(regressed, 'case')}`
   if (death !== undefined) return `the subject stopped responding (${death})`
   return hasFailed(checks) ? 'results differ from the expectations (--strict)' : 'no regressions'
 }
@@ -33,9 +33,11 @@ export function formatCheckCounts({ mode, counts, cases }: CheckSummary): string
   const others = parts.flatMap(([count, label]) =>
     count > 0 ? `${formatCount(count)} ${label}` : [],
   )
-  return [plural(cases.length, 'case'), `${plural(counts.passed, 'check')} passed`, ...others].join(
-    ', ',
-  )
+  return [
+    pluralize(cases.length, 'case'),
+    `${pluralize(counts.passed, 'check')} passed`,
+    ...others,
+  ].join(', ')
 }
 
 export function suggestNextStep(checks: CheckSummary): string | undefined {
@@ -51,7 +53,7 @@ export function suggestNextStep(checks: CheckSummary): string | undefined {
 }
 
 export function formatChange(name: string, { check, detail, sql }: CheckChange): string {
-  return visible(`${name} ${check}: ${detail}${sql ? `, in ${sql}` : ''}`)
+  return escapeInvisible(`${name} ${check}: ${detail}${sql ? `, in ${sql}` : ''}`)
 }
 
 const TITLES: Readonly<Record<CheckChange['kind'], string>> = {
@@ -70,7 +72,9 @@ export function listCheckRemarks(checks: CheckSummary | undefined): readonly Rem
         .filter((change) => change.kind === kind)
         .map((change) => formatChange(name, change))
       const more = counts[kind] - listed.length
-      return more > 0 ? [...listed, `${visible(name)}: and ${formatCount(more)} more`] : listed
+      return more > 0
+        ? [...listed, `${escapeInvisible(name)}: and ${formatCount(more)} more`]
+        : listed
     })
     // On a terminal, findings already show the regressions, and unstable checks are news only when recorded.
     const isPrinted = checks.mode === 'update' || (kind !== 'regression' && kind !== 'unstable')

@@ -1,5 +1,5 @@
-import { sum } from '../case-tables.js'
-import { type Claim, factsOf, type RunEvent } from '../events.js'
+import { sumBy } from '../case-tables.js'
+import { type Claim, type RunEvent, stripEventEnvelope } from '../events.js'
 import { type CheckCounts, countsSchema } from './check-events.js'
 
 export type CheckSummary = NonNullable<ReturnType<typeof summarizeChecks>>
@@ -15,12 +15,15 @@ export function summarizeChecks(events: readonly RunEvent[]) {
     (one, other) => one.counts.regression - other.counts.regression,
   )
   const byName = new Map(
-    [...checked, ...worseLast].map((event) => [event.name, factsOf<'case-checked'>(event)]),
+    [...checked, ...worseLast].map((event) => [
+      event.name,
+      stripEventEnvelope<'case-checked'>(event),
+    ]),
   )
   const cases = [...byName.values()]
   const totals = countsSchema
     .keyof()
-    .options.map((key) => [key, sum(cases, ({ counts }) => counts[key])])
+    .options.map((key) => [key, sumBy(cases, ({ counts }) => counts[key])])
   const shards = new Map(starts.map((start) => [start.shard, start.cases ?? 0]))
   return {
     mode: first.mode,
@@ -28,7 +31,7 @@ export function summarizeChecks(events: readonly RunEvent[]) {
     isStrict: starts.some(({ isStrict }) => isStrict),
     caseCount: Math.max(
       cases.length,
-      sum([...shards.values()], (count) => count),
+      sumBy([...shards.values()], (count) => count),
     ),
     counts: Object.fromEntries(totals) as CheckCounts,
     cases,

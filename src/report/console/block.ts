@@ -1,8 +1,8 @@
 import { clip } from '../../model/clip.js'
-import { formatOccurrence, kindText, targetText } from '../format.js'
-import { formatCount, formatDuration, formatRate, percent, plural } from '../numbers.js'
-import { onBoth } from '../on-both.js'
-import { visible } from '../visible.js'
+import { formatMismatchKind, formatOccurrence, formatTargetAndVersion } from '../format.js'
+import { formatCount, formatDuration, formatPercent, formatRate, pluralize } from '../numbers.js'
+import { formatOnBothSuffix } from '../on-both.js'
+import { escapeInvisible } from '../visible.js'
 import { createPainter, type TextColour } from './paint.js'
 import type { LiveState } from './state.js'
 
@@ -29,7 +29,7 @@ export function renderLiveBlock(state: LiveState, options: BlockOptions): readon
     { text: formatTargets(state), tone: 'soft' },
     { text: formatProgress(state, options.elapsedMs) },
     { text: formatQuality(state, options.elapsedMs) },
-    findings(state, options.elapsedMs),
+    formatFindingsLine(state, options.elapsedMs),
     { text: formatActivity(state) },
     ...formatWarning(state),
   ]
@@ -44,15 +44,15 @@ function formatHeading({ started }: LiveState, elapsedMs: number): string {
   const { durationMs, cases } = started.budget
   const of = durationMs === undefined ? '' : ` of ${formatDuration(durationMs)}`
   const time = `${formatDuration(elapsedMs)}${of}`
-  const budget = cases === undefined ? '' : `  up to ${plural(cases, 'case')}`
-  const name = visible(started.name)
-  return `goldeneye ${visible(started.tool)}  ${name}  seed ${started.seed}  ${time}${budget}`
+  const budget = cases === undefined ? '' : `  up to ${pluralize(cases, 'case')}`
+  const name = escapeInvisible(started.name)
+  return `goldeneye ${escapeInvisible(started.tool)}  ${name}  seed ${started.seed}  ${time}${budget}`
 }
 
 function formatTargets({ reference, subject }: LiveState): string {
   const nodes =
-    subject && subject.nodes.length > 1 ? ` (${plural(subject.nodes.length, 'node')})` : ''
-  const texts = [reference, subject].map((facts) => (facts ? targetText(facts) : '…'))
+    subject && subject.nodes.length > 1 ? ` (${pluralize(subject.nodes.length, 'node')})` : ''
+  const texts = [reference, subject].map((facts) => (facts ? formatTargetAndVersion(facts) : '…'))
   return `reference  ${texts[0]}   subject ${texts[1]}${nodes}`
 }
 
@@ -69,14 +69,14 @@ function formatProgress(
 
 function formatQuality(state: LiveState, elapsedMs: number): string {
   const { statements, executedOnBoth, failedOnBoth, features, lastFeatureMs } = state
-  const done = `executed${onBoth(state)} ${percent(executedOnBoth, statements)}`
-  const refused = `rejected${onBoth(state, ' by both')} ${percent(failedOnBoth, statements)}`
+  const done = `executed${formatOnBothSuffix(state)} ${formatPercent(executedOnBoth, statements)}`
+  const refused = `rejected${formatOnBothSuffix(state, ' by both')} ${formatPercent(failedOnBoth, statements)}`
   const last =
     lastFeatureMs === undefined ? '' : `, last new ${formatAgo(lastFeatureMs, elapsedMs)}`
   return `quality    ${done}   ${refused}   features ${formatCount(features)}${last}`
 }
 
-function findings(state: LiveState, elapsedMs: number): Line {
+function formatFindingsLine(state: LiveState, elapsedMs: number): Line {
   const statuses = [...state.findings.values()]
   const count = (status: string) => statuses.filter((one) => one === status).length
   const known = [
@@ -85,8 +85,8 @@ function findings(state: LiveState, elapsedMs: number): Line {
     ...(count('observed') > 0 ? [`${count('observed')} not rerun`] : []),
     ...(count('unconfirmed') > 0 ? [`${count('unconfirmed')} not reproduced`] : []),
     ...(state.known.size > 0 ? [`${state.known.size} known`] : []),
-    ...(state.inconclusive > 0 ? [plural(state.inconclusive, 'inconclusive verdict')] : []),
-    ...(state.incidents > 0 ? [plural(state.incidents, 'incident')] : []),
+    ...(state.inconclusive > 0 ? [pluralize(state.inconclusive, 'inconclusive verdict')] : []),
+    ...(state.incidents > 0 ? [pluralize(state.incidents, 'incident')] : []),
   ].join('   ')
   const last =
     state.lastFindingMs === undefined ? '' : `   last ${formatAgo(state.lastFindingMs, elapsedMs)}`
@@ -98,9 +98,9 @@ function formatActivity({ open, current, within }: LiveState): string {
   const opened = [...open.values()].at(-1)
   if (opened) {
     const where = formatOccurrence({ workload: opened.workload, index: opened.index })
-    return `now        triaging: ${kindText(opened.mismatch)} in ${where}`
+    return `now        triaging: ${formatMismatchKind(opened.mismatch)} in ${where}`
   }
-  if (within !== undefined) return `now        ${visible(within)}`
+  if (within !== undefined) return `now        ${escapeInvisible(within)}`
   const cases = [...current].map(([workload, index]) => formatOccurrence({ workload, index }))
   return `now        ${cases.join('   ')}`
 }
@@ -113,7 +113,7 @@ function formatWarning(state: LiveState): readonly Line[] {
   const { statements, executedOnBoth } = state
   const little = executedOnBoth < EXECUTED_SHARE_MIN * statements
   if (statements < STATEMENTS_BEFORE_WARNING || !little) return []
-  const where = onBoth(state, ' on both sides')
+  const where = formatOnBothSuffix(state, ' on both sides')
   const text = `! fewer than half of the statements are executed${where}; agreement proves little`
   return [{ text, tone: 'info' }]
 }

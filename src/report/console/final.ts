@@ -1,17 +1,17 @@
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
 import {
-  changeText,
+  formatCountedChange,
+  formatFindingStatus,
+  formatFindingTitle,
   formatOccurrence,
   formatUnrepairedLines,
   replayLines,
-  statusText,
-  titleOf,
 } from '../format.js'
-import { formatCount, plural } from '../numbers.js'
+import { formatCount, pluralize } from '../numbers.js'
 import { listRemarks, type Remarks } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
-import { visible } from '../visible.js'
-import { findingText } from '../writers/finding-text.js'
+import { escapeInvisible } from '../visible.js'
+import { formatFindingText } from '../writers/finding-text.js'
 import { createPainter, type Paint, type TextColour } from './paint.js'
 import { formatSummaryRows } from './summary-rows.js'
 
@@ -34,18 +34,18 @@ export function formatFinalSummary(summary: RunSummary, options: FinalOptions): 
   const rest = others.slice(0, FINDINGS_LISTED_MAX)
   const [hidden, waiting] = [others.length - rest.length, groups.length - triaged.length]
   const sections = [
-    summary.changes.map((one) => `  ${visible(changeText(one))}`),
+    summary.changes.map((one) => `  ${escapeInvisible(formatCountedChange(one))}`),
     ...shown.map((finding) => formatFindingBlock(finding, summary, options)),
     [
       ...rest.map((finding) => formatFindingLine(finding, paint)),
-      ...(hidden > 0 ? [`and ${plural(hidden, 'more finding')} in the report`] : []),
+      ...(hidden > 0 ? [`and ${pluralize(hidden, 'more finding')} in the report`] : []),
       ...(waiting > 0
         ? [
-            `${plural(waiting, 'finding')} not reduced yet; reduce one with: npx --no-install goldeneye reduce ID`,
+            `${pluralize(waiting, 'finding')} not reduced yet; reduce one with: npx --no-install goldeneye reduce ID`,
           ]
         : []),
     ],
-    [...remarkLines(summary, paint), ...formatUnrepairedLines(summary)],
+    [...formatRemarkLines(summary, paint), ...formatUnrepairedLines(summary)],
     formatSummaryRows(summary, options.folder, paint),
   ]
   return sections.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []))
@@ -55,25 +55,28 @@ export function formatFinalSummary(summary: RunSummary, options: FinalOptions): 
 const REMARKS_MAX = 8
 const REMARKS_OF_KIND_MAX = 5
 
-function remarkLines(summary: RunSummary, paint: Paint): readonly string[] {
+function formatRemarkLines(summary: RunSummary, paint: Paint): readonly string[] {
   const kinds = listRemarks(summary, 'terminal').filter(({ mark }) => mark !== undefined)
-  const withAtMost = (linesMax: number) => kinds.flatMap((one) => linesOf(one, linesMax, paint))
+  const withAtMost = (linesMax: number) =>
+    kinds.flatMap((one) => formatRemarkGroup(one, linesMax, paint))
   const isShort = (lines: readonly string[]) => lines.length <= REMARKS_MAX + 1
   // Many remarks of one kind must not hide the only one of the next.
   const ways = Array.from({ length: REMARKS_OF_KIND_MAX }, (_, at) => withAtMost(at + 1))
   const all = ways.findLast(isShort) ?? withAtMost(1)
   if (isShort(all)) return all
-  const rest = plural(all.length - REMARKS_MAX, 'more remark')
+  const rest = pluralize(all.length - REMARKS_MAX, 'more remark')
   return [...all.slice(0, REMARKS_MAX), `and ${rest} in the report`]
 }
 
-function linesOf({ lines, mark, tone }: Remarks, linesMax: number, paint: Paint) {
+function formatRemarkGroup({ lines, mark, tone }: Remarks, linesMax: number, paint: Paint) {
   const rest = lines.length - linesMax
   const all =
     rest > 1
       ? [...lines.slice(0, linesMax), `and ${formatCount(rest)} more of this kind in the report`]
       : lines
-  return all.map((line) => visible(mark + line)).map((line) => (tone ? paint(tone, line) : line))
+  return all
+    .map((line) => escapeInvisible(mark + line))
+    .map((line) => (tone ? paint(tone, line) : line))
 }
 
 export function formatFindingBlock(
@@ -82,11 +85,11 @@ export function formatFindingBlock(
   { color, folder }: FinalOptions,
 ): readonly string[] {
   const paint = createPainter(color)
-  const [title, ...lines] = findingText(finding, summary)
+  const [title, ...lines] = formatFindingText(finding, summary)
   const commandLine = (command: 'replay' | 'reduce') =>
     `    ${command}     ${replayLines(getTargets(finding, summary), finding, folder, command)[0]}`
   return [
-    paint(toneOf(finding), `${glyphOf(finding)} ${title}`),
+    paint(pickFindingColour(finding), `${pickFindingGlyph(finding)} ${title}`),
     ...lines.map(
       (line) => `    ${line.endsWith('◀') || line.includes('▶') ? paint('fail', line) : line}`,
     ),
@@ -99,15 +102,15 @@ export function formatFindingBlock(
 
 /** One finding on one line, printed when it is found and at the end of a long list. */
 export function formatFindingLine(finding: FindingSummary, paint: Paint): string {
-  const text = `${glyphOf(finding)} ${finding.id}  ${titleOf(finding)}`
-  return `${paint(toneOf(finding), text)}  ${formatOccurrence(finding)}  ${statusText(finding)}`
+  const text = `${pickFindingGlyph(finding)} ${finding.id}  ${formatFindingTitle(finding)}`
+  return `${paint(pickFindingColour(finding), text)}  ${formatOccurrence(finding)}  ${formatFindingStatus(finding)}`
 }
 
-function toneOf(finding: FindingSummary): TextColour {
+function pickFindingColour(finding: FindingSummary): TextColour {
   return isCounted(finding) ? 'fail' : 'info'
 }
 
-function glyphOf(finding: FindingSummary): string {
+function pickFindingGlyph(finding: FindingSummary): string {
   return isCounted(finding) ? '✗' : '?'
 }
 

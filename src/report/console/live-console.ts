@@ -1,10 +1,10 @@
 import { clip } from '../../model/clip.js'
 import type { RunEvent } from '../events.js'
 import { groupFindings } from '../findings.js'
-import { visible } from '../visible.js'
+import { escapeInvisible } from '../visible.js'
 import { renderLiveBlock } from './block.js'
 import { formatFindingLine } from './final.js'
-import { eventLine, progressLine } from './logfmt.js'
+import { formatEventLine, formatProgressLine } from './logfmt.js'
 import { createPainter } from './paint.js'
 import { LiveState } from './state.js'
 import type { Terminal } from './terminal.js'
@@ -48,7 +48,7 @@ export class LiveConsole {
   onEvent(event: RunEvent): void {
     this.#state.add(event)
     if (this.options.terminal().live) this.#keep(event)
-    else if (!this.#isRepeated(event)) this.#say(eventLine(event))
+    else if (!this.#isRepeated(event)) this.#say(formatEventLine(event))
   }
 
   #isRepeated(event: RunEvent): boolean {
@@ -71,7 +71,7 @@ export class LiveConsole {
     const elapsedMs = this.options.elapsedMs()
     const { live, columns, color } = this.options.terminal()
     if (!live) {
-      this.#say(progressLine(this.#state, elapsedMs))
+      this.#say(formatProgressLine(this.#state, elapsedMs))
       return
     }
     const lines = renderLiveBlock(this.#state, { elapsedMs, columns, color })
@@ -93,10 +93,10 @@ export class LiveConsole {
     const paint = createPainter(color)
     if (event.type === 'incident') {
       const text = `! ${event.kind.replace('-', ' ')}: ${event.target}, ${event.detail}`
-      return paint('info', clip(visible(text), columns - 1))
+      return paint('info', clip(escapeInvisible(text), columns - 1))
     }
     if (event.type === 'target-lost')
-      return paint('info', visible(`! ${event.target} is unreachable: ${event.reason}`))
+      return paint('info', escapeInvisible(`! ${event.target} is unreachable: ${event.reason}`))
     return this.#findingLine(event)
   }
 

@@ -1,8 +1,8 @@
 import { clip } from '../../model/clip.js'
 import type { EventOf, EventType, RunEvent } from '../events.js'
-import { formatDuration, percent } from '../numbers.js'
-import { onBoth } from '../on-both.js'
-import { visible } from '../visible.js'
+import { formatDuration, formatPercent } from '../numbers.js'
+import { formatOnBothSuffix } from '../on-both.js'
+import { escapeInvisible } from '../visible.js'
 
 import type { LiveState } from './state.js'
 
@@ -13,22 +13,22 @@ const NOW_LENGTH_MAX = 100
 type Pairs = Readonly<Record<string, string | number | undefined>>
 
 /** One line of `key=value` pairs. A value that contains a space, a quote or an equals sign is quoted. */
-export function logfmt(pairs: Pairs): string {
+export function formatLogfmt(pairs: Pairs): string {
   return Object.entries(pairs)
     .filter(([, value]) => value !== undefined)
-    .map(([key, value]) => `${key}=${word(visible(String(value)))}`)
+    .map(([key, value]) => `${key}=${quoteLogfmtValue(escapeInvisible(String(value)))}`)
     .join(' ')
 }
 
-export function progressLine(state: LiveState, elapsedMs: number): string {
+export function formatProgressLine(state: LiveState, elapsedMs: number): string {
   const notSeenAgain = [...state.findings.values()].filter((one) => one === 'unconfirmed').length
-  return logfmt({
-    t: compact(formatDuration(elapsedMs)),
+  return formatLogfmt({
+    t: joinNumberAndUnit(formatDuration(elapsedMs)),
     cases: state.cases,
     statements: state.statements,
     client_statements: state.clientStatements || undefined,
-    [`executed${onBoth(state, '_on_both')}`]: compact(
-      percent(state.executedOnBoth, state.statements),
+    [`executed${formatOnBothSuffix(state, '_on_both')}`]: joinNumberAndUnit(
+      formatPercent(state.executedOnBoth, state.statements),
     ),
     features: state.features,
     findings: state.findings.size - notSeenAgain,
@@ -38,17 +38,20 @@ export function progressLine(state: LiveState, elapsedMs: number): string {
   })
 }
 
-export function eventLine(event: RunEvent): string | undefined {
+export function formatEventLine(event: RunEvent): string | undefined {
   const pairsOf = SHOWN[event.type] as ((shown: RunEvent) => Pairs | undefined) | undefined
   const pairs = pairsOf?.(event)
-  return pairs && logfmt({ t: compact(formatDuration(event.t)), event: event.type, ...pairs })
+  return (
+    pairs &&
+    formatLogfmt({ t: joinNumberAndUnit(formatDuration(event.t)), event: event.type, ...pairs })
+  )
 }
 
 const SHOWN: { readonly [T in EventType]?: (event: EventOf<T>) => Pairs | undefined } = {
   'run-started': ({ run, seed, workloads }) => ({ run, seed, workloads: workloads.join(',') }),
   'target-described': ({ role, facts }) => ({ role, name: facts.name, version: facts.version }),
-  'mismatch-seen': mismatchPairs,
-  'finding-opened': mismatchPairs,
+  'mismatch-seen': buildMismatchFields,
+  'finding-opened': buildMismatchFields,
   'finding-confirmed': ({ finding, times, of }) => ({ finding, times: `${times}/${of}` }),
   'finding-reduced': ({ finding, stepsBefore, stepsAfter }) => ({
     finding,
@@ -65,7 +68,7 @@ const SHOWN: { readonly [T in EventType]?: (event: EventOf<T>) => Pairs | undefi
   'known-listed': ({ known }) => (known.length > 0 ? { known: known.length } : undefined),
 }
 
-function mismatchPairs(event: EventOf<'mismatch-seen' | 'finding-opened'>): Pairs {
+function buildMismatchFields(event: EventOf<'mismatch-seen' | 'finding-opened'>): Pairs {
   const { workload, index, oracle, mismatch } = event
   const line = 'line' in event ? event.line : undefined
   const summary = clip(mismatch.summary, SUMMARY_LENGTH_MAX)
@@ -73,10 +76,10 @@ function mismatchPairs(event: EventOf<'mismatch-seen' | 'finding-opened'>): Pair
 }
 
 /** Joins a number and its unit: `3.2 s` becomes `3.2s`. */
-function compact(text: string): string {
+function joinNumberAndUnit(text: string): string {
   return text.replace(' ', '')
 }
 
-function word(text: string): string {
+function quoteLogfmtValue(text: string): string {
   return /[\s"=]/.test(text) || text === '' ? JSON.stringify(text) : text
 }

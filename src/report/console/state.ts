@@ -1,4 +1,4 @@
-import { clientStatementsOf, isSmokeCheck } from '../case-tables.js'
+import { countClientStatements, isSmokeCheck } from '../case-tables.js'
 import type { EventOf, RunEvent, TargetFactsOfRun } from '../events.js'
 
 export class LiveState {
@@ -40,7 +40,7 @@ export class LiveState {
   private addCase(event: EventOf<'case-finished'>): void {
     if (!isSmokeCheck(event.workload)) this.cases += 1
     this.statements += event.statements
-    this.clientStatements += clientStatementsOf(event)
+    this.clientStatements += countClientStatements(event)
     this.executedOnBoth += event.executedOnBoth
     this.failedOnBoth += event.failedOnBoth
     this.features += event.newFeatures.length

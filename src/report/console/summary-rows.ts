@@ -1,14 +1,14 @@
 import { isAboutSkipping } from '../../compat/findings.js'
 import { groupBy } from '../../model/group-by.js'
-import { countSmokeChecks, isSmokeCheck, sum } from '../case-tables.js'
+import { countSmokeChecks, isSmokeCheck, sumBy } from '../case-tables.js'
 import { formatClaim } from '../claims.js'
 import { VERDICT_STYLES } from '../conclusion.js'
-import { type FindingSummary, findingSeverity, isCounted } from '../findings.js'
-import { nextText } from '../format.js'
-import { formatCount, formatDuration, plural } from '../numbers.js'
+import { type FindingSummary, isCounted, rankFindingSeverity } from '../findings.js'
+import { formatNextStep } from '../format.js'
+import { formatCount, formatDuration, pluralize } from '../numbers.js'
 import { isWorkloadRun, listIdleWorkloads } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
-import { visible } from '../visible.js'
+import { escapeInvisible } from '../visible.js'
 import type { Paint, TextColour } from './paint.js'
 
 /** A label with one value per line. A row without values is not printed. */
@@ -23,7 +23,7 @@ export function formatSummaryRows(
   folder: string,
   paint: Paint,
 ): readonly string[] {
-  const next = nextText(summary, folder) ?? suggestFallbackStep(summary)
+  const next = formatNextStep(summary, folder) ?? suggestFallbackStep(summary)
   const all: readonly Row[] = [
     ['verdict', [summary.conclusion], VERDICT_STYLES[summary.verdict].tone],
     ['subject', [summary.subject?.name ?? 'not reached']],
@@ -38,7 +38,7 @@ export function formatSummaryRows(
   const rows = all.filter(([, values]) => values.length > 0)
   const width = Math.max(...rows.map(([label]) => label.length))
   return rows.flatMap(([label, values, tone]) =>
-    values.map(visible).map((value, at) => {
+    values.map(escapeInvisible).map((value, at) => {
       const head = paint('soft', (at === 0 ? label : '').padStart(width))
       return `${head}  ${tone ? paint(tone, value) : value}`
     }),
@@ -64,19 +64,19 @@ function listWorkloadRows(summary: RunSummary): readonly Row[] {
 function formatWorkloadCounts(summary: RunSummary, isInRow: (name: string) => boolean): string {
   const workloads = summary.workloads.filter(({ workload }) => isInRow(workload))
   const smokeChecks = countSmokeChecks(workloads)
-  const concurrent = sum(workloads, ({ clientStatements }) => clientStatements)
+  const concurrent = sumBy(workloads, ({ clientStatements }) => clientStatements)
   const groups = listFailingGroups(summary.findings).filter((members) =>
     members.some(({ seen }) => seen.some(({ workload }) => isInRow(workload))),
   )
   return [
-    plural(sum(workloads, ({ cases }) => cases) - smokeChecks, 'case'),
-    ...(smokeChecks > 0 ? [plural(smokeChecks, 'smoke check')] : []),
-    plural(
-      sum(workloads, ({ statements }) => statements),
+    pluralize(sumBy(workloads, ({ cases }) => cases) - smokeChecks, 'case'),
+    ...(smokeChecks > 0 ? [pluralize(smokeChecks, 'smoke check')] : []),
+    pluralize(
+      sumBy(workloads, ({ statements }) => statements),
       'statement',
     ),
-    ...(concurrent > 0 ? [plural(concurrent, 'concurrent statement')] : []),
-    plural(groups.length, 'finding'),
+    ...(concurrent > 0 ? [pluralize(concurrent, 'concurrent statement')] : []),
+    pluralize(groups.length, 'finding'),
   ].join(', ')
 }
 
@@ -91,7 +91,7 @@ type Count = readonly [count: number, singular: string, plural?: string]
 
 /** Joins the counts above zero into one line, or returns no line if there are none. */
 function joinCounts(counts: readonly Count[]): readonly string[] {
-  const parts = counts.filter(([count]) => count > 0).map((one) => plural(...one))
+  const parts = counts.filter(([count]) => count > 0).map((one) => pluralize(...one))
   return parts.length > 0 ? [parts.join(', ')] : []
 }
 
@@ -107,7 +107,7 @@ const SEVERITY_NAMES: readonly (readonly [singular: string, plural?: string])[] 
 
 /** A group is as severe as its most severe member. */
 function countBySeverity(findings: readonly FindingSummary[]): readonly Count[] {
-  const ranks = listFailingGroups(findings).map((all) => Math.min(...all.map(findingSeverity)))
+  const ranks = listFailingGroups(findings).map((all) => Math.min(...all.map(rankFindingSeverity)))
   const sorted = ranks.toSorted((a, b) => a - b)
   return [...groupBy(sorted, (rank) => rank)].map(([rank, same]): Count => {
     const [singular, many] = SEVERITY_NAMES[rank] ?? ['other finding']
@@ -140,14 +140,14 @@ function countUntested(summary: RunSummary): readonly Count[] {
     [smokeChecks, 'skipped group of smoke checks', 'skipped groups of smoke checks'],
     [notRun.length - skippedRuns.length, 'case that cannot be run', 'cases that cannot be run'],
     ...skippedByUnit.map(
-      ([what, same]): Count => [sum(same, ({ count }) => count), `skipped ${what}`],
+      ([what, same]): Count => [sumBy(same, ({ count }) => count), `skipped ${what}`],
     ),
     [
       incidents.filter(({ detail }) => isAboutSkipping(detail)).length,
       'warning about skipped work',
       'warnings about skipped work',
     ],
-    [sum(oracles, ({ inconclusive }) => inconclusive), 'inconclusive verdict'],
+    [sumBy(oracles, ({ inconclusive }) => inconclusive), 'inconclusive verdict'],
     [checks?.counts.unverified ?? 0, 'unverified check'],
     [checks?.counts.nondeterministic ?? 0, 'nondeterministic check'],
     // `check` triages only regressions, and counts every other mismatch as an expected failure.
@@ -162,7 +162,7 @@ function describeReproduced({ findings }: RunSummary): readonly string[] {
   const rest = counted.length - reproduced
   const unconfirmed = rest > 0 ? `, ${formatCount(rest)} observed but not confirmed` : ''
   return [
-    `${formatCount(reproduced)} of ${plural(counted.length, 'finding')} reproduced${unconfirmed}`,
+    `${formatCount(reproduced)} of ${pluralize(counted.length, 'finding')} reproduced${unconfirmed}`,
   ]
 }
 

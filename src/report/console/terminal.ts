@@ -1,6 +1,6 @@
 import type { WriteStream } from 'node:tty'
 
-export type Terminal = ReturnType<typeof terminalOf>
+export type Terminal = ReturnType<typeof detectTerminal>
 
 const COLUMNS_DEFAULT = 100
 const COLUMNS_MIN = 40
@@ -10,7 +10,7 @@ const COLUMNS_MAX = 160
  * Detects the terminal. GOLDENEYE_FORCE_TTY=100x30 simulates one of that size; NO_COLOR and
  * FORCE_COLOR override color.
  */
-export function terminalOf(
+export function detectTerminal(
   { isTTY = false, columns = COLUMNS_DEFAULT }: Partial<Pick<WriteStream, 'isTTY' | 'columns'>>,
   { GOLDENEYE_FORCE_TTY = '', NO_COLOR, FORCE_COLOR }: NodeJS.ProcessEnv,
 ) {

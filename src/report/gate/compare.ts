@@ -1,8 +1,8 @@
 import { isSmokeCheck } from '../case-tables.js'
-import { formatCount, plural } from '../numbers.js'
-import { visible } from '../visible.js'
+import { formatCount, pluralize } from '../numbers.js'
+import { escapeInvisible } from '../visible.js'
 import type { GateGroup, GateRecord, GateRun } from './record.js'
-import { verdictText } from './verdicts.js'
+import { formatVerdict } from './verdicts.js'
 
 export interface GateChanges {
   readonly worse: readonly string[]
@@ -30,25 +30,25 @@ export function compareGates(before: GateRecord, after: GateRecord): GateChanges
 function compareGroups(was: GateGroup, now: GateGroup, isReworded: boolean): GateChanges {
   const [old, recent] = [was, now].map(({ commands }) => commands.flatMap(({ run }) => run ?? []))
   const runs = { old: old ?? [], recent: recent ?? [] }
-  const idsBefore = new Set(runs.old.flatMap(({ findings }) => findings.flatMap(idsOf)))
+  const idsBefore = new Set(runs.old.flatMap(({ findings }) => findings.flatMap(listFindingIds)))
   const skips = (isReworded ? compareSkipCounts : compareSkipReasons)(runs.old, runs.recent)
   const isRed = was.exitCode === 0 && now.exitCode !== 0
   const worse = [
-    ...(isRed ? [`agreed before, now: ${verdictText(now.exitCode)}`] : []),
+    ...(isRed ? [`agreed before, now: ${formatVerdict(now.exitCode)}`] : []),
     ...runs.recent.flatMap(({ findings }) =>
       findings
-        .filter((one) => !idsOf(one).some((id) => idsBefore.has(id)))
+        .filter((one) => !listFindingIds(one).some((id) => idsBefore.has(id)))
         .map(({ id, title }) => `${id}  ${title}`),
     ),
     ...skips.worse,
     ...describeFewerStatements(runs.old, runs.recent),
   ]
   const other = [...skips.other, ...describeChangedHashes(runs.old, runs.recent)]
-  const named = (text: string) => visible(`${now.name}: ${text}`)
+  const named = (text: string) => escapeInvisible(`${now.name}: ${text}`)
   return { worse: worse.map(named), other: other.map(named) }
 }
 
-function idsOf({ id, alsoAs = [] }: GateRun['findings'][number]): readonly string[] {
+function listFindingIds({ id, alsoAs = [] }: GateRun['findings'][number]): readonly string[] {
   return [id, ...alsoAs]
 }
 
@@ -62,7 +62,7 @@ function compareSkipReasons(old: readonly GateRun[], recent: readonly GateRun[])
 function compareSkipCounts(old: readonly GateRun[], recent: readonly GateRun[]): GateChanges {
   const [before, now] = [listSkipReasons(old).size, listSkipReasons(recent).size]
   if (now === 0) return { worse: [], other: [] }
-  const text = `${plural(now, 'skip reason')}, and ${before} before (compared by number, because the earlier gate uses different wording)`
+  const text = `${pluralize(now, 'skip reason')}, and ${before} before (compared by number, because the earlier gate uses different wording)`
   return now > before ? { worse: [text], other: [] } : { worse: [], other: [text] }
 }
 
@@ -96,9 +96,9 @@ function describeFewerStatements(
     pairs.reduce((sum, pair) => sum + (pair[at]?.executedOnBoth ?? 0), 0),
   ) as [number, number]
   if (now >= was) return []
-  const cases = plural(pairs.length, 'case')
+  const cases = pluralize(pairs.length, 'case')
   return [
-    `both sides executed ${plural(now, 'statement')} in the same ${cases}, down from ${formatCount(was)}`,
+    `both sides executed ${pluralize(now, 'statement')} in the same ${cases}, down from ${formatCount(was)}`,
   ]
 }
 

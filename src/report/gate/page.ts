@@ -1,13 +1,22 @@
-import { verdictOf } from '../conclusion.js'
-import { targetText } from '../format.js'
+import { mapExitCodeToVerdict } from '../conclusion.js'
+import { formatTargetAndVersion } from '../format.js'
 import { renderPage } from '../html/frame.js'
-import { card, command, details, fact, list, section, table, visibleHtml } from '../html/parts.js'
+import {
+  renderBulletList,
+  renderCard,
+  renderCollapsible,
+  renderCopyableCommand,
+  renderDefinition,
+  renderEscapedLine,
+  renderSection,
+  renderTable,
+} from '../html/parts.js'
 import { type Html, type HtmlFragment, html } from '../html/template.js'
-import { formatCount, formatDuration, percent, plural } from '../numbers.js'
-import { visible } from '../visible.js'
+import { formatCount, formatDuration, formatPercent, pluralize } from '../numbers.js'
+import { escapeInvisible } from '../visible.js'
 import type { GateChanges } from './compare.js'
 import type { GateCommand, GateGroup, GateRecord, GateRun } from './record.js'
-import { chipOf, formatGateConclusion } from './verdicts.js'
+import { formatGateConclusion, renderVerdictChip } from './verdicts.js'
 
 /** What changed since an earlier gate, and the name of its file. */
 export interface ChangesSince extends GateChanges {
@@ -18,37 +27,45 @@ export interface ChangesSince extends GateChanges {
 export function renderGatePage(gate: GateRecord, exitCode: number, since?: ChangesSince): string {
   const runs = gate.groups.flatMap(({ commands }) => commands.flatMap(({ run }) => run ?? []))
   const sides = (side: 'reference' | 'subject') => [
-    ...new Set(runs.map((run) => targetText(run[side]))),
+    ...new Set(runs.map((run) => formatTargetAndVersion(run[side]))),
   ]
   const images = Object.entries(gate.images).map(([name, text]) =>
-    fact(`Image (${name})`, visibleHtml(text)),
+    renderDefinition(`Image (${name})`, renderEscapedLine(text)),
   )
   const subjects = sides('subject').join(', ')
   const facts = [
-    fact('Reference', visibleHtml(sides('reference').join(', '))),
+    renderDefinition('Reference', renderEscapedLine(sides('reference').join(', '))),
     images,
-    fact('Duration', formatDuration(gate.elapsedMs)),
+    renderDefinition('Duration', formatDuration(gate.elapsedMs)),
   ]
   return renderPage({
     title: 'Release gate',
     tool: gate.tool,
     about: 'release gate',
     date: gate.startedAt,
-    verdict: verdictOf(exitCode),
-    conclusion: visibleHtml(formatGateConclusion(gate)),
-    below: html`${subjects && html`<p class="soft">Subject: ${visibleHtml(subjects)}</p>`}
-${since && html`<p>${since.worse.length === 0 ? 'No regressions' : plural(since.worse.length, 'regression')} since ${visibleHtml(since.file)}</p>`}`,
-    content: html`${since && sinceSection(since)}
-${section('Groups', card(html`${groupTable(gate)}<p class="soft small">${LEGEND}</p>`))}
+    verdict: mapExitCodeToVerdict(exitCode),
+    conclusion: renderEscapedLine(formatGateConclusion(gate)),
+    below: html`${subjects && html`<p class="soft">Subject: ${renderEscapedLine(subjects)}</p>`}
+${since && html`<p>${since.worse.length === 0 ? 'No regressions' : pluralize(since.worse.length, 'regression')} since ${renderEscapedLine(since.file)}</p>`}`,
+    content: html`${since && renderChangesSince(since)}
+${renderSection('Groups', renderCard(html`${groupTable(gate)}<p class="soft small">${LEGEND}</p>`))}
 ${gate.groups.map(groupSection)}
-${section('Gate details', card(html`<dl class="facts">${facts}</dl>`))}`,
+${renderSection('Gate details', renderCard(html`<dl class="facts">${facts}</dl>`))}`,
   })
 }
 
-function sinceSection({ file, worse, other }: ChangesSince): HtmlFragment {
+function renderChangesSince({ file, worse, other }: ChangesSince): HtmlFragment {
   const lists = [
-    worse.length > 0 && section(`Regressions since ${visible(file)}`, card(list(worse))),
-    other.length > 0 && section(`Other changes since ${visible(file)}`, card(list(other))),
+    worse.length > 0 &&
+      renderSection(
+        `Regressions since ${escapeInvisible(file)}`,
+        renderCard(renderBulletList(worse)),
+      ),
+    other.length > 0 &&
+      renderSection(
+        `Other changes since ${escapeInvisible(file)}`,
+        renderCard(renderBulletList(other)),
+      ),
   ]
   return html`${lists}`
 }
@@ -66,11 +83,11 @@ function groupTable({ groups }: GateRecord): Html {
       runs.reduce((total, run) => total + count(run), 0)
     const statements = sum((run) => run.statements)
     return [
-      html`<a href="#${anchorOf(group)}">${group.name}</a>`,
-      chipOf(group.exitCode),
+      html`<a href="#${buildGroupAnchor(group)}">${group.name}</a>`,
+      renderVerdictChip(group.exitCode),
       formatCount(sum(({ cases }) => cases.length)),
       formatCount(statements + sum(({ clientStatements }) => clientStatements)),
-      percent(
+      formatPercent(
         sum(({ executedOnBoth }) => executedOnBoth),
         statements,
       ),
@@ -78,30 +95,30 @@ function groupTable({ groups }: GateRecord): Html {
       formatCount(sum(({ findings }) => findings.length)),
     ]
   })
-  return table({ heads: ['group', 'verdict', ...NUMBERS], rows, numbers: NUMBERS })
+  return renderTable({ heads: ['group', 'verdict', ...NUMBERS], rows, numbers: NUMBERS })
 }
 
-function anchorOf({ name }: GateGroup): string {
+function buildGroupAnchor({ name }: GateGroup): string {
   return `group-${name.replaceAll(/\W+/g, '-')}`
 }
 
 function groupSection(group: GateGroup): Html {
   const { name, exitCode, commands } = group
-  return html`<h2 id="${anchorOf(group)}">${visibleHtml(name)} ${chipOf(exitCode)}</h2>
-${commands.map((one) => card(commandPart(one)))}`
+  return html`<h2 id="${buildGroupAnchor(group)}">${renderEscapedLine(name)} ${renderVerdictChip(exitCode)}</h2>
+${commands.map((one) => renderCard(renderCommandResult(one)))}`
 }
 
-function commandPart({ again, conclusion, exitCode, elapsedMs, run }: GateCommand): Html {
+function renderCommandResult({ again, conclusion, exitCode, elapsedMs, run }: GateCommand): Html {
   const report = run && html` · <a href="${run.folder}/index.html">full report</a>`
-  return html`<p><b>${visibleHtml(conclusion)}</b></p>
+  return html`<p><b>${renderEscapedLine(conclusion)}</b></p>
 <p class="soft">exit code ${exitCode} · ${formatDuration(elapsedMs)}${report}</p>
-${run && renderFindingLinks(run)}<h4>Reproduce</h4>${command(again)}${run && runPart(run)}`
+${run && renderFindingLinks(run)}<h4>Reproduce</h4>${renderCopyableCommand(again)}${run && runPart(run)}`
 }
 
 function renderFindingLinks({ folder, findings }: GateRun): HtmlFragment {
   const links = findings.map(
     ({ id, title }) =>
-      html`<li id="${id}"><a href="${folder}/index.html#${id}">${id}</a> ${visibleHtml(title)}</li>`,
+      html`<li id="${id}"><a href="${folder}/index.html#${id}">${id}</a> ${renderEscapedLine(title)}</li>`,
   )
   return links.length > 0 && html`<h4>Findings</h4><ul>${links}</ul>`
 }
@@ -116,9 +133,9 @@ function runPart(run: GateRun): Html {
       ? hashOr(hashes.states, ({ states }) => states.length)
       : `nodes differ after ${unequalNodes.join(', ')}`
   const digests = html`<p class="soft small">With the same seed, these hashes change only if the generated cases or the results change.</p>
-<dl class="facts">${fact('Seed', html`<code>${run.seed}</code>`)}${fact('Plans', html`<code>${hashes.plans}</code>`)}
-${fact('Results', html`<code>${answers}</code>`)}${fact('Final states', html`<code>${nodes}</code>`)}</dl>`
-  return html`${open.length > 0 && html`<h4>Unresolved or not counted</h4>${list(open)}`}
-${details('Seed and hashes', digests)}
-${refused.length > 0 && details(`Skipped (${plural(refused.length, 'reason')})`, list(refused))}`
+<dl class="facts">${renderDefinition('Seed', html`<code>${run.seed}</code>`)}${renderDefinition('Plans', html`<code>${hashes.plans}</code>`)}
+${renderDefinition('Results', html`<code>${answers}</code>`)}${renderDefinition('Final states', html`<code>${nodes}</code>`)}</dl>`
+  return html`${open.length > 0 && html`<h4>Unresolved or not counted</h4>${renderBulletList(open)}`}
+${renderCollapsible('Seed and hashes', digests)}
+${refused.length > 0 && renderCollapsible(`Skipped (${pluralize(refused.length, 'reason')})`, renderBulletList(refused))}`
 }

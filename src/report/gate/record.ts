@@ -4,14 +4,14 @@ import { describeReadError } from '../../files/read-bytes.js'
 import { readTextFile } from '../../files/read-text.js'
 import { UsageError } from '../../model/errors.js'
 import { shortHash } from '../../model/short-hash.js'
-import { sum } from '../case-tables.js'
+import { sumBy } from '../case-tables.js'
 import { EVENTS_FILE } from '../event-log.js'
 import { factsSchema, type RunEvent } from '../events.js'
 import { describeExternalBlame, isCounted, listAliases } from '../findings.js'
-import { titleOf } from '../format.js'
+import { formatFindingTitle } from '../format.js'
 import { readEvents } from '../read-events.js'
 import { listRemarks } from '../remarks.js'
-import { eventsOfType, summarize } from '../summary.js'
+import { eventsOfType, summarizeRun } from '../summary.js'
 import { formatUnrepaired } from '../unrepaired.js'
 
 const SCHEMA = 'goldeneye.gate/1'
@@ -84,7 +84,7 @@ export type GateGroup = GateRecord['groups'][number]
 export type GateCommand = GateGroup['commands'][number]
 export type GateRun = z.output<typeof runSchema>
 
-export function gateRecord(facts: Omit<GateRecord, 'schema' | 'wording'>): GateRecord {
+export function buildGateRecord(facts: Omit<GateRecord, 'schema' | 'wording'>): GateRecord {
   return { schema: SCHEMA, wording: WORDING, ...facts }
 }
 
@@ -108,9 +108,9 @@ const OPEN = ['Unreachable', 'Untriaged mismatches', 'Inconclusive', 'Known diff
 /** Builds a run's gate summary from its event log. `name` is the name of its folder. */
 export function summarizeGateRun(folder: string, name: string) {
   const events = readEvents(`${folder}/${EVENTS_FILE}`)
-  const summary = summarize(events)
+  const summary = summarizeRun(events)
   const { started, totals, conclusion, reference, subject, findings } = summary
-  const cases = casesIn(events)
+  const cases = listFinishedCases(events)
   const remarks = listRemarks(summary)
   const linesOf = (titles: readonly string[]) =>
     remarks.filter(({ title }) => titles.includes(title)).flatMap(({ lines }) => lines)
@@ -119,7 +119,7 @@ export function summarizeGateRun(folder: string, name: string) {
   )
   const elsewhere = findings.flatMap((one) => {
     const why = one.cause === undefined && describeExternalBlame(one)
-    return why ? `${one.id}: ${titleOf(one)} (${why})` : []
+    return why ? `${one.id}: ${formatFindingTitle(one)} (${why})` : []
   })
   const run: GateRun = {
     folder: name,
@@ -127,19 +127,23 @@ export function summarizeGateRun(folder: string, name: string) {
     reference,
     subject,
     ...totals,
-    faults: sum(
+    faults: sumBy(
       summary.faults,
       ({ faults }) => faults.filter((one) => !one.because && one.action !== 'repair').length,
     ),
     findings: findings
       .filter(isCounted)
-      .map((one) => ({ id: one.id, title: titleOf(one), alsoAs: listAliases(one, findings) })),
+      .map((one) => ({
+        id: one.id,
+        title: formatFindingTitle(one),
+        alsoAs: listAliases(one, findings),
+      })),
     refused: [...leftOut, ...linesOf(REFUSED)],
     open: [...summary.unrepaired.map(formatUnrepaired), ...linesOf(OPEN), ...elsewhere],
     hashes: {
-      plans: digestOf(cases, ({ plan }) => plan),
-      answers: digestOf(cases, ({ answers }) => answers),
-      states: digestOf(cases, ({ states }) => states.join()),
+      plans: hashCases(cases, ({ plan }) => plan),
+      answers: hashCases(cases, ({ answers }) => answers),
+      states: hashCases(cases, ({ states }) => states.join()),
     },
     unequalNodes: cases.flatMap(({ name: one, states }) => (states.length > 1 ? [one] : [])),
     cases,
@@ -150,14 +154,14 @@ export function summarizeGateRun(folder: string, name: string) {
 const DIGITS = 16
 
 /** Sorts before hashing, because concurrent cases may finish in any order. */
-function digestOf(cases: Cases, part: (one: Cases[number]) => string | undefined): string {
+function hashCases(cases: Cases, part: (one: Cases[number]) => string | undefined): string {
   const lines = cases.map((one) => `${one.name} ${part(one) ?? ''}`).sort()
   return shortHash(lines.join('\n'), DIGITS)
 }
 
 type Cases = GateRun['cases']
 
-function casesIn(events: readonly RunEvent[]): Cases {
+function listFinishedCases(events: readonly RunEvent[]): Cases {
   return eventsOfType(events, 'case-finished').map(
     ({ workload, index, executedOnBoth, hashes }) => ({
       name: `${workload} #${index}`,

@@ -1,6 +1,6 @@
-import { type RunVerdict, VERDICT_STYLES, verdictOf } from '../conclusion.js'
+import { mapExitCodeToVerdict, type RunVerdict, VERDICT_STYLES } from '../conclusion.js'
 import { type Html, html } from '../html/template.js'
-import { plural } from '../numbers.js'
+import { pluralize } from '../numbers.js'
 import type { GateRecord } from './record.js'
 
 /**
@@ -10,7 +10,7 @@ import type { GateRecord } from './record.js'
 const FROM_GOOD_TO_BAD = [0, 3, 2, 4, 1]
 
 /** Combines the exit codes of several commands. A signal ranks worst, because then not all commands ran. */
-export function worstExitCode(exitCodes: readonly number[]): number {
+export function pickWorstExitCode(exitCodes: readonly number[]): number {
   const badness = (code: number) => {
     const at = FROM_GOOD_TO_BAD.indexOf(code)
     return at < 0 ? code : at
@@ -27,20 +27,20 @@ const WORDS: Readonly<Record<RunVerdict, string>> = {
   interrupted: 'interrupted',
 }
 
-export function verdictText(exitCode: number): string {
-  return WORDS[verdictOf(exitCode)]
+export function formatVerdict(exitCode: number): string {
+  return WORDS[mapExitCodeToVerdict(exitCode)]
 }
 
-export function chipOf(exitCode: number): Html {
-  const { tone, glyph } = VERDICT_STYLES[verdictOf(exitCode)]
-  return html`<span class="chip tone ${tone}">${glyph} ${verdictText(exitCode)}</span>`
+export function renderVerdictChip(exitCode: number): Html {
+  const { tone, glyph } = VERDICT_STYLES[mapExitCodeToVerdict(exitCode)]
+  return html`<span class="chip tone ${tone}">${glyph} ${formatVerdict(exitCode)}</span>`
 }
 
 /** Example: `2 of 3 groups agree; durability: findings`. */
 export function formatGateConclusion({ groups }: Pick<GateRecord, 'groups'>): string {
   const agreeing = groups.filter(({ exitCode }) => exitCode === 0).length
   const others = groups.filter(({ exitCode }) => exitCode !== 0)
-  const said = others.map(({ name, exitCode }) => `${name}: ${verdictText(exitCode)}`)
-  const count = `${agreeing} of ${plural(groups.length, 'group')} ${agreeing === 1 ? 'agrees' : 'agree'}`
+  const said = others.map(({ name, exitCode }) => `${name}: ${formatVerdict(exitCode)}`)
+  const count = `${agreeing} of ${pluralize(groups.length, 'group')} ${agreeing === 1 ? 'agrees' : 'agree'}`
   return [count, ...said].join('; ')
 }

@@ -12,17 +12,17 @@ import { LIVENESS_CHECK, OWN_SESSION } from '../../model/liveness-check.js'
 
 import type { HeadlineInput } from './headline.js'
 import {
-  afterStep,
-  atStatement,
   describeContext,
   describeProtocolMode,
+  formatAfterStep,
+  formatAtStatement,
+  getMismatchSql,
+  getMismatchStep,
   isErrorExpected,
-  statementOf,
-  stepOf,
 } from './statement-format.js'
 
 /** Returns the server's message, without the error class that goldeneye added. */
-function messageOf({ message }: StoredError): string {
+function getServerMessage({ message }: StoredError): string {
   return message || '(no message)'
 }
 
@@ -31,21 +31,22 @@ const COPY_OPTIONS = /^COPY .* FROM STDIN \S/i
 export function describeWrongOutcome(finding: HeadlineInput): string {
   const { mismatch } = finding
   // The reference imitates these options, some of which DuckDB itself lacks.
-  const whose = COPY_OPTIONS.test(statementOf(finding)) ? ' (PostgreSQL options)' : ''
+  const whose = COPY_OPTIONS.test(getMismatchSql(finding)) ? ' (PostgreSQL options)' : ''
   const [expected, actual] = [parseError(mismatch.reference), parseError(mismatch.subject)]
-  if (actual) return `unexpected error${describeContext(finding)}${whose}: ${messageOf(actual)}`
+  if (actual)
+    return `unexpected error${describeContext(finding)}${whose}: ${getServerMessage(actual)}`
   if (expected)
-    return `missing error${atStatement(finding)}: expected "${messageOf(expected)}", got success`
-  return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`
+    return `missing error${formatAtStatement(finding)}: expected "${getServerMessage(expected)}", got success`
+  return `${mismatch.summary}: ${getMismatchSql(finding) || 'a statement'}`
 }
 
 export function describeWrongError(finding: HeadlineInput): string | undefined {
   const { summary, subject } = finding.mismatch
   const { code, facts } = decodeMismatch(finding.mismatch)
   if (code === 'sqlstate-internal' || code === 'sqlstate-unsupported')
-    return summary + atStatement(finding)
+    return summary + formatAtStatement(finding)
   if (code !== 'wrong-error-class' && code !== 'unexpected-internal-error') return undefined
-  return `wrong error class${atStatement(finding)}: expected ${facts.expected}, got ${parseError(subject)?.text ?? subject}`
+  return `wrong error class${formatAtStatement(finding)}: expected ${facts.expected}, got ${parseError(subject)?.text ?? subject}`
 }
 
 export function describeLostConnection(finding: HeadlineInput): string {
@@ -53,13 +54,15 @@ export function describeLostConnection(finding: HeadlineInput): string {
   if (decodeMismatch(finding.mismatch).code === 'connect-failed')
     return `cannot open a session: ${subject}`
   // The database may have crashed while the connection stays open.
-  if (isProcessCrash(subject)) return `${summary}: ${statementOf(finding) || 'a statement'}`
+  if (isProcessCrash(subject)) return `${summary}: ${getMismatchSql(finding) || 'a statement'}`
   const closed = isServerLost(finding.observed) ? 'server went down' : 'connection closed'
-  const error = parseFatalError(stepOf(finding)?.subject)
-  if (error) return `${closed}${describeContext(finding)}, after the error: ${messageOf(error)}`
+  const error = parseFatalError(getMismatchStep(finding)?.subject)
+  if (error)
+    return `${closed}${describeContext(finding)}, after the error: ${getServerMessage(error)}`
   // A process may exit shortly after the statement that crashed it.
-  const before = afterStep(finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1])
-  const isOwn = stepOf(finding)?.session === OWN_SESSION || statementOf(finding) === LIVENESS_CHECK
+  const before = formatAfterStep(finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1])
+  const isOwn =
+    getMismatchStep(finding)?.session === OWN_SESSION || getMismatchSql(finding) === LIVENESS_CHECK
   if (isOwn && before) return closed + before
   const at = describeContext(finding)
   const isNamed = (finding.observed || finding.reduced) && !at.includes(' after ')
@@ -76,21 +79,21 @@ function describeCrashAfterError(finding: HeadlineInput): string | undefined {
   const { reference = '', subject = '' } = steps[stepIndex] ?? {}
   const error = parseError(subject)
   if (!error || parseError(reference) || !isServerLost(observed)) return undefined
-  const at = atStatement({ ...finding, mismatch: { ...mismatch, stepIndex } })
-  return `server went down one statement after an error${at}: ${messageOf(error)}`
+  const at = formatAtStatement({ ...finding, mismatch: { ...mismatch, stepIndex } })
+  return `server went down one statement after an error${at}: ${getServerMessage(error)}`
 }
 
 export function describeHang(finding: HeadlineInput): string {
   const { subject } = finding.mismatch
   if (finding.sighting?.fault === FAULTS.missingReadyForQuery) {
     const after = isErrorExpected(finding)
-      ? `an error${describeProtocolMode(stepOf(finding))}`
-      : `the response${atStatement(finding)}`
+      ? `an error${describeProtocolMode(getMismatchStep(finding))}`
+      : `the response${formatAtStatement(finding)}`
     return `missing ReadyForQuery after ${after}, so the client hangs`
   }
-  const isFlushed = /messages=\w*H/.test(stepOf(finding)?.delivery ?? '')
+  const isFlushed = /messages=\w*H/.test(getMismatchStep(finding)?.delivery ?? '')
   if (isFlushed && isErrorExpected(finding))
-    return `error is not sent after a Flush${describeProtocolMode(stepOf(finding))}`
+    return `error is not sent after a Flush${describeProtocolMode(getMismatchStep(finding))}`
   return `${isUnfinished(subject) ? 'incomplete response' : 'no response'}${describeContext(finding)}`
 }
 
@@ -99,7 +102,7 @@ export function describeIgnoredCancel(finding: HeadlineInput): string | undefine
   const { mismatch, summary, reference, subject } = finding.mismatch
   const isOn = mismatch === 'hang' || (mismatch === 'outcome' && !parseError(subject))
   if (!isOn || parseError(reference)?.errorClass !== 'interrupt') return undefined
-  const step = stepOf(finding)
+  const step = getMismatchStep(finding)
   const delivery = step?.delivery?.replace(/ cancel=\S+/, '')
   const what =
     decodeMismatch(finding.mismatch).code === 'truncated-by-cancel'

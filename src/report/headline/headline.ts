@@ -1,10 +1,10 @@
 import {
-  causeOf,
   DIAGNOSES,
-  diagnosisText,
+  formatDiagnosis,
+  matchStaleDiagnosis,
+  normalizeToRootCause,
   parseNoEffect,
   printNoEffect,
-  staleCause,
 } from '../../compat/diagnoses.js'
 import { parseReferenceSettings, parseTablePresence } from '../../compat/findings.js'
 import { type AnyMismatch, decodeMismatch } from '../../compat/mismatches.js'
@@ -15,9 +15,9 @@ import { OUTAGE_ORACLE } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { EventMismatch, EventOf, EventStep } from '../events.js'
-import { withMessageNames } from '../message-names.js'
-import { formatCount, plural } from '../numbers.js'
-import { oneLine, visible } from '../visible.js'
+import { expandMessageTypeBytes } from '../message-names.js'
+import { formatCount, pluralize } from '../numbers.js'
+import { collapseToOneLine, escapeInvisible } from '../visible.js'
 import {
   describeHang,
   describeIgnoredCancel,
@@ -28,17 +28,17 @@ import {
 import { describeProtocol } from './protocol-format.js'
 import { describeScope, formatNameList } from './scope.js'
 import {
-  afterStep,
   appendContext,
-  atStatement,
   describeContext,
   describeProtocolMode,
+  formatAfterStep,
+  formatAtStatement,
+  getMismatchSql,
+  getMismatchStep,
   STATEMENT_LENGTH_MAX,
-  statementOf,
-  stepOf,
 } from './statement-format.js'
 import { formatExpected, translateChange } from './stored-text.js'
-import { describeWrongValue, pgNameOf } from './value-format.js'
+import { describeWrongValue, resolvePgTypeName } from './value-format.js'
 
 const HEADLINE_LENGTH_MAX = 200
 const CHANGED_LENGTH_MAX = 30
@@ -72,22 +72,22 @@ export interface HeadlineInput {
 }
 
 /** Builds a one-line sentence that describes the bug as a client sees it: what is wrong, the expected and actual result, and where. */
-export function headlineOf(finding: HeadlineInput): string {
+export function buildHeadline(finding: HeadlineInput): string {
   // Only a plain word is capitalized, so that a name such as `n1` or `sum(c0)` keeps its spelling.
   return buildSentence(finding).replace(/^[a-z](?=[a-z]*[ :,])/, (first) => first.toUpperCase())
 }
 
 function buildSentence(asLogged: HeadlineInput): string {
-  if (asLogged.headline !== undefined) return visible(asLogged.headline)
+  if (asLogged.headline !== undefined) return escapeInvisible(asLogged.headline)
   // The summary of `commit-order` names the commit first, which would leave no room for what is wrong.
   const { snapshot, summary = asLogged.mismatch.summary } =
     decodeMismatch(asLogged.mismatch).facts.divergence ?? {}
   const finding = { ...asLogged, mismatch: { ...asLogged.mismatch, summary } }
   const { mismatch, oracle = '' } = finding
-  const stale = staleCause(finding.diagnosis)
-  if (stale) return `${diagnosisText(stale)} (reproduced by a dedicated test case)`
+  const stale = matchStaleDiagnosis(finding.diagnosis)
+  if (stale) return `${formatDiagnosis(stale)} (reproduced by a dedicated test case)`
   const ofKind = GUARANTEE_ORACLES.includes(oracle)
-    ? withRequiredMode
+    ? describeWithProtocolMode
     : DESCRIBERS[mismatch.mismatch]
   const sentence =
     describeDataLoss(finding) ??
@@ -95,17 +95,19 @@ function buildSentence(asLogged: HeadlineInput): string {
     describeIgnoredCancel(finding) ??
     ofKind?.(finding) ??
     mismatch.summary
-  const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
-  const said = [describeEngineBug(finding), diagnosisOf(finding), words].filter(Boolean).join(': ')
+  const words = mismatch.mismatch === 'protocol' ? expandMessageTypeBytes(sentence) : sentence
+  const said = [describeEngineBug(finding), refineDiagnosis(finding), words]
+    .filter(Boolean)
+    .join(': ')
   const conditions = [
     finding.status === 'flaky' && 'intermittent',
-    causeOf(finding.diagnosis) ? undefined : driverOf(finding),
+    normalizeToRootCause(finding.diagnosis) ? undefined : describeDriverSession(finding),
     snapshot !== undefined
       ? `with concurrent writers, from snapshot ${snapshot} on`
-      : sessionsOf(finding),
+      : describeSessionCount(finding),
   ].filter(Boolean)
-  const suffix = conditions.length > 0 ? ` (${oneLine(conditions.join(', '))})` : ''
-  const clipped = clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX)
+  const suffix = conditions.length > 0 ? ` (${collapseToOneLine(conditions.join(', '))})` : ''
+  const clipped = clip(collapseToOneLine(simplifyPlaceholders(said)), HEADLINE_LENGTH_MAX)
   return clipped + suffix + rewriteOf(finding) + describeScope(finding, said)
 }
 
@@ -124,14 +126,14 @@ function describeDataLoss({ mismatch, sighting }: HeadlineInput): string | undef
  * Names the protocol mode if it matters. A minimal case uses a simple query unless the bug needs a
  * different mode.
  */
-function withRequiredMode(finding: HeadlineInput): string | undefined {
-  const isNeeded = finding.reduced?.minimal && describeProtocolMode(stepOf(finding))
-  return isNeeded ? `${finding.mismatch.summary},${atStatement(finding)}` : undefined
+function describeWithProtocolMode(finding: HeadlineInput): string | undefined {
+  const isNeeded = finding.reduced?.minimal && describeProtocolMode(getMismatchStep(finding))
+  return isNeeded ? `${finding.mismatch.summary},${formatAtStatement(finding)}` : undefined
 }
 
 /** The headline does not claim that the real client fails. It may ignore the error, or send other messages for the reduced statement. */
-function driverOf(finding: HeadlineInput): string | undefined {
-  const { driver } = (finding.mismatch.stepIndex !== undefined && stepOf(finding)) || {}
+function describeDriverSession(finding: HeadlineInput): string | undefined {
+  const { driver } = (finding.mismatch.stepIndex !== undefined && getMismatchStep(finding)) || {}
   return driver && `in a simulated ${driver} session`
 }
 
@@ -145,7 +147,8 @@ function describeEngineBug({ votes = [] }: HeadlineInput): string | undefined {
 
 /** The rewritten text is added after the headline is clipped, so that a long error does not cut it off. */
 function rewriteOf({ rewritten }: HeadlineInput): string {
-  const text = rewritten && clip(oneLine(withPlainNames(rewritten)), HEADLINE_LENGTH_MAX / 2)
+  const text =
+    rewritten && clip(collapseToOneLine(simplifyPlaceholders(rewritten)), HEADLINE_LENGTH_MAX / 2)
   return text ? `; the server rewrites the statement to ${text}` : ''
 }
 
@@ -153,7 +156,7 @@ function rewriteOf({ rewritten }: HeadlineInput): string {
  * Refines a "has no effect" diagnosis. It names the setting, since others may work. For a failed
  * statement, the missing effect is the abort of its transaction.
  */
-function diagnosisOf({ diagnosis, steps = [], mismatch }: HeadlineInput): string | undefined {
+function refineDiagnosis({ diagnosis, steps = [], mismatch }: HeadlineInput): string | undefined {
   const { kind, isRepeated } = parseNoEffect(diagnosis) ?? {}
   const meant = steps
     .slice(0, mismatch.stepIndex)
@@ -162,7 +165,7 @@ function diagnosisOf({ diagnosis, steps = [], mismatch }: HeadlineInput): string
     return 'an error does not abort its transaction'
   const names = steps.flatMap(({ text }) => SETTING.exec(text)?.[1] ?? [])
   if (kind === 'SET' && names.length === 1) return printNoEffect(`SET ${names}`, isRepeated)
-  return diagnosis && diagnosisText(diagnosis)
+  return diagnosis && formatDiagnosis(diagnosis)
 }
 
 const SETTING = /^SET (?:SESSION |LOCAL |GLOBAL )?(TIME ZONE|\w+)/i
@@ -183,7 +186,11 @@ function formatRowCounts(mismatch: AnyMismatch): string {
  * A minimal case has a second session only if the bug needs it, so the last statement alone would
  * mislead.
  */
-function sessionsOf({ steps = [], reduced, diagnosis }: HeadlineInput): string | undefined {
+function describeSessionCount({
+  steps = [],
+  reduced,
+  diagnosis,
+}: HeadlineInput): string | undefined {
   if (diagnosis === DIAGNOSES.sharedConnection) return undefined
   const { size } = new Set(steps.map(({ session }) => session))
   return reduced?.minimal && size > 1 ? `with ${size} sessions` : undefined
@@ -193,13 +200,13 @@ function sessionsOf({ steps = [], reduced, diagnosis }: HeadlineInput): string |
 function describeWrongWrite({ write, steps = [], mismatch }: HeadlineInput): string | undefined {
   if (!write || write.stepIndex === mismatch.stepIndex) return undefined
   const where = mismatch.mismatch === 'nodes' ? ' on one node' : ''
-  const table = shortName(write.table)
+  const table = shortenObjectName(write.table)
   const step = steps[write.stepIndex]
   const before = steps.slice(0, write.stepIndex).findLast((one) => one.session === step?.session)
   const isAborted =
     /^(?:COMMIT|ROLLBACK)$/.test(statementKind(step?.text ?? '')) && hasError(before?.reference)
   const text = `${isAborted ? 'an error and ' : ''}${trimToFirstWrite(table, step?.text ?? '')}`
-  const after = afterStep(step && { ...step, text })
+  const after = formatAfterStep(step && { ...step, text })
   const presence = parseTablePresence(write.summary)
   if (presence)
     return `table ${table} ${presence === 'missing' ? 'is missing' : 'should not exist'}${where}${after}`
@@ -226,11 +233,11 @@ function describeFinalState({ mismatch, steps = [], reduced }: HeadlineInput): s
   const [ours = '', theirs = ''] = [mismatch.reference, mismatch.subject].map((text) => {
     const said = text.split('\n').find((one) => one.startsWith(line))
     // Drop the digest after the row count, which means nothing to a reader.
-    return said?.slice(line.length).replace(/^(\d+) rows .*/, (_, n) => plural(Number(n), 'row'))
+    return said?.slice(line.length).replace(/^(\d+) rows .*/, (_, n) => pluralize(Number(n), 'row'))
   })
-  const what = `the ${kind} ${/s$/.test(kind) ? 'of ' : ''}${shortName(name)}`
+  const what = `the ${kind} ${/s$/.test(kind) ? 'of ' : ''}${shortenObjectName(name)}`
   // The last step is known to matter only in a minimal case.
-  const after = reduced?.minimal ? afterStep(steps.at(-1)) : ''
+  const after = reduced?.minimal ? formatAfterStep(steps.at(-1)) : ''
   const isNodes = mismatch.mismatch === 'nodes'
   const [one = '', other = ''] = clipAroundDifference(ours || 'present', theirs || 'present')
   const change = isNodes ? `${one} vs. ${other}` : formatExpected(one, other)
@@ -248,15 +255,15 @@ function clipAroundDifference(ours: string, theirs: string): readonly string[] {
 }
 
 /** Drops the case's own schema, which holds nearly all of its objects. */
-function shortName(name: string): string {
-  return withPlainNames(name.replace('${schema}.', ''))
+function shortenObjectName(name: string): string {
+  return simplifyPlaceholders(name.replace('${schema}.', ''))
 }
 
 /**
  * Replaces schema and database placeholders with their names. The case's own schema is abbreviated,
  * as its name varies by run.
  */
-function withPlainNames(text: string): string {
+function simplifyPlaceholders(text: string): string {
   return text.replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1').replaceAll('${schema}', 'goldeneye_…')
 }
 
@@ -285,42 +292,45 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
     const { code, facts } = decodeMismatch(finding.mismatch)
     const how =
       code === 'wrong-column-name' && !facts.modes ? formatExpected(expected, actual) : summary
-    return appendContext(`wrong column name: ${how}`, atStatement(finding))
+    return appendContext(`wrong column name: ${how}`, formatAtStatement(finding))
   },
   crash: describeLostConnection,
   hang: describeHang,
   outcome: describeWrongOutcome,
   'error-class': describeWrongError,
   status: (finding) => {
-    const hasFailed = parseError(stepOf(finding)?.subject)
+    const hasFailed = parseError(getMismatchStep(finding)?.subject)
     const { expected, actual } = decodeMismatch(finding.mismatch).facts
     const change = actual && (expected ? formatExpected(expected, actual) : `got ${actual}`)
     const what = `wrong transaction status${hasFailed ? ' after an error' : ''}`
-    return appendContext(`${what}: ${change || finding.mismatch.summary}`, atStatement(finding))
+    return appendContext(
+      `${what}: ${change || finding.mismatch.summary}`,
+      formatAtStatement(finding),
+    )
   },
   tag: (finding) => {
-    const [said = '', kinds] = changesOf(finding)
+    const [said = '', kinds] = getActualAndExpected(finding)
     if (said === '') return undefined
     if (
       kinds.every((one) => one.startsWith('ROLLBACK')) &&
-      statementKind(statementOf(finding)) === 'COMMIT'
+      statementKind(getMismatchSql(finding)) === 'COMMIT'
     )
       return `wrong command tag: expected ROLLBACK, got ${said}, so clients treat a failed transaction as committed`
     // The tag may be wrong only for some statements of this kind, so show the statement.
-    const only = kinds.length === 1 && clip(statementOf(finding), STATEMENT_LENGTH_MAX)
-    const change = formatExpected(formatNameList(kinds.map(withoutNumbers)), said)
+    const only = kinds.length === 1 && clip(getMismatchSql(finding), STATEMENT_LENGTH_MAX)
+    const change = formatExpected(formatNameList(kinds.map(stripTagCounts)), said)
     return `wrong command tag: ${change}${only ? `, at ${only}` : ''}`
   },
   type: (finding) => {
-    const [said = '', types] = changesOf(finding)
-    if (said === '') return `${finding.mismatch.summary}${atStatement(finding)}`
+    const [said = '', types] = getActualAndExpected(finding)
+    if (said === '') return `${finding.mismatch.summary}${formatAtStatement(finding)}`
     if (decodeMismatch(finding.mismatch).code === 'lost-precision')
-      return `missing precision in the column type: expected ${formatNameList(types)}${describeProtocolMode(stepOf(finding))}`
+      return `missing precision in the column type: expected ${formatNameList(types)}${describeProtocolMode(getMismatchStep(finding))}`
     // The minimal case needs the function, so other columns of that type are correct.
     if (finding.sighting?.uses?.length)
       return appendContext(
         `wrong column type: ${formatExpected(formatNameList(types), said)}`,
-        atStatement(finding),
+        formatAtStatement(finding),
       )
     return `wrong column type: ${formatExpected(formatNameList(types), said)}`
   },
@@ -343,17 +353,20 @@ function describeMovedNulls(finding: HeadlineInput): string | undefined {
   const isMoved = right && said && right !== said && values(ours) === values(theirs)
   if (!isMoved) return undefined
   // A server may follow PostgreSQL on purpose. Say so, so that its developers can mark the finding as known.
-  const isAsPostgres = said === 'first' && /\bDESC$/.test(statementOf(finding))
+  const isAsPostgres = said === 'first' && /\bDESC$/.test(getMismatchSql(finding))
   return `wrong NULL order: expected NULLs ${right}, got NULLs ${said}${isAsPostgres ? " (PostgreSQL's default)" : ''}`
 }
 
 /** Returns the wrong tag or type that the subject reports, and the distinct expected ones. */
-function changesOf({ sighting, shows = [] }: HeadlineInput): readonly [string, readonly string[]] {
+function getActualAndExpected({
+  sighting,
+  shows = [],
+}: HeadlineInput): readonly [string, readonly string[]] {
   const first = parseReplacement(sighting?.shows ?? '')
   if (!first) return ['', []]
   const all = [first, ...shows.flatMap((one) => parseReplacement(one) ?? [])]
-  const names = all.flatMap(({ actual }) => pgNameOf(actual) ?? [])
-  const name = [...new Set(names)].join(' or ') || withoutNumbers(first.actual)
+  const names = all.flatMap(({ actual }) => resolvePgTypeName(actual) ?? [])
+  const name = [...new Set(names)].join(' or ') || stripTagCounts(first.actual)
   // The same finding may also have symptoms of other kinds.
   const wordOf = (text: string) => text.split(' ', 1)[0]
   const alike = all.filter(({ actual }) => wordOf(actual) === wordOf(first.actual))
@@ -361,6 +374,6 @@ function changesOf({ sighting, shows = [] }: HeadlineInput): readonly [string, r
 }
 
 /** Turns `INSERT n n` into `INSERT`. */
-function withoutNumbers(tag: string): string {
+function stripTagCounts(tag: string): string {
   return tag.replaceAll(/ n\b/g, '')
 }

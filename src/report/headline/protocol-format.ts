@@ -3,7 +3,12 @@ import { decodeViolation } from '../../compat/outcomes.js'
 import { FAULTS } from '../../compat/symptoms.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { HeadlineInput } from './headline.js'
-import { afterStep, atStatement, statementOf, stepOf } from './statement-format.js'
+import {
+  formatAfterStep,
+  formatAtStatement,
+  getMismatchSql,
+  getMismatchStep,
+} from './statement-format.js'
 import { translateViolation } from './stored-text.js'
 
 /** The headline of a protocol mismatch; undefined if its summary says enough. */
@@ -11,9 +16,9 @@ export function describeProtocol(finding: HeadlineInput): string | undefined {
   const { code, facts } = decodeMismatch(finding.mismatch)
   // A format may be wrong for one type or one protocol mode only.
   if (code === 'unrequested-binary' || code === 'misdescribed-format')
-    return `${finding.mismatch.summary}${atStatement(finding)}`
+    return `${finding.mismatch.summary}${formatAtStatement(finding)}`
   if (finding.sighting?.fault === FAULTS.continuesAfterError)
-    return `extra messages after an error${atStatement(finding)}: expected only ReadyForQuery, so drivers lose sync`
+    return `extra messages after an error${formatAtStatement(finding)}: expected only ReadyForQuery, so drivers lose sync`
   return code === 'protocol-violation'
     ? describeViolation(finding, facts.detail ?? '', facts.name)
     : undefined
@@ -25,25 +30,25 @@ function describeViolation(
   unanswered: string | undefined,
 ): string {
   const { code, messageType } = decodeViolation(what)
-  if (statementKind(statementOf(finding)) === 'COPY' && messageType === 'Z')
+  if (statementKind(getMismatchSql(finding)) === 'COPY' && messageType === 'Z')
     return `COPY FROM STDIN loads nothing in the ${copyFormatOf(finding)} format: the server ends the command before the client can send rows`
   if (code === 'copy-not-started')
     return 'COPY TO STDOUT sends no data: the server ends the command without a CopyOutResponse'
   const unexpected = code === 'unexpected-message' && messageType
   const before = finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1]
   if (unexpected === 'Z' && before?.delivery?.includes('fetch='))
-    return `unexpected message${afterStep(before)}: expected the next response, got ReadyForQuery`
-  const asked = atStatement(finding).replace(/^ at /, '') || 'a statement'
+    return `unexpected message${formatAfterStep(before)}: expected the next response, got ReadyForQuery`
+  const asked = formatAtStatement(finding).replace(/^ at /, '') || 'a statement'
   if (code === 'unknown-message')
     return `wrong message length or stray bytes in the response to ${asked}`
   // ParseComplete and BindComplete begin the response to the next statement.
   const isNext = unexpected === '1' || unexpected === '2'
-  if (!unanswered && isNext && stepOf(finding)?.delivery?.startsWith('pipeline'))
+  if (!unanswered && isNext && getMismatchStep(finding)?.delivery?.startsWith('pipeline'))
     return `missing response to Execute: got the next statement's response instead, at ${asked}`
   return `protocol violation at ${asked}: ${translateViolation(what)}${unanswered ? `; no response to ${unanswered}` : ''}`
 }
 
 /** A server may support only some of the formats. */
 function copyFormatOf(finding: HeadlineInput): string {
-  return /\bSTDIN\b.*\b(CSV|BINARY)\b/is.exec(statementOf(finding))?.[1]?.toLowerCase() ?? 'text'
+  return /\bSTDIN\b.*\b(CSV|BINARY)\b/is.exec(getMismatchSql(finding))?.[1]?.toLowerCase() ?? 'text'
 }

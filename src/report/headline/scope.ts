@@ -1,10 +1,10 @@
 import { parseValueSymptom } from '../../model/value-format.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { plural } from '../numbers.js'
-import { visible } from '../visible.js'
+import { pluralize } from '../numbers.js'
+import { escapeInvisible } from '../visible.js'
 import type { HeadlineInput } from './headline.js'
-import { statementOf } from './statement-format.js'
+import { getMismatchSql } from './statement-format.js'
 
 const NAMES_MAX = 4
 /** Long statements are clipped, so a sentence is searched only for their first characters. */
@@ -30,20 +30,20 @@ export function describeScope(finding: HeadlineInput, sentence: string): string 
   // An unconfirmed finding absorbs every similar mismatch, whatever its cause.
   if (status === 'unconfirmed' || !sighting) return ''
   if (NO_VALUE_KINDS.includes(mismatch.mismatch) && isSingleValueSelect(sighting)) {
-    const types = otherTypes(finding, sighting.types)
+    const types = listOtherAffectedTypes(finding, sighting.types)
     // The SQL shows the type of a literal, but not of a parameter.
     if (sighting.skeleton === 'SELECT ?')
-      return `; with parameters of type ${formatNameList([...sighting.types.map(bareTypeName), ...types], TYPES_LENGTH_MAX)}`
+      return `; with parameters of type ${formatNameList([...sighting.types.map(formatBaseTypeName), ...types], TYPES_LENGTH_MAX)}`
     if (types.length > 0)
       return `; also with values of type ${formatNameList(types, TYPES_LENGTH_MAX)}`
   }
-  const text = statementOf(finding)
+  const text = getMismatchSql(finding)
   // A headline that names no statement already applies to all statements.
   const isNamed = sentence.includes(text.slice(0, NAMED_LENGTH))
   if (!STATEMENT_KINDS.includes(mismatch.mismatch) || !isNamed) return ''
   const kinds = finding.seenAt?.filter((kind) => kind !== statementKind(text)) ?? []
   return kinds.length > 0
-    ? `; also in some statements: ${visible(formatNameList(kinds, TYPES_LENGTH_MAX))}`
+    ? `; also in some statements: ${escapeInvisible(formatNameList(kinds, TYPES_LENGTH_MAX))}`
     : ''
 }
 
@@ -51,16 +51,19 @@ export function describeScope(finding: HeadlineInput, sentence: string): string 
  * Lists the other affected types. Lists and structs of an affected type are omitted, since they
  * would crowd out the rest.
  */
-function otherTypes(finding: HeadlineInput, own: readonly string[]): readonly string[] {
-  const all = [...new Set([...own, ...typesIn(listSameFormatSymptoms(finding))])]
-  const plain = new Set(all.filter((type) => !NESTED.test(type)).map(bareTypeName))
-  const follows = (type: string) => NESTED.test(type) && partsOf(type).some((one) => plain.has(one))
-  const names = all.filter((type) => !follows(type)).map(bareTypeName)
-  return spreadFamilies([...new Set(names)].filter((name) => !own.map(bareTypeName).includes(name)))
+function listOtherAffectedTypes(finding: HeadlineInput, own: readonly string[]): readonly string[] {
+  const all = [...new Set([...own, ...extractSymptomTypes(listSameFormatSymptoms(finding))])]
+  const plain = new Set(all.filter((type) => !NESTED.test(type)).map(formatBaseTypeName))
+  const follows = (type: string) =>
+    NESTED.test(type) && splitTypeIntoWords(type).some((one) => plain.has(one))
+  const names = all.filter((type) => !follows(type)).map(formatBaseTypeName)
+  return sortOnePerFamilyFirst(
+    [...new Set(names)].filter((name) => !own.map(formatBaseTypeName).includes(name)),
+  )
 }
 
 /** Puts one type of each family before variants such as TIMESTAMP_S, because only a few are shown. */
-function spreadFamilies(types: readonly string[]): readonly string[] {
+function sortOnePerFamilyFirst(types: readonly string[]): readonly string[] {
   const familyOf = (type: string) => (type.endsWith(']') ? 'LIST' : type.replace(/^TIME.*/, 'TIME'))
   const isFirst = (type: string) => types.find((one) => familyOf(one) === familyOf(type)) === type
   return [...new Set([...types.filter(isFirst), ...types])]
@@ -69,12 +72,12 @@ function spreadFamilies(types: readonly string[]): readonly string[] {
 export const NESTED = /\]$|^(?:STRUCT|MAP|UNION)\b/
 
 /** Splits `STRUCT(a BIT)` into `STRUCT`, `a` and `BIT`. */
-function partsOf(type: string): readonly string[] {
+function splitTypeIntoWords(type: string): readonly string[] {
   return type.match(/\w+(?: WITH TIME ZONE)?/g) ?? []
 }
 
-function bareTypeName(type: string): string {
-  return visible(type.replace(/^STRUCT(?=\(""\s)/, 'unnamed STRUCT').replace(/\(.*\)/s, ''))
+function formatBaseTypeName(type: string): string {
+  return escapeInvisible(type.replace(/^STRUCT(?=\(""\s)/, 'unnamed STRUCT').replace(/\(.*\)/s, ''))
 }
 
 /**
@@ -88,7 +91,7 @@ export function listSameFormatSymptoms({ sighting, shows = [] }: HeadlineInput):
 }
 
 /** Extracts the types from symptoms: `DATE` from `DATE: rounded`. */
-export function typesIn(shows: readonly string[]): readonly string[] {
+export function extractSymptomTypes(shows: readonly string[]): readonly string[] {
   return shows.flatMap((one) => one.split(': ').slice(0, -1))
 }
 
@@ -96,5 +99,5 @@ export function formatNameList(names: readonly string[], lengthMax = Infinity): 
   const fits = (at: number) => at === 0 || names.slice(0, at + 1).join(', ').length <= lengthMax
   const first = names.slice(0, NAMES_MAX).filter((_, at) => fits(at))
   const [shown, rest] = [first.join(', '), names.length - first.length]
-  return rest > 0 ? `${shown} and ${plural(rest, 'other')}` : shown
+  return rest > 0 ? `${shown} and ${pluralize(rest, 'other')}` : shown
 }

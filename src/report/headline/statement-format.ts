@@ -1,11 +1,11 @@
 import { parseError } from '../../compat/outcomes.js'
 import { clip } from '../../model/clip.js'
-import { wordTable } from '../../model/word-table.js'
+import { createLookupTable } from '../../model/word-table.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { EventStep } from '../events.js'
-import { clientMessages } from '../message-names.js'
-import { withVisibleStrings } from '../visible.js'
+import { formatFrontendMessages } from '../message-names.js'
+import { escapeSignificantWhitespace } from '../visible.js'
 import type { HeadlineInput } from './headline.js'
 
 export const STATEMENT_LENGTH_MAX = 70
@@ -13,10 +13,10 @@ export const STATEMENT_LENGTH_MAX = 70
 /** Returns a phrase with a leading space that locates the mismatch. Empty if the statement is unknown. */
 export function describeContext(finding: HeadlineInput): string {
   // The reduction uses a query as a stand-in for any failing statement, so do not quote it.
-  const isAny = ['SELECT', ''].includes(statementKind(statementOf(finding)))
+  const isAny = ['SELECT', ''].includes(statementKind(getMismatchSql(finding)))
   if (isErrorExpected(finding))
-    return ` instead of an error${isAny ? describeProtocolMode(stepOf(finding)) : atStatement(finding)}`
-  return atStatement(finding)
+    return ` instead of an error${isAny ? describeProtocolMode(getMismatchStep(finding)) : formatAtStatement(finding)}`
+  return formatAtStatement(finding)
 }
 
 /** Appends a location such as ` at SELECT 1`, with a comma that separates it from the value before it. */
@@ -31,7 +31,7 @@ export function isErrorExpected({ mismatch }: HeadlineInput): boolean {
 }
 
 /** Phrases for the options of a `-- @delivery` line, in the terms of PostgreSQL's documentation. */
-const PROTOCOL_MODE_PHRASES = wordTable({
+const PROTOCOL_MODE_PHRASES = createLookupTable({
   simple: '',
   extended: ' in the extended protocol',
   prepared: ' as a prepared statement',
@@ -52,7 +52,7 @@ export function describeProtocolMode(step: Partial<EventStep> | undefined): stri
       .replace(/^fetch=/, 'a row limit of ')
       .replace(/^declared=.*/, '')
       .replace(/^cancel=.*/, 'a cancel request')
-      .replace(/^messages=(.*)/, (_, letters) => `the messages ${clientMessages(letters)}`)
+      .replace(/^messages=(.*)/, (_, letters) => `the messages ${formatFrontendMessages(letters)}`)
   const parameter = step?.hasNull
     ? 'a NULL parameter'
     : step?.hasUndeclared && 'a parameter of undeclared type (OID 0)'
@@ -64,8 +64,8 @@ export function describeProtocolMode(step: Partial<EventStep> | undefined): stri
  * Returns ` at STATEMENT` with its context. With `isAtEnd`, a minimal statement may use the rest of
  * the headline.
  */
-export function atStatement(finding: HeadlineInput, isAtEnd = false): string {
-  const text = statementOf(finding)
+export function formatAtStatement(finding: HeadlineInput, isAtEnd = false): string {
+  const text = getMismatchSql(finding)
   // A plain table read only reveals the effect of an earlier statement, so name that one too.
   const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text) || isRepeated(finding)
   // The same holds for an error whose minimal case needs a transaction, a setting, an earlier error
@@ -81,20 +81,23 @@ export function atStatement(finding: HeadlineInput, isAtEnd = false): string {
   const after = before && before !== text ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
   const { length } = finding.reduced?.minimal ? splitStatements(text) : []
   const count =
-    length > 1 && !stepOf(finding)?.delivery?.startsWith('pipeline')
+    length > 1 && !getMismatchStep(finding)?.delivery?.startsWith('pipeline')
       ? `${length} statements in one batch: `
       : ''
   const again = isRepeated(finding) ? 'a repeated ' : ''
-  const shown = text ? `${count || again}${text}` : stepOf(finding) && 'an empty statement'
-  const rest = describeProtocolMode(stepOf(finding)) + neededType(finding) + after
+  const shown = text ? `${count || again}${text}` : getMismatchStep(finding) && 'an empty statement'
+  const rest =
+    describeProtocolMode(getMismatchStep(finding)) + describeRequiredType(finding) + after
   const isWhole = isAtEnd && !rest && finding.reduced?.minimal
   return shown ? ` at ${isWhole ? shown : clip(shown, STATEMENT_LENGTH_MAX)}${rest}` : ''
 }
 
 /** Names the type that a failing write depends on. The reduction makes columns and parameters INTEGER where it can, so any other type matters. */
-function neededType(finding: HeadlineInput): string {
+function describeRequiredType(finding: HeadlineInput): string {
   const { mismatch, reduced, steps = [], sighting } = finding
-  const isWrite = /^(?:INSERT|UPDATE|DELETE|MERGE|COPY)$/.test(statementKind(statementOf(finding)))
+  const isWrite = /^(?:INSERT|UPDATE|DELETE|MERGE|COPY)$/.test(
+    statementKind(getMismatchSql(finding)),
+  )
   if (!reduced?.minimal || !isWrite || !FAILS.includes(mismatch.mismatch)) return ''
   const columns = steps.flatMap(
     ({ text }) => ONE_COLUMN.exec(text)?.[1]?.replaceAll(' [', '[') ?? [],
@@ -125,7 +128,7 @@ const SESSION_STEP = /^-- (\w+ session \S+)$/
  */
 function describeEarlierSteps(finding: HeadlineInput): string | undefined {
   const { steps = [], mismatch } = finding
-  const before = steps.slice(0, mismatch.stepIndex ?? 0).map(sentText)
+  const before = steps.slice(0, mismatch.stepIndex ?? 0).map(getSqlSentToSubject)
   const last = before.at(-1)
   if (isAfterError(finding)) return `a failed ${statementKind(last ?? '')}`
   // The reducer replaces a simple query whose text does not matter with `SELECT 0`.
@@ -140,23 +143,23 @@ function isAfterError({ steps = [], mismatch: { stepIndex = 0 } }: HeadlineInput
   return parseError(steps[stepIndex - 1]?.reference) !== undefined
 }
 
-export function stepOf({ mismatch, steps = [] }: HeadlineInput): EventStep | undefined {
+export function getMismatchStep({ mismatch, steps = [] }: HeadlineInput): EventStep | undefined {
   return steps[mismatch.stepIndex ?? steps.length - 1]
 }
 
 /** Returns the SQL of the statement with the mismatch, or an empty string if it is unknown. */
-export function statementOf(finding: HeadlineInput): string {
-  return sentText(stepOf(finding) ?? { text: finding.statement ?? '' })
+export function getMismatchSql(finding: HeadlineInput): string {
+  return getSqlSentToSubject(getMismatchStep(finding) ?? { text: finding.statement ?? '' })
 }
 
 /** Returns the SQL that the subject got. A driver session sends the PostgreSQL form, not the reference's. */
-function sentText({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
+function getSqlSentToSubject({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
   const sent = driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text
-  return withVisibleStrings(sent.trim().replace(/^;$/, ''))
+  return escapeSignificantWhitespace(sent.trim().replace(/^;$/, ''))
 }
 
-export function afterStep(step: EventStep | undefined): string {
-  const text = step && sentText(step).replace(SESSION_STEP, '$1')
+export function formatAfterStep(step: EventStep | undefined): string {
+  const text = step && getSqlSentToSubject(step).replace(SESSION_STEP, '$1')
   // Leave room for the difference that follows.
   const sent = describeProtocolMode(step)
   const room = Math.max(STATEMENT_LENGTH_MAX - sent.length, STATEMENT_LENGTH_MAX / 2)

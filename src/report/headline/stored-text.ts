@@ -9,7 +9,7 @@ import {
   parseWrongOutcome,
   SYMPTOMS,
 } from '../../compat/symptoms.js'
-import { wordTable } from '../../model/word-table.js'
+import { createLookupTable } from '../../model/word-table.js'
 
 export function formatExpected(expected: string, actual: string): string {
   return `expected ${expected}, got ${actual}`
@@ -29,7 +29,7 @@ export function translateChange(summary: string): string {
   )
 }
 
-const SYMPTOM_TEXTS = wordTable<string>({
+const SYMPTOM_TEXTS = createLookupTable<string>({
   [FAULTS.finiteInfinity]: 'infinity sent as a finite value',
   [FAULTS.reorderedFields]: 'fields reordered',
   [SYMPTOMS.exitsAfterResponse]: 'connection lost after the response',
@@ -46,7 +46,7 @@ const SYMPTOM_TEXTS = wordTable<string>({
 })
 
 /** The classes of values and outcomes that symptoms are made of. */
-const CLASS_TEXTS = wordTable({
+const CLASS_TEXTS = createLookupTable({
   'a moment': 'a finite value',
   'no value': 'an unreadable value',
   'an empty text': 'an empty string',

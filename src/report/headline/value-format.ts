@@ -9,22 +9,22 @@ import {
 } from '../../compat/symptoms.js'
 import { clip } from '../../model/clip.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
-import { nameOfOid } from '../../types/sql-types.js'
+import { findTypeNameByOid } from '../../types/sql-types.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
 import type { HeadlineInput } from './headline.js'
 import {
+  extractSymptomTypes,
   formatNameList,
   listSameFormatSymptoms,
   NESTED,
   TYPES_LENGTH_MAX,
-  typesIn,
 } from './scope.js'
 import {
   appendContext,
-  atStatement,
   describeProtocolMode,
-  statementOf,
-  stepOf,
+  formatAtStatement,
+  getMismatchSql,
+  getMismatchStep,
 } from './statement-format.js'
 import { formatExpected, translateChange, translateSymptom } from './stored-text.js'
 
@@ -35,14 +35,14 @@ const NULL_TEXT = "the string 'NULL'"
 
 export function describeWrongValue(finding: HeadlineInput): string {
   const { sighting } = finding
-  const cells = wrongCellsOf(finding)
+  const cells = extractWrongCells(finding)
   const summary = cells
     ? formatExpected(formatCells(cells.expected), formatCells(cells.actual))
     : translateChange(finding.mismatch.summary)
   // If the statement only selects the value, the value says it all.
   const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
-    ? describeProtocolMode(stepOf(finding))
-    : atStatement(finding, true)
+    ? describeProtocolMode(getMismatchStep(finding))
+    : formatAtStatement(finding, true)
   const { type, how } = parseValueSymptom(sighting?.shows ?? '') ?? {}
   const isNestedText = sighting?.fault === FAULTS.nestedText
   if (type === undefined || how === undefined)
@@ -51,15 +51,18 @@ export function describeWrongValue(finding: HeadlineInput): string {
       : (describeModeDifference(finding) ?? appendContext(`wrong value: ${summary}`, where))
   if (type === 'UNION' && cells?.expected.join() === NULL_TEXT && cells.actual.join() === 'NULL')
     return appendContext('wrong UNION value: expected a UNION with a NULL member, got NULL', where)
-  const names = typeNames(finding, { type, how })
+  const names = listTypesWithSymptom(finding, { type, how })
   const types = formatNameList(names, TYPES_LENGTH_MAX)
   if (sighting?.fault === FAULTS.rawBytes)
     return appendContext(
       `wrong ${types} format: expected text, got raw bytes`,
-      atStatement(finding),
+      formatAtStatement(finding),
     )
   if (sighting?.fault === FAULTS.unquotedElements)
-    return appendContext(`missing quotes around an array element: ${summary}`, atStatement(finding))
+    return appendContext(
+      `missing quotes around an array element: ${summary}`,
+      formatAtStatement(finding),
+    )
   if (isNestedText && /^VARCHAR.*\[\d+\]/.test(sighting.types.join()) && !findReportedType(finding))
     return appendContext(
       `unparsable ${sighting.types.join()} value (DuckDB's text format, with unquoted elements): ${summary}`,
@@ -87,10 +90,10 @@ function describeModeDifference(finding: HeadlineInput): string | undefined {
   const both = modes.map(
     (delivery, at) => values[at] + (describeProtocolMode({ delivery }) || ' in a simple query'),
   )
-  return `value depends on the protocol mode: ${both.join(', ')}, at ${statementOf(finding)}`
+  return `value depends on the protocol mode: ${both.join(', ')}, at ${getMismatchSql(finding)}`
 }
 
-function becameFinite({ sighting }: HeadlineInput): boolean {
+function hasInfinityBecomeFinite({ sighting }: HeadlineInput): boolean {
   return (
     sighting?.fault === FAULTS.finiteInfinity ||
     parseValueSymptom(sighting?.shows ?? '')?.how === FAULTS.finiteInfinity
@@ -98,12 +101,15 @@ function becameFinite({ sighting }: HeadlineInput): boolean {
 }
 
 /** Lists the finding's type, and the other types with the same symptom. */
-function typeNames(finding: HeadlineInput, { type, how }: ValueSymptom): readonly string[] {
+function listTypesWithSymptom(
+  finding: HeadlineInput,
+  { type, how }: ValueSymptom,
+): readonly string[] {
   const { sighting } = finding
   const isAlike = (one: string) => {
     if (sighting?.fault === FAULTS.rawBytes) return true
     const other = parseValueSymptom(one)?.how ?? ''
-    if (becameFinite(finding)) return parseReplacement(other)?.expected === 'infinity'
+    if (hasInfinityBecomeFinite(finding)) return parseReplacement(other)?.expected === 'infinity'
     return isUnreadable(how) ? isUnreadable(one) : other === how
   }
   // If a whole MAP or STRUCT is unreadable, the type of its first member is irrelevant.
@@ -116,7 +122,7 @@ function typeNames(finding: HeadlineInput, { type, how }: ValueSymptom): readonl
   const only = sighting?.types.length === 1 ? sighting.types.join() : ''
   const isArray = /^\w+\[\d+\]$/.test(only)
   const own = (type === 'LIST' || isArray ? only : '') || named(type)
-  const others = typesIn(listSameFormatSymptoms(finding).filter(isAlike))
+  const others = extractSymptomTypes(listSameFormatSymptoms(finding).filter(isAlike))
     .filter((one) => one !== type && !(isArray && one.endsWith(' in LIST')))
     .map(named)
   // Only a few types are shown, so plain types go before nested ones.
@@ -152,16 +158,18 @@ function describeUnreadable(
   )
   if (!marked) return undefined
   const { reads, text } = marked
-  const needs = sighting.uses?.length ? atStatement(finding) : describeProtocolMode(stepOf(finding))
+  const needs = sighting.uses?.length
+    ? formatAtStatement(finding)
+    : describeProtocolMode(getMismatchStep(finding))
   const sent = appendContext(
     formatExpected(right ?? '', clip(text, SENT_LENGTH_MAX) || 'an empty string'),
     needs,
   )
   const types = formatNameList(names, TYPES_LENGTH_MAX)
-  if (becameFinite(finding))
+  if (hasInfinityBecomeFinite(finding))
     return `wrong ${types} value (${translateSymptom(FAULTS.finiteInfinity)}): ${sent}`
   if (reads?.startsWith('oid '))
-    return `wrong binary format for ${types} described as ${pgNameOf(reads) ?? reads}: ${sent}`
+    return `wrong binary format for ${types} described as ${resolvePgTypeName(reads) ?? reads}: ${sent}`
   // Claim that clients misread the text only if a client is known to do so.
   const said = text === right ? `${text} is not PostgreSQL's spelling${needs}` : sent
   if (reads) return `clients misread ${types} values: ${said} (${reads})`
@@ -184,12 +192,12 @@ const ONLY_IN_DUCKDB = /^(?:MAP|UNION)\(|\[\d+\]/
 function findReportedType(finding: HeadlineInput): string | undefined {
   const { sighting, shows = [] } = finding
   // goldeneye accepts any OID for a type that only DuckDB has, so `shows` cannot have this one.
-  const own = nameOfOid(stepOf(finding)?.oid ?? 0)
+  const own = findTypeNameByOid(getMismatchStep(finding)?.oid ?? 0)
   if (sighting?.fault === FAULTS.nestedText && /^jsonb?$/.test(own ?? '')) return own
   const replaced = shows.flatMap((one) => parseReplacement(one) ?? [])
   return replaced
     .filter(({ expected }) => expected === sighting?.types.join())
-    .flatMap(({ actual }) => pgNameOf(actual) ?? [])[0]
+    .flatMap(({ actual }) => resolvePgTypeName(actual) ?? [])[0]
 }
 
 interface WrongCells {
@@ -198,7 +206,7 @@ interface WrongCells {
 }
 
 /** The cells of a wrong row. For a minimal case, only the wrong cells, and opaque values without quotes. */
-function wrongCellsOf({ mismatch, reduced }: HeadlineInput): WrongCells | undefined {
+function extractWrongCells({ mismatch, reduced }: HeadlineInput): WrongCells | undefined {
   const { expectedRow: expected, actualRow: actual, modes } = decodeMismatch(mismatch).facts
   if (!expected || !actual || modes) return undefined
   const isWrong = (_: string, at: number) => expected[at] !== actual[at]
@@ -217,6 +225,6 @@ function wrongCellsOf({ mismatch, reduced }: HeadlineInput): WrongCells | undefi
  * Returns PostgreSQL's type name for `oid 25`, or for `oid 25 modifier 0` from a server that sends
  * no modifiers.
  */
-export function pgNameOf(said = ''): string | undefined {
-  return nameOfOid(Number(/^oid (\d+)(?: modifier 0)?$/.exec(said)?.[1]))
+export function resolvePgTypeName(said = ''): string | undefined {
+  return findTypeNameByOid(Number(/^oid (\d+)(?: modifier 0)?$/.exec(said)?.[1]))
 }

@@ -1,7 +1,7 @@
 import { countSmokeChecks } from '../case-tables.js'
 import { describeExternalBlame, isCounted, listAliases } from '../findings.js'
-import { titleOf } from '../format.js'
-import { seenKnown } from '../known.js'
+import { formatFindingTitle } from '../format.js'
+import { listSeenKnownDifferences } from '../known.js'
 import type { RunSummary } from '../summary.js'
 
 /**
@@ -31,11 +31,11 @@ export function toPastRun(summary: RunSummary, link: string) {
     /** Ids and digests of findings that occurred but do not fail the run. */
     accepted: [
       ...summary.findings.filter(describeExternalBlame).map(({ id }) => id),
-      ...seenKnown(summary.known).flatMap((one) => one.case?.match(NAMES) ?? []),
+      ...listSeenKnownDifferences(summary.known).flatMap((one) => one.case?.match(NAMES) ?? []),
     ],
     findings: summary.findings.filter(isCounted).map((finding) => ({
       id: finding.id,
-      title: titleOf(finding),
+      title: formatFindingTitle(finding),
       isFlaky: finding.status === 'flaky',
       alsoAs: listAliases(finding, summary.findings),
       seen: finding.seen,

@@ -12,17 +12,20 @@ type Trend = 'new' | 'flaky' | 'old' | 'accepted' | 'not seen' | 'gone'
 /** In display order, most interesting first. */
 export const TRENDS: readonly Trend[] = ['new', 'flaky', 'old', 'accepted', 'not seen', 'gone']
 
-export type FindingTrend = ReturnType<typeof trendOf>
+export type FindingTrend = ReturnType<typeof computeFindingTrend>
 
 /** Computes each finding's trend. The runs must be on one subject, oldest first. */
 export function computeTrends(runs: readonly PastRun[]): readonly FindingTrend[] {
   const latest = new Map(runs.flatMap(({ findings }) => findings.map((one) => [one.id, one])))
   return [...latest.values()]
-    .map(({ id, title }) => trendOf({ id, title }, runs))
+    .map(({ id, title }) => computeFindingTrend({ id, title }, runs))
     .sort((one, other) => TRENDS.indexOf(one.trend) - TRENDS.indexOf(other.trend))
 }
 
-function trendOf({ id, title }: { id: string; title: string }, runs: readonly PastRun[]) {
+function computeFindingTrend(
+  { id, title }: { id: string; title: string },
+  runs: readonly PastRun[],
+) {
   const all = runs.flatMap(({ findings }) => findings.filter((one) => one.id === id))
   const names = new Set([id, ...all.flatMap(({ alsoAs }) => alsoAs)])
   const foundIn = (run: PastRun) =>

@@ -2,7 +2,13 @@ import { CHANGE_KINDS, type CheckChange, type CheckCounts } from '../checks/chec
 import type { CheckSummary } from '../checks/check-summary.js'
 import { formatCount } from '../numbers.js'
 import type { RunSummary } from '../summary.js'
-import { card, details, section, table, visibleHtml } from './parts.js'
+import {
+  renderCard,
+  renderCollapsible,
+  renderEscapedLine,
+  renderSection,
+  renderTable,
+} from './parts.js'
 import { type Html, type HtmlFragment, html } from './template.js'
 
 interface Category {
@@ -59,11 +65,14 @@ export function renderChecks({ checks, findings }: RunSummary): HtmlFragment {
     const content = checks.counts[key] > 0 && renderList(checks, key)
     // Findings explain the new failures better, and a long list would push them off the screen.
     const isOpen = key === 'regression' && findings.length === 0
-    return content && details(`${title} (${formatCount(checks.counts[key])})`, content, { isOpen })
+    return (
+      content &&
+      renderCollapsible(`${title} (${formatCount(checks.counts[key])})`, content, { isOpen })
+    )
   })
-  return section(
+  return renderSection(
     'Checks',
-    card(html`<p class="soft small">${INTRODUCTIONS[checks.mode]} <code>${visibleHtml(checks.source)}</code>.
+    renderCard(html`<p class="soft small">${INTRODUCTIONS[checks.mode]} <code>${renderEscapedLine(checks.source)}</code>.
 A check is one property of a result, such as a value or a column type.</p>
 <dl class="tiles">${categories.map((one) => renderTile(one, checks.counts[one.key]))}</dl>
 ${lists}`),
@@ -90,9 +99,9 @@ function renderChanges({ cases, counts }: CheckSummary, kind: CheckChange['kind'
     .map(({ name, check, detail, sql }) => [
       name,
       check,
-      html`${visibleHtml(detail)}${sql && html`<div class="sql">${visibleHtml(sql)}</div>`}`,
+      html`${renderEscapedLine(detail)}${sql && html`<div class="sql">${renderEscapedLine(sql)}</div>`}`,
     ])
-  return html`${table({ heads: ['case', 'check', 'result'], rows })}${renderRest(counts[kind] - rows.length)}`
+  return html`${renderTable({ heads: ['case', 'check', 'result'], rows })}${renderRest(counts[kind] - rows.length)}`
 }
 
 /** The event log has only a count per case for checks that did not change. */
@@ -101,7 +110,7 @@ function renderCountsByCase({ cases }: CheckSummary, key: keyof CheckCounts): Ht
     .filter(({ counts }) => counts[key] > 0)
     .sort((one, other) => other.counts[key] - one.counts[key])
   const rows = affected.slice(0, ROWS_MAX).map((one) => [one.name, formatCount(one.counts[key])])
-  return html`${table({ heads: ['case', 'checks'], rows, numbers: ['checks'] })}${renderRest(affected.length - rows.length)}`
+  return html`${renderTable({ heads: ['case', 'checks'], rows, numbers: ['checks'] })}${renderRest(affected.length - rows.length)}`
 }
 
 function renderRest(count: number): HtmlFragment {

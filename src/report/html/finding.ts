@@ -1,29 +1,37 @@
 import { clip } from '../../model/clip.js'
-import { wordTable } from '../../model/word-table.js'
+import { createLookupTable } from '../../model/word-table.js'
 import type { EventStep } from '../events.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
 import {
+  formatFindingStatus,
+  formatFindingTitle,
+  formatMismatchKind,
+  formatMismatchStep,
   formatOccurrence,
   formatSendComment,
-  kindText,
+  formatTargetAndVersion,
   replayLines,
-  statusText,
-  stepText,
-  targetText,
-  titleOf,
 } from '../format.js'
 import { describeExpectedSource } from '../headline/expected-source.js'
-import { headlineOf } from '../headline/headline.js'
-import { plural } from '../numbers.js'
+import { buildHeadline } from '../headline/headline.js'
+import { pluralize } from '../numbers.js'
 import { hasNoReference } from '../on-both.js'
-import { findingRemarks } from '../remarks.js'
+import { buildFindingRemarks } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
-import { attributionTable } from '../tables.js'
-import { statementsOf } from '../writers/finding-text.js'
+import { buildAttributionTable } from '../tables.js'
+import { listReproStatements } from '../writers/finding-text.js'
 import { renderDiff } from './findings/diff.js'
 import { renderFilterAttributes } from './findings/filters.js'
 import { getSeverity } from './findings/severity.js'
-import { codeBlock, command, details, list, table, visibleHtml, visibleHtmlLines } from './parts.js'
+import {
+  renderBulletList,
+  renderCodeBlock,
+  renderCollapsible,
+  renderCopyableCommand,
+  renderEscapedLine,
+  renderEscapedLines,
+  renderTable,
+} from './parts.js'
 import { type Html, html } from './template.js'
 
 /** The most characters of one case on the page, so that a page with fifty findings stays below 5 MB. */
@@ -33,7 +41,7 @@ const STEPS_SHOWN_MAX = 60
 const STATEMENT_LENGTH_MAX = 1_500
 
 /** Labels for a finding's `blame`. The status already names a different version, the baseline or an upstream bug. */
-const LIKELY_CAUSES = wordTable({
+const LIKELY_CAUSES = createLookupTable({
   engine: 'DuckDB engine',
   optimizer: 'DuckDB optimizer',
   unstable: 'nondeterminism in the subject',
@@ -50,31 +58,33 @@ export function renderFindingArticle(
   const { id, mismatch, blame } = finding
   const [tone, glyph] = isCounted(finding) ? ['fail', '✗'] : ['info', '?']
   const cause = LIKELY_CAUSES[blame ?? '']
-  const reduced = caseBlock(finding.case, `findings/${id}/case.sql`)
-  const original = caseBlock(finding.originalCase, `findings/${id}/original.case.sql`)
+  const reduced = renderCaseBlock(finding.case, `findings/${id}/case.sql`)
+  const original = renderCaseBlock(finding.originalCase, `findings/${id}/original.case.sql`)
   const source = describeExpectedSource(mismatch)
-  const votes = attributionTable(finding)
-  const headline = headlineOf(finding)
+  const votes = buildAttributionTable(finding)
+  const headline = buildHeadline(finding)
   const caseTitle = finding.observed === NOT_TRIAGED ? 'Unreduced case' : 'Reduced case'
-  const [fromFile, fromToken] = replayLines(summary.started, finding, folder).map(command)
+  const [fromFile, fromToken] = replayLines(summary.started, finding, folder).map(
+    renderCopyableCommand,
+  )
   return html`<article class="finding ${tone}" id="${id}" ${renderFilterAttributes(finding)}>
 <p class="chips"><span class="chip tone">${glyph} ${getSeverity(finding)}</span>
-<span class="chip tone">${kindText(mismatch)}</span>
-<span class="chip">${statusText(finding)}</span>
+<span class="chip tone">${formatMismatchKind(mismatch)}</span>
+<span class="chip">${formatFindingStatus(finding)}</span>
 ${cause && html`<span class="chip">likely cause: ${cause}</span>`}
-<span class="chip">${id}</span> <span class="chip">oracle: ${visibleHtml(finding.oracle)}</span>
-<span class="chip">${visibleHtml(formatOccurrence(finding))}</span></p>
+<span class="chip">${id}</span> <span class="chip">oracle: ${renderEscapedLine(finding.oracle)}</span>
+<span class="chip">${renderEscapedLine(formatOccurrence(finding))}</span></p>
 <h3>${headline}</h3>
-${headline.endsWith('…') && html`<p class="small">${visibleHtml(mismatch.summary)}</p>`}
+${headline.endsWith('…') && html`<p class="small">${renderEscapedLine(mismatch.summary)}</p>`}
 ${renderResults(finding, summary)}${source && html`<p class="small">${source}</p>`}
-<h4>${caseTitle} · mismatch: ${visibleHtml(stepText(finding))}</h4>
+<h4>${caseTitle} · mismatch: ${renderEscapedLine(formatMismatchStep(finding))}</h4>
 ${finding.steps.length > 0 ? renderSteps(finding, summary) : reduced}
 <h4>Reproduce</h4>
 ${fromFile}${fromToken && html`<p class="soft small">Or, without the report folder:</p>${fromToken}`}
-${votes && details(votes.title, table(votes))}
-${findingRemarks(finding, summary).map(({ title, lines }) => details(title, list(lines)))}
-${finding.steps.length > 0 && details('Case file', reduced)}
-${details('Original case', original)}
+${votes && renderCollapsible(votes.title, renderTable(votes))}
+${buildFindingRemarks(finding, summary).map(({ title, lines }) => renderCollapsible(title, renderBulletList(lines)))}
+${finding.steps.length > 0 && renderCollapsible('Case file', reduced)}
+${renderCollapsible('Original case', original)}
 </article>
 `
 }
@@ -83,7 +93,8 @@ function renderResults(
   { mismatch, subjectAlone, blame, targets }: FindingSummary,
   summary: RunSummary,
 ): Html {
-  const nameTarget = (role: 'reference' | 'subject') => `${role}: ${targetText(summary[role])}`
+  const nameTarget = (role: 'reference' | 'subject') =>
+    `${role}: ${formatTargetAndVersion(summary[role])}`
   // An upstream bug is a wrong result of the reference, so an oracle supplies the expected one.
   const isUpstream = blame === 'upstream'
   const isFromOracle = subjectAlone || isUpstream || hasNoReference(summary)
@@ -100,13 +111,13 @@ const BRIEF_STATEMENTS_MAX = 4
 /** Renders a finding as a list item with its last statements, for a page with too many findings to show each in full. */
 export function renderFindingItem(finding: FindingSummary): Html {
   const { id } = finding
-  const sql = statementsOf(finding).slice(-BRIEF_STATEMENTS_MAX).join('\n')
+  const sql = listReproStatements(finding).slice(-BRIEF_STATEMENTS_MAX).join('\n')
   return html`<li id="${id}" ${renderFilterAttributes(finding)}><a href="findings/${id}/finding.md">${id}</a>
-${titleOf(finding)}${details(`SQL (${statusText(finding)})`, caseBlock(sql, `findings/${id}/case.sql`))}</li>\n`
+${formatFindingTitle(finding)}${renderCollapsible(`SQL (${formatFindingStatus(finding)})`, renderCaseBlock(sql, `findings/${id}/case.sql`))}</li>\n`
 }
 
-function caseBlock(text: string, file: string): Html {
-  return html`${codeBlock(text, CASE_LENGTH_MAX, file)}<p class="small"><a href="${file}">${file}</a></p>`
+function renderCaseBlock(text: string, file: string): Html {
+  return html`${renderCodeBlock(text, CASE_LENGTH_MAX, file)}<p class="small"><a href="${file}">${file}</a></p>`
 }
 
 function renderSteps({ steps: all, mismatch, id }: FindingSummary, summary: RunSummary): Html {
@@ -116,7 +127,7 @@ function renderSteps({ steps: all, mismatch, id }: FindingSummary, summary: RunS
   const shown = all.slice(first, first + STEPS_SHOWN_MAX)
   const hidden = all.length - shown.length
   const file = `findings/${id}/case.sql`
-  const rest = html`<p class="soft small">${plural(hidden, 'more step')} in
+  const rest = html`<p class="soft small">${pluralize(hidden, 'more step')} in
 <a href="${file}">${file}</a>.</p>`
   return html`<table class="steps"><thead><tr><th scope="col">session</th><th scope="col">statement</th>
 ${!isAlone && html`<th scope="col">reference</th>`}<th scope="col">subject</th></tr></thead><tbody>
@@ -128,10 +139,10 @@ function renderStep(
   step: EventStep,
   { isCulprit, isAlone }: { readonly isCulprit: boolean; readonly isAlone: boolean },
 ): Html {
-  const text = visibleHtmlLines(clip(step.text, STATEMENT_LENGTH_MAX) + formatSendComment(step))
+  const text = renderEscapedLines(clip(step.text, STATEMENT_LENGTH_MAX) + formatSendComment(step))
   const [kind, glyph] = isCulprit ? ['culprit', '▶'] : ['step', ' ']
-  return html`<tr class="${kind}"><td>${glyph} ${visibleHtml(step.session)}</td>
-<td class="sql">${text}</td>${!isAlone && html`<td class="result" data-side="reference">${visibleHtml(step.reference)}</td>`}
-<td class="result" data-side="subject">${visibleHtml(step.subject)}</td></tr>
+  return html`<tr class="${kind}"><td>${glyph} ${renderEscapedLine(step.session)}</td>
+<td class="sql">${text}</td>${!isAlone && html`<td class="result" data-side="reference">${renderEscapedLine(step.reference)}</td>`}
+<td class="result" data-side="subject">${renderEscapedLine(step.subject)}</td></tr>
 `
 }

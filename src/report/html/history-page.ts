@@ -1,16 +1,21 @@
 import { clip } from '../../model/clip.js'
 import { groupBy } from '../../model/group-by.js'
-import { wordTable } from '../../model/word-table.js'
+import { createLookupTable } from '../../model/word-table.js'
 import { VERDICT_STYLES } from '../conclusion.js'
 import type { TextColour } from '../console/paint.js'
 import type { PastRun } from '../history/past-run.js'
 import { computeTrends, type FindingTrend, type RunStatus, TRENDS } from '../history/trends.js'
-import { formatCount, formatDuration, formatRate, plural } from '../numbers.js'
-import { visible } from '../visible.js'
+import { formatCount, formatDuration, formatRate, pluralize } from '../numbers.js'
+import { escapeInvisible } from '../visible.js'
 import { renderPage } from './frame.js'
-import { card, section, table, visibleHtml } from './parts.js'
+import { renderCard, renderEscapedLine, renderSection, renderTable } from './parts.js'
 import { type Html, html } from './template.js'
-import { chart, leftLabel, levelLine, timeScale } from './waits/axes.js'
+import {
+  createTimeScale,
+  drawHorizontalGridLine,
+  drawLeftAxisLabel,
+  renderChartSvg,
+} from './waits/axes.js'
 
 /** Older runs appear only in the table of runs. */
 const RUNS_DRAWN_MAX = 30
@@ -19,7 +24,7 @@ const RUNS_DRAWN_MAX = 30
 export function renderHistoryPage(runs: readonly PastRun[]): string {
   const series = [...groupBy(runs, ({ subject }) => subject)]
   const last = runs.at(-1)
-  const conclusion = `Findings in ${plural(runs.length, 'run')}: ${formatTrendCounts(runs) || 'none'}`
+  const conclusion = `Findings in ${pluralize(runs.length, 'run')}: ${formatTrendCounts(runs) || 'none'}`
   return renderPage({
     title: conclusion,
     tool: last?.tool ?? '',
@@ -35,9 +40,9 @@ export function renderHistoryPage(runs: readonly PastRun[]): string {
 }
 
 /** The terminal's summary. Example: `findings: 1 new, 2 gone in 12 runs`. */
-export function historyText(runs: readonly PastRun[]): string {
+export function formatHistorySummary(runs: readonly PastRun[]): string {
   const counts = formatTrendCounts(runs)
-  return `${counts ? `findings: ${counts}` : '0 findings'} in ${plural(runs.length, 'run')}`
+  return `${counts ? `findings: ${counts}` : '0 findings'} in ${pluralize(runs.length, 'run')}`
 }
 
 /** Example: `1 new, 2 gone`. Empty if no run has findings. */
@@ -51,14 +56,14 @@ function renderSubject(subject: string, runs: readonly PastRun[]): Html {
   const drawn = runs.slice(-RUNS_DRAWN_MAX)
   const trends = computeTrends(runs)
   const perSecond = (run: PastRun) => (1000 * run.statements) / Math.max(run.elapsedMs, 1)
-  return html`${section(`Subject: ${visible(subject)}`, '')}
-${trends.length > 0 && card(findingMatrix(trends, drawn))}
+  return html`${renderSection(`Subject: ${escapeInvisible(subject)}`, '')}
+${trends.length > 0 && renderCard(renderFindingMatrix(trends, drawn))}
 ${
   drawn.length > 1 &&
-  card(html`<h4>Statements per second</h4>${drawLineChart(drawn, 'Statements per second, by run', perSecond)}
+  renderCard(html`<h4>Statements per second</h4>${drawLineChart(drawn, 'Statements per second, by run', perSecond)}
 <h4>Features covered</h4>${drawLineChart(drawn, 'Features covered, by run', ({ reached }) => reached)}`)
 }
-${card(runTable(runs.toReversed()))}`
+${renderCard(runTable(runs.toReversed()))}`
 }
 
 const SIGNS: Readonly<Record<RunStatus, readonly [sign: string, tone: TextColour]>> = {
@@ -72,7 +77,7 @@ const SIGNS: Readonly<Record<RunStatus, readonly [sign: string, tone: TextColour
 const LEGEND =
   '✗ found, ~ flaky, ? found but accepted, = not found, · not tested (the run was incomplete or did not reach the case)'
 
-function findingMatrix(trends: readonly FindingTrend[], drawn: readonly PastRun[]): Html {
+function renderFindingMatrix(trends: readonly FindingTrend[], drawn: readonly PastRun[]): Html {
   const rows = trends.map(({ id, title, trend, sights }) => {
     const at = sights.length - drawn.length
     const latest =
@@ -82,7 +87,7 @@ function findingMatrix(trends: readonly FindingTrend[], drawn: readonly PastRun[
       const [sign, tone] = SIGNS[sight]
       return html`<td class="sign ${tone}">${sign}</td>`
     })
-    return html`<tr><td class="t"><b>${trend}</b></td><td class="t type">${name} ${visibleHtml(title)}</td>${signs}</tr>\n`
+    return html`<tr><td class="t"><b>${trend}</b></td><td class="t type">${name} ${renderEscapedLine(title)}</td>${signs}</tr>\n`
   })
   return html`<div class="scroll"><table class="matrix"><thead><tr><th scope="col">status</th>
 <th scope="col">finding</th><th scope="col" colspan="${drawn.length}">runs, oldest first</th></tr></thead>
@@ -98,13 +103,13 @@ function drawLineChart(
 ): Html {
   // An even maximum makes the middle label a whole number.
   const most = 2 * Math.ceil(Math.max(1, ...runs.map(numberOf)) / 2)
-  const x = timeScale(runs.length - 1)
+  const x = createTimeScale(runs.length - 1)
   const y = (value: number) => Math.round(HEIGHT * (1 - value / most))
   const places = runs.map((run, at) => `${x(at)} ${y(numberOf(run))}`)
-  return chart(
+  return renderChartSvg(
     label,
     HEIGHT,
-    html`${[0, most / 2, most].map((value) => html`${levelLine(y(value))}${leftLabel(y(value), formatCount(value))}`)}
+    html`${[0, most / 2, most].map((value) => html`${drawHorizontalGridLine(y(value))}${drawLeftAxisLabel(y(value), formatCount(value))}`)}
 <path class="share half" d="M${places.join('L')}"/>
 <path class="dots" stroke="var(--ok)" d="${places.map((place) => `M${place}h0`).join('')}"/>`,
   )
@@ -112,7 +117,7 @@ function drawLineChart(
 
 const NUMBERS = ['findings', 'cases', 'statements', 'per second', 'features', 'duration'] as const
 
-const VERDICTS = wordTable({
+const VERDICTS = createLookupTable({
   agree: 'no findings',
   usage: 'usage error',
   'our-bug': 'internal error',
@@ -123,7 +128,7 @@ const VERSION_LENGTH_MAX = 24
 /** PostgreSQL appends its platform and compiler to its version. The tooltip has the whole text. */
 function shortenVersion(version: string): Html {
   const short = clip(version.replace(/(?: \(| on |, ).*/s, ''), VERSION_LENGTH_MAX)
-  return html`<span title="${visible(version)}">${visibleHtml(short)}</span>`
+  return html`<span title="${escapeInvisible(version)}">${renderEscapedLine(short)}</span>`
 }
 
 function runTable(runs: readonly PastRun[]): Html {
@@ -141,5 +146,5 @@ function runTable(runs: readonly PastRun[]): Html {
     ...run.versions.map(shortenVersion),
   ])
   const heads = ['started', 'name', 'result', ...NUMBERS, 'seed', 'reference', 'subject']
-  return table({ heads, rows, numbers: ['started', ...NUMBERS] })
+  return renderTable({ heads, rows, numbers: ['started', ...NUMBERS] })
 }

@@ -1,11 +1,11 @@
-import { nextText } from '../format.js'
+import { formatNextStep } from '../format.js'
 import type { RunSummary } from '../summary.js'
-import { visible } from '../visible.js'
+import { escapeInvisible } from '../visible.js'
 import { renderChecks } from './checks.js'
 import { renderFaultTimelines } from './faults/faults.js'
 import { renderFindings } from './findings/findings.js'
 import { renderPage } from './frame.js'
-import { visibleHtml } from './parts.js'
+import { renderEscapedLine } from './parts.js'
 import { renderRunDetails } from './run-details.js'
 import { html } from './template.js'
 import { formatVerdict, renderVerdictDetails, renderVerdictHeading } from './verdict.js'
@@ -13,16 +13,16 @@ import { formatVerdict, renderVerdictDetails, renderVerdictHeading } from './ver
 /** Renders a run's `index.html`. This function decides the order of its sections. */
 export function renderReportPage(summary: RunSummary, folder: string): string {
   const { started, verdict, checks, subject } = summary
-  const next = nextText(summary, folder)
+  const next = formatNextStep(summary, folder)
   const nextStep =
     next !== undefined &&
-    html`<p><b>Next step:</b> ${visibleHtml(next, Number.POSITIVE_INFINITY)}</p>`
+    html`<p><b>Next step:</b> ${renderEscapedLine(next, Number.POSITIVE_INFINITY)}</p>`
   // The advice for findings names all their ids, so it is too long for the banner.
   const isAboutFindings = verdict === 'findings' && !checks
   return renderPage({
-    title: html`${formatVerdict(summary)}${subject && ` on ${visible(subject.name)}`}`,
+    title: html`${formatVerdict(summary)}${subject && ` on ${escapeInvisible(subject.name)}`}`,
     tool: started.tool,
-    about: visibleHtml(started.name),
+    about: renderEscapedLine(started.name),
     date: started.startedAt,
     verdict,
     conclusion: renderVerdictHeading(summary),

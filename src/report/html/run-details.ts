@@ -1,22 +1,22 @@
 import { listCheckRemarks } from '../checks/check-format.js'
 import type { TargetFactsOfRun } from '../events.js'
-import { formatEvidence, targetText } from '../format.js'
-import { formatDuration, plural } from '../numbers.js'
+import { formatEvidence, formatTargetAndVersion } from '../format.js'
+import { formatDuration, pluralize } from '../numbers.js'
 import { listRemarks } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
-import { oracleTable, workloadTable } from '../tables.js'
+import { buildOracleTable, buildWorkloadTable } from '../tables.js'
 import {
-  card,
-  codeBlock,
-  details,
-  fact,
-  list,
-  section,
-  tableSection,
-  visibleHtml,
+  renderBulletList,
+  renderCard,
+  renderCodeBlock,
+  renderCollapsible,
+  renderDefinition,
+  renderEscapedLine,
+  renderSection,
+  renderTableSection,
 } from './parts.js'
 import { type Html, html } from './template.js'
-import { waits } from './waits/waits.js'
+import { renderWaitsSection } from './waits/waits.js'
 
 const CONFIG_LENGTH_MAX = 50_000
 
@@ -27,28 +27,28 @@ export function renderRunDetails(summary: RunSummary): Html {
   const checkTitles = listCheckRemarks(summary.checks).map(({ title }) => title)
   const remarks = listRemarks(summary).filter(({ title }) => !checkTitles.includes(title))
   return html`<h2 id="details">Run details</h2>
-<div class="card"><p>${visibleHtml(conclusion, Number.POSITIVE_INFINITY)}</p>
+<div class="card"><p>${renderEscapedLine(conclusion, Number.POSITIVE_INFINITY)}</p>
 <ul class="soft small">${formatEvidence(summary).map((line) => html`<li>${line}</li>`)}</ul>
-<dl class="facts">${fact('Subject', renderTarget(subject))}${fact('Reference', renderTarget(reference))}
-${fact('Seed', html`<code>${started.seed}</code>`)}${fact('Duration', formatDuration(elapsedMs))}</dl></div>
-${remarks.map(({ title, lines }) => section(title, card(list(lines))))}
-${waits(summary)}
-${[workloadTable(summary), oracleTable(summary)].map(tableSection)}
+<dl class="facts">${renderDefinition('Subject', renderTarget(subject))}${renderDefinition('Reference', renderTarget(reference))}
+${renderDefinition('Seed', html`<code>${started.seed}</code>`)}${renderDefinition('Duration', formatDuration(elapsedMs))}</dl></div>
+${remarks.map(({ title, lines }) => renderSection(title, renderCard(renderBulletList(lines))))}
+${renderWaitsSection(summary)}
+${[buildWorkloadTable(summary), buildOracleTable(summary)].map(renderTableSection)}
 ${renderEnvironment(summary)}`
 }
 
 function renderTarget(facts: TargetFactsOfRun | undefined): Html {
-  const nodes = facts && facts.nodes.length > 1 && html` · ${plural(facts.nodes.length, 'node')}`
-  return html`${targetText(facts)}${nodes}`
+  const nodes = facts && facts.nodes.length > 1 && html` · ${pluralize(facts.nodes.length, 'node')}`
+  return html`${formatTargetAndVersion(facts)}${nodes}`
 }
 
 function renderEnvironment({ started, reference, subject }: RunSummary): Html {
   const { config, ...rest } = started
   const sha = started.gitSha !== undefined && ` (${started.gitSha})`
   const text = JSON.stringify({ ...rest, targets: { reference, subject }, config }, null, 2)
-  return section(
+  return renderSection(
     'Environment',
-    card(html`<p>goldeneye ${started.tool}${sha}, Node.js ${started.node}, ${visibleHtml(started.platform)}</p>
-${details('Targets and resolved configuration (secrets removed)', codeBlock(text, CONFIG_LENGTH_MAX, 'run.json'))}`),
+    renderCard(html`<p>goldeneye ${started.tool}${sha}, Node.js ${started.node}, ${renderEscapedLine(started.platform)}</p>
+${renderCollapsible('Targets and resolved configuration (secrets removed)', renderCodeBlock(text, CONFIG_LENGTH_MAX, 'run.json'))}`),
   )
 }

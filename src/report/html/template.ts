@@ -7,14 +7,14 @@ export type HtmlFragment = Html | string | number | false | undefined | readonly
 
 /** Escapes every value unless it came from `html` itself. Never put one into a script, a style or an unquoted attribute. */
 export function html(parts: TemplateStringsArray, ...values: readonly HtmlFragment[]): Html {
-  const texts = parts.map((part, index) => part + textOf(values[index]))
+  const texts = parts.map((part, index) => part + serializeFragment(values[index]))
   return new Html(texts.join(''))
 }
 
-function textOf(value: HtmlFragment): string {
+function serializeFragment(value: HtmlFragment): string {
   if (value === undefined || value === false) return ''
   if (value instanceof Html) return value.text
-  if (Array.isArray(value)) return value.map(textOf).join('')
+  if (Array.isArray(value)) return value.map(serializeFragment).join('')
   return String(value).replace(/[&<>"'`]/g, (character) => ENTITIES[character] ?? character)
 }
 

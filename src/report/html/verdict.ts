@@ -1,10 +1,10 @@
 import type { CheckSummary } from '../checks/check-summary.js'
 import type { RunVerdict } from '../conclusion.js'
 import { isCounted } from '../findings.js'
-import { formatDuration, plural } from '../numbers.js'
+import { formatDuration, pluralize } from '../numbers.js'
 import type { RunSummary } from '../summary.js'
 import { formatRepair, formatUnrepaired } from '../unrepaired.js'
-import { visibleHtml } from './parts.js'
+import { renderEscapedLine } from './parts.js'
 import { type Html, html } from './template.js'
 
 const WITHOUT_RESULT: Readonly<Partial<Record<RunVerdict, string>>> = {
@@ -22,7 +22,7 @@ export function formatVerdict(summary: RunSummary): string {
 /** Renders the verdict and the subject. The subject gets a smaller font, because it may be a long URL. */
 export function renderVerdictHeading(summary: RunSummary): Html {
   const { subject } = summary
-  return html`${formatVerdict(summary)}${subject && html` <small>on ${visibleHtml(subject.name)}</small>`}`
+  return html`${formatVerdict(summary)}${subject && html` <small>on ${renderEscapedLine(subject.name)}</small>`}`
 }
 
 function formatOutcome({ verdict, findings, checks }: RunSummary): string {
@@ -31,11 +31,13 @@ function formatOutcome({ verdict, findings, checks }: RunSummary): string {
     if (!checks) return 'No findings'
     return checks.mode === 'update' ? 'Expectations recorded' : 'No regressions'
   }
-  return (checks && formatFailedChecks(checks)) ?? (count > 0 ? plural(count, 'finding') : 'Failed')
+  return (
+    (checks && formatFailedChecks(checks)) ?? (count > 0 ? pluralize(count, 'finding') : 'Failed')
+  )
 }
 
 function formatFailedChecks({ mode, counts, death }: CheckSummary): string | undefined {
-  if (mode !== 'update' && counts.regression > 0) return plural(counts.regression, 'new failure')
+  if (mode !== 'update' && counts.regression > 0) return pluralize(counts.regression, 'new failure')
   return death === undefined ? undefined : 'Server stopped responding'
 }
 
@@ -43,9 +45,9 @@ function formatFailedChecks({ mode, counts, death }: CheckSummary): string | und
 export function renderVerdictDetails(summary: RunSummary): Html {
   const { reason, totals, elapsedMs, exitCode, unrepaired } = summary
   const repeatsHeading = formatVerdict(summary).toLowerCase().startsWith(reason)
-  const statements = plural(totals.statements + totals.clientStatements, 'statement')
+  const statements = pluralize(totals.statements + totals.clientStatements, 'statement')
   const warnings = unrepaired.map((fault) => `${formatUnrepaired(fault)}: ${formatRepair(fault)}`)
-  return html`${!repeatsHeading && html`<p>${visibleHtml(reason)}</p>`}
+  return html`${!repeatsHeading && html`<p>${renderEscapedLine(reason)}</p>`}
 ${warnings.map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
 <p class="soft">${statements} in ${formatDuration(elapsedMs)} · exit code ${exitCode} · <a href="#details">run details</a></p>`
 }

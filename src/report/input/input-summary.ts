@@ -1,7 +1,7 @@
 import { groupBy } from '../../model/group-by.js'
 import type { InputStatus } from '../../model/input.js'
-import { sum } from '../case-tables.js'
-import { formatCount, plural } from '../numbers.js'
+import { sumBy } from '../case-tables.js'
+import { formatCount, pluralize } from '../numbers.js'
 import type { InputAccount, InputFailure, InputGroup } from './input-event.js'
 
 export type InputSummary = ReturnType<typeof summarizeInput>
@@ -13,18 +13,18 @@ export function summarizeInput(accounts: readonly InputAccount[]) {
   const groups = [...alike.values()].map(
     (same): InputGroup => ({
       ...(same[0] as InputGroup),
-      count: sum(same, ({ count }) => count),
+      count: sumBy(same, ({ count }) => count),
       places: same.flatMap(({ places }) => places),
     }),
   )
   const countOf = (status: InputStatus) =>
-    sum(groups, (group) =>
+    sumBy(groups, (group) =>
       group.unit === 'statement' && group.status === status ? group.count : 0,
     )
   return {
-    statements: sum(accounts, ({ found }) => found),
+    statements: sumBy(accounts, ({ found }) => found),
     compared: countOf('compared'),
-    transactionControl: sum(accounts, ({ transactionControl = 0 }) => transactionControl),
+    transactionControl: sumBy(accounts, ({ transactionControl = 0 }) => transactionControl),
     failedAsExpected: countOf('failed-as-expected'),
     failedOnBoth: countOf('failed'),
     skipped: countOf('skipped'),
@@ -43,7 +43,7 @@ export function formatInputTotals(input: InputSummary, onBothSides: string): str
   const parts = others.flatMap(([count, label]) =>
     count > 0 ? `, ${formatCount(count)} ${label}` : [],
   )
-  return `${plural(input.statements, 'statement')}: ${formatCount(input.compared)} compared${parts.join('')}`
+  return `${pluralize(input.statements, 'statement')}: ${formatCount(input.compared)} compared${parts.join('')}`
 }
 
 export function formatFailure({ file, line, sql, error }: InputFailure): string {
@@ -68,6 +68,6 @@ export function formatGroups(
         .slice(0, placesMax)
       const where =
         shown.length === 0 ? '' : ` (${shown.join(', ')}${count > shown.length ? ', ...' : ''})`
-      return `${plural(count, unit)}${reason && `, ${reason}`}${where}`
+      return `${pluralize(count, unit)}${reason && `, ${reason}`}${where}`
     })
 }

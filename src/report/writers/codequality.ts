@@ -1,18 +1,18 @@
 import { describeExternalBlame, listFailingWithDuplicates } from '../findings.js'
-import { locateFinding, titleOf } from '../format.js'
+import { formatFindingTitle, locateFinding } from '../format.js'
 import type { RunSummary } from '../summary.js'
 
 /**
  * Writes a GitLab code quality report. GitLab compares fingerprints, so finding ids show what is
  * new in a merge request.
  */
-export function codeQuality(summary: RunSummary, folder: string): string {
+export function formatCodeQualityReport(summary: RunSummary, folder: string): string {
   const failing = new Set(listFailingWithDuplicates(summary.findings))
   const issues = summary.findings.map((finding) => {
     const { file, line = 1 } = locateFinding(finding, summary, folder)
     const elsewhere = describeExternalBlame(finding)
     return {
-      description: `${titleOf(finding)}${elsewhere === undefined ? '' : ` (${elsewhere})`}`,
+      description: `${formatFindingTitle(finding)}${elsewhere === undefined ? '' : ` (${elsewhere})`}`,
       check_name: finding.oracle,
       fingerprint: finding.id,
       severity: failing.has(finding) ? 'critical' : 'info',

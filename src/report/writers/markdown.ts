@@ -1,24 +1,29 @@
 import { clip } from '../../model/clip.js'
-import { faultTable } from '../faults.js'
+import { buildFaultTable } from '../faults.js'
 import { explainUncountedFinding, type FindingSummary, isCounted } from '../findings.js'
 import {
   describeSevereDuplicates,
   formatEvidence,
+  formatFindingStatus,
+  formatFindingTitle,
+  formatMismatchStep,
+  formatNextStep,
   formatOccurrence,
-  nextText,
+  formatTargetAndVersion,
   replayLines,
-  statusText,
-  stepText,
-  targetText,
-  titleOf,
 } from '../format.js'
 import { loadTable } from '../loads.js'
 import { formatDuration } from '../numbers.js'
-import { findingRemarks, listRemarks, type Remarks } from '../remarks.js'
+import { buildFindingRemarks, listRemarks, type Remarks } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
-import { attributionTable, oracleTable, type ReportTable, workloadTable } from '../tables.js'
-import { visible } from '../visible.js'
-import { formatBothResults, statementsOf } from './finding-text.js'
+import {
+  buildAttributionTable,
+  buildOracleTable,
+  buildWorkloadTable,
+  type ReportTable,
+} from '../tables.js'
+import { escapeInvisible } from '../visible.js'
+import { formatBothResults, listReproStatements } from './finding-text.js'
 
 /** GitHub drops a step summary of more than 1 MiB completely, and sometimes silently drops one that is just below. */
 const SUMMARY_BYTES_MAX = 900 * 1024
@@ -31,38 +36,38 @@ const CUT = '\n\n*Truncated. See index.html and findings/ for the full report.*\
  * Renders summary.md. It starts with what the reader of a failed job needs: each finding with its
  * SQL and both results.
  */
-export function summaryMarkdown(summary: RunSummary, folder: string): string {
+export function renderSummaryMarkdown(summary: RunSummary, folder: string): string {
   const { started } = summary
   const counted = summary.findings.filter(isCounted)
-  const titles = counted.map((finding) => `${finding.id}: ${titleOf(finding)}`)
+  const titles = counted.map((finding) => `${finding.id}: ${formatFindingTitle(finding)}`)
   const tables = [
-    ...[oracleTable(summary), workloadTable(summary)],
-    ...[...summary.faults.map(faultTable), ...summary.loads.map(loadTable)],
+    ...[buildOracleTable(summary), buildWorkloadTable(summary)],
+    ...[...summary.faults.map(buildFaultTable), ...summary.loads.map(loadTable)],
   ]
-  const next = nextText(summary, folder)
+  const next = formatNextStep(summary, folder)
   const text = [
     `# ${escapeMarkdown(summary.conclusion)}`,
-    ...(titles.length > 1 ? [list({ title: 'At a glance', lines: titles })] : []),
+    ...(titles.length > 1 ? [renderRemarkList({ title: 'At a glance', lines: titles })] : []),
     ...counted.flatMap((finding, at) => [
       `## ${escapeMarkdown(titles[at] ?? '')}`,
       ...describeSevereDuplicates(summary.findings, [finding]).map(escapeMarkdown),
-      fence(statementsOf(finding).join('\n'), 'sql'),
-      ...answersAndCommand(finding, summary, folder),
-      `${escapeMarkdown(formatOccurrence(finding))}, ${escapeMarkdown(stepText(finding))}, ${statusText(finding)}`,
+      renderFencedCode(listReproStatements(finding).join('\n'), 'sql'),
+      ...renderResultsAndReplay(finding, summary, folder),
+      `${escapeMarkdown(formatOccurrence(finding))}, ${escapeMarkdown(formatMismatchStep(finding))}, ${formatFindingStatus(finding)}`,
     ]),
-    ...listUncounted(summary).map(list),
+    ...listUncounted(summary).map(renderRemarkList),
     `${escapeMarkdown(summary.reason)} (exit code ${summary.exitCode})`,
     ...(next === undefined ? [] : [`Next: ${escapeMarkdown(next)}`]),
-    list({ title: 'Evidence', lines: formatEvidence(summary) }),
+    renderRemarkList({ title: 'Evidence', lines: formatEvidence(summary) }),
     [
-      `reference ${escapeMarkdown(targetText(summary.reference))}`,
-      `subject ${escapeMarkdown(targetText(summary.subject))}`,
+      `reference ${escapeMarkdown(formatTargetAndVersion(summary.reference))}`,
+      `subject ${escapeMarkdown(formatTargetAndVersion(summary.subject))}`,
       `seed ${started.seed}`,
       formatDuration(summary.elapsedMs),
       `goldeneye ${escapeMarkdown(started.tool)}`,
     ].join(', '),
-    ...tables.map(table),
-    ...listRemarks(summary).map(list),
+    ...tables.map(renderMarkdownTable),
+    ...listRemarks(summary).map(renderRemarkList),
   ].join('\n\n')
   return truncateSummary(`${text}\n`)
 }
@@ -71,60 +76,63 @@ export function summaryMarkdown(summary: RunSummary, folder: string): string {
 function listUncounted({ findings }: RunSummary): readonly Remarks[] {
   const lines = findings
     .filter((finding) => !isCounted(finding) && finding.cause === undefined)
-    .map((finding) => `${finding.id}: ${titleOf(finding)} (${explainUncountedFinding(finding)})`)
+    .map(
+      (finding) =>
+        `${finding.id}: ${formatFindingTitle(finding)} (${explainUncountedFinding(finding)})`,
+    )
   return lines.length > 0 ? [{ title: 'Not counted', lines }] : []
 }
 
 /** Renders a finding as the body of an issue. Without `folder`, the replay command works from anywhere. */
-export function findingMarkdown(
+export function renderFindingMarkdown(
   finding: FindingSummary,
   summary: RunSummary,
   folder: string | undefined,
 ): string {
-  const votes = attributionTable(finding)
+  const votes = buildAttributionTable(finding)
   return `${[
-    `# ${finding.id}: ${escapeMarkdown(titleOf(finding))}`,
-    ...answersAndCommand(finding, summary, folder),
+    `# ${finding.id}: ${escapeMarkdown(formatFindingTitle(finding))}`,
+    ...renderResultsAndReplay(finding, summary, folder),
     finding.reduced ? 'Minimal case:' : 'Case:',
-    fence(clip(finding.case, CASE_LENGTH_MAX), 'sql'),
-    ...(votes ? [table(votes)] : []),
-    ...findingRemarks(finding, summary).map(list),
+    renderFencedCode(clip(finding.case, CASE_LENGTH_MAX), 'sql'),
+    ...(votes ? [renderMarkdownTable(votes)] : []),
+    ...buildFindingRemarks(finding, summary).map(renderRemarkList),
   ].join('\n\n')}\n`
 }
 
-function answersAndCommand(
+function renderResultsAndReplay(
   finding: FindingSummary,
   summary: RunSummary,
   folder: string | undefined,
 ): readonly string[] {
   const answers = formatBothResults(finding, summary)
   const commands = replayLines(summary.started, finding, folder)
-  return [fence(answers.join('\n'), 'text'), fence(commands.join('\n'), 'sh')]
+  return [renderFencedCode(answers.join('\n'), 'text'), renderFencedCode(commands.join('\n'), 'sh')]
 }
 
-function table({ title, heads, rows }: ReportTable): string {
+function renderMarkdownTable({ title, heads, rows }: ReportTable): string {
   const line = (cells: readonly string[]) => `| ${cells.map(escapeMarkdown).join(' | ')} |`
   const lines = [line(heads), line(heads.map(() => '---')), ...rows.map(line)]
   return `**${escapeMarkdown(title)}**\n\n${lines.join('\n')}`
 }
 
-function list({ title, lines }: Remarks): string {
+function renderRemarkList({ title, lines }: Remarks): string {
   return `**${title}**\n\n${lines.map((line) => `- ${escapeMarkdown(line)}`).join('\n')}`
 }
 
 /** The text on one line, with everything escaped that has a meaning in Markdown or HTML. */
 function escapeMarkdown(text: string): string {
-  return visible(text.replace(/\s+/g, ' ').trim()).replace(/[\\`*_[\]<>|#~&@]/g, '\\$&')
+  return escapeInvisible(text.replace(/\s+/g, ' ').trim()).replace(/[\\`*_[\]<>|#~&@]/g, '\\$&')
 }
 
 /**
  * Builds a code block with a fence longer than any backtick run in the text. Control characters are
  * escaped, or tools would treat the file as binary.
  */
-function fence(text: string, language: string): string {
+function renderFencedCode(text: string, language: string): string {
   const runs = (text.match(/`+/g) ?? []).map((run) => run.length)
   const ticks = '`'.repeat(Math.max(3, ...runs.map((length) => length + 1)))
-  const shown = text.replace(/\n+$/, '').replaceAll(/[^\P{Cc}\n\t]/gu, visible)
+  const shown = text.replace(/\n+$/, '').replaceAll(/[^\P{Cc}\n\t]/gu, escapeInvisible)
   return `${ticks}${language}\n${shown}\n${ticks}`
 }
 

@@ -13,9 +13,15 @@ import { describeChangeCause } from '../../triage/accepted/cause-match.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import type { KnownOccurrence } from '../../triage/accepted/known-events.js'
 import { describeVersionChange } from '../../triage/identity/change-text.js'
-import { differenceKeyOf } from '../../triage/identity/difference-key.js'
+import { buildDifferenceKey } from '../../triage/identity/difference-key.js'
 import { hasConsequences } from '../../triage/masks/mask-difference.js'
-import { execute, type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
+import {
+  executeOnTarget,
+  type Sides,
+  type Trial,
+  type TrialSettings,
+  tryPlan,
+} from '../../trial/trial.js'
 import { parseDuckType } from '../../types/duck-type.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 
@@ -45,11 +51,11 @@ export async function findAllChanges(plan: Plan, search: ChangesSearch) {
   const changes = new Map<number, string>()
   const first = await runAgain(plan, search)
   await rerunPastMismatches(first, search, ({ trial, indexOf }) => {
-    const found = stepMismatches(trial)
+    const found = listStepMismatches(trial)
     for (const { oracle, mismatch } of found) {
       const index = indexOf(mismatch.stepIndex ?? -1)
       if (index === undefined || changes.has(index)) continue
-      const matchKey = keyOf(oracle, mismatch, { trial, search })
+      const matchKey = buildMismatchKey(oracle, mismatch, { trial, search })
       const known = search.known.find(matchKey)
       const what = describeChangeCause(matchKey, known ? [known.known.match] : search.causes)
       changes.set(index, known ? `accepted: ${what}` : what)
@@ -77,9 +83,9 @@ export async function removeKnownDifferences(
 ): Promise<PlanWithoutKnown> {
   const seen = new Map<string, KnownOccurrence>()
   const last = await rerunPastMismatches(first, search, ({ trial }) =>
-    stepMismatches(trial).flatMap(({ oracle, mismatch }) => {
+    listStepMismatches(trial).flatMap(({ oracle, mismatch }) => {
       if (!hasConsequences(mismatch, trial.evidence, search.sides.profile)) return []
-      const matchKey = keyOf(oracle, mismatch, { trial, search })
+      const matchKey = buildMismatchKey(oracle, mismatch, { trial, search })
       const known = search.known.find(matchKey)
       if (!known) return []
       const { kind } = matchKey
@@ -100,7 +106,7 @@ interface StepMismatch {
  * Lists the mismatches of statements. Final-state mismatches are omitted because they have no
  * source line.
  */
-function stepMismatches({ evidence, verdicts }: Trial): readonly StepMismatch[] {
+function listStepMismatches({ evidence, verdicts }: Trial): readonly StepMismatch[] {
   const judged = verdicts.flatMap(({ oracle, verdict }) =>
     mismatchesIn(verdict)
       .filter(({ stepIndex }) => stepIndex !== undefined)
@@ -142,13 +148,13 @@ function classifyNewError({ reference, subject }: Evidence, stepIndex: number) {
   return left.status === 'T' && right.status === 'E' ? 'status' : undefined
 }
 
-function keyOf(
+function buildMismatchKey(
   oracle: string,
   mismatch: Mismatch,
   on: { readonly trial: Trial; readonly search: ChangesSearch },
 ) {
   const { types } = on.search.sides.profile
-  return differenceKeyOf(oracle, mismatch, { evidence: on.trial.evidence, types })
+  return buildDifferenceKey(oracle, mismatch, { evidence: on.trial.evidence, types })
 }
 
 /**
@@ -228,7 +234,9 @@ async function replaceDifferingSteps(
 ): Promise<readonly Item[]> {
   // Only the user's own writes get a replacement. A replacement that also differs is dropped.
   const isWrite = (at: number) =>
-    differing.has(at) && items[at]?.index !== undefined && succeeds(trial.evidence, at)
+    differing.has(at) &&
+    items[at]?.index !== undefined &&
+    hasSucceededOnReference(trial.evidence, at)
   const written = items.map(({ step }, at) => (isWrite(at) ? findWriteTarget(step) : undefined))
   const asked = items.flatMap(({ step }, at) => {
     const object = written[at]
@@ -248,13 +256,13 @@ async function replaceDifferingSteps(
   })
 }
 
-function succeeds({ reference }: Evidence, at: number): boolean {
+function hasSucceededOnReference({ reference }: Evidence, at: number): boolean {
   return reference.records[at]?.outcomes.every(({ kind }) => kind !== 'error') === true
 }
 
 async function executeOnReference(plan: Plan, { sides, settings }: RerunContext) {
   const { reference, profile } = sides
-  return (await execute(plan, reference, { settings, oracles: [], profile })).records
+  return (await executeOnTarget(plan, reference, { settings, oracles: [], profile })).records
 }
 
 const ROWS_KEPT_MAX = 100
@@ -276,7 +284,7 @@ export function findWriteTarget(step: Step) {
   const create = /^CREATE/i.test(verb) ? verb : 'CREATE OR REPLACE TABLE'
   return {
     query: `SELECT * FROM ${name} LIMIT ${ROWS_KEPT_MAX}`,
-    write: (content: Rows) => `${create} ${name} AS ${literalQuery(content)}`,
+    write: (content: Rows) => `${create} ${name} AS ${buildLiteralRowsQuery(content)}`,
   }
 }
 
@@ -289,7 +297,7 @@ export function isDuckDbRows(outcome: Outcome | undefined): outcome is Rows {
   return outcome?.kind === 'rows' && outcome.columns.every(({ type }) => type.kind === 'duckdb')
 }
 
-function literalQuery({ columns, rows }: Rows): string {
+function buildLiteralRowsQuery({ columns, rows }: Rows): string {
   const types = columns.map(({ type }) => (type.kind === 'duckdb' ? type.name : 'VARCHAR'))
   const literal = (cell: string | null, at: number) => {
     const type = types[at] ?? 'VARCHAR'

@@ -10,7 +10,7 @@ import type { Trial } from '../../trial/trial.js'
 import { countClientActivity } from './client-counts.js'
 import { summarizeClientLoad } from './client-load.js'
 import { countLostWrites } from './client-writes.js'
-import { type HashOptions, hashesOf } from './hashes.js'
+import { computeCaseHashes, type HashOptions } from './hashes.js'
 
 export type CaseStatementCounts = Readonly<ReturnType<typeof countStatements>>
 
@@ -112,7 +112,7 @@ export function buildCaseFinishedEvent(
     }),
     ...(more.mended !== undefined && { mended: more.mended }),
     ...((trial.runs ?? 1) > 1 && { runs: trial.runs }),
-    ...(more.hashed && { hashes: hashesOf(trial.evidence, more.hashed) }),
+    ...(more.hashed && { hashes: computeCaseHashes(trial.evidence, more.hashed) }),
   }
 }
 

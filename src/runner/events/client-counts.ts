@@ -96,13 +96,13 @@ type CountedOnce = Pick<CountedReason, 'what' | 'because'>
  */
 export function summarizeFailure(outcome: Outcome): string {
   const sqlstate = outcome.kind === 'error' ? `${outcome.sqlstate ?? 'no SQLSTATE'}: ` : ''
-  const message = outcome.kind === 'unknown' ? outcome.detail : messageOf(outcome)
+  const message = outcome.kind === 'unknown' ? outcome.detail : formatOutcomeMessage(outcome)
   const numbers = outcome.kind === 'unknown' ? /(?<![\w.:-])\d+(?![\w.:-]*\w)/g : /\b\d+\b/g
   const template = message.replaceAll(/\$\{[^}]*\}/g, '_').replaceAll(numbers, 'n')
   return clip(`${sqlstate}${template}`.replace(/\.$/, ''), SHOWN_MAX)
 }
 
-function messageOf(outcome: Outcome): string {
+function formatOutcomeMessage(outcome: Outcome): string {
   return firstLine(outcome.kind === 'error' ? outcome.message : describeOutcome(outcome))
 }
 

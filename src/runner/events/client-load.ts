@@ -38,7 +38,7 @@ export function summarizeGroupLoad({ waits, ownLoad, sessions }: WaitedGroup): C
   const { pauses, memoryBytesMax } = ownLoad
   return {
     sessions,
-    elapsedMs: spanMs(waits),
+    elapsedMs: computeWaitSpanMs(waits),
     connections: waits.filter((one) => one.what === CONNECT && isSuccess(one.outcome)).length,
     statements: waits.reduce((sum, { statements }) => sum + statements, 0),
     waits: [...new Set(waits.map(({ what }) => what))].map((what) =>
@@ -55,12 +55,12 @@ export function summarizeGroupLoad({ waits, ownLoad, sessions }: WaitedGroup): C
   }
 }
 
-function spanMs(waits: readonly ClientWait[]): number {
-  const zeroNs = earliestInvokedNs(waits)
+function computeWaitSpanMs(waits: readonly ClientWait[]): number {
+  const zeroNs = findEarliestInvokedNs(waits)
   return waits.reduce((most, one) => Math.max(most, Number(one.completedNs - zeroNs) / 1e6), 0)
 }
 
-export function earliestInvokedNs([first, ...others]: readonly Pick<
+export function findEarliestInvokedNs([first, ...others]: readonly Pick<
   ClientWait,
   'invokedNs'
 >[]): bigint {

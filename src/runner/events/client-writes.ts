@@ -17,7 +17,7 @@ import { type Transaction, transactionsIn } from '../../judge/transactions.js'
 import type { ClientEvent, ClientStatement, RowChange } from '../../model/client.js'
 import { groupBy } from '../../model/group-by.js'
 import type { FactsOf } from '../../report/events.js'
-import { earliestInvokedNs } from './client-load.js'
+import { findEarliestInvokedNs } from './client-load.js'
 
 type WriteEnd = FactsOf<'faults-caused'>['sessions'][number]['writes'][number]['end']
 
@@ -104,7 +104,7 @@ export function countLostWrites(clients: readonly (readonly ClientEvent[])[]) {
     ...reads.flatMap((rows) => findLostChanges(writes, new Map(rows.map(([k, v]) => [k, v])))),
   ])
   const lost = writes.filter((one) => missing.has(one) && one.end === 'acknowledged')
-  const zeroNs = earliestInvokedNs(events.filter((event) => event.kind !== 'note'))
+  const zeroNs = findEarliestInvokedNs(events.filter((event) => event.kind !== 'note'))
   const [first, last] = [lost[0], lost.at(-1)].map((one) => one && describeLostWrite(one, zeroNs))
   return { count: lost.length, first, last }
 }

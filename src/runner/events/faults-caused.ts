@@ -5,7 +5,7 @@ import { isSuccess } from '../../model/outcome.js'
 import type { CaseId } from '../../model/plan.js'
 import type { EventBody, FactsOf } from '../../report/events.js'
 import { summarizeFailure } from './client-counts.js'
-import { earliestInvokedNs } from './client-load.js'
+import { findEarliestInvokedNs } from './client-load.js'
 import { type ClientWrite, listClientWrites } from './client-writes.js'
 
 type CausedFaults = FactsOf<'faults-caused'>
@@ -25,7 +25,7 @@ export function buildFaultsCausedEvent(
   const faults = events.filter((event) => event.kind === 'fault')
   if (faults.length === 0) return undefined
   const timed = events.filter((event) => event.kind !== 'note')
-  const zeroNs = earliestInvokedNs(timed)
+  const zeroNs = findEarliestInvokedNs(timed)
   const sinceMs: Clock = (ns) => Math.round(Number(ns - zeroNs) / 1e6)
   const elapsedMs = sinceMs(latestOf(timed.map(({ completedNs }) => completedNs)))
   const writes = listClientWrites(events)
@@ -35,7 +35,7 @@ export function buildFaultsCausedEvent(
   return {
     type: 'faults-caused',
     ...{ workload, index, at, elapsedMs },
-    leaders: leadersIn(events, sinceMs),
+    leaders: listLeaderNotes(events, sinceMs),
     faults: faults.map((fault, place) => {
       const { action, node, outcome } = fault
       const atMs = sinceMs(fault.invokedNs)
@@ -47,7 +47,7 @@ export function buildFaultsCausedEvent(
           because: outcome.kind === 'error' ? outcome.message : summarizeFailure(outcome),
         }),
         acknowledged: acknowledged.filter((ms) => ms < atMs).length,
-        silence: longestSilence(acknowledged, atMs, next ? sinceMs(next.invokedNs) : endMs),
+        silence: findLongestWriteGap(acknowledged, atMs, next ? sinceMs(next.invokedNs) : endMs),
       }
     }),
     sessions: [...groupBy(writes, ({ request }) => request.session)].map(([session, own]) => ({
@@ -59,7 +59,7 @@ export function buildFaultsCausedEvent(
 
 type Clock = (ns: bigint) => number
 
-function leadersIn(events: readonly ClientEvent[], sinceMs: Clock): CausedFaults['leaders'] {
+function listLeaderNotes(events: readonly ClientEvent[], sinceMs: Clock): CausedFaults['leaders'] {
   return events.flatMap((event) =>
     event.kind === 'note' && event.note.kind === 'leader'
       ? [{ node: event.note.node, atMs: sinceMs(event.atNs) }]
@@ -71,7 +71,7 @@ function leadersIn(events: readonly ClientEvent[], sinceMs: Clock): CausedFaults
  * Finds the longest gap between acknowledged writes that overlaps the given interval. `ms` is
  * absent if writes never resumed.
  */
-function longestSilence(acknowledged: readonly number[], fromMs: number, untilMs: number) {
+function findLongestWriteGap(acknowledged: readonly number[], fromMs: number, untilMs: number) {
   let longest: { readonly atMs: number; readonly ms?: number } | undefined
   let before = 0
   for (const ms of acknowledged) {

@@ -1,4 +1,4 @@
-import { canonicalRows } from '../../judge/rows/cells.js'
+import { canonicalizeRows } from '../../judge/rows/cells.js'
 import { comparisonAt } from '../../judge/unrepeated.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
@@ -21,24 +21,24 @@ const DIGITS = 16
  * lockstep, and the final state of its nodes (one hash if they agree). Nondeterministic data, which
  * the oracles do not compare either, is excluded.
  */
-export function hashesOf(
+export function computeCaseHashes(
   evidence: Evidence,
   { profile, plan = evidence.concurrent?.plan ?? evidence.plan }: HashOptions,
 ): EventOf<'case-finished'>['hashes'] {
   const { concurrent, subject, unrepeated } = evidence
   const { sessions, steps, clients } = plan
-  const planned = digestOf([sessions, steps, clients])
+  const planned = hashAsJson([sessions, steps, clients])
   // Concurrent clients interleave differently in each run.
   if (concurrent) return { plan: planned, states: [] }
   const answers = subject.records.map((record) => toStableResults(record, evidence, profile))
   const states = subject.state.flatMap((node) => {
     if (node.kind !== 'state') return []
-    return digestOf([...node.objects].filter(([name]) => !unrepeated?.objects.includes(name)))
+    return hashAsJson([...node.objects].filter(([name]) => !unrepeated?.objects.includes(name)))
   })
-  return { plan: planned, answers: digestOf(answers), states: [...new Set(states)].sort() }
+  return { plan: planned, answers: hashAsJson(answers), states: [...new Set(states)].sort() }
 }
 
-function digestOf(value: unknown): string {
+function hashAsJson(value: unknown): string {
   return shortHash(JSON.stringify(value), DIGITS)
 }
 
@@ -60,13 +60,16 @@ function toStableResults(
     if (isAnyOf) return [names, outcome.rows.length]
     const loose = new Set(columns.map(({ index }) => index))
     const right = evidence.reference.records[stepIndex]?.outcomes[answer]
-    const texts = textsOf(outcome, right).map((row) =>
+    const texts = canonicalizeResultRows(outcome, right).map((row) =>
       JSON.stringify(row.filter((_, index) => !loose.has(index))),
     )
     return [names, rows === 'ordered' ? texts : texts.sort()]
   })
 }
 
-function textsOf(outcome: Extract<Outcome, { kind: 'rows' }>, right: Outcome | undefined) {
-  return right?.kind === 'rows' ? canonicalRows(outcome, right.columns) : outcome.rows
+function canonicalizeResultRows(
+  outcome: Extract<Outcome, { kind: 'rows' }>,
+  right: Outcome | undefined,
+) {
+  return right?.kind === 'rows' ? canonicalizeRows(outcome, right.columns) : outcome.rows
 }

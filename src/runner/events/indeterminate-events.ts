@@ -2,7 +2,7 @@ import { isCommit, isCommitText } from '../../execute/ends-connection.js'
 import type { Evidence } from '../../model/history.js'
 import { type Reply, warningOfLoss } from '../../model/outcome.js'
 import type { EventBody } from '../../report/events.js'
-import { lostCommitsText } from '../../trial/indeterminate-commits.js'
+import { describeIndeterminateCommits } from '../../trial/indeterminate-commits.js'
 import type { Sides, Trial } from '../../trial/trial.js'
 
 export function listLossIncidents(
@@ -10,7 +10,7 @@ export function listLossIncidents(
   { reference, subject }: Sides,
   where: string,
 ): readonly EventBody[] {
-  const undecided = lostCommitsText(commits)
+  const undecided = describeIndeterminateCommits(commits)
   const told = [undecided, describeCommitsAtRisk(evidence)].flatMap((detail) =>
     detail === undefined ? [] : [{ target: subject.facts.name, detail }],
   )
@@ -27,7 +27,7 @@ export function listLossIncidents(
 }
 
 function describeCommitsAtRisk(evidence: Evidence): string | undefined {
-  const warnings = commitsIn(evidence).flatMap((reply) => warningOfLoss(reply) ?? [])
+  const warnings = listCommitReplies(evidence).flatMap((reply) => warningOfLoss(reply) ?? [])
   const [first] = warnings
   if (!first) return undefined
   const [many, they] =
@@ -38,7 +38,7 @@ function describeCommitsAtRisk(evidence: Evidence): string | undefined {
   )
 }
 
-function commitsIn({ plan, subject, concurrent }: Evidence): readonly Reply[] {
+function listCommitReplies({ plan, subject, concurrent }: Evidence): readonly Reply[] {
   const ofClients = (concurrent?.clients ?? []).flat()
   const statementEvents = ofClients.flatMap((event) => (event.kind === 'statement' ? [event] : []))
   return [

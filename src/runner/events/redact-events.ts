@@ -2,7 +2,7 @@ import { createHmac } from 'node:crypto'
 import { parseCase, printCase } from '../../cases/case-file.js'
 import { anonymizeCase } from '../../corpus/anonymise/case.js'
 import { createNumberReplacer, type NumberReplacer } from '../../corpus/anonymise/swap.js'
-import { rowCountText } from '../../judge/describe.js'
+import { formatRowCount } from '../../judge/describe.js'
 import type { Case } from '../../model/case.js'
 import type { Evidence } from '../../model/history.js'
 import type { Column, Outcome, Row, Rows } from '../../model/outcome.js'
@@ -45,9 +45,15 @@ export class Redactor {
           ...event,
           // These hashes have no key, so they would confirm a correct guess of a case's values.
           hashes: undefined,
-          verdicts: event.verdicts.map(withoutReason),
-          skipped: event.skipped?.map((one) => ({ ...one, because: withoutQuoted(one.because) })),
-          clients: event.clients?.map((one) => ({ ...one, because: withoutQuoted(one.because) })),
+          verdicts: event.verdicts.map(redactVerdictReason),
+          skipped: event.skipped?.map((one) => ({
+            ...one,
+            because: redactQuotedText(one.because),
+          })),
+          clients: event.clients?.map((one) => ({
+            ...one,
+            because: redactQuotedText(one.because),
+          })),
         }
       case 'input-accounted':
         return {
@@ -55,25 +61,27 @@ export class Redactor {
           groups: event.groups.map((group) => ({
             ...group,
             reason:
-              group.status === 'failed' ? WITHHELD : withoutQuoted(withoutMessage(group.reason)),
+              group.status === 'failed'
+                ? WITHHELD
+                : redactQuotedText(redactErrorMessage(group.reason)),
           })),
           firstFailure: event.firstFailure && { ...event.firstFailure, sql: '', error: WITHHELD },
         }
       case 'claim':
-        return withoutReason(event)
+        return redactVerdictReason(event)
       case 'clients-waited':
-        return { ...event, waits: event.waits.map(withoutReason) }
+        return { ...event, waits: event.waits.map(redactVerdictReason) }
       case 'faults-caused':
-        return { ...event, faults: event.faults.map(withoutReason) }
+        return { ...event, faults: event.faults.map(redactVerdictReason) }
       case 'case-not-run':
-        return { ...event, because: withoutQuoted(withoutMessage(event.because)) }
+        return { ...event, because: redactQuotedText(redactErrorMessage(event.because)) }
       case 'incident':
         return {
           ...event,
-          detail: event.kind === 'other' ? withoutQuoted(event.detail) : WITHHELD,
+          detail: event.kind === 'other' ? redactQuotedText(event.detail) : WITHHELD,
         }
       case 'version-change':
-        return { ...event, because: withoutQuoted(event.because) }
+        return { ...event, because: redactQuotedText(event.because) }
       case 'finding-seen':
         // The type in `shows` may be an ENUM with its labels.
         return { type: event.type, id: event.id, workload: event.workload, index: event.index }
@@ -94,9 +102,11 @@ export class Redactor {
     if (!outcome) return 'not reached'
     switch (outcome.kind) {
       case 'rows':
-        return `${rowCountText(outcome.rows.length)}, ${this.rowsDigest(outcome, columns)}`
+        return `${formatRowCount(outcome.rows.length)}, ${this.rowsDigest(outcome, columns)}`
       case 'done':
-        return outcome.affected === undefined ? 'done' : `${rowCountText(outcome.affected)} changed`
+        return outcome.affected === undefined
+          ? 'done'
+          : `${formatRowCount(outcome.affected)} changed`
       case 'error':
         return `error ${outcome.errorClass}${outcome.sqlstate ? ` ${outcome.sqlstate}` : ''}`
       case 'violation':
@@ -188,17 +198,17 @@ export class Redactor {
   }
 }
 
-function withoutReason<T extends { readonly because?: string }>(verdict: T): T {
+function redactVerdictReason<T extends { readonly because?: string }>(verdict: T): T {
   return verdict.because === undefined ? verdict : { ...verdict, because: WITHHELD }
 }
 
 /** Reduces an error to its class, because its message may quote a value. */
-function withoutMessage(text: string): string {
+function redactErrorMessage(text: string): string {
   return text.replace(/(\berror [a-z-]+(?: [0-9A-Z]{5})?): .*$/s, '$1')
 }
 
 /** Masks the quoted parts of a reason, because an error message or statement may contain a value. */
-function withoutQuoted(text: string): string {
+function redactQuotedText(text: string): string {
   return text.replaceAll(/'(?:[^']|'')*'|"(?:[^"]|"")*"/g, "'...'")
 }
 

@@ -5,7 +5,7 @@ import type { CaseId } from '../../model/plan.js'
 import type { EventBody } from '../../report/events.js'
 import { roundToTenths } from '../../report/numbers.js'
 import { summarizeFailure } from './client-counts.js'
-import { collectGroupWaits, earliestInvokedNs, summarizeGroupLoad } from './client-load.js'
+import { collectGroupWaits, findEarliestInvokedNs, summarizeGroupLoad } from './client-load.js'
 import { buildFaultsCausedEvent } from './faults-caused.js'
 
 /** The maximum number of waits per event. DuckDB reads JSON objects of up to 16 MB. */
@@ -41,7 +41,7 @@ export class WaitRecorder {
     const chosen = sampleWaits(waited.waits)
     const waits = chosen.length > this.left ? [] : chosen
     this.left -= waits.length
-    const zeroNs = earliestInvokedNs(waited.waits)
+    const zeroNs = findEarliestInvokedNs(waited.waits)
     this.emit({
       type: 'clients-waited',
       workload,

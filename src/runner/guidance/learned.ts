@@ -6,7 +6,7 @@ import { isAbsent } from '../../targets/absent.js'
 import type { Sides } from '../../trial/trial.js'
 import type { Guidance, WordCounts } from './guidance-file.js'
 import { QueryPlans } from './query-plans.js'
-import { wordsOf } from './weights.js'
+import { extractGuidanceWords } from './weights.js'
 
 export class Learned {
   private readonly words: Map<string, WordCounts>
@@ -45,7 +45,7 @@ export class Learned {
       const isNew = reached !== undefined && !this.plans.has(reached)
       if (isNew) this.plans.add(reached)
       const hasFailed = last?.kind === 'error' && (expect ?? 'ok') === 'ok'
-      for (const word of wordsOf(sql)) {
+      for (const word of extractGuidanceWords(sql)) {
         const [sent, failed, news] = this.words.get(word) ?? [0, 0, 0]
         this.words.set(word, [sent + 1, failed + Number(hasFailed), news + Number(isNew)])
       }

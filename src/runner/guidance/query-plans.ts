@@ -4,7 +4,7 @@ import { shortHash } from '../../model/short-hash.js'
 import { type Statement, statement } from '../../model/statement.js'
 import type { Limits, Session, Target } from '../../model/target.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { withSessions } from '../with-sessions.js'
+import { overrideTargetSessions } from '../with-sessions.js'
 
 interface PlanNode {
   readonly name: string
@@ -16,18 +16,18 @@ interface PlanNode {
  * Extracts the operator tree from EXPLAIN (FORMAT json) output, without names or literals.
  * Undefined if the text is not a plan.
  */
-export function operatorsOf(explained: string): string | undefined {
+export function extractOperatorTree(explained: string): string | undefined {
   try {
     const [tree] = JSON.parse(explained) as PlanNode[]
-    return tree && operators(tree)
+    return tree && formatOperatorTree(tree)
   } catch {
     return undefined
   }
 }
 
-function operators({ name, children, extra_info: info }: PlanNode): string {
+function formatOperatorTree({ name, children, extra_info: info }: PlanNode): string {
   const join = info['Join Type'] ? ` ${info['Join Type']}` : ''
-  return `${name}${join}(${children.map(operators).join()})`
+  return `${name}${join}(${children.map(formatOperatorTree).join()})`
 }
 
 /** Long enough to distinguish several thousand plans. */
@@ -44,7 +44,7 @@ export class QueryPlans {
   }
 
   around(target: Target): Target {
-    return withSessions(target, (session) => this.session(session))
+    return overrideTargetSessions(target, (session) => this.session(session))
   }
 
   private session(session: Session): Session {
@@ -54,7 +54,7 @@ export class QueryPlans {
         const asked = statement(`EXPLAIN (FORMAT json) ${one.sql}`)
         const [outcome] = (await session.send(asked, limits)).outcomes
         const text = outcome?.kind === 'rows' ? outcome.rows[0]?.[1] : undefined
-        const plan = text ? operatorsOf(text) : undefined
+        const plan = text ? extractOperatorTree(text) : undefined
         if (plan) this.bySql.set(one.sql, hashOf(plan))
       }
       return reply

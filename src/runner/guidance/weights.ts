@@ -36,7 +36,7 @@ export function createStatementScorer({ weights, words }: Guidance): (sql: strin
     known.set(word, { ...(known.get(word) ?? untried), own })
   const most = (usual === 0 ? 1 : RANGE) * Math.max(1, ...Object.values(weights))
   return (sql) => {
-    const found = [...wordsOf(sql)].map((word) => known.get(word) ?? untried)
+    const found = [...extractGuidanceWords(sql)].map((word) => known.get(word) ?? untried)
     const shown = found.reduce((product, { news }) => product * news ** DAMPING_EXPONENT, 1)
     const accepted = Math.min(1, ...found.map((one) => one.accepted))
     const own = found.reduce((product, one) => product * one.own, 1)
@@ -67,7 +67,7 @@ function sumOf(all: readonly WordCounts[]): WordCounts {
  * Extracts the words that a guidance file tracks: keywords and types in uppercase, functions in
  * lowercase.
  */
-export function wordsOf(sql: string): ReadonlySet<string> {
+export function extractGuidanceWords(sql: string): ReadonlySet<string> {
   const tokens = significantTokens(sql)
   const words = new Set<string>()
   for (const [at, { kind, text }] of tokens.entries()) {

@@ -10,7 +10,7 @@ import {
 } from '../../model/input.js'
 import type { Step } from '../../model/plan.js'
 import type { InputAccount, InputFailure, InputGroup } from '../../report/input/input-event.js'
-import { withoutSecrets } from '../../sql/secrets.js'
+import { redactSecrets } from '../../sql/secrets.js'
 import { NOT_REACHED, type StepResult, type StepResults } from './step-results.js'
 
 const GROUPS_MAX = 1_000
@@ -40,7 +40,7 @@ export class InputLedger {
       this.firstFailure ??= {
         file: source.file ?? this.name,
         line: source.line,
-        sql: clipLine(withoutSecrets(sql), SQL_LENGTH_MAX),
+        sql: clipLine(redactSecrets(sql), SQL_LENGTH_MAX),
         error: result.reason,
       }
     if (this.open?.source !== source) this.closeStatement()

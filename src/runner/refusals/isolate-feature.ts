@@ -3,12 +3,12 @@ import type { Evidence } from '../../model/history.js'
 import { isSuccess, type Outcome } from '../../model/outcome.js'
 import { type Plan, type Step, statementAt } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
-import { asSimpleQueries, listSimplerModePlans } from '../../reduce/delivery.js'
+import { listSimplerModePlans, splitIntoSimpleQueries } from '../../reduce/delivery.js'
 import { applyEditsAndFormat } from '../../reduce/inside/edits.js'
-import { insideRemovals } from '../../reduce/inside/inside.js'
+import { listInStatementRemovals } from '../../reduce/inside/inside.js'
 import { listReplacementSites } from '../../reduce/inside/replacements.js'
-import { dependencySlices } from '../../reduce/slice.js'
-import { withText } from '../../reduce/with-text.js'
+import { generateDependencySlices } from '../../reduce/slice.js'
+import { replaceStepSql } from '../../reduce/with-text.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
@@ -136,7 +136,7 @@ function extractStep({ plan, subject }: Evidence, stepIndex: number): Plan {
       const { waits, same, ...alone } = step.statement
       return [{ ...step, session, statement: alone }]
     })
-  const [slice = steps] = dependencySlices(steps)
+  const [slice = steps] = generateDependencySlices(steps)
   return { ...plan, sessions: plan.sessions.filter(({ name }) => name === session), steps: slice }
 }
 
@@ -192,7 +192,7 @@ function listVariantsWithout(
 
 /** Simpler protocol modes for a one-step plan, then edits of its text, the smallest edit first. */
 function* listVariants(plan: Plan, grammar: Grammar | undefined): Generator<readonly Step[]> {
-  yield plan.steps.flatMap(asSimpleQueries)
+  yield plan.steps.flatMap(splitIntoSimpleQueries)
   for (const plainer of listSimplerModePlans(plan)) yield plainer.plan.steps
   const readSql = (one: Plan) => statementAt(one, 0)?.sql ?? ''
   const sql = readSql(plan)
@@ -200,8 +200,8 @@ function* listVariants(plan: Plan, grammar: Grammar | undefined): Generator<read
   if (!tree) return
   const replaced = listReplacementSites(tree)
     .flat()
-    .flatMap((edit) => withText(plan, 0, applyEditsAndFormat(sql, [edit])) ?? [])
-  const removed = [...insideRemovals(plan, grammar)].map((removal) => removal.plan)
+    .flatMap((edit) => replaceStepSql(plan, 0, applyEditsAndFormat(sql, [edit])) ?? [])
+  const removed = [...listInStatementRemovals(plan, grammar)].map((removal) => removal.plan)
   const edits = [...replaced, ...removed].sort((a, b) => readSql(b).length - readSql(a).length)
   for (const { steps } of edits) yield steps
 }

@@ -4,7 +4,7 @@ import { isSuccess } from '../../model/outcome.js'
 import { type Plan, type Step, statementAt } from '../../model/plan.js'
 import type { Refused } from '../../model/profile.js'
 import type { Delivery } from '../../model/statement.js'
-import { asSimpleQueries } from '../../reduce/delivery.js'
+import { splitIntoSimpleQueries } from '../../reduce/delivery.js'
 import { isLost, isMisreadAt } from './rejection.js'
 import { describeLikelyCause, FAILS, needsOfStep, needsOfSteps } from './statement-needs.js'
 import { isStored, StoredTypes } from './stored-types.js'
@@ -62,7 +62,9 @@ export class Refusals {
     const others = this.refusals.flatMap((refusal) => {
       const { because } = refusal
       const unknown = [...this.needsNow(refusal)].sort()
-      return unknown.length > 0 ? [{ needs: unknown, because: reasonText(because, unknown) }] : []
+      return unknown.length > 0
+        ? [{ needs: unknown, because: fillInLikelyCause(because, unknown) }]
+        : []
     })
     return [...this.stored.all, ...others]
   }
@@ -78,7 +80,7 @@ export class Refusals {
   supportedPart(plan: Plan, reference: readonly StepRecord[], isRerun = false): SupportedPlan {
     const reasons = this.refusals.map((refusal) => {
       const needs = this.needsNow(refusal)
-      return { refusal, needs, because: reasonText(refusal.because, needs) }
+      return { refusal, needs, because: fillInLikelyCause(refusal.because, needs) }
     })
     const reasonFor = (all: ReadonlySet<string> = new Set()) =>
       reasons.find(({ needs }) => isWithin(needs, all))
@@ -88,14 +90,14 @@ export class Refusals {
       const reason = reasonFor(needs[index])
       if (!reason || (!isRerun && shouldRetryRejected(reason.refusal))) return [step]
       const { because } = reason
-      const simple = asSimpleQueries(step).filter((one, at) => {
+      const simple = splitIntoSimpleQueries(step).filter((one, at) => {
         const alone = { ...plan, steps: [one] }
-        return !reasonFor(needsOfSteps(alone, answerAt(reference[index], at))[0])
+        return !reasonFor(needsOfSteps(alone, sliceRecordAtOutcome(reference[index], at))[0])
       })
-      count(simple.length > 0 ? simplified : refused, because)
+      incrementCount(simple.length > 0 ? simplified : refused, because)
       return simple
     })
-    const changed = refused.size + simplified.size > 0 ? withParts(plan, parts) : plan
+    const changed = refused.size + simplified.size > 0 ? replaceStepsWithParts(plan, parts) : plan
     return {
       plan: changed,
       refused: toRefusalReasons(refused),
@@ -133,7 +135,7 @@ export class Refusals {
     const forms = listModeVariants(delivery).filter(([need]) => hasWorked && all?.has(need))
     const needs = [`delivery:${delivery}`, ...forms.map(([need]) => need)]
     if (isReopened && needs.every((need) => this.known.has(need))) return
-    const times = count(this.lost, needs.join())
+    const times = incrementCount(this.lost, needs.join())
     if (times !== LOSSES_PER_MODE_MAX) return
     const how = forms.length > 0 ? ` with ${forms.map(([, words]) => words).join(' and ')}` : ''
     const because = `${times} statements got no valid response in protocol mode ${delivery}${how}`
@@ -183,7 +185,7 @@ function listModeVariants(delivery: Delivery): readonly (readonly [need: string,
   ]
 }
 
-function withParts(plan: Plan, parts: readonly (readonly Step[])[]): Plan {
+function replaceStepsWithParts(plan: Plan, parts: readonly (readonly Step[])[]): Plan {
   const steps = parts.flat()
   const clients = plan.clients?.map((client) => ({
     ...client,
@@ -192,11 +194,11 @@ function withParts(plan: Plan, parts: readonly (readonly Step[])[]): Plan {
   return { ...plan, steps, ...(clients && { clients }) }
 }
 
-function answerAt(record: StepRecord | undefined, at: number): readonly StepRecord[] {
+function sliceRecordAtOutcome(record: StepRecord | undefined, at: number): readonly StepRecord[] {
   return record ? [{ ...record, outcomes: record.outcomes.slice(at, at + 1) }] : []
 }
 
-function count(counts: Map<string, number>, key: string): number {
+function incrementCount(counts: Map<string, number>, key: string): number {
   const times = (counts.get(key) ?? 0) + 1
   counts.set(key, times)
   return times
@@ -216,7 +218,7 @@ function shouldRetryRejected(refusal: Refusal): boolean {
   return trust === undefined && times > 1 && Number.isInteger(Math.log2(times) / 2)
 }
 
-function reasonText(because: string, needs: Iterable<string>): string {
+function fillInLikelyCause(because: string, needs: Iterable<string>): string {
   return because.replace('%', () => describeLikelyCause(new Set(needs)))
 }
 

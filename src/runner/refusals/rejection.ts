@@ -1,7 +1,7 @@
 import {
-  classesOf,
   hasUnsupportedSqlstate,
   isUnsupportedValidSql,
+  listPossibleErrorClasses,
 } from '../../judge/error-class.js'
 import { firstLine } from '../../model/clip.js'
 import type { ErrorClass } from '../../model/error-class.js'
@@ -100,7 +100,7 @@ function isCleanRefusal(answer: Outcome): answer is Failure {
   if (answer.kind !== 'error') return false
   if (FORBIDDEN.test(answer.message) || MISSING_EXTENSION.test(answer.message)) return true
   if (hasUnsupportedSqlstate(answer)) return isUnsupportedValidSql(answer)
-  const classes = classesOf(answer)
+  const classes = listPossibleErrorClasses(answer)
   if (classes.some((one) => SYNTAX_ERROR_CLASSES.has(one))) return true
   // The part after a prefix such as `Catalog Error: `.
   const bareMessage = firstLine(answer.message).replace(/^.*?\bError: /, '')

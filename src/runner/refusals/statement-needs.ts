@@ -1,8 +1,8 @@
-import { deliveryFeatures } from '../../corpus/features/delivery-features.js'
+import { listProtocolFeatures } from '../../corpus/features/delivery-features.js'
 import { type FunctionNames, readStatements } from '../../corpus/features/reading.js'
-import { statementFeatures } from '../../corpus/features/statement-features.js'
-import { typeFeatures } from '../../corpus/features/type-features.js'
-import { readType, typeEdges } from '../../corpus/features/type-names.js'
+import { listSyntaxFeatures } from '../../corpus/features/statement-features.js'
+import { listTypeFeatures } from '../../corpus/features/type-features.js'
+import { listTypeEdges, readType } from '../../corpus/features/type-names.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Plan, Step } from '../../model/plan.js'
 import { isKeyword } from '../../sql/keywords.js'
@@ -41,9 +41,9 @@ export function needsOfSteps(
     const needs = new Set<string>()
     for (const read of readStatements(alone, { records, explained: [] })) {
       for (const features of [
-        statementFeatures(read, ANY_FUNCTION),
-        typeFeatures(read),
-        deliveryFeatures(read),
+        listSyntaxFeatures(read, ANY_FUNCTION),
+        listTypeFeatures(read),
+        listProtocolFeatures(read),
       ])
         for (const feature of features) if (!IRRELEVANT_FEATURE.test(feature)) needs.add(feature)
     }
@@ -62,7 +62,7 @@ export function needsOfStep({ plan, reference }: Evidence, stepIndex: number): R
 /** The features that a result column of this type needs. */
 export function needsOfResult(type: string, isBinary: boolean): ReadonlySet<string> {
   const parsed = readType(significantTokens(type), 0)
-  const edges = parsed ? [...typeEdges(parsed)] : []
+  const edges = parsed ? [...listTypeEdges(parsed)] : []
   return new Set(edges.map((edge) => `${isBinary ? 'binary ' : ''}result:${edge}`))
 }
 

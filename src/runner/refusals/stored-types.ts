@@ -2,7 +2,7 @@ import { type ParsedType, readType } from '../../corpus/features/type-names.js'
 import { type Plan, planOfStatements } from '../../model/plan.js'
 import type { Refused } from '../../model/profile.js'
 import { statement } from '../../model/statement.js'
-import { tableOfStep, withColumns } from '../../reduce/inside/columns.js'
+import { filterTableColumns, findTableOfStep } from '../../reduce/inside/columns.js'
 import type { CreatedColumn } from '../../reduce/inside/shapes.js'
 import { significantTokens } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
@@ -44,7 +44,7 @@ export class StoredTypes {
       if (reason !== undefined) because.push(reason)
       return reason === undefined
     }
-    return { plan: withColumns(plan, stays, grammar), because }
+    return { plan: filterTableColumns(plan, stays, grammar), because }
   }
 
   /**
@@ -56,7 +56,7 @@ export class StoredTypes {
     { plan, stepIndex, grammar }: { plan: Plan; stepIndex: number; grammar: Grammar },
     isRefused: (plan: Plan) => Promise<boolean | undefined>,
   ): Promise<boolean> {
-    const table = tableOfStep(plan, stepIndex, grammar)
+    const table = findTableOfStep(plan, stepIndex, grammar)
     const untested = [...new Set(table?.columns.map(({ type }) => type))].filter(
       (type) => isBuiltIn(type) && !this.taken.has(type) && !this.refused.has(type),
     )

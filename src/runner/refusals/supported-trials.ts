@@ -7,9 +7,9 @@ import { isAbsent } from '../../targets/absent.js'
 import { unanswered } from '../../triage/unanswered.js'
 import { hasCrashed } from '../../trial/reference-crash.js'
 import {
-  execute,
+  executeOnTarget,
   judgeWithOracles,
-  mismatchesOf,
+  listFirstOracleMismatches,
   type Sides,
   type Trial,
   type TrialSettings,
@@ -81,7 +81,10 @@ export class SupportedTrials {
         return { trial, refused, simplified, hung }
       }
       hung.push(...judgeForHangs(trial, this.running.sides))
-      const rest = (reruns + 1 < RERUNS_MAX ? skipSteps : truncate)(plan, unsupported)
+      const rest = (reruns + 1 < RERUNS_MAX ? skipSteps : truncateAtUnsupportedStep)(
+        plan,
+        unsupported,
+      )
       refused.push(...rest.skipped)
       plan = { ...plan, steps: rest.steps }
     }
@@ -117,7 +120,7 @@ export class SupportedTrials {
       return []
     }
     const side = { settings, oracles: [], profile: sides.profile }
-    return (await execute(plan, sides.reference, side)).records
+    return (await executeOnTarget(plan, sides.reference, side)).records
   }
 }
 
@@ -138,7 +141,10 @@ function skipSteps({ steps }: Plan, unsupported: readonly UnsupportedStep[]): Re
   }
 }
 
-function truncate({ steps }: Plan, [first]: readonly UnsupportedStep[]): RemainingSteps {
+function truncateAtUnsupportedStep(
+  { steps }: Plan,
+  [first]: readonly UnsupportedStep[],
+): RemainingSteps {
   const kept = steps.slice(0, first?.stepIndex)
   const because = `the case still had unsupported statements after ${RERUNS_MAX} attempts`
   return {
@@ -153,5 +159,7 @@ function truncate({ steps }: Plan, [first]: readonly UnsupportedStep[]): Remaini
  */
 function judgeForHangs({ evidence }: Trial, sides: Sides): readonly Trial[] {
   const trial = judgeWithOracles(evidence, sides, [unanswered])
-  return mismatchesOf(trial).some(({ mismatch }) => mismatch.mismatch === 'hang') ? [trial] : []
+  return listFirstOracleMismatches(trial).some(({ mismatch }) => mismatch.mismatch === 'hang')
+    ? [trial]
+    : []
 }

@@ -4,7 +4,12 @@ import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { Plan, SessionSpec, Step } from '../../model/plan.js'
 import { hasCrashed, WITHHELD_REASON } from '../../trial/reference-crash.js'
-import { executionOf, type OneSide, type Sides, type TrialSettings } from '../../trial/trial.js'
+import {
+  buildExecutionOptions,
+  type OneSide,
+  type Sides,
+  type TrialSettings,
+} from '../../trial/trial.js'
 
 /** The number of steps sent between checks of the total result size. */
 const CHUNK_STEPS = 100
@@ -47,7 +52,7 @@ export class BothSides {
       for (const [side, added] of await this.runChunk(plan))
         for (const one of added) {
           records[side].push({ ...one, stepIndex: one.stepIndex + done })
-          length += lengthOf(one.outcomes)
+          length += sumCellLengths(one.outcomes)
         }
       done = end
     }
@@ -63,7 +68,7 @@ export class BothSides {
     const { reference, subject, profile } = this.sides
     const onReference = this.reference.run(
       plan,
-      executionOf(plan, reference, { ...this.common, profile }),
+      buildExecutionOptions(plan, reference, { ...this.common, profile }),
     )
     if (subject.crashScreen) {
       const records = await onReference
@@ -74,7 +79,10 @@ export class BothSides {
     }
     const running = [
       onReference,
-      this.subject.run(plan, executionOf(plan, subject, { ...this.common, profile: undefined })),
+      this.subject.run(
+        plan,
+        buildExecutionOptions(plan, subject, { ...this.common, profile: undefined }),
+      ),
     ] as const
     await Promise.allSettled(running) // Let both sides finish before throwing.
     return [
@@ -113,7 +121,7 @@ export function findSplitPoint(steps: readonly Step[], at: number): number {
   return Math.min(end, steps.length)
 }
 
-function lengthOf(outcomes: readonly Outcome[]): number {
+function sumCellLengths(outcomes: readonly Outcome[]): number {
   let length = 0
   for (const outcome of outcomes) {
     if (outcome.kind !== 'rows') continue

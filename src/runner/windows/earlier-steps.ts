@@ -30,12 +30,12 @@ export class EarlierSteps {
       const [left, right] = [reference.records[index], subject.records[index]]
       const isChange = step.kind !== 'statement' || !isRead(step.statement.sql)
       if (!left || !right || !isChange) return []
-      const kept = withCopiedText(step)
+      const kept = copyStepStrings(step)
       lines.set(kept, lines.get(step) ?? 0)
       return [{ step: kept, reference: left, subject: right }]
     })
     this.kept = [...this.kept, ...added]
-    const length = this.kept.reduce((sum, { step }) => sum + lengthOf(step), 0)
+    const length = this.kept.reduce((sum, { step }) => sum + measureStepTextLength(step), 0)
     if (this.kept.length > STEPS_MAX || length > LENGTH_MAX) this.forgetOldest()
   }
 
@@ -80,7 +80,7 @@ function hasEnded({ outcomes, status }: StepRecord): boolean {
   return status === 'I' && outcomes.every(({ kind }) => kind !== 'unknown' && kind !== 'violation')
 }
 
-export function lengthOf(step: Step): number {
+export function measureStepTextLength(step: Step): number {
   if (step.kind !== 'statement') return 0
   const { sql, copyData } = step.statement
   const data = copyData && ('text' in copyData ? copyData.text : copyData.hex)
@@ -88,7 +88,7 @@ export function lengthOf(step: Step): number {
 }
 
 /** Copies a step's strings, because a substring would keep its whole parent string in memory. */
-function withCopiedText(step: Step): Step {
+function copyStepStrings(step: Step): Step {
   if (step.kind !== 'statement') return step
   const { statement } = step
   const { sql, copyData } = statement

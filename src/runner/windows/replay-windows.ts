@@ -3,9 +3,9 @@ import { Interrupted } from '../../model/errors.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { CaseId, Plan, Step } from '../../model/plan.js'
 import { mismatchesIn, type Verdict, verdictOf } from '../../model/verdict.js'
-import { dependencySlices } from '../../reduce/slice.js'
-import { tidy } from '../../reduce/tidy.js'
-import { plural } from '../../report/numbers.js'
+import { generateDependencySlices } from '../../reduce/slice.js'
+import { normalizePlan } from '../../reduce/tidy.js'
+import { pluralize } from '../../report/numbers.js'
 import { skeleton } from '../../sql/skeleton.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { describeKnownSkips } from '../../triage/accepted/known-events.js'
@@ -19,10 +19,10 @@ import {
 import { isCutShort } from '../../trial/cut-short.js'
 import { findStepSkipReason } from '../../trial/one-sided.js'
 import {
+  findFirstMismatch,
   type JudgedMismatch,
   judgeWithOracles,
-  mismatchesOf,
-  mismatchOf,
+  listFirstOracleMismatches,
   type Sides,
   type Trial,
   tryPlan,
@@ -30,7 +30,7 @@ import {
 import type { InputLedger } from '../input/input-ledger.js'
 import { StepResults } from '../input/step-results.js'
 import { BothSides, findSplitPoint } from './both-sides.js'
-import { EarlierSteps, lengthOf, restrictEvidence } from './earlier-steps.js'
+import { EarlierSteps, measureStepTextLength, restrictEvidence } from './earlier-steps.js'
 import type { FileLog } from './file-log.js'
 import type { Totals } from './totals.js'
 
@@ -109,12 +109,12 @@ export async function replayWindows(
       }
       // Hold back the last window, because the next part may begin with a step that `waits` for its
       // last step.
-      for (let end = endOfWindow(rest.steps, windowSteps); end < rest.steps.length; ) {
+      for (let end = findWindowEnd(rest.steps, windowSteps); end < rest.steps.length; ) {
         await replay(end)
-        end = endOfWindow(rest.steps, windowSteps)
+        end = findWindowEnd(rest.steps, windowSteps)
       }
     }
-    while (rest.steps.length > 0) await replay(endOfWindow(rest.steps, windowSteps))
+    while (rest.steps.length > 0) await replay(findWindowEnd(rest.steps, windowSteps))
     await run.end(rest)
   } finally {
     await run.close()
@@ -122,12 +122,12 @@ export async function replayWindows(
 }
 
 /** Returns the number of steps in the next window: `windowSteps`, or fewer if they contain a lot of data. */
-function endOfWindow(steps: readonly Step[], windowSteps: number): number {
+function findWindowEnd(steps: readonly Step[], windowSteps: number): number {
   let [count, length] = [0, 0]
   for (const step of steps) {
     if (count >= windowSteps || length >= WINDOW_LENGTH_MAX) break
     count += 1
-    length += lengthOf(step)
+    length += measureStepTextLength(step)
   }
   return findSplitPoint(steps, count)
 }
@@ -183,7 +183,7 @@ class LongReplay {
     const { evidence } = this.earlier.before({ plan, ...(await this.both.state()) })
     const trial = judgeWithOracles(evidence, sides, oracles)
     for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
-    const found = mismatchOf(trial)
+    const found = findFirstMismatch(trial)
     if (!found || (await this.reproduces(evidence.plan, ({ oracle }) => oracle === found.oracle)))
       return
     const observed = `${found.mismatch.summary}; seen at the end of ${from.workload}, not reduced, because`
@@ -233,7 +233,7 @@ class LongReplay {
     const oracles = investigation.oracles.filter(({ readsState, checks }) => !readsState && !checks)
     let trial = judgeWithOracles(window, sides, oracles)
     let added = 0
-    if (mismatchOf(trial)) {
+    if (findFirstMismatch(trial)) {
       const whole = this.earlier.before(window)
       trial = judgeWithOracles(whole.evidence, sides, oracles)
       added = whole.added
@@ -241,9 +241,9 @@ class LongReplay {
     const { evidence } = trial
     const verdicts = trial.verdicts.map(({ oracle, verdict }) => ({
       oracle,
-      verdict: inWindow(verdict, added),
+      verdict: restrictVerdictToWindow(verdict, added),
     }))
-    const found = mismatchesOf({ evidence, verdicts }).filter(
+    const found = listFirstOracleMismatches({ evidence, verdicts }).filter(
       ({ mismatch: { stepIndex = added } }) => stepIndex - added >= fromStep,
     )
     const doubts: string[] = []
@@ -285,15 +285,15 @@ class LongReplay {
     const { plan } = evidence
     const { stepIndex = -1, mismatch } = one.mismatch
     const step = plan.steps[stepIndex] as Step
-    const byItself = trialOf(one, evidence, { ...plan, steps: [step] })
+    const byItself = buildMismatchTrial(one, evidence, { ...plan, steps: [step] })
     if (this.findings.recognises(byItself, from)) return undefined
-    const plans = [...dependencySlices(plan.steps.slice(0, stepIndex + 1))]
+    const plans = [...generateDependencySlices(plan.steps.slice(0, stepIndex + 1))]
       .filter((steps, at, all) => steps.length !== all[at - 1]?.length)
-      .flatMap((steps) => tidy({ ...plan, steps }) ?? [])
+      .flatMap((steps) => normalizePlan({ ...plan, steps }) ?? [])
     const most = plans.at(-1) ?? byItself.evidence.plan
     const report = (because: string) => {
       const observed = `${one.mismatch.summary}; seen at line ${log.line} of ${from.workload}, not reduced, because ${because}`
-      this.findings.reportAsSeen(trialOf(one, evidence, most), from, observed)
+      this.findings.reportAsSeen(buildMismatchTrial(one, evidence, most), from, observed)
       this.findings.recognises(byItself, from)
     }
     if (this.rerunCount >= RERUNS_PER_FILE_MAX) {
@@ -329,7 +329,7 @@ class LongReplay {
     const { sides, investigation, from } = this.context
     const trial = await tryPlan(plan, sides, investigation.oracles, investigation.settings)
     const shows = (verdicts: Trial['verdicts']) =>
-      mismatchesOf({ ...trial, verdicts }).some(isWanted)
+      listFirstOracleMismatches({ ...trial, verdicts }).some(isWanted)
     if (!trial.verdicts.some((one) => shows([one]))) return false
     await this.findings.consider(trial, from)
     while (await this.findings.next());
@@ -337,7 +337,7 @@ class LongReplay {
   }
 
   private explainNotReproduced({ steps }: Plan): string {
-    const reason = `it did not reproduce after the ${plural(steps.length - 1, 'statement')} that it depends on`
+    const reason = `it did not reproduce after the ${pluralize(steps.length - 1, 'statement')} that it depends on`
     return this.earlier.isCut ? `${reason}, and earlier ones are no longer available` : reason
   }
 
@@ -373,12 +373,16 @@ function isConnectionLost(record: StepRecord | undefined): boolean {
   return kind === 'unknown' || kind === 'violation'
 }
 
-function trialOf({ oracle, mismatch }: JudgedMismatch, evidence: Evidence, plan: Plan): Trial {
+function buildMismatchTrial(
+  { oracle, mismatch }: JudgedMismatch,
+  evidence: Evidence,
+  plan: Plan,
+): Trial {
   const verdict = { ...mismatch, stepIndex: plan.steps.length - 1, others: undefined }
   return { evidence: restrictEvidence(evidence, plan), verdicts: [{ oracle, verdict }] }
 }
 
-function inWindow(verdict: Verdict, added: number): Verdict {
+function restrictVerdictToWindow(verdict: Verdict, added: number): Verdict {
   const isOwn = ({ stepIndex = added }: { readonly stepIndex?: number }) => stepIndex >= added
   if (verdict.kind === 'inconclusive' && isOwn(verdict)) return verdict
   return verdictOf(mismatchesIn(verdict).filter(isOwn), verdict.ignored)

@@ -50,8 +50,8 @@ export class Totals {
       this.verdicts.set(oracle, { ...verdict, ignored: [] })
     for (const one of verdict.ignored) {
       // Step numbers are relative to a window, so they mean nothing in the file.
-      const what = withoutStep(one.what)
-      const because = withoutStep(one.because)
+      const what = maskStepNumbers(one.what)
+      const because = maskStepNumbers(one.because)
       const key = this.ignored.size < REASONS_MAX ? `${what}\n${because}` : ''
       const entry = this.ignored.get(key) ?? { one: { what, because }, count: 0 }
       entry.count += 1
@@ -99,6 +99,6 @@ export class Totals {
 
 const RANK = { agree: 0, inconclusive: 1, mismatch: 2 } as const
 
-function withoutStep(text: string): string {
+function maskStepNumbers(text: string): string {
   return text.replaceAll(/\bstep \d+/g, 'an earlier step')
 }

@@ -1,4 +1,4 @@
-import { wordTable } from '../../model/word-table.js'
+import { createLookupTable } from '../../model/word-table.js'
 import { identifierName } from '../identifiers.js'
 import type { Token } from '../lexer.js'
 import type { SyntaxNode } from '../peg/parse.js'
@@ -36,7 +36,10 @@ export interface ObjectName {
 }
 
 /** The last part of a name, without quotes and in lower case: `t` for `main."T"`. */
-export function lastName({ end }: Pick<ObjectName, 'end'>, tokens: readonly Token[]): string {
+export function getUnqualifiedName(
+  { end }: Pick<ObjectName, 'end'>,
+  tokens: readonly Token[],
+): string {
   return identifierName(tokens[end - 1]?.text ?? '').toLowerCase()
 }
 
@@ -89,7 +92,7 @@ const NAME_RULES: Readonly<Record<string, readonly [ObjectKind, ObjectUse]>> = {
 const FUNCTION_RULES = new Set(['FunctionIdentifier', 'QualifiedTableFunction'])
 
 /** Functions whose first argument is the name of a table or sequence, in a string. */
-const NAMING_FUNCTIONS = wordTable<readonly [ObjectKind, ObjectUse]>({
+const NAMING_FUNCTIONS = createLookupTable<readonly [ObjectKind, ObjectUse]>({
   nextval: ['sequence', 'changes'],
   setval: ['sequence', 'changes'],
   currval: ['sequence', 'reads'],
@@ -146,8 +149,8 @@ class Finder {
       const creates = NAMED_BY[rule]
       if (creates) this.created(creates, node, this.isTemporary(node))
       else SPECIAL[rule]?.(this, node)
-      if (rule === 'AlterSchemaStmt') this.add(['schema', 'creates'], lastOf(node))
-      const use = useBelow(node, this.tokens) ?? place.use
+      if (rule === 'AlterSchemaStmt') this.add(['schema', 'creates'], getLastTokenRange(node))
+      const use = inferObjectUse(node, this.tokens) ?? place.use
       const inner = use === place.use ? place : { ...place, use }
       this.inside(node, rule === 'CreateViewStmt' ? this.insideView(node, inner) : inner)
     }
@@ -175,7 +178,7 @@ class Finder {
   private expressions(clause: SyntaxNode, before: Visible): Visible {
     const isRecursive = this.word(clause.start + 1) === 'RECURSIVE'
     let visible = before
-    for (const one of below(clause, 'WithStatement')) {
+    for (const one of findOutermostNodes(clause, 'WithStatement')) {
       const withItself = new Set([...visible, this.nameAt(one.start)])
       this.inside(one, { visible: isRecursive ? withItself : visible, use: 'reads' })
       visible = withItself
@@ -199,26 +202,26 @@ class Finder {
   }
 
   below(node: SyntaxNode, rule: string, what: readonly [ObjectKind, ObjectUse]): void {
-    for (const name of below(node, rule)) this.add(what, name)
+    for (const name of findOutermostNodes(node, rule)) this.add(what, name)
   }
 
   /** Two databases: `COPY FROM DATABASE a TO b`, `ALTER DATABASE a SET ALIAS TO b`. */
   databases(node: SyntaxNode, rule: string, uses: readonly [ObjectUse, ObjectUse]): void {
-    for (const [at, name] of below(node, rule).entries())
+    for (const [at, name] of findOutermostNodes(node, rule).entries())
       this.add(['database', uses[at === 0 ? 0 : 1]], name)
   }
 
   commented(node: SyntaxNode): void {
-    const [name] = below(node, 'DottedIdentifier')
+    const [name] = findOutermostNodes(node, 'DottedIdentifier')
     if (!name) return
     const what = this.word(name.start - 1)
-    const named = what === 'COLUMN' ? tableOf(name) : name
+    const named = what === 'COLUMN' ? getTableQualifierRange(name) : name
     this.add([COMMENTED[what] ?? 'table', 'changes'], named)
   }
 
   shown(node: SyntaxNode): void {
     const isShow = this.word(node.start) === 'SHOW'
-    for (const name of below(node, 'BaseTableName'))
+    for (const name of findOutermostNodes(node, 'BaseTableName'))
       this.add(['table', 'reads'], name, isShow ? { maybeSetting: true } : {})
   }
 
@@ -273,9 +276,9 @@ const SPECIAL: Readonly<Record<string, (finder: Finder, node: SyntaxNode) => voi
     finder.below(node, 'TableFunctionName', ['function', 'changes']),
   SeqOwnedBy: (finder, node) => finder.below(node, 'QualifiedName', ['owner', 'changes']),
   AlterDatabaseStmt: (finder, node) => finder.databases(node, 'Identifier', ['changes', 'creates']),
-  DetachStatement: detached,
-  CheckpointStatement: detached,
-  ExportSource: detached,
+  DetachStatement: recordDetachedDatabase,
+  CheckpointStatement: recordDetachedDatabase,
+  ExportSource: recordDetachedDatabase,
   CopyFromDatabase: (finder, node) => finder.databases(node, 'ColId', ['reads', 'changes']),
   CommentStatement: (finder, node) => finder.commented(node),
   ShowQualifiedName: (finder, node) => finder.shown(node),
@@ -290,7 +293,7 @@ const SPECIAL: Readonly<Record<string, (finder: Finder, node: SyntaxNode) => voi
   CallStatement: (finder, node) => finder.called(node),
 }
 
-function detached(finder: Finder, node: SyntaxNode): void {
+function recordDetachedDatabase(finder: Finder, node: SyntaxNode): void {
   finder.below(node, 'CatalogName', ['database', 'changes'])
 }
 
@@ -311,7 +314,7 @@ export const NAMING_RULES: ReadonlySet<string> = new Set([
   ...READS,
 ])
 
-function useBelow({ rule, start, end }: SyntaxNode, tokens: readonly Token[]) {
+function inferObjectUse({ rule, start, end }: SyntaxNode, tokens: readonly Token[]) {
   if (CHANGES_TABLE.has(rule) || rule === 'DropFunction') return 'changes'
   if (READS.has(rule)) return 'reads'
   if (rule !== 'CopyTable') return undefined
@@ -322,15 +325,17 @@ function useBelow({ rule, start, end }: SyntaxNode, tokens: readonly Token[]) {
 }
 
 /** The table in a column's name: `public.orders` in `public.orders.id`. */
-function tableOf({ start, end }: SyntaxNode): Pick<SyntaxNode, 'start' | 'end'> {
+function getTableQualifierRange({ start, end }: SyntaxNode): Pick<SyntaxNode, 'start' | 'end'> {
   return { start, end: Math.max(start + 1, end - 2) }
 }
 
-function lastOf({ end }: SyntaxNode): Pick<SyntaxNode, 'start' | 'end'> {
+function getLastTokenRange({ end }: SyntaxNode): Pick<SyntaxNode, 'start' | 'end'> {
   return { start: end - 1, end }
 }
 
 /** The outermost nodes of a rule below a node. */
-function below(node: SyntaxNode, rule: string): readonly SyntaxNode[] {
-  return node.children.flatMap((child) => (child.rule === rule ? [child] : below(child, rule)))
+function findOutermostNodes(node: SyntaxNode, rule: string): readonly SyntaxNode[] {
+  return node.children.flatMap((child) =>
+    child.rule === rule ? [child] : findOutermostNodes(child, rule),
+  )
 }

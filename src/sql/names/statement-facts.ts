@@ -32,13 +32,13 @@ export class StatementReader {
   private readonly rules: ReadonlySet<string>
 
   constructor(private readonly grammar: Grammar) {
-    this.kinds = new Set(statementKinds(grammar))
+    this.kinds = new Set(listStatementRuleNames(grammar))
     this.rules = new Set([...NAMING_RULES, ...this.kinds])
   }
 
   read(sql: string): ParsedStatement {
     const tokens = tokenize(sql).filter(isSignificant)
-    const shape = tokens.map(shapeOf).join('\n')
+    const shape = tokens.map(maskLiteralToken).join('\n')
     const known = this.known.get(shape)
     if (known !== undefined) return { tokens, facts: known ?? undefined }
     const facts = this.parse(sql)
@@ -54,7 +54,7 @@ export class StatementReader {
     if (!tree || !statement) return undefined
     return {
       names: findObjectNames(statement, tree.tokens),
-      statements: nodesIn(statement, this.kinds),
+      statements: collectNodesByRule(statement, this.kinds),
     }
   }
 }
@@ -65,7 +65,11 @@ const CHOICES = [
   ...['CreateStatementVariation', 'DropEntries', 'AlterOptions'],
 ]
 
-export function statementKinds({ bodies, ruleNumber, ruleNames }: Grammar): readonly string[] {
+export function listStatementRuleNames({
+  bodies,
+  ruleNumber,
+  ruleNames,
+}: Grammar): readonly string[] {
   return CHOICES.flatMap((choice) => {
     const body = bodies[ruleNumber.get(choice) ?? -1]
     return (body?.items ?? []).map((item) => ruleNames[item.number] ?? '')
@@ -73,14 +77,18 @@ export function statementKinds({ bodies, ruleNumber, ruleNames }: Grammar): read
 }
 
 /** Masks literals for the cache key. The masks cannot collide with a word. */
-function shapeOf({ kind, text }: Token): string {
+function maskLiteralToken({ kind, text }: Token): string {
   if (kind === 'string') return "''"
   return kind === 'number' ? '0' : text
 }
 
-function nodesIn(node: SyntaxNode, rules: ReadonlySet<string>, found: StatementNode[] = []) {
+function collectNodesByRule(
+  node: SyntaxNode,
+  rules: ReadonlySet<string>,
+  found: StatementNode[] = [],
+) {
   const { rule, start, end } = node
   if (rules.has(rule)) found.push({ rule, start, end })
-  for (const child of node.children) nodesIn(child, rules, found)
+  for (const child of node.children) collectNodesByRule(child, rules, found)
   return found
 }

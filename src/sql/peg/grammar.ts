@@ -1,7 +1,7 @@
 import { createGrammarPart, type GrammarPart } from './part.js'
 import { readRules } from './read-rules.js'
-import { addAll, emptySet, setOf, type TerminalSet } from './terminal-set.js'
-import { type Vocabulary, vocabularyOf } from './vocabulary.js'
+import { addAll, createTerminalSet, setOf, type TerminalSet } from './terminal-set.js'
+import { buildVocabulary, type Vocabulary } from './vocabulary.js'
 
 export interface Grammar {
   readonly vocabulary: Vocabulary
@@ -17,7 +17,7 @@ export interface Grammar {
 export function readGrammar(text: string): Grammar | undefined {
   const rules = readRules(text)
   if (!rules) return undefined
-  const vocabulary = vocabularyOf(rules)
+  const vocabulary = buildVocabulary(rules)
   const ruleNames = [...rules.keys()]
   const bodies = [...rules].map(([name, body]) => {
     const starts = vocabulary.tokenRules.get(name)
@@ -38,7 +38,7 @@ class FirstSets {
   private readonly anything: TerminalSet
 
   constructor(private readonly grammar: Grammar) {
-    this.anything = emptySet(grammar.vocabulary).fill(-1)
+    this.anything = createTerminalSet(grammar.vocabulary).fill(-1)
   }
 
   fillIn(): void {
@@ -84,7 +84,7 @@ class FirstSets {
   private union(parts: readonly GrammarPart[]): TerminalSet {
     const [one] = parts
     if (one && parts.length === 1) return one.starts
-    const all = emptySet(this.grammar.vocabulary)
+    const all = createTerminalSet(this.grammar.vocabulary)
     for (const { starts } of parts) addAll(all, starts)
     return all
   }

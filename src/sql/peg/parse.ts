@@ -3,7 +3,7 @@ import { splitStatements } from '../split.js'
 import type { Grammar } from './grammar.js'
 import type { GrammarPart } from './part.js'
 import { isIn } from './terminal-set.js'
-import { terminalOf } from './vocabulary.js'
+import { getTerminalNumber } from './vocabulary.js'
 
 /** `start` and `end` are indices of tokens. Keywords have no nodes; repetitions and lists have one for each item. */
 export interface SyntaxNode {
@@ -81,7 +81,7 @@ class Parser {
   ) {
     this.terminals = new Int32Array(tokens.length)
     tokens.forEach((token, at) => {
-      this.terminals[at] = terminalOf(token, grammar.vocabulary)
+      this.terminals[at] = getTerminalNumber(token, grammar.vocabulary)
     })
   }
 

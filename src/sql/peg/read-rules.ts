@@ -25,10 +25,10 @@ interface GrammarToken {
 
 /** Reads `Name <- a (b / c)* 'WORD'?`, where `/` binds more tightly than a sequence. Undefined for any other text. */
 export function readRules(text: string): GrammarRules | undefined {
-  const tokens = grammarTokens(text)
+  const tokens = tokenizeGrammar(text)
   if (!tokens) return undefined
   const rules = new Map<string, GrammarPart>()
-  for (const { name, from, to } of definitions(tokens)) {
+  for (const { name, from, to } of findRuleDefinitions(tokens)) {
     const matcher = new RuleReader(tokens.slice(from, to)).read()
     if (!matcher) return undefined
     rules.set(name, matcher)
@@ -36,7 +36,7 @@ export function readRules(text: string): GrammarRules | undefined {
   return rules
 }
 
-function grammarTokens(text: string): readonly GrammarToken[] | undefined {
+function tokenizeGrammar(text: string): readonly GrammarToken[] | undefined {
   const tokens: GrammarToken[] = []
   for (let at = 0; at < text.length; at = TOKEN.lastIndex) {
     TOKEN.lastIndex = at
@@ -52,7 +52,7 @@ function grammarTokens(text: string): readonly GrammarToken[] | undefined {
  * Finds the body of each rule. Macro definitions such as `List(D) <- ...` are skipped, because
  * `RuleReader` has them built in.
  */
-function* definitions(tokens: readonly GrammarToken[]) {
+function* findRuleDefinitions(tokens: readonly GrammarToken[]) {
   const arrows = tokens.flatMap(({ kind }, index) => (kind === 'arrow' ? [index] : []))
   for (const [index, arrow] of arrows.entries()) {
     const name = tokens[arrow - 1]
@@ -111,7 +111,7 @@ class RuleReader {
     if (!token) return undefined
     if (token.kind === 'literal') {
       this.at += 1
-      return createGrammarPart('token', [], { text: literalText(token.text) })
+      return createGrammarPart('token', [], { text: parseGrammarLiteral(token.text) })
     }
     if (token.text === '(') return this.bracketed()
     if (token.kind !== 'name') return undefined
@@ -120,7 +120,9 @@ class RuleReader {
       return createGrammarPart('rule', [], { text: token.text })
     }
     const item = this.bracketed()
-    return item && (token.text === 'List' ? createGrammarPart('list', [item]) : inBrackets(item))
+    return (
+      item && (token.text === 'List' ? createGrammarPart('list', [item]) : wrapInParentheses(item))
+    )
   }
 
   private bracketed(): GrammarPart | undefined {
@@ -137,12 +139,12 @@ class RuleReader {
   }
 }
 
-function literalText(quoted: string): string {
+function parseGrammarLiteral(quoted: string): string {
   assert(quoted.length > 2, 'an empty literal in a grammar')
   return quoted.slice(1, -1).replaceAll(/\\(.)/g, '$1').toUpperCase()
 }
 
-function inBrackets(item: GrammarPart): GrammarPart {
+function wrapInParentheses(item: GrammarPart): GrammarPart {
   const bracket = (text: string) => createGrammarPart('token', [], { text })
   return createGrammarPart('sequence', [bracket('('), item, bracket(')')])
 }

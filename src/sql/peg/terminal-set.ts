@@ -7,12 +7,12 @@ export interface Terminals {
 /** A set of terminals, with one bit for each. */
 export type TerminalSet = Int32Array
 
-export function emptySet({ size }: Terminals): TerminalSet {
+export function createTerminalSet({ size }: Terminals): TerminalSet {
   return new Int32Array((size >> 5) + 1)
 }
 
 export function setOf(terminals: Terminals, texts: readonly string[]): TerminalSet {
-  const set = emptySet(terminals)
+  const set = createTerminalSet(terminals)
   for (const text of texts) {
     const number = terminals.numberOf.get(text)
     if (number !== undefined) set[number >> 5] = (set[number >> 5] ?? 0) | (1 << (number & 31))

@@ -4,14 +4,14 @@ import type { SyntaxNode, SyntaxTree } from './parse.js'
 export type TokenRange = Pick<SyntaxNode, 'start' | 'end'>
 
 /** The position of a range in the text, in UTF-16 code units. */
-export function charsOf({ tokens }: SyntaxTree, { start, end }: TokenRange): TokenRange {
+export function getCharacterRange({ tokens }: SyntaxTree, { start, end }: TokenRange): TokenRange {
   const [first, last] = [tokens[start], tokens[end - 1]]
   if (!first || !last) return { start: 0, end: 0 }
   return { start: first.start, end: last.start + last.text.length }
 }
 
 export function textOf(tree: SyntaxTree, extent: TokenRange): string {
-  const { start, end } = charsOf(tree, extent)
+  const { start, end } = getCharacterRange(tree, extent)
   return tree.sql.slice(start, end)
 }
 

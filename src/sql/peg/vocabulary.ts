@@ -12,25 +12,25 @@ export interface Vocabulary extends Terminals {
   readonly tokenRules: ReadonlyMap<string, TerminalSet>
 }
 
-export function vocabularyOf(rules: GrammarRules): Vocabulary {
-  const literals = new Set([...rules.values()].flatMap(literalsIn))
+export function buildVocabulary(rules: GrammarRules): Vocabulary {
+  const literals = new Set([...rules.values()].flatMap(collectGrammarLiterals))
   const terminals = [...CLASSES.map((name) => `<${name}>`), ...literals]
   const numberOf = new Map(terminals.map((text, index) => [text, index]))
   const vocabulary = { size: terminals.length, numberOf }
-  return { ...vocabulary, tokenRules: tokenRules(rules, vocabulary) }
+  return { ...vocabulary, tokenRules: buildSingleTokenRules(rules, vocabulary) }
 }
 
-export function terminalOf({ kind, text }: Token, { numberOf }: Vocabulary): number {
+export function getTerminalNumber({ kind, text }: Token, { numberOf }: Vocabulary): number {
   const literal =
     kind === 'operator'
       ? numberOf.get(text)
       : kind === 'word'
         ? numberOf.get(text.toUpperCase())
         : undefined
-  return literal ?? CLASSES.indexOf(classOf(kind))
+  return literal ?? CLASSES.indexOf(classifyTokenKind(kind))
 }
 
-function classOf(kind: Token['kind']): TokenClass {
+function classifyTokenKind(kind: Token['kind']): TokenClass {
   switch (kind) {
     case 'word':
     case 'string':
@@ -46,19 +46,22 @@ function classOf(kind: Token['kind']): TokenClass {
   }
 }
 
-function literalsIn(part: GrammarPart | undefined): readonly string[] {
+function collectGrammarLiterals(part: GrammarPart | undefined): readonly string[] {
   if (!part) return []
   const texts = part.kind === 'token' ? [part.text] : part.kind === 'list' ? [','] : []
-  return [...texts, ...part.items.flatMap(literalsIn)]
+  return [...texts, ...part.items.flatMap(collectGrammarLiterals)]
 }
 
 /**
  * Builds the terminal sets of single-token rules. Function and type names may be keywords that
  * other names may not, and a name after a dot may be any word.
  */
-function tokenRules(rules: GrammarRules, vocabulary: Terminals): ReadonlyMap<string, TerminalSet> {
+function buildSingleTokenRules(
+  rules: GrammarRules,
+  vocabulary: Terminals,
+): ReadonlyMap<string, TerminalSet> {
   const words = (...names: readonly string[]) =>
-    new Set(names.flatMap((name) => literalsIn(rules.get(name))))
+    new Set(names.flatMap((name) => collectGrammarLiterals(rules.get(name))))
   const unreserved = words('UnreservedKeyword', 'ColumnNameKeyword')
   const joining = words('FuncNameKeyword', 'TypeNameKeyword')
   const reserved = words('ReservedKeyword')

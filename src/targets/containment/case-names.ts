@@ -62,11 +62,11 @@ export function isInAttached({ isHome, name }: NamePart): boolean {
   return !isHome || name === 'main'
 }
 
-export function ownSchema(name: string): string {
+export function buildSchemaPlaceholder(name: string): string {
   return `\${schema:${encodeName(name)}}`
 }
 
-export function ownDatabase(name: string): string {
+export function buildDatabasePlaceholder(name: string): string {
   return `\${db:${encodeName(name)}}`
 }
 

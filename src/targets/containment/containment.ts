@@ -1,12 +1,12 @@
 import type { Token } from '../../sql/lexer.js'
-import { lastName, type ObjectName } from '../../sql/names/object-names.js'
+import { getUnqualifiedName, type ObjectName } from '../../sql/names/object-names.js'
 import type { ParsedStatement, StatementReader } from '../../sql/names/statement-facts.js'
 import { splitStatements } from '../../sql/split.js'
 import { CaseNames, toNamePart } from './case-names.js'
 import { mapDefaultSchemaChange, type TokenEdits } from './default-schema.js'
 import { redirectFiles } from './files.js'
 import { FunctionCatalog } from './functions.js'
-import { mapName } from './map-names.js'
+import { mapObjectName } from './map-names.js'
 import { usesSessionState } from './pooled-state.js'
 import type { SessionNamespace } from './session-namespace.js'
 import { checkStatementKind } from './statement-kinds.js'
@@ -111,7 +111,7 @@ export class Containment {
   /** Appends the flag that would allow the rejected statement. */
   private addFlagHint({ because }: ContainmentRefusal): ContainmentRefusal {
     const needsNoHint = this.rules.isOwnServer || because.includes('--') || because === POOLED
-    return refuse(needsNoHint ? because : `${because} (--unprotected <database> allows it)`)
+    return buildRejection(needsNoHint ? because : `${because} (--unprotected <database> allows it)`)
   }
 
   private statement(
@@ -121,14 +121,15 @@ export class Containment {
   ): StatementEdits | ContainmentRefusal {
     if (!facts) return checkUnparsed(tokens, session)
     const { traits } = this.rules
-    if (traits?.has('transaction-pool') && usesSessionState(tokens, facts)) return refuse(POOLED)
+    if (traits?.has('transaction-pool') && usesSessionState(tokens, facts))
+      return buildRejection(POOLED)
     const edits: TokenEdits = new Map()
     let to = session.at
     for (const statement of facts.statements) {
       const because = checkStatementKind(statement, tokens, facts, this.rules)
-      if (because !== undefined) return refuse(because)
+      if (because !== undefined) return buildRejection(because)
       const files = redirectFiles(statement, tokens, { ...this.rules, names: this.names })
-      if ('refused' in files) return refuse(files.refused)
+      if ('refused' in files) return buildRejection(files.refused)
       const [homeDatabase, { databases }] = [this.homeDatabase ?? '', this.names]
       const move = mapDefaultSchemaChange(statement, tokens, {
         databases,
@@ -136,7 +137,9 @@ export class Containment {
         current: to.database,
       })
       if (!homeDatabase && to.database && move?.edits.size && !move.to.database)
-        return refuse("it switches back to the server's default database, whose name is unknown")
+        return buildRejection(
+          "it switches back to the server's default database, whose name is unknown",
+        )
       for (const [at, text] of [...files.edits, ...(move?.edits ?? [])]) edits.set(at, text)
       to = move?.to ?? to
     }
@@ -147,15 +150,19 @@ export class Containment {
     const sent: SentName[] = []
     for (const name of facts.names) {
       if (edits.has(name.start)) continue
-      const mapped = mapName(name, tokens, place)
+      const mapped = mapObjectName(name, tokens, place)
       const refused = this.callRefusal(name, tokens, session) ?? mapped.refused
-      if (refused !== undefined) return refuse(refused)
+      if (refused !== undefined) return buildRejection(refused)
       if (name.kind === 'table' && name.use === 'creates')
         this.recordTable(name, tokens, mapped.text)
-      replace(edits, name, mapped.text)
+      replaceNameTokens(edits, name, mapped.text)
       sent.push({ name, text: mapped.text })
       if (keepsBare)
-        replace(bareEdits, name, mapName(name, tokens, { ...place, keepsUnqualified: true }).text)
+        replaceNameTokens(
+          bareEdits,
+          name,
+          mapObjectName(name, tokens, { ...place, keepsUnqualified: true }).text,
+        )
     }
     if (traits?.has('duckdb-file')) {
       const because = this.wal.check(
@@ -163,14 +170,14 @@ export class Containment {
         tokens,
         sent,
       )
-      if (because !== undefined) return refuse(because)
+      if (because !== undefined) return buildRejection(because)
     }
     const changes = facts.names.some(({ use }) => use !== 'reads')
     return {
       edits,
       bareEdits,
       changes,
-      after: { at: to, temporary: temporaryAfter(facts.names, tokens, session) },
+      after: { at: to, temporary: addTemporaryNames(facts.names, tokens, session) },
     }
   }
 
@@ -185,7 +192,7 @@ export class Containment {
   ): string | undefined {
     const { isOwnServer, functions = EMPTY_CATALOG } = this.rules
     if (isOwnServer || name.kind !== 'function' || name.use !== 'reads') return undefined
-    const called = lastName(name, tokens)
+    const called = getUnqualifiedName(name, tokens)
     // For example, `${db:lake}.snapshots()`.
     const isQualified = name.end > name.start + 1 && toNamePart(tokens[name.start] as Token).isOwn
     const isOwn = isQualified || this.names.functions.has(called) || temporary.has(called)
@@ -198,7 +205,7 @@ export class Containment {
    */
   private recordCreated(name: ObjectName, tokens: readonly Token[]): void {
     if (name.use !== 'creates' || name.isTemporary) return
-    const last = lastName(name, tokens)
+    const last = getUnqualifiedName(name, tokens)
     const { types, functions, schemas, databases } = this.names
     const known = { type: types, function: functions, schema: schemas, database: databases }
     if (name.kind in known) known[name.kind as keyof typeof known].add(last)
@@ -207,7 +214,7 @@ export class Containment {
   private recordTable(name: ObjectName, tokens: readonly Token[], sent: string): void {
     if (name.isTemporary) return
     const { tables } = this.names
-    const last = lastName(name, tokens)
+    const last = getUnqualifiedName(name, tokens)
     const places = tables.get(last) ?? new Set()
     places.add(sent.slice(0, sent.lastIndexOf('.')))
     tables.set(last, places)
@@ -235,7 +242,7 @@ interface StatementEdits {
   readonly after: SessionNamespace
 }
 
-function refuse(because: string): ContainmentRefusal {
+function buildRejection(because: string): ContainmentRefusal {
   return { kind: 'refuse', because }
 }
 
@@ -260,22 +267,24 @@ function checkUnparsed(
     kind === 'word' ? PLAIN_WORDS.test(text) : !/^(?:\(|;)/.test(text),
   )
   if (!isQuery || !isPlain)
-    return refuse(
+    return buildRejection(
       `DuckDB's grammar does not take this ${first?.text.toUpperCase()}, so its effects are unknown`,
     )
   return { edits: new Map(), bareEdits: new Map(), changes: false, after: session }
 }
 
-function temporaryAfter(
+function addTemporaryNames(
   names: readonly ObjectName[],
   tokens: readonly Token[],
   { temporary }: SessionNamespace,
 ): ReadonlySet<string> {
-  const made = names.filter(({ isTemporary }) => isTemporary).map((name) => lastName(name, tokens))
+  const made = names
+    .filter(({ isTemporary }) => isTemporary)
+    .map((name) => getUnqualifiedName(name, tokens))
   return made.length === 0 ? temporary : new Set([...temporary, ...made])
 }
 
-function replace(edits: TokenEdits, { start, end }: ObjectName, text: string): void {
+function replaceNameTokens(edits: TokenEdits, { start, end }: ObjectName, text: string): void {
   for (let at = start; at < end; at += 1) edits.set(at, at === start ? text : '')
 }
 

@@ -2,11 +2,11 @@ import { identifierName, quoteIdentifier, quoteString } from '../../sql/identifi
 import type { Token } from '../../sql/lexer.js'
 import type { StatementNode } from '../../sql/names/statement-facts.js'
 import {
+  buildDatabasePlaceholder,
+  buildSchemaPlaceholder,
   HOME,
   isInAttached,
   type NamePart,
-  ownDatabase,
-  ownSchema,
   toNamePart,
 } from './case-names.js'
 import { type DefaultSchema, HOME_DEFAULT_SCHEMA } from './session-namespace.js'
@@ -145,7 +145,7 @@ function mapSchemaName(
     return { text: first?.text ?? '', to: HOME_DEFAULT_SCHEMA }
   const isDatabase = first.isOwn ? /^"?\$\{db:/.test(first.text) : names.databases.has(first.name)
   if (isDatabase) {
-    const database = first.isOwn ? first.text : ownDatabase(first.name)
+    const database = first.isOwn ? first.text : buildDatabasePlaceholder(first.name)
     const schema = second ? quoteIfNeeded(second) : 'main'
     return {
       text: second ? `${database}.${schema}` : database,
@@ -166,6 +166,6 @@ function mapSchemaName(
     const qualifier = `${database}.${quoteIfNeeded(first)}`
     return { text: first.isOwn ? first.text : qualifier, to: { qualifier, database } }
   }
-  const own = first.isOwn ? first.text : first.isHome ? HOME : ownSchema(first.name)
+  const own = first.isOwn ? first.text : first.isHome ? HOME : buildSchemaPlaceholder(first.name)
   return { text: qualifyHomeSchema(own, names), to: { qualifier: own } }
 }

@@ -2,8 +2,8 @@ import { basename } from 'node:path'
 import type { Token } from '../../sql/lexer.js'
 import type { StatementNode } from '../../sql/names/statement-facts.js'
 import { isReadOnly } from '../../sql/read-paths.js'
-import { stringValue } from '../../sql/string-value.js'
-import { type CaseNames, ownDatabase, toNamePart } from './case-names.js'
+import { parseStringLiteral } from '../../sql/string-value.js'
+import { buildDatabasePlaceholder, type CaseNames, toNamePart } from './case-names.js'
 import type { TokenEdits } from './default-schema.js'
 
 /** Files that an input writes go to this folder instead. It is deleted with the case. */
@@ -37,7 +37,7 @@ export function redirectFiles(
   const token = tokens[at]
   if (token?.kind !== 'string')
     return { refused: 'it writes to a path that is only known at run time' }
-  const path = stringValue(token.text)
+  const path = parseStringLiteral(token.text)
   const isAttached = statement.rule === 'AttachStatement'
   const isInMemory = isAttached && IN_MEMORY.test(path)
   // A DuckDB that goldeneye started gets a copy of a read-only database (see user-files.ts).
@@ -99,7 +99,7 @@ function findUnsafeOption(rule: string, following: readonly Token[]): string | u
 
 function isUnsafeAttachOption({ text: name }: Token, [value, ...more]: readonly Token[]): boolean {
   if (!value || (more.length === 0 && value.kind === 'number')) return false
-  const written = value.kind === 'string' ? stringValue(value.text) : value.text
+  const written = value.kind === 'string' ? parseStringLiteral(value.text) : value.text
   const isDuckDB = /^type$/i.test(name) && /^duckdb$/i.test(written)
   const isNonPath = NON_PATH_OPTIONS.test(name) || /^(?:true|false)$/i.test(written)
   const isOwn = value.kind === 'string' && OWN_PATH.test(written)
@@ -142,10 +142,11 @@ function setDatabaseAlias(
   const text = tokens[path]?.text ?? ''
   const name = given
     ? given.text.replace(/^"(.*)"$/, '$1').toLowerCase()
-    : databaseNameFromPath(stringValue(text))
+    : databaseNameFromPath(parseStringLiteral(text))
   names.databases.add(name)
-  if (alias === undefined) edits.set(path, `${edits.get(path) ?? text} AS ${ownDatabase(name)}`)
-  else edits.set(alias, ownDatabase(name))
+  if (alias === undefined)
+    edits.set(path, `${edits.get(path) ?? text} AS ${buildDatabasePlaceholder(name)}`)
+  else edits.set(alias, buildDatabasePlaceholder(name))
 }
 
 function databaseNameFromPath(path: string): string {

@@ -1,6 +1,6 @@
 import type { Outcome, Row } from '../../model/outcome.js'
 import type { Token } from '../../sql/lexer.js'
-import { lastName } from '../../sql/names/object-names.js'
+import { getUnqualifiedName } from '../../sql/names/object-names.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { evaluateInDuckDB } from '../duckdb/evaluate.js'
 
@@ -94,7 +94,7 @@ export class FunctionCatalog {
     const { tokens, facts } = reader.read(isQuery ? macro : `SELECT ${macro}`)
     const called = facts?.names.filter(({ kind }) => kind === 'function')
     // Passing no argument tokens rejects functions such as nextval, which here would name a user's sequence.
-    return called?.every((name) => !this.refusal(lastName(name, tokens), [])) ?? false
+    return called?.every((name) => !this.refusal(getUnqualifiedName(name, tokens), [])) ?? false
   }
 
   /**

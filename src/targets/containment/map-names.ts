@@ -1,14 +1,14 @@
 import { identifierName, quoteString } from '../../sql/identifiers.js'
 import { isSignificant, type Token, tokenize } from '../../sql/lexer.js'
 import type { ObjectName } from '../../sql/names/object-names.js'
-import { stringValue } from '../../sql/string-value.js'
+import { parseStringLiteral } from '../../sql/string-value.js'
 import {
+  buildDatabasePlaceholder,
+  buildSchemaPlaceholder,
   type CaseNames,
   HOME,
   isInAttached,
   type NamePart,
-  ownDatabase,
-  ownSchema,
   toNamePart,
 } from './case-names.js'
 import type { SessionNamespace } from './session-namespace.js'
@@ -34,26 +34,26 @@ const SYSTEM_VIEW = /^(?:pg_|duckdb_|pragma_|sqlite_(?:temp_)?(?:master|schema)$
 const FILE = /[/\\]|\.(?:csv|tsv|json|ndjson|jsonl|parquet|db|duckdb)(?:\.\w+)?$/i
 
 /** Qualifies a name with the case's schema or database, replacing any qualifier from the input. */
-export function mapName(
+export function mapObjectName(
   name: ObjectName,
   tokens: readonly Token[],
   context: NameMappingContext,
 ): MappedName {
-  if (name.isString) return mapString(name, tokens, context)
+  if (name.isString) return mapNameInStringLiteral(name, tokens, context)
   if (name.isFixed) return { text: tokens[name.start]?.text ?? '' }
   const parts = tokens.slice(name.start, name.end).filter((_, index) => index % 2 === 0)
-  return mapParts(name, parts, context)
+  return mapNameParts(name, parts, context)
 }
 
 /** Maps a name inside a string literal, such as `'public.ids'`, and quotes it again. */
-function mapString(
+function mapNameInStringLiteral(
   name: ObjectName,
   tokens: readonly Token[],
   context: NameMappingContext,
 ): MappedName {
   const text = tokens[name.start]?.text ?? ''
   // \u and U& escapes could hide a name from this check.
-  const inside = /^u/i.test(text) ? [] : tokenize(stringValue(text)).filter(isSignificant)
+  const inside = /^u/i.test(text) ? [] : tokenize(parseStringLiteral(text)).filter(isSignificant)
   const isName = inside.every(({ text }, index) => (index % 2 === 0 ? isPart(text) : text === '.'))
   if (inside.length === 0 || !isName)
     return name.use === 'reads'
@@ -62,7 +62,7 @@ function mapString(
   const parts = inside.filter((_, index) => index % 2 === 0)
   if (name.kind === 'database' && !isAttached(parts[0] as Token, context))
     return { text, refused: `${text} was not attached by this case` }
-  const mapped = mapParts({ ...name, isString: undefined }, parts, context)
+  const mapped = mapNameParts({ ...name, isString: undefined }, parts, context)
   return { ...mapped, text: quoteString(mapped.text) }
 }
 
@@ -77,21 +77,25 @@ function isPart(text: string): boolean {
 
 type Naming = Omit<ObjectName, 'start' | 'end'>
 
-function mapParts(name: Naming, tokens: readonly Token[], context: NameMappingContext): MappedName {
+function mapNameParts(
+  name: Naming,
+  tokens: readonly Token[],
+  context: NameMappingContext,
+): MappedName {
   const parts = tokens.map(toNamePart)
   const whole = parts.map(({ text }) => text).join('.')
   const [first, second] = parts
   if (!first) return { text: whole }
-  if (name.kind === 'database') return { text: database(first) }
+  if (name.kind === 'database') return { text: mapDatabaseName(first) }
   if (name.kind === 'schema') return mapSchema(name, parts, context)
-  if (name.kind === 'column') return { text: mapColumn(parts, context) }
-  if (name.kind === 'owner') return mapOwner(name, tokens, context)
+  if (name.kind === 'column') return { text: mapColumnReference(parts, context) }
+  if (name.kind === 'owner') return mapOwnedByName(name, tokens, context)
   if (!second) return { text: mapUnqualified(name, tokens[0] as Token, context) }
   if (first.isOwn || first.isTemporary) return { text: whole }
   if (first.isSystem) return { text: whole, ...rejectSystemWrite(name, whole) }
   if (name.kind === 'function' && name.use === 'reads' && isBuiltIn(parts, context))
     return { text: parts.at(-1)?.text ?? whole }
-  return { text: [...qualifier(parts.slice(0, -1), context), parts.at(-1)?.text].join('.') }
+  return { text: [...mapQualifier(parts.slice(0, -1), context), parts.at(-1)?.text].join('.') }
 }
 
 function rejectSystemWrite({ use }: Naming, whole: string): Pick<MappedName, 'refused'> {
@@ -108,18 +112,18 @@ function isBuiltIn(parts: readonly NamePart[], { names }: NameMappingContext): b
 }
 
 /** Maps the schema, or the database and schema, of a qualified name. */
-function qualifier(parts: readonly NamePart[], context: NameMappingContext): readonly string[] {
+function mapQualifier(parts: readonly NamePart[], context: NameMappingContext): readonly string[] {
   const [first, second] = parts
   if (!first) return [HOME]
   if (first.isOwn) return parts.map(({ text }) => text)
   if (context.names.databases.has(first.name))
-    return [ownDatabase(first.name), ...parts.slice(1).map(({ text }) => text)]
+    return [buildDatabasePlaceholder(first.name), ...parts.slice(1).map(({ text }) => text)]
   // Drop the database from `crm.sales.t`: it is the input's source database, and the case keeps all
   // schemas in one database.
-  if (second) return qualifier(parts.slice(1), context)
+  if (second) return mapQualifier(parts.slice(1), context)
   const { database } = context.session.at
   if (database !== undefined && isInAttached(first)) return [database, first.text]
-  return [first.isHome ? HOME : ownSchema(first.name)]
+  return [first.isHome ? HOME : buildSchemaPlaceholder(first.name)]
 }
 
 function mapUnqualified(name: Naming, token: Token, context: NameMappingContext): string {
@@ -152,8 +156,8 @@ function findTableSchema(
   return [qualifier, ...further, HOME].find((one) => places.has(one)) ?? qualifier
 }
 
-function database({ isOwn, isTemporary, name, text }: NamePart): string {
-  return isOwn || isTemporary ? text : ownDatabase(name)
+function mapDatabaseName({ isOwn, isTemporary, name, text }: NamePart): string {
+  return isOwn || isTemporary ? text : buildDatabasePlaceholder(name)
 }
 
 function mapSchema(
@@ -166,20 +170,27 @@ function mapSchema(
   if (last.isSystem || last.isTemporary) return { text: whole, ...rejectSystemWrite(name, whole) }
   // SHOW TABLES FROM also accepts a database.
   const isDatabase = name.use === 'reads' && context.names.databases.has(last.name)
-  return { text: isDatabase ? ownDatabase(last.name) : qualifier(parts, context).join('.') }
+  return {
+    text: isDatabase ? buildDatabasePlaceholder(last.name) : mapQualifier(parts, context).join('.'),
+  }
 }
 
 /**
  * Maps `OWNED BY a.b`, which is table b of a schema or column b of a table, depending on what the
  * case created.
  */
-function mapOwner(name: Naming, tokens: readonly Token[], context: NameMappingContext): MappedName {
+function mapOwnedByName(
+  name: Naming,
+  tokens: readonly Token[],
+  context: NameMappingContext,
+): MappedName {
   const table: Naming = { ...name, kind: 'table' }
   const [last, before] = tokens.map(toNamePart).reverse()
   // In PostgreSQL, NONE is a keyword here.
   if (!last || (!before && last.text.toUpperCase() === 'NONE')) return { text: last?.text ?? '' }
-  if (!before || !isTable(before, tokens.length, context)) return mapParts(table, tokens, context)
-  const { text, refused } = mapParts(table, tokens.slice(0, -1), context)
+  if (!before || !isTable(before, tokens.length, context))
+    return mapNameParts(table, tokens, context)
+  const { text, refused } = mapNameParts(table, tokens.slice(0, -1), context)
   return { text: `${text}.${last.text}`, refused }
 }
 
@@ -191,14 +202,14 @@ function isTable(part: NamePart, partCount: number, context: NameMappingContext)
 }
 
 /** `a.b.c` may be a field of a column, so a part is mapped only if it is known as a schema or database. */
-function mapColumn(parts: readonly NamePart[], context: NameMappingContext): string {
+function mapColumnReference(parts: readonly NamePart[], context: NameMappingContext): string {
   const [first, second] = parts as readonly [NamePart, NamePart]
   const texts = parts.map(({ text }) => text)
   const isDatabase = parts.length > 3 && !first.isOwn && (second.isHome || second.isOwn)
-  if (isDatabase) return [...qualifier(parts.slice(0, 2), context), ...texts.slice(2)].join('.')
+  if (isDatabase) return [...mapQualifier(parts.slice(0, 2), context), ...texts.slice(2)].join('.')
   const { databases, schemas } = context.names
   const isKnown = first.isHome || databases.has(first.name) || schemas.has(first.name)
   return isKnown
-    ? [...qualifier(parts.slice(0, 1), context), ...texts.slice(1)].join('.')
+    ? [...mapQualifier(parts.slice(0, 1), context), ...texts.slice(1)].join('.')
     : texts.join('.')
 }

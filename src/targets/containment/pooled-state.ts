@@ -1,5 +1,5 @@
 import type { Token } from '../../sql/lexer.js'
-import { lastName } from '../../sql/names/object-names.js'
+import { getUnqualifiedName } from '../../sql/names/object-names.js'
 import type { StatementFacts } from '../../sql/names/statement-facts.js'
 
 const STATEFUL_RULES =
@@ -24,7 +24,7 @@ export function usesSessionState(tokens: readonly Token[], facts: StatementFacts
       (name) =>
         name.isTemporary ||
         (name.end > name.start + 1 && /^"?(?:pg_)?temp"?$/i.test(tokens[name.start]?.text ?? '')) ||
-        (name.kind === 'function' && STATEFUL_FUNCTIONS.test(lastName(name, tokens))),
+        (name.kind === 'function' && STATEFUL_FUNCTIONS.test(getUnqualifiedName(name, tokens))),
     )
   )
 }

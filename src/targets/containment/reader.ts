@@ -1,8 +1,8 @@
 import { UsageError } from '../../model/errors.js'
-import { withPostgresStatements } from '../../sql/dialect-grammar.js'
+import { addPostgresSyntax } from '../../sql/dialect-grammar.js'
 import { StatementReader } from '../../sql/names/statement-facts.js'
 import { readUsableGrammar } from '../../sql/peg/usable.js'
-import { duckdbGrammarText } from '../duckdb/grammar-text.js'
+import { extractDuckDBGrammarText } from '../duckdb/grammar-text.js'
 
 let sharedReader: Promise<StatementReader> | undefined
 
@@ -10,14 +10,14 @@ let sharedReader: Promise<StatementReader> | undefined
  * Returns the statement reader that all targets in a process share. Throws UsageError if DuckDB
  * ships no grammar.
  */
-export function statementReader(): Promise<StatementReader> {
+export function getSharedStatementReader(): Promise<StatementReader> {
   sharedReader ??= createReader()
   return sharedReader
 }
 
 async function createReader(): Promise<StatementReader> {
-  const text = await duckdbGrammarText()
-  const grammar = text === undefined ? undefined : readUsableGrammar(withPostgresStatements(text))
+  const text = await extractDuckDBGrammarText()
+  const grammar = text === undefined ? undefined : readUsableGrammar(addPostgresSyntax(text))
   if (grammar) return new StatementReader(grammar)
   throw new UsageError(
     'The installed DuckDB does not include its SQL grammar, which goldeneye needs to tell what a statement changes.',

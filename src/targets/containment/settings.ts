@@ -1,6 +1,6 @@
 import { identifierName } from '../../sql/identifiers.js'
 import type { Token } from '../../sql/lexer.js'
-import { stringValue } from '../../sql/string-value.js'
+import { parseStringLiteral } from '../../sql/string-value.js'
 
 /** DuckDB settings that SET changes only for the session. */
 const DUCKDB = `calendar timezone schema search_path
@@ -71,7 +71,7 @@ export function checkSettingStatement(statement: readonly Token[]): string | und
   const isSessionOnly = SESSION_SETTINGS.has(name) || (isScoped && NEEDS_SESSION_SCOPE.has(name))
   if (scope === 'GLOBAL' || !isSessionOnly) return `it sets ${name} for all sessions`
   const value = statement.at(-1)
-  const written = value?.kind === 'string' ? stringValue(value.text) : (value?.text ?? '')
+  const written = value?.kind === 'string' ? parseStringLiteral(value.text) : (value?.text ?? '')
   const isReset = /^reset$/i.test(statement[0]?.text ?? '')
   return isReset || (SAFE_LEXER_VALUES[name]?.test(written) ?? true)
     ? undefined

@@ -12,7 +12,7 @@ const alwaysReject = (because: string) => () => because
 const requireTable: Check = (_, names) =>
   names.some(({ kind }) => kind === 'table') ? undefined : 'it affects all tables on the server'
 
-function allSent(rules: string): Readonly<Record<string, 'sent'>> {
+function markRulesAsSent(rules: string): Readonly<Record<string, 'sent'>> {
   return Object.fromEntries(rules.split(/\s+/).map((rule) => [rule, 'sent'] as const))
 }
 
@@ -21,18 +21,18 @@ function allSent(rules: string): Readonly<Record<string, 'sent'>> {
  * any server.
  */
 export const STATEMENT_KINDS: Readonly<Record<string, 'sent' | Check>> = {
-  ...allSent(`SelectStatement InsertStatement UpdateStatement DeleteStatement MergeIntoStatement TruncateStatement
+  ...markRulesAsSent(`SelectStatement InsertStatement UpdateStatement DeleteStatement MergeIntoStatement TruncateStatement
     ExplainStatement PrepareStatement ExecuteStatement DeallocateStatement TransactionStatement CommentStatement
     CallStatement CopyStatement ExportStatement AttachStatement DetachStatement UseStatement`),
-  ...allSent(`CreateStatement CreateTableStmt CreateViewStmt CreateMacroStmt CreateSequenceStmt CreateTypeStmt
+  ...markRulesAsSent(`CreateStatement CreateTableStmt CreateViewStmt CreateMacroStmt CreateSequenceStmt CreateTypeStmt
     CreateSchemaStmt CreateIndexStmt`),
-  ...allSent(
+  ...markRulesAsSent(
     `DropStatement DropTable DropTableFunction DropFunction DropSchema DropIndex DropSequence DropType`,
   ),
-  ...allSent(
+  ...markRulesAsSent(
     `AlterStatement AlterTableStmt AlterViewStmt AlterSequenceStmt AlterDatabaseStmt AlterSchemaStmt`,
   ),
-  ...allSent(`DiscardStatement SavepointStatement DeclareStatement FetchStatement CloseStatement SetSchemaStatement
+  ...markRulesAsSent(`DiscardStatement SavepointStatement DeclareStatement FetchStatement CloseStatement SetSchemaStatement
     SessionStatement`),
   SetStatement: checkSettingStatement,
   ResetStatement: checkSettingStatement,

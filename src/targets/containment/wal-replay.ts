@@ -1,5 +1,5 @@
 import type { Token } from '../../sql/lexer.js'
-import { lastName, type ObjectName } from '../../sql/names/object-names.js'
+import { getUnqualifiedName, type ObjectName } from '../../sql/names/object-names.js'
 
 /** A name in a statement, with the qualified text that is sent for it. */
 export interface SentName {
@@ -40,13 +40,13 @@ export class WalReplayGuard {
 
   private findHazard(rules: readonly string[], tokens: readonly Token[], { name, text }: SentName) {
     if (rules.includes('CreateTypeStmt')) return 'CREATE TYPE'
-    const table = lastName(name, tokens)
+    const table = getUnqualifiedName(name, tokens)
     const rest = () => toShape(tokens.slice(name.end))
-    if (rules.includes('CreateTableStmt') && hasLookup(columnList(rest())))
+    if (rules.includes('CreateTableStmt') && hasLookup(extractColumnList(rest())))
       this.withLookups.add(table)
     if (
       rules.includes('DropSchema') &&
-      this.altered.has(unquote(text)) &&
+      this.altered.has(unquoteAndLowercase(text)) &&
       /\bCASCADE\b/.test(rest())
     )
       return 'DROP SCHEMA CASCADE over an altered table'
@@ -57,15 +57,15 @@ export class WalReplayGuard {
     if (this.withLookups.has(table)) {
       if (!isRename)
         return 'altering a table that has a computed default, check or generated column'
-      this.withLookups.add(lastName({ end: name.end + 3 }, tokens))
+      this.withLookups.add(getUnqualifiedName({ end: name.end + 3 }, tokens))
     }
     const hazard = isComment || isRename ? undefined : findAlterHazard(rest())
-    if (hazard === undefined) this.altered.add(unquote(text).split('.')[0] ?? '')
+    if (hazard === undefined) this.altered.add(unquoteAndLowercase(text).split('.')[0] ?? '')
     return hazard
   }
 }
 
-function unquote(text: string): string {
+function unquoteAndLowercase(text: string): string {
   return text.replaceAll('"', '').toLowerCase()
 }
 
@@ -79,7 +79,7 @@ function toShape(tokens: readonly Token[]): string {
 }
 
 /** The parenthesized list at the start of a shape, without the query of a CREATE TABLE AS. */
-function columnList(shape: string): string {
+function extractColumnList(shape: string): string {
   return shape.startsWith('(') ? shape.replace(/\) AS (?:SELECT|FROM|VALUES|WITH) .*/, ') ') : ''
 }
 

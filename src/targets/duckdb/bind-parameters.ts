@@ -48,11 +48,15 @@ export class ParameterBinder {
   }
 
   private async typed(parameters: readonly Parameter[]): Promise<(TypedValue | undefined)[]> {
-    const others = parameters.filter((one) => one.type !== 'VARCHAR' && !this.made.has(keyOf(one)))
+    const others = parameters.filter(
+      (one) => one.type !== 'VARCHAR' && !this.made.has(buildParameterKey(one)),
+    )
     const values =
       others.length === 0 ? [] : ((await this.cast(others)) ?? (await this.castEach(others)))
     const typed = parameters.map((one) =>
-      one.type === 'VARCHAR' ? undefined : (this.made.get(keyOf(one)) ?? values.shift()),
+      one.type === 'VARCHAR'
+        ? undefined
+        : (this.made.get(buildParameterKey(one)) ?? values.shift()),
     )
     for (const [at, value] of typed.entries()) this.keep(parameters[at] as Parameter, value)
     return typed
@@ -61,7 +65,7 @@ export class ParameterBinder {
   private keep(parameter: Parameter, value: TypedValue | undefined): void {
     if (!this.keeps || !value || !isCacheable(parameter)) return
     if (this.made.size >= KEPT_MAX) this.made.clear()
-    this.made.set(keyOf(parameter), value)
+    this.made.set(buildParameterKey(parameter), value)
   }
 
   /** Fallback for when casting all parameters in one statement fails. */
@@ -88,7 +92,7 @@ function isCacheable({ text }: Parameter): boolean {
   return text === null || (text.length <= KEPT_LENGTH_MAX && /\d|^(?:true|false)$/.test(text))
 }
 
-function keyOf({ type, text }: Parameter): string {
+function buildParameterKey({ type, text }: Parameter): string {
   return text === null ? type : `${type}\n${text}`
 }
 

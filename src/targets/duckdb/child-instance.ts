@@ -2,11 +2,11 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
-import { leadingWords } from '../../sql/lexer.js'
+import { readLeadingWords } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { ParameterBinder } from './bind-parameters.js'
 import { ChildSession } from './child-session.js'
-import { confine } from './confine.js'
+import { restrictFileAccess } from './confine.js'
 import { setDuckDBLibrary } from './library-functions.js'
 import { keepByteOrderMarks } from './node-api-fixes.js'
 import { ALL_OPTIMIZERS, type InstanceSettings } from './protocol.js'
@@ -41,7 +41,7 @@ export class ChildInstance {
     await admin.run("SET GLOBAL TimeZone = 'UTC'")
     for (const file of settings.extensions ?? []) await admin.run(`LOAD ${quoteString(file)}`)
     await setGlobal(admin, settings)
-    if (settings.folders) await confine(admin, settings.folders)
+    if (settings.folders) await restrictFileAccess(admin, settings.folders)
     return new ChildInstance({ instance, folder }, admin, await instance.connect(), settings)
   }
 
@@ -58,8 +58,8 @@ export class ChildInstance {
     if (this.isChanged) return
     for (const { text } of splitStatements(sql)) {
       // Variables belong to the connection.
-      if (leadingWords(text, 2)[1] === 'VARIABLE') continue
-      if (CHANGES_SETTINGS.has(leadingWords(text, 1)[0] ?? '') || SWITCHES.test(text)) {
+      if (readLeadingWords(text, 2)[1] === 'VARIABLE') continue
+      if (CHANGES_SETTINGS.has(readLeadingWords(text, 1)[0] ?? '') || SWITCHES.test(text)) {
         this.isChanged = true
         this.binder.keepNothing()
       }

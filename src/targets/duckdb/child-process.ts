@@ -3,7 +3,7 @@ import type { Socket } from 'node:net'
 import { homeDirectory } from '../../files/home-directory.js'
 import type { Outcome } from '../../model/outcome.js'
 import { Channel } from '../processes/channel.js'
-import { packageArguments, programFile } from '../processes/package-folder.js'
+import { buildYarnPnpArguments, resolveCompiledProgram } from '../processes/package-folder.js'
 import { THREAD_POOL_SIZE, WAKING_FD } from './idle-threads.js'
 import type {
   DuckDBProcessAnswer,
@@ -45,9 +45,9 @@ export class DuckDBChild {
   death: string | undefined
 
   private constructor({ module, environment }: InstanceSettings) {
-    this.process = fork(programFile('src/targets/duckdb/child.ts'), [], {
+    this.process = fork(resolveCompiledProgram('src/targets/duckdb/child.ts'), [], {
       execArgv: [
-        ...packageArguments(),
+        ...buildYarnPnpArguments(),
         ...(module === undefined ? [] : buildRedirectArguments(module)),
       ],
       // Use a separate process group, so that Ctrl-C reaches only the parent, which flushes its

@@ -3,16 +3,16 @@ import { isSuccess, type Outcome, type Reply, type TransactionStatus } from '../
 import type { Parameter, Statement } from '../../model/statement.js'
 import { isCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { significantTokens } from '../../sql/lexer.js'
-import { parametersOf } from '../../sql/parameters.js'
+import { takeRequiredParameters } from '../../sql/parameters.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { ParameterBinder } from './bind-parameters.js'
 import { copyIn } from './copy-in/copy-in.js'
 import { describeStatement } from './describe.js'
-import { firstPage } from './first-page.js'
+import { keepFirstPageIfAbandoned } from './first-page.js'
 import { NOT_PREPARED } from './prepare.js'
-import { outcomeColumns, readResult } from './read-result.js'
-import { duckdbMessage, Transaction } from './transaction.js'
+import { readResult, toOutcomeColumns } from './read-result.js'
+import { extractDuckDBMessage, Transaction } from './transaction.js'
 
 /** Kinds of statements whose command tag is the kind itself. For other kinds, servers return different tags. */
 const CERTAIN = new Set([
@@ -28,7 +28,7 @@ const CERTAIN = new Set([
  * Returns PostgreSQL's command tag if it is unambiguous. A COMMIT in an aborted transaction has the
  * tag ROLLBACK.
  */
-function tagOf(sql: string, before: TransactionStatus): string | undefined {
+function inferCommandTag(sql: string, before: TransactionStatus): string | undefined {
   const kind = statementKind(sql)
   if (kind === 'COMMIT' && before === 'E') return 'ROLLBACK'
   return CERTAIN.has(kind) && !isSpecial(kind, sql) ? kind : undefined
@@ -75,7 +75,7 @@ export class ChildSession {
     try {
       const outcomes = await this.outcomesOf(request)
       const { status } = this.transaction
-      return { outcomes: outcomes.map((o) => firstPage(o, request.wire)), status }
+      return { outcomes: outcomes.map((o) => keepFirstPageIfAbandoned(o, request.wire)), status }
     } finally {
       stopInterrupts()
     }
@@ -154,7 +154,7 @@ export class ChildSession {
     const outcomes: Outcome[] = []
     let { copyData } = request
     for (const { text } of slices) {
-      const params = parametersOf(text, request.params)
+      const params = takeRequiredParameters(text, request.params)
       const outcome = await this.runOne({ ...request, sql: text, params, copyData })
       if (isCopyFromStdin(text)) copyData = undefined
       outcomes.push(outcome)
@@ -194,7 +194,7 @@ export class ChildSession {
     try {
       return await this.connection.prepare(sql)
     } catch (error) {
-      if (params.length === 0 && duckdbMessage(error) === NOT_PREPARED) return undefined
+      if (params.length === 0 && extractDuckDBMessage(error) === NOT_PREPARED) return undefined
       throw error
     }
   }
@@ -209,7 +209,7 @@ export class ChildSession {
       const { columns } = await describeStatement(this.connection, text, types)
       return columns === undefined
         ? { kind: 'done', affected: undefined }
-        : { kind: 'rows', columns: outcomeColumns(columns), rows: [] }
+        : { kind: 'rows', columns: toOutcomeColumns(columns), rows: [] }
     }
     return this.attempt(text, describe, { isExecuted: false })
   }
@@ -241,7 +241,7 @@ export class ChildSession {
     try {
       const outcome = await run()
       if (!isExecuted) return outcome
-      const tag = tagOf(sql, this.transaction.status)
+      const tag = inferCommandTag(sql, this.transaction.status)
       this.transaction.succeeded(sql)
       return tag !== undefined && isSuccess(outcome) ? { ...outcome, tag } : outcome
     } catch (error) {

@@ -18,41 +18,41 @@ const sessions = new Map<number, ChildSession>()
 
 const DONE: Reply = { outcomes: [], status: undefined }
 
-function running(): ChildInstance {
+function requireInstance(): ChildInstance {
   assert(instance, 'the instance was not started')
   return instance
 }
 
-function sessionOf(number: number): ChildSession {
+function requireSession(number: number): ChildSession {
   const session = sessions.get(number)
   assert(session, `no session ${number}`)
   return session
 }
 
-async function answer(request: DuckDBProcessRequest): Promise<Reply> {
+async function executeRequest(request: DuckDBProcessRequest): Promise<Reply> {
   switch (request.op) {
     case 'start':
       instance = await ChildInstance.create(request.settings)
       return DONE
     case 'open':
-      sessions.set(request.session, await running().open(request.schema))
+      sessions.set(request.session, await requireInstance().open(request.schema))
       return DONE
     case 'send':
-      running().watch(request.sql)
-      return sessionOf(request.session).send(request)
+      requireInstance().watch(request.sql)
+      return requireSession(request.session).send(request)
     case 'close':
-      sessionOf(request.session).close()
+      requireSession(request.session).close()
       sessions.delete(request.session)
       return DONE
     case 'admin':
       return {
-        outcomes: [readResult(await running().admin.run(request.sql))],
+        outcomes: [readResult(await requireInstance().admin.run(request.sql))],
         status: undefined,
       }
     case 'renew':
       assert(sessions.size === 0, 'an instance is renewed while sessions are open')
       idle.wait()
-      instance = await running().renewed(request.isForced)
+      instance = await requireInstance().renewed(request.isForced)
       return DONE
   }
 }
@@ -65,7 +65,7 @@ async function isFatal(reply: Reply): Promise<boolean> {
   const last = reply.outcomes.at(-1)
   if (last?.kind !== 'error' || last.errorClass !== 'internal') return false
   if (INVALIDATED.test(last.message)) return true
-  return running()
+  return requireInstance()
     .admin.run('SELECT 1')
     .then(
       () => false,
@@ -73,9 +73,9 @@ async function isFatal(reply: Reply): Promise<boolean> {
     )
 }
 
-async function respond(request: DuckDBProcessRequest): Promise<DuckDBProcessAnswer> {
+async function buildResponse(request: DuckDBProcessRequest): Promise<DuckDBProcessAnswer> {
   try {
-    const reply = await answer(request)
+    const reply = await executeRequest(request)
     return (await isFatal(reply)) ? { reply, fatal: true } : { reply }
   } catch (error) {
     return { failed: error instanceof Error ? error.message : String(error) }
@@ -83,7 +83,7 @@ async function respond(request: DuckDBProcessRequest): Promise<DuckDBProcessAnsw
 }
 
 new Channel(process, {
-  request: respond,
+  request: buildResponse,
   interrupt: (session: number) => sessions.get(session)?.interrupt(),
 })
 

@@ -9,7 +9,10 @@ import { tokenizeWithDepth } from '../../sql/token-depth.js'
  * Permanently restricts DuckDB's file access to these folders. Versions before 1.2 have no
  * allowlist, so they get no file access.
  */
-export async function confine(admin: DuckDBConnection, folders: readonly string[]): Promise<void> {
+export async function restrictFileAccess(
+  admin: DuckDBConnection,
+  folders: readonly string[],
+): Promise<void> {
   const [own] = folders
   if (own !== undefined) mkdirSync(own, { recursive: true })
   const ownPlace = (name: string) => quoteString(own === undefined ? '' : join(own, name))

@@ -13,11 +13,11 @@ export async function describeByQuery(
   sql: string,
 ): Promise<readonly ResultColumn[]> {
   try {
-    const rows = await run(connection, `DESCRIBE ${sql}`)
+    const rows = await runWithNullParameters(connection, `DESCRIBE ${sql}`)
     return rows.getRows().map(([name, type]) => ({ name: String(name), type: String(type) }))
   } catch (error) {
     if (!NO_QUERY.test((error as Error).message)) throw error
-    const result = await run(connection, sql)
+    const result = await runWithNullParameters(connection, sql)
     return result.columnNames().map((name, index) => ({
       name,
       type: String(result.columnType(index)),
@@ -25,7 +25,7 @@ export async function describeByQuery(
   }
 }
 
-async function run(connection: DuckDBConnection, sql: string) {
+async function runWithNullParameters(connection: DuckDBConnection, sql: string) {
   const prepared = await connection.prepare(sql)
   try {
     for (let at = 1; at <= prepared.parameterCount; at += 1) prepared.bindNull(at)

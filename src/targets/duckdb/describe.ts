@@ -5,14 +5,14 @@ import {
   DuckDBTypeId,
   StatementType,
 } from '@duckdb/node-api'
-import { leadingWords, tokenize } from '../../sql/lexer.js'
+import { readLeadingWords, tokenize } from '../../sql/lexer.js'
 import { isQuery } from '../../sql/statement-kind.js'
 import { describeByQuery } from './describe-by-query.js'
 import { hasFunction } from './library-functions.js'
 import { readByLibrary } from './node-api-fixes.js'
-import { indexOfParameter, resolvedType } from './parameters.js'
+import { findParameterIndex, getResolvedParameterType } from './parameters.js'
 import { NOT_PREPARED, prepareStatement } from './prepare.js'
-import { typeSpelling } from './type-spelling.js'
+import { formatDuckDBType } from './type-spelling.js'
 
 /** The parameter types and result columns of a statement, obtained without executing it. */
 export interface Description {
@@ -35,32 +35,32 @@ export async function describeStatement(
   declared: readonly (string | undefined)[],
 ): Promise<Description> {
   const prepared = await prepareStatement(connection, sql)
-  if (!prepared) return { parameters: [], columns: columnsOfUnprepared(sql) }
+  if (!prepared) return { parameters: [], columns: inferUnpreparedColumns(sql) }
   try {
-    const types = parameterTypes(prepared, declared)
+    const types = resolveParameterTypes(prepared, declared)
     const parameters = types.map((type) => type ?? 'UNKNOWN')
     if (!hasFunction('duckdb_prepared_statement_column_count')) {
       const columns = mayReturnRows(sql, prepared)
-        ? await columnsOfGuess(connection, sql, types)
+        ? await describeWithGuessedTypes(connection, sql, types)
         : undefined
       return { parameters, columns }
     }
     if (!returnsRows(sql, prepared)) return { parameters, columns: undefined }
-    if (isResolved(prepared)) return { parameters, columns: columnsOf(prepared) }
-    return { parameters, columns: await columnsOfGuess(connection, sql, types) }
+    if (isResolved(prepared)) return { parameters, columns: readResultColumns(prepared) }
+    return { parameters, columns: await describeWithGuessedTypes(connection, sql, types) }
   } finally {
     prepared.destroySync()
   }
 }
 
 /** The names and types of the columns of a result or of a prepared statement. Throws UnreadAnswer. */
-export function columnsOf(
+export function readResultColumns(
   source: DuckDBMaterializedResult | DuckDBPreparedStatement,
 ): readonly ResultColumn[] {
   return readByLibrary(() =>
     Array.from({ length: source.columnCount }, (_, index) => ({
       name: source.columnName(index),
-      type: typeSpelling(source.columnType(index)),
+      type: formatDuckDBType(source.columnType(index)),
     })),
   )
 }
@@ -107,12 +107,12 @@ function mayReturnRows(sql: string, { statementType: type }: DuckDBPreparedState
 }
 
 /** A statement that cannot be prepared is either a write, which has no columns, or the EXPLAIN of a write. */
-function columnsOfUnprepared(sql: string): Description['columns'] {
-  if (leadingWords(sql, 1)[0] !== 'EXPLAIN') return undefined
+function inferUnpreparedColumns(sql: string): Description['columns'] {
+  if (readLeadingWords(sql, 1)[0] !== 'EXPLAIN') return undefined
   return ['explain_key', 'explain_value'].map((name) => ({ name, type: 'VARCHAR' }))
 }
 
-function parameterTypes(
+function resolveParameterTypes(
   prepared: DuckDBPreparedStatement,
   declared: readonly (string | undefined)[],
 ): readonly (string | undefined)[] {
@@ -121,8 +121,10 @@ function parameterTypes(
   )
   const count = Math.max(0, declared.length, ...names.filter(Number.isSafeInteger))
   return Array.from({ length: count }, (_, at) => {
-    const index = indexOfParameter(prepared, at + 1)
-    return declared[at] ?? (index === undefined ? undefined : resolvedType(prepared, index))
+    const index = findParameterIndex(prepared, at + 1)
+    return (
+      declared[at] ?? (index === undefined ? undefined : getResolvedParameterType(prepared, index))
+    )
   })
 }
 
@@ -136,22 +138,22 @@ function isResolved(prepared: DuckDBPreparedStatement): boolean {
 const CAST_PARAMETER = /CAST\((\$\d+) AS (?:"(?:[^"]|"")*"|[^()]*(?:\([^()]*\))?[^()]*)\)/g
 
 /** Treats untyped parameters as VARCHAR, or as INTEGER if that fails, as the lab does when it executes. */
-async function columnsOfGuess(
+async function describeWithGuessedTypes(
   connection: DuckDBConnection,
   sql: string,
   types: readonly (string | undefined)[],
 ): Promise<readonly ResultColumn[]> {
   const guess = (type: string) => types.map((known) => known ?? type)
   try {
-    return await columnsOfCast(connection, sql, guess('VARCHAR'))
+    return await describeWithCastParameters(connection, sql, guess('VARCHAR'))
   } catch (error) {
     if (types.every((type) => type !== undefined)) throw error
-    return columnsOfCast(connection, sql, guess('INTEGER'))
+    return describeWithCastParameters(connection, sql, guess('INTEGER'))
   }
 }
 
 /** Removes the casts from the names of the columns, so that these are the names of the original statement. */
-async function columnsOfCast(
+async function describeWithCastParameters(
   connection: DuckDBConnection,
   sql: string,
   types: readonly string[],
@@ -172,7 +174,7 @@ async function columnsOfCast(
   try {
     // With COLLATE, DuckDB does not resolve the columns even if every parameter has a type.
     const columns = isResolved(prepared)
-      ? columnsOf(prepared)
+      ? readResultColumns(prepared)
       : await describeByQuery(connection, cast)
     return columns.map(plain)
   } finally {

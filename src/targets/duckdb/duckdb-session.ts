@@ -49,7 +49,7 @@ export class DuckDBSession implements Session {
 
   async send(statement: Statement, limits: Limits): Promise<Reply> {
     const { child, binder } = this.host
-    if (child.death !== undefined) return lostBefore(child.death)
+    if (child.death !== undefined) return buildEarlierCrashReply(child.death)
     const contained = this.guard.check(statement.sql)
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
     const because = findLogFileSetting(contained.sql)
@@ -77,7 +77,7 @@ export class DuckDBSession implements Session {
     this.isOpen = false
     this.host.onClose()
     // If the process has died, its connections are closed.
-    await this.host.child.request({ op: 'close', session: this.number }).catch(ignoreDeath)
+    await this.host.child.request({ op: 'close', session: this.number }).catch(ignoreChildDiedError)
   }
 
   /** After the timeout the statement is interrupted; if it does not stop in the grace period, the process is killed. */
@@ -102,7 +102,7 @@ export class DuckDBSession implements Session {
     signal?.addEventListener('abort', giveUp, { once: true })
     try {
       const { reply, fatal } = await answer
-      if (fatal) await child.kill(`its database was invalidated by ${lastError(reply)}`)
+      if (fatal) await child.kill(`its database was invalidated by ${getLastErrorLine(reply)}`)
       return watch.late ? this.interrupted(reply, watch.late) : this.redacted(reply)
     } catch (error) {
       return this.lost(error as ChildDied, statement, watch)
@@ -125,7 +125,7 @@ export class DuckDBSession implements Session {
       ? 'no answer in time and no stop after an interrupt; the process was ended'
       : `${error.message} while it ran: ${clipLine(statement.sql, STATEMENT_SHOWN_MAX)}`
     this.host.onIncident({ kind, detail, statement })
-    return unknownReply(kind, this.host.binder.redact(detail))
+    return buildUnknownOutcomeReply(kind, this.host.binder.redact(detail))
   }
 
   private redacted(reply: Reply): Reply {
@@ -133,16 +133,16 @@ export class DuckDBSession implements Session {
   }
 }
 
-function ignoreDeath(error: Error): void {
+function ignoreChildDiedError(error: Error): void {
   if (error.name !== 'ChildDied') throw error
 }
 
-function lastError({ outcomes }: Reply): string {
+function getLastErrorLine({ outcomes }: Reply): string {
   const last = outcomes.at(-1)
   return last?.kind === 'error' ? (last.message.split('\n', 1)[0] ?? '') : 'an error'
 }
 
-function lostBefore(death: string): Reply {
+function buildEarlierCrashReply(death: string): Reply {
   const detail = `earlier, ${death}`
   return {
     outcomes: [{ kind: 'unknown', reason: 'crash', detail, isSent: false }],
@@ -150,6 +150,6 @@ function lostBefore(death: string): Reply {
   }
 }
 
-function unknownReply(reason: Unknown['reason'], detail: string): Reply {
+function buildUnknownOutcomeReply(reason: Unknown['reason'], detail: string): Reply {
   return { outcomes: [{ kind: 'unknown', reason, detail }], status: undefined }
 }

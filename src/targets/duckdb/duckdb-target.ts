@@ -16,18 +16,18 @@ import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Binder, type SecretSource } from '../binder.js'
 import { Containment, type ContainmentRules } from '../containment/containment.js'
-import { statementReader } from '../containment/reader.js'
-import { firstCell } from '../first-cell.js'
-import { usageOf } from '../processes/usage.js'
+import { getSharedStatementReader } from '../containment/reader.js'
+import { getFirstCell } from '../first-cell.js'
+import { sumProcessTreeUsage } from '../processes/usage.js'
 import { readState } from '../state-queries.js'
-import { copiesFolder } from '../user-files.js'
+import { resolveCopiesFolder } from '../user-files.js'
 import { DuckDBChild } from './child-process.js'
 import { DuckDBSession, type ProcessLoss } from './duckdb-session.js'
-import { keepAsFiles, nothingKept } from './keep-as-files.js'
-import { libraryEnvironment } from './other-versions.js'
+import { buildStateNotSavedResult, keepAsFiles } from './keep-as-files.js'
+import { prepareLibraryEnvironment } from './other-versions.js'
 import type { InstanceSettings } from './protocol.js'
 import { StatementLog } from './statement-log.js'
-import { duckdbVersionIn } from './version.js'
+import { extractDuckDBVersion } from './version.js'
 
 export interface DuckDBTargetOptions {
   /** Its role in a run, such as `reference`; also the name of its node. */
@@ -79,15 +79,15 @@ const START_ATTEMPTS_MAX = 3
 
 /** Standalone DuckDB in a child process. Throws UsageError when DuckDB refuses the settings. */
 export async function openDuckDBTarget(options: DuckDBTargetOptions): Promise<DuckDBTarget> {
-  const settings = instanceSettings(options)
-  const reader = await statementReader()
+  const settings = buildInstanceSettings(options)
+  const reader = await getSharedStatementReader()
   try {
     const child = await DuckDBChild.start(settings)
     const version = await child.run('SELECT version()')
     return new DuckDBTarget(options, settings, {
       child,
       reader,
-      version: firstCell(version) ?? 'unknown',
+      version: getFirstCell(version) ?? 'unknown',
     })
   } catch (error) {
     throw new UsageError(
@@ -99,19 +99,21 @@ export async function openDuckDBTarget(options: DuckDBTargetOptions): Promise<Du
   }
 }
 
-function instanceSettings(options: DuckDBTargetOptions): InstanceSettings {
+function buildInstanceSettings(options: DuckDBTargetOptions): InstanceSettings {
   const { threads, settings = {}, reusesPrepared = false } = options
   const { extensions, module, library, directory, storage, reachesEndpoint } = options
   return {
-    folders: reachesEndpoint ? undefined : [ownFolderOf(options), copiesFolder(directory)],
+    folders: reachesEndpoint
+      ? undefined
+      : [resolveTargetFolder(options), resolveCopiesFolder(directory)],
     module,
     library,
-    environment: library === undefined ? undefined : libraryEnvironment(library, directory),
+    environment: library === undefined ? undefined : prepareLibraryEnvironment(library, directory),
     creation: {
       ...(extensions === undefined ? {} : UNSIGNED),
       ...(threads === undefined ? {} : { threads: String(threads) }),
     },
-    file: storage === undefined ? undefined : { folder: ownFolderOf(options), storage },
+    file: storage === undefined ? undefined : { folder: resolveTargetFolder(options), storage },
     global: Object.fromEntries(Object.entries(settings).map(([k, v]) => [k, String(v)])),
     reusesPrepared,
     extensions,
@@ -119,7 +121,7 @@ function instanceSettings(options: DuckDBTargetOptions): InstanceSettings {
 }
 
 /** The target's folder, which has a subfolder for each scope. */
-function ownFolderOf({ directory, name }: DuckDBTargetOptions): string {
+function resolveTargetFolder({ directory, name }: DuckDBTargetOptions): string {
   return resolve(directory, name)
 }
 
@@ -166,7 +168,7 @@ export class DuckDBTarget implements Target {
     this.reader = reader
     this.statementLog = new StatementLog(join(options.directory, `${options.name}.last.sql`))
     const { name, label = name } = options
-    const duckdb = duckdbVersionIn(version)
+    const duckdb = extractDuckDBVersion(version)
     const place = { address: IN_PROCESS, nodes: [name] }
     this.facts = { name: label, version, duckdb, profile: 'duckdb', ...place }
   }
@@ -235,11 +237,11 @@ export class DuckDBTarget implements Target {
     const found = await this.child.run(
       `SELECT extension_version FROM duckdb_extensions() WHERE loaded AND extension_name = ${quoteString(extension)}`,
     )
-    return firstCell(found)
+    return getFirstCell(found)
   }
 
   usage(): ProcessUsage | undefined {
-    return this.child.pid === undefined ? undefined : usageOf([this.child.pid])
+    return this.child.pid === undefined ? undefined : sumProcessTreeUsage([this.child.pid])
   }
 
   async state({ schema }: Scope): Promise<readonly (StateReport | StateUnavailable)[]> {
@@ -267,10 +269,10 @@ export class DuckDBTarget implements Target {
       this.child.death === undefined
         ? await keepAsFiles(
             scope.schema,
-            { folder, name: this.options.name, scratch: ownFolderOf(this.options) },
+            { folder, name: this.options.name, scratch: resolveTargetFolder(this.options) },
             (sql) => this.child.run(sql),
-          ).catch((error: Error) => nothingKept(error.message))
-        : nothingKept(this.child.death)
+          ).catch((error: Error) => buildStateNotSavedResult(error.message))
+        : buildStateNotSavedResult(this.child.death)
     if (!isCopy) await this.clean(scope)
     return kept
   }
@@ -285,7 +287,10 @@ export class DuckDBTarget implements Target {
     const known = this.scopes.get(schema)
     if (known) return known
     const { directory, secrets } = this.options
-    const files = { directory: ownFolderOf(this.options), copies: copiesFolder(directory) }
+    const files = {
+      directory: resolveTargetFolder(this.options),
+      copies: resolveCopiesFolder(directory),
+    }
     const binder = new Binder(schema, { files: { kind: 'shared', ...files }, secrets })
     const rules = this.options.containment ?? OWN_PROCESS
     const containment = new Containment(this.reader, rules)

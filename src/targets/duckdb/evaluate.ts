@@ -1,7 +1,7 @@
 import type { Outcome } from '../../model/outcome.js'
 import type { Evaluate } from '../../model/prediction.js'
-import { cachedByText } from '../../sql/cached-by-text.js'
-import { classOfDuckDBError } from '../../sql/duckdb-error.js'
+import { memoizeByText } from '../../sql/cached-by-text.js'
+import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { ChildDied, DuckDBChild } from './child-process.js'
 import type { InstanceSettings } from './protocol.js'
 
@@ -19,12 +19,12 @@ let running: Promise<DuckDBChild> | undefined
  * Evaluates queries in one process shared by all cases, cached by SQL text. A query that crashes
  * the process has the outcome `unknown`.
  */
-export const evaluateInDuckDB: Evaluate = cachedByText(async (query): Promise<Outcome> => {
+export const evaluateInDuckDB: Evaluate = memoizeByText(async (query): Promise<Outcome> => {
   running ??= DuckDBChild.start(SETTINGS).then((child) => child.letParentEnd())
   try {
     const outcome = await (await running).run(query)
     if (outcome.kind !== 'error') return outcome
-    return { ...outcome, errorClass: classOfDuckDBError(outcome.message) }
+    return { ...outcome, errorClass: classifyDuckDBError(outcome.message) }
   } catch (error) {
     if (!(error instanceof ChildDied)) throw error
     running = undefined

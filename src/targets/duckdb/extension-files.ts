@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { installedDuckDBs } from './installed.js'
+import { listInstalledDuckDBs } from './installed.js'
 
 /** The extension files, or the reason why they are missing. */
 export type ExtensionFiles =
@@ -24,12 +24,15 @@ export type LoadableExtensions =
  * An extension works with only one DuckDB version, so this tries the bundled DuckDB first and then
  * the other installed ones.
  */
-export function loadableExtensions(folder: string, names: readonly string[]): LoadableExtensions {
-  const platform = ownPlatform()
+export function findLoadableExtensions(
+  folder: string,
+  names: readonly string[],
+): LoadableExtensions {
+  const platform = detectDuckDBPlatform()
   let first: Extract<ExtensionFiles, { kind: 'missing' }> | undefined
-  for (const { version, module } of installedDuckDBs()) {
+  for (const { version, module } of listInstalledDuckDBs()) {
     const installed = { version: `v${version.split('-')[0]}`, platform }
-    const found = extensionFiles(folder, names, installed)
+    const found = findExtensionFiles(folder, names, installed)
     if (found.kind === 'found') return { ...found, module }
     first ??= found
   }
@@ -37,13 +40,13 @@ export function loadableExtensions(folder: string, names: readonly string[]): Lo
 }
 
 /** Looks in the folder itself, and in the subfolders that DuckDB and pip make for extensions. */
-export function extensionFiles(
+export function findExtensionFiles(
   folder: string,
   names: readonly string[],
   installed: Installed,
 ): ExtensionFiles {
   const found = names.map((name) =>
-    placesOf(folder, name, installed)
+    listExtensionSearchFolders(folder, name, installed)
       .map((place) => join(place, `${name}.duckdb_extension`))
       .find((file) => existsSync(file)),
   )
@@ -53,27 +56,31 @@ export function extensionFiles(
   }
   const files = missing.map((name) => `${name}.duckdb_extension`).join(' and no ')
   const reason = `there is no ${files} for DuckDB ${installed.version} in ${folder}`
-  const others = versionsIn(folder, names)
+  const others = listExtensionVersions(folder, names)
   return {
     kind: 'missing',
     reason: others.length === 0 ? reason : `${reason}, which has ${others.join(' and ')}`,
   }
 }
 
-function placesOf(folder: string, name: string, { version, platform }: Installed) {
+function listExtensionSearchFolders(
+  folder: string,
+  name: string,
+  { version, platform }: Installed,
+) {
   const root = resolve(folder)
-  return [root, join(root, version, platform), join(pipFolder(root, name), version)]
+  return [root, join(root, version, platform), join(getPipExtensionFolder(root, name), version)]
 }
 
 /** The folder that `pip install --target` makes for the package. */
-function pipFolder(root: string, name: string): string {
+function getPipExtensionFolder(root: string, name: string): string {
   return join(root, `duckdb_extension_${name}`, 'extensions')
 }
 
 /** The versions of DuckDB for which the folder has extensions, in DuckDB's layout or in pip's. */
-function versionsIn(folder: string, names: readonly string[]): readonly string[] {
+function listExtensionVersions(folder: string, names: readonly string[]): readonly string[] {
   const root = resolve(folder)
-  const parents = [root, ...names.map((name) => pipFolder(root, name))]
+  const parents = [root, ...names.map((name) => getPipExtensionFolder(root, name))]
   const found = parents.flatMap((parent) => (existsSync(parent) ? readdirSync(parent) : []))
   return [...new Set(found.filter((name) => /^v\d+\.\d+\.\d+$/.test(name)))].sort()
 }
@@ -86,16 +93,16 @@ export interface MachineFacts {
 }
 
 /** The platform as DuckDB names it in the folders of its extensions: `linux_amd64`, `linux_arm64_musl`, `osx_arm64`. */
-export function duckdbPlatform({ system, machine, isMusl }: MachineFacts): string {
+export function formatDuckDBPlatform({ system, machine, isMusl }: MachineFacts): string {
   const systems: Readonly<Record<string, string>> = { darwin: 'osx', win32: 'windows' }
   const machines: Readonly<Record<string, string>> = { x64: 'amd64' }
   const name = `${systems[system] ?? system}_${machines[machine] ?? machine}`
   return system === 'linux' && isMusl ? `${name}_musl` : name
 }
 
-export function ownPlatform(): string {
+export function detectDuckDBPlatform(): string {
   const { platform: system, arch: machine } = process
-  return duckdbPlatform({ system, machine, isMusl: system === 'linux' && !hasGlibc() })
+  return formatDuckDBPlatform({ system, machine, isMusl: system === 'linux' && !hasGlibc() })
 }
 
 function hasGlibc(): boolean {

@@ -1,7 +1,7 @@
 import { open, readdir } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
-import { withNewerSyntax } from '../../sql/dialect-grammar.js'
+import { addDuckDB2Syntax } from '../../sql/dialect-grammar.js'
 
 const RULE_IN_IT = Buffer.from('SelectStatementInternal <- ')
 const CHUNK_BYTES = 1 << 22
@@ -13,18 +13,18 @@ const LIBRARY = /^(?:lib)?duckdb\.(?:so|dylib|dll|node)$/
  * Extracts the PEG grammar embedded in DuckDB's library, which is not a supported interface. Scans
  * 70 MB in about 100 ms.
  */
-export async function duckdbGrammarText(): Promise<string | undefined> {
-  for (const folder of nativeFolders()) {
+export async function extractDuckDBGrammarText(): Promise<string | undefined> {
+  for (const folder of listNativeBindingFolders()) {
     const names = await readdir(folder).catch(() => [])
     for (const name of names.filter((file) => LIBRARY.test(file))) {
-      const text = await textIn(join(folder, name)).catch(() => undefined)
-      if (text !== undefined) return withNewerSyntax(text)
+      const text = await scanFileForGrammar(join(folder, name)).catch(() => undefined)
+      if (text !== undefined) return addDuckDB2Syntax(text)
     }
   }
   return undefined
 }
 
-function nativeFolders(): readonly string[] {
+function listNativeBindingFolders(): readonly string[] {
   const { platform, arch } = process
   try {
     const api = createRequire(createRequire(import.meta.url).resolve('@duckdb/node-api'))
@@ -42,7 +42,7 @@ function nativeFolders(): readonly string[] {
 }
 
 /** The text around the rule, up to the NULs at both of its ends. */
-async function textIn(path: string): Promise<string | undefined> {
+async function scanFileForGrammar(path: string): Promise<string | undefined> {
   const file = await open(path)
   try {
     const chunk = Buffer.alloc(CHUNK_BYTES)
@@ -53,7 +53,7 @@ async function textIn(path: string): Promise<string | undefined> {
         const from = Math.max(0, start + found - REACH_BYTES)
         const around = Buffer.alloc(2 * REACH_BYTES)
         const read = await file.read(around, 0, around.length, from)
-        return betweenNuls(around.subarray(0, read.bytesRead), start + found - from)
+        return readNulDelimitedText(around.subarray(0, read.bytesRead), start + found - from)
       }
       if (bytesRead < CHUNK_BYTES) return undefined
     }
@@ -62,7 +62,7 @@ async function textIn(path: string): Promise<string | undefined> {
   }
 }
 
-function betweenNuls(bytes: Buffer, at: number): string | undefined {
+function readNulDelimitedText(bytes: Buffer, at: number): string | undefined {
   const end = bytes.indexOf(0, at)
   return end < 0 ? undefined : bytes.toString('utf8', bytes.lastIndexOf(0, at) + 1, end)
 }

@@ -14,16 +14,16 @@ export interface InstalledDuckDB {
 }
 
 /** The version of the DuckDB that is installed, without starting one. */
-export function installedDuckDB(): string {
-  const root = rootOf(PACKAGE)
-  const { version } = manifestOf(root)
+export function readBundledDuckDBVersion(): string {
+  const root = resolvePackageRoot(PACKAGE)
+  const { version } = readPackageManifest(root)
   assert(typeof version === 'string', `${root} has no version`)
   return version
 }
 
 /** The package with DuckDB's library for this machine, such as `@duckdb/node-bindings-linux-x64`. */
-export function installedBindings(): string {
-  const scope = dirname(rootOf(PACKAGE))
+export function findBindingsPackage(): string {
+  const scope = dirname(resolvePackageRoot(PACKAGE))
   const found = readdirSync(scope).find((name) => name.startsWith('node-bindings-'))
   assert(found, `${scope} has no bindings`)
   return `${basename(scope)}/${found}`
@@ -33,21 +33,21 @@ export function installedBindings(): string {
  * Lists the bundled DuckDB and any installed under an alias, as by `npm install
  * duckdb-155@npm:@duckdb/node-api@1.5.5-r.5`.
  */
-export function installedDuckDBs(): readonly InstalledDuckDB[] {
-  const modules = dirname(dirname(rootOf(PACKAGE)))
+export function listInstalledDuckDBs(): readonly InstalledDuckDB[] {
+  const modules = dirname(dirname(resolvePackageRoot(PACKAGE)))
   const others = readdirSync(modules).filter((name) => name.startsWith('duckdb-'))
   return [
-    { version: installedDuckDB(), module: undefined },
+    { version: readBundledDuckDBVersion(), module: undefined },
     ...others.flatMap((name) => {
       const root = join(modules, name)
-      const { name: original, version, main = 'index.js' } = manifestOf(root)
+      const { name: original, version, main = 'index.js' } = readPackageManifest(root)
       if (original !== PACKAGE || version === undefined) return []
       return [{ version, module: join(root, main) }]
     }),
   ]
 }
 
-function rootOf(name: string): string {
+function resolvePackageRoot(name: string): string {
   const entry = createRequire(import.meta.url).resolve(name)
   return entry.slice(0, entry.lastIndexOf(join(name, '')) + name.length)
 }
@@ -58,7 +58,7 @@ interface Manifest {
   readonly main?: string
 }
 
-function manifestOf(root: string): Manifest {
+function readPackageManifest(root: string): Manifest {
   const file = join(root, 'package.json')
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Manifest) : {}
 }

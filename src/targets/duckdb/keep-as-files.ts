@@ -29,7 +29,7 @@ export async function keepAsFiles(
   const main = `${name}.duckdb`
   const notes = [...(await saveDatabase('memory', join(making, main), run))]
   const attached: string[] = []
-  for (const database of await attachedBy(schema, run)) {
+  for (const database of await listAttachedDatabases(schema, run)) {
     const file = `${name}-${database.slice(schema.length + 1)}.duckdb`
     notes.push(...(await saveDatabase(database, join(making, file), run)))
     attached.push(`ATTACH ${quoteString(join(folder, file))} AS ${quoteIdentifier(database)};`)
@@ -48,11 +48,11 @@ export async function keepAsFiles(
   }
 }
 
-export function nothingKept(why: string): Kept {
+export function buildStateNotSavedResult(why: string): Kept {
   return { shells: [], cleanUp: [], notes: [`its state could not be saved: ${why}`] }
 }
 
-async function attachedBy(schema: string, run: RunQuery): Promise<readonly string[]> {
+async function listAttachedDatabases(schema: string, run: RunQuery): Promise<readonly string[]> {
   const found = await run(`
     SELECT database_name FROM duckdb_databases()
     WHERE starts_with(database_name, ${quoteString(`${schema}_`)}) ORDER BY ALL`)

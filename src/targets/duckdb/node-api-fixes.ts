@@ -10,7 +10,7 @@ interface VectorRegistry {
  * per process.
  */
 export function readNullVectors(): void {
-  const { vectorRegistry } = nodeApiModule('./vectors/vectorRegistry.js') as {
+  const { vectorRegistry } = loadNodeApiModule('./vectors/vectorRegistry.js') as {
     vectorRegistry?: VectorRegistry
   }
   if (!vectorRegistry) return
@@ -49,7 +49,7 @@ class NullVector extends DuckDBVector<null> {
 
 /** Replaces node-api's text decoder, which drops a leading U+FEFF, with one that keeps it. */
 export function keepByteOrderMarks(): void {
-  const accessors = nodeApiModule('./vectors/dataAccessors.js') as { textDecoder?: unknown }
+  const accessors = loadNodeApiModule('./vectors/dataAccessors.js') as { textDecoder?: unknown }
   accessors.textDecoder = new TextDecoder('utf-8', { ignoreBOM: true })
 }
 
@@ -69,7 +69,7 @@ export function readByLibrary<T>(read: () => T): T {
 }
 
 /** Loads an internal module of node-api. Returns an empty object if this version lacks it. */
-export function nodeApiModule(path: string): object {
+export function loadNodeApiModule(path: string): object {
   try {
     // Resolve through `require`, which may be redirected to a different DuckDB package.
     const place = createRequire(import.meta.url).resolve('@duckdb/node-api')

@@ -15,7 +15,7 @@ import {
 import { basename, dirname, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { UsageError } from '../../model/errors.js'
-import { installedBindings, installedDuckDB } from './installed.js'
+import { findBindingsPackage, readBundledDuckDBVersion } from './installed.js'
 
 const INSTALL_MS_MAX = 300_000
 /** Timeout for npm's first response, so that a missing network is reported quickly. */
@@ -35,12 +35,12 @@ export interface VersionsFolder {
  * Returns the library of a version such as `1.4.4`, installing it with npm on first use. Returns
  * undefined for the bundled version.
  */
-export async function libraryOfVersion(
+export async function findOrInstallLibrary(
   version: string,
   { versions, onInstall, msMax, flag }: VersionsFolder,
 ): Promise<string | undefined> {
-  if (installedDuckDB().split('-')[0] === version) return undefined
-  const bindings = installedBindings()
+  if (readBundledDuckDBVersion().split('-')[0] === version) return undefined
+  const bindings = findBindingsPackage()
   const folder = join(versions, version)
   const library = () => findCompleteLibrary(join(folder, 'node_modules', bindings))
   const present = library()
@@ -51,7 +51,7 @@ export async function libraryOfVersion(
   const making = mkdtempSync(`${folder}-`)
   removeInterrupted(folder, making)
   try {
-    await install({ bindings, version, msMax, flag }, making)
+    await installBindings({ bindings, version, msMax, flag }, making)
     if (library() === undefined) {
       rmSync(folder, { recursive: true, force: true })
       renameSync(making, folder)
@@ -63,7 +63,7 @@ export async function libraryOfVersion(
   if (made !== undefined) return made
   throw new UsageError(
     `npm installed DuckDB ${version} without a library for this platform`,
-    `check ${folder}, or ${libraryHint(flag)}`,
+    `check ${folder}, or ${formatLibraryHint(flag)}`,
   )
 }
 
@@ -104,7 +104,7 @@ interface Wanted {
   readonly flag: string | undefined
 }
 
-async function install(wanted: Wanted, folder: string): Promise<void> {
+async function installBindings(wanted: Wanted, folder: string): Promise<void> {
   const { bindings, version, msMax } = wanted
   // Binding versions add a suffix to the DuckDB version: 1.4.4-r.4.
   const range = `${bindings}@>=${version}-0 <=${version}`
@@ -127,7 +127,7 @@ async function install(wanted: Wanted, folder: string): Promise<void> {
     // The dry run also succeeds offline if npm has cached the package's metadata.
     await npm('npm', [...args, ...FAST_RETRY_FLAGS], options)
   } catch (error) {
-    throw notInstalled(wanted, error as Error & { stderr?: string })
+    throw buildInstallError(wanted, error as Error & { stderr?: string })
   } finally {
     rmSync(settings, { force: true })
   }
@@ -135,11 +135,11 @@ async function install(wanted: Wanted, folder: string): Promise<void> {
 
 const FAST_RETRY_FLAGS = ['--fetch-retries=1', '--fetch-retry-mintimeout=500']
 
-function notInstalled(
+function buildInstallError(
   { bindings, version, flag }: Wanted,
   { stderr = '', message }: Error & { stderr?: string },
 ): UsageError {
-  const library = libraryHint(flag)
+  const library = formatLibraryHint(flag)
   // Offline, npm uses its cached metadata, and the `before` setting may hide new versions.
   if (/No matching version/.test(stderr) && !/with a date before/.test(stderr))
     return new UsageError(
@@ -153,7 +153,7 @@ function notInstalled(
   )
 }
 
-function libraryHint(flag = ''): string {
+function formatLibraryHint(flag = ''): string {
   return `name a library: ${flag} duckdb:path/to/libduckdb.so`.replace(':  ', ': ')
 }
 
@@ -164,14 +164,16 @@ const RELEASE = /^\d+\.\d+\.\d+(?=-|$)/
  * Lists the versions available from npm, such as `1.4.4`. Offline, lists the bundled version and
  * those in the folder.
  */
-export async function knownVersions(folder: string): Promise<ReadonlySet<string>> {
+export async function listAvailableVersions(folder: string): Promise<ReadonlySet<string>> {
   const installed = existsSync(folder) ? readdirSync(folder) : []
-  const args = ['view', installedBindings(), 'versions', '--json', '--fetch-retries=0']
+  const args = ['view', findBindingsPackage(), 'versions', '--json', '--fetch-retries=0']
   const listed = await promisify(execFile)('npm', args, { timeout: LIST_MS_MAX }).then(
     ({ stdout }) => [JSON.parse(stdout) as string | string[]].flat(),
     () => installed.filter((name) => RELEASE.exec(name)?.[0] === name),
   )
-  const releases = [installedDuckDB(), ...listed].flatMap((name) => RELEASE.exec(name)?.[0] ?? [])
+  const releases = [readBundledDuckDBVersion(), ...listed].flatMap(
+    (name) => RELEASE.exec(name)?.[0] ?? [],
+  )
   return new Set(releases)
 }
 
@@ -187,7 +189,7 @@ const LIBRARY: Partial<Record<NodeJS.Platform, LibraryFile>> = {
   darwin: { name: 'libduckdb.dylib', searched: 'DYLD_LIBRARY_PATH' },
 }
 
-function libraryHere(): LibraryFile {
+function getPlatformLibraryFile(): LibraryFile {
   const here = LIBRARY[process.platform]
   if (here) return here
   throw new UsageError(
@@ -200,7 +202,7 @@ function libraryHere(): LibraryFile {
  * Returns the environment that makes a process load this library. A file with a nonstandard name is
  * symlinked under `directory`.
  */
-export function libraryEnvironment(
+export function prepareLibraryEnvironment(
   file: string,
   directory: string,
 ): Readonly<Record<string, string>> {
@@ -210,7 +212,7 @@ export function libraryEnvironment(
       `there is no library ${file}`,
       'give the path of a libduckdb.so from a DuckDB release',
     )
-  const { name, searched } = libraryHere()
+  const { name, searched } = getPlatformLibraryFile()
   if (basename(path) === name) return { [searched]: dirname(path) }
   const folder = mkdtempSync(join(directory, 'library-'))
   symlinkSync(path, join(folder, name))

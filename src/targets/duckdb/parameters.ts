@@ -6,19 +6,23 @@ import {
   type DuckDBValue,
 } from '@duckdb/node-api'
 import { hasFunction } from './library-functions.js'
-import { typeSpelling } from './type-spelling.js'
+import { formatDuckDBType } from './type-spelling.js'
 
 /** The type that DuckDB found for parameter `index` (from 1); undefined where it found none. */
-export function resolvedType(prepared: DuckDBPreparedStatement, index: number): string | undefined {
+export function getResolvedParameterType(
+  prepared: DuckDBPreparedStatement,
+  index: number,
+): string | undefined {
   const id = prepared.parameterTypeId(index)
   if (id === DuckDBTypeId.INVALID) return undefined
-  if (hasFunction('duckdb_param_logical_type')) return typeSpelling(prepared.parameterType(index))
+  if (hasFunction('duckdb_param_logical_type'))
+    return formatDuckDBType(prepared.parameterType(index))
   // DuckDB 1.1 reports only the type id, which is not enough for parameterized or nested types.
   return WITH_PARTS.has(id) ? undefined : DuckDBTypeId[id]?.replace(/_TZ$/, ' WITH TIME ZONE')
 }
 
 /** Maps `$n` to DuckDB's parameter index, which skips numbers that the statement does not use. */
-export function indexOfParameter(
+export function findParameterIndex(
   prepared: DuckDBPreparedStatement,
   position: number,
 ): number | undefined {
@@ -53,7 +57,7 @@ export async function castTexts(
   connection: DuckDBConnection,
   texts: readonly TypedText[],
 ): Promise<TypedValue[]> {
-  const casts = texts.map(({ type }, at) => castOf(`$${at + 1}::VARCHAR`, type))
+  const casts = texts.map(({ type }, at) => buildCastExpression(`$${at + 1}::VARCHAR`, type))
   const prepared = await connection.prepare(`SELECT ${casts.join(', ')}`)
   try {
     for (const [at, { text }] of texts.entries()) {
@@ -72,7 +76,7 @@ export async function castTexts(
 }
 
 /** DuckDB parses text for JSON[] as one JSON document, so DuckDB list syntax is cast to VARCHAR[] first. */
-function castOf(text: string, type: string): string {
+function buildCastExpression(text: string, type: string): string {
   if (!/^JSON\[\d*\]$/.test(type)) return `CAST(${text} AS ${type})`
   const list = `CAST(CAST(${text} AS VARCHAR[]) AS ${type})`
   return `CASE WHEN json_valid(${text}) THEN CAST(${text} AS ${type}) ELSE ${list} END`

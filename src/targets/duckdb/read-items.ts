@@ -15,23 +15,23 @@ export type ItemReader = (vector: DuckDBVector, row: number) => unknown
  * Node-api drops struct fields with empty or duplicate names, so types that contain such a struct
  * are read by position.
  */
-export function itemReader(type: DuckType): ItemReader {
-  return losesFields(type) ? readDeep : (vector, row) => vector.getItem(row)
+export function createItemReader(type: DuckType): ItemReader {
+  return hasCollidingStructFields(type) ? readDeep : (vector, row) => vector.getItem(row)
 }
 
-function losesFields(type: DuckType): boolean {
+function hasCollidingStructFields(type: DuckType): boolean {
   switch (type.id) {
     case 'LIST':
     case 'ARRAY':
-      return losesFields(type.child)
+      return hasCollidingStructFields(type.child)
     case 'MAP':
-      return losesFields(type.key) || losesFields(type.value)
+      return hasCollidingStructFields(type.key) || hasCollidingStructFields(type.value)
     case 'UNION':
-      return type.fields.some((field) => losesFields(field.type))
+      return type.fields.some((field) => hasCollidingStructFields(field.type))
     case 'STRUCT':
       return (
-        collide(type.fields.map(({ name }) => name)) ||
-        type.fields.some((field) => losesFields(field.type))
+        hasNameCollision(type.fields.map(({ name }) => name)) ||
+        type.fields.some((field) => hasCollidingStructFields(field.type))
       )
     case 'DECIMAL':
     case 'ENUM':
@@ -40,7 +40,7 @@ function losesFields(type: DuckType): boolean {
   }
 }
 
-function collide(names: readonly string[]): boolean {
+function hasNameCollision(names: readonly string[]): boolean {
   return new Set(names).size !== names.length || names.includes('') || names.includes('__proto__')
 }
 
@@ -54,7 +54,7 @@ function readDeep(vector: DuckDBVector, row: number): unknown {
     case DuckDBTypeId.ARRAY:
       return readArray(vector, row)
     case DuckDBTypeId.MAP:
-      return readMap(inside(vector, 'listVector', DuckDBListVector), row)
+      return readMap(getInnerVector(vector, 'listVector', DuckDBListVector), row)
     case DuckDBTypeId.UNION:
       return readUnion(vector, row)
     default:
@@ -76,7 +76,7 @@ function readList(vector: DuckDBListVector, row: number): unknown {
 function readArray(vector: DuckDBVector, row: number): unknown {
   if (vector.getItem(row) === null) return null
   const { length } = vector.type as DuckDBArrayType
-  const children = inside(vector, 'childData', DuckDBVector)
+  const children = getInnerVector(vector, 'childData', DuckDBVector)
   return { items: readAll(children.slice(row * length, length)) }
 }
 
@@ -97,7 +97,7 @@ function readMap(list: DuckDBListVector, row: number): unknown {
 
 /** DuckDB stores a union as a struct of its tag and all of its members. */
 function readUnion(vector: DuckDBVector, row: number): unknown {
-  const struct = inside(vector, 'structVector', DuckDBStructVector)
+  const struct = getInnerVector(vector, 'structVector', DuckDBStructVector)
   const member = struct.getItemValue(row, 0)
   if (member === null) return null
   const index = Number(member)
@@ -106,7 +106,7 @@ function readUnion(vector: DuckDBVector, row: number): unknown {
 }
 
 /** Node-api has no public access to the vector inside a MAP, a UNION or an ARRAY. */
-function inside<T extends DuckDBVector>(
+function getInnerVector<T extends DuckDBVector>(
   vector: DuckDBVector,
   field: string,
   kind: abstract new (...parts: never[]) => T,

@@ -1,10 +1,10 @@
 import { type DuckDBMaterializedResult, ResultReturnType } from '@duckdb/node-api'
 import type { Column, Outcome } from '../../model/outcome.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
-import { fromDuckDB } from '../../values/duckdb/from-duckdb.js'
-import { columnsOf, type ResultColumn } from './describe.js'
+import { canonicalizeDuckDBValue } from '../../values/duckdb/from-duckdb.js'
+import { type ResultColumn, readResultColumns } from './describe.js'
 import { readByLibrary } from './node-api-fixes.js'
-import { type ItemReader, itemReader } from './read-items.js'
+import { createItemReader, type ItemReader } from './read-items.js'
 
 /** Converts a result to an outcome with canonical cell values. */
 export function readResult(result: DuckDBMaterializedResult): Outcome {
@@ -16,27 +16,27 @@ export function readResult(result: DuckDBMaterializedResult): Outcome {
 }
 
 function readRows(result: DuckDBMaterializedResult): Outcome {
-  const columns = columnsOf(result)
+  const columns = readResultColumns(result)
   return {
     kind: 'rows',
-    columns: outcomeColumns(columns),
-    rows: rowsOf(result, columns, fromDuckDB),
+    columns: toOutcomeColumns(columns),
+    rows: readResultRows(result, columns, canonicalizeDuckDBValue),
   }
 }
 
-export function outcomeColumns(columns: readonly ResultColumn[]): readonly Column[] {
+export function toOutcomeColumns(columns: readonly ResultColumn[]): readonly Column[] {
   return columns.map(({ name, type }) => ({ name, type: { kind: 'duckdb', name: type } }))
 }
 
 /** The rows of a result. `cellOf` gets each value as node-api has it, or as itemReader describes. */
-export function rowsOf<C>(
+export function readResultRows<C>(
   result: DuckDBMaterializedResult,
   columns: readonly ResultColumn[],
   cellOf: (value: unknown, type: DuckType) => C,
 ): C[][] {
   const rows: C[][] = []
   const types = columns.map(({ type }) => parseDuckType(type))
-  const readers = types.map(itemReader)
+  const readers = types.map(createItemReader)
   for (let k = 0; k < result.chunkCount; k += 1) {
     const chunk = result.getChunk(k)
     const first = rows.length

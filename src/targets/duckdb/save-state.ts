@@ -37,15 +37,15 @@ async function copyInto(
 ): Promise<string | undefined> {
   // Use the newest format, because older ones cannot store every type.
   const attach = `ATTACH ${quoteString(file)} AS ${COPY} (STORAGE_VERSION 'latest')`
-  const failure = await attempt(attach, run)
+  const failure = await runAndGetError(attach, run)
   if (failure !== undefined) return failure
   const acted = await act()
-  const detached = await attempt(`DETACH ${COPY}`, run)
+  const detached = await runAndGetError(`DETACH ${COPY}`, run)
   return acted ?? detached
 }
 
 function copyAll(database: string, how: string, run: RunQuery): Promise<string | undefined> {
-  return attempt(`COPY FROM DATABASE ${quoteIdentifier(database)} TO ${COPY}${how}`, run)
+  return runAndGetError(`COPY FROM DATABASE ${quoteIdentifier(database)} TO ${COPY}${how}`, run)
 }
 
 interface Table {
@@ -58,13 +58,13 @@ interface Table {
  * the tables that it references.
  */
 async function copyTables(database: string, run: RunQuery): Promise<readonly string[]> {
-  let left = await tablesOf(database, run)
+  let left = await listDatabaseTables(database, run)
   for (;;) {
     const failed: { readonly table: Table; readonly why: string }[] = []
     for (const table of left) {
       const name = `${quoteIdentifier(table.schema)}.${quoteIdentifier(table.name)}`
       const rows = `SELECT * FROM ${quoteIdentifier(database)}.${name}`
-      const why = await attempt(`INSERT INTO ${COPY}.${name} ${rows}`, run)
+      const why = await runAndGetError(`INSERT INTO ${COPY}.${name} ${rows}`, run)
       if (why !== undefined) failed.push({ table, why })
     }
     if (failed.length === 0 || failed.length === left.length)
@@ -73,7 +73,7 @@ async function copyTables(database: string, run: RunQuery): Promise<readonly str
   }
 }
 
-async function tablesOf(database: string, run: RunQuery): Promise<readonly Table[]> {
+async function listDatabaseTables(database: string, run: RunQuery): Promise<readonly Table[]> {
   const found = await run(`
     SELECT schema_name, table_name FROM duckdb_tables()
     WHERE database_name = ${quoteString(database)} AND NOT temporary AND NOT internal
@@ -82,7 +82,7 @@ async function tablesOf(database: string, run: RunQuery): Promise<readonly Table
   return found.rows.map(([schema, name]) => ({ schema: schema ?? '', name: name ?? '' }))
 }
 
-async function attempt(sql: string, run: RunQuery): Promise<string | undefined> {
+async function runAndGetError(sql: string, run: RunQuery): Promise<string | undefined> {
   const outcome = await run(sql)
   return outcome.kind === 'error' ? outcome.message.split('\n', 1)[0] : undefined
 }

@@ -1,5 +1,5 @@
 import type { TransactionStatus } from '../../model/outcome.js'
-import { leadingWords } from '../../sql/lexer.js'
+import { readLeadingWords } from '../../sql/lexer.js'
 
 /** What a statement does to the transaction. */
 export type TransactionVerb = 'BEGIN' | 'COMMIT' | 'ROLLBACK'
@@ -13,8 +13,8 @@ const VERBS: ReadonlyMap<string | undefined, TransactionVerb> = new Map([
   ['ABORT', 'ROLLBACK'],
 ])
 
-export function transactionVerb(sql: string): TransactionVerb | undefined {
-  return VERBS.get(leadingWords(sql, 1)[0])
+export function parseTransactionVerb(sql: string): TransactionVerb | undefined {
+  return VERBS.get(readLeadingWords(sql, 1)[0])
 }
 
 /**
@@ -32,7 +32,7 @@ export class TransactionState {
 
   /** To be called after each statement that was executed. */
   succeeded(sql: string): void {
-    const verb = transactionVerb(sql)
+    const verb = parseTransactionVerb(sql)
     if (verb !== undefined) this.current = verb === 'BEGIN' ? 'T' : 'I'
   }
 
@@ -42,7 +42,7 @@ export class TransactionState {
    */
   async failed(sql: string, { isExecuted } = { isExecuted: true }): Promise<void> {
     if (this.current !== 'T') return
-    const verb = isExecuted ? transactionVerb(sql) : undefined
+    const verb = isExecuted ? parseTransactionVerb(sql) : undefined
     const isOver = verb === 'COMMIT' || verb === 'ROLLBACK'
     // An aborted transaction rejects every statement.
     this.current = isOver ? 'I' : (await this.isAlive()) ? 'T' : 'E'

@@ -1,6 +1,6 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
 import type { Outcome, TransactionStatus } from '../../model/outcome.js'
-import { classOfDuckDBError } from '../../sql/duckdb-error.js'
+import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { explainConfinementError } from './confine.js'
 import { UnreadAnswer } from './node-api-fixes.js'
 import { TransactionState } from './transaction-state.js'
@@ -35,10 +35,10 @@ export class Transaction {
   ): Promise<Extract<Outcome, { kind: 'error' }>> {
     if (error instanceof UnreadAnswer)
       return { kind: 'error', errorClass: 'not-sent', message: error.message, isUnread: true }
-    const said = duckdbMessage(error)
+    const said = extractDuckDBMessage(error)
     const outside = explainConfinementError(said)
     const message = outside ?? said
-    const errorClass = outside === undefined ? classOfDuckDBError(said) : 'not-sent'
+    const errorClass = outside === undefined ? classifyDuckDBError(said) : 'not-sent'
     await this.state.failed(sql, how)
     return { kind: 'error', errorClass, message }
   }
@@ -57,7 +57,7 @@ export class Transaction {
 }
 
 /** Returns DuckDB's message without the prefix that node-api adds to errors from extractStatements. */
-export function duckdbMessage(error: unknown): string {
+export function extractDuckDBMessage(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error)
   return message.replace(/^Failed to extract statements: /, '')
 }

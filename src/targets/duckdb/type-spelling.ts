@@ -9,25 +9,25 @@ import {
 } from '@duckdb/node-api'
 
 /** DuckDB's spelling of a column's type. Node-api prints JSON as VARCHAR, and keeps its name as an alias. */
-export function typeSpelling(type: DuckDBType): string {
+export function formatDuckDBType(type: DuckDBType): string {
   switch (type.typeId) {
     case DuckDBTypeId.LIST:
-      return `${typeSpelling((type as DuckDBListType).valueType)}[]`
+      return `${formatDuckDBType((type as DuckDBListType).valueType)}[]`
     case DuckDBTypeId.ARRAY: {
       const array = type as DuckDBArrayType
-      return `${typeSpelling(array.valueType)}[${array.length}]`
+      return `${formatDuckDBType(array.valueType)}[${array.length}]`
     }
     case DuckDBTypeId.MAP: {
       const map = type as DuckDBMapType
-      return `MAP(${typeSpelling(map.keyType)}, ${typeSpelling(map.valueType)})`
+      return `MAP(${formatDuckDBType(map.keyType)}, ${formatDuckDBType(map.valueType)})`
     }
     case DuckDBTypeId.STRUCT: {
       const struct = type as DuckDBStructType
-      return `STRUCT(${fieldsSpelling(struct.entryNames, struct.entryTypes)})`
+      return `STRUCT(${formatFieldList(struct.entryNames, struct.entryTypes)})`
     }
     case DuckDBTypeId.UNION: {
       const union = type as DuckDBUnionType
-      return `UNION(${fieldsSpelling(union.memberTags, union.memberTypes)})`
+      return `UNION(${formatFieldList(union.memberTags, union.memberTypes)})`
     }
     case DuckDBTypeId.SQLNULL:
       return '"NULL"'
@@ -36,8 +36,8 @@ export function typeSpelling(type: DuckDBType): string {
   }
 }
 
-function fieldsSpelling(names: readonly string[], types: readonly DuckDBType[]): string {
+function formatFieldList(names: readonly string[], types: readonly DuckDBType[]): string {
   return types
-    .map((type, i) => `"${(names[i] ?? '').replaceAll('"', '""')}" ${typeSpelling(type)}`)
+    .map((type, i) => `"${(names[i] ?? '').replaceAll('"', '""')}" ${formatDuckDBType(type)}`)
     .join(', ')
 }

@@ -36,7 +36,7 @@ export function buildCreateSecrets(catalog: LakeCatalog): readonly string[] {
   ]
   const lake = `CREATE SECRET ${LAKE_SECRET} (TYPE ducklake, ${place.join(', ')})`
   if (catalog.kind === 'file') return [lake]
-  return [endpointSecret(catalog.endpoints), lake]
+  return [buildEndpointSecret(catalog.endpoints), lake]
 }
 
 export function buildDropSecrets({ kind }: LakeCatalog): readonly string[] {
@@ -53,7 +53,7 @@ function printConnectionOptions(endpoints: readonly ConnectionSettings[]): strin
 }
 
 /** The extension passes these options on to libpq. */
-function endpointSecret(endpoints: readonly ConnectionSettings[]): string {
+function buildEndpointSecret(endpoints: readonly ConnectionSettings[]): string {
   const [first] = endpoints as readonly [ConnectionSettings]
   const { host, port, dbname, user } = toLibpqParameters(endpoints)
   const options = { host, port, dbname, user, password: first.password }

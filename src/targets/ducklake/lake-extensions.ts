@@ -11,8 +11,12 @@ import { join } from 'node:path'
 import { UsageError } from '../../model/errors.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { DuckDBChild } from '../duckdb/child-process.js'
-import { extensionFiles, loadableExtensions, ownPlatform } from '../duckdb/extension-files.js'
-import { installedDuckDBs } from '../duckdb/installed.js'
+import {
+  detectDuckDBPlatform,
+  findExtensionFiles,
+  findLoadableExtensions,
+} from '../duckdb/extension-files.js'
+import { listInstalledDuckDBs } from '../duckdb/installed.js'
 
 /** The extensions of the DuckLake client cannot be installed, found or loaded. */
 export class LakeUnavailable extends UsageError {
@@ -38,12 +42,12 @@ export interface LakeExtensions {
 
 /** Finds the extensions in a folder, and the DuckDB that they were built for. Throws LakeUnavailable. */
 export function findLakeExtensions(folder: string): LakeExtensions {
-  const loadable = loadableExtensions(folder, EXTENSIONS)
+  const loadable = findLoadableExtensions(folder, EXTENSIONS)
   const found = loadable.kind === 'found' ? loadable : (findNewestRelease(folder) ?? loadable)
   if (found.kind === 'missing') throw new LakeUnavailable('loaded', found.reason)
   const { files } = found
   const release = readRelease(files[0] as string)
-  const installed = installedDuckDBs().find(({ version }) => version.split('-')[0] === release)
+  const installed = listInstalledDuckDBs().find(({ version }) => version.split('-')[0] === release)
   return installed ? { files, module: installed.module } : { files, missingRelease: release }
 }
 
@@ -53,7 +57,9 @@ function findNewestRelease(folder: string) {
     .flatMap((parent) => (existsSync(parent) ? readdirSync(parent) : []))
     .filter((name) => /^v\d/.test(name))
     .sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))
-    .map((version) => extensionFiles(folder, EXTENSIONS, { version, platform: ownPlatform() }))
+    .map((version) =>
+      findExtensionFiles(folder, EXTENSIONS, { version, platform: detectDuckDBPlatform() }),
+    )
     .find(({ kind }) => kind === 'found')
 }
 
@@ -82,10 +88,10 @@ export interface InstallOptions {
 
 /** Runs DuckDB's INSTALL unless the folder already has the extensions. Tries each installed DuckDB. Throws LakeUnavailable. */
 export async function installLakeExtensions(options: InstallOptions): Promise<void> {
-  if (loadableExtensions(options.folder, EXTENSIONS).kind === 'found') return
+  if (findLoadableExtensions(options.folder, EXTENSIONS).kind === 'found') return
   options.onInstall()
   const failures: string[] = []
-  for (const { module } of installedDuckDBs()) {
+  for (const { module } of listInstalledDuckDBs()) {
     try {
       return await runInstall(module, options)
     } catch (error) {

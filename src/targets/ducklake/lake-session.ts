@@ -12,7 +12,7 @@ export class LakeSession implements Session {
 
   async send(statement: Statement, limits: Limits): Promise<Reply> {
     const reply = await this.session.send(statement, limits)
-    return { ...reply, outcomes: reply.outcomes.map(withCauseFirst) }
+    return { ...reply, outcomes: reply.outcomes.map(moveErrorCauseFirst) }
   }
 
   cancel(): Promise<void> {
@@ -24,7 +24,7 @@ export class LakeSession implements Session {
   }
 }
 
-function withCauseFirst(outcome: Outcome): Outcome {
+function moveErrorCauseFirst(outcome: Outcome): Outcome {
   return outcome.kind === 'error'
     ? { ...outcome, message: moveCauseFirst(outcome.message) }
     : outcome

@@ -1,5 +1,5 @@
 import type { Evaluate } from '../../model/prediction.js'
-import { classOfDuckDBError } from '../../sql/duckdb-error.js'
+import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { ChildDied, DuckDBChild } from '../duckdb/child-process.js'
 import type { InstanceSettings } from '../duckdb/protocol.js'
 
@@ -20,7 +20,7 @@ export async function withMirrorDatabase<T>(work: (run: Evaluate) => Promise<T>)
     try {
       const outcome = await child.run(sql)
       if (outcome.kind !== 'error') return outcome
-      return { ...outcome, errorClass: classOfDuckDBError(outcome.message) }
+      return { ...outcome, errorClass: classifyDuckDBError(outcome.message) }
     } catch (error) {
       if (!(error instanceof ChildDied)) throw error
       return { kind: 'unknown', reason: 'crash', detail: error.message }

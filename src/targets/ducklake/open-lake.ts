@@ -24,10 +24,14 @@ export async function openLakeTarget(
   const client = await openDuckDBTarget({ ...others, ...how }).catch((error: Error) => {
     throw new LakeUnavailable('loaded', error.message)
   })
-  return new DuckLakeTarget({ client, catalog, extensionVersion: await versionOf(client) })
+  return new DuckLakeTarget({
+    client,
+    catalog,
+    extensionVersion: await queryDuckLakeVersion(client),
+  })
 }
 
-async function versionOf(client: {
+async function queryDuckLakeVersion(client: {
   readonly loadedVersion: (extension: string) => Promise<string | undefined>
 }): Promise<string> {
   return (await client.loadedVersion('ducklake')) || 'of unknown version'

@@ -22,11 +22,11 @@ export async function pollUntil<T>(
 
 /** Reads the state of all nodes until they agree, because a node with local reads may lag. */
 export function readConvergedState(read: () => Promise<Reports>): Promise<Reports> {
-  return pollUntil(read, statesAgree)
+  return pollUntil(read, areNodeStatesEqual)
 }
 
 /** Ignores nodes whose state cannot be read. */
-export function statesAgree(reports: Reports): boolean {
+export function areNodeStatesEqual(reports: Reports): boolean {
   const texts = reports.flatMap((report) =>
     report.kind === 'state' ? [JSON.stringify([...report.objects])] : [],
   )

@@ -2,7 +2,7 @@ import { isSuccess, type Outcome, type Reply } from '../../model/outcome.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { pollUntil } from './agreement.js'
-import { reasonOf } from './pg-node.js'
+import { describeFailureReason } from './pg-node.js'
 
 type Query = (sql: string) => Promise<Outcome>
 
@@ -69,7 +69,7 @@ export class Checkpointer {
       )
     if (!this.failure) return undefined
     // Keep only the first sentence: DuckDB then suggests FORCE CHECKPOINT, which would block other clients.
-    const [reason] = reasonOf(this.failure).split(/\.\s|\n/)
+    const [reason] = describeFailureReason(this.failure).split(/\.\s|\n/)
     return `warning: CHECKPOINT failed on ${address} (${reason}), so goldeneye's schema changes are still in the write-ahead log; run CHECKPOINT there when no transaction is open`
   }
 }

@@ -4,7 +4,7 @@ import type { Profile } from '../../model/profile.js'
 import type { Scope } from '../../model/target.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { findLeaderAmong, isTrueResult } from './detect-server.js'
-import { type PgNode, reasonOf } from './pg-node.js'
+import { describeFailureReason, type PgNode } from './pg-node.js'
 import { waitForReplay } from './replay.js'
 
 type ClusterBehavior = Pick<Profile, 'tables' | 'reads' | 'followers' | 'leaderQuery'>
@@ -104,7 +104,7 @@ export class ClusterNodes {
       this.all.map(async (node) => ({ node, answer: await node.query(leaderQuery) })),
     )
     const lost = answers.find(({ answer }) => answer.kind !== 'rows')
-    if (lost) return `${lost.node.address}: ${reasonOf(lost.answer)}`
+    if (lost) return `${lost.node.address}: ${describeFailureReason(lost.answer)}`
     if (this.behavior.leaderQuery === undefined) return undefined
     // A leader that was paused still reports itself as the leader until it learns of its successor.
     const [leader, second] = answers.filter(({ answer }) => isTrueResult(answer))

@@ -27,7 +27,7 @@ export function expandNodeCommand(command: string, node: string, address: string
   )
 }
 
-export function actionsOf({
+export function listConfiguredActions({
   nodes,
   leader,
   healed,
@@ -62,7 +62,7 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
     leader === undefined ? leaderBySql() : runLeaderCommand(leader).catch(() => undefined)
   return {
     nodes: [...nodes.keys()],
-    actions: actionsOf(commands),
+    actions: listConfiguredActions(commands),
     nameAt,
     leader: findLeader,
     observe: (action, node) => {

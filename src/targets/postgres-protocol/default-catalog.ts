@@ -2,7 +2,7 @@ import { UsageError } from '../../model/errors.js'
 import type { Outcome } from '../../model/outcome.js'
 import { quoteShellWord } from '../../model/shell-word.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
-import { firstCell } from '../first-cell.js'
+import { getFirstCell } from '../first-cell.js'
 import { ScopeSchemas } from '../scope-schemas.js'
 
 type Query = (sql: string) => Promise<Outcome>
@@ -26,7 +26,7 @@ export async function findDefaultCatalogs(
 ): Promise<readonly Catalog[]> {
   const all = await listCatalogs(query, DATABASES)
   if (all.length === 0) {
-    const current = firstCell(await query('SELECT current_database()'))
+    const current = getFirstCell(await query('SELECT current_database()'))
     return [...new Set([current, asked])].flatMap((name) =>
       name ? { name, storage: 'unknown' } : [],
     )

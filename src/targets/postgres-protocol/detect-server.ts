@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
-import { firstCell } from '../first-cell.js'
+import { getFirstCell } from '../first-cell.js'
 import { postgres } from '../profile/postgres.js'
 import type { PgNode } from './pg-node.js'
 
@@ -26,7 +26,7 @@ export async function detectBaseProfile(nodes: readonly PgNode[], base: Profile)
 }
 
 export function isTrueResult(answer: Outcome): boolean {
-  return /^t(rue)?$/.test(firstCell(answer) ?? '')
+  return /^t(rue)?$/.test(getFirstCell(answer) ?? '')
 }
 
 /** Finds the node for which the profile's leader query returns true, or undefined if there is none. */

@@ -1,6 +1,6 @@
 import type { Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
-import { duckdbVersionIn } from '../duckdb/version.js'
+import { extractDuckDBVersion } from '../duckdb/version.js'
 
 /** The DuckDB embedded in an endpoint, as far as the endpoint reports it. */
 export interface EmbeddedDuckDB {
@@ -23,7 +23,8 @@ export async function detectEmbeddedDuckDB(
 ): Promise<EmbeddedDuckDB | undefined> {
   if (!profile.capabilities.has('duckdb-catalog')) return undefined
   const library = await query('SELECT library_version FROM pragma_version()')
-  const version = duckdbVersionIn(cells(library)[0]?.[0] ?? '') ?? duckdbVersionIn(said)
+  const version =
+    extractDuckDBVersion(getRowsOrEmpty(library)[0]?.[0] ?? '') ?? extractDuckDBVersion(said)
   if (version === undefined) return undefined
   return { version, storage: findStorageVersion(await query(DATABASES)) }
 }
@@ -33,13 +34,13 @@ FROM duckdb_databases() WHERE NOT internal AND type = 'duckdb'`
 
 /** The storage version of the current database, or of the only database if the server renames it. */
 function findStorageVersion(databases: Outcome): string | undefined {
-  const rows = cells(databases)
+  const rows = getRowsOrEmpty(databases)
   const current =
     rows.find(([isCurrent]) => isCurrent === '1') ?? (rows.length === 1 ? rows[0] : undefined)
   const [, path, storage] = current ?? []
   return path ? /v\d+\.\d+\.\d+/.exec(storage ?? '')?.[0] : undefined
 }
 
-function cells(outcome: Outcome): readonly (readonly (string | null)[])[] {
+function getRowsOrEmpty(outcome: Outcome): readonly (readonly (string | null)[])[] {
   return outcome.kind === 'rows' ? outcome.rows : []
 }

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { FaultAction, FaultObserver, NodeAction } from '../../model/node-control.js'
 import { quoteString } from '../../sql/identifiers.js'
-import { firstCell } from '../first-cell.js'
+import { getFirstCell } from '../first-cell.js'
 import { runCommand } from '../processes/user-command.js'
 import { acceptsClients, NodeWitness } from './node-witness.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
@@ -128,7 +128,7 @@ async function watchReplication(
   node: NodeWitness,
   peers: readonly NodeWitness[],
 ): Promise<(() => Promise<boolean>) | undefined> {
-  const read = async (witness: NodeWitness, sql: string) => firstCell(await witness.query(sql))
+  const read = async (witness: NodeWitness, sql: string) => getFirstCell(await witness.query(sql))
   const all = [node, ...peers]
   const roles = await Promise.all(all.map((one) => read(one, 'SELECT pg_is_in_recovery()')))
   const primary = all[roles.indexOf('f')]

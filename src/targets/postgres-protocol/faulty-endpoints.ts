@@ -3,8 +3,8 @@ import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { FaultyConnections } from '../../faults/proxy/faulty-connections.js'
 import type { MutantStack } from '../../faults/stack.js'
 import { CONNECT_TIMEOUT_MS } from './connection/connect.js'
-import { encryptionOf, openTransport } from './connection/transport.js'
-import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
+import { chooseEncryption, openTransport } from './connection/transport.js'
+import { type ConnectionSettings, formatAddress } from './settings/connection-settings.js'
 
 /** Endpoints behind fault-injecting proxies. `stop` stops the proxies and leaves the servers running. */
 export interface FaultyEndpoints {
@@ -29,7 +29,7 @@ export async function startFaultProxies(
     const server = await startFaultyServer(settings, mutant, () => isStandby(at))
     started.push(server)
     const others = settings.others && (await all(settings.others, at))
-    const standsFor = addressOf({ ...settings, others: [] })
+    const standsFor = formatAddress({ ...settings, others: [] })
     return {
       ...toLoopbackSettings(settings),
       port: server.port,
@@ -89,6 +89,6 @@ async function connectUpstream(settings: ConnectionSettings, isCancel: boolean):
   // Cancel requests are unencrypted (connection/cancel.ts).
   const isPlain = isCancel && settings.sslNegotiation !== 'direct'
   return (
-    await openTransport(reached, isPlain ? 'plain' : encryptionOf(settings), connectTimeoutMs)
+    await openTransport(reached, isPlain ? 'plain' : chooseEncryption(settings), connectTimeoutMs)
   ).socket
 }

@@ -1,8 +1,8 @@
 import { assert, UsageError } from '../../model/errors.js'
 import type { ContainmentRules } from '../containment/containment.js'
 import { FunctionCatalog } from '../containment/functions.js'
-import { statementReader } from '../containment/reader.js'
-import { firstCell } from '../first-cell.js'
+import { getSharedStatementReader } from '../containment/reader.js'
+import { getFirstCell } from '../first-cell.js'
 import { OWN_PREFIX } from '../own-names.js'
 import { generic } from '../profile/generic.js'
 import { resolveProfile } from '../profile/named.js'
@@ -31,10 +31,10 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const isUnknown = options.profile === generic || options.profile === generic.name
     const base = isUnknown ? await detectBaseProfile(nodes, profile) : profile
     const leader = await new ClusterNodes(nodes, base).leader()
-    const version = firstCell(await leader.query('SELECT version()')) ?? 'unknown'
+    const version = getFirstCell(await leader.query('SELECT version()')) ?? 'unknown'
     const name = options.probeName ?? `${OWN_PREFIX}probe_${process.pid}`
     const { check, files } = options
-    const containment = rulesOf(options)
+    const containment = resolveContainmentRules(options)
     const candidates = await findDeployment(nodes, leader, { ...options, containment })
     const known = { ...candidates, nodes, leader, name, tables: base.tables }
     const checked: CheckedEndpoint = check ? await checkEndpoint(check, known) : known
@@ -52,7 +52,7 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
       ? undefined
       : await dropLeftovers(leader, name, { profile: able, isRisky: false })
     const isCreated = Boolean(left?.dropped.length)
-    const reader = await statementReader()
+    const reader = await getSharedStatementReader()
     const duckdb = await detectEmbeddedDuckDB(ask, { said: version, profile: found })
     await containment.functions?.learnFrom(ask, reader)
     const seen = { profile: { ...able, tables }, version, duckdb, reader, noSchema, containment }
@@ -81,7 +81,7 @@ async function findDeployment(
   return { catalogs: await findCatalogsOn(leader), scratch, isPooled: pooled !== undefined }
 }
 
-function rulesOf({ containment, files }: PgTargetOptions): ContainmentRules {
+function resolveContainmentRules({ containment, files }: PgTargetOptions): ContainmentRules {
   if (containment) return containment
   return {
     isOwnServer: false,

@@ -1,13 +1,13 @@
 import type { Parameter, Statement } from '../../model/statement.js'
 import { significantTokens } from '../../sql/lexer.js'
-import { oidsOf } from '../../types/sql-types.js'
+import { mapNamesToOids } from '../../types/sql-types.js'
 import { readDuckBlob } from '../../values/postgres/scalar-readers.js'
-import { pgBinaryParameter } from '../../values/postgres/to-pg-binary.js'
+import { encodePgBinaryParameter } from '../../values/postgres/to-pg-binary.js'
 
 /** Types whose text is the same in DuckDB and in the protocol's text format. */
 const OIDS = {
-  ...oidsOf('BOOLEAN', 'SMALLINT', 'INTEGER', 'BIGINT', 'FLOAT', 'DOUBLE'),
-  ...oidsOf('VARCHAR', 'UUID', 'BLOB'),
+  ...mapNamesToOids('BOOLEAN', 'SMALLINT', 'INTEGER', 'BIGINT', 'FLOAT', 'DOUBLE'),
+  ...mapNamesToOids('VARCHAR', 'UUID', 'BLOB'),
 }
 
 /** A bound parameter: its type OID (0 lets the server infer the type) and its value. */
@@ -28,14 +28,14 @@ export interface ParameterBinding {
  * Encodes parameter `n` (1-based). A binary format wider than the type (int2 for TINYINT) is used
  * only if the statement casts the parameter.
  */
-export function wireParameter(
+export function encodeWireParameter(
   parameter: Parameter,
   n: number,
   { format, cast }: ParameterBinding,
 ): WireParameter {
   const { type, text } = parameter
-  const binary = format === 'binary' ? pgBinaryParameter(type, text) : undefined
-  if (!binary || (binary.widened && !cast.has(n))) return textParameter(parameter)
+  const binary = format === 'binary' ? encodePgBinaryParameter(type, text) : undefined
+  if (!binary || (binary.widened && !cast.has(n))) return encodeTextParameter(parameter)
   return { oid: binary.oid, text, bytes: binary.bytes ?? undefined }
 }
 
@@ -44,14 +44,18 @@ export function wireParameter(
  * declares none.
  */
 export function hasUndeclared({ sql, params, wire }: Statement): boolean {
-  const binding = { format: wire?.parameters ?? 'text', cast: castParameters(sql) } as const
+  const binding = {
+    format: wire?.parameters ?? 'text',
+    cast: findCastParameterNumbers(sql),
+  } as const
   return params.some(
-    (one, at) => wire?.declared?.[at] === '0' || wireParameter(one, at + 1, binding).oid === 0,
+    (one, at) =>
+      wire?.declared?.[at] === '0' || encodeWireParameter(one, at + 1, binding).oid === 0,
   )
 }
 
 /** The numbers of the parameters that a statement casts: `$1::DATE`, `CAST($2 AS DATE)`. */
-export function castParameters(sql: string): ReadonlySet<number> {
+export function findCastParameterNumbers(sql: string): ReadonlySet<number> {
   const cast = new Set<number>()
   const texts = significantTokens(sql).map(({ text }) => text.toUpperCase())
   texts.forEach((text, i) => {
@@ -65,7 +69,7 @@ export function castParameters(sql: string): ReadonlySet<number> {
  * A type without an exact PostgreSQL equivalent gets OID 0, so the server infers it from casts.
  * BLOB text is converted to bytea syntax.
  */
-function textParameter({ type, text }: Parameter): WireParameter {
+function encodeTextParameter({ type, text }: Parameter): WireParameter {
   const oid = OIDS[type] ?? 0
   if (type !== 'BLOB' || text === null) return { oid, text }
   return { oid, text: readDuckBlob(text) ?? text }

@@ -128,9 +128,11 @@ export class PgLink {
 
   private async runAlone(statement: WireStatement, limits: RunLimits): Promise<WireReply> {
     if (statement.text.includes('\0'))
-      return clientErrorReply('the protocol cannot carry NUL in a statement')
+      return buildClientErrorReply('the protocol cannot carry NUL in a statement')
     if (statement.parameters.length > PARAMETERS_MAX)
-      return clientErrorReply(`the protocol cannot carry more than ${PARAMETERS_MAX} parameters`)
+      return buildClientErrorReply(
+        `the protocol cannot carry more than ${PARAMETERS_MAX} parameters`,
+      )
     if (limits.signal?.aborted) return NOT_SENT
     const timers = new StatementTimers(() => this.cancel())
     let late: Unknown | undefined
@@ -228,7 +230,7 @@ const NOT_SENT: WireReply = {
   status: undefined,
 }
 
-function clientErrorReply(message: string): WireReply {
+function buildClientErrorReply(message: string): WireReply {
   return { outcomes: [{ kind: 'error', errorClass: 'parser', message }], status: undefined }
 }
 

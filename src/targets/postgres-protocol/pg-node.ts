@@ -8,12 +8,12 @@ import { pingEndpoint } from './connection/ping.js'
 import { detectInvalidation, parseEarlierInvalidation } from './invalidated.js'
 import { PgLink, type RunLimits } from './pg-link.js'
 import { addPoolerStartup, detectPooler, type Pooler } from './pooler.js'
-import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
+import { type ConnectionSettings, formatAddress } from './settings/connection-settings.js'
 import {
   detectSharedTransaction,
   forgetSettings,
   restoreSettings,
-  rollBackShared,
+  rollBackSharedSession,
   saveOriginalSettings,
 } from './shared-session.js'
 
@@ -69,7 +69,7 @@ export class PgNode {
     private profile: Profile,
     cancelGraceMs: number,
   ) {
-    this.address = addressOf(settings)
+    this.address = formatAddress(settings)
     this.limits = { timeoutMs: OWN_TIMEOUT_MS, cancelGraceMs }
   }
 
@@ -204,7 +204,7 @@ export class PgNode {
     if (!gone.some(({ transaction }) => transaction.isOpen)) return
     if (this.isNarrow_) await this.link?.close()
     const { kind } = await detectSharedTransaction(this.settings)
-    if (kind !== 'none') await rollBackShared(this.settings)
+    if (kind !== 'none') await rollBackSharedSession(this.settings)
   }
 
   /**
@@ -224,7 +224,7 @@ export class PgNode {
    */
   async endAborted(): Promise<boolean> {
     const { kind } = await detectSharedTransaction(this.settings)
-    return kind === 'aborted' && (await rollBackShared(this.settings)) !== undefined
+    return kind === 'aborted' && (await rollBackSharedSession(this.settings)) !== undefined
   }
 
   /**
@@ -268,7 +268,7 @@ export class PgNode {
       await link.close()
       await this.endAborted()
       throw new ConnectFailure(
-        `${this.address} accepts the login and then does not answer: ${reasonOf(answer)}.`,
+        `${this.address} accepts the login and then does not answer: ${describeFailureReason(answer)}.`,
         'Check the server log.',
       )
     }
@@ -277,7 +277,7 @@ export class PgNode {
       if (isSuccess(outcome)) continue
       await link.close()
       throw new ConnectFailure(
-        `${this.address} refuses "${setup}": ${reasonOf(outcome)}.`,
+        `${this.address} refuses "${setup}": ${describeFailureReason(outcome)}.`,
         `Check that the profile "${this.profile.name}" matches this server, or choose a different one.`,
       )
     }
@@ -358,7 +358,7 @@ export function isFull(error: unknown): boolean {
 }
 
 /** Describes why an outcome is not a success. */
-export function reasonOf(outcome: Outcome): string {
+export function describeFailureReason(outcome: Outcome): string {
   if (outcome.kind === 'error') return outcome.message
   if (outcome.kind === 'violation') return `it breaks the protocol: ${outcome.what}`
   return outcome.kind === 'unknown' ? outcome.detail : outcome.kind

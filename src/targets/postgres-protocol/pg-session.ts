@@ -11,7 +11,7 @@ import type { Checkpoints } from './checkpoints.js'
 import type { PreparedName, WireReply, WireStatement } from './connection/message-batch.js'
 import type { GlobalSettings } from './global-settings.js'
 import { detectInvalidation } from './invalidated.js'
-import { castParameters, wireParameter } from './parameter-oids.js'
+import { encodeWireParameter, findCastParameterNumbers } from './parameter-oids.js'
 import type { PgLink } from './pg-link.js'
 
 /** What a session needs from its target. If the connection failed, `link` is the error message. */
@@ -147,8 +147,9 @@ export class PgSession implements Session {
 
   private async sendText(statement: Statement, { timeoutMs, signal }: Limits): Promise<WireReply> {
     const { link, cancelGraceMs } = this.host
-    if (typeof link === 'string') return { outcomes: [notOpened(link)], status: undefined }
-    const wire = this.bind(this.host.isPooled ? withoutNamedStatement(statement) : statement)
+    if (typeof link === 'string')
+      return { outcomes: [buildNotOpenedOutcome(link)], status: undefined }
+    const wire = this.bind(this.host.isPooled ? toUnnamedStatement(statement) : statement)
     const within = { timeoutMs, cancelGraceMs: Math.min(cancelGraceMs, timeoutMs), signal }
     const reply = await link.run(wire, within)
     const crash = await detectInvalidation(reply.outcomes.at(-1), (sql) => link.query(sql, within))
@@ -183,10 +184,10 @@ export class PgSession implements Session {
     const data = copyData && { copyData: copyBytes(copyData) }
     const text = binder.bind(sql)
     const format = wire?.parameters ?? 'text'
-    const cast = castParameters(format === 'binary' ? text : '')
+    const cast = findCastParameterNumbers(format === 'binary' ? text : '')
     const parameters = params.map((parameter, i) => {
       const bound = parameter.text === null ? null : binder.bind(parameter.text)
-      const sent = wireParameter({ ...parameter, text: bound }, i + 1, { format, cast })
+      const sent = encodeWireParameter({ ...parameter, text: bound }, i + 1, { format, cast })
       return wire?.bound?.[i] === '0' ? { oid: sent.oid, text: sent.text } : sent
     })
     if (delivery === 'prepared') return { ...this.toPrepared({ text, parameters, wire }), ...data }
@@ -201,7 +202,9 @@ export class PgSession implements Session {
   }
 
   private toPrepared(sent: Pick<WireStatement, 'text' | 'parameters' | 'wire'>): WireStatement {
-    const known = sent.wire?.messages?.includes('P') ? undefined : this.names.get(nameKey(sent))
+    const known = sent.wire?.messages?.includes('P')
+      ? undefined
+      : this.names.get(buildPreparedStatementKey(sent))
     if (known) return { ...sent, delivery: 'prepared', prepared: { ...known, isParsed: true } }
     this.nameCount += 1
     const name = `goldeneye_${this.nameCount}`
@@ -217,12 +220,12 @@ export class PgSession implements Session {
     if (!reply.outcomes.every(isSuccess)) return
     const [answer] = reply.outcomes
     const columns = answer?.kind === 'rows' ? answer.columns : undefined
-    this.names.set(nameKey(wire), { name: wire.prepared.name, columns })
+    this.names.set(buildPreparedStatementKey(wire), { name: wire.prepared.name, columns })
   }
 }
 
 /** Parses an unnamed statement each time. A Sync before the Execute would release the server connection that has it. */
-function withoutNamedStatement(one: Statement): Statement {
+function toUnnamedStatement(one: Statement): Statement {
   const { delivery, wire } = one
   return {
     ...one,
@@ -232,10 +235,13 @@ function withoutNamedStatement(one: Statement): Statement {
 }
 
 /** The outcome of every statement in a session that could not be opened. */
-function notOpened(detail: string): Outcome {
+function buildNotOpenedOutcome(detail: string): Outcome {
   return { kind: 'unknown', reason: 'connection-lost', detail, isSent: false, isOpened: false }
 }
 
-function nameKey({ text, parameters }: Pick<WireStatement, 'text' | 'parameters'>): string {
+function buildPreparedStatementKey({
+  text,
+  parameters,
+}: Pick<WireStatement, 'text' | 'parameters'>): string {
   return `${parameters.map(({ oid }) => oid).join()} ${text}`
 }

@@ -24,13 +24,13 @@ import { readConvergedState } from './agreement.js'
 import type { EndpointCheck } from './check-endpoint.js'
 import { Checkpointer, Checkpoints } from './checkpoints.js'
 import { DroppedScopes } from './cleanup/dropped-scopes.js'
-import { leftoversQuery } from './cleanup/leftovers.js'
-import { psqlRemoval, psqlShell } from './cleanup/psql.js'
+import { buildLeftoversQuery } from './cleanup/leftovers.js'
+import { buildPsqlRemovalCommand, buildPsqlShell } from './cleanup/psql.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import type { EmbeddedDuckDB } from './embedded-duckdb.js'
 import { GlobalSettings } from './global-settings.js'
-import { isFull, type PgNode, reasonOf } from './pg-node.js'
+import { describeFailureReason, isFull, type PgNode } from './pg-node.js'
 import { type CatchUp, type DiskSpace, PgSession, type PgSessionHost } from './pg-session.js'
 import { NO_FILES } from './probe-node.js'
 import { describeRestrictions } from './restrictions.js'
@@ -216,7 +216,7 @@ export class PgTarget implements Target {
       // Only a server restart helps. The caller decides how long to wait for it.
       if (outcome.kind === 'unknown' && outcome.isInvalidated) break
     }
-    throw new TargetLost(this.options.name, outcome ? reasonOf(outcome) : 'no answer')
+    throw new TargetLost(this.options.name, outcome ? describeFailureReason(outcome) : 'no answer')
   }
 
   /** The connection for goldeneye's own statements survives a ban, but no case could open a session. */
@@ -294,7 +294,7 @@ export class PgTarget implements Target {
       resetSql: this.options.containment.isOwnServer ? undefined : buildSearchPathReset(node),
       cancelGraceMs: this.options.cancelGraceMs ?? graceOf(this.profile),
       onClose: () => open.sessions.delete(session),
-      shell: () => psqlShell(node.settings, scope.schema),
+      shell: () => buildPsqlShell(node.settings, scope.schema),
       wantsPostgresWords: this.options.profile.sql === 'postgres',
       hasNoPlace: !this.hasSchemas,
       isMoved: this.options.profile.movesSessions,
@@ -348,13 +348,15 @@ export class PgTarget implements Target {
     await Promise.all([...(open?.sessions ?? [])].map((session) => session.close()))
     this.scopes.delete(scope.schema)
     const node = await this.nodes.homeOf(scope)
-    const found = await node.query(leftoversQuery(this.options.profile, scope.schema))
+    const found = await node.query(buildLeftoversQuery(this.options.profile, scope.schema))
     const rows = found.kind === 'rows' ? found.rows : [['DROP SCHEMA', scope.schema] as const]
     const folder = open?.binder.madeFolder
     return {
-      shells: [psqlShell(node.settings, scope.schema)],
+      shells: [buildPsqlShell(node.settings, scope.schema)],
       cleanUp: [
-        ...rows.map(([verb, name]) => psqlRemoval(node.settings, verb ?? '', name ?? '')),
+        ...rows.map(([verb, name]) =>
+          buildPsqlRemovalCommand(node.settings, verb ?? '', name ?? ''),
+        ),
         ...(folder === undefined ? [] : [`rm -r ${quoteShellWord(folder)}`]),
       ],
       notes: [],
@@ -416,7 +418,7 @@ export class PgTarget implements Target {
       const outcome = await node.useSchema(link, schema)
       if (isSuccess(outcome)) return { link }
       await link.close()
-      return { link: reasonOf(outcome) }
+      return { link: describeFailureReason(outcome) }
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       return {

@@ -1,8 +1,8 @@
 import { isSuccess } from '../../model/outcome.js'
-import { firstCell } from '../first-cell.js'
+import { getFirstCell } from '../first-cell.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
-import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
+import { type ConnectionSettings, formatAddress } from './settings/connection-settings.js'
 import { withPgLink } from './shared-session.js'
 
 /** A connection pooler between goldeneye and the server. */
@@ -28,7 +28,7 @@ export async function detectPooler(
 ): Promise<Pooler | undefined> {
   const { processId = 0 } = link
   if (processId >>> 0 <= COUNTER_MAX && !link.reported.has('in_hot_standby')) return undefined
-  const backend = firstCell(await link.query(POSTGRES_ID, LIMITS))
+  const backend = getFirstCell(await link.query(POSTGRES_ID, LIMITS))
   if (backend === String(processId)) return undefined
   await link.close()
   const isPostgres = backend !== undefined
@@ -42,7 +42,7 @@ export async function detectPooler(
   if (isDedicated) return { mode: 'session', isPostgres }
   if ((await withPgLink(PgLink.open(settings), allowsTransactions)) === false)
     throw new ConnectFailure(
-      `${addressOf(settings)} is a connection pooler that rejects transactions.`,
+      `${formatAddress(settings)} is a connection pooler that rejects transactions.`,
       'Set its pool mode to session or transaction, or connect to the server directly.',
     )
   return { mode: 'transaction', isPostgres }
@@ -70,7 +70,7 @@ async function hasDedicatedConnections(
   const ids = new Map<PgLink, string>()
   for (let round = 0; round < ROUNDS; round += 1)
     for (const link of [first, first, second, second]) {
-      const id = firstCell(await link.query(sql, LIMITS))
+      const id = getFirstCell(await link.query(sql, LIMITS))
       if (id === undefined || id !== (ids.get(link) ?? id)) return false
       ids.set(link, id)
     }

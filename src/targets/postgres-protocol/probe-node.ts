@@ -3,7 +3,7 @@ import type { Capability, Profile } from '../../model/profile.js'
 import { type Statement, statement } from '../../model/statement.js'
 import { Binder, type FilesDirectory } from '../binder.js'
 import { Containment, UNPROTECTED } from '../containment/containment.js'
-import { statementReader } from '../containment/reader.js'
+import { getSharedStatementReader } from '../containment/reader.js'
 import { type ProfileProbeConnection, probeProfile } from '../profile/probe.js'
 import { isFull, type PgNode } from './pg-node.js'
 import { PgSession } from './pg-session.js'
@@ -24,7 +24,7 @@ export async function probeNode(
   { name, ...options }: Pick<ProfileProbeConnection, 'name' | 'files' | 'skipsCancel'>,
   base: Profile,
 ): Promise<Profile> {
-  const containment = new Containment(await statementReader(), UNPROTECTED)
+  const containment = new Containment(await getSharedStatementReader(), UNPROTECTED)
   const open = () => probeSession(node, name, containment)
   const [session, second] = [1, 2].map(() => new ProbeSession(open, node.settings)) as [
     ProbeSession,

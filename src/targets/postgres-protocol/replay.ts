@@ -1,7 +1,7 @@
 import { quoteString } from '../../sql/identifiers.js'
-import { firstCell } from '../first-cell.js'
+import { getFirstCell } from '../first-cell.js'
 import { pollUntil } from './agreement.js'
-import { type PgNode, reasonOf } from './pg-node.js'
+import { describeFailureReason, type PgNode } from './pg-node.js'
 
 /**
  * Delays between checks of a lagging standby. Their sum, about 16 seconds, is the longest lag that
@@ -17,21 +17,21 @@ const REPLAY_WAITS_MS = [1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1000, 2000, 4000
 export async function waitForReplay(standby: PgNode, primary: PgNode): Promise<string | undefined> {
   const replayed = await standby.query('SELECT pg_last_wal_replay_lsn()')
   const flushed = await primary.query('SELECT pg_current_wal_flush_lsn()')
-  const [before, position] = [firstCell(replayed), firstCell(flushed)]
+  const [before, position] = [getFirstCell(replayed), getFirstCell(flushed)]
   if (before === undefined)
-    return `cannot read the WAL position of the standby: ${reasonOf(replayed)}`
+    return `cannot read the WAL position of the standby: ${describeFailureReason(replayed)}`
   if (position === undefined)
-    return `cannot read the WAL position of the primary: ${reasonOf(flushed)}`
+    return `cannot read the WAL position of the primary: ${describeFailureReason(flushed)}`
   if (parseWalPosition(before) > parseWalPosition(position))
     return `the standby is at ${before}, ahead of its primary at ${position}`
   const question = `SELECT pg_last_wal_replay_lsn() >= ${quoteString(position)}::pg_lsn`
   const answer = await pollUntil(
     () => standby.query(question),
-    (shown) => shown.kind !== 'rows' || firstCell(shown) === 't',
+    (shown) => shown.kind !== 'rows' || getFirstCell(shown) === 't',
     REPLAY_WAITS_MS,
   )
-  if (answer.kind !== 'rows') return reasonOf(answer)
-  return firstCell(answer) === 't' ? undefined : `the standby has not replayed ${position}`
+  if (answer.kind !== 'rows') return describeFailureReason(answer)
+  return getFirstCell(answer) === 't' ? undefined : `the standby has not replayed ${position}`
 }
 
 /** Parses a WAL position: `1/A0` is 0x1000000A0. */

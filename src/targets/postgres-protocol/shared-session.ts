@@ -1,6 +1,6 @@
 import { isSuccess, type Outcome } from '../../model/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
-import { firstCell } from '../first-cell.js'
+import { getFirstCell } from '../first-cell.js'
 import { parseOwnName } from '../own-names.js'
 import { pollUntil } from './agreement.js'
 import { ConnectFailure } from './connection/connect-failure.js'
@@ -38,14 +38,16 @@ export async function detectSharedTransaction(
       await link.query(TRANSACTION_ID_SQL, LIMITS),
       await link.query(TRANSACTION_ID_SQL, LIMITS),
     ]
-    const isSame = firstCell(number) !== undefined && firstCell(number) === firstCell(next)
-    return status === 'T' || isSame ? { kind: 'open', number: firstCell(number) } : { kind: 'none' }
+    const isSame = getFirstCell(number) !== undefined && getFirstCell(number) === getFirstCell(next)
+    return status === 'T' || isSame
+      ? { kind: 'open', number: getFirstCell(number) }
+      : { kind: 'none' }
   })
   return seen ?? { kind: 'none' }
 }
 
 /** Returns the ROLLBACK's outcome, or undefined if the connection fails. */
-export function rollBackShared(settings: ConnectionSettings): Promise<Outcome | undefined> {
+export function rollBackSharedSession(settings: ConnectionSettings): Promise<Outcome | undefined> {
   return withNewLink(settings, (link) => link.query('ROLLBACK', LIMITS))
 }
 
@@ -94,8 +96,8 @@ export async function saveOriginalSettings(node: Node, ask: Ask): Promise<void> 
 }
 
 async function readSettings(ask: Ask): Promise<OriginalSettings> {
-  const path = await settingOf('search_path', ask)
-  const zone = path === undefined ? undefined : await settingOf('TimeZone', ask)
+  const path = await queryCurrentSetting('search_path', ask)
+  const zone = path === undefined ? undefined : await queryCurrentSetting('TimeZone', ask)
   // A killed run may have left its own search path behind.
   return { path: isOwn(path) ? '' : path, zone }
 }
@@ -119,11 +121,11 @@ export async function restoreSettings(node: Node, isEnd: boolean): Promise<void>
   if (path === undefined) return
   await withNewLink(node.settings, async (link) => {
     const ask: Ask = (sql) => link.query(sql, LIMITS)
-    const now = await settingOf('search_path', ask)
+    const now = await queryCurrentSetting('search_path', ask)
     // DuckDB moves a session to `main` when its current schema is dropped.
     if (isOwn(now) || (now === 'main' && path !== now))
       await ask(`SET search_path = ${quoteString(path)}`)
-    if (isEnd && zone && (await settingOf('TimeZone', ask)) !== zone)
+    if (isEnd && zone && (await queryCurrentSetting('TimeZone', ask)) !== zone)
       await ask(`SET TimeZone = ${quoteString(zone)}`)
   })
 }
@@ -136,10 +138,10 @@ function isOwn(path = ''): boolean {
  * Qualifies the function, because DuckDB resolves no unqualified function once the default database
  * is detached.
  */
-async function settingOf(name: string, ask: Ask): Promise<string | undefined> {
+async function queryCurrentSetting(name: string, ask: Ask): Promise<string | undefined> {
   const answer = await ask(`SELECT system.main.current_setting('${name}')`)
   // Some endpoints send an empty string as NULL.
-  return answer.kind === 'rows' ? (firstCell(answer) ?? '') : undefined
+  return answer.kind === 'rows' ? (getFirstCell(answer) ?? '') : undefined
 }
 
 const LIMITS = { timeoutMs: CHECK_TIMEOUT_MS, cancelGraceMs: 0 }

@@ -1,6 +1,6 @@
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Failure } from '../../model/outcome.js'
-import { classifyForwardedError, classOfDuckDBError } from '../../sql/duckdb-error.js'
+import { classifyDuckDBError, classifyForwardedError } from '../../sql/duckdb-error.js'
 
 /** SQLSTATEs whose error class differs from that of their two-character prefix. */
 const BY_CODE: Readonly<Record<string, ErrorClass>> = {
@@ -43,12 +43,12 @@ const BY_CLASS: Readonly<Record<string, ErrorClass>> = {
  * Prefers DuckDB's message prefix (`Binder Error: ...`) if present, because it is more specific
  * than the SQLSTATE.
  */
-export function classOfPgError(sqlstate: string | undefined, message: string): ErrorClass {
+export function classifyPgError(sqlstate: string | undefined, message: string): ErrorClass {
   const byMessage = classifyForwardedError(message)
-  return byMessage === 'other' ? classOfCode(sqlstate) : byMessage
+  return byMessage === 'other' ? classifySqlstate(sqlstate) : byMessage
 }
 
-function classOfCode(sqlstate = ''): ErrorClass {
+function classifySqlstate(sqlstate = ''): ErrorClass {
   return BY_CODE[sqlstate] ?? BY_CLASS[sqlstate.slice(0, 2)] ?? 'other'
 }
 
@@ -56,8 +56,8 @@ function classOfCode(sqlstate = ''): ErrorClass {
  * The error class that earlier versions assigned. They recognized DuckDB's prefix only at the start
  * of a message.
  */
-export function formerClassOf({ errorClass, sqlstate, message }: Failure): ErrorClass {
+export function getLegacyErrorClass({ errorClass, sqlstate, message }: Failure): ErrorClass {
   const isPassedOn =
-    classOfDuckDBError(message) === 'other' && classifyForwardedError(message) !== 'other'
-  return isPassedOn ? classOfCode(sqlstate) : errorClass
+    classifyDuckDBError(message) === 'other' && classifyForwardedError(message) !== 'other'
+  return isPassedOn ? classifySqlstate(sqlstate) : errorClass
 }

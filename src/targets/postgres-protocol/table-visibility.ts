@@ -29,7 +29,7 @@ export async function detectTableVisibility(
     // Connect sequentially, because the endpoint may allow only a few connections.
     for (let i = 0; i < CONNECTIONS; i += 1)
       if ((await isOnNewConnection(node, countSql)) === false)
-        throw unsharedTablesError(node.address)
+        throw buildUnsharedTablesError(node.address)
     const others = nodes.filter((other) => other !== node)
     if (known !== undefined || others.length === 0) return known
     const shown = await Promise.all(
@@ -68,7 +68,7 @@ async function isTableVisible(
   return isSuccess(outcome) || (outcome.kind === 'error' ? false : undefined)
 }
 
-function unsharedTablesError(address: string): UsageError {
+function buildUnsharedTablesError(address: string): UsageError {
   return new UsageError(
     `${address} routes to several servers, or gives each connection its own database: a table created on one connection is missing on another.`,
     'List each server by its own address (postgres://user@n1:5432,n2:5432/db), or configure the server to store its database in a file.',

@@ -42,9 +42,10 @@ const INSTALL =
 export function findPostgres({ directory, path }: InstallationSearch): InstallationSearchResult {
   const account = chooseAccount()
   if (typeof account === 'string') return { kind: 'none', reason: account, hint: NO_ACCOUNT }
-  const folders = directory === undefined ? listCandidateFolders(path) : foldersUnder(directory)
+  const folders =
+    directory === undefined ? listCandidateFolders(path) : listCandidateBinFolders(directory)
   const found = [...new Set(folders)]
-    .map((place) => ({ directory: place, major: majorOf(place, account) }))
+    .map((place) => ({ directory: place, major: detectMajorVersion(place, account) }))
     .filter(({ major }) => major >= MAJOR_MIN)
     .sort((a, b) => b.major - a.major)[0]
   if (found) return { kind: 'found', account, ...found }
@@ -53,14 +54,14 @@ export function findPostgres({ directory, path }: InstallationSearch): Installat
 
 const NO_ACCOUNT = 'run goldeneye as a non-root user, on Linux or macOS'
 
-function foldersUnder(directory: string): readonly string[] {
+function listCandidateBinFolders(directory: string): readonly string[] {
   const folder = resolvePath(directory)
   return [join(folder, 'bin'), folder]
 }
 
 function listCandidateFolders(path = ''): readonly string[] {
   const versioned = VERSIONED.flatMap(([folder, isVersion, bin]) =>
-    namesIn(folder)
+    readFolderOrEmpty(folder)
       .filter((name) => isVersion.test(name))
       .map((name) => join(folder, name, bin)),
   )
@@ -89,7 +90,7 @@ function findNpmBinaries(): readonly string[] {
   })
 }
 
-function namesIn(folder: string): readonly string[] {
+function readFolderOrEmpty(folder: string): readonly string[] {
   try {
     return readdirSync(folder)
   } catch {
@@ -98,7 +99,7 @@ function namesIn(folder: string): readonly string[] {
 }
 
 /** The major version, or 0 if the account cannot run the binaries in the directory. */
-function majorOf(directory: string, account: ProcessUser): number {
+function detectMajorVersion(directory: string, account: ProcessUser): number {
   const [initdb, postgres] = ['initdb', 'postgres'].map((program) =>
     spawnSync(join(directory, program), ['--version'], { encoding: 'utf8', cwd: '/', ...account }),
   )

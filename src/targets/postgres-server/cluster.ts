@@ -1,8 +1,8 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ConnectionSettings } from '../postgres-protocol/settings/connection-settings.js'
-import { freePorts } from '../processes/free-ports.js'
-import { temporaryFolder } from '../processes/managed-folder.js'
+import { findFreePorts } from '../processes/free-ports.js'
+import { createTemporaryFolder } from '../processes/managed-folder.js'
 import type { RunningProgram } from '../processes/supervisor.js'
 import type { InstallationSearchResult } from './binaries.js'
 import { chownToAccount, copyForStandby, OWNER, runInitdb } from './data-folder.js'
@@ -44,16 +44,16 @@ const STARTS_MAX = 3
 export async function startPostgresCluster(plan: ClusterPlan): Promise<PostgresCluster> {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await start(plan)
+      return await startCluster(plan)
     } catch (error) {
       if (attempt === STARTS_MAX || !/could not bind/.test(String(error))) throw error
     }
   }
 }
 
-async function start(plan: ClusterPlan): Promise<PostgresCluster> {
+async function startCluster(plan: ClusterPlan): Promise<PostgresCluster> {
   const { account, major } = plan.programs
-  const directory = temporaryFolder('goldeneye-postgres-')
+  const directory = createTemporaryFolder('goldeneye-postgres-')
   const started: RunningProgram[] = []
   const stop = async () => {
     await Promise.all(started.map((server) => server.stop()))
@@ -62,12 +62,12 @@ async function start(plan: ClusterPlan): Promise<PostgresCluster> {
   }
   try {
     chownToAccount(account, [directory])
-    const servers = await prepare(plan, directory)
+    const servers = await prepareDataFolders(plan, directory)
     for (const server of servers) started.push(startServer(server))
     await Promise.all(
       started.map((kept, i) => waitForServer(kept, (servers[i] as ServerPlan).data)),
     )
-    const [primary, ...standbys] = servers.map(({ port }) => settingsOf(port))
+    const [primary, ...standbys] = servers.map(({ port }) => buildLocalConnectionSettings(port))
     const endpoints = [primary as ConnectionSettings, ...standbys] as const
     await waitForStreaming(endpoints[0], { standbys: plan.standbys })
     const processIds = started.flatMap(({ process: { pid } }) => pid ?? [])
@@ -78,15 +78,18 @@ async function start(plan: ClusterPlan): Promise<PostgresCluster> {
   }
 }
 
-function settingsOf(port: number): ConnectionSettings {
+function buildLocalConnectionSettings(port: number): ConnectionSettings {
   return { host: '127.0.0.1', port, user: OWNER, database: 'postgres', sslMode: 'disable' }
 }
 
 /** Creates the primary's data folder, copies it for the standbys, and returns each server's start options. */
-async function prepare(plan: ClusterPlan, directory: string): Promise<readonly ServerPlan[]> {
+async function prepareDataFolders(
+  plan: ClusterPlan,
+  directory: string,
+): Promise<readonly ServerPlan[]> {
   const { programs, standbys } = plan
   const names = ['primary', ...Array.from({ length: standbys }, (_, i) => `standby${i + 1}`)]
-  const ports = await freePorts(names.length)
+  const ports = await findFreePorts(names.length)
   const [primaryPort = 0] = ports
   for (const name of names) mkdirSync(join(directory, name))
   chownToAccount(
@@ -104,7 +107,7 @@ async function prepare(plan: ClusterPlan, directory: string): Promise<readonly S
     around: directory,
     settings: {
       ...plan.settings,
-      ...(i === 0 ? primarySettings(plan) : standbySettings(name, primaryPort)),
+      ...(i === 0 ? buildPrimarySettings(plan) : buildStandbySettings(name, primaryPort)),
     },
   }))
 }
@@ -112,7 +115,7 @@ async function prepare(plan: ClusterPlan, directory: string): Promise<readonly S
 /** The primary keeps this much WAL, so that a paused standby never has to be rebuilt. */
 const WAL_KEPT = '512MB'
 
-function primarySettings({ standbys, replication }: ClusterPlan): ServerSettings {
+function buildPrimarySettings({ standbys, replication }: ClusterPlan): ServerSettings {
   const common = { wal_keep_size: WAL_KEPT, max_wal_senders: standbys + 2 }
   if (replication === 'async' || standbys === 0) return common
   return {
@@ -122,7 +125,7 @@ function primarySettings({ standbys, replication }: ClusterPlan): ServerSettings
   }
 }
 
-function standbySettings(name: string, primaryPort: number): ServerSettings {
+function buildStandbySettings(name: string, primaryPort: number): ServerSettings {
   const primary = `host=127.0.0.1 port=${primaryPort} user=${OWNER} application_name=${name}`
   return {
     primary_conninfo: primary,

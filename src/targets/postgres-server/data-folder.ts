@@ -27,7 +27,7 @@ export interface PostgresBinaries {
 export function runInitdb({ directory, account }: PostgresBinaries, data: string): void {
   // Small WAL segments shrink the folder to a third, which matters because it is copied for each standby.
   const small = ['--wal-segsize=1', '--no-sync']
-  run(
+  runProgramAsAccount(
     join(directory, 'initdb'),
     ['-D', data, '-U', OWNER, '-E', 'UTF8', '--no-locale', '-A', 'trust', ...small],
     account,
@@ -42,12 +42,16 @@ host replication ${OWNER} 127.0.0.1/32 trust
 
 /** Copies the primary's data folder for a standby. The primary must not be running. */
 export function copyForStandby(account: ProcessUser, primary: string, standby: string): void {
-  run('cp', ['-R', primary, standby], account)
+  runProgramAsAccount('cp', ['-R', primary, standby], account)
   writeFileSync(join(standby, 'standby.signal'), '')
   chownToAccount(account, [join(standby, 'standby.signal')])
 }
 
-function run(program: string, words: readonly string[], account: ProcessUser): void {
+function runProgramAsAccount(
+  program: string,
+  words: readonly string[],
+  account: ProcessUser,
+): void {
   const { status, stderr, error } = spawnSync(program, words, {
     ...account,
     cwd: '/',

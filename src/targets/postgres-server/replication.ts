@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Outcome } from '../../model/outcome.js'
-import { firstCell } from '../first-cell.js'
-import { PgNode, reasonOf } from '../postgres-protocol/pg-node.js'
+import { getFirstCell } from '../first-cell.js'
+import { describeFailureReason, PgNode } from '../postgres-protocol/pg-node.js'
 import type { CatchUp } from '../postgres-protocol/pg-session.js'
 import { waitForReplay } from '../postgres-protocol/replay.js'
 import type { ConnectionSettings } from '../postgres-protocol/settings/connection-settings.js'
@@ -12,7 +12,7 @@ const STREAMING_POLL_MS = 20
 const CANCEL_GRACE_MS = 2000
 
 /** Creates a node for internal statements, which reconnects when needed. The caller must close it. */
-function nodeAt(settings: ConnectionSettings): PgNode {
+function createInternalNode(settings: ConnectionSettings): PgNode {
   return new PgNode(settings, postgres, CANCEL_GRACE_MS)
 }
 
@@ -24,17 +24,17 @@ export async function waitForStreaming(
   primary: ConnectionSettings,
   { standbys }: { readonly standbys: number },
 ): Promise<void> {
-  const node = nodeAt(primary)
+  const node = createInternalNode(primary)
   try {
     let answer: Outcome | undefined
     for (let waited = 0; waited < STREAMING_TIMEOUT_MS; waited += STREAMING_POLL_MS) {
       answer = await node.query(
         "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'",
       )
-      if (Number(firstCell(answer)) >= standbys) return
+      if (Number(getFirstCell(answer)) >= standbys) return
       await pause(STREAMING_POLL_MS)
     }
-    const seen = answer && (firstCell(answer) ?? reasonOf(answer))
+    const seen = answer && (getFirstCell(answer) ?? describeFailureReason(answer))
     throw new Error(
       `only ${seen} of ${standbys} standbys are streaming after ${STREAMING_TIMEOUT_MS} ms`,
     )
@@ -49,8 +49,8 @@ export class ReplayWatch implements CatchUp {
   private readonly standbys: ReadonlyMap<string, PgNode>
 
   constructor([primary, ...standbys]: readonly [ConnectionSettings, ...ConnectionSettings[]]) {
-    this.primary = nodeAt(primary)
-    this.standbys = new Map(standbys.map(nodeAt).map((node) => [node.address, node]))
+    this.primary = createInternalNode(primary)
+    this.standbys = new Map(standbys.map(createInternalNode).map((node) => [node.address, node]))
   }
 
   /** Returns the reason if the standby cannot be confirmed to have replayed all acknowledged commits. */

@@ -23,7 +23,7 @@ done
  * Creates a temporary folder. Throws UsageError if the system's temp folder is missing, full or not
  * writable.
  */
-export function temporaryFolder(prefix: string): string {
+export function createTemporaryFolder(prefix: string): string {
   try {
     return mkdtempSync(join(tmpdir(), prefix))
   } catch (error) {
@@ -45,7 +45,7 @@ export interface ManagedFolder {
  * process is killed.
  */
 export function createManagedFolder(prefix: string): ManagedFolder {
-  const path = temporaryFolder(prefix)
+  const path = createTemporaryFolder(prefix)
   const remove = (): void => {
     // Retry, because a child process that is still exiting may write there.
     rmSync(path, { recursive: true, force: true, maxRetries: 3 })

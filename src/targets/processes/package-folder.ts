@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
  * Finds the folder with goldeneye's package.json, from the sources or from dist/. Undefined if
  * there is none.
  */
-export function packageFolder(): string | undefined {
+export function findPackageFolder(): string | undefined {
   for (let folder = dirname(fileURLToPath(import.meta.url)); ; folder = dirname(folder)) {
     if (isPackage(join(folder, 'package.json'))) return folder
     if (folder === dirname(folder)) return undefined
@@ -23,15 +23,15 @@ function isPackage(file: string): boolean {
 }
 
 /** The compiled file of one of goldeneye's own programs. Tests recompile it first if a source is newer. */
-export function programFile(source: string): string {
-  return join(packageFolder() ?? '.', 'dist', source.replace(/\.ts$/, '.js'))
+export function resolveCompiledProgram(source: string): string {
+  return join(findPackageFolder() ?? '.', 'dist', source.replace(/\.ts$/, '.js'))
 }
 
 /**
  * Node arguments that let such a program resolve its packages without inheriting the environment.
  * Yarn PnP needs them, because it keeps packages in archives.
  */
-export function packageArguments(): string[] {
+export function buildYarnPnpArguments(): string[] {
   if (process.versions.pnp === undefined) return []
   const hooks = createRequire(import.meta.url).resolve('pnpapi')
   const loader = pathToFileURL(join(dirname(hooks), '.pnp.loader.mjs')).href

@@ -12,18 +12,26 @@ export interface ProcessMark {
 }
 
 export function markOfThisProcess(): ProcessMark {
-  return { pid: process.pid, started: readStartTime(process.pid) ?? null, where: machineIdentity() }
+  return {
+    pid: process.pid,
+    started: readStartTime(process.pid) ?? null,
+    where: readMachineIdentity(),
+  }
 }
 
 /** Whether the process is running. `unknown` if it belongs to a different machine, container or boot. */
-export function stateOf({ pid, started, where }: ProcessMark): 'alive' | 'dead' | 'unknown' {
-  if (where !== machineIdentity()) return 'unknown'
-  if (!exists(pid)) return 'dead'
+export function checkProcessState({
+  pid,
+  started,
+  where,
+}: ProcessMark): 'alive' | 'dead' | 'unknown' {
+  if (where !== readMachineIdentity()) return 'unknown'
+  if (!processExists(pid)) return 'dead'
   const now = readStartTime(pid)
   return now === undefined || started === null || now === started ? 'alive' : 'dead'
 }
 
-function exists(pid: number): boolean {
+function processExists(pid: number): boolean {
   try {
     process.kill(pid, 0)
     return true
@@ -33,9 +41,9 @@ function exists(pid: number): boolean {
   }
 }
 
-function machineIdentity(): string {
-  const boot = attempt(() => readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim())
-  const container = attempt(() => readlinkSync('/proc/self/ns/pid'))
+function readMachineIdentity(): string {
+  const boot = tryOrUndefined(() => readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim())
+  const container = tryOrUndefined(() => readlinkSync('/proc/self/ns/pid'))
   return [hostname(), boot, container].filter((part) => part !== undefined).join(' ')
 }
 
@@ -44,9 +52,9 @@ const STARTED = 19
 
 /** Reads a process's start time from /proc on Linux, and from ps elsewhere. */
 function readStartTime(pid: number): string | undefined {
-  const stat = attempt(() => readFileSync(`/proc/${pid}/stat`, 'utf8'))
+  const stat = tryOrUndefined(() => readFileSync(`/proc/${pid}/stat`, 'utf8'))
   if (stat !== undefined) return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[STARTED]
-  const asked = attempt(() =>
+  const asked = tryOrUndefined(() =>
     execFileSync('ps', ['-o', 'lstart=', '-p', String(pid)], {
       encoding: 'utf8',
       env: { PATH: '/usr/bin:/bin', LC_ALL: 'C', TZ: 'UTC' },
@@ -56,7 +64,7 @@ function readStartTime(pid: number): string | undefined {
   return asked?.trim() || undefined
 }
 
-function attempt<T>(ask: () => T): T | undefined {
+function tryOrUndefined<T>(ask: () => T): T | undefined {
   try {
     return ask()
   } catch {

@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { markOfThisProcess, type ProcessMark, stateOf } from './process-mark.js'
+import { checkProcessState, markOfThisProcess, type ProcessMark } from './process-mark.js'
 
 /** A run's marker file is deleted after this many days, unless the run is still alive. */
 const KEPT_DAYS = 30
@@ -18,29 +18,29 @@ export type RunState =
 export function markRun(folder: string, run: string, nowMs: number): void {
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
-    writeFileSync(fileOf(folder, run), JSON.stringify(markOfThisProcess()))
-    forgetOld(folder, nowMs)
+    writeFileSync(getRunMarkPath(folder, run), JSON.stringify(markOfThisProcess()))
+    deleteOldRunMarks(folder, nowMs)
   } catch {
     // An unwritable home folder must not stop a run. Its objects then appear to belong to an unknown run.
   }
 }
 
-export function forgetRun(folder: string, run: string): void {
+export function deleteRunMark(folder: string, run: string): void {
   try {
-    rmSync(fileOf(folder, run), { force: true })
+    rmSync(getRunMarkPath(folder, run), { force: true })
   } catch {
     // The file stays, and the run will later be detected as dead.
   }
 }
 
 export function runState(folder: string, run: string): RunState {
-  const mark = readMark(fileOf(folder, run))
+  const mark = readMark(getRunMarkPath(folder, run))
   if (mark === undefined) return { kind: 'unknown' }
-  const kind = stateOf(mark)
+  const kind = checkProcessState(mark)
   return kind === 'alive' ? { kind, pid: mark.pid } : { kind }
 }
 
-function fileOf(folder: string, run: string): string {
+function getRunMarkPath(folder: string, run: string): string {
   return join(folder, `${run}.json`)
 }
 
@@ -54,11 +54,12 @@ function readMark(file: string): ProcessMark | undefined {
   }
 }
 
-function forgetOld(folder: string, nowMs: number): void {
+function deleteOldRunMarks(folder: string, nowMs: number): void {
   for (const name of readdirSync(folder)) {
     const file = join(folder, name)
     const mark = readMark(file)
     const isOld = nowMs - statSync(file).mtimeMs > KEPT_DAYS * DAY_MS
-    if (isOld && (mark === undefined || stateOf(mark) !== 'alive')) rmSync(file, { force: true })
+    if (isOld && (mark === undefined || checkProcessState(mark) !== 'alive'))
+      rmSync(file, { force: true })
   }
 }

@@ -5,8 +5,8 @@ import type { ProcessUsage } from '../../model/target.js'
  * Sums the resource usage of processes and their descendants. Undefined if none is running or there
  * is no /proc, as on macOS.
  */
-export function usageOf(roots: readonly number[]): ProcessUsage | undefined {
-  const usages = withDescendants(roots).flatMap((pid) => usageOfOne(pid) ?? [])
+export function sumProcessTreeUsage(roots: readonly number[]): ProcessUsage | undefined {
+  const usages = listProcessTree(roots).flatMap((pid) => readProcessUsage(pid) ?? [])
   if (usages.length === 0) return undefined
   return usages.reduce((sum, one) => ({
     handles: sum.handles + one.handles,
@@ -15,7 +15,7 @@ export function usageOf(roots: readonly number[]): ProcessUsage | undefined {
 }
 
 /** Returns undefined if the process has exited. */
-function usageOfOne(pid: number): ProcessUsage | undefined {
+function readProcessUsage(pid: number): ProcessUsage | undefined {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8')
     // RssAnon excludes shared memory, such as PostgreSQL's buffers.
@@ -27,8 +27,8 @@ function usageOfOne(pid: number): ProcessUsage | undefined {
   }
 }
 
-function withDescendants(roots: readonly number[]): readonly number[] {
-  const children = childrenByParent()
+function listProcessTree(roots: readonly number[]): readonly number[] {
+  const children = groupPidsByParent()
   const all: number[] = []
   for (
     let next = [...roots];
@@ -39,16 +39,16 @@ function withDescendants(roots: readonly number[]): readonly number[] {
   return all
 }
 
-function childrenByParent(): ReadonlyMap<number, readonly number[]> {
+function groupPidsByParent(): ReadonlyMap<number, readonly number[]> {
   const children = new Map<number, number[]>()
-  for (const pid of processIds()) {
-    const parent = parentOf(pid)
+  for (const pid of listProcessIds()) {
+    const parent = readParentPid(pid)
     if (parent !== undefined) children.set(parent, [...(children.get(parent) ?? []), pid])
   }
   return children
 }
 
-function processIds(): readonly number[] {
+function listProcessIds(): readonly number[] {
   try {
     return readdirSync('/proc').map(Number).filter(Number.isInteger)
   } catch {
@@ -56,7 +56,7 @@ function processIds(): readonly number[] {
   }
 }
 
-function parentOf(pid: number): number | undefined {
+function readParentPid(pid: number): number | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
     // The command name may contain spaces and parentheses. The state and the parent pid follow it.

@@ -31,9 +31,9 @@ export async function runCommand(command: string, msMax = COMMAND_MS_MAX): Promi
     }, msMax)
     const code = await ended
     clearTimeout(timer)
-    if (code === 0) return textOf(stdoutFile).trim()
+    if (code === 0) return readCapturedOutput(stdoutFile).trim()
     if (isLate) throw new Error(`the command took longer than ${msMax / 1000} s`)
-    const reason = textOf(stderrFile).trim() || `it exited with ${code ?? 'a signal'}`
+    const reason = readCapturedOutput(stderrFile).trim() || `it exited with ${code ?? 'a signal'}`
     throw new Error(`the command failed: ${clip(reason, REASON_MAX)}`)
   } finally {
     for (const file of [stdoutFile, stderrFile]) closeSync(file)
@@ -67,7 +67,7 @@ function openUnlinkedFile(): number {
 
 const BYTES_MAX = 65_536
 
-function textOf(file: number): string {
+function readCapturedOutput(file: number): string {
   const bytes = Buffer.alloc(Math.min(fstatSync(file).size, BYTES_MAX))
   return bytes.toString('utf8', 0, readSync(file, bytes, 0, bytes.length, 0))
 }

@@ -7,7 +7,7 @@ import {
 import type { ProfileFile } from './profile-file.js'
 
 /** Converts an endpoint's profile to the profile file format. The types are passed separately. */
-export function profileAsFile(
+export function toProfileFile(
   profile: Profile,
   { endpoint, types }: Pick<ProfileFile, 'endpoint' | 'types'>,
 ): ProfileFile {

@@ -1,5 +1,5 @@
 import { ENGINE_CAPABILITIES, type Profile } from '../../model/profile.js'
-import { COMMON_TYPES, spellings } from '../../types/profile-oids.js'
+import { buildTypeSpellingMap, COMMON_TYPES } from '../../types/profile-oids.js'
 
 /**
  * BoilStream takes up to 30 s to set up a connection. A client that gives up earlier misses the
@@ -26,7 +26,7 @@ export const boilstream: Profile = {
     'portals',
     'cancel',
   ]),
-  types: spellings(COMMON_TYPES),
+  types: buildTypeSpellingMap(COMMON_TYPES),
   statusAfterError: 'duckdb',
   reads: 'local',
   tables: 'local',

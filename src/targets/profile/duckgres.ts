@@ -1,5 +1,5 @@
 import { ENGINE_CAPABILITIES, type Profile } from '../../model/profile.js'
-import { COMMON_TYPES, spellings } from '../../types/profile-oids.js'
+import { buildTypeSpellingMap, COMMON_TYPES } from '../../types/profile-oids.js'
 import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
 
 /** Types that are sent as text without their DuckDB type: the value is kept, the type is not. */
@@ -14,7 +14,7 @@ export const duckgres: Profile = {
   name: 'duckgres',
   summary: 'duckgres: one DuckDB process behind the PostgreSQL protocol.',
   capabilities: new Set([...ENGINE_CAPABILITIES, 'binary-results']),
-  types: spellings({
+  types: buildTypeSpellingMap({
     ...COMMON_TYPES,
     UTINYINT: OID.int4,
     UINTEGER: { oids: [OID.oid], textOnly: ['results'] },

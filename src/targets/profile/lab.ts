@@ -1,5 +1,5 @@
 import { CAPABILITIES, type Profile } from '../../model/profile.js'
-import { COMMON_TYPES, spellings } from '../../types/profile-oids.js'
+import { buildTypeSpellingMap, COMMON_TYPES } from '../../types/profile-oids.js'
 import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
 
 /**
@@ -10,7 +10,7 @@ export const lab: Profile = {
   name: 'lab',
   summary: 'The local cluster of goldeneye: DuckDB with a replicated log.',
   capabilities: new Set(CAPABILITIES),
-  types: spellings({
+  types: buildTypeSpellingMap({
     ...COMMON_TYPES,
     UTINYINT: OID.int2,
     UINTEGER: OID.int8,

@@ -1,5 +1,5 @@
 import type { Profile } from '../../model/profile.js'
-import { spellings } from '../../types/profile-oids.js'
+import { buildTypeSpellingMap } from '../../types/profile-oids.js'
 import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
 
 /**
@@ -25,7 +25,7 @@ export const postgres: Profile = {
     'copy-from-stdin-binary',
   ]),
   sql: 'postgres',
-  types: spellings({
+  types: buildTypeSpellingMap({
     BOOLEAN: OID.bool,
     SMALLINT: OID.int2,
     INTEGER: OID.int4,

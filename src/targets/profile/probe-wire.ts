@@ -2,7 +2,7 @@ import type { Outcome } from '../../model/outcome.js'
 import type { Capability } from '../../model/profile.js'
 import { type CopyData, type Statement, statement } from '../../model/statement.js'
 import { copyRows } from '../../wire/client/copy-writer.js'
-import { firstCell } from '../first-cell.js'
+import { getFirstCell } from '../first-cell.js'
 import type { ProfileProbeConnection } from './probe.js'
 
 /**
@@ -29,10 +29,10 @@ export async function probeWireCapabilities(
   const cancelled = statement(long, { wire: { cancelAfterMs: CANCEL_AFTER_MS } })
   return new Map([
     ['binary-results', isBinary258(await lastOf(BINARY_RESULT))],
-    ['binary-parameters', firstCell(await lastOf(BINARY_PARAMETER)) === '258'],
-    ['portals', rowCount(await lastOf(TWO_PAGES)) === 2],
-    ['copy-to-stdout', rowCount(await lastOf(COPY)) === 1],
-    ['copy-binary', firstCell(await lastOf(BINARY_COPY)) === BINARY_258],
+    ['binary-parameters', getFirstCell(await lastOf(BINARY_PARAMETER)) === '258'],
+    ['portals', countResultRows(await lastOf(TWO_PAGES)) === 2],
+    ['copy-to-stdout', countResultRows(await lastOf(COPY)) === 1],
+    ['copy-binary', getFirstCell(await lastOf(BINARY_COPY)) === BINARY_258],
     ['cancel', session.skipsCancel || isInterrupt(await lastOf(cancelled, CANCEL_TIMEOUT_MS))],
   ])
 }
@@ -83,10 +83,10 @@ const BINARY_COPY = statement('SELECT CAST(258 AS INTEGER) AS a', {
 const BINARY_258 = '\u0000\u0000\u0001\u0002'
 
 function isBinary258(outcome: Outcome | undefined): boolean {
-  return firstCell(outcome) === BINARY_258
+  return getFirstCell(outcome) === BINARY_258
 }
 
-function rowCount(outcome: Outcome | undefined): number | undefined {
+function countResultRows(outcome: Outcome | undefined): number | undefined {
   return outcome?.kind === 'rows' ? outcome.rows.length : undefined
 }
 

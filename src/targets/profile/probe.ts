@@ -6,8 +6,8 @@ import type { Capability, Profile } from '../../model/profile.js'
 import { type Statement, statement } from '../../model/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
 import type { FilesDirectory } from '../binder.js'
-import { catalogQuery } from '../catalog-query.js'
-import { firstCell } from '../first-cell.js'
+import { buildCatalogQuery } from '../catalog-query.js'
+import { getFirstCell } from '../first-cell.js'
 import { probeCopyCapabilities, probeWireCapabilities } from './probe-wire.js'
 
 /** What a probe needs: a dedicated connection, a unique name, and a folder for files. */
@@ -33,8 +33,8 @@ export async function probeProfile(
 ): Promise<Profile> {
   const { name } = session
   const found = new Map<Capability, boolean>()
-  const can = async (...statements: readonly string[]) => succeeds(session, statements)
-  found.set('duckdb-catalog', await can(catalogQuery(name)))
+  const can = async (...statements: readonly string[]) => tryStatements(session, statements)
+  found.set('duckdb-catalog', await can(buildCatalogQuery(name)))
   // Cast to text, because a server may have a type but fail to send it. That should be a finding,
   // not a reason to skip the type.
   const hasTypes = await anySucceeds(can, [
@@ -76,7 +76,7 @@ export async function probeProfile(
     await can(`DROP SCHEMA ${name} CASCADE`)
   }
   await checkOrder(session)
-  const status = await statusAfterError(session)
+  const status = await probeStatusAfterError(session)
   for (const [capability, isSupported] of await probeWireCapabilities(session, sql === 'postgres'))
     found.set(capability, isSupported)
   const capabilities = new Set(
@@ -94,7 +94,7 @@ async function checkOrder(session: ProfileProbeConnection): Promise<void> {
   for (const marker of MARKERS) {
     const { outcomes } = await session.ask(statement(`SELECT '${marker}' AS marker`))
     const [answer] = outcomes
-    const said = firstCell(answer)
+    const said = getFirstCell(answer)
     const isOther = answer?.kind === 'rows' || answer?.kind === 'done'
     if (isOther && said !== marker)
       throw new UsageError(
@@ -115,7 +115,7 @@ async function anySucceeds(
   return false
 }
 
-async function succeeds(
+async function tryStatements(
   session: ProfileProbeConnection,
   statements: readonly string[],
 ): Promise<boolean> {
@@ -127,7 +127,7 @@ async function succeeds(
 }
 
 /** Whether a compile error in a transaction leaves it alive, as DuckDB does, or fails it, as PostgreSQL does. */
-async function statusAfterError(
+async function probeStatusAfterError(
   session: ProfileProbeConnection,
 ): Promise<Profile['statusAfterError']> {
   await session.ask(statement('BEGIN'))
@@ -147,7 +147,7 @@ async function probeBatchSemantics(
   const insert = `INSERT INTO ${table} VALUES (2)`
   await session.ask(statement(`${insert}; ${insert}`))
   const { outcomes } = await session.ask(statement(`SELECT count(*) FROM ${table} WHERE a = 2`))
-  const count = firstCell(outcomes.at(-1))
+  const count = getFirstCell(outcomes.at(-1))
   return count === '1' ? 'each' : count === '0' ? 'transaction' : undefined
 }
 
@@ -191,7 +191,7 @@ async function sharesFiles(session: ProfileProbeConnection): Promise<boolean> {
   try {
     const name = `${session.name}_file`
     const statements = [`ATTACH ${quoteString(file)} AS ${name}`, `DETACH ${name}`]
-    return (await succeeds(session, statements)) && existsSync(file)
+    return (await tryStatements(session, statements)) && existsSync(file)
   } finally {
     rmSync(directory, { recursive: true, force: true })
   }

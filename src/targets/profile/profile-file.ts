@@ -8,7 +8,7 @@ import {
 } from '../../files/goldeneye-json.js'
 import { clip } from '../../model/clip.js'
 import { CAPABILITIES, PROJECTIONS, type Profile, type TypeSpelling } from '../../model/profile.js'
-import { parseDuckType, typeKey } from '../../types/duck-type.js'
+import { getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
 
 /**
  * The format versions, declared at the top of a file. Version 2 adds the features that the endpoint
@@ -99,32 +99,35 @@ function checkType(type: string, path: string): void {
 export function printProfileFile(file: ProfileFile): string {
   const { goldeneye: _, endpoint, types, capabilities, refused = [], ...rest } = file
   const head = [
-    member('goldeneye', `profile ${refused.length > 0 ? FORMAT : FORMAT_WITHOUT_REFUSALS}`),
-    member('endpoint', endpoint),
-    `  "capabilities": [\n${sorted(capabilities)
+    formatJsonMember(
+      'goldeneye',
+      `profile ${refused.length > 0 ? FORMAT : FORMAT_WITHOUT_REFUSALS}`,
+    ),
+    formatJsonMember('endpoint', endpoint),
+    `  "capabilities": [\n${sortNames(capabilities)
       .map((one) => `    ${JSON.stringify(one)}`)
       .join(',\n')}\n  ]`,
-    ...sorted(Object.keys(rest)).flatMap((name) => {
+    ...sortNames(Object.keys(rest)).flatMap((name) => {
       const value = rest[name as keyof typeof rest]
-      return value === undefined ? [] : [member(name, value)]
+      return value === undefined ? [] : [formatJsonMember(name, value)]
     }),
   ]
   if (refused.length > 0) {
-    const entries = refused.map((one) => `    ${oneLine(one)}`)
+    const entries = refused.map((one) => `    ${formatOneLineJson(one)}`)
     head.push(`  "refused": [\n${entries.join(',\n')}\n  ]`)
   }
-  const lines = sorted(Object.keys(types)).map(
-    (name) => `    ${JSON.stringify(name)}: ${oneLine(types[name] as TypeEntry)}`,
+  const lines = sortNames(Object.keys(types)).map(
+    (name) => `    ${JSON.stringify(name)}: ${formatOneLineJson(types[name] as TypeEntry)}`,
   )
   return `{\n${[...head, `  "types": {\n${lines.join(',\n')}\n  }`].join(',\n')}\n}\n`
 }
 
-function member(name: string, value: unknown): string {
+function formatJsonMember(name: string, value: unknown): string {
   return `  ${JSON.stringify(name)}: ${JSON.stringify(value)}`
 }
 
 /** Formats an object on one line, with its keys sorted. */
-export function oneLine(entry: object): string {
+export function formatOneLineJson(entry: object): string {
   const members = Object.entries(entry).filter(([, value]) => value !== undefined)
   const texts = members
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -132,31 +135,31 @@ export function oneLine(entry: object): string {
   return `{ ${texts.join(', ')} }`
 }
 
-function sorted<T extends string>(names: readonly T[]): readonly T[] {
+function sortNames<T extends string>(names: readonly T[]): readonly T[] {
   return [...names].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))
 }
 
 /** Loads a profile and names it after its file. Throws UsageError as readProfileFile does. */
-export function profileFromFile(path: string): Profile {
+export function loadProfileFromFile(path: string): Profile {
   const { types, capabilities, goldeneye: _, endpoint, ...rest } = readProfileFile(path)
   return {
     ...rest,
     name: basename(path).replace(/(?:\.profile)?\.json$/, ''),
     summary: `Learned from ${endpoint}.`,
     capabilities: new Set(capabilities),
-    types: spellingsOf(types),
+    types: buildTypeSpellings(types),
   }
 }
 
 /** Types with the same key are merged: INTEGER[] and VARCHAR[] are both LIST. */
-function spellingsOf(types: ProfileFile['types']): ReadonlyMap<string, TypeSpelling> {
+function buildTypeSpellings(types: ProfileFile['types']): ReadonlyMap<string, TypeSpelling> {
   const byKey = new Map<string, Present[]>()
   for (const [name, entry] of Object.entries(types)) {
     if ('missing' in entry || entry.oid === 0) continue
-    const key = typeKey(parseDuckType(name))
+    const key = getBaseTypeName(parseDuckType(name))
     byKey.set(key, [...(byKey.get(key) ?? []), entry])
   }
-  return new Map([...byKey].map(([key, entries]) => [key, spellingOf(entries)]))
+  return new Map([...byKey].map(([key, entries]) => [key, mergeTypeEntries(entries)]))
 }
 
 type Present = Exclude<TypeEntry, { missing: true }>
@@ -165,7 +168,7 @@ type Present = Exclude<TypeEntry, { missing: true }>
  * A key is lossy only if all its types are: a list of timestamps may lose digits, but a list of
  * integers does not.
  */
-function spellingOf(entries: readonly Present[]): TypeSpelling {
+function mergeTypeEntries(entries: readonly Present[]): TypeSpelling {
   const lossy = entries[0]?.lossy
   const isShared = entries.every((entry) => entry.lossy?.as === lossy?.as)
   const textOnly = (['result', 'parameter'] as const)

@@ -1,5 +1,5 @@
 import type { Failure, Outcome } from '../../model/outcome.js'
-import { classOfDuckDBError } from '../../sql/duckdb-error.js'
+import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { isQuery, statementKind } from '../../sql/statement-kind.js'
 
@@ -23,7 +23,7 @@ const LOST = /^IO Error: Failed to send message|^Invalid Input Error: Invalid co
 
 /** Recovers the server's outcome for a statement from the outcome of the client's call. */
 export function unwrapQuackOutcome(sql: string, outcome: Outcome): Outcome {
-  if (outcome.kind === 'error') return failureOf(outcome)
+  if (outcome.kind === 'error') return translateCallFailure(outcome)
   if (outcome.kind !== 'rows') return outcome
   const { columns, rows } = outcome // Drop the command tag, which belongs to the call.
   const [column, ...others] = columns
@@ -35,12 +35,12 @@ export function unwrapQuackOutcome(sql: string, outcome: Outcome): Outcome {
   return { kind: 'done', affected: count && column?.name === 'Count' ? Number(count) : undefined }
 }
 
-function failureOf({ errorClass, message }: Failure): Outcome {
+function translateCallFailure({ errorClass, message }: Failure): Outcome {
   const text = message.replace(CALL, '')
   if (LOST.test(text)) return { kind: 'unknown', reason: 'connection-lost', detail: text }
   if (!SERVER_ERROR_PREFIX.test(text)) return { kind: 'error', errorClass, message: text }
   const said = text
     .replace(SERVER_ERROR_PREFIX, STACK.test(text) ? 'INTERNAL Error: ' : '')
     .replace(STACK, '')
-  return { kind: 'error', errorClass: classOfDuckDBError(said), message: said }
+  return { kind: 'error', errorClass: classifyDuckDBError(said), message: said }
 }

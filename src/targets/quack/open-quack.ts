@@ -1,10 +1,10 @@
 import { UsageError } from '../../model/errors.js'
 import type { Scope } from '../../model/target.js'
 import { type ContainmentRules, UNPROTECTED } from '../containment/containment.js'
-import { statementReader } from '../containment/reader.js'
+import { getSharedStatementReader } from '../containment/reader.js'
 import { type DuckDBTargetOptions, openDuckDBTarget } from '../duckdb/duckdb-target.js'
-import { loadableExtensions } from '../duckdb/extension-files.js'
-import { firstCell } from '../first-cell.js'
+import { findLoadableExtensions } from '../duckdb/extension-files.js'
+import { getFirstCell } from '../first-cell.js'
 import {
   verifySchemaIsolation,
   verifyUnprotectedDatabase,
@@ -73,7 +73,7 @@ export async function connectQuack(options: QuackClientOptions): Promise<QuackSe
 async function openClient({ extensionDirectory, ...options }: QuackClientOptions) {
   if (extensionDirectory === undefined)
     throw new UsageError('the location of the quack extension is not set', HINT)
-  const found = loadableExtensions(extensionDirectory, EXTENSIONS)
+  const found = findLoadableExtensions(extensionDirectory, EXTENSIONS)
   if (found.kind === 'missing')
     throw new UsageError(`the quack extension cannot be loaded: ${found.reason}`, HINT)
   const { files: extensions, module } = found
@@ -101,9 +101,9 @@ async function createTarget(server: QuackServer, options: QuackOptions): Promise
   const catalogs = await narrowCatalogs(candidates, `${probe.schema}_home`, ask)
   const deployment = { catalogs, scratch }
   for (const trait of findTraits(deployment, quack)) containment.traits?.add(trait)
-  const said = firstCell(await ask('SELECT version()')) ?? 'unknown'
+  const said = getFirstCell(await ask('SELECT version()')) ?? 'unknown'
   const duckdb = await detectEmbeddedDuckDB(ask, { said, profile: quack })
-  const reader = await statementReader()
+  const reader = await getSharedStatementReader()
   await containment.functions?.learnFrom(ask, reader)
   await server.client.clean(probe)
   const { name } = server.client.facts

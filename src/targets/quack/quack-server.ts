@@ -4,7 +4,7 @@ import { maskEchoedSecret } from '../../model/secret.js'
 import type { Scope } from '../../model/target.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import type { DuckDBTarget } from '../duckdb/duckdb-target.js'
-import { reasonOf } from '../postgres-protocol/pg-node.js'
+import { describeFailureReason } from '../postgres-protocol/pg-node.js'
 import { buildQuackCall, unwrapQuackOutcome } from './call.js'
 
 /** A server's address and access token. */
@@ -32,7 +32,9 @@ export class QuackServer {
     const tls = usesTls === undefined ? '' : `, DISABLE_SSL ${!usesTls}`
     const sql = `ATTACH ${quoteString(address)} AS ${quoteIdentifier(connection)} (TYPE quack, TOKEN ${quoteString(token)}${tls})`
     const outcome = await this.run(sql)
-    return isSuccess(outcome) ? undefined : maskEchoedSecret(reasonOf(outcome), token, [address])
+    return isSuccess(outcome)
+      ? undefined
+      : maskEchoedSecret(describeFailureReason(outcome), token, [address])
   }
 
   async disconnect(connection: string): Promise<void> {
@@ -46,7 +48,7 @@ export class QuackServer {
   /** Opens the connection that `administer` uses. Returns the reason if that fails. */
   async begin(scope: Scope): Promise<string | undefined> {
     await this.client.reset(scope)
-    const reason = await this.connect(ownConnection(scope))
+    const reason = await this.connect(buildOwnConnectionName(scope))
     if (reason !== undefined) await this.client.clean(scope)
     return reason
   }
@@ -56,7 +58,7 @@ export class QuackServer {
    * and retries once.
    */
   async administer(sql: string, scope: Scope): Promise<Outcome> {
-    const connection = ownConnection(scope)
+    const connection = buildOwnConnectionName(scope)
     const outcome = await this.ask(connection, sql)
     if (outcome.kind !== 'unknown') return outcome
     await this.client.clean(scope)
@@ -74,6 +76,6 @@ export class QuackServer {
   }
 }
 
-export function ownConnection({ schema }: Scope): string {
+export function buildOwnConnectionName({ schema }: Scope): string {
   return `${schema}_own`
 }

@@ -2,12 +2,12 @@ import { isSuccess, type Outcome, type Reply, type Unknown } from '../../model/o
 import { type Statement, statement } from '../../model/statement.js'
 import type { Limits, Session } from '../../model/target.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
-import { withLiterals } from '../../sql/parameters.js'
+import { inlineParametersAsLiterals } from '../../sql/parameters.js'
 import { splitStatements } from '../../sql/split.js'
 import { isQuery, statementKind } from '../../sql/statement-kind.js'
 import type { Containment } from '../containment/containment.js'
 import { SessionGuard } from '../containment/session-guard.js'
-import { firstPage } from '../duckdb/first-page.js'
+import { keepFirstPageIfAbandoned } from '../duckdb/first-page.js'
 import { TransactionState } from '../duckdb/transaction-state.js'
 import type { Checkpoints } from '../postgres-protocol/checkpoints.js'
 import { detectInvalidation } from '../postgres-protocol/invalidated.js'
@@ -46,12 +46,12 @@ export class QuackSession implements Session {
 
   async send(one: Statement, limits: Limits): Promise<Reply> {
     const { refusal, checkpoints } = this.host
-    if (refusal !== undefined) return notOpened(refusal)
+    if (refusal !== undefined) return buildNotOpenedReply(refusal)
     if (this.crash) return { outcomes: [{ ...this.crash, isSent: false }], status: undefined }
     const contained = this.guard.check(one.sql)
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
     this.limits = limits
-    const sql = withLiterals({ ...one, sql: contained.unqualified ?? contained.sql })
+    const sql = inlineParametersAsLiterals({ ...one, sql: contained.unqualified ?? contained.sql })
     const because = findUnsupportedReason({ ...one, sql })
     if (because !== undefined) return this.guard.refusal({ kind: 'refuse', because })
     const outcomes = one.wire?.describeOnly
@@ -83,7 +83,7 @@ export class QuackSession implements Session {
       const outcome = await this.ask(text)
       if (isSuccess(outcome)) this.transaction.succeeded(text)
       else if (outcome.kind === 'error') await this.transaction.failed(text)
-      outcomes.push(firstPage(outcome, wire))
+      outcomes.push(keepFirstPageIfAbandoned(outcome, wire))
       if (outcome.kind === 'unknown' || (outcome.kind === 'error' && wire?.sync !== 'each')) break
     }
     return outcomes.length === 0 ? [{ kind: 'done', affected: undefined }] : outcomes
@@ -136,7 +136,7 @@ function findUnsupportedReason({ sql, wire, copyData }: Statement): string | und
     : 'the Quack protocol cannot describe this statement without executing it'
 }
 
-function notOpened(detail: string): Reply {
+function buildNotOpenedReply(detail: string): Reply {
   const lost = { kind: 'unknown', reason: 'connection-lost', detail } as const
   return { outcomes: [{ ...lost, isSent: false, isOpened: false }], status: undefined }
 }

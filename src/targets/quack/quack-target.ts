@@ -11,11 +11,11 @@ import { Checkpointer, Checkpoints } from '../postgres-protocol/checkpoints.js'
 import { dropLeftovers } from '../postgres-protocol/cleanup/leftovers.js'
 import { type Deployment, needsCheckpoints } from '../postgres-protocol/deployment.js'
 import type { EmbeddedDuckDB } from '../postgres-protocol/embedded-duckdb.js'
-import { reasonOf } from '../postgres-protocol/pg-node.js'
+import { describeFailureReason } from '../postgres-protocol/pg-node.js'
 import { quack } from '../profile/quack.js'
 import { ScopeSchemas } from '../scope-schemas.js'
 import { readState } from '../state-queries.js'
-import { ownConnection, type QuackServer } from './quack-server.js'
+import { buildOwnConnectionName, type QuackServer } from './quack-server.js'
 import { QuackSession } from './quack-session.js'
 
 export interface QuackParts {
@@ -67,11 +67,11 @@ export class QuackTarget implements Target {
     const reason = await server.begin(scope)
     if (reason !== undefined) throw new TargetLost(this.facts.name, reason)
     // Avoid `administer`, which would resend the same SQL if the response is lost.
-    const send = (sql: string) => server.ask(ownConnection(scope), sql)
+    const send = (sql: string) => server.ask(buildOwnConnectionName(scope), sql)
     const made = await this.schemas.create(scope.schema, send)
     if (!isSuccess(made)) {
       await server.client.clean(scope)
-      throw new TargetLost(this.facts.name, reasonOf(made))
+      throw new TargetLost(this.facts.name, describeFailureReason(made))
     }
     const home = await this.schemas.databaseOf(scope.schema, this.facts.address, send)
     this.scopeOf(scope).containment.homeDatabase = home
@@ -150,7 +150,7 @@ export class QuackTarget implements Target {
     // Ignore errors: without its time zone extension, DuckDB uses UTC anyway.
     await server.ask(connection, "SET TimeZone = 'UTC'")
     const placed = await server.ask(connection, `SET search_path = ${quoteString(schema)}`)
-    return isSuccess(placed) ? undefined : reasonOf(placed)
+    return isSuccess(placed) ? undefined : describeFailureReason(placed)
   }
 
   private scopeOf(scope: Scope): OpenScope {

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { clip } from '../../model/clip.js'
 import type { ServerReport } from '../../model/server-report.js'
-import { withoutSecrets } from '../../sql/secrets.js'
+import { redactSecrets } from '../../sql/secrets.js'
 
 interface ReportPattern {
   readonly kind: string
@@ -154,14 +154,14 @@ function isInSqlString(line: string, index: number): boolean {
 function isPartOf({ head, lines }: Draft, line: string): boolean {
   // A Rust panic has its message on the second line.
   if (head.hasEnd || (head.kind === 'panic in Rust' && lines.length === 1)) return true
-  return INSIDE.test(line) || head.continues?.test(line) || frameIn(line) !== undefined
+  return INSIDE.test(line) || head.continues?.test(line) || parseStackFrame(line) !== undefined
 }
 
 function reportOf({ head, found, lines }: Draft): ServerReport {
   const { kind = head.kind, file } = found.groups ?? {}
-  const stack = stackIn(lines).slice(0, FRAMES_NAMED)
+  const stack = parseFirstStackTrace(lines).slice(0, FRAMES_NAMED)
   const message = found.at(-1) === file ? (found[1] ?? lines[1] ?? '') : (found.at(-1) ?? '')
-  const what = head.isNamed || stack.length === 0 ? withoutValues(maskSecrets(message)) : ''
+  const what = head.isNamed || stack.length === 0 ? maskMessageValues(maskSecrets(message)) : ''
   const where = stack.length > 0 ? stack.join(' < ') : file
   return {
     name: [kind, what && `: ${what}`, where && ` in ${where}`].join(''),
@@ -173,36 +173,40 @@ function reportOf({ head, found, lines }: Draft): ServerReport {
   }
 }
 
-function withoutValues(message: string): string {
+function maskMessageValues(message: string): string {
   return message
     .replaceAll(/"[^"]*"/g, '"…"')
     .replaceAll(/(?<![\w'])(?:0x[\da-fA-F]+|\d[\d.,]*)/g, 'n')
     .trim()
 }
 
-function frameIn(line: string): string | undefined {
+function parseStackFrame(line: string): string | undefined {
   const [name] = FRAMES.flatMap((frame) => frame.exec(line)?.[1] ?? [])
   return name?.replaceAll(RUST_HASH, '')
 }
 
 /** The functions of the first stack trace. Later ones show who freed or wrote the memory earlier. */
-function stackIn(lines: readonly string[]): readonly string[] {
-  const first = lines.findIndex((line) => frameIn(line) !== undefined)
+function parseFirstStackTrace(lines: readonly string[]): readonly string[] {
+  const first = lines.findIndex((line) => parseStackFrame(line) !== undefined)
   if (first < 0) return []
   const rest = lines.slice(first)
-  const end = rest.findIndex((line) => frameIn(line) === undefined && !SOURCE_LOCATION.test(line))
-  const frames = rest.slice(0, end < 0 ? undefined : end).flatMap((line) => frameIn(line) ?? [])
+  const end = rest.findIndex(
+    (line) => parseStackFrame(line) === undefined && !SOURCE_LOCATION.test(line),
+  )
+  const frames = rest
+    .slice(0, end < 0 ? undefined : end)
+    .flatMap((line) => parseStackFrame(line) ?? [])
   // These markers delimit the part of a full Rust backtrace that the short one shows.
   const from = frames.findIndex((frame) => frame.includes('__rust_end_short_backtrace')) + 1
   const to = frames.findIndex((frame) => frame.includes('__rust_begin_short_backtrace'))
   return frames
     .slice(from, to < 0 ? undefined : to)
     .filter((frame) => !RUNTIME.test(frame))
-    .map(functionIn)
+    .map(extractFunctionName)
 }
 
 /** `db::Vector::get(int) const /src/vector.cc:7` is `db::Vector::get`. Without symbols, only the program is known. */
-function functionIn(frame: string): string {
+function extractFunctionName(frame: string): string {
   const [name = ''] = frame
     .replaceAll('(anonymous namespace)', '{anonymous}')
     .split(/(?<!operator|\.)\(| \/| <null>| \S+:\d+/)
@@ -211,5 +215,5 @@ function functionIn(frame: string): string {
 
 /** Masks secrets, because a panic may quote the statement that caused it. */
 function maskSecrets(line: string): string {
-  return line.replace(/\b(?:CREATE|ALTER|ATTACH|SET|PRAGMA|CALL)\b.*/i, withoutSecrets)
+  return line.replace(/\b(?:CREATE|ALTER|ATTACH|SET|PRAGMA|CALL)\b.*/i, redactSecrets)
 }

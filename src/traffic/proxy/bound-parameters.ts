@@ -1,10 +1,10 @@
 import type { TracedParameter } from '../../cases/import/trace/trace-lines.js'
 import { parseDuckType } from '../../types/duck-type.js'
-import { NAMES_BY_KIND, OID, type OidType, pgTypeOf } from '../../types/sql-types.js'
-import { binaryReader } from '../../values/postgres/from-pg-binary.js'
-import { textReader } from '../../values/postgres/from-pg-text.js'
+import { findPgTypeByOid, NAMES_BY_KIND, OID, type OidType } from '../../types/sql-types.js'
+import { createBinaryReader } from '../../values/postgres/from-pg-binary.js'
+import { getTextReader } from '../../values/postgres/from-pg-text.js'
 import { BINARY } from '../../values/postgres/pg-binary-scalars.js'
-import { hexOf, utf8Of } from '../../values/text/byte-string.js'
+import { decodeUtf8ByteString, formatBytesAsHex } from '../../values/text/byte-string.js'
 import type { Bind } from '../../wire/server/frontend-message.js'
 
 /** DuckDB's widest DECIMAL. */
@@ -21,41 +21,43 @@ export function decodeBindParameters(
     // The value readers expect one character per byte.
     const cell = bytes === null ? null : bytes.toString('latin1')
     const declared = oid === OID.unknown ? 0 : oid
-    if (cell === null) return nullOf(declared)
-    return format === 1 ? binaryParameter(cell, declared) : textParameter(cell, declared)
+    if (cell === null) return buildNullParameter(declared)
+    return format === 1
+      ? decodeBinaryParameter(cell, declared)
+      : decodeTextParameter(cell, declared)
   })
 }
 
-function nullOf(oid: number): TracedParameter {
-  const known = pgTypeOf(oid)
-  const name = known && duckName(known, { depth: 1, digits: '0' })
+function buildNullParameter(oid: number): TracedParameter {
+  const known = findPgTypeByOid(oid)
+  const name = known && toDuckDBTypeName(known, { depth: 1, digits: '0' })
   return name === undefined ? { text: null } : { type: name, text: null }
 }
 
-function textParameter(cell: string, oid: number): TracedParameter {
-  const text = utf8Of(cell)
-  if (text === undefined || text.includes('\0')) return { hex: hexOf(cell), oid }
-  const known = pgTypeOf(oid)
+function decodeTextParameter(cell: string, oid: number): TracedParameter {
+  const text = decodeUtf8ByteString(cell)
+  if (text === undefined || text.includes('\0')) return { hex: formatBytesAsHex(cell), oid }
+  const known = findPgTypeByOid(oid)
   if (!known) return { text }
   const depth = /^\{*/.exec(text)?.[0].length ?? 0
-  const type = duckName(known, { depth, digits: text })
-  const value = type === undefined ? undefined : textReader(parseDuckType(type))(text)
-  return value === undefined ? { text } : { type, text: duckText(type, value) }
+  const type = toDuckDBTypeName(known, { depth, digits: text })
+  const value = type === undefined ? undefined : getTextReader(parseDuckType(type))(text)
+  return value === undefined ? { text } : { type, text: toCastableText(type, value) }
 }
 
-function binaryParameter(cell: string, oid: number): TracedParameter {
-  const known = pgTypeOf(oid)
+function decodeBinaryParameter(cell: string, oid: number): TracedParameter {
+  const known = findPgTypeByOid(oid)
   // The type is undeclared, which is how drivers send byte strings.
-  if (oid === 0) return { hex: hexOf(cell) }
-  if (!known) return { hex: hexOf(cell), oid }
+  if (oid === 0) return { hex: formatBytesAsHex(cell) }
+  if (!known) return { hex: formatBytesAsHex(cell), oid }
   const number = known.kind === 'numeric' && !known.isArray
   const digits = number ? BINARY.numeric(cell, 0, cell.length) : '0'
   const depth = known.isArray && cell.length >= 4 ? cell.charCodeAt(3) : 0
-  const type = duckName(known, { depth, digits: digits ?? '' })
-  const value = type === undefined ? undefined : binaryReader(parseDuckType(type), oid)(cell)
-  if (value !== undefined) return { type, text: duckText(type, value) }
+  const type = toDuckDBTypeName(known, { depth, digits: digits ?? '' })
+  const value = type === undefined ? undefined : createBinaryReader(parseDuckType(type), oid)(cell)
+  if (value !== undefined) return { type, text: toCastableText(type, value) }
   const text = known.isArray ? undefined : BINARY[known.kind](cell, 0, cell.length)
-  return text === undefined ? { hex: hexOf(cell), oid } : { text }
+  return text === undefined ? { hex: formatBytesAsHex(cell), oid } : { text }
 }
 
 interface Shape {
@@ -66,14 +68,17 @@ interface Shape {
 }
 
 /** Maps a PostgreSQL type to DuckDB's name. Undefined if there is none, or if the value does not fit. */
-function duckName({ kind, isArray }: OidType, { depth, digits }: Shape): string | undefined {
+function toDuckDBTypeName(
+  { kind, isArray }: OidType,
+  { depth, digits }: Shape,
+): string | undefined {
   const names: Readonly<Record<string, string>> = { ...NAMES_BY_KIND, jsonb: 'JSON' }
   // The elements of a list of numerics may have different widths, so the list is left to the server.
-  const name = kind === 'numeric' ? (isArray ? undefined : decimalFor(digits)) : names[kind]
+  const name = kind === 'numeric' ? (isArray ? undefined : inferDecimalType(digits)) : names[kind]
   return name === undefined ? undefined : `${name}${isArray ? '[]'.repeat(Math.max(depth, 1)) : ''}`
 }
 
-function decimalFor(text: string): string | undefined {
+function inferDecimalType(text: string): string | undefined {
   const number = /^[+-]?(\d*)(?:\.(\d*))?$/.exec(text)
   const [, whole = '', fraction = ''] = number ?? []
   const width = Math.max(whole.replace(/^0+/, '').length + fraction.length, 1)
@@ -82,6 +87,6 @@ function decimalFor(text: string): string | undefined {
 }
 
 /** Converts a canonical value to text that DuckDB can cast to the type. Only BLOB needs a change. */
-function duckText(type: string | undefined, canonical: string): string {
+function toCastableText(type: string | undefined, canonical: string): string {
   return type === 'BLOB' ? canonical.slice(2).replaceAll(/../g, '\\x$&') : canonical
 }

@@ -38,14 +38,14 @@ export class ChannelBindingFilter {
       this.held = this.held.subarray(length)
       this.isOver = message[0] === AUTHENTICATION
       this.awaitsChoice = this.isOver && message.includes(BINDING)
-      ready.push(this.isOver ? withoutBinding(message) : message)
+      ready.push(this.isOver ? stripChannelBinding(message) : message)
     }
     if (this.isOver) ready.push(this.held)
     return Buffer.concat(ready)
   }
 }
 
-function withoutBinding(message: Buffer): Buffer {
+function stripChannelBinding(message: Buffer): Buffer {
   if (message.length < 9 || message.readInt32BE(HEADER_BYTES) !== SASL) return message
   const offered = message.toString('latin1', 9).split('\0').filter(Boolean)
   const kept = offered.filter((name) => name !== BINDING).map((name) => `${name}\0`)

@@ -79,7 +79,7 @@ class CopiedData {
     let all = Buffer.concat(this.waiting)
     const pieces: CopyData[] = []
     while (all.length >= least) {
-      const end = this.format === 'text' ? characterEnd(all, PIECE_BYTES) : PIECE_BYTES
+      const end = this.format === 'text' ? findUtf8Boundary(all, PIECE_BYTES) : PIECE_BYTES
       pieces.push(this.piece(all.subarray(0, end)))
       all = all.subarray(end)
     }
@@ -95,7 +95,7 @@ class CopiedData {
 }
 
 /** Finds the last UTF-8 character boundary at or before `limit`. */
-function characterEnd(bytes: Buffer, limit: number): number {
+function findUtf8Boundary(bytes: Buffer, limit: number): number {
   if (bytes.length <= limit) return bytes.length
   let end = limit
   while (end > limit - CHARACTER_BYTES_MAX && ((bytes[end] ?? 0) & 0xc0) === 0x80) end -= 1

@@ -1,5 +1,5 @@
 import type { WireMessage } from '../../wire/server/frame-reader.js'
-import { malformed } from '../../wire/server/protocol-error.js'
+import { buildMalformedMessageError } from '../../wire/server/protocol-error.js'
 
 const HEADER_BYTES = 5
 const LENGTH_BYTES = 4
@@ -46,7 +46,8 @@ export class MessageScanner {
     this.headerSize += count
     if (this.headerSize < HEADER_BYTES) return count
     this.length = this.header.readInt32BE(1) - LENGTH_BYTES
-    if (this.length < 0) throw malformed(`invalid message length: ${this.length + LENGTH_BYTES}`)
+    if (this.length < 0)
+      throw buildMalformedMessageError(`invalid message length: ${this.length + LENGTH_BYTES}`)
     this.type = String.fromCharCode(this.header[0] ?? 0)
     this.kept = this.keptBytes(this.type)
     this.left = this.length

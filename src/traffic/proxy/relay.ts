@@ -6,7 +6,7 @@ export type ByteObserver = (bytes: Buffer) => void
  * Forwards bytes from one socket to another, with backpressure. `look` observes them, and `pass`
  * may transform them.
  */
-export function relay(
+export function relaySocketData(
   from: Socket,
   to: Socket,
   { look, pass = (bytes) => bytes }: { look: ByteObserver; pass?: (bytes: Buffer) => Buffer },

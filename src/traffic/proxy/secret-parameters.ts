@@ -1,5 +1,5 @@
 import type { TracedParameter } from '../../cases/import/trace/trace-lines.js'
-import { MASK, withoutPasswords } from '../../model/secret.js'
+import { MASK, maskPasswords } from '../../model/secret.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { replaceSecrets } from '../../sql/secrets.js'
@@ -21,7 +21,7 @@ export function maskSecretParameters(
   return parameters.map((parameter, index) => {
     const { text, type } = parameter
     if (secret.has(index) && text !== null) return { ...(type && { type: 'VARCHAR' }), text: MASK }
-    return typeof text === 'string' ? { ...parameter, text: withoutPasswords(text) } : parameter
+    return typeof text === 'string' ? { ...parameter, text: maskPasswords(text) } : parameter
   })
 }
 

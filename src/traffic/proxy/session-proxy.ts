@@ -4,10 +4,10 @@ import { TLSSocket } from 'node:tls'
 import { ConnectFailure } from '../../targets/postgres-protocol/connection/connect-failure.js'
 import { ALPN } from '../../targets/postgres-protocol/connection/tls-options.js'
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
-import { bytesOf, unreachableServerError } from '../../wire/server/messages.js'
+import { buildUnreachableServerError, serializeMessage } from '../../wire/server/messages.js'
 import { ChannelBindingFilter, canBindThrough } from './channel-binding.js'
-import { relay } from './relay.js'
-import { readOpening, startupParameters } from './startup.js'
+import { relaySocketData } from './relay.js'
+import { parseStartupParameters, readOpening } from './startup.js'
 import { connectUpstream, listHosts, type Upstream } from './upstream.js'
 
 const CANCEL_HEADER_BYTES = 8
@@ -139,7 +139,7 @@ export class SessionProxy {
 
   private async begin(client: Socket, packet: Buffer): Promise<void> {
     await this.options.ready
-    const startup = startupParameters(packet)
+    const startup = parseStartupParameters(packet)
     const login = `${client.remoteAddress} ${startup.user}`
     const isPlain = !(client instanceof TLSSocket)
     if (isPlain && this.downgrading.has(login)) return this.reject(client, NO_FALLBACK)
@@ -161,7 +161,7 @@ export class SessionProxy {
 
   private reject(client: Socket, reason: string): void {
     this.warnOnce(reason)
-    client.resume().end(bytesOf(unreachableServerError(`goldeneye: ${reason}`)))
+    client.resume().end(serializeMessage(buildUnreachableServerError(`goldeneye: ${reason}`)))
   }
 
   /** Connects to the server. On failure, sends the client an error response, as a server would. */
@@ -173,7 +173,9 @@ export class SessionProxy {
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       this.options.say(error.message)
-      client.resume().end(bytesOf(unreachableServerError(`goldeneye: ${error.message}`)))
+      client
+        .resume()
+        .end(serializeMessage(buildUnreachableServerError(`goldeneye: ${error.message}`)))
     }
     return undefined
   }
@@ -187,7 +189,7 @@ export class SessionProxy {
     const binding = server.isTls && !canBind ? new ChannelBindingFilter() : undefined
     server.socket.setNoDelay(true)
     this.watchForClose(client, server.socket, onlooker)
-    relay(server.socket, client, {
+    relaySocketData(server.socket, client, {
       look: (bytes) => onlooker.server(bytes),
       ...(binding && { pass: (bytes) => binding.pass(bytes) }),
     })
@@ -198,7 +200,7 @@ export class SessionProxy {
       this.reject(client, NO_BINDING)
       server.socket.destroy()
     }
-    relay(client, server.socket, { look })
+    relaySocketData(client, server.socket, { look })
   }
 
   /**
@@ -232,8 +234,8 @@ export class SessionProxy {
     )
     onlooker?.cancelled()
     const ignore = () => undefined
-    relay(socket, client, { look: ignore })
-    relay(client, socket, { look: ignore })
+    relaySocketData(socket, client, { look: ignore })
+    relaySocketData(client, socket, { look: ignore })
     socket.write(packet)
   }
 }

@@ -203,7 +203,7 @@ export class SessionRecorder implements SessionObserver {
     const portal = this.portals.get(message.portal)
     const how = { rowsMax: message.rowsMax, isSkipped: this.isSkipping, letters: this.letters }
     this.letters = ''
-    const text = portal?.text ?? this.send(textOf(portal, how))
+    const text = portal?.text ?? this.send(buildExecuteRecord(portal, how))
     if (portal) portal.text = text
     return { kind: 'execute', text, portal }
   }
@@ -313,7 +313,10 @@ interface Executed {
   readonly letters: string
 }
 
-function textOf(portal: Portal | undefined, { rowsMax, isSkipped, letters }: Executed): NewText {
+function buildExecuteRecord(
+  portal: Portal | undefined,
+  { rowsMax, isSkipped, letters }: Executed,
+): NewText {
   if (!portal?.statement) return { sql: '', left_out: 'executes what no recorded message prepared' }
   const { bind, statement } = portal
   const params = decodeBindParameters(bind, statement.oids)
@@ -328,13 +331,16 @@ function textOf(portal: Portal | undefined, { rowsMax, isSkipped, letters }: Exe
     ...(isBinary && { results: 'binary' }),
     ...(!isBinary && resultFormats.includes(1) && { formats: resultFormats.join('') }),
     ...(!USUAL_MESSAGES.test(letters) && { messages: letters }),
-    ...declarationOf(params, statement.declared),
+    ...encodeDeclaredTypeFlags(params, statement.declared),
     ...(rowsMax > 0 && isQuery(statement.sql) && { fetch_rows: rowsMax }),
     ...(isSkipped && { left_out: AFTER_ERROR }),
   }
 }
 
-function declarationOf(params: readonly unknown[], oids: readonly number[]): { declared?: string } {
+function encodeDeclaredTypeFlags(
+  params: readonly unknown[],
+  oids: readonly number[],
+): { declared?: string } {
   const isDeclared = params.map((_, at) => (oids[at] ? '1' : '0')).join('')
   return isDeclared.includes('0') ? { declared: isDeclared } : {}
 }

@@ -51,7 +51,7 @@ export function readOpening(socket: Socket): Promise<ClientOpening> {
 }
 
 /** The parameters of a startup message: user, database, options, and settings such as search_path. */
-export function startupParameters(packet: Buffer): Readonly<Record<string, string>> {
+export function parseStartupParameters(packet: Buffer): Readonly<Record<string, string>> {
   const reader = new MessageReader(packet.subarray(HEADER_BYTES))
   const parameters: Record<string, string> = {}
   try {

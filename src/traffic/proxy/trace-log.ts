@@ -1,6 +1,6 @@
 import type { ClientLine, StatementLine, TraceLine } from '../../cases/import/trace/trace-lines.js'
-import { withoutPasswords } from '../../model/secret.js'
-import { withoutSecrets } from '../../sql/secrets.js'
+import { maskPasswords } from '../../model/secret.js'
+import { redactSecrets } from '../../sql/secrets.js'
 import { maskSecretParameters } from './secret-parameters.js'
 
 export interface LoggedText {
@@ -50,7 +50,7 @@ export class TraceLog {
     this.sessions += 1
     const timeUs = this.nowUs()
     const session = `${Math.floor(timeUs / 1e6).toString(16)}.${this.sessions.toString(16)}`
-    const said = Object.entries(startup).map(([name, value]) => [name, withoutPasswords(value)])
+    const said = Object.entries(startup).map(([name, value]) => [name, maskPasswords(value)])
     this.client(session, { ts_us: timeUs, startup: Object.fromEntries(said) })
     return session
   }
@@ -63,7 +63,7 @@ export class TraceLog {
   sent(session: string, text: NewText): LoggedText {
     this.statements += 1
     this.order += 1
-    const sql = withoutSecrets(text.sql)
+    const sql = redactSecrets(text.sql)
     const params = text.params && maskSecretParameters(text.sql, text.params)
     const { statements: n, order } = this
     const logged = { n, sql, timeUs: this.nowUs(), order, isAnswered: false }

@@ -1,7 +1,7 @@
 import { ConnectFailure } from '../../targets/postgres-protocol/connection/connect-failure.js'
 import { openMatchingHost } from '../../targets/postgres-protocol/connection/session-attributes.js'
 import {
-  encryptionOf,
+  chooseEncryption,
   openTransport,
   type Transport,
 } from '../../targets/postgres-protocol/connection/transport.js'
@@ -49,7 +49,7 @@ export async function connectUpstream(endpoints: readonly ConnectionSettings[]):
     try {
       const endpoint = await selectHost(choice)
       const timeoutMs = endpoint.connectTimeoutMs ?? CONNECT_TIMEOUT_MS
-      return { ...(await openTransport(endpoint, encryptionOf(endpoint), timeoutMs)), endpoint }
+      return { ...(await openTransport(endpoint, chooseEncryption(endpoint), timeoutMs)), endpoint }
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       failure ??= error

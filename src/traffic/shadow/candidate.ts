@@ -4,10 +4,10 @@ import { ConnectFailure } from '../../targets/postgres-protocol/connection/conne
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import { type CandidateAnswer, CandidateSession } from './candidate-session.js'
 import type { Doubts } from './doubts.js'
-import { type Exchange, onlyReads } from './exchange.js'
+import { type Exchange, isReadOnlyExchange } from './exchange.js'
 import { GeneratedKeys } from './generated-keys.js'
 import { GeneratedValues } from './generated-values.js'
-import { askedIn } from './read-exchange.js'
+import { parseExchangeStatements } from './read-exchange.js'
 import { hasFailed, isDiskFull } from './same-response.js'
 import type { ShadowedSession } from './shadowed-session.js'
 import type { Ask } from './user-tables.js'
@@ -86,7 +86,7 @@ export class Candidate {
   ): Promise<CandidateAnswer> {
     const { made, timeoutMs } = this.options
     const { request, answer, texts } = exchange
-    if (onlyReads(exchange)) return this.send(session, exchange)
+    if (isReadOnlyExchange(exchange)) return this.send(session, exchange)
     const said = await this.retryWhileDiskFull(session, exchange)
     if (said.kind !== 'answered' || !answer || !texts.some(GeneratedValues.isReturned)) {
       for (const sql of new Set(texts)) await made.note(sql)
@@ -96,8 +96,12 @@ export class Candidate {
       const done = await session.connection?.ask(more, timeoutMs)
       return done?.kind === 'answered' && !hasFailed(done.bytes)
     }
-    const theirs = askedIn(session.candidate, request, said.bytes)
-    for (const [at, { statement, outcomes }] of askedIn(session.today, request, answer).entries())
+    const theirs = parseExchangeStatements(session.candidate, request, said.bytes)
+    for (const [at, { statement, outcomes }] of parseExchangeStatements(
+      session.today,
+      request,
+      answer,
+    ).entries())
       await made.note(statement.sql, {
         today: outcomes[0],
         candidate: theirs[at]?.outcomes[0],
@@ -174,7 +178,7 @@ export class Candidate {
     exchange: Exchange,
     answer: Buffer,
   ): Promise<CandidateAnswer> {
-    const asked = askedIn(session.today, exchange.request, answer)
+    const asked = parseExchangeStatements(session.today, exchange.request, answer)
     const left: string[] = []
     for (const { statement, outcomes } of asked)
       left.push((await this.keys.give(statement.sql, outcomes[0])) ?? '')
@@ -195,7 +199,7 @@ export class Candidate {
       if (said.kind === 'answered') return said
       session.drop()
       // The write may or may not have been committed.
-      if (exchange.after === 'I' && !onlyReads(exchange)) {
+      if (exchange.after === 'I' && !isReadOnlyExchange(exchange)) {
         const texts = [...session.transaction, exchange].flatMap((one) => one.texts)
         doubts.add(LOST, texts)
         return said

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import { firstCell } from '../../targets/first-cell.js'
-import { scopeName } from '../../targets/own-names.js'
+import { getFirstCell } from '../../targets/first-cell.js'
+import { buildScopeName } from '../../targets/own-names.js'
 import { ConnectFailure } from '../../targets/postgres-protocol/connection/connect-failure.js'
 import { PgLink } from '../../targets/postgres-protocol/pg-link.js'
 import {
-  addressOf,
   type ConnectionSettings,
+  formatAddress,
 } from '../../targets/postgres-protocol/settings/connection-settings.js'
 
 export type Proof =
@@ -50,7 +50,7 @@ export async function proveDistinct(
 }
 
 export function describeDatabase(settings: ConnectionSettings): string {
-  return `${addressOf(settings)}/${settings.database}`
+  return `${formatAddress(settings)}/${settings.database}`
 }
 
 /** Returns undefined unless both servers are PostgreSQL. */
@@ -88,14 +88,14 @@ async function checkMarker(
 ): Promise<Proof> {
   // A replica may reject the marker or share it, and DuckDB has no stored functions through which a read could write.
   if (isReadOnly && (await isDuckDB(candidate))) return { kind: 'distinct' }
-  const marker = scopeName({ madeMs: nowMs(), run: randomBytes(3).toString('hex'), count: 0 })
+  const marker = buildScopeName({ madeMs: nowMs(), run: randomBytes(3).toString('hex'), count: 0 })
   const countOn = async (link: PgLink) => {
     // PostgreSQL's information_schema hides the schemas of other users.
     const source = (await isDuckDB(link))
       ? 'information_schema.schemata WHERE schema_name'
       : 'pg_catalog.pg_namespace WHERE nspname'
     return Number(
-      firstCell(await link.query(`SELECT count(*) FROM ${source} = '${marker}'`, LIMITS)),
+      getFirstCell(await link.query(`SELECT count(*) FROM ${source} = '${marker}'`, LIMITS)),
     )
   }
   try {

@@ -36,7 +36,7 @@ interface Message {
 /** A larger request, answer or transaction is not kept in memory. */
 export const KEPT_BYTES_MAX = 64 << 20
 
-export function messagesIn(bytes: Buffer): readonly Message[] {
+export function splitWireMessages(bytes: Buffer): readonly Message[] {
   const messages: Message[] = []
   for (let at = 0; at + 5 <= bytes.length; ) {
     const end = at + 1 + bytes.readUInt32BE(at + 1)
@@ -49,7 +49,7 @@ export function messagesIn(bytes: Buffer): readonly Message[] {
 
 /** Whether the request creates or closes a named statement or portal, which affects later requests. */
 export function hasNamedObjects(request: Buffer): boolean {
-  return messagesIn(request).some(
+  return splitWireMessages(request).some(
     ({ type, body }) => type === 'C' || ('PB'.includes(type) && body[0] !== 0),
   )
 }
@@ -93,7 +93,7 @@ export class PreparedTexts {
   } {
     const executions: Execution[] = []
     const parsed: string[] = []
-    for (const { type, body } of messagesIn(request)) {
+    for (const { type, body } of splitWireMessages(request)) {
       if (type === 'Q')
         executions.push({ sql: body.toString('utf8', 0, body.length - 1), values: [] })
       else if (type === 'P') {
@@ -143,7 +143,7 @@ const LOCKS_OR_CALLS =
 const SETS = /^\s*select\s+(?:pg_catalog\.)?set_config\b/i
 
 /** Whether the exchange changes nothing, so that its order relative to other reads does not matter. */
-export function onlyReads({ texts }: Pick<Exchange, 'texts'>): boolean {
+export function isReadOnlyExchange({ texts }: Pick<Exchange, 'texts'>): boolean {
   return texts.every(
     (sql) =>
       isRead(sql) &&
@@ -201,7 +201,9 @@ export class SessionMemory {
 
 /** Extracts the Parse messages for named statements, as a request that executes nothing. */
 export function extractNamedParses(request: Buffer): Buffer | undefined {
-  const parsed = messagesIn(request).filter(({ type, body }) => type === 'P' && body[0] !== 0)
+  const parsed = splitWireMessages(request).filter(
+    ({ type, body }) => type === 'P' && body[0] !== 0,
+  )
   return parsed.length > 0 ? Buffer.concat([...parsed.map(({ whole }) => whole), SYNC]) : undefined
 }
 

@@ -1,5 +1,5 @@
 import { placedTokens } from '../../judge/determined/query-tokens.js'
-import { cachedByText } from '../../sql/cached-by-text.js'
+import { memoizeByText } from '../../sql/cached-by-text.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isUnstable } from './generated-columns.js'
@@ -50,7 +50,7 @@ export class Footprints {
   private readonly effects = new Map<string, string[]>()
 
   /** One footprint for each statement of a text. */
-  readonly of = cachedByText((sql) => splitStatements(sql).map(({ text }) => this.compute(text)))
+  readonly of = memoizeByText((sql) => splitStatements(sql).map(({ text }) => this.compute(text)))
 
   static async load(ask: Ask, isDuckDB: boolean): Promise<Footprints> {
     const footprints = new Footprints()

@@ -1,11 +1,11 @@
 import {
-  closingOf,
-  nameOf,
+  findClosingBracket,
+  normalizeIdentifier,
   type PlacedToken,
   placedTokens,
   splitAtCommas,
 } from '../../judge/determined/query-tokens.js'
-import { findUnstableCall, unstableFunctions } from '../../judge/determined/volatile.js'
+import { findUnstableCall, getUnstableFunctionNames } from '../../judge/determined/volatile.js'
 
 export interface TableColumn {
   readonly name: string
@@ -19,7 +19,7 @@ export interface TableColumn {
 type Tokens = readonly PlacedToken[]
 
 /** DuckDB's nondeterministic functions, plus these PostgreSQL ones. */
-const UNSTABLE = unstableFunctions({
+const UNSTABLE = getUnstableFunctionNames({
   volatile: new Set(['clock_timestamp', 'timeofday', 'uuid_generate_v1', 'uuid_generate_v4']),
   withinQuery: new Set(['statement_timestamp']),
 })
@@ -55,18 +55,20 @@ export function isUnstable(tokens: Tokens): boolean {
 /** Reads the column list before VALUES. */
 function readColumnList(tokens: Tokens): readonly string[] | undefined {
   const open = tokens.findIndex(({ text, word }) => text === '(' || word === 'VALUES')
-  return tokens[open]?.text === '(' ? itemsAt(tokens, open).map(([one]) => nameOf(one)) : undefined
+  return tokens[open]?.text === '('
+    ? splitBracketedList(tokens, open).map(([one]) => normalizeIdentifier(one))
+    : undefined
 }
 
-function itemsAt(tokens: Tokens, open: number): readonly Tokens[] {
-  return splitAtCommas(tokens.slice(open + 1, closingOf(tokens, open)))
+function splitBracketedList(tokens: Tokens, open: number): readonly Tokens[] {
+  return splitAtCommas(tokens.slice(open + 1, findClosingBracket(tokens, open)))
 }
 
 function listInsertedValues(tokens: Tokens, listed: readonly string[]) {
   const given: (readonly [string, Tokens])[] = []
   let at = tokens.findIndex(({ word, depth }) => word === 'VALUES' && depth === 0)
-  for (; at >= 0 && tokens[at + 1]?.text === '('; at = closingOf(tokens, at + 1) + 1)
-    for (const [place, value] of itemsAt(tokens, at + 1).entries())
+  for (; at >= 0 && tokens[at + 1]?.text === '('; at = findClosingBracket(tokens, at + 1) + 1)
+    for (const [place, value] of splitBracketedList(tokens, at + 1).entries())
       given.push([listed[place] ?? '', value])
   return given
 }
@@ -77,5 +79,5 @@ function listAssignments(tokens: Tokens) {
   const end = rest.findIndex(({ word, depth }) => depth === 0 && AFTER_SET.has(word))
   return splitAtCommas(end < 0 ? rest : rest.slice(0, end))
     .filter(([, second]) => second?.text === '=')
-    .map((one) => [nameOf(one[0]), one.slice(2)] as const)
+    .map((one) => [normalizeIdentifier(one[0]), one.slice(2)] as const)
 }

@@ -38,7 +38,7 @@ export class GeneratedKeys {
     const renumbered: string[] = []
     for (const [at, column] of given.columns.entries()) {
       const sequence = named ?? known?.get(column.name)
-      const numbers = given.rows.flatMap((row) => integerOf(row[at], column) ?? [])
+      const numbers = given.rows.flatMap((row) => decodeIntegerCell(row[at], column) ?? [])
       const [first] = numbers
       if (sequence === undefined || first === undefined) continue
       const isWithoutGap = numbers.every((number, index) => number === first + index)
@@ -77,7 +77,7 @@ FROM pg_attribute LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum 
   }
 }
 
-function integerOf(cell: string | null | undefined, { type }: Column): number | undefined {
+function decodeIntegerCell(cell: string | null | undefined, { type }: Column): number | undefined {
   if (cell == null) return undefined
   if (type.kind === 'pg' && type.format === 'binary') {
     const bytes = Buffer.from(cell, 'latin1')

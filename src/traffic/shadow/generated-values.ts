@@ -1,5 +1,5 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
-import { nameOf, placedTokens } from '../../judge/determined/query-tokens.js'
+import { normalizeIdentifier, placedTokens } from '../../judge/determined/query-tokens.js'
 import type { Outcome, Row, Rows } from '../../model/outcome.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
@@ -95,7 +95,8 @@ export class GeneratedValues {
     )
     const { views } = this
     const texts = new Set([sql])
-    for (const text of texts) for (const name of namesIn(text)) texts.add(views.get(name) ?? sql)
+    for (const text of texts)
+      for (const name of listTokenNames(text)) texts.add(views.get(name) ?? sql)
     const text = [...texts].join('\n;')
     const made = this.storedIn(text)
     for (const table of RETURNING.test(sql) ? (tablesChanged(sql) ?? []) : [])
@@ -110,12 +111,12 @@ export class GeneratedValues {
   }
 
   private storedIn(sql: string): Set<string> {
-    return new Set(namesIn(sql).flatMap((name) => [...(this.stored.get(name) ?? [])]))
+    return new Set(listTokenNames(sql).flatMap((name) => [...(this.stored.get(name) ?? [])]))
   }
 
   /** Whether a write filters on such a column or copies it. */
   private readsGenerated(sql: string): boolean {
-    const [made, names] = [this.storedIn(sql), namesIn(sql)]
+    const [made, names] = [this.storedIn(sql), listTokenNames(sql)]
     const from = names.findIndex((name) => name === 'where' || name === 'select')
     return from >= 0 && names.slice(from).some((name) => made.has(name))
   }
@@ -182,8 +183,8 @@ function classifyGeneration(
   return isUnstable(placedTokens(preset ?? '')) ? 'default' : undefined
 }
 
-function namesIn(sql: string): readonly string[] {
-  return placedTokens(sql).map(nameOf)
+function listTokenNames(sql: string): readonly string[] {
+  return placedTokens(sql).map(normalizeIdentifier)
 }
 
 /** Builds an UPDATE for each row. Values keep their original format, text or binary. */
@@ -231,7 +232,7 @@ export function maskGenerated(
 /** Whether the SQL filters, sorts or computes on these columns, rather than only selecting them. */
 export function usesGenerated(text: string, made: ReadonlySet<string>, said?: Outcome): boolean {
   const selected = said?.kind === 'rows' ? said.columns.map(({ name }) => name.toLowerCase()) : []
-  const named = namesIn(text)
+  const named = listTokenNames(text)
   const count = (names: readonly string[], name: string) =>
     names.filter((one) => one === name).length
   const isComputed = /\b(?:copy|row_to_json|to_jsonb?|jsonb?_agg)\b/i.test(text)

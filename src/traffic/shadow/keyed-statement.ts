@@ -1,5 +1,5 @@
 import {
-  nameOf,
+  normalizeIdentifier,
   type PlacedToken,
   placedTokens,
   splitAtCommas,
@@ -44,11 +44,12 @@ export function parseKeyed(sql: string): KeyedStatement | undefined {
     .filter(({ text }) => !'()'.includes(text))
   if (!isName(key) || equals?.text !== '=' || !value || !isConstant(value)) return undefined
   if (next && !AFTER_KEY.has(next.word)) return undefined
-  const column = nameOf(key)
+  const column = normalizeIdentifier(key)
   const assignments = isUpdate ? splitAtCommas(tokens.slice(find('SET') + 1, where)) : []
-  if (assignments.some(([target]) => !isName(target) || nameOf(target) === column)) return undefined
-  const isIncrement = isUpdate && next?.word !== 'AND' && assignments.every(addsConstant)
-  return { verb, table: nameOf(source[0]), column, value: value.text, isIncrement }
+  if (assignments.some(([target]) => !isName(target) || normalizeIdentifier(target) === column))
+    return undefined
+  const isIncrement = isUpdate && next?.word !== 'AND' && assignments.every(isConstantIncrement)
+  return { verb, table: normalizeIdentifier(source[0]), column, value: value.text, isIncrement }
 }
 
 function isName(token: PlacedToken | undefined): boolean {
@@ -59,9 +60,9 @@ function isConstant({ kind }: PlacedToken): boolean {
   return kind === 'number' || kind === 'string' || kind === 'parameter'
 }
 
-function addsConstant([target, , source, ...rest]: Tokens): boolean {
+function isConstantIncrement([target, , source, ...rest]: Tokens): boolean {
   return (
-    nameOf(target) === nameOf(source) &&
+    normalizeIdentifier(target) === normalizeIdentifier(source) &&
     rest.every((token) => isConstant(token) || /^[+-]+$/.test(token.text))
   )
 }

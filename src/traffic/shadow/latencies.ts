@@ -20,7 +20,7 @@ export class Latencies {
   private readonly byForm = new Map<string, Times>()
 
   add(sql: string, todayUs: number, candidateUs: number): void {
-    const form = withoutValues(sql)
+    const form = buildStatementTemplate(sql)
     const times = this.byForm.get(form) ?? { count: 0, today: [], candidate: [] }
     if (times.count === 0 && this.byForm.size >= FORMS_MAX) return
     this.byForm.set(form, times)
@@ -42,11 +42,15 @@ export class Latencies {
         number[],
         number[],
       ]
-      const pairs = [0.5, 0.95].map((share) => [at(left, share), at(right, share)] as const)
+      const pairs = [0.5, 0.95].map(
+        (share) => [getQuantile(left, share), getQuantile(right, share)] as const,
+      )
       const isSlower = pairs.every(([before, after]) => isMuchMore(after, before))
       const isFaster = pairs.every(([before, after]) => isMuchMore(before, after))
       if (count < SAMPLES_MIN || !(isSlower || isFaster)) return []
-      const [median, most] = pairs.map(([before, after]) => `from ${ms(before)} to ${ms(after)}`)
+      const [median, most] = pairs.map(
+        ([before, after]) => `from ${formatMicrosAsMs(before)} to ${formatMicrosAsMs(after)}`,
+      )
       const because = `executed; the median latency ${isSlower ? 'rose' : 'fell'} ${median}, the 95th percentile ${most}`
       return [{ what: clipLine(form, SHOWN_MAX), because, count }]
     })
@@ -57,7 +61,7 @@ export class Latencies {
  * Replaces literals with `?` to form a template. Names are kept, so that the user recognizes the
  * statement.
  */
-export function withoutValues(sql: string): string {
+export function buildStatementTemplate(sql: string): string {
   return sql
     .replaceAll(/'(?:[^']|'')*'|(?<![\w$."])-?\d+(?:\.\d+)?(?![\w"])/g, '?')
     .replaceAll(/\?(?:\s*,\s*\?)+/g, '?, ...')
@@ -70,10 +74,10 @@ function isMuchMore(one: number, other: number): boolean {
   return one >= FACTOR_MIN * other && one - other >= DIFFERENCE_US_MIN
 }
 
-function at(sorted: readonly number[], share: number): number {
+function getQuantile(sorted: readonly number[], share: number): number {
   return sorted[Math.floor((sorted.length - 1) * share)] ?? 0
 }
 
-function ms(us: number): string {
+function formatMicrosAsMs(us: number): string {
   return `${(us / 1000).toFixed(1)} ms`
 }

@@ -37,7 +37,7 @@ export class Overlaps {
   send(session: number, sentAt: number): Operation {
     const activity = { session, executions: [], commits: [] }
     const operation = { activity, sentAt, answeredAt: Infinity, concurrent: [], reordered: [] }
-    for (const other of this.inFlight) link(operation, other, 'concurrent')
+    for (const other of this.inFlight) recordOverlap(operation, other, 'concurrent')
     this.inFlight.add(operation)
     return operation
   }
@@ -51,7 +51,7 @@ export class Overlaps {
   startReplay(operation: Operation): void {
     for (const other of this.pending) {
       if (other.answeredAt >= operation.sentAt) break
-      link(operation, other, 'reordered')
+      recordOverlap(operation, other, 'reordered')
     }
   }
 
@@ -62,7 +62,7 @@ export class Overlaps {
   }
 }
 
-function link(one: Operation, other: Operation, list: 'concurrent' | 'reordered'): void {
+function recordOverlap(one: Operation, other: Operation, list: 'concurrent' | 'reordered'): void {
   if (one.activity.session === other.activity.session) return
   if (one[list].length < OVERLAPS_MAX) one[list].push(other.activity)
   if (other[list].length < OVERLAPS_MAX) other[list].push(one.activity)

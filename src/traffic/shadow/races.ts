@@ -1,4 +1,4 @@
-import { type Execution, onlyReads } from './exchange.js'
+import { type Execution, isReadOnlyExchange } from './exchange.js'
 import type { Footprint, Footprints } from './footprints.js'
 import { normalizeKey } from './keyed-statement.js'
 import { type Activity, type Operation, OVERLAPS_MAX } from './overlaps.js'
@@ -31,7 +31,7 @@ export class Races {
   /** Whether any other session wrote, locked or ended a transaction meanwhile. This can explain a conflict error. */
   get isContended(): boolean {
     return [...this.concurrent, ...this.reordered].some(
-      ({ executions }) => !onlyReads({ texts: executions.map(({ sql }) => sql) }),
+      ({ executions }) => !isReadOnlyExchange({ texts: executions.map(({ sql }) => sql) }),
     )
   }
 
@@ -43,20 +43,21 @@ export class Races {
   /** The tables in which two correct servers could store different rows despite equal results; undefined for all. */
   findOrderDependentTables(): readonly string[] | undefined {
     const raced = this.own.filter(
-      (access) => access.writes?.length !== 0 && !access.isBlind && this.hasRace(access, converge),
+      (access) =>
+        access.writes?.length !== 0 && !access.isBlind && this.hasRace(access, doWritesConverge),
     )
     return raced.some(({ writes }) => !writes)
       ? undefined
       : raced.flatMap(({ writes }) => writes ?? [])
   }
 
-  private hasRace(access: Access, isHarmless: typeof converge): boolean {
+  private hasRace(access: Access, isHarmless: typeof doWritesConverge): boolean {
     if (access.seesUncommitted && this.isContended) return true
     const racesWith = (others: readonly Activity[], isReordered: boolean) =>
       others.length >= OVERLAPS_MAX ||
       others.some(({ commits }) =>
         this.resolve(commits).some(
-          (write) => affects(write, access) && !isHarmless(access, write, isReordered),
+          (write) => canWriteAffectRead(write, access) && !isHarmless(access, write, isReordered),
         ),
       )
     return racesWith(this.concurrent, false) || racesWith(this.reordered, true)
@@ -73,7 +74,7 @@ export class Races {
   }
 }
 
-function affects(write: Access, read: Access): boolean {
+function canWriteAffectRead(write: Access, read: Access): boolean {
   if (!write.writes) return true
   if (!write.writes.some((table) => read.reads?.has(table) ?? true)) return false
   const areKeysKnown = haveSameKeyColumn(write, read) && write.key && read.key
@@ -85,7 +86,7 @@ function haveSameKeyColumn({ keyed: one }: Access, { keyed: other }: Access): bo
 }
 
 /** Whether two writes leave the same rows on both servers, provided that their row counts agree. */
-function converge(own: Access, other: Access, isReordered: boolean): boolean {
+function doWritesConverge(own: Access, other: Access, isReordered: boolean): boolean {
   if (own.keyed && (other.isBlind || other.keyed?.verb === 'DELETE')) return true
   if (!haveSameKeyColumn(own, other)) return false
   if (own.keyed?.isIncrement && other.keyed?.isIncrement) return true

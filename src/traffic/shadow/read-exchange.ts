@@ -1,20 +1,20 @@
 import { readSentForm } from '../../cases/import/trace/sent-form.js'
 import type { Cell, Column, Outcome, Row, TransactionStatus } from '../../model/outcome.js'
 import { type Statement, statement } from '../../model/statement.js'
-import { classOfPgError } from '../../targets/postgres-protocol/sqlstate.js'
+import { classifyPgError } from '../../targets/postgres-protocol/sqlstate.js'
 import {
-  affectedRows,
   type BackendMessage,
   countOfTag,
+  parseAffectedRowCount,
   readMessage,
-  verbOfTag,
+  stripCommandTagCounts,
 } from '../../wire/client/backend-message.js'
 import { readDataRow } from '../../wire/client/data-row.js'
 import { type BufferedMessage, FrameReader } from '../../wire/client/frame-reader.js'
 import { WireViolation } from '../../wire/client/wire-violation.js'
 import { type Bind, readFrontendMessage } from '../../wire/server/frontend-message.js'
 import { decodeBindParameters } from '../proxy/bound-parameters.js'
-import { forgetClosed, messagesIn } from './exchange.js'
+import { forgetClosed, splitWireMessages } from './exchange.js'
 import { FIRST_USER_OID } from './same-response.js'
 
 /** A prepared statement, as the server has described it. */
@@ -78,7 +78,7 @@ export class ResponseReader {
   }
 
   private readOne(request: Buffer, answer: Buffer): ReadExchange {
-    const { asked, describes } = this.askedIn(request)
+    const { asked, describes } = this.parseExchangeStatements(request)
     const reader = new FrameReader()
     reader.push(answer)
     const place = new ResponseCursor(asked, describes)
@@ -86,13 +86,13 @@ export class ResponseReader {
     return { asked, status: place.status }
   }
 
-  private askedIn(request: Buffer) {
+  private parseExchangeStatements(request: Buffer) {
     const asked: RequestedStatement[] = []
     const describes: Describing[] = []
     const { portals } = this
     let part = 0
     let parsed: Described | undefined
-    for (const { type, body } of messagesIn(request)) {
+    for (const { type, body } of splitWireMessages(request)) {
       if (type === 'S') {
         if (parsed && asked.every((one) => one.part !== part))
           asked.push({
@@ -127,7 +127,7 @@ export class ResponseReader {
         const { bind, of } = portals.get(message.portal) ?? {}
         const formats = bind?.resultFormats ?? []
         asked.push({
-          ...newRequestedStatement(boundStatement(of, bind), part),
+          ...newRequestedStatement(buildBoundStatement(of, bind), part),
           described: of,
           formats,
         })
@@ -151,7 +151,9 @@ export function readOrViolation(
 }
 
 /** Parses an exchange into statements. Returns none if the response violates the protocol. */
-export function askedIn(...what: Parameters<typeof readOrViolation>): ReadExchange['asked'] {
+export function parseExchangeStatements(
+  ...what: Parameters<typeof readOrViolation>
+): ReadExchange['asked'] {
   const read = readOrViolation(...what)
   return 'asked' in read ? read.asked : []
 }
@@ -164,7 +166,7 @@ function newRequestedStatement(of: Statement, part: number): RequestedStatement 
  * Builds the statement for a Bind. Parameters with a known type stay parameters; the others become
  * literals.
  */
-function boundStatement(of: Described | undefined, bind: Bind | undefined): Statement {
+function buildBoundStatement(of: Described | undefined, bind: Bind | undefined): Statement {
   if (!of || !bind) return statement('')
   const params = decodeBindParameters(bind, of.oids)
   const fields = { sql: of.sql, delivery: 'extended', params }
@@ -206,7 +208,7 @@ class ResponseCursor {
     else if (kind === 'portal-suspended' || kind === 'empty-query') this.completed(undefined)
     else if (kind === 'error') {
       const { sqlstate, message: said } = message.report
-      const errorClass = classOfPgError(sqlstate, said)
+      const errorClass = classifyPgError(sqlstate, said)
       this.current?.outcomes.push({ kind: 'error', errorClass, sqlstate, message: said })
     } else if (kind === 'ready') {
       this.status = message.status
@@ -235,7 +237,7 @@ class ResponseCursor {
   private get columnsHere(): readonly Column[] {
     const { described, formats = [] } = this.current ?? {}
     this.columns ??= described?.columns?.map((column, at) =>
-      inFormat(column, formats.length === 1 ? formats[0] : formats[at]),
+      applyFormatCode(column, formats.length === 1 ? formats[0] : formats[at]),
     )
     return this.columns ?? []
   }
@@ -255,7 +257,7 @@ class ResponseCursor {
   private completed(tag: string | undefined): void {
     const { current } = this
     const hasRows = this.columns !== undefined || (!current?.isQuery && current?.described?.columns)
-    const verb = tag === undefined ? undefined : verbOfTag(tag)
+    const verb = tag === undefined ? undefined : stripCommandTagCounts(tag)
     current?.outcomes.push(
       hasRows
         ? {
@@ -265,7 +267,11 @@ class ResponseCursor {
             tag: verb,
             ...(tag !== undefined && { count: countOfTag(tag) }),
           }
-        : { kind: 'done', affected: tag === undefined ? undefined : affectedRows(tag), tag: verb },
+        : {
+            kind: 'done',
+            affected: tag === undefined ? undefined : parseAffectedRowCount(tag),
+            tag: verb,
+          },
     )
     this.columns = undefined
     this.rows = []
@@ -282,7 +288,7 @@ class ResponseCursor {
   }
 }
 
-function inFormat({ name, type }: Column, format: number | undefined): Column {
+function applyFormatCode({ name, type }: Column, format: number | undefined): Column {
   if (type.kind !== 'pg') return { name, type }
   const { format: _, ...rest } = type
   return { name, type: format === 1 ? { ...rest, format: 'binary' } : rest }

@@ -14,11 +14,11 @@ export function isSameResponse(left: Buffer, right: Buffer): boolean {
   if (left.equals(right)) return true
   let [at, other] = [0, 0]
   for (;;) {
-    at = nextAnswer(left, at)
-    other = nextAnswer(right, other)
+    at = skipAsyncMessages(left, at)
+    other = skipAsyncMessages(right, other)
     if (at >= left.length || other >= right.length)
       return at >= left.length && other >= right.length
-    const [end, otherEnd] = [endOf(left, at), endOf(right, other)]
+    const [end, otherEnd] = [getMessageEnd(left, at), getMessageEnd(right, other)]
     const one = left.subarray(at, end)
     const two = right.subarray(other, otherEnd)
     if (!one.equals(two) && !isSameMessage(one, two)) return false
@@ -28,20 +28,20 @@ export function isSameResponse(left: Buffer, right: Buffer): boolean {
 }
 
 export function hasFailed(answer: Buffer): boolean {
-  return failureIn(answer) !== undefined
+  return findFirstErrorSqlstate(answer) !== undefined
 }
 
 export function isDiskFull(answer: Buffer): boolean {
-  return failureIn(answer) === '53100'
+  return findFirstErrorSqlstate(answer) === '53100'
 }
 
 export function hasForeignKeyViolation(answer: Buffer): boolean {
-  return failureIn(answer) === '23503'
+  return findFirstErrorSqlstate(answer) === '23503'
 }
 
 /** Whether it failed on a key, a lock or a write conflict, which depend on other transactions. */
 export function hasConflict(answer: Buffer): boolean {
-  const sqlstate = failureIn(answer)
+  const sqlstate = findFirstErrorSqlstate(answer)
   if (sqlstate === undefined) return false
   // Servers built on DuckDB often give no specific SQLSTATE.
   return (
@@ -57,30 +57,35 @@ export function hasConflict(answer: Buffer): boolean {
 const EXTERNAL_ERRORS = /^(?:40|53|55P03|57)/
 
 export function wasInterrupted(answer: Buffer): boolean {
-  return EXTERNAL_ERRORS.test(failureIn(answer) ?? '')
+  return EXTERNAL_ERRORS.test(findFirstErrorSqlstate(answer) ?? '')
 }
 
 /** The SQLSTATE of the first error. */
-function failureIn(answer: Buffer): string | undefined {
-  for (let at = 0; at < answer.length; at = endOf(answer, at))
-    if (answer[at] === FAILURE) return sqlstateIn(answer.subarray(at, endOf(answer, at)))
+function findFirstErrorSqlstate(answer: Buffer): string | undefined {
+  for (let at = 0; at < answer.length; at = getMessageEnd(answer, at))
+    if (answer[at] === FAILURE)
+      return readSqlstateField(answer.subarray(at, getMessageEnd(answer, at)))
   return undefined
 }
 
-function endOf(bytes: Buffer, at: number): number {
+function getMessageEnd(bytes: Buffer, at: number): number {
   return at + 1 + bytes.readUInt32BE(at + 1)
 }
 
-function nextAnswer(bytes: Buffer, from: number): number {
+function skipAsyncMessages(bytes: Buffer, from: number): number {
   let at = from
-  while (at < bytes.length && ASYNC_MESSAGES.has(bytes[at] ?? 0)) at = endOf(bytes, at)
+  while (at < bytes.length && ASYNC_MESSAGES.has(bytes[at] ?? 0)) at = getMessageEnd(bytes, at)
   return at
 }
 
 function isSameMessage(left: Buffer, right: Buffer): boolean {
   if (left[0] !== right[0]) return false
   if (left[0] === DESCRIPTION) return normalizeOids(left).equals(normalizeOids(right))
-  return left[0] === FAILURE && sqlstateIn(left) !== '' && sqlstateIn(left) === sqlstateIn(right)
+  return (
+    left[0] === FAILURE &&
+    readSqlstateField(left) !== '' &&
+    readSqlstateField(left) === readSqlstateField(right)
+  )
 }
 
 /** Copies a RowDescription with the OIDs of tables and user-defined types normalized. */
@@ -96,7 +101,7 @@ function normalizeOids(message: Buffer): Buffer {
   return copy
 }
 
-function sqlstateIn(message: Buffer): string {
+function readSqlstateField(message: Buffer): string {
   for (let at = 5; at < message.length && message[at] !== 0; ) {
     const end = message.indexOf(0, at)
     if (message[at] === 'C'.charCodeAt(0)) return message.toString('latin1', at + 1, end)

@@ -11,10 +11,10 @@ import type { KnownDifferences } from '../../triage/accepted/known-differences.j
 import { Findings, type FindingsRecord, type SeenDifference } from '../../triage/findings.js'
 import type { Investigation } from '../../triage/investigate/investigate.js'
 import { mayHaveDivergedRows } from '../../triage/masks/mask-difference.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import {
   judgeWithOracles,
-  mismatchesOf,
+  listFirstOracleMismatches,
   type Sides,
   type Trial,
   tryPlan,
@@ -133,7 +133,7 @@ export class ShadowFindings {
     })
     const trial = judgeWithOracles(evidence, sides, this.oracles)
     totals.addEvidence(evidence)
-    const [found] = mismatchesOf(trial)
+    const [found] = listFirstOracleMismatches(trial)
     if (!found) {
       for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
       return
@@ -294,7 +294,7 @@ export class ShadowFindings {
 
   private trialOf(plan: Plan): Promise<Trial | undefined> {
     const { sides, investigation } = this.context
-    return unlessCutShort(() => tryPlan(plan, sides, this.oracles, investigation.settings))
+    return ignoreLossOrInterrupt(() => tryPlan(plan, sides, this.oracles, investigation.settings))
   }
 
   /** Runs a case. If it has a mismatch, triages it and assigns the finding to the group. */
@@ -305,10 +305,10 @@ export class ShadowFindings {
   ): Promise<boolean> {
     const { from, privacy } = this.context
     const trial = await this.trialOf(plan)
-    if (!trial || mismatchesOf(trial).length === 0) return false
+    if (!trial || listFirstOracleMismatches(trial).length === 0) return false
     privacy.isPrivate = isPrivate
     this.shownId = undefined
-    await unlessCutShort(async () => {
+    await ignoreLossOrInterrupt(async () => {
       await this.findings.consider(trial, from)
       while (await this.findings.next());
     })
@@ -328,7 +328,10 @@ export class ShadowFindings {
       ...trial.evidence,
       reference: { ...right, records: [{ ...last, stepIndex: 0 }] },
     }
-    return mismatchesOf(judgeWithOracles(evidence, this.context.sides, this.oracles)).length === 0
+    return (
+      listFirstOracleMismatches(judgeWithOracles(evidence, this.context.sides, this.oracles))
+        .length === 0
+    )
   }
 
   private reportSeen({ trial }: Difference, because: string): void {

@@ -9,7 +9,7 @@ import {
   type Exchange,
   extractNamedParses,
   hasNamedObjects,
-  onlyReads,
+  isReadOnlyExchange,
 } from './exchange.js'
 import type { Latencies } from './latencies.js'
 import { Overlaps } from './overlaps.js'
@@ -196,7 +196,7 @@ export class Shadow {
     const { exchange, operation } = captured
     const { sentAt, answeredAt, request, answer, before, after, texts } = exchange
     this.order.push({
-      ...{ session: exchange.session, sentAt, answeredAt, onlyReads: onlyReads(exchange) },
+      ...{ session: exchange.session, sentAt, answeredAt, onlyReads: isReadOnlyExchange(exchange) },
       unlocks: (before !== 'I' && after !== 'T') || texts.some((sql) => UNLOCKS.test(sql)),
       bytes: request.length + (answer?.length ?? 0),
       run: async () => {
@@ -245,7 +245,7 @@ export class Shadow {
     } else {
       if (left === ENDED) this.miss(left, exchange)
       else this.options.totals.skip(left, exchange.texts.length)
-      if (isTruncated || onlyReads(exchange)) this.tables.noteMissed(executions, left)
+      if (isTruncated || isReadOnlyExchange(exchange)) this.tables.noteMissed(executions, left)
       if (!isTruncated) await this.prepare(session, exchange)
     }
     if (this.isOver) session.drop()
@@ -285,7 +285,7 @@ export class Shadow {
       if (exchange.texts.length > 1) doubts.add(BROKEN_OFF, exchange.texts)
       return BROKEN_OFF
     }
-    if (!onlyReads(exchange)) {
+    if (!isReadOnlyExchange(exchange)) {
       if (!isReadOnly || changesNoTable(exchange)) return undefined
       doubts.add('it was changed after the candidate was copied', exchange.texts)
       return 'it is not a read'
@@ -335,7 +335,7 @@ export class Shadow {
       if (isSameResponse(answer, said.bytes) && !hasFailed(answer)) {
         const [sql] = texts
         // Time only reads, because a write may have waited for a lock.
-        if (texts.length === 1 && sql !== undefined && onlyReads(exchange))
+        if (texts.length === 1 && sql !== undefined && isReadOnlyExchange(exchange))
           speeds.add(sql, exchange.tookUs, said.tookUs)
         totals.agreed(texts.length)
         return
@@ -360,7 +360,7 @@ export class Shadow {
     const answers = [exchange.answer ?? NOTHING, said.kind === 'answered' ? said.bytes : NOTHING]
     const isConflict = said.kind === 'late' || answers.some(hasConflict)
     if (races.explainsResult() || (isConflict && races.isContended)) return RACED
-    if (said.kind === 'lost' && !onlyReads(exchange)) return LOST
+    if (said.kind === 'lost' && !isReadOnlyExchange(exchange)) return LOST
     // The referenced row may be one that the candidate has missed.
     if (answers.some(hasForeignKeyViolation)) return doubts.any
     // A COMMIT names no table, so check the statements of its transaction.
@@ -386,7 +386,7 @@ export class Shadow {
     const other =
       said.kind === 'answered'
         ? readOrViolation(session.candidate, request, said.bytes)
-        : lost(said)
+        : buildNoResponseOutcome(said)
     for (const [at, { statement, outcomes }] of today.asked.entries()) {
       const theirs = 'asked' in other ? (other.asked[at]?.outcomes ?? []) : [other]
       if (outcomes.length + theirs.length === 0) continue
@@ -405,7 +405,10 @@ export class Shadow {
 
 const NOTHING = Buffer.alloc(0)
 
-function lost({ kind, detail }: Extract<CandidateAnswer, { detail: string }>): Outcome {
+function buildNoResponseOutcome({
+  kind,
+  detail,
+}: Extract<CandidateAnswer, { detail: string }>): Outcome {
   return { kind: 'unknown', reason: kind === 'late' ? 'timeout' : 'connection-lost', detail }
 }
 

@@ -41,7 +41,7 @@ export class ShadowedSession {
     readonly capture: Capture,
   ) {
     const said = JSON.parse(startup.toString('utf8')) as Readonly<Record<string, string>>
-    this.startup = withoutLogin(said)
+    this.startup = dropLoginParameters(said)
     this.database = said.database || said.user
     this.server = said[SERVER_KEY]
   }
@@ -76,7 +76,9 @@ export class ShadowedSession {
   }
 }
 
-function withoutLogin(said: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+function dropLoginParameters(
+  said: Readonly<Record<string, string>>,
+): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(said).filter(([name]) => !OWN_PARAMETERS.has(name) && !name.startsWith('_pq_')),
   )

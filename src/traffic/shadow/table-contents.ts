@@ -1,5 +1,5 @@
 import type { Rows } from '../../model/outcome.js'
-import { formatCount, plural } from '../../report/numbers.js'
+import { formatCount, pluralize } from '../../report/numbers.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import type { Doubts } from './doubts.js'
 import { type Ask, listUserTables, qualifiedTableName, type UserTable } from './user-tables.js'
@@ -96,7 +96,7 @@ async function compareTable(
   const detail =
     count === otherCount
       ? 'some rows have different values'
-      : `${plural(Number(count), 'row')}, and ${formatCount(Number(otherCount))} on the candidate`
+      : `${pluralize(Number(count), 'row')}, and ${formatCount(Number(otherCount))} on the candidate`
   return { table, kind: 'different', detail, sql, production, candidate }
 }
 

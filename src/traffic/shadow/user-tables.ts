@@ -57,7 +57,10 @@ export async function buildCaseWithTables(
     for (const sql of made.statements) statements.push(statement(sql))
     isWhole &&= made.isWhole
   }
-  const sql = named.reduce((text, table) => text.replaceAll(qualifier(table), ''), sent.sql)
+  const sql = named.reduce(
+    (text, table) => text.replaceAll(buildSchemaQualifierRegex(table), ''),
+    sent.sql,
+  )
   return { plan: planOfStatements([...statements, { ...sent, sql }]), isWhole }
 }
 
@@ -65,7 +68,7 @@ export async function buildCaseWithTables(
  * Matches the table's schema qualifier. It is removed, because the case creates the table in its
  * own schema.
  */
-function qualifier({ schema, name }: UserTable): RegExp {
+function buildSchemaQualifierRegex({ schema, name }: UserTable): RegExp {
   const literally = (text: string) => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')
   return new RegExp(`"?\\b${literally(schema)}\\b"?\\s*\\.\\s*(?="?${literally(name)}\\b)`, 'gi')
 }

@@ -1,6 +1,6 @@
 import {
-  addressOf,
   type ConnectionSettings,
+  formatAddress,
 } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import {
   describeDatabase,
@@ -37,7 +37,7 @@ export class WriteGuard {
   async prove({ server, database }: SessionRoute): Promise<Proof> {
     const { hosts, candidate } = this.options
     if (!candidate) return { kind: 'distinct' }
-    const host = hosts.find((one) => addressOf(one) === server)
+    const host = hosts.find((one) => formatAddress(one) === server)
     if (!host || !database)
       return { kind: 'unproven', because: 'the database of the session is unknown' }
     const production = { ...host, database }

@@ -1,4 +1,4 @@
-import { cachedByText } from '../../sql/cached-by-text.js'
+import { memoizeByText } from '../../sql/cached-by-text.js'
 import { identifierName } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
@@ -21,7 +21,7 @@ const HARMLESS =
 const COPIES_OUT = /^\s*copy\s[^;(]+(?:\([^;()]*\))?\s*to\s+stdout\b[^;]*;?\s*$/i
 
 /** The tables that a text writes, in lower case and without schema; undefined if the text doesn't say. */
-export const tablesChanged = cachedByText((sql): readonly string[] | undefined => {
+export const tablesChanged = memoizeByText((sql): readonly string[] | undefined => {
   const code = significantTokens(sql)
     .map(({ kind, text }) => (kind === 'string' && !text.startsWith('$') ? "''" : text))
     .join(' ')

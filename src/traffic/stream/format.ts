@@ -36,12 +36,12 @@ export interface TrafficSpool {
 }
 
 /** Spool files are numbered from 1. The reader deletes each one after reading it. */
-export function partFile({ folder }: TrafficSpool, part: number): string {
+export function getSpoolPartPath({ folder }: TrafficSpool, part: number): string {
   return join(folder, `part-${part}`)
 }
 
 /** Both encrypts and decrypts, because CTR mode is its own inverse. */
-export function partCipher({ key }: TrafficSpool, part: number) {
+export function createSpoolPartCipher({ key }: TrafficSpool, part: number) {
   const counter = Buffer.alloc(16)
   counter.writeUInt32BE(part)
   return createCipheriv('aes-256-ctr', Buffer.from(key, 'hex'), counter)
@@ -49,7 +49,7 @@ export function partCipher({ key }: TrafficSpool, part: number) {
 
 const HEADER_BYTES = 17
 
-export function headerOf({ kind, session, us, bytes }: TrafficEvent): Buffer {
+export function encodeEventHeader({ kind, session, us, bytes }: TrafficEvent): Buffer {
   const header = Buffer.allocUnsafe(HEADER_BYTES)
   header.writeUInt32BE(bytes.length)
   header.writeUInt8(KINDS.indexOf(kind), 4)
@@ -59,7 +59,7 @@ export function headerOf({ kind, session, us, bytes }: TrafficEvent): Buffer {
 }
 
 /** Parses the event at this offset. Returns undefined if it is incomplete. */
-export function eventAt(
+export function parseEventAt(
   bytes: Buffer,
   at: number,
 ): { readonly event: TrafficEvent; readonly end: number } | undefined {

@@ -1,7 +1,13 @@
 import { existsSync } from 'node:fs'
 import { open, rm } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
-import { eventAt, partCipher, partFile, type TrafficEvent, type TrafficSpool } from './format.js'
+import {
+  createSpoolPartCipher,
+  getSpoolPartPath,
+  parseEventAt,
+  type TrafficEvent,
+  type TrafficSpool,
+} from './format.js'
 
 const READ_BYTES = 1 << 20
 const POLL_MS = 25
@@ -15,7 +21,7 @@ export async function* readTraffic(
   gone: AbortSignal,
 ): AsyncGenerator<readonly TrafficEvent[], void> {
   for (let part = 1; ; part += 1) {
-    const path = partFile(spool, part)
+    const path = getSpoolPartPath(spool, part)
     while (!existsSync(path)) {
       if (gone.aborted) return
       await pause(POLL_MS)
@@ -33,14 +39,14 @@ async function* readPart(
   part: number,
   gone: AbortSignal,
 ): AsyncGenerator<readonly TrafficEvent[], void> {
-  const cipher = partCipher(spool, part)
-  const file = await open(partFile(spool, part))
+  const cipher = createSpoolPartCipher(spool, part)
+  const file = await open(getSpoolPartPath(spool, part))
   try {
     const buffer = Buffer.allocUnsafe(READ_BYTES)
     let rest: Buffer = Buffer.alloc(0)
     for (;;) {
       // A part is complete once the next one exists.
-      const isWhole = existsSync(partFile(spool, part + 1))
+      const isWhole = existsSync(getSpoolPartPath(spool, part + 1))
       const { bytesRead } = await file.read(buffer)
       if (bytesRead === 0 && (isWhole || gone.aborted)) return
       if (bytesRead === 0) {
@@ -50,7 +56,7 @@ async function* readPart(
       const bytes = Buffer.concat([rest, cipher.update(buffer.subarray(0, bytesRead))])
       const events: TrafficEvent[] = []
       let at = 0
-      for (let next = eventAt(bytes, at); next; next = eventAt(bytes, at)) {
+      for (let next = parseEventAt(bytes, at); next; next = parseEventAt(bytes, at)) {
         events.push(next.event)
         at = next.end
         if (next.event.kind === 'end') break

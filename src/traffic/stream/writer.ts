@@ -2,9 +2,9 @@ import { readdirSync } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import {
-  headerOf,
-  partCipher,
-  partFile,
+  createSpoolPartCipher,
+  encodeEventHeader,
+  getSpoolPartPath,
   type TrafficEvent,
   type TrafficKind,
   type TrafficSpool,
@@ -42,7 +42,7 @@ export class TrafficWriter {
   private part = 0
   private partBytes = 0
   private file: FileHandle | undefined
-  private cipher: ReturnType<typeof partCipher> | undefined
+  private cipher: ReturnType<typeof createSpoolPartCipher> | undefined
   private writing: Promise<void> | undefined
   private isBroken = false
   private isClosed = false
@@ -62,7 +62,7 @@ export class TrafficWriter {
   add(kind: TrafficKind, session: number, bytes: Buffer = NOTHING): void {
     if (this.isBroken || this.isClosed) return
     const event: TrafficEvent = { kind, session, us: this.options.nowUs(), bytes }
-    this.waiting.push(headerOf(event), bytes)
+    this.waiting.push(encodeEventHeader(event), bytes)
     this.memoryBytes += bytes.length
     this.writing ??= pause(BATCH_MS).then(() => this.write())
   }
@@ -103,8 +103,8 @@ export class TrafficWriter {
     await this.file?.close()
     this.part += 1
     this.partBytes = 0
-    this.cipher = partCipher(place, this.part)
-    this.file = await open(partFile(place, this.part), 'wx', 0o600)
+    this.cipher = createSpoolPartCipher(place, this.part)
+    this.file = await open(getSpoolPartPath(place, this.part), 'wx', 0o600)
     this.countParts()
   }
 

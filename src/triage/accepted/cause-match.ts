@@ -3,7 +3,7 @@ import type { KnownMatch } from '../../model/known.js'
 import { MISMATCH_KINDS, type MismatchKind } from '../../model/verdict.js'
 import type { EventBody } from '../../report/events.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
-import { covers } from './covers.js'
+import { coversDifference } from './covers.js'
 
 /** Mismatch kinds that a change in the value of an expression can cause. */
 const VALUE_KINDS: readonly MismatchKind[] = ['value', 'row-count', 'affected-rows', 'order']
@@ -42,7 +42,7 @@ export function describeChangeCause(
   const { kind, shows, change = kind } = key
   if (kind === 'type') return `another type: ${shows}`
   if (!VALUE_KINDS.includes(kind)) return change
-  const cause = causes.find((one) => one.uses !== undefined && covers(one, key))
+  const cause = causes.find((one) => one.uses !== undefined && coversDifference(one, key))
   return cause?.uses ? `other values with ${cause.uses.join(' ')}` : change
 }
 

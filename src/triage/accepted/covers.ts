@@ -1,5 +1,5 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
-import { constantFault } from '../../compat/symptoms.js'
+import { generalizeSymptom } from '../../compat/symptoms.js'
 import type { KnownMatch } from '../../model/known.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
 
@@ -24,10 +24,10 @@ function isSameSkeleton(accepted: string, seen: string): boolean {
 
 function isSameSymptom(accepted: string, key: DifferenceKey): boolean {
   const { shows, formerShows } = key
-  return accepted === shows || accepted === formerShows || accepted === constantFault(key)
+  return accepted === shows || accepted === formerShows || accepted === generalizeSymptom(key)
 }
 
-export function covers(match: KnownMatch, key: DifferenceKey): boolean {
+export function coversDifference(match: KnownMatch, key: DifferenceKey): boolean {
   const { oracle, kinds, types, shows, format, limit, missing, change, uses } = match
   return (
     (oracle === undefined || oracle === key.oracle) &&

@@ -1,5 +1,5 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
-import { causeOf, staleCause } from '../../compat/diagnoses.js'
+import { matchStaleDiagnosis, normalizeToRootCause } from '../../compat/diagnoses.js'
 import type { KnownMatch } from '../../model/known.js'
 import type { Plan } from '../../model/plan.js'
 import { isDataMismatch } from '../../model/severity.js'
@@ -10,7 +10,7 @@ import type { DifferenceKey } from '../identity/difference-key.js'
 import { WriteKind } from '../identity/write-kind.js'
 import type { Finding } from '../investigate/finding.js'
 import { suggestDiagnosis } from '../symptoms.js'
-import { covers } from './covers.js'
+import { coversDifference } from './covers.js'
 import { findAfterStep, type KnownCase } from './load.js'
 
 export interface StatementsNotSent {
@@ -72,7 +72,7 @@ export class KnownDifferences {
     this.skippedBySkeleton = new Map(covering.map((known) => [known.known.match.skeleton, known]))
     this.byResultsId = new Map(
       all
-        .filter(({ known }) => !staleCause(known.match.cause))
+        .filter(({ known }) => !matchStaleDiagnosis(known.match.cause))
         .flatMap((known) => (known.known.answers ?? []).map((answers) => [answers, known])),
     )
   }
@@ -86,11 +86,13 @@ export class KnownDifferences {
   }
 
   diagnosed(diagnosis: string | undefined): KnownCase | undefined {
-    return this.withDiagnosis.find(({ known }) => known.match.cause === causeOf(diagnosis))
+    return this.withDiagnosis.find(
+      ({ known }) => known.match.cause === normalizeToRootCause(diagnosis),
+    )
   }
 
   find(key: DifferenceKey): KnownCase | undefined {
-    const isCovering = ({ known }: KnownCase) => covers(known.match, key)
+    const isCovering = ({ known }: KnownCase) => coversDifference(known.match, key)
     return (
       this.all.find(isCovering) ??
       this.others.find(isCovering) ??
@@ -114,12 +116,12 @@ export class KnownDifferences {
   ): KnownCase | undefined {
     if (status === 'unconfirmed' && observed === undefined) return undefined
     const diagnosed = this.diagnosed(attribution?.diagnosis ?? suggestDiagnosis(key))
-    if (diagnosed || staleCause(attribution?.diagnosis)) return diagnosed
+    if (diagnosed || matchStaleDiagnosis(attribution?.diagnosis)) return diagnosed
     return (
       this.find(key) ??
       this.all.find(({ case: { header }, known: { match } }) => {
         const inAnyStatement = { ...match, skeleton: ANY_STATEMENT, types: undefined }
-        return header.finding === id && covers(inAnyStatement, key)
+        return header.finding === id && coversDifference(inAnyStatement, key)
       })
     )
   }
@@ -174,7 +176,9 @@ export class KnownDifferences {
 function matchesWithoutRerun({ known: { match }, case: { plan } }: KnownCase): boolean {
   const { after, cause } = match
   return (
-    after === undefined && !staleCause(cause) && !(cause && mayDependOnEarlierSteps(match, plan))
+    after === undefined &&
+    !matchStaleDiagnosis(cause) &&
+    !(cause && mayDependOnEarlierSteps(match, plan))
   )
 }
 

@@ -30,7 +30,7 @@ export function selectApplicableKnown({ folder, all, place, today }: KnownFolder
   readonly differences: KnownDifferences
   readonly event: EventBody
 } {
-  const judged = all.map((one) => ({ one, notHere: notHere(one, place) }))
+  const judged = all.map((one) => ({ one, notHere: explainWhyNotApplicable(one, place) }))
   const counting = judged.filter(({ notHere }) => notHere === undefined)
   const event: EventBody = {
     type: 'known-listed',
@@ -53,7 +53,10 @@ export function selectApplicableKnown({ folder, all, place, today }: KnownFolder
  * Explains why a known difference does not apply: one of its conditions is not met, or the run does
  * not use its oracle. Returns undefined if it applies.
  */
-export function notHere({ known }: KnownCase, place: RunProperties): string | undefined {
+export function explainWhyNotApplicable(
+  { known }: KnownCase,
+  place: RunProperties,
+): string | undefined {
   const { oracle } = known.match
   const needs = oracle === undefined ? [] : [{ about: 'oracle', names: [oracle] } as const]
   return explainUnmetConditions([...known.applies, ...needs], place)

@@ -1,5 +1,5 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
-import { constantFault } from '../../compat/symptoms.js'
+import { generalizeSymptom } from '../../compat/symptoms.js'
 import type { KnownMatch } from '../../model/known.js'
 import { type DifferenceKey, isSystematicMismatch } from '../identity/difference-key.js'
 
@@ -14,7 +14,7 @@ export function buildSystematicMatch(
   hasRightRows = false,
 ): KnownMatch | undefined {
   const { oracle, kind, uses = [] } = key
-  const always = uses.length === 0 ? constantFault(key) : undefined
+  const always = uses.length === 0 ? generalizeSymptom(key) : undefined
   const isOnlyCount = kind === 'affected-rows' && hasRightRows && always !== undefined
   const isSystematic = isSystematicMismatch(key) && (kind !== 'type' || always !== undefined)
   if (!isSystematic && !isOnlyCount) return undefined

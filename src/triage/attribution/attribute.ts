@@ -3,8 +3,8 @@ import type { History } from '../../model/history.js'
 import type { Plan } from '../../model/plan.js'
 import type { Target } from '../../model/target.js'
 import { isAbsent } from '../../targets/absent.js'
-import { isCutShort, unlessCutShort } from '../../trial/cut-short.js'
-import { execute, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
+import { ignoreLossOrInterrupt, isCutShort } from '../../trial/cut-short.js'
+import { executeOnTarget, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from '../investigate/investigate.js'
 import { isUnanswered } from '../unanswered.js'
@@ -40,7 +40,7 @@ interface AttributionOptions
  * Finds the component at fault by rerunning the reduced case in several variations (attribution
  * runs). Returns undefined if there was no time for a single run.
  */
-export async function attribute(
+export async function attributeBlame(
   reduced: ReducedMismatch,
   sides: Sides,
   options: AttributionOptions,
@@ -65,14 +65,17 @@ export async function attribute(
   if (mismatch !== 'value' && mismatch !== 'type' && findCorrectAsTextRun(votes))
     return { ...decided, diagnosis: UNSENT }
   const { settings, isExplained } = options
-  const diagnosis = await unlessCutShort(() =>
+  const diagnosis = await ignoreLossOrInterrupt(() =>
     diagnoseMismatch(reduced, sides, settings, isExplained),
   )
   // Do not resend a statement that hangs or crashes the server just to learn how it was rewritten.
   if (diagnosis || decided.blame !== 'genuine' || isUnanswered(reduced.mismatch))
     return { ...decided, diagnosis }
   const imitation = { sides, settings, isExplained }
-  return { ...decided, rewritten: await unlessCutShort(() => findRewrittenSql(reduced, imitation)) }
+  return {
+    ...decided,
+    rewritten: await ignoreLossOrInterrupt(() => findRewrittenSql(reduced, imitation)),
+  }
 }
 
 interface PlannedRun extends Pick<AttributionRun, 'voter' | 'about'> {
@@ -136,7 +139,7 @@ async function executeAttributionRun(
   const run = (on: Target): Promise<History> => {
     const profile = on === sides.subject ? undefined : sides.profile
     const isAlone = isAbsent(sides.reference.facts)
-    return execute(plan, on, { settings, oracles: [oracle], profile, isAlone })
+    return executeOnTarget(plan, on, { settings, oracles: [oracle], profile, isAlone })
   }
   const { unrepeated } = trial.evidence
   try {

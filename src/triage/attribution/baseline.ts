@@ -1,7 +1,7 @@
-import { unlessCutShort } from '../../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import { tryPlan } from '../../trial/trial.js'
-import { findReproducedMismatch, signatureOf } from '../identity/signature.js'
-import { attemptsFor } from '../investigate/confirm.js'
+import { buildMismatchSignature, findReproducedMismatch } from '../identity/signature.js'
+import { computeRequiredAttempts } from '../investigate/confirm.js'
 import type { Finding } from '../investigate/finding.js'
 import type { Investigation } from '../investigate/investigate.js'
 import type { AttributionRun } from './votes.js'
@@ -18,13 +18,13 @@ export async function tryOnBaseline(
   if (!baseline || !oracle || finding.status === 'unconfirmed') return finding
   const { trial, mismatch, attribution } = finding
   const { plan } = finding.case
-  const signature = signatureOf({ trial, mismatch, oracle }, baseline.profile)
+  const signature = buildMismatchSignature({ trial, mismatch, oracle }, baseline.profile)
   // Do not report the baseline's lost connections as the subject's.
   const quiet = { ...settings, onLost: undefined, onCut: undefined, onClients: undefined }
   const vote = { voter: `the baseline ${baseline.subject.facts.name}`, about: 'baseline' } as const
   const votes: readonly AttributionRun[] = attribution?.votes ?? []
-  for (let left = attemptsFor(finding); left > 0; left -= 1) {
-    const there = await unlessCutShort(() => tryPlan(plan, baseline, [oracle], quiet))
+  for (let left = computeRequiredAttempts(finding); left > 0; left -= 1) {
+    const there = await ignoreLossOrInterrupt(() => tryPlan(plan, baseline, [oracle], quiet))
     if (!there) {
       const last = { ...vote, says: 'unclear', detail: 'the run was cut short' } as const
       return { ...finding, attribution: attribution && { ...attribution, votes: [...votes, last] } }

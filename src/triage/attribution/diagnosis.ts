@@ -3,7 +3,7 @@ import type { Evidence, History, StepRecord } from '../../model/history.js'
 import { isAboutSqlstate } from '../../model/mismatch-code.js'
 import { statementsOf } from '../../model/plan.js'
 import { isAbsent } from '../../targets/absent.js'
-import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
+import { executeOnTarget, type Sides, type TrialSettings } from '../../trial/trial.js'
 import { type CaseDifference, listCaseDifferences } from '../differences.js'
 import { type DifferenceKey, isReportingDifference } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
@@ -64,7 +64,8 @@ export async function findSimulatedBug(
     ...simulateNoEffect(evidence, found.mismatch),
   ]
   for (const one of all.filter(({ diagnosis }) => isTried(diagnosis)))
-    if (await explains(one, found, { sides, settings, isExplained })) return one.diagnosis
+    if (await isHypothesisConfirmed(one, found, { sides, settings, isExplained }))
+      return one.diagnosis
   return undefined
 }
 
@@ -73,7 +74,7 @@ export interface SimulationContext extends Pick<Investigation, 'settings' | 'isE
 }
 
 /** Whether the reference returns the subject's result when it simulates the hypothesized bug. */
-export async function explains(
+export async function isHypothesisConfirmed(
   { plan, proof, watch, isProven }: Omit<Hypothesis, 'diagnosis'>,
   found: FoundMismatch,
   { sides, settings, isExplained = () => false }: SimulationContext,
@@ -82,7 +83,7 @@ export async function explains(
   if (proof && !proof.holds(await runProbeForValues(proof.question, subject, settings)))
     return false
   const side = { settings, oracles: [found.oracle], profile, watch }
-  const history = await execute(plan, reference, side)
+  const history = await executeOnTarget(plan, reference, side)
   return (
     matchesSubjectResult(history, found, sides, isExplained) &&
     (isProven || hasSameError(history, found))
@@ -104,7 +105,12 @@ export async function findErrorFromOtherClient(
   const watch = holdOlderTransaction(evidence, settings)
   if (!watch || extractErrorMessage(evidence.subject.records[stepIndex]) === undefined)
     return undefined
-  const history = await execute(evidence.plan, reference, { settings, oracles: [], profile, watch })
+  const history = await executeOnTarget(evidence.plan, reference, {
+    settings,
+    oracles: [],
+    profile,
+    watch,
+  })
   const [alone, beside] = [evidence.reference, history].map(({ records }) =>
     extractErrorMessage(records[stepIndex]),
   )

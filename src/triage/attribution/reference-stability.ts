@@ -5,7 +5,7 @@ import type { Target } from '../../model/target.js'
 import { mismatchesIn, type Oracle } from '../../model/verdict.js'
 import { judgeSubject } from '../../trial/shared-mismatches.js'
 import {
-  execute,
+  executeOnTarget,
   judgeWithOracles,
   type Sides,
   type Trial,
@@ -145,7 +145,7 @@ async function rerunOnReferences(
   const others = perturbed.filter(({ path }) => path === 'engine' || path === 'optimizer')
   const runs = [again, ...others].map(async ({ what, path, open }) => {
     const target = await open()
-    const history = await execute(plan, target, { settings, oracles, profile })
+    const history = await executeOnTarget(plan, target, { settings, oracles, profile })
     return { what, path, target, history }
   })
   await Promise.allSettled(runs) // Let every run finish before the first failure is thrown.

@@ -1,11 +1,11 @@
 import type { Plan, Step } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
-import { placeholdersIn } from '../../sql/placeholders.js'
+import { findPlaceholders } from '../../sql/placeholders.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { FoundMismatch } from '../identity/signature.js'
-import { explains, type SimulationContext } from './diagnosis.js'
+import { isHypothesisConfirmed, type SimulationContext } from './diagnosis.js'
 import { runProbeForValues } from './server-bugs.js'
 
 /**
@@ -29,12 +29,12 @@ export async function findRewrittenSql(
     steps: [...plan.steps.slice(0, stepIndex), last],
   })
   const echo = () =>
-    echoQuery(sql, (one) => upToIt({ ...step, statement: statement(one) }), imitation)
+    fetchRewrittenQuery(sql, (one) => upToIt({ ...step, statement: statement(one) }), imitation)
   const whole = statementKind(sql) === 'SELECT' ? await echo() : undefined
   const text = whole ?? (sql.includes('\n') ? undefined : extractSqlFromError(found))
   if (text === undefined || !isSafeReplacement(sql, text)) return undefined
   const imitated = upToIt({ ...step, statement: { ...step.statement, sql: text } })
-  return (await explains({ plan: imitated }, found, imitation)) ? text : undefined
+  return (await isHypothesisConfirmed({ plan: imitated }, found, imitation)) ? text : undefined
 }
 
 /**
@@ -51,7 +51,7 @@ function extractSqlFromError({ trial, mismatch }: FoundMismatch): string | undef
  * Gets the rewritten query from `current_query()`. DuckDB does not execute an unused CTE, so this
  * also works for a query that fails.
  */
-async function echoQuery(
+async function fetchRewrittenQuery(
   query: string,
   planOf: (sql: string) => Plan,
   { sides, settings }: SimulationContext,
@@ -70,6 +70,6 @@ function isSafeReplacement(sql: string, text: string): boolean {
     text !== sql &&
     splitStatements(text).length === 1 &&
     statementKind(text) === statementKind(sql) &&
-    placeholdersIn(text).every(({ kind }) => kind !== 'secret')
+    findPlaceholders(text).every(({ kind }) => kind !== 'secret')
   )
 }

@@ -11,8 +11,8 @@ import type { Capability } from '../../model/profile.js'
 import { type Statement, statement } from '../../model/statement.js'
 import type { Target } from '../../model/target.js'
 import { splitStatements } from '../../sql/split.js'
-import { firstCell } from '../../targets/first-cell.js'
-import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
+import { getFirstCell } from '../../targets/first-cell.js'
+import { executeOnTarget, type Sides, type TrialSettings } from '../../trial/trial.js'
 
 /** A server-wide bug that a short probe detects and that can corrupt any later result of a case. */
 interface ServerBug {
@@ -120,11 +120,11 @@ export async function detectServerBugs(
 export async function runProbeForValues(question: Plan, subject: Target, settings: TrialSettings) {
   const quiet = { ...settings, onLost: undefined, onCut: undefined }
   const side = { settings: quiet, oracles: [], profile: undefined }
-  const { records } = await execute(question, subject, side)
+  const { records } = await executeOnTarget(question, subject, side)
   if (!records.every(({ outcomes }) => outcomes.every(isSuccess))) return []
   return question.steps.flatMap((step, at) => {
     const isQuery = step.kind === 'statement' && step.statement.sql.startsWith('SELECT')
-    return isQuery ? [firstCell(records[at]?.outcomes[0])] : []
+    return isQuery ? [getFirstCell(records[at]?.outcomes[0])] : []
   })
 }
 

@@ -1,5 +1,5 @@
 import { type Mismatch, type MismatchKind, mismatchesIn } from '../../model/verdict.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import { isStandalone } from '../../trial/reference-crash.js'
 import { isExcusable } from '../../trial/shared-mismatches.js'
 import { type Sides, type Trial, tryPlan } from '../../trial/trial.js'
@@ -80,7 +80,7 @@ export async function findClientBugs(
   const { plan } = first.evidence
   const last = Math.max(...suspects.map(({ mismatch }) => mismatch.stepIndex ?? plan.steps.length))
   const upToLast = { ...plan, steps: plan.steps.slice(0, last + 1) }
-  await unlessCutShort(async () => {
+  await ignoreLossOrInterrupt(async () => {
     const sides = { reference, subject: await variant.open(), profile }
     const trial = await tryPlan(upToLast, sides, oracles, settings)
     const { name, version } = sides.subject.facts

@@ -1,10 +1,10 @@
-import { storedSummary } from '../../compat/mismatches.js'
+import { formatStoredSummary } from '../../compat/mismatches.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
 import { shortHash } from '../../model/short-hash.js'
 import type { Mismatch } from '../../model/verdict.js'
-import { messageTemplate } from './message-template.js'
+import { buildMessageTemplate } from './message-template.js'
 
 /** The address of a node started for this run, whose port changes every time. */
 const LOCAL_NODE = /\b127\.0\.0\.1:\d+/g
@@ -23,7 +23,7 @@ export function computeResultsId(evidence: Evidence, mismatch: Mismatch): string
   // The same results can come with different server reports.
   if (concurrent || mismatch.mismatch === 'server-report') return undefined
   if (stepIndex === undefined) {
-    const texts = [storedSummary(mismatch), mismatch.reference, mismatch.subject]
+    const texts = [formatStoredSummary(mismatch), mismatch.reference, mismatch.subject]
     return hashParts([
       mismatch.mismatch,
       ...texts.map((text) => text.replaceAll(LOCAL_NODE, 'a node')),
@@ -58,7 +58,7 @@ function normalizeRecord({ outcomes, status }: StepRecord, plan: Plan): unknown 
     if (outcome.kind === 'unknown') return outcome.reason
     if (outcome.kind !== 'error') return outcome
     const { errorClass, sqlstate, message } = outcome
-    return { errorClass, sqlstate, message: messageTemplate(message, plan) }
+    return { errorClass, sqlstate, message: buildMessageTemplate(message, plan) }
   })
   return [answers, status]
 }

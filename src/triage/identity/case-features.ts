@@ -1,7 +1,7 @@
 import { printDelivery } from '../../cases/wire-form.js'
 import { readStatements } from '../../corpus/features/reading.js'
-import { statementFeatures } from '../../corpus/features/statement-features.js'
-import { typeFeatures } from '../../corpus/features/type-features.js'
+import { listSyntaxFeatures } from '../../corpus/features/statement-features.js'
+import { listTypeFeatures } from '../../corpus/features/type-features.js'
 import type { StepRecord } from '../../model/history.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
@@ -22,7 +22,7 @@ const USUAL =
  * Collects the features of a case that could trigger a bug: statement kinds, functions, operators,
  * clauses, types and protocol modes. Includes result types if the reference's records are given.
  */
-export function featuresOfCase(
+export function collectCaseFeatures(
   plan: Plan,
   records: readonly StepRecord[] = [],
 ): ReadonlySet<string> {
@@ -32,8 +32,8 @@ export function featuresOfCase(
     // NULL has the same encoding in every type, so the type of a NULL parameter is not a feature.
     const params = read.sent.params.filter(({ text }) => text !== null)
     return [
-      ...statementFeatures({ ...read, tokens: read.tokens.filter(isOutsideTypeName) }, called),
-      ...typeFeatures({ ...read, sent: { ...read.sent, params } }),
+      ...listSyntaxFeatures({ ...read, tokens: read.tokens.filter(isOutsideTypeName) }, called),
+      ...listTypeFeatures({ ...read, sent: { ...read.sent, params } }),
       ...(params.length < read.sent.params.length ? ['a NULL parameter'] : []),
     ]
   })

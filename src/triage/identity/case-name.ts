@@ -20,7 +20,7 @@ export interface CaseMismatch {
  * A readable name for a case: the kind of mismatch, the kind of statement, and its functions or type, such as
  * `type-select-sum-decimal` or `state-after-alter-table`. It has only lower-case letters, digits and dashes.
  */
-export function slugOf({ plan }: Case, { kind, stepIndex }: CaseMismatch): string {
+export function buildCaseSlug({ plan }: Case, { kind, stepIndex }: CaseMismatch): string {
   const last = stepIndex ?? plan.steps.length - 1
   const answered = kind === 'crash' ? findBlamedStatement(plan, last) : undefined
   const shown = statementAt(plan, answered ?? stepIndex)
@@ -64,7 +64,8 @@ function listTopicWords(about: Statement, plan: Plan): readonly string[] {
     ([, name]) => name ?? '',
   )
   const named = [...new Set(functions)].slice(0, FUNCTIONS_MAX)
-  const types = about.params.length > 0 ? about.params.map(({ type }) => type) : declaredTypes(plan)
+  const types =
+    about.params.length > 0 ? about.params.map(({ type }) => type) : listDeclaredColumnTypes(plan)
   const bare = [...new Set(types.map((type) => type.replace(/[([].*$/s, '').trim()))]
   return bare.length === 1 ? [...named, ...bare] : named
 }
@@ -75,7 +76,7 @@ const TABLE = /^\s*CREATE\b[^(]*\bTABLE\b[^(]*\((.*)\)\s*;?\s*$/is
  * Lists the column types of the case's tables. The pattern is simple, because a missed type only
  * affects the name.
  */
-function declaredTypes(plan: Plan): readonly string[] {
+function listDeclaredColumnTypes(plan: Plan): readonly string[] {
   return statementsOf(plan).flatMap(({ sql }) => {
     const columns = TABLE.exec(sql)?.[1]
     if (columns === undefined) return []

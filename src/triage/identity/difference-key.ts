@@ -1,5 +1,5 @@
 import {
-  constantFault,
+  generalizeSymptom,
   isUnreadable,
   parseWrongOutcome,
   printReplacement,
@@ -13,7 +13,7 @@ import type { Profile } from '../../model/profile.js'
 import { formatOf, type ValueFormat } from '../../model/value-format.js'
 import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
-import { formerClassOf } from '../../targets/postgres-protocol/sqlstate.js'
+import { getLegacyErrorClass } from '../../targets/postgres-protocol/sqlstate.js'
 import { findEdge } from '../accepted/edge-value.js'
 import { describeVersionChange } from './change-text.js'
 import {
@@ -21,8 +21,8 @@ import {
   type DifferencePattern,
   formatDifferencePattern,
 } from './difference-pattern.js'
-import { involvedTypes } from './fingerprint.js'
-import { evidenceOf } from './seen-in.js'
+import { listInvolvedTypes } from './fingerprint.js'
+import { getMaskedEvidence } from './seen-in.js'
 import { getCulpritSql, moveToBlamedStep } from './signature.js'
 import { usesOf } from './uses.js'
 
@@ -60,7 +60,7 @@ export interface DifferenceKey {
   readonly operations?: readonly string[]
 }
 
-export function differenceKeyOf(
+export function buildDifferenceKey(
   oracle: string,
   mismatch: Mismatch,
   { evidence, types }: { readonly evidence: Evidence; readonly types: Profile['types'] },
@@ -72,7 +72,7 @@ export function differenceKeyOf(
   // Copy the mismatch, because the original object would look up its remembered evidence (see seen-in.ts).
   const former = () =>
     buildDifferencePattern(
-      withFormerClasses(evidenceOf(mismatch, evidence)),
+      applyLegacyErrorClasses(getMaskedEvidence(mismatch, evidence)),
       { ...mismatch },
       types,
     )
@@ -92,7 +92,8 @@ export function differenceKeyOf(
     oracle,
     kind: mismatch.mismatch,
     skeleton: skeleton(text),
-    types: mismatch.stepIndex === undefined ? [] : involvedTypes({ mismatch: blamed, evidence }),
+    types:
+      mismatch.stepIndex === undefined ? [] : listInvolvedTypes({ mismatch: blamed, evidence }),
     shows,
     ...(formerShows !== shows && { formerShows }),
     ...(limit !== undefined && { limit }),
@@ -136,9 +137,9 @@ function describeSymptom(
 /** The mismatch kinds whose symptom names error classes. */
 const NAMES_CLASSES: ReadonlySet<MismatchKind> = new Set(['outcome', 'error-class', 'crash'])
 
-function withFormerClasses({ reference, subject, ...rest }: Evidence): Evidence {
+function applyLegacyErrorClasses({ reference, subject, ...rest }: Evidence): Evidence {
   const former = (outcome: Outcome): Outcome =>
-    outcome.kind === 'error' ? { ...outcome, errorClass: formerClassOf(outcome) } : outcome
+    outcome.kind === 'error' ? { ...outcome, errorClass: getLegacyErrorClass(outcome) } : outcome
   const renamed = (history: History): History => ({
     ...history,
     records: history.records.map((one) => ({ ...one, outcomes: one.outcomes.map(former) })),
@@ -171,7 +172,7 @@ export function isSystematicMismatch({
   shows,
 }: Pick<DifferenceKey, 'kind' | 'shows'>): boolean {
   const isNoAnswer = kind === 'crash' || kind === 'hang'
-  if (isNoAnswer) return constantFault({ kind, shows }) !== undefined
+  if (isNoAnswer) return generalizeSymptom({ kind, shows }) !== undefined
   return (
     SYSTEMATIC_KINDS.has(kind) || (kind === 'outcome' && shows === SYMPTOMS.unexpectedResultSet)
   )
@@ -188,7 +189,7 @@ export function isReportingDifference(key: DifferenceKey): boolean {
 }
 
 /** Returns a key for a difference's symptom, independent of its statement and oracle. */
-export function symptomOf({ kind, shows }: DifferenceKey): string {
+export function buildBaseSymptomKey({ kind, shows }: DifferenceKey): string {
   return JSON.stringify([kind, treatUnreadableAsRows(shows)])
 }
 
@@ -204,6 +205,6 @@ export function treatUnreadableAsRows(shows: string): string {
  * Returns a key for a symptom in statements with the same skeleton, independent of the oracle. Each
  * key is triaged once.
  */
-export function triageKeyOf({ kind, skeleton, shows, limit, format }: DifferenceKey): string {
+export function buildTriageKey({ kind, skeleton, shows, limit, format }: DifferenceKey): string {
   return JSON.stringify([kind, skeleton, shows, limit, format])
 }

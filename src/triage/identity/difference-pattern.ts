@@ -1,4 +1,8 @@
-import { decodeMismatch, storedSentence, storedSummary } from '../../compat/mismatches.js'
+import {
+  decodeMismatch,
+  formatStoredSentence,
+  formatStoredSummary,
+} from '../../compat/mismatches.js'
 import { decodeViolation } from '../../compat/outcomes.js'
 import {
   FAULTS,
@@ -18,17 +22,17 @@ import type { Profile } from '../../model/profile.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { isTextual } from '../../types/opaque-types.js'
-import { listText, structText } from '../../values/canonical.js'
+import { formatCanonicalStruct, listText } from '../../values/canonical.js'
 import {
   CANONICAL_FOLD,
   type CanonicalValueFold,
   foldCanonical,
 } from '../../values/canonical-tree.js'
-import { valueDifferenceOf } from '../../values/compare/value-difference.js'
+import { classifyValueDifference } from '../../values/compare/value-difference.js'
 import { readMarkedText } from '../../values/postgres/column-reader.js'
-import { textReader } from '../../values/postgres/from-pg-text.js'
+import { getTextReader } from '../../values/postgres/from-pg-text.js'
 import { normalizeErrorSentence } from './change-text.js'
-import { evidenceOf } from './seen-in.js'
+import { getMaskedEvidence } from './seen-in.js'
 import { describeSizeLimit } from './size-limit.js'
 
 /** How the results of a mismatch differ, regardless of the statement and its values. */
@@ -59,7 +63,7 @@ export function buildDifferencePattern(
   mismatch: Mismatch,
   types: Profile['types'] = new Map(),
 ): DifferencePattern {
-  const evidence = evidenceOf(mismatch, rawEvidence)
+  const evidence = getMaskedEvidence(mismatch, rawEvidence)
   switch (mismatch.mismatch) {
     case 'value': {
       const pattern =
@@ -78,35 +82,35 @@ export function buildDifferencePattern(
         ...detectLostPrecision(mismatch),
       }
     case 'server-report':
-      return { how: storedSummary(mismatch), inside: [] }
+      return { how: formatStoredSummary(mismatch), inside: [] }
     case 'lost-commit':
     case 'double-commit':
     case 'stray-commit':
     case 'stale-read':
-      return plainPattern(printInjectedFaults(mismatch.mismatch, rawEvidence.faults))
+      return buildUntypedPattern(printInjectedFaults(mismatch.mismatch, rawEvidence.faults))
     case 'column-names':
     case 'nodes':
     case 'invariant':
     case 'state':
     case 'leak':
     case 'stall':
-      return plainPattern(describeObjectKind(mismatch))
+      return buildUntypedPattern(describeObjectKind(mismatch))
     case 'row-count':
     case 'affected-rows':
       return describeRowCount(evidence, mismatch)
     case 'status':
     case 'tag':
-      return plainPattern(
+      return buildUntypedPattern(
         printReplacement({
-          expected: lastLine(mismatch.reference),
-          actual: lastLine(mismatch.subject),
+          expected: getLastLine(mismatch.reference),
+          actual: getLastLine(mismatch.subject),
         }),
       )
     case 'error-class':
       return describeWrongErrorClass(evidence, mismatch)
     case 'crash':
       if (isLivenessCheck(evidence.plan, mismatch.stepIndex))
-        return plainPattern(SYMPTOMS.exitsAfterResponse)
+        return buildUntypedPattern(SYMPTOMS.exitsAfterResponse)
       return {
         ...describeWrongOutcome(evidence, mismatch),
         ...describeConnectionLoss(evidence, mismatch),
@@ -120,8 +124,8 @@ export function buildDifferencePattern(
 }
 
 function describeWrongOutcome(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  return plainPattern(
-    isOutage(mismatch) ? storedSummary(mismatch) : describeOutcomeKinds(evidence, mismatch),
+  return buildUntypedPattern(
+    isOutage(mismatch) ? formatStoredSummary(mismatch) : describeOutcomeKinds(evidence, mismatch),
   )
 }
 
@@ -134,7 +138,9 @@ function describeMissingReady(
   if (!before?.[0] || !last || last[0]) return undefined
   const fault = FAULTS.missingReadyForQuery
   return {
-    ...plainPattern(printWrongOutcome({ expected: describeOutcomeKind(before[0]), actual: fault })),
+    ...buildUntypedPattern(
+      printWrongOutcome({ expected: describeOutcomeKind(before[0]), actual: fault }),
+    ),
     fault,
   }
 }
@@ -149,9 +155,13 @@ function describeConnectionLoss(
 ): Pick<DifferencePattern, 'fault'> {
   for (const [ours, said] of pairOutcomes(evidence, mismatch)) {
     if (said?.kind === 'unknown' && said.isOpened === false)
-      return { fault: `no session: ${plainPattern(normalizeErrorSentence(said.detail)).how}` }
+      return {
+        fault: `no session: ${buildUntypedPattern(normalizeErrorSentence(said.detail)).how}`,
+      }
     if (said?.kind === 'error' && ours?.kind !== 'error')
-      return { fault: `closes after: ${plainPattern(normalizeErrorSentence(said.message)).how}` }
+      return {
+        fault: `closes after: ${buildUntypedPattern(normalizeErrorSentence(said.message)).how}`,
+      }
   }
   return {}
 }
@@ -161,9 +171,11 @@ const FORMATS: ReadonlySet<string> = new Set(['text', 'binary'])
 /** Treats each wrong SQLSTATE as one bug, whichever error carries it and whichever oracle notices it. */
 function describeWrongErrorClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const { code, facts } = decodeMismatch(mismatch)
-  const how = code && !facts.divergence ? storedSentence({ code }) : undefined
+  const how = code && !facts.divergence ? formatStoredSentence({ code }) : undefined
   const pattern =
-    how === undefined ? plainPattern(describeOutcomeKinds(evidence, mismatch)) : { how, inside: [] }
+    how === undefined
+      ? buildUntypedPattern(describeOutcomeKinds(evidence, mismatch))
+      : { how, inside: [] }
   const said = pairOutcomes(evidence, mismatch).findLast(([, one]) => one?.kind === 'error')?.[1]
   // A mismatch between concurrent clients has no step, so fall back to its facts.
   const sqlstate = said?.kind === 'error' ? said.sqlstate : facts.actual
@@ -193,7 +205,7 @@ export function normalizeFramingViolation(pattern: string): string {
 }
 
 /** Builds a pattern without a type. Replaces numbers with `n`, except in names such as UTF-8. */
-function plainPattern(how: string): DifferencePattern {
+function buildUntypedPattern(how: string): DifferencePattern {
   return { how: how.replaceAll(/(?<!\w|\w-|')-?\d+/g, 'n'), inside: [] }
 }
 
@@ -225,7 +237,7 @@ function describeValueMismatch(
       const [cell] = findDifferingCells(ours, theirs, types)
       if (cell?.column.type.kind !== 'duckdb') continue
       const type = parseDuckType(cell.column.type.name)
-      const found = valueDifferenceOf(cell.reference, cell.subject, type)
+      const found = classifyValueDifference(cell.reference, cell.subject, type)
       const fault = findEncodingBug(cell, type)
       const difference = { ...found, ...(fault !== undefined && { fault }) }
       if (difference.how !== SYMPTOMS.truncated) return difference
@@ -249,7 +261,7 @@ function describeProtocolModeMismatch(evidence: Evidence, mismatch: Mismatch): D
     },
   )
   return {
-    ...plainPattern('another value'),
+    ...buildUntypedPattern('another value'),
     ...(new Set(counts).size > 1 && { fault: FAULTS.nestedText }),
   }
 }
@@ -261,7 +273,8 @@ interface DifferingCell {
 
 const BY_NAME: CanonicalValueFold = {
   ...CANONICAL_FOLD,
-  struct: (fields) => structText(fields.toSorted(([one], [other]) => (one < other ? -1 : 1))),
+  struct: (fields) =>
+    formatCanonicalStruct(fields.toSorted(([one], [other]) => (one < other ? -1 : 1))),
 }
 
 const NUL = '\\u0000'
@@ -311,7 +324,7 @@ function findElementSymptom({ reference, subject }: DifferingCell): string | und
     const cells = parts.map((one) => (one === 'NULL' ? one : JSON.stringify(one)))
     return inner !== undefined && `[${cells.join(', ')}]`
   })
-  const found = ours && theirs && valueDifferenceOf(ours, theirs, parseDuckType('VARCHAR[]'))
+  const found = ours && theirs && classifyValueDifference(ours, theirs, parseDuckType('VARCHAR[]'))
   return found && ELEMENT_SYMPTOMS.includes(found.how) ? found.how : undefined
 }
 
@@ -330,7 +343,7 @@ function isUnquoted(
   if (isTextual(type)) return reference.replace(/^\?"\[(.*)\]"$/s, '?"{$1}"') === subject
   const fold: CanonicalValueFold = { ...CANONICAL_FOLD, element: (cell) => cell ?? 'NULL', list }
   const text = type.name.startsWith('VARCHAR[') && foldCanonical(reference, type, fold)
-  return !!text && (text === readMarkedText(subject, type) || textReader(type)(text) === subject)
+  return !!text && (text === readMarkedText(subject, type) || getTextReader(type)(text) === subject)
 }
 
 const inBraces = (elements: readonly string[]) => `{${elements.join()}}`
@@ -345,7 +358,7 @@ function listEquivalentSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): 
 function describeProtocolViolation(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const outcomes = pairOutcomes(evidence, mismatch).flatMap(([, theirs]) => theirs ?? [])
   const violation = outcomes.find((outcome): outcome is Violation => outcome.kind === 'violation')
-  const pattern = plainPattern(violation?.what ?? storedSummary(mismatch))
+  const pattern = buildUntypedPattern(violation?.what ?? formatStoredSummary(mismatch))
   // Identify the bug by the format that arrived, whichever was requested or described.
   if (FORMATS.has(mismatch.subject)) return { ...pattern, fault: mismatch.subject }
   const before =
@@ -362,7 +375,7 @@ function describeProtocolViolation(evidence: Evidence, mismatch: Mismatch): Diff
  * they are not listed.
  */
 function describeTypeMismatch(evidence: Evidence, mismatch: Mismatch): string {
-  const sides = [mismatch.reference, mismatch.subject].map(lastLine)
+  const sides = [mismatch.reference, mismatch.subject].map(getLastLine)
   if (sides.some((types) => types.includes(', '))) return 'other columns'
   const columns = pairOutcomes(evidence, mismatch).flatMap(([ours]) =>
     ours?.kind === 'rows' ? ours.columns : [],
@@ -379,14 +392,14 @@ function describeTypeMismatch(evidence: Evidence, mismatch: Mismatch): string {
  * in their modifiers.
  */
 function detectLostPrecision(mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
-  const bare = (types: string) => lastLine(types).replaceAll(/ modifier \d+/g, '')
+  const bare = (types: string) => getLastLine(types).replaceAll(/ modifier \d+/g, '')
   const isLost =
     decodeMismatch(mismatch).code === 'lost-precision' ||
     bare(mismatch.reference) === bare(mismatch.subject)
   return isLost ? { fault: FAULTS.lostPrecision } : {}
 }
 
-function lastLine(text: string): string {
+function getLastLine(text: string): string {
   return text.split('\n').at(-1) ?? ''
 }
 
@@ -394,21 +407,27 @@ function lastLine(text: string): string {
 function describeObjectKind(found: Mismatch): string {
   return found.mismatch === 'column-names'
     ? 'other names'
-    : storedSummary(found).replace(/:.*$/s, '')
+    : formatStoredSummary(found).replace(/:.*$/s, '')
 }
 
 function describeRowCount(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  const sizes = pairOutcomes(evidence, mismatch).map((pair) => pair.map(sizeOf))
+  const sizes = pairOutcomes(evidence, mismatch).map((pair) =>
+    pair.map(countReturnedOrAffectedRows),
+  )
   const firstDifference = sizes.find(([ours, theirs]) => ours !== theirs)
   const [ours = 0, theirs = 0] = firstDifference ?? []
   // A server that does not count affected rows always reports the same number, whether that is too
   // high or too low.
   const fault = mismatch.mismatch === 'affected-rows' ? { fault: `${theirs} changed` } : {}
-  if (theirs >= ours) return { ...plainPattern('more rows'), ...fault }
-  return { ...plainPattern('fewer rows'), ...fault, limit: describeSizeLimit(theirs, 'rows') }
+  if (theirs >= ours) return { ...buildUntypedPattern('more rows'), ...fault }
+  return {
+    ...buildUntypedPattern('fewer rows'),
+    ...fault,
+    limit: describeSizeLimit(theirs, 'rows'),
+  }
 }
 
-function sizeOf(outcome: Outcome | undefined): number {
+function countReturnedOrAffectedRows(outcome: Outcome | undefined): number {
   if (outcome?.kind === 'rows') return outcome.rows.length
   return outcome?.kind === 'done' ? (outcome.affected ?? 0) : 0
 }

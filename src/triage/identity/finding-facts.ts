@@ -1,5 +1,5 @@
 import { findDifferingCells } from '../../judge/rows/differing-cells.js'
-import { sameTag } from '../../judge/tags.js'
+import { isSameCommandTag } from '../../judge/tags.js'
 import type { Evidence } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
@@ -55,11 +55,11 @@ function outcomesDiffer(
 ): boolean {
   if (ours.kind !== theirs?.kind) return true
   if (ours.kind === 'rows' && theirs.kind === 'rows') {
-    const isSame = ours.rows.length === theirs.rows.length && sameTag(ours.tag, theirs.tag)
+    const isSame = ours.rows.length === theirs.rows.length && isSameCommandTag(ours.tag, theirs.tag)
     return !isSame || findDifferingCells(ours, theirs, types).length > 0
   }
   if (ours.kind === 'done' && theirs.kind === 'done') {
-    return ours.affected !== theirs.affected || !sameTag(ours.tag, theirs.tag)
+    return ours.affected !== theirs.affected || !isSameCommandTag(ours.tag, theirs.tag)
   }
   return false
 }

@@ -35,7 +35,7 @@ export interface FindingFacts {
  * kind or error class. Seeds, values, versions, times and row numbers are excluded, so a finding
  * has the same id in every run.
  */
-export function fingerprint(facts: FindingFacts): string {
+export function computeFindingId(facts: FindingFacts): string {
   return hashFindingId(listIdParts(facts))
 }
 
@@ -48,7 +48,7 @@ export function hashFindingId(parts: readonly unknown[]): string {
  * Returns the parts of a finding's id in readable form: the symptom, the statement's skeleton, and
  * the types and preconditions.
  */
-export function signatureLines(facts: FindingFacts): readonly string[] {
+export function formatSignatureLines(facts: FindingFacts): readonly string[] {
   const { mismatch, showing, evidence, part } = facts
   if (mismatch.mismatch === 'server-report') return [showing.how]
   const deliveries = listProtocolModes(evidence.plan, mismatch.stepIndex)
@@ -81,7 +81,7 @@ function describeStatementShape(facts: FindingFacts): string {
   if (mismatch.mismatch === 'invariant') return 'a catalog'
   if (mismatch.stepIndex === undefined) return 'the end state'
   if (!ABOUT_STATEMENTS.has(mismatch.mismatch)) return skeleton(culprit) || 'an empty text'
-  if (failsAlike(facts)) return 'a statement that fails'
+  if (hasSameErrorClassOnBoth(facts)) return 'a statement that fails'
   const kinds = splitStatements(culprit).map(({ text }) => statementKind(text))
   return [...new Set(kinds)].join('; ') || 'an empty text'
 }
@@ -90,7 +90,7 @@ function describeStatementShape(facts: FindingFacts): string {
  * Whether both sides fail with the same error class. If so, any failing statement reproduces the
  * mismatch.
  */
-function failsAlike(facts: FindingFacts): boolean {
+function hasSameErrorClassOnBoth(facts: FindingFacts): boolean {
   const [ours, theirs] = [outcomeKindAt(facts, 'reference'), outcomeKindAt(facts, 'subject')]
   return ours === theirs && ours.startsWith('error ')
 }
@@ -100,7 +100,7 @@ function listIdParts(facts: FindingFacts): readonly unknown[] {
   const { reference, subject } = evidence
   return [
     oracle,
-    ...signatureLines(facts),
+    ...formatSignatureLines(facts),
     [reference.target.profile, subject.target.profile],
     hasNoAnswers(facts) ? [] : [outcomeKindAt(facts, 'reference'), outcomeKindAt(facts, 'subject')],
   ]
@@ -108,7 +108,7 @@ function listIdParts(facts: FindingFacts): readonly unknown[] {
 
 function hasNoAnswers(facts: FindingFacts): boolean {
   const { mismatch } = facts.mismatch
-  return mismatch === 'invariant' || mismatch === 'server-report' || failsAlike(facts)
+  return mismatch === 'invariant' || mismatch === 'server-report' || hasSameErrorClassOnBoth(facts)
 }
 
 /** Mismatch kinds that the type of any column or parameter may have caused. */
@@ -125,14 +125,14 @@ function describeTypes(facts: FindingFacts): string {
   const { type, inside } = facts.showing
   if (type !== undefined) return [type, ...inside.map((container) => `in ${container}`)].join(' ')
   if (!ABOUT_COLUMNS.has(facts.mismatch.mismatch)) return ''
-  return [...new Set(involvedTypes(facts).map(withoutParameters))].join(', ')
+  return [...new Set(listInvolvedTypes(facts).map(stripTypeParameters))].join(', ')
 }
 
 /**
  * Strips a type's parameters. It does not parse the type, because a query parameter's type may be
  * any user-written text.
  */
-function withoutParameters(name: string): string {
+function stripTypeParameters(name: string): string {
   return name.endsWith(']') ? 'LIST' : name.replace(/\(.*$/s, '')
 }
 
@@ -145,7 +145,7 @@ function outcomeKindAt({ mismatch, evidence, part }: FindingFacts, side: 'refere
 }
 
 /** The distinct types of the reference's columns and of the parameters, in order of appearance. */
-export function involvedTypes(
+export function listInvolvedTypes(
   facts: Pick<FindingFacts, 'mismatch' | 'evidence'>,
 ): readonly string[] {
   const { stepIndex } = facts.mismatch

@@ -8,8 +8,8 @@ import { significantTokens } from '../../sql/lexer.js'
  * identifiers. For example, `Table with name t0 does not exist!` and the same message about t1
  * share a template.
  */
-export function messageTemplate(message: string, plan: Plan): string {
-  const names = namesIn(plan)
+export function buildMessageTemplate(message: string, plan: Plan): string {
+  const names = collectPlanIdentifiers(plan)
   const [line = ''] = message.trimStart().split('\n', 1)
   return (
     line
@@ -31,7 +31,7 @@ export function isSameTemplate(one: string, other: string): boolean {
   return ours.length === theirs.length && ours.every(isSame)
 }
 
-function namesIn(plan: Plan): ReadonlySet<string> {
+function collectPlanIdentifiers(plan: Plan): ReadonlySet<string> {
   const tokens = statementsOf(plan).flatMap(({ sql }) => significantTokens(sql))
   const names = tokens.filter(
     ({ kind, text }) => kind === 'quoted-identifier' || (kind === 'word' && !isKeyword(text)),

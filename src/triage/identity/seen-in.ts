@@ -11,6 +11,6 @@ export function rememberEvidence(mismatch: Mismatch, evidence: Evidence): void {
  * Returns the masked evidence in which a mismatch is the first difference. In the raw evidence,
  * another difference may precede it.
  */
-export function evidenceOf(mismatch: Mismatch, rawEvidence: Evidence): Evidence {
+export function getMaskedEvidence(mismatch: Mismatch, rawEvidence: Evidence): Evidence {
   return seenIn.get(mismatch) ?? rawEvidence
 }

@@ -8,14 +8,14 @@ import { type Mismatch, mismatchesIn, type Oracle } from '../../model/verdict.js
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
-import { mismatchesOf, type Trial } from '../../trial/trial.js'
+import { listFirstOracleMismatches, type Trial } from '../../trial/trial.js'
 import {
   buildDifferencePattern,
   describeOutcomeKind,
   formatDifferencePattern,
   normalizeFramingViolation,
 } from './difference-pattern.js'
-import { isSameTemplate, messageTemplate } from './message-template.js'
+import { buildMessageTemplate, isSameTemplate } from './message-template.js'
 
 export interface FoundMismatch {
   readonly trial: Trial
@@ -51,7 +51,7 @@ export interface MismatchSignature {
   readonly types: Profile['types']
 }
 
-export function signatureOf(
+export function buildMismatchSignature(
   { oracle, mismatch, trial }: FoundMismatch,
   profile: Profile,
 ): MismatchSignature {
@@ -66,9 +66,9 @@ export function signatureOf(
   return {
     oracle: oracle.name,
     mismatch: mismatch.mismatch,
-    verbs: statementKindsAt(mismatch, evidence.plan),
+    verbs: getMismatchStatementKinds(mismatch, evidence.plan),
     answers: summarizeOutcomes(mismatch, evidence),
-    pattern: patternOf(mismatch, evidence, types),
+    pattern: formatMismatchPattern(mismatch, evidence, types),
     failures: countFailures(evidence.plan, evidence.reference),
     ...(isCompared && !blamesReference(evidence.plan, evidence.reference) && { blamesReference }),
     types,
@@ -87,14 +87,16 @@ export function findReproducedMismatch(
   signature: MismatchSignature,
 ): Mismatch | undefined {
   if (!trial.evidence.concurrent)
-    return mismatchesOf(trial).find((shown) => !differsFrom(signature, shown, trial))?.mismatch
+    return listFirstOracleMismatches(trial).find(
+      (shown) => !differsFromSignature(signature, shown, trial),
+    )?.mismatch
   // Concurrent clients send different statements in every run, so only the oracle and the kind can
   // be compared.
   const own = trial.verdicts.find(({ oracle }) => oracle.name === signature.oracle)?.verdict
   return own?.kind === 'mismatch' && own.mismatch === signature.mismatch ? own : undefined
 }
 
-function differsFrom(
+function differsFromSignature(
   signature: MismatchSignature,
   { oracle, mismatch }: { readonly oracle: Oracle; readonly mismatch: Mismatch },
   { evidence }: Trial,
@@ -102,9 +104,9 @@ function differsFrom(
   return (
     oracle.name !== signature.oracle ||
     mismatch.mismatch !== signature.mismatch ||
-    !isKindSubset(statementKindsAt(mismatch, evidence.plan), signature.verbs) ||
+    !isKindSubset(getMismatchStatementKinds(mismatch, evidence.plan), signature.verbs) ||
     !isSameTemplate(summarizeOutcomes(mismatch, evidence).join(), signature.answers.join()) ||
-    normalizeFramingViolation(patternOf(mismatch, evidence, signature.types)) !==
+    normalizeFramingViolation(formatMismatchPattern(mismatch, evidence, signature.types)) !==
       normalizeFramingViolation(signature.pattern) ||
     findNewFailures(evidence.plan, evidence.reference, signature) !== undefined
   )
@@ -140,8 +142,11 @@ export function mayReproduce(
   if (signature.verbs.size === 0 || reference.records.length === 0) return true
   return plan.steps.some((step, index) => {
     if (step.kind !== 'statement') return false
-    const isLike = isKindSubset(statementKindsOf(step.statement.sql), signature.verbs)
-    return isLike && withoutMessage(wanted) === summarizeOutcome(lastOutcome(reference, index))
+    const isLike = isKindSubset(collectStatementKinds(step.statement.sql), signature.verbs)
+    return (
+      isLike &&
+      stripErrorMessage(wanted) === summarizeOutcome(getLastOutcomeOfStep(reference, index))
+    )
   })
 }
 
@@ -159,12 +164,12 @@ export function getCulpritSql({ stepIndex }: { readonly stepIndex?: number }, pl
 }
 
 /** A server report can arrive after the next statement was sent, so it is tied to no statement kind. */
-function statementKindsAt(mismatch: Mismatch, plan: Plan): ReadonlySet<string> {
+function getMismatchStatementKinds(mismatch: Mismatch, plan: Plan): ReadonlySet<string> {
   if (mismatch.mismatch === 'server-report') return new Set()
-  return statementKindsOf(getCulpritSql(mismatch, plan))
+  return collectStatementKinds(getCulpritSql(mismatch, plan))
 }
 
-function statementKindsOf(sql: string): ReadonlySet<string> {
+function collectStatementKinds(sql: string): ReadonlySet<string> {
   return new Set(splitStatements(sql).map(({ text }) => statementKind(text)))
 }
 
@@ -190,13 +195,13 @@ function summarizeOutcomes(
     const outcome = outcomes.at(isViolationAfterError ? -2 : -1)
     const includesMessage = ABOUT_ERRORS.has(mismatch) && outcome?.kind === 'error'
     return includesMessage
-      ? `${summarizeOutcome(outcome)}: ${messageTemplate(outcome.message, plan)}`
+      ? `${summarizeOutcome(outcome)}: ${buildMessageTemplate(outcome.message, plan)}`
       : summarizeOutcome(outcome)
   })
   return [left ?? '', right ?? '']
 }
 
-function lastOutcome({ records }: History, stepIndex: number): Outcome | undefined {
+function getLastOutcomeOfStep({ records }: History, stepIndex: number): Outcome | undefined {
   return records[stepIndex]?.outcomes.at(-1)
 }
 
@@ -205,7 +210,7 @@ function summarizeOutcome(outcome: Outcome | undefined): string {
   return describeOutcomeKind(outcome).replace(/^(?:rows|done)$/, 'ok')
 }
 
-function withoutMessage(answered: string): string {
+function stripErrorMessage(answered: string): string {
   return answered.replace(/:.*$/s, '')
 }
 
@@ -221,6 +226,10 @@ function countFailures(plan: Plan, reference: History): ReadonlyMap<string, numb
   return counts
 }
 
-function patternOf(mismatch: Mismatch, evidence: Evidence, types: Profile['types']): string {
+function formatMismatchPattern(
+  mismatch: Mismatch,
+  evidence: Evidence,
+  types: Profile['types'],
+): string {
   return formatDifferencePattern(buildDifferencePattern(evidence, mismatch, types))
 }

@@ -1,4 +1,4 @@
-import { cachedByText } from '../../sql/cached-by-text.js'
+import { memoizeByText } from '../../sql/cached-by-text.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens, type Token } from '../../sql/lexer.js'
 
@@ -9,13 +9,15 @@ const COMMON = new Set(['(', ')', '[', ']', '{', '}', ',', ';', '.', ':', '::', 
 const BEFORE_COLUMNS = /^(?:into|table|exists|view|on|with|recursive|as|index|\.|\))$/i
 
 /** The operators and functions of a statement, such as `~`, `//`, `X''` and `list_transform`. */
-export const usesOf = cachedByText((sql): readonly string[] => {
+export const usesOf = memoizeByText((sql): readonly string[] => {
   const tokens = significantTokens(sql)
-  const used = tokens.flatMap((token, at) => useOf(token, tokens[at - 1], tokens[at + 1]) ?? [])
+  const used = tokens.flatMap(
+    (token, at) => readOperatorOrFunction(token, tokens[at - 1], tokens[at + 1]) ?? [],
+  )
   return [...new Set(used)].filter((use) => !COMMON.has(use)).sort()
 })
 
-function useOf(
+function readOperatorOrFunction(
   { kind, text }: Token,
   before: Token | undefined,
   after: Token | undefined,

@@ -1,7 +1,11 @@
 import type { Plan, Step } from '../../model/plan.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { featuresOfCase, listDistinctiveFeatures, listNonTypeFeatures } from './case-features.js'
+import {
+  collectCaseFeatures,
+  listDistinctiveFeatures,
+  listNonTypeFeatures,
+} from './case-features.js'
 
 /**
  * Recognizes writes that resemble the wrong write of a reduced case: the same statement kind and
@@ -22,9 +26,9 @@ export class WriteKind {
   constructor(plan: Plan, stepIndex: number, needsTypes: boolean) {
     const steps = plan.steps.slice(0, stepIndex + 1)
     this.plan = { ...plan, steps }
-    const all = needsTypes ? listDistinctiveFeatures(featuresOfCase(this.plan)) : []
-    this.kind = kindsOf(steps.at(-1)).at(-1)
-    this.features = listNonTypeFeatures(featuresOfCase({ ...plan, steps: steps.slice(-1) }))
+    const all = needsTypes ? listDistinctiveFeatures(collectCaseFeatures(this.plan)) : []
+    this.kind = listStepStatementKinds(steps.at(-1)).at(-1)
+    this.features = listNonTypeFeatures(collectCaseFeatures({ ...plan, steps: steps.slice(-1) }))
     this.types = all.filter((one) => one.startsWith('type:'))
   }
 
@@ -49,7 +53,7 @@ export class WriteKind {
     const steps = plan.steps.slice(0, stepIndex + 1)
     const all = steps.flatMap((step, at) => (this.isLike(step, plan) ? at : []))
     if (all.length === 0) return all
-    const features = featuresOfCase({ ...plan, steps })
+    const features = collectCaseFeatures({ ...plan, steps })
     return this.types.every((one) => features.has(one)) ? all : []
   }
 
@@ -58,19 +62,19 @@ export class WriteKind {
       if (step.kind !== 'statement' || !this.isLike(step, plan)) return [step]
       // Replace a ROLLBACK with COMMIT. Removing it would leave its transaction open for all later steps.
       const statement = { ...step.statement, sql: 'COMMIT' }
-      return kindsOf(step).join() === 'ROLLBACK' ? [{ ...step, statement }] : []
+      return listStepStatementKinds(step).join() === 'ROLLBACK' ? [{ ...step, statement }] : []
     })
     return { ...plan, steps }
   }
 
   private isLike(step: Step, plan: Plan): boolean {
-    if (!kindsOf(step).some((kind) => kind === this.kind)) return false
-    const own = featuresOfCase({ ...plan, steps: [step] })
+    if (!listStepStatementKinds(step).some((kind) => kind === this.kind)) return false
+    const own = collectCaseFeatures({ ...plan, steps: [step] })
     return this.features.every((one) => own.has(one))
   }
 }
 
-function kindsOf(step: Step | undefined): readonly string[] {
+function listStepStatementKinds(step: Step | undefined): readonly string[] {
   if (step?.kind !== 'statement') return []
   return splitStatements(step.statement.sql).map(({ text }) => statementKind(text))
 }

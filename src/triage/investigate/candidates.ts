@@ -8,10 +8,10 @@ import type { MismatchKind, Oracle } from '../../model/verdict.js'
 import type { CandidateResult, StillFails } from '../../reduce/search.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import { hasCrashed, REFERENCE_CRASHED } from '../../trial/reference-crash.js'
 import {
-  execute,
+  executeOnTarget,
   judgeWithOracles,
   markNondeterministicResults,
   resolveCommitOutcomes,
@@ -74,11 +74,11 @@ export function createCandidateRunner(
   const stillFails = async (candidate: Case, worker: number): Promise<CandidateResult> =>
     options.isKept
       ? ask(candidate, worker)
-      : ((await unlessCutShort(() => ask(candidate, worker))) ?? NOT_RUN)
+      : ((await ignoreLossOrInterrupt(() => ask(candidate, worker))) ?? NOT_RUN)
   const ask = async (candidate: Case, worker: number): Promise<CandidateResult> => {
     const sides = workerSides[worker] as Sides
     const side = { settings, oracles, profile: sides.profile }
-    const reference = await execute(candidate.plan, sides.reference, side)
+    const reference = await executeOnTarget(candidate.plan, sides.reference, side)
     const isWireOracle = options.signature.oracle === 'wire'
     if (isWireOracle && haveVariantsDiverged(candidate.plan, options.original.plan, reference))
       return { fails: false, instead: 'its protocol modes no longer send the same statement' }
@@ -167,7 +167,7 @@ async function runOnSubject(
   for (let attempt = 1; ; attempt += 1) {
     const isAlone = isAbsent(reference.target)
     const side = { settings, oracles, isAlone }
-    const subject = await execute(plan, sides.subject, {
+    const subject = await executeOnTarget(plan, sides.subject, {
       ...side,
       profile: undefined,
       screened: reference,

@@ -2,7 +2,7 @@ import { isTimeout } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
 import type { Oracle } from '../../model/verdict.js'
 import { ANSWER_MS_MIN, SLOWER_MAX } from '../../trial/answer-times.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import { type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
 import { describeOutcomeOf } from '../../trial/trial-outcome.js'
 import {
@@ -49,7 +49,7 @@ export async function countRuns(
   for (; of < times && !isEnough() && (of < RUNS_MIN || !shouldStop()); of += 1) {
     const run = () => tryPlan(plan, sides, oracles, settings)
     // If time runs out or the target is lost, the earlier runs still count.
-    const trial = of === 0 ? await run() : await unlessCutShort(run)
+    const trial = of === 0 ? await run() : await ignoreLossOrInterrupt(run)
     if (!trial) break
     const mismatch = findReproducedMismatch(trial, signature)
     if (mismatch) {
@@ -102,7 +102,7 @@ const OFTEN_ENOUGH = 0.2
  * Returns how many runs a candidate gets before it is rejected, so that 95% of the candidates with
  * this reproduction rate are accepted.
  */
-export function attemptsFor({ seen, of }: Odds): number {
+export function computeRequiredAttempts({ seen, of }: Odds): number {
   if (seen === 0 || seen >= of) return 1
   return Math.ceil(Math.log(MISS_PROBABILITY) / Math.log(1 - seen / of))
 }
@@ -116,7 +116,7 @@ const RAREST = { seen: 1, of: 50 }
  * because each run sends many statements.
  */
 export function repeatFor({ seen, of }: Odds, plan: Plan): number {
-  return attemptsFor(seen < of && !plan.clients ? RAREST : { seen, of: of + 1 })
+  return computeRequiredAttempts(seen < of && !plan.clients ? RAREST : { seen, of: of + 1 })
 }
 
 export function isRare({ seen, of }: Odds): boolean {
@@ -133,7 +133,7 @@ export function isOftenEnough(smaller: Odds, before: Odds): boolean {
  * Returns the statement timeout for reduction, in milliseconds. Removing a condition can make a
  * statement run forever, and that should not cost the user's full timeout.
  */
-export function candidateTimeoutMs(
+export function computeCandidateTimeoutMs(
   timeoutMs: number,
   { last }: Pick<ReproductionCounts, 'last'>,
 ): number {

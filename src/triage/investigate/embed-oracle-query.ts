@@ -1,9 +1,9 @@
 import { questionIn } from '../../judge/oracle-query-header.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
-import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
+import { findFirstMismatch, type Sides, tryPlan } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from './investigate.js'
-import { symptomSignatureOf } from './repro-templates.js'
+import { buildSymptomSignature } from './repro-templates.js'
 
 /** How often each plan with an embedded query is tried before falling back to the original mismatch. */
 const TRIES_MAX = 3
@@ -24,12 +24,12 @@ export async function embedOracleQuery(
   for (const plan of tries) {
     if (signal.aborted) break
     const trial = await tryPlan(plan, sides, judges, settings)
-    const shown = mismatchOf(trial)
+    const shown = findFirstMismatch(trial)
     const again = shown && { trial, ...shown }
     const isSame = again?.oracle.name === found.oracle.name
     if (
       isSame &&
-      symptomSignatureOf(again, sides.profile) === symptomSignatureOf(found, sides.profile)
+      buildSymptomSignature(again, sides.profile) === buildSymptomSignature(found, sides.profile)
     )
       return again
   }

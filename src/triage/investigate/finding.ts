@@ -4,9 +4,9 @@ import type { Mismatch } from '../../model/verdict.js'
 import type { Reduction } from '../../reduce/reduce.js'
 import type { Sides, Trial } from '../../trial/trial.js'
 import type { Attribution } from '../attribution/votes.js'
-import { type DifferenceKey, differenceKeyOf } from '../identity/difference-key.js'
+import { buildDifferenceKey, type DifferenceKey } from '../identity/difference-key.js'
 import { collectFindingFacts } from '../identity/finding-facts.js'
-import { fingerprint, signatureLines } from '../identity/fingerprint.js'
+import { computeFindingId, formatSignatureLines } from '../identity/fingerprint.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { CandidateCounts } from './candidates.js'
 import { type ReproductionCounts, repeatFor } from './confirm.js'
@@ -65,7 +65,7 @@ export function buildFinding(
 ): Finding {
   const { evidence } = trial
   const facts = collectFindingFacts(oracle, mismatch, { evidence, types: sides.profile.types })
-  const id = fingerprint(facts)
+  const id = computeFindingId(facts)
   const { seen = 0, of = 0, instead = [] } = runs ?? {}
   // A case that is still large may hit a flaky bug in each of its few runs, and so only seem deterministic.
   const mayMiss = seen > 0 && (seen < of || plan.clients || reduction?.minimal === false)
@@ -75,16 +75,16 @@ export function buildFinding(
   const status = runs && seen === of ? 'confirmed' : seen > 0 ? 'flaky' : 'unconfirmed'
   return {
     kind: 'finding',
-    ...{ id, oracle: oracle.name, signature: signatureLines(facts), mismatch, trial },
+    ...{ id, oracle: oracle.name, signature: formatSignatureLines(facts), mismatch, trial },
     ...{ status, seen, of, instead, observed },
     ...{ reduction, reduceMs: 0, case: whole, original: whole },
   }
 }
 
 /** Returns the difference key of a finding's reduced case. */
-export function keyOfFinding(
+export function buildFindingDifferenceKey(
   { oracle, mismatch, trial }: Finding,
   { profile }: Sides,
 ): DifferenceKey {
-  return differenceKeyOf(oracle, mismatch, { evidence: trial.evidence, types: profile.types })
+  return buildDifferenceKey(oracle, mismatch, { evidence: trial.evidence, types: profile.types })
 }

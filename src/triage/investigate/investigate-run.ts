@@ -1,9 +1,9 @@
 import { isOutage } from '../../judge/outage.js'
 import type { Concurrent } from '../../model/history.js'
 import type { CaseId, Plan } from '../../model/plan.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import type { Sides } from '../../trial/trial.js'
-import { type FoundMismatch, signatureOf } from '../identity/signature.js'
+import { buildMismatchSignature, type FoundMismatch } from '../identity/signature.js'
 import { extractConcurrentExcerpt } from './concurrent-excerpt.js'
 import { countRuns, mergeCounts, type ReproductionCounts } from './confirm.js'
 import { buildFinding } from './finding.js'
@@ -51,14 +51,14 @@ async function repeatConcurrentRun(
   investigation: Investigation,
 ): Promise<ReproductionCounts> {
   const { signal, confirm, nowMs, reduceBudgetMs } = investigation
-  const signature = signatureOf(found, sides.profile)
+  const signature = buildMismatchSignature(found, sides.profile)
   const deadlineMs = nowMs() + reduceBudgetMs
   let runs: ReproductionCounts = { seen: 1, of: 1, instead: [], last: undefined }
   const isEnough = () =>
     found.oracle.needsRepetition ? runs.seen < runs.of : runs.seen > 1 && nowMs() > deadlineMs
   while (runs.of <= confirm && !signal.aborted && !isEnough()) {
     const once = { ...investigation, times: 1 }
-    const again = await unlessCutShort(() => countRuns(plan, signature, sides, once))
+    const again = await ignoreLossOrInterrupt(() => countRuns(plan, signature, sides, once))
     if (!again) break
     runs = mergeCounts(runs, again)
   }

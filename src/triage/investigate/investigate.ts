@@ -4,27 +4,36 @@ import type { Mismatch, Oracle } from '../../model/verdict.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
 import { LONG_SILENCE_MS } from '../../trial/answer-times.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import { type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
-import { attribute } from '../attribution/attribute.js'
+import { attributeBlame } from '../attribution/attribute.js'
 import {
   checkReferenceStability,
   hasNondeterministicResults,
   type ReferenceVariant,
 } from '../attribution/reference-stability.js'
 import type { CaseDifference } from '../differences.js'
-import { type FoundMismatch, type MismatchSignature, signatureOf } from '../identity/signature.js'
+import {
+  buildMismatchSignature,
+  type FoundMismatch,
+  type MismatchSignature,
+} from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
-import { candidateTimeoutMs, countRuns, mergeCounts, type ReproductionCounts } from './confirm.js'
+import {
+  computeCandidateTimeoutMs,
+  countRuns,
+  mergeCounts,
+  type ReproductionCounts,
+} from './confirm.js'
 import { buildOracleQueryFilter, embedOracleQuery } from './embed-oracle-query.js'
 import { buildFinding, type Finding } from './finding.js'
 import { investigateConcurrentRun } from './investigate-run.js'
 import { tryTemplates } from './repro-templates.js'
 import {
   type ConfirmedReduction,
+  reduceAndConfirmCase,
   type ShrinkOptions,
   type ShrinkProgress,
-  shrink,
 } from './shrink.js'
 import { truncateAtMismatch } from './up-to-mismatch.js'
 
@@ -77,7 +86,7 @@ export type InvestigationResult = Finding | { readonly kind: 'doubtful'; readonl
  * reduces the case, finds the component at fault, and computes the id. A mismatch that needs
  * concurrent clients is only rerun as a whole.
  */
-export async function investigate(
+export async function investigateMismatch(
   asFound: FoundMismatch,
   from: CaseId | undefined,
   sides: Sides,
@@ -87,7 +96,7 @@ export async function investigate(
   const tell = asked.tell ?? (() => undefined)
   tell(`confirming: ${asFound.mismatch.summary}`)
   if (concurrent) return investigateConcurrentRun(asFound, { concurrent, from, sides }, asked)
-  const quick = withShortTimeout(asFound, asked)
+  const quick = shortenRerunTimeout(asFound, asked)
   const perturbed = await quick.perturbed()
   const isAskedLast = asFound.oracle.checksFollowPlan === true
   const whole = isAskedLast ? asFound : await embedOracleQuery(asFound, sides, quick)
@@ -99,12 +108,12 @@ export async function investigate(
     perturbed,
   })
   if (!found) return { kind: 'doubtful', because: doubt }
-  const all = withReferenceReruns(quick, found.trial)
+  const all = enableReferenceRerunsIfUsed(quick, found.trial)
   // Earlier oracles must still agree, or else reduction has drifted to a different mismatch. Later
   // oracles are not used.
   const oracles = all.oracles.slice(0, all.oracles.indexOf(found.oracle) + 1)
   const investigation: Investigation = { ...all, oracles, perturbed: async () => perturbed }
-  const signature = signatureOf(found, sides.profile)
+  const signature = buildMismatchSignature(found, sides.profile)
   const first = await confirmUndisturbed(found.trial.evidence.plan, signature, sides, investigation)
   const original: Case = { header: { from }, plan: whole.trial.evidence.plan }
   const upToHere: Case = { ...original, plan: found.trial.evidence.plan }
@@ -117,7 +126,7 @@ export async function investigate(
     small && isAskedLast ? await embedQueryAfterReduction(small, found.oracle, sides, all) : small
   const reduceMs = all.nowMs() - startedMs
   const start = { ...found, oracle: easy?.oracle ?? found.oracle }
-  return conclude(start, { ...seen, original, shrunk, reduceMs, sides }, investigation)
+  return concludeInvestigation(start, { ...seen, original, shrunk, reduceMs, sides }, investigation)
 }
 
 async function embedQueryAfterReduction(
@@ -133,13 +142,16 @@ async function embedQueryAfterReduction(
 }
 
 /** Makes reruns exclude nondeterministic reference results if the trial did. */
-export function withReferenceReruns(all: Investigation, { evidence }: Trial): Investigation {
+export function enableReferenceRerunsIfUsed(
+  all: Investigation,
+  { evidence }: Trial,
+): Investigation {
   if (!hasNondeterministicResults(evidence)) return all
   return { ...all, settings: { ...all.settings, repeatsReference: true } }
 }
 
 /** Shortens the timeout, because repeating a hang with the user's own timeout would take up most of a run. */
-export function withShortTimeout(
+export function shortenRerunTimeout(
   found: Pick<FoundMismatch, 'trial' | 'mismatch'>,
   all: Investigation,
 ): Investigation {
@@ -148,7 +160,10 @@ export function withShortTimeout(
   const { settings } = all
   // A server that hangs occasionally also does so in reruns of other mismatches.
   const leastMs = isHang ? 0 : Math.min(settings.timeoutMs, LONG_SILENCE_MS)
-  const timeoutMs = Math.max(leastMs, candidateTimeoutMs(settings.timeoutMs, { last: found }))
+  const timeoutMs = Math.max(
+    leastMs,
+    computeCandidateTimeoutMs(settings.timeoutMs, { last: found }),
+  )
   return {
     ...all,
     settings: { ...settings, timeoutMs, retriesHang: !isUnanswered(found.mismatch) },
@@ -181,7 +196,7 @@ async function reproduceInTrivialCase(
   const { oracle, mismatch, trial } = shown
   const { plan } = trial.evidence
   const oracles = all.oracles.slice(0, all.oracles.indexOf(oracle) + 1)
-  const signature = signatureOf(shown, sides.profile)
+  const signature = buildMismatchSignature(shown, sides.profile)
   // A single plain query cannot get smaller, and each unanswered run costs a timeout.
   if (isUnanswered(mismatch) && plan.steps.length === 1) {
     const counts = { executions, recalled: 0, runs: executions }
@@ -191,7 +206,7 @@ async function reproduceInTrivialCase(
     let runs = isOfAny ? { ...first, seen: 1, of: tries } : first
     const again = () => countRuns(plan, signature, sides, { ...all, oracles, times: 1 })
     while (isOfAny && runs.seen === runs.of && runs.of < HANGS_IN_A_ROW) {
-      const more = await unlessCutShort(again)
+      const more = await ignoreLossOrInterrupt(again)
       if (!more) break
       runs = mergeCounts(runs, more)
     }
@@ -224,7 +239,7 @@ async function reduceConfirmed(
   if (isUnconfirmed(first) || reduceBudgetMs === 0) return undefined
   const grammar = await investigation.grammar?.()
   const shouldStop = () => signal.aborted || nowMs() > deadlineMs
-  const limited = { ...settings, timeoutMs: candidateTimeoutMs(settings.timeoutMs, first) }
+  const limited = { ...settings, timeoutMs: computeCandidateTimeoutMs(settings.timeoutMs, first) }
   const task = { original, signature, runs: first, oracles, grammar, shouldStop, settings: limited }
   tell?.('reducing')
   const onProgress = (progress: ShrinkProgress) => {
@@ -232,10 +247,10 @@ async function reduceConfirmed(
     const { steps } = progress.case.plan
     tell?.(`reducing: ${steps.length} steps after ${progress.executions} executions`)
   }
-  return shrink(task, sides, { ...shrinking, onProgress })
+  return reduceAndConfirmCase(task, sides, { ...shrinking, onProgress })
 }
 
-async function conclude(
+async function concludeInvestigation(
   found: FoundMismatch,
   {
     original,
@@ -250,7 +265,7 @@ async function conclude(
   },
   investigation: Investigation,
 ): Promise<InvestigationResult> {
-  const counted = withFirstRun(shrunk?.runs ?? first, found.mismatch, sides, investigation)
+  const counted = countOriginalRun(shrunk?.runs ?? first, found.mismatch, sides, investigation)
   const shown = { ...found, ...shrunk?.shown, oracle: found.oracle }
   const { reduction, tiers } = shrunk ?? {}
   // It is unknown which of the original's features the reduced case still has, but a safety rule
@@ -264,7 +279,7 @@ async function conclude(
   const attribution =
     isUnseen || investigation.reduceBudgetMs === 0 || found.oracle.readsLog
       ? undefined
-      : await attribute({ ...shown, isFlaky: finding.status === 'flaky' }, sides, {
+      : await attributeBlame({ ...shown, isFlaky: finding.status === 'flaky' }, sides, {
           ...investigation,
           perturbed: await investigation.perturbed(),
         })
@@ -277,7 +292,7 @@ async function conclude(
  * result every time, so one wrong result is a flaky bug. A lost connection is weaker evidence,
  * because someone may have stopped the server.
  */
-function withFirstRun(
+function countOriginalRun(
   counted: ReproductionCounts,
   { mismatch }: Mismatch,
   { reference }: Sides,

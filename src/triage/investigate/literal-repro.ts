@@ -9,8 +9,8 @@ import { isTextual } from '../../types/opaque-types.js'
 import { CANONICAL_FOLD, foldCanonical } from '../../values/canonical-tree.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { pickOrdinary, rankUnusual } from '../../values/ordinary.js'
-import { simplerTypes } from '../../values/simpler-types.js'
-import { evidenceOf } from '../identity/seen-in.js'
+import { suggestSimplerTypes } from '../../values/simpler-types.js'
+import { getMaskedEvidence } from '../identity/seen-in.js'
 import { getCulpritSql } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 
@@ -33,15 +33,15 @@ export function buildLiteralQueries(
   mismatch: Mismatch,
   types: Profile['types'],
 ): readonly string[] {
-  const values = listSuspectValues(evidenceOf(mismatch, evidence), mismatch, types)
+  const values = listSuspectValues(getMaskedEvidence(mismatch, evidence), mismatch, types)
   // If the reference's result is unreadable, take the values from the statement's text.
   const written = () => getCulpritSql(mismatch, evidence.plan).match(SCALAR_LITERAL) ?? []
   const found = isUnanswered(mismatch)
-    ? [...new Set(values.length > 0 ? values.map(literal) : written())].slice(
+    ? [...new Set(values.length > 0 ? values.map(formatCastLiteral) : written())].slice(
         0,
         UNANSWERED_VALUES_MAX,
       )
-    : values.slice(0, VALUES_MAX).flatMap(literals)
+    : values.slice(0, VALUES_MAX).flatMap(listLiteralCandidates)
   return [...new Set(found)].map((text) => `SELECT ${text}`)
 }
 
@@ -55,10 +55,10 @@ export function buildOrdinaryQuery(
   types: Profile['types'],
 ): string | undefined {
   if (mismatch.mismatch !== 'value') return undefined
-  const wrong = listSuspectValues(evidenceOf(mismatch, evidence), mismatch, types).at(-1)
+  const wrong = listSuspectValues(getMaskedEvidence(mismatch, evidence), mismatch, types).at(-1)
   if (!wrong || wrong.cell === null || rankUnusual(wrong.cell) === 0) return undefined
   const cell = pickOrdinary(wrong.type)
-  return cell && `SELECT ${literal({ cell, type: wrong.type })}`
+  return cell && `SELECT ${formatCastLiteral({ cell, type: wrong.type })}`
 }
 
 interface Value {
@@ -75,23 +75,23 @@ function listSuspectValues(
   const theirs = subject.records[stepIndex]?.outcomes ?? []
   switch (mismatch) {
     case 'value':
-      return ours.flatMap((outcome, at) => wrongValues(outcome, theirs[at], types))
+      return ours.flatMap((outcome, at) => findWrongValues(outcome, theirs[at], types))
     case 'type':
-      return ours.flatMap(columnTypes).map((type) => ({ cell: null, type }))
+      return ours.flatMap(listDistinctColumnTypes).map((type) => ({ cell: null, type }))
     case 'protocol':
       return ours.flatMap(listUnusualValues)
     case 'hang':
     case 'crash':
     case 'row-count': {
-      const values = ours.flatMap(valuesIn)
-      return [...values.flatMap(partsOf), ...values]
+      const values = ours.flatMap(listResultValues)
+      return [...values.flatMap(listNestedElements), ...values]
     }
     default:
       return []
   }
 }
 
-function wrongValues(
+function findWrongValues(
   ours: Outcome,
   theirs: Outcome | undefined,
   types: Profile['types'],
@@ -102,11 +102,11 @@ function wrongValues(
   // The subject's value may be unreadable, so search it as text. Elements missing from it are tried first.
   const isThere = ({ cell }: Value) => Number(first.subject?.includes(cell ?? 'NULL') ?? false)
   const whole = { cell: first.reference, type: first.column.type.name }
-  const parts = partsOf(whole).toSorted((one, other) => isThere(one) - isThere(other))
+  const parts = listNestedElements(whole).toSorted((one, other) => isThere(one) - isThere(other))
   return [...parts.slice(0, VALUES_MAX - 1), whole]
 }
 
-function columnTypes(outcome: Outcome): readonly string[] {
+function listDistinctColumnTypes(outcome: Outcome): readonly string[] {
   const columns = outcome.kind === 'rows' ? outcome.columns : []
   return [...new Set(columns.flatMap(({ type }) => (type.kind === 'duckdb' ? [type.name] : [])))]
 }
@@ -116,11 +116,11 @@ const USUAL = /^[\w .:,+"-]*$/
 
 function listUnusualValues(outcome: Outcome): readonly Value[] {
   const isStrange = ({ cell }: Value) => cell !== null && !USUAL.test(cell)
-  const values = valuesIn(outcome).filter(isStrange)
-  return [...values.flatMap(partsOf).filter(isStrange), ...values]
+  const values = listResultValues(outcome).filter(isStrange)
+  return [...values.flatMap(listNestedElements).filter(isStrange), ...values]
 }
 
-function valuesIn(outcome: Outcome): readonly Value[] {
+function listResultValues(outcome: Outcome): readonly Value[] {
   if (outcome.kind !== 'rows') return []
   const types = outcome.columns.map(({ type }) => (type.kind === 'duckdb' ? type.name : undefined))
   return outcome.rows.flatMap((row) =>
@@ -132,7 +132,7 @@ function valuesIn(outcome: Outcome): readonly Value[] {
 }
 
 /** Returns the distinct elements of a nested value, innermost first, or the value itself if it has none. */
-function partsOf({ cell, type }: Value): readonly Value[] {
+function listNestedElements({ cell, type }: Value): readonly Value[] {
   const parts = new Map<string, Value>()
   foldCanonical(cell, parseDuckType(type), {
     ...CANONICAL_FOLD,
@@ -144,14 +144,16 @@ function partsOf({ cell, type }: Value): readonly Value[] {
   return parts.size > 0 ? [...parts.values()] : [{ cell, type }]
 }
 
-function literals({ cell, type }: Value): readonly string[] {
+function listLiteralCandidates({ cell, type }: Value): readonly string[] {
   const parsed = parseDuckType(type)
   // A VARIANT or UNION is sent as text.
   const text = isTextual(parsed) ? [{ cell: duckdbTextOf(cell, parsed), type: 'VARCHAR' }] : []
-  return [...text, ...simplerTypes(text[0]?.cell ?? cell, type), { cell, type }].map(literal)
+  return [...text, ...suggestSimplerTypes(text[0]?.cell ?? cell, type), { cell, type }].map(
+    formatCastLiteral,
+  )
 }
 
-function literal({ cell, type }: Value): string {
+function formatCastLiteral({ cell, type }: Value): string {
   if (cell === null) return `NULL::${type}`
   return `${quoteString(duckdbTextOf(cell, parseDuckType(type)) ?? '')}::${type}`
 }

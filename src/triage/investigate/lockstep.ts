@@ -14,7 +14,7 @@ import type { TriageContext } from '../isolate.js'
 import type { WaitingDifference } from '../queue.js'
 import { isMissedConflict } from '../symptoms.js'
 import { isUnanswered } from '../unanswered.js'
-import { cutAfter } from './up-to-mismatch.js'
+import { truncateEvidenceAfterStep } from './up-to-mismatch.js'
 
 /**
  * The approximate limit on replayed statements. Thousands would take minutes and could not be
@@ -43,7 +43,7 @@ export async function replaySerially(
   const events = orderEventsByClient(concurrent)
   const steps = isInOrder
     ? plan.steps.slice(0, Math.min(STATEMENTS_MAX, (stepIndex ?? Infinity) + 1))
-    : [...plan.steps, ...events.flatMap(stepOf)]
+    : [...plan.steps, ...events.flatMap(convertEventToSteps)]
   const { trial, all } = await runReplay({ ...plan, steps }, context)
   // Ignore reporting differences: a wrong tag appears in every replay and does not explain a lost
   // commit. Binary sent instead of text does explain a misread value.
@@ -95,7 +95,7 @@ export async function replayInterleaved(
   turns.sort((one, other) => Number(one.atNs - other.atNs))
   const steps = [
     ...plan.steps.slice(0, clients?.[0]?.at),
-    ...turns.flatMap((one) => stepOf(one.event)),
+    ...turns.flatMap((one) => convertEventToSteps(one.event)),
   ]
   // On a server with a connection pool, this order may block forever. That is not a finding.
   const { oracles, settings: usual } = context.investigation
@@ -109,7 +109,7 @@ export async function replayInterleaved(
   )
   if (!difference) return undefined
   // The two sides' transactions diverge at this step, so later differences are inconclusive.
-  const evidence = cutAfter(trial.evidence, difference.mismatch.stepIndex)
+  const evidence = truncateEvidenceAfterStep(trial.evidence, difference.mismatch.stepIndex)
   return { trial: judgeWithOracles(evidence, context.sides, oracles), difference }
 }
 
@@ -141,7 +141,7 @@ function orderEventsByClient({ clients }: Concurrent): readonly ClientEvent[] {
   })
 }
 
-function stepOf(event: ClientEvent): readonly Step[] {
+function convertEventToSteps(event: ClientEvent): readonly Step[] {
   if (event.kind !== 'statement') return []
   return [{ kind: 'statement', session: event.session, statement: event.statement }]
 }

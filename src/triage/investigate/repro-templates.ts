@@ -11,13 +11,13 @@ import type { Profile } from '../../model/profile.js'
 import type { Statement } from '../../model/statement.js'
 import { type Mismatch, mismatchesIn } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
-import { mismatchesOf, type Trial } from '../../trial/trial.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
+import { listFirstOracleMismatches, type Trial } from '../../trial/trial.js'
 import { treatUnreadableAsRows } from '../identity/difference-key.js'
 import { buildDifferencePattern } from '../identity/difference-pattern.js'
 import { collectFindingFacts } from '../identity/finding-facts.js'
-import { fingerprint } from '../identity/fingerprint.js'
-import { messageTemplate } from '../identity/message-template.js'
+import { computeFindingId } from '../identity/fingerprint.js'
+import { buildMessageTemplate } from '../identity/message-template.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 import { FLAKY_RUNS } from './confirm.js'
@@ -61,7 +61,7 @@ export async function tryTemplates(
   profile: Profile,
   { run, shouldStop = () => false, isFlaky = false }: TemplateSearch,
 ): Promise<TemplateSearchResult> {
-  const wanted = symptomSignatureOf(found, profile)
+  const wanted = buildSymptomSignature(found, profile)
   let executions = 0
   for (const plans of buildTrivialPlans(found, profile.types, isFlaky)) {
     // The last plan selects the whole value in the original protocol mode and nearly always
@@ -71,15 +71,15 @@ export async function tryTemplates(
     const isExpensive = isUnanswered(found.mismatch) && plans[0]?.steps.length === 1
     const isJoined = plans.length > 2 && !isExpensive && !shouldStop()
     executions += Number(isJoined)
-    const right = isJoined ? await unlessCutShort(() => countPassingPlans(plans, run)) : 0
+    const right = isJoined ? await ignoreLossOrInterrupt(() => countPassingPlans(plans, run)) : 0
     for (const [at, plan] of plans.entries()) {
       if (at < (right ?? Infinity) || (shouldStop() && plan !== surest)) continue
       executions += 1
-      const trial = await unlessCutShort(() => run(plan))
+      const trial = await ignoreLossOrInterrupt(() => run(plan))
       if (!trial) return { shown: undefined, executions }
-      const shown = mismatchesOf(trial)
+      const shown = listFirstOracleMismatches(trial)
         .map((one) => ({ trial, ...one }))
-        .find((one) => symptomSignatureOf(one, profile) === wanted)
+        .find((one) => buildSymptomSignature(one, profile) === wanted)
       if (!shown) continue
       const ordinary = await tryOrdinaryValue(shown, profile, run)
       return {
@@ -108,12 +108,12 @@ async function tryOrdinaryValue(
     evidence.plan,
     (one, at) => at === found.mismatch.stepIndex && { ...one, sql },
   )
-  const trial = await unlessCutShort(() => run(plan))
+  const trial = await ignoreLossOrInterrupt(() => run(plan))
   const idOf = (one: FoundMismatch) =>
-    fingerprint(
+    computeFindingId(
       collectFindingFacts(one.oracle, one.mismatch, { evidence: one.trial.evidence, types }),
     )
-  const all = trial ? mismatchesOf(trial).map((one) => ({ trial, ...one })) : []
+  const all = trial ? listFirstOracleMismatches(trial).map((one) => ({ trial, ...one })) : []
   return { shown: all.find((one) => idOf(one) === idOf(found)), executions: 1 }
 }
 
@@ -147,16 +147,20 @@ export function buildLiteralsPlan(found: FoundMismatch, { types }: Profile): Pla
 }
 
 /** Returns a key that is equal if two different statements show the same mismatch. */
-export function symptomSignatureOf(
+export function buildSymptomSignature(
   { trial: { evidence }, mismatch }: FoundMismatch,
   { types }: Profile,
 ): string {
   const { how } = buildDifferencePattern(evidence, mismatch, types)
-  return [mismatch.mismatch, generalize(how, mismatch), ...errorsAt(evidence, mismatch)].join('\n')
+  return [
+    mismatch.mismatch,
+    generalizeSymptom(how, mismatch),
+    ...listStepErrorMessages(evidence, mismatch),
+  ].join('\n')
 }
 
 /** Removes the parts of a symptom that change when its statement is replaced by a simpler one. */
-function generalize(how: string, { mismatch }: Mismatch): string {
+function generalizeSymptom(how: string, { mismatch }: Mismatch): string {
   // A nested value is lost or unreadable if any of its parts is.
   if (isUnreadable(how)) return 'unreadable'
   if (parseReplacement(how)?.actual === 'NULL') return 'NULL'
@@ -172,11 +176,11 @@ const NO_NAMES: Plan = { sessions: [], steps: [], features: [] }
  * Returns the error messages with their identifiers intact, because a different query may fail
  * similarly for a different reason.
  */
-function errorsAt({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatch) {
+function listStepErrorMessages({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatch) {
   const outcomes = [reference, subject].flatMap(({ records }) => records[stepIndex]?.outcomes ?? [])
   return outcomes.flatMap((outcome) =>
     outcome.kind === 'error' && outcome.errorClass !== 'not-sent'
-      ? [messageTemplate(outcome.message, NO_NAMES)]
+      ? [buildMessageTemplate(outcome.message, NO_NAMES)]
       : [],
   )
 }

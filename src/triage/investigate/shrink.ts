@@ -1,16 +1,16 @@
 import type { Case } from '../../model/case.js'
 import type { Oracle } from '../../model/verdict.js'
-import { keepsTranslations } from '../../reduce/dialects.js'
+import { createDialectFilter } from '../../reduce/dialects.js'
 import { type Reduction, reduceCase } from '../../reduce/reduce.js'
 import type { CandidateResult, ReduceOptions } from '../../reduce/search.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import type { Sides, TrialSettings } from '../../trial/trial.js'
 import type { MismatchSignature } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 import { type CandidateCounts, createCandidateRunner, type MismatchTrial } from './candidates.js'
 import {
-  attemptsFor,
+  computeRequiredAttempts,
   countRuns,
   FLAKY_RUNS,
   isOftenEnough,
@@ -73,7 +73,7 @@ export interface ConfirmedReduction {
  * serially. Or the finding is flaky, so each candidate is run several times. Returns undefined if
  * the finding never reproduced.
  */
-export async function shrink(
+export async function reduceAndConfirmCase(
   task: ShrinkTask,
   sides: Sides,
   options: ShrinkOptions = {},
@@ -92,7 +92,7 @@ export async function shrink(
   if (small && (small.runs.seen === small.runs.of || task.shouldStop())) return small
   const flaky = () => reduceFlaky({ ...task, runs }, sides, alone)
   if (!small) return flaky()
-  const often = await unlessCutShort(flaky)
+  const often = await ignoreLossOrInterrupt(flaky)
   // A small case that rarely reproduces is more useful than the original, which is reported as well.
   const isReduced = often?.reduction.minimal || often?.reduction.case !== task.original
   return often?.runs.seen && isReduced ? often : small
@@ -104,7 +104,7 @@ function buildReduceOptions(
   { lanes, maxExecutions = REDUCE_EXECUTIONS_MAX, journal, onProgress }: ShrinkOptions,
 ): ReduceOptions {
   const workers = lanes?.length ?? 1
-  const filters = [buildOracleQueryFilter(original.plan), keepsTranslations(original, profile)]
+  const filters = [buildOracleQueryFilter(original.plan), createDialectFilter(original, profile)]
   const mayFail = (plan: Case['plan']) => filters.every((accepts) => accepts?.(plan) !== false)
   const limits = { maxExecutions, shouldStop, mayFail, workers }
   return { ...limits, grammar, onProgress, ...journal?.(signature) }
@@ -128,7 +128,9 @@ async function reduceDeterministic(
   const how = { ...buildReduceOptions(task, sides, options), mismatch: task.runs.last?.mismatch }
   const reduction = await reduceCase(task.original, runner.stillFails, how)
   const count = (times: number) =>
-    unlessCutShort(() => countRuns(reduction.case.plan, task.signature, sides, { ...task, times }))
+    ignoreLossOrInterrupt(() =>
+      countRuns(reduction.case.plan, task.signature, sides, { ...task, times }),
+    )
   // Rerun a crash or hang only once, because each costs a restart or a timeout.
   const isOnce = isUnanswered(task.signature) || task.runs.of === 0
   const isUnreduced = reduction.case === task.original && !reduction.minimal && task.runs.last
@@ -159,7 +161,7 @@ async function reduceFlaky(
   let current = task.runs
   const runner = createCandidateRunner(options.lanes ?? [sides], {
     ...task,
-    attempts: () => attemptsFor(current),
+    attempts: () => computeRequiredAttempts(current),
     isKept: options.journal !== undefined,
   })
   const count = (candidate: Case) =>

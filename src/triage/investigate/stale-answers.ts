@@ -3,8 +3,11 @@ import type { ExecutionObserver } from '../../execute/execute.js'
 import { mapStatements, type Plan, planOfSessions, statementsOf } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { isAbsent } from '../../targets/absent.js'
-import { firstCell } from '../../targets/first-cell.js'
-import { readConvergedState, statesAgree } from '../../targets/postgres-protocol/agreement.js'
+import { getFirstCell } from '../../targets/first-cell.js'
+import {
+  areNodeStatesEqual,
+  readConvergedState,
+} from '../../targets/postgres-protocol/agreement.js'
 import { type Sides, type Trial, tryPlan } from '../../trial/trial.js'
 import type { Blame } from '../attribution/votes.js'
 import { type CaseDifference, listCaseDifferences } from '../differences.js'
@@ -111,8 +114,10 @@ async function findFirstStale(question: Plan, context: TriageContext) {
   const { trial, all, doNodesAgree } = await runUntilConverged(question, context)
   const { reference, subject } = trial.evidence
   const difference = all.find(({ key, mismatch: { stepIndex = 0 } }) => {
-    const said = firstCell(subject.records[stepIndex]?.outcomes[0])
-    const earlier = reference.records.slice(0, stepIndex).map((one) => firstCell(one.outcomes[0]))
+    const said = getFirstCell(subject.records[stepIndex]?.outcomes[0])
+    const earlier = reference.records
+      .slice(0, stepIndex)
+      .map((one) => getFirstCell(one.outcomes[0]))
     return key.kind === 'value' && said !== undefined && earlier.includes(said)
   })
   return difference && doNodesAgree ? { difference, others: all, trial } : undefined
@@ -157,7 +162,7 @@ async function runUntilConverged(
   const subject: ExecutionObserver = {
     before: async ({ records, target, scope }) => {
       if (records.length === plan.steps.length && target.facts.nodes.length > 1)
-        doNodesAgree = statesAgree(await readConvergedState(() => target.state(scope)))
+        doNodesAgree = areNodeStatesEqual(await readConvergedState(() => target.state(scope)))
     },
   }
   const watches = { subject, reference: { before: () => undefined } }

@@ -12,7 +12,7 @@ import type { FoundMismatch } from '../identity/signature.js'
 export function truncateAtMismatch(found: FoundMismatch, sides: Sides): FoundMismatch {
   const { trial, oracle, mismatch } = found
   const { evidence } = trial
-  const cut = cutAfter(evidence, mismatch.stepIndex)
+  const cut = truncateEvidenceAfterStep(evidence, mismatch.stepIndex)
   if (cut === evidence || evidence.concurrent || evidence.plan.clients) return found
   const oracles = trial.verdicts.map((verdict) => verdict.oracle)
   const short = judgeWithOracles(cut, sides, oracles)
@@ -26,16 +26,19 @@ export function truncateAtMismatch(found: FoundMismatch, sides: Sides): FoundMis
  * Keeps directly following statements that wait for a lock, because they are sent before the
  * preceding step is answered.
  */
-function lengthUpTo(plan: Plan, stepIndex: number | undefined): number {
+function countStepsUpToMismatch(plan: Plan, stepIndex: number | undefined): number {
   if (stepIndex === undefined) return plan.steps.length
   let length = stepIndex + 1
   while (statementAt(plan, length)?.waits) length += 1
   return length
 }
 
-export function cutAfter(evidence: Evidence, stepIndex: number | undefined): Evidence {
+export function truncateEvidenceAfterStep(
+  evidence: Evidence,
+  stepIndex: number | undefined,
+): Evidence {
   const { plan, reference, subject } = evidence
-  const length = lengthUpTo(plan, stepIndex)
+  const length = countStepsUpToMismatch(plan, stepIndex)
   if (length === plan.steps.length) return evidence
   return {
     ...evidence,

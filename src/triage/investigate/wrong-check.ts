@@ -1,10 +1,10 @@
 import { questionIn, stripOracleHeader } from '../../judge/oracle-query-header.js'
 import { mapStatements, statementsOf } from '../../model/plan.js'
 import { isAbsent } from '../../targets/absent.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
-import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
+import { findFirstMismatch, type Sides, tryPlan } from '../../trial/trial.js'
 import type { Finding } from './finding.js'
-import { type Investigation, investigate } from './investigate.js'
+import { type Investigation, investigateMismatch } from './investigate.js'
 
 /**
  * Oracles check their rules with queries, so a subject that evaluates `<` or HAVING wrongly seems
@@ -20,13 +20,13 @@ export async function blameCheckQueryIfWrong(
   const isAsked = statementsOf(plan).some(({ sql }) => questionIn(sql))
   if (!isAsked || !finding.reduction || isAbsent(sides.reference.facts)) return finding
   const { oracles, settings } = investigation
-  const found = await unlessCutShort(async () => {
+  const found = await ignoreLossOrInterrupt(async () => {
     const asQueries = mapStatements(plan, (one) => ({ ...one, sql: stripOracleHeader(one.sql) }))
     const trial = await tryPlan(asQueries, sides, oracles, settings)
     const ofData = trial.verdicts.filter(({ oracle }) => oracle.readsState)
-    const shown = mismatchOf(trial)
-    if (!shown || mismatchOf({ ...trial, verdicts: ofData })) return undefined
-    return investigate({ trial, ...shown }, header.from, sides, investigation)
+    const shown = findFirstMismatch(trial)
+    if (!shown || findFirstMismatch({ ...trial, verdicts: ofData })) return undefined
+    return investigateMismatch({ trial, ...shown }, header.from, sides, investigation)
   })
   const isAlone = found?.kind === 'finding' && found.case.plan.steps.length === 1
   return isAlone

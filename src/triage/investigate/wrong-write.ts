@@ -8,8 +8,13 @@ import { isDataMismatch } from '../../model/severity.js'
 import { statement } from '../../model/statement.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { isRead } from '../../sql/statement-kind.js'
-import { unlessCutShort } from '../../trial/cut-short.js'
-import { markNondeterministicResults, mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
+import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
+import {
+  findFirstMismatch,
+  markNondeterministicResults,
+  type Sides,
+  tryPlan,
+} from '../../trial/trial.js'
 import type { WriteKind } from '../identity/write-kind.js'
 import type { MismatchTrial } from './candidates.js'
 import type { Finding, WrongRows } from './finding.js'
@@ -52,7 +57,7 @@ export async function attachWrongWrite(finding: Finding, search: Search): Promis
   if (status !== 'confirmed' || !isDataMismatch(mismatch.mismatch) || trial.evidence.concurrent)
     return finding
   if (statementsOf(finding.case.plan).every(({ sql }) => isRead(sql))) return finding
-  const write = await unlessCutShort(() => findFirstWrongWrite(finding, search))
+  const write = await ignoreLossOrInterrupt(() => findFirstWrongWrite(finding, search))
   if (write !== RIGHT_ROWS) return write ? { ...finding, write } : finding
   const { attribution } = finding
   if (!attribution || mismatch.mismatch !== 'state' || !finding.reduction?.minimal) return finding
@@ -60,7 +65,7 @@ export async function attachWrongWrite(finding: Finding, search: Search): Promis
   const ended = takeCommittedPrefix(trial.evidence, plan.steps.length)
   const isOpen = ended.steps.length > plan.steps.length
   const isRight = async () => (await findWrongTable(ended, search)) === undefined
-  const isAsCommitted = isOpen && (await unlessCutShort(isRight))
+  const isAsCommitted = isOpen && (await ignoreLossOrInterrupt(isRight))
   const { diagnosis = isAsCommitted ? DIAGNOSES.commitsAtEnd : RIGHT_ROWS } = attribution
   return { ...finding, attribution: { ...attribution, diagnosis } }
 }
@@ -155,7 +160,7 @@ async function findWrongTable(plan: Plan, { sides, investigation }: Search) {
   const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
   if (ofState.length === 0) return undefined
   const trial = await tryPlan(plan, sides, ofState, investigation.settings)
-  if (!mismatchOf(trial)) return undefined
+  if (!findFirstMismatch(trial)) return undefined
   // A prefix of a case may keep a clock value that the whole case rolls back.
   const settings = { ...investigation.settings, repeatsReference: !trial.evidence.unrepeated }
   const again = { settings, oracles: ofState }
@@ -164,7 +169,7 @@ async function findWrongTable(plan: Plan, { sides, investigation }: Search) {
     sides,
     again,
   )
-  const states = [reference, subject].flatMap(objectsOf)
+  const states = [reference, subject].flatMap(listStateObjectsPerNode)
   return states
     .flatMap((objects) => [...objects.keys()])
     .filter((name) => name.startsWith(ROWS) && !unrepeated?.objects.includes(name))
@@ -172,7 +177,7 @@ async function findWrongTable(plan: Plan, { sides, investigation }: Search) {
     ?.slice(ROWS.length)
 }
 
-function objectsOf({ state }: History): readonly ReadonlyMap<string, string>[] {
+function listStateObjectsPerNode({ state }: History): readonly ReadonlyMap<string, string>[] {
   return state.flatMap((report) => (report.kind === 'state' ? [report.objects] : []))
 }
 

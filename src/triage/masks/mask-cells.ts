@@ -6,7 +6,7 @@ import { inferSentFormats } from '../../judge/rows/sent-formats.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { parseDuckType } from '../../types/duck-type.js'
-import { valueDifferenceOf } from '../../values/compare/value-difference.js'
+import { classifyValueDifference } from '../../values/compare/value-difference.js'
 import { formatDifferencePattern } from '../identity/difference-pattern.js'
 
 /**
@@ -21,14 +21,14 @@ export function maskCells(
   const { columns } = reference
   const both = comparableRows(reference, inferSentFormats(subject, reference), types)
   const isKnown = (ours: Row, theirs: Row, at: number) =>
-    symptomAt(ours, theirs, columns[at], at) === shows
+    describeCellSymptom(ours, theirs, columns[at], at) === shows
   const corrected = correctRows(both, { isKnown, columns })
   const rows = both.subject.map((row) => corrected.get(row) ?? row)
   return [
     { ...reference, rows: both.reference },
     {
       ...subject,
-      columns: columns.map((column, at) => withSubjectName(column, subject.columns[at])),
+      columns: columns.map((column, at) => adoptSubjectColumnName(column, subject.columns[at])),
       rows,
     },
   ]
@@ -38,7 +38,7 @@ export function maskCells(
  * Returns the reference's column with the subject's name, except for COPY, whose result has no
  * column names.
  */
-function withSubjectName(column: Column, told: Column | undefined): Column {
+function adoptSubjectColumnName(column: Column, told: Column | undefined): Column {
   return told && !isUndescribed(told) ? { ...column, name: told.name } : column
 }
 
@@ -88,8 +88,15 @@ function findMatchingRow(
   )
 }
 
-function symptomAt(ours: Row, theirs: Row, column: Column | undefined, at: number): string {
+function describeCellSymptom(
+  ours: Row,
+  theirs: Row,
+  column: Column | undefined,
+  at: number,
+): string {
   const [left, right] = [ours[at] ?? null, theirs[at] ?? null]
   if (left === right || column?.type.kind !== 'duckdb') return ''
-  return formatDifferencePattern(valueDifferenceOf(left, right, parseDuckType(column.type.name)))
+  return formatDifferencePattern(
+    classifyValueDifference(left, right, parseDuckType(column.type.name)),
+  )
 }

@@ -1,4 +1,4 @@
-import { storedSummary } from '../../compat/mismatches.js'
+import { formatStoredSummary } from '../../compat/mismatches.js'
 import { typeName } from '../../judge/describe.js'
 import { findMisreadModifier } from '../../judge/rows/compare-rows.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
@@ -38,11 +38,12 @@ export function maskDifference(evidence: Evidence, mask: DifferenceMask): readon
   const reference = evidence.reference.records[stepIndex ?? -1]
   const subject = evidence.subject.records[stepIndex ?? -1]
   if (stepIndex === undefined || !subject) return []
-  if (mask.oracle.readsLog) return [withoutReport(evidence, subject, mask.mismatch)]
-  if (mask.oracle.judgesSubjectAlone) return [detachStep(evidence, subject, mask.mismatch)]
+  if (mask.oracle.readsLog) return [removeServerReport(evidence, subject, mask.mismatch)]
+  if (mask.oracle.judgesSubjectAlone)
+    return [excludeStepFromComparison(evidence, subject, mask.mismatch)]
   if (!reference) return []
   return listMaskedPairs(reference, subject, mask).map((pair) =>
-    withPair(evidence, stepIndex, pair),
+    replaceStepRecords(evidence, stepIndex, pair),
   )
 }
 
@@ -137,8 +138,8 @@ function isRepeatOf(one: Mismatch, first: Mismatch): boolean {
   return one.mismatch === 'value' || one.summary === first.summary
 }
 
-function withoutReport(evidence: Evidence, record: StepRecord, mismatch: Mismatch): Evidence {
-  const reports = record.reports?.filter(({ name }) => name !== storedSummary(mismatch))
+function removeServerReport(evidence: Evidence, record: StepRecord, mismatch: Mismatch): Evidence {
+  const reports = record.reports?.filter(({ name }) => name !== formatStoredSummary(mismatch))
   const records = evidence.subject.records.with(record.stepIndex, { ...record, reports })
   return { ...evidence, subject: { ...evidence.subject, records } }
 }
@@ -156,7 +157,11 @@ interface Pair {
   readonly subject: StepRecord
 }
 
-function withPair(evidence: Evidence, at: number, { reference, subject }: Pair): Evidence {
+function replaceStepRecords(
+  evidence: Evidence,
+  at: number,
+  { reference, subject }: Pair,
+): Evidence {
   const into = (side: 'reference' | 'subject', record: StepRecord) => ({
     ...evidence[side],
     records: evidence[side].records.with(at, record),
@@ -168,7 +173,11 @@ function withPair(evidence: Evidence, at: number, { reference, subject }: Pair):
  * Stops comparing a step with the other ways of sending its statement, and removes its protocol
  * violation or wrong tag.
  */
-function detachStep(evidence: Evidence, record: StepRecord, { mismatch }: Mismatch): Evidence {
+function excludeStepFromComparison(
+  evidence: Evidence,
+  record: StepRecord,
+  { mismatch }: Mismatch,
+): Evidence {
   const { stepIndex, outcomes } = record
   const kept = outcomes.map((outcome): Outcome => {
     if (outcome.kind === 'violation') return { kind: 'done', affected: undefined }
@@ -251,18 +260,21 @@ function maskOutcomes(
     case 'column-names':
       return [
         left,
-        { ...right, columns: right.columns.map((one, at) => named(one, left.columns[at])) },
+        {
+          ...right,
+          columns: right.columns.map((one, at) => copyColumnName(one, left.columns[at])),
+        },
       ]
     case 'type':
-      return [left, withTypeOf(left, right, mismatch)]
+      return [left, maskTypeMismatch(left, right, mismatch)]
     case 'value':
-      return withoutValues(left, right, { match, profile })
+      return maskValueMismatch(left, right, { match, profile })
     default:
       return [left, copyReferenceRows(left, right)]
   }
 }
 
-function named(column: Column, like: Column | undefined): Column {
+function copyColumnName(column: Column, like: Column | undefined): Column {
   return { ...column, name: like?.name ?? column.name }
 }
 
@@ -275,7 +287,7 @@ function copyReferenceRows(left: Rows, { tag, count }: Rows): Rows {
  * differ, or a binary column has OID 0, nothing is left to compare and the whole result is
  * replaced.
  */
-function withTypeOf(left: Rows, right: Rows, mismatch: Mismatch): Rows {
+function maskTypeMismatch(left: Rows, right: Rows, mismatch: Mismatch): Rows {
   const isBytes = ({ type }: Column) => type.kind === 'pg' && type.format && type.oid === 0
   if (left.columns.length !== right.columns.length || right.columns.some(isBytes))
     return copyReferenceRows(left, right)
@@ -289,18 +301,18 @@ function withTypeOf(left: Rows, right: Rows, mismatch: Mismatch): Rows {
   }, right)
 }
 
-function withoutValues(
+function maskValueMismatch(
   left: Rows,
   right: Rows,
   { match, profile }: Pick<DifferenceMask, 'match' | 'profile'>,
 ): OutcomePair {
   const { shows, types } = match ?? {}
   if (shows !== undefined) return maskCells(left, right, { shows, types: profile.types })
-  return types ? withoutCells(left, right, types) : [left, copyReferenceRows(left, right)]
+  return types ? nullifyCellsOfTypes(left, right, types) : [left, copyReferenceRows(left, right)]
 }
 
 /** Sets the cells of these types to NULL on both sides. */
-function withoutCells(left: Rows, right: Rows, types: readonly string[]): OutcomePair {
+function nullifyCellsOfTypes(left: Rows, right: Rows, types: readonly string[]): OutcomePair {
   const isMeant = left.columns.map(({ type }) => types.includes(typeName(type)))
   const blank = (rows: Rows): Rows => ({
     ...rows,

@@ -3,10 +3,10 @@ import type { Profile } from '../../model/profile.js'
 import { agree, mismatchesIn, type Oracle, type Verdict } from '../../model/verdict.js'
 import { type CaseDifference, isSameVerdict } from '../differences.js'
 import {
+  buildBaseSymptomKey,
+  buildDifferenceKey,
   type DifferenceKey,
-  differenceKeyOf,
   isReportingDifference,
-  symptomOf,
 } from '../identity/difference-key.js'
 import { rememberEvidence } from '../identity/seen-in.js'
 import { maskDifference, maskRepeats } from './mask-difference.js'
@@ -22,10 +22,10 @@ export function buildMaskedOracle(
   sought: CaseDifference,
 ): Oracle {
   const isSystematic = ({ key }: CaseDifference) =>
-    isReportingDifference(key) && symptomOf(key) !== symptomOf(sought.key)
+    isReportingDifference(key) && buildBaseSymptomKey(key) !== buildBaseSymptomKey(sought.key)
   const isSeen = (hit: CaseDifference, key: DifferenceKey): boolean => {
     if (isSystematic(hit) || hit.mismatch.stepIndex === sought.mismatch.stepIndex)
-      return symptomOf(hit.key) === symptomOf(key)
+      return buildBaseSymptomKey(hit.key) === buildBaseSymptomKey(key)
     return JSON.stringify(hit.key) === JSON.stringify(key)
   }
   // Do not mask an earlier difference that looks like the one sought, because that would hide both.
@@ -39,7 +39,7 @@ export function buildMaskedOracle(
     for (let evidence = all; ; ) {
       const verdict = oracle.judge(evidence, profile)
       if (verdict.kind !== 'mismatch') return verdict
-      const key = differenceKeyOf(oracle.name, verdict, { evidence, types: profile.types })
+      const key = buildDifferenceKey(oracle.name, verdict, { evidence, types: profile.types })
       const hit = own.find((one) => isSeen(one, key))
       const which = [hit?.key.shows, hit && isSystematic(hit) && verdict.summary]
       const place = JSON.stringify([verdict.stepIndex, hit?.key.kind, which])

@@ -1,14 +1,14 @@
 import { typeName } from '../../judge/describe.js'
 import { readAs } from '../../judge/rows/read-values.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
-import { parseDuckType, typeKey } from '../../types/duck-type.js'
+import { getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
 import { isFittingOid } from '../../types/fitting-oid.js'
 import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
-import { withoutTags } from '../../values/canonical.js'
+import { stripRawTextTags } from '../../values/canonical.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { sentText } from '../../values/postgres/cell-encoding.js'
-import { binaryReader } from '../../values/postgres/from-pg-binary.js'
-import { textReader } from '../../values/postgres/from-pg-text.js'
+import { createBinaryReader } from '../../values/postgres/from-pg-binary.js'
+import { getTextReader } from '../../values/postgres/from-pg-text.js'
 import { duckTypeOfOid } from '../../values/postgres/wire-canonical.js'
 
 /**
@@ -20,7 +20,7 @@ import { duckTypeOfOid } from '../../values/postgres/wire-canonical.js'
 export function retypeColumn(reference: Rows, subject: Rows, index: number): Rows {
   const [wanted, told] = [reference.columns[index], subject.columns[index]]
   if (!wanted || !told) return subject
-  const same = valuesByForm(reference.rows, index, wanted)
+  const same = indexValuesByTextForm(reference.rows, index, wanted)
   const mark = (cell: string) => `not ${typeName(wanted.type)}: ${cell}`
   const isBinary = told.type.kind === 'pg' && told.type.format === 'binary'
   const readers = isBinary ? listValidBinaryReaders(wanted) : []
@@ -31,8 +31,10 @@ export function retypeColumn(reference: Rows, subject: Rows, index: number): Row
     const read = parseAsReferenceType(cell, wanted)
     const forms = [
       `text ${read}`,
-      ...formsOf(readAs(cell, told.type) ?? cell, told),
-      ...readers.flatMap((one) => one(cell) ?? []).map((value) => `text ${withoutTags(value)}`),
+      ...listValueTextForms(readAs(cell, told.type) ?? cell, told),
+      ...readers
+        .flatMap((one) => one(cell) ?? [])
+        .map((value) => `text ${stripRawTextTags(value)}`),
     ]
     const found = forms.map((form) => same.get(form))
     return row.with(index, found.find((value) => value !== undefined) ?? read ?? mark(cell))
@@ -46,7 +48,7 @@ function listValidBinaryReaders({ type }: Column) {
   const wanted = parseDuckType(type.name)
   return [...Object.values(OID), ...ARRAY_OIDS]
     .filter((oid) => isFittingOid(wanted, oid))
-    .map((oid) => binaryReader(wanted, oid))
+    .map((oid) => createBinaryReader(wanted, oid))
 }
 
 /**
@@ -54,11 +56,11 @@ function listValidBinaryReaders({ type }: Column) {
  * it has the OID of text.
  */
 function parseAsReferenceType(cell: string, { type }: Column): string | undefined {
-  return type.kind === 'duckdb' ? textReader(parseDuckType(type.name))(cell) : undefined
+  return type.kind === 'duckdb' ? getTextReader(parseDuckType(type.name))(cell) : undefined
 }
 
 /** Indexes a reference column's values by every form in which a subject may send them. */
-function valuesByForm(
+function indexValuesByTextForm(
   rows: readonly Row[],
   index: number,
   column: Column,
@@ -67,28 +69,33 @@ function valuesByForm(
   for (const row of rows) {
     const cell = row[index] ?? null
     if (cell === null) continue
-    for (const form of formsOf(cell, column)) if (!values.has(form)) values.set(form, cell)
+    for (const form of listValueTextForms(cell, column))
+      if (!values.has(form)) values.set(form, cell)
   }
   return values
 }
 
 /** Lists the forms of a value: unchanged, as DuckDB prints it, and as a normalized number or timestamp. */
-function formsOf(cell: string, column: Column): readonly string[] {
+function listValueTextForms(cell: string, column: Column): readonly string[] {
   const type = column.type.kind === 'duckdb' ? parseDuckType(column.type.name) : undefined
   const printed = type && duckdbTextOf(cell, type)
-  const plain = isText(column) ? [] : [`plain ${plainForm(cell)}`]
-  return [`text ${withoutTags(cell)}`, ...(printed == null ? [] : [`text ${printed}`]), ...plain]
+  const plain = isText(column) ? [] : [`plain ${normalizeNumberOrTimestamp(cell)}`]
+  return [
+    `text ${stripRawTextTags(cell)}`,
+    ...(printed == null ? [] : [`text ${printed}`]),
+    ...plain,
+  ]
 }
 
 function isText({ type }: Column): boolean {
   const known = type.kind === 'duckdb' ? parseDuckType(type.name) : duckTypeOfOid(type.oid)
-  return known !== undefined && typeKey(known) === 'VARCHAR'
+  return known !== undefined && getBaseTypeName(known) === 'VARCHAR'
 }
 
 /** Strips the zeros that a number or timestamp has only because of its type. */
-function plainForm(cell: string): string {
-  if (/^-?\d+(?:\.\d+)?$/.test(cell)) return withoutZeros(cell)
-  if (/^-?\d+(?:\.\d+)?e[+-]?\d+$/i.test(cell)) return withoutZeros(expandExponent(cell))
+function normalizeNumberOrTimestamp(cell: string): string {
+  if (/^-?\d+(?:\.\d+)?$/.test(cell)) return trimTrailingZeros(cell)
+  if (/^-?\d+(?:\.\d+)?e[+-]?\d+$/i.test(cell)) return trimTrailingZeros(expandExponent(cell))
   const moment = cell.replace(/([+-]00)(?::00)*$/, '')
   return moment
     .replace(/(:\d\d\.\d*?)0+(?= BC|$)/, '$1')
@@ -96,7 +103,7 @@ function plainForm(cell: string): string {
     .replace(/ 00:00:00(?= BC|$)/, '')
 }
 
-function withoutZeros(number: string): string {
+function trimTrailingZeros(number: string): string {
   return number.includes('.') ? number.replace(/\.?0+$/, '') : number
 }
 

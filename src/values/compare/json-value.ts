@@ -28,7 +28,7 @@ class JsonReader extends TextScanner {
     if (this.skips('[')) return this.array(depth)
     if (this.skips('{')) return this.object(depth)
     const number = this.takes(NUMBER)
-    if (number !== undefined) return numberValue(number)
+    if (number !== undefined) return normalizeJsonNumber(number)
     return this.takes(WORD) ?? this.string()
   }
 
@@ -53,7 +53,7 @@ class JsonReader extends TextScanner {
       const value = key !== undefined && this.skips(':') ? this.value(depth + 1) : undefined
       if (key === undefined || value === undefined) return undefined
       entries.set(key, value)
-      if (this.skips('}')) return objectText(entries)
+      if (this.skips('}')) return formatSortedJsonObject(entries)
       if (!this.skips(',')) return undefined
     }
   }
@@ -77,13 +77,13 @@ class JsonReader extends TextScanner {
   }
 }
 
-function objectText(entries: ReadonlyMap<string, string>): string {
+function formatSortedJsonObject(entries: ReadonlyMap<string, string>): string {
   const keys = [...entries.keys()].sort()
   return `{${keys.map((key) => `${key}:${entries.get(key)}`).join(',')}}`
 }
 
 /** `1.50e2` and `150` both become `15e1`. */
-function numberValue(text: string): string {
+function normalizeJsonNumber(text: string): string {
   const [mantissa = '', power = '0'] = text.toLowerCase().split('e')
   const sign = mantissa.startsWith('-') ? '-' : ''
   const [whole = '', fraction = ''] = mantissa.slice(sign.length).split('.')

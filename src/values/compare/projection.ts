@@ -1,17 +1,17 @@
 import { unreachable } from '../../model/errors.js'
 import type { Cell } from '../../model/outcome.js'
 import type { Loss, Profile, Projection } from '../../model/profile.js'
-import { type DuckType, typeKey } from '../../types/duck-type.js'
-import { childrenOf } from '../../types/loss-on-wire.js'
-import { withoutTags } from '../canonical.js'
+import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
+import { listChildTypes } from '../../types/loss-on-wire.js'
+import { stripRawTextTags } from '../canonical.js'
 import { CANONICAL_FOLD, type CanonicalValueFold, foldCanonical } from '../canonical-tree.js'
 import { duckdbTextOf } from '../duckdb/canonical-to-duckdb.js'
-import { misreadValue, readMarkedText } from '../postgres/column-reader.js'
-import { doubleText } from '../text/number-text.js'
+import { readMarkedText, recoverIntendedValue } from '../postgres/column-reader.js'
+import { formatDouble } from '../text/number-text.js'
 import { normalizeJsonText } from './json-value.js'
 
 /** Applies a projection to a cell, so that cells that differ only in the lost information become equal. */
-export function project(cell: Cell, type: DuckType, as: Projection): Cell {
+export function applyProjection(cell: Cell, type: DuckType, as: Projection): Cell {
   return cell === null ? null : projectCell(cell, type, { as, hits: everywhere })
 }
 
@@ -22,13 +22,13 @@ export interface ColumnLoss extends Loss {
 }
 
 /** Lists what an endpoint loses from a column's type and the types nested in it. */
-export function lossesOf(type: DuckType, types: Profile['types']): readonly ColumnLoss[] {
+export function listColumnLosses(type: DuckType, types: Profile['types']): readonly ColumnLoss[] {
   const found = new Map<string, ColumnLoss>()
   const visit = (inner: DuckType): void => {
-    const of = typeKey(inner)
+    const of = getBaseTypeName(inner)
     const lossy = types.get(of)?.lossy
     if (lossy) found.set(of, { ...lossy, of })
-    for (const child of childrenOf(inner)) visit(child)
+    for (const child of listChildTypes(inner)) visit(child)
   }
   visit(type)
   return [...found.values()]
@@ -38,9 +38,9 @@ export function lossesOf(type: DuckType, types: Profile['types']): readonly Colu
  * Like `project`, but only changes values of the loss's type. Other parts of a nested value stay as
  * they are.
  */
-export function projectLoss(cell: Cell, type: DuckType, loss: ColumnLoss): Cell {
+export function applyLossProjection(cell: Cell, type: DuckType, loss: ColumnLoss): Cell {
   if (cell === null) return null
-  const hits = (inner: DuckType) => typeKey(inner) === loss.of
+  const hits = (inner: DuckType) => getBaseTypeName(inner) === loss.of
   return projectCell(cell, type, { as: loss.as, hits })
 }
 
@@ -57,31 +57,31 @@ const PRESENT = '*'
 function projectCell(cell: string, type: DuckType, { as, hits }: ProjectionScope): Cell {
   switch (as) {
     case 'spelling':
-      return misreadValue(cell, type) ?? cell
+      return recoverIntendedValue(cell, type) ?? cell
     case 'untagged':
-      return withoutTags(cell)
+      return stripRawTextTags(cell)
     case 'text':
       return readMarkedText(cell, type) ?? duckdbTextOf(cell, type)
     case 'presence':
-      return hits(type) ? PRESENT : onLeaves(cell, type, hits, () => PRESENT)
+      return hits(type) ? PRESENT : mapMatchingLeaves(cell, type, hits, () => PRESENT)
     case 'milliseconds':
-      return onLeaves(cell, type, hits, (text, leaf) => truncateFraction(text, leaf, 3))
+      return mapMatchingLeaves(cell, type, hits, (text, leaf) => truncateFraction(text, leaf, 3))
     case 'microseconds':
-      return onLeaves(cell, type, hits, (text, leaf) => truncateFraction(text, leaf, 6))
+      return mapMatchingLeaves(cell, type, hits, (text, leaf) => truncateFraction(text, leaf, 6))
     case 'double':
-      return onLeaves(cell, type, hits, nearestDouble)
+      return mapMatchingLeaves(cell, type, hits, roundToNearestDouble)
     case 'json-value':
-      return onLeaves(cell, type, hits, (text, leaf) =>
-        typeKey(leaf) === 'JSON' ? normalizeJsonText(text) : text,
+      return mapMatchingLeaves(cell, type, hits, (text, leaf) =>
+        getBaseTypeName(leaf) === 'JSON' ? normalizeJsonText(text) : text,
       )
     case 'any-field-order':
-      return foldCanonical(cell, type, sortingFold(hits))
+      return foldCanonical(cell, type, createFieldSortingFold(hits))
     default:
       return unreachable(as)
   }
 }
 
-function onLeaves(
+function mapMatchingLeaves(
   cell: string,
   type: DuckType,
   hits: (type: DuckType) => boolean,
@@ -96,7 +96,7 @@ const CLOCKED = /^TIME(?:STAMP)?(?:_S|_MS|_NS|TZ| WITH TIME ZONE)?$/
 
 /** Keeps the first `digits` digits of a second's fraction. An INTERVAL is counted in microseconds. */
 function truncateFraction(text: string, type: DuckType, digits: number): string {
-  const key = typeKey(type)
+  const key = getBaseTypeName(type)
   if (CLOCKED.test(key)) return text.replace(/(\.\d+)/, (all) => all.slice(0, digits + 1))
   if (key !== 'INTERVAL' || digits > 3) return text
   return text.replace(/(-?\d+) microseconds$/, (_, micros: string) => {
@@ -108,19 +108,20 @@ function truncateFraction(text: string, type: DuckType, digits: number): string 
 const NUMBER = /^-?\d+(?:\.\d+)?(?:e[+-]?\d+)?$/
 const NUMERIC = /^(?:DECIMAL|DOUBLE|FLOAT|BIGNUM|U?(?:TINY|SMALL|HUGE|BIG)?INT(?:EGER)?)$/
 
-function nearestDouble(text: string, type: DuckType): string {
-  const isNumber = NUMERIC.test(typeKey(type)) && NUMBER.test(text)
-  return isNumber ? doubleText(Number(text)) : text
+function roundToNearestDouble(text: string, type: DuckType): string {
+  const isNumber = NUMERIC.test(getBaseTypeName(type)) && NUMBER.test(text)
+  return isNumber ? formatDouble(Number(text)) : text
 }
 
 /** Sorts the fields of a struct by name, so that their order does not matter. */
-function sortingFold(hits: (type: DuckType) => boolean): CanonicalValueFold {
+function createFieldSortingFold(hits: (type: DuckType) => boolean): CanonicalValueFold {
   return {
     ...CANONICAL_FOLD,
-    struct: (entries, type) => CANONICAL_FOLD.struct(hits(type) ? sorted(entries) : entries, type),
+    struct: (entries, type) =>
+      CANONICAL_FOLD.struct(hits(type) ? sortEntriesByName(entries) : entries, type),
   }
 }
 
-function sorted(entries: readonly (readonly [string, string])[]) {
+function sortEntriesByName(entries: readonly (readonly [string, string])[]) {
   return [...entries].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
 }

@@ -1,15 +1,15 @@
 import { SYMPTOMS } from '../../compat/symptoms.js'
 import type { Cell } from '../../model/outcome.js'
-import { type DuckType, typeKey } from '../../types/duck-type.js'
-import { misreadValue } from '../postgres/column-reader.js'
+import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
+import { recoverIntendedValue } from '../postgres/column-reader.js'
 import { normalizeJsonText } from './json-value.js'
-import { type ValueTree, valueTree } from './value-tree.js'
+import { parseValueTree, type ValueTree } from './value-tree.js'
 
 /** A relative difference below this counts as rounding. */
 const ROUNDING_SHARE_MAX = 1e-6
 
 function classifyNumberDifference(left: string, right: string): string {
-  const [one, other] = [numberClass(left), numberClass(right)]
+  const [one, other] = [classifyNumber(left), classifyNumber(right)]
   if (one !== 'a number' || other !== 'a number') {
     return one === other ? 'sign' : `${one} became ${other}`
   }
@@ -17,10 +17,12 @@ function classifyNumberDifference(left: string, right: string): string {
   const [wanted, got] = [Number(left), Number(right)]
   if (isWrapped(left, right)) return 'wrapped'
   if (Math.abs(wanted - got) <= Math.abs(wanted) * ROUNDING_SHARE_MAX) return 'rounded'
-  return digitsOf(left) === digitsOf(right) ? 'decimal point' : 'another number'
+  return extractSignificantDigits(left) === extractSignificantDigits(right)
+    ? 'decimal point'
+    : 'another number'
 }
 
-function numberClass(text: string): string {
+function classifyNumber(text: string): string {
   if (/^-?inf$/.test(text)) return 'infinity'
   if (text === 'nan') return 'nan'
   return text === '-0' ? '-0' : 'a number'
@@ -34,7 +36,7 @@ function isWrapped(left: string, right: string): boolean {
 }
 
 /** The significant digits, without sign, decimal point and exponent. */
-function digitsOf(text: string): string {
+function extractSignificantDigits(text: string): string {
   return text
     .replace(/e.*$/i, '')
     .replace(/[-.]/g, '')
@@ -58,15 +60,19 @@ export interface ValueDifference {
  * Classifies how the subject's canonical cell differs from the reference's, including cells that
  * could not be decoded.
  */
-export function valueDifferenceOf(reference: Cell, subject: Cell, type: DuckType): ValueDifference {
-  const intended = subject === null ? undefined : misreadValue(subject, type)
+export function classifyValueDifference(
+  reference: Cell,
+  subject: Cell,
+  type: DuckType,
+): ValueDifference {
+  const intended = subject === null ? undefined : recoverIntendedValue(subject, type)
   if (intended !== undefined && intended === reference)
-    return { ...innermost(type), how: SYMPTOMS.misread }
-  if (intended !== undefined) return valueDifferenceOf(reference, intended, type)
-  const [left, right] = [valueTree(reference, type), valueTree(subject, type)]
-  if (left && right) return differenceOf(left, right, { type, inside: [] })
-  const how = `${classOf(reference, type)} became ${isEmptyMark(subject) ? 'an empty text' : 'no value'}`
-  return { ...innermost(type), how }
+    return { ...findInnermostType(type), how: SYMPTOMS.misread }
+  if (intended !== undefined) return classifyValueDifference(reference, intended, type)
+  const [left, right] = [parseValueTree(reference, type), parseValueTree(subject, type)]
+  if (left && right) return classifyTreeDifference(left, right, { type, inside: [] })
+  const how = `${classifyExpectedValue(reference, type)} became ${isEmptyMark(subject) ? 'an empty text' : 'no value'}`
+  return { ...findInnermostType(type), how }
 }
 
 interface NestedType {
@@ -74,27 +80,30 @@ interface NestedType {
   readonly inside: readonly string[]
 }
 
-function differenceOf(
+function classifyTreeDifference(
   left: ValueTree,
   right: ValueTree,
   { type, inside }: NestedType,
 ): ValueDifference {
-  const here = (how: string): ValueDifference => ({ type: typeKey(type), inside, how })
+  const here = (how: string): ValueDifference => ({ type: getBaseTypeName(type), inside, how })
   if (left.kind === 'leaf' || right.kind === 'leaf') {
-    return here(classifyLeafDifference(cellOf(left), cellOf(right), type))
+    return here(classifyLeafDifference(collapseTreeToCell(left), collapseTreeToCell(right), type))
   }
-  const [ours, theirs] = [childrenOf(left, type), childrenOf(right, type)]
+  const [ours, theirs] = [listTypedChildren(left, type), listTypedChildren(right, type)]
   const reordered = describeElementChange(ours, theirs)
   if (reordered) return here(reordered)
   const at = ours.findIndex((child, index) => !isSame(child.value, theirs[index]?.value))
   const [one, other] = [ours[at], theirs[at]]
   if (!one || !other) return here('another value')
   const kind = type.id === 'ARRAY' ? 'LIST' : type.id
-  return differenceOf(one.value, other.value, { type: one.type, inside: [...inside, kind] })
+  return classifyTreeDifference(one.value, other.value, {
+    type: one.type,
+    inside: [...inside, kind],
+  })
 }
 
 /** When a nested value is compared with a NULL, only whether it is empty matters. */
-function cellOf(tree: ValueTree): Cell {
+function collapseTreeToCell(tree: ValueTree): Cell {
   if (tree.kind === 'leaf') return tree.cell
   const size = tree.kind === 'list' ? tree.items.length : tree.entries.length
   return size === 0 ? '' : '…'
@@ -105,7 +114,7 @@ interface Child {
   readonly value: ValueTree
 }
 
-function childrenOf(tree: ValueTree, type: DuckType): readonly Child[] {
+function listTypedChildren(tree: ValueTree, type: DuckType): readonly Child[] {
   if (tree.kind === 'list' && (type.id === 'LIST' || type.id === 'ARRAY')) {
     return tree.items.map((value) => ({ type: type.child, value }))
   }
@@ -147,17 +156,17 @@ function isSame(one: ValueTree, other: ValueTree | undefined): boolean {
 
 function classifyLeafDifference(left: Cell, right: Cell, type: DuckType): string {
   if (left === null) return `NULL became ${right === '' ? 'empty' : 'a value'}`
-  if (right === null) return `${classOf(left, type)} became NULL`
+  if (right === null) return `${classifyExpectedValue(left, type)} became NULL`
   if (isMark(right)) {
-    return `${classOf(left, type)} became ${isEmptyMark(right) ? 'an empty text' : 'no value'}`
+    return `${classifyExpectedValue(left, type)} became ${isEmptyMark(right) ? 'an empty text' : 'no value'}`
   }
   return classifyScalarDifference(left, right, type)
 }
 
 function classifyScalarDifference(left: string, right: string, type: DuckType): string {
-  const key = typeKey(type)
+  const key = getBaseTypeName(type)
   if (isNumber(key)) return classifyNumberDifference(left, right)
-  if (isTime(key)) return timeDifference(left, right)
+  if (isTime(key)) return describeTemporalDifference(left, right)
   if (key === 'JSON')
     return normalizeJsonText(left) === normalizeJsonText(right)
       ? 'spelling'
@@ -177,11 +186,12 @@ function classifyTextDifference(left: string, right: string): string {
 }
 
 /** Classifies the expected value. Special values such as NULL, empty and infinity get their own names. */
-function classOf(cell: Cell, type: DuckType): string {
+function classifyExpectedValue(cell: Cell, type: DuckType): string {
   if (cell === null) return 'NULL'
   if (cell === '' || cell === '[]' || cell === '{}' || cell === '\\x') return 'empty'
   const particular = /^-?(inf|nan|infinity)$/.exec(cell)?.[1]
-  if (particular && typeKey(type) !== 'VARCHAR') return particular.replace(/^inf$/, 'infinity')
+  if (particular && getBaseTypeName(type) !== 'VARCHAR')
+    return particular.replace(/^inf$/, 'infinity')
   if (/^null$/i.test(cell)) return "'NULL'"
   return 'a value'
 }
@@ -196,17 +206,20 @@ function isEmptyMark(cell: Cell): boolean {
 }
 
 /** For a value that could not be parsed, returns the innermost element type and the containers around it. */
-function innermost(type: DuckType, inside: readonly string[] = []): Omit<ValueDifference, 'how'> {
+function findInnermostType(
+  type: DuckType,
+  inside: readonly string[] = [],
+): Omit<ValueDifference, 'how'> {
   switch (type.id) {
     case 'LIST':
     case 'ARRAY':
-      return innermost(type.child, [...inside, 'LIST'])
+      return findInnermostType(type.child, [...inside, 'LIST'])
     case 'MAP':
-      return innermost(type.value, [...inside, 'MAP'])
+      return findInnermostType(type.value, [...inside, 'MAP'])
     case 'STRUCT':
       return { type: 'STRUCT', inside }
     default:
-      return { type: typeKey(type), inside }
+      return { type: getBaseTypeName(type), inside }
   }
 }
 
@@ -233,18 +246,18 @@ const INTERVAL = /^(?<months>-?\d+) months (?<days>-?\d+) days (?<microseconds>-
  * Names the parts of a date, time or interval that differ. It omits which fractional digits differ,
  * because that depends on the value.
  */
-export function timeDifference(left: string, right: string): string {
-  const [one, other] = [partsOf(left), partsOf(right)]
-  if (!one || !other) return `${momentClass(left)} became ${momentClass(right)}`
+export function describeTemporalDifference(left: string, right: string): string {
+  const [one, other] = [parseTemporalParts(left), parseTemporalParts(right)]
+  if (!one || !other) return `${classifyTemporalValue(left)} became ${classifyTemporalValue(right)}`
   const names = [...new Set([...Object.keys(one), ...Object.keys(other)])]
   const differing = names.filter((name) => one[name] !== other[name])
   return differing.join(', ')
 }
 
-function partsOf(text: string): Record<string, string | undefined> | undefined {
+function parseTemporalParts(text: string): Record<string, string | undefined> | undefined {
   return (MOMENT.exec(text) ?? INTERVAL.exec(text))?.groups
 }
 
-function momentClass(text: string): string {
+function classifyTemporalValue(text: string): string {
   return /^-?infinity$/.test(text) ? 'infinity' : 'a moment'
 }

@@ -13,23 +13,23 @@ export type ValueTree =
     }
 
 /** Splits a canonical cell into its parts by type; undefined if the text is not canonical. */
-export function valueTree(cell: Cell, type: DuckType): ValueTree | undefined {
-  if (cell === null) return leaf(cell, type)
+export function parseValueTree(cell: Cell, type: DuckType): ValueTree | undefined {
+  if (cell === null) return createLeafNode(cell, type)
   const text = foldCanonical(cell, type, {
-    leaf: (value, of) => JSON.stringify(leaf(value, of)),
-    element: (value, of) => value ?? JSON.stringify(leaf(null, of)),
+    leaf: (value, of) => JSON.stringify(createLeafNode(value, of)),
+    element: (value, of) => value ?? JSON.stringify(createLeafNode(null, of)),
     list: (items) => `{"kind":"list","items":[${items.join()}]}`,
-    map: (entries) => entriesText('map', entries),
-    struct: (entries) => entriesText('struct', entries),
+    map: (entries) => serializeEntries('map', entries),
+    struct: (entries) => serializeEntries('struct', entries),
   })
   return text === cell || text === null ? undefined : (JSON.parse(text) as ValueTree)
 }
 
-function leaf(cell: Cell, type: DuckType): ValueTree {
+function createLeafNode(cell: Cell, type: DuckType): ValueTree {
   return { kind: 'leaf', type: type.name, cell }
 }
 
-function entriesText(
+function serializeEntries(
   kind: 'struct' | 'map',
   entries: readonly (readonly [key: string, value: string])[],
 ): string {

@@ -2,38 +2,46 @@ import { unreachable } from '../../model/errors.js'
 import type { Cell } from '../../model/outcome.js'
 import type { DuckType, Field } from '../../types/duck-type.js'
 import { isTextual } from '../../types/opaque-types.js'
-import { elementText, listText, mapText, rawText, structText } from '../canonical.js'
-import { duckdbText, structValues } from './duckdb-text.js'
-import { fromScalar, readValuePart } from './from-scalar.js'
+import {
+  formatCanonicalElement,
+  formatCanonicalMap,
+  formatCanonicalStruct,
+  listText,
+  markAsRawText,
+} from '../canonical.js'
+import { formatAsDuckDBText, listStructValues } from './duckdb-text.js'
+import { canonicalizeScalar, readValuePart } from './from-scalar.js'
 
 /**
  * Converts a node-api value to canonical text. A struct arrives as `{entries: {name: value}}`, or
  * as `{fields: [value]}` in type order.
  */
-export function fromDuckDB(value: unknown, type: DuckType): Cell {
+export function canonicalizeDuckDBValue(value: unknown, type: DuckType): Cell {
   if (value === null || value === undefined) return null
   if (isTextual(type)) {
     const tags: string[] = []
-    return rawText(duckdbText(value, type, tags) ?? 'NULL', tags)
+    return markAsRawText(formatAsDuckDBText(value, type, tags) ?? 'NULL', tags)
   }
   switch (type.id) {
     case 'LIST':
     case 'ARRAY':
       return listText(
-        readValuePart<unknown[]>(value, 'items').map((item) => element(item, type.child)),
+        readValuePart<unknown[]>(value, 'items').map((item) =>
+          canonicalizeElement(item, type.child),
+        ),
       )
     case 'STRUCT':
-      return structText(
-        structValues(value, type.fields).map((item, i) => {
+      return formatCanonicalStruct(
+        listStructValues(value, type.fields).map((item, i) => {
           const field = type.fields[i] as Field
-          return [field.name, element(item, field.type)]
+          return [field.name, canonicalizeElement(item, field.type)]
         }),
       )
     case 'MAP':
-      return mapText(
+      return formatCanonicalMap(
         readValuePart<{ key: unknown; value: unknown }[]>(value, 'entries').map((entry) => [
-          element(entry.key, type.key),
-          element(entry.value, type.value),
+          canonicalizeElement(entry.key, type.key),
+          canonicalizeElement(entry.value, type.value),
         ]),
       )
     case 'UNION':
@@ -41,10 +49,10 @@ export function fromDuckDB(value: unknown, type: DuckType): Cell {
     case 'ENUM':
     case 'DECIMAL':
     case 'SCALAR':
-      return fromScalar(value, type)
+      return canonicalizeScalar(value, type)
   }
 }
 
-function element(value: unknown, type: DuckType): string {
-  return elementText(fromDuckDB(value, type), type)
+function canonicalizeElement(value: unknown, type: DuckType): string {
+  return formatCanonicalElement(canonicalizeDuckDBValue(value, type), type)
 }

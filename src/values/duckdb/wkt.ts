@@ -1,5 +1,5 @@
-import { doubleText } from '../text/number-text.js'
-import { floatingText } from './duckdb-scalar-text.js'
+import { formatDouble } from '../text/number-text.js'
+import { formatDuckDBFloat } from './duckdb-scalar-text.js'
 
 const NAMES = [
   '',
@@ -13,7 +13,7 @@ const NAMES = [
 ] as const
 
 /** Converts well-known binary (OGC 06-103r4) to DuckDB's text: `POINT (1 2)`. Throws RangeError for other bytes. */
-export function geometryText(bytes: Uint8Array): string {
+export function convertWkbToWkt(bytes: Uint8Array): string {
   const reader = new WkbReader(bytes)
   const text = reader.geometry(true)
   if (!reader.isAtEnd) throw new RangeError('bytes after the end of a geometry')
@@ -50,12 +50,12 @@ class WkbReader {
     switch (kind) {
       case 1: {
         const point = this.point(width)
-        return point.every(Number.isNaN) ? 'EMPTY' : `(${coordinates(point)})`
+        return point.every(Number.isNaN) ? 'EMPTY' : `(${formatCoordinates(point)})`
       }
       case 2:
-        return this.list(() => coordinates(this.point(width)))
+        return this.list(() => formatCoordinates(this.point(width)))
       case 3:
-        return this.list(() => this.list(() => coordinates(this.point(width))))
+        return this.list(() => this.list(() => formatCoordinates(this.point(width))))
       case 4:
         return this.list(() => this.geometry(false).replace(/^\((.*)\)$/, '$1'))
       default:
@@ -81,6 +81,6 @@ class WkbReader {
   }
 }
 
-function coordinates(point: readonly number[]): string {
-  return point.map((value) => floatingText(doubleText(value)).replace(/\.0$/, '')).join(' ')
+function formatCoordinates(point: readonly number[]): string {
+  return point.map((value) => formatDuckDBFloat(formatDouble(value)).replace(/\.0$/, '')).join(' ')
 }

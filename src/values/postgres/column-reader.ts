@@ -1,11 +1,11 @@
 import type { Cell, DeclaredType } from '../../model/outcome.js'
 import type { DuckType } from '../../types/duck-type.js'
-import { pgTypeOf } from '../../types/sql-types.js'
+import { findPgTypeByOid } from '../../types/sql-types.js'
 import { CANONICAL_FOLD, foldCanonical } from '../canonical-tree.js'
-import { hexOf } from '../text/byte-string.js'
-import { binaryReader, textReaderFor } from './from-pg-binary.js'
-import { textReader } from './from-pg-text.js'
-import { misreadCheck } from './misread-text.js'
+import { formatBytesAsHex } from '../text/byte-string.js'
+import { createBinaryReader, selectTextReader } from './from-pg-binary.js'
+import { getTextReader } from './from-pg-text.js'
+import { createMisreadCheck } from './misread-text.js'
 
 type WireType = Extract<DeclaredType, { readonly kind: 'pg' }>
 
@@ -19,14 +19,15 @@ const BYTES_SHOWN_MAX = 256
  */
 export function columnReader(type: DuckType, from: DeclaredType): (cell: Cell) => Cell {
   if (from.kind === 'duckdb') return (cell) => cell
-  const read = cellDecoder(type, from)
+  const read = createCellDecoder(type, from)
   if (from.format === 'binary')
     return (cell) =>
       cell === null
         ? null
-        : (read(cell) ?? `${NOT}${type.name} (oid ${from.oid}): ${bytesShown(cell)}`)
-  if (from.isRead) return (cell) => (cell === null ? null : asType(cell, type, read))
-  const misread = misreadCheck(type, from)
+        : (read(cell) ?? `${NOT}${type.name} (oid ${from.oid}): ${formatBytesPreview(cell)}`)
+  if (from.isRead)
+    return (cell) => (cell === null ? null : convertToReferenceType(cell, type, read))
+  const misread = createMisreadCheck(type, from)
   return (cell) => {
     if (cell === null) return null
     const value = read(cell)
@@ -40,8 +41,12 @@ export function columnReader(type: DuckType, from: DeclaredType): (cell: Cell) =
  * Converts a cell that was already decoded by its declared type to the reference's type, which may
  * have a different scale, for example.
  */
-function asType(cell: string, type: DuckType, read: ReturnType<typeof cellDecoder>): Cell {
-  const leaf = (text: string, of: DuckType) => textReader(of)(text) ?? text
+function convertToReferenceType(
+  cell: string,
+  type: DuckType,
+  read: ReturnType<typeof createCellDecoder>,
+): Cell {
+  const leaf = (text: string, of: DuckType) => getTextReader(of)(text) ?? text
   const isList = type.id === 'LIST' || type.id === 'ARRAY'
   return isList ? foldCanonical(cell, type, { ...CANONICAL_FOLD, leaf }) : (read(cell) ?? cell)
 }
@@ -50,16 +55,19 @@ function asType(cell: string, type: DuckType, read: ReturnType<typeof cellDecode
  * Returns a decoder for the format that a column declares. It returns undefined for a cell that is
  * invalid for the type.
  */
-export function cellDecoder(type: DuckType, from: WireType): (cell: string) => string | undefined {
+export function createCellDecoder(
+  type: DuckType,
+  from: WireType,
+): (cell: string) => string | undefined {
   return from.format === 'binary'
-    ? binaryReader(type, from.oid)
-    : textReaderFor(type, pgTypeOf(from.oid)?.kind)
+    ? createBinaryReader(type, from.oid)
+    : selectTextReader(type, findPgTypeByOid(from.oid)?.kind)
 }
 
 const NOT = 'not '
 
-function bytesShown(cell: string): string {
-  const shown = hexOf(cell, 0, Math.min(cell.length, BYTES_SHOWN_MAX))
+function formatBytesPreview(cell: string): string {
+  const shown = formatBytesAsHex(cell, 0, Math.min(cell.length, BYTES_SHOWN_MAX))
   return cell.length > BYTES_SHOWN_MAX
     ? `bytes ${shown}... (${cell.length} in all)`
     : `bytes ${shown}`
@@ -93,10 +101,10 @@ export function parseMarked(
  * Returns the intended value of a cell that was marked because clients would misread it, or
  * undefined for other cells.
  */
-export function misreadValue(cell: string, type: DuckType): string | undefined {
+export function recoverIntendedValue(cell: string, type: DuckType): string | undefined {
   if (!cell.startsWith(`${NOT}${type.name} (`) || cell.startsWith(`${NOT}${type.name} (oid `)) {
     return undefined
   }
   const text = readMarkedText(cell, type)
-  return text === undefined ? undefined : textReader(type)(text)
+  return text === undefined ? undefined : getTextReader(type)(text)
 }

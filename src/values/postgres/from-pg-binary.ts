@@ -1,14 +1,14 @@
-import { type DuckType, typeKey } from '../../types/duck-type.js'
+import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
 import {
+  findPgTypeByOid,
+  getPgKindOfSharedType,
   isCreatedType,
   type OidType,
   type PgKind,
-  pgTypeOf,
-  sharedKind,
 } from '../../types/sql-types.js'
-import { rawText } from '../canonical.js'
-import { geometryText } from '../duckdb/wkt.js'
-import { arrayText, jsonReader, textReader } from './from-pg-text.js'
+import { markAsRawText } from '../canonical.js'
+import { convertWkbToWkt } from '../duckdb/wkt.js'
+import { canonicalizeArray, createJsonReader, getTextReader } from './from-pg-text.js'
 import { readBinaryArray } from './pg-binary-array.js'
 import { BINARY, hasSameForm } from './pg-binary-scalars.js'
 import { readDuckBlob, type TextReader } from './scalar-readers.js'
@@ -18,38 +18,41 @@ import { readDuckBlob, type TextReader } from './scalar-readers.js'
  * determines how to decode the bytes, and the type how to format the value: an INTEGER may arrive
  * as int8. The reader returns undefined for invalid bytes.
  */
-export function binaryReader(type: DuckType, oid: number): TextReader {
-  const known = oid === 0 ? assumeUndeclaredType(type) : (pgTypeOf(oid) ?? createdType(type, oid))
+export function createBinaryReader(type: DuckType, oid: number): TextReader {
+  const known =
+    oid === 0 ? assumeUndeclaredType(type) : (findPgTypeByOid(oid) ?? resolveEnumOidType(type, oid))
   if (!known) return () => undefined
-  return known.isArray ? arrayReader(type, known.kind) : scalarReader(type, known.kind)
+  return known.isArray
+    ? createBinaryArrayReader(type, known.kind)
+    : createBinaryScalarReader(type, known.kind)
 }
 
 /** Without a declared type, as in COPY, assumes the equivalent PostgreSQL type. BIT is not supported. */
 function assumeUndeclaredType(type: DuckType): OidType | undefined {
   const isArray = type.id === 'LIST' || type.id === 'ARRAY'
-  const kind = sharedKind(isArray ? type.child.name : typeKey(type))
+  const kind = getPgKindOfSharedType(isArray ? type.child.name : getBaseTypeName(type))
   return kind === undefined || kind === 'varbit' ? undefined : { kind, isArray }
 }
 
 /** In PostgreSQL, each ENUM and its array type have their own OIDs. The binary value is the label's text. */
-function createdType(type: DuckType, oid: number): OidType | undefined {
+function resolveEnumOidType(type: DuckType, oid: number): OidType | undefined {
   const isArray = type.id === 'LIST' || type.id === 'ARRAY'
   const isEnum = (isArray ? type.child : type).id === 'ENUM'
   return isEnum && isCreatedType(oid) ? { kind: 'text', isArray } : undefined
 }
 
-function arrayReader(type: DuckType, kind: PgKind): TextReader {
+function createBinaryArrayReader(type: DuckType, kind: PgKind): TextReader {
   if (type.id !== 'LIST' && type.id !== 'ARRAY') return () => undefined
   return (cell) => {
     const elements = readBinaryArray(cell, kind)
-    return elements && arrayText(elements, type)
+    return elements && canonicalizeArray(elements, type)
   }
 }
 
-function scalarReader(type: DuckType, kind: PgKind): TextReader {
+function createBinaryScalarReader(type: DuckType, kind: PgKind): TextReader {
   const decode = BINARY[kind]
   if (hasSameForm(kind, type.name)) return (cell) => decode(cell, 0, cell.length)
-  const read = textReaderFor(type, kind)
+  const read = selectTextReader(type, kind)
   return (cell) => {
     const text = decode(cell, 0, cell.length)
     return text === undefined ? undefined : read(text)
@@ -60,17 +63,17 @@ function scalarReader(type: DuckType, kind: PgKind): TextReader {
  * Selects the text reader for a column. A BLOB in a text column uses DuckDB's format, in which
  * `\x61b` is valid, unlike in PostgreSQL's.
  */
-export function textReaderFor(type: DuckType, kind: PgKind | undefined): TextReader {
-  if (kind === 'json' || kind === 'jsonb') return jsonReader(type)
-  if (kind === 'bytea' && typeKey(type) === 'GEOMETRY') return readWellKnownBinary
-  return kind === 'text' && type.name === 'BLOB' ? readDuckBlob : textReader(type)
+export function selectTextReader(type: DuckType, kind: PgKind | undefined): TextReader {
+  if (kind === 'json' || kind === 'jsonb') return createJsonReader(type)
+  if (kind === 'bytea' && getBaseTypeName(type) === 'GEOMETRY') return readWellKnownBinary
+  return kind === 'text' && type.name === 'BLOB' ? readDuckBlob : getTextReader(type)
 }
 
 /** Reads a geometry from the text of a bytea. */
 function readWellKnownBinary(text: string): string | undefined {
   if (!/^\\x[\da-f]*$/i.test(text) || text.length % 2 === 1) return undefined
   try {
-    return rawText(geometryText(Buffer.from(text.slice(2), 'hex')))
+    return markAsRawText(convertWkbToWkt(Buffer.from(text.slice(2), 'hex')))
   } catch (error) {
     if (error instanceof RangeError) return undefined
     throw error

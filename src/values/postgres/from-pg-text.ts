@@ -1,11 +1,16 @@
 import { type DuckType, isList, type ListType } from '../../types/duck-type.js'
 import { isTextual } from '../../types/opaque-types.js'
-import { isQuoted, listText, rawText } from '../canonical.js'
+import { isQuoted, listText, markAsRawText } from '../canonical.js'
 import { CANONICAL_FOLD, foldNested, type NestedSyntax } from '../canonical-tree.js'
-import { nestedText } from '../duckdb/duckdb-text.js'
-import { bareUpTo, withoutEscapes } from '../text/text-scanner.js'
+import { quoteNestedTextIfNeeded } from '../duckdb/duckdb-text.js'
+import { buildUnquotedValuePattern, removeBackslashEscapes } from '../text/text-scanner.js'
 import { type ArrayElement, parseArrayText } from './pg-array-text.js'
-import { decimalReader, readDuckBlob, scalarReader, type TextReader } from './scalar-readers.js'
+import {
+  createDecimalReader,
+  getScalarReader,
+  readDuckBlob,
+  type TextReader,
+} from './scalar-readers.js'
 
 const readers = new WeakMap<DuckType, TextReader>()
 
@@ -13,7 +18,7 @@ const readers = new WeakMap<DuckType, TextReader>()
  * Returns a reader that converts text to canonical text, or to undefined if it is invalid. The
  * reference's type decides the meaning: `t` is true only for a BOOLEAN.
  */
-export function textReader(type: DuckType): TextReader {
+export function getTextReader(type: DuckType): TextReader {
   const known = readers.get(type)
   if (known) return known
   const reader = makeReader(type)
@@ -24,7 +29,7 @@ export function textReader(type: DuckType): TextReader {
 function makeReader(type: DuckType): TextReader {
   switch (type.id) {
     case 'DECIMAL':
-      return decimalReader(type.scale)
+      return createDecimalReader(type.scale)
     case 'ENUM': {
       const labels = new Set(type.labels)
       return (text) => (labels.has(text) ? text : undefined)
@@ -36,10 +41,10 @@ function makeReader(type: DuckType): TextReader {
     case 'MAP':
     case 'UNION':
       return isTextual(type)
-        ? (text) => rawText(text)
+        ? (text) => markAsRawText(text)
         : (text) => decodeNestedText(text, type, readInside)
     case 'SCALAR':
-      return isTextual(type) ? (text) => rawText(text) : scalarReader(type.name)
+      return isTextual(type) ? (text) => markAsRawText(text) : getScalarReader(type.name)
   }
 }
 
@@ -50,16 +55,19 @@ function makeReader(type: DuckType): TextReader {
 function listReader(type: ListType): TextReader {
   return (text) => {
     const elements = parseArrayText(text)
-    if (elements) return arrayText(elements, type)
-    return isTextual(type) ? rawText(text) : decodeNestedText(text, type, readInside)
+    if (elements) return canonicalizeArray(elements, type)
+    return isTextual(type) ? markAsRawText(text) : decodeNestedText(text, type, readInside)
   }
 }
 
 /** Builds a list's canonical text from the texts of its elements. Undefined if any element is invalid. */
-export function arrayText(elements: readonly ArrayElement[], type: ListType): string | undefined {
-  if (isTextual(type)) return textualArray(elements, type)
+export function canonicalizeArray(
+  elements: readonly ArrayElement[],
+  type: ListType,
+): string | undefined {
+  if (isTextual(type)) return formatArrayAsRawText(elements, type)
   const { child } = type
-  const read = textReader(child)
+  const read = getTextReader(child)
   const quoted = isQuoted(child)
   const texts: string[] = []
   for (const element of elements) {
@@ -76,24 +84,27 @@ function readElement(
   read: TextReader,
 ): string | undefined {
   if (typeof element === 'string') return read(element)
-  return isList(type) ? arrayText(element, type) : undefined
+  return isList(type) ? canonicalizeArray(element, type) : undefined
 }
 
 /** A list that is compared as whole text is first formatted the way DuckDB would print it. */
-function textualArray(elements: readonly ArrayElement[], type: ListType): string | undefined {
-  const text = duckArrayText(elements, type)
-  return text === undefined ? undefined : rawText(text)
+function formatArrayAsRawText(
+  elements: readonly ArrayElement[],
+  type: ListType,
+): string | undefined {
+  const text = formatDuckDBArray(elements, type)
+  return text === undefined ? undefined : markAsRawText(text)
 }
 
-function duckArrayText(elements: readonly ArrayElement[], type: ListType): string | undefined {
+function formatDuckDBArray(elements: readonly ArrayElement[], type: ListType): string | undefined {
   const { child } = type
   const texts: string[] = []
   for (const element of elements) {
     const isInner = element !== null && typeof element !== 'string'
     if (isInner && !isList(child)) return undefined
-    const text = isInner ? duckArrayText(element, child as ListType) : element
+    const text = isInner ? formatDuckDBArray(element, child as ListType) : element
     if (text === undefined) return undefined
-    texts.push(nestedText(text, child, 'list'))
+    texts.push(quoteNestedTextIfNeeded(text, child, 'list'))
   }
   return listText(texts)
 }
@@ -103,15 +114,17 @@ function duckArrayText(elements: readonly ArrayElement[], type: ListType): strin
  * own column.
  */
 function readInside(text: string, type: DuckType): string | undefined {
-  return type.id === 'SCALAR' && type.name === 'BLOB' ? readDuckBlob(text) : textReader(type)(text)
+  return type.id === 'SCALAR' && type.name === 'BLOB'
+    ? readDuckBlob(text)
+    : getTextReader(type)(text)
 }
 
 /** `[1, NULL]`, `{'a': 1, 'b': x}`, `{k=v}` for a map. DuckDB quotes ambiguous scalars, but not in an ARRAY: `[, ]` has two empty strings. */
 const DUCKDB: NestedSyntax = {
   null: /NULL(?=[,\])}=]|$)/y,
-  bare: new RegExp(`${bareUpTo(/[,[\](){}:='"]/).source}|`, 'y'),
+  bare: new RegExp(`${buildUnquotedValuePattern(/[,[\](){}:='"]/).source}|`, 'y'),
   quote: "'",
-  unquoted: (quoted) => withoutEscapes(quoted.slice(1, -1)),
+  unquoted: (quoted) => removeBackslashEscapes(quoted.slice(1, -1)),
   arrow: '=',
   hasTuples: true,
 }
@@ -128,8 +141,8 @@ const AS_JSON: NestedSyntax = {
 }
 
 /** Returns a reader for a column declared as json, in which a list, struct or map may arrive as JSON. */
-export function jsonReader(type: DuckType): TextReader {
-  const read = textReader(type)
+export function createJsonReader(type: DuckType): TextReader {
+  const read = getTextReader(type)
   if (isTextual(type)) return read
   return (text) => {
     try {

@@ -1,6 +1,6 @@
 import type { DeclaredType } from '../../model/outcome.js'
-import { type DuckType, typeKey } from '../../types/duck-type.js'
-import { type PgKind, pgTypeOf } from '../../types/sql-types.js'
+import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
+import { findPgTypeByOid, type PgKind } from '../../types/sql-types.js'
 import { type ArrayElement, parseArrayText } from './pg-array-text.js'
 
 /**
@@ -14,22 +14,23 @@ export type MisreadCheck = (text: string) => string | undefined
  * correct if PostgreSQL could have written it or if those parsers read it correctly. Measured with
  * node-postgres 8 (pg-types 2.2), psycopg 3.3 (C and Python) and psycopg2 2.9.
  */
-export function misreadCheck(type: DuckType, from: DeclaredType): MisreadCheck | undefined {
+export function createMisreadCheck(type: DuckType, from: DeclaredType): MisreadCheck | undefined {
   if (from.kind !== 'pg' || from.format === 'binary') return undefined
-  const known = pgTypeOf(from.oid)
+  const known = findPgTypeByOid(from.oid)
   if (!known) return undefined
-  if (known.isArray) return arrayCheck(checkOf(elementType(type), known.kind, from.modifier))
+  if (known.isArray)
+    return createArrayCheck(checkOf(getInnermostElementType(type), known.kind, from.modifier))
   return checkOf(type, known.kind, from.modifier)
 }
 
 function checkOf(type: DuckType, kind: PgKind, modifier: number): MisreadCheck | undefined {
-  if (kind === 'numeric') return numericCheck(modifier)
+  if (kind === 'numeric') return createNumericCheck(modifier)
   // A JSON value is sent as it was stored, and DuckDB even stores NaN in JSON.
-  return typeKey(type) === 'JSON' ? undefined : CHECKS[kind]
+  return getBaseTypeName(type) === 'JSON' ? undefined : CHECKS[kind]
 }
 
-function elementType(type: DuckType): DuckType {
-  return type.id === 'LIST' || type.id === 'ARRAY' ? elementType(type.child) : type
+function getInnermostElementType(type: DuckType): DuckType {
+  return type.id === 'LIST' || type.id === 'ARRAY' ? getInnermostElementType(type.child) : type
 }
 
 /**
@@ -42,7 +43,7 @@ const LONG_LENGTH = 10_000
  * Builds a check that accepts texts matching `right`, and very long ones. For any other text it
  * reports `reads`.
  */
-function acceptMatching(right: RegExp, reads: string | MisreadCheck): MisreadCheck {
+function createPatternCheck(right: RegExp, reads: string | MisreadCheck): MisreadCheck {
   return (text) => {
     if (text.length >= LONG_LENGTH || right.test(text)) return undefined
     return typeof reads === 'string' ? reads : reads(text)
@@ -62,36 +63,36 @@ const INFINITE = '-?infinity'
 const describeTimestampMisread: MisreadCheck = (text) =>
   /^\d+-\d\d-\d\d \d\d:\d\d:\d\d/.test(text) ? NO_PSYCOPG : TO_NULL
 
-const integer = acceptMatching(/^(?:-?[1-9]\d*|0)$/, 'psycopg2 cannot read it')
-const float = acceptMatching(/^(?:-?[\d.]+(?:[eE][+-]?\d+)?|-?Infinity|[Nn]a[Nn])$/, TO_NAN)
+const integer = createPatternCheck(/^(?:-?[1-9]\d*|0)$/, 'psycopg2 cannot read it')
+const float = createPatternCheck(/^(?:-?[\d.]+(?:[eE][+-]?\d+)?|-?Infinity|[Nn]a[Nn])$/, TO_NAN)
 
 const CHECKS: Readonly<Partial<Record<PgKind, MisreadCheck>>> = {
-  bool: acceptMatching(/^(?:t|f|false)$/, 'psycopg without its C extension reads False'),
+  bool: createPatternCheck(/^(?:t|f|false)$/, 'psycopg without its C extension reads False'),
   int2: integer,
   int4: integer,
   int8: integer,
   oid: integer,
   float4: float,
   float8: float,
-  uuid: acceptMatching(/^[^A-F]*$/, 'node-postgres reads capital letters'),
-  date: acceptMatching(new RegExp(`^(?:${DATE}(?: BC)?|${INFINITE})$`), TO_NULL),
-  time: acceptMatching(new RegExp(`^${CLOCK}$`), NO_PSYCOPG),
-  timetz: acceptMatching(new RegExp(`^${CLOCK}${ZONE}$`), NO_PSYCOPG),
-  timestamp: acceptMatching(
+  uuid: createPatternCheck(/^[^A-F]*$/, 'node-postgres reads capital letters'),
+  date: createPatternCheck(new RegExp(`^(?:${DATE}(?: BC)?|${INFINITE})$`), TO_NULL),
+  time: createPatternCheck(new RegExp(`^${CLOCK}$`), NO_PSYCOPG),
+  timetz: createPatternCheck(new RegExp(`^${CLOCK}${ZONE}$`), NO_PSYCOPG),
+  timestamp: createPatternCheck(
     new RegExp(`^(?:${DATE} ${CLOCK}(?: BC)?|${INFINITE})$`),
     describeTimestampMisread,
   ),
-  timestamptz: acceptMatching(
+  timestamptz: createPatternCheck(
     new RegExp(`^(?:${DATE} ${CLOCK}${ZONE}(?: BC)?|${INFINITE})$`),
     describeTimestampMisread,
   ),
   interval: (text) =>
     /months? /.test(text) ? 'node-postgres reads only the years and months' : undefined,
-  json: jsonCheck,
-  jsonb: jsonCheck,
+  json: checkJsonSyntax,
+  jsonb: checkJsonSyntax,
 }
 
-function jsonCheck(text: string): string | undefined {
+function checkJsonSyntax(text: string): string | undefined {
   try {
     JSON.parse(text)
     return undefined
@@ -103,23 +104,23 @@ function jsonCheck(text: string): string | undefined {
 const MODIFIER_HEADER = 4
 
 /** If a numeric has a declared precision, PostgreSQL always writes all digits of its scale. */
-function numericCheck(modifier: number): MisreadCheck {
+function createNumericCheck(modifier: number): MisreadCheck {
   const scale = modifier < MODIFIER_HEADER ? undefined : (modifier - MODIFIER_HEADER) & 0x7ff
   const fraction = scale === undefined ? '(?:\\.\\d+)?' : scale === 0 ? '' : `\\.\\d{${scale}}`
   const right = new RegExp(`^(?:-?\\d+${fraction}|NaN|-?Infinity)$`)
   const wanted =
-    scale === undefined ? '' : `, and PostgreSQL sends ${digits(scale)} after the point`
-  return acceptMatching(right, (text) => `node-postgres reads '${text}'${wanted}`)
+    scale === undefined ? '' : `, and PostgreSQL sends ${formatDigitCount(scale)} after the point`
+  return createPatternCheck(right, (text) => `node-postgres reads '${text}'${wanted}`)
 }
 
-function digits(count: number): string {
+function formatDigitCount(count: number): string {
   return `${count} digit${count === 1 ? '' : 's'}`
 }
 
 const BARE_NULL = /[{,](?!NULL)[Nn][Uu][Ll][Ll](?=[,}])/
 
 /** Clients recognize NULL in an array only in uppercase. */
-function arrayCheck(check: MisreadCheck | undefined): MisreadCheck {
+function createArrayCheck(check: MisreadCheck | undefined): MisreadCheck {
   const ofElement = (element: ArrayElement): string | undefined => {
     if (element === null) return undefined
     return typeof element === 'string' ? check?.(element) : firstOf(element)

@@ -1,4 +1,8 @@
-import { bareUpTo, closingQuote, withoutEscapes } from '../text/text-scanner.js'
+import {
+  buildUnquotedValuePattern,
+  findClosingQuote,
+  removeBackslashEscapes,
+} from '../text/text-scanner.js'
 
 /** An element of a PostgreSQL array: NULL, a text, or an inner array. */
 export type ArrayElement = string | null | readonly ArrayElement[]
@@ -15,10 +19,10 @@ export function parseArrayText(text: string): readonly ArrayElement[] | undefine
 }
 
 /** Formats an array as PostgreSQL does, quoting the elements that would otherwise be ambiguous. */
-export function pgArrayText(elements: readonly ArrayElement[]): string {
+export function formatPgArray(elements: readonly ArrayElement[]): string {
   const texts = elements.map((element) => {
     if (element === null) return 'NULL'
-    if (typeof element !== 'string') return pgArrayText(element)
+    if (typeof element !== 'string') return formatPgArray(element)
     const isPlain = element !== '' && !/[{},"\\ \t\n\v\f\r]|^null$/i.test(element)
     return isPlain ? element : `"${element.replace(/["\\]/g, '\\$&')}"`
   })
@@ -60,16 +64,16 @@ function readElements(reader: Reader): ArrayElement[] | undefined {
   }
 }
 
-const BARE = bareUpTo(/[,{}"\\]/)
+const BARE = buildUnquotedValuePattern(/[,{}"\\]/)
 
 function readElement(reader: Reader): ArrayElement | undefined {
   const { text, at } = reader
   if (text[at] === '{') return readArray(reader)
   if (text[at] === '"') {
-    const end = closingQuote(text, at, '"')
+    const end = findClosingQuote(text, at, '"')
     if (end < 0) return undefined
     reader.at = end + 1
-    return withoutEscapes(text.slice(at + 1, end))
+    return removeBackslashEscapes(text.slice(at + 1, end))
   }
   BARE.lastIndex = at
   const [bare] = BARE.exec(text) ?? []

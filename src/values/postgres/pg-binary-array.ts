@@ -1,5 +1,5 @@
-import { isCreatedType, type PgKind, pgTypeOf } from '../../types/sql-types.js'
-import { int32At, uint32At } from '../text/byte-string.js'
+import { findPgTypeByOid, isCreatedType, type PgKind } from '../../types/sql-types.js'
+import { readInt32At, readUint32At } from '../text/byte-string.js'
 import type { ArrayElement } from './pg-array-text.js'
 import { BINARY, type BinaryDecoder } from './pg-binary-scalars.js'
 
@@ -18,20 +18,20 @@ const EMPTY_ARRAYS_MAX = 100_000
  */
 export function readBinaryArray(cell: string, kind: PgKind): readonly ArrayElement[] | undefined {
   if (cell.length < HEADER_BYTES) return undefined
-  const depth = int32At(cell, 0)
+  const depth = readInt32At(cell, 0)
   const end = HEADER_BYTES + depth * DIMENSION_BYTES
   if (depth < 0 || depth > DIMENSIONS_MAX || cell.length < end) return undefined
-  if (elementKind(uint32At(cell, 8)) !== kind) return undefined
+  if (resolveElementKind(readUint32At(cell, 8)) !== kind) return undefined
   const lengths: number[] = []
-  for (let at = HEADER_BYTES; at < end; at += DIMENSION_BYTES) lengths.push(int32At(cell, at))
+  for (let at = HEADER_BYTES; at < end; at += DIMENSION_BYTES) lengths.push(readInt32At(cell, at))
   if (!canHold(lengths, cell.length - end)) return undefined
   const reader = new ElementReader(cell, end, BINARY[kind])
   const elements = depth === 0 ? [] : reader.dimension(lengths, 0)
   return reader.isAtEnd ? elements : undefined
 }
 
-function elementKind(oid: number): PgKind | undefined {
-  return isCreatedType(oid) ? 'text' : pgTypeOf(oid)?.kind
+function resolveElementKind(oid: number): PgKind | undefined {
+  return isCreatedType(oid) ? 'text' : findPgTypeByOid(oid)?.kind
 }
 
 /** Checks that the declared lengths fit into the data before any memory is allocated for them. */
@@ -70,7 +70,7 @@ class ElementReader {
   private element(): string | null | undefined {
     const start = this.at + LENGTH_BYTES
     if (start > this.cell.length) return undefined
-    const length = int32At(this.cell, this.at)
+    const length = readInt32At(this.cell, this.at)
     this.at = start + Math.max(length, 0)
     if (length === NULL_LENGTH) return null
     if (length < 0 || this.at > this.cell.length) return undefined

@@ -1,5 +1,5 @@
 import type { PgKind } from '../../types/sql-types.js'
-import { daysFromCivil } from '../text/calendar.js'
+import { convertCivilDateToDays } from '../text/calendar.js'
 
 /** The reverse of BINARY; undefined if PostgreSQL's binary format cannot hold the value. */
 export type BinaryWriter = (canonical: string) => Buffer | undefined
@@ -17,36 +17,36 @@ export const BINARY_WRITERS: Readonly<Partial<Record<PgKind, BinaryWriter>>> = {
   bytea: (text) => Buffer.from(text.slice(2), 'hex'),
   text: (text) => Buffer.from(text),
   json: (text) => Buffer.from(text),
-  int2: (text) => integer(text, 2),
-  int4: (text) => integer(text, 4),
-  int8: (text) => integer(text, 8),
-  float4: (text) => written(4, (buffer) => buffer.writeFloatBE(numberOf(text))),
-  float8: (text) => written(8, (buffer) => buffer.writeDoubleBE(numberOf(text))),
-  numeric,
-  date,
-  time: (text) => int64(microsOf(text)),
-  timetz: timeWithZone,
-  timestamp,
-  timestamptz: timestamp,
-  interval,
-  varbit,
+  int2: (text) => encodeInteger(text, 2),
+  int4: (text) => encodeInteger(text, 4),
+  int8: (text) => encodeInteger(text, 8),
+  float4: (text) => buildBuffer(4, (buffer) => buffer.writeFloatBE(parseFloatText(text))),
+  float8: (text) => buildBuffer(8, (buffer) => buffer.writeDoubleBE(parseFloatText(text))),
+  numeric: encodeNumeric,
+  date: encodeDate,
+  time: (text) => encodeInt64(parseTimeOfDayMicros(text)),
+  timetz: encodeTimeWithZone,
+  timestamp: encodeTimestamp,
+  timestamptz: encodeTimestamp,
+  interval: encodeInterval,
+  varbit: encodeVarbit,
   uuid: (text) => Buffer.from(text.replaceAll('-', ''), 'hex'),
 }
 
-function written(size: number, write: (buffer: Buffer) => unknown): Buffer {
+function buildBuffer(size: number, write: (buffer: Buffer) => unknown): Buffer {
   const buffer = Buffer.alloc(size)
   write(buffer)
   return buffer
 }
 
-function integer(text: string, size: 2 | 4 | 8): Buffer | undefined {
+function encodeInteger(text: string, size: 2 | 4 | 8): Buffer | undefined {
   const value = BigInt(text)
   if (BigInt.asIntN(size * 8, value) !== value) return undefined
-  return int64(value).subarray(8 - size)
+  return encodeInt64(value).subarray(8 - size)
 }
 
-function int64(value: bigint): Buffer {
-  return written(8, (buffer) => buffer.writeBigInt64BE(value))
+function encodeInt64(value: bigint): Buffer {
+  return buildBuffer(8, (buffer) => buffer.writeBigInt64BE(value))
 }
 
 const NOT_FINITE: Readonly<Record<string, number>> = {
@@ -55,20 +55,23 @@ const NOT_FINITE: Readonly<Record<string, number>> = {
   '-inf': Number.NEGATIVE_INFINITY,
 }
 
-function numberOf(text: string): number {
+function parseFloatText(text: string): number {
   return NOT_FINITE[text] ?? Number(text)
 }
 
 const NEGATIVE = 0x4000
 const DIGITS_PER_GROUP = 4
 
-function numeric(text: string): Buffer {
+function encodeNumeric(text: string): Buffer {
   const [whole = '', fraction = ''] = text.replace('-', '').split('.')
-  const before = groups(whole.padStart(roundUp(whole.length), '0'))
-  const all = [...before, ...groups(fraction.padEnd(roundUp(fraction.length), '0'))]
+  const before = splitDigitGroups(whole.padStart(roundUpToDigitGroup(whole.length), '0'))
+  const all = [
+    ...before,
+    ...splitDigitGroups(fraction.padEnd(roundUpToDigitGroup(fraction.length), '0')),
+  ]
   const first = all.findIndex((group) => group !== 0)
   const digits = first < 0 ? [] : all.slice(first, all.findLastIndex((group) => group !== 0) + 1)
-  return written(8 + 2 * digits.length, (buffer) => {
+  return buildBuffer(8 + 2 * digits.length, (buffer) => {
     buffer.writeInt16BE(digits.length)
     buffer.writeInt16BE(first < 0 ? 0 : before.length - 1 - first, 2)
     buffer.writeUInt16BE(text.startsWith('-') ? NEGATIVE : 0, 4)
@@ -77,20 +80,20 @@ function numeric(text: string): Buffer {
   })
 }
 
-function roundUp(length: number): number {
+function roundUpToDigitGroup(length: number): number {
   return Math.ceil(length / DIGITS_PER_GROUP) * DIGITS_PER_GROUP
 }
 
-function groups(digits: string): readonly number[] {
+function splitDigitGroups(digits: string): readonly number[] {
   return (digits.match(/.{4}/g) ?? []).map(Number)
 }
 
 /** The date at the start of a canonical text, in days since 1970-01-01. */
-function daysOf(text: string): number {
+function parseEpochDays(text: string): number {
   const [, year, month, day] = /^(\d+)-(\d\d)-(\d\d)/.exec(text) ?? []
   const shown = Number(year)
   const isBefore = text.endsWith(' BC')
-  return daysFromCivil({
+  return convertCivilDateToDays({
     year: isBefore ? 1 - shown : shown,
     month: Number(month),
     day: Number(day),
@@ -98,54 +101,56 @@ function daysOf(text: string): number {
 }
 
 /** The time of day in a canonical text, in microseconds. The text may have up to six decimal places. */
-function microsOf(text: string): bigint {
+function parseTimeOfDayMicros(text: string): bigint {
   const [, h = '', m = '', s = '', fraction = ''] =
     /(\d\d):(\d\d):(\d\d)(?:\.(\d{1,6}))?/.exec(text) ?? []
   const seconds = Number(h) * 3600 + Number(m) * 60 + Number(s)
   return BigInt(seconds) * 1_000_000n + BigInt(fraction.padEnd(6, '0'))
 }
 
-function date(text: string): Buffer | undefined {
-  if (text.endsWith('infinity')) return int32(text.startsWith('-') ? INT32_MIN : INT32_MAX)
-  const days = daysOf(text) - EPOCH_DAYS
-  return days > INT32_MIN && days < INT32_MAX ? int32(days) : undefined
+function encodeDate(text: string): Buffer | undefined {
+  if (text.endsWith('infinity')) return encodeInt32(text.startsWith('-') ? INT32_MIN : INT32_MAX)
+  const days = parseEpochDays(text) - EPOCH_DAYS
+  return days > INT32_MIN && days < INT32_MAX ? encodeInt32(days) : undefined
 }
 
-function int32(value: number): Buffer {
-  return written(4, (buffer) => buffer.writeInt32BE(value))
+function encodeInt32(value: number): Buffer {
+  return buildBuffer(4, (buffer) => buffer.writeInt32BE(value))
 }
 
-function timestamp(text: string): Buffer | undefined {
-  if (text.endsWith('infinity')) return int64(text.startsWith('-') ? -INT64_MAX - 1n : INT64_MAX)
-  const micros = BigInt(daysOf(text) - EPOCH_DAYS) * MICROS_PER_DAY + microsOf(text)
-  return micros >= -INT64_MAX && micros < INT64_MAX ? int64(micros) : undefined
+function encodeTimestamp(text: string): Buffer | undefined {
+  if (text.endsWith('infinity'))
+    return encodeInt64(text.startsWith('-') ? -INT64_MAX - 1n : INT64_MAX)
+  const micros =
+    BigInt(parseEpochDays(text) - EPOCH_DAYS) * MICROS_PER_DAY + parseTimeOfDayMicros(text)
+  return micros >= -INT64_MAX && micros < INT64_MAX ? encodeInt64(micros) : undefined
 }
 
 /** PostgreSQL stores the offset in seconds west of Greenwich; the text gives it east. */
-function timeWithZone(text: string): Buffer {
+function encodeTimeWithZone(text: string): Buffer {
   const [, sign, h, m, s] = /([+-])(\d\d):(\d\d):(\d\d)$/.exec(text) ?? []
   const east = Number(h) * 3600 + Number(m) * 60 + Number(s)
-  const zone = written(4, (buffer) => buffer.writeInt32BE(sign === '-' ? east : -east))
-  return Buffer.concat([int64(microsOf(text)), zone])
+  const zone = buildBuffer(4, (buffer) => buffer.writeInt32BE(sign === '-' ? east : -east))
+  return Buffer.concat([encodeInt64(parseTimeOfDayMicros(text)), zone])
 }
 
-function interval(text: string): Buffer | undefined {
-  if (text === 'infinity') return interval(`${INT32_MAX} ${INT32_MAX} ${INT64_MAX}`)
-  if (text === '-infinity') return interval(`${INT32_MIN} ${INT32_MIN} ${-INT64_MAX - 1n}`)
+function encodeInterval(text: string): Buffer | undefined {
+  if (text === 'infinity') return encodeInterval(`${INT32_MAX} ${INT32_MAX} ${INT64_MAX}`)
+  if (text === '-infinity') return encodeInterval(`${INT32_MIN} ${INT32_MIN} ${-INT64_MAX - 1n}`)
   const [months = 0n, days = 0n, micros = 0n] = (text.match(/-?\d+/g) ?? []).map(BigInt)
   if ([months, days].some((part) => BigInt.asIntN(32, part) !== part)) return undefined
   if (BigInt.asIntN(64, micros) !== micros) return undefined
-  return written(16, (buffer) => {
+  return buildBuffer(16, (buffer) => {
     buffer.writeBigInt64BE(micros)
     buffer.writeInt32BE(Number(days), 8)
     buffer.writeInt32BE(Number(months), 12)
   })
 }
 
-function varbit(text: string): Buffer {
+function encodeVarbit(text: string): Buffer {
   const bytes = (text.match(/.{1,8}/g) ?? []).map((bits) => Number.parseInt(bits.padEnd(8, '0'), 2))
   return Buffer.concat([
-    written(4, (buffer) => buffer.writeInt32BE(text.length)),
+    buildBuffer(4, (buffer) => buffer.writeInt32BE(text.length)),
     Buffer.from(bytes),
   ])
 }

@@ -1,4 +1,4 @@
-import { int16At, uint16At } from '../text/byte-string.js'
+import { readInt16At, readUint16At } from '../text/byte-string.js'
 
 const HEADER_BYTES = 8
 const DIGITS_PER_GROUP = 4
@@ -11,17 +11,17 @@ const SPECIAL: Readonly<Record<number, string>> = { 49152: 'nan', 53248: 'inf', 
  * Decodes a binary numeric: group count, weight of the first group, sign, scale, and the four-digit
  * groups. Undefined for invalid bytes.
  */
-export function numericText(cell: string, start: number, end: number): string | undefined {
+export function decodeBinaryNumeric(cell: string, start: number, end: number): string | undefined {
   if (end - start < HEADER_BYTES) return undefined
-  const count = uint16At(cell, start)
+  const count = readUint16At(cell, start)
   if (end - start !== HEADER_BYTES + 2 * count) return undefined
-  const weight = int16At(cell, start + 2)
-  const sign = uint16At(cell, start + 4)
-  const scale = uint16At(cell, start + 6)
+  const weight = readInt16At(cell, start + 2)
+  const sign = readUint16At(cell, start + 4)
+  const scale = readUint16At(cell, start + 6)
   const special = SPECIAL[sign]
   if (special !== undefined) return special
   if (sign !== POSITIVE && sign !== NEGATIVE) return undefined
-  const digits = groupsText(cell, start + HEADER_BYTES, end)
+  const digits = decodeDigitGroups(cell, start + HEADER_BYTES, end)
   return digits === undefined ? undefined : placeDecimalPoint(digits, { weight, scale, sign })
 }
 
@@ -29,10 +29,10 @@ const GROUPS: readonly string[] = Array.from({ length: GROUP_MAX + 1 }, (_, grou
   String(group).padStart(DIGITS_PER_GROUP, '0'),
 )
 
-function groupsText(cell: string, start: number, end: number): string | undefined {
+function decodeDigitGroups(cell: string, start: number, end: number): string | undefined {
   let digits = ''
   for (let at = start; at < end; at += 2) {
-    const group = uint16At(cell, at)
+    const group = readUint16At(cell, at)
     if (group > GROUP_MAX) return undefined
     digits += GROUPS[group]
   }

@@ -1,7 +1,7 @@
 import { assert } from '../../model/errors.js'
-import { codecs } from '../../types/sql-types.js'
-import { hexText } from '../duckdb/from-scalar.js'
-import { doubleText, floatText } from '../text/number-text.js'
+import { buildCodecTable } from '../../types/sql-types.js'
+import { formatBytesAsHex } from '../duckdb/from-scalar.js'
+import { formatDouble, formatFloat32 } from '../text/number-text.js'
 import {
   decodeDate,
   decodeInterval,
@@ -14,7 +14,7 @@ import {
 export type TextReader = (text: string) => string | undefined
 
 /** The reader for a scalar type. It accepts the text of both PostgreSQL and DuckDB. */
-export function scalarReader(name: string): TextReader {
+export function getScalarReader(name: string): TextReader {
   const reader = SCALARS[name]
   assert(reader, `no text of type ${name} can be read`)
   return reader
@@ -37,13 +37,13 @@ const hexadecimal = matching(/^\\x[0-9a-f]*$/i)
 
 const asItIs: TextReader = (text) => text
 
-const SCALARS = codecs<TextReader>(readInteger, {
+const SCALARS = buildCodecTable<TextReader>(readInteger, {
   BOOLEAN: (text) => TRUTH[text],
   VARCHAR: asItIs,
   JSON: asItIs,
   '"NULL"': asItIs,
-  FLOAT: (text) => readFloat(text, floatText),
-  DOUBLE: (text) => readFloat(text, doubleText),
+  FLOAT: (text) => readFloat(text, formatFloat32),
+  DOUBLE: (text) => readFloat(text, formatDouble),
   BLOB: readBlob,
   BIT: (text) => (/^[01]*$/.test(text) ? text : undefined),
   UUID: matching(/^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i),
@@ -62,29 +62,31 @@ const SCALARS = codecs<TextReader>(readInteger, {
 function readInteger(text: string): string | undefined {
   const sign = text.startsWith('-') ? '-' : ''
   const digits = text.slice(sign.length)
-  return digits === '' || /\D/.test(digits) ? undefined : signed(sign, withoutZeros(digits))
+  return digits === '' || /\D/.test(digits)
+    ? undefined
+    : addSignUnlessZero(sign, trimLeadingZeros(digits))
 }
 
 /** Removes leading zeros, but keeps a single 0. */
-function withoutZeros(digits: string): string {
+function trimLeadingZeros(digits: string): string {
   return digits.replace(/^0+/, '') || '0'
 }
 
 /** Adds the sign, except to zero. */
-function signed(sign: string, size: string): string {
+function addSignUnlessZero(sign: string, size: string): string {
   return /[1-9]/.test(size) ? sign + size : size
 }
 
 /** Reads a decimal and pads it to the scale. Non-zero digits beyond the scale make it invalid. */
-export function decimalReader(scale: number): TextReader {
+export function createDecimalReader(scale: number): TextReader {
   return (text) => {
     const parts = /^(-?)(\d*)(?:\.(\d*))?$/.exec(text)
     if (!parts || !/\d/.test(text)) return undefined
     const [, sign = '', whole = '', fraction = ''] = parts
     if (/[^0]/.test(fraction.slice(scale))) return undefined
     const digits = fraction.slice(0, scale).padEnd(scale, '0')
-    const size = withoutZeros(whole) + (scale === 0 ? '' : `.${digits}`)
-    return signed(sign, size)
+    const size = trimLeadingZeros(whole) + (scale === 0 ? '' : `.${digits}`)
+    return addSignUnlessZero(sign, size)
   }
 }
 
@@ -108,7 +110,7 @@ const NO_ESCAPE = /\\(?!x[0-9A-Fa-f]{2})/
 export function readDuckBlob(text: string): string | undefined {
   if (NOT_ASCII.test(text) || NO_ESCAPE.test(text)) return undefined
   const parts = text.split(/\\x([0-9A-Fa-f]{2})/)
-  return hexText(
+  return formatBytesAsHex(
     Buffer.concat(parts.map((part, i) => Buffer.from(part, i % 2 === 0 ? 'latin1' : 'hex'))),
   )
 }

@@ -1,9 +1,9 @@
-import { canonicalTimestamp, intervalText } from '../duckdb/from-scalar.js'
+import { formatCanonicalInterval, formatCanonicalTimestamp } from '../duckdb/from-scalar.js'
 import {
-  daysFromCivil,
+  convertCivilDateToDays,
   FRACTION_DIGITS,
+  formatUtcOffset,
   isCivilDate,
-  offsetText,
   type TimeResolution,
   timeText,
   unitsPerSecond,
@@ -23,24 +23,24 @@ const SECONDS_PER_DAY = 86_400
 
 /** This and the following functions return canonical text, or undefined for a text that is not a value of the type. */
 export function decodeDate(text: string): string | undefined {
-  const infinite = infinity(text)
+  const infinite = parseInfinity(text)
   if (infinite !== undefined) return infinite
   const [, year = '', month = '', day = '', era] = DATE_TEXT.exec(text) ?? []
-  if (daysOf(year, month, day, era !== undefined) === undefined) return undefined
+  if (parseEpochDays(year, month, day, era !== undefined) === undefined) return undefined
   return `${year}-${month}-${day}${era === undefined ? '' : ' BC'}`
 }
 
 export function decodeTime(text: string, resolution: TimeResolution): string | undefined {
   const [, h = '', m = '', s = '', fraction] = TIME_TEXT.exec(text) ?? []
-  const units = unitsOf([h, m, s], fraction, resolution)
+  const units = parseTimeUnits([h, m, s], fraction, resolution)
   return units === undefined ? undefined : timeText(units, resolution)
 }
 
 export function decodeTimeWithZone(text: string): string | undefined {
   const [, h = '', m = '', s = '', fraction, zone] = TIMETZ_TEXT.exec(text) ?? []
-  const units = unitsOf([h, m, s], fraction, 'us')
+  const units = parseTimeUnits([h, m, s], fraction, 'us')
   if (units === undefined || zone === undefined) return undefined
-  return timeText(units, 'us') + offsetText(zoneSeconds(zone))
+  return timeText(units, 'us') + formatUtcOffset(parseZoneOffsetSeconds(zone))
 }
 
 export function decodeTimestamp(
@@ -48,27 +48,34 @@ export function decodeTimestamp(
   resolution: TimeResolution,
   zoned = false,
 ): string | undefined {
-  const infinite = infinity(text)
+  const infinite = parseInfinity(text)
   if (infinite !== undefined) return infinite
   const parts = TIMESTAMP_TEXT.exec(text)
   if (!parts) return undefined
   const [, year = '', month = '', day = '', bc, h = '', m = '', s = '', fraction, zone, era] = parts
   if ((zone !== undefined) !== zoned) return undefined
-  const days = daysOf(year, month, day, (bc ?? era) !== undefined)
-  const time = unitsOf([h, m, s], fraction, resolution)
+  const days = parseEpochDays(year, month, day, (bc ?? era) !== undefined)
+  const time = parseTimeUnits([h, m, s], fraction, resolution)
   if (days === undefined || time === undefined) return undefined
-  const seconds = BigInt(days * SECONDS_PER_DAY - (zone === undefined ? 0 : zoneSeconds(zone)))
-  return canonicalTimestamp(seconds * unitsPerSecond(resolution) + time, resolution, zoned)
+  const seconds = BigInt(
+    days * SECONDS_PER_DAY - (zone === undefined ? 0 : parseZoneOffsetSeconds(zone)),
+  )
+  return formatCanonicalTimestamp(seconds * unitsPerSecond(resolution) + time, resolution, zoned)
 }
 
-function infinity(text: string): string | undefined {
+function parseInfinity(text: string): string | undefined {
   const [, minus] = /^(-)?inf(?:inity)?$/i.exec(text) ?? []
   if (!/^-?inf(?:inity)?$/i.test(text)) return undefined
   return minus === undefined ? 'infinity' : '-infinity'
 }
 
 /** The year before 1 is 1 BC; there is no year 0. */
-function daysOf(year: string, month: string, day: string, isBc: boolean): number | undefined {
+function parseEpochDays(
+  year: string,
+  month: string,
+  day: string,
+  isBc: boolean,
+): number | undefined {
   if (year === '') return undefined
   const shown = Number(year)
   const date = {
@@ -76,13 +83,13 @@ function daysOf(year: string, month: string, day: string, isBc: boolean): number
     month: Number(month),
     day: Number(day),
   }
-  return isCivilDate(date) && shown > 0 ? daysFromCivil(date) : undefined
+  return isCivilDate(date) && shown > 0 ? convertCivilDateToDays(date) : undefined
 }
 
 const CLOCK_MAX: readonly number[] = [24, 59, 59]
 
 /** A text with more digits than the resolution is not a value of the type, unless those digits are zeros. */
-function unitsOf(
+function parseTimeUnits(
   clock: readonly string[],
   fraction: string | undefined,
   resolution: TimeResolution,
@@ -98,7 +105,7 @@ function unitsOf(
   return units <= BigInt(SECONDS_PER_DAY) * unitsPerSecond(resolution) ? units : undefined
 }
 
-function zoneSeconds(zone: string): number {
+function parseZoneOffsetSeconds(zone: string): number {
   const [, sign, h = '0', m = '0', s = '0'] =
     /^([+-])(\d\d)(?::?(\d\d))?(?::?(\d\d))?$/.exec(zone) ?? []
   const seconds = Number(h) * 3600 + Number(m) * 60 + Number(s)
@@ -110,7 +117,7 @@ const MONTHS: Readonly<Record<string, bigint>> = { year: 12n, mon: 1n, month: 1n
 /** Reads PostgreSQL's `1 year 2 mons +04:05:06`, DuckDB's text, and canonical text, which elements of arrays have. */
 export function decodeInterval(text: string): string | undefined {
   if (!/\S/.test(text)) return undefined
-  const infinite = infinity(text)
+  const infinite = parseInfinity(text)
   if (infinite !== undefined) return infinite
   let [months, days, micros] = [0n, 0n, 0n]
   let rest = text.trim()
@@ -126,12 +133,19 @@ export function decodeInterval(text: string): string | undefined {
   if (rest !== '') {
     const clock = /^([+-]?)(\d{2,}):(\d\d):(\d\d)(?:\.(\d{1,6}))?$/.exec(rest)
     if (!clock) return undefined
-    micros += clockMicros(clock)
+    micros += parseClockMicros(clock)
   }
-  return intervalText(months, days, micros)
+  return formatCanonicalInterval(months, days, micros)
 }
 
-function clockMicros([, sign, h = '', m = '', s = '', fraction = '']: RegExpExecArray): bigint {
+function parseClockMicros([
+  ,
+  sign,
+  h = '',
+  m = '',
+  s = '',
+  fraction = '',
+]: RegExpExecArray): bigint {
   const seconds = BigInt(h) * 3600n + BigInt(m) * 60n + BigInt(s)
   const micros = seconds * 1_000_000n + BigInt(fraction.padEnd(6, '0'))
   return sign === '-' ? -micros : micros

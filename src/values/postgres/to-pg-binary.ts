@@ -1,8 +1,13 @@
 import type { Cell } from '../../model/outcome.js'
-import { anyDuckType, type DuckType, type ListType, typeKey } from '../../types/duck-type.js'
+import {
+  anyDuckType,
+  type DuckType,
+  getBaseTypeName,
+  type ListType,
+} from '../../types/duck-type.js'
 import { COUNTERPARTS, type PgKind, type PostgresCounterpart } from '../../types/sql-types.js'
 import { CANONICAL_FOLD, foldCanonical } from '../canonical-tree.js'
-import { textReader } from './from-pg-text.js'
+import { getTextReader } from './from-pg-text.js'
 import { BINARY_WRITERS } from './pg-binary-writers.js'
 import { readDuckBlob, type TextReader } from './scalar-readers.js'
 
@@ -21,40 +26,40 @@ export interface PgBinaryParameter {
  * Encodes a parameter, given as DuckDB text, in PostgreSQL's binary format. Undefined if it has to
  * be sent as text.
  */
-export function pgBinaryParameter(
+export function encodePgBinaryParameter(
   type: string,
   text: string | null,
 ): PgBinaryParameter | undefined {
   const duckType = anyDuckType(type)
-  if (duckType.id === 'LIST' || duckType.id === 'ARRAY') return arrayParameter(duckType, text)
-  const form = COUNTERPARTS.get(typeKey(duckType))
+  if (duckType.id === 'LIST' || duckType.id === 'ARRAY') return encodeArrayParameter(duckType, text)
+  const form = COUNTERPARTS.get(getBaseTypeName(duckType))
   if (!form) return undefined
-  const bytes = text === null ? null : scalarBytes(readerOf(duckType)(text), form.kind)
+  const bytes = text === null ? null : encodeScalar(getParameterReader(duckType)(text), form.kind)
   if (bytes === undefined) return undefined
   return { oid: form.oid, bytes, ...(form.isWider ? { widened: true } : {}) }
 }
 
 /** BLOB parameters use DuckDB's text format. */
-function readerOf(type: DuckType): TextReader {
-  return type.name === 'BLOB' ? readDuckBlob : textReader(type)
+function getParameterReader(type: DuckType): TextReader {
+  return type.name === 'BLOB' ? readDuckBlob : getTextReader(type)
 }
 
-function scalarBytes(canonical: string | undefined, kind: PgKind): Buffer | undefined {
+function encodeScalar(canonical: string | undefined, kind: PgKind): Buffer | undefined {
   return canonical === undefined ? undefined : BINARY_WRITERS[kind]?.(canonical)
 }
 
 /** One-dimensional arrays only: inner lists may have different lengths, which PostgreSQL does not allow. */
-function arrayParameter(type: ListType, text: string | null): PgBinaryParameter | undefined {
-  const form = COUNTERPARTS.get(typeKey(type.child))
-  if (!form || typeKey(type.child) === 'JSON') return undefined
+function encodeArrayParameter(type: ListType, text: string | null): PgBinaryParameter | undefined {
+  const form = COUNTERPARTS.get(getBaseTypeName(type.child))
+  if (!form || getBaseTypeName(type.child) === 'JSON') return undefined
   const isWidened = form.isWider || type.id === 'ARRAY'
-  const bytes = text === null ? null : arrayBytes(elementsOf(text, type), form)
+  const bytes = text === null ? null : encodeCellsAsArray(parseListElements(text, type), form)
   if (bytes === undefined) return undefined
   return { oid: form.arrayOid, bytes, ...(isWidened ? { widened: true } : {}) }
 }
 
-function elementsOf(text: string, type: DuckType): readonly Cell[] | undefined {
-  const canonical = textReader(type)(text)
+function parseListElements(text: string, type: DuckType): readonly Cell[] | undefined {
+  const canonical = getTextReader(type)(text)
   if (canonical === undefined) return undefined
   const elements: Cell[] = []
   foldCanonical(canonical, type, {
@@ -67,18 +72,18 @@ function elementsOf(text: string, type: DuckType): readonly Cell[] | undefined {
   return elements
 }
 
-function arrayBytes(
+function encodeCellsAsArray(
   elements: readonly Cell[] | undefined,
   form: PostgresCounterpart,
 ): Buffer | undefined {
-  const values = elements?.map((cell) => (cell === null ? null : scalarBytes(cell, form.kind)))
+  const values = elements?.map((cell) => (cell === null ? null : encodeScalar(cell, form.kind)))
   return values && !values.includes(undefined)
-    ? arrayOfBytes(values as (Buffer | null)[], form.oid)
+    ? encodeBinaryArray(values as (Buffer | null)[], form.oid)
     : undefined
 }
 
 /** Encodes a one-dimensional array in binary format. `oid` is the element type. */
-export function arrayOfBytes(values: readonly (Buffer | null)[], oid: number): Buffer {
+export function encodeBinaryArray(values: readonly (Buffer | null)[], oid: number): Buffer {
   const header = Buffer.alloc(values.length === 0 ? 12 : 20)
   header.writeInt32BE(values.length === 0 ? 0 : 1)
   header.writeInt32BE(values.includes(null) ? 1 : 0, 4)
@@ -87,10 +92,10 @@ export function arrayOfBytes(values: readonly (Buffer | null)[], oid: number): B
     header.writeInt32BE(values.length, 12)
     header.writeInt32BE(1, 16)
   }
-  return Buffer.concat([header, ...values.flatMap(element)])
+  return Buffer.concat([header, ...values.flatMap(encodeArrayElement)])
 }
 
-function element(bytes: Buffer | null): readonly Buffer[] {
+function encodeArrayElement(bytes: Buffer | null): readonly Buffer[] {
   const length = Buffer.alloc(4)
   length.writeInt32BE(bytes?.length ?? -1)
   return bytes ? [length, bytes] : [length]

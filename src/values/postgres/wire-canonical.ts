@@ -1,12 +1,12 @@
 import type { Cell, DeclaredType } from '../../model/outcome.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
-import { NAMES_BY_KIND, type PgKind, pgTypeOf } from '../../types/sql-types.js'
+import { findPgTypeByOid, NAMES_BY_KIND, type PgKind } from '../../types/sql-types.js'
 import { listText } from '../canonical.js'
-import { hexOf } from '../text/byte-string.js'
+import { formatBytesAsHex } from '../text/byte-string.js'
 import { type ArrayElement, parseArrayText } from './pg-array-text.js'
 import { readBinaryArray } from './pg-binary-array.js'
 import { BINARY } from './pg-binary-scalars.js'
-import { scalarReader } from './scalar-readers.js'
+import { getScalarReader } from './scalar-readers.js'
 
 const DUCKDB_TYPES: Readonly<Record<PgKind, string>> = {
   ...NAMES_BY_KIND,
@@ -22,15 +22,16 @@ const MODIFIER_HEADER = 4
  * or is too large for DECIMAL.
  */
 export function duckTypeOfOid(oid: number, modifier = -1): DuckType | undefined {
-  const known = pgTypeOf(oid)
+  const known = findPgTypeByOid(oid)
   if (!known) return undefined
-  const name = known.kind === 'numeric' ? decimalOf(modifier) : DUCKDB_TYPES[known.kind]
+  const name =
+    known.kind === 'numeric' ? mapModifierToDecimalType(modifier) : DUCKDB_TYPES[known.kind]
   if (name === undefined) return undefined
   return parseDuckType(known.isArray ? `${name}[]` : name)
 }
 
 /** The type modifier of numeric(p,s) has p in its upper 16 bits and s in its lower 16 bits. */
-function decimalOf(modifier: number): string | undefined {
+function mapModifierToDecimalType(modifier: number): string | undefined {
   const bits = modifier - MODIFIER_HEADER
   const [width, scale] = [bits >> 16, bits & 0xffff]
   const fits = modifier >= MODIFIER_HEADER && width >= 1 && width <= DECIMAL_DIGITS_MAX
@@ -54,38 +55,42 @@ export class DecodeError extends Error {
  */
 export function wireCanonical(cell: Cell, from: DeclaredType): Cell | undefined {
   if (cell === null || from.kind === 'duckdb' || from.isRead) return cell
-  const known = pgTypeOf(from.oid)
+  const known = findPgTypeByOid(from.oid)
   if (!known) return undefined
   const isBinary = from.format === 'binary'
   const text = known.isArray
-    ? arrayCell(isBinary ? readBinaryArray(cell, known.kind) : parseArrayText(cell), known.kind)
-    : scalarCell(cell, known.kind, isBinary)
-  if (text === undefined) throw new DecodeError(isBinary ? hexOf(cell) : cell, `oid ${from.oid}`)
+    ? canonicalizeArray(
+        isBinary ? readBinaryArray(cell, known.kind) : parseArrayText(cell),
+        known.kind,
+      )
+    : canonicalizeScalar(cell, known.kind, isBinary)
+  if (text === undefined)
+    throw new DecodeError(isBinary ? formatBytesAsHex(cell) : cell, `oid ${from.oid}`)
   return text
 }
 
-function scalarCell(cell: string, kind: PgKind, isBinary: boolean): string | undefined {
+function canonicalizeScalar(cell: string, kind: PgKind, isBinary: boolean): string | undefined {
   return isBinary ? BINARY[kind](cell, 0, cell.length) : TEXT[kind](cell)
 }
 
 /** The elements of a binary array are already canonical, and reading them again does not change them. */
-function arrayCell(
+function canonicalizeArray(
   elements: readonly ArrayElement[] | undefined,
   kind: PgKind,
 ): string | undefined {
   if (!elements) return undefined
   const texts: string[] = []
   for (const element of elements) {
-    const text = elementText(element, kind)
+    const text = canonicalizeArrayElement(element, kind)
     if (text === undefined) return undefined
     texts.push(text)
   }
   return listText(texts)
 }
 
-function elementText(element: ArrayElement, kind: PgKind): string | undefined {
+function canonicalizeArrayElement(element: ArrayElement, kind: PgKind): string | undefined {
   if (element === null) return 'NULL'
-  if (typeof element !== 'string') return arrayCell(element, kind)
+  if (typeof element !== 'string') return canonicalizeArray(element, kind)
   const text = TEXT[kind](element)
   return text === undefined ? undefined : JSON.stringify(text)
 }
@@ -93,21 +98,21 @@ function elementText(element: ArrayElement, kind: PgKind): string | undefined {
 const TEXT = Object.fromEntries(
   Object.entries(DUCKDB_TYPES).map(([kind, name]) => [
     kind,
-    kind === 'numeric' ? numericAsShown : scalarReader(name),
+    kind === 'numeric' ? normalizeNumericText : getScalarReader(name),
   ]),
 ) as Readonly<Record<PgKind, (text: string) => string | undefined>>
 
 /** Keeps trailing zeros after the decimal point, and removes leading zeros and the sign of a zero. */
-function numericAsShown(text: string): string | undefined {
+function normalizeNumericText(text: string): string | undefined {
   const special = /^([+-]?)(nan|inf(?:inity)?)$/i.exec(text)
-  if (special) return specialNumber(special[1] === '-', special[2]?.toLowerCase() === 'nan')
+  if (special) return formatNonFiniteNumber(special[1] === '-', special[2]?.toLowerCase() === 'nan')
   const [, sign, whole = '', fraction = ''] = /^([+-]?)(\d*)(?:\.(\d*))?$/.exec(text) ?? []
   if (whole + fraction === '') return undefined
   const size = `${whole.replace(/^0+(?=\d)/, '') || '0'}${fraction === '' ? '' : `.${fraction}`}`
   return sign === '-' && /[1-9]/.test(size) ? `-${size}` : size
 }
 
-function specialNumber(isNegative: boolean, isNan: boolean): string {
+function formatNonFiniteNumber(isNegative: boolean, isNan: boolean): string {
   if (isNan) return 'nan'
   return isNegative ? '-inf' : 'inf'
 }

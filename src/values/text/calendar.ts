@@ -32,7 +32,7 @@ const DAYS_IN_YEARS = 146_097
 const DAY_MS = 86_400_000
 
 /** The date that is `days` after 1970-01-01. */
-export function civilFromDays(days: number): CivilDate {
+export function convertDaysToCivilDate(days: number): CivilDate {
   const times = Math.floor(days / DAYS_IN_YEARS)
   const date = new Date((days - times * DAYS_IN_YEARS) * DAY_MS)
   return {
@@ -43,14 +43,14 @@ export function civilFromDays(days: number): CivilDate {
 }
 
 /** Days from 1970-01-01 to a date. Invalid dates are not rejected: check them with `isCivilDate`. */
-export function daysFromCivil({ year, month, day }: CivilDate): number {
+export function convertCivilDateToDays({ year, month, day }: CivilDate): number {
   const times = Math.floor((year - 1970) / YEARS)
   return Date.UTC(year - times * YEARS, month - 1, day) / DAY_MS + times * DAYS_IN_YEARS
 }
 
 /** Whether the date exists. February 30 does not. */
 export function isCivilDate(date: CivilDate): boolean {
-  const back = civilFromDays(daysFromCivil(date))
+  const back = convertDaysToCivilDate(convertCivilDateToDays(date))
   return back.year === date.year && back.month === date.month && back.day === date.day
 }
 
@@ -60,8 +60,8 @@ const TWO_DIGITS = Array.from({ length: 100 }, (_, n) => pad(n, 2))
 const YEAR_OF_FOUR_DIGITS_MIN = 1000
 
 /** The date as `2024-02-29`, and ` BC` for a year before 1. */
-function dateParts(days: number): { readonly text: string; readonly era: '' | ' BC' } {
-  const { year, month, day } = civilFromDays(days)
+function formatDateAndEra(days: number): { readonly text: string; readonly era: '' | ' BC' } {
+  const { year, month, day } = convertDaysToCivilDate(days)
   const shown = year > 0 ? year : 1 - year
   return {
     text: `${shown < YEAR_OF_FOUR_DIGITS_MIN ? pad(shown, 4) : shown}-${TWO_DIGITS[month]}-${TWO_DIGITS[day]}`,
@@ -70,8 +70,8 @@ function dateParts(days: number): { readonly text: string; readonly era: '' | ' 
 }
 
 /** Examples: `2024-02-29`, `0044-03-15 BC`. */
-export function dateText(days: number): string {
-  const { text, era } = dateParts(days)
+export function formatDate(days: number): string {
+  const { text, era } = formatDateAndEra(days)
   return text + era
 }
 
@@ -87,15 +87,15 @@ export function timeText(units: bigint, resolution: TimeResolution): string {
 }
 
 /** Example: `2024-02-29 12:34:56.000001`, with ` BC` at the end. `units` counts from 1970-01-01. */
-export function timestampText(units: bigint, resolution: TimeResolution): string {
+export function formatTimestamp(units: bigint, resolution: TimeResolution): string {
   const perDay = SECONDS_PER_DAY * unitsPerSecond(resolution)
   const inDay = ((units % perDay) + perDay) % perDay
-  const { text, era } = dateParts(Number((units - inDay) / perDay))
+  const { text, era } = formatDateAndEra(Number((units - inDay) / perDay))
   return `${text} ${timeText(inDay, resolution)}${era}`
 }
 
 /** An offset from UTC, such as `+02:00:00`; `seconds` is positive east of Greenwich. */
-export function offsetText(seconds: number): string {
+export function formatUtcOffset(seconds: number): string {
   const sign = seconds < 0 ? '-' : '+'
   const absolute = Math.abs(seconds)
   const [h, m, s] = [Math.floor(absolute / 3600), Math.floor(absolute / 60) % 60, absolute % 60]

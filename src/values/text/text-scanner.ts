@@ -15,7 +15,7 @@ export class TextScanner {
   /** Reads a text in quotes, including the quotes and escapes. */
   protected quoted(quote: '"' | "'" = '"'): string | undefined {
     if (this.text[this.at] !== quote) return undefined
-    const end = closingQuote(this.text, this.at, quote)
+    const end = findClosingQuote(this.text, this.at, quote)
     if (end < 0) return undefined
     const quoted = this.text.slice(this.at, end + 1)
     this.at = end + 1
@@ -34,7 +34,7 @@ export class TextScanner {
  * Returns the index of the quote that closes the one at `at`, or -1. A regular expression would
  * overflow the stack on megabytes of text.
  */
-export function closingQuote(text: string, at: number, quote: '"' | "'"): number {
+export function findClosingQuote(text: string, at: number, quote: '"' | "'"): number {
   for (let end = text.indexOf(quote, at + 1); end >= 0; end = text.indexOf(quote, end + 1)) {
     let backslashes = 0
     while (text[end - 1 - backslashes] === '\\' && end - 1 - backslashes > at) backslashes += 1
@@ -44,7 +44,7 @@ export function closingQuote(text: string, at: number, quote: '"' | "'"): number
 }
 
 /** Removes the backslashes that escape a character. */
-export function withoutEscapes(inside: string): string {
+export function removeBackslashEscapes(inside: string): string {
   return inside.includes('\\') ? inside.replace(/\\(.)/gs, '$1') : inside
 }
 
@@ -53,7 +53,7 @@ export function withoutEscapes(inside: string): string {
  * count as part of the value: the server sent a name that needed no quotes, and the braces only
  * appeared when goldeneye replaced that name.
  */
-export function bareUpTo(ends: RegExp): RegExp {
+export function buildUnquotedValuePattern(ends: RegExp): RegExp {
   const plain = `[^${ends.source.slice(1)}`
   return new RegExp(`${plain}+(?:${REST_OF_PLACEHOLDER.source}${plain}*)*`, 'y')
 }

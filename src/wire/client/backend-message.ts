@@ -143,7 +143,7 @@ const CHANGING = /^(?:INSERT \d+|UPDATE|DELETE|MERGE|COPY) (\d+)$/
  * The command tag without its counts: `INSERT` for `INSERT 0 3`. `INSERT 3` counts as a different
  * tag, because libpq reads no count from it.
  */
-export function verbOfTag(tag: string): string {
+export function stripCommandTagCounts(tag: string): string {
   return /^INSERT \d+$/.test(tag) ? 'an INSERT without its OID' : tag.replace(COUNTS, '')
 }
 
@@ -154,7 +154,7 @@ export function countOfTag(tag: string): number | undefined {
 }
 
 /** The number of rows changed: 3 for `INSERT 0 3`. Undefined for commands that do not change rows. */
-export function affectedRows(tag: string): number | undefined {
+export function parseAffectedRowCount(tag: string): number | undefined {
   const count = CHANGING.exec(tag)?.[1]
   return count === undefined ? undefined : Number(count)
 }

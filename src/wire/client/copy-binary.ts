@@ -19,7 +19,7 @@ export function parseBinaryCopy(
   { mayLackMarker } = { mayLackMarker: false },
 ): Cell[][] {
   const rows: Cell[][] = []
-  let at = headerEnd(bytes)
+  let at = findCopyHeaderEnd(bytes)
   while (!(mayLackMarker && at === bytes.length)) {
     const start = at
     const take = (length: number): number => {
@@ -48,7 +48,7 @@ export function parseBinaryCopy(
   return rows
 }
 
-function headerEnd(bytes: Buffer): number {
+function findCopyHeaderEnd(bytes: Buffer): number {
   if (!bytes.subarray(0, SIGNATURE.length).equals(SIGNATURE))
     throw copyViolation('does not begin with its signature', bytes)
   if (bytes.length < HEADER_BYTES) throw copyViolation('has no end', bytes)

@@ -10,7 +10,7 @@ export interface CopyPieces {
 
 /** Returns undefined if the data is malformed for its format. */
 export function splitCopyData(data: CopyData, copy: CopyFromStdin): CopyPieces | undefined {
-  if (copy.format === 'binary') return binaryPieces(copyBytes(data))
+  if (copy.format === 'binary') return splitBinaryCopyData(copyBytes(data))
   const text = 'text' in data ? data.text : copyBytes(data).toString('utf8')
   const lineEnd = /\r?\n$|\r$/.exec(text)?.[0] ?? '\n'
   return {
@@ -59,7 +59,7 @@ const SIGNATURE_BYTES = 11
 const HEADER_BYTES = SIGNATURE_BYTES + 8
 const END_OF_ROWS = 'ffff'
 
-function binaryPieces(data: Buffer): CopyPieces | undefined {
+function splitBinaryCopyData(data: Buffer): CopyPieces | undefined {
   const rows: string[][] = []
   try {
     const start = HEADER_BYTES + data.readInt32BE(HEADER_BYTES - 4)
@@ -76,13 +76,16 @@ function binaryPieces(data: Buffer): CopyPieces | undefined {
       rows.push(row)
     }
     const header = data.toString('hex', 0, start)
-    return { rows, join: (kept) => ({ hex: header + kept.map(rowHex).join('') + END_OF_ROWS }) }
+    return {
+      rows,
+      join: (kept) => ({ hex: header + kept.map(formatCopyRowHex).join('') + END_OF_ROWS }),
+    }
   } catch (error) {
     if (error instanceof RangeError) return undefined
     throw error
   }
 }
 
-function rowHex(fields: readonly string[]): string {
+function formatCopyRowHex(fields: readonly string[]): string {
   return fields.length.toString(16).padStart(4, '0') + fields.join('')
 }

@@ -1,6 +1,6 @@
 import type { Cell } from '../../model/outcome.js'
 import { COPY_ESCAPES } from '../../sql/copy-data.js'
-import { utf8Text } from './message-reader.js'
+import { decodeUtf8 } from './message-reader.js'
 import { WireViolation } from './wire-violation.js'
 
 const NEWLINE = 0x0a
@@ -11,22 +11,22 @@ export function parseTextCopy(bytes: Buffer, columns: number): Cell[][] {
   for (let start = 0; start < bytes.length; ) {
     const end = bytes.indexOf(NEWLINE, start)
     if (end < 0) throw new WireViolation('a row of COPY has no end', bytes.subarray(start))
-    rows.push(rowOf(bytes.subarray(start, end), columns))
+    rows.push(parseCopyRow(bytes.subarray(start, end), columns))
     start = end + 1
   }
   return rows
 }
 
-function rowOf(line: Buffer, columns: number): Cell[] {
-  const text = utf8Text(line, 0, line.length)
+function parseCopyRow(line: Buffer, columns: number): Cell[] {
+  const text = decodeUtf8(line, 0, line.length)
   if (text === undefined) throw new WireViolation('a row of COPY is not UTF-8', line)
-  const cells = text === '' && columns === 0 ? [] : text.split('\t').map(cellOf)
+  const cells = text === '' && columns === 0 ? [] : text.split('\t').map(parseCopyField)
   if (cells.length === columns) return cells
   const what = `a row of COPY has ${cells.length} columns where ${columns} were announced`
   throw new WireViolation(what, line)
 }
 
-function cellOf(field: string): Cell {
+function parseCopyField(field: string): Cell {
   if (field === '\\N') return null
   if (!field.includes('\\')) return field
   return field.replaceAll(/\\([\s\S])/g, (_, letter: string) => COPY_ESCAPES[letter] ?? letter)

@@ -3,8 +3,8 @@ import { columnType } from '../../generate/columns/types.js'
 import type { CopyData } from '../../model/statement.js'
 import { COPY_ESCAPES } from '../../sql/copy-data.js'
 import type { CopyFormat } from '../../sql/copy-from-stdin.js'
-import { pgBinaryParameter } from '../../values/postgres/to-pg-binary.js'
-import { dataRow } from '../server/messages.js'
+import { encodePgBinaryParameter } from '../../values/postgres/to-pg-binary.js'
+import { buildDataRow } from '../server/messages.js'
 
 /**
  * Whether all endpoints accept the same COPY data for a type. In binary, some use wider types in
@@ -12,15 +12,15 @@ import { dataRow } from '../server/messages.js'
  */
 export function hasCopyForm(type: string, format: CopyFormat): boolean {
   if (format !== 'binary') return type === 'BLOB' || columnType(type).parameter === 'typed'
-  const form = pgBinaryParameter(type, null)
+  const form = encodePgBinaryParameter(type, null)
   return form !== undefined && (!form.widened || type.startsWith('DECIMAL')) && !type.endsWith(']')
 }
 
 /** Encodes rows as COPY data, using the format's default options. */
 export function copyRows(format: CopyFormat, rows: readonly (readonly TypedText[])[]): CopyData {
-  if (format === 'binary') return { hex: binaryRows(rows).toString('hex') }
+  if (format === 'binary') return { hex: encodeBinaryCopyRows(rows).toString('hex') }
   const [write, delimiter] =
-    format === 'csv' ? ([csvField, ','] as const) : ([copyField, '\t'] as const)
+    format === 'csv' ? ([formatCsvField, ','] as const) : ([copyField, '\t'] as const)
   return {
     text: rows
       .map((row) => `${row.map((value) => write(toPostgresText(value))).join(delimiter)}\n`)
@@ -34,7 +34,7 @@ const BEFORE_CHRIST = / \(BC\)(.*)$/
 function toPostgresText({ type, text }: TypedText): string | null {
   if (text === null) return null
   if (type !== 'BLOB') return text.replace(BEFORE_CHRIST, '$1 BC')
-  const bytes = pgBinaryParameter(type, text)?.bytes
+  const bytes = encodePgBinaryParameter(type, text)?.bytes
   return bytes ? `\\x${bytes.toString('hex')}` : null
 }
 
@@ -46,7 +46,7 @@ export function copyField(text: string | null): string {
 }
 
 /** An empty string is quoted, because an unquoted empty field means NULL. */
-function csvField(text: string | null): string {
+function formatCsvField(text: string | null): string {
   if (text === null) return ''
   return /^$|^\\\.$|[",\n\r]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
@@ -56,10 +56,11 @@ export const BINARY_HEADER = Buffer.from('PGCOPY\n\xff\r\n\0\0\0\0\0\0\0\0\0', '
 export const END_OF_BINARY_ROWS = Buffer.from([0xff, 0xff])
 
 /** Each row is laid out like a DataRow. A value that the binary format cannot represent is sent as NULL. */
-function binaryRows(rows: readonly (readonly TypedText[])[]): Buffer {
+function encodeBinaryCopyRows(rows: readonly (readonly TypedText[])[]): Buffer {
   const parts = rows.map(
     (row) =>
-      dataRow(row.map(({ type, text }) => pgBinaryParameter(type, text)?.bytes ?? null)).body,
+      buildDataRow(row.map(({ type, text }) => encodePgBinaryParameter(type, text)?.bytes ?? null))
+        .body,
   )
   return Buffer.concat([BINARY_HEADER, ...parts, END_OF_BINARY_ROWS])
 }

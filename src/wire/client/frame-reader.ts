@@ -12,9 +12,9 @@ const LENGTH_BYTES = 4
 const ANY_LENGTH = 0
 
 /** For each backend message type: its fixed length, ANY_LENGTH, or undefined if the type does not exist. */
-const LENGTH_BY_TYPE = lengthByType()
+const LENGTH_BY_TYPE = buildMessageLengthTable()
 
-function lengthByType(): readonly (number | undefined)[] {
+function buildMessageLengthTable(): readonly (number | undefined)[] {
   const lengths = new Array<number | undefined>(256).fill(undefined)
   for (const type of 'ACDEGHKNRSTVWdtv') lengths[type.charCodeAt(0)] = ANY_LENGTH
   for (const type of '123Icns') lengths[type.charCodeAt(0)] = LENGTH_BYTES
@@ -35,7 +35,7 @@ export interface BufferedMessage {
 }
 
 /** All bytes of a message, to show them in a report. */
-export function bytesOf({ buffer, start, end }: BufferedMessage): Buffer {
+export function getMessageBytes({ buffer, start, end }: BufferedMessage): Buffer {
   return buffer.subarray(start, end)
 }
 

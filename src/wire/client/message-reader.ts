@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer'
-import { type BufferedMessage, bytesOf, formatMessageType } from './frame-reader.js'
+import { type BufferedMessage, formatMessageType, getMessageBytes } from './frame-reader.js'
 import { WireViolation } from './wire-violation.js'
 
 const REPLACEMENT = '\ufffd'
@@ -8,13 +8,13 @@ const REPLACEMENT = '\ufffd'
 const SHORT_BYTES_MAX = 10
 
 /** Decodes UTF-8; undefined for invalid bytes. */
-export function utf8Text(buffer: Buffer, start: number, end: number): string | undefined {
+export function decodeUtf8(buffer: Buffer, start: number, end: number): string | undefined {
   return end - start <= SHORT_BYTES_MAX
-    ? (shortAscii(buffer, start, end) ?? longText(buffer, start, end))
-    : longText(buffer, start, end)
+    ? (decodeShortAscii(buffer, start, end) ?? decodeUtf8Natively(buffer, start, end))
+    : decodeUtf8Natively(buffer, start, end)
 }
 
-function shortAscii(buffer: Buffer, start: number, end: number): string | undefined {
+function decodeShortAscii(buffer: Buffer, start: number, end: number): string | undefined {
   let text = ''
   for (let at = start; at < end; at += 1) {
     const byte = buffer[at] as number
@@ -24,7 +24,7 @@ function shortAscii(buffer: Buffer, start: number, end: number): string | undefi
   return text
 }
 
-function longText(buffer: Buffer, start: number, end: number): string | undefined {
+function decodeUtf8Natively(buffer: Buffer, start: number, end: number): string | undefined {
   const text = buffer.toString('utf8', start, end)
   // Valid text may also contain the replacement character, so check the bytes.
   if (text.includes(REPLACEMENT) && !isUtf8(buffer.subarray(start, end))) return undefined
@@ -68,7 +68,7 @@ export class MessageReader {
     const zero = buffer.indexOf(0, start)
     if (zero < 0 || zero >= end) throw this.violation('has a text without its end')
     this.at = zero + 1
-    const text = utf8Text(buffer, start, zero)
+    const text = decodeUtf8(buffer, start, zero)
     if (text === undefined) this.hasBrokenText = true
     return text ?? buffer.toString('utf8', start, zero)
   }
@@ -82,7 +82,7 @@ export class MessageReader {
     const { frame } = this
     return new WireViolation(
       `a message of type ${formatMessageType(frame.type)} ${what}`,
-      bytesOf(frame),
+      getMessageBytes(frame),
     )
   }
 

@@ -1,4 +1,4 @@
-import { malformed } from './protocol-error.js'
+import { buildMalformedMessageError } from './protocol-error.js'
 
 /** The largest startup packet, as in PostgreSQL. */
 const STARTUP_BYTES_MAX = 10_000
@@ -46,7 +46,8 @@ export class FrameReader {
     if (this.size < header) return undefined
     const start = this.joined(header)
     const length = start.readInt32BE(typeBytes)
-    if (length < 4 || length > bytesMax) throw malformed(`invalid message length: ${length}`)
+    if (length < 4 || length > bytesMax)
+      throw buildMalformedMessageError(`invalid message length: ${length}`)
     if (this.size < typeBytes + length) return undefined
     const frame = this.joined(typeBytes + length)
     this.drop(typeBytes + length)

@@ -1,6 +1,6 @@
 import type { WireMessage } from './frame-reader.js'
 import { MessageReader } from './message-reader.js'
-import { malformed } from './protocol-error.js'
+import { buildMalformedMessageError } from './protocol-error.js'
 
 /** The messages of a client after the startup. */
 export type FrontendMessage =
@@ -69,7 +69,7 @@ function readFields(type: string, reader: MessageReader): FrontendMessage {
     case 'f':
       return { kind: 'copy-fail', reason: reader.cstring() }
     default:
-      throw malformed(`invalid frontend message type ${type.charCodeAt(0)}`)
+      throw buildMalformedMessageError(`invalid frontend message type ${type.charCodeAt(0)}`)
   }
 }
 
@@ -93,5 +93,5 @@ function readTarget(reader: MessageReader): 'statement' | 'portal' {
   const target = String.fromCharCode(reader.uint8())
   if (target === 'S') return 'statement'
   if (target === 'P') return 'portal'
-  throw malformed(`invalid target of Describe or Close: ${target}`)
+  throw buildMalformedMessageError(`invalid target of Describe or Close: ${target}`)
 }

@@ -1,4 +1,4 @@
-import { malformed } from './protocol-error.js'
+import { buildMalformedMessageError } from './protocol-error.js'
 
 /**
  * Reads a message's fields in order. A message that is shorter or longer than its fields is a
@@ -31,7 +31,7 @@ export class MessageReader {
   /** A string up to the next zero byte. */
   cstring(): string {
     const end = this.body.indexOf(0, this.at)
-    if (end < 0) throw malformed('invalid string in message')
+    if (end < 0) throw buildMalformedMessageError('invalid string in message')
     const text = decodeUtf8(this.body.subarray(this.at, end))
     this.at = end + 1
     return text
@@ -41,7 +41,7 @@ export class MessageReader {
   nullableBytes(): Buffer | null {
     const length = this.int32()
     if (length === -1) return null
-    if (length < -1) throw malformed('invalid length in message')
+    if (length < -1) throw buildMalformedMessageError('invalid length in message')
     return this.bytes(length)
   }
 
@@ -65,12 +65,13 @@ export class MessageReader {
   }
 
   end(): void {
-    if (!this.atEnd) throw malformed('invalid message format: bytes left over')
+    if (!this.atEnd) throw buildMalformedMessageError('invalid message format: bytes left over')
   }
 
   private advance(length: number): number {
     const start = this.at
-    if (start + length > this.body.length) throw malformed('insufficient data left in message')
+    if (start + length > this.body.length)
+      throw buildMalformedMessageError('insufficient data left in message')
     this.at += length
     return start
   }
@@ -83,6 +84,6 @@ export function decodeUtf8(bytes: Uint8Array): string {
   try {
     return strict.decode(bytes)
   } catch {
-    throw malformed('invalid byte sequence for encoding "UTF8"')
+    throw buildMalformedMessageError('invalid byte sequence for encoding "UTF8"')
   }
 }

@@ -5,14 +5,14 @@ import { MessageReader } from './message-reader.js'
 import { MessageWriter } from './message-writer.js'
 
 /** Serializes a message: its type (absent in a startup packet), length and body. */
-export function bytesOf({ type, body }: WireMessage): Buffer {
+export function serializeMessage({ type, body }: WireMessage): Buffer {
   const head = Buffer.alloc(type.length + 4)
   head.write(type, 'latin1')
   head.writeInt32BE(body.length + 4, type.length)
   return Buffer.concat([head, body])
 }
 
-export function frame(
+export function buildWireMessage(
   type: string,
   write: (writer: MessageWriter) => void = () => undefined,
 ): WireMessage {
@@ -21,30 +21,30 @@ export function frame(
   return { type, body: writer.take() }
 }
 
-export function query(sql: string): WireMessage {
-  return frame('Q', (writer) => writer.cstring(sql))
+export function buildQueryMessage(sql: string): WireMessage {
+  return buildWireMessage('Q', (writer) => writer.cstring(sql))
 }
 
 /** Builds a CommandComplete. */
-export function completed(tag: string): WireMessage {
-  return frame('C', (writer) => writer.cstring(tag))
+export function buildCommandComplete(tag: string): WireMessage {
+  return buildWireMessage('C', (writer) => writer.cstring(tag))
 }
 
 /** Builds a ReadyForQuery. */
-export function ready(status: TransactionStatus): WireMessage {
-  return frame('Z', (writer) => writer.uint8(status.charCodeAt(0)))
+export function buildReadyForQuery(status: TransactionStatus): WireMessage {
+  return buildWireMessage('Z', (writer) => writer.uint8(status.charCodeAt(0)))
 }
 
 /**
  * Builds a message without a body: ParseComplete (1), BindComplete (2), CloseComplete (3),
  * EmptyQueryResponse (I), CopyDone (c), NoData (n) or PortalSuspended (s).
  */
-export function bare(type: '1' | '2' | '3' | 'I' | 'c' | 'n' | 's'): WireMessage {
-  return frame(type)
+export function buildEmptyMessage(type: '1' | '2' | '3' | 'I' | 'c' | 'n' | 's'): WireMessage {
+  return buildWireMessage(type)
 }
 
-export function parameterDescription(oids: readonly number[]): WireMessage {
-  return frame('t', (writer) => {
+export function buildParameterDescription(oids: readonly number[]): WireMessage {
+  return buildWireMessage('t', (writer) => {
     writer.uint16(oids.length)
     for (const oid of oids) writer.uint32(oid)
   })
@@ -52,14 +52,14 @@ export function parameterDescription(oids: readonly number[]): WireMessage {
 
 /** Builds a CopyInResponse (G) or CopyOutResponse (H). The protocol treats CSV as text format (0). */
 export function copyResponse(type: 'G' | 'H', columnCount: number, format: 0 | 1): WireMessage {
-  return frame(type, (writer) => {
+  return buildWireMessage(type, (writer) => {
     writer.uint8(format).uint16(columnCount)
     for (let column = 0; column < columnCount; column += 1) writer.int16(format)
   })
 }
 
 /** The tag in a CommandComplete; undefined for any other message. */
-export function tagOf({ type, body }: WireMessage): string | undefined {
+export function readCommandTag({ type, body }: WireMessage): string | undefined {
   return type === 'C' ? new MessageReader(body).cstring() : undefined
 }
 
@@ -67,36 +67,36 @@ export function tagOf({ type, body }: WireMessage): string | undefined {
  * A key for the parts of a message that determine the shape of its response. It ignores statement
  * and portal names.
  */
-export function responseShapeKey(frame: WireMessage): string {
+export function getResponseShapeKey(frame: WireMessage): string {
   const message = readFrontendMessage(frame)
   return message.kind === 'bind' ? `B${message.resultFormats}` : frame.type
 }
 
 /** The transaction status in a ReadyForQuery. */
-export function statusOf({ body }: WireMessage): TransactionStatus {
+export function readTransactionStatus({ body }: WireMessage): TransactionStatus {
   return String.fromCharCode(body[0] ?? 0) as TransactionStatus
 }
 
 /** The SQLSTATE of an error; undefined for any other message. */
 export function sqlstateOf(message: WireMessage): string | undefined {
-  return message.type === 'E' ? fieldsOf(message).get('C') : undefined
+  return message.type === 'E' ? readErrorFields(message).get('C') : undefined
 }
 
 /**
  * Changes an error's SQLSTATE or message. A new message also removes the detail and hint, which
  * would keep the server's wording.
  */
-export function errorWith(
+export function rewriteErrorResponse(
   error: WireMessage,
   { sqlstate, message }: { readonly sqlstate?: string; readonly message?: string },
 ): WireMessage {
-  const fields = new Map(fieldsOf(error))
+  const fields = new Map(readErrorFields(error))
   if (sqlstate !== undefined) fields.set('C', sqlstate)
   if (message !== undefined) {
     fields.set('M', message)
     for (const detail of ['D', 'H']) fields.delete(detail)
   }
-  return errorOf(fields)
+  return buildErrorFromFields(fields)
 }
 
 export interface ErrorReport {
@@ -106,24 +106,26 @@ export interface ErrorReport {
   readonly message: string
 }
 
-export function errorResponse({ severity, sqlstate, message }: ErrorReport): WireMessage {
-  return errorOf(Object.entries({ S: severity, V: severity, C: sqlstate, M: message }))
+export function buildErrorResponse({ severity, sqlstate, message }: ErrorReport): WireMessage {
+  return buildErrorFromFields(Object.entries({ S: severity, V: severity, C: sqlstate, M: message }))
 }
 
 /** Builds the fatal error for a client whose server is unreachable. */
-export function unreachableServerError(message: string): WireMessage {
-  return errorResponse({ severity: 'FATAL', sqlstate: '08001', message })
+export function buildUnreachableServerError(message: string): WireMessage {
+  return buildErrorResponse({ severity: 'FATAL', sqlstate: '08001', message })
 }
 
-function errorOf(fields: Iterable<readonly [letter: string, text: string]>): WireMessage {
-  return frame('E', (writer) => {
+function buildErrorFromFields(
+  fields: Iterable<readonly [letter: string, text: string]>,
+): WireMessage {
+  return buildWireMessage('E', (writer) => {
     for (const [letter, text] of fields) writer.uint8(letter.charCodeAt(0)).cstring(text)
     writer.uint8(0)
   })
 }
 
 /** The fields of an error by their letters in the protocol, such as C for the SQLSTATE. */
-function fieldsOf({ body }: WireMessage): ReadonlyMap<string, string> {
+function readErrorFields({ body }: WireMessage): ReadonlyMap<string, string> {
   const reader = new MessageReader(body)
   const fields = new Map<string, string>()
   for (let letter = reader.uint8(); letter !== 0; letter = reader.uint8()) {
@@ -149,7 +151,7 @@ export type Cell = Buffer | null
 export type Row = readonly Cell[]
 
 /** The columns of a RowDescription. */
-export function columnsOf({ body }: WireMessage): readonly DescribedColumn[] {
+export function readDescribedColumns({ body }: WireMessage): readonly DescribedColumn[] {
   const reader = new MessageReader(body)
   return reader.list(reader.uint16(), () => ({
     name: reader.cstring(),
@@ -162,8 +164,8 @@ export function columnsOf({ body }: WireMessage): readonly DescribedColumn[] {
   }))
 }
 
-export function rowDescription(columns: readonly DescribedColumn[]): WireMessage {
-  return frame('T', (writer) => {
+export function buildRowDescription(columns: readonly DescribedColumn[]): WireMessage {
+  return buildWireMessage('T', (writer) => {
     writer.uint16(columns.length)
     for (const { name, table, attribute, oid, size, modifier, format } of columns) {
       writer.cstring(name).uint32(table).int16(attribute)
@@ -173,17 +175,17 @@ export function rowDescription(columns: readonly DescribedColumn[]): WireMessage
 }
 
 /** The cells of a DataRow. */
-export function cellsOf({ body }: WireMessage): Row {
+export function readDataRowCells({ body }: WireMessage): Row {
   const reader = new MessageReader(body)
   return reader.list(reader.uint16(), () => reader.nullableBytes())
 }
 
 /** `lengthOf` returns the length to send for a cell, so that a mutant can send a wrong one. */
-export function dataRow(
+export function buildDataRow(
   row: Row,
   lengthOf: (cell: Buffer, at: number) => number = ({ length }) => length,
 ): WireMessage {
-  return frame('D', (writer) => {
+  return buildWireMessage('D', (writer) => {
     writer.uint16(row.length)
     for (const [at, cell] of row.entries()) {
       if (cell === null) writer.int32(-1)
@@ -193,7 +195,7 @@ export function dataRow(
 }
 
 export function bindWith(bind: Bind): WireMessage {
-  return frame('B', (writer) => {
+  return buildWireMessage('B', (writer) => {
     writer.cstring(bind.portal).cstring(bind.statement).uint16(bind.parameterFormats.length)
     for (const format of bind.parameterFormats) writer.int16(format)
     writer.uint16(bind.parameters.length)

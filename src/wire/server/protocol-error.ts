@@ -11,6 +11,6 @@ export class ProtocolError extends Error {
 }
 
 /** A malformed message is fatal, because nothing after it can be parsed reliably. */
-export function malformed(what: string): ProtocolError {
+export function buildMalformedMessageError(what: string): ProtocolError {
   return new ProtocolError(what, '08P01', true)
 }

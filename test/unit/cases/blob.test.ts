@@ -2,8 +2,8 @@ import { deflateRawSync } from 'node:zlib'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
+  abbreviateBlob,
   BLOB_TEXT_BYTES_MAX,
-  blobName,
   decodeBlob,
   decodeText,
   encodeBlob,
@@ -37,7 +37,7 @@ test('a blob is a single shell word, about as long as a small case', () => {
   expect(encodeText(SMALL.repeat(20)).length).toBeLessThan(2 * SMALL.length)
   expect(isBlob(blob)).toBe(true)
   expect(['GE-7f3a9c21', 'session.sql', 'ge:x', 'c:/ge1:x'].filter(isBlob)).toEqual([])
-  expect(blobName(blob)).toBe(`${blob.slice(0, 16)}…`)
+  expect(abbreviateBlob(blob)).toBe(`${blob.slice(0, 16)}…`)
 })
 
 test('ignores whitespace and line breaks inside a blob', () => {
@@ -91,6 +91,6 @@ test('rejects a decompression bomb', () => {
 
 test('a parse error names the abbreviated blob and the line', () => {
   const blob = encodeText('-- goldeneye case 1\n-- @session\nSELECT 1;\n')
-  expect(() => decodeBlob(blob)).toThrow(`${blobName(blob)}:2: `)
+  expect(() => decodeBlob(blob)).toThrow(`${abbreviateBlob(blob)}:2: `)
   expect(parseCase(SMALL, 'x').plan.steps).toHaveLength(3)
 })

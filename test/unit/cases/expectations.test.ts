@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { withExpectations } from '../../../src/cases/expectations.js'
+import { addExpectations } from '../../../src/cases/expectations.js'
 import { describeOutcome } from '../../../src/judge/describe.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statementsOf } from '../../../src/model/plan.js'
@@ -28,7 +28,7 @@ test.each([
 ] as const)('the outcomes %j give the expectation %s', (outcomes, expected) => {
   const shown = outcomes.map((one) => describeOutcome(one)).join('; ')
   const { plan } = parseCase('SELECT 1;', 'x.sql')
-  expect(statementsOf(withExpectations(plan, [shown]))[0]?.expect).toBe(expected)
+  expect(statementsOf(addExpectations(plan, [shown]))[0]?.expect).toBe(expected)
 })
 
 test('keeps an existing expectation, and adds none to a canceled statement', () => {
@@ -36,6 +36,6 @@ test('keeps an existing expectation, and adds none to a canceled statement', () 
     '-- @expect catalog\nFROM a;\n-- @delivery extended cancel=5\nFROM b;\nFROM c;',
     'x.sql',
   )
-  const found = withExpectations(plan, ['1 row', '1 row'])
+  const found = addExpectations(plan, ['1 row', '1 row'])
   expect(statementsOf(found).map((one) => one.expect)).toEqual(['catalog', undefined, undefined])
 })

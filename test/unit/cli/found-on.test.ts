@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { withOriginalTargets } from '../../../src/cli/one-case.js'
+import { applyOriginalTargets } from '../../../src/cli/one-case.js'
 
 /** Creates a run with these target flags and returns the path of a finding's case file in it. */
 function findingOf(targetFlags: readonly string[]): string {
@@ -17,17 +17,17 @@ function findingOf(targetFlags: readonly string[]): string {
 test('replays a finding on the targets of its original run', () => {
   const file = findingOf(['--subject', 'lab:mutant=nan-as-null', '--profile', 'lab'])
   const found = { subject: 'lab:mutant=nan-as-null', profile: 'lab' }
-  expect(withOriginalTargets([file], {})).toEqual(found)
-  expect(withOriginalTargets([file], { profile: 'postgres' })).toEqual({
+  expect(applyOriginalTargets([file], {})).toEqual(found)
+  expect(applyOriginalTargets([file], { profile: 'postgres' })).toEqual({
     ...found,
     profile: 'postgres',
   })
-  expect(withOriginalTargets([file], { subject: 'lab' })).toEqual({ subject: 'lab' })
-  expect(withOriginalTargets([file, 'mine.sql'], {})).toEqual(found)
-  expect(withOriginalTargets(['mine.sql'], {})).toEqual({})
+  expect(applyOriginalTargets([file], { subject: 'lab' })).toEqual({ subject: 'lab' })
+  expect(applyOriginalTargets([file, 'mine.sql'], {})).toEqual(found)
+  expect(applyOriginalTargets(['mine.sql'], {})).toEqual({})
 })
 
 test('requires an explicit target for findings from different targets', () => {
   const files = [findingOf(['--subject', 'lab']), findingOf(['--subject', 'postgres'])]
-  expect(() => withOriginalTargets(files, {})).toThrow('different targets')
+  expect(() => applyOriginalTargets(files, {})).toThrow('different targets')
 })

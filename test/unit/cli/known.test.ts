@@ -10,11 +10,14 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { knownAdd, knownAddAll } from '../../../src/cli/commands/known/known-add.js'
-import { knownCheck } from '../../../src/cli/commands/known/known-check.js'
+import {
+  addKnownDifference,
+  addKnownDifferences,
+} from '../../../src/cli/commands/known/known-add.js'
+import { runKnownCheckCommand } from '../../../src/cli/commands/known/known-check.js'
 import { readKnownFolder } from '../../../src/cli/commands/known/known-folder.js'
-import { knownList } from '../../../src/cli/commands/known/known-list.js'
-import { replay } from '../../../src/cli/commands/replay/replay.js'
+import { runKnownListCommand } from '../../../src/cli/commands/known/known-list.js'
+import { runReplayCommand } from '../../../src/cli/commands/replay/replay.js'
 import { type Lab, startLab } from '../../../src/lab/lab.js'
 import { printedBy } from '../../promises/stored.js'
 
@@ -52,7 +55,9 @@ async function said(verb: () => Promise<number>): Promise<readonly [code: number
 
 function replayed() {
   const flags = { ...targets, out, known, reporter: 'json,junit', reduceBudget: '0s', quiet: true }
-  return said(() => replay([file], existsSync(known) ? flags : { ...flags, known: false }))
+  return said(() =>
+    runReplayCommand([file], existsSync(known) ? flags : { ...flags, known: false }),
+  )
 }
 
 function latest(name: string): string {
@@ -66,7 +71,7 @@ test.each([
   const script = join(folder, `warned-${isWarned}.sql`)
   writeFileSync(script, text)
   const flags = { ...targets, known: `${script}.known`, issue: '#7', reason: 'no', quiet: true }
-  const { code, stderr } = await printedBy(() => knownAdd(script, flags))
+  const { code, stderr } = await printedBy(() => addKnownDifference(script, flags))
   expect([code, stderr.includes('even if a different bug causes it')]).toEqual([0, isWarned])
 })
 
@@ -74,10 +79,10 @@ test('a known difference is counted instead of reported, and becomes stale after
   const [first] = await replayed()
   expect(first).toBe(1)
   const id = JSON.parse(latest('report.json')).findings[0].id as string
-  const add = (more: object) => said(() => knownAdd(id, { out, known, ...more }))
+  const add = (more: object) => said(() => addKnownDifference(id, { out, known, ...more }))
   await expect(add({ reason: 'no' })).rejects.toThrow('needs an issue')
   await expect(add({ issue: '#7', reason: ' ' })).rejects.toThrow('needs a reason')
-  const both = knownAddAll([id, 'GE-00000000'], { out, known, issue: '#7', reason: 'no' })
+  const both = addKnownDifferences([id, 'GE-00000000'], { out, known, issue: '#7', reason: 'no' })
   await expect(both).rejects.toThrow('GE-00000000')
   expect(existsSync(known)).toBe(false)
 
@@ -103,7 +108,7 @@ test('a known difference is counted instead of reported, and becomes stale after
   expect(report.verdict.conclusion).toContain('1 known difference')
   expect(latest('junit.xml')).toMatch(/<testsuite name="known differences"[^>]*skipped="1"/)
 
-  const [, list] = await said(() => knownList({ known }))
+  const [, list] = await said(() => runKnownListCommand({ known }))
   expect(list).toContain('expired 2020-01-01')
 
   await lab.mutate(new Set())
@@ -113,7 +118,7 @@ test('a known difference is counted instead of reported, and becomes stale after
   const text = readFileSync(path.trim(), 'utf8').replace('profile=lab', 'profile=duckdb')
   writeFileSync(join(known, 'elsewhere.case.sql'), text.replace('2020-01-01', '2999-01-01'))
   const check = { ...targets, out, known, config, quiet: true }
-  const [code, checked] = await said(() => knownCheck({ ...check, strict: true }))
+  const [code, checked] = await said(() => runKnownCheckCommand({ ...check, strict: true }))
   expect(code).toBe(3)
   expect(checked).toContain('! elsewhere  agrees now on own ')
   expect(checked).toContain('! value-select  agrees now on postgres://goldeneye@127.0.0.1:')
@@ -125,7 +130,7 @@ test('a broken file stops a run before anything is opened', async () => {
   mkdirSync(broken)
   writeFileSync(join(broken, 'a.case.sql'), '-- goldeneye case 1\n-- known: #7\nSELECT 1;\n')
   const flags = { ...targets, out: join(folder, 'none'), known: broken, quiet: true }
-  await expect(replay([file], flags)).rejects.toThrow(`${join(broken, 'a.case.sql')}:2: `)
+  await expect(runReplayCommand([file], flags)).rejects.toThrow(`${join(broken, 'a.case.sql')}:2: `)
   expect(existsSync(join(folder, 'none'))).toBe(false)
   expect(await readKnownFolder({ known: false }, undefined)).toBeUndefined()
 })

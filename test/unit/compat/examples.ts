@@ -7,9 +7,9 @@ import type { Cell, Failure, Outcome } from '../../../src/model/outcome.js'
 import type { Mismatch, Oracle } from '../../../src/model/verdict.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 import { computeResultsId } from '../../../src/triage/identity/answers-id.js'
-import { differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
+import { buildDifferenceKey } from '../../../src/triage/identity/difference-key.js'
 import { collectFindingFacts } from '../../../src/triage/identity/finding-facts.js'
-import { fingerprint } from '../../../src/triage/identity/fingerprint.js'
+import { computeFindingId } from '../../../src/triage/identity/fingerprint.js'
 import { DONE, evidenceOf, integers, stateOf } from '../oracles/evidence.js'
 
 export interface Example {
@@ -100,10 +100,10 @@ export const EXAMPLES = {
 
 /** Everything by which stored findings and known differences recognize a mismatch. */
 export function identify({ oracle, evidence, mismatch }: Example): string {
-  const { shows, fault, change } = differenceKeyOf(oracle.name, mismatch, {
+  const { shows, fault, change } = buildDifferenceKey(oracle.name, mismatch, {
     evidence,
     types: lab.types,
   })
-  const id = fingerprint(collectFindingFacts(oracle, mismatch, { evidence }))
+  const id = computeFindingId(collectFindingFacts(oracle, mismatch, { evidence }))
   return [id, computeResultsId(evidence, mismatch), shows, fault, change].join(' | ')
 }

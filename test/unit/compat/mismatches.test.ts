@@ -2,16 +2,16 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { DIAGNOSES } from '../../../src/compat/diagnoses.js'
 import {
-  anomalyOf,
   decodeMismatch,
-  storedSentence,
-  storedSummary,
+  formatStoredSentence,
+  formatStoredSummary,
+  getAnomalyName,
 } from '../../../src/compat/mismatches.js'
 import { FAULTS, SYMPTOMS } from '../../../src/compat/symptoms.js'
 import { MISMATCH_CODES } from '../../../src/model/mismatch-code.js'
 import { MISMATCH_KINDS } from '../../../src/model/verdict.js'
 import { mismatchSchema } from '../../../src/report/events.js'
-import { headlineOf } from '../../../src/report/headline/headline.js'
+import { buildHeadline } from '../../../src/report/headline/headline.js'
 import { EXAMPLES, identify } from './examples.js'
 
 /** Computed by release 286617f5, which had no codes. Users have stored such strings, so never update them. */
@@ -75,23 +75,23 @@ describe.each(Object.entries(EXAMPLES))('%s', (name, example) => {
   test('has the same ids and headline without a code, as in an old log or from a custom oracle', () => {
     expect(code).toBeDefined()
     expect(identify({ ...example, mismatch: uncoded })).toBe(RELEASED[name])
-    expect(headlineOf({ mismatch: mismatchSchema.parse(uncoded) })).toBe(
-      headlineOf({ mismatch: released }),
+    expect(buildHeadline({ mismatch: mismatchSchema.parse(uncoded) })).toBe(
+      buildHeadline({ mismatch: released }),
     )
   })
 })
 
 test('an anomaly has no names or values, and falls back to the kind of mismatch', () => {
   const { mismatch } = EXAMPLES['final state']
-  expect(anomalyOf(EXAMPLES.value.mismatch)).toBe('wrong-value')
-  expect(anomalyOf(mismatch)).toBe('wrong-final-state:rows')
-  expect(anomalyOf({ ...mismatch, code: undefined })).toBe('state')
-  expect(anomalyOf({ ...mismatch, code: 'constructor' })).toBe('state')
+  expect(getAnomalyName(EXAMPLES.value.mismatch)).toBe('wrong-value')
+  expect(getAnomalyName(mismatch)).toBe('wrong-final-state:rows')
+  expect(getAnomalyName({ ...mismatch, code: undefined })).toBe('state')
+  expect(getAnomalyName({ ...mismatch, code: 'constructor' })).toBe('state')
 })
 
 test('a custom oracle may have its own properties named code and facts', () => {
   const logged = mismatchSchema.parse({ ...EXAMPLES.value.mismatch, code: 42, facts: ['mine'] })
-  expect(anomalyOf(logged)).toBe('value')
+  expect(getAnomalyName(logged)).toBe('value')
 })
 
 test('any summary without a known code can be decoded, and identifies its mismatch', () => {
@@ -110,7 +110,7 @@ test('any summary without a known code can be decoded, and identifies its mismat
   fc.assert(
     fc.property(any, (mismatch) => {
       expect([undefined, ...MISMATCH_CODES]).toContain(decodeMismatch(mismatch).code)
-      expect(storedSummary(mismatch)).toBe(mismatch.summary)
+      expect(formatStoredSummary(mismatch)).toBe(mismatch.summary)
     }),
   )
 })
@@ -125,7 +125,7 @@ test('the stored strings do not change', () => {
     counts: ['1', '2', '3', '4'],
     nodes: ['A', 'B'],
   }
-  const sentences = MISMATCH_CODES.map((code) => [code, storedSentence({ code, facts })])
+  const sentences = MISMATCH_CODES.map((code) => [code, formatStoredSentence({ code, facts })])
   const all = [
     ...sentences,
     ...[FAULTS, SYMPTOMS, DIAGNOSES].flatMap((table) => Object.entries(table)),

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { allOracles, allWorkloads } from '../../../src/cli/registry.js'
+import { listAllOracles, listAllWorkloads } from '../../../src/cli/registry.js'
 import { loadConfig } from '../../../src/config/config.js'
 import { prepareConfig } from '../../../src/config/find-config.js'
 import { planOf } from '../../../src/generate/sample.js'
@@ -30,7 +30,7 @@ test('a TypeScript config file has settings, custom workloads and names of built
     subject: 'duckdb',
     workloads: ['own-one', 'queries'],
   })
-  expect(allWorkloads().map(({ name }) => name)).toContain('own-one')
+  expect(listAllWorkloads().map(({ name }) => name)).toContain('own-one')
 })
 
 test.each([
@@ -71,7 +71,7 @@ export default { workloads: [{ name: '${name}', summary: '', requires: [], featu
   )
   symlinkSync(join(process.cwd(), 'node_modules'), join(dirname(file), 'node_modules'))
   await prepareConfig(file)
-  const own = allWorkloads().find((one) => one.name === name)
+  const own = listAllWorkloads().find((one) => one.name === name)
   if (!own) throw new Error('the workload was not loaded')
   const context = { supports: () => true, maxSteps: 10 }
   expect(() => planOf(own, context, 1n)).toThrow(UsageError)
@@ -102,12 +102,12 @@ export default { workloads: [{ name: 'plain-one', plan }], oracles: [{ name: 'pl
   )
   symlinkSync(join(process.cwd(), 'node_modules'), join(dirname(file), 'node_modules'))
   await prepareConfig(file)
-  const own = allWorkloads().find(({ name }) => name === 'plain-one')
+  const own = listAllWorkloads().find(({ name }) => name === 'plain-one')
   expect(own).toMatchObject({ summary: '', requires: [], features: [] })
   const context = { supports: () => true, maxSteps: 10 }
   const [step] = own ? planOf(own, context, 1n).steps : []
   expect(step).toMatchObject({ statement: { sql: 'SELECT 1', params: [] } })
-  const oracle = allOracles().find(({ name }) => name === 'plain-judge')
+  const oracle = listAllOracles().find(({ name }) => name === 'plain-judge')
   const history = { records: [] } as unknown as History
   const evidence = { reference: history, subject: history } as Evidence
   const verdict = oracle?.judge(evidence, {} as Profile)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { checkSpec } from '../../../src/config/check-spec.js'
-import { postgresMutantNamed, urlMutantNamed } from '../../../src/config/mutant.js'
-import { resolveSides, targetFlags } from '../../../src/config/settings.js'
+import { parsePostgresMutants, parseUrlMutants } from '../../../src/config/mutant.js'
+import { listTargetFlags, resolveSides } from '../../../src/config/settings.js'
 import { parseTargetSpec } from '../../../src/config/target-spec.js'
 import { isProxyMutant, MUTANTS } from '../../../src/faults/mutants.js'
 import { findMutant } from '../../../src/faults/stack.js'
@@ -14,7 +14,7 @@ test('every PostgreSQL mutant is also a lab mutant of the same name', () => {
   const names = MUTANTS.map(({ name }) => name)
   expect(names.map(findMutant)).toEqual(names)
   const ofPostgres = names.filter(isProxyMutant)
-  expect(ofPostgres.map(postgresMutantNamed)).toEqual(ofPostgres)
+  expect(ofPostgres.map(parsePostgresMutants)).toEqual(ofPostgres)
 })
 
 test.each([
@@ -38,11 +38,11 @@ test.each(['postgres://u@h/db?mutant=commit-lost', 'postgres://u@h/db,mutant=com
 )
 
 test('an external server rejects mutants that execute statements elsewhere', () => {
-  expect(urlMutantNamed('nan-as-null')).toBe('nan-as-null')
-  expect(() => urlMutantNamed('ddl-not-rolled-back')).toThrow(
+  expect(parseUrlMutants('nan-as-null')).toBe('nan-as-null')
+  expect(() => parseUrlMutants('ddl-not-rolled-back')).toThrow(
     'only for servers that goldeneye starts',
   )
-  expect(() => urlMutantNamed('entry-skipped')).toThrow('needs the lab')
+  expect(() => parseUrlMutants('entry-skipped')).toThrow('needs the lab')
 })
 
 const AT_URL = { subject: 'postgres://u@127.0.0.1:1/db', mutant: 'nan-as-null' }
@@ -54,5 +54,5 @@ test('--mutant requires a URL, and is rejected with --unprotected', () => {
     'not safe with --unprotected',
   )
   expect(() => resolveSides({ ...AT_URL, mutant: 'nan-as-nul' })).toThrow('there is no mutant')
-  expect(targetFlags(AT_URL)).toEqual(['--subject', AT_URL.subject, '--mutant', 'nan-as-null'])
+  expect(listTargetFlags(AT_URL)).toEqual(['--subject', AT_URL.subject, '--mutant', 'nan-as-null'])
 })

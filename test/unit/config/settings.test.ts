@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import {
   findBaselineRun,
+  listTargetFlags,
   resolveSearch,
   resolveSides,
-  targetFlags,
 } from '../../../src/config/settings.js'
 import { UsageError } from '../../../src/model/errors.js'
 
@@ -108,7 +108,7 @@ test('a password comes from the variable that the config file names', () => {
 })
 
 test('the target flags of a printed command contain no password', () => {
-  const flags = targetFlags({
+  const flags = listTargetFlags({
     subject: 'postgres://u:hun@ter2@h/db?password=hunter3',
     profile: 'lab',
   })

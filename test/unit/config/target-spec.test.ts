@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseTargetSpec, withoutPassword } from '../../../src/config/target-spec.js'
+import { parseTargetSpec, stripUrlPassword } from '../../../src/config/target-spec.js'
 import { UsageError } from '../../../src/model/errors.js'
 
 const POSTGRES = { kind: 'postgres', name: 'postgres', directory: undefined }
@@ -113,7 +113,7 @@ test.each([
   ['postgres://u@h/db?sslpassword=hunter2', 'postgres://u@h/db'],
   ['lab:mutant=m', 'lab:mutant=m'],
 ])('removes the password from %s', (text, expected) => {
-  expect(withoutPassword(text)).toBe(expected)
+  expect(stripUrlPassword(text)).toBe(expected)
 })
 
 test.each([

@@ -7,7 +7,7 @@ import type { Plan } from '../../../src/model/plan.js'
 import { type Statement, statement } from '../../../src/model/statement.js'
 import { type DuckDBTarget, openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
-import { execute } from '../../../src/trial/trial.js'
+import { executeOnTarget } from '../../../src/trial/trial.js'
 import { linesOf } from '../wire/backend.js'
 
 const LIMITS = { timeoutMs: 20_000 }
@@ -148,7 +148,7 @@ test('does not emulate batches if the reference has the same profile as the subj
     const scope = { schema: `goldeneye_dialect_${scopeCount}` }
     const settings = { timeoutMs: 20_000, nowNs: () => 0n, nextScope: () => scope }
     const side = { scope, settings, oracles: [], profile: { ...postgres, name } }
-    const { records } = await execute(plan, target, side)
+    const { records } = await executeOnTarget(plan, target, side)
     return records.at(-1)?.outcomes.flatMap((one) => (one.kind === 'rows' ? one.rows : []))
   }
   expect(await left('postgres')).toEqual([])

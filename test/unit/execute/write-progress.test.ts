@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { failure, WriteProgress } from '../../../src/execute/write-progress.js'
+import { buildErrorOutcome, WriteProgress } from '../../../src/execute/write-progress.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statement } from '../../../src/model/statement.js'
 
 const WRITE = statement('INSERT INTO t VALUES (1)')
 const DONE: Outcome = { kind: 'done', affected: 1 }
-const REFUSED = Array.from({ length: 1000 }, () => failure('no'))
+const REFUSED = Array.from({ length: 1000 }, () => buildErrorOutcome('no'))
 
 function twoWritesAmong(answers: readonly Outcome[], { eachMs = 1n, hasAnyOfNode = false } = {}) {
   let ms = 0n
@@ -21,7 +21,7 @@ function twoWritesAmong(answers: readonly Outcome[], { eachMs = 1n, hasAnyOfNode
 
 test('stops waiting if the server rejects every write', async () => {
   expect(await twoWritesAmong(REFUSED)).toEqual(
-    failure('the server does not acknowledge any writes'),
+    buildErrorOutcome('the server does not acknowledge any writes'),
   )
 })
 
@@ -33,5 +33,7 @@ test('waits through a long run of rejected writes only after a node fault', asyn
   const after = (hasAnyOfNode: boolean) =>
     twoWritesAmong([DONE, ...REFUSED, DONE], { eachMs: 100n, hasAnyOfNode })
   expect(await after(true)).toMatchObject({ kind: 'done' })
-  expect(await after(false)).toEqual(failure('the server does not acknowledge any writes'))
+  expect(await after(false)).toEqual(
+    buildErrorOutcome('the server does not acknowledge any writes'),
+  )
 })

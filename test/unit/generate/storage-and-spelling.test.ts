@@ -9,13 +9,13 @@ import { addStorage } from '../../../src/generate/storage/with-storage.js'
 import { isSuccess } from '../../../src/model/outcome.js'
 import { type Plan, planOfSessions, statementsOf } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
-import { wrap } from '../../../src/model/wrap.js'
+import { wrapWithOverrides } from '../../../src/model/wrap.js'
 import { reduceCase } from '../../../src/reduce/reduce.js'
-import { applySpellings, respell } from '../../../src/sql/spelling.js'
+import { applySpellings, respellSql } from '../../../src/sql/spelling.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { findUpstreamBugs } from '../../../src/triage/upstream.js'
-import { mismatchOf, tryPlan } from '../../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../../src/trial/trial.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const two = twoDuckDBs('storage')
@@ -46,10 +46,10 @@ function runAlone(plan: Plan, subject: Target = two.honest) {
 
 function loseWal(target: Target): Target {
   const { rewrite } = STORAGE['wal-lost']
-  return wrap(target, {
+  return wrapWithOverrides(target, {
     open: async (node, scope) => {
       const session = await target.open(node, scope)
-      return wrap(session, {
+      return wrapWithOverrides(session, {
         send: (one, limits) => session.send({ ...one, sql: rewrite(one.sql) ?? one.sql }, limits),
       })
     },
@@ -70,13 +70,13 @@ test.each(['checkpoint', 'reopen', 'wal-replay', 'parquet-round-trip'])(
 )
 
 test('the oracle catches a lost WAL without a reference', async () => {
-  expect(mismatchOf(await runAlone(replayed, loseWal(two.honest)))?.oracle).toBe(reopening)
+  expect(findFirstMismatch(await runAlone(replayed, loseWal(two.honest)))?.oracle).toBe(reopening)
 })
 
 test('removing any step, as the reducer does, causes no false mismatch', async () => {
   for (const at of replayed.steps.keys())
     expect(
-      mismatchOf(await runAlone({ ...replayed, steps: replayed.steps.toSpliced(at, 1) })),
+      findFirstMismatch(await runAlone({ ...replayed, steps: replayed.steps.toSpliced(at, 1) })),
     ).toBeUndefined()
 })
 
@@ -84,8 +84,10 @@ test.each([true, false])('a bug of the reference is upstream (shared: %s)', asyn
   const subject = isShared ? loseWal(two.honest) : two.honest
   const sides = { reference: loseWal(two.reference), subject, profile: duckdb }
   const trial = await tryPlan(replayed, sides, [differential, reopening], two.settings)
-  expect(mismatchOf(trial)).toBeUndefined()
-  expect(findUpstreamBugs(trial, duckdb).map((one) => mismatchOf(one)?.oracle)).toEqual([reopening])
+  expect(findFirstMismatch(trial)).toBeUndefined()
+  expect(findUpstreamBugs(trial, duckdb).map((one) => findFirstMismatch(one)?.oracle)).toEqual([
+    reopening,
+  ])
 })
 
 test('spellings keep results, and survive a case file', async () => {
@@ -121,10 +123,10 @@ test('a scratch plan builds no index outside its database', async () => {
 })
 
 test('only references change their case', () => {
-  expect(respell('CREATE TABLE t (k INT, UNIQUE (k))', 'upper:k')).toBe(
+  expect(respellSql('CREATE TABLE t (k INT, UNIQUE (k))', 'upper:k')).toBe(
     'CREATE TABLE t (k INT, UNIQUE (K))',
   )
-  expect(respell(`SELECT sum(k), 'k' FROM t AS v(k) WHERE "k"::STRUCT(k INT)`, 'upper:k')).toBe(
+  expect(respellSql(`SELECT sum(k), 'k' FROM t AS v(k) WHERE "k"::STRUCT(k INT)`, 'upper:k')).toBe(
     `SELECT sum(k), 'k' FROM t AS v(k) WHERE K::STRUCT(k INT)`,
   )
 })

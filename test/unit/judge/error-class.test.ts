@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { sameClass } from '../../../src/judge/error-class.js'
+import { isSameErrorClass } from '../../../src/judge/error-class.js'
 import type { ErrorClass } from '../../../src/model/error-class.js'
 import type { Failure } from '../../../src/model/outcome.js'
-import { classOfDuckDBError } from '../../../src/sql/duckdb-error.js'
+import { classifyDuckDBError } from '../../../src/sql/duckdb-error.js'
 
 const duckdb = (errorClass: ErrorClass): Failure => ({ kind: 'error', errorClass, message: '' })
 const pg = (sqlstate: string, message = ''): Failure => ({
   kind: 'error',
-  errorClass: classOfDuckDBError(message),
+  errorClass: classifyDuckDBError(message),
   sqlstate,
   message,
 })
@@ -28,11 +28,13 @@ test.each([
   ['catalog', '22P02', false],
   ['transaction', '42P01', false],
 ] as const)('%s and SQLSTATE %s are the same class: %s', (name, sqlstate, same) => {
-  expect(sameClass(duckdb(name), pg(sqlstate))).toBe(same)
+  expect(isSameErrorClass(duckdb(name), pg(sqlstate))).toBe(same)
 })
 
 test('a generic SQLSTATE is classified by the message prefix, or not at all', () => {
-  expect(sameClass(duckdb('binder'), pg('XX000', 'Binder Error: no such column'))).toBe(true)
-  expect(sameClass(duckdb('parser'), pg('XX000', 'Binder Error: no such column'))).toBe(false)
-  expect(sameClass(duckdb('binder'), pg('XX000', 'something broke'))).toBeUndefined()
+  expect(isSameErrorClass(duckdb('binder'), pg('XX000', 'Binder Error: no such column'))).toBe(true)
+  expect(isSameErrorClass(duckdb('parser'), pg('XX000', 'Binder Error: no such column'))).toBe(
+    false,
+  )
+  expect(isSameErrorClass(duckdb('binder'), pg('XX000', 'something broke'))).toBeUndefined()
 })

@@ -3,7 +3,7 @@ import { compareRows } from '../../../src/judge/rows/compare-rows.js'
 import type { Row, Rows } from '../../../src/model/outcome.js'
 import { generic } from '../../../src/targets/profile/generic.js'
 import { maskCells } from '../../../src/triage/masks/mask-cells.js'
-import { holdsBytes } from '../../../src/values/postgres/cell-encoding.js'
+import { isByteEncodedType } from '../../../src/values/postgres/cell-encoding.js'
 
 const RULES = { comparison: { rows: 'bag', because: 'a test' }, profile: generic } as const
 
@@ -52,7 +52,7 @@ test.each([
   ['INTEGER', 23, '-1', 'ffffffff'],
 ])('binary that is described as text: %s', (type, oid, value, hex) => {
   // Decode the bytes as the client does.
-  const encoding = holdsBytes({ kind: 'pg', oid, modifier: -1 }) ? 'latin1' : 'utf8'
+  const encoding = isByteEncodedType({ kind: 'pg', oid, modifier: -1 }) ? 'latin1' : 'utf8'
   const subject = sent([oid], [Buffer.from(hex, 'hex').toString(encoding)])
   const { difference } = compareRows(right([type], [value]), subject, RULES)
   expect(difference?.summary).toBe('results are described as text and come as binary')

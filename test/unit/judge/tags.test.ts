@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { compareOutcomes } from '../../../src/judge/compare-outcomes.js'
-import { sameTag } from '../../../src/judge/tags.js'
+import { isSameCommandTag } from '../../../src/judge/tags.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { verbOfTag } from '../../../src/wire/client/backend-message.js'
+import { stripCommandTagCounts } from '../../../src/wire/client/backend-message.js'
 
 test.each<[string | undefined, string | undefined, boolean]>([
   ['INSERT', 'INSERT', true],
@@ -22,7 +22,7 @@ test.each<[string | undefined, string | undefined, boolean]>([
   ['SHOW', 'SELECT', true],
   ['SET', 'SELECT', false],
 ])('%s and %s: %s', (left, right, same) => {
-  expect(sameTag(left, right)).toBe(same)
+  expect(isSameCommandTag(left, right)).toBe(same)
 })
 
 test('a different tag is a mismatch, but a different count takes precedence', () => {
@@ -38,6 +38,6 @@ test('a different tag is a mismatch, but a different count takes precedence', ()
 })
 
 test('the tag of an INSERT needs its OID, because libpq reads no count without it', () => {
-  expect(sameTag('INSERT', verbOfTag('INSERT 0 3'))).toBe(true)
-  expect(sameTag('INSERT', verbOfTag('INSERT 3'))).toBe(false)
+  expect(isSameCommandTag('INSERT', stripCommandTagCounts('INSERT 0 3'))).toBe(true)
+  expect(isSameCommandTag('INSERT', stripCommandTagCounts('INSERT 3'))).toBe(false)
 })

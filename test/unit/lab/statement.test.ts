@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { bindVolatile } from '../../../src/lab/statement/bind-volatile.js'
 import { classifyHandling } from '../../../src/lab/statement/classify.js'
-import { interruptionOf } from '../../../src/lab/statement/interruption.js'
+import { classifyInterruptibility } from '../../../src/lab/statement/interruption.js'
 
 test.each([
   ['SELECT 1', 'read'],
@@ -50,7 +50,7 @@ test.each([
   ['SET VARIABLE x = 1', 'never'],
   ['COMMIT', 'never'],
 ])('%s can be interrupted: %s', (sql, interruption) =>
-  expect(interruptionOf(sql)).toBe(interruption),
+  expect(classifyInterruptibility(sql)).toBe(interruption),
 )
 
 const literals = async (expressions: readonly string[]) => expressions.map((text) => `<${text}>`)

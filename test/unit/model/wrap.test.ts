@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { wrap } from '../../../src/model/wrap.js'
+import { wrapWithOverrides } from '../../../src/model/wrap.js'
 
 class Counter {
   #count = 0
@@ -16,7 +16,7 @@ class Counter {
 
 test('a wrapper forwards the methods and getters that it does not replace', () => {
   const inner = new Counter()
-  const outer = wrap(wrap(inner, { name: 'outer' }), {})
+  const outer = wrapWithOverrides(wrapWithOverrides(inner, { name: 'outer' }), {})
   outer.add()
   inner.add()
   expect([outer.name, outer.count, inner.name]).toEqual(['outer', 2, 'inner'])

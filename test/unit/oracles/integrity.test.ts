@@ -6,7 +6,7 @@ import type { Plan } from '../../../src/model/plan.js'
 import type { Oracle } from '../../../src/model/verdict.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { mismatchOf, tryPlan } from '../../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../../src/trial/trial.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const duckdbs = twoDuckDBs('integrity')
@@ -53,7 +53,7 @@ test.each([
     constraints,
   )
   expect(trial.evidence.subject.records.at(-1)?.outcomes).toMatchObject([{ kind: 'done' }])
-  expect(mismatchOf(trial)).toBeUndefined()
+  expect(findFirstMismatch(trial)).toBeUndefined()
 })
 
 test('finds the primary key that DuckDB 1.5 adds over an uncommitted NULL', async () => {
@@ -61,7 +61,7 @@ test('finds the primary key that DuckDB 1.5 adds over an uncommitted NULL', asyn
     'CREATE TABLE t (a INTEGER); BEGIN; INSERT INTO t VALUES (1), (NULL); ALTER TABLE t ADD PRIMARY KEY (a); COMMIT;',
   )
   const [shown] = constraints.askInPlan?.((await run(plan, constraints)).evidence) ?? []
-  expect(shown && mismatchOf(await run(shown, constraints))?.mismatch).toMatchObject({
+  expect(shown && findFirstMismatch(await run(shown, constraints))?.mismatch).toMatchObject({
     code: 'constraint-violated',
     stepIndex: 5,
   })
@@ -88,5 +88,7 @@ ${attach} CREATE TABLE \${db:d}.main.t AS SELECT i::INTEGER AS a, 1 AS b FROM ra
 CREATE INDEX i ON \${db:d}.main.t (a); CHECKPOINT \${db:d};
 PRAGMA disable_checkpoint_on_shutdown; INSERT INTO \${db:d}.main.t VALUES (500, 2); ${reopen}
 PRAGMA enable_checkpoint_on_shutdown; ${reopen}`)
-  expect(mismatchOf(await run(plan, indexReads))?.mismatch.code).toBe('index-differs-from-scan')
+  expect(findFirstMismatch(await run(plan, indexReads))?.mismatch.code).toBe(
+    'index-differs-from-scan',
+  )
 })

@@ -4,7 +4,11 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { MutantName } from '../../../src/faults/mutants.js'
 import { type Lab, startLab } from '../../../src/lab/lab.js'
-import { conclusions, fitnessOf, fitnessText } from '../../../src/probe/ducklake/fitness.js'
+import {
+  formatFitnessReport,
+  formatSuitabilityLines,
+  probeDuckLakeFitness,
+} from '../../../src/probe/ducklake/fitness.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import type { PgTarget } from '../../../src/targets/postgres-protocol/pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
@@ -31,7 +35,7 @@ async function fitnessWith(...mutants: readonly MutantName[]) {
   await lab.mutate(new Set(mutants))
   const scope = { schema: 'goldeneye_fitness' }
   await target.reset(scope)
-  const fitness = await fitnessOf(target, scope)
+  const fitness = await probeDuckLakeFitness(target, scope)
   await target.clean(scope)
   if (fitness.kind !== 'asked') throw new Error(fitness.because)
   return fitness
@@ -41,7 +45,7 @@ test('the lab is suitable without to_regclass, because the extension has a fallb
   const { needs } = await fitnessWith()
   expect(needs.find(({ what }) => what === 'to_regclass')).toMatchObject({ state: 'other' })
   expect(needs.find(({ what }) => what.includes('63'))).toMatchObject({ state: 'there' })
-  expect(conclusions(needs)).toEqual([
+  expect(formatSuitabilityLines(needs)).toEqual([
     'suitable for commits: all 11 requirements are met',
     "suitable for 'ducklake:postgres:...': all 15 requirements are met",
   ])
@@ -49,7 +53,7 @@ test('the lab is suitable without to_regclass, because the extension has a fallb
 
 test('without COPY, a setting allows reading tables but not updating them', async () => {
   const fitness = await fitnessWith('no-copy')
-  const text = fitnessText(fitness, { name: 'lab', version: 'v1' }, false)
+  const text = formatFitnessReport(fitness, { name: 'lab', version: 'v1' }, false)
   expect(text).toContain('unless  the client runs SET pg_use_text_protocol = true')
   expect(text).toContain('✗ COPY FROM STDIN')
   expect(text).toContain(

@@ -1,19 +1,26 @@
 import { expect, test } from 'vitest'
 import { learnProfile } from '../../../src/probe/learn.js'
 import { probeMatrix } from '../../../src/probe/matrix.js'
-import { matrixDocument, SIGNS, wrongValues } from '../../../src/probe/matrix-document.js'
-import { type MatrixReport, stateOf, totalsOf } from '../../../src/probe/report.js'
-import { probedTypesNamed } from '../../../src/probe/values/types.js'
+import { buildMatrixDocument, listWrongValues, SIGNS } from '../../../src/probe/matrix-document.js'
+import {
+  classifyMatrixCell,
+  computeMatrixTotals,
+  type MatrixReport,
+} from '../../../src/probe/report.js'
+import { findProbedTypesByName } from '../../../src/probe/values/types.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { LAB, onServer, sharedReferenceSession } from './sides.js'
 
 const reference = sharedReferenceSession()
 
-const typesOf = (...names: readonly string[]) => names.flatMap(probedTypesNamed)
+const typesOf = (...names: readonly string[]) => names.flatMap(findProbedTypesByName)
 
 const signs = ({ rows }: MatrixReport) =>
   Object.fromEntries(
-    rows.map((row) => [row.type, row.cells.map((cell) => SIGNS[stateOf(cell)]).join('')]),
+    rows.map((row) => [
+      row.type,
+      row.cells.map((cell) => SIGNS[classifyMatrixCell(cell)]).join(''),
+    ]),
   )
 
 const OPTIONS = { seed: 7n, values: 12, date: '2026-11-22' }
@@ -34,7 +41,7 @@ test('a healthy server is correct with every transfer method', async () => {
     'STRUCT(s STRUCT(n INTEGER, "Text of it" VARCHAR, moment TIMESTAMP), l DATE[])': '===·==·==···',
     '"NULL"': '===·==······',
   })
-  const { comparisons, differences, refusedValues } = totalsOf(report)
+  const { comparisons, differences, refusedValues } = computeMatrixTotals(report)
   expect(differences).toBe(0)
   expect(comparisons).toBeGreaterThan(800)
   expect(refusedValues).toBeGreaterThan(0)
@@ -49,7 +56,7 @@ test('reports a wrong value once, with all affected transfer methods', async () 
     ),
   )
   expect(signs(report)).toEqual({ BLOB: '✗✗✗·==·✗✗·✗✗', UUID: '===·==·==·==' })
-  const [first] = wrongValues(report)
+  const [first] = listWrongValues(report)
   expect(first).toMatchObject({
     type: 'BLOB',
     statement: expect.stringMatching(/^SELECT CAST\('.*' AS BLOB\) AS v;$/),
@@ -66,7 +73,7 @@ test('an OID that differs from the profile is wrong', async () => {
       { ...OPTIONS, values: 0, types: typesOf('UUID') },
     ),
   )
-  expect(wrongValues(report)[0]).toMatchObject({
+  expect(listWrongValues(report)[0]).toMatchObject({
     reference: 'a column of OID 25',
     subject: 'a column of OID 2950',
   })
@@ -103,7 +110,7 @@ test('if the server is lost, keeps the earlier types and names the last statemen
     return probeMatrix({ reference: reference(), subject, profile: LAB }, { ...OPTIONS, types })
   })
   expect(signs(report)).toEqual({ TIME: expect.stringContaining('✗') })
-  expect(matrixDocument(report).conclusion).toMatch(
+  expect(buildMatrixDocument(report).conclusion).toMatch(
     /The probe ended early: at UUID, type 2 of 3, subject is unreachable: .*; the last statement was SELECT .* AS UUID/,
   )
 })
@@ -118,5 +125,7 @@ test('an interrupted probe reports that it is incomplete', async () => {
     ),
   )
   expect(Object.keys(signs(report))).toEqual(['TIME'])
-  expect(matrixDocument(report).conclusion).toContain('The probe ended early: it was interrupted')
+  expect(buildMatrixDocument(report).conclusion).toContain(
+    'The probe ended early: it was interrupted',
+  )
 })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { contractDocument } from '../../../src/probe/contract/contract-document.js'
+import { buildContractDocument } from '../../../src/probe/contract/contract-document.js'
 import { probePage, probeText } from '../../../src/probe/document.js'
-import { matrixDocument, matrixJson } from '../../../src/probe/matrix-document.js'
+import { buildMatrixDocument, formatMatrixJson } from '../../../src/probe/matrix-document.js'
 import { REPORT } from './synthetic.js'
 
 test('prints the type matrix for a terminal', () => {
-  expect(probeText(matrixDocument(REPORT), false)).toMatchInlineSnapshot(`
+  expect(probeText(buildMatrixDocument(REPORT), false)).toMatchInlineSnapshot(`
     "acme <v2> against DuckDB v1.5.6
     profile generic · 2026-11-22 · seed 42 · 20 random values per type
 
@@ -43,15 +43,17 @@ test('prints the type matrix for a terminal', () => {
 })
 
 test('color adds only escape sequences', () => {
-  expect(probeText(matrixDocument(REPORT), false)).not.toContain('\u001b')
-  const painted = probeText(matrixDocument(REPORT), true)
+  expect(probeText(buildMatrixDocument(REPORT), false)).not.toContain('\u001b')
+  const painted = probeText(buildMatrixDocument(REPORT), true)
   expect(painted).toContain('\u001b[')
   // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences begin with one.
-  expect(painted.replaceAll(/\u001b\[\d+m/g, '')).toBe(probeText(matrixDocument(REPORT), false))
+  expect(painted.replaceAll(/\u001b\[\d+m/g, '')).toBe(
+    probeText(buildMatrixDocument(REPORT), false),
+  )
 })
 
 test('the HTML page is complete, escaped and self-contained', () => {
-  const page = probePage(matrixDocument(REPORT), '1.2.3')
+  const page = probePage(buildMatrixDocument(REPORT), '1.2.3')
   for (const said of ['4 differences in 350 cell comparisons', 'out of range', 'no such cast'])
     expect(page).toContain(said)
   expect(page).toContain('&lt;v2&gt;')
@@ -61,7 +63,7 @@ test('the HTML page is complete, escaped and self-contained', () => {
 })
 
 test('the JSON has the state of every cell, and the totals', () => {
-  const read = JSON.parse(matrixJson(REPORT))
+  const read = JSON.parse(formatMatrixJson(REPORT))
   expect(read).toMatchObject({
     goldeneye: 'type matrix 1',
     date: '2026-11-22',
@@ -83,7 +85,11 @@ test('a contract groups features by cause, and keeps wrong values apart from mis
     ([differsIn, subject], at) =>
       ({ kind: 'statement', name: `${at}`, behaviour: 'differs', differsIn, subject }) as const,
   )
-  const { findings } = contractDocument({ ...REPORT, goldeneye: 'contract report 1', features })
+  const { findings } = buildContractDocument({
+    ...REPORT,
+    goldeneye: 'contract report 1',
+    features,
+  })
   expect(findings.map(({ title, details }) => `${title}: ${details}`)).toEqual([
     'the command tag is UPDATE: 2 features',
     "a value of type BOOLEAN is not in PostgreSQL's text format: 2 features",

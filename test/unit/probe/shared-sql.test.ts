@@ -4,17 +4,17 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { SYNTAX_PROBES } from '../../../src/model/shared-sql.js'
 import { probeSharedSql } from '../../../src/probe/shared-sql.js'
-import { statementReader } from '../../../src/targets/containment/reader.js'
+import { getSharedStatementReader } from '../../../src/targets/containment/reader.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
-import { installedDuckDBs } from '../../../src/targets/duckdb/installed.js'
+import { listInstalledDuckDBs } from '../../../src/targets/duckdb/installed.js'
 
 test.each(Object.entries(SYNTAX_PROBES))('the guard parses %s', async (_, sql) => {
-  expect((await statementReader()).read(sql).facts).toBeDefined()
+  expect((await getSharedStatementReader()).read(sql).facts).toBeDefined()
 })
 
 test('DuckDB 1.5.5 has all column types and none of the additions of 2.0', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'shared-sql-'))
-  const module = installedDuckDBs().find(({ version }) => version.startsWith('1.5.5'))?.module
+  const module = listInstalledDuckDBs().find(({ version }) => version.startsWith('1.5.5'))?.module
   const side = await openDuckDBTarget({ name: 'side', directory, module })
   try {
     const sql = await probeSharedSql({ reference: side, subject: side }, () => ({

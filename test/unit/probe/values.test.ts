@@ -1,8 +1,12 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, test } from 'vitest'
 import { diceOf } from '../../../src/generate/dice.js'
-import { literal } from '../../../src/probe/values/literal.js'
-import { PROBED_TYPES, unprobed, valuesOf } from '../../../src/probe/values/types.js'
+import { formatTypedLiteral } from '../../../src/probe/values/literal.js'
+import {
+  generateProbeValues,
+  listUnprobedTypes,
+  PROBED_TYPES,
+} from '../../../src/probe/values/types.js'
 
 const RANDOM = 8
 
@@ -13,8 +17,8 @@ test('DuckDB accepts every probe value, with exactly the intended type', async (
     const dice = diceOf(20261122)
     for (const probed of PROBED_TYPES) {
       const { type } = probed
-      const values = [...valuesOf(probed, RANDOM, dice)]
-      const rows = values.map((value) => `(${literal(value, type, 'duckdb')})`)
+      const values = [...generateProbeValues(probed, RANDOM, dice)]
+      const rows = values.map((value) => `(${formatTypedLiteral(value, type, 'duckdb')})`)
       const sql = `SELECT typeof(v), count(*)::INTEGER FROM (VALUES ${rows.join(', ')}) t(v) GROUP BY 1`
       const result = await connection.runAndReadAll(sql)
       expect(result.getRows()).toEqual([[type.name, rows.length]])
@@ -26,7 +30,7 @@ test('DuckDB accepts every probe value, with exactly the intended type', async (
 })
 
 test('lists the catalog types that have no probe values', () => {
-  expect(unprobed(['INTEGER', 'NULL', 'LIST', 'TYPE', 'QUATERNION'])).toEqual([
+  expect(listUnprobedTypes(['INTEGER', 'NULL', 'LIST', 'TYPE', 'QUATERNION'])).toEqual([
     'TYPE',
     'QUATERNION',
   ])

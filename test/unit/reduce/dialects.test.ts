@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { planOfStatements, statementsOf } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
-import { keepsTranslations } from '../../../src/reduce/dialects.js'
+import { createDialectFilter } from '../../../src/reduce/dialects.js'
 import { reduceCase } from '../../../src/reduce/reduce.js'
 
 const translated = statement("SELECT '\\x00\\xff'::bytea, 75", {
@@ -13,7 +13,11 @@ async function reduceFor(sql: 'postgres' | undefined) {
   const reduction = await reduceCase(
     original,
     async ({ plan }) => ({ fails: statementsOf(plan).some((one) => one.sql.includes('bytea')) }),
-    { maxExecutions: 200, shouldStop: () => false, mayFail: keepsTranslations(original, { sql }) },
+    {
+      maxExecutions: 200,
+      shouldStop: () => false,
+      mayFail: createDialectFilter(original, { sql }),
+    },
   )
   return statementsOf(reduction.case.plan)
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Step } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
-import { dependencySlices, statementSlices } from '../../../src/reduce/slice.js'
-import { tidy } from '../../../src/reduce/tidy.js'
+import { generateDependencySlices, generateStatementSlices } from '../../../src/reduce/slice.js'
+import { normalizePlan } from '../../../src/reduce/tidy.js'
 
 const step = (text: string): Step => {
   const [session = '', sql = ''] = text.split(': ')
@@ -26,7 +26,7 @@ const STEPS = [
 ].map(step)
 
 test('slices by session and by all sessions, with and without queries and transactions', () => {
-  const slices = [...dependencySlices(STEPS)].map(shown)
+  const slices = [...generateDependencySlices(STEPS)].map(shown)
   const own = [0, 1, 6, 9]
   const all = [0, 1, 4, 6, 9]
   const withQueries = [0, 1, 4, 6, 8, 9]
@@ -43,7 +43,7 @@ test('slices a COMMIT by the tables that its session used last', () => {
     'a: INSERT INTO t SELECT 1',
     'a: COMMIT',
   ].map(step)
-  expect([...dependencySlices(steps)].map(shown)[0]).toEqual([
+  expect([...generateDependencySlices(steps)].map(shown)[0]).toEqual([
     'a: CREATE TABLE t (i INT)',
     'a: INSERT INTO t SELECT 1',
     'a: COMMIT',
@@ -66,7 +66,7 @@ const BATCHES = [
 test('keeps the batch statements for the tables that the last step reads, and their sources', () => {
   const tables = ['a: CREATE SCHEMA s', 'a: CREATE TABLE s.t (i INT); CREATE TABLE s.u (i INT)']
   const [write, last] = ['b: INSERT INTO s.t SELECT * FROM s.u', 'a: SELECT * FROM s.t']
-  expect([...statementSlices(BATCHES)].map(shown)).toEqual([
+  expect([...generateStatementSlices(BATCHES)].map(shown)).toEqual([
     [...tables, write, last],
     [...tables, 'b: BEGIN', write, 'b: COMMIT', last],
     [...tables, 'b: BEGIN', write, 'b: COMMIT', 'b: SELECT * FROM s.u', last],
@@ -74,14 +74,17 @@ test('keeps the batch statements for the tables that the last step reads, and th
 })
 
 test('slices an end-state mismatch by the table in its summary', () => {
-  const [smallest] = statementSlices(BATCHES, 'rows:s.u differs')
+  const [smallest] = generateStatementSlices(BATCHES, 'rows:s.u differs')
   expect(shown(smallest)).toEqual(['a: CREATE SCHEMA s', 'a: CREATE TABLE s.u (i INT)'])
 })
 
 test('removes the same statements from the PostgreSQL variant', () => {
   const text = (type: string) => `CREATE TABLE u (i INT); CREATE TABLE t (b ${type})`
   const both = statement(text('BLOB'), { postgres: text('BYTEA') })
-  const [smallest] = statementSlices([{ kind: 'statement', session: 'a', statement: both }], 't')
+  const [smallest] = generateStatementSlices(
+    [{ kind: 'statement', session: 'a', statement: both }],
+    't',
+  )
   expect(smallest).toMatchObject([
     { statement: { sql: 'CREATE TABLE t (b BLOB)', postgres: 'CREATE TABLE t (b BYTEA)' } },
   ])
@@ -91,10 +94,11 @@ test('keeps a batch whole if its PostgreSQL variant has more statements', () => 
   const sql = 'CREATE TABLE u (i INT); CREATE TABLE t (i INT)'
   const both = statement(sql, { postgres: `SET x = 1; ${sql}` })
   const steps: Step[] = [{ kind: 'statement', session: 'a', statement: both }]
-  expect([...statementSlices(steps, 't')][0]).toEqual(steps)
+  expect([...generateStatementSlices(steps, 't')][0]).toEqual(steps)
 })
 
-test('yields no slices for an empty plan', () => expect([...dependencySlices([])]).toEqual([]))
+test('yields no slices for an empty plan', () =>
+  expect([...generateDependencySlices([])]).toEqual([]))
 
 test.each([
   [['a: close', 'a: SELECT 1'], undefined],
@@ -108,7 +112,7 @@ test.each([
     { name: 'a', node: 'any' as const },
     { name: 'b', node: 'any' as const },
   ]
-  const plan = tidy({ sessions, steps: texts.map(step), features: [] })
+  const plan = normalizePlan({ sessions, steps: texts.map(step), features: [] })
   expect(shown(plan?.steps)).toEqual(expected)
   if (plan) expect(plan.sessions.map(({ name }) => name)).toEqual(['a'])
 })

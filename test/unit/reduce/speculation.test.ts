@@ -5,7 +5,7 @@ import type { Case } from '../../../src/model/case.js'
 import type { Plan, Step } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import { type Reduction, reduceCase } from '../../../src/reduce/reduce.js'
-import { type CandidateResult, candidateKey } from '../../../src/reduce/search.js'
+import { type CandidateResult, hashCandidatePlan } from '../../../src/reduce/search.js'
 
 /** Hashes a text to a deterministic pseudorandom number. */
 function hash(text: string): number {
@@ -61,7 +61,7 @@ async function reduceWith(
     expect(worker).toBeLessThan(workers)
     busy.add(worker)
     most = Math.max(most, busy.size)
-    const key = candidateKey(candidate.plan)
+    const key = hashCandidatePlan(candidate.plan)
     keys.push(key)
     for (let wait = delays(); wait > 0; wait -= 1) await setImmediate()
     busy.delete(worker)
@@ -139,7 +139,7 @@ test('resumes a stopped reduction without repeating candidates, and reaches the 
         const known = new Map<string, CandidateResult>()
         const ran: string[] = []
         const stillFails = async ({ plan: candidate }: Case): Promise<CandidateResult> => {
-          const key = candidateKey(candidate)
+          const key = hashCandidatePlan(candidate)
           ran.push(key)
           return { fails: hash(salt + key) % 3 === 0 }
         }

@@ -4,7 +4,7 @@ import {
   formatAnnotations,
   listProblems,
 } from '../../../src/report/annotations.js'
-import { summarize } from '../../../src/report/summary.js'
+import { summarizeRun } from '../../../src/report/summary.js'
 import { findingEvents, numbered, started } from './synthetic-run.js'
 
 const one: Annotation = {
@@ -46,7 +46,7 @@ test('a finding is annotated at its line in the replayed file, or else at its ca
     return numbered([{ ...started, config: { files } }, ...found, notRun])
   }
   const places = (files: readonly string[]) =>
-    listProblems(summarize(events(files)), 'r').map(({ file, line }) => `${file}:${line}`)
+    listProblems(summarizeRun(events(files)), 'r').map(({ file, line }) => `${file}:${line}`)
   expect(places(['typed-mutations'])).toEqual(['typed-mutations:7', 'b.sql:3'])
   expect(places([])).toEqual(['r/findings/GE-7f3a9c21/case.sql:undefined', 'b.sql:3'])
 })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { exitCodeOf } from '../../../src/report/conclusion.js'
+import { decideExitCode } from '../../../src/report/conclusion.js'
 import { formatFinalSummary } from '../../../src/report/console/final.js'
 import type { Claim, EventBody } from '../../../src/report/events.js'
 import { renderReportPage } from '../../../src/report/html/page.js'
-import { summarize } from '../../../src/report/summary.js'
-import { junitXml } from '../../../src/report/writers/junit.js'
-import { summaryMarkdown } from '../../../src/report/writers/markdown.js'
+import { summarizeRun } from '../../../src/report/summary.js'
+import { formatJunitXml } from '../../../src/report/writers/junit.js'
+import { renderSummaryMarkdown } from '../../../src/report/writers/markdown.js'
 import { numbered, started } from './synthetic-run.js'
 
 function claim(verified: number, more: Partial<Claim> = {}): EventBody {
@@ -18,7 +18,7 @@ function pause(isRepaired: boolean): EventBody {
 }
 
 const conclude = (events: readonly EventBody[]) =>
-  exitCodeOf(summarize(numbered([started, ...events])), { kind: 'budget' })
+  decideExitCode(summarizeRun(numbered([started, ...events])), { kind: 'budget' })
 
 test.each<readonly [string, number, readonly EventBody[]]>([
   ['no claim', 3, []],
@@ -42,13 +42,15 @@ test('an untested claim reports its reason', () => {
 
 test('every summary names the subject and the evidence', () => {
   const facts = { name: 'staging', version: '1', profile: '', address: '', nodes: [] }
-  const summary = summarize(
+  const summary = summarizeRun(
     numbered([started, { type: 'target-described', role: 'subject', facts }, claim(7)]),
   )
   const terminal = formatFinalSummary(summary, { color: false, folder: 'r' }).join('\n')
   for (const text of [
     terminal,
-    ...[renderReportPage, summaryMarkdown, junitXml].map((write) => write(summary, 'r')),
+    ...[renderReportPage, renderSummaryMarkdown, formatJunitXml].map((write) =>
+      write(summary, 'r'),
+    ),
   ]) {
     expect(text).toMatch(/subject {1,2}staging/)
     expect(text).toContain('7 of 10 results')

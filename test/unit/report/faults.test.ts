@@ -4,8 +4,8 @@ import { formatFinalSummary } from '../../../src/report/console/final.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { formatLostWrites } from '../../../src/report/faults.js'
 import { renderReportPage } from '../../../src/report/html/page.js'
-import { summarize } from '../../../src/report/summary.js'
-import { summaryMarkdown } from '../../../src/report/writers/markdown.js'
+import { summarizeRun } from '../../../src/report/summary.js'
+import { renderSummaryMarkdown } from '../../../src/report/writers/markdown.js'
 import { finishedCase, HOSTILE, numbered, started } from './synthetic-run.js'
 
 type Caused = Extract<EventBody, { type: 'faults-caused' }>
@@ -40,7 +40,7 @@ function summaryOf(
   lostWrites: Finished['lostWrites'] = { count: 0 },
 ) {
   const finished = finishedCase(0, { workload: 'failover', lostWrites })
-  return summarize(numbered([started, { ...CAUSED, ...caused }, finished]))
+  return summarizeRun(numbered([started, { ...CAUSED, ...caused }, finished]))
 }
 
 function said(...given: Parameters<typeof summaryOf>): string | undefined {
@@ -109,7 +109,7 @@ test('the page has a lane for each node and each session, and a mark for each fa
 })
 
 test('the Markdown summary has a table of the faults', () => {
-  const page = summaryMarkdown(summaryOf(), 'reports/a-run')
+  const page = renderSummaryMarkdown(summaryOf(), 'reports/a-run')
   expect(page).toContain('| 2.0 s | n1 killed | 400 ms | 203 | 10 ms |')
 })
 
@@ -135,7 +135,9 @@ test('a fault that works does not hide one that does nothing', () => {
 })
 
 test('a case without a count of lost writes reports that, and does not count as evidence', () => {
-  const summary = summarize(numbered([started, CAUSED, finishedCase(0, { workload: 'failover' })]))
+  const summary = summarizeRun(
+    numbered([started, CAUSED, finishedCase(0, { workload: 'failover' })]),
+  )
   expect(renderReportPage(summary, 'r')).toContain('losses unknown')
   expect(findMissingEvidence(summary.claims)?.reason).toContain('could not be read afterwards')
 })

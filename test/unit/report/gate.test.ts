@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { compareGates } from '../../../src/report/gate/compare.js'
-import { type GateRun, gateRecord, readGate } from '../../../src/report/gate/record.js'
-import { formatGateConclusion, worstExitCode } from '../../../src/report/gate/verdicts.js'
+import { buildGateRecord, type GateRun, readGate } from '../../../src/report/gate/record.js'
+import { formatGateConclusion, pickWorstExitCode } from '../../../src/report/gate/verdicts.js'
 
 test.each([
   [[0, 0], 0],
   [[0, 3, 0], 3],
   [[3, 1, 4, 2], 1],
   [[1, 130, 0], 130],
-])('the worst of %j is %i', (codes, worst) => expect(worstExitCode(codes)).toBe(worst))
+])('the worst of %j is %i', (codes, worst) => expect(pickWorstExitCode(codes)).toBe(worst))
 
 const CASE = { name: 'queries #0', executedOnBoth: 9, plan: 'p', answers: 'a', states: ['s'] }
 const RUN: GateRun = {
@@ -33,7 +33,7 @@ function gateOf(run: Partial<GateRun>, exitCode = 0) {
   const said = { again: '', conclusion: '', elapsedMs: 1, exitCode }
   const groups = [{ name: 'answers', exitCode, commands: [{ ...said, run: { ...RUN, ...run } }] }]
   const facts = { tool: '1', platform: '', startedAt: '', elapsedMs: 1, images: {} }
-  return gateRecord({ ...facts, groups })
+  return buildGateRecord({ ...facts, groups })
 }
 
 test('an identical gate has no changes, whatever its skip counts', () => {

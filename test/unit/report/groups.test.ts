@@ -4,14 +4,14 @@ import { formatFinalSummary } from '../../../src/report/console/final.js'
 import {
   formatFindingSymptom,
   groupFindings,
-  groupsOf,
+  groupFindingsByCause,
   NOT_TRIAGED,
 } from '../../../src/report/findings.js'
 import { renderReportPage } from '../../../src/report/html/page.js'
-import { summarize } from '../../../src/report/summary.js'
-import { codeQuality } from '../../../src/report/writers/codequality.js'
-import { junitXml } from '../../../src/report/writers/junit.js'
-import { summaryMarkdown } from '../../../src/report/writers/markdown.js'
+import { summarizeRun } from '../../../src/report/summary.js'
+import { formatCodeQualityReport } from '../../../src/report/writers/codequality.js'
+import { formatJunitXml } from '../../../src/report/writers/junit.js'
+import { renderSummaryMarkdown } from '../../../src/report/writers/markdown.js'
 import { syntheticRun } from './synthetic-run.js'
 
 test('a finding is grouped with its duplicates', () => {
@@ -20,7 +20,7 @@ test('a finding is grouped with its duplicates', () => {
     { id: 'GE-2', cause: undefined },
     { id: 'GE-3', cause: 'GE-1' },
   ]
-  expect(groupsOf(findings)).toEqual([{ id: 'GE-1', members: ['GE-1', 'GE-3'] }])
+  expect(groupFindingsByCause(findings)).toEqual([{ id: 'GE-1', members: ['GE-1', 'GE-3'] }])
 })
 
 test('on the page, a finding and its duplicates link to each other', () => {
@@ -29,7 +29,7 @@ test('on the page, a finding and its duplicates link to each other', () => {
       ? { ...event, cause: 'GE-7f3a9c21' }
       : event,
   )
-  const page = renderReportPage(summarize(events), 'reports/x')
+  const page = renderReportPage(summarizeRun(events), 'reports/x')
   const link = (id: string) => `<a href="#${id}">${id}</a>`
   expect(page).toContain(
     `<li>${link('GE-7f3a9c21')} has probable duplicates: ${link('GE-deadbeef')}</li>`,
@@ -49,7 +49,7 @@ test('the terminal mentions a duplicate that is more severe than its finding', (
           }
         : event,
     )
-    const lines = formatFinalSummary(summarize(events), { color: false, folder: 'reports/x' })
+    const lines = formatFinalSummary(summarizeRun(events), { color: false, folder: 'reports/x' })
     return lines.filter((line) => line.includes('more severe duplicate'))
   }
   expect(severeLines('lost-commit')).toEqual([
@@ -79,13 +79,13 @@ test('CI reports name a lost commit that is counted as a duplicate', () => {
     const mismatch = { ...event.mismatch, mismatch: 'lost-commit' }
     return { ...event, cause: 'GE-7f3a9c21', mismatch }
   })
-  const summary = summarize(events)
-  for (const write of [junitXml, summaryMarkdown, listProblems])
+  const summary = summarizeRun(events)
+  for (const write of [formatJunitXml, renderSummaryMarkdown, listProblems])
     expect(JSON.stringify(write(summary, 'x'))).toContain(
       'more severe duplicate, GE-deadbeef: lost-commit',
     )
-  expect(junitXml(summary, 'x')).toContain('probably a duplicate of GE-7f3a9c21')
-  expect(JSON.parse(codeQuality(summary, 'x'))).toContainEqual(
+  expect(formatJunitXml(summary, 'x')).toContain('probably a duplicate of GE-7f3a9c21')
+  expect(JSON.parse(formatCodeQualityReport(summary, 'x'))).toContainEqual(
     expect.objectContaining({ fingerprint: 'GE-deadbeef', severity: 'critical' }),
   )
 })
@@ -130,7 +130,7 @@ test('only statements with the same error extend the scope, and the page lists e
     { shows, at: 'ROLLBACK' },
     { shows: other, at: 'SELECT' },
   ]
-  const summary = summarize([...run, ...more.map(seen)])
+  const summary = summarizeRun([...run, ...more.map(seen)])
   expect(summary.findings.find((one) => one.id === id)?.seenAt).toEqual(['ROLLBACK'])
   expect(renderReportPage(summary, 'reports/x')).toContain(
     '<li>expected rows, got error parser</li>',
@@ -148,7 +148,7 @@ test('the terminal lists the first groups, and the page has the SQL of every unr
     const facts = { finding: id, id, steps, status: 'unconfirmed', observed: NOT_TRIAGED } as const
     return story.map((event) => ({ ...event, ...facts }) as typeof event)
   })
-  const summary = summarize([...run, ...more])
+  const summary = summarizeRun([...run, ...more])
   const terminal = formatFinalSummary(summary, { color: false, folder: 'reports/x' }).join('\n')
   expect(terminal).toContain('and 40 more findings in the report\n60 findings not reduced yet')
   const page = renderReportPage(summary, 'reports/x')
@@ -159,6 +159,6 @@ test('the summary names a workload that finished no case', () => {
   const events = syntheticRun().map((event) =>
     event.type === 'run-started' ? { ...event, workloads: ['idle'], config: { seed: '1' } } : event,
   )
-  const lines = formatFinalSummary(summarize(events), { color: false, folder: 'reports/x' })
+  const lines = formatFinalSummary(summarizeRun(events), { color: false, folder: 'reports/x' })
   expect(lines).toContain('! 1 workload finished no case: idle')
 })

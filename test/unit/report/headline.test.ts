@@ -4,11 +4,11 @@ import { LOST_SINCE } from '../../../src/compat/findings.js'
 import { FAULTS } from '../../../src/compat/symptoms.js'
 import { OWN_SESSION } from '../../../src/model/liveness-check.js'
 import { lateAnswer } from '../../../src/model/outcome.js'
-import { type HeadlineInput, headlineOf } from '../../../src/report/headline/headline.js'
+import { buildHeadline, type HeadlineInput } from '../../../src/report/headline/headline.js'
 
 function headline(mismatch: Partial<HeadlineInput['mismatch']>, step: object, more: object = {}) {
   const sides = { reference: '', subject: '' }
-  return headlineOf({
+  return buildHeadline({
     mismatch: { summary: '', stepIndex: 0, ...sides, ...mismatch } as HeadlineInput['mismatch'],
     steps: [{ session: 'a', text: '', ...sides, ...step }],
     ...more,

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { type PastRun, toPastRun } from '../../../src/report/history/past-run.js'
 import { computeTrends } from '../../../src/report/history/trends.js'
-import { historyText, renderHistoryPage } from '../../../src/report/html/history-page.js'
-import { summarize } from '../../../src/report/summary.js'
+import { formatHistorySummary, renderHistoryPage } from '../../../src/report/html/history-page.js'
+import { summarizeRun } from '../../../src/report/summary.js'
 import { syntheticRun } from './synthetic-run.js'
 
-const past = toPastRun(summarize(syntheticRun()), 'a-run/index.html')
+const past = toPastRun(summarizeRun(syntheticRun()), 'a-run/index.html')
 
 /**
  * Builds one run per character: the finding is seen (x), flaky (~), known (a) or not seen (-), or
@@ -51,8 +51,10 @@ test('a run without its workload says nothing about a finding', () => {
 test('subjects are compared with themselves only', () => {
   const [first, last] = runsThat('x-')
   if (!first || !last) throw new Error('there are two runs')
-  expect(historyText([first, last])).toBe('findings: 1 gone in 2 runs')
-  expect(historyText([first, { ...last, subject: 'other' }])).toBe('findings: 1 new in 2 runs')
+  expect(formatHistorySummary([first, last])).toBe('findings: 1 gone in 2 runs')
+  expect(formatHistorySummary([first, { ...last, subject: 'other' }])).toBe(
+    'findings: 1 new in 2 runs',
+  )
 })
 
 test('a finding is not gone if a shorter run ended before its case', () => {
@@ -73,7 +75,7 @@ test('a finding that returns under the id of a duplicate is neither new nor gone
     ...run,
     findings: [{ ...finding, id, alsoAs: [other] }],
   })
-  expect(historyText([named('a', 'b'), named('b', 'a')])).toBe('findings: 2 old in 2 runs')
+  expect(formatHistorySummary([named('a', 'b'), named('b', 'a')])).toBe('findings: 2 old in 2 runs')
 })
 
 test('a finding with the same results but a different id is neither new nor gone', () => {
@@ -83,9 +85,9 @@ test('a finding with the same results but a different id is neither new nor gone
         ? { ...event, id: `${event.id}${id}`, answers: event.id }
         : event,
     )
-    return toPastRun(summarize(events), '')
+    return toPastRun(summarizeRun(events), '')
   }
-  expect(historyText([runOf('a'), runOf('b')])).not.toMatch(/new|gone/)
+  expect(formatHistorySummary([runOf('a'), runOf('b')])).not.toMatch(/new|gone/)
   expect(runOf('a').findings[0]?.alsoAs).toEqual([past.findings[0]?.id])
 })
 

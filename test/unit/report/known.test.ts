@@ -4,9 +4,9 @@ import type { EventBody } from '../../../src/report/events.js'
 import { renderReportPage } from '../../../src/report/html/page.js'
 import { countKnownUse } from '../../../src/report/known.js'
 import { reportJson } from '../../../src/report/render.js'
-import { summarize } from '../../../src/report/summary.js'
-import { junitXml } from '../../../src/report/writers/junit.js'
-import { summaryMarkdown } from '../../../src/report/writers/markdown.js'
+import { summarizeRun } from '../../../src/report/summary.js'
+import { formatJunitXml } from '../../../src/report/writers/junit.js'
+import { renderSummaryMarkdown } from '../../../src/report/writers/markdown.js'
 import { finishedCase, HOSTILE, numbered, started } from './synthetic-run.js'
 
 const listed = (name: string, more: object = {}) => ({
@@ -48,7 +48,7 @@ const events = numbered([
   matched(1, 'value: FLOAT: rounded'),
   finishedCase(1),
 ])
-const summary = summarize(events)
+const summary = summarizeRun(events)
 
 test('a known difference is counted, but is not a finding', () => {
   expect([summary.exitCode, summary.findings.length]).toEqual([3, 0]) // The log has no end.
@@ -63,14 +63,14 @@ test('a known difference is counted, but is not a finding', () => {
 
 test('if only known differences were executed, the next step suggests --no-known', () => {
   const nothing = finishedCase(0, { executedOnBoth: 0 })
-  const { next } = summarize(numbered([started, LISTED, matched(0, 'crash'), nothing]))
+  const { next } = summarizeRun(numbered([started, LISTED, matched(0, 'crash'), nothing]))
   expect(next).toContain('--no-known')
 })
 
 test('reports list seen known differences with their issue, and unseen and expired ones', () => {
   const texts = [
     formatFinalSummary(summary, { color: false, folder: 'reports/x' }).join('\n'),
-    summaryMarkdown(summary, 'reports/x').replaceAll('\\', ''),
+    renderSummaryMarkdown(summary, 'reports/x').replaceAll('\\', ''),
     renderReportPage(summary, 'reports/x'),
   ]
   for (const text of texts) {
@@ -81,7 +81,7 @@ test('reports list seen known differences with their issue, and unseen and expir
   }
   for (const page of texts.slice(1)) expect(page).toContain('1 known difference not seen: not-seen')
   expect(texts[2]).not.toContain('<img')
-  const xml = junitXml(summary, 'reports/x')
+  const xml = formatJunitXml(summary, 'reports/x')
   expect(xml).toMatch(/<testcase classname="known differences" name="seen-twice">\s*<skipped\/>/)
   expect(xml).toContain('https://example.org/seen-twice')
   expect(xml).not.toContain('not-seen')

@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest'
 import { renderLiveBlock } from '../../../src/report/console/block.js'
 import { formatFinalSummary } from '../../../src/report/console/final.js'
-import { progressLine } from '../../../src/report/console/logfmt.js'
+import { formatProgressLine } from '../../../src/report/console/logfmt.js'
 import { LiveState } from '../../../src/report/console/state.js'
 import type { RunEvent } from '../../../src/report/events.js'
 import { renderReportPage } from '../../../src/report/html/page.js'
-import { summarize } from '../../../src/report/summary.js'
-import { findingMarkdown, summaryMarkdown } from '../../../src/report/writers/markdown.js'
+import { summarizeRun } from '../../../src/report/summary.js'
+import {
+  renderFindingMarkdown,
+  renderSummaryMarkdown,
+} from '../../../src/report/writers/markdown.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { syntheticRun } from './synthetic-run.js'
 
@@ -19,16 +22,16 @@ const alone = beside.map((event) =>
 
 /** Renders every report of a run, by name. */
 function reports(events: readonly RunEvent[]): Readonly<Record<string, string>> {
-  const summary = summarize(events)
+  const summary = summarizeRun(events)
   const state = new LiveState()
   for (const event of events) state.add(event)
   const block = renderLiveBlock(state, { elapsedMs: 60_000, columns: 200, color: false })
   return {
     block: block.join('\n'),
-    progress: progressLine(state, 60_000),
+    progress: formatProgressLine(state, 60_000),
     final: formatFinalSummary(summary, { folder: 'r', color: false }).join('\n'),
-    markdown: summaryMarkdown(summary, 'r'),
-    issues: summary.findings.map((one) => findingMarkdown(one, summary, 'r')).join('\n'),
+    markdown: renderSummaryMarkdown(summary, 'r'),
+    issues: summary.findings.map((one) => renderFindingMarkdown(one, summary, 'r')).join('\n'),
     page: renderReportPage(summary, 'r'),
   }
 }

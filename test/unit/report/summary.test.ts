@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import { exitCodeOf } from '../../../src/report/conclusion.js'
+import { decideExitCode } from '../../../src/report/conclusion.js'
 import { formatFinalSummary } from '../../../src/report/console/final.js'
 import type { EventBody } from '../../../src/report/events.js'
-import { versionsText } from '../../../src/report/format.js'
+import { formatVersionWarning } from '../../../src/report/format.js'
 import { formatInconclusiveReasons } from '../../../src/report/remarks.js'
-import { summarize } from '../../../src/report/summary.js'
+import { summarizeRun } from '../../../src/report/summary.js'
 import { findingEvents, finishedCase, numbered, started, syntheticRun } from './synthetic-run.js'
 
 const budget = { kind: 'budget' } as const
 
 function exitOf(...bodies: EventBody[]) {
-  return exitCodeOf(summarize(numbered([started, ...bodies])), budget)
+  return decideExitCode(summarizeRun(numbered([started, ...bodies])), budget)
 }
 
 const mismatchSeen = (index: number): EventBody => ({
@@ -44,7 +44,7 @@ describe('the conclusion', () => {
     const cases = Array.from({ length: 1284 }, (_, index) =>
       finishedCase(index, { verdicts: [{ oracle: 'differential', verdict: 'agree' }] }),
     )
-    const { conclusion } = summarize(
+    const { conclusion } = summarizeRun(
       numbered([started, ...cases, { type: 'run-finished', exitCode: 0, reason: 'done' }]),
     )
     expect(conclusion).toBe(
@@ -72,7 +72,7 @@ describe('the conclusion', () => {
     ]
     const one = finishedCase(1, { statements: 4, executedOnBoth: 4, clients })
     const end: EventBody = { type: 'run-finished', exitCode: 0, reason: 'done' }
-    expect(summarize(numbered([started, one, end])).conclusion).toBe(
+    expect(summarizeRun(numbered([started, one, end])).conclusion).toBe(
       '0 findings after 1 case, 4 statements (100% executed on both), 213 concurrent statements, 1 feature',
     )
   })
@@ -81,14 +81,14 @@ describe('the conclusion', () => {
     const lost: EventBody = { type: 'target-lost', target: 'lab', reason: 'n1 is gone' }
     const { exitCode, reason } = exitOf(finishedCase(1), lost)
     const end: EventBody = { type: 'run-finished', exitCode, reason }
-    expect(summarize(numbered([started, finishedCase(1), lost, end])).conclusion).toBe(
+    expect(summarizeRun(numbered([started, finishedCase(1), lost, end])).conclusion).toBe(
       'inconclusive: lab is unreachable: n1 is gone; ' +
         '0 findings after 1 case, 40 statements (83% executed on both), 1 feature',
     )
   })
 
   test('is inconclusive for a log without an end', () => {
-    const { verdict, exitCode, conclusion } = summarize(numbered([started, finishedCase(1)]))
+    const { verdict, exitCode, conclusion } = summarizeRun(numbered([started, finishedCase(1)]))
     expect({ verdict, exitCode }).toEqual({ verdict: 'inconclusive', exitCode: 3 })
     expect(conclusion).toMatch(/^inconclusive: the event log is incomplete; 0 findings/)
   })
@@ -116,7 +116,7 @@ test.each([
     failedOnBoth: totals,
     failures,
   })
-  const summary = summarize(numbered([started, finished]))
+  const summary = summarizeRun(numbered([started, finished]))
   const lines = formatFinalSummary(summary, { color: false, folder: 'reports/a' })
   expect(lines.find((line) => line.includes(advice))).toContain(`${count} on both sides`)
 })
@@ -124,14 +124,14 @@ test.each([
 test('findings that fail the run come before unconfirmed ones', () => {
   const once = finding({ id: 'GE-00000001', status: 'unconfirmed' })
   const often = finding({ id: 'GE-00000002', index: 2 })
-  const { findings, next } = summarize(numbered([started, ...once, ...often]))
+  const { findings, next } = summarizeRun(numbered([started, ...once, ...often]))
   expect(findings.map(({ id }) => id)).toEqual(['GE-00000002', 'GE-00000001'])
   expect(next).toContain('known add GE-00000002')
 })
 
 test('a run with only smoke checks and probes is inconclusive', () => {
   const questions = ['probe', 'questions'].map((workload) => finishedCase(1, { workload }))
-  expect(summarize(numbered([started, ...questions])).conclusion).toContain(
+  expect(summarizeRun(numbered([started, ...questions])).conclusion).toContain(
     'after 0 cases, 2 smoke checks',
   )
   expect(exitOf(...questions)).toEqual({ exitCode: 3, reason: 'no case was finished' })
@@ -147,13 +147,13 @@ test('the command that accepts a finding names every member of its group', () =>
     ...formOf('GE-00000003', 3, 'value'),
     ...formOf('GE-00000004', 4, 'state'),
   ]
-  const { next } = summarize(numbered([started, ...finding(), ...forms]))
+  const { next } = summarizeRun(numbered([started, ...finding(), ...forms]))
   expect(next).toContain('known add GE-7f3a9c21 GE-00000004 GE-00000003 GE-00000002 --issue')
 })
 
 test('a run that was killed during triage lists its pending mismatches', () => {
   const events = numbered([started, finishedCase(1), mismatchSeen(2), ...finding().slice(0, 2)])
-  const summary = summarize(events)
+  const summary = summarizeRun(events)
   expect(summary.conclusion).toMatch(
     /^inconclusive: the run was killed during triage of 2 mismatches/,
   )
@@ -204,16 +204,16 @@ describe('the exit code', () => {
   })
 
   test('is 4 for a goldeneye bug, and 130 or 143 for signals, regardless of findings', () => {
-    const summary = summarize(numbered([started, finishedCase(1), ...finding()]))
-    expect(exitCodeOf(summary, { kind: 'bug', message: 'm' }).exitCode).toBe(4)
-    expect(exitCodeOf(summary, { kind: 'interrupted', signal: 'SIGINT' }).exitCode).toBe(130)
-    expect(exitCodeOf(summary, { kind: 'interrupted', signal: 'SIGTERM' }).exitCode).toBe(143)
+    const summary = summarizeRun(numbered([started, finishedCase(1), ...finding()]))
+    expect(decideExitCode(summary, { kind: 'bug', message: 'm' }).exitCode).toBe(4)
+    expect(decideExitCode(summary, { kind: 'interrupted', signal: 'SIGINT' }).exitCode).toBe(130)
+    expect(decideExitCode(summary, { kind: 'interrupted', signal: 'SIGTERM' }).exitCode).toBe(143)
   })
 })
 
 test('merges findings with the same id, and keeps the better confirmed case', () => {
   const [first, second] = [finding({ index: 5, status: 'flaky' }), finding({ index: 9 })]
-  const { findings } = summarize(numbered([started, ...first, ...second]))
+  const { findings } = summarizeRun(numbered([started, ...first, ...second]))
   expect(findings).toHaveLength(1)
   expect(findings[0]).toMatchObject({
     id: 'GE-7f3a9c21',
@@ -235,7 +235,7 @@ test('an oracle with nothing to judge is listed, but is neither agreeing nor inc
     notJudgedBy: ['order'],
   }
   const cases = [1, 2].map((index) => finishedCase(index, idle))
-  const summary = summarize(numbered([started, ...cases]))
+  const summary = summarizeRun(numbered([started, ...cases]))
   expect(summary.oracles).toEqual([
     { oracle: 'state', agree: 2, ...NO_DOUBT },
     { oracle: 'order', agree: 0, ...NO_DOUBT, notJudged: 2 },
@@ -259,7 +259,7 @@ test('merges reasons that differ only in numbers, lists the most frequent and co
       verdicts: [{ oracle: 'state', verdict: 'inconclusive', because: text }],
     }),
   )
-  const { oracles } = summarize(numbered([started, ...cases]))
+  const { oracles } = summarizeRun(numbered([started, ...cases]))
   expect(formatInconclusiveReasons(oracles, { reasonsMax: 2, lengthMax: 40 })).toEqual([
     '3 × state: step 3 failed',
     '1 × state: no answer',
@@ -271,7 +271,7 @@ test('merges reasons that differ only in numbers, lists the most frequent and co
 
 test('an inconclusive run suggests a next step', () => {
   const nextOf = (...bodies: readonly EventBody[]) =>
-    summarize(numbered([started, ...bodies, { type: 'run-finished', exitCode: 3, reason: 'x' }]))
+    summarizeRun(numbered([started, ...bodies, { type: 'run-finished', exitCode: 3, reason: 'x' }]))
       .next
   const silent = [{ oracle: 'state', verdict: 'inconclusive' as const, because: 'no answer' }]
   const lost: EventBody = { type: 'target-lost', target: 'lab', reason: 'gone' }
@@ -288,7 +288,7 @@ test('an inconclusive run suggests a next step', () => {
     'see the report for what was skipped and why, or choose a different workload',
     'choose a different --oracle, or a workload that it applies to; some oracles need --reference none',
   ])
-  const agreed = summarize(
+  const agreed = summarizeRun(
     numbered([started, finishedCase(1), { type: 'run-finished', exitCode: 0, reason: 'x' }]),
   )
   expect(agreed.next).toBeUndefined()
@@ -308,11 +308,11 @@ test.each([
 ])('suggests a next step if most statements fail with %s', (because, next) => {
   const failures = [{ what: 'failure', because, count: 40 }]
   const end: EventBody = { type: 'run-finished', exitCode: 3, reason: 'x' }
-  expect(summarize(numbered([started, finishedCase(1, { failures }), end])).next).toMatch(next)
+  expect(summarizeRun(numbered([started, finishedCase(1, { failures }), end])).next).toMatch(next)
 })
 
 test('counts by workload, by oracle and by ignore reason', () => {
-  const { totals, workloads, oracles, ignored } = summarize(syntheticRun())
+  const { totals, workloads, oracles, ignored } = summarizeRun(syntheticRun())
   expect(totals).toEqual({
     cases: 30,
     statements: 1200,
@@ -339,13 +339,13 @@ test('counts by workload, by oracle and by ignore reason', () => {
 })
 
 test('rejects a log without a run-started event', () => {
-  expect(() => summarize([])).toThrow(/has no run-started event/)
+  expect(() => summarizeRun([])).toThrow(/has no run-started event/)
 })
 
 test('warns about different DuckDB versions if there are findings', () => {
   const facts = (version: string) => ({ name: 'x', version, profile: '', address: '', nodes: [] })
   const text = (reference: string, subject: string, findings = [1]) =>
-    versionsText({ findings, reference: facts(reference), subject: facts(subject) })
+    formatVersionWarning({ findings, reference: facts(reference), subject: facts(subject) })
   expect(text('v1.5.6', 'v1.5.5')).toMatch(/reference runs DuckDB v1.5.6 and the subject v1.5.5/)
   expect(text('v1.5.6', 'Lake 7 (DuckDB v1.5.5)')).toMatch(/; --reference duckdb@1\.5\.5 compares/)
   expect(text('v1.5.6', 'v1.5.6')).toBeUndefined()

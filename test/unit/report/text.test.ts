@@ -1,8 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { formatCount, formatDuration, formatRate, percent } from '../../../src/report/numbers.js'
-import { sideBySide } from '../../../src/report/side-by-side.js'
-import { visible, visibleLines } from '../../../src/report/visible.js'
+import {
+  formatCount,
+  formatDuration,
+  formatPercent,
+  formatRate,
+} from '../../../src/report/numbers.js'
+import { buildSideBySideDiff } from '../../../src/report/side-by-side.js'
+import { escapeInvisible, escapeInvisibleLines } from '../../../src/report/visible.js'
 
 test.each([
   ['a b', 'a b'],
@@ -14,26 +19,26 @@ test.each([
   ['é😀漢', 'é😀漢'],
   ['', ''],
 ])('escapes invisible characters: %j', (text, expected) => {
-  expect(visible(text)).toBe(expected)
+  expect(escapeInvisible(text)).toBe(expected)
 })
 
 test('no control or format character survives', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
-      expect(visible(text)).not.toMatch(/[\p{Cc}\p{Cf}\p{Cs}]/u)
+      expect(escapeInvisible(text)).not.toMatch(/[\p{Cc}\p{Cf}\p{Cs}]/u)
     }),
   )
 })
 
 test('lines keep their indent', () => {
-  expect(visibleLines('a\n  b \n')).toEqual(['a', '  b␣', ''])
+  expect(escapeInvisibleLines('a\n  b \n')).toEqual(['a', '  b␣', ''])
 })
 
 test('formats numbers with units', () => {
   expect([0, 999, 1284, 1234567].map(formatCount)).toEqual(['0', '999', '1,284', '1,234,567'])
-  const parts = [0, 1, 995, 999, 1000].map((part) => percent(part, 1000))
+  const parts = [0, 1, 995, 999, 1000].map((part) => formatPercent(part, 1000))
   expect(parts).toEqual(['0%', '1%', '99%', '99%', '100%'])
-  expect(percent(0, 0)).toBe('–')
+  expect(formatPercent(0, 0)).toBe('–')
   const durations = [0, 450, 3210, 9990, 59_400, 59_600, 492_000, 3_720_000].map(formatDuration)
   expect(durations).toEqual(['0 ms', '450 ms', '3.2 s', '10 s', '59 s', '1m00s', '8m12s', '1h02m'])
   expect([formatRate(26, 10_000), formatRate(710, 10_000), formatRate(1, 0)]).toEqual([
@@ -44,19 +49,19 @@ test('formats numbers with units', () => {
 })
 
 test('marks the lines that one side lacks, comparing as multisets', () => {
-  const { reference, subject } = sideBySide('h\n1\n1\n2', 'h\n2\n1\n3')
+  const { reference, subject } = buildSideBySideDiff('h\n1\n1\n2', 'h\n2\n1\n3')
   const marked = (side: typeof reference) => side.lines.filter((line) => line.differs)
   expect(marked(reference).map((line) => line.text)).toEqual(['1'])
   expect(marked(subject).map((line) => line.text)).toEqual(['3'])
 })
 
 test('marks reordered lines by position', () => {
-  const { reference } = sideBySide('h\n1\n2\n3', 'h\n2\n1\n3')
+  const { reference } = buildSideBySideDiff('h\n1\n2\n3', 'h\n2\n1\n3')
   expect(reference.lines.map((line) => line.differs)).toEqual([false, true, true, false])
 })
 
 test('in a line that differs, the cells that differ are marked', () => {
-  const { reference, subject } = sideBySide('a | b | c\nx | y', 'a | B | c\nx | y | z')
+  const { reference, subject } = buildSideBySideDiff('a | b | c\nx | y', 'a | B | c\nx | y | z')
   const cells = (side: typeof reference) =>
     side.lines.map((line) => line.cells.filter((cell) => cell.differs).map((cell) => cell.text))
   expect(cells(reference)).toEqual([['b'], ['x', 'y']])
@@ -65,7 +70,7 @@ test('in a line that differs, the cells that differ are marked', () => {
 
 test('a long value shows its header, then the differing lines, and counts the rest', () => {
   const rows = Array.from({ length: 5000 }, (_, index) => `${index}`)
-  const { reference } = sideBySide(
+  const { reference } = buildSideBySideDiff(
     ['i INTEGER', ...rows].join('\n'),
     ['i INTEGER', ...rows.slice(0, -1)].join('\n'),
   )
@@ -77,6 +82,6 @@ test('a long value shows its header, then the differing lines, and counts the re
 
 test('no side shows more than twenty lines', () => {
   const rows = (from: number) => Array.from({ length: 50 }, (_, index) => `${from + index}`)
-  const { reference } = sideBySide(rows(0).join('\n'), rows(100).join('\n'))
+  const { reference } = buildSideBySideDiff(rows(0).join('\n'), rows(100).join('\n'))
   expect([reference.lines.length, reference.hidden]).toEqual([20, 30])
 })

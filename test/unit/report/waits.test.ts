@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { renderReportPage } from '../../../src/report/html/page.js'
 import { loadText } from '../../../src/report/loads.js'
-import { summarize } from '../../../src/report/summary.js'
+import { summarizeRun } from '../../../src/report/summary.js'
 import { HOSTILE, interruptedStormRun } from './synthetic-run.js'
 
 test('reports wait times and connection failures even if the server became unreachable', () => {
-  const summary = summarize(interruptedStormRun(20))
+  const summary = summarizeRun(interruptedStormRun(20))
   expect(summary.loads.map(loadText)).toEqual([
     'attach-storm #0: 21 sessions in 7.0 s, 20 connections (2.9/s), 120 statements (17/s)',
   ])
@@ -16,7 +16,7 @@ test('reports wait times and connection failures even if the server became unrea
 })
 
 test.each([2, 500])('the page shows the waits of %i sessions and stays small', (sessions) => {
-  const page = renderReportPage(summarize(interruptedStormRun(sessions)), 'reports/a-run')
+  const page = renderReportPage(summarizeRun(interruptedStormRun(sessions)), 'reports/a-run')
   expect(page.match(/<svg class="chart"/g)).toHaveLength(2)
   expect(page.match(/class="lane"/g)).toHaveLength(sessions + 1)
   expect(page).not.toContain('<img')

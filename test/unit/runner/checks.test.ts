@@ -10,15 +10,18 @@ import type { Target } from '../../../src/model/target.js'
 import { agree, type Oracle } from '../../../src/model/verdict.js'
 import { splitStatements } from '../../../src/sql/split.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { findReproducedMismatch, signatureOf } from '../../../src/triage/identity/signature.js'
-import { investigate } from '../../../src/triage/investigate/investigate.js'
+import {
+  buildMismatchSignature,
+  findReproducedMismatch,
+} from '../../../src/triage/identity/signature.js'
+import { investigateMismatch } from '../../../src/triage/investigate/investigate.js'
 import {
   CHECKPOINTS_EVERYWHERE,
-  mismatchOf,
+  findFirstMismatch,
   type Sides,
   tryPlan,
 } from '../../../src/trial/trial.js'
-import { creationText } from '../../../workloads/ducklake-metadata/catalog/creation.js'
+import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import { twoDuckDBs } from './two-duckdbs.js'
 
 const both = twoDuckDBs('checks')
@@ -57,7 +60,7 @@ function changing(target: Target, change: (sql: string) => string): Target {
   }
 }
 
-const CREATION = [say(`CREATE SCHEMA ${M}`), say(creationText().replaceAll('{M}', M))]
+const CREATION = [say(`CREATE SCHEMA ${M}`), say(buildCatalogCreationSql().replaceAll('{M}', M))]
 
 /** A commit that creates a snapshot without changes. */
 function commit(id: number): readonly Step[] {
@@ -90,11 +93,11 @@ test('a valid catalog agrees on both sides, and the checks do not change the pla
 test('a commit that loses its changes is reported at that step, also in a smaller plan', async () => {
   const sides = sidesWith(loseChanges)
   const trial = await tryPlan(PLAN, sides, [catalogInvariants], everywhere)
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   if (!found) throw new Error('nothing was found')
   expect(found.mismatch.summary).toMatch(/^S5 does not hold: .*; seen after step 10 in session a$/)
   const smaller = planOf(...CREATION, ...commit(2).slice(2, 3))
-  const signature = signatureOf({ trial, ...found }, duckdb)
+  const signature = buildMismatchSignature({ trial, ...found }, duckdb)
   const again = await tryPlan(smaller, sides, [catalogInvariants], everywhere)
   expect(findReproducedMismatch(again, signature)?.summary).toMatch(
     /^S5 does not hold: .* step 3 in session a$/,
@@ -128,10 +131,10 @@ test('a failed check becomes the last statement of the reduced case', async () =
   const sides = sidesWith(loseChanges)
   const oracles = [differential, catalogInvariants]
   const trial = await tryPlan(PLAN, sides, [catalogInvariants], everywhere)
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   if (!found) throw new Error('nothing was found')
   const told: string[] = []
-  const conclusion = await investigate({ trial, ...found }, undefined, sides, {
+  const conclusion = await investigateMismatch({ trial, ...found }, undefined, sides, {
     tell: (phase) => told.push(phase.replace(/:.*$/, '')),
     settings: everywhere,
     oracles: oracles.slice(1),

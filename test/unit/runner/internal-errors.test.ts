@@ -7,7 +7,7 @@ import type { LostConnection } from '../../../src/execute/execute.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { findUpstreamBugs } from '../../../src/triage/upstream.js'
-import { mismatchOf, tryPlan } from '../../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../../src/trial/trial.js'
 import { INVALIDATING } from '../invalidating.js'
 import { twoDuckDBs } from './two-duckdbs.js'
 
@@ -26,7 +26,7 @@ test('an internal error on both sides ends the case, and is reported once', asyn
     because: 'the case crashes the reference',
   })
   expect(lost).toEqual([])
-  const reported = findUpstreamBugs({ evidence, verdicts }, duckdb).map(mismatchOf)
+  const reported = findUpstreamBugs({ evidence, verdicts }, duckdb).map(findFirstMismatch)
   expect(reported).toMatchObject([{ mismatch: { code: 'internal-error', stepIndex: 3 } }])
   const { plan: fine } = parseCase('SELECT 1;\n', 'b.sql')
   const next = await tryPlan(fine, both, [differential], watched)
@@ -37,7 +37,10 @@ test('without a reference, an internal error is a finding at the failing stateme
   const { honest: subject, settings } = sides
   const alone = { reference: absentTarget, subject, profile: duckdb }
   const trial = await tryPlan(plan, alone, [internalErrors, tableModel], settings)
-  expect(mismatchOf(trial)).toMatchObject({ oracle: internalErrors, mismatch: { stepIndex: 3 } })
+  expect(findFirstMismatch(trial)).toMatchObject({
+    oracle: internalErrors,
+    mismatch: { stepIndex: 3 },
+  })
   const { plan: refused } = parseCase('SELECT * FROM missing;\n', 'b.sql')
   const other = await tryPlan(refused, alone, [internalErrors], settings)
   expect(other.verdicts[0]?.verdict.kind).toBe('agree')

@@ -5,7 +5,7 @@ import { noOutage } from '../../../oracles/no-outage/no-outage.js'
 import { defineProgram, type Plan, statement, type Target } from '../../../src/building-blocks.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Workload } from '../../../src/model/workload.js'
-import { wrap } from '../../../src/model/wrap.js'
+import { wrapWithOverrides } from '../../../src/model/wrap.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
 import { absentTarget } from '../../../src/targets/absent.js'
@@ -57,7 +57,7 @@ async function findingsOf(sent: Plan, lanes = 1, mode?: 'alone' | 'screened') {
     reference: mode === 'alone' ? absentTarget : two.reference,
     subject:
       mode === 'screened'
-        ? wrap<Target>(subject, {
+        ? wrapWithOverrides<Target>(subject, {
             crashScreen: { reference: two.reference, profile: subject.profile },
           })
         : subject,

@@ -5,7 +5,7 @@ import { ORACLES } from '../../../src/cli/registry.js'
 import type { Workload } from '../../../src/model/workload.js'
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
 import { isCounted } from '../../../src/report/findings.js'
-import { eventsOfType, summarize } from '../../../src/report/summary.js'
+import { eventsOfType, summarizeRun } from '../../../src/report/summary.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
 import { mergeShardLogs } from '../../../src/runner/merged-log.js'
 import { type RunProgress, readRunProgress } from '../../../src/runner/run-progress.js'
@@ -80,7 +80,7 @@ async function eventsOf({ shard, before, lies = Number.POSITIVE_INFINITY }: Part
 }
 
 function shown(events: readonly RunEvent[]) {
-  const { findings } = summarize(events)
+  const { findings } = summarizeRun(events)
   const cases = eventsOfType(events, 'case-finished').map(
     ({ workload, index }) => `${workload} #${index}`,
   )
@@ -97,7 +97,7 @@ test('a run that is killed after any event resumes with the same cases and findi
     const rest = await eventsOf({ before })
     const all = numbered([...before.events, ...rest].map(withoutNumber))
     expect(shown(all), `killed after event ${last}`).toEqual(shown(whole))
-    expect(summarize(all).unfollowed).toEqual([])
+    expect(summarizeRun(all).unfollowed).toEqual([])
   }
 })
 
@@ -114,7 +114,7 @@ test('a wrong result that only appeared before the kill is still a finding', asy
     ...before.events.map(withoutNumber),
     ...(await eventsOf({ before, lies: 0 })),
   ])
-  const { findings } = summarize(rest)
+  const { findings } = summarizeRun(rest)
   expect(findings).toMatchObject([
     { status: 'unconfirmed', observed: expect.stringMatching('killed') },
   ])

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Workload } from '../../../src/model/workload.js'
-import { caseKey, Schedule } from '../../../src/runner/schedule.js'
+import { buildCaseKey, Schedule } from '../../../src/runner/schedule.js'
 
 const workload = (name: string, isShownOnce: boolean): Workload => ({
   ...{ name, summary: '', requires: [], features: [] },
@@ -13,7 +13,7 @@ const workloads = fc
   .array(fc.boolean(), { minLength: 1, maxLength: 20 })
   .map((once) => once.map((isShownOnce, at) => workload(`w${at}`, isShownOnce)))
 
-const keys = (schedule: Schedule) => schedule.take(1_000).map(({ id }) => caseKey(id))
+const keys = (schedule: Schedule) => schedule.take(1_000).map(({ id }) => buildCaseKey(id))
 
 test('the shards cover each case exactly once, whether they are numbered from 0 or from 1', () =>
   fc.assert(

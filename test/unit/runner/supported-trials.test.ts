@@ -10,7 +10,7 @@ import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { generic } from '../../../src/targets/profile/generic.js'
-import { mismatchOf } from '../../../src/trial/trial.js'
+import { findFirstMismatch } from '../../../src/trial/trial.js'
 import { type Lie, lyingTarget } from './lying-target.js'
 import { twoDuckDBs } from './two-duckdbs.js'
 
@@ -46,7 +46,7 @@ function createRunner(lie: Lie, profile = generic) {
     sent.length = 0
     const { trial, refused, simplified } = await trials.run(parseCase(sql, 'x.sql').plan)
     const reasons = refused.map(({ because, count }) => `${count} ${because}`)
-    const found = mismatchOf(trial)?.mismatch.mismatch
+    const found = findFirstMismatch(trial)?.mismatch.mismatch
     return { found, reasons, simplified, sent: [...sent] }
   }
   return run

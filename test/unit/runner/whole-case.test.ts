@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { CAPABILITIES } from '../../../src/model/profile.js'
 import { statement } from '../../../src/model/statement.js'
-import { exclusiveReason } from '../../../src/runner/exclusive-access.js'
+import { findExclusiveAccessReason } from '../../../src/runner/exclusive-access.js'
 import {
   findMissingCapability,
   findMissingSecret,
@@ -31,7 +31,7 @@ describe('which cases must run alone', () => {
     ['FROM information_schema.tables;', 'it reads state that all cases share'],
     ['-- @cancel a\nSELECT 1;', 'it cancels'],
     ['-- @delivery extended cancel=5\nSELECT 1;', 'it cancels'],
-  ])('%j: %s', (sql, why) => expect(exclusiveReason(planOf(sql))).toBe(why))
+  ])('%j: %s', (sql, why) => expect(findExclusiveAccessReason(planOf(sql))).toBe(why))
 })
 
 describe('the capabilities and secrets that a case requires', () => {

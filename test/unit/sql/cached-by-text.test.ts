@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { cachedByText } from '../../../src/sql/cached-by-text.js'
+import { memoizeByText } from '../../../src/sql/cached-by-text.js'
 
 test('computes each text once, until it is evicted', () => {
   const read: string[] = []
-  const lengthOf = cachedByText((text) => {
+  const lengthOf = memoizeByText((text) => {
     read.push(text.slice(0, 5))
     return { length: text.length }
   })

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { UsageError } from '../../../src/model/errors.js'
 import {
   bindPlaceholders,
-  placeholdersIn,
-  placeholderText,
+  findPlaceholders,
+  formatPlaceholder,
   resolvePlaceholder,
 } from '../../../src/sql/placeholders.js'
 
@@ -34,5 +34,5 @@ test('an unknown secret is a usage error', () => {
 
 test('lists placeholders in order and prints them unchanged', () => {
   const text = '${db:a} ${schema} ${db:a} ${x}'
-  expect(placeholdersIn(text).map(placeholderText)).toEqual(['${db:a}', '${schema}', '${db:a}'])
+  expect(findPlaceholders(text).map(formatPlaceholder)).toEqual(['${db:a}', '${schema}', '${db:a}'])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withoutSecrets } from '../../../src/sql/secrets.js'
+import { redactSecrets } from '../../../src/sql/secrets.js'
 
 test.each([
   ["ALTER USER me WITH PASSWORD 'hunter2'", "ALTER USER me WITH PASSWORD '***'"],
@@ -62,7 +62,7 @@ test.each([
     "COPY t TO 'x.parquet' (ENCRYPTION_CONFIG {footer_key: 'k', footer_key_value: '***'})",
   ],
 ])('%s', (sql, expected) => {
-  expect(withoutSecrets(sql)).toBe(expected)
+  expect(redactSecrets(sql)).toBe(expected)
 })
 
 test.each([
@@ -73,5 +73,5 @@ test.each([
   "SET search_path TO 'app'",
   "SELECT set_config('search_path', 'app', false)",
 ])('%s is left as it is', (sql) => {
-  expect(withoutSecrets(sql)).toBe(sql)
+  expect(redactSecrets(sql)).toBe(sql)
 })

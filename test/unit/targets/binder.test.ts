@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Binder } from '../../../src/targets/binder.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
-import { binaryReader } from '../../../src/values/postgres/from-pg-binary.js'
+import { createBinaryReader } from '../../../src/values/postgres/from-pg-binary.js'
 
 const TEXT_ARRAY = 1009
 const TEXT = 25
@@ -16,7 +16,7 @@ test('replaces names in a binary array with placeholders and keeps the array rea
     rows: [[sent]],
   })
   const cell = outcome.kind === 'rows' ? outcome.rows[0]?.[0] : undefined
-  expect(binaryReader(parseDuckType('VARCHAR[]'), TEXT_ARRAY)(cell as string)).toBe(
+  expect(createBinaryReader(parseDuckType('VARCHAR[]'), TEXT_ARRAY)(cell as string)).toBe(
     '["main", "${schema}", NULL, "${db:other}"]',
   )
 })

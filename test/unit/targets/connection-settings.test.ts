@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { UsageError } from '../../../src/model/errors.js'
 import {
-  addressOf,
+  formatAddress,
   parsePgUrl,
 } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
-import { passwordFrom } from '../../../src/targets/postgres-protocol/settings/pgpass.js'
+import { findPgpassPassword } from '../../../src/targets/postgres-protocol/settings/pgpass.js'
 
 const parse = (url: string, environment = {}, pgpass?: string) =>
   parsePgUrl(url, { environment, pgpass })
@@ -25,7 +25,7 @@ test('reads all settings from a URL', () => {
 
 test('parses multiple hosts as separate endpoints, including IPv6 addresses', () => {
   const endpoints = parse('postgresql://u@h1:5432,h2:5433,[::1]/db')
-  expect(endpoints.map(addressOf)).toEqual(['h1:5432', 'h2:5433', '[::1]:5432'])
+  expect(endpoints.map(formatAddress)).toEqual(['h1:5432', 'h2:5433', '[::1]:5432'])
   expect(endpoints.map(({ host }) => host)).toEqual(['h1', 'h2', '::1'])
 })
 
@@ -55,9 +55,9 @@ test('falls back to pgpass for the password', () => {
   expect(parse('postgres://u@h/db', {}, pgpass)[0]?.password).toBe('a:b\\c')
   expect(parse('postgres://u:own@h/db', {}, pgpass)[0]?.password).toBe('own')
   expect(parse('postgres://v@h/db', {}, pgpass)[0]?.password).toBe('last')
-  expect(passwordFrom('h:5432:db:u', { host: 'h', port: 5432, database: 'db', user: 'u' })).toBe(
-    undefined,
-  )
+  expect(
+    findPgpassPassword('h:5432:db:u', { host: 'h', port: 5432, database: 'db', user: 'u' }),
+  ).toBe(undefined)
 })
 
 test.each([

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { statement } from '../../../src/model/statement.js'
 import type { Scope } from '../../../src/model/target.js'
 import { type ContainmentRules, UNPROTECTED } from '../../../src/targets/containment/containment.js'
-import { psqlShell } from '../../../src/targets/postgres-protocol/cleanup/psql.js'
+import { buildPsqlShell } from '../../../src/targets/postgres-protocol/cleanup/psql.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 import { linesOf } from '../wire/backend.js'
@@ -100,5 +100,5 @@ test.each([
     "psql 'postgres://o'\\''neil@%2Frun%2Fa%20b:5433/my%20db?sslmode=prefer'",
   ],
 ] as const)('psql command: %s', (_, settings, command) => {
-  expect(psqlShell(settings, 'goldeneye_x').command).toBe(command)
+  expect(buildPsqlShell(settings, 'goldeneye_x').command).toBe(command)
 })

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { installedBindings } from '../../../src/targets/duckdb/installed.js'
-import { libraryOfVersion } from '../../../src/targets/duckdb/other-versions.js'
+import { findBindingsPackage } from '../../../src/targets/duckdb/installed.js'
+import { findOrInstallLibrary } from '../../../src/targets/duckdb/other-versions.js'
 import { LIBRARY_NAME, OTHER_LIBRARY } from '../../other-library.js'
 
 function withoutNetwork(): string {
@@ -18,7 +18,7 @@ function withoutNetwork(): string {
 test('suggests an alternative if a version cannot be installed', async () => {
   const versions = withoutNetwork()
   const how = { versions, onInstall: () => undefined, flag: '--from' }
-  await expect(libraryOfVersion('1.4.3', how)).rejects.toMatchObject({
+  await expect(findOrInstallLibrary('1.4.3', how)).rejects.toMatchObject({
     message: expect.stringMatching(/^DuckDB 1\.4\.3 cannot be installed: /),
     hint: expect.stringMatching(/name a library: --from duckdb:path\/to\/libduckdb\.so$/),
   })
@@ -27,14 +27,14 @@ test('suggests an alternative if a version cannot be installed', async () => {
 test('finds a library with a versioned name, and reinstalls a truncated one', async () => {
   const versions = withoutNetwork()
   const onInstall = vi.fn()
-  const folder = join(versions, '1.4.0', 'node_modules', installedBindings())
+  const folder = join(versions, '1.4.0', 'node_modules', findBindingsPackage())
   mkdirSync(folder, { recursive: true })
   const library = join(folder, `${LIBRARY_NAME}.1.4`)
   symlinkSync(OTHER_LIBRARY, library)
-  expect(await libraryOfVersion('1.4.0', { versions, onInstall })).toBe(library)
+  expect(await findOrInstallLibrary('1.4.0', { versions, onInstall })).toBe(library)
   expect(onInstall).not.toHaveBeenCalled()
   rmSync(library)
   writeFileSync(library, '')
-  await expect(libraryOfVersion('1.4.0', { versions, onInstall })).rejects.toThrow('installed')
+  await expect(findOrInstallLibrary('1.4.0', { versions, onInstall })).rejects.toThrow('installed')
   expect(onInstall).toHaveBeenCalledOnce()
 })

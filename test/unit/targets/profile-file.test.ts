@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { UsageError } from '../../../src/model/errors.js'
-import { formatProbeChanges, profileChanges } from '../../../src/probe/changes.js'
+import { diffProfiles, formatProbeChanges } from '../../../src/probe/changes.js'
 import { resolveProfile } from '../../../src/targets/profile/named.js'
 import {
   type ProfileFile,
@@ -77,7 +77,7 @@ test('prints a sorted file with one line per type', () => {
 test('round-trips a profile file', () => {
   const path = written('acme.profile.json', printProfileFile(FILE))
   const read = readProfileFile(path)
-  expect(profileChanges(FILE, read)).toEqual([])
+  expect(diffProfiles(FILE, read)).toEqual([])
   expect(printProfileFile(read)).toBe(printProfileFile(FILE))
 })
 
@@ -125,7 +125,7 @@ test('lists changes line by line and ignores the version', () => {
     batches: 'each',
     types: { ...types, TIME: { oid: 1083, text: '12:34:56.789' }, UUID: { missing: true } },
   }
-  expect(formatProbeChanges(profileChanges(FILE, after))).toMatchInlineSnapshot(`
+  expect(formatProbeChanges(diffProfiles(FILE, after))).toMatchInlineSnapshot(`
     "batches
       - "transaction"
       + "each"

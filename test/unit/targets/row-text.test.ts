@@ -1,6 +1,6 @@
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { rowText } from '../../../src/targets/row-text.js'
+import { buildRowTextSql } from '../../../src/targets/row-text.js'
 
 let instance: DuckDBInstance
 let connection: DuckDBConnection
@@ -22,7 +22,7 @@ async function textsOf(query: string): Promise<readonly string[]> {
     type: String(type),
   }))
   const texts = await connection.runAndReadAll(
-    `SELECT ${rowText('r', columns)} FROM (${query}) AS r`,
+    `SELECT ${buildRowTextSql('r', columns)} FROM (${query}) AS r`,
   )
   return texts.getRows().map(([text]) => String(text))
 }

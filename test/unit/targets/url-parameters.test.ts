@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { UsageError } from '../../../src/model/errors.js'
 import {
-  addressOf,
+  formatAddress,
   parsePgUrl,
 } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
-import { fromUrl } from '../../../src/targets/postgres-protocol/settings/url-parameters.js'
+import { parseUrlParameters } from '../../../src/targets/postgres-protocol/settings/url-parameters.js'
 
 type Environment = Readonly<Record<string, string>>
 
@@ -37,7 +37,7 @@ test.each<[string, string]>([
   ['postgres://before/db?host=behind', 'behind:5432'],
   ['POSTGRESQL://h?user=me@corp.example', 'h:5432'],
 ])('parses %s as %s', (url, addresses) => {
-  expect(parse(url).map(addressOf).join()).toBe(addresses)
+  expect(parse(url).map(formatAddress).join()).toBe(addresses)
 })
 
 test.each<[string, string]>([
@@ -92,8 +92,8 @@ test('decodes every value, before or after the question mark', () =>
   fc.assert(
     fc.property(word, word, word, (user, password, dbname) => {
       const [u, p, d] = [user, password, dbname].map(encodeURIComponent)
-      const before = fromUrl(`postgres://${u}:${p}@h:1/${d}`)
-      const behind = fromUrl(`postgres://h:1/?user=${u}&password=${p}&dbname=${d}`)
+      const before = parseUrlParameters(`postgres://${u}:${p}@h:1/${d}`)
+      const behind = parseUrlParameters(`postgres://h:1/?user=${u}&password=${p}&dbname=${d}`)
       for (const read of [before, behind])
         expect(Object.fromEntries(read)).toEqual({ user, password, dbname, host: 'h', port: '1' })
     }),

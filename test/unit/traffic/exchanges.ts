@@ -1,9 +1,9 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
 import type { MessageWriter } from '../../../src/wire/server/message-writer.js'
-import { bytesOf, frame } from '../../../src/wire/server/messages.js'
+import { buildWireMessage, serializeMessage } from '../../../src/wire/server/messages.js'
 
 export const message = (type: string, write?: (writer: MessageWriter) => MessageWriter) =>
-  bytesOf(frame(type, write))
+  serializeMessage(buildWireMessage(type, write))
 export const ready = message('Z', (writer) => writer.uint8('I'.charCodeAt(0)))
 export const done = message('C', (writer) => writer.cstring('SELECT 1'))
 const prepared = Buffer.concat([message('1'), message('2')])

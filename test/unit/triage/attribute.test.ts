@@ -15,13 +15,13 @@ import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { lab as labProfile } from '../../../src/targets/profile/lab.js'
-import { attribute } from '../../../src/triage/attribution/attribute.js'
+import { attributeBlame } from '../../../src/triage/attribution/attribute.js'
 import {
   checkReferenceStability,
   type ReferenceVariant,
 } from '../../../src/triage/attribution/reference-stability.js'
 import type { Attribution } from '../../../src/triage/attribution/votes.js'
-import { mismatchOf, type Sides, tryPlan } from '../../../src/trial/trial.js'
+import { findFirstMismatch, type Sides, tryPlan } from '../../../src/trial/trial.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-attribute-'))
 const closers: (() => Promise<void>)[] = []
@@ -80,12 +80,12 @@ function openAt(places: readonly Place[], profile: Profile): Promise<Target> {
 async function blamed(text: string, sides: Sides, doubters = perturbed): Promise<Attribution> {
   const { plan } = parseCase(text, 'a.sql')
   const trial = await tryPlan(plan, sides, [differential], settings)
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   if (!found) throw new Error('both sides agree')
   const signal = new AbortController().signal
   const accused = { trial, ...found, isFlaky: false }
   const voting = { settings, perturbed: doubters, nowMs: () => 0, signal }
-  const attribution = await attribute(accused, sides, voting)
+  const attribution = await attributeBlame(accused, sides, voting)
   if (!attribution) throw new Error('nobody has voted')
   return attribution
 }
@@ -160,7 +160,7 @@ test('an error that the reference returns only under some settings is inconclusi
     path: 'optimizer',
     open: async () => odd,
   }
-  const mismatch = mismatchOf(trial)?.mismatch as Mismatch
+  const mismatch = findFirstMismatch(trial)?.mismatch as Mismatch
   const found = { trial, oracle: differential, mismatch }
   const doubt = async (perturbed: readonly ReferenceVariant[]) => {
     const oracles = [differential]

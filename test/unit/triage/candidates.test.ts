@@ -4,9 +4,9 @@ import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Oracle } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { signatureOf } from '../../../src/triage/identity/signature.js'
+import { buildMismatchSignature } from '../../../src/triage/identity/signature.js'
 import { createCandidateRunner } from '../../../src/triage/investigate/candidates.js'
-import { execute, judgeWithOracles, mismatchOf } from '../../../src/trial/trial.js'
+import { executeOnTarget, findFirstMismatch, judgeWithOracles } from '../../../src/trial/trial.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const duckdbs = twoDuckDBs('candidates')
@@ -20,21 +20,21 @@ async function apart(ours: string, theirs: string, oracles: readonly Oracle[] = 
   const sides = sidesOf()
   const { plan } = parseCase(ours, 'a.sql')
   const side = () => ({ scope: settings.nextScope(), settings, oracles, profile: undefined })
-  const reference = await execute(plan, sides.reference, side())
-  const subject = await execute(parseCase(theirs, 'a.sql').plan, sides.subject, side())
+  const reference = await executeOnTarget(plan, sides.reference, side())
+  const subject = await executeOnTarget(parseCase(theirs, 'a.sql').plan, sides.subject, side())
   return judgeWithOracles({ plan, reference, subject }, sides, oracles)
 }
 
 test('a table that is named after its scope is the same table in another scope', async () => {
   const text = 'CREATE TABLE "${schema:lake}" (c BIGINT);'
-  expect(mismatchOf(await apart(text, text))).toBeUndefined()
+  expect(findFirstMismatch(await apart(text, text))).toBeUndefined()
 })
 
 test('a candidate that stores the name of its scope does not reproduce on two healthy sides', async () => {
   const trial = await apart('CREATE TABLE t AS SELECT 0;', 'CREATE TABLE t AS SELECT 0 LIMIT 0;')
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   if (!found) throw new Error('the end states do not differ')
-  const signature = signatureOf({ ...found, trial }, duckdb)
+  const signature = buildMismatchSignature({ ...found, trial }, duckdb)
   const original = parseCase("CREATE TABLE t AS SELECT '${schema}' AS c;", 'a.sql')
   const options = { original, signature, oracles, settings, attempts: () => 3 }
   expect(await createCandidateRunner([sidesOf()], options).stillFails(original, 0)).toEqual({
@@ -45,9 +45,9 @@ test('a candidate that stores the name of its scope does not reproduce on two he
 
 test('a wrong type is not reduced to a bare NULL, which PostgreSQL describes as text', async () => {
   const trial = await apart('SELECT 0;', 'SELECT 0::BIGINT;', [differential])
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   if (!found) throw new Error('the types do not differ')
-  const signature = signatureOf({ ...found, trial }, duckdb)
+  const signature = buildMismatchSignature({ ...found, trial }, duckdb)
   const original = parseCase('SELECT 0;', 'a.sql')
   const options = { original, signature, oracles: [differential], settings, attempts: () => 1 }
   const { stillFails } = createCandidateRunner([sidesOf()], options)

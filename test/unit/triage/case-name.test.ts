@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { slugify, slugOf } from '../../../src/triage/identity/case-name.js'
+import { buildCaseSlug, slugify } from '../../../src/triage/identity/case-name.js'
 
 const DECIMALS = 'CREATE TABLE t (d DECIMAL(18,2), e DECIMAL(9,1));'
 
@@ -20,7 +20,7 @@ test.each([
   [undefined, undefined, 'BEGIN; SELECT 1;', 'select'],
   [undefined, undefined, '-- @session a\n-- @cancel a', 'case'],
 ])('%s at %s of %j', (kind, stepIndex, sql, slug) => {
-  expect(slugOf(parseCase(sql, 'x.sql'), { kind, stepIndex })).toBe(slug)
+  expect(buildCaseSlug(parseCase(sql, 'x.sql'), { kind, stepIndex })).toBe(slug)
 })
 
 test('a slug is short and plain, and slugify is idempotent', () => {

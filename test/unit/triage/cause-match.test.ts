@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
 import { buildCauseMatch } from '../../../src/triage/accepted/cause-match.js'
-import { covers } from '../../../src/triage/accepted/covers.js'
+import { coversDifference } from '../../../src/triage/accepted/covers.js'
 import type { DifferenceKey } from '../../../src/triage/identity/difference-key.js'
 import { usesOf } from '../../../src/triage/identity/uses.js'
 
@@ -20,14 +20,18 @@ test('one known difference covers an error message in every statement, but no ot
   )
   const again = readMatch(match ? printMatch(match) : '')
   expect(again).toEqual(match)
-  expect(again && covers(again, seen('outcome', 'CREATE TABLE t AS SELECT 1', ARROW))).toBe(true)
-  expect(again && covers(again, seen('outcome', 'SELECT 1', 'an error: Other'))).toBe(false)
+  expect(
+    again && coversDifference(again, seen('outcome', 'CREATE TABLE t AS SELECT 1', ARROW)),
+  ).toBe(true)
+  expect(again && coversDifference(again, seen('outcome', 'SELECT 1', 'an error: Other'))).toBe(
+    false,
+  )
 })
 
 test('a message that an earlier version truncated in the middle of a word is still covered', () => {
   const match = readMatch('kind=outcome skeleton=any change="an error: Binder Error: the colu…"')
   const covered = (change: string) =>
-    match !== undefined && covers(match, seen('outcome', 'SELECT 1', change))
+    match !== undefined && coversDifference(match, seen('outcome', 'SELECT 1', change))
   expect(covered('an error: Binder Error: the…')).toBe(true)
   expect(covered('an error: Binder Error: a…')).toBe(false)
   expect(covered('an error: Binder Error: the')).toBe(false)
@@ -39,7 +43,7 @@ test('one known difference covers the wrong values of an operator, whatever the 
   )
   expect(match?.uses).toEqual(['~'])
   const covered = (kind: DifferenceKey['kind'], sql: string) =>
-    match !== undefined && covers(match, seen(kind, sql, 'other values'))
+    match !== undefined && coversDifference(match, seen(kind, sql, 'other values'))
   expect(covered('affected-rows', "DELETE FROM t WHERE name ~ 'b'")).toBe(true)
   expect(covered('value', 'SELECT 2 + 2')).toBe(false)
   expect(covered('outcome', "SELECT 'a' ~ 'b'")).toBe(false)

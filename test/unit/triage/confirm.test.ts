@@ -6,7 +6,10 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import type { Mismatch, Oracle } from '../../../src/model/verdict.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { type Investigation, investigate } from '../../../src/triage/investigate/investigate.js'
+import {
+  type Investigation,
+  investigateMismatch,
+} from '../../../src/triage/investigate/investigate.js'
 import { type Sides, tryPlan } from '../../../src/trial/trial.js'
 
 const SEEN: Mismatch = {
@@ -71,7 +74,7 @@ async function concluded(
   const asRun = await tryPlan(plan, sides, [oracle], settings)
   const concurrent = isConcurrent ? { plan, clients: [], positions: [], leftOut: [] } : undefined
   const trial = { ...asRun, evidence: { ...asRun.evidence, concurrent } }
-  return investigate({ trial, oracle, mismatch: SEEN }, undefined, sides, {
+  return investigateMismatch({ trial, oracle, mismatch: SEEN }, undefined, sides, {
     settings,
     oracles: [oracle],
     confirm: 2,

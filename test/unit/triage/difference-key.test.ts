@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import type { Evidence, History } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statement } from '../../../src/model/statement.js'
-import { covers } from '../../../src/triage/accepted/covers.js'
-import { differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
+import { coversDifference } from '../../../src/triage/accepted/covers.js'
+import { buildDifferenceKey } from '../../../src/triage/identity/difference-key.js'
 import { accepted } from './accepted.js'
 
 const READ = 'SELECT * FROM lake.main.t1'
@@ -30,7 +30,7 @@ function failing(message: string) {
   }
   const texts = { summary: 'step 1', reference: message, subject: 'no rows', ignored: [] }
   const mismatch = { kind: 'mismatch', mismatch: 'outcome', stepIndex: 0, ...texts } as const
-  return differenceKeyOf('differential', mismatch, { evidence, types: new Map() })
+  return buildDifferenceKey('differential', mismatch, { evidence, types: new Map() })
 }
 
 const COVERED = 'Catalog Error: Table with name ducklake_inlined_delete_1 does not exist!'
@@ -40,12 +40,12 @@ test('a known difference that names a missing object covers only that object', (
     'kind=outcome skeleton="SELECT * FROM i1.i2.i3" missing="ducklake_inlined_delete_n"',
   )
   expect(failing(COVERED).missing).toBe('ducklake_inlined_delete_n')
-  expect(covers(known.match, failing(COVERED))).toBe(true)
+  expect(coversDifference(known.match, failing(COVERED))).toBe(true)
   for (const other of [
     'Catalog Error: Table with name t1 does not exist!',
     'Catalog Error: ducklake_inlined_delete_1 is broken',
   ])
-    expect(covers(known.match, failing(other))).toBe(false)
+    expect(coversDifference(known.match, failing(other))).toBe(false)
 })
 
 test('the missing object is also parsed from a PostgreSQL error', () => {
@@ -57,8 +57,8 @@ test('the missing object is also parsed from a PostgreSQL error', () => {
 test('a known difference with DECIMAL(18) in its case still covers DECIMAL', () => {
   const { known } = accepted('kind=value skeleton="SELECT NULL::DECIMAL(INTEGER)"')
   const seen = (skeleton: string) => ({ ...failing(COVERED), kind: 'value' as const, skeleton })
-  expect(covers(known.match, seen('SELECT NULL::DECIMAL'))).toBe(true)
-  expect(covers(known.match, seen('SELECT NULL::DOUBLE'))).toBe(false)
+  expect(coversDifference(known.match, seen('SELECT NULL::DECIMAL'))).toBe(true)
+  expect(coversDifference(known.match, seen('SELECT NULL::DOUBLE'))).toBe(false)
 })
 
 test('all oracles report a wrong SQLSTATE as one bug, separate from a wrong class in the message', () => {
@@ -69,7 +69,7 @@ test('all oracles report a wrong SQLSTATE as one bug, separate from a wrong clas
     const evidence = { plan, reference: historyOf('reference', error), subject }
     const texts = { summary, reference: '', subject: '', ignored: [] }
     const mismatch = { kind: 'mismatch', mismatch: 'error-class', stepIndex: 0, ...texts } as const
-    return differenceKeyOf('differential', mismatch, { evidence, types: new Map() }).fault
+    return buildDifferenceKey('differential', mismatch, { evidence, types: new Map() }).fault
   }
   expect([
     faultOf('one SQLSTATE stands for errors of different classes: 0 for catalog and parser', '0'),

@@ -10,7 +10,7 @@ import { skeleton } from '../../../src/sql/skeleton.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import { listCaseDifferences } from '../../../src/triage/differences.js'
-import { differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
+import { buildDifferenceKey } from '../../../src/triage/identity/difference-key.js'
 import { buildDifferencePattern } from '../../../src/triage/identity/difference-pattern.js'
 import { buildMaskedOracle } from '../../../src/triage/masks/masked-oracle.js'
 import { DONE, evidenceOf, failed, integers } from '../oracles/evidence.js'
@@ -274,7 +274,7 @@ test('the oracle reports the sought mismatch first if the earlier ones are maske
     for (const [at, one] of all.entries()) {
       const oracle = buildMaskedOracle(differential, all.slice(0, at), one)
       const [found] = mismatchesIn(oracle.judge(evidence, duckdb))
-      const key = found && differenceKeyOf(oracle.name, found, { evidence, types: duckdb.types })
+      const key = found && buildDifferenceKey(oracle.name, found, { evidence, types: duckdb.types })
       expect(key?.shows).toBe(one.key.shows)
     }
   })
@@ -297,7 +297,7 @@ test('each wrong value in a row can be investigated separately', () => {
     const [found] = mismatchesIn(alone)
     return (
       found &&
-      differenceKeyOf(differential.name, found, { evidence, types: duckdb.types }).shows ===
+      buildDifferenceKey(differential.name, found, { evidence, types: duckdb.types }).shows ===
         key.shows
     )
   })

@@ -5,7 +5,7 @@ import { statement } from '../../../src/model/statement.js'
 import type { Mismatch, MismatchKind } from '../../../src/model/verdict.js'
 import { buildDifferencePattern } from '../../../src/triage/identity/difference-pattern.js'
 import { collectFindingFacts } from '../../../src/triage/identity/finding-facts.js'
-import { signatureLines } from '../../../src/triage/identity/fingerprint.js'
+import { formatSignatureLines } from '../../../src/triage/identity/fingerprint.js'
 import { DONE, evidenceOf, failed, integers } from '../oracles/evidence.js'
 
 function found(kind: MismatchKind, more: Partial<Mismatch> = {}): Mismatch {
@@ -22,7 +22,7 @@ test('a finding in a batch is identified by the differing statement and those be
   })
   const evidence = evidenceOf(side('ROLLBACK'), side('COMMIT'), [batch])
   const mismatch = found('tag', { reference: 'ROLLBACK', subject: 'COMMIT' })
-  expect(signatureLines(collectFindingFacts(differential, mismatch, { evidence }))).toEqual([
+  expect(formatSignatureLines(collectFindingFacts(differential, mismatch, { evidence }))).toEqual([
     'tag: ROLLBACK became COMMIT',
     'COMMIT',
     'BEGIN; a statement fails',

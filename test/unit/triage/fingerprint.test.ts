@@ -6,9 +6,9 @@ import { type Statement, statement } from '../../../src/model/statement.js'
 import type { MismatchKind } from '../../../src/model/verdict.js'
 import type { DifferencePattern } from '../../../src/triage/identity/difference-pattern.js'
 import {
+  computeFindingId,
   type FindingFacts,
-  fingerprint,
-  signatureLines,
+  formatSignatureLines,
 } from '../../../src/triage/identity/fingerprint.js'
 
 const rows = (type: string, cell: string): Outcome => ({
@@ -90,8 +90,8 @@ function facts(finding: Finding = {}): FindingFacts {
 }
 
 test('a fingerprint is GE- and eight digits, and never changes', () => {
-  expect(fingerprint(facts())).toMatchInlineSnapshot(`"GE-5e0048f5"`)
-  expect(signatureLines(facts())).toMatchInlineSnapshot(`
+  expect(computeFindingId(facts())).toMatchInlineSnapshot(`"GE-5e0048f5"`)
+  expect(formatSignatureLines(facts())).toMatchInlineSnapshot(`
     [
       "value: rounded",
       "SELECT sum(i1) FROM i2 WHERE i3 = VARCHAR",
@@ -106,7 +106,7 @@ test('the third signature line has the types, the protocol mode and the precondi
     sent: { delivery: 'extended', wire: { results: 'binary', fetchRows: 2 } },
     before: ['CREATE TABLE t (a INT)', 'BEGIN', 'ALTER TABLE t ADD COLUMN b INT'],
   })
-  expect(signatureLines(finding)[2]).toBe(
+  expect(formatSignatureLines(finding)[2]).toBe(
     'DECIMAL in LIST; extended results=binary fetch=n; ALTER TABLE; BEGIN',
   )
 })
@@ -117,14 +117,14 @@ test.each<[string, Finding]>([
   ['types that do not differ', { reference: rows('DECIMAL(9,1)', '7.0') }],
   ['how tables were made', { before: ['CREATE TABLE t (a INT)', 'INSERT INTO t VALUES (1)'] }],
 ])('%s do not affect the fingerprint', (_, finding) => {
-  expect(fingerprint(facts(finding))).toBe(fingerprint(facts()))
+  expect(computeFindingId(facts(finding))).toBe(computeFindingId(facts()))
 })
 
 test('paging affects the fingerprint, but the page size does not', () => {
   const paged = (fetchRows: number) =>
-    fingerprint(facts({ sent: { delivery: 'extended', wire: { fetchRows } } }))
+    computeFindingId(facts({ sent: { delivery: 'extended', wire: { fetchRows } } }))
   expect(paged(1)).toBe(paged(2))
-  expect(paged(1)).not.toBe(fingerprint(facts({ sent: { delivery: 'extended' } })))
+  expect(paged(1)).not.toBe(computeFindingId(facts({ sent: { delivery: 'extended' } })))
 })
 
 test.each<[string, Finding]>([
@@ -139,14 +139,14 @@ test.each<[string, Finding]>([
   ['the error class', { subject: { kind: 'error', errorClass: 'binder', message: 'm' } }],
   ['a precondition', { before: ['BEGIN'] }],
 ])('%s affects the fingerprint', (_, finding) => {
-  expect(fingerprint(facts(finding))).not.toBe(fingerprint(facts()))
+  expect(computeFindingId(facts(finding))).not.toBe(computeFindingId(facts()))
 })
 
 const PLAIN: DifferencePattern = { how: 'error', inside: [] }
 
 test('column types affect the fingerprint of a failed statement', () => {
   const failing = (type: string) =>
-    fingerprint(facts({ kind: 'outcome', showing: PLAIN, reference: rows(type, '1') }))
+    computeFindingId(facts({ kind: 'outcome', showing: PLAIN, reference: rows(type, '1') }))
   expect(failing('DECIMAL(9,1)')).toBe(failing('DECIMAL(18,3)'))
   expect(failing('DECIMAL(9,1)')).not.toBe(failing('DOUBLE'))
 })
@@ -155,7 +155,9 @@ const IDLE: DifferencePattern = { how: 'T became I', inside: [] }
 
 test('the fingerprint of a wrong status depends on the kind of statement, not on its text', () => {
   const wrong = (sql: string, outcome: Outcome) =>
-    fingerprint(facts({ kind: 'status', showing: IDLE, sql, reference: outcome, subject: outcome }))
+    computeFindingId(
+      facts({ kind: 'status', showing: IDLE, sql, reference: outcome, subject: outcome }),
+    )
   const done: Outcome = { kind: 'done', affected: 1 }
   expect(wrong('INSERT INTO t VALUES (1)', done)).toBe(wrong('INSERT INTO u SELECT 1, 2', done))
   expect(wrong('INSERT INTO t VALUES (1)', done)).not.toBe(wrong('COMMIT', done))
@@ -170,20 +172,20 @@ test('the fingerprint ignores the text and error class of a statement that fails
     failing('SELECT x', 'binder'),
     failing('INSERT INTO t VALUES (1)', 'constraint'),
   ]
-  expect(fingerprint(one)).toBe(fingerprint(other))
-  expect(signatureLines(one)[1]).toBe('a statement that fails')
+  expect(computeFindingId(one)).toBe(computeFindingId(other))
+  expect(formatSignatureLines(one)[1]).toBe('a statement that fails')
 })
 
 test('error classes affect the fingerprint, but error messages do not', () => {
   const failed = (errorClass: 'binder' | 'catalog', message: string) =>
-    fingerprint(facts({ subject: { kind: 'error', errorClass, message } }))
+    computeFindingId(facts({ subject: { kind: 'error', errorClass, message } }))
   expect(failed('binder', 'a')).toBe(failed('binder', 'b'))
   expect(failed('binder', 'a')).not.toBe(failed('catalog', 'a'))
 })
 
 test('the kind of protocol violation affects the fingerprint, but lengths do not', () => {
   const broken = (what: string) =>
-    fingerprint(facts({ kind: 'protocol', subject: { kind: 'violation', what, hex: '00' } }))
+    computeFindingId(facts({ kind: 'protocol', subject: { kind: 'violation', what, hex: '00' } }))
   expect(broken('a row has 2 columns')).toBe(broken('a row has 3 columns'))
   expect(broken('a row has 2 columns')).not.toBe(broken('a row has text that is not UTF-8'))
 })

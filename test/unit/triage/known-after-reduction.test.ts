@@ -7,7 +7,10 @@ import type { MismatchKind } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import { listCaseDifferences } from '../../../src/triage/differences.js'
-import { type DifferenceKey, differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
+import {
+  buildDifferenceKey,
+  type DifferenceKey,
+} from '../../../src/triage/identity/difference-key.js'
 import type { Investigation } from '../../../src/triage/investigate/investigate.js'
 import { buildMaskedOracle } from '../../../src/triage/masks/masked-oracle.js'
 import { triageCase } from '../../../src/triage/whole-case.js'
@@ -58,7 +61,7 @@ async function follow(
     smallest: found && statementsOf(found.case.plan).map(({ sql }) => sql),
     sighting:
       found &&
-      differenceKeyOf('differential', found.mismatch, {
+      buildDifferenceKey('differential', found.mismatch, {
         evidence: found.trial.evidence,
         types: duckdb.types,
       }),

@@ -8,8 +8,8 @@ import type { Mismatch, MismatchKind } from '../../../src/model/verdict.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 import { buildLiteralQueries } from '../../../src/triage/investigate/literal-repro.js'
 import { tryTemplates } from '../../../src/triage/investigate/repro-templates.js'
-import { mismatchOf, type Trial } from '../../../src/trial/trial.js'
-import { simplerTypes } from '../../../src/values/simpler-types.js'
+import { findFirstMismatch, type Trial } from '../../../src/trial/trial.js'
+import { suggestSimplerTypes } from '../../../src/values/simpler-types.js'
 
 const DONE: Outcome = { kind: 'done', affected: undefined }
 
@@ -64,7 +64,7 @@ function judged(evidence: Evidence): Trial {
 async function simplestOf(plan: Plan, answers: Answers) {
   const asked: string[] = []
   const trial = judged(evidenceOf(plan, answers))
-  const shown = mismatchOf(trial)
+  const shown = findFirstMismatch(trial)
   if (!shown) throw new Error('the case shows nothing')
   const { shown: simplest } = await tryTemplates({ trial, ...shown }, lab, {
     run: async (candidate) => {
@@ -175,7 +175,7 @@ test.each([
   const trialOf = (plan: Plan) =>
     judged(evidenceOf(plan, ({ sql }) => [DONE, isBegun(plan) && wrong.test(sql) ? error : DONE]))
   const trial = trialOf(planOf(statement('BEGIN'), statement('SELECT a FROM t')))
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   if (!found) throw new Error('the case shows nothing')
   const ran: Plan[] = []
   const run = async (plan: Plan) => {
@@ -275,7 +275,9 @@ test.each([
   ['1.5', 'FLOAT', ['1.5 DOUBLE']],
   ['x', 'VARCHAR', []],
 ])('%s of %s in simpler types', (cell, type, simpler) => {
-  expect(simplerTypes(cell, type).map((value) => `${value.cell} ${value.type}`)).toEqual(simpler)
+  expect(suggestSimplerTypes(cell, type).map((value) => `${value.cell} ${value.type}`)).toEqual(
+    simpler,
+  )
 })
 
 test('a value that hangs the server is found in the SQL if the result of the reference is unreadable', async () => {
@@ -296,7 +298,7 @@ test('a value that hangs the server is found in the SQL if the result of the ref
 test('the whole wrong value is still tried alone when time has run out', async () => {
   const answers: Answers = () => [rows(['INTEGER[]', '[1, 2]']), rows(['INTEGER[]', '[1, 3]'])]
   const trial = judged(evidenceOf(planOf(statement('SELECT v FROM t')), answers))
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   if (!found) throw new Error('the case shows nothing')
   const run = async (plan: Plan) => judged(evidenceOf(plan, answers))
   const { shown, executions } = await tryTemplates({ trial, ...found }, lab, {
@@ -322,7 +324,7 @@ test.each([
   }
   const run = async (plan: Plan) => judged(evidenceOf(plan, answers))
   const trial = await run(planOf(statement('FROM t')))
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   const result = found && (await tryTemplates({ trial, ...found }, lab, { run }))
   expect(result?.shown?.trial.evidence.plan.steps).toMatchObject([
     { statement: { sql: `SELECT '${shown}'::DATE` } },

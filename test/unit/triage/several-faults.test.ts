@@ -15,8 +15,8 @@ import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { Findings } from '../../../src/triage/findings.js'
 import { WriteKind } from '../../../src/triage/identity/write-kind.js'
 import { findWrongWriteOfKind } from '../../../src/triage/investigate/wrong-write.js'
-import { judgeWithOracles, mismatchOf, tryPlan } from '../../../src/trial/trial.js'
-import { creationText } from '../../../workloads/ducklake-metadata/catalog/creation.js'
+import { findFirstMismatch, judgeWithOracles, tryPlan } from '../../../src/trial/trial.js'
+import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
   type Lie,
   lyingTarget,
@@ -169,7 +169,7 @@ test('a closed connection is not blamed on a bug that causes no error on the ref
 async function diagnosed(text: string, lie: Lie) {
   const sides = { reference: two.reference, subject: lyingTarget(two.honest, lie), profile: duckdb }
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   expect(found).toBeDefined()
   return found && diagnoseMismatch({ trial, ...found }, sides, two.settings, () => true)
 }
@@ -186,7 +186,7 @@ test('a BEGIN that is ignored only within a transaction is diagnosed as a second
   const records = evidence.subject.records.with(1, evidence.reference.records[1] as StepRecord)
   const masked = { ...evidence, subject: { ...evidence.subject, records } }
   const trial = judgeWithOracles(masked, sides, [differential])
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   expect(found && (await diagnoseMismatch({ trial, ...found }, sides, two.settings))).toBe(
     'a second BEGIN has no effect',
   )
@@ -218,7 +218,7 @@ test('an error at ROLLBACK is blamed on BEGIN only if it reports a missing trans
     } as const
     const { plan } = parseCase('BEGIN; ROLLBACK;', 'a.sql')
     const trial = await tryPlan(plan, sides, [differential], two.settings)
-    const found = mismatchOf(trial)
+    const found = findFirstMismatch(trial)
     expect(found?.mismatch).toMatchObject({ mismatch: 'outcome', stepIndex: 1 })
     return found && diagnoseMismatch({ trial, ...found }, sides, two.settings)
   }
@@ -299,7 +299,7 @@ test('a wrong value is confirmed in isolation if a rerun of its case does not re
 
 test('a valid catalog is not reported as corrupt if the server computes the check query incorrectly', async () => {
   const lake = '"${schema:lake}"'
-  const made = creationText({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
+  const made = buildCatalogCreationSql({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
   const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
   const subject = mistakenTarget(two.honest, QUERIES['having-ignored'].rewrite)
   const oracles = [differential, catalogInvariants, state]
@@ -500,7 +500,7 @@ test('the search for a wrong write does not resend a statement that got no respo
   const oracles = [differential, state]
   const { plan } = parseCase(`${COUNTER} DELETE FROM t;`, 'a.sql')
   const trial = await tryPlan(plan, sides, oracles, two.settings)
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   const how = {
     ...{ settings: two.settings, oracles, confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
     ...{ signal: new AbortController().signal, perturbed: async () => [] },
@@ -555,7 +555,7 @@ test.each([
 
 test('an invariant violation remains the finding if its query is wrong only when tables exist', async () => {
   const lake = '"${schema:lake}"'
-  const made = creationText({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
+  const made = buildCatalogCreationSql({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
   const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
   let hasTable = false
   const mistaken = mistakenTarget(two.honest, (sql) => {

@@ -8,14 +8,18 @@ import type { Grammar } from '../../../src/sql/peg/grammar.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { signatureOf } from '../../../src/triage/identity/signature.js'
-import { attemptsFor, countRuns, isOftenEnough } from '../../../src/triage/investigate/confirm.js'
+import { buildMismatchSignature } from '../../../src/triage/identity/signature.js'
+import {
+  computeRequiredAttempts,
+  countRuns,
+  isOftenEnough,
+} from '../../../src/triage/investigate/confirm.js'
 import {
   type ConfirmedReduction,
+  reduceAndConfirmCase,
   type ShrinkOptions,
-  shrink,
 } from '../../../src/triage/investigate/shrink.js'
-import { mismatchOf, type Sides, tryPlan } from '../../../src/trial/trial.js'
+import { findFirstMismatch, type Sides, tryPlan } from '../../../src/trial/trial.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../runner/lying-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
@@ -35,14 +39,17 @@ async function shrunk(
   more: ShrinkOptions & { confirm?: number; grammar?: Grammar; shouldStop?: () => boolean } = {},
 ) {
   const { plan } = parseCase(text, 'a.sql')
-  let shown = mismatchOf(await tryPlan(plan, sides, oracles, settings))
+  let shown = findFirstMismatch(await tryPlan(plan, sides, oracles, settings))
   let trial = await tryPlan(plan, sides, oracles, settings)
-  for (let tries = 0; !shown || !mismatchOf(trial); tries += 1) {
+  for (let tries = 0; !shown || !findFirstMismatch(trial); tries += 1) {
     expect(tries).toBeLessThan(50)
     trial = await tryPlan(plan, sides, oracles, settings)
-    shown = mismatchOf(trial)
+    shown = findFirstMismatch(trial)
   }
-  const signature = signatureOf({ trial, ...(mismatchOf(trial) ?? shown) }, sides.profile)
+  const signature = buildMismatchSignature(
+    { trial, ...(findFirstMismatch(trial) ?? shown) },
+    sides.profile,
+  )
   const seen = await countRuns(plan, signature, sides, {
     settings,
     oracles,
@@ -57,7 +64,7 @@ async function shrunk(
     grammar: more.grammar,
     shouldStop: more.shouldStop ?? (() => false),
   }
-  return shrink(task, sides, more)
+  return reduceAndConfirmCase(task, sides, more)
 }
 
 function textsOf(result: ConfirmedReduction | undefined): readonly string[] {
@@ -256,7 +263,7 @@ test.each([
   [{ seen: 6, of: 20 }, 9],
   [{ seen: 0, of: 20 }, 1],
 ])('%o is tried %i times', (seen, attempts) => {
-  expect(attemptsFor(seen)).toBe(attempts)
+  expect(computeRequiredAttempts(seen)).toBe(attempts)
 })
 
 test.each([

@@ -8,7 +8,10 @@ import {
   buildDifferencePattern,
   formatDifferencePattern,
 } from '../../../src/triage/identity/difference-pattern.js'
-import { isSameTemplate, messageTemplate } from '../../../src/triage/identity/message-template.js'
+import {
+  buildMessageTemplate,
+  isSameTemplate,
+} from '../../../src/triage/identity/message-template.js'
 
 function mismatch(kind: MismatchKind, reference: string, subject: string): Mismatch {
   const more = { kind: 'mismatch', stepIndex: 0, summary: 'it differs', ignored: [] } as const
@@ -77,12 +80,14 @@ test.each([
     session: 'a',
     statement: statement('SELECT k, s FROM T0'),
   } as const
-  expect(messageTemplate(message, { sessions: [], steps: [step], features: [] })).toBe(expected)
+  expect(buildMessageTemplate(message, { sessions: [], steps: [step], features: [] })).toBe(
+    expected,
+  )
 })
 
 test('a message template still matches if reduction removes a column named like one of its words', () => {
   const templateWith = (sql: string, message: string) =>
-    messageTemplate(message, planOfStatements([statement(sql)]))
+    buildMessageTemplate(message, planOfStatements([statement(sql)]))
   const whole = templateWith('SELECT f(name) FROM t', 'No function matches the given name')
   expect(whole).toBe('No function matches the given _')
   expect(

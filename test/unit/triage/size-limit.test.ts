@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import type { MismatchKind } from '../../../src/model/verdict.js'
-import { covers } from '../../../src/triage/accepted/covers.js'
-import { differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
+import { coversDifference } from '../../../src/triage/accepted/covers.js'
+import { buildDifferenceKey } from '../../../src/triage/identity/difference-key.js'
 import { collectFindingFacts } from '../../../src/triage/identity/finding-facts.js'
-import { fingerprint, signatureLines } from '../../../src/triage/identity/fingerprint.js'
+import { computeFindingId, formatSignatureLines } from '../../../src/triage/identity/fingerprint.js'
 import { evidenceOf, integers } from '../oracles/evidence.js'
 import { accepted } from './accepted.js'
 
@@ -18,8 +18,8 @@ function rowsLost(wanted: number, got: number) {
   const texts = { stepIndex: 0, summary: '', reference: '', subject: '', ignored: [] }
   const mismatch = { kind: 'mismatch', mismatch: 'row-count' as MismatchKind, ...texts } as const
   const facts = collectFindingFacts(differential, mismatch, { evidence })
-  const sighting = differenceKeyOf('differential', mismatch, { evidence, types: new Map() })
-  return { id: fingerprint(facts), circumstances: signatureLines(facts)[2], sighting }
+  const sighting = buildDifferenceKey('differential', mismatch, { evidence, types: new Map() })
+  return { id: computeFindingId(facts), circumstances: formatSignatureLines(facts)[2], sighting }
 }
 
 const ONE_OF_TWO = rowsLost(2, 1)
@@ -45,5 +45,7 @@ test.each([
   [MATCH, [true, true]],
 ])('known difference %s', (match, covered) => {
   const { known } = accepted(match)
-  expect([ONE_OF_TWO, CUT].map(({ sighting }) => covers(known.match, sighting))).toEqual(covered)
+  expect([ONE_OF_TWO, CUT].map(({ sighting }) => coversDifference(known.match, sighting))).toEqual(
+    covered,
+  )
 })

@@ -6,7 +6,7 @@ import { wire } from '../../../oracles/wire/wire.js'
 import type { Statement } from '../../../src/model/statement.js'
 import type { Session, Target } from '../../../src/model/target.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
-import { textReader } from '../../../src/values/postgres/from-pg-text.js'
+import { getTextReader } from '../../../src/values/postgres/from-pg-text.js'
 import {
   type Lie,
   lyingTarget,
@@ -138,7 +138,7 @@ SELECT k FROM t ORDER BY k;`
 })
 
 test('elements that are lost, split or NULL because of missing quotes are each found', async () => {
-  const read = textReader(parseDuckType('VARCHAR[]'))
+  const read = getTextReader(parseDuckType('VARCHAR[]'))
   const joined = wrongCells('VARCHAR[]', (cell) => {
     const text = `{${cell.slice(1, -1).replaceAll('"', '')}}`
     return read(text) ?? `not VARCHAR[]: ${text}`
@@ -148,7 +148,7 @@ test('elements that are lost, split or NULL because of missing quotes are each f
 })
 
 test("unquoted ARRAY elements in DuckDB's text format are one cause, and empty ones are valid", async () => {
-  const read = textReader(parseDuckType('VARCHAR[2]'))
+  const read = getTextReader(parseDuckType('VARCHAR[2]'))
   const cast = wrongCells('VARCHAR[2]', (cell) => {
     const text = cell.replaceAll('"', '')
     return read(text) ?? `not VARCHAR[2]: ${text}`
@@ -329,7 +329,7 @@ test('dates and times in ISO 8601 format are found', async () => {
     wrongCells('TIME', () => 'not TIME: 12:00'),
     wrongCells(
       'TIMESTAMP',
-      (cell) => textReader(parseDuckType('TIMESTAMP'))(cell.replace(' ', 'T')) ?? null,
+      (cell) => getTextReader(parseDuckType('TIMESTAMP'))(cell.replace(' ', 'T')) ?? null,
     ),
     wrongCells('BOOLEAN', () => 'not BOOLEAN: yes'),
   )

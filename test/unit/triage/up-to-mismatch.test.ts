@@ -4,7 +4,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { statementsOf } from '../../../src/model/plan.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { truncateAtMismatch } from '../../../src/triage/investigate/up-to-mismatch.js'
-import { mismatchOf, type Sides, tryPlan } from '../../../src/trial/trial.js'
+import { findFirstMismatch, type Sides, tryPlan } from '../../../src/trial/trial.js'
 import { lyingTarget, wrongCells } from '../runner/lying-target.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
@@ -22,7 +22,7 @@ test.each([
   )
   const sides: Sides = { reference, subject, profile: duckdb }
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], settings)
-  const shown = mismatchOf(trial)
+  const shown = findFirstMismatch(trial)
   if (!shown) throw new Error('the subject told no lie')
   const short = truncateAtMismatch({ trial, ...shown }, sides)
   expect(statementsOf(short.trial.evidence.plan)).toHaveLength(length)

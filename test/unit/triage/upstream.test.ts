@@ -4,7 +4,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { TargetLost } from '../../../src/model/errors.js'
 import { SCRATCH_DATABASE, statementsOf } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
-import { wrap } from '../../../src/model/wrap.js'
+import { wrapWithOverrides } from '../../../src/model/wrap.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import type { ReferenceVariant } from '../../../src/triage/attribution/reference-stability.js'
@@ -76,7 +76,9 @@ test.each([
   ['the right result', 'abs', 1, 'genuine'],
   ['no response', undefined, 1, 'genuine'],
 ])('a lake client has %s on a healthy catalog server', async (_, replacement, count, blame) => {
-  const reference = wrap(two.reference, { facts: { ...two.reference.facts, profile: 'ducklake' } })
+  const reference = wrapWithOverrides(two.reference, {
+    facts: { ...two.reference.facts, profile: 'ducklake' },
+  })
   const open = async () => {
     if (replacement === undefined) throw new TargetLost('lab', 'it does not come up')
     return replaceAbs(two.honest, () => replacement)

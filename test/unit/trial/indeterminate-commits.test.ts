@@ -4,7 +4,10 @@ import type { Outcome } from '../../../src/model/outcome.js'
 import type { Plan } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import { lab } from '../../../src/targets/profile/lab.js'
-import { lostCommitsText, resolveLostCommits } from '../../../src/trial/indeterminate-commits.js'
+import {
+  describeIndeterminateCommits,
+  resolveLostCommits,
+} from '../../../src/trial/indeterminate-commits.js'
 
 const TEXTS = ['BEGIN', 'INSERT INTO t VALUES (1)', 'COMMIT', 'SELECT count(*) FROM t']
 const PLAN: Plan = {
@@ -94,7 +97,7 @@ describe('a COMMIT whose response was lost', () => {
 
 test('the outcomes of lost commits are summarized in one sentence', () => {
   const found = (...all: readonly ('applied' | 'not applied' | 'unread')[]) =>
-    lostCommitsText(all.map((one, stepIndex) => ({ stepIndex, found: one })))
+    describeIndeterminateCommits(all.map((one, stepIndex) => ({ stepIndex, found: one })))
   expect(found()).toBeUndefined()
   expect(found('applied')).toMatch(/^1 commit unknown, decided by a later read: applied; /)
   expect(found('applied', 'not applied', 'applied')).toMatch(

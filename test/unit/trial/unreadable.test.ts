@@ -3,7 +3,7 @@ import { differential } from '../../../oracles/differential/differential.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../src/trial/trial.js'
-import { whyUnreadable } from '../../../src/trial/unreadable.js'
+import { explainUnparsableCase } from '../../../src/trial/unreadable.js'
 import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const sides = twoDuckDBs('unreadable')
@@ -20,5 +20,5 @@ test.each([
   const { reference, honest: subject, settings } = sides
   const both = { reference, subject, profile: duckdb }
   const { evidence } = await tryPlan(parseCase(text, 'a.sql').plan, both, [differential], settings)
-  expect(whyUnreadable(evidence)).toEqual(why)
+  expect(explainUnparsableCase(evidence)).toEqual(why)
 })

@@ -2,11 +2,14 @@ import { expect, test } from 'vitest'
 import { COLUMN_TYPES } from '../../../src/generate/columns/types.js'
 import { PROBED_TYPES } from '../../../src/probe/values/types.js'
 import { quoteString } from '../../../src/sql/identifiers.js'
-import { type DuckType, parseDuckType, typeKey } from '../../../src/types/duck-type.js'
+import { type DuckType, getBaseTypeName, parseDuckType } from '../../../src/types/duck-type.js'
 import { SCALAR_NAMES } from '../../../src/types/sql-types.js'
 import { duckdbTextOf } from '../../../src/values/duckdb/canonical-to-duckdb.js'
-import { binaryReader, textReaderFor } from '../../../src/values/postgres/from-pg-binary.js'
-import { pgBinaryParameter } from '../../../src/values/postgres/to-pg-binary.js'
+import {
+  createBinaryReader,
+  selectTextReader,
+} from '../../../src/values/postgres/from-pg-binary.js'
+import { encodePgBinaryParameter } from '../../../src/values/postgres/to-pg-binary.js'
 import { useReference } from '../values/reference.js'
 
 const reference = useReference()
@@ -35,8 +38,8 @@ const NOT_SCALAR: Readonly<Record<string, string>> = {
 test.each([...SCALAR_NAMES, 'DECIMAL'])(
   '%s has a generator, a probe and all codecs',
   async (name) => {
-    const column = COLUMN_TYPES.find((one) => typeKey(parseDuckType(one.name)) === name)
-    const probed = PROBED_TYPES.find(({ type }) => typeKey(type) === name)
+    const column = COLUMN_TYPES.find((one) => getBaseTypeName(parseDuckType(one.name)) === name)
+    const probed = PROBED_TYPES.find(({ type }) => getBaseTypeName(type) === name)
     const value = column?.edges[0] ?? probed?.edges[0]
     const type = parseDuckType(column?.name ?? probed?.type.name ?? name)
     const has = {
@@ -57,11 +60,11 @@ async function codecsOf(type: DuckType, value: string | undefined) {
     `SELECT v, v::VARCHAR FROM (SELECT ${quoteString(value)}::${type.name} AS v)`,
   )
   const [canonical, text] = rows[0] as readonly [string, string]
-  const sent = pgBinaryParameter(type.name, text)
-  const received = sent?.bytes && binaryReader(type, sent.oid)(sent.bytes.toString('latin1'))
+  const sent = encodePgBinaryParameter(type.name, text)
+  const received = sent?.bytes && createBinaryReader(type, sent.oid)(sent.bytes.toString('latin1'))
   return {
     'DuckDB decoder': !canonical.startsWith('?') && duckdbTextOf(canonical, type) === text,
-    'text codec': textReaderFor(type, 'text')(text) === canonical,
+    'text codec': selectTextReader(type, 'text')(text) === canonical,
     'binary codec': received === canonical,
   }
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { quoteIdentifier, quoteString } from '../../../src/sql/identifiers.js'
-import { decimalText } from '../../../src/values/text/number-text.js'
+import { formatDecimal } from '../../../src/values/text/number-text.js'
 
 const within = (min: bigint, max: bigint) => fc.bigInt({ min, max })
 const bits = (n: bigint) =>
@@ -63,9 +63,9 @@ export const SCALARS: Readonly<Record<string, fc.Arbitrary<string>>> = {
   UHUGEINT: unsigned(128n).map(cast('UHUGEINT')),
   BIGNUM: fc.oneof(bits(400n), bits(3000n), within(-9n, 9n)).map(cast('BIGNUM')),
   'DECIMAL(38,9)': within(-(10n ** 38n) + 1n, 10n ** 38n - 1n).map((n) =>
-    cast('DECIMAL(38,9)')(decimalText(n, 9)),
+    cast('DECIMAL(38,9)')(formatDecimal(n, 9)),
   ),
-  'DECIMAL(4,4)': within(-9999n, 9999n).map((n) => cast('DECIMAL(4,4)')(decimalText(n, 4))),
+  'DECIMAL(4,4)': within(-9999n, 9999n).map((n) => cast('DECIMAL(4,4)')(formatDecimal(n, 4))),
   'DECIMAL(18,0)': bits(50n).map(cast('DECIMAL(18,0)')),
   FLOAT: fc.oneof(special, fc.float().map(String)).map(cast('FLOAT')),
   DOUBLE: fc.oneof(special, fc.double().map(String)).map(cast('DOUBLE')),

@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { quoteString } from '../../../src/sql/identifiers.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
-import { project } from '../../../src/values/compare/projection.js'
-import { cellDecoder, columnReader } from '../../../src/values/postgres/column-reader.js'
+import { applyProjection } from '../../../src/values/compare/projection.js'
+import { columnReader, createCellDecoder } from '../../../src/values/postgres/column-reader.js'
 import { oddText, SCALARS } from './expressions.js'
 import { useReference } from './reference.js'
 
@@ -54,7 +54,7 @@ test.each(Object.entries(EXPRESSIONS))(
         const duckType = parseDuckType(type.name)
         const read = columnReader(duckType, { kind: 'pg', oid: 25, modifier: -1 })
         expect(rows.map(([, cell]) => read(cell ?? null))).toEqual(
-          rows.map(([canonical]) => project(canonical ?? null, duckType, 'untagged')),
+          rows.map(([canonical]) => applyProjection(canonical ?? null, duckType, 'untagged')),
         )
       }),
       { numRuns: 5 },
@@ -72,7 +72,7 @@ test.each(['VARCHAR[]', 'BLOB[]', 'STRUCT', 'MAP'])(
     )
     const type = columns[0]?.type
     if (type?.kind !== 'duckdb') throw new Error('a reference has DuckDB types')
-    const read = cellDecoder(parseDuckType(type.name), { kind: 'pg', oid: 114, modifier: -1 })
+    const read = createCellDecoder(parseDuckType(type.name), { kind: 'pg', oid: 114, modifier: -1 })
     for (const [value, ...texts] of rows)
       expect(texts.map((text) => read(text ?? ''))).toEqual([value, value])
   },

@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Cell } from '../../../src/model/outcome.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
-import { project } from '../../../src/values/compare/projection.js'
+import { applyProjection } from '../../../src/values/compare/projection.js'
 import { columnReader } from '../../../src/values/postgres/column-reader.js'
-import { pgBinaryParameter } from '../../../src/values/postgres/to-pg-binary.js'
+import { encodePgBinaryParameter } from '../../../src/values/postgres/to-pg-binary.js'
 import { wireCanonical } from '../../../src/values/postgres/wire-canonical.js'
 import { anyExpression, SCALARS } from './expressions.js'
 import { useWire, type WireColumn } from './wire.js'
@@ -14,7 +14,7 @@ const wire = useWire()
 /** Expects the same canonical text in process, in text format and in binary. The protocol drops tags. */
 function expectOneValue({ type, canonical, text, binary }: WireColumn): void {
   const duckType = parseDuckType(type)
-  const expected = canonical.map((cell) => project(cell, duckType, 'untagged'))
+  const expected = canonical.map((cell) => applyProjection(cell, duckType, 'untagged'))
   const inText = text.cells.map(columnReader(duckType, text.type))
   const inBinary = binary.cells.map(columnReader(duckType, binary.type))
   expect({ type, inText, inBinary }).toEqual({ type, inText: expected, inBinary: expected })
@@ -94,7 +94,7 @@ test.each(Object.entries(SCALARS))(
 
 function expectSameBytes(type: string, { binary }: WireColumn, texts: readonly Cell[]): void {
   for (const [at, text] of texts.entries()) {
-    const sent = pgBinaryParameter(type, text)
+    const sent = encodePgBinaryParameter(type, text)
     if (sent === undefined) {
       expect(NO_BINARY_FORM).toContain(type)
       continue

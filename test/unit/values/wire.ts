@@ -1,9 +1,9 @@
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, beforeAll } from 'vitest'
-import { wireType } from '../../../src/lab/pgwire/formats/wire-type.js'
+import { toWireType } from '../../../src/lab/pgwire/formats/wire-type.js'
 import type { Cell, DeclaredType, Rows } from '../../../src/model/outcome.js'
-import { columnsOf } from '../../../src/targets/duckdb/describe.js'
-import { readResult, rowsOf } from '../../../src/targets/duckdb/read-result.js'
+import { readResultColumns } from '../../../src/targets/duckdb/describe.js'
+import { readResult, readResultRows } from '../../../src/targets/duckdb/read-result.js'
 
 /** One result column: DuckDB's in-process values, and the same values as the lab encodes them. */
 export interface WireColumn {
@@ -33,7 +33,7 @@ export function useWire(): { columns: (sql: string) => Promise<readonly WireColu
     columns: async (sql) => {
       const result = await connection.run(sql)
       const rows = readResult(result) as Rows
-      const values = rowsOf(result, columnsOf(result), (value) => value)
+      const values = readResultRows(result, readResultColumns(result), (value) => value)
       return rows.columns.map(({ type }, at) => {
         if (type.kind !== 'duckdb') throw new Error('a DuckDB has DuckDB types')
         return encoded(
@@ -47,7 +47,7 @@ export function useWire(): { columns: (sql: string) => Promise<readonly WireColu
 }
 
 function encoded(type: string, values: readonly unknown[], canonical: readonly Cell[]): WireColumn {
-  const wire = wireType(type)
+  const wire = toWireType(type)
   const declared = { kind: 'pg', oid: wire.oid, modifier: wire.modifier } as const
   const cells = (encode: (value: unknown) => string | Uint8Array | null, as: 'utf8' | 'latin1') =>
     values.map((value) =>

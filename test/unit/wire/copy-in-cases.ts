@@ -1,4 +1,4 @@
-import { canonicalRows } from '../../../src/judge/rows/cells.js'
+import { canonicalizeRows } from '../../../src/judge/rows/cells.js'
 import type { Reply } from '../../../src/model/outcome.js'
 import { type CopyData, type Statement, statement } from '../../../src/model/statement.js'
 import type { Session } from '../../../src/model/target.js'
@@ -235,7 +235,7 @@ function resultOf({ copied, stored }: Played, twin: Played): CopyResult {
   const [own] = twin.stored.outcomes
   if (rows?.kind !== 'rows' || own?.kind !== 'rows')
     throw new Error(`the table cannot be read: ${JSON.stringify(rows)}`)
-  const cells = rows === own ? rows.rows : canonicalRows(rows, own.columns)
+  const cells = rows === own ? rows.rows : canonicalizeRows(rows, own.columns)
   return {
     answer: `${answer}, ${copied.outcomes.length} outcome, ${copied.status}`,
     rows: cells.map((row) => JSON.stringify(row)).toSorted(),

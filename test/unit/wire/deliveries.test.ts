@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { NO_MUTATIONS } from '../../../src/faults/mutants.js'
-import { canonicalRows } from '../../../src/judge/rows/cells.js'
+import { canonicalizeRows } from '../../../src/judge/rows/cells.js'
 import { openLocalEngine } from '../../../src/lab/local-engine.js'
 import { startPgServer } from '../../../src/lab/pgwire/server.js'
 import type { Reply, Rows } from '../../../src/model/outcome.js'
@@ -80,7 +80,9 @@ async function lines(sides: Sides, sql: string, more: Partial<Statement> = {}) {
       if (outcome.kind === 'error') return outcome.errorClass
       if (outcome.kind !== 'rows' || twin?.kind !== 'rows')
         return linesOf({ outcomes: [outcome] })[0]
-      return JSON.stringify(outcome === twin ? outcome.rows : canonicalRows(outcome, twin.columns))
+      return JSON.stringify(
+        outcome === twin ? outcome.rows : canonicalizeRows(outcome, twin.columns),
+      )
     })
   const [left, right] = [subject, reference].map((reply) =>
     [...shown(reply), reply.status].join(', '),
@@ -118,7 +120,7 @@ test('every protocol mode returns the same rows as DuckDB', async () => {
     expect([...linesOf(subject), subject.status]).toHaveLength(2)
     const [theirs, ours] = [subject.outcomes[0] as Rows, reference.outcomes[0] as Rows]
     expect(ours.rows).toHaveLength(7)
-    expect({ way, rows: canonicalRows(theirs, ours.columns) }).toEqual({ way, rows: ours.rows })
+    expect({ way, rows: canonicalizeRows(theirs, ours.columns) }).toEqual({ way, rows: ours.rows })
     expect(theirs.count).toBe(way.wire?.fetchRows === undefined ? 7 : undefined)
     const isTold = way.delivery !== 'copy'
     expect(theirs.columns.map(({ name }) => name)).toEqual(

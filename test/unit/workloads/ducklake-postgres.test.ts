@@ -3,25 +3,28 @@ import { planOf } from '../../../src/generate/sample.js'
 import type { Step } from '../../../src/model/plan.js'
 import type { Statement } from '../../../src/model/statement.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
-import { creationText } from '../../../workloads/ducklake-metadata/catalog/creation.js'
+import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import { ducklakeMetadata } from '../../../workloads/ducklake-metadata/ducklake-metadata.js'
-import { changeTexts, tablesAfter } from '../../../workloads/ducklake-metadata/postgres/changes.js'
+import {
+  trackTableDefinitions,
+  translateWriteForPostgres,
+} from '../../../workloads/ducklake-metadata/postgres/changes.js'
 import { scanTexts } from '../../../workloads/ducklake-metadata/postgres/scan.js'
 import {
+  deriveTableScans,
   listMaterializedCtes,
-  scansOf,
 } from '../../../workloads/ducklake-metadata/postgres/scans-of.js'
 import { runPlan } from './ducklake-metadata-run.js'
 
 const M = '"${schema:lake}"'
-const CATALOG = tablesAfter(new Map(), creationText().replaceAll('{M}', M))
+const CATALOG = trackTableDefinitions(new Map(), buildCatalogCreationSql().replaceAll('{M}', M))
 const CREATE = `CREATE TABLE IF NOT EXISTS ${M}.ducklake_inlined_data_1_2(row_id BIGINT, \
 begin_snapshot BIGINT, end_snapshot BIGINT, id INTEGER, v VARCHAR, d DOUBLE, "c'1" UBIGINT, e DECIMAL(18,3))`
 
 /** Returns the scans of a read in PostgreSQL's SQL, without the schema. */
 function scans(sql: string): readonly string[] {
-  const made = tablesAfter(CATALOG, CREATE)
-  return scansOf(sql, made).map((scan) => {
+  const made = trackTableDefinitions(CATALOG, CREATE)
+  return deriveTableScans(sql, made).map((scan) => {
     const { sql: own, postgres: words = own } = scanTexts(scan, made)
     return words.replaceAll(`${M}.`, '')
   })
@@ -103,12 +106,14 @@ WHERE data.data_file_id NOT IN (SELECT data_file_id FROM col_1_stats WHERE TRY_C
     expect(listMaterializedCtes(query)).toEqual([
       `SELECT data_file_id, max_value FROM ${M}.ducklake_file_column_stats WHERE column_id = 1`,
     ])
-    expect(scansOf(query, CATALOG).map(({ table }) => table)).toEqual(['ducklake_data_file'])
+    expect(deriveTableScans(query, CATALOG).map(({ table }) => table)).toEqual([
+      'ducklake_data_file',
+    ])
   })
 })
 
 test('inlined tables have the types of the client, and its literals', () => {
-  expect(changeTexts({ sql: CREATE }, new Map()).postgres).toContain(
+  expect(translateWriteForPostgres({ sql: CREATE }, new Map()).postgres).toContain(
     `(row_id BIGINT, begin_snapshot BIGINT, end_snapshot BIGINT, id INTEGER, v BYTEA, \
 d DOUBLE PRECISION, "c'1" VARCHAR, e DECIMAL(18,3))`,
   )
@@ -116,7 +121,7 @@ d DOUBLE PRECISION, "c'1" VARCHAR, e DECIMAL(18,3))`,
 (0, 3, NULL, 7, 'it''s', CAST('nan' AS DOUBLE), CAST('9' AS UBIGINT), CAST('1.250' AS DECIMAL(18,3))),\
 (1, 3, NULL, NULL, NULL, 1.5, NULL, NULL)`
   expect(
-    changeTexts({ sql: insert }, tablesAfter(new Map(), CREATE)).postgres,
+    translateWriteForPostgres({ sql: insert }, trackTableDefinitions(new Map(), CREATE)).postgres,
   ).toBe(`INSERT INTO ${M}.ducklake_inlined_data_1_2 VALUES \
 (0, 3, NULL, 7, '\\x69742773', CAST('nan' AS DOUBLE PRECISION), '9', CAST('1.250' AS DECIMAL(18,3))), \
 (1, 3, NULL, NULL, NULL, 1.5, NULL, NULL)`)

@@ -14,7 +14,7 @@ import { listLossIncidents } from '../../../src/runner/events/indeterminate-even
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { type Trial, tryPlan } from '../../../src/trial/trial.js'
 import { printChange } from '../../../workloads/ducklake-metadata/catalog/change.js'
-import { createdCatalog } from '../../../workloads/ducklake-metadata/catalog/creation.js'
+import { buildInitialCatalog } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import { readChanges } from '../../../workloads/ducklake-writers/changes-made.js'
 import { findConflictReason, isRetried } from '../../../workloads/ducklake-writers/conflict.js'
 import { ducklakeWriters } from '../../../workloads/ducklake-writers/ducklake-writers.js'
@@ -159,7 +159,7 @@ test('a seed gives the same plan, and the writers share the requested commits', 
 })
 
 describe('parsing the changes of other clients', () => {
-  const catalog = createdCatalog()
+  const catalog = buildInitialCatalog()
   test.each([
     ['inserted_into_table:4,deleted_from_table:12', 2],
     ['created_table:"main"."we\'ird ""s"', 1],

@@ -10,7 +10,7 @@ import type { ErrorClass } from '../../../src/model/error-class.js'
 import type { Plan } from '../../../src/model/plan.js'
 import type { Statement } from '../../../src/model/statement.js'
 import { isCopyFromStdin } from '../../../src/sql/copy-from-stdin.js'
-import { classOfDuckDBError } from '../../../src/sql/duckdb-error.js'
+import { classifyDuckDBError } from '../../../src/sql/duckdb-error.js'
 import { bindPlaceholders, resolvePlaceholder } from '../../../src/sql/placeholders.js'
 import { splitStatements } from '../../../src/sql/split.js'
 import { copyIn } from '../../../src/targets/duckdb/copy-in/copy-in.js'
@@ -95,7 +95,7 @@ class Runner {
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error)
       const detail = message.replaceAll(this.files, '<files>')
-      return { sql, expect, got: classOfDuckDBError(message), detail }
+      return { sql, expect, got: classifyDuckDBError(message), detail }
     } finally {
       clearTimeout(cancel)
     }

@@ -3,13 +3,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { notCalledBecause } from '../../../bench/parts/not-called.js'
 import { diceOf } from '../../../src/generate/dice.js'
 import {
+  buildScope,
   drawExpression,
   drawFormCall,
-  scopeOf,
   wrapInTry,
 } from '../../../workloads/queries/expressions.js'
-import { vocabulary } from '../../../workloads/queries/functions/forms.js'
-import { literalOf, QUERY_TYPES } from '../../../workloads/queries/functions/types.js'
+import { getSharedVocabulary } from '../../../workloads/queries/functions/forms.js'
+import { formatCastLiteral, QUERY_TYPES } from '../../../workloads/queries/functions/types.js'
 
 const types = [...QUERY_TYPES.values()]
 const EXPRESSION_COUNT = 25
@@ -23,7 +23,7 @@ beforeAll(async () => {
   // This optimizer moves repeated expressions out of TRY (docs/upstream-bugs.md).
   await connection.run("SET disabled_optimizers = 'common_subexpressions'")
   const columns = types.map((type, at) => {
-    const values = [...type.usual, 'NULL'].map((value) => literalOf(type, value))
+    const values = [...type.usual, 'NULL'].map((value) => formatCastLiteral(type, value))
     return `unnest([${values.join(', ')}]) AS c${at}`
   })
   await connection.run(`CREATE TABLE t AS SELECT ${columns.join(', ')}`)
@@ -32,7 +32,7 @@ beforeAll(async () => {
 afterAll(() => instance.closeSync())
 
 test('every deterministic function of the bundled DuckDB is in the table, or is skipped with a reason', async () => {
-  const { scalars, collations, aggregates, windows } = vocabulary()
+  const { scalars, collations, aggregates, windows } = getSharedVocabulary()
   const known = new Set(
     [...scalars, ...collations, ...aggregates, ...windows].map(([one]) => one?.name),
   )
@@ -47,7 +47,7 @@ test('every deterministic function of the bundled DuckDB is in the table, or is 
 test.each(types.map(({ key }) => key))(
   'expressions of type %s bind, have this type and rarely fail',
   async (key) => {
-    const scope = scopeOf(
+    const scope = buildScope(
       types.map((type, at) => ({ sql: `t.c${at}`, type: type.key, hasEdges: false })),
     )
     const dice = diceOf(11)
@@ -77,8 +77,8 @@ async function typeOf(sql: string): Promise<string> {
 }
 
 test('functions that crash DuckDB on computed arguments get only columns and constants', () => {
-  const scope = scopeOf([{ sql: 'a.l', type: 'text[]', hasEdges: false }])
-  const forms = vocabulary()
+  const scope = buildScope([{ sql: 'a.l', type: 'text[]', hasEdges: false }])
+  const forms = getSharedVocabulary()
     .scalars.flat()
     .filter(({ isFragile }) => isFragile)
   expect(new Set(forms.map(({ name }) => name))).toEqual(

@@ -10,12 +10,12 @@ import {
 export type { Client }
 export type ClientRoutine<T> = Generator<Request, T, Reply>
 
-export function* wait(ms: number): ClientRoutine<void> {
+export function* waitMilliseconds(ms: number): ClientRoutine<void> {
   if (ms > 0) yield { kind: 'wait', ms }
 }
 
 /** Makes one connection attempt, which is recorded. Returns false if it fails. */
-export function* open(): ClientRoutine<boolean> {
+export function* openConnection(): ClientRoutine<boolean> {
   return isDone(yield { kind: 'open' })
 }
 
@@ -39,7 +39,7 @@ export function* sendCheckedQuery(
 
 /** Runs `work` in a new connection, and closes it afterwards. Returns false if the work did not complete. */
 export function* withConnection(work: () => ClientRoutine<unknown>): ClientRoutine<boolean> {
-  if (!(yield* open())) return false
+  if (!(yield* openConnection())) return false
   let isWhole = true
   try {
     yield* work()
@@ -51,7 +51,10 @@ export function* withConnection(work: () => ClientRoutine<unknown>): ClientRouti
   return isWhole
 }
 
-export function* until(isOver: () => boolean, work: ClientRoutine<unknown>): ClientRoutine<void> {
+export function* runRoutineUntil(
+  isOver: () => boolean,
+  work: ClientRoutine<unknown>,
+): ClientRoutine<void> {
   for (let next = work.next(NOTHING); !next.done; next = work.next(yield next.value))
     if (isOver()) return
 }

@@ -1,5 +1,5 @@
 import { type ClientCall, defineProgram, readArguments } from '../../../src/building-blocks.js'
-import { type Client, wait } from './client-routines.js'
+import { type Client, waitMilliseconds } from './client-routines.js'
 import { newStorm } from './storm.js'
 
 const DEFAULTS = {
@@ -20,15 +20,15 @@ export const stormClock = defineProgram({
   summary: 'Ends a storm phase when its sessions have finished or its time limit is reached.',
   connects: true,
   read: (args) => readArguments('storm-clock', args, DEFAULTS),
-  start: tick,
+  start: runStormClock,
 })
 
-function* tick({ sessions, timeMs }: typeof DEFAULTS, { share }: ClientCall): Client {
+function* runStormClock({ sessions, timeMs }: typeof DEFAULTS, { share }: ClientCall): Client {
   const storm = share(newStorm)
   if (storm.isAway) return
   Object.assign(storm, { isOver: false, ended: 0, arrived: 0, connected: 0 })
   for (let leftMs = timeMs; leftMs > 0 && storm.ended < sessions; leftMs -= POLL_MS)
-    yield* wait(POLL_MS)
+    yield* waitMilliseconds(POLL_MS)
   storm.isOver = true
   storm.isAway = storm.connected === 0
 }

@@ -105,44 +105,55 @@ export const LEAVE: Step = { kind: 'close', session: 'home' }
 type Phase = (at: number, options: StormOptions) => readonly ClientSpec[]
 
 const PHASES: readonly Phase[] = [
-  baselinePhase(1),
-  stormPhase,
-  baselinePhase(2),
-  gaugePhase(0),
-  ...numbers(REPETITIONS).flatMap((number) => [repetitionPhase(number), gaugePhase(number)]),
-  listingPhase,
+  buildBaselinePhase(1),
+  buildStormPhase,
+  buildBaselinePhase(2),
+  buildGaugePhase(0),
+  ...listNumbersFromOne(REPETITIONS).flatMap((number) => [
+    buildRepetitionPhase(number),
+    buildGaugePhase(number),
+  ]),
+  buildListingPhase,
 ]
 
 function planOf(asked: StormOptions): Plan {
   const texts = ['CREATE TABLE ${schema}.home (i INTEGER)', "SELECT 'before the storm' AS moment"]
-  const steps = [...texts.map(homeSessionStep), ...PHASES.map(() => LEAVE)]
+  const steps = [...texts.map(buildHomeSessionStep), ...PHASES.map(() => LEAVE)]
   const clients = PHASES.flatMap((part, index) => part(texts.length + 1 + index, asked))
-  return { sessions: [HOME, ...clients.map(sessionOf)], steps, clients, features: [asked.shape] }
+  return {
+    sessions: [HOME, ...clients.map(buildSessionSpec)],
+    steps,
+    clients,
+    features: [asked.shape],
+  }
 }
 
 export const HOME: SessionSpec = { name: 'home', node: 'leader' }
 
-export function homeSessionStep(sql: string): Step {
+export function buildHomeSessionStep(sql: string): Step {
   return { kind: 'statement', session: HOME.name, statement: statement(sql, { expect: 'ok' }) }
 }
 
-function sessionOf({ session, program }: ClientSpec): SessionSpec {
+function buildSessionSpec({ session, program }: ClientSpec): SessionSpec {
   if (program === stormGauge.name) return { name: session, node: 'leader' }
-  return { name: session, node: program === stormLooker.name ? lookerNode(session) : 'any' }
+  return { name: session, node: program === stormLooker.name ? chooseListingNode(session) : 'any' }
 }
 
-function lookerNode(session: string): SessionSpec['node'] {
+function chooseListingNode(session: string): SessionSpec['node'] {
   return session === 'l1' ? 'leader' : 'reader'
 }
 
-function clock(at: number, args: { readonly sessions: number; readonly timeMs: number }) {
+function buildClockClient(
+  at: number,
+  args: { readonly sessions: number; readonly timeMs: number },
+) {
   return { session: `clock${at}`, program: stormClock.name, args, at }
 }
 
 /** The baseline phase: two clients do the storm's work without contention, to measure normal latency. */
-function baselinePhase(number: number): Phase {
+function buildBaselinePhase(number: number): Phase {
   return (at, { kind }) => [
-    clock(at, { sessions: 2, timeMs: QUIET_MS }),
+    buildClockClient(at, { sessions: 2, timeMs: QUIET_MS }),
     {
       session: `c${number}`,
       program: stormSession.name,
@@ -159,12 +170,12 @@ function baselinePhase(number: number): Phase {
 }
 
 /** A small storm, after which all resources must return to their previous levels. */
-function repetitionPhase(repeated: number): Phase {
+function buildRepetitionPhase(repeated: number): Phase {
   return (at, { sessions, kind }) => {
     const count = Math.min(sessions, REPEATED_SESSIONS)
     return [
-      clock(at, { sessions: count, timeMs: QUIET_MS }),
-      ...numbers(count).map((number) => ({
+      buildClockClient(at, { sessions: count, timeMs: QUIET_MS }),
+      ...listNumbersFromOne(count).map((number) => ({
         session: `r${repeated}_${number}`,
         program: stormSession.name,
         args: { number: (repeated + 1) * SESSIONS_MAX + number, ...kind },
@@ -174,9 +185,9 @@ function repetitionPhase(repeated: number): Phase {
   }
 }
 
-function gaugePhase(number: number): Phase {
+function buildGaugePhase(number: number): Phase {
   return (at, { kind }) => [
-    clock(at, { sessions: 1, timeMs: QUIET_MS }),
+    buildClockClient(at, { sessions: 1, timeMs: QUIET_MS }),
     { session: `g${number}`, program: stormGauge.name, args: { ...kind }, at },
   ]
 }
@@ -187,18 +198,21 @@ interface StormOptions {
   readonly kind: PlaceKind
 }
 
-function stormPhase(at: number, { shape, sessions, kind }: StormOptions): readonly ClientSpec[] {
+function buildStormPhase(
+  at: number,
+  { shape, sessions, kind }: StormOptions,
+): readonly ClientSpec[] {
   const cycles = sessions > MANY_SESSIONS_THRESHOLD ? 2 : 4
   const times = SHAPES[shape] as LoadShape
   return [
-    clock(at, { sessions, timeMs: STORM_MS }),
-    ...numbers(WRITERS).map((number) => ({
+    buildClockClient(at, { sessions, timeMs: STORM_MS }),
+    ...listNumbersFromOne(WRITERS).map((number) => ({
       session: `w${number}`,
       program: stormWriter.name,
       args: { number, commits: 1_000 },
       at,
     })),
-    ...numbers(sessions).map((number) => ({
+    ...listNumbersFromOne(sessions).map((number) => ({
       session: `s${number}`,
       program: stormSession.name,
       args: {
@@ -213,10 +227,10 @@ function stormPhase(at: number, { shape, sessions, kind }: StormOptions): readon
   ]
 }
 
-function listingPhase(at: number, { kind }: StormOptions): readonly ClientSpec[] {
+function buildListingPhase(at: number, { kind }: StormOptions): readonly ClientSpec[] {
   return [
-    clock(at, { sessions: LISTING_SESSIONS, timeMs: QUIET_MS }),
-    ...numbers(LISTING_SESSIONS).map((number) => ({
+    buildClockClient(at, { sessions: LISTING_SESSIONS, timeMs: QUIET_MS }),
+    ...listNumbersFromOne(LISTING_SESSIONS).map((number) => ({
       session: `l${number}`,
       program: stormLooker.name,
       args: { ...kind },
@@ -225,6 +239,6 @@ function listingPhase(at: number, { kind }: StormOptions): readonly ClientSpec[]
   ]
 }
 
-export function numbers(count: number): readonly number[] {
+export function listNumbersFromOne(count: number): readonly number[] {
   return Array.from({ length: count }, (_, index) => index + 1)
 }

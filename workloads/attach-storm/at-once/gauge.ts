@@ -6,8 +6,13 @@ import {
   readArguments,
   statement,
 } from '../../../src/building-blocks.js'
-import { type Client, type ClientRoutine, wait, withConnection } from './client-routines.js'
-import { type Level, levelsOf, PROCESS_LEVELS } from './levels.js'
+import {
+  type Client,
+  type ClientRoutine,
+  waitMilliseconds,
+  withConnection,
+} from './client-routines.js'
+import { type Level, listResourceLevels, PROCESS_LEVELS } from './levels.js'
 import { newStorm, type Storm } from './storm.js'
 
 const DEFAULTS = { schemas: false, files: false }
@@ -21,26 +26,27 @@ export const stormGauge = defineProgram({
   summary: 'Measures sessions, databases, files and memory after all other clients disconnect.',
   connects: true,
   read: (args) => readArguments('storm-gauge', args, DEFAULTS),
-  start: gauge,
+  start: measureResourceLevels,
 })
 
-function* gauge(args: typeof DEFAULTS, { share }: ClientCall): Client {
+function* measureResourceLevels(args: typeof DEFAULTS, { share }: ClientCall): Client {
   const storm = share(newStorm)
   if (storm.isAway) return
   yield* withConnection(function* () {
     storm.connected += 1
-    for (const level of levelsOf(args)) yield* measure(level, storm, () => queryLevel(level))
+    for (const level of listResourceLevels(args))
+      yield* recordSettledLevel(level, storm, () => queryLevel(level))
   })
   const resources = yield* readProcessUsage()
   for (const [name] of resources) {
     const level = PROCESS_LEVELS.get(name)
-    if (level) yield* measure(level, storm, () => readProcessResource(name))
+    if (level) yield* recordSettledLevel(level, storm, () => readProcessResource(name))
   }
   storm.ended += 1
 }
 
 /** Records a resource level once it has returned to its previous value, or once the wait has timed out. */
-function* measure(
+function* recordSettledLevel(
   { what, noise }: Omit<Level, 'texts'>,
   { levels }: Storm,
   read: () => ClientRoutine<number | undefined>,
@@ -49,7 +55,7 @@ function* measure(
   let value = yield* read()
   for (let leftMs = SETTLES_MS; leftMs > 0; leftMs -= POLL_MS) {
     if (value === undefined || before === undefined || value <= before + noise) break
-    yield* wait(POLL_MS)
+    yield* waitMilliseconds(POLL_MS)
     value = yield* read()
   }
   if (value === undefined) return
@@ -60,13 +66,13 @@ function* measure(
 /** Returns the result of the first query that the endpoint supports. */
 function* queryLevel({ texts }: Level): ClientRoutine<number | undefined> {
   for (const sql of texts) {
-    const value = numberIn(yield { kind: 'send', statement: statement(sql) })
+    const value = readNumberFromReply(yield { kind: 'send', statement: statement(sql) })
     if (value !== undefined) return value
   }
   return undefined
 }
 
-function numberIn({ outcomes }: Reply): number | undefined {
+function readNumberFromReply({ outcomes }: Reply): number | undefined {
   const last = outcomes.at(-1)
   const cell = last?.kind === 'rows' ? last.rows[0]?.[0] : undefined
   return cell === undefined || cell === null ? undefined : Number(cell)

@@ -11,7 +11,7 @@ export interface Level {
 
 const MEGABYTE = 2 ** 20
 
-export function levelsOf({ schemas }: PlaceKind): readonly Level[] {
+export function listResourceLevels({ schemas }: PlaceKind): readonly Level[] {
   return [
     {
       what: 'sessions',

@@ -4,9 +4,14 @@ import {
   type Reply,
   readArguments,
 } from '../../../src/building-blocks.js'
-import { type Client, sendCheckedQuery, wait, withConnection } from './client-routines.js'
+import {
+  type Client,
+  sendCheckedQuery,
+  waitMilliseconds,
+  withConnection,
+} from './client-routines.js'
 import { newStorm, type Storm } from './storm.js'
-import { databaseListQuery } from './texts.js'
+import { buildDatabaseListQuery } from './texts.js'
 
 const DEFAULTS = {
   schemas: false,
@@ -30,8 +35,11 @@ function* pollDatabaseList(args: typeof DEFAULTS, { share, session }: ClientCall
   yield* withConnection(function* () {
     storm.connected += 1
     for (let left = args.tries; left > 0 && !storm.isOver; left -= 1) {
-      storm.lists.set(session, listIn(yield* sendCheckedQuery('places', databaseListQuery(args))))
-      yield* wait(args.waitMs)
+      storm.lists.set(
+        session,
+        listIn(yield* sendCheckedQuery('places', buildDatabaseListQuery(args))),
+      )
+      yield* waitMilliseconds(args.waitMs)
       if (isAgreed(storm)) return
     }
   })

@@ -8,14 +8,14 @@ import {
 import {
   type Client,
   type ClientRoutine,
+  runRoutineUntil,
   sendCheckedQuery,
   sendOrThrow,
-  until,
-  wait,
+  waitMilliseconds,
   withConnection,
 } from './client-routines.js'
 import { newStorm, type Storm } from './storm.js'
-import { type PlaceTexts, placeTexts, sessionStateQuery } from './texts.js'
+import { buildSessionDatabaseSql, buildSessionStateQuery, type PlaceTexts } from './texts.js'
 
 const DEFAULTS = {
   /** Makes this session's names and values unique across all phases. */
@@ -59,18 +59,18 @@ function* runStormSession(args: SessionArgs, { share }: ClientCall): Client {
   if (storm.isAway) return
   const isOver = () => storm.isOver
   const held: HeldPlace = { place: undefined }
-  yield* wait(args.startMs)
+  yield* waitMilliseconds(args.startMs)
   for (let cycle = 0; cycle < args.cycles && !isOver(); cycle += 1) {
-    if (cycle > 0) yield* wait(args.pauseMs)
+    if (cycle > 0) yield* waitMilliseconds(args.pauseMs)
     if (cycle > 0) yield* waitAtBarrier(storm, args.meets * cycle)
     if (isOver()) break
     const onConnected = () => {
       storm.connected += 1
-      return until(isOver, runCycle(args, cycle, { storm, held }))
+      return runRoutineUntil(isOver, runCycle(args, cycle, { storm, held }))
     }
     yield* withConnection(onConnected)
     while (args.patient && storm.connected === 0 && !isOver()) {
-      yield* wait(RETRY_MS)
+      yield* waitMilliseconds(RETRY_MS)
       yield* withConnection(onConnected)
     }
     storm.arrived += 1
@@ -80,7 +80,7 @@ function* runStormSession(args: SessionArgs, { share }: ClientCall): Client {
 }
 
 function* waitAtBarrier(storm: Storm, count: number): ClientRoutine<void> {
-  while (storm.arrived < count && !storm.isOver) yield* wait(BARRIER_POLL_MS)
+  while (storm.arrived < count && !storm.isOver) yield* waitMilliseconds(BARRIER_POLL_MS)
 }
 
 interface HeldPlace {
@@ -92,7 +92,7 @@ interface Visited {
   readonly held: HeldPlace
 }
 
-function* detachHeld(held: HeldPlace): ClientRoutine<void> {
+function* detachHeldDatabase(held: HeldPlace): ClientRoutine<void> {
   const { place } = held
   held.place = undefined
   if (place) yield* sendOrThrow(place.detach)
@@ -104,8 +104,8 @@ function* detachHeld(held: HeldPlace): ClientRoutine<void> {
  */
 function* detachHeldWithRetries(held: HeldPlace, isOver: () => boolean): ClientRoutine<void> {
   for (let left = CLEANUP_ATTEMPTS_MAX; left > 0 && held.place && !isOver(); left -= 1) {
-    yield* withConnection(() => detachHeld(held))
-    if (held.place) yield* wait(RETRY_MS)
+    yield* withConnection(() => detachHeldDatabase(held))
+    if (held.place) yield* waitMilliseconds(RETRY_MS)
   }
 }
 
@@ -119,11 +119,11 @@ function* runCycle(
   { storm, held }: Visited,
 ): ClientRoutine<void> {
   const { number } = args
-  const place = placeOf(args, cycle)
+  const place = buildCycleDatabaseSql(args, cycle)
   const zone = `Etc/GMT+${number % ZONES}`
   const value = `${number}`
-  yield* sendCheckedQuery('new session', sessionStateQuery(args))
-  yield* detachHeld(held)
+  yield* sendCheckedQuery('new session', buildSessionStateQuery(args))
+  yield* detachHeldDatabase(held)
   yield* sendOrThrow(`SET TimeZone = '${zone}'`)
   yield* sendOrThrow(`CREATE TEMPORARY TABLE mine AS SELECT ${number} AS i`)
   yield* sendOrThrow(place.attach)
@@ -131,28 +131,28 @@ function* runCycle(
   yield* sendOrThrow(place.createTable)
   yield* sendOrThrow(place.insert)
   yield* sendOrThrow(place.use)
-  yield* sendCheckedQuery('own place', sessionStateQuery(args), [place.name, zone])
+  yield* sendCheckedQuery('own place', buildSessionStateQuery(args), [place.name, zone])
   yield* sendCheckedQuery(
     'own table',
     statement(place.read, { delivery: 'prepared', expect: 'ok' }),
     [value],
   )
   yield* sendCheckedQuery('own temporary table', 'SELECT i FROM mine', [value])
-  if (storm.canDiscard) storm.canDiscard = yield* discard(args)
+  if (storm.canDiscard) storm.canDiscard = yield* discardSessionState(args)
 }
 
 /**
  * Resets the session as a pool does before it reuses a connection. Returns false if the endpoint
  * does not support DISCARD ALL.
  */
-function* discard(args: SessionArgs): ClientRoutine<boolean> {
+function* discardSessionState(args: SessionArgs): ClientRoutine<boolean> {
   const { outcomes } = yield { kind: 'send', statement: statement('DISCARD ALL') }
   if (outcomes.every(isSuccess))
-    yield* sendCheckedQuery('discarded session', sessionStateQuery(args))
+    yield* sendCheckedQuery('discarded session', buildSessionStateQuery(args))
   return outcomes.every(({ kind }) => kind !== 'error')
 }
 
-function placeOf(args: SessionArgs, cycle: number): PlaceTexts {
+function buildCycleDatabaseSql(args: SessionArgs, cycle: number): PlaceTexts {
   const { number } = args
-  return placeTexts(`s${number}_${cycle}`, number, args)
+  return buildSessionDatabaseSql(`s${number}_${cycle}`, number, args)
 }

@@ -1,4 +1,4 @@
-import { type ClientRoutine, wait, withConnection } from './client-routines.js'
+import { type ClientRoutine, waitMilliseconds, withConnection } from './client-routines.js'
 
 /**
  * The state shared by the clients of a storm. Its phases run in sequence, and each is ended by its
@@ -40,13 +40,13 @@ const RECONNECT_MS = 100
 const RECONNECTS_MAX = 100
 
 /** Runs `work`, and reconnects to run it again until `isOver` returns true. */
-export function* reconnecting(
+export function* runWithReconnects(
   storm: Storm,
   isOver: () => boolean,
   work: () => ClientRoutine<unknown>,
 ): ClientRoutine<void> {
   for (let again = 0; (again < RECONNECTS_MAX || storm.isHeld) && !isOver(); again += 1) {
-    if (again > 0) yield* wait(RECONNECT_MS)
+    if (again > 0) yield* waitMilliseconds(RECONNECT_MS)
     yield* withConnection(work)
   }
 }

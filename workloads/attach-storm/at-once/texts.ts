@@ -17,7 +17,11 @@ export interface PlaceTexts {
 }
 
 /** Builds the SQL for one session's database or schema. Its table has one row, with the value `number`. */
-export function placeTexts(id: string, number: number, { schemas, files }: PlaceKind): PlaceTexts {
+export function buildSessionDatabaseSql(
+  id: string,
+  number: number,
+  { schemas, files }: PlaceKind,
+): PlaceTexts {
   const name = schemas ? `\${schema:${id}}` : `\${db:${id}}`
   const isFile = files && number % FILE_EVERY === 0
   const path = isFile ? `\${dir:storm}/${id}.duckdb` : ':memory:'
@@ -32,11 +36,11 @@ export function placeTexts(id: string, number: number, { schemas, files }: Place
   }
 }
 
-export function sessionStateQuery({ schemas }: PlaceKind): string {
+export function buildSessionStateQuery({ schemas }: PlaceKind): string {
   return `SELECT ${schemas ? 'current_schema()' : 'current_database()'} AS place, current_setting('TimeZone') AS zone`
 }
 
-export function databaseListQuery({ schemas }: PlaceKind): string {
+export function buildDatabaseListQuery({ schemas }: PlaceKind): string {
   const [column, source] = schemas
     ? ['schema_name', 'information_schema.schemata']
     : ['database_name', 'duckdb_databases()']

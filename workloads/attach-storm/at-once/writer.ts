@@ -3,7 +3,7 @@ import {
   type Client,
   type ClientRoutine,
   sendOrThrow,
-  wait,
+  waitMilliseconds,
   withConnection,
 } from './client-routines.js'
 import { newStorm } from './storm.js'
@@ -22,10 +22,10 @@ export const stormWriter = defineProgram({
   summary: 'Commits one row at a time while other sessions connect and disconnect.',
   connects: true,
   read: (args) => readArguments('storm-writer', args, DEFAULTS),
-  start: write,
+  start: runHomeTableWriter,
 })
 
-function* write(args: typeof DEFAULTS, { share }: ClientCall): Client {
+function* runHomeTableWriter(args: typeof DEFAULTS, { share }: ClientCall): Client {
   const storm = share(newStorm)
   let count = 0
   const isDone = () => count >= args.commits || storm.isOver || storm.isAway
@@ -33,16 +33,16 @@ function* write(args: typeof DEFAULTS, { share }: ClientCall): Client {
     yield* withConnection(function* () {
       while (!isDone()) {
         count += 1
-        yield* commit(args.number * ROWS_PER_WRITER + count)
-        yield* wait(args.pauseMs)
+        yield* insertAndCommit(args.number * ROWS_PER_WRITER + count)
+        yield* waitMilliseconds(args.pauseMs)
       }
     })
-    yield* wait(args.pauseMs)
+    yield* waitMilliseconds(args.pauseMs)
   }
   storm.ended += 1
 }
 
-function* commit(key: number): ClientRoutine<void> {
+function* insertAndCommit(key: number): ClientRoutine<void> {
   yield* sendOrThrow('BEGIN')
   yield* sendOrThrow(`INSERT INTO \${schema}.home VALUES (${key})`)
   yield* sendOrThrow('COMMIT')

@@ -1,10 +1,16 @@
-import { type Catalog, liveOf, type MetadataRow, rowsOf, withIds } from './catalog.js'
-import { boundsOf } from './column-types.js'
-import { type ScalarColumn, scalarsIn } from './columns.js'
-import { type Draft, insert } from './draft.js'
-import { encryptionKey } from './encryption.js'
+import {
+  type Catalog,
+  filterRowsByIds,
+  getMetadataRows,
+  listLiveRowsForTable,
+  type MetadataRow,
+} from './catalog.js'
+import { computeMinMaxBounds } from './column-types.js'
+import { filterScalarColumns, type ScalarColumn } from './columns.js'
+import { addMetadataInserts, type Draft } from './draft.js'
+import { deriveEncryptionKey } from './encryption.js'
 import { mergeTableStats } from './table-stats.js'
-import { uuid } from './value.js'
+import { buildDeterministicUuid } from './value.js'
 
 const RECORDS_MAX = 100
 const BYTES_PER_RECORD = 11
@@ -21,24 +27,24 @@ export function addFiles(
   },
 ): void {
   const { tableId, columns, value } = added
-  const scalars = scalarsIn(columns)
+  const scalars = filterScalarColumns(columns)
   const recordCount = 1 + (value % RECORDS_MAX)
-  const firstRowId = nextRowId(draft.base, tableId)
-  const partition = livePartition(draft.base, tableId)
+  const firstRowId = getNextRowId(draft.base, tableId)
+  const partition = findLivePartitioning(draft.base, tableId)
   const dataFiles = Array.from(
     { length: added.fileCount },
     (_, i): MetadataRow => ({
-      ...newDataFile(draft, { tableId, recordCount }),
+      ...allocateDataFile(draft, { tableId, recordCount }),
       row_id_start: firstRowId + i * recordCount,
       partition_id: partition?.id ?? null,
       ...added.external,
     }),
   )
   const stats = dataFiles.flatMap((file, i) =>
-    scalars.map((column) => statsRow(file, column, value + i)),
+    scalars.map((column) => buildFileColumnStatsRow(file, column, value + i)),
   )
   mergeTableStats(draft, { tableId, scalars, dataFiles, stats })
-  insert(draft, 'data', {
+  addMetadataInserts(draft, 'data', {
     ducklake_data_file: dataFiles,
     ducklake_file_column_stats: stats,
     ducklake_file_partition_value: dataFiles.flatMap((file) =>
@@ -50,19 +56,21 @@ export function addFiles(
       })),
     ),
     ducklake_file_variant_stats: dataFiles.flatMap((file) =>
-      columns.flatMap((row) => variantStats(file, row)),
+      columns.flatMap((row) => buildVariantStatsRows(file, row)),
     ),
   })
   draft.changes.push({ kind: 'inserted_into_table', id: tableId })
 }
 
-export function nextRowId(catalog: Catalog, tableId: number): number {
-  const stats = rowsOf(catalog, 'ducklake_table_stats').find((row) => row.table_id === tableId)
+export function getNextRowId(catalog: Catalog, tableId: number): number {
+  const stats = getMetadataRows(catalog, 'ducklake_table_stats').find(
+    (row) => row.table_id === tableId,
+  )
   return stats ? Number(stats.next_row_id) : 0
 }
 
 /** A new Parquet file that the client writes, with the next file id. Its rows have no row ids yet. */
-export function newDataFile(
+export function allocateDataFile(
   draft: Draft,
   file: { readonly tableId: number; readonly recordCount: number },
 ): MetadataRow {
@@ -71,22 +79,26 @@ export function newDataFile(
   return {
     data_file_id: id,
     table_id: file.tableId,
-    path: `ducklake-${uuid(draft.operation, position)}.parquet`,
+    path: `ducklake-${buildDeterministicUuid(draft.operation, position)}.parquet`,
     path_is_relative: true,
     file_format: 'parquet',
     record_count: file.recordCount,
     file_size_bytes: 300 + file.recordCount * BYTES_PER_RECORD,
     footer_size: 225,
-    encryption_key: encryptionKey(draft.base, id),
+    encryption_key: deriveEncryptionKey(draft.base, id),
   }
 }
 
 /** The current partitioning of a table and its keys. Undefined if it has none, or if it was reset. */
-export function livePartition(catalog: Catalog, tableId: number) {
-  const info = liveOf(catalog, 'ducklake_partition_info', tableId)[0]
+export function findLivePartitioning(catalog: Catalog, tableId: number) {
+  const info = listLiveRowsForTable(catalog, 'ducklake_partition_info', tableId)[0]
   if (!info) return undefined
   const id = Number(info.partition_id)
-  const keys = withIds(rowsOf(catalog, 'ducklake_partition_column'), 'partition_id', [id])
+  const keys = filterRowsByIds(
+    getMetadataRows(catalog, 'ducklake_partition_column'),
+    'partition_id',
+    [id],
+  )
   return keys.length > 0 ? { id, keys } : undefined
 }
 
@@ -94,7 +106,11 @@ export function livePartition(catalog: Catalog, tableId: number) {
  * Builds a file's statistics for one column. One file in eight has only NULLs in nullable columns,
  * and one in eight has a NaN in floating-point columns.
  */
-function statsRow(file: MetadataRow, column: ScalarColumn, value: number): MetadataRow {
+function buildFileColumnStatsRow(
+  file: MetadataRow,
+  column: ScalarColumn,
+  value: number,
+): MetadataRow {
   const records = Number(file.record_count)
   const { type } = column
   const onlyNulls = column.row.nulls_allowed === true && value % 8 === 5
@@ -107,12 +123,12 @@ function statsRow(file: MetadataRow, column: ScalarColumn, value: number): Metad
     column_size_bytes: type.uncounted ? 0 : 27 + records,
     value_count: onlyNulls || type.uncounted ? 0 : records,
     null_count: onlyNulls && !type.uncounted ? records : 0,
-    ...(known && boundsOf(type, value, value + records)),
+    ...(known && computeMinMaxBounds(type, value, value + records)),
     contains_nan: type.hasNan ? nan : null,
   }
 }
 
-function variantStats(file: MetadataRow, column: MetadataRow): readonly MetadataRow[] {
+function buildVariantStatsRows(file: MetadataRow, column: MetadataRow): readonly MetadataRow[] {
   if (column.column_type !== 'variant') return []
   const records = Number(file.record_count)
   const fields = [

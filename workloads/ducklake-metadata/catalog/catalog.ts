@@ -35,23 +35,27 @@ export interface Change {
   readonly effects: readonly RowEffect[]
 }
 
-export function rowsOf(catalog: Catalog, table: string): readonly MetadataRow[] {
+export function getMetadataRows(catalog: Catalog, table: string): readonly MetadataRow[] {
   return catalog.tables.get(table) ?? []
 }
 
-export function liveRows(catalog: Catalog, table: string): readonly MetadataRow[] {
-  return rowsOf(catalog, table).filter((row) => row.end_snapshot === null)
+export function listLiveRows(catalog: Catalog, table: string): readonly MetadataRow[] {
+  return getMetadataRows(catalog, table).filter((row) => row.end_snapshot === null)
 }
 
-export function liveOf(catalog: Catalog, table: string, tableId: number): readonly MetadataRow[] {
-  return liveRows(catalog, table).filter((row) => row.table_id === tableId)
+export function listLiveRowsForTable(
+  catalog: Catalog,
+  table: string,
+  tableId: number,
+): readonly MetadataRow[] {
+  return listLiveRows(catalog, table).filter((row) => row.table_id === tableId)
 }
 
-export function idsIn(rows: readonly MetadataRow[], column: string): readonly number[] {
+export function pluckNumbers(rows: readonly MetadataRow[], column: string): readonly number[] {
   return rows.map((row) => Number(row[column]))
 }
 
-export function withIds(
+export function filterRowsByIds(
   rows: readonly MetadataRow[],
   column: string,
   ids: readonly unknown[],
@@ -60,12 +64,12 @@ export function withIds(
 }
 
 /** `DELETE FROM table WHERE column IN (ids)` */
-export function deletion(
+export function buildDeleteByIds(
   catalog: Catalog,
   table: string,
   [column, ids]: readonly [column: string, ids: readonly number[]],
 ): Change {
-  const rows = withIds(rowsOf(catalog, table), column, ids)
+  const rows = filterRowsByIds(getMetadataRows(catalog, table), column, ids)
   return {
     sql: `\nDELETE FROM {M}.${table}\nWHERE ${column} IN (${ids})`,
     effects: [{ kind: 'delete', table, rows }],
@@ -79,12 +83,12 @@ export function applyCatalogChanges(
   const tables = new Map(catalog.tables)
   for (const effect of changes.flatMap(({ effects = [] }) => effects)) {
     if (effect.kind === 'drop') tables.delete(effect.table)
-    else tables.set(effect.table, apply(tables, effect))
+    else tables.set(effect.table, applyRowEffect(tables, effect))
   }
   return { ...catalog, tables }
 }
 
-function apply(tables: Catalog['tables'], effect: RowEffect): readonly MetadataRow[] {
+function applyRowEffect(tables: Catalog['tables'], effect: RowEffect): readonly MetadataRow[] {
   const rows = tables.get(effect.table) ?? []
   if (effect.kind === 'create' || effect.kind === 'drop') return rows
   if (effect.kind === 'insert') return [...rows, ...effect.rows]
@@ -104,7 +108,9 @@ export function conflictsImmediately(
   first: readonly RowEffect[],
   second: readonly RowEffect[],
 ): boolean {
-  return TOUCHES.some((touchedBy) => overlap(first.flatMap(touchedBy), second.flatMap(touchedBy)))
+  return TOUCHES.some((touchedBy) =>
+    hasCommonElement(first.flatMap(touchedBy), second.flatMap(touchedBy)),
+  )
 }
 
 /** True if two transactions update or delete the same row, or create or drop the same table. */
@@ -113,10 +119,10 @@ export function touchesSameObjects(
   second: readonly RowEffect[],
 ): boolean {
   const touchedBy = (effect: RowEffect) => TOUCHES.flatMap((touched) => touched(effect))
-  return overlap(first.flatMap(touchedBy), second.flatMap(touchedBy))
+  return hasCommonElement(first.flatMap(touchedBy), second.flatMap(touchedBy))
 }
 
-function overlap(some: readonly unknown[], others: readonly unknown[]): boolean {
+function hasCommonElement(some: readonly unknown[], others: readonly unknown[]): boolean {
   const known = new Set(some)
   return others.some((one) => known.has(one))
 }

@@ -88,13 +88,17 @@ export function abortsOnConflict(
   theirs: readonly SnapshotChange[],
   spec: DuckLakeVersion = '1.0',
 ): boolean {
-  return mine.some((change) => theirs.some((other) => conflicts(change, other, spec)))
+  return mine.some((change) => theirs.some((other) => isConflictingChange(change, other, spec)))
 }
 
-function conflicts(change: SnapshotChange, other: SnapshotChange, spec: DuckLakeVersion): boolean {
-  if (!('id' in change)) return conflictsByName(change, other)
+function isConflictingChange(
+  change: SnapshotChange,
+  other: SnapshotChange,
+  spec: DuckLakeVersion,
+): boolean {
+  if (!('id' in change)) return hasNameConflict(change, other)
   if (change.kind === 'dropped_schema' && isRelation(other))
-    return sameName(change.name, other.schema)
+    return isSameNameIgnoringCase(change.name, other.schema)
   if (!('id' in other) || other.id !== change.id) return false
   // Two deletes conflict only if they touch the same file, which the client checks with a separate query.
   if (change.kind === 'deleted_from_table' && other.kind === 'deleted_from_table')
@@ -111,17 +115,17 @@ function isRelation(change: SnapshotChange): change is Creation {
   return change.kind === 'created_table' || change.kind === 'created_view'
 }
 
-function sameName(a: string | undefined, b: string): boolean {
+function isSameNameIgnoringCase(a: string | undefined, b: string): boolean {
   return a?.toLowerCase() === b.toLowerCase()
 }
 
-function conflictsByName(change: Named, other: SnapshotChange): boolean {
+function hasNameConflict(change: Named, other: SnapshotChange): boolean {
   if (other.kind === 'dropped_schema') return 'schemaId' in change && change.schemaId === other.id
-  if ('id' in other || !sameName(change.name, other.name)) return false
+  if ('id' in other || !isSameNameIgnoringCase(change.name, other.name)) return false
   if (change.kind === 'created_schema' || other.kind === 'created_schema')
     return change.kind === other.kind
   const isSameSpace = change.kind === other.kind || (isRelation(change) && isRelation(other))
-  return isSameSpace && sameName(change.schema, other.schema)
+  return isSameSpace && isSameNameIgnoringCase(change.schema, other.schema)
 }
 
 /**

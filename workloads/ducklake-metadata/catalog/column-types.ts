@@ -21,25 +21,25 @@ export interface LakeType {
 
 const DAY_MS = 86_400_000
 
-function day(n: number): string {
+function formatNthDate(n: number): string {
   return new Date(Date.UTC(2024, 0, 1) + n * DAY_MS).toISOString().slice(0, 10)
 }
 
-function word(n: number): string {
+function formatNthString(n: number): string {
   return `it's ${String(n).padStart(6, '0')}`
 }
 
-function clock(n: number): string {
+function formatNthTime(n: number): string {
   return new Date(n * 1000).toISOString().slice(11, 19)
 }
 
-function moment(n: number): string {
-  return `${day(n)} 03:04:05`
+function formatNthTimestamp(n: number): string {
+  return `${formatNthDate(n)} 03:04:05`
 }
 
 const plain = { numeric: false, hasNan: false }
 
-function integer(name: string, ddl: string, period?: number): LakeType {
+function defineIntegerType(name: string, ddl: string, period?: number): LakeType {
   const nth = (n: number) => (period === undefined ? n : n % period)
   return {
     ...{ name, ddl, numeric: true, hasNan: false, ...(period === undefined ? {} : { period }) },
@@ -49,7 +49,7 @@ function integer(name: string, ddl: string, period?: number): LakeType {
 }
 
 /** An integer too large for a JavaScript number. Its values end at the largest one of the type. */
-function wide(name: string, ddl: string, largest: bigint): LakeType {
+function defineWideIntegerType(name: string, ddl: string, largest: bigint): LakeType {
   const spell = (n: number) => String(largest - BigInt(WIDE_PERIOD - 1) + BigInt(n % WIDE_PERIOD))
   return {
     ...{ name, ddl, numeric: true, hasNan: false, period: WIDE_PERIOD },
@@ -61,7 +61,7 @@ function wide(name: string, ddl: string, largest: bigint): LakeType {
 const WIDE_PERIOD = 1_000_000
 
 /** A type whose values are written as `CAST('text' AS TYPE)`. */
-function cast(name: string, ddl: string, spell: (n: number) => string): LakeType {
+function defineCastType(name: string, ddl: string, spell: (n: number) => string): LakeType {
   return {
     ...{ name, ddl, ...plain },
     statistic: spell,
@@ -72,7 +72,7 @@ function cast(name: string, ddl: string, spell: (n: number) => string): LakeType
 const NOT_FINITE = ['nan', 'inf', '-inf', '-0.0'] as const
 
 /** One in five values of a floating-point column is NaN, infinite or negative zero. */
-function floating(name: string, ddl: string): LakeType {
+function defineFloatType(name: string, ddl: string): LakeType {
   return {
     ...{ name, ddl, numeric: true, hasNan: true },
     statistic: (n) => `${n}.5`,
@@ -84,7 +84,7 @@ function floating(name: string, ddl: string): LakeType {
 }
 
 /** Bytes with a NUL in the middle. The client escapes every byte that is not a plain letter. */
-function bytes(n: number): string {
+function formatNthBlob(n: number): string {
   return `\\x${String(10 + (n % 90))}\\x00\\xFF`
 }
 
@@ -92,53 +92,67 @@ function bytes(n: number): string {
  * JSON texts of equal length, so that they sort like their numbers. The offset replaces zero
  * padding, which JSON does not allow.
  */
-function object(n: number): string {
+function formatNthJsonObject(n: number): string {
   return `{"a":${10_000_000 + n}}`
 }
 
 export const LAKE_TYPES: readonly LakeType[] = [
-  integer('int32', 'INTEGER'),
-  integer('int64', 'BIGINT'),
-  { name: 'varchar', ddl: 'VARCHAR', ...plain, statistic: word, value: word },
-  floating('float64', 'DOUBLE'),
-  cast('date', 'DATE', day),
-  cast('timestamp', 'TIMESTAMP', (n) => `${moment(n)}.000678`),
+  defineIntegerType('int32', 'INTEGER'),
+  defineIntegerType('int64', 'BIGINT'),
+  { name: 'varchar', ddl: 'VARCHAR', ...plain, statistic: formatNthString, value: formatNthString },
+  defineFloatType('float64', 'DOUBLE'),
+  defineCastType('date', 'DATE', formatNthDate),
+  defineCastType('timestamp', 'TIMESTAMP', (n) => `${formatNthTimestamp(n)}.000678`),
   {
     ...{ name: 'decimal(18,3)', ddl: 'DECIMAL(18,3)', numeric: true, hasNan: false },
     statistic: (n) => `${n}.250`,
     value: (n) => ({ form: 'plain', type: 'DECIMAL(18,3)', text: `${n}.250` }),
   },
-  wide('uint64', 'UBIGINT', 2n ** 64n - 1n),
+  defineWideIntegerType('uint64', 'UBIGINT', 2n ** 64n - 1n),
   {
     ...{ name: 'boolean', ddl: 'BOOLEAN', ...plain, period: 2 },
     statistic: (n) => String(n % 2),
     value: (n) => n % 2 === 1,
   },
-  integer('int8', 'TINYINT', 100),
-  integer('int16', 'SMALLINT', 10_000),
-  integer('uint8', 'UTINYINT', 200),
-  integer('uint16', 'USMALLINT', 60_000),
-  integer('uint32', 'UINTEGER'),
-  wide('int128', 'HUGEINT', 2n ** 127n - 1n),
-  floating('float32', 'FLOAT'),
+  defineIntegerType('int8', 'TINYINT', 100),
+  defineIntegerType('int16', 'SMALLINT', 10_000),
+  defineIntegerType('uint8', 'UTINYINT', 200),
+  defineIntegerType('uint16', 'USMALLINT', 60_000),
+  defineIntegerType('uint32', 'UINTEGER'),
+  defineWideIntegerType('int128', 'HUGEINT', 2n ** 127n - 1n),
+  defineFloatType('float32', 'FLOAT'),
   {
-    ...cast('blob', 'BLOB', bytes),
+    ...defineCastType('blob', 'BLOB', formatNthBlob),
     period: 90,
     statistic: (n) => `${String(10 + (n % 90))}00FF`,
   },
-  { ...cast('time', 'TIME', clock), period: 86_400 },
-  cast('timestamptz', 'TIMESTAMP WITH TIME ZONE', (n) => `${moment(n)}+00`),
-  cast('timestamp_s', 'TIMESTAMP_S', moment),
-  cast('timestamp_ms', 'TIMESTAMP_MS', (n) => `${moment(n)}.678`),
-  cast('timestamp_ns', 'TIMESTAMP_NS', (n) => `${moment(n)}.678901234`),
+  { ...defineCastType('time', 'TIME', formatNthTime), period: 86_400 },
+  defineCastType('timestamptz', 'TIMESTAMP WITH TIME ZONE', (n) => `${formatNthTimestamp(n)}+00`),
+  defineCastType('timestamp_s', 'TIMESTAMP_S', formatNthTimestamp),
+  defineCastType('timestamp_ms', 'TIMESTAMP_MS', (n) => `${formatNthTimestamp(n)}.678`),
+  defineCastType('timestamp_ns', 'TIMESTAMP_NS', (n) => `${formatNthTimestamp(n)}.678901234`),
   {
-    ...cast('interval', 'INTERVAL', (n) => `${n % 7} months ${n % 3} days ${n} microseconds`),
+    ...defineCastType(
+      'interval',
+      'INTERVAL',
+      (n) => `${n % 7} months ${n % 3} days ${n} microseconds`,
+    ),
     uncounted: true,
   },
   {
-    ...cast('uuid', 'UUID', (n) => `00000000-0000-0000-0000-${String(n).padStart(12, '0')}`),
+    ...defineCastType(
+      'uuid',
+      'UUID',
+      (n) => `00000000-0000-0000-0000-${String(n).padStart(12, '0')}`,
+    ),
   },
-  { name: 'json', ddl: 'JSON', ...plain, statistic: object, value: object },
+  {
+    name: 'json',
+    ddl: 'JSON',
+    ...plain,
+    statistic: formatNthJsonObject,
+    value: formatNthJsonObject,
+  },
 ]
 
 const BY_NAME = new Map(LAKE_TYPES.map((type) => [type.name, type]))
@@ -147,11 +161,11 @@ const BY_NAME = new Map(LAKE_TYPES.map((type) => [type.name, type]))
  * Looks up a type by its name in ducklake_column. Undefined for VARIANT and for nested types, which
  * have no statistics of their own.
  */
-export function lakeType(name: string): LakeType | undefined {
+export function findLakeType(name: string): LakeType | undefined {
   return BY_NAME.get(name)
 }
 
-export function boundsOf(type: LakeType, n: number, m: number): MetadataRow {
+export function computeMinMaxBounds(type: LakeType, n: number, m: number): MetadataRow {
   const { period } = type
   const whole = period !== undefined && (m - n >= period || n % period > m % period)
   const [from, to] = whole ? [0, period - 1] : [n, m]
@@ -162,7 +176,7 @@ export function boundsOf(type: LakeType, n: number, m: number): MetadataRow {
  * Merges the bounds of several statistics rows. The result is NULL if any row has a NaN, or has
  * values but no bounds.
  */
-export function commonBounds(type: LakeType, stats: readonly MetadataRow[]): MetadataRow {
+export function mergeMinMaxBounds(type: LakeType, stats: readonly MetadataRow[]): MetadataRow {
   const filled = stats.filter((row) => row.value_count !== 0)
   const isKnown =
     filled.length > 0 &&

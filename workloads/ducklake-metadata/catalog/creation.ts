@@ -1,9 +1,9 @@
 import type { DuckLakeVersion } from '../../../src/building-blocks.js'
 import type { Catalog, MetadataRow } from './catalog.js'
 import { printChange } from './change.js'
-import { laterTables, oldestTables } from './migration.js'
-import { createText, type TableSpecs, tablesOf } from './tables.js'
-import { now, tuple, uuid } from './value.js'
+import { listV01TableSpecs, listV03TableSpecs } from './migration.js'
+import { createText, listTableSpecs, type TableSpecs } from './tables.js'
+import { buildDeterministicNow, buildDeterministicUuid, formatValuesTuple } from './value.js'
 
 export interface LakeCreation {
   readonly spec: DuckLakeVersion
@@ -16,7 +16,7 @@ export const DEFAULT_CREATION: LakeCreation = { spec: '1.0', encrypted: false }
 
 const SCHEMA: MetadataRow = {
   schema_id: 0,
-  schema_uuid: { form: 'literal', type: 'UUID', text: uuid(0, 0) },
+  schema_uuid: { form: 'literal', type: 'UUID', text: buildDeterministicUuid(0, 0) },
   begin_snapshot: 0,
   end_snapshot: null,
   schema_name: 'main',
@@ -27,7 +27,7 @@ const SCHEMA: MetadataRow = {
 const FIRST_ROWS: Readonly<Record<string, MetadataRow>> = {
   ducklake_snapshot: {
     snapshot_id: 0,
-    snapshot_time: now(0),
+    snapshot_time: buildDeterministicNow(0),
     schema_version: 0,
     next_catalog_id: 1,
     next_file_id: 0,
@@ -44,7 +44,7 @@ const FIRST_ROWS: Readonly<Record<string, MetadataRow>> = {
 
 type Settings = readonly (readonly [key: string, value: string])[]
 
-function settings(version: string, encrypted = false): Settings {
+function buildLakeSettings(version: string, encrypted = false): Settings {
   return [
     ['version', version],
     ['created_by', 'DuckDB d8cdaa33fd'],
@@ -53,36 +53,43 @@ function settings(version: string, encrypted = false): Settings {
   ]
 }
 
-function textOf(tables: TableSpecs, pairs: Settings, keys = ' (key, value)'): string {
+function formatCatalogCreationSql(
+  tables: TableSpecs,
+  pairs: Settings,
+  keys = ' (key, value)',
+): string {
   const [snapshot, changes, schema] = Object.entries(FIRST_ROWS).map(([table, row]) => {
     const columns = new Map(tables).get(table) ?? []
-    return `INSERT INTO {M}.${table} VALUES ${tuple(columns.map(([name]) => row[name] ?? null))};`
+    return `INSERT INTO {M}.${table} VALUES ${formatValuesTuple(columns.map(([name]) => row[name] ?? null))};`
   })
-  const inserted = `INSERT INTO {M}.ducklake_metadata${keys} VALUES ${pairs.map(tuple).join(', ')};`
+  const inserted = `INSERT INTO {M}.ducklake_metadata${keys} VALUES ${pairs.map(formatValuesTuple).join(', ')};`
   const created = tables.map((table) => `${createText(table)};`)
   return `\n${[...created, snapshot, changes, inserted, schema].join('\n')}\n`
 }
 
 /** The SQL that creates a catalog: 28 CREATE TABLE (29 in 1.1) and 4 INSERT in one query, as the client sends it. */
-export function creationText({ spec, encrypted }: LakeCreation = DEFAULT_CREATION): string {
-  return textOf(tablesOf(spec), settings(spec, encrypted))
+export function buildCatalogCreationSql({
+  spec,
+  encrypted,
+}: LakeCreation = DEFAULT_CREATION): string {
+  return formatCatalogCreationSql(listTableSpecs(spec), buildLakeSettings(spec, encrypted))
 }
 
-export function oldestCreationText(): string {
-  return textOf(oldestTables(), settings('0.1'), '')
+export function buildV01CreationSql(): string {
+  return formatCatalogCreationSql(listV01TableSpecs(), buildLakeSettings('0.1'), '')
 }
 
 /** The SQL that creates a catalog of version 0.3. Its schema versions have no table id yet. */
-export function laterCreationText(): string {
-  const text = textOf(laterTables(), settings('0.3'))
+export function buildV03CreationSql(): string {
+  const text = formatCatalogCreationSql(listV03TableSpecs(), buildLakeSettings('0.3'))
   return `${text}INSERT INTO {M}.ducklake_schema_versions VALUES (0, 0);\n`
 }
 
-export function createdCatalog({ spec, encrypted }: LakeCreation = DEFAULT_CREATION): Catalog {
-  const rows = settings(spec, encrypted).map(
+export function buildInitialCatalog({ spec, encrypted }: LakeCreation = DEFAULT_CREATION): Catalog {
+  const rows = buildLakeSettings(spec, encrypted).map(
     ([key, value]): MetadataRow => ({ key, value, scope: null, scope_id: null }),
   )
-  const tables = tablesOf(spec).map(([table]): [string, readonly MetadataRow[]] => {
+  const tables = listTableSpecs(spec).map(([table]): [string, readonly MetadataRow[]] => {
     const first = FIRST_ROWS[table]
     return [table, table === 'ducklake_metadata' ? rows : first ? [first] : []]
   })
@@ -91,8 +98,8 @@ export function createdCatalog({ spec, encrypted }: LakeCreation = DEFAULT_CREAT
 }
 
 /** The catalog after the migration from 0.1, whose schemas had no paths. */
-export function migratedCatalog(): Catalog {
-  const created = createdCatalog()
+export function buildMigratedCatalog(): Catalog {
+  const created = buildInitialCatalog()
   const schema: MetadataRow = { ...SCHEMA, path: '' }
   return { ...created, tables: new Map(created.tables).set('ducklake_schema', [schema]) }
 }

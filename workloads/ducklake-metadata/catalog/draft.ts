@@ -1,8 +1,14 @@
 import type { DuckLakeVersion } from '../../../src/building-blocks.js'
-import { type Catalog, type Change, liveRows, type MetadataRow, withIds } from './catalog.js'
+import {
+  type Catalog,
+  type Change,
+  filterRowsByIds,
+  listLiveRows,
+  type MetadataRow,
+} from './catalog.js'
 import type { SnapshotChange } from './change.js'
-import { omittedColumnValue, TABLES } from './tables.js'
-import { optionallyQuoted, tuple } from './value.js'
+import { getOmittedColumnValue, TABLES } from './tables.js'
+import { formatValuesTuple, quoteIdentifierIfNeeded } from './value.js'
 
 export const SECTION = {
   snapshot: 1,
@@ -48,46 +54,46 @@ export interface Draft {
  * Increments the schema version, as all DDL does. Pass `tableId` if a table's columns or keys
  * change, to record the version for that table too.
  */
-export function alterSchema(draft: Draft, tableId?: number): void {
+export function bumpSchemaVersion(draft: Draft, tableId?: number): void {
   draft.schemaVersion = draft.base.schemaVersion + 1
   if (tableId === undefined) return
   const row = { schema_version: draft.schemaVersion, table_id: tableId }
-  insert(draft, 'schemaVersions', { ducklake_schema_versions: [row] })
+  addMetadataInserts(draft, 'schemaVersions', { ducklake_schema_versions: [row] })
 }
 
 /**
  * Adds an INSERT for each table that has rows in `into`. `begin_snapshot` defaults to this
  * snapshot, and other omitted columns to NULL.
  */
-export function insert(
+export function addMetadataInserts(
   draft: Draft,
   section: BatchSection,
   into: Readonly<Record<string, readonly MetadataRow[]>>,
 ): void {
   for (const [table, given] of Object.entries(into)) {
     if (given.length === 0) continue
-    const rows = given.map((row) => wholeRow(draft, table, row))
+    const rows = given.map((row) => fillOmittedColumns(draft, table, row))
     // The client writes this keyword in lowercase when it creates macros.
     const keyword = section === 'macros' ? 'values' : 'VALUES'
-    const values = rows.map((row) => tuple(Object.values(row)))
+    const values = rows.map((row) => formatValuesTuple(Object.values(row)))
     const sql = `INSERT INTO {M}.${table} ${keyword} ${values.join(', ')}`
     draft.statements.push({ section, sql, effects: [{ kind: 'insert', table, rows }] })
   }
 }
 
-export function wholeRow({ base, snapshotId }: Draft, table: string, row: MetadataRow) {
+export function fillOmittedColumns({ base, snapshotId }: Draft, table: string, row: MetadataRow) {
   const columns = TABLES[base.spec].get(table)
   if (!columns) return row
   const usual: MetadataRow = { begin_snapshot: snapshotId, ...row }
   return Object.fromEntries(
     columns.map(([name]): [string, MetadataRow[string]] => [
       name,
-      usual[name] ?? omittedColumnValue(name, row),
+      usual[name] ?? getOmittedColumnValue(name, row),
     ]),
   )
 }
 
-export function endRows(
+export function addEndSnapshotUpdate(
   draft: Draft,
   section: BatchSection,
   ended: { readonly table: string; readonly rows: readonly MetadataRow[]; readonly sql: string },
@@ -98,7 +104,7 @@ export function endRows(
 }
 
 /** `UPDATE table SET end_snapshot = S WHERE end_snapshot IS NULL AND column IN (ids)` */
-export function endById(
+export function endRowsById(
   draft: Draft,
   table: string,
   ended: {
@@ -108,10 +114,10 @@ export function endById(
   },
 ): void {
   const { column, ids, section = 'drops' } = ended
-  const rows = withIds(liveRows(draft.base, table), column, ids)
+  const rows = filterRowsByIds(listLiveRows(draft.base, table), column, ids)
   const where = `end_snapshot IS NULL AND ${column} IN (${ids})`
   const sql = `UPDATE {M}.${table} SET end_snapshot = ${draft.snapshotId} WHERE ${where}`
-  endRows(draft, section, { table, rows, sql })
+  addEndSnapshotUpdate(draft, section, { table, rows, sql })
 }
 
 /** Adds `CREATE TABLE IF NOT EXISTS {M}.table(...)`, for a table that the client creates when it first needs it. */
@@ -121,7 +127,9 @@ export function createIfMissing(
   made: { readonly table: string; readonly columns: readonly (readonly [string, string])[] },
 ): void {
   const { table } = made
-  const columns = made.columns.map(([name, type]) => `${optionallyQuoted(name)} ${type}`).join(', ')
+  const columns = made.columns
+    .map(([name, type]) => `${quoteIdentifierIfNeeded(name)} ${type}`)
+    .join(', ')
   const sql = `CREATE TABLE IF NOT EXISTS {M}.${table}(${columns})`
   const isNew = !draft.base.tables.has(table)
   draft.statements.push({ section, sql, effects: isNew ? [{ kind: 'create', table }] : [] })

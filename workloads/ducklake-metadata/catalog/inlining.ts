@@ -1,8 +1,8 @@
 import type { DuckLakeVersion } from '../../../src/building-blocks.js'
-import { type Catalog, type MetadataRow, rowsOf } from './catalog.js'
-import { isInlinable, rootsOf } from './columns.js'
-import { type BatchSection, createIfMissing, type Draft, insert } from './draft.js'
-import { ddlOf } from './nested.js'
+import { type Catalog, getMetadataRows, type MetadataRow } from './catalog.js'
+import { filterTopLevelColumns, isInlinable } from './columns.js'
+import { addMetadataInserts, type BatchSection, createIfMissing, type Draft } from './draft.js'
+import { formatColumnType } from './nested.js'
 
 interface SystemColumns {
   readonly rowId: string
@@ -19,19 +19,19 @@ const PREFIXED: SystemColumns = {
   end: '_ducklake_end_snapshot',
 }
 
-export function systemColumns(spec: DuckLakeVersion): SystemColumns {
+export function getSystemColumnNames(spec: DuckLakeVersion): SystemColumns {
   return spec === '1.0' ? PLAIN : PREFIXED
 }
 
 /** The inlined tables of a DuckLake table, oldest first. */
-export function inlinedTablesOf(catalog: Catalog, tableId: number): readonly MetadataRow[] {
-  return rowsOf(catalog, 'ducklake_inlined_data_tables')
+export function listInlinedTables(catalog: Catalog, tableId: number): readonly MetadataRow[] {
+  return getMetadataRows(catalog, 'ducklake_inlined_data_tables')
     .filter((row) => row.table_id === tableId)
     .sort((a, b) => Number(a.schema_version) - Number(b.schema_version))
 }
 
-export function newestInlined(catalog: Catalog, tableId: number): string | undefined {
-  const newest = inlinedTablesOf(catalog, tableId).at(-1)
+export function findNewestInlinedTable(catalog: Catalog, tableId: number): string | undefined {
+  const newest = listInlinedTables(catalog, tableId).at(-1)
   return newest && String(newest.table_name)
 }
 
@@ -45,10 +45,10 @@ export function addInlinedTable(
   if (!isInlinable(columns)) return undefined
   const table = `ducklake_inlined_data_${tableId}_${draft.schemaVersion}`
   const row = { table_id: tableId, table_name: table, schema_version: draft.schemaVersion }
-  insert(draft, section, { ducklake_inlined_data_tables: [row] })
-  const system = Object.values(systemColumns(draft.base.spec))
-  const userColumns = rootsOf(columns).map(
-    (column) => [String(column.column_name), ddlOf(columns, column)] as const,
+  addMetadataInserts(draft, section, { ducklake_inlined_data_tables: [row] })
+  const system = Object.values(getSystemColumnNames(draft.base.spec))
+  const userColumns = filterTopLevelColumns(columns).map(
+    (column) => [String(column.column_name), formatColumnType(columns, column)] as const,
   )
   createIfMissing(draft, section, {
     table,
@@ -61,14 +61,14 @@ export function addInlinedTable(
  * The key of a user column in the model's rows. The column name is not used, because it may clash
  * with a system column.
  */
-export function cellKey(column: MetadataRow): string {
+export function getUserColumnKey(column: MetadataRow): string {
   return `column ${Number(column.column_id)}`
 }
 
-export function inlinedDeleteTable(tableId: number): string {
+export function getInlinedDeleteTableName(tableId: number): string {
   return `ducklake_inlined_delete_${tableId}`
 }
 
 export function hasInlinedDeletes(catalog: Catalog, tableId: number): boolean {
-  return catalog.tables.has(inlinedDeleteTable(tableId))
+  return catalog.tables.has(getInlinedDeleteTableName(tableId))
 }

@@ -1,4 +1,4 @@
-import { type ColumnSpec, createText, TABLES, type TableSpecs, tablesOf } from './tables.js'
+import { type ColumnSpec, createText, listTableSpecs, TABLES, type TableSpecs } from './tables.js'
 
 const SINCE_0_4 = [
   ...['file_variant_stats', 'macro', 'macro_impl', 'macro_parameters', 'sort_info'],
@@ -16,9 +16,9 @@ const SINCE_0_2 = [
   ...['file_column_stats.extra_stats', 'table_column_stats.extra_stats'],
 ]
 
-function without(later: readonly string[], more: readonly ColumnSpec[]): TableSpecs {
+function deriveOlderTableSpecs(later: readonly string[], more: readonly ColumnSpec[]): TableSpecs {
   const isThere = (name: string) => !later.includes(name.replace('ducklake_', ''))
-  return tablesOf('1.0')
+  return listTableSpecs('1.0')
     .filter(([table]) => isThere(table))
     .map(([table, columns]) => {
       const kept = columns.filter(([name]) => isThere(`${table}.${name}`))
@@ -33,19 +33,19 @@ const GONE: ColumnSpec = ['partial_file_info', 'VARCHAR']
 const OLD_STATISTICS = 'ducklake_file_column_statistics'
 
 /** The metadata tables of a lake of version 0.1. */
-export function oldestTables(): TableSpecs {
-  return without(SINCE_0_2, [GONE]).map(([table, columns]) => [
+export function listV01TableSpecs(): TableSpecs {
+  return deriveOlderTableSpecs(SINCE_0_2, [GONE]).map(([table, columns]) => [
     table === 'ducklake_file_column_stats' ? OLD_STATISTICS : table,
     columns,
   ])
 }
 
 /** The metadata tables of a lake of version 0.3. */
-export function laterTables(): TableSpecs {
-  return without(SINCE_0_4, [GONE, ['mapping_id', 'BIGINT']])
+export function listV03TableSpecs(): TableSpecs {
+  return deriveOlderTableSpecs(SINCE_0_4, [GONE, ['mapping_id', 'BIGINT']])
 }
 
-function version(number: string): string {
+function buildVersionUpdateSql(number: string): string {
   return `UPDATE {M}.ducklake_metadata SET value = '${number}' WHERE key = 'version';`
 }
 
@@ -53,7 +53,7 @@ function addColumns(table: string, columns: readonly string[]): string {
   return columns.map((column) => `ALTER TABLE {M}.${table} ADD COLUMN ${column};\n`).join('')
 }
 
-function created(...tables: readonly string[]): string {
+function buildCreateTablesSql(...tables: readonly string[]): string {
   return tables.map((table) => `${createText([table, TABLES['1.0'].get(table) ?? []])};\n`).join('')
 }
 
@@ -62,13 +62,13 @@ ${addColumns('ducklake_schema', ["path VARCHAR DEFAULT ''", 'path_is_relative BO
 ${addColumns('ducklake_table', ["path VARCHAR DEFAULT ''", 'path_is_relative BOOLEAN DEFAULT TRUE'])}\
 ${addColumns('ducklake_metadata', ['scope VARCHAR', 'scope_id BIGINT'])}\
 ${addColumns('ducklake_data_file', ['mapping_id BIGINT'])}\
-${created('ducklake_column_mapping')}\
+${buildCreateTablesSql('ducklake_column_mapping')}\
 CREATE TABLE {M}.ducklake_name_mapping(mapping_id BIGINT, column_id BIGINT, source_name VARCHAR, \
 target_field_id BIGINT, parent_column BIGINT);
 UPDATE {M}.ducklake_partition_column SET column_id = (SELECT LIST(column_id ORDER BY column_order) \
 FROM {M}.ducklake_column WHERE table_id = ducklake_partition_column.table_id AND parent_column IS NULL \
 AND end_snapshot IS NULL)[ducklake_partition_column.column_id + 1];
-${version('0.2')}`
+${buildVersionUpdateSql('0.2')}`
 
 const CHANGES_COLUMNS = ['author', 'commit_message', 'commit_extra_info'].map(
   (name) => `${name} VARCHAR DEFAULT NULL`,
@@ -77,7 +77,7 @@ const CHANGES_COLUMNS = ['author', 'commit_message', 'commit_extra_info'].map(
 const TO_0_3 = `
 ${addColumns('ducklake_name_mapping', ['is_partition BOOLEAN DEFAULT false'])}\
 ${addColumns('ducklake_snapshot_changes', CHANGES_COLUMNS)}\
-${version('0.3')}
+${buildVersionUpdateSql('0.3')}
 CREATE TABLE {M}.ducklake_schema_versions(begin_snapshot BIGINT, schema_version BIGINT);
 INSERT INTO {M}.ducklake_schema_versions SELECT * FROM (SELECT MIN(snapshot_id), schema_version \
 FROM {M}.ducklake_snapshot GROUP BY schema_version ORDER BY schema_version) t;
@@ -88,11 +88,11 @@ ${addColumns('ducklake_table_column_stats', ['extra_stats VARCHAR DEFAULT NULL']
 const MERGED = '__ducklake_partial_max_migration'
 
 const TO_0_4 = `
-${created('ducklake_macro', 'ducklake_macro_impl', 'ducklake_macro_parameters')}\
+${buildCreateTablesSql('ducklake_macro', 'ducklake_macro_impl', 'ducklake_macro_parameters')}\
 ${addColumns('ducklake_column', ["default_value_type VARCHAR DEFAULT 'literal'"])}\
 UPDATE {M}.ducklake_column SET default_value_type = 'literal' WHERE default_value_type IS NULL;
 ${addColumns('ducklake_column', ['default_value_dialect VARCHAR DEFAULT NULL'])}\
-${created('ducklake_sort_info', 'ducklake_sort_expression', 'ducklake_file_variant_stats')}\
+${buildCreateTablesSql('ducklake_sort_info', 'ducklake_sort_expression', 'ducklake_file_variant_stats')}\
 ${addColumns('ducklake_schema_versions', ['table_id BIGINT'])}\
 ${addColumns('ducklake_data_file', ['partial_max BIGINT'])}\
 ${addColumns('ducklake_delete_file', ['partial_max BIGINT'])}\
@@ -106,7 +106,7 @@ SET partial_max = m.partial_max
 FROM ${MERGED} m
 WHERE df.data_file_id = m.data_file_id;
 DROP TABLE IF EXISTS ${MERGED};
-${version('0.4')}`
+${buildVersionUpdateSql('0.4')}`
 
 const VERSIONS_BY_TABLE = `
 INSERT INTO {M}.ducklake_schema_versions (table_id, begin_snapshot, schema_version)
@@ -130,7 +130,7 @@ export const MIGRATIONS: readonly string[] = [
   TO_0_4,
   VERSIONS_BY_TABLE,
   GLOBAL_VERSIONS,
-  `\n${version('1.0')}\n`,
+  `\n${buildVersionUpdateSql('1.0')}\n`,
 ]
 
 /** The queries that migrate a lake from 0.3 to 1.0. */

@@ -1,8 +1,8 @@
-import { type Change, type MetadataRow, rowsOf, withIds } from './catalog.js'
-import { commonBounds } from './column-types.js'
+import { type Change, filterRowsByIds, getMetadataRows, type MetadataRow } from './catalog.js'
+import { mergeMinMaxBounds } from './column-types.js'
 import type { ScalarColumn } from './columns.js'
-import { type BatchSection, type Draft, insert, wholeRow } from './draft.js'
-import { print, tuple } from './value.js'
+import { addMetadataInserts, type BatchSection, type Draft, fillOmittedColumns } from './draft.js'
+import { formatMetadataLiteral, formatValuesTuple } from './value.js'
 
 const COLUMN_STATS = 'ducklake_table_column_stats'
 
@@ -24,14 +24,14 @@ interface AddedRowStats {
  */
 export function mergeTableStats(draft: Draft, added: AddedRowStats): void {
   const { tableId, dataFiles, scalars, stats } = added
-  const old = oldStats(draft, tableId)
-  const records = added.areCounted ? 0 : sum(dataFiles, 'record_count')
+  const old = getPreviousStats(draft, tableId)
+  const records = added.areCounted ? 0 : sumColumn(dataFiles, 'record_count')
   const before = old.table ?? { record_count: 0, next_row_id: 0, file_size_bytes: 0 }
   const table: MetadataRow = {
     table_id: tableId,
     record_count: records + Number(before.record_count),
     next_row_id: records + Number(before.next_row_id),
-    file_size_bytes: sum(dataFiles, 'file_size_bytes') + Number(before.file_size_bytes),
+    file_size_bytes: sumColumn(dataFiles, 'file_size_bytes') + Number(before.file_size_bytes),
   }
   const columns = scalars.map(({ row, type }) => {
     const known = old.columns.find((one) => one.column_id === row.column_id)
@@ -44,24 +44,29 @@ export function mergeTableStats(draft: Draft, added: AddedRowStats): void {
       contains_null:
         known?.contains_null === true || added.some((one) => Number(one.null_count) > 0),
       contains_nan: type.hasNan ? nan : null,
-      ...(!nan && commonBounds(type, all.filter(hasBounds))),
+      ...(!nan && mergeMinMaxBounds(type, all.filter(hasBounds))),
     }
   })
   if (old.table) updateStats(draft, 'data', { table, columns })
-  else insert(draft, 'data', { ducklake_table_stats: [table], [COLUMN_STATS]: columns })
+  else addMetadataInserts(draft, 'data', { ducklake_table_stats: [table], [COLUMN_STATS]: columns })
 }
 
 function hasBounds(row: MetadataRow): boolean {
   return typeof row.min_value === 'string'
 }
 
-function sum(rows: readonly MetadataRow[], column: string): number {
+function sumColumn(rows: readonly MetadataRow[], column: string): number {
   return rows.reduce((total, row) => total + Number(row[column]), 0)
 }
 
-function oldStats({ base }: Draft, tableId: number) {
-  const [table] = withIds(rowsOf(base, 'ducklake_table_stats'), 'table_id', [tableId])
-  return { table, columns: withIds(rowsOf(base, COLUMN_STATS), 'table_id', [tableId]) }
+function getPreviousStats({ base }: Draft, tableId: number) {
+  const [table] = filterRowsByIds(getMetadataRows(base, 'ducklake_table_stats'), 'table_id', [
+    tableId,
+  ])
+  return {
+    table,
+    columns: filterRowsByIds(getMetadataRows(base, COLUMN_STATS), 'table_id', [tableId]),
+  }
 }
 
 /**
@@ -73,11 +78,13 @@ export function replaceInStats(
   tableId: number,
   files: { readonly gone: readonly MetadataRow[]; readonly made: readonly MetadataRow[] },
 ): void {
-  const { table: old, columns } = oldStats(draft, tableId)
+  const { table: old, columns } = getPreviousStats(draft, tableId)
   if (!old) return
-  const [made, gone] = [files.made, files.gone].map((all) => withIds(all, 'table_id', [tableId]))
+  const [made, gone] = [files.made, files.gone].map((all) =>
+    filterRowsByIds(all, 'table_id', [tableId]),
+  )
   const [records, bytes] = ['record_count', 'file_size_bytes'].map(
-    (column) => Number(old[column]) + sum(made ?? [], column) - sum(gone ?? [], column),
+    (column) => Number(old[column]) + sumColumn(made ?? [], column) - sumColumn(gone ?? [], column),
   )
   const table = { ...old, record_count: records ?? 0, file_size_bytes: bytes ?? 0 }
   updateStats(draft, 'rewrites', { table, columns })
@@ -93,7 +100,7 @@ function updateStats(
   made: { readonly table: MetadataRow; readonly columns: readonly MetadataRow[] },
 ): void {
   const { table } = made
-  const old = oldStats(draft, Number(table.table_id))
+  const old = getPreviousStats(draft, Number(table.table_id))
   const set = ['record_count', 'file_size_bytes', 'next_row_id'].map((c) => `${c}=${table[c]}`)
   const sql = `UPDATE {M}.ducklake_table_stats SET ${set.join(', ')} WHERE table_id=${table.table_id}`
   const pairs = old.table ? [[old.table, table] as const] : []
@@ -101,7 +108,7 @@ function updateStats(
     sql,
     effects: [{ kind: 'update', table: 'ducklake_table_stats', pairs }],
   }
-  const rows = made.columns.map((row) => wholeRow(draft, COLUMN_STATS, row))
+  const rows = made.columns.map((row) => fillOmittedColumns(draft, COLUMN_STATS, row))
   // The 1.0 client updates all columns in one statement. The 1.1 client uses one statement per column.
   const groups = draft.base.spec === '1.0' ? [rows] : rows.map((row) => [row])
   const ofColumns = groups
@@ -121,7 +128,7 @@ function updateStats(
 }
 
 function updateAllColumnsSql(rows: readonly MetadataRow[]): string {
-  const values = rows.map((row) => tuple(Object.values(row))).join(',')
+  const values = rows.map((row) => formatValuesTuple(Object.values(row))).join(',')
   return `
 WITH new_values(tid, cid, new_contains_null, new_contains_nan, new_min, new_max, new_extra_stats) AS (
 VALUES ${values}
@@ -135,7 +142,7 @@ WHERE table_id=tid AND column_id=cid`
 
 function updateOneColumnSql({ table_id, column_id, ...values }: MetadataRow): string {
   const set = Object.entries(values).map(([name, value]) => {
-    const text = print(value)
+    const text = formatMetadataLiteral(value)
     return `${name}=${/^contains|exact$/.test(name) ? `CAST(${text} AS BOOLEAN)` : text}`
   })
   const where = `table_id=${table_id} AND column_id=${column_id}`

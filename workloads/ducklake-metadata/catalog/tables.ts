@@ -98,17 +98,19 @@ export const TABLES: Readonly<Record<DuckLakeVersion, ReadonlyMap<string, readon
   {
     '1.0': new Map(TABLES_OF_1_0),
     '1.1': new Map([
-      ...TABLES_OF_1_0.map(([table, columns]) => [table, [...columns, ...addedTo(table)]] as const),
+      ...TABLES_OF_1_0.map(
+        ([table, columns]) => [table, [...columns, ...listColumnsAddedInV11(table)]] as const,
+      ),
       ...parseTableSpecs(`ducklake_view_column_tag(view_id BIGINT, column_name VARCHAR,
         begin_snapshot BIGINT, end_snapshot BIGINT, key VARCHAR, value VARCHAR)`),
     ]),
   }
 
-export function tablesOf(spec: DuckLakeVersion): TableSpecs {
+export function listTableSpecs(spec: DuckLakeVersion): TableSpecs {
   return [...TABLES[spec]]
 }
 
-export function addedTo(table: string): readonly ColumnSpec[] {
+export function listColumnsAddedInV11(table: string): readonly ColumnSpec[] {
   return ADDED_IN_1_1.get(table) ?? []
 }
 
@@ -119,7 +121,7 @@ export function createText([table, columns]: TableSpecs[number]): string {
 }
 
 /** The value that the client writes for a column that `row` omits. */
-export function omittedColumnValue(column: string, row: MetadataRow): MetadataValue {
+export function getOmittedColumnValue(column: string, row: MetadataRow): MetadataValue {
   if (column === 'row_group_count') return 1
   // `*_is_exact` is true if the bound is an actual, untruncated value, and NULL if the bound is unknown.
   const [, bound] = /^(min|max)_is_exact$/.exec(column) ?? []
@@ -127,8 +129,9 @@ export function omittedColumnValue(column: string, row: MetadataRow): MetadataVa
 }
 
 /** The columns that a client selects from the table and column statistics. */
-export function tableStatistics(spec: DuckLakeVersion): string {
-  const exact = spec === '1.0' ? [] : addedTo('ducklake_table_column_stats').map(([name]) => name)
+export function formatStatsSelectList(spec: DuckLakeVersion): string {
+  const exact =
+    spec === '1.0' ? [] : listColumnsAddedInV11('ducklake_table_column_stats').map(([name]) => name)
   return [...STATISTICS, ...exact].join(', ')
 }
 

@@ -11,11 +11,11 @@ interface TypedMetadataValue {
 /** The SQL keywords that this workload uses as names. */
 const KEYWORDS: ReadonlySet<string> = new Set(['select', 'dec'])
 
-export function optionallyQuoted(name: string): string {
+export function quoteIdentifierIfNeeded(name: string): string {
   return /^[a-z_][a-z0-9_]*$/.test(name) && !KEYWORDS.has(name) ? name : quoteIdentifier(name)
 }
 
-export function print(value: MetadataValue): string {
+export function formatMetadataLiteral(value: MetadataValue): string {
   if (value === null) return 'NULL'
   if (typeof value === 'string') return quoteString(value)
   if (typeof value !== 'object') return String(value)
@@ -25,34 +25,34 @@ export function print(value: MetadataValue): string {
 }
 
 /** The text that DuckDB casts to the value's type; null is NULL. */
-export function textOf(value: MetadataValue): string | null {
+export function formatMetadataText(value: MetadataValue): string | null {
   if (value === null || typeof value === 'string') return value
   return typeof value === 'object' ? value.text : String(value)
 }
 
 /** `(1, 'x', NULL)` */
-export function tuple(values: readonly MetadataValue[]): string {
-  return `(${values.map(print).join(', ')})`
+export function formatValuesTuple(values: readonly MetadataValue[]): string {
+  return `(${values.map(formatMetadataLiteral).join(', ')})`
 }
 
 const FIRST_SNAPSHOT_MS = Date.UTC(2026, 0, 1)
 const SNAPSHOT_GAP_MS = 90_000
 
 /** A snapshot's timestamp. It is fixed in the plan so that both sides store the same value. */
-export function timeOf(moment: number): string {
+export function formatSnapshotTime(moment: number): string {
   const text = new Date(FIRST_SNAPSHOT_MS + moment * SNAPSHOT_GAP_MS).toISOString()
   return `${text.slice(0, 10)} ${text.slice(11, 19)}.${String(moment % 1_000_000).padStart(6, '0')}+00`
 }
 
 /** The deterministic replacement for the client's NOW(). */
-export function now(moment: number): TypedMetadataValue {
-  return { form: 'literal', type: 'TIMESTAMPTZ', text: timeOf(moment) }
+export function buildDeterministicNow(moment: number): TypedMetadataValue {
+  return { form: 'literal', type: 'TIMESTAMPTZ', text: formatSnapshotTime(moment) }
 }
 
 const HEX = 16
 
 /** A UUID that depends only on an operation and the position of an object in it. */
-export function uuid(operation: number, position: number): string {
+export function buildDeterministicUuid(operation: number, position: number): string {
   const tail = operation.toString(HEX).padStart(8, '0') + position.toString(HEX).padStart(4, '0')
   return `01a202d7-0000-7000-8000-${tail}`
 }

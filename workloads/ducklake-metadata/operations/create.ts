@@ -1,19 +1,19 @@
 import { addFiles } from '../catalog/add-files.js'
-import { type Catalog, liveRows, type MetadataRow } from '../catalog/catalog.js'
+import { type Catalog, listLiveRows, type MetadataRow } from '../catalog/catalog.js'
 import type { CREATIONS } from '../catalog/change.js'
-import { columnRows, templateOf } from '../catalog/columns.js'
-import { alterSchema, type Draft, endById, insert } from '../catalog/draft.js'
+import { buildColumnRows, getColumnTemplate } from '../catalog/columns.js'
+import { addMetadataInserts, bumpSchemaVersion, type Draft, endRowsById } from '../catalog/draft.js'
 import { addInlinedTable } from '../catalog/inlining.js'
-import { uuid } from '../catalog/value.js'
+import { buildDeterministicUuid } from '../catalog/value.js'
 import {
-  choose,
+  defineTableOperation,
   type OperationChoices,
   type OperationMaker,
-  onTable,
+  pickByIndex,
   requireLive,
 } from '../operation.js'
 import { writeCommentTag } from './alter.js'
-import { endObjects, macroType } from './drop.js'
+import { endDroppedObjectRows, findMacroType } from './drop.js'
 
 /**
  * Some ordinary names, and some that are hard to quote, to parse in `changes_made` or to compare
@@ -22,7 +22,7 @@ import { endObjects, macroType } from './drop.js'
 const BASE_NAMES = ['t', 'orders', 'we\'ird "s', 't.a,b', 'Mixed Case', 'sélect:1'] as const
 
 /** Returns a name that is unused, ignoring case: `t`, then `t_1`, `t_2`. */
-function freeName(names: readonly string[], n: number): string {
+function findUnusedName(names: readonly string[], n: number): string {
   const taken = new Set(names.map((name) => name.toLowerCase()))
   const base = BASE_NAMES[n % BASE_NAMES.length] ?? 't'
   for (let suffix = 0; ; suffix++) {
@@ -32,9 +32,9 @@ function freeName(names: readonly string[], n: number): string {
 }
 
 /** The names of a schema's live objects of the given kinds. Tables and views share one namespace. */
-function namesIn(catalog: Catalog, schemaId: number, ...kinds: readonly string[]) {
+function listNamesInSchema(catalog: Catalog, schemaId: number, ...kinds: readonly string[]) {
   return kinds.flatMap((kind) =>
-    liveRows(catalog, `ducklake_${kind}`)
+    listLiveRows(catalog, `ducklake_${kind}`)
       .filter((row) => row.schema_id === schemaId)
       .map((row) => String(row[`${kind}_name`])),
   )
@@ -44,7 +44,7 @@ function namesIn(catalog: Catalog, schemaId: number, ...kinds: readonly string[]
  * The path that the client assigns to a schema or table: its name if that is safe in a path,
  * otherwise its UUID.
  */
-function pathOf(name: string, id: string): string {
+function buildObjectPath(name: string, id: string): string {
   return /^[a-z0-9_]+$/i.test(name) ? `${name}/` : `${id}/`
 }
 
@@ -58,19 +58,19 @@ function recordCreation(
   kind: (typeof CREATIONS)[number],
   { schemaId, name }: QualifiedName,
 ): void {
-  const rows = liveRows(draft.base, 'ducklake_schema')
+  const rows = listLiveRows(draft.base, 'ducklake_schema')
   const schema = String(rows.find((row) => row.schema_id === schemaId)?.schema_name)
   draft.changes.push({ kind, schemaId, schema, name })
 }
 
 /** Picks a live schema. There is always one, because `main` is never dropped. */
 function chooseSchema(catalog: Catalog, target: number): number {
-  return Number(choose(liveRows(catalog, 'ducklake_schema'), target)?.schema_id)
+  return Number(pickByIndex(listLiveRows(catalog, 'ducklake_schema'), target)?.schema_id)
 }
 
 export const createSchema: OperationMaker = (catalog, { value }) => {
-  const schemas = liveRows(catalog, 'ducklake_schema')
-  const name = freeName(
+  const schemas = listLiveRows(catalog, 'ducklake_schema')
+  const name = findUnusedName(
     schemas.map((row) => String(row.schema_name)),
     value,
   )
@@ -78,16 +78,16 @@ export const createSchema: OperationMaker = (catalog, { value }) => {
     features: ['create-schema'],
     applies: () => true,
     write: (draft) => {
-      alterSchema(draft)
-      const id = uuid(draft.operation, 0)
+      bumpSchemaVersion(draft)
+      const id = buildDeterministicUuid(draft.operation, 0)
       const row: MetadataRow = {
         schema_id: draft.nextCatalogId++,
         schema_uuid: id,
         schema_name: name,
-        path: pathOf(name, id),
+        path: buildObjectPath(name, id),
         path_is_relative: true,
       }
-      insert(draft, 'schemas', { ducklake_schema: [row] })
+      addMetadataInserts(draft, 'schemas', { ducklake_schema: [row] })
       draft.changes.push({ kind: 'created_schema', name })
     },
   }
@@ -95,7 +95,7 @@ export const createSchema: OperationMaker = (catalog, { value }) => {
 
 export const createTable: OperationMaker = (catalog, pick) => {
   const schemaId = chooseSchema(catalog, pick.target)
-  const name = freeName(namesIn(catalog, schemaId, 'table', 'view'), pick.value)
+  const name = findUnusedName(listNamesInSchema(catalog, schemaId, 'table', 'view'), pick.value)
   return {
     features: [pick.flag ? 'create-table-as' : 'create-table'],
     applies: requireLive('schema', schemaId),
@@ -104,10 +104,10 @@ export const createTable: OperationMaker = (catalog, pick) => {
 }
 
 /** CREATE OR REPLACE TABLE AS: DROP and CREATE in one snapshot. */
-export const replaceTable = onTable(({ tableId, table, ...pick }) => ({
+export const replaceTable = defineTableOperation(({ tableId, table, ...pick }) => ({
   features: ['replace-table'],
   write: (draft) => {
-    endObjects(draft, 'table', [tableId])
+    endDroppedObjectRows(draft, 'table', [tableId])
     const place = { schemaId: Number(table.schema_id), name: String(table.table_name) }
     writeTable(draft, place, { ...pick, flag: true })
   },
@@ -115,35 +115,35 @@ export const replaceTable = onTable(({ tableId, table, ...pick }) => ({
 
 function writeTable(draft: Draft, place: QualifiedName, { value, flag }: OperationChoices): void {
   const tableId = draft.nextCatalogId++
-  alterSchema(draft, tableId)
-  const tableUuid = uuid(draft.operation, 0)
-  const columns = columnRows(tableId, templateOf(value))
+  bumpSchemaVersion(draft, tableId)
+  const tableUuid = buildDeterministicUuid(draft.operation, 0)
+  const columns = buildColumnRows(tableId, getColumnTemplate(value))
   const table: MetadataRow = {
     table_id: tableId,
     table_uuid: tableUuid,
     schema_id: place.schemaId,
     table_name: place.name,
-    path: pathOf(place.name, tableUuid),
+    path: buildObjectPath(place.name, tableUuid),
     path_is_relative: true,
   }
-  insert(draft, 'tables', { ducklake_table: [table], ducklake_column: columns })
+  addMetadataInserts(draft, 'tables', { ducklake_table: [table], ducklake_column: columns })
   if (value % 2 === 0) addInlinedTable(draft, 'tables', { tableId, columns })
   recordCreation(draft, 'created_table', place)
   if (flag) addFiles(draft, { tableId, columns, value, fileCount: 1 })
 }
 
 /** Ends the row of a table or view, and adds one with the same id and a new name. */
-function rename(
+function renameTableOrView(
   draft: Draft,
   kind: 'table' | 'view',
   row: MetadataRow,
   place: QualifiedName,
 ): void {
-  alterSchema(draft, kind === 'table' ? Number(row.table_id) : undefined)
+  bumpSchemaVersion(draft, kind === 'table' ? Number(row.table_id) : undefined)
   const table = `ducklake_${kind}`
-  endById(draft, table, { column: `${kind}_id`, ids: [Number(row[`${kind}_id`])] })
+  endRowsById(draft, table, { column: `${kind}_id`, ids: [Number(row[`${kind}_id`])] })
   const renamed = { ...row, begin_snapshot: draft.snapshotId, [`${kind}_name`]: place.name }
-  insert(draft, 'tables', { [table]: [renamed] })
+  addMetadataInserts(draft, 'tables', { [table]: [renamed] })
   recordCreation(draft, `created_${kind}`, place)
 }
 
@@ -151,37 +151,37 @@ function rename(
  * Renames a table, which must still exist: after a concurrent DROP, the rename would bring it back
  * without columns.
  */
-export const renameTable = onTable(({ catalog, table, value }) => {
+export const renameTable = defineTableOperation(({ catalog, table, value }) => {
   const schemaId = Number(table.schema_id)
-  const name = freeName(namesIn(catalog, schemaId, 'table', 'view'), value)
+  const name = findUnusedName(listNamesInSchema(catalog, schemaId, 'table', 'view'), value)
   return {
     features: ['rename-table'],
-    write: (draft) => rename(draft, 'table', table, { schemaId, name }),
+    write: (draft) => renameTableOrView(draft, 'table', table, { schemaId, name }),
   }
 })
 
 /** CREATE VIEW or, with `flag` and an existing view, CREATE OR REPLACE VIEW. */
 export const createView: OperationMaker = (catalog, { target, value, flag }) => {
-  const old = flag ? choose(liveRows(catalog, 'ducklake_view'), target) : undefined
+  const old = flag ? pickByIndex(listLiveRows(catalog, 'ducklake_view'), target) : undefined
   const schemaId = old ? Number(old.schema_id) : chooseSchema(catalog, target)
-  const names = namesIn(catalog, schemaId, 'table', 'view')
-  const name = old ? String(old.view_name) : freeName(names, value)
+  const names = listNamesInSchema(catalog, schemaId, 'table', 'view')
+  const name = old ? String(old.view_name) : findUnusedName(names, value)
   return {
     features: [old ? 'replace-view' : 'create-view'],
     applies: old ? requireLive('view', Number(old.view_id)) : requireLive('schema', schemaId),
     write: (draft) => {
-      alterSchema(draft)
-      if (old) endObjects(draft, 'view', [Number(old.view_id)])
+      bumpSchemaVersion(draft)
+      if (old) endDroppedObjectRows(draft, 'view', [Number(old.view_id)])
       const row: MetadataRow = {
         view_id: draft.nextCatalogId++,
-        view_uuid: uuid(draft.operation, 0),
+        view_uuid: buildDeterministicUuid(draft.operation, 0),
         schema_id: schemaId,
         view_name: name,
         dialect: 'duckdb',
         sql: `SELECT id, '${value};' AS v FROM {DUCKLAKE_CATALOG}.main.t`,
         column_aliases: value % 2 === 0 ? '"a","b"' : '',
       }
-      insert(draft, 'tables', { ducklake_view: [row] })
+      addMetadataInserts(draft, 'tables', { ducklake_view: [row] })
       recordCreation(draft, 'created_view', { schemaId, name })
     },
   }
@@ -189,10 +189,10 @@ export const createView: OperationMaker = (catalog, { target, value, flag }) => 
 
 /** ALTER VIEW ... RENAME TO or, with `flag`, a comment on the view or (since 1.1) on one of its columns. */
 export const alterView: OperationMaker = (catalog, { target, value, flag }) => {
-  const view = choose(liveRows(catalog, 'ducklake_view'), target)
+  const view = pickByIndex(listLiveRows(catalog, 'ducklake_view'), target)
   if (!view) return undefined
   const [id, schemaId] = [Number(view.view_id), Number(view.schema_id)]
-  const name = freeName(namesIn(catalog, schemaId, 'table', 'view'), value)
+  const name = findUnusedName(listNamesInSchema(catalog, schemaId, 'table', 'view'), value)
   const column = value % 4 === 1 ? 'id' : 'v'
   const isOnColumn = catalog.spec !== '1.0' && value % 2 === 1
   const commented = isOnColumn ? 'comment-view-column' : 'comment-view'
@@ -200,8 +200,8 @@ export const alterView: OperationMaker = (catalog, { target, value, flag }) => {
     features: [flag ? commented : 'rename-view'],
     applies: requireLive('view', id),
     write: (draft) => {
-      if (!flag) return rename(draft, 'view', view, { schemaId, name })
-      alterSchema(draft)
+      if (!flag) return renameTableOrView(draft, 'view', view, { schemaId, name })
+      bumpSchemaVersion(draft)
       const commentText = `view's ${value}`
       if (isOnColumn)
         writeCommentTag(draft, 'view_column_tag', { view_id: id, column_name: column }, commentText)
@@ -230,11 +230,13 @@ const FORMS: readonly (readonly Implementation[])[] = [
 
 /** CREATE MACRO or, with `flag` and an existing macro, CREATE OR REPLACE MACRO. */
 export const createMacro: OperationMaker = (catalog, { target, value, flag }) => {
-  const old = flag ? choose(liveRows(catalog, 'ducklake_macro'), target) : undefined
+  const old = flag ? pickByIndex(listLiveRows(catalog, 'ducklake_macro'), target) : undefined
   const schemaId = old ? Number(old.schema_id) : chooseSchema(catalog, target)
-  const name = old ? String(old.macro_name) : freeName(namesIn(catalog, schemaId, 'macro'), value)
-  const type = old && macroType(catalog, Number(old.macro_id))
-  const form = choose(
+  const name = old
+    ? String(old.macro_name)
+    : findUnusedName(listNamesInSchema(catalog, schemaId, 'macro'), value)
+  const type = old && findMacroType(catalog, Number(old.macro_id))
+  const form = pickByIndex(
     FORMS.filter(([first]) => type === undefined || first?.type === type),
     value,
   ) ?? [SCALAR]
@@ -244,13 +246,13 @@ export const createMacro: OperationMaker = (catalog, { target, value, flag }) =>
     features: [old ? 'replace-macro' : made, ...(form.length > 1 ? ['overloaded-macro'] : [])],
     applies: old ? requireLive('macro', Number(old.macro_id)) : requireLive('schema', schemaId),
     write: (draft) => {
-      alterSchema(draft)
+      bumpSchemaVersion(draft)
       writeMacro(draft, { schemaId, name }, form)
       recordCreation(draft, isTable ? 'created_table_macro' : 'created_scalar_macro', {
         schemaId,
         name,
       })
-      if (old) endObjects(draft, 'macro', [Number(old.macro_id)])
+      if (old) endDroppedObjectRows(draft, 'macro', [Number(old.macro_id)])
     },
   }
 }
@@ -262,10 +264,12 @@ function writeMacro(
 ): void {
   const id = draft.nextCatalogId++
   const macro = { schema_id: schemaId, macro_id: id, macro_name: name }
-  insert(draft, 'macros', { ducklake_macro: [macro] })
+  addMetadataInserts(draft, 'macros', { ducklake_macro: [macro] })
   for (const [implId, { sql, type, parameters }] of form.entries()) {
     const ids = { macro_id: id, impl_id: implId }
-    insert(draft, 'macros', { ducklake_macro_impl: [{ ...ids, dialect: 'duckdb', sql, type }] })
+    addMetadataInserts(draft, 'macros', {
+      ducklake_macro_impl: [{ ...ids, dialect: 'duckdb', sql, type }],
+    })
     for (const [index, parameter] of parameters.entries()) {
       const row: MetadataRow = {
         ...ids,
@@ -275,7 +279,7 @@ function writeMacro(
         default_value: index === 0 ? 'NULL' : '5',
         default_value_type: index === 0 ? 'unknown' : 'int32',
       }
-      insert(draft, 'macros', { ducklake_macro_parameters: [row] })
+      addMetadataInserts(draft, 'macros', { ducklake_macro_parameters: [row] })
     }
   }
 }

@@ -1,28 +1,41 @@
-import { addFiles, livePartition } from '../catalog/add-files.js'
-import { idsIn, liveOf, liveRows, type MetadataRow, rowsOf } from '../catalog/catalog.js'
-import { liveColumns, rootsOf } from '../catalog/columns.js'
-import { createIfMissing, type Draft, endById, insert } from '../catalog/draft.js'
-import { hasInlinedDeletes, inlinedDeleteTable } from '../catalog/inlining.js'
-import { uuid } from '../catalog/value.js'
-import { choose, type OperationMaker, onTable, requireLive } from '../operation.js'
-import { nameMappings } from '../reads/compaction.js'
-import { deletePlanning } from '../reads/files.js'
-import { tableStats } from '../reads/table-reads.js'
+import { addFiles, findLivePartitioning } from '../catalog/add-files.js'
 import {
+  getMetadataRows,
+  listLiveRows,
+  listLiveRowsForTable,
+  type MetadataRow,
+  pluckNumbers,
+} from '../catalog/catalog.js'
+import { filterTopLevelColumns, listLiveColumns } from '../catalog/columns.js'
+import { addMetadataInserts, createIfMissing, type Draft, endRowsById } from '../catalog/draft.js'
+import { getInlinedDeleteTableName, hasInlinedDeletes } from '../catalog/inlining.js'
+import { buildDeterministicUuid } from '../catalog/value.js'
+import {
+  defineTableOperation,
+  type OperationMaker,
+  pickByIndex,
+  requireLive,
+} from '../operation.js'
+import { buildNameMappingsQuery } from '../reads/compaction.js'
+import { deletePlanning } from '../reads/files.js'
+import { buildTableStatsQuery } from '../reads/table-reads.js'
+import {
+  buildDeletedFromTableChange,
   countRemainingRows,
-  deletedFrom,
   deleteFileOf,
-  inlinedDeletesOf,
+  listInlinedDeletesForFile,
   writeDeleteFiles,
 } from './delete-files.js'
 
-export const insertFiles = onTable(({ catalog, tableId, value, flag }) => {
-  const again = rowsOf(catalog, 'ducklake_table_stats').some((row) => row.table_id === tableId)
-  const partitioned = livePartition(catalog, tableId) ? ['insert-partitioned'] : []
+export const insertFiles = defineTableOperation(({ catalog, tableId, value, flag }) => {
+  const again = getMetadataRows(catalog, 'ducklake_table_stats').some(
+    (row) => row.table_id === tableId,
+  )
+  const partitioned = findLivePartitioning(catalog, tableId) ? ['insert-partitioned'] : []
   return {
     features: [again ? 'insert-files-again' : 'insert-files-first', ...partitioned],
     write: (draft) => {
-      const columns = liveColumns(draft.base, tableId)
+      const columns = listLiveColumns(draft.base, tableId)
       addFiles(draft, { tableId, columns, value, fileCount: flag ? 2 : 1 })
     },
   }
@@ -34,10 +47,10 @@ export const insertFiles = onTable(({ catalog, tableId, value, flag }) => {
  */
 export const deletePartial: OperationMaker = (catalog, { target, value, flag }) => {
   const canLose = (one: MetadataRow) => countRemainingRows(catalog, one) > 0
-  const file = choose(liveRows(catalog, 'ducklake_data_file').filter(canLose), target)
+  const file = pickByIndex(listLiveRows(catalog, 'ducklake_data_file').filter(canLose), target)
   if (!file) return undefined
   const tableId = Number(file.table_id)
-  const inTable = liveOf(catalog, 'ducklake_data_file', tableId).filter(canLose)
+  const inTable = listLiveRowsForTable(catalog, 'ducklake_data_file', tableId).filter(canLose)
   const files = value % 4 === 1 ? inTable : [file]
   const again = deleteFileOf(catalog, file) !== undefined
   return {
@@ -45,7 +58,7 @@ export const deletePartial: OperationMaker = (catalog, { target, value, flag }) 
     applies: requireLive('data_file', Number(file.data_file_id)),
     prelude: (read) => deletePlanning(read, tableId, value),
     write: (draft) => {
-      const columns = liveColumns(draft.base, tableId)
+      const columns = listLiveColumns(draft.base, tableId)
       if (flag) addFiles(draft, { tableId, columns, value, fileCount: 1 })
       // A new delete file replaces the older one of the same data file, and contains the deletions of both.
       const lost = files.map((one) => ({
@@ -55,25 +68,25 @@ export const deletePartial: OperationMaker = (catalog, { target, value, flag }) 
         partialMax: deleteFileOf(draft.base, one) ? draft.snapshotId : null,
       }))
       writeDeleteFiles(draft, lost)
-      draft.changes.push(deletedFrom(tableId, files))
+      draft.changes.push(buildDeletedFromTableChange(tableId, files))
     },
   }
 }
 
 /** Deletes all rows of a data file or, with `flag`, of a table. The delete files stay live. */
 export const deleteWhole: OperationMaker = (catalog, { target, flag }) => {
-  const file = choose(liveRows(catalog, 'ducklake_data_file'), target)
+  const file = pickByIndex(listLiveRows(catalog, 'ducklake_data_file'), target)
   if (!file) return undefined
   const id = Number(file.data_file_id)
   return {
     features: [flag ? 'truncate' : 'whole-file-delete'],
     applies: requireLive('data_file', id),
     write: (draft) => {
-      const live = liveOf(draft.base, 'ducklake_data_file', Number(file.table_id))
+      const live = listLiveRowsForTable(draft.base, 'ducklake_data_file', Number(file.table_id))
       const rows = flag ? live : live.filter((row) => row.data_file_id === id)
-      const ended = { column: 'data_file_id', ids: idsIn(rows, 'data_file_id') }
-      endById(draft, 'ducklake_data_file', { ...ended, section: 'wholeFileDeletes' })
-      draft.changes.push(deletedFrom(Number(file.table_id), rows))
+      const ended = { column: 'data_file_id', ids: pluckNumbers(rows, 'data_file_id') }
+      endRowsById(draft, 'ducklake_data_file', { ...ended, section: 'wholeFileDeletes' })
+      draft.changes.push(buildDeletedFromTableChange(Number(file.table_id), rows))
     },
   }
 }
@@ -83,10 +96,10 @@ export const deleteWhole: OperationMaker = (catalog, { target, flag }) => {
  * instead of written to a delete file.
  */
 export const inlineFileDelete: OperationMaker = (catalog, { target, flag }) => {
-  const files = liveRows(catalog, 'ducklake_data_file').filter(
+  const files = listLiveRows(catalog, 'ducklake_data_file').filter(
     (one) => countRemainingRows(catalog, one) > 0,
   )
-  const file = choose(files, target)
+  const file = pickByIndex(files, target)
   if (!file) return undefined
   const tableId = Number(file.table_id)
   const first = hasInlinedDeletes(catalog, tableId) ? [] : ['inlined-delete-table-created']
@@ -103,11 +116,11 @@ export const inlineFileDelete: OperationMaker = (catalog, { target, flag }) => {
 }
 
 function addInlinedFileDelete(draft: Draft, file: MetadataRow, wanted: number): void {
-  const table = inlinedDeleteTable(Number(file.table_id))
+  const table = getInlinedDeleteTableName(Number(file.table_id))
   const columns = ['file_id', 'row_id', 'begin_snapshot'].map((name) => [name, 'BIGINT'] as const)
   createIfMissing(draft, 'inlinedDeletes', { table, columns })
   // Inlined deletes take positions from the end, because delete files count from the beginning.
-  const taken = new Set(idsIn(inlinedDeletesOf(draft.base, file), 'row_id'))
+  const taken = new Set(pluckNumbers(listInlinedDeletesForFile(draft.base, file), 'row_id'))
   const last = Number(file.record_count) - 1
   const positions = Array.from({ length: last + 1 }, (_, i) => last - i).filter(
     (position) => !taken.has(position),
@@ -118,20 +131,20 @@ function addInlinedFileDelete(draft: Draft, file: MetadataRow, wanted: number): 
     row_id: position,
     begin_snapshot: draft.snapshotId,
   }))
-  insert(draft, 'inlinedDeletes', { [table]: rows })
+  addMetadataInserts(draft, 'inlinedDeletes', { [table]: rows })
 }
 
 /**
  * Registers an externally written file by its absolute path. With `flag`, the last column's value
  * comes only from that path.
  */
-export const addDataFiles = onTable(({ tableId, value, flag }) => ({
+export const addDataFiles = defineTableOperation(({ tableId, value, flag }) => ({
   features: ['add-data-files', ...(flag ? ['map-partition-column'] : [])],
-  prelude: (read) => [nameMappings(), tableStats(read, tableId)],
+  prelude: (read) => [buildNameMappingsQuery(), buildTableStatsQuery(read, tableId)],
   write: (draft) => {
-    const columns = liveColumns(draft.base, tableId)
+    const columns = listLiveColumns(draft.base, tableId)
     const mappingId = addMapping(draft, { tableId, columns, fromPath: flag })
-    const path = `/outside/${flag ? 'v=1/' : ''}${uuid(draft.operation, 0)}.parquet`
+    const path = `/outside/${flag ? 'v=1/' : ''}${buildDeterministicUuid(draft.operation, 0)}.parquet`
     const external: MetadataRow = { path, path_is_relative: false, mapping_id: mappingId }
     addFiles(draft, { tableId, columns, value, fileCount: 1, external })
   },
@@ -142,10 +155,10 @@ function addMapping(
   mapped: { tableId: number; columns: readonly MetadataRow[]; fromPath: boolean },
 ): number {
   const id = draft.nextFileId++
-  const roots = rootsOf(mapped.columns)
+  const roots = filterTopLevelColumns(mapped.columns)
   const ordered = [...roots, ...mapped.columns.filter((row) => row.parent_column !== null)]
   const position = new Map(ordered.map((row, i) => [row.column_id, i]))
-  insert(draft, 'mappings', {
+  addMetadataInserts(draft, 'mappings', {
     ducklake_column_mapping: [{ mapping_id: id, table_id: mapped.tableId, type: 'map_by_name' }],
     ducklake_name_mapping: ordered.map((row, i) => ({
       mapping_id: id,

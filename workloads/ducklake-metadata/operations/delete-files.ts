@@ -1,26 +1,29 @@
 import {
+  buildDeleteByIds,
   type Catalog,
-  deletion,
-  idsIn,
-  liveRows,
+  filterRowsByIds,
+  getMetadataRows,
+  listLiveRows,
   type MetadataRow,
-  rowsOf,
-  withIds,
+  pluckNumbers,
 } from '../catalog/catalog.js'
-import { type Draft, insert } from '../catalog/draft.js'
-import { encryptionKey } from '../catalog/encryption.js'
-import { inlinedDeleteTable } from '../catalog/inlining.js'
-import { uuid } from '../catalog/value.js'
-import { scheduledRow } from '../operation.js'
+import { addMetadataInserts, type Draft } from '../catalog/draft.js'
+import { deriveEncryptionKey } from '../catalog/encryption.js'
+import { getInlinedDeleteTableName } from '../catalog/inlining.js'
+import { buildDeterministicUuid } from '../catalog/value.js'
+import { buildScheduledDeletionRow } from '../operation.js'
 
 export function deleteFileOf(catalog: Catalog, file: MetadataRow): MetadataRow | undefined {
-  const files = liveRows(catalog, 'ducklake_delete_file')
+  const files = listLiveRows(catalog, 'ducklake_delete_file')
   return files.find((row) => row.data_file_id === file.data_file_id)
 }
 
-export function inlinedDeletesOf(catalog: Catalog, file: MetadataRow): readonly MetadataRow[] {
-  const rows = rowsOf(catalog, inlinedDeleteTable(Number(file.table_id)))
-  return withIds(rows, 'file_id', [file.data_file_id])
+export function listInlinedDeletesForFile(
+  catalog: Catalog,
+  file: MetadataRow,
+): readonly MetadataRow[] {
+  const rows = getMetadataRows(catalog, getInlinedDeleteTableName(Number(file.table_id)))
+  return filterRowsByIds(rows, 'file_id', [file.data_file_id])
 }
 
 /**
@@ -29,12 +32,16 @@ export function inlinedDeletesOf(catalog: Catalog, file: MetadataRow): readonly 
  */
 export function countRemainingRows(catalog: Catalog, file: MetadataRow): number {
   const old = deleteFileOf(catalog, file)
-  const inlined = inlinedDeletesOf(catalog, file).length
+  const inlined = listInlinedDeletesForFile(catalog, file).length
   return Number(file.record_count) - (old ? Number(old.delete_count) : 0) - inlined
 }
 
-export function deletedFrom(tableId: number, files: readonly MetadataRow[]) {
-  return { kind: 'deleted_from_table', id: tableId, files: idsIn(files, 'data_file_id') } as const
+export function buildDeletedFromTableChange(tableId: number, files: readonly MetadataRow[]) {
+  return {
+    kind: 'deleted_from_table',
+    id: tableId,
+    files: pluckNumbers(files, 'data_file_id'),
+  } as const
 }
 
 export interface DeletedRows {
@@ -54,14 +61,21 @@ const DELETE_FILES_FROM = 1000
  */
 export function writeDeleteFiles(draft: Draft, lost: readonly DeletedRows[]): void {
   const key = 'delete_file_id'
-  const live = liveRows(draft.base, 'ducklake_delete_file')
-  const olds = lost.flatMap(({ file }) => withIds(live, 'data_file_id', [file.data_file_id]))
+  const live = listLiveRows(draft.base, 'ducklake_delete_file')
+  const olds = lost.flatMap(({ file }) =>
+    filterRowsByIds(live, 'data_file_id', [file.data_file_id]),
+  )
   if (olds.length > 0) {
-    const gone = deletion(draft.base, 'ducklake_delete_file', [key, idsIn(olds, key)])
+    const gone = buildDeleteByIds(draft.base, 'ducklake_delete_file', [
+      key,
+      pluckNumbers(olds, key),
+    ])
     draft.statements.push({ section: 'partialDeletes', ...gone })
   }
-  insert(draft, 'partialDeletes', {
-    ducklake_files_scheduled_for_deletion: olds.map((old) => scheduledRow(draft.base, old, key)),
+  addMetadataInserts(draft, 'partialDeletes', {
+    ducklake_files_scheduled_for_deletion: olds.map((old) =>
+      buildScheduledDeletionRow(draft.base, old, key),
+    ),
     ducklake_delete_file: lost.map((one, i) => deleteFileRow(draft, one, i)),
   })
 }
@@ -80,13 +94,13 @@ function deleteFileRow(
     table_id: Number(file.table_id),
     begin_snapshot: from,
     data_file_id: Number(file.data_file_id),
-    path: `ducklake-${uuid(draft.operation, DELETE_FILES_FROM + i)}-delete.parquet`,
+    path: `ducklake-${buildDeterministicUuid(draft.operation, DELETE_FILES_FROM + i)}-delete.parquet`,
     path_is_relative: true,
     format: 'parquet',
     delete_count: Math.min(count, Number(file.record_count)),
     file_size_bytes: BYTES + more,
     footer_size: 567,
-    encryption_key: encryptionKey(draft.base, id),
+    encryption_key: deriveEncryptionKey(draft.base, id),
     // The new file contains the deletions of the old one, too.
     partial_max: partialMax === null ? null : Math.max(partialMax, from),
   }

@@ -1,6 +1,12 @@
-import { type Catalog, idsIn, liveRows, rowsOf, withIds } from '../catalog/catalog.js'
-import { alterSchema, type Draft, endById } from '../catalog/draft.js'
-import { choose, type OperationMaker, requireLive } from '../operation.js'
+import {
+  type Catalog,
+  filterRowsByIds,
+  getMetadataRows,
+  listLiveRows,
+  pluckNumbers,
+} from '../catalog/catalog.js'
+import { bumpSchemaVersion, type Draft, endRowsById } from '../catalog/draft.js'
+import { type OperationMaker, pickByIndex, requireLive } from '../operation.js'
 
 type Dropped = 'table' | 'view' | 'macro'
 
@@ -29,58 +35,60 @@ const DEPENDENT_TABLES: Readonly<
   macro: [['ducklake_macro', 'macro_id']],
 }
 
-export function endObjects(draft: Draft, kind: Dropped, ids: readonly number[]): void {
+export function endDroppedObjectRows(draft: Draft, kind: Dropped, ids: readonly number[]): void {
   if (ids.length === 0) return
   for (const [table, column] of DEPENDENT_TABLES[kind])
-    if (draft.base.tables.has(table)) endById(draft, table, { column, ids })
-  for (const id of ids) draft.changes.push({ kind: changeOf(draft.base, kind, id), id })
+    if (draft.base.tables.has(table)) endRowsById(draft, table, { column, ids })
+  for (const id of ids) draft.changes.push({ kind: getDropChangeKind(draft.base, kind, id), id })
 }
 
-function changeOf(catalog: Catalog, kind: Dropped, id: number) {
+function getDropChangeKind(catalog: Catalog, kind: Dropped, id: number) {
   if (kind !== 'macro') return `dropped_${kind}` as const
-  return macroType(catalog, id) === 'table' ? 'dropped_table_macro' : 'dropped_scalar_macro'
+  return findMacroType(catalog, id) === 'table' ? 'dropped_table_macro' : 'dropped_scalar_macro'
 }
 
-export function macroType(catalog: Catalog, id: number): string | undefined {
-  const row = rowsOf(catalog, 'ducklake_macro_impl').find((one) => one.macro_id === id)
+export function findMacroType(catalog: Catalog, id: number): string | undefined {
+  const row = getMetadataRows(catalog, 'ducklake_macro_impl').find((one) => one.macro_id === id)
   return row && String(row.type)
 }
 
-function drop(kind: Dropped): OperationMaker {
+function defineDropOperation(kind: Dropped): OperationMaker {
   return (catalog, { target }) => {
-    const row = choose(liveRows(catalog, `ducklake_${kind}`), target)
+    const row = pickByIndex(listLiveRows(catalog, `ducklake_${kind}`), target)
     if (!row) return undefined
     const id = Number(row[`${kind}_id`])
     return {
       features: [`drop-${kind}`],
       applies: requireLive(kind, id),
       write: (draft) => {
-        alterSchema(draft)
-        endObjects(draft, kind, [id])
+        bumpSchemaVersion(draft)
+        endDroppedObjectRows(draft, kind, [id])
       },
     }
   }
 }
 
-export const dropTable = drop('table')
-export const dropView = drop('view')
-export const dropMacro = drop('macro')
+export const dropTable = defineDropOperation('table')
+export const dropView = defineDropOperation('view')
+export const dropMacro = defineDropOperation('macro')
 
 export const dropSchema: OperationMaker = (catalog, { target }) => {
-  const candidates = liveRows(catalog, 'ducklake_schema').filter((row) => row.schema_id !== 0)
-  const schema = choose(candidates, target)
+  const candidates = listLiveRows(catalog, 'ducklake_schema').filter((row) => row.schema_id !== 0)
+  const schema = pickByIndex(candidates, target)
   if (!schema) return undefined
   const id = Number(schema.schema_id)
   return {
     features: ['drop-schema'],
     applies: requireLive('schema', id),
     write: (draft) => {
-      alterSchema(draft)
+      bumpSchemaVersion(draft)
       for (const kind of ['table', 'view', 'macro'] as const) {
-        const rows = withIds(liveRows(draft.base, `ducklake_${kind}`), 'schema_id', [id])
-        endObjects(draft, kind, idsIn(rows, `${kind}_id`))
+        const rows = filterRowsByIds(listLiveRows(draft.base, `ducklake_${kind}`), 'schema_id', [
+          id,
+        ])
+        endDroppedObjectRows(draft, kind, pluckNumbers(rows, `${kind}_id`))
       }
-      endById(draft, 'ducklake_schema', { column: 'schema_id', ids: [id] })
+      endRowsById(draft, 'ducklake_schema', { column: 'schema_id', ids: [id] })
       draft.changes.push({ kind: 'dropped_schema', id, name: String(schema.schema_name) })
     },
   }

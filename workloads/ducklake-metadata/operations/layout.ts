@@ -1,8 +1,18 @@
-import { type Catalog, liveOf, liveRows, type MetadataRow } from '../catalog/catalog.js'
-import { rootScalarsOf, type ScalarColumn } from '../catalog/columns.js'
-import { alterSchema, type Draft, endRows, insert } from '../catalog/draft.js'
-import { optionallyQuoted } from '../catalog/value.js'
-import { choose, type OperationMaker, requireLive } from '../operation.js'
+import {
+  type Catalog,
+  listLiveRows,
+  listLiveRowsForTable,
+  type MetadataRow,
+} from '../catalog/catalog.js'
+import { listTopLevelScalarColumns, type ScalarColumn } from '../catalog/columns.js'
+import {
+  addEndSnapshotUpdate,
+  addMetadataInserts,
+  bumpSchemaVersion,
+  type Draft,
+} from '../catalog/draft.js'
+import { quoteIdentifierIfNeeded } from '../catalog/value.js'
+import { type OperationMaker, pickByIndex, requireLive } from '../operation.js'
 
 interface Layout {
   readonly name: 'partition' | 'sort'
@@ -28,7 +38,7 @@ const SORT: Layout = {
   keys: 'ducklake_sort_expression',
   keyOf: ({ row }, index) => ({
     sort_key_index: index,
-    expression: optionallyQuoted(String(row.column_name)),
+    expression: quoteIdentifierIfNeeded(String(row.column_name)),
     dialect: 'duckdb',
     sort_direction: index === 0 ? 'ASC' : 'DESC',
     null_order: 'NULLS_LAST',
@@ -36,17 +46,17 @@ const SORT: Layout = {
 }
 
 /** ALTER TABLE ... SET PARTITIONED BY, or with `flag` RESET PARTITIONED BY, which writes a partitioning without keys. */
-export const setPartition = layOut(PARTITION)
+export const setPartition = defineLayoutOperation(PARTITION)
 
 /** ALTER TABLE ... SET SORTED BY, or with `flag` RESET SORTED BY. */
-export const setSort = layOut(SORT)
+export const setSort = defineLayoutOperation(SORT)
 
-function layOut({ name, keys, keyOf }: Layout): OperationMaker {
+function defineLayoutOperation({ name, keys, keyOf }: Layout): OperationMaker {
   const info = `ducklake_${name}_info`
   return (catalog, { target, value, flag }) => {
     // A RESET prefers a table that has partition or sort keys.
-    const old = choose(flag ? liveRows(catalog, info) : [], target)
-    const table = old ?? choose(liveRows(catalog, 'ducklake_table'), target)
+    const old = pickByIndex(flag ? listLiveRows(catalog, info) : [], target)
+    const table = old ?? pickByIndex(listLiveRows(catalog, 'ducklake_table'), target)
     if (!table) return undefined
     const tableId = Number(table.table_id)
     return {
@@ -54,12 +64,12 @@ function layOut({ name, keys, keyOf }: Layout): OperationMaker {
       applies: requireLive('table', tableId),
       write: (draft) => {
         const isPartition = name === 'partition'
-        alterSchema(draft, isPartition ? tableId : undefined)
-        endLayout(draft, info, tableId)
+        bumpSchemaVersion(draft, isPartition ? tableId : undefined)
+        endLayoutRows(draft, info, tableId)
         if (!old || isPartition) {
           const ids = { [`${name}_id`]: draft.nextCatalogId++, table_id: tableId }
-          const columns = old ? [] : keysOf(draft.base, tableId, value)
-          insert(draft, 'tables', {
+          const columns = old ? [] : chooseLayoutKeyColumns(draft.base, tableId, value)
+          addMetadataInserts(draft, 'tables', {
             [info]: [ids],
             [keys]: columns.map((column, index) => ({ ...ids, ...keyOf(column, index) })),
           })
@@ -70,15 +80,23 @@ function layOut({ name, keys, keyOf }: Layout): OperationMaker {
   }
 }
 
-function keysOf(catalog: Catalog, tableId: number, value: number): readonly ScalarColumn[] {
-  return rootScalarsOf(catalog, tableId).slice(0, 1 + (value % 2))
+function chooseLayoutKeyColumns(
+  catalog: Catalog,
+  tableId: number,
+  value: number,
+): readonly ScalarColumn[] {
+  return listTopLevelScalarColumns(catalog, tableId).slice(0, 1 + (value % 2))
 }
 
-function endLayout(draft: Draft, table: string, tableId: number): void {
+function endLayoutRows(draft: Draft, table: string, tableId: number): void {
   const sql = `
 UPDATE {M}.${table}
 SET end_snapshot = ${draft.snapshotId}
 WHERE table_id IN (${tableId}) AND end_snapshot IS NULL
 `
-  endRows(draft, 'tables', { table, rows: liveOf(draft.base, table, tableId), sql })
+  addEndSnapshotUpdate(draft, 'tables', {
+    table,
+    rows: listLiveRowsForTable(draft.base, table, tableId),
+    sql,
+  })
 }

@@ -1,9 +1,9 @@
-import { type Catalog, type RowEffect, rowsOf } from '../catalog/catalog.js'
+import { type Catalog, getMetadataRows, type RowEffect } from '../catalog/catalog.js'
 import type { Draft } from '../catalog/draft.js'
-import { systemColumns } from '../catalog/inlining.js'
-import { addedTo, createText, TABLES, tablesOf } from '../catalog/tables.js'
+import { getSystemColumnNames } from '../catalog/inlining.js'
+import { createText, listColumnsAddedInV11, listTableSpecs, TABLES } from '../catalog/tables.js'
 import type { OperationMaker } from '../operation.js'
-import { bag, type ClientQuery } from '../read.js'
+import { buildUnorderedQuery, type ClientQuery } from '../read.js'
 
 /**
  * Migrates a lake from 1.0 to 1.1. The real client creates no snapshot for this. The model adds one
@@ -14,40 +14,48 @@ export const migrate: OperationMaker = (catalog) => {
   return {
     features: ['migrated-from-1.0'],
     applies: ({ spec }) => spec === '1.0',
-    prelude: inlinedTables,
+    prelude: buildInlinedTableQueries,
     write: (draft) => {
-      for (const sql of renamings(draft.base)) change(draft, sql)
-      change(draft, MISSING_VERSIONS)
-      change(draft, FIELD_DEFAULTS)
+      for (const sql of buildSystemColumnRenames(draft.base)) addMigrationStatement(draft, sql)
+      addMigrationStatement(draft, MISSING_VERSIONS)
+      addMigrationStatement(draft, FIELD_DEFAULTS)
       addNewTablesAndColumns(draft)
-      change(draft, "UPDATE {M}.ducklake_metadata SET value = '1.1' WHERE key = 'version'", [
-        versionEffect(draft.base),
-      ])
+      addMigrationStatement(
+        draft,
+        "UPDATE {M}.ducklake_metadata SET value = '1.1' WHERE key = 'version'",
+        [buildVersionUpdateEffect(draft.base)],
+      )
       draft.spec = '1.1'
     },
   }
 }
 
-function change(draft: Draft, sql: string, effects: readonly RowEffect[] = []): void {
+function addMigrationStatement(
+  draft: Draft,
+  sql: string,
+  effects: readonly RowEffect[] = [],
+): void {
   draft.statements.push({ section: 'migration', sql, effects })
 }
 
-function inlinedTables(catalog: Catalog): readonly ClientQuery[] {
+function buildInlinedTableQueries(catalog: Catalog): readonly ClientQuery[] {
   const list = `SELECT i.table_name AS inlined_name, t.table_name AS user_name FROM {M}.ducklake_inlined_data_tables i \
 LEFT JOIN {M}.ducklake_table t ON i.table_id = t.table_id AND t.end_snapshot IS NULL`
-  const columns = inlinedNames(catalog).map((name) => `SELECT * FROM {M}.${name} LIMIT 0`)
-  return [list, ...columns].map((sql) => bag(sql))
+  const columns = listInlinedTableNames(catalog).map((name) => `SELECT * FROM {M}.${name} LIMIT 0`)
+  return [list, ...columns].map((sql) => buildUnorderedQuery(sql))
 }
 
-function inlinedNames(catalog: Catalog): readonly string[] {
-  return rowsOf(catalog, 'ducklake_inlined_data_tables').map((row) => String(row.table_name))
+function listInlinedTableNames(catalog: Catalog): readonly string[] {
+  return getMetadataRows(catalog, 'ducklake_inlined_data_tables').map((row) =>
+    String(row.table_name),
+  )
 }
 
 /** Renames the system columns of inlined data tables. Inlined delete tables keep their column names. */
-function renamings(catalog: Catalog): readonly string[] {
-  const after = Object.values(systemColumns('1.1'))
-  return inlinedNames(catalog).flatMap((table) =>
-    Object.values(systemColumns('1.0')).map(
+function buildSystemColumnRenames(catalog: Catalog): readonly string[] {
+  const after = Object.values(getSystemColumnNames('1.1'))
+  return listInlinedTableNames(catalog).flatMap((table) =>
+    Object.values(getSystemColumnNames('1.0')).map(
       (from, i) => `ALTER TABLE {M}.${table} RENAME COLUMN ${from} TO ${after[i]}`,
     ),
   )
@@ -77,17 +85,17 @@ WHERE renamed.parent_column IS NOT NULL AND renamed.initial_default IS NULL AND 
 AND old.table_id = renamed.table_id AND old.column_id = renamed.column_id AND old.begin_snapshot < renamed.begin_snapshot`
 
 function addNewTablesAndColumns(draft: Draft): void {
-  for (const [table, columns] of tablesOf('1.1')) {
-    for (const [name, type] of addedTo(table))
-      change(draft, `ALTER TABLE {M}.${table} ADD COLUMN ${name} ${type}`)
+  for (const [table, columns] of listTableSpecs('1.1')) {
+    for (const [name, type] of listColumnsAddedInV11(table))
+      addMigrationStatement(draft, `ALTER TABLE {M}.${table} ADD COLUMN ${name} ${type}`)
     if (!TABLES['1.0'].has(table))
-      change(draft, createText([table, columns]), [{ kind: 'create', table }])
+      addMigrationStatement(draft, createText([table, columns]), [{ kind: 'create', table }])
   }
 }
 
-function versionEffect(catalog: Catalog): RowEffect {
+function buildVersionUpdateEffect(catalog: Catalog): RowEffect {
   const table = 'ducklake_metadata'
-  const pairs = rowsOf(catalog, table)
+  const pairs = getMetadataRows(catalog, table)
     .filter((row) => row.key === 'version')
     .map((row) => [row, { ...row, value: '1.1' }] as const)
   return { kind: 'update', table, pairs }

@@ -1,12 +1,12 @@
 import { identifierName, significantTokens, splitStatements } from '../../../src/building-blocks.js'
-import { optionallyQuoted, print } from '../catalog/value.js'
+import { formatMetadataLiteral, quoteIdentifierIfNeeded } from '../catalog/value.js'
 import type { StatementTexts } from './scan.js'
 
 /** The tables that clients have created, with the DuckDB type of each column. */
 export type CreatedTables = ReadonlyMap<string, ReadonlyMap<string, string>>
 
 /** Whether a table holds inlined user data. Only such tables have their types mapped to PostgreSQL's. */
-export function holdsUserRows(table: string): boolean {
+export function isInlinedDataTable(table: string): boolean {
   return /^ducklake_inlined_data_\d/.test(table)
 }
 
@@ -27,7 +27,7 @@ const SAME =
   /^(?:BOOLEAN|SMALLINT|INTEGER|BIGINT|TIME|INTERVAL|UUID|JSON|DECIMAL(?:\(\d+, ?\d+\))?)$/i
 
 /** The PostgreSQL type of a user column. Types without an equivalent become text. */
-export function postgresType(type: string): string {
+export function mapToPostgresType(type: string): string {
   return POSTGRES_TYPES[type.toUpperCase()] ?? (SAME.test(type) ? type : 'VARCHAR')
 }
 
@@ -36,12 +36,12 @@ const CREATE = new RegExp(String.raw`^\s*CREATE ${TABLE}\s*\((.*)\)\s*;?\s*$`, '
 const DROP = new RegExp(`^\\s*DROP ${TABLE}`)
 const ALTER = new RegExp(`^\\s*ALTER ${TABLE} (ADD|DROP|RENAME) COLUMN (\\w+)(?: TO)? ?(\\w*)`)
 
-export function tablesAfter(before: CreatedTables, sql: string): CreatedTables {
+export function trackTableDefinitions(before: CreatedTables, sql: string): CreatedTables {
   if (!/\bTABLE\b/.test(sql)) return before
   const tables = new Map(before)
   for (const { text } of splitStatements(sql)) {
     const [, created, columns = ''] = CREATE.exec(text) ?? []
-    if (created !== undefined) tables.set(created, new Map(columnsIn(columns)))
+    if (created !== undefined) tables.set(created, new Map(parseColumnDefinitions(columns)))
     tables.delete(DROP.exec(text)?.[1] ?? '')
     const [, altered = '', verb, column = '', more = ''] = ALTER.exec(text) ?? []
     const known = [...(tables.get(altered) ?? [])]
@@ -55,15 +55,17 @@ export function tablesAfter(before: CreatedTables, sql: string): CreatedTables {
   return tables
 }
 
-function columnsIn(definition: string): readonly (readonly [name: string, type: string])[] {
-  return itemsIn(definition).map((item) => {
+function parseColumnDefinitions(
+  definition: string,
+): readonly (readonly [name: string, type: string])[] {
+  return splitAtTopLevelCommas(definition).map((item) => {
     const name = significantTokens(item)[0]?.text ?? ''
     return [identifierName(name), item.slice(name.length).trim()]
   })
 }
 
 /** Splits a list at the commas outside of parentheses. */
-function itemsIn(list: string): readonly string[] {
+function splitAtTopLevelCommas(list: string): readonly string[] {
   const items: string[] = []
   let [depth, start] = [0, 0]
   for (const token of significantTokens(list)) {
@@ -84,23 +86,25 @@ const DELETE = /^\s*DELETE FROM ("\$\{schema:lake\}"\.\w+)((?: (?!WHERE\b)\w+)?(
  * Translates a write for PostgreSQL. A standalone DELETE selects its rows by `ctid`. If nothing
  * changes, both sides get the same text.
  */
-export function changeTexts(
+export function translateWriteForPostgres(
   { sql, postgres = sql }: StatementTexts,
   tables: CreatedTables,
 ): StatementTexts {
   const parts = splitStatements(postgres).map(({ text }) => text)
-  const changed = parts.map((text) => created(text) ?? inserted(text, tables) ?? text)
+  const changed = parts.map(
+    (text) => translateCreateTable(text) ?? translateInsert(text, tables) ?? text,
+  )
   const [first = ''] = changed
   const text = parts.length === 1 ? (toDeleteByCtid(first) ?? first) : `${changed.join(';')};`
   const isSame = postgres === sql && (text === parts[0] || changed.join() === parts.join())
   return isSame ? { sql } : { sql, postgres: text }
 }
 
-function created(text: string): string | undefined {
+function translateCreateTable(text: string): string | undefined {
   const [, table = '', columns = ''] = CREATE.exec(text) ?? []
-  if (!holdsUserRows(table)) return undefined
-  const list = columnsIn(columns).map(
-    ([name, type]) => `${optionallyQuoted(name)} ${postgresType(type)}`,
+  if (!isInlinedDataTable(table)) return undefined
+  const list = parseColumnDefinitions(columns).map(
+    ([name, type]) => `${quoteIdentifierIfNeeded(name)} ${mapToPostgresType(type)}`,
   )
   return text.replace(/\(.*\)/s, () => `(${list.join(', ')})`)
 }
@@ -110,37 +114,39 @@ function toDeleteByCtid(text: string): string | undefined {
   return table && `DELETE FROM ${table} WHERE ctid = ANY (ARRAY(SELECT ctid FROM ${table}${rows}))`
 }
 
-function inserted(text: string, tables: CreatedTables): string | undefined {
+function translateInsert(text: string, tables: CreatedTables): string | undefined {
   const [, head = '', table = '', rows = ''] = INSERT.exec(text) ?? []
   const types = [...(tables.get(table)?.values() ?? [])]
   if (types.length === 0) return undefined
-  const mapped = itemsIn(rows).map((row) => {
-    const values = itemsIn(row.slice(1, -1)).map((value, i) => literal(value, types[i] ?? ''))
+  const mapped = splitAtTopLevelCommas(rows).map((row) => {
+    const values = splitAtTopLevelCommas(row.slice(1, -1)).map((value, i) =>
+      translateLiteral(value, types[i] ?? ''),
+    )
     return `(${values.join(', ')})`
   })
   return head + mapped.join(', ')
 }
 
-function literal(value: string, type: string): string {
+function translateLiteral(value: string, type: string): string {
   if (value === 'NULL') return value
-  const targetType = postgresType(type)
-  const text = textOf(value)
-  if (targetType === 'BYTEA') return bytesOf(text ?? value, type)
-  if (targetType === 'VARCHAR') return print(text ?? value)
-  return text === undefined ? value : `CAST(${print(text)} AS ${targetType})`
+  const targetType = mapToPostgresType(type)
+  const text = extractStringLiteral(value)
+  if (targetType === 'BYTEA') return formatByteaLiteral(text ?? value, type)
+  if (targetType === 'VARCHAR') return formatMetadataLiteral(text ?? value)
+  return text === undefined ? value : `CAST(${formatMetadataLiteral(text)} AS ${targetType})`
 }
 
 /**
  * Extracts the string from `'x'`, `CAST('x' AS TYPE)` or `TYPE 'x'`. Undefined for other values,
  * such as numbers and lists.
  */
-function textOf(value: string): string | undefined {
+function extractStringLiteral(value: string): string | undefined {
   const found = /^(?:CAST\(|[A-Z][A-Z_ ]* )?'((?:[^']|'')*)'(?: AS [^']*\))?$/s.exec(value)
   return found?.[1]?.replaceAll("''", "'")
 }
 
 /** Builds a bytea literal. DuckDB prints a BLOB's non-letter bytes as `\\xFF`. */
-function bytesOf(text: string, type: string): string {
+function formatByteaLiteral(text: string, type: string): string {
   if (type.toUpperCase() !== 'BLOB') return `'\\x${Buffer.from(text, 'utf8').toString('hex')}'`
   const bytes = text.replaceAll(/\\x(..)/g, (_, hex) => String.fromCharCode(Number(`0x${hex}`)))
   return `'\\x${Buffer.from(bytes, 'latin1').toString('hex')}'`

@@ -9,16 +9,16 @@ import {
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
 import { BAG, ORDERED } from '../read.js'
-import { commit, statementStep } from '../steps.js'
+import { buildStatementStep, commit } from '../steps.js'
 import { KNOWN } from '../upkeep/cleanup.js'
-import { type CreatedTables, changeTexts, tablesAfter } from './changes.js'
-import { comparisonOf, type Scan, type StatementTexts, scanTexts } from './scan.js'
-import { listMaterializedCtes, scansOf } from './scans-of.js'
+import { type CreatedTables, trackTableDefinitions, translateWriteForPostgres } from './changes.js'
+import { chooseScanComparison, type Scan, type StatementTexts, scanTexts } from './scan.js'
+import { deriveTableScans, listMaterializedCtes } from './scans-of.js'
 
 type FetchMode = 'copy-binary' | 'select'
 
 /** An endpoint without DuckDB's types gets the plans of a client with a PostgreSQL catalog. */
-export function forEndpoint(
+export function adaptPlansToEndpoint(
   plans: fc.Arbitrary<Plan>,
   { supports }: WorkloadContext,
 ): fc.Arbitrary<Plan> {
@@ -26,7 +26,9 @@ export function forEndpoint(
   const modes: readonly FetchMode[] = supports('copy-binary')
     ? ['copy-binary', 'copy-binary', 'select']
     : ['select']
-  return fc.tuple(plans, fc.constantFrom(...modes)).map(([plan, mode]) => inPostgres(plan, mode))
+  return fc
+    .tuple(plans, fc.constantFrom(...modes))
+    .map(([plan, mode]) => rewritePlanForPostgres(plan, mode))
 }
 
 /** With PostgreSQL, the client looks for a missing table in information_schema, so no query fails. */
@@ -55,11 +57,11 @@ interface Client {
  * Rewrites a plan for a PostgreSQL catalog. Queries become table scans that give the same result on
  * both sides, and read-only transactions go to standbys.
  */
-export function inPostgres(plan: Plan, fetching: FetchMode): Plan {
+export function rewritePlanForPostgres(plan: Plan, fetching: FetchMode): Plan {
   const client: Client = { plan, fetching, tables: new Map(), open: new Map() }
-  const steps = plan.steps.flatMap((step, at) => stepsFor(client, step, at))
+  const steps = plan.steps.flatMap((step, at) => rewriteStepForPostgres(client, step, at))
   const closing = WITNESSES.flatMap((session) => [
-    begin(session),
+    buildRepeatableReadBegin(session),
     ...[...client.tables].map(([table, columns]) =>
       scanStep(client, session, { table, columns: [...columns.keys()], conditions: [] }),
     ),
@@ -75,7 +77,7 @@ export function inPostgres(plan: Plan, fetching: FetchMode): Plan {
   }
 }
 
-function stepsFor(client: Client, step: Step, at: number): readonly Step[] {
+function rewriteStepForPostgres(client: Client, step: Step, at: number): readonly Step[] {
   if (step.kind !== 'statement') return [step]
   const { session, statement } = step
   const { sql, expect } = statement
@@ -83,26 +85,33 @@ function stepsFor(client: Client, step: Step, at: number): readonly Step[] {
   if (sql.includes(KNOWN)) return []
   if (/^BEGIN\b/i.test(sql)) {
     const onlyReads = isReading(client.plan.steps.slice(at + 1), session)
-    const place = onlyReads ? readerFor(client, session) : session
+    const place = onlyReads ? chooseReadSession(client, session) : session
     client.open.set(session, { session: place, sql: '' })
-    return [begin(place)]
+    return [buildRepeatableReadBegin(place)]
   }
   const transaction = client.open.get(session)
   if (ENDS.test(sql)) {
     client.open.delete(session)
     const isCommitted = /^COMMIT\b/i.test(sql) && expect === 'ok'
-    if (isCommitted) client.tables = tablesAfter(client.tables, transaction?.sql ?? '')
+    if (isCommitted) client.tables = trackTableDefinitions(client.tables, transaction?.sql ?? '')
     return [{ ...step, session: transaction?.session ?? session }]
   }
   if (isRead(statement)) {
     if (transaction) return readSteps(client, transaction.session, { statement, transaction })
-    const reader = readerFor(client, session)
-    return [begin(reader), ...readSteps(client, reader, { statement }), commit(reader)]
+    const reader = chooseReadSession(client, session)
+    return [
+      buildRepeatableReadBegin(reader),
+      ...readSteps(client, reader, { statement }),
+      commit(reader),
+    ]
   }
-  const tables = tablesAfter(client.tables, `${transaction?.sql ?? ''}${sql};`)
+  const tables = trackTableDefinitions(client.tables, `${transaction?.sql ?? ''}${sql};`)
   if (transaction) transaction.sql += `${sql};`
   else client.tables = tables
-  const texts = changeTexts({ ...statement, sql: withoutClientTable(sql) }, tables)
+  const texts = translateWriteForPostgres(
+    { ...statement, sql: removeClientTableStatements(sql) },
+    tables,
+  )
   return [{ ...step, statement: { ...statement, ...texts } }]
 }
 
@@ -110,7 +119,7 @@ function stepsFor(client: Client, step: Step, at: number): readonly Step[] {
  * Removes the statements on a temporary table that a migrating client keeps in its local DuckDB.
  * The lake is empty then, so neither side needs them.
  */
-function withoutClientTable(sql: string): string {
+function removeClientTableStatements(sql: string): string {
   if (!sql.includes(CLIENT_TABLE)) return sql
   const parts = splitStatements(sql).filter(({ text }) => !text.includes(CLIENT_TABLE))
   return `${parts.map(({ text }) => text).join(';')};`
@@ -119,7 +128,7 @@ function withoutClientTable(sql: string): string {
 const CLIENT_TABLE = '__ducklake_partial_max_migration'
 
 /** Returns the session for reads: a standby session, unless `session` is on the leader. */
-function readerFor({ plan }: Client, session: string): string {
+function chooseReadSession({ plan }: Client, session: string): string {
   const node = plan.sessions.find(({ name }) => name === session)?.node
   return node === 'follower' || node === 'any' ? `${session}r` : session
 }
@@ -127,9 +136,9 @@ function readerFor({ plan }: Client, session: string): string {
 const ENDS = /^(?:COMMIT|ROLLBACK)\b/i
 
 /** Each transaction of the client reads one snapshot. DuckDB always does so; PostgreSQL needs REPEATABLE READ. */
-function begin(session: string): Step {
+function buildRepeatableReadBegin(session: string): Step {
   const postgres = 'BEGIN TRANSACTION ISOLATION LEVEL REPEATABLE READ'
-  return statementStep(session, 'BEGIN TRANSACTION', { postgres })
+  return buildStatementStep(session, 'BEGIN TRANSACTION', { postgres })
 }
 
 /**
@@ -168,29 +177,37 @@ function readSteps(
 ): readonly Step[] {
   const { sql, params, expect } = statement
   if (params.length > 0) return [{ kind: 'statement', session, statement }]
-  const whole = (text: string) => fetch(client, session, { sql: text.replace(/;$/, '') })
+  const whole = (text: string) => buildFetchStep(client, session, { sql: text.replace(/;$/, '') })
   if (WHOLE.test(sql)) return [whole(sql)]
   const table = PROBE.exec(sql)?.[1]
   const lookup =
-    table === undefined ? [] : [statementStep(session, lookupText(table), { compare: ORDERED })]
+    table === undefined
+      ? []
+      : [buildStatementStep(session, buildColumnLookupSql(table), { compare: ORDERED })]
   if (expect === 'catalog') return lookup
-  const tables = tablesAfter(client.tables, transaction?.sql ?? '')
-  const scans = scansOf(sql, tables).map((scan) => scanStep({ ...client, tables }, session, scan))
+  const tables = trackTableDefinitions(client.tables, transaction?.sql ?? '')
+  const scans = deriveTableScans(sql, tables).map((scan) =>
+    scanStep({ ...client, tables }, session, scan),
+  )
   return [...lookup, ...listMaterializedCtes(sql).map(whole), ...scans]
 }
 
-function lookupText(table: string): string {
+function buildColumnLookupSql(table: string): string {
   return `SELECT column_name::VARCHAR AS name, is_nullable::VARCHAR AS nullable FROM information_schema.columns \
 WHERE table_schema = '\${schema:lake}' AND table_name = ${quoteString(table)} ORDER BY ordinal_position`
 }
 
 function scanStep(client: Client, session: string, scan: Scan): Step {
-  const compare = comparisonOf(scan, client.tables)
-  return fetch(client, session, { ...scanTexts(scan, client.tables), compare })
+  const compare = chooseScanComparison(scan, client.tables)
+  return buildFetchStep(client, session, { ...scanTexts(scan, client.tables), compare })
 }
 
-function fetch({ fetching }: Client, session: string, asked: StatementTexts & Partial<Statement>) {
+function buildFetchStep(
+  { fetching }: Client,
+  session: string,
+  asked: StatementTexts & Partial<Statement>,
+) {
   const copy = { delivery: 'copy', wire: { results: 'binary' } } as const
   const how = fetching === 'select' ? {} : copy
-  return statementStep(session, asked.sql, { compare: BAG, ...asked, ...how })
+  return buildStatementStep(session, asked.sql, { compare: BAG, ...asked, ...how })
 }

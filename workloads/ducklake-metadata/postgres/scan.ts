@@ -1,5 +1,5 @@
 import { type Comparison, quoteIdentifier } from '../../../src/building-blocks.js'
-import { type CreatedTables, holdsUserRows, postgresType } from './changes.js'
+import { type CreatedTables, isInlinedDataTable, mapToPostgresType } from './changes.js'
 
 /** A query that the client sends to the server: columns of one table, and conditions on single columns. */
 export interface Scan {
@@ -23,7 +23,7 @@ export function scanTexts(scan: Scan, tables: CreatedTables): StatementTexts {
       sql: selectText(scan, ['NULL::VARCHAR AS "?column?"']),
       postgres: selectText(scan, ['NULL']),
     }
-  const types = holdsUserRows(scan.table) ? tables.get(scan.table) : undefined
+  const types = isInlinedDataTable(scan.table) ? tables.get(scan.table) : undefined
   const mapped = scan.columns.map((name) =>
     toReferenceExpression(quoteIdentifier(name), types?.get(name)),
   )
@@ -44,7 +44,7 @@ function selectText({ table, conditions, limit }: Scan, columns: readonly string
  */
 function toReferenceExpression(column: string, type: string | undefined): string {
   if (type === undefined) return column
-  const targetType = postgresType(type)
+  const targetType = mapToPostgresType(type)
   if (targetType === 'BYTEA')
     return type.toUpperCase() === 'BLOB' ? column : `encode(${column}) AS ${column}`
   if (targetType === type || targetType === 'DOUBLE PRECISION' || targetType === 'REAL')
@@ -53,7 +53,7 @@ function toReferenceExpression(column: string, type: string | undefined): string
 }
 
 /** PostgreSQL stores nested values as text in the client's own format, so they are compared only for NULL. */
-export function comparisonOf({ table, columns }: Scan, tables: CreatedTables): Comparison {
+export function chooseScanComparison({ table, columns }: Scan, tables: CreatedTables): Comparison {
   if (columns.length === 0)
     return { rows: 'count', because: 'the type of a bare NULL is not determined' }
   const isNested = (name: string) =>

@@ -14,17 +14,19 @@ export function listMaterializedCtes(sql: string): readonly string[] {
  * Derives one scan per table, with the column-to-constant comparisons pushed down. The client
  * evaluates the rest locally.
  */
-export function scansOf(sql: string, made: CreatedTables): readonly Scan[] {
+export function deriveTableScans(sql: string, made: CreatedTables): readonly Scan[] {
   const text = sql.replaceAll(MATERIALIZED_CTE, '')
   const words = new Set(significantTokens(text).map((token) => identifierName(token.text)))
-  const comparisons = comparisonsIn(text)
+  const comparisons = findColumnComparisons(text)
   return [...text.matchAll(TABLE)].map(([, table = '', alias]) => {
     const types = made.get(table) ?? new Map<string, string>()
     const compared = comparisons.filter(
       ({ qualifier = table, column }) =>
         types.has(column) && (qualifier === table || qualifier === alias),
     )
-    const conditions = new Set(compared.map((one) => conditionText(types.get(one.column), one)))
+    const conditions = new Set(
+      compared.map((one) => formatPushedDownCondition(types.get(one.column), one)),
+    )
     const named = new Set([...compared.map(({ column }) => column), ...words])
     const columns = [...named].filter((name) => types.has(name))
     const limit = columns.length === 0 ? /\bLIMIT \d+/.exec(text)?.[0] : undefined
@@ -45,8 +47,8 @@ const EXCHANGED = /(\d+|'(?:[^']|'')*') ?(<=|>=|<|>) ?((?:\w+\.)?[a-z_]\w*)/gi
 const OPPOSITE: Readonly<Record<string, string>> = { '<': '>', '>': '<', '<=': '>=', '>=': '<=' }
 
 /** Finds `column < constant`, `constant >= column` and `column IN (constants)`, except inside an OR. */
-function comparisonsIn(sql: string): readonly ColumnComparison[] {
-  const text = withoutAlternatives(sql).replaceAll(
+function findColumnComparisons(sql: string): readonly ColumnComparison[] {
+  const text = removeOrGroups(sql).replaceAll(
     EXCHANGED,
     (_, constant, operator, column) => `${column} ${OPPOSITE[operator]} ${constant}`,
   )
@@ -60,18 +62,21 @@ function comparisonsIn(sql: string): readonly ColumnComparison[] {
 }
 
 /** Removes every parenthesized group that contains OR. The remaining parentheses become square brackets. */
-function withoutAlternatives(sql: string): string {
+function removeOrGroups(sql: string): string {
   const rest = sql.replaceAll(/\(([^()]*)\)/g, (_, inside: string) =>
     /\bOR\b/.test(inside) ? '' : `[${inside}]`,
   )
-  return rest === sql ? sql : withoutAlternatives(rest)
+  return rest === sql ? sql : removeOrGroups(rest)
 }
 
 /**
  * Formats a pushed-down condition. All constants are quoted, even numbers, and strings are compared
  * bytewise.
  */
-function conditionText(type = '', { column, operator, constants }: ColumnComparison): string {
+function formatPushedDownCondition(
+  type = '',
+  { column, operator, constants }: ColumnComparison,
+): string {
   const collation = type.startsWith('VARCHAR') ? ' COLLATE "C"' : ''
   const quoted = constants.map((text) => (text.startsWith("'") ? text : `'${text}'`) + collation)
   return `"${column}" ${operator} ${operator === 'IN' ? `(${quoted.join(', ')})` : quoted[0]}`

@@ -30,7 +30,7 @@ export function takeSnapshot(world: MvccState, session: string): TransactionSnap
   return { session, seen: world.commits.length, catalog: world.newest }
 }
 
-export function unseenChanges(
+export function listUnseenChanges(
   world: MvccState,
   from: number,
   to: number,
@@ -38,19 +38,23 @@ export function unseenChanges(
   return world.commits.slice(from, to).flatMap((one) => one.changes)
 }
 
-export function hold(world: MvccState, session: string, effects: readonly RowEffect[]): MvccState {
+export function addUncommittedEffects(
+  world: MvccState,
+  session: string,
+  effects: readonly RowEffect[],
+): MvccState {
   const before = world.held.get(session) ?? []
   return { ...world, held: new Map(world.held).set(session, [...before, ...effects]) }
 }
 
-export function release(world: MvccState, session: string): MvccState {
+export function clearUncommittedEffects(world: MvccState, session: string): MvccState {
   const held = new Map(world.held)
   held.delete(session)
   return { ...world, held }
 }
 
-export function committed(world: MvccState, session: string, made: Commit): MvccState {
-  const { held } = release(world, session)
+export function recordCommit(world: MvccState, session: string, made: Commit): MvccState {
+  const { held } = clearUncommittedEffects(world, session)
   return { commits: [...world.commits, made], newest: made.after, held }
 }
 
@@ -84,10 +88,14 @@ export function isConflictingInPostgres(
   const unseen = world.commits
     .slice(view.seen)
     .some((one) => touchesSameObjects(one.effects, effects))
-  return unseen || heldBy(world, view.session, effects)
+  return unseen || isHeldByOtherSession(world, view.session, effects)
 }
 
-export function heldBy(world: MvccState, session: string, effects: readonly RowEffect[]): boolean {
+export function isHeldByOtherSession(
+  world: MvccState,
+  session: string,
+  effects: readonly RowEffect[],
+): boolean {
   return [...world.held].some(
     ([other, theirs]) => other !== session && touchesSameObjects(theirs, effects),
   )

@@ -1,6 +1,6 @@
 import { applyCatalogChanges, type Catalog } from '../catalog/catalog.js'
-import { type PlanFragment, queryStep, rollback, styleFeature } from '../steps.js'
-import { createMvccState, heldBy, release } from './mvcc.js'
+import { buildQueryStep, getCommitStyleFeature, type PlanFragment, rollback } from '../steps.js'
+import { clearUncommittedEffects, createMvccState, isHeldByOtherSession } from './mvcc.js'
 import { type Race, type RacePlan, type RunningWriter, startWriter, takeTurn } from './writer.js'
 
 /**
@@ -20,13 +20,13 @@ interface RaceState extends Race {
  * statement that blocks on a COMMIT is sent just before it and fails after it. No statement blocks
  * on a ROLLBACK; its writer gets a later turn instead.
  */
-export function race(base: Catalog, plan: RacePlan): PlanFragment {
+export function buildRaceScene(base: Catalog, plan: RacePlan): PlanFragment {
   const started: Race = {
     ...{
       plan,
       world: createMvccState(base),
       steps: [],
-      features: ['race', styleFeature(plan.style)],
+      features: ['race', getCommitStyleFeature(plan.style)],
     },
   }
   const writers = plan.writers.map((writer) => startWriter(started, writer))
@@ -43,7 +43,7 @@ export function race(base: Catalog, plan: RacePlan): PlanFragment {
   for (const { session, operation } of plan.writers) {
     const followUps = operation.aftermath?.(catalog) ?? []
     catalog = applyCatalogChanges(catalog, followUps)
-    course.steps.push(...followUps.map((read) => queryStep(session, read)))
+    course.steps.push(...followUps.map((read) => buildQueryStep(session, read)))
   }
   const features = [...course.features, `race-of-${plan.writers.length}`]
   return { steps: course.steps, features, catalog }
@@ -56,20 +56,20 @@ function openOf({ writers }: RaceState): readonly RunningWriter[] {
 /** Breaks a deadlock by rolling back a writer, as if its user had canceled it. */
 function breakDeadlock(course: RaceState, writer: RunningWriter): void {
   writer.next = undefined
-  course.world = release(course.world, writer.session)
+  course.world = clearUncommittedEffects(course.world, writer.session)
   course.blocked.clear()
   course.steps.push(rollback(writer.session))
 }
 
 function advanceWriter(course: RaceState, writer: RunningWriter): void {
   if (course.plan.waits) {
-    const at = firstHeld(course, writer)
+    const at = findFirstBlockedQuery(course, writer)
     if (writer.next === 'prelude' && at > 0) {
       const sent = writer.prelude.slice(0, at)
-      course.steps.push(...sent.map((read) => queryStep(writer.session, read)))
+      course.steps.push(...sent.map((read) => buildQueryStep(writer.session, read)))
       writer.prelude = writer.prelude.slice(at)
     }
-    const block = blockOf(course, writer)
+    const block = findBlockReason(course, writer)
     if (block) {
       course.blocked.set(writer, block)
       return
@@ -78,24 +78,24 @@ function advanceWriter(course: RaceState, writer: RunningWriter): void {
   const before = course.world.commits.length
   takeTurn(writer)
   if (course.world.commits.length > before) resumeBlockedWriters(course)
-  else if (writer.next === 'begin' || writer.next === undefined) unblock(course)
+  else if (writer.next === 'begin' || writer.next === undefined) unblockWriters(course)
 }
 
-function firstHeld({ world }: RaceState, { session, prelude }: RunningWriter): number {
-  return prelude.findIndex(({ effects = [] }) => heldBy(world, session, effects))
+function findFirstBlockedQuery({ world }: RaceState, { session, prelude }: RunningWriter): number {
+  return prelude.findIndex(({ effects = [] }) => isHeldByOtherSession(world, session, effects))
 }
 
-function blockOf(course: RaceState, writer: RunningWriter): Block | undefined {
+function findBlockReason(course: RaceState, writer: RunningWriter): Block | undefined {
   const { next, seen, session, effects } = writer
-  if (next === 'prelude') return firstHeld(course, writer) === 0 ? 'waits' : undefined
+  if (next === 'prelude') return findFirstBlockedQuery(course, writer) === 0 ? 'waits' : undefined
   if (next !== 'batch' || course.world.commits.length !== seen) return undefined
   if (course.writers.some((other) => other.next === 'commit')) return 'waits'
-  return heldBy(course.world, session, effects) ? 'yields' : undefined
+  return isHeldByOtherSession(course.world, session, effects) ? 'yields' : undefined
 }
 
 /** Statements that wait for a COMMIT are sent before it, and fail after it, one after the other. */
 function resumeBlockedWriters(course: RaceState): void {
-  const later = unblock(course).flatMap(([writer, block]) => {
+  const later = unblockWriters(course).flatMap(([writer, block]) => {
     if (block === 'yields') return []
     const start = course.steps.length
     takeTurn(writer)
@@ -108,8 +108,10 @@ function resumeBlockedWriters(course: RaceState): void {
   course.steps.push(...later)
 }
 
-function unblock(course: RaceState): readonly (readonly [RunningWriter, Block])[] {
-  const free = [...course.blocked].filter(([writer]) => blockOf(course, writer) === undefined)
+function unblockWriters(course: RaceState): readonly (readonly [RunningWriter, Block])[] {
+  const free = [...course.blocked].filter(
+    ([writer]) => findBlockReason(course, writer) === undefined,
+  )
   for (const [writer] of free) course.blocked.delete(writer)
   return free
 }

@@ -5,34 +5,34 @@ import {
   deleteFromSameTable,
   findUndetectedConflicts,
 } from '../catalog/change.js'
-import { systemColumns } from '../catalog/inlining.js'
-import { buildCommit, type Commit, firstAttempt } from '../commit.js'
+import { getSystemColumnNames } from '../catalog/inlining.js'
+import { buildCommit, buildFirstCommitAttempt, type Commit } from '../commit.js'
 import type { Operation } from '../operation.js'
 import type { ClientQuery } from '../read.js'
 import { latestSnapshot, retryQuery } from '../reads/snapshots.js'
-import { touchedFiles } from '../reads/table-reads.js'
+import { buildTouchedFilesQuery } from '../reads/table-reads.js'
 import {
   begin,
+  buildQueryStep,
+  buildStatementStep,
   type CommitDelivery,
   commit,
   countSnapshots,
-  queryStep,
   rollback,
   sendBatch,
-  statementStep,
 } from '../steps.js'
 import {
-  committed,
-  hold,
+  addUncommittedEffects,
+  clearUncommittedEffects,
   isConflicting,
   isConflictingInPostgres,
   isTaken,
+  listUnseenChanges,
   type MvccState,
   predictBatchFailure,
-  release,
+  recordCommit,
   type TransactionSnapshot,
   takeSnapshot,
-  unseenChanges,
 } from './mvcc.js'
 
 /** A writer in a race. UUIDs are derived from `number`. */
@@ -82,7 +82,7 @@ export function startWriter(race: Race, writer: RaceWriter): RunningWriter {
     ...{ next: undefined, seen: 0, prelude: [], effects: [] },
     turns: { next: () => protocol.next() },
   }
-  const protocol = write(race, running)
+  const protocol = runCommitProtocol(race, running)
   takeTurn(running)
   return running
 }
@@ -101,19 +101,22 @@ interface Attempt {
 }
 
 /** A client's commit protocol. The code between two `yield`s is one turn. */
-function* write(race: Race, writer: RunningWriter): Generator<RunningWriter['next'], void> {
+function* runCommitProtocol(
+  race: Race,
+  writer: RunningWriter,
+): Generator<RunningWriter['next'], void> {
   const { session, operation, number } = writer
   yield 'begin'
   race.steps.push(begin(session))
   yield 'read'
-  race.steps.push(queryStep(session, latestSnapshot))
+  race.steps.push(buildQueryStep(session, latestSnapshot))
   const first = takeSnapshot(race.world, session)
   if (isStale(race, writer, first)) {
     race.steps.push(rollback(session))
     return
   }
   if (first.seen > 0) race.features.push('race-joined-late')
-  const { prelude, commit: made } = firstAttempt(operation, first.catalog, number)
+  const { prelude, commit: made } = buildFirstCommitAttempt(operation, first.catalog, number)
   let attempt: Attempt | undefined = { view: first, made }
   writer.prelude = prelude
   if (prelude.length > 0) {
@@ -130,7 +133,7 @@ function* write(race: Race, writer: RunningWriter): Generator<RunningWriter['nex
       if (finishCommit(race, writer, attempt)) return
       if (count > 1) race.features.push('race-lost-again')
       if (race.plan.rollsBackAlways) {
-        race.steps.push(statementStep(session, 'ROLLBACK', { expect: 'transaction' }))
+        race.steps.push(buildStatementStep(session, 'ROLLBACK', { expect: 'transaction' }))
         race.features.push('rollback-after-failed-commit')
       }
     }
@@ -138,7 +141,7 @@ function* write(race: Race, writer: RunningWriter): Generator<RunningWriter['nex
     yield 'begin'
     race.steps.push(begin(session))
     yield 'read'
-    attempt = retry(race, writer, { first, made: attempt.made })
+    attempt = prepareCommitRetry(race, writer, { first, made: attempt.made })
     if (!attempt) return
   }
 }
@@ -154,7 +157,7 @@ function isStale(
 ): boolean {
   if (seen === 0) return false
   if (!operation.applies(catalog)) return true
-  const theirs = unseenChanges(world, 0, seen)
+  const theirs = listUnseenChanges(world, 0, seen)
   return abortsOnConflict(buildCommit(operation, catalog, number).changes, theirs, catalog.spec)
 }
 
@@ -168,15 +171,15 @@ function sendPrelude(race: Race, writer: RunningWriter, view: TransactionSnapsho
   const at = prelude.findIndex(({ effects = [] }) => conflicts(race.world, view, effects))
   const failing = prelude[at]
   const sent = failing ? prelude.slice(0, at) : prelude
-  race.steps.push(...sent.map((read) => queryStep(session, read)))
+  race.steps.push(...sent.map((read) => buildQueryStep(session, read)))
   if (!failing) {
     const effects = prelude.flatMap((one) => one.effects ?? [])
-    race.world = hold(race.world, session, effects)
+    race.world = addUncommittedEffects(race.world, session, effects)
     return true
   }
   const failed = isConflicting(race.world, view, failing.effects ?? [])
-    ? statementStep(session, failing.sql, { expect: 'transaction' })
-    : failingInBoth(session, failing, view)
+    ? buildStatementStep(session, failing.sql, { expect: 'transaction' })
+    : buildConflictingDeleteStep(session, failing, view)
   race.steps.push(failed, rollback(session))
   race.features.push('conflict-before-commit')
   return false
@@ -186,14 +189,14 @@ function sendPrelude(race: Race, writer: RunningWriter, view: TransactionSnapsho
  * Deleting a concurrently updated row fails only in PostgreSQL. The reference gets an UPDATE of
  * that row instead, which also fails in DuckDB.
  */
-function failingInBoth(
+function buildConflictingDeleteStep(
   session: string,
   { sql }: ClientQuery,
   { catalog }: TransactionSnapshot,
 ): Step {
-  const { end } = systemColumns(catalog.spec)
+  const { end } = getSystemColumnNames(catalog.spec)
   const update = sql.replace(/DELETE FROM (\S+)/, `UPDATE $1 SET ${end} = ${end}`)
-  return statementStep(session, update, { postgres: sql, expect: 'transaction' })
+  return buildStatementStep(session, update, { postgres: sql, expect: 'transaction' })
 }
 
 /**
@@ -206,15 +209,15 @@ function sendCommit(race: Race, { session }: RunningWriter, { view, made }: Atte
   race.steps.push(...sendBatch(session, { statements: made.statements, style, failure }))
   if (failure) {
     race.features.push(failure.at === 0 ? 'race-lost-at-insert' : 'race-lost-at-statement')
-    race.world = release(race.world, session)
+    race.world = clearUncommittedEffects(race.world, session)
     race.steps.push(rollback(session))
     return false
   }
   if (reader && race.world.held.size === 0) {
-    race.steps.push(queryStep(reader, latestSnapshot))
+    race.steps.push(buildQueryStep(reader, latestSnapshot))
     race.features.push('read-between-batch-and-commit')
   }
-  race.world = hold(race.world, session, made.effects)
+  race.world = addUncommittedEffects(race.world, session, made.effects)
   return true
 }
 
@@ -222,9 +225,9 @@ function sendCommit(race: Race, { session }: RunningWriter, { view, made }: Atte
 function finishCommit(race: Race, writer: RunningWriter, { view, made }: Attempt): boolean {
   const { session, operation } = writer
   if (isTaken(race.world, view)) {
-    race.steps.push(statementStep(session, 'COMMIT', { expect: 'transaction' }))
+    race.steps.push(buildStatementStep(session, 'COMMIT', { expect: 'transaction' }))
     race.features.push('race-lost-at-commit')
-    race.world = release(race.world, session)
+    race.world = clearUncommittedEffects(race.world, session)
     return false
   }
   race.steps.push(commit(session))
@@ -232,26 +235,26 @@ function finishCommit(race: Race, writer: RunningWriter, { view, made }: Attempt
   if (race.world.commits.length === 0)
     race.features.push(isFirst ? 'race-won-by-first' : 'race-won-by-another')
   race.features.push(...operation.features)
-  race.world = committed(race.world, session, made)
+  race.world = recordCommit(race.world, session, made)
   return true
 }
 
 /** Reads the other writers' commits, and then either rebuilds the commit with new ids or aborts. */
-function retry(
+function prepareCommitRetry(
   race: Race,
   { session, operation, number }: RunningWriter,
   before: { readonly first: TransactionSnapshot; readonly made: Commit },
 ): Attempt | undefined {
   const { first, made } = before
   const view = takeSnapshot(race.world, session)
-  const theirs = unseenChanges(race.world, first.seen, view.seen)
+  const theirs = listUnseenChanges(race.world, first.seen, view.seen)
   const since = first.catalog.snapshotId
   const reads = [
     retryQuery(view.catalog.spec, since, view.seen - first.seen),
-    ...(deleteFromSameTable(made.changes, theirs) ? [touchedFiles(since)] : []),
+    ...(deleteFromSameTable(made.changes, theirs) ? [buildTouchedFilesQuery(since)] : []),
     latestSnapshot,
   ]
-  race.steps.push(...reads.map((read) => queryStep(session, read)))
+  race.steps.push(...reads.map((read) => buildQueryStep(session, read)))
   race.features.push(...reads.flatMap(({ features = [] }) => features))
   if (
     abortsOnConflict(made.changes, theirs, view.catalog.spec) ||

@@ -1,7 +1,7 @@
-import { type Catalog, rowsOf } from '../catalog/catalog.js'
-import { fileColumns, fileList, isEncrypted } from '../catalog/encryption.js'
-import { hasInlinedDeletes, inlinedDeleteTable } from '../catalog/inlining.js'
-import { choose } from '../operation.js'
+import { type Catalog, getMetadataRows } from '../catalog/catalog.js'
+import { formatFileSelectList, isEncrypted, listFileColumns } from '../catalog/encryption.js'
+import { getInlinedDeleteTableName, hasInlinedDeletes } from '../catalog/inlining.js'
+import { pickByIndex } from '../operation.js'
 import type { ClientQuery, ClientQueryMaker } from '../read.js'
 
 interface Range {
@@ -13,18 +13,22 @@ interface Range {
 
 /** ducklake_table_deletions: delete files with those that they replaced, ended data files, and inlined deletions. */
 export const deletedFiles: ClientQueryMaker = (catalog, { target, value }) => {
-  const table = choose(rowsOf(catalog, 'ducklake_table'), target)
+  const table = pickByIndex(getMetadataRows(catalog, 'ducklake_table'), target)
   if (!table) return []
   const tableId = Number(table.table_id)
   const from = value % 2 === 0 ? 0 : value % (catalog.snapshotId + 1)
   const range: Range = { catalog, tableId, from, until: catalog.snapshotId }
-  return [hasInlinedDeletes(catalog, tableId) ? withInlined(range) : withoutInlined(range)]
+  return [
+    hasInlinedDeletes(catalog, tableId)
+      ? buildDeletionsQueryWithInlined(range)
+      : buildFileDeletionsQuery(range),
+  ]
 }
 
-function withoutInlined(range: Range): ClientQuery {
+function buildFileDeletionsQuery(range: Range): ClientQuery {
   const sql = `
 WITH main_results AS (
-${ofFiles(range)}
+${buildFileDeletionsSql(range)}
 )
 SELECT main_results.*, NULL as deletions
 FROM main_results
@@ -34,27 +38,27 @@ FROM main_results
     compare: {
       rows: 'bag',
       because: 'no ORDER BY; the type of a bare NULL is not determined',
-      columns: [{ index: lastColumn(range), rule: 'presence' }],
+      columns: [{ index: getDeletionsColumnIndex(range), rule: 'presence' }],
     },
     features: ['table-deletions'],
   }
 }
 
-function withInlined(range: Range): ClientQuery {
+function buildDeletionsQueryWithInlined(range: Range): ClientQuery {
   const { tableId, from, until } = range
   const sql = `
 WITH inlined_dels AS (
 	SELECT file_id,
 	       LIST(STRUCT_PACK(row_id := row_id, snapshot_id := begin_snapshot)) as deletions,
 	       MIN(begin_snapshot) as min_snapshot
-	FROM {M}.${inlinedDeleteTable(tableId)}
+	FROM {M}.${getInlinedDeleteTableName(tableId)}
 	WHERE begin_snapshot >= ${from} AND begin_snapshot <= ${until}
 	GROUP BY file_id
 ),
 main_results AS (
-${ofFiles(range)}
+${buildFileDeletionsSql(range)}
 UNION ALL
-${inlinedOnly(range)}
+${buildInlinedOnlyDeletionsSql(range)}
 )
 SELECT main_results.*, inlined_dels.deletions
 FROM main_results
@@ -65,15 +69,15 @@ LEFT JOIN inlined_dels ON main_results.data_file_id = inlined_dels.file_id
     compare: {
       rows: 'bag',
       because: 'no ORDER BY, and LIST collects in any order',
-      columns: [{ index: lastColumn(range), rule: 'bag' }],
+      columns: [{ index: getDeletionsColumnIndex(range), rule: 'bag' }],
     },
     features: ['table-deletions', 'inlined-table-deletions'],
   }
 }
 
 /** The index of the column with the list of deletions. Before it are three lists of file columns and seven other columns. */
-function lastColumn({ catalog }: Range): number {
-  return 3 * fileColumns(catalog).length + 7
+function getDeletionsColumnIndex({ catalog }: Range): number {
+  return 3 * listFileColumns(catalog).length + 7
 }
 
 const WITH_FORMAT = [
@@ -82,13 +86,13 @@ const WITH_FORMAT = [
 
 function selectList(catalog: Catalog, snapshot: string): string {
   const deleteFile = (alias: string) =>
-    `${fileList(catalog, alias)}, ${alias}.format AS ${alias}_format`
-  return `SELECT data.data_file_id, ${fileList(catalog, 'data')}, data.row_id_start, \
+    `${formatFileSelectList(catalog, alias)}, ${alias}.format AS ${alias}_format`
+  return `SELECT data.data_file_id, ${formatFileSelectList(catalog, 'data')}, data.row_id_start, \
 data.record_count, data.mapping_id, ${deleteFile('current_delete')}, ${deleteFile('previous_delete')}, \
 ${snapshot}`
 }
 
-function previousDelete(tableId: number, before: string): string {
+function buildPreviousDeleteJoin(tableId: number, before: string): string {
   return `LEFT JOIN LATERAL (
 	SELECT DISTINCT ON (data_file_id)
 		data_file_id,
@@ -100,14 +104,14 @@ function previousDelete(tableId: number, before: string): string {
 USING (data_file_id)`
 }
 
-function ofFiles({ catalog, tableId, from, until }: Range): string {
+function buildFileDeletionsSql({ catalog, tableId, from, until }: Range): string {
   return `
 ${selectList(catalog, 'current_delete.begin_snapshot')} FROM (
 	SELECT data_file_id, begin_snapshot, ${WITH_FORMAT.join(', ')}
 	FROM {M}.ducklake_delete_file
 	WHERE table_id = ${tableId} AND begin_snapshot <= ${until}
 ) AS current_delete
-${previousDelete(tableId, String(from))}
+${buildPreviousDeleteJoin(tableId, String(from))}
 JOIN (
 	SELECT *
 	FROM {M}.ducklake_data_file data
@@ -122,22 +126,22 @@ ${selectList(catalog, 'data.end_snapshot')} FROM (
 	FROM {M}.ducklake_data_file
 	WHERE table_id = ${tableId} AND end_snapshot >= ${from} AND end_snapshot <= ${until}
 ) AS data
-${previousDelete(tableId, 'data.end_snapshot')}, (
-	SELECT ${nulls(WITH_FORMAT)}
+${buildPreviousDeleteJoin(tableId, 'data.end_snapshot')}, (
+	SELECT ${formatNullColumns(WITH_FORMAT)}
 ) current_delete
 `
 }
 
-function nulls(columns: readonly string[]): string {
+function formatNullColumns(columns: readonly string[]): string {
   return columns.map((column) => `NULL ${column}`).join(', ')
 }
 
-function inlinedOnly({ catalog, tableId, from, until }: Range): string {
+function buildInlinedOnlyDeletionsSql({ catalog, tableId, from, until }: Range): string {
   const shown = WITH_FORMAT.filter((name) => name !== 'encryption_key' || isEncrypted(catalog))
   return `
-SELECT data.data_file_id, ${fileList(catalog, 'data')}, data.row_id_start, data.record_count, data.mapping_id,
-       ${nulls(shown)},
-       ${nulls(shown)},
+SELECT data.data_file_id, ${formatFileSelectList(catalog, 'data')}, data.row_id_start, data.record_count, data.mapping_id,
+       ${formatNullColumns(shown)},
+       ${formatNullColumns(shown)},
        inlined_dels.min_snapshot
 FROM {M}.ducklake_data_file data
 JOIN inlined_dels ON data.data_file_id = inlined_dels.file_id

@@ -1,22 +1,40 @@
 import type { Comparison } from '../../../src/building-blocks.js'
-import { type Catalog, idsIn, rowsOf } from '../catalog/catalog.js'
-import { bag, type ClientQuery, type ClientQueryMaker, ordered, visible } from '../read.js'
+import { type Catalog, getMetadataRows, pluckNumbers } from '../catalog/catalog.js'
+import {
+  buildOrderedQuery,
+  buildUnorderedQuery,
+  type ClientQuery,
+  type ClientQueryMaker,
+  formatVisibleAtSnapshot,
+} from '../read.js'
 
 /** The six queries that a client uses to load a catalog version that it has not cached. */
 export function loadCatalog(catalog: Catalog, version: number): readonly ClientQuery[] {
   const feature = 'load-catalog'
   // LIST() collects in any order.
   const lists = (read: ClientQuery, table: string, key: string): ClientQuery => {
-    const ids = idsIn(rowsOf(catalog, table), key)
+    const ids = pluckNumbers(getMetadataRows(catalog, table), key)
     return new Set(ids).size < ids.length ? { ...read, compare: LISTS } : read
   }
   return [
-    bag(schemas(catalog, version), feature),
-    lists(ordered(tables(version), feature), 'ducklake_inlined_data_tables', 'table_id'),
-    lists(bag(views(catalog, version), feature), 'ducklake_view_column_tag', 'view_id'),
-    lists(bag(macros(version), feature), 'ducklake_macro_parameters', 'macro_id'),
-    ordered(partitions(version), feature),
-    ordered(sorts(version), feature),
+    buildUnorderedQuery(buildLoadSchemasSql(catalog, version), feature),
+    lists(
+      buildOrderedQuery(buildLoadTablesSql(version), feature),
+      'ducklake_inlined_data_tables',
+      'table_id',
+    ),
+    lists(
+      buildUnorderedQuery(buildLoadViewsSql(catalog, version), feature),
+      'ducklake_view_column_tag',
+      'view_id',
+    ),
+    lists(
+      buildUnorderedQuery(buildLoadMacrosSql(version), feature),
+      'ducklake_macro_parameters',
+      'macro_id',
+    ),
+    buildOrderedQuery(buildLoadPartitionsSql(version), feature),
+    buildOrderedQuery(buildLoadSortKeysSql(version), feature),
   ]
 }
 
@@ -32,28 +50,28 @@ export const loadCatalogAt: ClientQueryMaker = (catalog, { target, value }) => {
   return reads.map((read) => ({ ...read, features: ['load-catalog', 'load-old-catalog'] }))
 }
 
-function schemas({ spec }: Catalog, version: number): string {
+function buildLoadSchemasSql({ spec }: Catalog, version: number): string {
   const parent = spec === '1.0' ? '' : ', parent_schema_id'
   return `
 SELECT schema_id, schema_uuid::VARCHAR AS ge_uuid, schema_name, path, path_is_relative${parent}
 FROM {M}.ducklake_schema
-WHERE ${visible(version)}
+WHERE ${formatVisibleAtSnapshot(version)}
 `
 }
 
-function tagsOf(version: number, object: string): string {
+function buildTagsSubquery(version: number, object: string): string {
   return `(
 		SELECT LIST({'key': key, 'value': value})
 		FROM {M}.ducklake_tag tag
 		WHERE object_id=${object} AND
-		      ${visible(version, 'tag.')}
+		      ${formatVisibleAtSnapshot(version, 'tag.')}
 	) AS tag`
 }
 
-function tables(version: number): string {
+function buildLoadTablesSql(version: number): string {
   return `
 SELECT schema_id, tbl.table_id, table_uuid::VARCHAR AS ge_uuid, table_name,
-	${tagsOf(version, 'table_id')},
+	${buildTagsSubquery(version, 'table_id')},
 	(
 		SELECT LIST({'name': table_name, 'schema_version': schema_version})
 		FROM {M}.ducklake_inlined_data_tables inlined_data_tables
@@ -65,36 +83,36 @@ SELECT schema_id, tbl.table_id, table_uuid::VARCHAR AS ge_uuid, table_name,
 		SELECT LIST({'key': key, 'value': value})
 		FROM {M}.ducklake_column_tag col_tag
 		WHERE col_tag.table_id=tbl.table_id AND col_tag.column_id=col.column_id AND
-		      ${visible(version, 'col_tag.')}
+		      ${formatVisibleAtSnapshot(version, 'col_tag.')}
 	) AS column_tags, default_value_type
 FROM {M}.ducklake_table tbl
 LEFT JOIN {M}.ducklake_column col USING (table_id)
-WHERE ${visible(version, 'tbl.')}
-  AND ((${visible(version, 'col.')}) OR column_id IS NULL)
+WHERE ${formatVisibleAtSnapshot(version, 'tbl.')}
+  AND ((${formatVisibleAtSnapshot(version, 'col.')}) OR column_id IS NULL)
 ORDER BY table_id, parent_column NULLS FIRST, column_order
 `
 }
 
-function views({ spec }: Catalog, version: number): string {
-  const ofColumns = spec === '1.0' ? '' : `,\n	${viewColumnTags(version)}`
+function buildLoadViewsSql({ spec }: Catalog, version: number): string {
+  const ofColumns = spec === '1.0' ? '' : `,\n	${buildViewColumnTagsSubquery(version)}`
   return `
 SELECT view_id, view_uuid, schema_id, view_name, dialect, sql, column_aliases,
-	${tagsOf(version, 'view_id')}${ofColumns}
+	${buildTagsSubquery(version, 'view_id')}${ofColumns}
 FROM {M}.ducklake_view view
 WHERE ${version} >= begin_snapshot AND (${version} < view.end_snapshot OR view.end_snapshot IS NULL)
 `
 }
 
-function viewColumnTags(version: number): string {
+function buildViewColumnTagsSubquery(version: number): string {
   return `(
 		SELECT LIST({'column_name': column_name, 'key': key, 'value': value})
 		FROM {M}.ducklake_view_column_tag vct
 		WHERE vct.view_id=view.view_id AND
-		      ${visible(version, 'vct.')}
+		      ${formatVisibleAtSnapshot(version, 'vct.')}
 	) AS view_column_tags`
 }
 
-function macros(version: number): string {
+function buildLoadMacrosSql(version: number): string {
   return `
 SELECT schema_id, ducklake_macro.macro_id, macro_name, (
 		SELECT LIST({'dialect': dialect, 'sql': sql, 'type': type, 'params':
@@ -110,27 +128,27 @@ SELECT schema_id, ducklake_macro.macro_id, macro_name, (
 		WHERE ducklake_macro.macro_id = ducklake_macro_impl.macro_id
 	) AS impl
 FROM {M}.ducklake_macro
-WHERE ${visible(version, 'ducklake_macro.')}
+WHERE ${formatVisibleAtSnapshot(version, 'ducklake_macro.')}
 `
 }
 
-function partitions(version: number): string {
+function buildLoadPartitionsSql(version: number): string {
   return `
 SELECT partition_id, part.table_id, partition_key_index, column_id, transform
 FROM {M}.ducklake_partition_info part
 JOIN {M}.ducklake_partition_column part_col USING (partition_id)
-WHERE ${visible(version, 'part.')}
+WHERE ${formatVisibleAtSnapshot(version, 'part.')}
 ORDER BY part.table_id, partition_id, partition_key_index
 `
 }
 
-function sorts(version: number): string {
+function buildLoadSortKeysSql(version: number): string {
   return `
 SELECT sort.sort_id, sort.table_id, sort_expr.sort_key_index, sort_expr.expression, \
 sort_expr.dialect, sort_expr.sort_direction, sort_expr.null_order
 FROM {M}.ducklake_sort_info sort
 JOIN {M}.ducklake_sort_expression sort_expr USING (sort_id)
-WHERE ${visible(version, 'sort.')}
+WHERE ${formatVisibleAtSnapshot(version, 'sort.')}
 ORDER BY sort.table_id, sort.sort_id, sort_expr.sort_key_index
 `
 }

@@ -1,21 +1,21 @@
 import type { DuckLakeVersion } from '../../../src/building-blocks.js'
-import { tableStatistics } from '../catalog/tables.js'
-import { timeOf } from '../catalog/value.js'
+import { formatStatsSelectList } from '../catalog/tables.js'
+import { formatSnapshotTime } from '../catalog/value.js'
 import {
   BAG,
-  bag,
+  buildOrderedQuery,
+  buildSingleRowQuery,
+  buildUnorderedQuery,
   type ClientQuery,
   type ClientQueryMaker,
   ONE_ROW,
-  oneRow,
-  ordered,
 } from '../read.js'
 
 const COLUMNS = 'snapshot_id, schema_version, next_catalog_id, next_file_id'
 const QUOTED = COLUMNS.replaceAll(/\w+/g, '"$&"')
 
 /** The first statement of every transaction. */
-export const latestSnapshot = oneRow(
+export const latestSnapshot = buildSingleRowQuery(
   `SELECT ${COLUMNS} FROM {M}.ducklake_snapshot WHERE snapshot_id = \
 (SELECT MAX(snapshot_id) FROM {M}.ducklake_snapshot);`,
   'read-snapshot',
@@ -36,17 +36,17 @@ FROM {M}.ducklake_snapshot
 WHERE snapshot_id = (
 	SELECT snapshot_id
 	FROM {M}.ducklake_snapshot
-	WHERE snapshot_time::TIMESTAMPTZ <= '${timeOf(version)}'
+	WHERE snapshot_time::TIMESTAMPTZ <= '${formatSnapshotTime(version)}'
 	ORDER BY snapshot_time::TIMESTAMPTZ DESC
 	LIMIT 1);`
   // Always query by time too, because endpoints often get a snapshot's exact timestamp wrong.
   return [
-    target % 2 === 0 ? oneRow(byVersion, 'time-travel-version') : byParameter,
-    oneRow(byTime, 'time-travel-time'),
+    target % 2 === 0 ? buildSingleRowQuery(byVersion, 'time-travel-version') : byParameter,
+    buildSingleRowQuery(byTime, 'time-travel-time'),
   ]
 }
 
-export const listSnapshots = ordered(
+export const listSnapshots = buildOrderedQuery(
   `
 SELECT snapshot_id, snapshot_time, schema_version, next_file_id, changes_made, author, commit_message, commit_extra_info
 FROM {M}.ducklake_snapshot
@@ -64,7 +64,7 @@ export function retryQuery(
   since: number,
   otherCommits: number,
 ): ClientQuery {
-  const statistics = tableStatistics(spec)
+  const statistics = formatStatsSelectList(spec)
   const nulls = statistics.split(', ').map((column) => `NULL AS ${column}`)
   return {
     sql: `
@@ -97,7 +97,7 @@ ORDER BY table_id NULLS FIRST;`,
   }
 }
 
-export const loadSettings = bag(
+export const loadSettings = buildUnorderedQuery(
   '\nSELECT key, value, scope, scope_id FROM {M}.ducklake_metadata\n',
   'load-settings',
 )

@@ -1,64 +1,71 @@
 import type { Catalog } from '../catalog/catalog.js'
 import {
+  getInlinedDeleteTableName,
+  getSystemColumnNames,
   hasInlinedDeletes,
-  inlinedDeleteTable,
-  inlinedTablesOf,
-  systemColumns,
+  listInlinedTables,
 } from '../catalog/inlining.js'
-import { tableStatistics } from '../catalog/tables.js'
-import { choose, queriesOnTable } from '../operation.js'
-import { bag, type ClientQuery, type ClientQueryMaker, oneRow, probe, visible } from '../read.js'
+import { formatStatsSelectList } from '../catalog/tables.js'
+import { defineTableQueries, pickByIndex } from '../operation.js'
+import {
+  buildSingleRowQuery,
+  buildTableExistsQuery,
+  buildUnorderedQuery,
+  type ClientQuery,
+  type ClientQueryMaker,
+  formatVisibleAtSnapshot,
+} from '../read.js'
 import { SUPERSEDED_TABLES } from './compaction.js'
 
-export function tableStats({ spec }: Catalog, tableId: number): ClientQuery {
+export function buildTableStatsQuery({ spec }: Catalog, tableId: number): ClientQuery {
   const sql = `
-SELECT ${tableStatistics(spec)}
+SELECT ${formatStatsSelectList(spec)}
 FROM {M}.ducklake_table_stats
 LEFT JOIN {M}.ducklake_table_column_stats USING (table_id)
 WHERE table_id = ${tableId}  AND record_count IS NOT NULL AND file_size_bytes IS NOT NULL
 ORDER BY table_id;`
-  return bag(sql, 'table-stats')
+  return buildUnorderedQuery(sql, 'table-stats')
 }
 
-export const anyTableStats = queriesOnTable(({ catalog, tableId }) => [
-  tableStats(catalog, tableId),
+export const anyTableStats = defineTableQueries(({ catalog, tableId }) => [
+  buildTableStatsQuery(catalog, tableId),
 ])
 
 export function probeInlinedDeletes(catalog: Catalog, tableId: number): ClientQuery {
   const exists = hasInlinedDeletes(catalog, tableId)
   const feature = exists ? 'inlined-deletes-probed' : 'inlined-deletes-absent'
-  return probe(inlinedDeleteTable(tableId), exists, feature)
+  return buildTableExistsQuery(getInlinedDeleteTableName(tableId), exists, feature)
 }
 
 /** COUNT(*) from the statistics, without a scan, at the newest or an older version. */
-export const countFromMetadata = queriesOnTable(({ catalog, tableId, value }) => {
+export const countFromMetadata = defineTableQueries(({ catalog, tableId, value }) => {
   const version = value % 3 === 0 ? value % (catalog.snapshotId + 1) : catalog.snapshotId
-  const inlined = inlinedTablesOf(catalog, tableId).map((row) => {
+  const inlined = listInlinedTables(catalog, tableId).map((row) => {
     const sql = `
 SELECT COUNT(*) AS ge_count
 FROM {M}.${String(row.table_name)}
-WHERE ${visible(version, '', systemColumns(catalog.spec))}`
-    return oneRow(sql, 'count-inlined')
+WHERE ${formatVisibleAtSnapshot(version, '', getSystemColumnNames(catalog.spec))}`
+    return buildSingleRowQuery(sql, 'count-inlined')
   })
-  const count = oneRow(countText(catalog, tableId, version), 'count-from-metadata')
+  const count = buildSingleRowQuery(countText(catalog, tableId, version), 'count-from-metadata')
   return [probeInlinedDeletes(catalog, tableId), count, ...inlined]
 })
 
 function countText(catalog: Catalog, tableId: number, version: number): string {
-  const live = visible(version, 'data.')
+  const live = formatVisibleAtSnapshot(version, 'data.')
   const inlined = hasInlinedDeletes(catalog, tableId)
-    ? `COALESCE((SELECT COUNT(*) FROM {M}.${inlinedDeleteTable(tableId)} del
+    ? `COALESCE((SELECT COUNT(*) FROM {M}.${getInlinedDeleteTableName(tableId)} del
             JOIN {M}.ducklake_data_file data ON del.file_id = data.data_file_id
             WHERE del.begin_snapshot <= ${version} AND data.table_id = ${tableId} AND ${live}), 0)`
     : '0'
   return `
 SELECT
   COALESCE((SELECT SUM(record_count) FROM {M}.ducklake_data_file
-            WHERE table_id = ${tableId} AND ${visible(version)}), 0)
+            WHERE table_id = ${tableId} AND ${formatVisibleAtSnapshot(version)}), 0)
   -
   COALESCE((SELECT SUM(del.delete_count) FROM {M}.ducklake_delete_file del
             JOIN {M}.ducklake_data_file data ON del.data_file_id = data.data_file_id
-            WHERE del.table_id = ${tableId} AND ${visible(version, 'del.')} AND ${live}), 0)
+            WHERE del.table_id = ${tableId} AND ${formatVisibleAtSnapshot(version, 'del.')} AND ${live}), 0)
   -
   ${inlined} AS ge_count`
 }
@@ -83,15 +90,15 @@ const COPIED_EVERY = 5
 
 /** DuckDB's postgres extension quotes names, and also a constant that is compared with a BIGINT column. */
 export const pushedDown: ClientQueryMaker = (_, { target, value }) => {
-  const [table, one, other, compared] = choose(FILTERED, target) ?? FILTERED[0]
+  const [table, one, other, compared] = pickByIndex(FILTERED, target) ?? FILTERED[0]
   const operator = value % 2 === 0 ? '<=' : '>='
-  const constant = choose(CONSTANTS, value)
+  const constant = pickByIndex(CONSTANTS, value)
   const sql = `SELECT "${one}", "${other}" FROM {M}."${table}" WHERE "${compared}" ${operator} '${constant}'`
-  const read = bag(sql, 'pushed-down-filter')
+  const read = buildUnorderedQuery(sql, 'pushed-down-filter')
   return [value % COPIED_EVERY === 0 ? { ...read, delivery: 'copy' } : read]
 }
 
-export const upkeepReads = queriesOnTable(({ table, tableId, value }) => {
+export const upkeepReads = defineTableQueries(({ table, tableId, value }) => {
   const forms = [
     'SELECT DISTINCT table_id FROM {M}.ducklake_table_stats',
     'SELECT DISTINCT schema_version FROM {M}.ducklake_snapshot',
@@ -103,14 +110,14 @@ SELECT s.path, s.path_is_relative
 FROM {M}.ducklake_schema s
 WHERE schema_id = ${Number(table.schema_id)};`,
   ]
-  return [bag(choose(forms, value) ?? SUPERSEDED_TABLES.sql, 'upkeep-reads')]
+  return [buildUnorderedQuery(pickByIndex(forms, value) ?? SUPERSEDED_TABLES.sql, 'upkeep-reads')]
 })
 
 /**
  * Queries the files from which other clients have deleted rows. A client that deletes from the same
  * table uses them to detect a conflict.
  */
-export function touchedFiles(since: number): ClientQuery {
+export function buildTouchedFilesQuery(since: number): ClientQuery {
   const sql = `
 SELECT data_file_id
 FROM {M}.ducklake_delete_file
@@ -119,5 +126,5 @@ UNION ALL
 SELECT data_file_id
 FROM {M}.ducklake_data_file
 WHERE end_snapshot IS NOT NULL AND end_snapshot > ${since}`
-  return bag(sql, 'delete-conflict-check')
+  return buildUnorderedQuery(sql, 'delete-conflict-check')
 }

@@ -1,8 +1,14 @@
 import { quoteString } from '../../../src/building-blocks.js'
-import { type Catalog, deletion, idsIn, liveRows, rowsOf } from '../catalog/catalog.js'
-import { textOf, timeOf } from '../catalog/value.js'
-import { bag, oneRow } from '../read.js'
-import { type PlanFragment, transaction } from '../steps.js'
+import {
+  buildDeleteByIds,
+  type Catalog,
+  getMetadataRows,
+  listLiveRows,
+  pluckNumbers,
+} from '../catalog/catalog.js'
+import { formatMetadataText, formatSnapshotTime } from '../catalog/value.js'
+import { buildSingleRowQuery, buildUnorderedQuery } from '../read.js'
+import { buildTransactionScene, type PlanFragment } from '../steps.js'
 
 const SCHEDULED = 'ducklake_files_scheduled_for_deletion'
 
@@ -10,25 +16,28 @@ const SCHEDULED = 'ducklake_files_scheduled_for_deletion'
  * ducklake_cleanup_old_files: deletes the rows of all scheduled files, or of those scheduled before
  * a given time.
  */
-export function cleanupScene(
+export function buildFileCleanupScene(
   base: Catalog,
   session: string,
   value: number,
 ): PlanFragment | undefined {
   const isByTime = value % 3 === 0
   // Expiry schedules files with the next snapshot's time, so the cutoff has to be later than that.
-  const before = timeOf(base.snapshotId + 2)
-  const rows = rowsOf(base, SCHEDULED).filter(
-    (row) => !isByTime || String(textOf(row.schedule_start ?? null)) < before,
+  const before = formatSnapshotTime(base.snapshotId + 2)
+  const rows = getMetadataRows(base, SCHEDULED).filter(
+    (row) => !isByTime || String(formatMetadataText(row.schedule_start ?? null)) < before,
   )
   if (rows.length === 0) return undefined
-  const list = bag(`
+  const list = buildUnorderedQuery(`
 SELECT data_file_id, path, path_is_relative, schedule_start
 FROM {M}.${SCHEDULED}
 ${isByTime ? `WHERE schedule_start < '${before}'` : ''}`)
-  const gone = deletion(base, SCHEDULED, ['data_file_id', idsIn(rows, 'data_file_id')])
+  const gone = buildDeleteByIds(base, SCHEDULED, [
+    'data_file_id',
+    pluckNumbers(rows, 'data_file_id'),
+  ])
   const features = ['cleanup-files', ...(isByTime ? ['cleanup-by-time'] : [])]
-  return transaction(base, session, { said: [list, gone], features })
+  return buildTransactionScene(base, session, { said: [list, gone], features })
 }
 
 /** The client's temporary table of the files that the catalog knows. */
@@ -38,20 +47,20 @@ export const KNOWN = '"__ducklake_known_cleanup_files"'
  * Writes the path of every known file into a temporary table. The client's local DuckDB then looks
  * for orphaned files.
  */
-export function orphansScene(base: Catalog, session: string): PlanFragment {
-  const some = liveRows(base, 'ducklake_data_file').slice(0, 3)
+export function buildOrphanedFilesScene(base: Catalog, session: string): PlanFragment {
+  const some = listLiveRows(base, 'ducklake_data_file').slice(0, 3)
   const values = some.map((row) => `(${quoteString(String(row.path))})`)
   const said = [
-    bag(KNOWN_FILES),
+    buildUnorderedQuery(KNOWN_FILES),
     { sql: `CREATE OR REPLACE TEMPORARY TABLE ${KNOWN}(full_path VARCHAR)` },
     ...(values.length > 0 ? [{ sql: `INSERT INTO ${KNOWN} VALUES ${values}` }] : []),
-    oneRow(`SELECT COUNT(*) AS ge_count FROM ${KNOWN}`),
+    buildSingleRowQuery(`SELECT COUNT(*) AS ge_count FROM ${KNOWN}`),
     { sql: `DROP TABLE IF EXISTS ${KNOWN}` },
   ]
-  return transaction(base, session, { said, features: ['orphaned-files'] })
+  return buildTransactionScene(base, session, { said, features: ['orphaned-files'] })
 }
 
-function relative(kind: string): string {
+function buildFilePathsSql(kind: string): string {
   return `SELECT f.path AS file_path, f.path_is_relative AS file_relative, table_id
     FROM {M}.ducklake_${kind} f`
 }
@@ -74,9 +83,9 @@ SELECT REPLACE(
 FROM
   (SELECT s.path AS schema_path, t.path AS table_path, file_path, s.path_is_relative AS schema_relative, \
 t.path_is_relative AS table_relative, file_relative FROM (
-    ${relative('data_file')}
+    ${buildFilePathsSql('data_file')}
     UNION ALL
-    ${relative('delete_file')}
+    ${buildFilePathsSql('delete_file')}
   ) AS f
    JOIN {M}.ducklake_table t ON f.table_id = t.table_id
    JOIN {M}.ducklake_schema s ON t.schema_id = s.schema_id) AS r

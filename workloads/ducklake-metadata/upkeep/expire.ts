@@ -1,18 +1,18 @@
 import {
   applyCatalogChanges,
+  buildDeleteByIds,
   type Catalog,
   type Change,
-  deletion,
-  idsIn,
+  filterRowsByIds,
+  getMetadataRows,
   type MetadataRow,
-  rowsOf,
-  withIds,
+  pluckNumbers,
 } from '../catalog/catalog.js'
-import { inlinedDeleteTable } from '../catalog/inlining.js'
-import { timeOf, tuple } from '../catalog/value.js'
-import { scheduledRow } from '../operation.js'
-import { bag, type ClientQuery, ordered } from '../read.js'
-import { type PlanFragment, transaction } from '../steps.js'
+import { getInlinedDeleteTableName } from '../catalog/inlining.js'
+import { formatSnapshotTime, formatValuesTuple } from '../catalog/value.js'
+import { buildScheduledDeletionRow } from '../operation.js'
+import { buildOrderedQuery, buildUnorderedQuery, type ClientQuery } from '../read.js'
+import { buildTransactionScene, type PlanFragment } from '../steps.js'
 
 const TABLE_HOLDERS = [
   ...['table', 'table_stats', 'table_column_stats', 'partition_info', 'partition_column'],
@@ -31,12 +31,12 @@ const FILE_HOLDERS = [
  * Expires old snapshots, never the newest, and deletes everything that no remaining snapshot can
  * see. This creates no snapshot.
  */
-export function expireScene(
+export function buildExpireSnapshotsScene(
   base: Catalog,
   session: string,
   value: number,
 ): PlanFragment | undefined {
-  const old = idsIn(rowsOf(base, 'ducklake_snapshot'), 'snapshot_id').filter(
+  const old = pluckNumbers(getMetadataRows(base, 'ducklake_snapshot'), 'snapshot_id').filter(
     (id) => id !== base.snapshotId,
   )
   const isByTime = value % 4 === 0
@@ -45,19 +45,21 @@ export function expireScene(
   // Since 1.1, the changes of expired snapshots are kept, so that an older transaction can still
   // detect its conflicts.
   const tables = base.spec === '1.0' ? ['snapshot', 'snapshot_changes'] : ['snapshot']
-  const removed = tables.map((name) => deletion(base, `ducklake_${name}`, ['snapshot_id', ids]))
+  const removed = tables.map((name) =>
+    buildDeleteByIds(base, `ducklake_${name}`, ['snapshot_id', ids]),
+  )
   const thinned = applyCatalogChanges(base, removed)
   const dead = findExpiredObjects(thinned)
   const condition = isByTime
-    ? `snapshot_time < '${timeOf(base.snapshotId)}'`
+    ? `snapshot_time < '${formatSnapshotTime(base.snapshotId)}'`
     : `snapshot_id IN (${ids})`
   const said = [
-    ordered(candidates(condition)),
-    bag('SELECT DISTINCT table_id FROM {M}.ducklake_table_stats;'),
+    buildOrderedQuery(buildExpiryCandidatesSql(condition)),
+    buildUnorderedQuery('SELECT DISTINCT table_id FROM {M}.ducklake_table_stats;'),
     ...removed,
     DEAD_TABLES,
-    ...deadFiles(thinned, dead),
-    ...deadTables(thinned, dead.tables),
+    ...buildDeadFileCleanup(thinned, dead),
+    ...buildDeadTableCleanup(thinned, dead.tables),
   ]
   const features = [
     'expire-snapshots',
@@ -65,11 +67,11 @@ export function expireScene(
     ...(dead.tables.length > 0 ? ['expire-table'] : []),
     ...(dead.files.length > 0 ? ['expire-files'] : []),
   ]
-  const rest = uncoveredRows(applyCatalogChanges(base, said))
-  return transaction(base, session, { said: [...said, ...rest], features })
+  const rest = buildDeadRowDeletes(applyCatalogChanges(base, said))
+  return buildTransactionScene(base, session, { said: [...said, ...rest], features })
 }
 
-function candidates(condition: string): string {
+function buildExpiryCandidatesSql(condition: string): string {
   return `
 SELECT snapshot_id, snapshot_time, schema_version, next_file_id, changes_made, author, commit_message, commit_extra_info
 FROM {M}.ducklake_snapshot
@@ -80,7 +82,7 @@ ORDER BY snapshot_id`
 
 const COVERED = 'SELECT snapshot_id FROM {M}.ducklake_snapshot WHERE snapshot_id >= begin_snapshot'
 
-const DEAD_TABLES = bag(`
+const DEAD_TABLES = buildUnorderedQuery(`
 SELECT table_id
 FROM {M}.ducklake_table t
 WHERE end_snapshot IS NOT NULL AND NOT EXISTS (
@@ -104,38 +106,47 @@ interface Dead {
  * data files.
  */
 function findExpiredObjects(catalog: Catalog): Dead {
-  const dead = uncovered(catalog)
-  const versions = rowsOf(catalog, 'ducklake_table')
+  const dead = createDeadRowFilter(catalog)
+  const versions = getMetadataRows(catalog, 'ducklake_table')
   const alive = new Set(versions.filter((row) => !dead(row)).map((row) => row.table_id))
   const gone = versions.filter((row) => !alive.has(row.table_id))
-  const tables = [...new Set(idsIn(gone, 'table_id'))]
+  const tables = [...new Set(pluckNumbers(gone, 'table_id'))]
   const isDead = (row: MetadataRow) => dead(row) || tables.includes(Number(row.table_id))
-  const files = rowsOf(catalog, 'ducklake_data_file').filter(isDead)
+  const files = getMetadataRows(catalog, 'ducklake_data_file').filter(isDead)
   const fileIds = new Set(files.map((row) => row.data_file_id))
-  const deleteFiles = rowsOf(catalog, 'ducklake_delete_file').filter(
+  const deleteFiles = getMetadataRows(catalog, 'ducklake_delete_file').filter(
     (row) => isDead(row) || fileIds.has(row.data_file_id),
   )
   return { tables, files, deleteFiles }
 }
 
-function uncovered(catalog: Catalog): (row: MetadataRow) => boolean {
-  const ids = idsIn(rowsOf(catalog, 'ducklake_snapshot'), 'snapshot_id')
+function createDeadRowFilter(catalog: Catalog): (row: MetadataRow) => boolean {
+  const ids = pluckNumbers(getMetadataRows(catalog, 'ducklake_snapshot'), 'snapshot_id')
   return (row) =>
     row.end_snapshot !== null &&
     !ids.some((id) => id >= Number(row.begin_snapshot) && id < Number(row.end_snapshot))
 }
 
-function deadTables(catalog: Catalog, ids: readonly number[]): readonly ClientQuery[] {
+function buildDeadTableCleanup(catalog: Catalog, ids: readonly number[]): readonly ClientQuery[] {
   if (ids.length === 0) return []
-  const inlined = withIds(rowsOf(catalog, 'ducklake_inlined_data_tables'), 'table_id', ids)
+  const inlined = filterRowsByIds(
+    getMetadataRows(catalog, 'ducklake_inlined_data_tables'),
+    'table_id',
+    ids,
+  )
   const names = `
 SELECT table_name
 FROM {M}.ducklake_inlined_data_tables
 WHERE table_id IN (${ids});`
-  const dropped = [...inlined.map((row) => String(row.table_name)), ...ids.map(inlinedDeleteTable)]
+  const dropped = [
+    ...inlined.map((row) => String(row.table_name)),
+    ...ids.map(getInlinedDeleteTableName),
+  ]
   return [
-    bag(names),
-    ...TABLE_HOLDERS.map((name) => deletion(catalog, `ducklake_${name}`, ['table_id', ids])),
+    buildUnorderedQuery(names),
+    ...TABLE_HOLDERS.map((name) =>
+      buildDeleteByIds(catalog, `ducklake_${name}`, ['table_id', ids]),
+    ),
     ...dropped.map(
       (table): Change => ({
         sql: `DROP TABLE IF EXISTS {M}.${table};`,
@@ -149,7 +160,7 @@ function findDeadFiles(
   kind: 'data_file' | 'delete_file',
   alternatives: readonly string[],
 ): ClientQuery {
-  return bag(`
+  return buildUnorderedQuery(`
 SELECT ${kind}_id, table_id, path, path_is_relative
 FROM {M}.ducklake_${kind}
 WHERE ${alternatives.map((one) => `${one} OR `).join('')} (end_snapshot IS NOT NULL AND NOT EXISTS(
@@ -157,9 +168,12 @@ WHERE ${alternatives.map((one) => `${one} OR `).join('')} (end_snapshot IS NOT N
 ));`)
 }
 
-function deadFiles(catalog: Catalog, { tables, files, deleteFiles }: Dead): readonly ClientQuery[] {
+function buildDeadFileCleanup(
+  catalog: Catalog,
+  { tables, files, deleteFiles }: Dead,
+): readonly ClientQuery[] {
   const ofTables = tables.length > 0 ? [`table_id IN (${tables})`] : []
-  const ids = idsIn(files, 'data_file_id')
+  const ids = pluckNumbers(files, 'data_file_id')
   const ofFiles = ids.length > 0 ? [`data_file_id IN (${ids})`] : []
   return [
     findDeadFiles('data_file', ofTables),
@@ -176,10 +190,12 @@ function removeFiles(
 ): readonly Change[] {
   if (files.length === 0) return []
   const table = 'ducklake_files_scheduled_for_deletion'
-  const rows = files.map((row) => scheduledRow(catalog, row, key))
-  const values = rows.map((row) => tuple(Object.values(row))).join(', ')
+  const rows = files.map((row) => buildScheduledDeletionRow(catalog, row, key))
+  const values = rows.map((row) => formatValuesTuple(Object.values(row))).join(', ')
   return [
-    ...holders.map((name) => deletion(catalog, `ducklake_${name}`, [key, idsIn(files, key)])),
+    ...holders.map((name) =>
+      buildDeleteByIds(catalog, `ducklake_${name}`, [key, pluckNumbers(files, key)]),
+    ),
     {
       sql: `INSERT INTO {M}.${table}\nVALUES ${values};`,
       effects: [{ kind: 'insert', table, rows }],
@@ -187,7 +203,7 @@ function removeFiles(
   ]
 }
 
-function uncoveredRows(catalog: Catalog): readonly Change[] {
+function buildDeadRowDeletes(catalog: Catalog): readonly Change[] {
   const ofViews = catalog.spec === '1.0' ? ['view'] : ['view', 'view_column_tag']
   const definitions = ['schema', ...ofViews, 'tag', 'macro'].map((name): Change => {
     const table = `ducklake_${name}`
@@ -196,26 +212,26 @@ DELETE FROM {M}.${table}
 WHERE end_snapshot IS NOT NULL AND NOT EXISTS(
     ${COVERED} AND snapshot_id < end_snapshot
 );`
-    const rows = rowsOf(catalog, table).filter(uncovered(catalog))
+    const rows = getMetadataRows(catalog, table).filter(createDeadRowFilter(catalog))
     return { sql, effects: [{ kind: 'delete', table, rows }] }
   })
   const left = applyCatalogChanges(catalog, definitions)
   return [
     ...definitions,
-    withoutOwner(left, 'macro_impl', ['macro', 'macro_id']),
-    withoutOwner(left, 'macro_parameters', ['macro', 'macro_id']),
-    withoutOwner(left, 'name_mapping', ['column_mapping', 'mapping_id']),
+    buildOrphanRowDelete(left, 'macro_impl', ['macro', 'macro_id']),
+    buildOrphanRowDelete(left, 'macro_parameters', ['macro', 'macro_id']),
+    buildOrphanRowDelete(left, 'name_mapping', ['column_mapping', 'mapping_id']),
   ]
 }
 
-function withoutOwner(
+function buildOrphanRowDelete(
   catalog: Catalog,
   name: string,
   [owner, key]: readonly [owner: string, key: string],
 ): Change {
   const table = `ducklake_${name}`
-  const owners = new Set(rowsOf(catalog, `ducklake_${owner}`).map((row) => row[key]))
-  const rows = rowsOf(catalog, table).filter((row) => !owners.has(row[key]))
+  const owners = new Set(getMetadataRows(catalog, `ducklake_${owner}`).map((row) => row[key]))
+  const rows = getMetadataRows(catalog, table).filter((row) => !owners.has(row[key]))
   const sql = `
 DELETE FROM {M}.${table} tbl
 WHERE NOT EXISTS (

@@ -2,7 +2,7 @@ import type { WorkloadContext } from '../../../src/building-blocks.js'
 import { NEWER_SCALAR_FORMS, NEWER_SYNTAX_FORMS } from './newer.js'
 import { DELICATE, FRAGILE } from './notes.js'
 import { AGGREGATE_FORMS, SCALAR_FORMS, SYNTAX_FORMS, WINDOW_FORMS } from './table.js'
-import { HOLE, templateOf } from './template.js'
+import { expandOverloadTemplate, HOLE } from './template.js'
 import { QUERY_TYPES, type QueryType } from './types.js'
 
 export interface Form {
@@ -33,7 +33,7 @@ const FAILS_IN_NEWER = /^(?:(?:%|mod|\/\/|divide|division_by_zero) |(?:-|subtrac
 function parseForm(name: string, text: string): Form {
   const end = text.lastIndexOf('~>')
   const [, returns = '-', wide, fault] = /^(.*?)(\*?)([?!]?)$/.exec(text.slice(end + 2)) ?? []
-  const parts = templateOf(name, text.slice(0, end)).split(HOLE)
+  const parts = expandOverloadTemplate(name, text.slice(0, end)).split(HOLE)
   return {
     name,
     isDelicate: DELICATE.test(name),
@@ -88,7 +88,7 @@ const NOT_IN_GRAMMAR = /^(?:<->|<=>|@)$/
 
 export type Looseness = 'approximate' | 'engine'
 
-export function loosenessOf({ name }: Form): Looseness | undefined {
+export function classifyLooseness({ name }: Form): Looseness | undefined {
   if (APPROXIMATE.test(name)) return 'approximate'
   return ENGINE_SPECIFIC.test(name) ? 'engine' : undefined
 }
@@ -117,14 +117,14 @@ const BUNDLED: SharedSql = { missingTypes: new Set(), syntax: new Set() }
 const cache = new WeakMap<SharedSql, Vocabulary>()
 
 /** Returns the functions, syntax and types that both sides support. */
-export function vocabulary(shared: SharedSql = BUNDLED): Vocabulary {
+export function getSharedVocabulary(shared: SharedSql = BUNDLED): Vocabulary {
   const known = cache.get(shared) ?? buildVocabulary(shared)
   cache.set(shared, known)
   return known
 }
 
-export function functionNames(): readonly string[] {
-  const { scalars, aggregates, windows } = vocabulary()
+export function listFunctionNames(): readonly string[] {
+  const { scalars, aggregates, windows } = getSharedVocabulary()
   const names = [...scalars, ...aggregates, ...windows].map(([form]) => form?.name ?? '')
   return [...new Set(names)].filter((name) => /^[a-z]\w*$/i.test(name))
 }
@@ -149,10 +149,11 @@ function buildVocabulary({ missingTypes, functions, syntax: probed }: SharedSql)
     aggregates: readShared(AGGREGATE_FORMS, functions),
     windows: readShared(WINDOW_FORMS),
     // Real queries consist mostly of CASE, comparisons and casts, so syntax counts three times.
-    returning: indexByType([...scalars, ...syntax, ...syntax, ...syntax], ({ returns = '' }) => [
-      returns,
-    ]),
-    accepting: indexByType([...scalars, ...syntax], ({ holes }) => holes),
+    returning: indexFormsByType(
+      [...scalars, ...syntax, ...syntax, ...syntax],
+      ({ returns = '' }) => [returns],
+    ),
+    accepting: indexFormsByType([...scalars, ...syntax], ({ holes }) => holes),
     types: [...QUERY_TYPES.values()].filter(({ key }) => hasType(key)),
   }
 }
@@ -160,13 +161,13 @@ function buildVocabulary({ missingTypes, functions, syntax: probed }: SharedSql)
 function isNestable(form: Form): boolean {
   return (
     form.returns !== undefined &&
-    !loosenessOf(form) &&
+    !classifyLooseness(form) &&
     !NOT_IN_GRAMMAR.test(form.name) &&
     !form.isDelicate
   )
 }
 
-function indexByType(
+function indexFormsByType(
   all: Forms,
   getTypes: (form: Form) => readonly string[],
 ): ReadonlyMap<string, Forms> {

@@ -6,7 +6,7 @@ export const HOLE = /\{([a-z]\w*(?:\[\d?\])*)\}/g
  * that starts with `=` is already a template, in which `%(` stands for `name(` and `%%` for the
  * name.
  */
-export function templateOf(name: string, form: string): string {
+export function expandOverloadTemplate(name: string, form: string): string {
   if (form.startsWith('=')) return form.slice(1).replace('%(', `${name}(`).replace('%%', name)
   const holes = form === '' ? [] : form.split(',').map((key) => `{${key}}`)
   if (/^\w+$/.test(name)) return `${name}(${holes.join(', ')})`

@@ -163,7 +163,7 @@ const TYPES: readonly (readonly [
  * Formats a value with a cast to its type. Numbers are quoted, because `-128::TINYINT` would cast
  * 128 before negating it.
  */
-export function literalOf({ sql }: QueryType, value: string): string {
+export function formatCastLiteral({ sql }: QueryType, value: string): string {
   return /^-?\d/.test(value) ? `'${value}'::${sql}` : `${value}::${sql}`
 }
 

@@ -1,6 +1,6 @@
 import { type Dice, reach } from '../../../src/building-blocks.js'
 import { drawBlock, ROWS_MAX } from '../blocks.js'
-import { newDraft, scopeIn } from '../draft.js'
+import { buildWorldScope, createQueryDraft } from '../draft.js'
 import { drawCondition, drawExpression, wrapInTry } from '../expressions.js'
 import { type Column, sendChange, type Table, tryChange, type World } from '../world.js'
 
@@ -10,7 +10,7 @@ export function createViewOrMacro(world: World, dice: Dice): void {
 }
 
 function createView(world: World, dice: Dice): void {
-  const block = drawBlock(newDraft(world, dice), 1)
+  const block = drawBlock(createQueryDraft(world, dice), 1)
   if (block.rows > ROWS_MAX) return
   reach(world, 'view')
   const name = `v${world.views.length}`
@@ -28,7 +28,7 @@ function createMacro(world: World, dice: Dice): void {
   const types = [dice.pick(PARAMETERS), dice.pick(PARAMETERS)]
   const names = types.map((type, at) => ({ sql: `p${at}`, type, hasEdges: false }))
   const returns = dice.pick(['i32', 'text', 'bool', 'date', 'i32[]'])
-  const body = wrapInTry(drawExpression(returns, scopeIn(world, names), 2, dice))
+  const body = wrapInTry(drawExpression(returns, buildWorldScope(world, names), 2, dice))
   const kind = world.isTemporary ? 'TEMP MACRO' : 'MACRO'
   tryChange(world, `CREATE ${kind} ${name}(p0, p1) AS ${body}`)
   world.macros.push({
@@ -45,20 +45,20 @@ function createMacro(world: World, dice: Dice): void {
  * Updates, deletes or inserts rows in a random table, so that queries read more than the result of
  * a single INSERT.
  */
-export function changeRows(world: World, dice: Dice): void {
+export function addRandomRowChange(world: World, dice: Dice): void {
   const table = dice.pick(world.tables)
-  const act = dice.pick([update, update, remove, insertAgain])
+  const act = dice.pick([addRandomUpdate, addRandomUpdate, addRandomDelete, insertAgain])
   act(world, table, dice)
 }
 
-function update(world: World, table: Table, dice: Dice): void {
+function addRandomUpdate(world: World, table: Table, dice: Dice): void {
   if (table.changeable.length === 0) return
   const name = dice.pick(table.changeable)
   const at = table.columns.findIndex(({ sql }) => sql === name)
   const column = table.columns[at]
   if (!column) return
   reach(world, 'update')
-  const scope = scopeIn(world, table.columns)
+  const scope = buildWorldScope(world, table.columns)
   const value = drawExpression(column.type, scope, 2, dice)
   const condition = dice.chance(1, 3) ? drawCondition(scope, 1, dice) : drawRowFilter(table, dice)
   tryChange(
@@ -69,9 +69,9 @@ function update(world: World, table: Table, dice: Dice): void {
   table.columns = table.columns.with(at, changed)
 }
 
-function remove(world: World, table: Table, dice: Dice): void {
+function addRandomDelete(world: World, table: Table, dice: Dice): void {
   reach(world, 'delete')
-  const more = drawCondition(scopeIn(world, table.columns), 2, dice)
+  const more = drawCondition(buildWorldScope(world, table.columns), 2, dice)
   tryChange(world, `DELETE FROM ${table.name} WHERE ${drawRowFilter(table, dice)} AND ${more}`)
 }
 

@@ -1,5 +1,5 @@
 import { type Dice, reach } from '../../../src/building-blocks.js'
-import { literalOf, QUERY_TYPES, type QueryType } from '../functions/types.js'
+import { formatCastLiteral, QUERY_TYPES, type QueryType } from '../functions/types.js'
 import { drawSome } from '../swarm.js'
 import { type Column, sendChange, type World } from '../world.js'
 
@@ -84,7 +84,7 @@ function createTable(world: World, { index, types, hasKey }: TableLayout, dice: 
   ]
   const kind = world.isTemporary ? 'TEMP TABLE' : 'TABLE'
   sendChange(world, `CREATE ${kind} ${name} (${definitions.join(', ')})`)
-  const rows = fill(world, { name, columns, hasKey, index }, dice)
+  const rows = fillTable(world, { name, columns, hasKey, index }, dice)
   const key: Column = { sql: 'k', type: 'i32', hasEdges: false }
   world.tables.push({
     name,
@@ -104,15 +104,15 @@ function createTable(world: World, { index, types, hasKey }: TableLayout, dice: 
 }
 
 /** Names a column after its type, so that NATURAL JOIN and USING find matching columns across tables. */
-function columnName({ key }: QueryType): string {
+function deriveColumnName({ key }: QueryType): string {
   return key === 'i32' ? 'j' : `c_${key.replaceAll('[]', 's').replaceAll(/\W/g, '_')}`
 }
 
 function drawColumn(type: QueryType, dice: Dice): DrawnColumn {
-  const sql = columnName(type)
+  const sql = deriveColumnName(type)
   const hasEdges = type.edges.length > 0 && dice.chance(1, 4)
   const isNullable = dice.chance(4, 5)
-  const values = valuesOf(type, hasEdges, isNullable)
+  const values = listColumnLiterals(type, hasEdges, isNullable)
   const constraint = isNullable ? '' : ' NOT NULL'
   return {
     sql,
@@ -129,10 +129,14 @@ const PLAIN = /^(?:bool|i32|i64|f64|dec|text|blob|uuid|date|ts|tstz|time|i32\[\]
 
 const known = new Map<string, readonly string[]>()
 
-function valuesOf(type: QueryType, hasEdges: boolean, isNullable: boolean): readonly string[] {
+function listColumnLiterals(
+  type: QueryType,
+  hasEdges: boolean,
+  isNullable: boolean,
+): readonly string[] {
   const key = `${type.key} ${hasEdges} ${isNullable}`
-  const usual = type.usual.map((one) => (PLAIN.test(type.key) ? one : literalOf(type, one)))
-  const edges = hasEdges ? type.edges.map((one) => literalOf(type, one)) : []
+  const usual = type.usual.map((one) => (PLAIN.test(type.key) ? one : formatCastLiteral(type, one)))
+  const edges = hasEdges ? type.edges.map((one) => formatCastLiteral(type, one)) : []
   const all = [...usual, ...edges]
   const values = known.get(key) ?? [...all, ...(isNullable ? ['NULL'] : [])]
   known.set(key, values)
@@ -144,7 +148,11 @@ interface TableToFill extends Omit<TableLayout, 'types'> {
   readonly columns: readonly DrawnColumn[]
 }
 
-function fill(world: World, { name, columns, hasKey, index }: TableToFill, dice: Dice): number {
+function fillTable(
+  world: World,
+  { name, columns, hasKey, index }: TableToFill,
+  dice: Dice,
+): number {
   if (index > 0 && dice.chance(1, 10)) {
     reach(world, 'empty-table')
     return 0

@@ -1,10 +1,10 @@
 import { type Comparison, type Dice, type Parameter, reach } from '../../../src/building-blocks.js'
 import { ROWS_MAX } from '../blocks.js'
-import { newDraft, scopeIn } from '../draft.js'
+import { buildWorldScope, createQueryDraft } from '../draft.js'
 import { drawCondition, drawExpression, type Named, wrapInTry } from '../expressions.js'
 import { QUERY_TYPES } from '../functions/types.js'
 import { drawKeyedSource } from '../relations.js'
-import { BAG, execute, ONE_ROW, TOTAL, type World } from '../world.js'
+import { addPreparedExecution, BAG, ONE_ROW, TOTAL, type World } from '../world.js'
 
 /** Types with an unambiguous text format, so that any client can send them as parameters. */
 const TYPES = ['i32', 'text', 'date', 'dec', 'i64', 'bool']
@@ -17,7 +17,7 @@ export function sendPreparedQuery(world: World, dice: Dice): void {
   else reach(world, 'parameters')
   const query = known ?? drawQuery(world, dice)
   if (!known) world.prepared.push(query)
-  execute(world, query, dice)
+  addPreparedExecution(world, query, dice)
 }
 
 function drawQuery(world: World, dice: Dice): World['prepared'][number] {
@@ -25,10 +25,10 @@ function drawQuery(world: World, dice: Dice): World['prepared'][number] {
   const parameters = types.map((type, at): Named => {
     return { sql: `$${at + 1}::${QUERY_TYPES.get(type)?.sql}`, type, hasEdges: false }
   })
-  const draft = newDraft(world, dice)
+  const draft = createQueryDraft(world, dice)
   const from = drawKeyedSource(draft)
   const [key = ''] = from.keys ?? []
-  const scope = scopeIn(world, [...from.columns, ...parameters])
+  const scope = buildWorldScope(world, [...from.columns, ...parameters])
   const value = wrapInTry(drawExpression(dice.pick(TYPES), scope, 2, dice))
   const uses = parameters.map(({ sql }, at) => `${sql} AS p${at}`)
   const condition = drawCondition(scope, 1, dice)
@@ -45,11 +45,11 @@ function drawQuery(world: World, dice: Dice): World['prepared'][number] {
     session: dice.pick(world.script.sessions).name,
     sql: `SELECT ${list} FROM ${from.sql} WHERE ${condition}${order}`,
     compare,
-    values: (again) => types.map((type) => parameter(type, again)),
+    values: (again) => types.map((type) => drawParameter(type, again)),
   }
 }
 
-function parameter(type: string, dice: Dice): Parameter {
+function drawParameter(type: string, dice: Dice): Parameter {
   const known = QUERY_TYPES.get(type)
   const value = dice.chance(1, 8) ? null : dice.pick(known?.usual ?? [])
   const text = value?.startsWith("'") ? value.slice(1, -1).replaceAll("''", "'") : value

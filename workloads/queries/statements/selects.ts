@@ -9,8 +9,22 @@ import {
 import { UNUSUAL_NAMES } from '../../unusual-names.js'
 import { drawBlock, ROWS_MAX } from '../blocks.js'
 import { drawTest, drawWhere } from '../conditions.js'
-import { type Block, type Draft, nameItems, newDraft, recordFeature, scopeIn } from '../draft.js'
-import { drawCallOn, drawFormCall, drawItem, guard, type Item, wrapInTry } from '../expressions.js'
+import {
+  aliasSelectItems,
+  type Block,
+  buildWorldScope,
+  createQueryDraft,
+  type Draft,
+  recordFeature,
+} from '../draft.js'
+import {
+  drawCallOn,
+  drawFormCall,
+  drawItem,
+  type Item,
+  wrapInTry,
+  wrapInTryKeepingType,
+} from '../expressions.js'
 import { isExact } from '../functions/types.js'
 import { drawGrouping } from '../grouping.js'
 import { drawFrom, drawKeyedSource } from '../relations.js'
@@ -27,11 +41,11 @@ const DEPTHS = [0, 1, 1, 1, 2, 2, 3]
 const LIBM_TOLERANCE: CellRule = { ulps: 16 }
 
 /** Calls random functions on the rows of a table. */
-export function queryFunctions(world: World, dice: Dice): void {
-  const draft = newDraft(world, dice)
+export function addFunctionCallQuery(world: World, dice: Dice): void {
+  const draft = createQueryDraft(world, dice)
   recordFeature(draft, 'functions')
   const from = drawKeyedSource(draft)
-  const scope = scopeIn(world, from.columns)
+  const scope = buildWorldScope(world, from.columns)
   const count = 1 + dice.below(ITEMS_MAX)
   const items = Array.from({ length: count }, () => drawItem(scope, dice.below(3), dice))
   const names = drawNames(draft, items)
@@ -40,7 +54,7 @@ export function queryFunctions(world: World, dice: Dice): void {
   const where =
     from.rows > ROWS_MAX ? ` WHERE ${key} % 97 = ${dice.below(9)}` : drawWhere(draft, from, 0)
   const sql = `SELECT ${key} AS x0, ${list} FROM ${from.sql}${where}`
-  const columns = rulesOf(items)
+  const columns = buildLooseColumnRules(items)
   const isOrdered = dice.chance(1, 3)
   const order = isOrdered ? ` ORDER BY ${key}` : ''
   sendRead(world, dice, `${sql}${order}`, { ...(isOrdered ? TOTAL : BAG), columns })
@@ -55,7 +69,7 @@ function drawNames(draft: Draft, items: readonly Item[]): readonly string[] {
   return names.map(quoteIdentifier)
 }
 
-function rulesOf(items: readonly Item[]): readonly ColumnRule[] {
+function buildLooseColumnRules(items: readonly Item[]): readonly ColumnRule[] {
   return items.flatMap(({ looseness }, at) => {
     if (!looseness) return []
     return [{ index: at + 1, rule: looseness === 'approximate' ? LIBM_TOLERANCE : 'presence' }]
@@ -66,18 +80,18 @@ function rulesOf(items: readonly Item[]): readonly ColumnRule[] {
  * Calls functions on the columns of any relation and tests their results. Optimizers fold such tests
  * using the range and nullability that they derive for each function.
  */
-export function queryColumnFunctions(world: World, dice: Dice): void {
-  const draft = newDraft(world, dice)
+export function addColumnFunctionQuery(world: World, dice: Dice): void {
+  const draft = createQueryDraft(world, dice)
   recordFeature(draft, 'column-functions')
   const from = drawFrom(draft, dice.pick([0, 0, 1]))
-  const scope = scopeIn(world, from.columns)
+  const scope = buildWorldScope(world, from.columns)
   const byType = [...scope.byType.values()]
   const items = Array.from({ length: 2 + dice.below(CALLS_MAX - 1) }, () => {
-    const call = guard(drawCallOn(dice.pick(dice.pick(byType)), scope, dice))
+    const call = wrapInTryKeepingType(drawCallOn(dice.pick(dice.pick(byType)), scope, dice))
     if (dice.chance(1, 3)) return call
     return { sql: `(${drawTest(draft, call, from.columns)})`, type: 'bool', hasEdges: false }
   })
-  const { list, columns } = nameItems(items)
+  const { list, columns } = aliasSelectItems(items)
   sendBlock(draft, {
     sql: `SELECT ${list} FROM ${from.sql}`,
     columns,
@@ -86,16 +100,16 @@ export function queryColumnFunctions(world: World, dice: Dice): void {
   })
 }
 
-export function queryRandomBlock(world: World, dice: Dice): void {
-  const draft = newDraft(world, dice)
+export function addRandomQuery(world: World, dice: Dice): void {
+  const draft = createQueryDraft(world, dice)
   sendBlock(draft, drawBlock(draft, dice.pick(DEPTHS)))
 }
 
 function sendBlock(draft: Draft, block: Block): void {
-  sendRead(draft.world, draft.dice, ...withOrder(draft, block))
+  sendRead(draft.world, draft.dice, ...chooseOrderAndComparison(draft, block))
 }
 
-function withOrder(
+function chooseOrderAndComparison(
   draft: Draft,
   { sql, keys, rows, columns, isSorted }: Block,
 ): [string, Comparison] {
@@ -128,8 +142,8 @@ function withOrder(
  * Queries random aggregates. Those that depend on row order or summation order are compared with a
  * looser rule.
  */
-export function queryAggregates(world: World, dice: Dice): void {
-  const draft = newDraft(world, dice)
+export function addAggregateQuery(world: World, dice: Dice): void {
+  const draft = createQueryDraft(world, dice)
   const from = drawFrom(draft, dice.below(2))
   const where = drawWhere(draft, from, 1)
   const { items, clause, keys } = drawGrouping(draft, from, { isExact: false, allowsAll: true })
@@ -146,7 +160,7 @@ export function queryAggregates(world: World, dice: Dice): void {
  * Reads the key and two random columns of every row of the largest table, which may span several
  * DuckDB vectors.
  */
-export function queryWholeTable(world: World, dice: Dice): void {
+export function addWholeTableQuery(world: World, dice: Dice): void {
   const [table] = world.tables.toSorted((one, other) => other.rows - one.rows)
   if (!table?.keys) return
   reach(world, 'whole-table')
@@ -154,11 +168,11 @@ export function queryWholeTable(world: World, dice: Dice): void {
   sendRead(world, dice, `SELECT k, ${columns.join(', ')} FROM ${table.name} ORDER BY k`, TOTAL)
 }
 
-export function queryMacros(world: World, dice: Dice): void {
+export function addMacroQuery(world: World, dice: Dice): void {
   if (world.macros.length === 0) return
-  const draft = newDraft(world, dice)
+  const draft = createQueryDraft(world, dice)
   const from = drawKeyedSource(draft)
-  const scope = scopeIn(world, from.columns)
+  const scope = buildWorldScope(world, from.columns)
   const calls = [0, 1].map(() => wrapInTry(drawFormCall(dice.pick(world.macros), scope, 1, dice)))
   const [key = ''] = from.keys ?? []
   const sql = `SELECT ${key} AS x0, ${calls.join(' AS x1, ')} AS x2 FROM ${from.sql}`

@@ -1,36 +1,36 @@
 import type { Dice } from '../../../src/building-blocks.js'
 import { drawBlock, ROWS_MAX } from '../blocks.js'
 import { drawWhere } from '../conditions.js'
-import { type Draft, newDraft, recordFeature, scopeIn } from '../draft.js'
+import { buildWorldScope, createQueryDraft, type Draft, recordFeature } from '../draft.js'
 import { drawCondition, drawExpression, wrapInTry } from '../expressions.js'
 import { isExact } from '../functions/types.js'
 import { drawKeyedSource, SMALL_ROWS_MAX } from '../relations.js'
 import { BAG, ONE_ROW, sendRead, type Table, TOTAL, type World } from '../world.js'
 
 /** Sends a query form that is specific to DuckDB or cannot be nested in other queries. */
-export function querySpecialForm(world: World, dice: Dice): void {
+export function addSpecialFormQuery(world: World, dice: Dice): void {
   const kinds = [
-    queryUnnest,
-    querySample,
-    queryRowid,
-    queryImplicitJoin,
-    queryImplicitJoin,
-    queryStarExpression,
-    queryStarExpression,
-    queryDescription,
+    addUnnestQuery,
+    addTableSampleQuery,
+    addRowidQuery,
+    addImplicitJoinQuery,
+    addImplicitJoinQuery,
+    addStarExpressionQuery,
+    addStarExpressionQuery,
+    addDescribeOrExplainQuery,
   ]
-  dice.pick(kinds)(newDraft(world, dice))
+  dice.pick(kinds)(createQueryDraft(world, dice))
 }
 
 function isSmall({ rows }: { readonly rows: number }): boolean {
   return rows <= SMALL_ROWS_MAX
 }
 
-function queryUnnest(draft: Draft): void {
+function addUnnestQuery(draft: Draft): void {
   const { world, dice } = draft
   recordFeature(draft, 'unnest')
   const from = drawKeyedSource(draft)
-  const scope = scopeIn(world, from.columns)
+  const scope = buildWorldScope(world, from.columns)
   const type = dice.pick(['struct', 'i32[][]'])
   const list = wrapInTry(drawExpression(type, scope, 2, dice))
   const [key] = from.keys ?? []
@@ -40,7 +40,7 @@ function queryUnnest(draft: Draft): void {
 }
 
 /** Samples either all rows or none, so that the result is deterministic. */
-function querySample(draft: Draft): void {
+function addTableSampleQuery(draft: Draft): void {
   const { world, dice } = draft
   recordFeature(draft, 'sample')
   const { name, columns } = dice.pick(world.tables)
@@ -48,16 +48,16 @@ function querySample(draft: Draft): void {
   const method = size.endsWith('%') ? dice.pick(['bernoulli', 'system']) : 'reservoir'
   const sample = `TABLESAMPLE ${method}(${size}) REPEATABLE (${dice.below(100)})`
   const list = `count(*) AS n, count(${dice.pick(columns).sql}) AS m`
-  const condition = drawCondition(scopeIn(world, columns), 2, dice)
+  const condition = drawCondition(buildWorldScope(world, columns), 2, dice)
   sendRead(world, dice, `SELECT ${list} FROM ${name} ${sample} WHERE ${condition}`, ONE_ROW)
 }
 
 /** Row ids are nondeterministic, so these queries rely only on their being unique. */
-function queryRowid(draft: Draft): void {
+function addRowidQuery(draft: Draft): void {
   const { world, dice } = draft
   recordFeature(draft, 'rowid')
   const { name, columns } = dice.pick(world.tables)
-  const condition = drawCondition(scopeIn(world, columns), 2, dice)
+  const condition = drawCondition(buildWorldScope(world, columns), 2, dice)
   const some = `SELECT rowid FROM ${name} WHERE ${condition}`
   const kinds = [
     `SELECT count(DISTINCT rowid) AS n, count(*) AS m FROM ${name} WHERE ${condition}`,
@@ -71,7 +71,7 @@ function queryRowid(draft: Draft): void {
  * Sends a NATURAL, USING or POSITIONAL join. The inputs are sorted for POSITIONAL, and have two
  * columns otherwise.
  */
-function queryImplicitJoin(draft: Draft): void {
+function addImplicitJoinQuery(draft: Draft): void {
   const { world, dice } = draft
   const small = world.tables.filter(isSmall)
   if (small.length === 0) return
@@ -111,11 +111,11 @@ function queryImplicitJoin(draft: Draft): void {
 }
 
 /** Selects columns with `* EXCLUDE`, `* REPLACE`, `* RENAME` or `COLUMNS()`. */
-function queryStarExpression(draft: Draft): void {
+function addStarExpressionQuery(draft: Draft): void {
   const { world, dice } = draft
   const { name, columns, rows }: Table = dice.pick(world.tables)
   const [one, other] = [dice.pick(columns), dice.pick(columns.filter(isExact))]
-  const value = wrapInTry(drawExpression(other.type, scopeIn(world, columns), 1, dice))
+  const value = wrapInTry(drawExpression(other.type, buildWorldScope(world, columns), 1, dice))
   const [feature, list] = dice.pick([
     ['star-exclude', `* EXCLUDE (${one.sql})`],
     ['star-replace', `* REPLACE (${value} AS ${other.sql})`],
@@ -134,7 +134,7 @@ function queryStarExpression(draft: Draft): void {
  * Sends DESCRIBE, SUMMARIZE or EXPLAIN for a query. A query plan is engine-specific, so only its
  * result columns are compared.
  */
-function queryDescription(draft: Draft): void {
+function addDescribeOrExplainQuery(draft: Draft): void {
   const { world, dice } = draft
   const verb = dice.pick(['DESCRIBE', 'SUMMARIZE', 'EXPLAIN', 'EXPLAIN ANALYZE'])
   recordFeature(draft, verb.toLowerCase().replace(' ', '-'))

@@ -26,7 +26,7 @@ function isExact({ columns }: Table, name: string): boolean {
 
 const DIRECTIONS = ['', '', ' DESC', ' ASC NULLS FIRST', ' DESC NULLS LAST']
 
-export function queryOrderBy(world: World, dice: Dice): void {
+export function addOrderByQuery(world: World, dice: Dice): void {
   const drawn = drawColumns(world, dice)
   if (!drawn) return
   const { table, by, other } = drawn
@@ -45,7 +45,7 @@ export function queryOrderBy(world: World, dice: Dice): void {
   sendRead(world, dice, `SELECT ${by}, k FROM ${table} ORDER BY ${order}`)
 }
 
-export function queryLimit(world: World, dice: Dice): void {
+export function addLimitQuery(world: World, dice: Dice): void {
   const drawn = drawColumns(world, dice)
   if (!drawn) return
   const { table, by, other } = drawn
@@ -72,7 +72,7 @@ export function queryLimit(world: World, dice: Dice): void {
   dice.pick(kinds)()
 }
 
-export function queryOrderDependentAggregate(world: World, dice: Dice): void {
+export function addOrderDependentAggregate(world: World, dice: Dice): void {
   const drawn = drawColumns(world, dice)
   if (!drawn?.isExact) return
   const { table, by } = drawn
@@ -92,7 +92,7 @@ export function queryOrderDependentAggregate(world: World, dice: Dice): void {
   sendRead(world, dice, `SELECT ${by}, ${call} AS x FROM ${table} GROUP BY ${by}`)
 }
 
-export function queryDistinctOn(world: World, dice: Dice): void {
+export function addDistinctOnQuery(world: World, dice: Dice): void {
   const drawn = drawColumns(world, dice)
   if (!drawn?.isExact) return
   const { table, by } = drawn

@@ -1,34 +1,39 @@
 import type { AlterTableCmd, AlterTableStmt, ColumnDef, Constraint } from 'libpg-query'
-import { type Column, editColumn, printColumn, readType } from './columns.js'
+import { type Column, printColumn, readType, translateColumnDefinition } from './columns.js'
 import { printColumnList, readConstraint, type TableConstraint } from './constraints.js'
 import type { Context } from './context.js'
-import { editDefault } from './defaults.js'
+import { makeDefaultDeterministic } from './defaults.js'
 import { dropIndex, OMITTED_OBJECT } from './indexes.js'
-import { identifier } from './names.js'
+import { quoteIfNeeded } from './names.js'
 import { printCreateIndex, type Redefinition, redefineTable } from './redefine.js'
 import {
   createSequence,
   dropSequence,
-  nextValue,
-  sequenceName,
-  sequenceOptions,
+  printNextvalCall,
+  resolveSequenceName,
+  translateSequenceOptions,
 } from './sequences.js'
 import {
-  as,
   type DialectTexts,
   joinTexts,
   type Range,
   type Source,
   type Translation,
+  unwrapNode,
 } from './source.js'
 import { changeColumn, type Index, type Table } from './tables.js'
 import { findUnsupported } from './unsupported.js'
 
 /** Translates each action of an ALTER TABLE separately, because DuckDB takes one at a time. */
-export function alterTable(source: Source, node: AlterTableStmt, context: Context): Translation {
+export function translateAlterTable(
+  source: Source,
+  node: AlterTableStmt,
+  context: Context,
+): Translation {
   const begin = source.nameEnd(source.at(node.relation?.location))
   return source.parts(begin - 1, source.tokens.length).flatMap((range, at) => {
-    const cmd = node.objtype === 'OBJECT_TABLE' ? as('AlterTableCmd', node.cmds?.[at]) : undefined
+    const cmd =
+      node.objtype === 'OBJECT_TABLE' ? unwrapNode('AlterTableCmd', node.cmds?.[at]) : undefined
     const words = source.tokens.slice(range.from, range.from + 2).map(({ text }) => text)
     const translation = cmd && new Action(source, { ...range, node, cmd }, context).translate()
     return translation ?? `only PostgreSQL has ${words.join(' ').toUpperCase()}`
@@ -63,7 +68,7 @@ class Action {
     const { node, cmd } = place
     this.table = context.tables.find(node.relation)
     this.written = source.name(node.relation?.location)
-    const name = cmd.name ?? as('ColumnDef', cmd.def)?.colname ?? ''
+    const name = cmd.name ?? unwrapNode('ColumnDef', cmd.def)?.colname ?? ''
     this.column = this.table?.columns.find((one) => one.name.toLowerCase() === name.toLowerCase())
     this.name = this.column?.name ?? name
   }
@@ -71,7 +76,10 @@ class Action {
   /** Returns undefined for an action without an equivalent. */
   translate(): Translation | undefined {
     const { subtype, def } = this.place.cmd
-    const [constraint = {}, column = {}] = [as('Constraint', def), as('ColumnDef', def)]
+    const [constraint = {}, column = {}] = [
+      unwrapNode('Constraint', def),
+      unwrapNode('ColumnDef', def),
+    ]
     switch (subtype) {
       case 'AT_AddColumn':
         return this.addColumn(column)
@@ -101,7 +109,7 @@ class Action {
   /** DuckDB adds a column with a default, but without constraints. */
   private addColumn(def: ColumnDef): Translation {
     const { source, place, context, table } = this
-    const { column, constraints } = editColumn(
+    const { column, constraints } = translateColumnDefinition(
       source,
       { def, to: place.to, relation: place.node.relation },
       context,
@@ -173,7 +181,7 @@ class Action {
       // DuckDB has one type for text of any length, so it gets a statement that changes no data.
       const { sql, postgres = sql } = this.printAsWritten()
       const statements = [
-        { sql: `COMMENT ON COLUMN ${this.written}.${identifier(name)} IS NULL`, postgres },
+        { sql: `COMMENT ON COLUMN ${this.written}.${quoteIfNeeded(name)} IS NULL`, postgres },
       ]
       return this.applyToColumn(type, { method: 'direct', statements })
     }
@@ -184,9 +192,9 @@ class Action {
   private changeDefault(): Translation {
     const { source, place, name, context } = this
     const expression = place.cmd.def
-    const sequence = { name: sequenceName(place.node.relation, name), options: '' }
+    const sequence = { name: resolveSequenceName(place.node.relation, name), options: '' }
     const change = expression
-      ? editDefault(
+      ? makeDefaultDeterministic(
           source,
           { ...place, expression, sequence, type: this.column?.type ?? '' },
           context,
@@ -197,16 +205,16 @@ class Action {
 
   private addIdentity({ options }: Constraint): Translation {
     const sequence = {
-      name: sequenceName(this.place.node.relation, this.name, options),
-      options: sequenceOptions(this.source, options, this.place.to - 1),
+      name: resolveSequenceName(this.place.node.relation, this.name, options),
+      options: translateSequenceOptions(this.source, options, this.place.to - 1),
     }
-    return this.setDefault({ sequence, default: { sql: nextValue(sequence) } })
+    return this.setDefault({ sequence, default: { sql: printNextvalCall(sequence) } })
   }
 
   private setDefault(change: Pick<Column, 'default' | 'sequence'>): Translation {
     const verb = change.default ? 'SET' : 'DROP'
     const statements = [
-      this.print(`ALTER COLUMN ${identifier(this.name)} ${verb} DEFAULT`, change.default),
+      this.print(`ALTER COLUMN ${quoteIfNeeded(this.name)} ${verb} DEFAULT`, change.default),
     ]
     return [
       ...(change.sequence ? [createSequence(change.sequence)] : []),

@@ -1,11 +1,16 @@
 import type { CollateClause, ColumnDef, Constraint, RangeVar, TypeName } from 'libpg-query'
 import { omitConstraint, readConstraint, type TableConstraint } from './constraints.js'
 import type { Context } from './context.js'
-import { editDefault } from './defaults.js'
-import { namesIn } from './names.js'
-import { nextValue, type Sequence, sequenceName, sequenceOptions } from './sequences.js'
-import { as, type DialectTexts, joinTexts, type Range, type Source } from './source.js'
-import { endOfType } from './types.js'
+import { makeDefaultDeterministic } from './defaults.js'
+import { extractNameParts } from './names.js'
+import {
+  printNextvalCall,
+  resolveSequenceName,
+  type Sequence,
+  translateSequenceOptions,
+} from './sequences.js'
+import { type DialectTexts, joinTexts, type Range, type Source, unwrapNode } from './source.js'
+import { findTypeEnd } from './types.js'
 
 interface ColumnType {
   /** The translated type. */
@@ -40,15 +45,15 @@ interface ColumnDefinition {
 }
 
 /** Translates a column definition in place, and returns what it defines. */
-export function editColumn(
+export function translateColumnDefinition(
   source: Source,
   { def, to, relation }: ColumnPlace,
   context: Context,
 ): ColumnDefinition {
   const { typeName = {}, colname: name = '' } = def
-  const typeEnd = endOfType(source, typeName)
-  const clauses = clausesOf(source, def, to)
-  const sequence = { name: sequenceName(relation, name), options: '' }
+  const typeEnd = findTypeEnd(source, typeName)
+  const clauses = listColumnClauses(source, def, to)
+  const sequence = { name: resolveSequenceName(relation, name), options: '' }
   const saysNotNull = clauses.some(({ constraint }) =>
     /NOTNULL|PRIMARY/.test(constraint?.contype ?? ''),
   )
@@ -59,10 +64,10 @@ export function editColumn(
     ...readType(source, typeName),
   }
   const numberBy = (own: Sequence): string => {
-    column = { ...column, sequence: own, default: { sql: nextValue(own) }, isRequired: true }
-    return `DEFAULT ${nextValue(own)}${saysNotNull ? '' : ' NOT NULL'}`
+    column = { ...column, sequence: own, default: { sql: printNextvalCall(own) }, isRequired: true }
+    return `DEFAULT ${printNextvalCall(own)}${saysNotNull ? '' : ' NOT NULL'}`
   }
-  if (/^(?:small|big)?serial[248]?$/.test(namesIn(typeName.names).at(-1) ?? ''))
+  if (/^(?:small|big)?serial[248]?$/.test(extractNameParts(typeName.names).at(-1) ?? ''))
     source.insert(typeEnd, ` ${numberBy(sequence)}`)
   // STORAGE and COMPRESSION precede the other clauses.
   source.replace({ from: typeEnd, to: clauses[0]?.from ?? to }, '')
@@ -77,11 +82,11 @@ export function editColumn(
       column = { ...column, collation: source.written(range).sql }
     else if (!constraint || omitConstraint(constraint, context)) source.replace(range, '')
     else if (constraint.contype === 'CONSTR_IDENTITY') {
-      const options = sequenceOptions(source, constraint.options, range.to - 1)
+      const options = translateSequenceOptions(source, constraint.options, range.to - 1)
       source.replace(range, numberBy({ ...sequence, options }))
     } else if (constraint.contype === 'CONSTR_DEFAULT') {
       const place = { ...range, expression: constraint.raw_expr, type: column.type, sequence }
-      column = { ...column, ...editDefault(source, place, context) }
+      column = { ...column, ...makeDefaultDeterministic(source, place, context) }
     } else if (constraint.contype === 'CONSTR_GENERATED') {
       if (source.word(range.to - 1) === 'STORED')
         source.replace({ from: range.to - 1, to: range.to }, '', 'duckdb')
@@ -92,9 +97,9 @@ export function editColumn(
 }
 
 export function readType(source: Source, type: TypeName): ColumnType {
-  const name = namesIn(type.names).at(-1)
+  const name = extractNameParts(type.names).at(-1)
   return {
-    type: source.written({ from: source.at(type.location), to: endOfType(source, type) }).sql,
+    type: source.written({ from: source.at(type.location), to: findTypeEnd(source, type) }).sql,
     isList: type.arrayBounds !== undefined,
     isBytes: name === 'bytea',
     hasZone: name === 'timestamptz',
@@ -112,7 +117,7 @@ const DUCKDB_COLLATION = /^(?:nocase|noaccent|nfc|[a-z]{2}(?:_[a-z]{2})?)$/
 function keepsCollation(clause: CollateClause | undefined, context: Context): boolean {
   const isKept =
     !context.origin.isPostgres &&
-    namesIn(clause?.collname).every((name) => DUCKDB_COLLATION.test(name))
+    extractNameParts(clause?.collname).every((name) => DUCKDB_COLLATION.test(name))
   if (!isKept) context.note('collations are omitted')
   return isKept
 }
@@ -121,9 +126,13 @@ interface Clause extends Range {
   readonly constraint: Constraint | undefined
 }
 
-function clausesOf(source: Source, { constraints = [], collClause }: ColumnDef, end: number) {
+function listColumnClauses(
+  source: Source,
+  { constraints = [], collClause }: ColumnDef,
+  end: number,
+) {
   const starts = constraints.flatMap((node) => {
-    const constraint = as('Constraint', node)
+    const constraint = unwrapNode('Constraint', node)
     return constraint ? [{ constraint, from: source.at(constraint.location) }] : []
   })
   const collation = collClause && { constraint: undefined, from: source.at(collClause.location) }

@@ -1,8 +1,14 @@
 import type { Constraint, RangeVar } from 'libpg-query'
-import { closingBracket } from '../../../sql/brackets.js'
+import { findClosingBracket } from '../../../sql/brackets.js'
 import type { Context } from './context.js'
-import { columnsIn, identifier, namesIn } from './names.js'
-import { type DialectTexts, joinTexts, type Range, type Source, treeHas } from './source.js'
+import { extractNameParts, listReferencedColumns, quoteIfNeeded } from './names.js'
+import {
+  type DialectTexts,
+  hasMatchingProperty,
+  joinTexts,
+  type Range,
+  type Source,
+} from './source.js'
 import { findUnsupported } from './unsupported.js'
 
 export interface TableConstraint {
@@ -41,8 +47,8 @@ export function readConstraint(
   const { constraint, relation, column, from, to } = place
   const [kind, suffix] = KINDS[constraint.contype ?? ''] ?? []
   if (!kind) return undefined
-  const listed = column ? [column] : namesIn(constraint.keys ?? constraint.fk_attrs)
-  const columns = kind === 'CHECK' ? columnsIn(constraint.raw_expr) : listed
+  const listed = column ? [column] : extractNameParts(constraint.keys ?? constraint.fk_attrs)
+  const columns = kind === 'CHECK' ? listReferencedColumns(constraint.raw_expr) : listed
   const inName = kind === 'PRIMARY KEY' || (kind === 'CHECK' && columns.length > 1) ? [] : columns
   const name = constraint.conname ?? [relation?.relname, ...inName, suffix].join('_')
   const common = { name, kind, columns, isOmitted: findOmission(constraint, context) !== undefined }
@@ -50,7 +56,7 @@ export function readConstraint(
     const open = source.find(/^CHECK$/, from) + 1
     return {
       ...common,
-      clause: source.written({ from: open, to: closingBracket(source.tokens, open) + 1 }),
+      clause: source.written({ from: open, to: findClosingBracket(source.tokens, open) + 1 }),
     }
   }
   if (kind !== 'FOREIGN KEY') return common
@@ -63,7 +69,7 @@ export function printConstraint({ kind, columns, clause }: TableConstraint): Dia
 }
 
 export function printColumnList(columns: readonly string[]): string {
-  return `(${columns.map(identifier).join(', ')})`
+  return `(${columns.map(quoteIfNeeded).join(', ')})`
 }
 
 /** Whether a clause is omitted on both sides. Records the omission for the report. */
@@ -82,8 +88,8 @@ function findOmission(constraint: Constraint, context: Context): string | undefi
   }
   if (
     contype === 'CONSTR_CHECK' &&
-    (callsOwnFunction(expression) ||
-      comparesWithList(expression) ||
+    (callsUserFunction(expression) ||
+      hasAnyOrAllComparison(expression) ||
       findUnsupported(expression, context))
   )
     return 'checks that DuckDB cannot evaluate'
@@ -99,17 +105,20 @@ function hasActions({ fk_del_action: onDelete, fk_upd_action: onUpdate, deferrab
 }
 
 /** DuckDB allows no `= ANY (...)` in a CHECK, which is how PostgreSQL writes IN. */
-function comparesWithList(expression: unknown): boolean {
-  return treeHas(expression, (name, value) => name === 'kind' && /^AEXPR_OP_A/.test(String(value)))
+function hasAnyOrAllComparison(expression: unknown): boolean {
+  return hasMatchingProperty(
+    expression,
+    (name, value) => name === 'kind' && /^AEXPR_OP_A/.test(String(value)),
+  )
 }
 
 /**
  * Whether an expression calls a schema-qualified user function. Its definition is skipped, so the
  * call would fail.
  */
-export function callsOwnFunction(expression: unknown): boolean {
-  return treeHas(expression, (name, value) => {
-    const names = name === 'funcname' && Array.isArray(value) ? namesIn(value) : []
+export function callsUserFunction(expression: unknown): boolean {
+  return hasMatchingProperty(expression, (name, value) => {
+    const names = name === 'funcname' && Array.isArray(value) ? extractNameParts(value) : []
     return names.length > 1 && names[0] !== 'pg_catalog'
   })
 }

@@ -1,6 +1,6 @@
 import type { CreateStmt, Node, RangeVar } from 'libpg-query'
-import { closingBracket } from '../../../sql/brackets.js'
-import { type Column, editColumn, printColumn } from './columns.js'
+import { findClosingBracket } from '../../../sql/brackets.js'
+import { type Column, printColumn, translateColumnDefinition } from './columns.js'
 import {
   omitConstraint,
   printConstraint,
@@ -10,12 +10,12 @@ import {
 import type { Context } from './context.js'
 import { createSequence } from './sequences.js'
 import {
-  as,
   type DialectTexts,
   findNodes,
   joinTexts,
   type Source,
   type Translation,
+  unwrapNode,
 } from './source.js'
 import type { Table } from './tables.js'
 
@@ -35,26 +35,30 @@ export function createTable(source: Source, node: CreateStmt, context: Context):
   }
   for (const parent of inhRelations) add(copyElements(parent, context))
   const isKept = parts.map((part, at) => {
-    const [constraint, def] = [as('Constraint', tableElts[at]), as('ColumnDef', tableElts[at])]
+    const [constraint, def] = [
+      unwrapNode('Constraint', tableElts[at]),
+      unwrapNode('ColumnDef', tableElts[at]),
+    ]
     if (constraint) {
       const read = readConstraint(source, { ...part, constraint, relation }, context)
       if (read) constraints.push(read)
       return !omitConstraint(constraint, context)
     }
-    const own = def && editColumn(source, { def, to: part.to, relation }, context)
+    const own = def && translateColumnDefinition(source, { def, to: part.to, relation }, context)
     add(own ? { ...own, columns: [own.column] } : copyElements(tableElts[at], context))
     return true
   })
   source.removeParts(parts, isKept)
-  const end = isListed ? closingBracket(source.tokens, open) + 1 : open
+  const end = isListed ? findClosingBracket(source.tokens, open) + 1 : open
   source.replace({ from: end, to: source.tokens.length }, '')
   if (inhRelations.length > 0 || node.partspec)
     context.note('partitions and inherited tables are independent tables')
   if (/DROP|DELETE/.test(node.oncommit ?? '')) context.note('ON COMMIT actions are omitted')
-  const table = { ...emptyTable(source, relation, context), columns, constraints }
+  const table = { ...createEmptyTable(source, relation, context), columns, constraints }
   const exists = context.tables.list().some(({ key }) => key === table.key)
   if (!exists || !node.if_not_exists) context.tables.save(table)
-  const copies = inhRelations.length > 0 || tableElts.some((one) => as('TableLikeClause', one))
+  const copies =
+    inhRelations.length > 0 || tableElts.some((one) => unwrapNode('TableLikeClause', one))
   return [
     ...columns.flatMap(({ sequence }) => (sequence ? createSequence(sequence) : [])),
     copies
@@ -71,7 +75,7 @@ export function defineView(
   const { tables } = context
   const reads = findNodes('RangeVar', source.tree).map((one) => tables.keyOf(one))
   const create = source.written()
-  tables.save({ ...emptyTable(source, relation, context), view: { create, reads } })
+  tables.save({ ...createEmptyTable(source, relation, context), view: { create, reads } })
   return [create]
 }
 
@@ -84,7 +88,11 @@ export function printElements({ columns, constraints }: Elements): DialectTexts 
   )
 }
 
-function emptyTable(source: Source, relation: RangeVar | undefined, { tables }: Context): Table {
+function createEmptyTable(
+  source: Source,
+  relation: RangeVar | undefined,
+  { tables }: Context,
+): Table {
   return {
     key: tables.keyOf(relation, true),
     name: relation?.relname ?? '',
@@ -102,9 +110,9 @@ const INHERITED = INCLUDING.constraints | INCLUDING.defaults | INCLUDING.generat
 
 /** The columns and constraints that a table gets from a parent or a LIKE clause. */
 function copyElements(node: Node | undefined, { tables }: Context): Elements {
-  const like = as('TableLikeClause', node)
+  const like = unwrapNode('TableLikeClause', node)
   const { columns = [], constraints = [] } =
-    tables.find(like?.relation ?? as('RangeVar', node)) ?? {}
+    tables.find(like?.relation ?? unwrapNode('RangeVar', node)) ?? {}
   const includes = (what: keyof typeof INCLUDING): boolean =>
     ((like ? (like.options ?? 0) : INHERITED) & INCLUDING[what]) !== 0
   return {

@@ -1,12 +1,12 @@
 import type { Node } from 'libpg-query'
-import { closingBracket } from '../../../sql/brackets.js'
+import { findClosingBracket } from '../../../sql/brackets.js'
 import type { Column } from './columns.js'
-import { callsOwnFunction } from './constraints.js'
+import { callsUserFunction } from './constraints.js'
 import type { Context } from './context.js'
 import { rewriteLiteral } from './expressions.js'
-import { namesIn } from './names.js'
-import { nextValue, type Sequence } from './sequences.js'
-import { as, findNodes, type Range, type Source } from './source.js'
+import { extractNameParts } from './names.js'
+import { printNextvalCall, type Sequence } from './sequences.js'
+import { findNodes, type Range, type Source, unwrapNode } from './source.js'
 import { isMissingFunction, RANDOM_FUNCTIONS } from './unsupported.js'
 
 /** The location of a DEFAULT clause. The range covers the whole clause. */
@@ -35,7 +35,7 @@ const CLOCKS: readonly (readonly [name: RegExp, type: string, literal: string])[
  * Makes a DEFAULT clause deterministic, so that both sides store the same rows. Omitting the clause would not do:
  * inserts rely on it for NOT NULL columns and keys.
  */
-export function editDefault(
+export function makeDefaultDeterministic(
   source: Source,
   place: DefaultPlace,
   context: Context,
@@ -60,7 +60,7 @@ export function editDefault(
       source.replace({ from, to }, isBare ? literal : `${clockType} ${literal}`)
       context.note('clock defaults are fixed at 2000-01-01')
     } else if (RANDOM_FUNCTIONS.test(name)) {
-      const next = nextValue(sequence)
+      const next = printNextvalCall(sequence)
       source.replace(
         { from, to },
         name === 'random'
@@ -70,7 +70,7 @@ export function editDefault(
       context.note('random defaults are derived from a sequence')
     }
   }
-  const text = as('A_Const', expression)?.sval?.sval
+  const text = unwrapNode('A_Const', expression)?.sval?.sval
   const list =
     text && rewriteLiteral(text, { isList: type.endsWith(']'), isBytes: false, hasZone: false })
   if (list) source.replace(value, `${list.text}::${type}`)
@@ -98,13 +98,13 @@ function findCalls(
   const rangeAt = (location: number | undefined): Range => {
     const from = source.at(location)
     const end = source.nameEnd(from)
-    return { from, to: source.word(end) === '(' ? closingBracket(source.tokens, end) + 1 : end }
+    return { from, to: source.word(end) === '(' ? findClosingBracket(source.tokens, end) + 1 : end }
   }
   return [
     ...findNodes('FuncCall', expression).map(({ funcname, location }) => ({
       ...rangeAt(location),
-      name: namesIn(funcname).at(-1) ?? '',
-      isUnknown: callsOwnFunction({ funcname }) || isMissingFunction(funcname, context),
+      name: extractNameParts(funcname).at(-1) ?? '',
+      isUnknown: callsUserFunction({ funcname }) || isMissingFunction(funcname, context),
     })),
     ...findNodes('SQLValueFunction', expression).map(({ location }) => ({
       ...rangeAt(location),

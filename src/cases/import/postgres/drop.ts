@@ -1,12 +1,12 @@
 import type { DropStmt, TruncateStmt } from 'libpg-query'
 import type { Context } from './context.js'
 import { dropIndex } from './indexes.js'
-import { namesIn } from './names.js'
+import { extractNameParts } from './names.js'
 import { redefineTable } from './redefine.js'
 import { createSequence, dropSequence, type Sequence } from './sequences.js'
-import { as, findNodes, type Source, type Translation } from './source.js'
+import { findNodes, type Source, type Translation, unwrapNode } from './source.js'
 import type { Table } from './tables.js'
-import { nameOf } from './types.js'
+import { normalizeTypeName } from './types.js'
 
 /** The case's own schema takes the place of `public`. */
 export const PUBLIC_EXISTS = 'refers to the schema public, which always exists'
@@ -24,7 +24,9 @@ export function dropObjects(source: Source, node: DropStmt, context: Context): T
   const parts = source.parts(from - 1, source.find(/^(?:CASCADE|RESTRICT)$/, from))
   const cascades = behavior === 'DROP_CASCADE'
   return objects.flatMap((object, at): Translation => {
-    const names = namesIn(as('List', object)?.items ?? as('TypeName', object)?.names ?? [object])
+    const names = extractNameParts(
+      unwrapNode('List', object)?.items ?? unwrapNode('TypeName', object)?.names ?? [object],
+    )
     const [relname, schemaname, catalogname] = names.toReversed()
     const relation = { relname, schemaname, catalogname }
     const sql = `${source.written({ from: 0, to: from }).sql} ${source.written(parts[at]).sql}${cascades ? ' CASCADE' : ''}`
@@ -34,9 +36,9 @@ export function dropObjects(source: Source, node: DropStmt, context: Context): T
       for (const table of tables.list())
         if (table.key.startsWith(`.${relname}.`)) tables.remove(table)
     if (kind === 'TYPE') {
-      const isEnum = types.enums.has(nameOf(names))
-      session.define(types.enums, nameOf(names), undefined)
-      if (types.isOther(nameOf(names)) || (types.isPostgres && !isEnum))
+      const isEnum = types.enums.has(normalizeTypeName(names))
+      session.define(types.enums, normalizeTypeName(names), undefined)
+      if (types.isOther(normalizeTypeName(names)) || (types.isPostgres && !isEnum))
         return ['only PostgreSQL has such types']
     }
     const found = kind === 'INDEX' && tables.findIndex(relation)
@@ -49,13 +51,13 @@ export function dropObjects(source: Source, node: DropStmt, context: Context): T
     const inUse = new Set(
       tables
         .list()
-        .flatMap(sequencesOf)
+        .flatMap(listTableSequences)
         .map(({ name }) => name),
     )
     return [
       ...views.map(({ written }) => ({ sql: `DROP VIEW IF EXISTS ${written}` })),
       drop,
-      ...sequencesOf(table)
+      ...listTableSequences(table)
         .filter(({ name }) => !inUse.has(name))
         .map(dropSequence),
     ]
@@ -92,7 +94,10 @@ export function truncateTables(source: Source, node: TruncateStmt, context: Cont
       if (table.constraints.some(({ references }) => references === key))
         emptied.set(table.key, table)
   return [...emptied.values()].reverse().flatMap((table) => {
-    const meanwhile = sequencesOf(table).flatMap((one) => [dropSequence(one), createSequence(one)])
+    const meanwhile = listTableSequences(table).flatMap((one) => [
+      dropSequence(one),
+      createSequence(one),
+    ])
     const restart = {
       before: table,
       after: table,
@@ -108,6 +113,6 @@ export function truncateTables(source: Source, node: TruncateStmt, context: Cont
   })
 }
 
-function sequencesOf({ columns }: Table): readonly Sequence[] {
+function listTableSequences({ columns }: Table): readonly Sequence[] {
   return columns.flatMap(({ sequence }) => sequence ?? [])
 }

@@ -2,10 +2,10 @@ import type { AlterEnumStmt, CreateEnumStmt, RenameStmt } from 'libpg-query'
 import { quoteString } from '../../../sql/identifiers.js'
 import type { Column } from './columns.js'
 import type { Context } from './context.js'
-import { identifier, namesIn } from './names.js'
+import { extractNameParts, quoteIfNeeded } from './names.js'
 import { redefineTable } from './redefine.js'
-import { as, type Source, type Translation } from './source.js'
-import { type EnumType, nameOf } from './types.js'
+import { type Source, type Translation, unwrapNode } from './source.js'
+import { type EnumType, normalizeTypeName } from './types.js'
 
 const UNSUPPORTED = 'only PostgreSQL has ALTER TYPE'
 
@@ -14,9 +14,10 @@ export function createEnum(
   { typeName, vals }: CreateEnumStmt,
   context: Context,
 ): Translation {
-  const names = namesIn(typeName)
+  const names = extractNameParts(typeName)
   const { written } =
-    context.types.enums.get(nameOf(names)) ?? defineVersion(names, namesIn(vals), context)
+    context.types.enums.get(normalizeTypeName(names)) ??
+    defineVersion(names, extractNameParts(vals), context)
   source.replace({ from: 2, to: source.nameEnd(2) }, written)
   return [source.written()]
 }
@@ -26,19 +27,19 @@ export function renameEnum(
   { object, newname = '' }: RenameStmt,
   { types, session }: Context,
 ): Translation {
-  const names = namesIn(as('List', object)?.items)
-  const type = types.enums.get(nameOf(names))
+  const names = extractNameParts(unwrapNode('List', object)?.items)
+  const type = types.enums.get(normalizeTypeName(names))
   if (!type) return [UNSUPPORTED]
-  session.define(types.enums, nameOf(names), undefined)
-  session.define(types.enums, nameOf(names.with(-1, newname)), type)
+  session.define(types.enums, normalizeTypeName(names), undefined)
+  session.define(types.enums, normalizeTypeName(names.with(-1, newname)), type)
   return ['only PostgreSQL renames types; later statements use the old name']
 }
 
 /** Translates ADD VALUE: creates a new version of the type, and moves all columns to it. */
-export function alterEnum(node: AlterEnumStmt, context: Context): Translation {
+export function translateAlterEnum(node: AlterEnumStmt, context: Context): Translation {
   const { newVal = '', newValNeighbor, newValIsAfter } = node
-  const names = namesIn(node.typeName)
-  const old = context.types.enums.get(nameOf(names))
+  const names = extractNameParts(node.typeName)
+  const old = context.types.enums.get(normalizeTypeName(names))
   if (!old || node.oldVal !== undefined || old.labels.includes(newVal) || context.session.isFailing)
     return [UNSUPPORTED]
   const at =
@@ -87,7 +88,7 @@ function defineVersion(
   context: Context,
 ): EnumType {
   const name = context.claimName(names.at(-1) ?? '', names.at(-2) ?? 'public')
-  const type = { written: names.with(-1, name).map(identifier).join('.'), labels }
-  context.session.define(context.types.enums, nameOf(names), type)
+  const type = { written: names.with(-1, name).map(quoteIfNeeded).join('.'), labels }
+  context.session.define(context.types.enums, normalizeTypeName(names), type)
   return type
 }

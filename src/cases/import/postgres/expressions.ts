@@ -1,22 +1,26 @@
 import type { A_Const, Node, RangeFunction, SelectStmt, TypeCast } from 'libpg-query'
 import { quoteString } from '../../../sql/identifiers.js'
-import { namesIn } from './names.js'
-import { as, type Source, treeHas } from './source.js'
+import { extractNameParts } from './names.js'
+import { hasMatchingProperty, type Source, unwrapNode } from './source.js'
 import type { Types } from './types.js'
 
 /** Rewrites types, array and bytea literals, `unnest(a, b)` and `FOR UPDATE` so that DuckDB accepts them. */
-export function editExpressions(source: Source, types: Types, tree: unknown = source.tree): void {
+export function rewriteExpressions(
+  source: Source,
+  types: Types,
+  tree: unknown = source.tree,
+): void {
   if (typeof tree !== 'object' || tree === null) return
   for (const [name, value] of Object.entries(tree)) {
     if (name === 'TypeCast' && removeRegclassCast(source, value)) continue
-    if (name === 'TypeCast') editCast(source, value)
+    if (name === 'TypeCast') rewriteCastLiteral(source, value)
     if (name === 'typeName' || name === 'TypeName')
       if (!Array.isArray(value)) types.edit(source, value)
-    if (name === 'A_Const' && value.bsval) editBits(source, value)
-    if (name === 'RangeFunction') editUnnest(source, value)
-    if (name === 'lockingClause') editLocks(source)
-    if (name === 'SelectStmt' && types.isPostgres) editGroups(source, value)
-    editExpressions(source, types, value)
+    if (name === 'A_Const' && value.bsval) rewriteBitLiteral(source, value)
+    if (name === 'RangeFunction') rewriteMultiUnnest(source, value)
+    if (name === 'lockingClause') removeLockingClauses(source)
+    if (name === 'SelectStmt' && types.isPostgres) extendGroupBy(source, value)
+    rewriteExpressions(source, types, value)
   }
 }
 
@@ -26,14 +30,15 @@ export function editExpressions(source: Source, types: Types, tree: unknown = so
  */
 function removeRegclassCast(source: Source, { typeName, location }: TypeCast): boolean {
   const from = source.at(location)
-  if (namesIn(typeName?.names).at(-1) !== 'regclass' || source.word(from) !== '::') return false
+  if (extractNameParts(typeName?.names).at(-1) !== 'regclass' || source.word(from) !== '::')
+    return false
   source.replace({ from, to: source.nameEnd(from + 1) }, '')
   return true
 }
 
-function editCast(source: Source, { arg, typeName }: TypeCast): void {
-  const name = namesIn(typeName?.names).at(-1)
-  const constant = as('A_Const', arg)
+function rewriteCastLiteral(source: Source, { arg, typeName }: TypeCast): void {
+  const name = extractNameParts(typeName?.names).at(-1)
+  const constant = unwrapNode('A_Const', arg)
   if (constant?.sval === undefined) return
   const from = source.at(constant.location)
   const value = rewriteLiteral(constant.sval.sval ?? '', {
@@ -48,7 +53,7 @@ function editCast(source: Source, { arg, typeName }: TypeCast): void {
  * Rewrites bytea literals without a cast, such as a logged parameter of `SET photo = $1`. The
  * caller must know that they are bytea.
  */
-export function editBytes(source: Source): void {
+export function rewriteByteaLiterals(source: Source): void {
   for (const [from, { kind, text }] of source.tokens.entries()) {
     const isCast = source.word(from + 1) === '::' || source.word(from - 2) === 'CAST'
     const bytes =
@@ -60,7 +65,7 @@ export function editBytes(source: Source): void {
 const BYTES = { isList: false, isBytes: true, hasZone: false }
 
 /** Rewrites `B'101'`, which DuckDB reads as the string `b101`. */
-function editBits(source: Source, { bsval, location }: A_Const): void {
+function rewriteBitLiteral(source: Source, { bsval, location }: A_Const): void {
   const from = source.at(location)
   const digits = bsval?.bsval ?? ''
   if (digits.startsWith('b')) source.replace({ from, to: from + 1 }, quoteString(digits.slice(1)))
@@ -105,9 +110,10 @@ export function toArrayConstructor(text: string): string | undefined {
 }
 
 /** Rewrites `FROM unnest(a, b)`, because DuckDB unnests several lists only in a select list. */
-function editUnnest(source: Source, { functions = [] }: RangeFunction): void {
-  const call = as('FuncCall', as('List', functions[0])?.items?.[0])
-  if (!call || namesIn(call.funcname).at(-1) !== 'unnest' || (call.args?.length ?? 0) < 2) return
+function rewriteMultiUnnest(source: Source, { functions = [] }: RangeFunction): void {
+  const call = unwrapNode('FuncCall', unwrapNode('List', functions[0])?.items?.[0])
+  if (!call || extractNameParts(call.funcname).at(-1) !== 'unnest' || (call.args?.length ?? 0) < 2)
+    return
   const from = source.at(call.location)
   const open = source.nameEnd(from)
   const parts = source.parts(open)
@@ -121,36 +127,39 @@ function editUnnest(source: Source, { functions = [] }: RangeFunction): void {
  * Adds the selected columns to GROUP BY for DuckDB. PostgreSQL infers that they depend on the
  * grouped key.
  */
-function editGroups(source: Source, { groupClause = [], targetList = [] }: SelectStmt): void {
+function extendGroupBy(source: Source, { groupClause = [], targetList = [] }: SelectStmt): void {
   const columnIn = (node: Node | undefined) => {
-    const column = as('ColumnRef', node)
+    const column = unwrapNode('ColumnRef', node)
     return column && source.name(column.location)
   }
-  const columns = targetList.map((node) => columnIn(as('ResTarget', node)?.val))
-  const places = groupClause.map((node) => as('A_Const', node))
+  const columns = targetList.map((node) => columnIn(unwrapNode('ResTarget', node)?.val))
+  const places = groupClause.map((node) => unwrapNode('A_Const', node))
   const grouped = groupClause.map((node, at) => {
     const place = places[at]?.ival?.ival
     return place === undefined ? columnIn(node) : columns[place - 1]
   })
   // Adding a column of ROLLUP, CUBE or GROUPING SETS would put it into every grouping set.
-  const sets = groupClause.filter((node) => as('GroupingSet', node))
+  const sets = groupClause.filter((node) => unwrapNode('GroupingSet', node))
   const isInSet = (at: number) => {
-    const target = as('ResTarget', targetList[at])
-    const names: unknown[] = [target?.name, namesIn(as('ColumnRef', target?.val)?.fields).at(-1)]
-    return treeHas(sets, (key, value) =>
+    const target = unwrapNode('ResTarget', targetList[at])
+    const names: unknown[] = [
+      target?.name,
+      extractNameParts(unwrapNode('ColumnRef', target?.val)?.fields).at(-1),
+    ]
+    return hasMatchingProperty(sets, (key, value) =>
       key === 'ival' ? value === at + 1 : key === 'sval' && names.includes(value),
     )
   }
   const others = columns.filter(
     (one, at) => one && !isInSet(at) && !one.endsWith('*') && !grouped.includes(one),
   )
-  const location = places[0]?.location ?? as('ColumnRef', groupClause[0])?.location
+  const location = places[0]?.location ?? unwrapNode('ColumnRef', groupClause[0])?.location
   if (others.length > 0 && location !== undefined)
     source.insert(source.at(location), ` ${others.join(', ')},`, 'duckdb')
 }
 
 /** Removes locking clauses for DuckDB. They cannot change a result, because sessions run one at a time. */
-function editLocks(source: Source): void {
+function removeLockingClauses(source: Source): void {
   const strength = /^(?:UPDATE|SHARE|NO|KEY)$/
   for (const [from] of source.tokens.entries()) {
     if (source.word(from) !== 'FOR' || !strength.test(source.word(from + 1))) continue

@@ -1,7 +1,7 @@
 import type { IndexStmt } from 'libpg-query'
-import { closingBracket } from '../../../sql/brackets.js'
+import { findClosingBracket } from '../../../sql/brackets.js'
 import type { Context } from './context.js'
-import { columnsIn, identifier } from './names.js'
+import { listReferencedColumns, quoteIfNeeded } from './names.js'
 import { printDropIndex, redefineTable } from './redefine.js'
 import { findNodes, type Source, type Translation } from './source.js'
 import type { Index, Table } from './tables.js'
@@ -14,12 +14,12 @@ export function createIndex(source: Source, node: IndexStmt, context: Context): 
   const { relation, unique: isUnique = false } = node
   const table = context.tables.find(relation)
   const named = findNodes('IndexElem', node.indexParams).flatMap(({ name }) => name ?? [])
-  const columns = [...named, ...columnsIn(node.indexParams)]
+  const columns = [...named, ...listReferencedColumns(node.indexParams)]
   const name = node.idxname ?? context.claimName([relation?.relname, ...columns, 'idx'].join('_'))
   const on = source.find(/^ON$/)
   const nameEnd = source.nameEnd(source.at(relation?.location))
   const open = source.word(nameEnd) === 'USING' ? nameEnd + 2 : nameEnd
-  const end = closingBracket(source.tokens, open) + 1
+  const end = findClosingBracket(source.tokens, open) + 1
   const reason = findSkipReason(node, table, named) ?? findUnsupported(node.indexParams, context)
   const keys = reason ? undefined : source.written({ from: open, to: end })
   const isNew = table && !table.indexes.some((index) => index.name === name)
@@ -31,7 +31,7 @@ export function createIndex(source: Source, node: IndexStmt, context: Context): 
   if (reason) return [reason]
   const afterIndex = source.find(/^INDEX$/) + 1
   if (node.concurrent) source.replace({ from: afterIndex, to: afterIndex + 1 }, '')
-  if (node.idxname === undefined) source.insert(on, ` ${identifier(name)}`)
+  if (node.idxname === undefined) source.insert(on, ` ${quoteIfNeeded(name)}`)
   source.replace({ from: on + 1, to: source.at(relation?.location) }, '')
   source.replace({ from: nameEnd, to: open }, '')
   source.replace({ from: end, to: source.tokens.length }, '')

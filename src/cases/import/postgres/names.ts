@@ -30,20 +30,22 @@ function isKeywordAt({ tokens }: Source, at: number): boolean {
 }
 
 /** Extracts the parts of a qualified name from a list of parse tree nodes. */
-export function namesIn(list: readonly Node[] = []): readonly string[] {
+export function extractNameParts(list: readonly Node[] = []): readonly string[] {
   return list.flatMap((node) => ('String' in node ? [node.String.sval ?? ''] : []))
 }
 
 /** Quotes a name if either dialect requires it. */
-export function identifier(name: string): string {
+export function quoteIfNeeded(name: string): string {
   const isPlain = /^[a-z_][a-z0-9_]*$/.test(name) && !ONLY_DUCKDB.test(name)
   return isPlain && Source.read(`DROP TABLE ${name}`) ? name : quoteIdentifier(name)
 }
 
 /** The distinct columns that an expression reads. */
-export function columnsIn(tree: unknown): readonly string[] {
+export function listReferencedColumns(tree: unknown): readonly string[] {
   return [
-    ...new Set(findNodes('ColumnRef', tree).flatMap(({ fields }) => namesIn(fields).slice(-1))),
+    ...new Set(
+      findNodes('ColumnRef', tree).flatMap(({ fields }) => extractNameParts(fields).slice(-1)),
+    ),
   ]
 }
 
@@ -58,7 +60,7 @@ export function renameColumnIn(
       .map(({ kind, text }, at, tokens) => {
         const name = kind === 'quoted-identifier' ? identifierName(text) : text.toLowerCase()
         const isColumn = tokens[at + 1]?.text !== '(' && tokens[at - 1]?.text !== '::'
-        return name === from && isColumn ? identifier(to) : text
+        return name === from && isColumn ? quoteIfNeeded(to) : text
       })
       .join('')
   return toDialectTexts(rename(sql), rename(postgres))

@@ -1,8 +1,8 @@
 import type { Context } from './context.js'
 import { printElements } from './create.js'
-import { identifier } from './names.js'
+import { quoteIfNeeded } from './names.js'
 import { type DialectTexts, joinTexts } from './source.js'
-import { type Index, qualifierOf, type Table } from './tables.js'
+import { getTableQualifier, type Index, type Table } from './tables.js'
 
 /** A change to a table's definition. */
 export interface Redefinition {
@@ -47,7 +47,7 @@ function rebuildTable(
   context: Context,
 ): readonly DialectTexts[] {
   context.note('changes that DuckDB cannot make in place rebuild the table')
-  const copy = `${qualifierOf(before)}goldeneye_rebuild`
+  const copy = `${getTableQualifier(before)}goldeneye_rebuild`
   const create = `CREATE ${before.isTemporary ? 'TEMP ' : ''}TABLE`
   const views = context.tables.findViewsOn(before)
   const filled = after.columns.filter(
@@ -66,7 +66,7 @@ function rebuildTable(
     ...meanwhile,
     joinTexts([create, after.written, printElements(after)]),
     ...after.indexes.flatMap((index) => printCreateIndex(after, index)),
-    joinTexts([insert, selected, `FROM ${copy} AS ${identifier(before.name)}`]),
+    joinTexts([insert, selected, `FROM ${copy} AS ${quoteIfNeeded(before.name)}`]),
     { sql: `DROP TABLE ${copy}` },
     ...views.flatMap(({ view }) => view?.create ?? []),
   ]
@@ -78,10 +78,17 @@ export function printCreateIndex(
   { name, isUnique, keys }: Index,
 ): readonly DialectTexts[] {
   return keys
-    ? [joinTexts(['CREATE', isUnique && 'UNIQUE', `INDEX ${identifier(name)} ON ${written}`, keys])]
+    ? [
+        joinTexts([
+          'CREATE',
+          isUnique && 'UNIQUE',
+          `INDEX ${quoteIfNeeded(name)} ON ${written}`,
+          keys,
+        ]),
+      ]
     : []
 }
 
 export function printDropIndex(table: Table, { name, keys }: Index): readonly DialectTexts[] {
-  return keys ? [{ sql: `DROP INDEX ${qualifierOf(table)}${identifier(name)}` }] : []
+  return keys ? [{ sql: `DROP INDEX ${getTableQualifier(table)}${quoteIfNeeded(name)}` }] : []
 }

@@ -2,10 +2,10 @@ import type { RenameStmt } from 'libpg-query'
 import type { Context } from './context.js'
 import { renameEnum } from './enums.js'
 import { OMITTED_OBJECT } from './indexes.js'
-import { identifier, renameColumnIn } from './names.js'
+import { quoteIfNeeded, renameColumnIn } from './names.js'
 import { printCreateIndex, printDropIndex, redefineTable } from './redefine.js'
 import type { DialectTexts, Source, Translation } from './source.js'
-import { changeColumn, qualifierOf, type Table } from './tables.js'
+import { changeColumn, getTableQualifier, type Table } from './tables.js'
 
 /** Translates ALTER ... RENAME. DuckDB renames only tables, views and columns. */
 export function renameObject(source: Source, node: RenameStmt, context: Context): Translation {
@@ -28,12 +28,12 @@ export function renameObject(source: Source, node: RenameStmt, context: Context)
       written,
     })
     return redefineTable(
-      { ...change, after, values: new Map([[newname, { sql: identifier(subname) }]]) },
+      { ...change, after, values: new Map([[newname, { sql: quoteIfNeeded(subname) }]]) },
       context,
     )
   }
   const key = before.key.slice(0, -before.name.length) + newname.toLowerCase()
-  const after = { ...before, key, name: newname, written: qualifierOf(before) + written }
+  const after = { ...before, key, name: newname, written: getTableQualifier(before) + written }
   const translation = redefineTable({ ...change, after }, context)
   for (const table of tables.list()) {
     const constraints = table.constraints.map((one) =>

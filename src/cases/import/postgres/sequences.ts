@@ -1,7 +1,7 @@
 import type { Constraint, RangeVar } from 'libpg-query'
 import { quoteString } from '../../../sql/identifiers.js'
-import { identifier, namesIn } from './names.js'
-import { as, type DialectTexts, type Source } from './source.js'
+import { extractNameParts, quoteIfNeeded } from './names.js'
+import { type DialectTexts, type Source, unwrapNode } from './source.js'
 
 /** The sequence that backs a serial column, an identity column or a random default. */
 export interface Sequence {
@@ -10,17 +10,18 @@ export interface Sequence {
 }
 
 /** Returns an identity's SEQUENCE NAME, or else the name that PostgreSQL generates for the column. */
-export function sequenceName(
+export function resolveSequenceName(
   { schemaname, relname }: RangeVar = {},
   column = '',
   options: Constraint['options'] = [],
 ): string {
   const named = options
-    .map((one) => as('DefElem', one))
+    .map((one) => unwrapNode('DefElem', one))
     .find((one) => one?.defname === 'sequence_name')
-  if (named) return namesIn(as('List', named.arg)?.items).map(identifier).join('.')
-  const schema = schemaname === undefined ? '' : `${identifier(schemaname)}.`
-  return `${schema}${identifier(`${relname}_${column}_seq`)}`
+  if (named)
+    return extractNameParts(unwrapNode('List', named.arg)?.items).map(quoteIfNeeded).join('.')
+  const schema = schemaname === undefined ? '' : `${quoteIfNeeded(schemaname)}.`
+  return `${schema}${quoteIfNeeded(`${relname}_${column}_seq`)}`
 }
 
 const NOT_IN_DUCKDB = /^(?:as|cache|owned_by|sequence_name|restart)$/
@@ -30,13 +31,13 @@ export function createSequence({ name, options }: Sequence): DialectTexts {
 }
 
 /** Returns a sequence's options up to token index `end`, without those that DuckDB does not support. */
-export function sequenceOptions(
+export function translateSequenceOptions(
   source: Source,
   options: Constraint['options'] = [],
   end = source.tokens.length,
 ): string {
   if (options.length === 0) return ''
-  const all = options.flatMap((node) => as('DefElem', node) ?? [])
+  const all = options.flatMap((node) => unwrapNode('DefElem', node) ?? [])
   const starts = all.map(({ location }) => source.at(location))
   for (const [at, { defname = '' }] of all.entries())
     if (NOT_IN_DUCKDB.test(defname))
@@ -54,6 +55,6 @@ export function dropSequence({ name }: Sequence): DialectTexts {
   return { sql: `DROP SEQUENCE IF EXISTS ${name}` }
 }
 
-export function nextValue({ name }: Sequence): string {
+export function printNextvalCall({ name }: Sequence): string {
   return `nextval(${quoteString(name)})`
 }

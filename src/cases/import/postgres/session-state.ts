@@ -103,7 +103,8 @@ export class SessionState {
     if (kind === 'PREPARE') return this.prepare(sql, words[1] ?? '')
     if (open && (isPartial || kind === 'SAVEPOINT' || kind === 'RELEASE'))
       return (
-        this.followSavepoint(open, kind, foldName(words.at(-1) ?? '')) ?? this.translateOne(sql)
+        this.followSavepoint(open, kind, normalizeIdentifier(words.at(-1) ?? '')) ??
+        this.translateOne(sql)
       )
     if (this.isInTransaction && kind !== 'BEGIN') this.followWrites(sql)
     return SETTING.test(code) ? this.changeSetting(sql, code) : this.translateOne(sql)
@@ -142,13 +143,14 @@ export class SessionState {
 
   private prepare(sql: string, name: string): Translation {
     const all = this.translateOne(sql)
-    if (typeof all[0] === 'object' && !this.isFailing) this.prepared.set(foldName(name), name)
+    if (typeof all[0] === 'object' && !this.isFailing)
+      this.prepared.set(normalizeIdentifier(name), name)
     return all
   }
 
   /** A statement that a driver prepared through the protocol is replayed without its name. */
   private deallocate(sql: string, name: string): Translation {
-    if (this.prepared.delete(foldName(name))) return [{ sql }]
+    if (this.prepared.delete(normalizeIdentifier(name))) return [{ sql }]
     if (!/^all$/i.test(name)) return ['deallocates a statement that no PREPARE created']
     if (this.prepared.size === 0) return ['only PostgreSQL has DEALLOCATE ALL']
     const all = [...this.prepared.values()].map((one) => ({ sql: `DEALLOCATE ${one}` }))
@@ -190,6 +192,6 @@ export class SessionState {
   }
 }
 
-function foldName(written: string): string {
+function normalizeIdentifier(written: string): string {
   return identifierName(written).toLowerCase()
 }

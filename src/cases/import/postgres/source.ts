@@ -1,7 +1,7 @@
 import { loadModule, type Node, parseSync } from 'libpg-query'
-import { closingBracket, outsideBrackets } from '../../../sql/brackets.js'
+import { findClosingBracket, iterateTopLevelIndexes } from '../../../sql/brackets.js'
 import { significantTokens, type Token } from '../../../sql/lexer.js'
-import { type TextEdit, withEdits } from '../../../sql/text-edits.js'
+import { applyTextEdits, type TextEdit } from '../../../sql/text-edits.js'
 
 // Loading the parser is slow, so import this file only when there is a statement to parse.
 await loadModule()
@@ -19,7 +19,7 @@ export type Tag = Node extends infer One ? (One extends unknown ? keyof One : ne
 export type NodeOf<T extends Tag> = Extract<Node, Readonly<Record<T, unknown>>>[T]
 
 /** Unwraps a parse tree node if it has this tag. */
-export function as<T extends Tag>(tag: T, node: Node | undefined): NodeOf<T> | undefined {
+export function unwrapNode<T extends Tag>(tag: T, node: Node | undefined): NodeOf<T> | undefined {
   return (node as Readonly<Record<string, NodeOf<T>>> | undefined)?.[tag]
 }
 
@@ -75,7 +75,8 @@ export class Source {
    * there is none.
    */
   find(words: RegExp, from = 0): number {
-    for (const at of outsideBrackets(this.tokens, from)) if (words.test(this.word(at))) return at
+    for (const at of iterateTopLevelIndexes(this.tokens, from))
+      if (words.test(this.word(at))) return at
     return this.tokens.length
   }
 
@@ -86,8 +87,8 @@ export class Source {
   }
 
   /** Returns the comma-separated items inside the brackets that open at this index. */
-  parts(open: number, close = closingBracket(this.tokens, open)): readonly Range[] {
-    const commas = [...outsideBrackets(this.tokens, open + 1, close)].filter(
+  parts(open: number, close = findClosingBracket(this.tokens, open)): readonly Range[] {
+    const commas = [...iterateTopLevelIndexes(this.tokens, open + 1, close)].filter(
       (at) => this.tokens[at]?.text === ',',
     )
     if (close <= open + 1) return []
@@ -98,8 +99,8 @@ export class Source {
     const [before, first, last] = [from - 1, from, to - 1].map((at) => this.tokens[at])
     if (!first || !last || to <= from) return
     // A deletion also removes the whitespace before it.
-    const start = text === '' && before ? endOf(before) : first.start
-    const end = endOf(last)
+    const start = text === '' && before ? getTokenEnd(before) : first.start
+    const end = getTokenEnd(last)
     // The new text supersedes earlier replacements inside its range.
     if (side === 'both' && text !== '')
       this.edits = this.edits.filter(
@@ -120,7 +121,7 @@ export class Source {
   /** Inserts text directly after the token that precedes this index. */
   insert(at: number, text: string, side: Side = 'both'): void {
     const before = this.tokens[at - 1]
-    const start = before ? endOf(before) : 0
+    const start = before ? getTokenEnd(before) : 0
     this.edits.push({ start, end: start, text, side })
   }
 
@@ -140,7 +141,7 @@ export class Source {
   written(range?: Range): DialectTexts {
     const [first, last] = range ? [this.tokens[range.from], this.tokens[range.to - 1]] : []
     if (range && (!first || !last || range.to <= range.from)) return { sql: '' }
-    const [start, end] = [first?.start ?? 0, last ? endOf(last) : this.sql.length]
+    const [start, end] = [first?.start ?? 0, last ? getTokenEnd(last) : this.sql.length]
     const inside = this.edits
       .filter((edit) => edit.start >= start && edit.end <= end)
       // At the same position, an insertion sorts before a deletion.
@@ -148,7 +149,10 @@ export class Source {
       .map((edit) => ({ ...edit, start: edit.start - start, end: edit.end - start }))
     const text = this.sql.slice(start, end)
     const without = (other: Side) => inside.filter(({ side }) => side !== other)
-    return toDialectTexts(withEdits(text, without('postgres')), withEdits(text, without('duckdb')))
+    return toDialectTexts(
+      applyTextEdits(text, without('postgres')),
+      applyTextEdits(text, without('duckdb')),
+    )
   }
 }
 
@@ -173,24 +177,24 @@ export function joinTexts(
 /** All nodes of one kind in a tree. */
 export function findNodes<T extends Tag>(tag: T, tree: unknown): readonly NodeOf<T>[] {
   const found: NodeOf<T>[] = []
-  treeHas(tree, (name, value) => {
+  hasMatchingProperty(tree, (name, value) => {
     if (name === tag) found.push(value as NodeOf<T>)
     return false
   })
   return found
 }
 
-function endOf({ start, text }: Token): number {
+function getTokenEnd({ start, text }: Token): number {
   return start + text.length
 }
 
 /** Whether any property in the tree, at any depth, satisfies the predicate. */
-export function treeHas(
+export function hasMatchingProperty(
   tree: unknown,
   predicate: (name: string, value: unknown) => boolean,
 ): boolean {
   if (typeof tree !== 'object' || tree === null) return false
   return Object.entries(tree).some(
-    ([name, value]) => predicate(name, value) || treeHas(value, predicate),
+    ([name, value]) => predicate(name, value) || hasMatchingProperty(value, predicate),
   )
 }

@@ -4,9 +4,9 @@ import { significantTokens } from '../../../sql/lexer.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import type { Column } from './columns.js'
 import type { TableConstraint } from './constraints.js'
-import { identifier } from './names.js'
+import { quoteIfNeeded } from './names.js'
 import type { SessionState } from './session-state.js'
-import { type DialectTexts, treeHas } from './source.js'
+import { type DialectTexts, hasMatchingProperty } from './source.js'
 
 /** An index, or a unique constraint that was added to an existing table. */
 export interface Index {
@@ -50,11 +50,11 @@ export class Tables {
     const table = this.all.get(this.keyOf(relation))
     if (!table) return undefined
     const parts = [relation?.catalogname, relation?.schemaname].flatMap((part) =>
-      part ? identifier(part) : [],
+      part ? quoteIfNeeded(part) : [],
     )
     return {
       ...table,
-      written: [...parts, table.written.slice(qualifierOf(table).length)].join('.'),
+      written: [...parts, table.written.slice(getTableQualifier(table).length)].join('.'),
     }
   }
 
@@ -72,7 +72,7 @@ export class Tables {
   /** The columns of all known tables that a statement names. */
   findColumnsIn(tree: unknown): readonly Column[] {
     const columns: Column[] = []
-    treeHas(tree, (name, value) => {
+    hasMatchingProperty(tree, (name, value) => {
       if (name === 'RangeVar' || name === 'relation')
         columns.push(...(this.all.get(this.keyOf(value as RangeVar))?.columns ?? []))
       return false
@@ -113,7 +113,7 @@ export class Tables {
 }
 
 /** Returns a table's qualifier with its trailing dot, or an empty string. */
-export function qualifierOf({ written }: Pick<Table, 'written'>): string {
+export function getTableQualifier({ written }: Pick<Table, 'written'>): string {
   return /^(?:(?:"(?:[^"]|"")*"|[^."]+)\.)*/.exec(written)?.[0] ?? ''
 }
 

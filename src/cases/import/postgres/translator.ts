@@ -1,25 +1,32 @@
 import type { TransactionStmt, VariableSetStmt } from 'libpg-query'
-import { cachedByText } from '../../../sql/cached-by-text.js'
+import { memoizeByText } from '../../../sql/cached-by-text.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { splitStatements } from '../../../sql/split.js'
 import { isPostgresOnlySetting } from '../../../targets/containment/settings.js'
-import { alterTable } from './alter.js'
+import { translateAlterTable } from './alter.js'
 import { Context } from './context.js'
 import { createTable, defineView } from './create.js'
 import { dropObjects, PUBLIC_EXISTS, truncateTables } from './drop.js'
-import { alterEnum, createEnum } from './enums.js'
-import { editBytes, editExpressions } from './expressions.js'
+import { createEnum, translateAlterEnum } from './enums.js'
+import { rewriteByteaLiterals, rewriteExpressions } from './expressions.js'
 import { createIndex } from './indexes.js'
-import { namesIn, quoteNames } from './names.js'
+import { extractNameParts, quoteNames } from './names.js'
 import type { Origin } from './origin.js'
 import { renameObject } from './rename.js'
-import { editResults, keepPostgresSemantics } from './semantics.js'
-import { sequenceOptions } from './sequences.js'
+import { alignResultTypes, keepPostgresSemantics } from './semantics.js'
+import { translateSequenceOptions } from './sequences.js'
 import { SessionState } from './session-state.js'
-import { as, type DialectTexts, type NodeOf, Source, type Tag, type Translation } from './source.js'
+import {
+  type DialectTexts,
+  type NodeOf,
+  Source,
+  type Tag,
+  type Translation,
+  unwrapNode,
+} from './source.js'
 import { toStatementTemplate } from './statement-template.js'
 import { findUnsupported, writesRandomRows } from './unsupported.js'
-import { editInsert, hasByteaLiteral } from './values.js'
+import { hasByteaLiteral, rewriteInsertValues } from './values.js'
 
 type Rules = { readonly [T in Tag]?: (source: Source, node: NodeOf<T>) => Translation }
 
@@ -121,9 +128,9 @@ export class Translator {
     if (this.origin.isPostgres && writesRandomRows(source.tree))
       return ['stores a random value in each row, so the sides would differ']
     if (this.origin.isPostgres || !this.origin.isScript) quoteNames(source, this.origin.isPostgres)
-    editExpressions(source, types)
+    rewriteExpressions(source, types)
     if (this.origin.isPostgres) keepPostgresSemantics(source, tables)
-    if (hasByteaLiteral(source, tables)) editBytes(source)
+    if (hasByteaLiteral(source, tables)) rewriteByteaLiterals(source)
     if (rule) return rule(source, node)
     if (SHARED_STATEMENTS.has(tag)) return [source.written()]
     const words = /^(?:CREATE(?: OR REPLACE)?|ALTER|DROP) \w+|^\w+/i.exec(
@@ -134,25 +141,26 @@ export class Translator {
 
   private readonly rules: Rules = {
     CreateStmt: (source, node) => createTable(source, node, this.context),
-    AlterTableStmt: (source, node) => alterTable(source, node, this.context),
+    AlterTableStmt: (source, node) => translateAlterTable(source, node, this.context),
     RenameStmt: (source, node) => renameObject(source, node, this.context),
     IndexStmt: (source, node) => createIndex(source, node, this.context),
     InsertStmt: (source, node) => {
-      editInsert(source, node, this.context.tables)
+      rewriteInsertValues(source, node, this.context.tables)
       return [source.written()]
     },
     SelectStmt: (source, node) => {
       const { targetList: [only, ...others] = [], fromClause } = node
-      editResults(source, node, this.origin)
+      alignResultTypes(source, node, this.origin)
       // Matches `SELECT pg_advisory_lock(1)` and pg_dump 18's `SELECT * FROM pg_restore_relation_stats(...)`.
-      const from = as('List', as('RangeFunction', fromClause?.[0])?.functions?.[0])?.items?.[0]
-      const call = as('FuncCall', fromClause ? from : as('ResTarget', only)?.val)
-      const called = others.length === 0 ? namesIn(call?.funcname).at(-1) : undefined
+      const from = unwrapNode('List', unwrapNode('RangeFunction', fromClause?.[0])?.functions?.[0])
+        ?.items?.[0]
+      const call = unwrapNode('FuncCall', fromClause ? from : unwrapNode('ResTarget', only)?.val)
+      const called = others.length === 0 ? extractNameParts(call?.funcname).at(-1) : undefined
       const own = fromClause ? /^pg_restore_\w+_stats$/ : /^pg_\w+$/
       return called && own.test(called) ? [`only PostgreSQL has ${called}()`] : [source.written()]
     },
     CopyStmt: (source, { options = [] }) => {
-      const names = options.map((one) => as('DefElem', one)?.defname?.toUpperCase() ?? '')
+      const names = options.map((one) => unwrapNode('DefElem', one)?.defname?.toUpperCase() ?? '')
       const other = names.find((name) => /^(?:ON_ERROR|DEFAULT)$/.test(name))
       return [other ? `only PostgreSQL has COPY with ${other}` : source.written()]
     },
@@ -176,7 +184,7 @@ export class Translator {
       return [source.written()]
     },
     CreateSeqStmt: (source, { options }) => {
-      sequenceOptions(source, options)
+      translateSequenceOptions(source, options)
       return [source.written()]
     },
     AlterSeqStmt: (source) =>
@@ -184,13 +192,16 @@ export class Translator {
     CommentStmt: (source) =>
       this.origin.isPostgres ? ['only PostgreSQL has comments on all objects'] : [source.written()],
     CreateEnumStmt: (source, node) => createEnum(source, node, this.context),
-    AlterEnumStmt: (_, node) => alterEnum(node, this.context),
+    AlterEnumStmt: (_, node) => translateAlterEnum(node, this.context),
     CreateFunctionStmt: (_, { funcname }) => {
-      this.context.functions.set(namesIn(funcname).at(-1) ?? '', 'skipped')
+      this.context.functions.set(extractNameParts(funcname).at(-1) ?? '', 'skipped')
       return ['only PostgreSQL has CREATE FUNCTION']
     },
     CreateDomainStmt: (source, { domainname, typeName = {} }) => {
-      this.context.types.define(namesIn(domainname), this.context.types.written(source, typeName))
+      this.context.types.define(
+        extractNameParts(domainname),
+        this.context.types.written(source, typeName),
+      )
       return ['only PostgreSQL has domains; columns use the base type']
     },
     CompositeTypeStmt: (_, { typevar }) => {
@@ -229,7 +240,7 @@ export class Translator {
       isPostgresOnlySetting(name)
     )
       return ['only PostgreSQL has these settings']
-    const values = args.map((one) => as('A_Const', one)?.sval?.sval ?? '')
+    const values = args.map((one) => unwrapNode('A_Const', one)?.sval?.sval ?? '')
     const schemas = values.filter((schema) => schema !== '' && schema !== 'pg_catalog')
     if (/^(?:search_path|schema)$/.test(name))
       this.context.session.searchPath = schemas.flatMap((list) => list.split(/\s*,\s*/))
@@ -242,7 +253,7 @@ export class Translator {
 
 /** Computing a statement's template is much cheaper than translating it. */
 function createTemplateCache() {
-  return cachedByText((_): { staysAsItIs: boolean } => ({ staysAsItIs: false }))
+  return memoizeByText((_): { staysAsItIs: boolean } => ({ staysAsItIs: false }))
 }
 
 /** Translates transaction control. DuckDB has one isolation level and no savepoints. */
@@ -256,7 +267,10 @@ function translateTransaction(
   const [first] = options
   if (first && /"transaction_(?:isolation|deferrable)"/.test(text)) {
     const isReadOnly = /"transaction_read_only","arg":{"A_Const":{"ival":{"ival":1}/.test(text)
-    const range = { from: source.at(as('DefElem', first)?.location), to: source.tokens.length }
+    const range = {
+      from: source.at(unwrapNode('DefElem', first)?.location),
+      to: source.tokens.length,
+    }
     source.replace(range, isReadOnly ? 'READ ONLY' : '', 'duckdb')
   }
   return [source.written()]

@@ -1,8 +1,8 @@
 import type { TypeName } from 'libpg-query'
-import { wordTable } from '../../../model/word-table.js'
-import { closingBracket } from '../../../sql/brackets.js'
+import { createLookupTable } from '../../../model/word-table.js'
+import { findClosingBracket } from '../../../sql/brackets.js'
 import { SCALAR_SPELLINGS } from '../../../types/sql-types.js'
-import { namesIn } from './names.js'
+import { extractNameParts } from './names.js'
 import type { Range, Source } from './source.js'
 
 /** PostgreSQL types that DuckDB also has, under the names that PostgreSQL's parser reports. */
@@ -25,13 +25,13 @@ const SHARED_TYPES: ReadonlySet<string> = new Set([
   ...SCALAR_SPELLINGS.map((name) => name.toLowerCase()),
 ])
 /** Types for which DuckDB accepts no precision. */
-const WITHOUT_PRECISION = wordTable<string>({
+const WITHOUT_PRECISION = createLookupTable<string>({
   time: 'time',
   timetz: 'time with time zone',
   timestamptz: 'timestamp with time zone',
   interval: 'interval',
 })
-const RENAMED = wordTable<string>({
+const RENAMED = createLookupTable<string>({
   jsonb: 'json',
   oid: 'bigint',
   ...{ serial2: 'smallint', serial4: 'integer', serial8: 'bigint' },
@@ -40,7 +40,7 @@ const RENAMED = wordTable<string>({
 /** Types that always become text. If the input is known to be for PostgreSQL, all unknown types do too. */
 const ONLY_POSTGRES =
   /^(?:inet|cidr|macaddr8?|money|xml|name|ts(?:vector|query|range)|tstzrange|(?:int[48]|num|date)range|\w+multirange|point|line|lseg|box|path|polygon|circle|pg_lsn|citext|hstore|ltree|varbit)$/
-const TYPE_NAME_SUFFIXES = wordTable<readonly string[]>({
+const TYPE_NAME_SUFFIXES = createLookupTable<readonly string[]>({
   DOUBLE: ['PRECISION'],
   NATIONAL: ['CHARACTER', 'CHAR', 'VARYING'],
   ...{ CHARACTER: ['VARYING'], CHAR: ['VARYING'], NCHAR: ['VARYING'], BIT: ['VARYING'] },
@@ -68,7 +68,7 @@ export class Types {
   constructor(readonly isPostgres: boolean) {}
 
   define(names: readonly string[], becomes: string): void {
-    this.substitutes.set(nameOf(names), becomes)
+    this.substitutes.set(normalizeTypeName(names), becomes)
   }
 
   /** Whether the type is a domain or composite type that has been replaced by a substitute. */
@@ -78,26 +78,26 @@ export class Types {
 
   /** Rewrites a type name to one that both dialects have. */
   edit(source: Source, type: TypeName): void {
-    const version = this.enums.get(nameOf(namesIn(type.names)))?.written
+    const version = this.enums.get(normalizeTypeName(extractNameParts(type.names)))?.written
     const text = version ?? this.findSubstitute(type)
     if (text === undefined) return
-    const range = rangeOf(source, type)
+    const range = findTypeNameRange(source, type)
     const { sql: written } = source.written(range)
     if (!version && !/serial/i.test(written)) this.changed.set(written.toLowerCase(), text)
     source.replace(range, text)
   }
 
   written(source: Source, type: TypeName): string {
-    return source.written(rangeOf(source, type)).sql
+    return source.written(findTypeNameRange(source, type)).sql
   }
 
   /** Returns a substitute that both dialects have, or undefined if none is needed. */
   private findSubstitute({ names, typmods = [] }: TypeName): string | undefined {
-    const parts = namesIn(names)
-    const key = nameOf(parts)
+    const parts = extractNameParts(names)
+    const key = normalizeTypeName(parts)
     if (this.substitutes.has(key)) return this.substitutes.get(key)
     const name = parts.at(-1) ?? ''
-    if (name === 'numeric') return this.numeric(typmods.map(numberIn))
+    if (name === 'numeric') return this.numeric(typmods.map(readTypeModifier))
     // With up to three digits, DuckDB would choose TIMESTAMP_S or TIMESTAMP_MS, which PostgreSQL does not have.
     if (name === 'timestamp' && this.isPostgres && typmods.length > 0) return name
     if (SHARED_TYPES.has(name)) return typmods.length > 0 ? WITHOUT_PRECISION[name] : undefined
@@ -113,29 +113,29 @@ export class Types {
 }
 
 /** Returns the token range of a type name, without array brackets. */
-function rangeOf(source: Source, { location }: TypeName): Range {
+function findTypeNameRange(source: Source, { location }: TypeName): Range {
   const from = source.at(location)
   const further = TYPE_NAME_SUFFIXES[source.word(from)] ?? []
   let to = source.nameEnd(from)
   while (source.word(to) === '(' || further.includes(source.word(to)))
-    to = source.word(to) === '(' ? closingBracket(source.tokens, to) + 1 : to + 1
+    to = source.word(to) === '(' ? findClosingBracket(source.tokens, to) + 1 : to + 1
   return { from, to }
 }
 
 /** Returns the token index after a type name and its array brackets. */
-export function endOfType(source: Source, type: TypeName): number {
-  let { to } = rangeOf(source, type)
+export function findTypeEnd(source: Source, type: TypeName): number {
+  let { to } = findTypeNameRange(source, type)
   while (/^(?:ARRAY|\[)$/.test(source.word(to)))
-    to = source.word(to) === '[' ? closingBracket(source.tokens, to) + 1 : to + 1
+    to = source.word(to) === '[' ? findClosingBracket(source.tokens, to) + 1 : to + 1
   return to
 }
 
 /** `public.mood` and `mood` are one type. */
-export function nameOf(parts: readonly string[]): string {
+export function normalizeTypeName(parts: readonly string[]): string {
   return parts.filter((part, at) => at === parts.length - 1 || part !== 'public').join('.')
 }
 
-function numberIn(modifier: object): number {
+function readTypeModifier(modifier: object): number {
   const found = /"ival":(-?\d+)/.exec(JSON.stringify(modifier))?.[1]
   return Number(found ?? 0)
 }

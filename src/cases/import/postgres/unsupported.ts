@@ -1,8 +1,8 @@
 import type { Node } from 'libpg-query'
 import type { Column } from './columns.js'
 import type { Context } from './context.js'
-import { namesIn } from './names.js'
-import { as, findNodes } from './source.js'
+import { extractNameParts } from './names.js'
+import { findNodes, unwrapNode } from './source.js'
 
 /** Functions of PostgreSQL and its common extensions that DuckDB does not have. */
 export const POSTGRES_FUNCTIONS = new RegExp(
@@ -27,7 +27,7 @@ export function isMissingFunction(
   funcname: readonly Node[] | undefined,
   context: Context,
 ): boolean {
-  const name = namesIn(funcname).at(-1) ?? ''
+  const name = extractNameParts(funcname).at(-1) ?? ''
   const defined = context.functions.get(name)
   return defined === undefined ? POSTGRES_FUNCTIONS.test(name) : defined === 'skipped'
 }
@@ -37,10 +37,10 @@ export function findUnsupported(tree: unknown, context: Context): string | undef
   const call = findNodes('FuncCall', tree).find(({ funcname }) =>
     isMissingFunction(funcname, context),
   )
-  if (call) return `only PostgreSQL has ${namesIn(call.funcname).at(-1)}()`
+  if (call) return `only PostgreSQL has ${extractNameParts(call.funcname).at(-1)}()`
   const columns = context.origin.isPostgres ? context.tables.findColumnsIn(tree) : []
   for (const operation of findNodes('A_Expr', tree)) {
-    const sign = namesIn(operation.name).at(-1) ?? ''
+    const sign = extractNameParts(operation.name).at(-1) ?? ''
     if (
       !sign.startsWith('->') &&
       [operation.lexpr, operation.rexpr].some((one) => isJsonb(one, columns))
@@ -57,17 +57,17 @@ export function findUnsupported(tree: unknown, context: Context): string | undef
 
 /** Whether a statement stores a new random value in each row of a query. No translation gives both sides the same rows. */
 export function writesRandomRows(tree: Node): boolean {
-  const select = as('SelectStmt', as('InsertStmt', tree)?.selectStmt)
-  const values = select?.fromClause ? select : as('UpdateStmt', tree)?.targetList
+  const select = unwrapNode('SelectStmt', unwrapNode('InsertStmt', tree)?.selectStmt)
+  const values = select?.fromClause ? select : unwrapNode('UpdateStmt', tree)?.targetList
   return findNodes('FuncCall', values).some(({ funcname }) =>
-    RANDOM_FUNCTIONS.test(namesIn(funcname).at(-1) ?? ''),
+    RANDOM_FUNCTIONS.test(extractNameParts(funcname).at(-1) ?? ''),
   )
 }
 
 /** On both sides jsonb becomes json, which has only `->` and `->>`. */
 function isJsonb(operand: Node | undefined, columns: readonly Column[]): boolean {
-  const name = namesIn(as('ColumnRef', operand)?.fields).at(-1)
+  const name = extractNameParts(unwrapNode('ColumnRef', operand)?.fields).at(-1)
   const named = columns.filter((column) => column.name === name)
   if (named.length > 0) return named.every(({ type }) => type === 'json')
-  return namesIn(as('TypeCast', operand)?.typeName?.names).at(-1) === 'jsonb'
+  return extractNameParts(unwrapNode('TypeCast', operand)?.typeName?.names).at(-1) === 'jsonb'
 }

@@ -1,8 +1,8 @@
 import type { InsertStmt } from 'libpg-query'
-import { closingBracket } from '../../../sql/brackets.js'
+import { findClosingBracket } from '../../../sql/brackets.js'
 import { identifierName } from '../../../sql/identifiers.js'
 import { rewriteLiteral } from './expressions.js'
-import { as, type Source } from './source.js'
+import { type Source, unwrapNode } from './source.js'
 import { hasKey, type Tables } from './tables.js'
 
 /**
@@ -11,7 +11,8 @@ import { hasKey, type Tables } from './tables.js'
  */
 export function hasByteaLiteral({ tokens, tree }: Source, tables: Tables): boolean {
   if (!tokens.some(({ text }) => text.startsWith("'\\x"))) return false
-  if (as('SelectStmt', as('InsertStmt', tree)?.selectStmt)?.valuesLists) return false
+  if (unwrapNode('SelectStmt', unwrapNode('InsertStmt', tree)?.selectStmt)?.valuesLists)
+    return false
   const columns = tables.list().flatMap((table) => table.columns)
   const names = ['bytea', ...columns.flatMap(({ name, isBytes }) => (isBytes ? [name] : []))]
   const nameIn = (text: string) =>
@@ -23,7 +24,7 @@ export function hasByteaLiteral({ tokens, tree }: Source, tables: Tables): boole
  * Rewrites array and bytea literals in `INSERT INTO t VALUES ...`, and removes the values of
  * generated columns.
  */
-export function editInsert(source: Source, node: InsertStmt, tables: Tables): void {
+export function rewriteInsertValues(source: Source, node: InsertStmt, tables: Tables): void {
   const { relation, cols = [], selectStmt, onConflictClause, override } = node
   // An identity column has become a column with a default, which accepts any value.
   if (override === 'OVERRIDING_SYSTEM_VALUE') {
@@ -38,7 +39,7 @@ export function editInsert(source: Source, node: InsertStmt, tables: Tables): vo
     const to = source.find(/^NOTHING$/, from) + 1
     source.replace({ from, to }, '', 'duckdb')
   }
-  const named = cols.map((node) => as('ResTarget', node)?.name)
+  const named = cols.map((node) => unwrapNode('ResTarget', node)?.name)
   const columns =
     cols.length === 0
       ? table.columns
@@ -49,22 +50,22 @@ export function editInsert(source: Source, node: InsertStmt, tables: Tables): vo
     )
   )
     return
-  const rows = as('SelectStmt', selectStmt)?.valuesLists ?? []
+  const rows = unwrapNode('SelectStmt', selectStmt)?.valuesLists ?? []
   const isKept = columns.map((column) => !column?.generated)
   const afterName = source.nameEnd(source.at(relation?.location))
   if (cols.length > 0) source.removeParts(source.parts(afterName), isKept, 'duckdb')
   let open = source.find(/^VALUES$/) + 1
   for (const row of rows) {
     const parts = source.parts(open)
-    const items = as('List', row)?.items ?? []
+    const items = unwrapNode('List', row)?.items ?? []
     for (const [at, item] of items.entries()) {
       const [column, part] = [columns[at], parts[at]]
-      const constant = as('A_Const', item)?.sval?.sval
+      const constant = unwrapNode('A_Const', item)?.sval?.sval
       const value = column && constant !== undefined ? rewriteLiteral(constant, column) : undefined
       const cast = column?.isList ? `::${column.type}` : ''
       if (value && part) source.replace(part, value.text + cast, value.side)
     }
     source.removeParts(parts, isKept, 'duckdb')
-    open = closingBracket(source.tokens, open) + 2
+    open = findClosingBracket(source.tokens, open) + 2
   }
 }

@@ -1,4 +1,4 @@
-import { stringValue } from '../../../sql/string-value.js'
+import { parseStringLiteral } from '../../../sql/string-value.js'
 import type { Substitute, Variables } from './variables.js'
 
 /** Reads arguments up to the end of the line or the next backslash. `\\` ends them, and SQL follows. */
@@ -23,7 +23,8 @@ function readWord(text: string, start: number, variables: Variables) {
   while (at < text.length && !/[\s\\]/.test(text[at] ?? '')) {
     const sign = text[at]
     const variable = sign === ':' ? variables.at(text, at) : undefined
-    const quote = sign === "'" || sign === '"' || sign === '`' ? quotedAt(text, at) : undefined
+    const quote =
+      sign === "'" || sign === '"' || sign === '`' ? readQuotedText(text, at) : undefined
     if (variable) {
       if ('because' in variable) because = variable.because
       else read += variable.text
@@ -36,7 +37,7 @@ function readWord(text: string, start: number, variables: Variables) {
 }
 
 /** Returns the quoted text at this offset, or the rest of the line if the quote is not closed. */
-function quotedAt(text: string, start: number): string {
+function readQuotedText(text: string, start: number): string {
   const rule =
     text[start] === "'"
       ? /'(?:''|\\[^\n]|[^'\\\n])*'?/y
@@ -50,7 +51,7 @@ function quotedAt(text: string, start: number): string {
 /** Decodes a single-quoted argument, which may lack its closing quote. */
 function unescapeArgument(quoted: string): string {
   const isClosed = quoted.length > 1 && quoted.endsWith("'")
-  return stringValue(isClosed ? `E${quoted}` : `E${quoted}'`)
+  return parseStringLiteral(isClosed ? `E${quoted}` : `E${quoted}'`)
 }
 
 export function resolveWords(

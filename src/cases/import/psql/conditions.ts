@@ -21,18 +21,18 @@ export class Conditions {
   follow(command: string, condition: Substitute | undefined): void {
     const isAround = this.leftOut() === undefined
     if (command === 'if') {
-      this.open.push(isAround ? branchOf(condition) : 'past')
+      this.open.push(isAround ? evaluateBranchCondition(condition) : 'past')
       return
     }
     const current = this.open.pop()
     if (command === 'endif' || current === undefined) return
     if (current === 'unknown') this.open.push(current)
     else if (current !== 'waiting') this.open.push('past')
-    else this.open.push(command === 'else' ? 'taken' : branchOf(condition))
+    else this.open.push(command === 'else' ? 'taken' : evaluateBranchCondition(condition))
   }
 }
 
-function branchOf(condition: Substitute | undefined): Branch {
+function evaluateBranchCondition(condition: Substitute | undefined): Branch {
   if (condition && 'because' in condition) return 'unknown'
   return isTrue(condition?.text ?? '') ? 'taken' : 'waiting'
 }

@@ -1,6 +1,6 @@
-import { outsideBrackets } from '../../../sql/brackets.js'
+import { iterateTopLevelIndexes } from '../../../sql/brackets.js'
 import { significantTokens } from '../../../sql/lexer.js'
-import { stringValue } from '../../../sql/string-value.js'
+import { parseStringLiteral } from '../../../sql/string-value.js'
 
 interface CopyCommand {
   readonly sql: string
@@ -11,7 +11,7 @@ interface CopyCommand {
 /** Parses the arguments of `\copy`, or returns the reason to skip the command. */
 export function readCopyCommand(line: string): CopyCommand | { readonly because: string } {
   const tokens = significantTokens(line)
-  const outer = [...outsideBrackets(tokens, 0, tokens.length)]
+  const outer = [...iterateTopLevelIndexes(tokens, 0, tokens.length)]
   const at = outer.find((index) => /^(?:from|to)$/i.test(tokens[index]?.text ?? '')) ?? -1
   const direction = tokens[at]
   const source = tokens[at + 1]
@@ -20,7 +20,7 @@ export function readCopyCommand(line: string): CopyCommand | { readonly because:
   if (/^program$/i.test(source.text)) return { because: 'reads the output of a shell command' }
   const isQuoted = source.kind === 'string'
   const written = isQuoted ? source.text : (/^\S+/.exec(line.slice(source.start))?.[0] ?? '')
-  const name = isQuoted ? stringValue(source.text) : written.replace(/;$/, '')
+  const name = isQuoted ? parseStringLiteral(source.text) : written.replace(/;$/, '')
   const options = line
     .slice(source.start + written.length)
     .replace(/;\s*$/, '')

@@ -35,7 +35,7 @@ export class IncludedFiles {
     for (const path of new Set(folders.map((folder) => resolve(folder, name)))) {
       try {
         const real = realpathSync(path)
-        if (!escapesFolder(relative(realpathSync(root), real))) {
+        if (!isOutsideFolder(relative(realpathSync(root), real))) {
           const bytes = this.bytesOf(real)
           this.paths.push(path)
           return { path, bytes }
@@ -65,11 +65,11 @@ export class IncludedFiles {
   }
 }
 
-export function utf8Text(bytes: Buffer): string | undefined {
+export function decodeIfUtf8(bytes: Buffer): string | undefined {
   return isUtf8(bytes) ? bytes.toString('utf8') : undefined
 }
 
 /** Whether a relative path leaves its folder. On Windows, a path on another drive stays absolute. */
-function escapesFolder(path: string): boolean {
+function isOutsideFolder(path: string): boolean {
   return /^\.\.(?:[/\\]|$)/.test(path) || isAbsolute(path)
 }

@@ -1,6 +1,6 @@
 import type { Dice } from '../../../generate/dice.js'
 import { deriveSeed } from '../../../generate/seed.js'
-import { wordTable } from '../../../model/word-table.js'
+import { createLookupTable } from '../../../model/word-table.js'
 
 /** An integer, a double or a boolean. */
 export type PgbenchValue = bigint | number | boolean
@@ -42,7 +42,7 @@ const divide = onNumbers(
 const modulo = onIntegers((a, b) => a % b)
 
 const [NOT_PRECEDENCE, SIGN_PRECEDENCE] = [3, 8]
-const OPERATORS = wordTable<Operator>({
+const OPERATORS = createLookupTable<Operator>({
   or: [1, (a, b) => Boolean(a || b)],
   and: [2, (a, b) => Boolean(a && b)],
   '=': [4, (a, b) => a <= b && a >= b],
@@ -64,7 +64,7 @@ const OPERATORS = wordTable<Operator>({
   '%': [7, modulo],
 })
 
-const FUNCTIONS = wordTable<(a: Value, b: Value, all: readonly Value[]) => Value>({
+const FUNCTIONS = createLookupTable<(a: Value, b: Value, all: readonly Value[]) => Value>({
   abs: (a) => (Number(a) < 0 ? subtract(0n, a) : a),
   debug: (a) => a,
   double: Number,
@@ -85,7 +85,7 @@ const FUNCTIONS = wordTable<(a: Value, b: Value, all: readonly Value[]) => Value
  * Evaluates a pgbench expression without variables, or returns undefined if that is not possible. Random, hash and
  * permutation functions return a value in the right range, not the one that pgbench would compute.
  */
-export function evaluate(text: string, dice: Dice): PgbenchValue | undefined {
+export function evaluatePgbenchExpression(text: string, dice: Dice): PgbenchValue | undefined {
   const tokens = text.toLowerCase().match(TOKENS) ?? []
   if (tokens.length > TOKENS_MAX) return undefined
   try {

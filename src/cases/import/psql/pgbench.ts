@@ -1,5 +1,5 @@
 import { diceOf } from '../../../generate/dice.js'
-import { evaluate, type PgbenchValue } from './pgbench-expression.js'
+import { evaluatePgbenchExpression, type PgbenchValue } from './pgbench-expression.js'
 import type { Substitute, Variables } from './variables.js'
 
 /** Commands, functions and variables that only pgbench has. */
@@ -57,7 +57,7 @@ export class Pgbench {
   }
 
   private evaluate(expression: string): PgbenchValue | undefined {
-    return evaluate(
+    return evaluatePgbenchExpression(
       expression.replaceAll(/:\w+/g, (name) => `(${this.lookUp(name) ?? name})`),
       this.dice,
     )

@@ -3,10 +3,10 @@ import { recordTooLongError } from '../../../files/stream-text.js'
 import type { SourcePlace } from '../../../model/input.js'
 import { TEXT_LENGTH_MAX } from '../../../model/limits.js'
 import type { CopyData } from '../../../model/statement.js'
-import { wordTable } from '../../../model/word-table.js'
+import { createLookupTable } from '../../../model/word-table.js'
 import { isCopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { quoteString } from '../../../sql/identifiers.js'
-import { isSignificant, type Token, tokenAt } from '../../../sql/lexer.js'
+import { isSignificant, scanTokenAt, type Token } from '../../../sql/lexer.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
 import {
   findLastRowEnd,
@@ -29,7 +29,12 @@ import type { SkipCount } from '../skips.js'
 import { readArguments, resolveWords } from './arguments.js'
 import { Conditions } from './conditions.js'
 import { readCopyCommand } from './copy-command.js'
-import { FILE_MISSING, IncludedFiles, type IncludeSearchPath, utf8Text } from './included-files.js'
+import {
+  decodeIfUtf8,
+  FILE_MISSING,
+  IncludedFiles,
+  type IncludeSearchPath,
+} from './included-files.js'
 import { isPgbenchScript, Pgbench } from './pgbench.js'
 import { SemicolonRule } from './semicolons.js'
 import { Transcript } from './transcript.js'
@@ -75,7 +80,7 @@ interface OpenCopy {
   readonly mayLack: boolean
 }
 
-const SEND_COMMANDS = wordTable<StatementOptions>({
+const SEND_COMMANDS = createLookupTable<StatementOptions>({
   g: {},
   gx: {},
   gset: {},
@@ -101,7 +106,7 @@ export class ScriptReader {
   private readonly conditions = new Conditions()
   readonly includes: IncludedFiles
   private readonly including: string[]
-  private buffer = emptyBuffer()
+  private buffer = createQueryBuffer()
   /** The previous query, which `\g` resends if the buffer is empty. */
   private last: QueryBuffer | undefined
   private bound: readonly string[] | undefined
@@ -148,7 +153,7 @@ export class ScriptReader {
   /** Reads the next chunk of complete lines. A long COPY is split into one statement per chunk. */
   read(text: string, isLast: boolean): void {
     const { rest, mainFile } = this
-    const source = { ...sourceOf(mainFile, rest.text + text, rest.line), isWhole: isLast }
+    const source = { ...createScriptSource(mainFile, rest.text + text, rest.line), isWhole: isLast }
     source.at = rest.at
     this.source(source)
     const { taken, at, lines } = source
@@ -344,7 +349,7 @@ export class ScriptReader {
     const known = resolveWords(words)
     const variable = word === 'prompt' ? words.at(-1) : words[0]
     const name = variable && 'text' in variable ? variable.text : undefined
-    if (word === 'r' || word === 'reset') this.buffer = emptyBuffer()
+    if (word === 'r' || word === 'reset') this.buffer = createQueryBuffer()
     else if (word === 'bind' && 'because' in known) this.buffer.because ??= known.because
     else if (word === 'bind' && !('because' in known)) this.bound = known
     else if (name === undefined) return false
@@ -390,13 +395,17 @@ export class ScriptReader {
     if ('because' in found) this.skip(found.because, written, place)
     else if (this.including.includes(found.path)) this.skip('includes itself', written, place)
     else {
-      const text = utf8Text(found.bytes)
+      const text = decodeIfUtf8(found.bytes)
       if (text === undefined) {
         this.skip('names a file that is not UTF-8', written, place)
         return
       }
       this.including.push(found.path)
-      this.source({ ...sourceOf(found.path, text), isWhole: true, mainLine: place.mainLine })
+      this.source({
+        ...createScriptSource(found.path, text),
+        isWhole: true,
+        mainLine: place.mainLine,
+      })
       this.including.pop()
     }
   }
@@ -412,7 +421,7 @@ export class ScriptReader {
       const file = this.includes.read(command.file, this.searchPathFrom(folder))
       if ('because' in file) this.skip(file.because, `\\copy${line}`, place)
       else {
-        const copyData = quoteEndMarkers(command.sql, dataIn(file.bytes))
+        const copyData = quoteEndMarkers(command.sql, toCopyData(file.bytes))
         this.plan.push(command.sql, place, { copyData })
       }
     }
@@ -443,7 +452,7 @@ export class ScriptReader {
     this.sections.followStatement(sql)
     const reason = this.explainSkip() ?? this.transcript.explainSkip(sql) ?? because
     const manner: StatementOptions = bound ? { ...how, delivery: 'extended' } : how
-    this.buffer = emptyBuffer()
+    this.buffer = createQueryBuffer()
     this.bound = undefined
     if (reason === undefined) this.last = buffer
     else this.skip(reason, sql, place)
@@ -466,7 +475,7 @@ export class ScriptReader {
     const placeAt = (offset: number) => ({ ...place, line: lines.lineAt(offset) })
     let start = 0
     for (let at = 0; at < sql.length; ) {
-      const token = tokenAt(sql, at)
+      const token = scanTokenAt(sql, at)
       if (isSignificant(token) && token.text !== ';') {
         const statement = this.plan.statement(sql, at, placeAt)
         this.plan.push(sql.slice(start, at) + statement.sql, place, manner)
@@ -537,7 +546,7 @@ function joinValues(values: ReturnType<typeof resolveWords>): Substitute {
   return 'because' in values ? values : { text: values.join('') }
 }
 
-function emptyBuffer(): QueryBuffer {
+function createQueryBuffer(): QueryBuffer {
   return { sql: '', place: undefined, semicolons: new SemicolonRule(), because: undefined }
 }
 
@@ -547,12 +556,12 @@ function inlineBindValues(sql: string, values: readonly string[]): string {
   return replaceNumbered(sql, (number) => literals[number - 1])
 }
 
-function sourceOf(name: string, text: string, firstLine = 1): Source {
+function createScriptSource(name: string, text: string, firstLine = 1): Source {
   const lines = new LineCounter(text, firstLine)
   return { name, text, lines, isWhole: false, at: 0, taken: 0 }
 }
 
-function dataIn(bytes: Buffer): CopyData {
-  const text = utf8Text(bytes)
+function toCopyData(bytes: Buffer): CopyData {
+  const text = decodeIfUtf8(bytes)
   return text === undefined ? { hex: bytes.toString('hex') } : { text }
 }

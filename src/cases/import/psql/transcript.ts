@@ -1,4 +1,4 @@
-import { isSignificant, type Token, tokenAt } from '../../../sql/lexer.js'
+import { isSignificant, scanTokenAt, type Token } from '../../../sql/lexer.js'
 
 const KEYWORDS =
   `abort alter analyze attach begin call checkpoint comment commit copy create deallocate declare delete desc
@@ -34,7 +34,7 @@ const LOOKAHEAD_LENGTH = 64 * 1024
 /** Whether the first word after any comments starts a statement or a shell command. */
 export function startsWithSql(text: string): boolean {
   for (let at = 0; at < text.length; ) {
-    const token = tokenAt(text, at)
+    const token = scanTokenAt(text, at)
     if (isSignificant(token)) return SQL_START.test(text.slice(at, at + 100))
     at += token.text.length
   }
@@ -104,7 +104,7 @@ export class Transcript {
 
   /** Reads a token. The quote in psql's prompt `shop'# ` does not end a string. */
   readToken(text: string, at: number): Token {
-    let last = tokenAt(text, at)
+    let last = scanTokenAt(text, at)
     if (this.prompt === undefined) return last
     const quotePrompt = `\n${this.prompt.split('=')[0]}'`
     let end = at + last.text.length
@@ -113,7 +113,7 @@ export class Transcript {
       last.text.endsWith(quotePrompt) &&
       /^[*!?]?[#>] /.test(text.slice(end, end + 3))
     ) {
-      last = tokenAt(text, end - 1)
+      last = scanTokenAt(text, end - 1)
       end += last.text.length - 1
     }
     return { ...last, start: at, text: text.slice(at, end) }

@@ -1,6 +1,6 @@
 import { formatLimit, NESTING_MAX, SETTINGS_LENGTH_MAX } from '../../../model/limits.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
-import { significantTokens, tokenAt } from '../../../sql/lexer.js'
+import { scanTokenAt, significantTokens } from '../../../sql/lexer.js'
 
 /** A variable's value, or the reason why it is known only at run time. */
 export type Substitute = { readonly text: string } | { readonly because: string }
@@ -86,7 +86,7 @@ export class Variables {
   private expand(text: string, isInside: readonly string[]): Substitute {
     let expanded = ''
     for (let at = 0; at < text.length; ) {
-      const token = tokenAt(text, at)
+      const token = scanTokenAt(text, at)
       const found = token.text === ':' ? this.at(text, at, isInside) : undefined
       if (found && 'because' in found) return { because: found.because }
       expanded += found ? found.text : token.text

@@ -52,7 +52,7 @@ export function unwrapContainerLog(log: string, onForeign?: (line: number) => vo
 }
 
 /** The length of a log up to the end of its last line that the runtime did not split. */
-export function endOfWholeLines(log: string): number {
+export function findEndOfWholeLines(log: string): number {
   let end = log.length
   while (end > 1) {
     const start = log.lastIndexOf('\n', end - 2) + 1

@@ -87,7 +87,7 @@ export function readCsvLog(
   const whole = isCut ? kept.slice(0, -1) : kept
   const entries = whole.map(({ line, fields }) => {
     checkRecord(fields, { place: `${fileName}:${lineOf(line)}`, delimiter })
-    return entryOf(lineOf(line), clock, (column) => fields[column] ?? '')
+    return buildLogEntry(lineOf(line), clock, (column) => fields[column] ?? '')
   })
   return { entries, isTorn: isTorn || isCut }
 }
@@ -133,7 +133,11 @@ function checkRecord(
 }
 
 /** Builds an entry. `field` looks a value up by its csvlog column number or its jsonlog key. */
-function entryOf(line: number, clock: LogClock, field: (column: number, name: string) => string) {
+function buildLogEntry(
+  line: number,
+  clock: LogClock,
+  field: (column: number, name: string) => string,
+) {
   const sqlstate = field(12, 'state_code')
   return {
     line,
@@ -171,7 +175,7 @@ export function readJsonLog(
       )
     }
     const textOf = (name: string) => (typeof fields[name] === 'string' ? String(fields[name]) : '')
-    entries.push(entryOf(line, clock, (_, name) => textOf(name)))
+    entries.push(buildLogEntry(line, clock, (_, name) => textOf(name)))
   }
   return { entries, isTorn: false }
 }

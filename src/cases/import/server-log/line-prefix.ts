@@ -57,7 +57,7 @@ export type LineReader = (line: string) => PrefixedLine | undefined
 
 export function createLineReader(prefix: string): LineReader {
   const pattern = new RegExp(
-    `^${patternOf(prefix)}(?<label>${ANY_LABEL}) ?: {0,2}(?<text>.*)$`,
+    `^${buildLinePrefixPattern(prefix)}(?<label>${ANY_LABEL}) ?: {0,2}(?<text>.*)$`,
     's',
   )
   return (line) => {
@@ -76,7 +76,7 @@ function removeFormatting(line: string): string {
   return stripVTControlCharacters(line).replaceAll('\u00a0', ' ')
 }
 
-function patternOf(prefix: string): string {
+function buildLinePrefixPattern(prefix: string): string {
   const named = new Set<string>()
   let isOptional = false
   const parts = [...prefix.matchAll(/%(-?\d*)(.)|%$|[^%]+/gs)].map(([whole, width, sign]) => {

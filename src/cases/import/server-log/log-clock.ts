@@ -36,7 +36,7 @@ export class LogClock {
     const timeMs =
       hours === undefined
         ? this.inZone(localMs, zone.toUpperCase())
-        : localMs - offsetMs(hours, minutes)
+        : localMs - parseUtcOffsetMs(hours, minutes)
     this.lastMs = timeMs
     return timeMs
   }
@@ -52,7 +52,7 @@ export class LogClock {
   }
 }
 
-function offsetMs(hours: string, minutes: string): number {
+function parseUtcOffsetMs(hours: string, minutes: string): number {
   const sign = hours.startsWith('-') ? -1 : 1
   return (Number(hours) * 60 + sign * Number(minutes)) * MINUTE_MS
 }

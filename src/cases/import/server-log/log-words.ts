@@ -88,7 +88,7 @@ export type Meaning = keyof typeof WORDS
  * Lists all translations of a keyword, longest first, so that a regex alternative never shadows a
  * longer one.
  */
-export function wordsFor(meaning: Meaning): readonly string[] {
+export function listKeywordTranslations(meaning: Meaning): readonly string[] {
   return WORDS[meaning]
     .split('|')
     .map((word) => word.trim())
@@ -97,7 +97,7 @@ export function wordsFor(meaning: Meaning): readonly string[] {
 
 export function anyOf(...meanings: readonly Meaning[]): string {
   return meanings
-    .flatMap(wordsFor)
+    .flatMap(listKeywordTranslations)
     .toSorted((a, b) => b.length - a.length)
     .map((word) => word.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&'))
     .join('|')

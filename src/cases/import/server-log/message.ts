@@ -1,4 +1,4 @@
-import { anyOf, type Meaning, wordsFor } from './log-words.js'
+import { anyOf, listKeywordTranslations, type Meaning } from './log-words.js'
 
 export interface LoggedText {
   readonly durationMs: number | undefined
@@ -50,8 +50,8 @@ export function readMessage(message: string): LoggedText | undefined {
 export type Severity = 'log' | 'notice' | 'error'
 
 /** Classifies a severity label in any language. For an unknown label, the SQLSTATE decides. */
-export function severityOf(word: string, sqlstate: string): Severity {
-  const known = labelOf(word.trim())
+export function classifySeverity(word: string, sqlstate: string): Severity {
+  const known = lookUpLogLabel(word.trim())
   if (known === 'log' || known === 'notice' || known === 'error') return known
   if (sqlstate === '00000') return 'log'
   return sqlstate === '' || /^0[012]/.test(sqlstate) ? 'notice' : 'error'
@@ -72,10 +72,12 @@ const LABELS: readonly Meaning[] = [
 export const ANY_LABEL = anyOf(...LABELS)
 
 const LABEL_OF = new Map(
-  LABELS.flatMap((meaning) => wordsFor(meaning).map((word) => [word, meaning as Label] as const)),
+  LABELS.flatMap((meaning) =>
+    listKeywordTranslations(meaning).map((word) => [word, meaning as Label] as const),
+  ),
 )
 
-export function labelOf(word: string): Label | undefined {
+export function lookUpLogLabel(word: string): Label | undefined {
   return LABEL_OF.get(word)
 }
 
@@ -94,7 +96,7 @@ const SQLSTATES: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Guesses the SQLSTATE from an English message. Returns an empty string if no pattern matches. */
-export function sqlstateOfMessage(message: string): string {
+export function guessSqlstate(message: string): string {
   const text = message.replace(/ at character \d+$/, '')
   return SQLSTATES.find(([pattern]) => pattern.test(text))?.[1] ?? ''
 }

@@ -1,5 +1,10 @@
 import type { RecordSource } from '../format.js'
-import { endOfCsv, endOfEntries, endOfLines, type RecordReader } from '../stream/record-ends.js'
+import {
+  createEntryEndFinder,
+  endOfCsv,
+  endOfLines,
+  type RecordReader,
+} from '../stream/record-ends.js'
 import { readCsvLog, readJsonLog } from './entries.js'
 import { detectLinePrefix } from './line-prefix.js'
 import { type LogFormat, LogReader } from './statements.js'
@@ -23,5 +28,5 @@ export function openStderrLog({ path, head, skips, logLinePrefix }: RecordSource
   const prefix = logLinePrefix ?? detectLinePrefix(head.split('\n'))
   const entriesIn: LogFormat['entriesIn'] = (text, at) =>
     readStderrLog(text, path, logLinePrefix, { ...at, usualPrefix: prefix })
-  return new LogReader({ endOf: endOfEntries(prefix ?? ''), entriesIn }, skips)
+  return new LogReader({ endOf: createEntryEndFinder(prefix ?? ''), entriesIn }, skips)
 }

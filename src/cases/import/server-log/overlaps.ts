@@ -1,7 +1,7 @@
 import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import type { TraceRecord } from '../trace/trace-records.js'
-import { endsTransaction, HEAD_LENGTH, writtenTable } from './waits.js'
+import { endsTransaction, findLockedTable, HEAD_LENGTH } from './waits.js'
 
 type SentText = Pick<TraceRecord, 'connection' | 'sql' | 'failed' | 'waits'>
 
@@ -15,13 +15,13 @@ export function serializeOverlaps<T extends SentText>(texts: readonly T[]): read
   if (late.byEnd.size === 0) return texts
   const moved = new Set([...late.byEnd.values()].flat())
   return texts.flatMap((text, index) => [
-    ...(late.byEnd.get(index) ?? []).flatMap((one) => withoutWaiting(texts[one])),
+    ...(late.byEnd.get(index) ?? []).flatMap((one) => clearWaitMarker(texts[one])),
     ...(moved.has(index) ? [] : [text]),
   ])
 }
 
 /** A moved statement runs after its blocker, so it no longer waits. */
-function withoutWaiting<T extends SentText>(text: T | undefined): readonly T[] {
+function clearWaitMarker<T extends SentText>(text: T | undefined): readonly T[] {
   return text ? [text.waits ? { ...text, waits: undefined } : text] : []
 }
 
@@ -59,7 +59,7 @@ class Overlaps {
     connection: string,
     { text, kind, index }: { readonly text: string; readonly kind: string; readonly index: number },
   ): void {
-    const table = writtenTable(text, kind)
+    const table = findLockedTable(text, kind)
     const transaction = this.open.get(connection)
     if (transaction) {
       transaction.since ??= index

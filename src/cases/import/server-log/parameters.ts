@@ -1,6 +1,6 @@
-import { endOfQuoted } from '../../../sql/lexer.js'
+import { findQuotedTokenEnd } from '../../../sql/lexer.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
-import { untypedLiteral } from '../untyped-value.js'
+import { printUntypedLiteral } from '../untyped-value.js'
 
 /** The values of `$1`, `$2`, ... by number; null stands for NULL. */
 export type LoggedParameters = ReadonlyMap<number, string | null>
@@ -17,7 +17,7 @@ export function readParameters(text: string): LoggedParameters {
   NAME.lastIndex = list.index + list[0].length
   for (let found = NAME.exec(text); found; found = NAME.exec(text)) {
     const start = NAME.lastIndex
-    const end = found[2] === 'NULL' ? start : endOfQuoted(text, start - 1, "'")
+    const end = found[2] === 'NULL' ? start : findQuotedTokenEnd(text, start - 1, "'")
     if (end === undefined) break
     const value = found[2] === 'NULL' ? null : text.slice(start, end - 1).replaceAll("''", "'")
     values.set(Number(found[1]), value)
@@ -64,7 +64,7 @@ export function inlineLoggedParameters(
   const text = replaceNumbered(sql, (number, tokens, at) => {
     const value = parameters.get(number)
     if (value === undefined) isComplete = false
-    return value == null ? 'NULL' : untypedLiteral(value, tokens, at)
+    return value == null ? 'NULL' : printUntypedLiteral(value, tokens, at)
   })
   return isComplete ? text : undefined
 }

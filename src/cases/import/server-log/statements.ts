@@ -5,9 +5,9 @@ import type { Delivery } from '../../../model/statement.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import type { SkipCount } from '../skips.js'
 import type { RecordEnd, RecordReader } from '../stream/record-ends.js'
-import { classOfSqlstate, type TraceRecord } from '../trace/trace-records.js'
+import { classifySqlstate, type TraceRecord } from '../trace/trace-records.js'
 import { type LogEntries, type LogEntry, type LogPosition, startOfLog } from './entries.js'
-import { readMessage, severityOf } from './message.js'
+import { classifySeverity, readMessage } from './message.js'
 import { serializeOverlaps } from './overlaps.js'
 import {
   findLongestUntruncated,
@@ -85,7 +85,7 @@ export class LogReader implements RecordReader {
   private add(entry: LogEntry | undefined): void {
     if (!entry) return
     this.lastMs = entry.timeMs ?? this.lastMs
-    const severity = severityOf(entry.severity, entry.sqlstate)
+    const severity = classifySeverity(entry.severity, entry.sqlstate)
     if (severity === 'log') this.readLogged(entry)
     else if (severity === 'error' && entry.query !== '') this.failed(entry)
   }
@@ -158,7 +158,7 @@ export class LogReader implements RecordReader {
   }
 
   private failed(entry: LogEntry): void {
-    const failed = classOfSqlstate(entry.sqlstate)
+    const failed = classifySqlstate(entry.sqlstate)
     const before = this.last.get(entry.session)?.record
     const isSame =
       before?.failed === undefined && [before?.logged, `${before?.logged};`].includes(entry.query)

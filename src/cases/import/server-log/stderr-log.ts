@@ -9,7 +9,7 @@ import {
   startOfLog,
 } from './entries.js'
 import { createLineReader, detectLinePrefix, type PrefixedLine } from './line-prefix.js'
-import { type Label, labelOf, readMessage, sqlstateOfMessage } from './message.js'
+import { guessSqlstate, type Label, lookUpLogLabel, readMessage } from './message.js'
 
 /** Reads a stderr log, in which lines start with `log_line_prefix` and continuation lines with a tab. */
 export function readStderrLog(
@@ -31,7 +31,7 @@ export function readStderrLog(
     else if (text !== '' && !reader.begin(read(text), line)) foreign.push({ line, text })
   }
   reader.close()
-  if (used === undefined || !reader.hasBegun) throw notRecognized(fileName, prefix)
+  if (used === undefined || !reader.hasBegun) throw buildLinePrefixError(fileName, prefix)
   const tail = lines.at(-1)
   // A copy of a log that is still being written may end in the middle of a prefix.
   const isTorn = tail !== '' && foreign.at(-1)?.text === tail && /^\W{0,2}\d/.test(tail ?? '')
@@ -39,11 +39,11 @@ export function readStderrLog(
   return { entries: reader.entries(), isTorn, foreign: others, hasOneSession: reader.hasOneSession }
 }
 
-function nameIn(text: string): string {
+function readLeadingName(text: string): string {
   return /^(?:[^\s@]*@)*([\p{L}\p{N}_$.-]*)/u.exec(text)?.[1] ?? ''
 }
 
-function notRecognized(fileName: string, prefix: string | undefined): UsageError {
+function buildLinePrefixError(fileName: string, prefix: string | undefined): UsageError {
   const next = "Give it as SHOW log_line_prefix prints it: --log-line-prefix '%m [%p] '"
   return prefix === undefined
     ? new UsageError(`${fileName}: cannot detect the line prefix of this log.`, next)
@@ -77,7 +77,7 @@ class EntryReader {
 
   /** Reads a labeled line. Returns false for a line that PostgreSQL did not write. */
   begin(read: PrefixedLine | undefined, line: number): boolean {
-    const meaning = read && labelOf(read.label)
+    const meaning = read && lookUpLogLabel(read.label)
     this.close()
     this.isInEntry = meaning !== undefined
     if (!meaning) return false
@@ -86,7 +86,7 @@ class EntryReader {
     const { session, database } = this.place.sessions.of(read)
     if (meaning === 'log' || meaning === 'notice' || meaning === 'error') {
       // With a guessed prefix, the database field may also have captured the application name.
-      const named = this.isGuessed ? nameIn(read.database) : read.database
+      const named = this.isGuessed ? readLeadingName(read.database) : read.database
       const draft: Draft = {
         ...{ line, session, database: named || database || undefined },
         ...{ timeMs: this.place.clock.read(read.time), severity: read.label },
@@ -128,8 +128,8 @@ class EntryReader {
 
   entries(): readonly LogEntry[] {
     for (const draft of this.drafts)
-      if (draft.sqlstate === '' && labelOf(draft.severity) === 'error')
-        draft.sqlstate = sqlstateOfMessage(draft.message)
+      if (draft.sqlstate === '' && lookUpLogLabel(draft.severity) === 'error')
+        draft.sqlstate = guessSqlstate(draft.message)
     return this.drafts
   }
 }

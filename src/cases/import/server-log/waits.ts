@@ -49,13 +49,15 @@ function findLockReleases(texts: readonly TimedText[]): ReadonlyMap<number, numb
     if (kind === 'BEGIN') open.set(connection, { end: ends[index] ?? -1, written: new Set() })
     else if (endsTransaction(sql, kind)) open.delete(connection)
     if (open.size === 0) continue
-    const table = writtenTable(sql, kind)
+    const table = findLockedTable(sql, kind)
     if (table === undefined) continue
     const others = [...open].filter(([other, { written }]) => {
       return other !== connection && written.has(table)
     })
     const blockers = others.map(([, { end }]) => end).filter((end) => end > index)
-    const end = Math.max(...blockers.filter((one) => waitedFor(texts, { index, next, kind }, one)))
+    const end = Math.max(
+      ...blockers.filter((one) => wasBlockedUntil(texts, { index, next, kind }, one)),
+    )
     if (Number.isFinite(end)) found.set(index, end)
     open.get(connection)?.written.add(table)
   }
@@ -84,7 +86,11 @@ interface MaybeWaiting {
   readonly next: readonly (number | undefined)[]
 }
 
-function waitedFor(texts: readonly TimedText[], { index, kind, next }: MaybeWaiting, end: number) {
+function wasBlockedUntil(
+  texts: readonly TimedText[],
+  { index, kind, next }: MaybeWaiting,
+  end: number,
+) {
   const answeredMs = texts[index]?.endMs
   if (answeredMs !== undefined) return answeredMs >= (texts[end]?.startMs ?? 0)
   // Concurrent inserts are common, and block only if both insert the same key.
@@ -102,16 +108,16 @@ const BEFORE_NAME = /^(?:INTO|FROM|ONLY|TABLE|IF|EXISTS)$/i
 const WRITING = /^(?:UPDATE|DELETE|INSERT|MERGE|TRUNCATE|LOCK|ALTER TABLE|DROP TABLE)$/
 
 /** Returns the unqualified name of the table on which a statement takes row or table locks. */
-export function writtenTable(sql: string, kind: string): string | undefined {
+export function findLockedTable(sql: string, kind: string): string | undefined {
   const isLockingRead = kind === 'SELECT' && /\bFOR\s+(?:NO\s+KEY\s+)?UPDATE\b/i.test(sql)
   if (!isLockingRead && !WRITING.test(kind)) return undefined
   const tokens = significantTokens(sql.slice(0, HEAD_LENGTH))
   const verb = isLockingRead ? 'FROM' : (kind.split(' ')[0] ?? '')
   const at = tokens.findIndex(({ text }) => text.toUpperCase() === verb)
-  return at < 0 ? undefined : nameAt(tokens.slice(at + 1, at + 12))
+  return at < 0 ? undefined : readUnqualifiedName(tokens.slice(at + 1, at + 12))
 }
 
-function nameAt(tokens: readonly Token[]): string | undefined {
+function readUnqualifiedName(tokens: readonly Token[]): string | undefined {
   let at = tokens.findIndex(({ text }) => !BEFORE_NAME.test(text))
   while (tokens[at + 1]?.text === '.') at += 2
   const name = tokens[at]?.text

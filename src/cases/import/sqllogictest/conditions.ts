@@ -1,11 +1,11 @@
-import { wordTable } from '../../../model/word-table.js'
+import { createLookupTable } from '../../../model/word-table.js'
 
 export type LoopVariables = ReadonlyMap<string, string>
 
 const COMPARISON = /^\s*([^<>=]+?)\s*(<>|>=|>|<=|<|=)\s*(\S(?:.*\S)?)\s*$/
 
 /** `=` and `<>` compare text; the other operators compare integers. */
-const COMPARE = wordTable<(current: string | undefined, value: string) => boolean>({
+const COMPARE = createLookupTable<(current: string | undefined, value: string) => boolean>({
   '=': (current, value) => current === value,
   '<>': (current, value) => current !== value,
   '<': (current, value) => Number(current) < Number(value),
@@ -40,7 +40,7 @@ const INTEGRAL = [...SIGNED, ...UNSIGNED]
 const NUMERIC = [...INTEGRAL, 'float', 'double']
 
 /** The lists that `foreach` can name, in the order in which DuckDB's runner uses them. */
-const COLLECTIONS = wordTable<readonly string[]>({
+const COLLECTIONS = createLookupTable<readonly string[]>({
   '<signed>': SIGNED,
   '<unsigned>': UNSIGNED,
   '<integral>': INTEGRAL,

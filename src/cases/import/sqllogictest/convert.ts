@@ -25,7 +25,7 @@ function buildResetStatements(statements: readonly string[]): readonly string[] 
   const texts = statements.flatMap((sql) => {
     if (!/^\s*(?:set|pragma|call)\b|;/i.test(sql)) return []
     return splitStatements(sql).flatMap(({ text }) => {
-      const name = changedSetting(text)
+      const name = findChangedSetting(text)
       const call = /^call\s+enable_(\w+)/i.exec(text)?.[1]
       if (call !== undefined) return [`CALL disable_${call.toLowerCase()}()`]
       return name === undefined ? [] : [`RESET ${name}`]
@@ -34,7 +34,7 @@ function buildResetStatements(statements: readonly string[]): readonly string[] 
   return [...new Set(texts)]
 }
 
-function changedSetting(sql: string): string | undefined {
+function findChangedSetting(sql: string): string | undefined {
   const words = significantTokens(sql).map(({ text }) => text)
   const verb = words.shift()?.toUpperCase()
   if (verb === 'SET' && SCOPES.has(words[0]?.toUpperCase() ?? '')) words.shift()
@@ -148,7 +148,7 @@ function planOf(unrolled: readonly UnrolledStep[], isSqlite: boolean) {
     const compare = chooseCatalogComparison(step.sql)
     const { expect, mayFail } = step
     sources.set(steps.length, { line, mayFail })
-    send(session, withoutSemicolon(step.sql), {
+    send(session, trimTrailingSemicolon(step.sql), {
       ...(compare && { compare }),
       ...(expect && { expect }),
     })
@@ -166,7 +166,7 @@ const RESET_SESSION = 'settings_back'
 /** In SQLite, `/` on integers is integer division. */
 const INTEGER_DIVISION = 'SET integer_division = true'
 
-function withoutSemicolon(sql: string): string {
+function trimTrailingSemicolon(sql: string): string {
   // Fast path that covers most statements; a suite has hundreds of thousands.
   if (!/--|\/\*|["'$]|;(?!\s*$)/.test(sql)) return sql.replace(/;\s*$/, '').trim()
   const slices = splitStatements(sql)

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { type IncludedFiles, type IncludeSearchPath, utf8Text } from '../psql/included-files.js'
+import { decodeIfUtf8, type IncludedFiles, type IncludeSearchPath } from '../psql/included-files.js'
 
 interface NamedFile {
   readonly path: string
@@ -18,7 +18,7 @@ export function readIncludes(
   for (const one of names) {
     const found = includes.read(one, places)
     if ('because' in found) return found
-    const text = utf8Text(found.bytes)
+    const text = decodeIfUtf8(found.bytes)
     if (text === undefined) return { because: 'is not UTF-8 text' }
     files.push({ path: found.path, text })
   }

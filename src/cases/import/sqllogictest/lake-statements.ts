@@ -1,10 +1,10 @@
-import { closingBracket, splitAtCommas } from '../../../sql/brackets.js'
+import { findClosingBracket, splitAtCommas } from '../../../sql/brackets.js'
 import { identifierName } from '../../../sql/identifiers.js'
 import { significantTokens, type Token } from '../../../sql/lexer.js'
 import { splitStatements } from '../../../sql/split.js'
-import { stringValue } from '../../../sql/string-value.js'
-import { type TextEdit, withEdits } from '../../../sql/text-edits.js'
-import { ownDatabase } from '../../../targets/containment/case-names.js'
+import { parseStringLiteral } from '../../../sql/string-value.js'
+import { applyTextEdits, type TextEdit } from '../../../sql/text-edits.js'
+import { buildDatabasePlaceholder } from '../../../targets/containment/case-names.js'
 
 /** `skip` skips only this statement. `leave` also skips the rest of the file. */
 export type AdaptedStatement =
@@ -51,7 +51,7 @@ export class LakeStatements {
         text: isAttach ? this.attach(text, tokens) : this.mapMetadata(text, tokens),
       })
     }
-    return { kind: 'send', sql: withEdits(sql, edits) }
+    return { kind: 'send', sql: applyTextEdits(sql, edits) }
   }
 
   private attach(sql: string, tokens: readonly Token[]): string {
@@ -59,17 +59,18 @@ export class LakeStatements {
     const path = tokens[at]
     const open = tokens.findIndex(({ text }) => text === '(')
     const options =
-      open < 0 ? [] : splitAtCommas(tokens.slice(open + 1, closingBracket(tokens, open)))
+      open < 0 ? [] : splitAtCommas(tokens.slice(open + 1, findClosingBracket(tokens, open)))
     const find = (name: string) => options.find(([key]) => key?.text.toUpperCase() === name)
     const readOption = (name: string) =>
       find(name)?.[1]
         ?.text.replaceAll(/^['"]|['"]$/g, '')
         .toLowerCase()
     if (!path || !(/^'ducklake:/i.test(path.text) || readOption('TYPE') === 'ducklake')) return sql
-    const location = stringValue(path.text).replace(/^ducklake:/i, '')
+    const location = parseStringLiteral(path.text).replace(/^ducklake:/i, '')
     // A bare word names a secret of the file.
     if (/^\w*$/.test(location)) return sql
-    const print = (option: readonly Token[]) => sql.slice(option[0]?.start, endOf(option.at(-1)))
+    const print = (option: readonly Token[]) =>
+      sql.slice(option[0]?.start, getTokenEnd(option.at(-1)))
     const dataPath = find('DATA_PATH')
     const catalog = `${location} ${readOption('METADATA_SCHEMA')}`
     this.first ??= { catalog, dataPath: undefined }
@@ -82,7 +83,7 @@ export class LakeStatements {
     const name = identifierName(alias).toLowerCase()
     this.metadata.set(
       readOption('METADATA_CATALOG') ?? METADATA_PREFIX + name,
-      `"${METADATA_PREFIX}${ownDatabase(name)}".${isFirst ? '${schema}' : 'main'}`,
+      `"${METADATA_PREFIX}${buildDatabasePlaceholder(name)}".${isFirst ? '${schema}' : 'main'}`,
     )
     const kept = options
       .filter(([key]) => key && !CATALOG_OPTIONS.test(key.text) && !/^type$/i.test(key.text))
@@ -103,10 +104,10 @@ export class LakeStatements {
       if (text === undefined || nameAt(at + 1) !== '.' || nameAt(at - 1) === '.') return []
       const last = nameAt(at + 3) === '.' ? at + 2 : at
       return nameAt(last + 2).startsWith('ducklake_')
-        ? [{ start, end: endOf(tokens[last]), text }]
+        ? [{ start, end: getTokenEnd(tokens[last]), text }]
         : []
     })
-    return withEdits(sql, edits)
+    return applyTextEdits(sql, edits)
   }
 }
 
@@ -120,13 +121,13 @@ function findHazard(tokens: readonly Token[]): string | undefined {
     const name = identifierName(text).toLowerCase()
     if (name.startsWith('postgres_')) return `calls ${name}(), which bypasses the statement guard`
     if (name !== 'ducklake_add_data_files') continue
-    const [, , files = []] = splitAtCommas(tokens.slice(at + 2, closingBracket(tokens, at + 1)))
+    const [, , files = []] = splitAtCommas(tokens.slice(at + 2, findClosingBracket(tokens, at + 1)))
     if (!files.every((one) => OWN_FILE.test(one.text) || /^[[\],]$/.test(one.text)))
       return 'adds files from outside the test folder to a lake, which may delete them'
   }
   return undefined
 }
 
-function endOf(token: Token | undefined): number {
+function getTokenEnd(token: Token | undefined): number {
   return token ? token.start + token.text.length : 0
 }

@@ -1,4 +1,4 @@
-import { wordTable } from '../../../model/word-table.js'
+import { createLookupTable } from '../../../model/word-table.js'
 
 export interface Requirement {
   /** A required extension. Whether it is available is checked later, on the targets. */
@@ -12,7 +12,7 @@ const MET_BY_EVERY_RELEASE = new Set([
   ...['no_latest_storage', 'no_vector_verification'],
 ])
 
-const MISSING = wordTable<string>({
+const MISSING = createLookupTable<string>({
   windows: 'is for Windows',
   mingw: 'is for Windows',
   no_extension_autoloading: 'needs a DuckDB without extension autoloading',
@@ -36,16 +36,16 @@ export function evaluateRequirement([word = '', value]: readonly string[]): Requ
   if (MET_BY_EVERY_RELEASE.has(name)) return {}
   switch (name) {
     case 'vector_size':
-      return size(Number(value) <= VECTOR_SIZE, `needs vectors of ${value} values`)
+      return buildSizeRequirement(Number(value) <= VECTOR_SIZE, `needs vectors of ${value} values`)
     case 'exact_vector_size':
-      return size(Number(value) === VECTOR_SIZE, `needs vectors of ${value} values`)
+      return buildSizeRequirement(Number(value) === VECTOR_SIZE, `needs vectors of ${value} values`)
     case 'block_size':
-      return size(Number(value) === BLOCK_SIZE, `needs blocks of ${value} bytes`)
+      return buildSizeRequirement(Number(value) === BLOCK_SIZE, `needs blocks of ${value} bytes`)
     default:
       return { extension: name }
   }
 }
 
-function size(isMet: boolean, missing: string): Requirement {
+function buildSizeRequirement(isMet: boolean, missing: string): Requirement {
   return isMet ? {} : { missing }
 }

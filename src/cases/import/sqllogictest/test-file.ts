@@ -1,7 +1,7 @@
 import { UsageError } from '../../../model/errors.js'
 import { NESTING_MAX } from '../../../model/limits.js'
-import { wordTable } from '../../../model/word-table.js'
-import { classOfDuckDBError } from '../../../sql/duckdb-error.js'
+import { createLookupTable } from '../../../model/word-table.js'
+import { classifyDuckDBError } from '../../../sql/duckdb-error.js'
 import type { IncludedFiles, IncludeSearchPath } from '../psql/included-files.js'
 import type { SkipCount } from '../skips.js'
 import { evaluateComparison, expandForeachValues } from './conditions.js'
@@ -23,7 +23,7 @@ type SqlLogicDialect = 'duckdb' | 'sqlite' | 'rust'
 const ENGINE = /^(?:only|skip)if[ \t]+(?:mysql|mssql|oracle|sqlite|postgresql)\b/m
 const SQLITE_PATH = /(?:^|\/)(?:test\/sqlite\/select|third_party\/sqllogictest\/)/
 
-function dialectOf(text: string, fileName: string): SqlLogicDialect {
+function detectSqlLogicDialect(text: string, fileName: string): SqlLogicDialect {
   if (isRustDialect(text, fileName)) return 'rust'
   const isSqlite = SQLITE_PATH.test(fileName) || ENGINE.test(text) || /^hash-threshold/m.test(text)
   return isSqlite ? 'sqlite' : 'duckdb'
@@ -71,7 +71,7 @@ export class TestFile {
       .replaceAll('\r', '')
       .replace(/^\ufeff/, '')
       .split('\n')
-    this.dialect = dialectOf(text, fileName)
+    this.dialect = detectSqlLogicDialect(text, fileName)
   }
 
   /** Interprets the whole file. An unsupported record is skipped, along with everything after it. */
@@ -218,7 +218,7 @@ export class TestFile {
     const written = this.text(line)
     const sql = isRust ? this.settings.substituted(written) : written
     const result = this.result(isRust && first === 'error')
-    const expect = first === 'error' ? classOfDuckDBError(result) : 'other'
+    const expect = first === 'error' ? classifyDuckDBError(result) : 'other'
     if (first === 'debug_skip') this.skipLevel += 1
     const expected = {
       ...(expect !== 'other' && { expect }),
@@ -337,7 +337,7 @@ export class TestFile {
       } finally {
         run.steps = steps
       }
-      steps.push(...interleave(lanes))
+      steps.push(...interleaveSteps(lanes))
       for (const session of sessions) run.close(session)
     }
   }
@@ -371,7 +371,7 @@ export class TestFile {
   }
 }
 
-function interleave(lanes: readonly (readonly UnrolledStep[])[]): readonly UnrolledStep[] {
+function interleaveSteps(lanes: readonly (readonly UnrolledStep[])[]): readonly UnrolledStep[] {
   const longest = Math.max(0, ...lanes.map(({ length }) => length))
   return Array.from({ length: longest }, (_, at) =>
     lanes.flatMap((lane) => lane.slice(at, at + 1)),
@@ -396,7 +396,7 @@ const SORT_MODES: ReadonlySet<string> = new Set([
   ...['none', 'nosort', 'sort', 'rowsort', 'valuesort'],
 ])
 
-const WORDS_MIN = wordTable<number>({
+const WORDS_MIN = createLookupTable<number>({
   ...{ set: 1, require: 1, 'require-env': 1, 'require-env-not': 1, 'test-env': 2 },
 })
 

@@ -1,6 +1,6 @@
 import type { ErrorClass } from '../../../model/error-class.js'
 import { formatLimit, STATEMENTS_MAX, TEXT_LENGTH_MAX } from '../../../model/limits.js'
-import { wordTable } from '../../../model/word-table.js'
+import { createLookupTable } from '../../../model/word-table.js'
 import type { SkipCount } from '../skips.js'
 import type { LoopVariables } from './conditions.js'
 import { evaluateRequirement } from './requirements.js'
@@ -101,7 +101,7 @@ export class TestRun {
    * Handlers for directives other than statements and loops. Those that only affect DuckDB's runner
    * do nothing.
    */
-  readonly controls = wordTable<Control>({
+  readonly controls = createLookupTable<Control>({
     require: (words) => {
       const { extension, missing } = evaluateRequirement(words)
       if (extension !== undefined) this.extensions.add(extension)

@@ -1,11 +1,11 @@
 import { statSync } from 'node:fs'
-import { declaredEncoding } from '../../../files/decode-text.js'
+import { findDeclaredEncoding } from '../../../files/decode-text.js'
 import { isFile, isZip } from '../../../files/file-tree.js'
-import { holdsAtLeast, streamText } from '../../../files/stream-text.js'
+import { hasAtLeastBytes, streamText } from '../../../files/stream-text.js'
 import { UsageError } from '../../../model/errors.js'
 import type { SourceStatement } from '../../../model/input.js'
 import type { SessionSpec, Step } from '../../../model/plan.js'
-import { withoutFileSecrets, withPlaceholders } from '../../file-secrets.js'
+import { redactFileSecrets, redactSqlSecrets } from '../../file-secrets.js'
 import { DatabaseChoice } from '../databases.js'
 import { chooseReader, isStandardInput } from '../format.js'
 import { readHead } from '../read-input.js'
@@ -24,7 +24,7 @@ export async function isLargeFile(
 ): Promise<boolean> {
   if (!isFile(path) || isZip(path) || isStandardInput(path)) return false
   // If the file is unreadable, loading it reports the reason.
-  if (!(await holdsAtLeast(path, options.fromBytes ?? STREAMED_FROM_BYTES).catch(() => false)))
+  if (!(await hasAtLeastBytes(path, options.fromBytes ?? STREAMED_FROM_BYTES).catch(() => false)))
     return false
   const { format } = chooseReader(await readHead(path, options), path, options)
   return format !== 'case' && format !== 'test'
@@ -86,7 +86,7 @@ export async function openCaseStream(
   let statements = 0
   for await (const piece of streamRecords(unread)) {
     countByConnection(piece.records, left)
-    for (const { sql } of piece.records) withPlaceholders(sql, options.environment)
+    for (const { sql } of piece.records) redactSqlSecrets(sql, options.environment)
     choice.count(piece.records)
     statements += countRecords(piece.records)
     ofReader = piece.remarks()
@@ -96,11 +96,11 @@ export async function openCaseStream(
   const skips = new SkipCount()
   const isPostgres = format.isPostgres(head)
   const converter = new TraceConverter(left, { skips, isPostgres })
-  async function* parts(): AsyncGenerator<StepsPart> {
+  async function* streamStepBatches(): AsyncGenerator<StepsPart> {
     for await (const { records, bytesRead } of streamRecords(skips)) {
       for (const record of choice.select(records, skips)) converter.add(record)
       const { steps, lines, sources } = converter.take()
-      const withoutSecrets = withoutFileSecrets(steps, options.environment)
+      const withoutSecrets = redactFileSecrets(steps, options.environment)
       const { sessions } = converter
       yield { steps: withoutSecrets, lines, sources, sessions, share: bytesRead / size }
     }
@@ -110,7 +110,7 @@ export async function openCaseStream(
     statements,
     found: statements + unread.total,
     remarks,
-    parts,
+    parts: streamStepBatches,
     skipped: () => skips.list(),
   }
 }
@@ -129,14 +129,14 @@ async function openScriptStream(
     new reader.ScriptSteps(path, { head, fromDatabase, choice })
   let { encoding } = options
   let steps = newSteps()
-  async function* read(choice?: DatabaseChoice): AsyncGenerator<StepsPart> {
+  async function* readStepBatches(choice?: DatabaseChoice): AsyncGenerator<StepsPart> {
     steps = newSteps(choice)
     let share = 0
     const part = (text: string, isLast: boolean) => {
       const read = steps.read(text, isLast)
       rejectClients(steps, path)
       rejectUnsendable(read, path)
-      const withoutSecrets = withoutFileSecrets(read.steps, options.environment)
+      const withoutSecrets = redactFileSecrets(read.steps, options.environment)
       return { ...read, steps: withoutSecrets, sessions: steps.sessions, share }
     }
     for await (const { text, bytesRead } of streamText(path, { ...options, encoding })) {
@@ -147,7 +147,7 @@ async function openScriptStream(
   }
   const count = async () => {
     let statements = 0
-    for await (const part of read()) {
+    for await (const part of readStepBatches()) {
       statements += part.steps.length
       see(part)
       tell(part.share)
@@ -156,7 +156,7 @@ async function openScriptStream(
   }
   const statements = await count().catch((error) => {
     // As for a small file, the declared encoding is used only if the file is not valid UTF-8.
-    const declared = encoding === undefined ? declaredEncoding(head) : undefined
+    const declared = encoding === undefined ? findDeclaredEncoding(head) : undefined
     if (declared === undefined || !(error instanceof UsageError)) throw error
     encoding = declared
     return count()
@@ -165,7 +165,7 @@ async function openScriptStream(
     statements,
     found: steps.found,
     remarks: () => steps.remarks(),
-    parts: () => read(steps.choice),
+    parts: () => readStepBatches(steps.choice),
     skipped: () => steps.skipped(),
   }
 }

@@ -1,6 +1,6 @@
 import { countSubstring } from '../../../files/count-substring.js'
 import { createLineReader, type LineReader } from '../server-log/line-prefix.js'
-import { labelOf } from '../server-log/message.js'
+import { lookUpLogLabel } from '../server-log/message.js'
 import type { TraceRecord } from '../trace/trace-records.js'
 
 /**
@@ -37,21 +37,21 @@ export const endOfCsv: RecordEnd = (text) => {
 }
 
 /** A stderr log entry ends where the next one begins, so the last entry always counts as incomplete. */
-export function endOfEntries(prefix: string): RecordEnd {
+export function createEntryEndFinder(prefix: string): RecordEnd {
   const read = createLineReader(prefix)
   return (text) => {
     let end = text.length - 1
     while (end > 0) {
       const start = text.lastIndexOf('\n', end - 1) + 1
-      if (beginsEntry(text.slice(start, end), read)) return start
+      if (isLogEntryStart(text.slice(start, end), read)) return start
       end = start - 1
     }
     return 0
   }
 }
 
-function beginsEntry(line: string, read: LineReader): boolean {
+function isLogEntryStart(line: string, read: LineReader): boolean {
   if (line === '' || /^\s/.test(line)) return false
-  const label = labelOf(read(line)?.label ?? '')
+  const label = lookUpLogLabel(read(line)?.label ?? '')
   return label === 'log' || label === 'notice' || label === 'error'
 }

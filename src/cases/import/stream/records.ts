@@ -4,7 +4,7 @@ import { recordTooLongError } from '../../../files/stream-text.js'
 import { TEXT_LENGTH_MAX } from '../../../model/limits.js'
 import type { Environment } from '../../file-secrets.js'
 import type { LogFormatReader, RecordSource } from '../format.js'
-import { endOfWholeLines, isContainerLog, unwrapContainerLog } from '../server-log/container.js'
+import { findEndOfWholeLines, isContainerLog, unwrapContainerLog } from '../server-log/container.js'
 import { CSVLOG } from '../server-log/entries.js'
 import type { SkipCount } from '../skips.js'
 import type { TraceRecord } from '../trace/trace-records.js'
@@ -42,7 +42,7 @@ export async function openRecords(format: LogFormatReader, source: RecordSource)
   /** Holds each statement back for one chunk, because a later line may report its error. */
   const read = (piece: string, isLast: boolean): readonly TraceRecord[] => {
     wrapped += piece
-    const ready = isWrapped && !isLast ? endOfWholeLines(wrapped) : wrapped.length
+    const ready = isWrapped && !isLast ? findEndOfWholeLines(wrapped) : wrapped.length
     const linesBefore = lines + countSubstring('\n', rest)
     const skipLine = (line: number) =>
       source.skips.add('is the output of another container', '', {

@@ -2,7 +2,7 @@ import { UsageError } from '../../../model/errors.js'
 import { formatLimit } from '../../../model/limits.js'
 import type { Delivery, Parameter, Statement, WireForm } from '../../../model/statement.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
-import { untypedLiteral } from '../untyped-value.js'
+import { printUntypedLiteral } from '../untyped-value.js'
 import type { TracedParameter } from './trace-lines.js'
 
 export interface SentForm {
@@ -24,7 +24,7 @@ export function readSentForm(fields: Fields, place: string): SentForm {
   const unknown = params.find(({ hex, oid }) => hex !== undefined && oid !== undefined)
   const why = unknown && `has a binary parameter of an unknown type (OID ${unknown.oid})`
   const bound = inlineUntypedParameters(sql, params)
-  const wire = wireOf(fields, bound.params, place)
+  const wire = parseWireForm(fields, bound.params, place)
   const sent = { params: bound.params, ...(wire && { wire }) }
   return { sql: bound.sql, delivery, sent, leftOut: leftOut ?? why }
 }
@@ -57,7 +57,11 @@ function isFetchSize(value: unknown): value is number {
   return isWhole && value >= 0 && value <= FETCH_ROWS_MAX
 }
 
-function wireOf(fields: Fields, params: readonly Parameter[], place: string): WireForm | undefined {
+function parseWireForm(
+  fields: Fields,
+  params: readonly Parameter[],
+  place: string,
+): WireForm | undefined {
   const { fetch_rows: fetchRows } = fields
   if (fetchRows !== undefined && !isFetchSize(fetchRows))
     throw new UsageError(
@@ -77,20 +81,20 @@ function wireOf(fields: Fields, params: readonly Parameter[], place: string): Wi
 
 /** Inlines untyped parameters into the SQL, and renumbers the rest. */
 function inlineUntypedParameters(sql: string, traced: readonly TracedParameter[]) {
-  const typed = traced.map(typedParameter)
+  const typed = traced.map(toTypedParameter)
   if (typed.every((one) => one !== undefined)) return { sql, params: typed }
   const params = typed.filter((one) => one !== undefined)
   const text = replaceNumbered(sql, (number, tokens, at) => {
     const known = typed[number - 1]
     if (known) return `$${params.indexOf(known) + 1}`
     const value = traced[number - 1]?.text
-    return value === null ? 'NULL' : value && untypedLiteral(value, tokens, at)
+    return value === null ? 'NULL' : value && printUntypedLiteral(value, tokens, at)
   })
   return { sql: text, params }
 }
 
 /** A binary value of unknown type is assumed to be bytea. */
-function typedParameter({ type, text, hex }: TracedParameter): Parameter | undefined {
+function toTypedParameter({ type, text, hex }: TracedParameter): Parameter | undefined {
   if (hex !== undefined) return { type: 'BLOB', text: hex.replaceAll(/../g, '\\x$&') }
   return type === undefined || text === undefined ? undefined : { type, text }
 }

@@ -1,8 +1,8 @@
 import { describeJsonError, parseJson } from '../../../files/json.js'
 import type { ErrorClass } from '../../../model/error-class.js'
 import { UsageError } from '../../../model/errors.js'
-import { wordTable } from '../../../model/word-table.js'
-import { classOfDuckDBError } from '../../../sql/duckdb-error.js'
+import { createLookupTable } from '../../../model/word-table.js'
+import { classifyDuckDBError } from '../../../sql/duckdb-error.js'
 import { serializeOverlaps } from '../server-log/overlaps.js'
 import { endOfLines, type RecordReader } from '../stream/record-ends.js'
 import { RecordsInOrder } from './follow-up-lines.js'
@@ -51,7 +51,7 @@ export class TraceReader implements RecordReader {
       if (content.trim() === '') continue
       const place = `${this.fileName}:${this.lines}`
       const fields = parseLine(content, place)
-      if (records.takeLater(fields, this.lines, failureOf(fields))) continue
+      if (records.takeLater(fields, this.lines, classifyTracedError(fields))) continue
       const connection = String(fields.connection ?? fields.session ?? '')
       const database = this.databaseOf(connection, fields)
       // Replay only the SQL that the client sent, not the user's command that caused it.
@@ -108,8 +108,8 @@ function readRecord(fields: Fields, line: number, place: string): Omit<TraceReco
     line,
     kind,
     ...readSentForm(fields, place),
-    timeUs: timeOf(fields, place),
-    failed: failureOf(fields),
+    timeUs: parseTimestampUs(fields, place),
+    failed: classifyTracedError(fields),
   }
 }
 
@@ -120,7 +120,7 @@ const KINDS: ReadonlyMap<string, TraceRecord['kind']> = new Map([
   ['txn', 'transaction'],
 ])
 
-function timeOf({ ts_us: microseconds, ts }: Fields, place: string): bigint | undefined {
+function parseTimestampUs({ ts_us: microseconds, ts }: Fields, place: string): bigint | undefined {
   if (typeof microseconds === 'number') {
     if (Math.abs(microseconds) <= Number.MAX_SAFE_INTEGER) return BigInt(Math.trunc(microseconds))
     throw new UsageError(
@@ -132,16 +132,16 @@ function timeOf({ ts_us: microseconds, ts }: Fields, place: string): bigint | un
   return Number.isNaN(milliseconds) ? undefined : BigInt(milliseconds) * 1000n
 }
 
-function failureOf({ error, sqlstate }: Fields): ErrorClass | undefined {
-  if (typeof sqlstate === 'string') return classOfSqlstate(sqlstate)
-  return typeof error === 'string' ? classOfDuckDBError(error) : undefined
+function classifyTracedError({ error, sqlstate }: Fields): ErrorClass | undefined {
+  if (typeof sqlstate === 'string') return classifySqlstate(sqlstate)
+  return typeof error === 'string' ? classifyDuckDBError(error) : undefined
 }
 
-export function classOfSqlstate(sqlstate: string): ErrorClass {
+export function classifySqlstate(sqlstate: string): ErrorClass {
   return CLASS_BY_SQLSTATE[sqlstate] ?? CLASS_BY_SQLSTATE[sqlstate.slice(0, 2)] ?? 'other'
 }
 
-const CLASS_BY_SQLSTATE = wordTable<ErrorClass>({
+const CLASS_BY_SQLSTATE = createLookupTable<ErrorClass>({
   '22': 'conversion',
   '23': 'constraint',
   '25': 'transaction',

@@ -15,15 +15,15 @@ const UUID = /^(?:uuid|gen_random_uuid|uuidv4|uuidv7)$/i
 const METADATA = /__ducklake_metadata_(\w+)/g
 
 /** Replaces NOW() and UUID() by literals, and the metadata database and the schema `public` by placeholders. */
-export function rewrite(sql: string, values: BoundValues): string {
+export function rewriteTracedSql(sql: string, values: BoundValues): string {
   const tokens = tokenize(sql)
   let text = ''
   for (let index = 0; index < tokens.length; index += 1) {
     const token = tokens[index]
     if (!token) break
-    const call = isClock(token) ? callEnd(tokens, index) : undefined
-    const bound = boundValue(token, call !== undefined, values)
-    text += bound ?? mapNames(token, tokens[index + 1]?.text === '.')
+    const call = isClock(token) ? findEmptyCallEnd(tokens, index) : undefined
+    const bound = bindVolatileValue(token, call !== undefined, values)
+    text += bound ?? replaceNamesInToken(token, tokens[index + 1]?.text === '.')
     if (bound !== undefined && call !== undefined) index = call
   }
   return text
@@ -33,37 +33,38 @@ function isClock({ kind, text }: Token): boolean {
   return kind === 'word' && (NOW.test(text) || UUID.test(text))
 }
 
-function boundValue(token: Token, isCall: boolean, values: BoundValues): string | undefined {
+function bindVolatileValue(token: Token, isCall: boolean, values: BoundValues): string | undefined {
   if (!isClock(token)) return undefined
   if (isCall && UUID.test(token.text)) return `UUID '${values.nextUuid()}'`
   const isNow = isCall || /^current_timestamp$/i.test(token.text)
-  return isNow ? `TIMESTAMPTZ '${timestampText(values.nowUs)}'` : undefined
+  return isNow ? `TIMESTAMPTZ '${formatTimestamp(values.nowUs)}'` : undefined
 }
 
 /** The index of the `)` if this token is a function called without arguments, as in `now()`. */
-function callEnd(tokens: readonly Token[], index: number): number | undefined {
+function findEmptyCallEnd(tokens: readonly Token[], index: number): number | undefined {
   const open = tokens.findIndex((token, at) => at > index && isSignificant(token))
   const close = tokens.findIndex((token, at) => at > open && isSignificant(token))
   return tokens[open]?.text === '(' && tokens[close]?.text === ')' ? close : undefined
 }
 
-function mapNames(token: Token, isQualifier: boolean): string {
-  if (token.kind === 'string') return token.text.replaceAll(METADATA, (_, lake) => database(lake))
+function replaceNamesInToken(token: Token, isQualifier: boolean): string {
+  if (token.kind === 'string')
+    return token.text.replaceAll(METADATA, (_, lake) => formatDatabasePlaceholder(lake))
   if (token.kind !== 'word' && token.kind !== 'quoted-identifier') return token.text
   const name = identifierName(token.text)
   const isQuoted = token.kind === 'quoted-identifier'
   if (name === 'public' && (isQuoted || isQualifier)) return '${schema}'
   const lake = /^__ducklake_metadata_(\w+)$/.exec(name)?.[1]
-  return lake === undefined ? token.text : database(lake)
+  return lake === undefined ? token.text : formatDatabasePlaceholder(lake)
 }
 
-function database(lake: string): string {
+function formatDatabasePlaceholder(lake: string): string {
   const name = lake.toLowerCase().replaceAll(/[^a-z0-9_]/g, '_')
   return `\${db:${/^[a-z]/.test(name) ? name : `lake_${name}`}}`
 }
 
 /** Example: `2026-11-22 10:46:21.882000+00`. */
-export function timestampText(timeUs: bigint): string {
+export function formatTimestamp(timeUs: bigint): string {
   const seconds = new Date(Number(timeUs / 1_000_000n) * 1000).toISOString().slice(0, 19)
   const fraction = String(timeUs % 1_000_000n).padStart(6, '0')
   return `${seconds.replace('T', ' ')}.${fraction}+00`
@@ -120,6 +121,6 @@ export function explainUnreplayable(sql: string, { hasData = false } = {}): stri
   return undefined
 }
 
-export function statementsIn(sql: string): readonly string[] {
+export function splitStatementTexts(sql: string): readonly string[] {
   return splitStatements(sql).map((slice) => slice.text)
 }

@@ -9,7 +9,12 @@ import { SkipCount, type SkippedInput } from '../skips.js'
 import { OnCommitActions } from './on-commit.js'
 import { isConnectionReset, SessionPool } from './session-pool.js'
 import type { TraceRecord } from './trace-records.js'
-import { explainUnreplayable, rewrite, rewriteCopyToStdout, statementsIn } from './trace-rewrite.js'
+import {
+  explainUnreplayable,
+  rewriteCopyToStdout,
+  rewriteTracedSql,
+  splitStatementTexts,
+} from './trace-rewrite.js'
 
 export interface TracePlan {
   readonly plan: Plan
@@ -115,7 +120,7 @@ export class TraceConverter {
   }
 
   private settle({ connection, line, sql }: TraceRecord, session: string): void {
-    const isCommitted = !statementsIn(sql).some((one) => statementKind(one) === 'ROLLBACK')
+    const isCommitted = !splitStatementTexts(sql).some((one) => statementKind(one) === 'ROLLBACK')
     for (const action of this.onCommit.settle(connection, isCommitted)) {
       this.lines.push(line)
       this.steps.push({ kind: 'statement', session, statement: action })
@@ -147,7 +152,7 @@ export class TraceConverter {
       this.skips.add(leftOut, record.sql, { line })
       return []
     }
-    const originals = statementsIn(record.sql)
+    const originals = splitStatementTexts(record.sql)
     if (!this.transactionUs.has(connection) && isConnectionReset(originals)) {
       this.skips.add('returns a connection to its pool', record.sql, { line })
       if (this.pool.isUsed(session)) this.reopen(session, line)
@@ -155,11 +160,14 @@ export class TraceConverter {
       this.translator.forget(connection)
       return []
     }
-    const nowUs = this.transactionUs.get(connection) ?? timeOf(record)
+    const nowUs = this.transactionUs.get(connection) ?? getRecordTimeUs(record)
     // The DuckDB and PostgreSQL forms must get the same values.
     const bound = (text: string) => {
       let uuids = 0
-      return rewrite(text, { nowUs, nextUuid: () => uuidOf(line, ++uuids) })
+      return rewriteTracedSql(text, {
+        nowUs,
+        nextUuid: () => buildDeterministicUuid(line, ++uuids),
+      })
     }
     const kept: string[] = []
     const reasons: string[] = []
@@ -189,7 +197,7 @@ export class TraceConverter {
 
   private follow(record: TraceRecord, sql: string): void {
     const kind = statementKind(sql)
-    if (kind === 'BEGIN') this.transactionUs.set(record.connection, timeOf(record))
+    if (kind === 'BEGIN') this.transactionUs.set(record.connection, getRecordTimeUs(record))
     if (endsTransaction(sql, kind)) this.transactionUs.delete(record.connection)
   }
 
@@ -212,12 +220,12 @@ export class TraceConverter {
 const NO_TIME_US = 946_684_800_000_000n
 
 /** The recorded time. Without one, each line counts as one second, starting in the year 2000. */
-function timeOf({ timeUs, line }: TraceRecord): bigint {
+function getRecordTimeUs({ timeUs, line }: TraceRecord): bigint {
   return timeUs ?? NO_TIME_US + BigInt(line) * 1_000_000n
 }
 
 /** A version 4 UUID that encodes the line and the number of the call that it replaces. */
-function uuidOf(line: number, call: number): string {
+function buildDeterministicUuid(line: number, call: number): string {
   const hex = (value: number, digits: number) => value.toString(16).padStart(digits, '0')
   return `00000000-0000-4000-8000-${hex(line, 8)}${hex(call, 4)}`
 }

@@ -1,26 +1,30 @@
-import { caseName, loadCase } from '../../../cases/import/load.js'
+import { getCaseDisplayName, loadCase } from '../../../cases/import/load.js'
 import { parseDuration } from '../../../config/duration.js'
-import { reportsFolder } from '../../../config/settings.js'
-import { duckdbTarget, parseTargetSpec, type TargetSpec } from '../../../config/target-spec.js'
+import { resolveReportsFolder } from '../../../config/settings.js'
+import {
+  parseTargetSpec,
+  type TargetSpec,
+  toDuckDBTargetName,
+} from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
 import { mismatchesIn } from '../../../model/verdict.js'
-import { sum } from '../../../report/case-tables.js'
+import { sumBy } from '../../../report/case-tables.js'
 import type { Claim } from '../../../report/events.js'
-import { visible } from '../../../report/visible.js'
+import { escapeInvisible } from '../../../report/visible.js'
 import { countStatements } from '../../../runner/events/case-events.js'
-import { knownVersions } from '../../../targets/duckdb/other-versions.js'
+import { listAvailableVersions } from '../../../targets/duckdb/other-versions.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import type { Trial } from '../../../trial/trial.js'
-import { whyUnreadable } from '../../../trial/unreadable.js'
+import { explainUnparsableCase } from '../../../trial/unreadable.js'
 import { EXIT } from '../../exit.js'
 import { resolveSingleFile } from '../../one-case.js'
-import { noteLine, printLine } from '../../output/lines.js'
+import { printLine, printStderrLine } from '../../output/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
 import { type BothSides, withBothSides } from '../../sides/both-sides.js'
-import { versionsFolder } from '../../sides/duckdb-side.js'
-import { bundledVersion } from '../../sides/own-version.js'
+import { getDuckDBCacheFolder } from '../../sides/duckdb-side.js'
+import { getBundledDuckDBVersion } from '../../sides/own-version.js'
 import type { GivenFlags } from '../flags.js'
-import { changesSearch, findVersionChanges } from '../upgrade/report-upgrade.js'
+import { createChangesSearch, findVersionChanges } from '../upgrade/report-upgrade.js'
 import { compareVersions } from '../upgrade/silent-changes.js'
 
 type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
@@ -31,13 +35,13 @@ const TIMEOUT = '30s'
  * `goldeneye bisect <case>`: finds the first DuckDB version whose results differ from --from.
  * Returns 1 if there is one.
  */
-export async function bisect(word: string, flags: GivenFlags): Promise<number> {
-  const file = resolveSingleFile(word, reportsFolder(flags))
+export async function runBisectCommand(word: string, flags: GivenFlags): Promise<number> {
+  const file = resolveSingleFile(word, resolveReportsFolder(flags))
   const { case: whole, lines } = await loadCase(file, { ...flags, environment: process.env })
   const timeoutMs = parseDuration(flags.timeout ?? TIMEOUT, '--timeout', 1)
   const versions = await listVersionRange(flags)
   const [from] = versions as [DuckDBSpec]
-  const say = (text: string) => void (flags.quiet || noteLine(text))
+  const say = (text: string) => void (flags.quiet || printStderrLine(text))
   const trials = new Map<DuckDBSpec, Trial>()
   const comparedWith = <T>(version: DuckDBSpec, work: (both: BothSides) => Promise<T>) => {
     const specs = { reference: from, subject: version, passwords: new Map(), isQuiet: flags.quiet }
@@ -46,59 +50,59 @@ export async function bisect(word: string, flags: GivenFlags): Promise<number> {
   const found = await findFirstChanged(versions, async (version) => {
     const trial = await comparedWith(version, ({ tryCase }) => tryCase(whole))
     trials.set(version, trial)
-    const isOther = differs(trial)
+    const isOther = hasMismatch(trial)
     say(`${version.name} ${isOther ? 'returns different results' : 'returns the same results'}`)
     return isOther
   })
   const last = versions.at(-1)
   const unreadable = [...trials.values()].flatMap(
-    ({ evidence }) => whyUnreadable(evidence) ?? [],
+    ({ evidence }) => explainUnparsableCase(evidence) ?? [],
   )[0]
   if (found === undefined && unreadable !== undefined) {
-    print(`${caseName(word)}: ${unreadable}`)
+    printEscapedLine(`${getCaseDisplayName(word)}: ${unreadable}`)
     return EXIT.inconclusive
   }
   if (found === undefined) {
-    print(`${last?.name} returns the same results as ${from.name}`)
-    const claims = [...trials].map(([{ name }, trial]) => claimStatements(name, trial))
+    printEscapedLine(`${last?.name} returns the same results as ${from.name}`)
+    const claims = [...trials].map(([{ name }, trial]) => buildStatementsClaim(name, trial))
     return requireEvidence(EXIT.agree, claims, flags)
   }
   const [before, first] = versions.slice(found - 1, found + 1) as [DuckDBSpec, DuckDBSpec]
-  print(
+  printEscapedLine(
     `${first.name} is the first version with different results; ${before.name} still matches ${from.name}`,
   )
   const trial = trials.get(first) as Trial
   const known = new KnownDifferences([])
   const changes = await comparedWith(first, (both) =>
-    findVersionChanges(whole.plan, changesSearch({ ...both, known }), lines),
+    findVersionChanges(whole.plan, createChangesSearch({ ...both, known }), lines),
   )
-  for (const { because } of changes) print(because)
-  for (const { summary } of listFinalStateMismatches(trial)) print(summary)
-  print(
-    `npx --no-install goldeneye replay ${caseName(word)} --reference ${before.name} --subject ${first.name}`,
+  for (const { because } of changes) printEscapedLine(because)
+  for (const { summary } of listFinalStateMismatches(trial)) printEscapedLine(summary)
+  printEscapedLine(
+    `npx --no-install goldeneye replay ${getCaseDisplayName(word)} --reference ${before.name} --subject ${first.name}`,
   )
   return EXIT.findings
 }
 
 /** A statement that fails to bind on both versions did not run, so it does not count as verified. */
-function claimStatements(version: string, { evidence }: Trial): Claim {
+function buildStatementsClaim(version: string, { evidence }: Trial): Claim {
   const { statements, executedOnBoth, failedOnBoth, failures } = countStatements(evidence)
   return {
     what: `${version} gives the same results`,
     unit: 'statement',
     asked: statements,
-    verified: executedOnBoth + failedOnBoth - sum(failures, ({ count }) => count),
+    verified: executedOnBoth + failedOnBoth - sumBy(failures, ({ count }) => count),
     shareMin: 0.5,
     because: failures[0]?.because,
     next: 'make the case create everything that its statements need',
   }
 }
 
-function print(line: string): void {
-  printLine(visible(line))
+function printEscapedLine(line: string): void {
+  printLine(escapeInvisible(line))
 }
 
-function differs({ verdicts }: Trial): boolean {
+function hasMismatch({ verdicts }: Trial): boolean {
   return verdicts.some(({ verdict }) => verdict.kind === 'mismatch')
 }
 
@@ -114,9 +118,9 @@ function listFinalStateMismatches({ verdicts }: Trial) {
  * and only the two ends are returned.
  */
 async function listVersionRange({ from, to }: GivenFlags): Promise<readonly DuckDBSpec[]> {
-  const known = [...(await knownVersions(versionsFolder()))].sort(compareVersions)
-  const first = parseDuckDBVersion(from ?? known[0] ?? bundledVersion(), '--from')
-  const last = parseDuckDBVersion(to ?? bundledVersion(), '--to')
+  const known = [...(await listAvailableVersions(getDuckDBCacheFolder()))].sort(compareVersions)
+  const first = parseDuckDBVersion(from ?? known[0] ?? getBundledDuckDBVersion(), '--from')
+  const last = parseDuckDBVersion(to ?? getBundledDuckDBVersion(), '--to')
   const isBetween = (version: string) =>
     first.version !== undefined &&
     compareVersions(first.version, version) < 0 &&
@@ -131,7 +135,7 @@ async function listVersionRange({ from, to }: GivenFlags): Promise<readonly Duck
 }
 
 function parseDuckDBVersion(text: string, flag: string): DuckDBSpec {
-  const spec = parseTargetSpec(duckdbTarget(text), flag)
+  const spec = parseTargetSpec(toDuckDBTargetName(text), flag)
   if (spec.kind === 'duckdb') return spec
   throw new UsageError(
     `${flag} "${text}" is not a DuckDB version`,

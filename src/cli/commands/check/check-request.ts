@@ -1,6 +1,11 @@
 import { join } from 'node:path'
 import { parseCount } from '../../../config/duration.js'
-import { endpointOf, flagOr, resolveSearch, resolveSides } from '../../../config/settings.js'
+import {
+  getLoginTarget,
+  resolveSearch,
+  resolveSetting,
+  resolveSides,
+} from '../../../config/settings.js'
 import { DEFAULT_RUNS } from '../../../expectations/record-case.js'
 import type { Manifest } from '../../../expectations/suite/manifest.js'
 import {
@@ -9,10 +14,10 @@ import {
   PROFILE_COPY,
 } from '../../../expectations/suite/suite-folder.js'
 import { UsageError } from '../../../model/errors.js'
-import { reportersOf } from '../../output/record.js'
-import { allOracles, allWorkloads, pick } from '../../registry.js'
-import { allNeedLakeClient, withClients } from '../../sides/lake-run.js'
-import { bundledVersion } from '../../sides/own-version.js'
+import { resolveReporters } from '../../output/record.js'
+import { listAllOracles, listAllWorkloads, selectByName } from '../../registry.js'
+import { addLakeClients, allNeedLakeClient } from '../../sides/lake-run.js'
+import { getBundledDuckDBVersion } from '../../sides/own-version.js'
 import type { GivenFlags } from '../flags.js'
 
 export interface CheckFlags extends GivenFlags {
@@ -33,10 +38,10 @@ export function resolveCheckRequest(given: CheckFlags) {
   const kept = given.regenerate ? undefined : manifest
   rejectUnusedFlags(given, kept !== undefined)
   const workloads = kept
-    ? allWorkloads().filter(({ name }) => kept.workloads.includes(name))
-    : pick(allWorkloads(), given.workload ?? [], 'workload')
+    ? listAllWorkloads().filter(({ name }) => kept.workloads.includes(name))
+    : selectByName(listAllWorkloads(), given.workload ?? [], 'workload')
   const needsClient = workloads.length > 0 && allNeedLakeClient(workloads)
-  const flags = applyRecordedTargets(needsClient ? withClients(given) : given, kept)
+  const flags = applyRecordedTargets(needsClient ? addLakeClients(given) : given, kept)
   const { config, baseline: _, ...specs } = resolveSides(flags)
   if (specs.reference.kind === 'none')
     throw new UsageError(
@@ -44,17 +49,20 @@ export function resolveCheckRequest(given: CheckFlags) {
       'remove --reference none',
     )
   // The default subject is the built-in lab, which would pass in place of the user's server.
-  if (flagOr(given.subject, 'subject', config.subject) === undefined)
+  if (resolveSetting(given.subject, 'subject', config.subject) === undefined)
     throw new UsageError(
       'check needs a subject',
       'name your server with --subject URL, or try it with --subject lab',
     )
   const seed = kept?.seed ?? flags.seed ?? '1'
   const timeout = flags.timeout ?? (kept && `${kept.timeoutMs}ms`)
-  reportersOf(flags)
+  resolveReporters(flags)
   return {
     ...{ flags, config, specs, manifest, kept, workloads },
-    oracles: kept && !flags.update ? pick(allOracles(), kept.oracles, 'oracle') : allOracles(),
+    oracles:
+      kept && !flags.update
+        ? selectByName(listAllOracles(), kept.oracles, 'oracle')
+        : listAllOracles(),
     search: resolveSearch({ ...flags, seed, timeout }, config),
     runs: parseCount(flags.runs ?? `${DEFAULT_RUNS}`, '--runs', { min: 1, max: RUNS_MAX }),
     count:
@@ -104,9 +112,10 @@ function rejectUnusedFlags(flags: CheckFlags, keepsCases: boolean): void {
 function applyRecordedTargets(flags: CheckFlags, manifest: Manifest | undefined): CheckFlags {
   if (!manifest) return flags
   const { subject, isReferenceOpen } = resolveSides(flags)
-  const endpoint = endpointOf(subject)
+  const endpoint = getLoginTarget(subject)
   const { profile, reference } = manifest
-  const needsProfile = endpoint.kind === 'pg' && flagOr(endpoint.profile, 'profile') === undefined
+  const needsProfile =
+    endpoint.kind === 'pg' && resolveSetting(endpoint.profile, 'profile') === undefined
   const isPinned = isReferenceOpen && !flags.update && reference.kind === 'duckdb'
   return {
     ...flags,
@@ -114,7 +123,8 @@ function applyRecordedTargets(flags: CheckFlags, manifest: Manifest | undefined)
       profile: profile === PROFILE_COPY ? join(flags.expected, profile) : profile,
     }),
     ...(isPinned && {
-      reference: reference.version === bundledVersion() ? 'duckdb' : `duckdb@${reference.version}`,
+      reference:
+        reference.version === getBundledDuckDBVersion() ? 'duckdb' : `duckdb@${reference.version}`,
     }),
   }
 }

@@ -2,13 +2,13 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { CheckContext } from '../../../expectations/run-checks.js'
 import { Interrupted, TargetLost } from '../../../model/errors.js'
 import { shortHash } from '../../../model/short-hash.js'
-import { stoppedBy } from '../../../report/conclusion.js'
+import { classifyStopError } from '../../../report/conclusion.js'
 import type { EventBody } from '../../../report/events.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
 import { ReconnectingTarget } from '../../../trial/reconnecting-target.js'
 import { Interrupt } from '../../interrupt.js'
 import type { RunRecord } from '../../output/record.js'
-import { trialSettings } from '../../registry.js'
+import { buildTrialSettings } from '../../registry.js'
 import type { OpenedSides } from '../../sides/sides.js'
 import { clock } from '../../surroundings.js'
 import { RunOpener } from '../run/opening.js'
@@ -24,7 +24,7 @@ export type CheckJob = (
 ) => Promise<void>
 
 /** `goldeneye check`: records or verifies a suite. Returns the exit code. */
-export async function check(given: CheckFlags): Promise<number> {
+export async function runCheckCommand(given: CheckFlags): Promise<number> {
   const request = resolveCheckRequest(given)
   const { flags, config, specs, search, kept } = request
   const job = await (kept && !flags.update
@@ -88,7 +88,7 @@ async function runJob(
       tell: record.within,
     },
     sides: { ...sides, subject, reference: new ReconnectingTarget(sides.reference, patience) },
-    settings: { ...trialSettings(search.timeoutMs, signal), opensInOrder: true },
+    settings: { ...buildTrialSettings(search.timeoutMs, signal), opensInOrder: true },
     reduceBudgetMs: search.reduceBudgetMs,
   }
   try {
@@ -99,7 +99,7 @@ async function runJob(
       return record.finish({ kind: 'lost', target: error.target, reason: error.reason })
     }
     if (!(error instanceof Interrupted || error instanceof TargetLost)) {
-      record.finish(stoppedBy(error))
+      record.finish(classifyStopError(error))
       throw error
     }
   }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { endpointOf } from '../../../config/settings.js'
+import { getLoginTarget } from '../../../config/settings.js'
 import type { Expectations } from '../../../expectations/expectation.js'
 import { type CaseToRecord, recordSuite } from '../../../expectations/record-suite.js'
 import type { CheckContext } from '../../../expectations/run-checks.js'
@@ -19,11 +19,11 @@ import { describeMissingCapabilities } from '../../../model/missing-capabilities
 import { probeSharedSql } from '../../../probe/shared-sql.js'
 import { buildSmokeChecks } from '../../../probe/smoke-checks.js'
 import { createMasker, type Masker } from '../../../report/mask.js'
-import { plural } from '../../../report/numbers.js'
+import { pluralize } from '../../../report/numbers.js'
 import { createNeedsChecker } from '../../../runner/needs.js'
 import { createCapabilityChecker } from '../../../runner/requirements.js'
 import { isProfilePath } from '../../../targets/profile/profile-file.js'
-import { supportedOracles } from '../../sides/supported.js'
+import { filterSupportedOracles } from '../../sides/supported.js'
 import { STEPS_MAX } from '../run/run.js'
 import type { CheckJob } from './check.js'
 import type { CheckRequest } from './check-request.js'
@@ -52,7 +52,7 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
     const context = {
       ...opened,
       runs,
-      oracles: supportedOracles(opened.oracles, opened.sides, emit),
+      oracles: filterSupportedOracles(opened.oracles, opened.sides, emit),
     }
     const generated = stored ?? (await selectGenerated(request, context))
     const own = await selectCorpus(corpus, context, request)
@@ -149,7 +149,7 @@ async function selectCorpus(
     const previous = isUnchanged ? readPrevious(flags.expected, one.name) : undefined
     for (const [at, input] of loaded.skipped.entries())
       skipped[`${one.id.workload} (part ${at + 1})`] =
-        `${plural(input.count, input.unit)}: ${input.reason}`
+        `${pluralize(input.count, input.unit)}: ${input.reason}`
     if (reason === undefined) cases.push({ ...one, origin: 'fixed', previous })
     else skipped[one.id.workload] = reason
   }
@@ -173,7 +173,7 @@ function describeSettings(
   { specs, search, workloads }: CheckRequest,
   { sides, oracles }: CheckContext,
 ): Omit<Suite, 'cases'> {
-  const endpoint = endpointOf(specs.subject)
+  const endpoint = getLoginTarget(specs.subject)
   const profile = endpoint.kind === 'pg' ? endpoint.profile : undefined
   const profileText = profile && isProfilePath(profile) ? readFileSync(profile, 'utf8') : undefined
   const { duckdb, version } = sides.reference.facts

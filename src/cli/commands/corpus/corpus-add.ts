@@ -1,16 +1,16 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { printCase } from '../../../cases/case-file.js'
-import { withExpectations } from '../../../cases/expectations.js'
+import { addExpectations } from '../../../cases/expectations.js'
 import { isFolder, loadCase } from '../../../cases/import/load.js'
-import { reportsFolder } from '../../../config/settings.js'
+import { resolveReportsFolder } from '../../../config/settings.js'
 import type { Case } from '../../../model/case.js'
 import type { Step } from '../../../model/plan.js'
-import { slugify, slugOf } from '../../../triage/identity/case-name.js'
+import { buildCaseSlug, slugify } from '../../../triage/identity/case-name.js'
 import { anyCasesIn } from '../../case-files.js'
 import { EXIT } from '../../exit.js'
-import { confirmedMismatch, resolveSingleFile } from '../../one-case.js'
-import { noteLine, printLine } from '../../output/lines.js'
+import { readConfirmedMismatch, resolveSingleFile } from '../../one-case.js'
+import { printLine, printStderrLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { CORPUS, writeCase } from './corpus-folder.js'
 
@@ -18,12 +18,12 @@ import { CORPUS, writeCase } from './corpus-folder.js'
  * `goldeneye corpus add`: saves a case under a descriptive name. Never adds a finding twice or
  * overwrites a file.
  */
-export async function corpusAdd(word: string, flags: GivenFlags): Promise<number> {
-  const source = await sourceOf(word, flags)
+export async function runCorpusAddCommand(word: string, flags: GivenFlags): Promise<number> {
+  const source = await loadSourceCase(word, flags)
   const { case: kept } = source
   const kind = flags.kind ?? (kept.header.finding === undefined ? 'seed' : 'regression')
   const folder = flags.to ?? join(CORPUS, `${kind}s`)
-  const there = fileOfFinding(kept.header.finding, flags.to ?? CORPUS)
+  const there = findCorpusFileByFinding(kept.header.finding, flags.to ?? CORPUS)
   if (there !== undefined) {
     printLine(`${kept.header.finding} is already in the corpus: ${there}`)
     return EXIT.agree
@@ -31,7 +31,7 @@ export async function corpusAdd(word: string, flags: GivenFlags): Promise<number
   const text = source.text ?? printCase(kept)
   const file = writeCase(folder, text, { name: flags.name, otherwise: source.name, flag: '--to' })
   printLine(file)
-  for (const note of warnAboutAbsolutePaths(text)) noteLine(`${file}: ${note}`)
+  for (const note of warnAboutAbsolutePaths(text)) printStderrLine(`${file}: ${note}`)
   return EXIT.agree
 }
 
@@ -42,25 +42,25 @@ interface Source {
   readonly name: string
 }
 
-async function sourceOf(word: string, flags: GivenFlags): Promise<Source> {
-  const file = resolveSingleFile(word, reportsFolder(flags))
+async function loadSourceCase(word: string, flags: GivenFlags): Promise<Source> {
+  const file = resolveSingleFile(word, resolveReportsFolder(flags))
   const { case: loaded } = await loadCase(file)
-  const finding = confirmedMismatch(file)
+  const finding = readConfirmedMismatch(file)
   if (!finding) {
     const isOurs = file.endsWith('.case.sql') && existsSync(file)
     const text = isOurs ? readFileSync(file, 'utf8') : undefined
     return {
       case: loaded,
       text,
-      name: slugFromFileName(file) ?? slugOf(loaded, { kind: loaded.header.kind }),
+      name: slugFromFileName(file) ?? buildCaseSlug(loaded, { kind: loaded.header.kind }),
     }
   }
   const answers = loaded.plan.steps.map((step, index) =>
     findRecordedResult(step, finding.steps[index]),
   )
   const { mismatch: kind, stepIndex } = finding.mismatch
-  const plan = withExpectations(loaded.plan, answers)
-  const name = slugOf(loaded, { kind, stepIndex })
+  const plan = addExpectations(loaded.plan, answers)
+  const name = buildCaseSlug(loaded, { kind, stepIndex })
   return { case: { ...loaded, plan }, text: undefined, name }
 }
 
@@ -87,7 +87,7 @@ function slugFromFileName(word: string): string | undefined {
  * The first corpus file with this finding in its header. Searches the text instead of parsing, to
  * tolerate broken files.
  */
-function fileOfFinding(id: string | undefined, corpus: string): string | undefined {
+function findCorpusFileByFinding(id: string | undefined, corpus: string): string | undefined {
   if (id === undefined || !isFolder(corpus)) return undefined
   const header = new RegExp(`^--.*\\bfinding:\\s*${id}\\b`, 'm')
   return anyCasesIn(corpus).find((file) => header.test(readFileSync(file, 'utf8')))

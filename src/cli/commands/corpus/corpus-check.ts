@@ -1,30 +1,30 @@
 import { availableParallelism } from 'node:os'
-import { secretVariable } from '../../../cases/file-secrets.js'
+import { getSecretVariableName } from '../../../cases/file-secrets.js'
 import type { LoadedCase } from '../../../cases/import/load.js'
 import { parseCount } from '../../../config/duration.js'
-import { givenSecret } from '../../../config/secret.js'
-import { flagOr } from '../../../config/settings.js'
+import { lookUpSecret } from '../../../config/secret.js'
+import { resolveSetting } from '../../../config/settings.js'
 import { describeMissingCapabilities } from '../../../model/missing-capabilities.js'
 import type { EventBody, EventOf } from '../../../report/events.js'
 import { describeExternalBlame } from '../../../report/findings.js'
 import { formatCount } from '../../../report/numbers.js'
-import { exclusiveReason } from '../../../runner/exclusive-access.js'
+import { findExclusiveAccessReason } from '../../../runner/exclusive-access.js'
 import { createNeedsChecker } from '../../../runner/needs.js'
 import { findMissingCapability, findMissingSecret } from '../../../runner/required-capabilities.js'
 import { findVacuousAgreement } from '../../../runner/vacuous-agreement.js'
 import { runInWorkerPool } from '../../../runner/worker-pool.js'
 import type { Investigation } from '../../../triage/investigate/investigate.js'
 import { repeatCase } from '../../../trial/repeat.js'
-import { mismatchOf, type Sides, type Trial, tryPlan } from '../../../trial/trial.js'
+import { findFirstMismatch, type Sides, type Trial, tryPlan } from '../../../trial/trial.js'
 import { describeBrokenFile } from '../../case-files.js'
 import { printLine } from '../../output/lines.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import {
-  finishedEvent,
+  buildReplayFinishedEvent,
   type NamedCase,
   replayCase,
-  withoutKnownReads,
+  skipKnownReads,
 } from '../replay/replay-case.js'
 import { type ReplayRun, replayRun, replaySettings } from '../replay/replay-run.js'
 import { type CorpusEntry, corpusFiles, readCorpus } from './corpus-folder.js'
@@ -37,9 +37,12 @@ const WORKERS_MAX = 64
  * `goldeneye corpus check`: replays every case. Returns 1 if any case differs, 3 if any cannot run,
  * and otherwise 0.
  */
-export async function corpusCheck(names: readonly string[], flags: GivenFlags): Promise<number> {
+export async function runCorpusCheckCommand(
+  names: readonly string[],
+  flags: GivenFlags,
+): Promise<number> {
   const settings = replaySettings({ ...flags, name: flags.name ?? 'corpus-check' })
-  const workers = workersOf(flags)
+  const workers = resolveWorkerCount(flags)
   const entries = await readCorpus(corpusFiles(names))
   const plan = {
     verb: 'corpus check',
@@ -55,8 +58,8 @@ export async function corpusCheck(names: readonly string[], flags: GivenFlags): 
   return exitCode
 }
 
-function workersOf(flags: GivenFlags): number {
-  const text = flagOr(flags.workers, 'workers')
+function resolveWorkerCount(flags: GivenFlags): number {
+  const text = resolveSetting(flags.workers, 'workers')
   if (text === undefined) return Math.min(WORKERS_DEFAULT_MAX, availableParallelism())
   return parseCount(text, '--workers', { min: 1, max: WORKERS_MAX })
 }
@@ -111,7 +114,7 @@ interface RunnableCase {
  */
 export async function checkCases(entries: readonly CorpusEntry[], run: CheckRun): Promise<void> {
   const out = createOrderedEmitter<readonly EventBody[]>((events) => {
-    run.tell(resultOf(events))
+    run.tell(summarizeCaseEvents(events))
     for (const event of events) run.record.emit(event)
   })
   try {
@@ -122,9 +125,9 @@ export async function checkCases(entries: readonly CorpusEntry[], run: CheckRun)
       const refused = loaded
         ? findNotRunReason(loaded, sides.profile, unmet)
         : { isLeftOut: false, ...describeBrokenFile(file, broken) }
-      if (refused) out.put(index, [notRun(file, index, refused)])
+      if (refused) out.put(index, [buildCaseNotRunEvent(file, index, refused)])
       if (!loaded || refused) return []
-      return [{ index, one: withoutKnownReads({ name: file, loaded }, run.known) }]
+      return [{ index, one: skipKnownReads({ name: file, loaded }, run.known) }]
     })
     const agreed = await checkConcurrently(ready, run, out.put)
     for (const one of ready.filter(({ index }) => !agreed.has(index))) {
@@ -160,7 +163,9 @@ async function checkConcurrently(
   put: (index: number, events: readonly EventBody[]) => void,
 ): Promise<ReadonlySet<number>> {
   const agreed = new Set<number>()
-  const shareable = ready.filter(({ one }) => exclusiveReason(one.loaded.case.plan) === undefined)
+  const shareable = ready.filter(
+    ({ one }) => findExclusiveAccessReason(one.loaded.case.plan) === undefined,
+  )
   const workers = Math.min(most, shareable.length)
   if (workers < 2) return agreed
   const lanes = await opened.lanes(workers)
@@ -183,12 +188,12 @@ async function tryForAgreement(
   const startedMs = clock.nowMs()
   const run = () => tryPlan(one.loaded.case.plan, sides, oracles, { ...settings, signal })
   const trial = await repeatCase(one.loaded.case, run, signal)
-  if (!agrees(trial, sides)) return undefined
-  return [finishedEvent(trial, one, { startedMs, index, profile: sides.profile })]
+  if (!isRealAgreement(trial, sides)) return undefined
+  return [buildReplayFinishedEvent(trial, one, { startedMs, index, profile: sides.profile })]
 }
 
-function agrees(trial: Trial, sides: Sides): boolean {
-  if (mismatchOf(trial) || findVacuousAgreement(trial, sides)) return false
+function isRealAgreement(trial: Trial, sides: Sides): boolean {
+  if (findFirstMismatch(trial) || findVacuousAgreement(trial, sides)) return false
   return trial.verdicts.some(({ verdict }) => verdict.kind === 'agree')
 }
 
@@ -198,14 +203,16 @@ async function checkAlone(
 ): Promise<readonly EventBody[]> {
   run.record.within(one.name)
   const { one: judged, trial, events } = await replayCase(one, { run, index })
-  const vacuous = mismatchOf(trial) ? undefined : findVacuousAgreement(trial, run.opened.sides)
+  const vacuous = findFirstMismatch(trial)
+    ? undefined
+    : findVacuousAgreement(trial, run.opened.sides)
   if (!vacuous) return events
   const { stepIndex, because } = vacuous
   const line = judged.loaded.lines?.[stepIndex]
-  return [notRun(one.name, index, { line, because, isLeftOut: false })]
+  return [buildCaseNotRunEvent(one.name, index, { line, because, isLeftOut: false })]
 }
 
-function resultOf(events: readonly EventBody[]): CorpusCaseResult {
+function summarizeCaseEvents(events: readonly EventBody[]): CorpusCaseResult {
   const [file = ''] = events.flatMap((event) => ('workload' in event ? (event.workload ?? []) : []))
   const sure = events.filter(
     (event) => event.type === 'finding-closed' && event.status !== 'unconfirmed',
@@ -234,9 +241,9 @@ function findNotRunReason(
   profile: Sides['profile'],
   unmet: Awaited<ReturnType<typeof createNeedsChecker>>,
 ): NotRunReason | undefined {
-  const secret = findMissingSecret(plan, (name) => givenSecret(name) !== undefined)
+  const secret = findMissingSecret(plan, (name) => lookUpSecret(name) !== undefined)
   if (secret) {
-    const because = `the secret ${secret.name} is not set: export ${secretVariable(secret.name)}`
+    const because = `the secret ${secret.name} is not set: export ${getSecretVariableName(secret.name)}`
     return { isLeftOut: false, line: lines?.[secret.stepIndex], because }
   }
   const because = unmet(needs)
@@ -247,6 +254,6 @@ function findNotRunReason(
   return { isLeftOut: true, line: lines?.[need.stepIndex], because: lacks }
 }
 
-function notRun(workload: string, index: number, refused: NotRunReason): EventBody {
+function buildCaseNotRunEvent(workload: string, index: number, refused: NotRunReason): EventBody {
   return { type: 'case-not-run', workload, index, ...refused }
 }

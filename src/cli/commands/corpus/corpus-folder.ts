@@ -5,7 +5,7 @@ import { isFolder, type LoadedCase, loadCase } from '../../../cases/import/load.
 import { UsageError } from '../../../model/errors.js'
 import { writeOrThrowUsageError } from '../../../model/write-errors.js'
 import { slugify } from '../../../triage/identity/case-name.js'
-import { casesIn, looksLikeFolder } from '../../case-files.js'
+import { looksLikeFolder, requireCaseFiles } from '../../case-files.js'
 import { findUnusedPath } from '../../new-files.js'
 
 export const CORPUS = 'corpus'
@@ -27,7 +27,7 @@ export function corpusFiles(names: readonly string[]): readonly string[] {
   const asked = names.length > 0 ? names : [CORPUS]
   const files = asked.flatMap((name) => {
     if (!existsSync(name)) throw missingPathError(name)
-    return isFolder(name) ? casesIn(name) : [name]
+    return isFolder(name) ? requireCaseFiles(name) : [name]
   })
   return [...dedupeByRealPath([...new Set(files)])].sort()
 }
@@ -39,14 +39,14 @@ export function corpusFiles(names: readonly string[]): readonly string[] {
 function dedupeByRealPath(files: readonly string[]): readonly string[] {
   const names = new Map<string, string>()
   for (const file of files) {
-    const real = realPath(file)
+    const real = resolveRealPath(file)
     if (!names.has(real) || resolve(file) === real) names.set(real, file)
   }
   return [...names.values()]
 }
 
 /** A dangling symbolic link counts as a separate, unreadable file. */
-function realPath(file: string): string {
+function resolveRealPath(file: string): string {
   return existsSync(file) ? realpathSync(file) : join(realpathSync(dirname(file)), basename(file))
 }
 
@@ -72,7 +72,7 @@ async function readEntry(
   file: string,
   load: (file: string) => Promise<LoadedCase>,
 ): Promise<CorpusEntry> {
-  const kind = kindOf(file)
+  const kind = classifyCorpusFile(file)
   try {
     return { file, kind, loaded: await load(file) }
   } catch (error) {
@@ -88,7 +88,7 @@ const KINDS: Readonly<Record<string, CorpusKind>> = {
 }
 
 /** The nearest parent folder named seeds, regressions or known determines the kind. */
-function kindOf(file: string): CorpusKind {
+function classifyCorpusFile(file: string): CorpusKind {
   const folder = file
     .split(/[\\/]/)
     .slice(0, -1)

@@ -1,7 +1,7 @@
 import { UsageError } from '../../../model/errors.js'
 import { statementsOf } from '../../../model/plan.js'
 import { EXIT } from '../../exit.js'
-import { noteLine } from '../../output/lines.js'
+import { printStderrLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { type CorpusEntry, type CorpusKind, corpusFiles, readCorpus } from './corpus-folder.js'
 
@@ -20,20 +20,23 @@ interface Listed {
  * `goldeneye corpus list`: prints one line per case and needs no database. Returns 3 if a file
  * cannot be read.
  */
-export async function corpusList(
+export async function runCorpusListCommand(
   names: readonly string[],
   { json, grep }: GivenFlags,
 ): Promise<number> {
-  const pattern = grep === undefined ? undefined : patternOf(grep, '--grep')
+  const pattern = grep === undefined ? undefined : parseRegexFlag(grep, '--grep')
   const entries = await readCorpus(corpusFiles(names))
-  const listed = entries.flatMap((entry) => listedOf(entry, pattern))
-  process.stdout.write(json ? `${JSON.stringify(listed, null, 2)}\n` : table(listed))
+  const listed = entries.flatMap((entry) => summarizeEntryIfMatching(entry, pattern))
+  process.stdout.write(json ? `${JSON.stringify(listed, null, 2)}\n` : formatCaseTable(listed))
   const broken = entries.flatMap((entry) => entry.broken ?? [])
-  for (const { message, hint } of broken) noteLine(`${message}\n  next: ${hint}`)
+  for (const { message, hint } of broken) printStderrLine(`${message}\n  next: ${hint}`)
   return broken.length > 0 ? EXIT.inconclusive : EXIT.agree
 }
 
-function listedOf(entry: CorpusEntry, pattern: RegExp | undefined): readonly Listed[] {
+function summarizeEntryIfMatching(
+  entry: CorpusEntry,
+  pattern: RegExp | undefined,
+): readonly Listed[] {
   if (!entry.loaded) return []
   const { header, plan } = entry.loaded.case
   const listed: Listed = {
@@ -47,27 +50,27 @@ function listedOf(entry: CorpusEntry, pattern: RegExp | undefined): readonly Lis
     mismatch: header.kind ?? null,
   }
   if (!pattern) return [listed]
-  const texts = [rowOf(listed).join('  '), ...statementsOf(plan).map(({ sql }) => sql)]
+  const texts = [buildCaseTableRow(listed).join('  '), ...statementsOf(plan).map(({ sql }) => sql)]
   return texts.some((text) => pattern.test(text)) ? [listed] : []
 }
 
 const HEADS = ['file', 'kind', 'statements', 'sessions', 'finding', 'mismatch', 'features']
 
-function rowOf(one: Listed): readonly string[] {
+function buildCaseTableRow(one: Listed): readonly string[] {
   const { finding, mismatch, features } = one
   const facts = [finding ?? '–', mismatch ?? '–', features.join(', ') || '–']
   return [one.file, one.kind, String(one.statements), String(one.sessions), ...facts]
 }
 
-function table(listed: readonly Listed[]): string {
-  const rows = [HEADS, ...listed.map(rowOf)]
+function formatCaseTable(listed: readonly Listed[]): string {
+  const rows = [HEADS, ...listed.map(buildCaseTableRow)]
   const widths = HEADS.map((_, at) => Math.max(...rows.map((row) => (row[at] ?? '').length)))
   const line = (row: readonly string[]) =>
     row.map((cell, at) => (at < row.length - 1 ? cell.padEnd(widths[at] ?? 0) : cell)).join('  ')
   return rows.map((row) => `${line(row)}\n`).join('')
 }
 
-function patternOf(text: string, flag: string): RegExp {
+function parseRegexFlag(text: string, flag: string): RegExp {
   try {
     return new RegExp(text, 'iu')
   } catch {

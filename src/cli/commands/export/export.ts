@@ -5,25 +5,25 @@ import { exportScript } from '../../../cases/export/script.js'
 import type { ReferenceAnswers } from '../../../cases/export/shared.js'
 import { exportSql } from '../../../cases/export/sql.js'
 import { exportTest } from '../../../cases/export/test.js'
-import { caseName } from '../../../cases/import/load.js'
-import { type SideSpecs, type TargetFlags, targetFlags } from '../../../config/settings.js'
+import { getCaseDisplayName } from '../../../cases/import/load.js'
+import { listTargetFlags, type SideSpecs, type TargetFlags } from '../../../config/settings.js'
 import type { Case } from '../../../model/case.js'
 import { UsageError, unreachable } from '../../../model/errors.js'
 import { EVENT_VERSION, eventSchema } from '../../../report/events.js'
 import { createMasker, maskDeep } from '../../../report/mask.js'
-import { summarize } from '../../../report/summary.js'
-import { findingMarkdown } from '../../../report/writers/markdown.js'
-import { agreementText } from '../../../targets/absent.js'
+import { summarizeRun } from '../../../report/summary.js'
+import { renderFindingMarkdown } from '../../../report/writers/markdown.js'
+import { getAgreementMessage } from '../../../targets/absent.js'
 import { buildFindingEvents } from '../../../triage/finding-events.js'
-import { investigate } from '../../../triage/investigate/investigate.js'
-import { referenceAnswers } from '../../../triage/reference-answers.js'
-import { execute, mismatchOf, type Trial } from '../../../trial/trial.js'
+import { investigateMismatch } from '../../../triage/investigate/investigate.js'
+import { collectReferenceResults } from '../../../triage/reference-answers.js'
+import { executeOnTarget, findFirstMismatch, type Trial } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
 import { refuseToOverwrite, writeNewFile } from '../../new-files.js'
-import { findingRecord, loadSingleCase } from '../../one-case.js'
+import { loadSingleCase, readFindingRecord } from '../../one-case.js'
 import { writeCaseText } from '../../output/guard.js'
-import { noteLine } from '../../output/lines.js'
-import { firstEvents } from '../../output/record.js'
+import { printStderrLine } from '../../output/lines.js'
+import { buildRunStartEvents } from '../../output/record.js'
 import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import { clock, nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
@@ -31,7 +31,7 @@ import { applyAnonymiseFlag, checkAnonymise, formatKeptValues } from './anonymis
 
 type ExportFormat = 'case' | 'sql' | 'test' | 'script' | 'issue' | 'blob'
 
-type ExportRequest = Awaited<ReturnType<typeof requestOf>>
+type ExportRequest = Awaited<ReturnType<typeof resolveExportRequest>>
 
 /**
  * `goldeneye export <case>`. Returns 3 if the anonymized case behaves differently, or if there is
@@ -40,7 +40,7 @@ type ExportRequest = Awaited<ReturnType<typeof requestOf>>
 export async function exportCase(word: string, flags: GivenFlags): Promise<number> {
   const target = flags.output === undefined ? undefined : { path: flags.output, flag: '--output' }
   if (target) refuseToOverwrite([target])
-  const request = await requestOf(word, flags)
+  const request = await resolveExportRequest(word, flags)
   const { whole, exitCode } = await anonymiseIfRequested(request)
   const text = await renderExport({ ...request, case: whole })
   if (text === undefined) return EXIT.inconclusive
@@ -49,7 +49,7 @@ export async function exportCase(word: string, flags: GivenFlags): Promise<numbe
   return exitCode
 }
 
-async function requestOf(word: string, asked: GivenFlags) {
+async function resolveExportRequest(word: string, asked: GivenFlags) {
   const { anonymise } = asked
   const format = asked.format as ExportFormat
   checkAnonymise(anonymise)
@@ -63,14 +63,14 @@ async function requestOf(word: string, asked: GivenFlags) {
       'export it as case or blob; npx --no-install goldeneye replay runs it',
     )
   const flags = { ...one.flags, anonymise }
-  return { ...one, flags, format, name: nameOf(file, loaded.case), case: loaded.case }
+  return { ...one, flags, format, name: deriveExportName(file, loaded.case), case: loaded.case }
 }
 
 /** The formats that can represent any case, including one with concurrent clients. */
 const LOSSLESS_FORMATS: ReadonlySet<ExportFormat> = new Set(['case', 'blob', 'issue'])
 
-function nameOf(file: string, { header }: Case): string {
-  const stem = basename(caseName(file)).replace(/(?:\.case)?\.[^.]+$/, '')
+function deriveExportName(file: string, { header }: Case): string {
+  const stem = basename(getCaseDisplayName(file)).replace(/(?:\.case)?\.[^.]+$/, '')
   return header.finding ?? (stem === '' ? 'case' : stem)
 }
 
@@ -80,7 +80,7 @@ async function anonymiseIfRequested(
 ): Promise<{ readonly whole: Case; readonly exitCode: number }> {
   const { flags, case: whole } = request
   if (flags.anonymise === undefined) return { whole, exitCode: EXIT.agree }
-  const say = (text: string | undefined) => void (text && noteLine(text))
+  const say = (text: string | undefined) => void (text && printStderrLine(text))
   if (!flags.check) {
     const other = applyAnonymiseFlag(whole, flags.anonymise)
     say(formatKeptValues(other))
@@ -106,25 +106,27 @@ async function renderExport(request: ExportRequest): Promise<string | undefined>
     case 'test':
       return exportTest(whole, { name: `test/goldeneye/${name}`, answers: await answers() })
     case 'script':
-      return exportScript(whole, { answers: await answers(), oids: await commonOids() })
+      return exportScript(whole, { answers: await answers(), oids: await loadCommonOids() })
     case 'issue':
-      return issueOf(request)
+      return exportIssue(request)
     default:
       return unreachable(format)
   }
 }
 
-async function issueOf(request: ExportRequest): Promise<string | undefined> {
+async function exportIssue(request: ExportRequest): Promise<string | undefined> {
   const { flags } = request
   // The run's record contains the original values, so it must not be used for an anonymized case.
   const file = flags.anonymise === undefined ? request.file : undefined
-  const { text, because } = await issueText({ ...request, file })
-  if (text === undefined) noteLine(because)
+  const { text, because } = await buildIssueText({ ...request, file })
+  if (text === undefined) printStderrLine(because)
   return text
 }
 
-async function commonOids(): Promise<ReadonlyMap<string, readonly number[]>> {
-  const { COMMON_TYPES, spellings } = await import('../../../types/profile-oids.js')
+async function loadCommonOids(): Promise<ReadonlyMap<string, readonly number[]>> {
+  const { COMMON_TYPES, buildTypeSpellingMap: spellings } = await import(
+    '../../../types/profile-oids.js'
+  )
   return new Map([...spellings(COMMON_TYPES)].map(([type, { oids }]) => [type, oids]))
 }
 
@@ -137,8 +139,8 @@ function runOnReferenceOnly(request: ExportRequest): Promise<ReferenceAnswers> {
     referenceOnly,
     async ({ opened: { sides }, investigation: { settings } }) => {
       const side = { scope: nextScope(), settings, oracles: [], profile: undefined }
-      const history = await execute(plan, sides.reference, side)
-      return referenceAnswers({ plan, reference: history }, sides.profile.unstable)
+      const history = await executeOnTarget(plan, sides.reference, side)
+      return collectReferenceResults({ plan, reference: history }, sides.profile.unstable)
     },
   )
 }
@@ -172,8 +174,8 @@ export function anonymiseAndVerify(
 }
 
 function describeTrialResult(trial: Trial): string {
-  const found = mismatchOf(trial)
-  if (!found) return agreementText(trial.evidence.reference.target)
+  const found = findFirstMismatch(trial)
+  if (!found) return getAgreementMessage(trial.evidence.reference.target)
   const { stepIndex, mismatch } = found.mismatch
   const where = stepIndex === undefined ? 'at the end' : `in step ${stepIndex + 1}`
   return `${mismatch} mismatch ${where} (oracle ${found.oracle.name})`
@@ -190,11 +192,12 @@ export interface IssueSource {
 }
 
 /** Builds the issue text from the run's record. If there is no record, first runs the case on both sides. */
-export async function issueText(
+export async function buildIssueText(
   source: IssueSource,
 ): Promise<{ readonly text: string | undefined; readonly because: string }> {
-  const record = source.file === undefined ? undefined : findingRecord(source.file)
-  if (record) return { text: findingMarkdown(record.finding, record.run, undefined), because: '' }
+  const record = source.file === undefined ? undefined : readFindingRecord(source.file)
+  if (record)
+    return { text: renderFindingMarkdown(record.finding, record.run, undefined), because: '' }
   return withBothSides({ ...source.specs, timeoutMs: source.timeoutMs }, (both) =>
     buildIssueFromTrial(source, both),
   )
@@ -203,12 +206,14 @@ export async function issueText(
 async function buildIssueFromTrial(source: IssueSource, both: BothSides) {
   const { opened, investigation } = both
   const trial = await both.tryCase(source.case)
-  const found = mismatchOf(trial)
+  const found = findFirstMismatch(trial)
   const none = (because: string) => ({ text: undefined, because: `${source.name}: ${because}` })
   if (!found)
-    return none(`${agreementText(opened.sides.reference.facts)}, so there is nothing to report`)
+    return none(
+      `${getAgreementMessage(opened.sides.reference.facts)}, so there is nothing to report`,
+    )
   const { header } = source.case
-  const conclusion = await investigate(
+  const conclusion = await investigateMismatch(
     { trial, ...found },
     header.from,
     opened.sides,
@@ -222,11 +227,11 @@ async function buildIssueFromTrial(source: IssueSource, both: BothSides) {
     ...{ run: 'export', name: 'export', seed: '0', config: {}, oracles: [], budget: {} },
     startedAt: new Date(clock.nowMs()).toISOString(),
     workloads: [source.name],
-    targetFlags: [...targetFlags(source.flags)],
+    targetFlags: [...listTargetFlags(source.flags)],
   }
   const { reference, subject } = opened.sides
   const bodies = [
-    ...firstEvents(run, { reference: reference.facts, subject: subject.facts }),
+    ...buildRunStartEvents(run, { reference: reference.facts, subject: subject.facts }),
     ...buildFindingEvents(
       { ...conclusion, case: { ...source.case, header: conclusion.case.header } },
       'F1',
@@ -236,7 +241,7 @@ async function buildIssueFromTrial(source: IssueSource, both: BothSides) {
   const events = bodies.map((body, seq) =>
     eventSchema.parse(maskDeep({ v: EVENT_VERSION, seq, t: 0, ...body }, mask)),
   )
-  const summary = summarize(events)
+  const summary = summarizeRun(events)
   const [finding] = summary.findings
-  return { text: finding && findingMarkdown(finding, summary, undefined), because: '' }
+  return { text: finding && renderFindingMarkdown(finding, summary, undefined), because: '' }
 }

@@ -1,5 +1,5 @@
 import type { Config } from '../../../config/config.js'
-import { flagWords, type SideSpecs } from '../../../config/settings.js'
+import { type SideSpecs, toCommandLineArgs } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { unknownNameError } from '../../../model/nearest.js'
 import { WORKLOADS } from '../../registry.js'
@@ -63,18 +63,18 @@ function toArguments(command: Command): readonly string[] {
   }
   const [[verb, given] = ['', []], ...flags] = Object.entries(command)
   const typed = flags.flatMap(([name, value]) => {
-    const words = flagWords({ [name]: value })
+    const words = toCommandLineArgs({ [name]: value })
     return value === true ? words.slice(0, 1) : words
   })
   return [...verb.split(' '), ...[given].flat().map(String), ...typed]
 }
 
-export function subcommandOf([first = '', second = '']: readonly string[]): string {
+export function parseSubcommand([first = '', second = '']: readonly string[]): string {
   return `${first} ${second}` in VERBS ? `${first} ${second}` : first
 }
 
 function checkSubcommand(words: readonly string[], group: string): void {
-  const verb = subcommandOf(words)
+  const verb = parseSubcommand(words)
   if (VERBS[verb]?.run && verb !== 'gate' && verb !== 'init') return
   throw new UsageError(
     `the group ${group} contains "${words.join(' ')}", which is not a command that a gate can run`,

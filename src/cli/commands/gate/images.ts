@@ -1,5 +1,5 @@
 import type { Config } from '../../../config/config.js'
-import { flagOr } from '../../../config/settings.js'
+import { resolveSetting } from '../../../config/settings.js'
 import { runCommand } from '../../../targets/processes/user-command.js'
 import type { GivenFlags } from '../flags.js'
 
@@ -7,13 +7,13 @@ import type { GivenFlags } from '../flags.js'
  * Runs each side's configured `image` command, if any, and returns its output, such as the name of
  * a container image.
  */
-export async function imagesOf(
+export async function runImageCommands(
   config: Config,
   flags: GivenFlags,
 ): Promise<Readonly<Record<string, string>>> {
   const sides = {
-    reference: flagOr(flags.reference, 'reference', config.reference),
-    subject: flagOr(flags.subject, 'subject', config.subject),
+    reference: resolveSetting(flags.reference, 'reference', config.reference),
+    subject: resolveSetting(flags.subject, 'subject', config.subject),
   }
   const images: Record<string, string> = {}
   for (const [side, name = ''] of Object.entries(sides)) {

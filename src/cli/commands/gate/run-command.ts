@@ -1,13 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { constants } from 'node:os'
-import { programFile } from '../../../targets/processes/package-folder.js'
+import { resolveCompiledProgram } from '../../../targets/processes/package-folder.js'
 
 /**
  * Runs a goldeneye command in a child process, so that the gate survives a crash, and forwards its
  * output.
  */
 export async function runCommand(words: readonly string[], env: NodeJS.ProcessEnv) {
-  const child = spawn(process.execPath, [programFile('src/cli/main.ts'), ...words], {
+  const child = spawn(process.execPath, [resolveCompiledProgram('src/cli/main.ts'), ...words], {
     env,
     stdio: ['ignore', 'pipe', 'inherit'],
   })

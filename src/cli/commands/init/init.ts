@@ -1,14 +1,14 @@
 import { parseDuration } from '../../../config/duration.js'
-import { flagOr } from '../../../config/settings.js'
+import { resolveSetting } from '../../../config/settings.js'
 import { parseTargetSpec, type TargetSpec } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
 import { quoteShellWord } from '../../../model/shell-word.js'
-import { addressOf } from '../../../targets/postgres-protocol/settings/connection-settings.js'
+import { formatAddress } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import type { ConnectionParameter } from '../../../targets/postgres-protocol/settings/parameters.js'
 import { EXIT } from '../../exit.js'
 import { printLine } from '../../output/lines.js'
 import { awaitEndpoints } from '../../sides/await-endpoints.js'
-import { endpointsOf } from '../../sides/pg-side.js'
+import { resolveEndpoints } from '../../sides/pg-side.js'
 import type { GivenFlags } from '../flags.js'
 import { createConfig, createWorkflow } from './project-files.js'
 import { toStorableUrl } from './storable-url.js'
@@ -16,17 +16,17 @@ import { toStorableUrl } from './storable-url.js'
 const COMMAND = 'npx --no-install goldeneye'
 
 /** `goldeneye init`: tests the connection, then creates the project files that are missing. Throws UsageError. */
-export async function init(flags: GivenFlags): Promise<number> {
+export async function runInitCommand(flags: GivenFlags): Promise<number> {
   const subject = resolveSubject(flags)
-  const waitMs = parseDuration(flagOr(flags.wait, 'wait') ?? '0', '--wait')
+  const waitMs = parseDuration(resolveSetting(flags.wait, 'wait') ?? '0', '--wait')
   const passwords = new Map<TargetSpec, string>()
-  const endpoints = endpointsOf(subject, { passwords, onSecret: () => undefined })
+  const endpoints = resolveEndpoints(subject, { passwords, onSecret: () => undefined })
   const { url, omitted } = toStorableUrl(subject.url)
 
   // This logs in to every node and disconnects. It changes nothing on the server.
   const reference = { kind: 'none', name: 'none' } as const
   await awaitEndpoints({ reference, subject, passwords, waitMs }, undefined)
-  printLine(`Connected to ${endpoints.map(addressOf).join(', ')}`)
+  printLine(`Connected to ${endpoints.map(formatAddress).join(', ')}`)
 
   const needsPassword = endpoints.some(({ password }) => password)
   const isConfigNew = createConfig(url)
@@ -48,7 +48,7 @@ export async function init(flags: GivenFlags): Promise<number> {
 }
 
 function resolveSubject(flags: GivenFlags): Extract<TargetSpec, { kind: 'pg' }> {
-  const text = flagOr(flags.subject, 'subject')?.trim()
+  const text = resolveSetting(flags.subject, 'subject')?.trim()
   const hint = `${COMMAND} init --subject postgres://user@host:5432/db`
   if (!text) throw new UsageError('init needs the URL of the server to test', hint)
   const spec = /^postgres(?:ql)?:\/\//i.test(text) ? parseTargetSpec(text, '--subject') : undefined

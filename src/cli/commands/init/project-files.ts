@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { buildConfigJsonSchema } from '../../../config/config.js'
-import { nearestConfig } from '../../../config/find-config.js'
+import { findNearestConfigFile } from '../../../config/find-config.js'
 import { writeOrThrowUsageError } from '../../../model/write-errors.js'
 import { printLine } from '../../output/lines.js'
 import { isPlainFolder, renderWorkflow } from './workflow.js'
@@ -13,7 +13,7 @@ const WORKFLOW_FILE = '.github/workflows/goldeneye.yml'
 /** Creates the config file and its JSON Schema. Returns whether the config file is new. */
 export function createConfig(url: string): boolean {
   // A second config file would conflict with one in the same folder, or hide one in a parent folder.
-  const existing = relative('.', nearestConfig())
+  const existing = relative('.', findNearestConfigFile())
   if (existing !== CONFIG_FILE) {
     for (const file of [CONFIG_FILE, SCHEMA_FILE])
       reportSkipped(file, `this project uses ${existing}`)

@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net'
 import type { ConnectionParameter } from '../../../targets/postgres-protocol/settings/parameters.js'
-import { fromUrl } from '../../../targets/postgres-protocol/settings/url-parameters.js'
+import { parseUrlParameters } from '../../../targets/postgres-protocol/settings/url-parameters.js'
 
 export interface StorableUrl {
   readonly url: string
@@ -18,7 +18,7 @@ const SECRET_VALUE = /(?:token|secret|password|pwd|key)\w*\s*=/i
  * finds a password however the URL spells it. Throws UsageError for an invalid URL.
  */
 export function toStorableUrl(text: string): StorableUrl {
-  const parameters = new Map(fromUrl(text))
+  const parameters = new Map(parseUrlParameters(text))
   const omitted = [...parameters]
     .filter(([name, value]) => SECRET_NAME.test(name) || SECRET_VALUE.test(value))
     .map(([name]) => name)

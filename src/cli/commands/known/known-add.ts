@@ -1,16 +1,16 @@
 import { existsSync } from 'node:fs'
 import { printCase } from '../../../cases/case-file.js'
-import { caseName, loadCase } from '../../../cases/import/load.js'
+import { getCaseDisplayName, loadCase } from '../../../cases/import/load.js'
 import { readConditions } from '../../../cases/known-conditions.js'
 import { isDay } from '../../../cases/known-header.js'
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import { loadConfig } from '../../../config/config.js'
-import { reportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
+import { resolveReportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { OUTAGE_ORACLE } from '../../../model/verdict.js'
-import { titleOf } from '../../../report/format.js'
-import { agreementText } from '../../../targets/absent.js'
-import { covers } from '../../../triage/accepted/covers.js'
+import { formatFindingTitle } from '../../../report/format.js'
+import { getAgreementMessage } from '../../../targets/absent.js'
+import { coversDifference } from '../../../triage/accepted/covers.js'
 import {
   KnownDifferences,
   mayDependOnEarlierSteps,
@@ -18,10 +18,10 @@ import {
 import { isExpired } from '../../../triage/accepted/known-events.js'
 import { type KnownCase, loadKnown } from '../../../triage/accepted/load.js'
 import { listCaseDifferences } from '../../../triage/differences.js'
-import { slugify, slugOf } from '../../../triage/identity/case-name.js'
+import { buildCaseSlug, slugify } from '../../../triage/identity/case-name.js'
 import { EXIT } from '../../exit.js'
-import { confirmedMismatch, findingRecord, resolveSingleFile } from '../../one-case.js'
-import { noteLine, printLine } from '../../output/lines.js'
+import { readConfirmedMismatch, readFindingRecord, resolveSingleFile } from '../../one-case.js'
+import { printLine, printStderrLine } from '../../output/lines.js'
 import { withBothSides } from '../../sides/both-sides.js'
 import { writeCase } from '../corpus/corpus-folder.js'
 import type { GivenFlags } from '../flags.js'
@@ -32,26 +32,29 @@ import {
   type ObservedDifference,
   readRecordedDifference,
 } from './known-case.js'
-import { knownFolder, today } from './known-folder.js'
+import { getTodayIsoDate, resolveKnownFolder } from './known-folder.js'
 
 /** Marks several differences as known with the same reason. Returns the highest exit code. */
-export async function knownAddAll(words: readonly string[], flags: GivenFlags): Promise<number> {
+export async function addKnownDifferences(
+  words: readonly string[],
+  flags: GivenFlags,
+): Promise<number> {
   if (words.length > 1 && flags.name !== undefined)
     throw new UsageError(
       '--name applies to a single difference',
       'omit --name, or add the differences one at a time',
     )
   // Validate all arguments first, so that a mistyped id does not leave half of them accepted.
-  const files = words.map((word) => resolveSingleFile(word, reportsFolder(flags)))
-  for (const file of files) confirmedMismatch(file)
+  const files = words.map((word) => resolveSingleFile(word, resolveReportsFolder(flags)))
+  for (const file of files) readConfirmedMismatch(file)
   let exitCode: number = EXIT.agree
-  for (const word of words) exitCode = Math.max(exitCode, await knownAdd(word, flags))
-  const named = new Set(files.map((file) => findingRecord(file)?.finding.id))
-  for (const record of files.flatMap((file) => findingRecord(file) ?? []))
+  for (const word of words) exitCode = Math.max(exitCode, await addKnownDifference(word, flags))
+  const named = new Set(files.map((file) => readFindingRecord(file)?.finding.id))
+  for (const record of files.flatMap((file) => readFindingRecord(file) ?? []))
     for (const one of record.run.findings)
       if (one.cause === record.finding.id && !named.has(one.id))
-        noteLine(
-          `${one.id} may be a duplicate of ${one.cause}, but is not accepted unless you name it: ${titleOf(one)}`,
+        printStderrLine(
+          `${one.id} may be a duplicate of ${one.cause}, but is not accepted unless you name it: ${formatFindingTitle(one)}`,
         )
   return exitCode
 }
@@ -60,23 +63,25 @@ export async function knownAddAll(words: readonly string[], flags: GivenFlags): 
  * `goldeneye known add`: marks a difference as known, using its run's record. A case without a
  * record is run first.
  */
-export async function knownAdd(word: string, flags: GivenFlags): Promise<number> {
+export async function addKnownDifference(word: string, flags: GivenFlags): Promise<number> {
   const said = parseKnownMetadata(flags)
-  const folder = knownFolder(flags, loadConfig(flags.config).knownDifferences)
+  const folder = resolveKnownFolder(flags, loadConfig(flags.config).knownDifferences)
   const accepted = existsSync(folder) ? await loadKnown(folder) : []
-  const file = resolveSingleFile(word, reportsFolder(flags))
-  confirmedMismatch(file)
-  const record = findingRecord(file)
-  const found = (record && readRecordedDifference(record)) ?? (await observe(file, flags, accepted))
+  const file = resolveSingleFile(word, resolveReportsFolder(flags))
+  readConfirmedMismatch(file)
+  const record = readFindingRecord(file)
+  const found =
+    (record && readRecordedDifference(record)) ??
+    (await observeNewDifference(file, flags, accepted))
   if (typeof found === 'string') {
-    noteLine(`${caseName(word)}: ${found}`)
+    printStderrLine(`${getCaseDisplayName(word)}: ${found}`)
     return EXIT.inconclusive
   }
   const known = buildKnownCase(found, said, flags)
   const { change, skeleton, shows, after, edge } = known.header.known.match
   const there = accepted.find(
     ({ known: { match } }) =>
-      covers(match, found.sighting) &&
+      coversDifference(match, found.sighting) &&
       (match.after ?? after) === after &&
       match.cause === found.cause,
   )
@@ -84,38 +89,40 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
     printLine(`this is already a known difference: ${there.file}`)
     const { issue, reason } = there.known
     if (issue !== said.issue || reason !== said.reason)
-      noteLine('its issue and reason are unchanged; to change them, edit that file')
+      printStderrLine('its issue and reason are unchanged; to change them, edit that file')
     return EXIT.agree
   }
   const cause = found.cause ?? change ?? (skeleton === ANY_STATEMENT ? shows : undefined)
   const otherwise =
     (cause && slugify(cause)) ||
-    slugOf(known, { kind: found.sighting.kind, stepIndex: found.stepIndex })
+    buildCaseSlug(known, { kind: found.sighting.kind, stepIndex: found.stepIndex })
   const names = { name: flags.name, otherwise, flag: '--known' } as const
   printLine(writeCase(folder, printCase(known), names))
   if (after !== undefined)
-    noteLine(`this known difference accepts wrong rows after every write like ${after}`)
+    printStderrLine(`this known difference accepts wrong rows after every write like ${after}`)
   if (edge !== undefined)
-    noteLine(`this known difference accepts only values of this class: ${edge}`)
+    printStderrLine(`this known difference accepts only values of this class: ${edge}`)
   if (found.cause)
-    noteLine(`this known difference accepts every mismatch with this cause: ${found.cause}`)
+    printStderrLine(`this known difference accepts every mismatch with this cause: ${found.cause}`)
   const isOfQuery = !after && !cause && !known.plan.clients && found.stepIndex !== undefined
   if (isOfQuery && mayDependOnEarlierSteps(known.header.known.match, known.plan))
-    noteLine(
+    printStderrLine(
       `this known difference accepts "${shows ?? 'wrong rows'}" at every ${skeleton}, even if a different bug causes it`,
     )
   if (found.sighting.oracle === OUTAGE_ORACLE)
-    noteLine(
+    printStderrLine(
       `regardless of which statements are running, this known difference accepts that ${shows}`,
     )
   if (isOfQuery && known.header.repeat)
-    noteLine(
+    printStderrLine(
       `this difference may be flaky; at any statement other than ${skeleton} it is reported as a new finding`,
     )
   if (said.issue === 'URL' || said.reason === '...')
-    noteLine('URL and ... are placeholders: write the issue and the reason into that file')
-  if (isExpired(said.expires, today()))
-    noteLine(`--expires ${said.expires} is in the past; known check will report it as expired`)
+    printStderrLine('URL and ... are placeholders: write the issue and the reason into that file')
+  if (isExpired(said.expires, getTodayIsoDate()))
+    printStderrLine(
+      `--expires ${said.expires} is in the past; known check will report it as expired`,
+    )
   return EXIT.agree
 }
 
@@ -129,15 +136,15 @@ function parseKnownMetadata({ issue, reason, owner, expires, applies }: GivenFla
       'write it as "profile=duckgres version<0.32 oracle=wire"',
     )
   return {
-    issue: required(issue, 'issue', '--issue <url>: the issue that tracks it'),
-    reason: required(reason, 'reason', '--reason "...": why it is accepted'),
+    issue: requireKnownField(issue, 'issue', '--issue <url>: the issue that tracks it'),
+    reason: requireKnownField(reason, 'reason', '--reason "...": why it is accepted'),
     ...(owner?.trim() && { owner }),
     ...(expires !== undefined && { expires }),
     applies: conditions,
   }
 }
 
-function required(text: string | undefined, what: string, next: string): string {
+function requireKnownField(text: string | undefined, what: string, next: string): string {
   if (text?.trim()) return text.trim()
   throw new UsageError(`a known difference needs an ${what}`.replace('an r', 'a r'), `add ${next}`)
 }
@@ -146,7 +153,7 @@ function required(text: string | undefined, what: string, next: string): string 
  * Runs a case and returns its first difference that is not yet known, or a message that says why
  * there is none.
  */
-async function observe(
+async function observeNewDifference(
   file: string,
   flags: GivenFlags,
   accepted: readonly KnownCase[],
@@ -171,6 +178,6 @@ async function observe(
     const known = all[0]?.known
     return known
       ? `every difference is already known: ${known.file}`
-      : `${agreementText(reference.facts)} with --subject ${subject.facts.name}, so there is no difference to accept`
+      : `${getAgreementMessage(reference.facts)} with --subject ${subject.facts.name}, so there is no difference to accept`
   })
 }

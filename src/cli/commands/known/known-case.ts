@@ -1,12 +1,12 @@
 import { parseCase } from '../../../cases/case-file.js'
-import { causeOf } from '../../../compat/diagnoses.js'
+import { normalizeToRootCause } from '../../../compat/diagnoses.js'
 import type { Case } from '../../../model/case.js'
 import type { Known, KnownMatch } from '../../../model/known.js'
 import type { TargetFacts } from '../../../model/target.js'
 import { MISMATCH_KINDS } from '../../../model/verdict.js'
 import type { FindingSummary } from '../../../report/findings.js'
-import { titleOf } from '../../../report/format.js'
-import { seenKnown } from '../../../report/known.js'
+import { formatFindingTitle } from '../../../report/format.js'
+import { listSeenKnownDifferences } from '../../../report/known.js'
 import { readRun } from '../../../report/render.js'
 import type { RunSummary } from '../../../report/summary.js'
 import { skeleton } from '../../../sql/skeleton.js'
@@ -22,9 +22,9 @@ interface RecordedFinding {
 }
 
 /** Converts an earlier run's findings, and the known differences that it matched, to known differences. */
-export function knownOfRun(folder: string): readonly KnownCase[] {
+export function readRunAsKnownCases(folder: string): readonly KnownCase[] {
   const run = readRun(folder)
-  const accepted = seenKnown(run.known).flatMap(({ name, case: text }) => {
+  const accepted = listSeenKnownDifferences(run.known).flatMap(({ name, case: text }) => {
     const whole = text === undefined ? undefined : parseCase(text, name)
     const known = whole?.header.known
     return known ? [{ name, file: folder, known, case: whole }] : []
@@ -34,7 +34,7 @@ export function knownOfRun(folder: string): readonly KnownCase[] {
     const observation = readRecordedDifference({ finding, run })
     // A mismatch that did not reproduce is not evidence.
     if (!observation || (status === 'unconfirmed' && observed === undefined)) return []
-    const said = { issue: `in ${folder}, too`, reason: titleOf(finding), applies: [] }
+    const said = { issue: `in ${folder}, too`, reason: formatFindingTitle(finding), applies: [] }
     const whole = buildKnownCase(observation, said)
     const { known } = whole.header
     return [{ name: id, file: `${folder}/findings/${id}/case.sql`, known, case: whole }]
@@ -89,7 +89,7 @@ export function buildKnownCase(
     ...(edge !== undefined && { edge }),
     ...(kind === 'value' && found.isMinimal && format && { format }),
     ...(limit !== undefined && { limit }),
-    ...(!isUpgrade && afterOf(found)),
+    ...(!isUpgrade && buildAfterWriteMatch(found)),
   }
   const match = found.cause === undefined ? seen : { ...seen, cause: found.cause }
   const { applies = [{ about: 'profile', names: [profile] } as const] } = said
@@ -106,7 +106,7 @@ export function buildKnownCase(
  * Sets `after` only for a distinctive write. Accepting wrong rows after any plain INSERT would hide
  * almost every bug.
  */
-function afterOf({
+function buildAfterWriteMatch({
   case: { plan },
   writeIndex = -1,
 }: ObservedDifference): Pick<KnownMatch, 'after'> {
@@ -136,7 +136,9 @@ export function readRecordedDifference({
     writeIndex: finding.reduced?.minimal ? finding.write?.stepIndex : undefined,
     hasRightRows:
       isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,
-    cause: isUpgrade(run.reference, run.subject) ? undefined : causeOf(finding.diagnosis),
+    cause: isUpgrade(run.reference, run.subject)
+      ? undefined
+      : normalizeToRootCause(finding.diagnosis),
     answers: finding.answers,
     profile: run.subject.profile,
     isUpgrade: isUpgrade(run.reference, run.subject),

@@ -3,30 +3,30 @@ import { join } from 'node:path'
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import type { Config } from '../../../config/config.js'
 import { parseCount } from '../../../config/duration.js'
-import { reportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
+import { resolveReportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
 import { TargetLost, UsageError } from '../../../model/errors.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { RunEvent } from '../../../report/events.js'
 import { countKnownUse, type KnownUse } from '../../../report/known.js'
-import { plural } from '../../../report/numbers.js'
+import { pluralize } from '../../../report/numbers.js'
 import { readEvents } from '../../../report/read-events.js'
-import { visible } from '../../../report/visible.js'
-import { covers } from '../../../triage/accepted/covers.js'
+import { escapeInvisible } from '../../../report/visible.js'
+import { coversDifference } from '../../../triage/accepted/covers.js'
 import {
   type KnownDifferenceHealth,
   listReviewReasons,
   type ReviewReason,
 } from '../../../triage/accepted/health.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
-import { isExpired, notHere } from '../../../triage/accepted/known-events.js'
+import { explainWhyNotApplicable, isExpired } from '../../../triage/accepted/known-events.js'
 import type { KnownCase } from '../../../triage/accepted/load.js'
 import { listCaseDifferences } from '../../../triage/differences.js'
-import { mismatchOf, tryPlan } from '../../../trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
 import { requireEvidence } from '../../output/verdict.js'
 import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import type { GivenFlags } from '../flags.js'
-import { knownFolder, loadKnownIfPresent, today } from './known-folder.js'
+import { getTodayIsoDate, loadKnownIfPresent, resolveKnownFolder } from './known-folder.js'
 
 const RUNS_READ_MAX = 500
 
@@ -36,11 +36,11 @@ function countKnownUses(reports: string, runsMax: number): ReadonlyMap<string, K
     .filter((run) => run !== 'latest') // An alias of another run, which would count twice.
     .map((run) => join(reports, run, EVENTS_FILE))
     .filter((log) => existsSync(log))
-  return countKnownUse(read(logs.slice(0, RUNS_READ_MAX)), runsMax)
+  return countKnownUse(readEventLogs(logs.slice(0, RUNS_READ_MAX)), runsMax)
 }
 
 /** Reads one log at a time, so that only one is in memory. A log that cannot be read is skipped. */
-function* read(logs: readonly string[]): Iterable<readonly RunEvent[]> {
+function* readEventLogs(logs: readonly string[]): Iterable<readonly RunEvent[]> {
   for (const log of logs) {
     try {
       yield readEvents(log)
@@ -60,18 +60,20 @@ const NEVER: KnownUse = { counted: 0, seen: 0, shows: [] }
  * `goldeneye known check`: replays each known difference and reports those that need review. With
  * --strict, returns 3 if any do.
  */
-export async function knownCheck(flags: GivenFlags): Promise<number> {
+export async function runKnownCheckCommand(flags: GivenFlags): Promise<number> {
   const { config } = resolveSides(flags)
   const wanted = parseCount(flags.runs ?? RUNS_DEFAULT, '--runs', { min: 1 })
-  const all = await loadKnownIfPresent(knownFolder(flags, config.knownDifferences))
-  const uses = countKnownUses(reportsFolder(flags), wanted)
+  const all = await loadKnownIfPresent(resolveKnownFolder(flags, config.knownDifferences))
+  const uses = countKnownUses(resolveReportsFolder(flags), wanted)
   const replayed =
     all.length === 0 ? new Map<string, KnownReplayResult>() : await replayKnown(all, flags)
   const checked = all.map((known) => {
     const use = uses.get(known.name) ?? NEVER
     return reviewKnownDifference(known, replayed.get(known.name), { use, wanted })
   })
-  process.stdout.write(flags.json ? `${JSON.stringify(checked, null, 2)}\n` : textOf(checked))
+  process.stdout.write(
+    flags.json ? `${JSON.stringify(checked, null, 2)}\n` : formatKnownCheckReport(checked),
+  )
   const isClean = checked.every(({ complaints }) => complaints.length === 0)
   const exitCode = flags.strict && !isClean ? EXIT.inconclusive : EXIT.agree
   if (all.length === 0) return exitCode
@@ -90,7 +92,7 @@ function reviewKnownDifference(
 ) {
   const complaints = listReviewReasons({
     shows: replayed?.shows,
-    isExpired: isExpired(expires, today()),
+    isExpired: isExpired(expires, getTodayIsoDate()),
     runs: { ...use, wanted },
     looks: use.shows.length,
   })
@@ -105,9 +107,9 @@ const REVIEW_MESSAGES: Readonly<Record<ReviewReason, string>> = {
   'too-broad': 'too broad: it matches many different symptoms',
 }
 
-function textOf(checked: readonly Checked[]): string {
+function formatKnownCheckReport(checked: readonly Checked[]): string {
   const lines = checked.flatMap(({ name, detail, complaints, issue, use }) => [
-    `${complaints.length > 0 ? '!' : ' '} ${[name, detail, issue].map((text) => visible(text)).join('  ')}`,
+    `${complaints.length > 0 ? '!' : ' '} ${[name, detail, issue].map((text) => escapeInvisible(text)).join('  ')}`,
     ...complaints.map(
       (complaint) => `    ${REVIEW_MESSAGES[complaint]}${formatComplaintDetail(complaint, use)}`,
     ),
@@ -116,8 +118,8 @@ function textOf(checked: readonly Checked[]): string {
 }
 
 function formatComplaintDetail(complaint: ReviewReason, { counted, shows }: KnownUse): string {
-  if (complaint === 'unused') return ` (${plural(counted, 'run')})`
-  return complaint === 'too-broad' ? ` (${plural(shows.length, 'symptom')})` : ''
+  if (complaint === 'unused') return ` (${pluralize(counted, 'run')})`
+  return complaint === 'too-broad' ? ` (${pluralize(shows.length, 'symptom')})` : ''
 }
 
 /** Formats a line such as `3 known differences: 1 stale, 1 expired`. */
@@ -127,7 +129,7 @@ function formatReviewTotals(checked: readonly Checked[]): string {
     const number = checked.filter(({ complaints }) => complaints.includes(kind)).length
     return number > 0 ? [`${number} ${kind.replace('-', ' ')}`] : []
   })
-  const all = plural(checked.length, 'known difference')
+  const all = pluralize(checked.length, 'known difference')
   return `${all}: ${parts.length > 0 ? parts.join(', ') : 'nothing to do'}`
 }
 
@@ -147,7 +149,7 @@ const RUNS_TO_AGREE = { steps: 3, clients: 10 }
  */
 export async function replayKnown(all: readonly KnownCase[], flags: GivenFlags): Promise<ByName> {
   let done = await replayOn(all, flags)
-  for (const [target, profile] of configuredTargets(resolveSides(flags).config)) {
+  for (const [target, profile] of listTargetProfiles(resolveSides(flags).config)) {
     const remaining = all.filter(
       (known) => appliesToProfile(known, profile) && !done.get(known.name)?.shows,
     )
@@ -157,7 +159,7 @@ export async function replayKnown(all: readonly KnownCase[], flags: GivenFlags):
   return done
 }
 
-function configuredTargets({ targets }: Config): readonly (readonly [string, string])[] {
+function listTargetProfiles({ targets }: Config): readonly (readonly [string, string])[] {
   return Object.entries(targets).flatMap(([name, target]) => {
     const profile = target.kind === 'pg' ? target.profile : target.kind
     return profile === undefined ? [] : [[name, profile] as const]
@@ -177,7 +179,7 @@ async function replayElsewhere(
     return await replayOn(all, { ...flags, subject })
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof TargetLost)) throw error
-    return new Map(all.map(({ name }) => [name, notRun(error.message)]))
+    return new Map(all.map(({ name }) => [name, buildNotRunResult(error.message)]))
   }
 }
 
@@ -187,19 +189,21 @@ function replayOn(all: readonly KnownCase[], flags: GivenFlags): Promise<ByName>
   return withBothSides({ ...specs, timeoutMs, isQuiet: flags.quiet }, async (both) => {
     const oracles = both.investigation.oracles.map(({ name }) => name)
     const here = { subject: both.opened.sides.subject.facts, oracles }
-    const counting = all.filter((known) => notHere(known, here) === undefined)
+    const counting = all.filter((known) => explainWhyNotApplicable(known, here) === undefined)
     const differences = new KnownDifferences(counting)
     const done = new Map<string, KnownReplayResult>()
     for (const known of all) {
-      const because = notHere(known, here)
-      const replayed = because ? notRun(because) : await replayOne(known, both, differences)
+      const because = explainWhyNotApplicable(known, here)
+      const replayed = because
+        ? buildNotRunResult(because)
+        : await replayOne(known, both, differences)
       done.set(known.name, replayed)
     }
     return done
   })
 }
 
-function notRun(because: string): KnownReplayResult {
+function buildNotRunResult(because: string): KnownReplayResult {
   return { shows: undefined, detail: `not run: ${because}` }
 }
 
@@ -226,9 +230,9 @@ async function replayKnownOnce(
   const { all } = listCaseDifferences(trial, sides.profile, differences)
   // With concurrent clients, the same bug can appear in a different statement on each run.
   const anywhere = whole.plan.clients && { skeleton: ANY_STATEMENT, types: undefined }
-  if (all.some(({ key }) => covers({ ...known.match, ...anywhere }, key)))
+  if (all.some(({ key }) => coversDifference({ ...known.match, ...anywhere }, key)))
     return { shows: 'differs', detail: `still differs ${on}` }
-  const other = all.find((one) => !one.known)?.mismatch ?? mismatchOf(trial)?.mismatch
+  const other = all.find((one) => !one.known)?.mismatch ?? findFirstMismatch(trial)?.mismatch
   if (other) {
     const detail = `has a different mismatch ${on}: ${other.mismatch}, ${other.summary}`
     return { shows: 'differs-otherwise', detail }
@@ -236,5 +240,5 @@ async function replayKnownOnce(
   const isJudged = trial.verdicts.some(({ verdict }) => verdict.kind === 'agree')
   return isJudged
     ? { shows: 'agrees', detail: `agrees now ${on}` }
-    : notRun('no oracle could check it')
+    : buildNotRunResult('no oracle could check it')
 }

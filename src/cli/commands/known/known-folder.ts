@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { findBaselineRun, flagOr } from '../../../config/settings.js'
+import { findBaselineRun, resolveSetting } from '../../../config/settings.js'
 import type { Oracle } from '../../../model/verdict.js'
 import type { EventBody } from '../../../report/events.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
@@ -8,13 +8,13 @@ import { KNOWN_FOLDER, type KnownCase, loadKnown } from '../../../triage/accepte
 import type { OpenedSides } from '../../sides/sides.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
-import { knownOfRun } from './known-case.js'
+import { readRunAsKnownCases } from './known-case.js'
 
 export type KnownFolder = Awaited<ReturnType<typeof readKnownFolder>>
 
-export function knownFolder(flags: GivenFlags, configured: string | undefined): string {
+export function resolveKnownFolder(flags: GivenFlags, configured: string | undefined): string {
   const named = typeof flags.known === 'string' ? flags.known : undefined
-  return flagOr(named, 'known', configured) ?? KNOWN_FOLDER
+  return resolveSetting(named, 'known', configured) ?? KNOWN_FOLDER
 }
 
 /**
@@ -28,10 +28,10 @@ export async function loadKnownIfPresent(folder: string): Promise<readonly Known
 /** Loads all known differences for a run: those in the folder, plus the findings of the baseline run. */
 export async function readKnownFolder(flags: GivenFlags, configured: string | undefined) {
   const earlier = findBaselineRun(flags)
-  const before = earlier === undefined ? [] : knownOfRun(earlier)
+  const before = earlier === undefined ? [] : readRunAsKnownCases(earlier)
   if (flags.known === false)
     return earlier === undefined ? undefined : { folder: earlier, all: before }
-  const folder = knownFolder(flags, configured)
+  const folder = resolveKnownFolder(flags, configured)
   return { folder, all: [...(await loadKnownIfPresent(folder)), ...before] }
 }
 
@@ -45,11 +45,11 @@ export function startKnown(
 ): KnownDifferences {
   if (!read || read.all.length === 0) return new KnownDifferences([])
   const place = { subject: sides.subject.facts, oracles: oracles.map(({ name }) => name) }
-  const { differences, event } = selectApplicableKnown({ ...read, place, today: today() })
+  const { differences, event } = selectApplicableKnown({ ...read, place, today: getTodayIsoDate() })
   emit(event)
   return differences
 }
 
-export function today(): string {
+export function getTodayIsoDate(): string {
   return new Date(clock.nowMs()).toISOString().slice(0, 10)
 }

@@ -1,17 +1,17 @@
 import { printConditions } from '../../../cases/known-conditions.js'
 import { printMatch } from '../../../cases/known-match-line.js'
 import { loadConfig } from '../../../config/config.js'
-import { visible } from '../../../report/visible.js'
+import { escapeInvisible } from '../../../report/visible.js'
 import { isExpired } from '../../../triage/accepted/known-events.js'
 import type { KnownCase } from '../../../triage/accepted/load.js'
 import { EXIT } from '../../exit.js'
 import { printLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
-import { knownFolder, loadKnownIfPresent, today } from './known-folder.js'
+import { getTodayIsoDate, loadKnownIfPresent, resolveKnownFolder } from './known-folder.js'
 
 /** `goldeneye known list`: prints the known differences. Returns the exit code. */
-export async function knownList(flags: GivenFlags): Promise<number> {
-  const folder = knownFolder(flags, loadConfig(flags.config).knownDifferences)
+export async function runKnownListCommand(flags: GivenFlags): Promise<number> {
+  const folder = resolveKnownFolder(flags, loadConfig(flags.config).knownDifferences)
   const all = await loadKnownIfPresent(folder)
   const text = flags.json
     ? JSON.stringify(
@@ -19,12 +19,12 @@ export async function knownList(flags: GivenFlags): Promise<number> {
         null,
         2,
       )
-    : all.flatMap((known) => asLines(known, today())).join('\n')
+    : all.flatMap((known) => formatKnownDifference(known, getTodayIsoDate())).join('\n')
   printLine(text || `no known differences in ${folder}`)
   return EXIT.agree
 }
 
-function asLines({ name, known }: KnownCase, day: string): readonly string[] {
+function formatKnownDifference({ name, known }: KnownCase, day: string): readonly string[] {
   const { issue, reason, owner, expires, applies, match, also = [] } = known
   const until = isExpired(expires, day) ? `expired ${expires}` : `until ${expires}`
   const facts = [
@@ -33,9 +33,13 @@ function asLines({ name, known }: KnownCase, day: string): readonly string[] {
     ...(expires === undefined ? [] : [until]),
     applies.length === 0 ? 'everywhere' : printConditions(applies),
   ]
-  const below = [facts.map((fact) => visible(fact)).join('  '), visible(reason), printMatch(match)]
+  const below = [
+    facts.map((fact) => escapeInvisible(fact)).join('  '),
+    escapeInvisible(reason),
+    printMatch(match),
+  ]
   return [
-    visible(name),
+    escapeInvisible(name),
     ...[...below, ...also.map((way) => `also ${way}`)].map((line) => `  ${line}`),
   ]
 }

@@ -2,14 +2,14 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { isFolder } from '../../../cases/import/load.js'
 import { parseCount, parseDuration } from '../../../config/duration.js'
-import { reportsFolder } from '../../../config/settings.js'
+import { resolveReportsFolder } from '../../../config/settings.js'
 import { type CorpusSelection, chooseCases } from '../../../corpus/minimize/choose.js'
 import { UsageError } from '../../../model/errors.js'
-import { plural } from '../../../report/numbers.js'
+import { pluralize } from '../../../report/numbers.js'
 import { Dialogue } from '../../dialogue.js'
 import { EXIT } from '../../exit.js'
-import { interruptible } from '../../interrupt.js'
-import { noteLine } from '../../output/lines.js'
+import { runInterruptibly } from '../../interrupt.js'
+import { printStderrLine } from '../../output/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
 import { CORPUS } from '../corpus/corpus-folder.js'
 import type { GivenFlags } from '../flags.js'
@@ -19,19 +19,22 @@ import {
   deleteIfUnchanged,
   isBelow,
   type MinimizedFile,
-  minimizedFiles,
-  minimizedFilesIfAny,
+  readFilesToMinimize,
+  readFolderCasesIfAny,
 } from './minimize-files.js'
-import { formatMergeResult, formatMinimizeResult, minimizedJson } from './minimize-format.js'
-import { candidatesOf, type ObservedCorpus, withObserved } from './minimize-observe.js'
+import { formatMergeResult, formatMinimizeJson, formatMinimizeResult } from './minimize-format.js'
+import { buildCandidates, type ObservedCorpus, withObservedCorpus } from './minimize-observe.js'
 
 /**
  * `goldeneye corpus minimize`: selects the cheapest cases that cover all features of the corpus.
  * Changes no case unless asked to.
  */
-export function corpusMinimize(folders: readonly string[], flags: GivenFlags): Promise<number> {
-  const task = minimizeTask(folders, flags)
-  return flags.merge ? merge(task, flags.merge) : minimize(task)
+export function runCorpusMinimizeCommand(
+  folders: readonly string[],
+  flags: GivenFlags,
+): Promise<number> {
+  const task = resolveMinimizeTask(folders, flags)
+  return flags.merge ? mergeIntoCorpus(task, flags.merge) : minimizeCorpus(task)
 }
 
 interface RunningTask extends MinimizeTask {
@@ -43,15 +46,16 @@ function observeAndConclude(
   task: MinimizeTask,
   conclude: (observed: ObservedCorpus, signal: AbortSignal) => Promise<void>,
 ): Promise<number> {
-  return interruptible((signal) =>
-    withObserved(files, { ...task, signal }, async (observed) => {
+  return runInterruptibly((signal) =>
+    withObservedCorpus(files, { ...task, signal }, async (observed) => {
       if (signal.aborted) {
-        noteLine(
+        printStderrLine(
           'nothing was changed; progress is saved in the index, so run the same command to resume',
         )
         return EXIT.interrupted
       }
-      for (const { error } of observed.broken) noteLine(`${error.message}\n  next: ${error.hint}`)
+      for (const { error } of observed.broken)
+        printStderrLine(`${error.message}\n  next: ${error.hint}`)
       await conclude(observed, signal)
       const { length: broken } = observed.broken
       return requireEvidence(EXIT.agree, [
@@ -71,16 +75,16 @@ function observeAndConclude(
   )
 }
 
-async function minimize(task: MinimizeTask): Promise<number> {
-  const found = await resolveDependencies(minimizedFiles(task.roots))
+async function minimizeCorpus(task: MinimizeTask): Promise<number> {
+  const found = await resolveDependencies(readFilesToMinimize(task.roots))
   return observeAndConclude(found, task, async (observed, signal) => {
     const { choice, files } = chooseWithDependencies(found, observed)
     storeSelection(choice, files, observed)
     const minimized = { ...observed, choice, files: new Map(files.map((one) => [one.file, one])) }
     process.stdout.write(
-      task.flags.json ? minimizedJson(minimized) : formatMinimizeResult(minimized),
+      task.flags.json ? formatMinimizeJson(minimized) : formatMinimizeResult(minimized),
     )
-    await apply(choice, files, { ...task, signal })
+    await applyCorpusSelection(choice, files, { ...task, signal })
   })
 }
 
@@ -93,7 +97,7 @@ function chooseWithDependencies(
   observed: ObservedCorpus,
 ): { readonly choice: CorpusSelection; readonly files: readonly MinimizedFile[] } {
   const choice = chooseCases(
-    candidatesOf(files, observed.index, ({ pinned }) => pinned !== undefined),
+    buildCandidates(files, observed.index, ({ pinned }) => pinned !== undefined),
   )
   const next = pinDependencies(files, new Set(choice.gone.map(({ name }) => name)))
   return next.every((one, at) => one === files[at])
@@ -124,7 +128,7 @@ function storeSelection(
   index.choose([...keys], others)
 }
 
-async function apply(
+async function applyCorpusSelection(
   { kept, gone }: CorpusSelection,
   files: readonly MinimizedFile[],
   { flags, roots, signal }: RunningTask,
@@ -132,28 +136,28 @@ async function apply(
   const { to } = flags
   if (to !== undefined) {
     copyCases(to, selectFiles(kept, files), roots)
-    noteLine(`copied ${plural(kept.length, 'case')} to ${to}`)
+    printStderrLine(`copied ${pluralize(kept.length, 'case')} to ${to}`)
   }
   if (flags.delete) {
     const names = new Set(gone.map(({ name }) => name))
     const others = files.filter(({ file }) => names.has(file))
-    await remove(others, { flags, signal })
+    await confirmAndDeleteFiles(others, { flags, signal })
   }
 }
 
-async function remove(
+async function confirmAndDeleteFiles(
   files: readonly MinimizedFile[],
   { flags, signal }: Pick<RunningTask, 'flags' | 'signal'>,
 ): Promise<void> {
-  if (files.length === 0) return noteLine('there is nothing to delete')
-  const count = plural(files.length, 'file')
-  noteLine(`${count} would be deleted (listed above)`)
+  if (files.length === 0) return printStderrLine('there is nothing to delete')
+  const count = pluralize(files.length, 'file')
+  printStderrLine(`${count} would be deleted (listed above)`)
   if (!flags.yes && !(await askForConfirmation(`Delete ${count}?`, signal)))
-    return noteLine('nothing was deleted')
+    return printStderrLine('nothing was deleted')
   const left = files.filter((file) => !deleteIfUnchanged(file))
-  noteLine(`deleted ${plural(files.length - left.length, 'file')}`)
+  printStderrLine(`deleted ${pluralize(files.length - left.length, 'file')}`)
   for (const { file } of left)
-    noteLine(`${file} was not deleted: it has changed, or permission was denied`)
+    printStderrLine(`${file} was not deleted: it has changed, or permission was denied`)
 }
 
 /** Whether the user types `yes`. Ctrl-C and the end of the input mean no. */
@@ -165,20 +169,20 @@ async function askForConfirmation(question: string, signal: AbortSignal): Promis
 }
 
 /** Copies the cases of other folders that add features to the corpus. All cases of the corpus itself are kept. */
-async function merge(
+async function mergeIntoCorpus(
   { roots, ...task }: MinimizeTask,
   folders: readonly string[],
 ): Promise<number> {
   const [into = ''] = roots
-  const corpus = await resolveDependencies(minimizedFilesIfAny(into))
+  const corpus = await resolveDependencies(readFolderCasesIfAny(into))
   const has = new Set(corpus.map(({ key }) => key))
-  const fresh = (await resolveDependencies(minimizedFiles(folders))).filter(
+  const fresh = (await resolveDependencies(readFilesToMinimize(folders))).filter(
     ({ key }) => !has.has(key),
   )
   const incoming = fresh.filter((file) => !isKnown(file))
   return observeAndConclude([...corpus, ...incoming], { roots, ...task }, async ({ index }) => {
     const inCorpus = new Set(corpus)
-    const all = candidatesOf([...corpus, ...incoming], index, (file) => inCorpus.has(file))
+    const all = buildCandidates([...corpus, ...incoming], index, (file) => inCorpus.has(file))
     const before = chooseCases(all.filter(({ isPinned }) => isPinned))
     const { kept, featuresAfter } = chooseCases(all)
     const taken = kept.filter(({ candidate }) => !candidate.isPinned)
@@ -204,11 +208,11 @@ function isKnown({ pinned }: MinimizedFile): boolean {
   return pinned === 'below known/' || pinned === 'a known difference'
 }
 
-export type MinimizeTask = ReturnType<typeof minimizeTask>
+export type MinimizeTask = ReturnType<typeof resolveMinimizeTask>
 
 const WORKERS_MAX = 64
 
-export function minimizeTask(folders: readonly string[], flags: GivenFlags) {
+export function resolveMinimizeTask(folders: readonly string[], flags: GivenFlags) {
   const roots = folders.length > 0 ? folders : [CORPUS]
   rejectConflictingFlags(flags)
   if (flags.to !== undefined) validateDestinationFolder(flags.to, roots)
@@ -221,7 +225,7 @@ export function minimizeTask(folders: readonly string[], flags: GivenFlags) {
   return {
     flags,
     roots,
-    index: flags.index ?? join(reportsFolder({}), 'corpus-features.ndjson'),
+    index: flags.index ?? join(resolveReportsFolder({}), 'corpus-features.ndjson'),
     workers: parseCount(flags.workers ?? '2', '--workers', { min: 1, max: WORKERS_MAX }),
     timeoutMs: parseDuration(flags.timeout ?? '30s', '--timeout', 1),
     isQuiet: flags.quiet === true,

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isFolder, loadCase } from '../../../cases/import/load.js'
-import { keyOf } from '../../../corpus/minimize/feature-index.js'
+import { hashCaseFile } from '../../../corpus/minimize/feature-index.js'
 import { UsageError } from '../../../model/errors.js'
 import { statementsOf } from '../../../model/plan.js'
 import { type ReadPath, readPaths } from '../../../sql/read-paths.js'
@@ -17,13 +17,14 @@ export async function resolveDependencies(
       const { case: loaded, includes = [] } = await loadCase(one.file)
       const data = statementsOf(loaded.plan).flatMap(({ sql }) => readPaths(sql))
       const key = includes.reduce(
-        (before, path) => keyOf(path, Buffer.concat([Buffer.from(before), readFileSync(path)])),
+        (before, path) =>
+          hashCaseFile(path, Buffer.concat([Buffer.from(before), readFileSync(path)])),
         one.key,
       )
       resolved.push({
         ...one,
         key,
-        dependencies: [...new Set([...includes, ...data.flatMap(expand)])],
+        dependencies: [...new Set([...includes, ...data.flatMap(expandPathPattern)])],
       })
     } catch (error) {
       if (!(error instanceof UsageError)) throw error
@@ -44,11 +45,11 @@ export function pinDependencies(
   const neededBy = new Map<string, string>()
   const removable = files
     .filter(({ file }) => gone.has(file))
-    .map((one) => ({ one, path: realPath(one.file) }))
+    .map((one) => ({ one, path: resolveRealPath(one.file) }))
   const remaining = new Set(files.filter(({ file }) => !gone.has(file)))
   for (const { file, dependencies } of remaining) {
     // The file itself may be a symbolic link to another case.
-    const paths = new Set([file, ...dependencies].map(realPath))
+    const paths = new Set([file, ...dependencies].map(resolveRealPath))
     for (const { one, path } of removable) {
       if (!paths.has(path) || remaining.has(one)) continue
       neededBy.set(one.file, file)
@@ -60,12 +61,12 @@ export function pinDependencies(
   )
 }
 
-function realPath(path: string): string {
+function resolveRealPath(path: string): string {
   return existsSync(path) ? realpathSync(path) : resolve(path)
 }
 
 /** A superset of the files that a path or pattern matches: only the text before and after its wildcards is compared. */
-function expand({ path, kind }: ReadPath): readonly string[] {
+function expandPathPattern({ path, kind }: ReadPath): readonly string[] {
   const [prefix = '', ...rest] = resolve(path, kind === 'folder' ? '*' : '').split(/[*?[\]]/)
   const suffix = rest.at(-1)
   const folder = dirname(`${prefix}x`)

@@ -1,13 +1,13 @@
 import { constants, copyFileSync, existsSync, mkdirSync, readFileSync, unlinkSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { isFolder } from '../../../cases/import/load.js'
-import { keyOf } from '../../../corpus/minimize/feature-index.js'
-import { pinnedBy } from '../../../corpus/minimize/pinned.js'
+import { hashCaseFile } from '../../../corpus/minimize/feature-index.js'
+import { findPinReason } from '../../../corpus/minimize/pinned.js'
 import { UsageError } from '../../../model/errors.js'
 import { writeOrThrowUsageError } from '../../../model/write-errors.js'
 import { anyCasesIn } from '../../case-files.js'
 import { findUnusedPath } from '../../new-files.js'
-import { noteLine } from '../../output/lines.js'
+import { printStderrLine } from '../../output/lines.js'
 import { corpusFiles } from '../corpus/corpus-folder.js'
 
 export interface MinimizedFile {
@@ -22,24 +22,24 @@ export interface MinimizedFile {
   readonly pinned: string | undefined
 }
 
-export function minimizedFiles(names: readonly string[]): readonly MinimizedFile[] {
+export function readFilesToMinimize(names: readonly string[]): readonly MinimizedFile[] {
   return corpusFiles(names).map(readFile)
 }
 
-export function minimizedFilesIfAny(folder: string): readonly MinimizedFile[] {
+export function readFolderCasesIfAny(folder: string): readonly MinimizedFile[] {
   return isFolder(folder) ? anyCasesIn(folder).map(readFile) : []
 }
 
 function readFile(file: string): MinimizedFile {
   try {
     const contents = readFileSync(file)
-    const hash = keyOf(file, contents)
+    const hash = hashCaseFile(file, contents)
     return {
       file,
       key: hash,
       hash,
       dependencies: [],
-      pinned: pinnedBy(file, contents.toString('utf8')),
+      pinned: findPinReason(file, contents.toString('utf8')),
     }
   } catch {
     // No other file has this key. The file is reported as broken when it is parsed as a case.
@@ -68,7 +68,9 @@ export function copyCases(
     const root = rootOf(file)
     for (const from of dependencies) {
       if (!isBelow(from, root)) {
-        noteLine(`warning: ${file} needs ${from}, which is outside of ${root} and is not copied`)
+        printStderrLine(
+          `warning: ${file} needs ${from}, which is outside of ${root} and is not copied`,
+        )
         continue
       }
       const to = join(folder, relative(root, from))
@@ -81,14 +83,14 @@ export function copyCases(
       needed.set(to, from)
     }
   }
-  for (const [to, from] of needed) if (!existsSync(to)) copy(from, to)
+  for (const [to, from] of needed) if (!existsSync(to)) copyToNewFile(from, to)
   return cases.map(({ file }) => {
     const to = join(folder, relative(rootOf(file), file))
-    return needed.get(to) === resolve(file) ? to : copy(file, findUnusedPath(to))
+    return needed.get(to) === resolve(file) ? to : copyToNewFile(file, findUnusedPath(to))
   })
 }
 
-function copy(from: string, to: string): string {
+function copyToNewFile(from: string, to: string): string {
   writeOrThrowUsageError(to, 'name a writable folder', () => {
     mkdirSync(dirname(to), { recursive: true })
     copyFileSync(from, to, constants.COPYFILE_EXCL)
@@ -102,7 +104,7 @@ function copy(from: string, to: string): string {
  */
 export function deleteIfUnchanged({ file, hash }: MinimizedFile): boolean {
   try {
-    if (keyOf(file, readFileSync(file)) !== hash) return false
+    if (hashCaseFile(file, readFileSync(file)) !== hash) return false
     unlinkSync(file)
     return true
   } catch {

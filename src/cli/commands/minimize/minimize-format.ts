@@ -1,6 +1,6 @@
 import type { Candidate } from '../../../corpus/minimize/candidate.js'
 import type { CorpusSelection, KeptCase } from '../../../corpus/minimize/choose.js'
-import { plural } from '../../../report/numbers.js'
+import { pluralize } from '../../../report/numbers.js'
 import type { MinimizedFile } from './minimize-files.js'
 import type { ObservedCorpus } from './minimize-observe.js'
 
@@ -14,15 +14,16 @@ const NAMED_MAX = 3
 /** Formats the totals, then one line per kept case and per removable case. */
 export function formatMinimizeResult(minimized: MinimizeResult): string {
   const { kept, gone } = minimized.choice
-  const line = ({ name }: Candidate) => `  ${name}  ${Math.round(msOf(name, minimized))} ms`
+  const line = ({ name }: Candidate) =>
+    `  ${name}  ${Math.round(getCaseDurationMs(name, minimized))} ms`
   const keptLine = ({ candidate, alone }: KeptCase) => {
     const why = minimized.files.get(candidate.name)?.pinned
     return [line(candidate), why && `pinned (${why})`, formatUniqueFeatures(alone)]
       .filter(Boolean)
       .join('  ')
   }
-  const stay = `${plural(kept.length, 'case')} ${kept.length === 1 ? 'is kept' : 'are kept'}`
-  const go = `${plural(gone.length, 'case')} can be removed without losing any feature:`
+  const stay = `${pluralize(kept.length, 'case')} ${kept.length === 1 ? 'is kept' : 'are kept'}`
+  const go = `${pluralize(gone.length, 'case')} can be removed without losing any feature:`
   return [
     ...formatMinimizeTotals(minimized),
     '',
@@ -45,7 +46,7 @@ function formatMinimizeTotals(minimized: MinimizeResult): readonly string[] {
   const all = [...kept, ...choice.gone]
   const pinned = kept.filter(({ isPinned }) => isPinned).length
   const seconds = (cases: readonly Candidate[]) => {
-    const ms = cases.reduce((sum, { name }) => sum + msOf(name, minimized), 0)
+    const ms = cases.reduce((sum, { name }) => sum + getCaseDurationMs(name, minimized), 0)
     return `${(ms / 1000).toFixed(1)} s`
   }
   return [
@@ -53,11 +54,11 @@ function formatMinimizeTotals(minimized: MinimizeResult): readonly string[] {
     `cases     ${all.length} → ${kept.length}${pinned > 0 ? `, ${pinned} of them pinned` : ''}`,
     `run time  ${seconds(all)} → ${seconds(kept)} on DuckDB ${duckdb}`,
     `index     ${all.length - observed} cached, ${observed} analyzed now`,
-    ...(broken.length > 0 ? [`broken    ${plural(broken.length, 'file')}, left unchanged`] : []),
+    ...(broken.length > 0 ? [`broken    ${pluralize(broken.length, 'file')}, left unchanged`] : []),
   ]
 }
 
-function msOf(name: string, { files, index }: MinimizeResult): number {
+function getCaseDurationMs(name: string, { files, index }: MinimizeResult): number {
   return index.get(files.get(name)?.key ?? '')?.ms ?? 0
 }
 
@@ -69,9 +70,13 @@ function formatUniqueFeatures(alone: readonly string[]): string {
   return `${alone.length}: ${named}${more > 0 ? `, and ${more} more` : ''}`
 }
 
-export function minimizedJson(minimized: MinimizeResult): string {
+export function formatMinimizeJson(minimized: MinimizeResult): string {
   const { choice, files, broken, observed, duckdb } = minimized
-  const facts = ({ name, weight }: Candidate) => ({ file: name, ms: msOf(name, minimized), weight })
+  const facts = ({ name, weight }: Candidate) => ({
+    file: name,
+    ms: getCaseDurationMs(name, minimized),
+    weight,
+  })
   const report = {
     duckdb,
     observed,
@@ -100,10 +105,10 @@ interface Merged {
 
 export function formatMergeResult(merged: Merged, into: string): string {
   const { taken, incoming, refused, featuresBefore, featuresAfter } = merged
-  const known = `${plural(refused, 'known difference')}; npx --no-install goldeneye known add accepts one`
+  const known = `${pluralize(refused, 'known difference')}; npx --no-install goldeneye known add accepts one`
   return [
     `features  ${featuresBefore} → ${featuresAfter}`,
-    `merged    ${taken.length} of ${plural(incoming, 'new case')} into ${into}`,
+    `merged    ${taken.length} of ${pluralize(incoming, 'new case')} into ${into}`,
     ...(refused > 0 ? [`skipped   ${known}`] : []),
     ...taken.map(({ from, to, alone }) => `  ${from} → ${to}  ${formatUniqueFeatures(alone)}`),
     '',

@@ -1,23 +1,27 @@
 import { loadCase } from '../../../cases/import/load.js'
 import type { SideSpecs } from '../../../config/settings.js'
-import { FEATURE_VERSION, featuresOf } from '../../../corpus/features/case-features.js'
+import { FEATURE_VERSION, listCaseFeatures } from '../../../corpus/features/case-features.js'
 import type { FunctionNames } from '../../../corpus/features/reading.js'
 import type { Candidate } from '../../../corpus/minimize/candidate.js'
 import { FeatureIndex } from '../../../corpus/minimize/feature-index.js'
-import { medianMsPerStatement, seemsSlow, weightsOf } from '../../../corpus/minimize/weight.js'
+import {
+  computeCaseWeights,
+  isNearlySlow,
+  medianMsPerStatement,
+} from '../../../corpus/minimize/weight.js'
 import { assert, UsageError } from '../../../model/errors.js'
 import { isTimeout } from '../../../model/outcome.js'
 import { statementsOf } from '../../../model/plan.js'
 import type { Target } from '../../../model/target.js'
 import { roundToTenths } from '../../../report/numbers.js'
 import {
-  functionNames,
+  measurePlanDurationMs,
   type ObserveSettings,
   observePlan,
-  timePlan,
+  queryFunctionNames,
 } from '../../../runner/observe.js'
 import { runInWorkerPool } from '../../../runner/worker-pool.js'
-import { installedDuckDB } from '../../../targets/duckdb/installed.js'
+import { readBundledDuckDBVersion } from '../../../targets/duckdb/installed.js'
 import { probeProgress } from '../../output/probe-progress.js'
 import { type OpenedSides, openSides } from '../../sides/sides.js'
 import { clock, nextScope } from '../../surroundings.js'
@@ -33,7 +37,7 @@ export interface ObservedCorpus extends CollectedFeatures {
  * Runs the files that are not in the index yet, then calls `use` with the features of all files.
  * Throws UsageError and TargetLost.
  */
-export async function withObserved<T>(
+export async function withObservedCorpus<T>(
   files: readonly MinimizedFile[],
   {
     index: path,
@@ -44,7 +48,7 @@ export async function withObserved<T>(
   }: MinimizeTask & { readonly signal: AbortSignal },
   use: (observed: ObservedCorpus) => Promise<T>,
 ): Promise<T> {
-  const duckdb = installedDuckDB()
+  const duckdb = readBundledDuckDBVersion()
   const index = new FeatureIndex(path, { duckdb, version: FEATURE_VERSION, timeoutMs })
   const references = createReferencePool(workers)
   try {
@@ -103,13 +107,14 @@ export async function collectFeatures(
   const settings = { timeoutMs, nowNs: clock.nowNs, nextScope }
   const [first] = lanes
   assert(first, 'there is no worker')
-  const functions = await functionNames(first, settings)
+  const functions = await queryFunctionNames(first, settings)
   const errors = new Map<string, UsageError>()
   let done = 0
   await runInWorkerPool(fresh, { lanes, signal }, async ({ file, key }, target) => {
     try {
       // Another file may have had the same contents.
-      if (!index.get(key)) index.add({ key, ...(await observe(file, target, settings, functions)) })
+      if (!index.get(key))
+        index.add({ key, ...(await observeCaseFeatures(file, target, settings, functions)) })
     } catch (error) {
       if (!(error instanceof UsageError)) throw error
       const { message, hint } = error
@@ -127,10 +132,10 @@ export async function collectFeatures(
   })
   // A case may have been slow only because the machine was busy, so time slow cases again.
   const middle = medianMsPerStatement(costs)
-  const slow = costs.filter((cost) => cost.ms <= TIMED_AGAIN_MS_MAX && seemsSlow(cost, middle))
+  const slow = costs.filter((cost) => cost.ms <= TIMED_AGAIN_MS_MAX && isNearlySlow(cost, middle))
   await runInWorkerPool(slow, { lanes, signal }, async ({ file, ...before }, target) => {
     const { plan } = (await loadCase(file)).case
-    const ms = roundToTenths(await timePlan(plan, target, settings))
+    const ms = roundToTenths(await measurePlanDurationMs(plan, target, settings))
     if (ms < before.ms) index.add({ ...before, ms })
   })
   const broken = fresh.flatMap(({ file }) => {
@@ -140,7 +145,7 @@ export async function collectFeatures(
   return { observed: costs.length, broken }
 }
 
-async function observe(
+async function observeCaseFeatures(
   file: string,
   target: Target,
   settings: ObserveSettings,
@@ -152,7 +157,7 @@ async function observe(
   return {
     ms: roundToTenths(seen.ms),
     statements: statementsOf(plan).length,
-    features: featuresOf(plan, seen, functions),
+    features: listCaseFeatures(plan, seen, functions),
     ...(isLate && { timedOutMs: settings.timeoutMs }),
   }
 }
@@ -160,7 +165,7 @@ async function observe(
 /** A case that takes longer than this is certainly slow, and is not timed a second time. */
 const TIMED_AGAIN_MS_MAX = 2000
 
-export function candidatesOf(
+export function buildCandidates(
   files: readonly MinimizedFile[],
   index: FeatureIndex,
   isPinned: (file: MinimizedFile) => boolean,
@@ -169,7 +174,7 @@ export function candidatesOf(
     const observed = index.get(file.key)
     return observed ? [{ file, observed }] : []
   })
-  const weights = weightsOf(known.map(({ observed }) => observed))
+  const weights = computeCaseWeights(known.map(({ observed }) => observed))
   return known.map(({ file, observed }, at) => ({
     name: file.file,
     features: observed.features,

@@ -1,34 +1,34 @@
-import { type ContractReport, countsOf } from '../../../probe/contract/report.js'
+import { type ContractReport, countBehaviours } from '../../../probe/contract/report.js'
 import type { ProbeDocument } from '../../../probe/document.js'
 import type { DriversReport } from '../../../probe/drivers.js'
-import { type MatrixReport, totalsOf } from '../../../probe/report.js'
+import { computeMatrixTotals, type MatrixReport } from '../../../probe/report.js'
 import { findMissingEvidence } from '../../../report/claims.js'
 import type { Claim } from '../../../report/events.js'
 
-export function claimTypes({ endpoint, rows }: MatrixReport): Claim {
+export function buildTypesClaim({ endpoint, rows }: MatrixReport): Claim {
   return {
     what: `${endpoint.name} preserves values`,
     unit: 'type',
     asked: rows.length,
-    verified: rows.filter((row) => totalsOf({ rows: [row] }).comparisons > 0).length,
+    verified: rows.filter((row) => computeMatrixTotals({ rows: [row] }).comparisons > 0).length,
     because: 'no value could be compared',
     next: 'choose types that the server supports with --type',
   }
 }
 
 /** A rejected feature is a result: the probe exists to find out which ones the server supports. */
-export function claimFeatures({ endpoint, features }: ContractReport): Claim {
+export function buildFeaturesClaim({ endpoint, features }: ContractReport): Claim {
   return {
     what: `${endpoint.name} runs DuckDB's SQL`,
     unit: 'feature',
     asked: features.length,
-    verified: features.length - countsOf(features)['not asked'],
+    verified: features.length - countBehaviours(features)['not asked'],
     because: 'not sent to the server',
     next: 'choose other features with --feature; --json lists why each one was skipped',
   }
 }
 
-export function claimDrivers({ endpoint, drivers }: DriversReport): Claim {
+export function buildDriversClaim({ endpoint, drivers }: DriversReport): Claim {
   return {
     what: `drivers work with ${endpoint.name}`,
     unit: 'driver',

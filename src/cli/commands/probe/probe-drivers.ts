@@ -1,15 +1,15 @@
 import { differential } from '../../../../oracles/differential/differential.js'
-import { DRIVERS, recordingOf } from '../../../../workloads/drivers/recordings.js'
+import { DRIVERS, loadRecording } from '../../../../workloads/drivers/recordings.js'
 import { buildRecordingPlan } from '../../../../workloads/drivers/world.js'
 import { probePage, probeText } from '../../../probe/document.js'
 import { DRIVER_TRAITS } from '../../../probe/driver-traits.js'
-import { driversDocument, driversJson, probeDrivers } from '../../../probe/drivers.js'
+import { buildDriversDocument, formatDriversJson, probeDrivers } from '../../../probe/drivers.js'
 import { EXIT } from '../../exit.js'
 import { requireEvidence } from '../../output/verdict.js'
-import { clock, nextScope, version } from '../../surroundings.js'
+import { clock, nextScope, readPackageVersion } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
-import { probe, requireWireProtocol } from './probe.js'
-import { applyClaim, claimDrivers } from './probe-claims.js'
+import { requireWireProtocol, runProbeCommand } from './probe.js'
+import { applyClaim, buildDriversClaim } from './probe-claims.js'
 
 const TIMEOUT_MS = 10_000
 
@@ -19,12 +19,12 @@ const TIMEOUT_MS = 10_000
  */
 export async function probeDriversOf(flags: GivenFlags): Promise<number> {
   requireWireProtocol(flags)
-  return probe(flags, async ({ reference, subject, profile, ...opened }) => {
+  return runProbeCommand(flags, async ({ reference, subject, profile, ...opened }) => {
     const { print, write, progress, signal, date, hasColours } = opened
     const supports = profile.capabilities.has.bind(profile.capabilities)
     const isUtc = subject.target.reported?.get('TimeZone') === 'UTC'
     const recorded = DRIVERS.map((name) => {
-      const [recording, habits = {}] = [recordingOf(name), DRIVER_TRAITS[name]]
+      const [recording, habits = {}] = [loadRecording(name), DRIVER_TRAITS[name]]
       const plan = buildRecordingPlan(recording, supports, isUtc ? undefined : habits.setsZone)
       return { name: recording.driver.name, plan, habits }
     })
@@ -38,10 +38,10 @@ export async function probeDriversOf(flags: GivenFlags): Promise<number> {
     const { name, version: said } = subject.target.facts
     const endpoint = { name, version: said, profile: profile.name }
     const report = { endpoint, reference: reference.target.facts.version, date, drivers }
-    const claim = claimDrivers(report)
-    const document = applyClaim(driversDocument(report), claim)
-    write('html', () => probePage(document, version()))
-    write('json', () => driversJson(report))
+    const claim = buildDriversClaim(report)
+    const document = applyClaim(buildDriversDocument(report), claim)
+    write('html', () => probePage(document, readPackageVersion()))
+    write('json', () => formatDriversJson(report))
     print(probeText(document, hasColours))
     return requireEvidence(EXIT[document.verdict], [claim], flags)
   })

@@ -1,29 +1,33 @@
 import { parseCount } from '../../../config/duration.js'
 import { resolveSearch, resolveSides } from '../../../config/settings.js'
 import { unknownNameError } from '../../../model/nearest.js'
-import { formatProbeChanges, profileChanges } from '../../../probe/changes.js'
+import { diffProfiles, formatProbeChanges } from '../../../probe/changes.js'
 import { probePage, probeText } from '../../../probe/document.js'
 import { learnProfile } from '../../../probe/learn.js'
 import { probeMatrix } from '../../../probe/matrix.js'
-import { matrixDocument, matrixJson } from '../../../probe/matrix-document.js'
-import { totalsOf } from '../../../probe/report.js'
-import { PROBED_TYPES, type ProbedType, probedTypesNamed } from '../../../probe/values/types.js'
-import { plural } from '../../../report/numbers.js'
-import { visible } from '../../../report/visible.js'
+import { buildMatrixDocument, formatMatrixJson } from '../../../probe/matrix-document.js'
+import { computeMatrixTotals } from '../../../probe/report.js'
+import {
+  findProbedTypesByName,
+  PROBED_TYPES,
+  type ProbedType,
+} from '../../../probe/values/types.js'
+import { pluralize } from '../../../report/numbers.js'
+import { escapeInvisible } from '../../../report/visible.js'
 import { printProfileFile, readProfileFile } from '../../../targets/profile/profile-file.js'
-import { typeKey } from '../../../types/duck-type.js'
+import { getBaseTypeName } from '../../../types/duck-type.js'
 import { EXIT } from '../../exit.js'
 import { requireEvidence } from '../../output/verdict.js'
-import { version } from '../../surroundings.js'
+import { readPackageVersion } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
-import { probe, requireWireProtocol } from './probe.js'
-import { applyClaim, claimTypes } from './probe-claims.js'
+import { requireWireProtocol, runProbeCommand } from './probe.js'
+import { applyClaim, buildTypesClaim } from './probe-claims.js'
 
-function probedTypes({ type: names }: GivenFlags): readonly ProbedType[] | undefined {
+function resolveProbedTypes({ type: names }: GivenFlags): readonly ProbedType[] | undefined {
   const found = names?.flatMap((name) => {
-    const types = probedTypesNamed(name)
+    const types = findProbedTypesByName(name)
     if (types.length > 0) return types
-    const known = PROBED_TYPES.flatMap(({ type }) => [type.name, typeKey(type)])
+    const known = PROBED_TYPES.flatMap(({ type }) => [type.name, getBaseTypeName(type)])
     const next = 'for example --type DATE, or --type LIST'
     throw unknownNameError('there is no type', name.toUpperCase(), known, next)
   })
@@ -40,8 +44,8 @@ export async function probeTypes(flags: GivenFlags): Promise<number> {
   requireWireProtocol(flags)
   const values = parseCount(flags.values ?? VALUES_DEFAULT, '--values', { min: 0 })
   const { seed } = resolveSearch({ seed: flags.seed }, resolveSides(flags).config)
-  const types = probedTypes(flags)
-  return probe(flags, async ({ progress, print, write, hasColours, ...sides }) => {
+  const types = resolveProbedTypes(flags)
+  return runProbeCommand(flags, async ({ progress, print, write, hasColours, ...sides }) => {
     let comparisons = 0
     const report = await probeMatrix(sides, {
       ...sides,
@@ -49,15 +53,15 @@ export async function probeTypes(flags: GivenFlags): Promise<number> {
       values,
       types,
       onRow: (row, done, of) => {
-        comparisons += totalsOf({ rows: [row] }).comparisons
-        const counts = `${done}/${of} types, ${plural(comparisons, 'comparison')}`
-        progress(`${counts}  ${visible(row.type)}`, done === of)
+        comparisons += computeMatrixTotals({ rows: [row] }).comparisons
+        const counts = `${done}/${of} types, ${pluralize(comparisons, 'comparison')}`
+        progress(`${counts}  ${escapeInvisible(row.type)}`, done === of)
       },
     })
-    const claim = claimTypes(report)
-    const document = applyClaim(matrixDocument(report), claim)
-    write('html', () => probePage(document, version()))
-    write('json', () => matrixJson(report))
+    const claim = buildTypesClaim(report)
+    const document = applyClaim(buildMatrixDocument(report), claim)
+    write('html', () => probePage(document, readPackageVersion()))
+    write('json', () => formatMatrixJson(report))
     print(probeText(document, hasColours))
     return requireEvidence(EXIT[document.verdict], [claim], flags)
   })
@@ -69,9 +73,9 @@ export async function probeTypes(flags: GivenFlags): Promise<number> {
  */
 export async function probeProfile(flags: GivenFlags): Promise<number> {
   requireWireProtocol(flags)
-  const types = probedTypes(flags)
+  const types = resolveProbedTypes(flags)
   const before = flags.against === undefined ? undefined : readProfileFile(flags.against)
-  return probe(flags, async ({ progress, print, write, ...sides }) => {
+  return runProbeCommand(flags, async ({ progress, print, write, ...sides }) => {
     let probedCount = 0
     const after = await learnProfile({
       ...sides,
@@ -79,7 +83,7 @@ export async function probeProfile(flags: GivenFlags): Promise<number> {
       types,
       onType: (type, done, of) => {
         probedCount = done
-        progress(`${done}/${of} types  ${visible(type)}`, done === of)
+        progress(`${done}/${of} types  ${escapeInvisible(type)}`, done === of)
       },
     })
     write('output', () => printProfileFile(after))
@@ -88,8 +92,8 @@ export async function probeProfile(flags: GivenFlags): Promise<number> {
       return EXIT.agree
     }
     const shared = Object.entries(before.types).filter(([name]) => !types || name in after.types)
-    const changes = profileChanges({ ...before, types: Object.fromEntries(shared) }, after)
-    const versions = `${visible(before.endpoint)} → ${visible(after.endpoint)}`
+    const changes = diffProfiles({ ...before, types: Object.fromEntries(shared) }, after)
+    const versions = `${escapeInvisible(before.endpoint)} → ${escapeInvisible(after.endpoint)}`
     print(formatProbeChanges(changes, `${flags.against}: ${versions}`))
     const claim = {
       what: `the profile of ${sides.subject.target.facts.name} is unchanged`,

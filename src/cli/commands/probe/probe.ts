@@ -1,15 +1,15 @@
 import { resolveSides, type TargetFlags } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import type { Profile } from '../../../model/profile.js'
-import { fitnessOf, fitnessText } from '../../../probe/ducklake/fitness.js'
+import { formatFitnessReport, probeDuckLakeFitness } from '../../../probe/ducklake/fitness.js'
 import { ProbeSession } from '../../../probe/session.js'
-import { terminalOf } from '../../../report/console/terminal.js'
+import { detectTerminal } from '../../../report/console/terminal.js'
 import { createMasker } from '../../../report/mask.js'
 import { EXIT } from '../../exit.js'
-import { interruptible } from '../../interrupt.js'
+import { runInterruptibly } from '../../interrupt.js'
 import { refuseToOverwrite, writeNewFile } from '../../new-files.js'
 import { writeOwn } from '../../output/guard.js'
-import { noteLine } from '../../output/lines.js'
+import { printStderrLine } from '../../output/lines.js'
 import { type ProgressPrinter, probeProgress } from '../../output/probe-progress.js'
 import { openSides } from '../../sides/sides.js'
 import { clock, nextScope } from '../../surroundings.js'
@@ -33,8 +33,8 @@ type Ask = (opened: Probe) => Promise<number>
  * Opens standalone DuckDB and the endpoint, calls `ask`, and returns its exit code. Throws
  * UsageError and TargetLost.
  */
-export function probe(flags: GivenFlags, ask: Ask): Promise<number> {
-  return interruptible((signal) => runProbeOnSides(ask, flags, signal))
+export function runProbeCommand(flags: GivenFlags, ask: Ask): Promise<number> {
+  return runInterruptibly((signal) => runProbeOnSides(ask, flags, signal))
 }
 
 async function runProbeOnSides(ask: Ask, flags: GivenFlags, signal: AbortSignal): Promise<number> {
@@ -46,7 +46,9 @@ async function runProbeOnSides(ask: Ask, flags: GivenFlags, signal: AbortSignal)
   const isForced = flags.force === true
   refuseToOverwrite(files, isForced)
   const sessions: ProbeSession[] = []
-  const opened = await openSides(specs, ({ target, detail }) => noteLine(`${target}: ${detail}`))
+  const opened = await openSides(specs, ({ target, detail }) =>
+    printStderrLine(`${target}: ${detail}`),
+  )
   try {
     const { profile, ...targets } = opened.sides
     for (const target of [targets.reference, targets.subject])
@@ -59,7 +61,7 @@ async function runProbeOnSides(ask: Ask, flags: GivenFlags, signal: AbortSignal)
       profile,
       signal,
       date: new Date(clock.nowMs()).toISOString().slice(0, 10),
-      hasColours: terminalOf(process.stdout, process.env).color,
+      hasColours: detectTerminal(process.stdout, process.env).color,
       progress: probeProgress(flags.quiet === true),
       print: (text) => writeOwn(process.stdout, mask(text), 'colours'),
       write: (flag, text) => {
@@ -90,9 +92,9 @@ export function requireWireProtocol(flags: TargetFlags): void {
  */
 export async function probeDucklake(flags: GivenFlags): Promise<number> {
   requireWireProtocol(flags)
-  return probe(flags, async ({ subject: { target, scope }, print, hasColours }) => {
-    const fitness = await fitnessOf(target, scope)
-    print(fitnessText(fitness, target.facts, hasColours))
+  return runProbeCommand(flags, async ({ subject: { target, scope }, print, hasColours }) => {
+    const fitness = await probeDuckLakeFitness(target, scope)
+    print(formatFitnessReport(fitness, target.facts, hasColours))
     if (fitness.kind === 'not asked') return EXIT.inconclusive
     const isFit =
       fitness.kind === 'asked' && fitness.needs.every(({ state }) => state !== 'missing')

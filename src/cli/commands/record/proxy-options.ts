@@ -1,23 +1,23 @@
 import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
-import { parseTargetSpec, withoutPassword } from '../../../config/target-spec.js'
+import { parseTargetSpec, stripUrlPassword } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
 import { ConnectFailure } from '../../../targets/postgres-protocol/connection/connect-failure.js'
-import { hangUp } from '../../../targets/postgres-protocol/connection/limits.js'
+import { closeSocketGracefully } from '../../../targets/postgres-protocol/connection/limits.js'
 import type { ConnectionSettings } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import type { ProxyOptions } from '../../../traffic/proxy/session-proxy.js'
 import { connectUpstream } from '../../../traffic/proxy/upstream.js'
-import { endpointsOf } from '../../sides/pg-side.js'
+import { resolveEndpoints } from '../../sides/pg-side.js'
 import type { GivenFlags } from '../flags.js'
 
-export function endpointsFor(to: string): readonly ConnectionSettings[] {
+export function resolveUpstreamEndpoints(to: string): readonly ConnectionSettings[] {
   const spec = /^postgres(?:ql)?:\/\//i.test(to) ? parseTargetSpec(to, '--to') : undefined
   if (spec?.kind !== 'pg')
     throw new UsageError(
-      `--to ${withoutPassword(to)} is not a server URL`,
+      `--to ${stripUrlPassword(to)} is not a server URL`,
       'write it like --to postgres://host:5432; npx --no-install goldeneye lab up prints the URL of a lab',
     )
-  return endpointsOf(spec, { passwords: new Map(), onSecret: () => undefined })
+  return resolveEndpoints(spec, { passwords: new Map(), onSecret: () => undefined })
 }
 
 export async function requireReachableServer(
@@ -25,13 +25,13 @@ export async function requireReachableServer(
 ): Promise<void> {
   try {
     const { socket } = await connectUpstream(endpoints)
-    await hangUp(socket)
+    await closeSocketGracefully(socket)
   } catch (error) {
     throw error instanceof ConnectFailure ? error.asUsageError() : error
   }
 }
 
-export function certificateOf({ cert, key }: GivenFlags): ProxyOptions['certificate'] {
+export function loadTlsCertificate({ cert, key }: GivenFlags): ProxyOptions['certificate'] {
   if (cert === undefined && key === undefined) return undefined
   const next = 'pass both --cert and --key, as PEM files'
   if (cert === undefined || key === undefined)
@@ -45,7 +45,7 @@ export function certificateOf({ cert, key }: GivenFlags): ProxyOptions['certific
   }
 }
 
-export type ListenAddress = ReturnType<typeof listenAddress>
+export type ListenAddress = ReturnType<typeof parseListenAddress>
 
 const PORT_MAX = 65_535
 
@@ -53,7 +53,7 @@ const PORT_MAX = 65_535
  * Parses `127.0.0.1:6543`, `[::1]:6543`, `:6543` or `6543`. The host defaults to loopback. Throws
  * UsageError.
  */
-export function listenAddress(text: string) {
+export function parseListenAddress(text: string) {
   const [, bracketed, plain, digits] = /^(?:(?:\[(.+)\]|([^:]*)):)?(\d+)$/.exec(text) ?? []
   const port = Number(digits)
   if (digits === undefined || port > PORT_MAX)
@@ -68,7 +68,7 @@ export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/.test(host)
 }
 
-export function listenError({ host, port }: ListenAddress, error: unknown): UsageError {
+export function buildListenError({ host, port }: ListenAddress, error: unknown): UsageError {
   const { code = String(error) } = error as NodeJS.ErrnoException
   const place = `${host}:${port}`
   const next = 'choose a different address with --listen, such as 127.0.0.1:0 for a free port'

@@ -1,8 +1,8 @@
-import { withoutPassword } from '../../../config/target-spec.js'
+import { stripUrlPassword } from '../../../config/target-spec.js'
 import { quoteShellWord } from '../../../model/shell-word.js'
 import { describeWriteError, writeOrThrowUsageError } from '../../../model/write-errors.js'
-import { plural } from '../../../report/numbers.js'
-import { addressOf } from '../../../targets/postgres-protocol/settings/connection-settings.js'
+import { pluralize } from '../../../report/numbers.js'
+import { formatAddress } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import { SessionProxy } from '../../../traffic/proxy/session-proxy.js'
 import { recordSession } from '../../../traffic/proxy/session-recorder.js'
 import { TraceFile } from '../../../traffic/proxy/trace-file.js'
@@ -10,39 +10,39 @@ import { TraceLog } from '../../../traffic/proxy/trace-log.js'
 import { EXIT } from '../../exit.js'
 import { Interrupt } from '../../interrupt.js'
 import { findUnusedPath, refuseToOverwrite } from '../../new-files.js'
-import { noteLine, printLine } from '../../output/lines.js'
+import { printLine, printStderrLine } from '../../output/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import {
-  certificateOf,
-  endpointsFor,
+  buildListenError,
   isLoopback,
-  listenAddress,
-  listenError,
+  loadTlsCertificate,
+  parseListenAddress,
   requireReachableServer,
+  resolveUpstreamEndpoints,
 } from './proxy-options.js'
 
 /**
  * `goldeneye record`: runs a proxy that writes application traffic to a trace file until Ctrl-C.
  * Returns the exit code.
  */
-export async function record(flags: GivenFlags): Promise<number> {
+export async function runRecordCommand(flags: GivenFlags): Promise<number> {
   const { to = '', listen = '' } = flags
-  const address = listenAddress(listen)
-  const endpoints = endpointsFor(to)
-  const certificate = certificateOf(flags)
-  const path = flags.out ?? findUnusedPath(`recorded-${timeForName()}.jsonl`)
+  const address = parseListenAddress(listen)
+  const endpoints = resolveUpstreamEndpoints(to)
+  const certificate = loadTlsCertificate(flags)
+  const path = flags.out ?? findUnusedPath(`recorded-${formatFileNameTimestamp()}.jsonl`)
   refuseToOverwrite([{ path, flag: '--out' }])
   await requireReachableServer(endpoints)
   if (!isLoopback(address.host))
-    noteLine(
-      `warning: anyone who can reach ${address.host} can also reach ${endpoints.map(addressOf)}`,
+    printStderrLine(
+      `warning: anyone who can reach ${address.host} can also reach ${endpoints.map(formatAddress)}`,
     )
   let isWhole = true
   const onFailure = (error: unknown) => {
     isWhole = false
-    noteLine(
+    printStderrLine(
       `${path} cannot be written (${describeWriteError(error)}): recording has stopped, but traffic is still forwarded`,
     )
   }
@@ -51,22 +51,22 @@ export async function record(flags: GivenFlags): Promise<number> {
   const log = new TraceLog((line) => file.write(line), clock.microseconds())
   try {
     const follow = (startup: Readonly<Record<string, string>>) => recordSession(log, startup)
-    const options = { endpoints, follow, say: noteLine, certificate }
+    const options = { endpoints, follow, say: printStderrLine, certificate }
     const proxy = await SessionProxy.listen(address, options).catch((error: unknown) => {
-      throw listenError(address, error)
+      throw buildListenError(address, error)
     })
-    const place = addressOf({ host: address.host, port: proxy.port })
+    const place = formatAddress({ host: address.host, port: proxy.port })
     // Ctrl-C is the normal way to end a recording, not a failure.
     const interrupt = new Interrupt('\nstopping the recording')
-    noteLine(
-      `recording to ${path}: connect to ${place} instead of ${endpoints.map(addressOf)}; press Ctrl-C to stop`,
+    printStderrLine(
+      `recording to ${path}: connect to ${place} instead of ${endpoints.map(formatAddress)}; press Ctrl-C to stop`,
     )
     await interrupt.wait().finally(() => interrupt.close())
     await proxy.close()
   } finally {
     file.close()
   }
-  printLine(summary(log, file, to).join('\n'))
+  printLine(formatRecordingSummary(log, file, to).join('\n'))
   if (!isWhole) return EXIT.inconclusive
   const { statements } = log.counts
   return requireEvidence(EXIT.agree, [
@@ -84,16 +84,20 @@ export async function record(flags: GivenFlags): Promise<number> {
 }
 
 /** Example: `20261221-151802`, in UTC. */
-function timeForName(): string {
+function formatFileNameTimestamp(): string {
   const time = new Date(clock.nowMs()).toISOString()
   return time.slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
 }
 
-function summary({ counts }: TraceLog, file: TraceFile, to: string): readonly string[] {
+function formatRecordingSummary(
+  { counts }: TraceLog,
+  file: TraceFile,
+  to: string,
+): readonly string[] {
   const { sessions, statements, unfollowed } = counts
   if (file.isEmpty) return ['no client connected, so no file was written']
-  const what = `${plural(sessions, 'session')} and ${plural(statements, 'statement')}`
-  const subject = quoteShellWord(withoutPassword(to))
+  const what = `${pluralize(sessions, 'session')} and ${pluralize(statements, 'statement')}`
+  const subject = quoteShellWord(stripUrlPassword(to))
   return [
     `${what} in ${file.path}`,
     ...[...new Set(unfollowed)].map((why) => `  ${why}`),

@@ -1,9 +1,9 @@
-import { flagWords, targetFlags } from '../../../config/settings.js'
+import { listTargetFlags, toCommandLineArgs } from '../../../config/settings.js'
 import type { Case } from '../../../model/case.js'
 import { type Plan, statementsOf } from '../../../model/plan.js'
 import { quoteShellWord } from '../../../model/shell-word.js'
-import { formatCount, formatDuration, plural } from '../../../report/numbers.js'
-import { visible } from '../../../report/visible.js'
+import { formatCount, formatDuration, pluralize } from '../../../report/numbers.js'
+import { escapeInvisible } from '../../../report/visible.js'
 import { splitStatements } from '../../../sql/split.js'
 import { isAgreement } from '../../../targets/absent.js'
 import type { Finding } from '../../../triage/investigate/finding.js'
@@ -13,12 +13,12 @@ import type { GivenFlags } from '../flags.js'
 
 const MATTERED_SHOWN_MAX = 6
 
-export function resultLines(finding: Finding, original: Case): readonly string[] {
+export function formatReductionResult(finding: Finding, original: Case): readonly string[] {
   const { reduction, id, seen, of } = finding
   if (!reduction) return []
-  const [before, after] = [sizeOf(original.plan), sizeOf(finding.case.plan)]
+  const [before, after] = [measurePlanSize(original.plan), measurePlanSize(finding.case.plan)]
   const change = (key: keyof typeof before, noun: string) =>
-    `${formatCount(before[key])} → ${plural(after[key], noun)}`
+    `${formatCount(before[key])} → ${pluralize(after[key], noun)}`
   const sizes = [
     change('steps', 'step'),
     change('statements', 'statement'),
@@ -33,9 +33,11 @@ export function resultLines(finding: Finding, original: Case): readonly string[]
     `  ${formatReductionEffort(finding)}`,
     ...(former === id
       ? []
-      : [`  the input file has the id ${visible(former)}; ids are computed from the minimal case`]),
+      : [
+          `  the input file has the id ${escapeInvisible(former)}; ids are computed from the minimal case`,
+        ]),
     ...(finding.status === 'confirmed' ? [] : [`  flaky: reproduced in ${seen} of ${of} runs`]),
-    ...shown.map(({ what, instead }) => `  ${visible(what)}: ${visible(instead)}`),
+    ...shown.map(({ what, instead }) => `  ${escapeInvisible(what)}: ${escapeInvisible(instead)}`),
     ...(more > 0 ? [`  and ${formatCount(more)} more`] : []),
   ]
 }
@@ -43,7 +45,7 @@ export function resultLines(finding: Finding, original: Case): readonly string[]
 function formatReductionEffort({ reduction, tiers, reduceMs }: Finding): string {
   const { executions = 0, recalled = 0, runs = 0 } = reduction ?? {}
   const parts = [
-    plural(executions, 'execution'),
+    pluralize(executions, 'execution'),
     ...(tiers && tiers.reference > 0
       ? [`${formatCount(tiers.reference)} ruled out on the reference`]
       : []),
@@ -75,11 +77,11 @@ export function formatCaseCommand(
   flags: GivenFlags,
   more = {},
 ): string {
-  const words = [name, ...targetFlags(flags), ...flagWords(more)].map(quoteShellWord)
+  const words = [name, ...listTargetFlags(flags), ...toCommandLineArgs(more)].map(quoteShellWord)
   return ['npx --no-install goldeneye', verb, ...words].join(' ')
 }
 
-export function sizeOf(plan: Plan) {
+export function measurePlanSize(plan: Plan) {
   const statements = statementsOf(plan)
   const bytes = statements.reduce((sum, { sql, params }) => {
     const values = params.map(({ type, text }) => type + (text ?? '')).join('')
@@ -99,9 +101,9 @@ export function reduceProgress(say: (text: string) => void, nowMs: () => number)
     if (now - lastMs < PROGRESS_INTERVAL_MS) return
     lastMs = now
     const known = recalled > 0 ? ` and ${formatCount(recalled)} from the journal` : ''
-    const { steps, statements, bytes } = sizeOf(plan)
-    const size = `${plural(steps, 'step')}, ${plural(statements, 'statement')}, ${plural(bytes, 'byte')}`
-    const work = `${plural(executions, 'execution')}${known}, ${formatDuration(now - startedMs)}`
+    const { steps, statements, bytes } = measurePlanSize(plan)
+    const size = `${pluralize(steps, 'step')}, ${pluralize(statements, 'statement')}, ${pluralize(bytes, 'byte')}`
+    const work = `${pluralize(executions, 'execution')}${known}, ${formatDuration(now - startedMs)}`
     say(`${size} after ${work}`)
   }
 }

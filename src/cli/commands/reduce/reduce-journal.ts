@@ -45,7 +45,7 @@ export function openJournal(
   const unused = !before || before.isFinished || before.of === of ? undefined : KEY_MISMATCH_REASON
   const isSame = before !== undefined && unused === undefined && !before.isFinished
   terminateLastLine(file)
-  if (!isSame) append(file, { format: FORMAT, of })
+  if (!isSame) appendJournalEntry(file, { format: FORMAT, of })
   const known = isSame ? before.known : new Map<string, CandidateResult>()
   return {
     size: known.size,
@@ -57,13 +57,13 @@ export function openJournal(
         known: new Map(ofSignature.map(([key, answer]) => [key.slice(prefix.length), answer])),
         remember: (key, { fails, instead }) => {
           const said = instead === undefined ? {} : { instead: mask(instead) }
-          append(file, { key: prefix + key, fails, ...said })
+          appendJournalEntry(file, { key: prefix + key, fails, ...said })
         },
       }
     },
     finish: () => {
       if (isOwn) rmSync(file, { force: true })
-      else append(file, { finished: true })
+      else appendJournalEntry(file, { finished: true })
     },
   }
 }
@@ -80,15 +80,15 @@ const KEY_MISMATCH_REASON = 'it belongs to a different case, target or version'
 
 /** Terminates a partially written last line, so that the next entry starts on its own line. */
 function terminateLastLine(file: string): void {
-  const text = existsSync(file) ? textOf(file) : ''
-  if (text !== '' && !text.endsWith('\n')) write(file, '\n')
+  const text = existsSync(file) ? readJournalText(file) : ''
+  if (text !== '' && !text.endsWith('\n')) appendJournalText(file, '\n')
 }
 
-function append(file: string, line: unknown): void {
-  write(file, `${JSON.stringify(line)}\n`)
+function appendJournalEntry(file: string, line: unknown): void {
+  appendJournalText(file, `${JSON.stringify(line)}\n`)
 }
 
-function write(file: string, text: string): void {
+function appendJournalText(file: string, text: string): void {
   writeOrThrowUsageError(file, 'choose a different file with --journal', () => {
     mkdirSync(dirname(file), { recursive: true })
     appendFileSync(file, text)
@@ -96,11 +96,11 @@ function write(file: string, text: string): void {
 }
 
 function readSection(file: string, isOwn: boolean): JournalSection | undefined {
-  const text = existsSync(file) ? textOf(file) : ''
+  const text = existsSync(file) ? readJournalText(file) : ''
   let section: JournalSection | undefined
-  for (const line of text.split('\n').map(parsed)) {
+  for (const line of text.split('\n').map(parseJournalLine)) {
     if (!line) continue
-    if (line.format !== undefined) section = sectionOf(file, line)
+    if (line.format !== undefined) section = createJournalSection(file, line)
     else if (!section) throw notAJournalError(file)
     else if (line.finished === true) section.isFinished = true
     else if (typeof line.key === 'string' && typeof line.fails === 'boolean') {
@@ -113,14 +113,14 @@ function readSection(file: string, isOwn: boolean): JournalSection | undefined {
   return section
 }
 
-function sectionOf(file: string, { format, of }: Line): JournalSection {
+function createJournalSection(file: string, { format, of }: Line): JournalSection {
   if (format !== FORMAT || typeof of !== 'string') throw notAJournalError(file)
   return { of, known: new Map(), isFinished: false }
 }
 
 type Line = Readonly<Record<string, unknown>>
 
-function parsed(text: string): Line | undefined {
+function parseJournalLine(text: string): Line | undefined {
   try {
     const line: unknown = JSON.parse(text)
     return typeof line === 'object' && line !== null ? (line as Line) : undefined
@@ -129,7 +129,7 @@ function parsed(text: string): Line | undefined {
   }
 }
 
-function textOf(file: string): string {
+function readJournalText(file: string): string {
   try {
     return readFileSync(file, 'utf8')
   } catch (error) {

@@ -2,45 +2,48 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { printCase } from '../../../cases/case-file.js'
 import { parseCount, parseDuration } from '../../../config/duration.js'
-import { reportsFolder } from '../../../config/settings.js'
-import { type TargetSpec, withoutPassword } from '../../../config/target-spec.js'
+import { resolveReportsFolder } from '../../../config/settings.js'
+import { stripUrlPassword, type TargetSpec } from '../../../config/target-spec.js'
 import { questionIn } from '../../../judge/oracle-query-header.js'
 import type { Case } from '../../../model/case.js'
 import { UsageError } from '../../../model/errors.js'
 import { type Plan, statementsOf } from '../../../model/plan.js'
-import { candidateKey } from '../../../reduce/search.js'
+import { hashCandidatePlan } from '../../../reduce/search.js'
 import { formatFailure } from '../../../report/input/input-summary.js'
 import { createMasker } from '../../../report/mask.js'
-import { visible } from '../../../report/visible.js'
-import { exclusiveReason } from '../../../runner/exclusive-access.js'
+import { escapeInvisible } from '../../../report/visible.js'
+import { findExclusiveAccessReason } from '../../../runner/exclusive-access.js'
 import { accountForCase } from '../../../runner/input/input-ledger.js'
 import { StepResults } from '../../../runner/input/step-results.js'
-import { agreementText } from '../../../targets/absent.js'
+import { getAgreementMessage } from '../../../targets/absent.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import { type FoundMismatch, serializeSignature } from '../../../triage/identity/signature.js'
 import { FLAKY_RUNS } from '../../../triage/investigate/confirm.js'
-import { type InvestigationResult, investigate } from '../../../triage/investigate/investigate.js'
+import {
+  type InvestigationResult,
+  investigateMismatch,
+} from '../../../triage/investigate/investigate.js'
 import type { ShrinkOptions } from '../../../triage/investigate/shrink.js'
 import { type IsolatedMismatch, isolateDifference } from '../../../triage/isolate.js'
 import { findRecordedMismatch } from '../../../triage/unreduced.js'
-import { mismatchOf } from '../../../trial/trial.js'
-import { whyUnreadable } from '../../../trial/unreadable.js'
+import { findFirstMismatch } from '../../../trial/trial.js'
+import { explainUnparsableCase } from '../../../trial/unreadable.js'
 import { EXIT } from '../../exit.js'
 import { refuseToOverwrite, writeNewFile } from '../../new-files.js'
 import { loadSingleCase, requireSecrets } from '../../one-case.js'
 import { writeCaseText } from '../../output/guard.js'
-import { noteLine } from '../../output/lines.js'
-import { allOracles, pick } from '../../registry.js'
+import { printStderrLine } from '../../output/lines.js'
+import { listAllOracles, selectByName } from '../../registry.js'
 import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import type { OpenedSides } from '../../sides/sides.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import {
   formatCaseCommand,
+  formatReductionResult,
   formatUnconfirmedReason,
   reduceProgress,
-  resultLines,
   resumeCommand,
 } from './reduce-format.js'
 import { openJournal, type ReduceJournal, validateJournalFile } from './reduce-journal.js'
@@ -56,17 +59,17 @@ const JOURNAL_KEY_VERSION = '0.1.0'
 /** High enough that the time budget is the effective limit, because a user is waiting. */
 const EXECUTIONS_MAX = 1_000_000
 
-type ReduceRequest = Awaited<ReturnType<typeof requestOf>>
+type ReduceRequest = Awaited<ReturnType<typeof resolveReduceRequest>>
 
 /**
  * `goldeneye reduce <case>`: prints the minimal case that reproduces the same mismatch. Returns 3
  * if there is none.
  */
-export async function reduce(word: string, flags: GivenFlags): Promise<number> {
-  const request = await requestOf(word, flags)
+export async function runReduceCommand(word: string, flags: GivenFlags): Promise<number> {
+  const request = await resolveReduceRequest(word, flags)
   const { specs, timeoutMs, loaded } = request
-  const oracles = pick(
-    allOracles(),
+  const oracles = selectByName(
+    listAllOracles(),
     flags.oracle ?? listQueryingOracles(loaded.case.plan),
     'oracle',
   )
@@ -74,7 +77,7 @@ export async function reduce(word: string, flags: GivenFlags): Promise<number> {
   return withBothSides(options, (both) => reduceOn(both, request))
 }
 
-async function requestOf(word: string, flags: GivenFlags) {
+async function resolveReduceRequest(word: string, flags: GivenFlags) {
   const cores = Math.min(WORKERS_MAX, availableParallelism())
   const most = flags.maxExecutions ?? String(EXECUTIONS_MAX)
   const request = {
@@ -82,7 +85,7 @@ async function requestOf(word: string, flags: GivenFlags) {
     reduceBudgetMs: parseDuration(flags.reduceBudget ?? '60s', '--reduce-budget', 1),
     maxExecutions: parseCount(most, '--max-executions', { min: 1 }),
     workers: parseCount(flags.workers ?? String(cores), '--workers', { min: 1, max: 64 }),
-    say: (text: string) => void (flags.quiet || noteLine(text)),
+    say: (text: string) => void (flags.quiet || printStderrLine(text)),
   }
   if (flags.output !== undefined) refuseToOverwrite([{ path: flags.output, flag: '--output' }])
   if (flags.journal !== undefined) validateJournalFile(flags.journal)
@@ -108,12 +111,13 @@ function listQueryingOracles(plan: Plan): readonly string[] {
 async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number> {
   const { opened, investigation } = both
   const { loaded, name, say } = request
-  if (investigation.signal.aborted) return endInconclusive(`${name}: ${formatNotReproduced(0, '')}`)
-  const first = await firstMismatch(request, both)
-  if (typeof first === 'string') return endInconclusive(`${name}: ${first}`)
+  if (investigation.signal.aborted)
+    return reportInconclusive(`${name}: ${formatNotReproduced(0, '')}`)
+  const first = await reproduceMismatch(request, both)
+  if (typeof first === 'string') return reportInconclusive(`${name}: ${first}`)
   const kept: KeptJournal = {}
   const target = await selectMismatch(first, loaded.case, both)
-  const result = await investigate(target, loaded.case.header.from, opened.sides, {
+  const result = await investigateMismatch(target, loaded.case.header.from, opened.sides, {
     ...investigation,
     oracles: target.oracles,
     confirm: CONFIRM,
@@ -150,7 +154,7 @@ async function buildShrinkOptions(
 ): Promise<ShrinkOptions> {
   const { say, maxExecutions, loaded, flags } = request
   // Concurrent candidates would see each other's changes to global state.
-  const why = request.workers === 1 ? undefined : exclusiveReason(loaded.case.plan)
+  const why = request.workers === 1 ? undefined : findExclusiveAccessReason(loaded.case.plan)
   if (why !== undefined) say(`this case cannot be reduced in parallel: ${why}`)
   return {
     maxExecutions,
@@ -158,7 +162,7 @@ async function buildShrinkOptions(
     // With --anonymise each run uses different values, so earlier results cannot be reused.
     ...(flags.anonymise === undefined && {
       journal: (signature) => {
-        kept.journal ??= journalOf(opened, request)
+        kept.journal ??= openReduceJournal(opened, request)
         return kept.journal.about(serializeSignature(signature))
       },
     }),
@@ -166,16 +170,16 @@ async function buildShrinkOptions(
   }
 }
 
-function journalOf({ sides, secrets }: OpenedSides, request: ReduceRequest): ReduceJournal {
+function openReduceJournal({ sides, secrets }: OpenedSides, request: ReduceRequest): ReduceJournal {
   const { flags, specs, loaded, say } = request
-  const key = candidateKey(loaded.case.plan)
+  const key = hashCandidatePlan(loaded.case.plan)
   const said = {
     tool: JOURNAL_KEY_VERSION,
     case: key,
-    sides: [specs.reference, specs.subject].map(withoutUrlPassword),
+    sides: [specs.reference, specs.subject].map(stripSpecPassword),
     versions: [sides.reference, sides.subject].map(({ facts }) => facts.version),
   }
-  const file = flags.journal ?? join(reportsFolder(flags), 'reductions', `${key}.ndjson`)
+  const file = flags.journal ?? join(resolveReportsFolder(flags), 'reductions', `${key}.ndjson`)
   const mask = createMasker(secrets)
   const journal = openJournal(file, said, { isOwn: flags.journal === undefined, mask })
   if (journal.unused) say(`${file} is not used: ${journal.unused}`)
@@ -183,15 +187,15 @@ function journalOf({ sides, secrets }: OpenedSides, request: ReduceRequest): Red
   return journal
 }
 
-function withoutUrlPassword(spec: TargetSpec): unknown {
-  if (spec.kind === 'pg') return { ...spec, url: withoutPassword(spec.url) }
+function stripSpecPassword(spec: TargetSpec): unknown {
+  if (spec.kind === 'pg') return { ...spec, url: stripUrlPassword(spec.url) }
   if (spec.kind !== 'ducklake' || spec.catalog === undefined) return spec
-  return { ...spec, catalog: withoutUrlPassword(spec.catalog) }
+  return { ...spec, catalog: stripSpecPassword(spec.catalog) }
 }
 
 /** Prints why there is no smaller case. That is the result, so --quiet does not suppress it. */
-function endInconclusive(text: string): number {
-  noteLine(text)
+function reportInconclusive(text: string): number {
+  printStderrLine(text)
   return EXIT.inconclusive
 }
 
@@ -200,9 +204,9 @@ function printReduction(
   { word, name, loaded, flags, say }: ReduceRequest,
   { journal }: KeptJournal,
 ): number {
-  if (result.kind === 'doubtful') return endInconclusive(`${name}: ${result.because}`)
-  if (!result.reduction) return endInconclusive(`${name}: ${formatUnconfirmedReason(result)}`)
-  for (const line of resultLines(result, loaded.case)) say(line)
+  if (result.kind === 'doubtful') return reportInconclusive(`${name}: ${result.because}`)
+  if (!result.reduction) return reportInconclusive(`${name}: ${formatUnconfirmedReason(result)}`)
+  for (const line of formatReductionResult(result, loaded.case)) say(line)
   const text = printCase(result.case)
   if (flags.output === undefined) writeCaseText(text)
   else writeNewFile({ path: flags.output, flag: '--output' }, text, false)
@@ -219,26 +223,34 @@ const TRIES = 10
 
 const NOTHING_TO_JUDGE = 'no oracle can check this case, so there is nothing to reduce'
 
-async function firstMismatch(
+async function reproduceMismatch(
   { name, loaded }: ReduceRequest,
   { opened, tryCase }: BothSides,
 ): Promise<FoundMismatch | string> {
   const { header, plan } = loaded.case
   const repeat = Math.max(header.repeat ?? 1, TRIES)
   const trial = await tryCase({ header: { repeat }, plan })
-  const shown = mismatchOf(trial)
+  const shown = findFirstMismatch(trial)
   if (shown) return { trial, ...shown }
   if (trial.verdicts.length === 0) return NOTHING_TO_JUDGE
-  const unreadable = whyUnreadable(trial.evidence)
+  const unreadable = explainUnparsableCase(trial.evidence)
   if (unreadable !== undefined) return unreadable
   const results = new StepResults()
   results.observe(trial.evidence)
   const { firstFailure } = accountForCase(name, loaded, results)
   if (firstFailure)
-    noteLine(visible(createMasker(opened.secrets)(`first failure: ${formatFailure(firstFailure)}`)))
+    printStderrLine(
+      escapeInvisible(
+        createMasker(opened.secrets)(`first failure: ${formatFailure(firstFailure)}`),
+      ),
+    )
   const unclear = trial.verdicts.find(({ verdict }) => verdict.kind === 'inconclusive')?.verdict
   if (unclear?.kind !== 'inconclusive')
-    return formatNotReproduced(trial.runs ?? 1, agreementText(opened.sides.reference.facts), repeat)
+    return formatNotReproduced(
+      trial.runs ?? 1,
+      getAgreementMessage(opened.sides.reference.facts),
+      repeat,
+    )
   const where = unclear.stepIndex === undefined ? '' : ` at step ${unclear.stepIndex + 1}`
   return `the result is inconclusive${where}, so there is nothing to reduce: ${unclear.because}`
 }

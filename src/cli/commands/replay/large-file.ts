@@ -6,12 +6,12 @@ import {
 import type { StreamOptions } from '../../../cases/import/stream/records.js'
 import { Interrupted, TargetLost, UsageError } from '../../../model/errors.js'
 import type { EventBody } from '../../../report/events.js'
-import { formatCount, formatRate, percent, plural } from '../../../report/numbers.js'
+import { formatCount, formatPercent, formatRate, pluralize } from '../../../report/numbers.js'
 import { InputLedger } from '../../../runner/input/input-ledger.js'
 import { FileLog } from '../../../runner/windows/file-log.js'
 import { replayWindows, type WindowsProgress } from '../../../runner/windows/replay-windows.js'
 import { Totals } from '../../../runner/windows/totals.js'
-import { noteLine } from '../../output/lines.js'
+import { printStderrLine } from '../../output/lines.js'
 import { clock } from '../../surroundings.js'
 import { ChangedLines } from '../upgrade/changes.js'
 import { emitSubjectNote, type ReplayRun } from './replay-run.js'
@@ -41,7 +41,7 @@ export async function openLargeFile(
   const tell = (share: number) => {
     if (options.quiet || clock.nowMs() - saidMs < PROGRESS_INTERVAL_MS) return
     saidMs = clock.nowMs()
-    noteLine(`reading ${name}: ${percent(share, 1)}`)
+    printStderrLine(`reading ${name}: ${formatPercent(share, 1)}`)
   }
   const stream = await openCaseStream(name, options, { tell, see: options.see })
   if (stream.statements > 0) return { name, stream }
@@ -77,8 +77,8 @@ export async function replayLargeFile(
     onWindow?.(progress)
     const { statements, share, findings } = progress
     const rate = formatRate(statements, clock.nowMs() - startedMs)
-    const counts = `${formatCount(statements)} statements, ${percent(share, 1)}, ${rate}`
-    record.within(`${counts}, ${plural(findings, 'finding')}: ${name}`)
+    const counts = `${formatCount(statements)} statements, ${formatPercent(share, 1)}, ${rate}`
+    record.within(`${counts}, ${pluralize(findings, 'finding')}: ${name}`)
   }
   try {
     await replayWindows(stream.parts(), {
@@ -90,7 +90,7 @@ export async function replayLargeFile(
     // Report how many statements of the file reproduce each finding.
     for (const [found, { count, firstLine }] of log.shown)
       if (count > 1)
-        say(`${found} occurs in ${plural(count, 'statement')}, first at line ${firstLine}`)
+        say(`${found} occurs in ${pluralize(count, 'statement')}, first at line ${firstLine}`)
   } catch (error) {
     isCutShort = true
     if (error instanceof Interrupted || error instanceof TargetLost)

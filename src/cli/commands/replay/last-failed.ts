@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { newestRun, reportsFolder } from '../../../config/settings.js'
+import { findNewestRun, resolveReportsFolder } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { listFailingWithDuplicates } from '../../../report/findings.js'
 import { readRun } from '../../../report/render.js'
@@ -7,15 +7,15 @@ import { EXIT } from '../../exit.js'
 import { printLine } from '../../output/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
 import type { GivenFlags } from '../flags.js'
-import { replay } from './replay.js'
+import { runReplayCommand } from './replay.js'
 
 /**
  * `goldeneye run --last-failed`: replays the reduced cases of the last run's findings, optionally
  * only those of the named workloads.
  */
 export async function replayLastFailed(flags: GivenFlags): Promise<number> {
-  const reports = reportsFolder(flags)
-  const folder = newestRun(reports)
+  const reports = resolveReportsFolder(flags)
+  const folder = findNewestRun(reports)
   if (folder === undefined)
     throw new UsageError(`there are no runs in ${reports}`, 'run it without --last-failed first')
   const { workload: names = [] } = flags
@@ -24,7 +24,7 @@ export async function replayLastFailed(flags: GivenFlags): Promise<number> {
     ({ workload }) => names.length === 0 || names.includes(workload),
   )
   if (failed.length > 0)
-    return replay(
+    return runReplayCommand(
       failed.map(({ id }) => join(folder, 'findings', id, 'case.sql')),
       flags,
     )

@@ -3,7 +3,7 @@ import type { SourcePlace } from '../../../model/input.js'
 import type { CaseId, Plan, Step } from '../../../model/plan.js'
 import type { Profile } from '../../../model/profile.js'
 import type { EventBody } from '../../../report/events.js'
-import { kindText } from '../../../report/format.js'
+import { formatMismatchKind } from '../../../report/format.js'
 import { summarizeInput } from '../../../report/input/input-summary.js'
 import type { PlanWithoutKnown } from '../../../runner/changes/all-changes.js'
 import { buildCaseFinishedEvent, countParts } from '../../../runner/events/case-events.js'
@@ -27,9 +27,9 @@ import { isCutShort } from '../../../trial/cut-short.js'
 import { type SharedTrial, trySupportedStatements } from '../../../trial/one-sided.js'
 import { repeatCase } from '../../../trial/repeat.js'
 import {
+  findFirstMismatch,
   type JudgedMismatch,
   judgeWithOracles,
-  mismatchOf,
   type Trial,
   type TrialSettings,
   tryPlan,
@@ -68,14 +68,20 @@ export async function replayCase(whole: NamedCase, place: ReplayCaseOptions) {
   results.skipKnown(original.case.plan, place.run.known)
   // `one` is the case without the statements that only one side supports.
   const { trial: asSent, one } = await tryCase(whole, place, results)
-  const { trial: asRun, accepted } = await withoutAccepted(asSent, one, place)
+  const { trial: asRun, accepted } = await excludeKnownDifferences(asSent, one, place)
   const isLong = clock.nowMs() - startedMs > LONG_CASE_MS
   const looked = await triageReplayedTrial(asRun, one, { ...place, investigation, isLong })
   const { trial, because } = looked
   const mended = place.isNamed ? findFixedMismatchKind(trial, one) : undefined
   const lost = listLossIncidents(trial, opened.sides, one.name)
   const { profile } = opened.sides
-  const first = finishedEvent(trial, one, { ...place, because, mended, startedMs, profile })
+  const first = buildReplayFinishedEvent(trial, one, {
+    ...place,
+    because,
+    mended,
+    startedMs,
+    profile,
+  })
   const inParts = looked.whole ? countParts(looked.whole).executedOnBoth : 0
   for (const [evidence] of looked.whole?.done ?? []) results.observeRest(evidence)
   if (looked.whole) results.observeRest(looked.whole.trial.evidence)
@@ -101,7 +107,7 @@ export async function replayCase(whole: NamedCase, place: ReplayCaseOptions) {
   return { one, trial: accepted.length > 0 ? asSent : trial, events }
 }
 
-async function withoutAccepted(
+async function excludeKnownDifferences(
   trial: Trial,
   { name: workload }: NamedCase,
   { behindAccepted, run, index }: ReplayCaseOptions,
@@ -121,7 +127,7 @@ function reportBrokenExpectation(
   const broken = findBrokenExpectation(trial)
   if (!broken) return []
   const { stepIndex, because } = broken
-  const line = lineOf(one, trial.evidence.plan.steps[stepIndex])
+  const line = findStepLineNumber(one, trial.evidence.plan.steps[stepIndex])
   const where = { workload: one.name, index, ...(line !== undefined && { line }) }
   return [{ type: 'case-not-run', ...where, because, isLeftOut: false }]
 }
@@ -148,7 +154,7 @@ async function tryCase(
   }
   if (header.finding !== undefined) return { trial: await run(plan), one: whole }
   const { trial, kept, leftOut } = await trySupportedStatements(plan, opened.sides, run)
-  return { trial, one: withSteps(whole, trial.evidence.plan, { kept, leftOut }) }
+  return { trial, one: replaceCasePlan(whole, trial.evidence.plan, { kept, leftOut }) }
 }
 
 /**
@@ -166,7 +172,7 @@ function findFixedMismatchKind(
   return agrees && runs >= repeat ? kind : undefined
 }
 
-export function finishedEvent(
+export function buildReplayFinishedEvent(
   trial: Trial,
   { name, loaded }: NamedCase,
   more: {
@@ -223,7 +229,7 @@ async function triageReplayedTrial(
   place: CaseTriageOptions,
 ): Promise<CaseTriageResult> {
   const [upstream] = findUpstreamBugs(trial, place.run.opened.sides.profile)
-  const found = mismatchOf(trial) ?? (upstream && mismatchOf(upstream))
+  const found = findFirstMismatch(trial) ?? (upstream && findFirstMismatch(upstream))
   if (found) return triageReplayedMismatch(found, trial, one, place)
   // A statement that gets no response is a finding, whichever oracles were selected.
   const { run, investigation } = place
@@ -231,7 +237,7 @@ async function triageReplayedTrial(
   const ofAnswers =
     (await checkCrashAfterCase(trial, sides, investigation.settings)) ??
     judgeWithOracles(trial.evidence, sides, [unanswered])
-  const grave = mismatchOf(ofAnswers)
+  const grave = findFirstMismatch(ofAnswers)
   // Failures among concurrent clients are left to the concurrency oracles.
   if (!grave || trial.evidence.concurrent) return { trial, because: undefined, events: [] }
   const looked = await triageReplayedMismatch(grave, ofAnswers, one, {
@@ -251,7 +257,7 @@ async function triageReplayedMismatch(
   const { investigation, isLong, index, run } = place
   const { known, opened } = run
   const tell = (phase: string) => run.record.within(`${one.name}: ${phase}`)
-  tell(`investigating a ${kindText(found.mismatch)}`)
+  tell(`investigating a ${formatMismatchKind(found.mismatch)}`)
   const { signal } = investigation
   // With --restart, each execution may wait for the server, so Ctrl-C must stop a short case, too.
   const settings = { ...investigation.settings, ...((isLong || opened.restart) && { signal }) }
@@ -293,7 +299,7 @@ class CaseLog extends FindingsLog {
       nameOf: (count) => (count === 1 ? `F${index + 1}` : `F${index + 1}.${count}`),
       lineOf: (step) => {
         source = one.loaded.sources?.[one.loaded.case.plan.steps.indexOf(step)]
-        return source?.line ?? lineOf(one, step)
+        return source?.line ?? findStepLineNumber(one, step)
       },
     })
     this.events = events
@@ -308,17 +314,17 @@ class CaseLog extends FindingsLog {
   }
 }
 
-function lineOf({ loaded }: NamedCase, step: Step | undefined): number | undefined {
+function findStepLineNumber({ loaded }: NamedCase, step: Step | undefined): number | undefined {
   return step && loaded.lines?.[loaded.case.plan.steps.indexOf(step)]
 }
 
-export function withoutKnownReads(one: NamedCase, known: KnownDifferences): NamedCase {
+export function skipKnownReads(one: NamedCase, known: KnownDifferences): NamedCase {
   const { plan, kept, notSent } = known.withoutKnownReads(one.loaded.case.plan)
   if (notSent.length === 0) return one
-  return withSteps(one, plan, { kept, leftOut: describeKnownSkips(notSent) })
+  return replaceCasePlan(one, plan, { kept, leftOut: describeKnownSkips(notSent) })
 }
 
-function withSteps(
+function replaceCasePlan(
   one: NamedCase,
   plan: Plan,
   { kept, leftOut }: Pick<SharedTrial, 'kept' | 'leftOut'>,

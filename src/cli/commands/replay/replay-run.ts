@@ -1,7 +1,7 @@
 import { resolveSearch, resolveSides } from '../../../config/settings.js'
 import { Interrupted, TargetLost } from '../../../model/errors.js'
 import type { TargetFacts } from '../../../model/target.js'
-import { stoppedBy } from '../../../report/conclusion.js'
+import { classifyStopError } from '../../../report/conclusion.js'
 import type { EventBody } from '../../../report/events.js'
 import { emitLateServerReports } from '../../../runner/late-reports.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
@@ -9,13 +9,13 @@ import type { KnownDifferences } from '../../../triage/accepted/known-difference
 import type { Investigation } from '../../../triage/investigate/investigate.js'
 import { CHECKPOINTS_EVERYWHERE } from '../../../trial/trial.js'
 import { Interrupt } from '../../interrupt.js'
-import { openRecord, type RunRecord, reportersOf } from '../../output/record.js'
-import { whileStarting } from '../../output/starting.js'
-import { allOracles, pick, trialSettings } from '../../registry.js'
+import { openRecord, type RunRecord, resolveReporters } from '../../output/record.js'
+import { withStartupNotice } from '../../output/starting.js'
+import { buildTrialSettings, listAllOracles, selectByName } from '../../registry.js'
 import type { TargetIncident } from '../../sides/opened-side.js'
 import { openRestartedSides } from '../../sides/restarted-sides.js'
 import type { OpenedSides } from '../../sides/sides.js'
-import { supportedOracles } from '../../sides/supported.js'
+import { filterSupportedOracles } from '../../sides/supported.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { readKnownFolder, startKnown } from '../known/known-folder.js'
@@ -31,8 +31,8 @@ export function replaySettings(flags: GivenFlags) {
     ...(flags.reduceBudget && { reduceBudget: flags.reduceBudget }),
   }
   const search = resolveSearch({ ...given, seed: '0' }, config)
-  const oracles = pick(allOracles(), flags.oracle ?? [], 'oracle')
-  reportersOf(flags)
+  const oracles = selectByName(listAllOracles(), flags.oracle ?? [], 'oracle')
+  resolveReporters(flags)
   return { flags, config, specs, search, oracles }
 }
 
@@ -75,7 +75,7 @@ export async function replayRun(
   const onIncident = (incident: TargetIncident) =>
     record ? record.emit({ type: 'incident', ...incident }) : void early.push(incident)
   const specs = { ...settings.specs, skipsCancelProbe: !plan.needsCapabilities }
-  const opened = await whileStarting(specs, settings.flags, () =>
+  const opened = await withStartupNotice(specs, settings.flags, () =>
     openRestartedSides(specs, onIncident, interrupt.signal),
   )
   try {
@@ -90,7 +90,7 @@ export async function replayRun(
   } catch (error) {
     if (error instanceof Interrupted && record) return record.finish(interrupt.ending)
     if (error instanceof TargetLost && record) return record.finish({ kind: 'lost', ...error })
-    record?.finish(stoppedBy(error))
+    record?.finish(classifyStopError(error))
     throw error
   } finally {
     interrupt.close()
@@ -128,11 +128,11 @@ function buildInvestigation(
   { reference }: ReplayPlan,
 ): Investigation {
   return {
-    settings: { ...trialSettings(search.timeoutMs), checkpointsMax: CHECKPOINTS_EVERYWHERE },
+    settings: { ...buildTrialSettings(search.timeoutMs), checkpointsMax: CHECKPOINTS_EVERYWHERE },
     // A plan with its own reference can be judged even if there is no reference on which to rerun cases.
     oracles: reference
       ? oracles
-      : supportedOracles(oracles, opened.sides, (event) => record.emit(event)),
+      : filterSupportedOracles(oracles, opened.sides, (event) => record.emit(event)),
     confirm: CONFIRM,
     reduceBudgetMs: search.reduceBudgetMs,
     nowMs: clock.nowMs,

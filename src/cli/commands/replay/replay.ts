@@ -1,6 +1,11 @@
-import { caseName, EmptyLogError, type LoadedCase, loadCase } from '../../../cases/import/load.js'
+import {
+  EmptyLogError,
+  getCaseDisplayName,
+  type LoadedCase,
+  loadCase,
+} from '../../../cases/import/load.js'
 import { isLargeFile, type StepsPart } from '../../../cases/import/stream/case-stream.js'
-import { reportsFolder } from '../../../config/settings.js'
+import { resolveReportsFolder } from '../../../config/settings.js'
 import type { EventBody } from '../../../report/events.js'
 import { removeKnownDifferences } from '../../../runner/changes/all-changes.js'
 import { accountForCase, accountForFiles } from '../../../runner/input/input-ledger.js'
@@ -12,18 +17,18 @@ import { Duplicates } from '../../../triage/duplicates.js'
 import type { Trial } from '../../../trial/trial.js'
 import { describeBrokenFile, findInputs } from '../../case-files.js'
 import { Dialogue } from '../../dialogue.js'
-import { requireSecrets, withOriginalTargets } from '../../one-case.js'
+import { applyOriginalTargets, requireSecrets } from '../../one-case.js'
 import { printLine } from '../../output/lines.js'
 import { readCorpus } from '../corpus/corpus-folder.js'
 import { anonymiseLoadedCase } from '../export/anonymised.js'
 import type { GivenFlags } from '../flags.js'
 import {
-  changesSearch,
+  createChangesSearch,
   reportSpeedChanges,
   reportVersionChanges,
 } from '../upgrade/report-upgrade.js'
 import { type LargeFile, openLargeFile, replayLargeFile, type WindowOptions } from './large-file.js'
-import { type NamedCase, replayCase, withoutKnownReads } from './replay-case.js'
+import { type NamedCase, replayCase, skipKnownReads } from './replay-case.js'
 import { emitSubjectNote, type ReplayRun, replayRun, replaySettings } from './replay-run.js'
 import { formatKeptState } from './step/step-text.js'
 import {
@@ -38,13 +43,13 @@ import {
  * `goldeneye replay <file...>`: runs existing cases, SQL files and traces on both sides. Returns
  * the exit code.
  */
-export async function replay(
+export async function runReplayCommand(
   words: readonly string[],
   asked: GivenFlags,
   windows: WindowOptions = {},
 ): Promise<number> {
-  const { files, skipped } = await findInputs(words, reportsFolder(asked))
-  const flags = withOriginalTargets(files, asked)
+  const { files, skipped } = await findInputs(words, resolveReportsFolder(asked))
+  const flags = applyOriginalTargets(files, asked)
   const looking = { step: flags.step === true, keep: flags.keep === true }
   const settings = replaySettings(
     looking.step ? { reduceBudget: '0', ...flags, quiet: true } : flags,
@@ -70,7 +75,7 @@ export async function replay(
     if (error instanceof EmptyLogError)
       skipped.push({ path: file, skipReason: 'is a log without statements' })
   const cases = entries.flatMap(({ file, loaded }): readonly NamedCase[] =>
-    loaded ? [{ name: caseName(file), loaded }] : [],
+    loaded ? [{ name: getCaseDisplayName(file), loaded }] : [],
   )
   const large: LargeFile[] = []
   for (const file of largeFiles) {
@@ -149,7 +154,7 @@ async function replayAll(
   const needs = cases.map(({ loaded }) => loaded.needs)
   const unmet = await createNeedsChecker(needs, run.opened.sides, nextScope)
   for (const [index, named] of cases.entries()) {
-    const one = withoutKnownReads(named, run.known)
+    const one = skipKnownReads(named, run.known)
     if (run.interrupt.signal.aborted) return trials
     const because = unmet(one.loaded.needs) ?? findEmptyCaseReason(one.loaded)
     if (because !== undefined) {
@@ -162,7 +167,7 @@ async function replayAll(
     const watched = createInspectionObservers(one, run, looking)
     const { watches } = watched
     const hasAccepted = looking.isUpgrade && !run.known.isEmpty
-    const skip = (trial: Trial) => removeKnownDifferences(trial, changesSearch(run))
+    const skip = (trial: Trial) => removeKnownDifferences(trial, createChangesSearch(run))
     const place = { run, index, watches, isOnce, behindAccepted: hasAccepted ? skip : undefined }
     try {
       const { events, one: asJudged, trial } = await replayCase(one, { ...place, isNamed: true })

@@ -1,19 +1,19 @@
 import { join, relative } from 'node:path'
-import { reportsFolder } from '../../../config/settings.js'
+import { resolveReportsFolder } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import { type PastRun, toPastRun } from '../../../report/history/past-run.js'
-import { historyText, renderHistoryPage } from '../../../report/html/history-page.js'
+import { formatHistorySummary, renderHistoryPage } from '../../../report/html/history-page.js'
 import { readEvents } from '../../../report/read-events.js'
-import { shownPath, writeFileAtomically } from '../../../report/render.js'
+import { formatDisplayPath, writeFileAtomically } from '../../../report/render.js'
 import { findRunFolders } from '../../../report/runs.js'
-import { summarize } from '../../../report/summary.js'
-import { noteLine, printLine } from '../../output/lines.js'
+import { summarizeRun } from '../../../report/summary.js'
+import { printLine, printStderrLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 
 /** `goldeneye report history`: writes one page that summarizes all runs in a folder. */
 export async function reportHistory(named: string | undefined, flags: GivenFlags): Promise<number> {
-  const folder = named ?? reportsFolder(flags)
+  const folder = named ?? resolveReportsFolder(flags)
   const runs = findRunFolders(folder).flatMap((run) => readPast(run, folder))
   // Sort by start time, not by folder name: a merged run's folder is created after the run.
   runs.sort((one, other) => one.startedAt.localeCompare(other.startedAt))
@@ -24,19 +24,19 @@ export async function reportHistory(named: string | undefined, flags: GivenFlags
     )
   const file = join(folder, 'history.html')
   writeFileAtomically(file, renderHistoryPage(runs))
-  printLine(`${historyText(runs)}\n${shownPath(file)}`)
+  printLine(`${formatHistorySummary(runs)}\n${formatDisplayPath(file)}`)
   return 0
 }
 
 /** Reads and summarizes a single log, because all logs together may not fit in memory. */
 function readPast(run: string, folder: string): readonly PastRun[] {
   try {
-    const summary = summarize(readEvents(join(run, EVENTS_FILE)))
+    const summary = summarizeRun(readEvents(join(run, EVENTS_FILE)))
     const isShard = summary.started.config.shard !== undefined
     return isShard ? [] : [toPastRun(summary, join(relative(folder, run), 'index.html'))]
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    noteLine(`skipped: ${error.message}`)
+    printStderrLine(`skipped: ${error.message}`)
     return []
   }
 }

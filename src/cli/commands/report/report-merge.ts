@@ -1,14 +1,14 @@
 import { randomBytes } from 'node:crypto'
 import { basename, join } from 'node:path'
-import { reportsFolder } from '../../../config/settings.js'
-import { exitCodeOf } from '../../../report/conclusion.js'
+import { resolveReportsFolder } from '../../../config/settings.js'
+import { decideExitCode } from '../../../report/conclusion.js'
 import { EVENTS_FILE, EventLog } from '../../../report/event-log.js'
 import { createMasker } from '../../../report/mask.js'
 import { readEvents } from '../../../report/read-events.js'
 import { findRunFolders } from '../../../report/runs.js'
-import { summarize } from '../../../report/summary.js'
+import { summarizeRun } from '../../../report/summary.js'
 import { mergeShardLogs } from '../../../runner/merged-log.js'
-import { reportersOf, reportRun } from '../../output/record.js'
+import { reportRun, resolveReporters } from '../../output/record.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 
@@ -17,7 +17,7 @@ import type { GivenFlags } from '../flags.js'
  * unsharded run would have.
  */
 export async function reportMerge(folders: readonly string[], flags: GivenFlags): Promise<number> {
-  const reporters = reportersOf(flags)
+  const reporters = resolveReporters(flags)
   const runs = new Map(folders.flatMap(findRunFolders).map((folder) => [basename(folder), folder]))
   const { started, events, missing } = mergeShardLogs(
     [...runs.values()].map((folder) => readEvents(join(folder, EVENTS_FILE))),
@@ -25,7 +25,7 @@ export async function reportMerge(folders: readonly string[], flags: GivenFlags)
   const startedMs = clock.nowMs()
   let t = 0
   const log = EventLog.open({
-    out: reportsFolder(flags),
+    out: resolveReportsFolder(flags),
     name: flags.name ?? 'merged',
     id: randomBytes(2).toString('hex'),
     now: () => startedMs + t,
@@ -40,7 +40,10 @@ export async function reportMerge(folders: readonly string[], flags: GivenFlags)
     log.append({ type: 'target-lost', target, reason: 'its log is missing or incomplete' })
   // If shards are missing, omit `run-finished`, so that `run --resume` can run the missing cases.
   if (missing.length === 0)
-    log.append({ type: 'run-finished', ...exitCodeOf(summarize(written), { kind: 'budget' }) })
+    log.append({
+      type: 'run-finished',
+      ...decideExitCode(summarizeRun(written), { kind: 'budget' }),
+    })
   log.close()
   return reportRun(log.folder, reporters)
 }

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { printCase } from '../../../cases/case-file.js'
-import { flagOr, flagWords, targetFlags } from '../../../config/settings.js'
+import { listTargetFlags, resolveSetting, toCommandLineArgs } from '../../../config/settings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
 import { planOf } from '../../../generate/sample.js'
 import { caseSeed } from '../../../generate/seed.js'
@@ -13,7 +13,7 @@ import { quoteShellWord } from '../../../model/shell-word.js'
 import type { Statement } from '../../../model/statement.js'
 import type { Scope } from '../../../model/target.js'
 import type { Oracle } from '../../../model/verdict.js'
-import { plural } from '../../../report/numbers.js'
+import { pluralize } from '../../../report/numbers.js'
 import { createStatementScorer } from '../../../runner/guidance/weights.js'
 import { createCapabilityChecker } from '../../../runner/requirements.js'
 import { numberSmokeChecks, Schedule } from '../../../runner/schedule.js'
@@ -22,10 +22,10 @@ import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { Binder, type FilesDirectory } from '../../../targets/binder.js'
 import { Containment, type ContainmentRules } from '../../../targets/containment/containment.js'
-import { statementReader } from '../../../targets/containment/reader.js'
+import { getSharedStatementReader } from '../../../targets/containment/reader.js'
 import { SessionGuard } from '../../../targets/containment/session-guard.js'
-import { installedDuckDB } from '../../../targets/duckdb/installed.js'
-import { actionsOf } from '../../../targets/postgres-protocol/command-control.js'
+import { readBundledDuckDBVersion } from '../../../targets/duckdb/installed.js'
+import { listConfiguredActions } from '../../../targets/postgres-protocol/command-control.js'
 import { duckdb } from '../../../targets/profile/duckdb.js'
 import { ducklake } from '../../../targets/profile/ducklake.js'
 import { generic } from '../../../targets/profile/generic.js'
@@ -37,11 +37,15 @@ import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import { selectApplicableKnown } from '../../../triage/accepted/known-events.js'
 import { EXIT } from '../../exit.js'
 import { printLine } from '../../output/lines.js'
-import { containmentRules } from '../../sides/containment-rules.js'
-import { endpointsOf, filesOf, restrictFileCapability } from '../../sides/pg-side.js'
+import { buildContainmentRules } from '../../sides/containment-rules.js'
+import {
+  resolveEndpoints,
+  resolveFilesDirectory,
+  restrictFileCapability,
+} from '../../sides/pg-side.js'
 import { nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
-import { type KnownFolder, readKnownFolder, today } from '../known/known-folder.js'
+import { getTodayIsoDate, type KnownFolder, readKnownFolder } from '../known/known-folder.js'
 import { STEPS_MAX } from './run.js'
 import { listSmokeChecks, runRequest } from './run-request.js'
 
@@ -49,10 +53,10 @@ import { listSmokeChecks, runRequest } from './run-request.js'
  * `goldeneye run --dry-run`: prints what a run with the same flags would send to the subject,
  * without connecting.
  */
-export async function dryRun(asked: GivenFlags): Promise<number> {
+export async function printDryRun(asked: GivenFlags): Promise<number> {
   const request = runRequest(asked)
   const { flags, config, specs, search, workloads, oracles, guidance } = request
-  const subject = unopenedSubject(specs.subject)
+  const subject = describeSubjectOffline(specs.subject)
   const supports = createCapabilityChecker(subject.profile)
   const { able, unable } = supports.divide(workloads)
   const read = await readKnownFolder(flags, config.knownDifferences)
@@ -64,7 +68,9 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
     ducklake: search.ducklake,
     faults: search.faults,
     nodeActions:
-      specs.subject.kind === 'lab' ? LAB_ACTIONS : specs.faults && actionsOf(specs.faults),
+      specs.subject.kind === 'lab'
+        ? LAB_ACTIONS
+        : specs.faults && listConfiguredActions(specs.faults),
     nodeCount:
       specs.subject.kind === 'lab'
         ? specs.subject.nodes
@@ -73,9 +79,14 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
   }
   // Without --cases, print one case per workload. The count in the config file is meant for real
   // runs and is too many to read.
-  const cases = flagOr(flags.cases, 'cases') === undefined ? able.length : (search.cases ?? 0)
+  const cases =
+    resolveSetting(flags.cases, 'cases') === undefined ? able.length : (search.cases ?? 0)
 
-  const sending = { subject, reader: await statementReader(), rules: containmentRules(specs) }
+  const sending = {
+    subject,
+    reader: await getSharedStatementReader(),
+    rules: buildContainmentRules(specs),
+  }
   await sending.rules.functions?.learnFrom(undefined, sending.reader)
   const counted = new StatementCounter()
   const tickets = new Schedule(able, search.seed, cases, search).take(cases)
@@ -99,7 +110,10 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
   if (subject.isAssumed) printLine(ASSUMED)
   const { writers, commits, sessions, ducklakeVersion, faults, guidance: file, shard } = flags
   const shape = { writers, commits, sessions, ducklakeVersion, faults, guidance: file, shard }
-  const again = [...flagWords({ seed: search.seed, cases, ...shape }), ...targetFlags(asked)]
+  const again = [
+    ...toCommandLineArgs({ seed: search.seed, cases, ...shape }),
+    ...listTargetFlags(asked),
+  ]
   const names = flags.workload ?? []
   printLine(
     `-- nothing was sent; to run these cases: npx --no-install goldeneye run ${[...names, ...again].map(quoteShellWord).join(' ')}`,
@@ -138,7 +152,7 @@ function selectKnownDifferences(
     .divide(oracles)
     .able.map(({ name }) => name)
   const place = { subject: { profile: profile.name, version }, oracles: judging }
-  return selectApplicableKnown({ ...read, place, today: today() }).differences
+  return selectApplicableKnown({ ...read, place, today: getTodayIsoDate() }).differences
 }
 
 function formatDryRunCase(
@@ -146,11 +160,11 @@ function formatDryRunCase(
   { plan, notSent }: ReturnType<KnownDifferences['withoutKnownReads']>,
   sending: SentTextRules,
 ) {
-  const sent = asSent(plan, nextScope(), sending)
+  const sent = simulateSentPlan(plan, nextScope(), sending)
   const text = [
     printCase({ header: { from: id }, plan: sent.plan }),
     ...notSent.map(({ known: { name }, count }) => {
-      return `-- ${plural(count, 'statement')} not sent: the known difference ${name}\n`
+      return `-- ${pluralize(count, 'statement')} not sent: the known difference ${name}\n`
     }),
     ...sent.keptBack.map((because) => `-- 1 statement not sent: ${because}\n`),
   ]
@@ -175,9 +189,9 @@ class StatementCounter {
     const most = [...this.kinds].sort(([, one], [, other]) => other - one)
     const all = most.reduce((sum, [, count]) => sum + count, 0)
     const kinds = most.map(([kind, count]) => `${count} ${kind}`).join(', ')
-    const clients = `-- ${plural(this.clients, 'client')} not shown: their statements depend on the server's responses\n`
-    const asked = questions > 0 ? `${plural(questions, 'smoke check')}, ` : ''
-    return `${this.clients > 0 ? clients : ''}-- ${plural(cases, 'case')}, ${asked}${plural(all, 'statement')}: ${kinds}`
+    const clients = `-- ${pluralize(this.clients, 'client')} not shown: their statements depend on the server's responses\n`
+    const asked = questions > 0 ? `${pluralize(questions, 'smoke check')}, ` : ''
+    return `${this.clients > 0 ? clients : ''}-- ${pluralize(cases, 'case')}, ${asked}${pluralize(all, 'statement')}: ${kinds}`
   }
 }
 
@@ -191,7 +205,11 @@ export interface SentTextRules {
  * The plan as it would be sent in a scope, after the guard has checked it. Assumes that each
  * statement has its expected outcome.
  */
-export function asSent(plan: Plan, { schema }: Scope, { subject, reader, rules }: SentTextRules) {
+export function simulateSentPlan(
+  plan: Plan,
+  { schema }: Scope,
+  { subject, reader, rules }: SentTextRules,
+) {
   const { files, profile } = subject
   const speaksPostgres = profile.sql === 'postgres'
   const binder = new Binder(schema, { files, secrets: (name) => `\${secret:${name}}` })
@@ -223,16 +241,16 @@ export function asSent(plan: Plan, { schema }: Scope, { subject, reader, rules }
   return { plan: { ...plan, steps, features: [] }, keptBack }
 }
 
-type UnopenedSubject = ReturnType<typeof unopenedSubject>
+type UnopenedSubject = ReturnType<typeof describeSubjectOffline>
 
 /**
  * Describes the subject without connecting. Throws UsageError for a URL or profile that a real run
  * would reject.
  */
-function unopenedSubject(spec: TargetSpec) {
+function describeSubjectOffline(spec: TargetSpec) {
   // A real run probes the endpoint's capabilities. `isAssumed` means that all capabilities are
   // assumed instead.
-  const bundled = { isAssumed: false, version: installedDuckDB(), files: IN_PROCESS }
+  const bundled = { isAssumed: false, version: readBundledDuckDBVersion(), files: IN_PROCESS }
   switch (spec.kind) {
     case 'none':
     case 'duckdb':
@@ -247,9 +265,9 @@ function unopenedSubject(spec: TargetSpec) {
       return { ...bundled, profile: postgres, version: '', files: ENDPOINT_WORKING_DIRECTORY }
     case 'pg': {
       // Called only to validate the URL.
-      endpointsOf(spec, { passwords: new Map(), onSecret: () => undefined })
+      resolveEndpoints(spec, { passwords: new Map(), onSecret: () => undefined })
       const isAssumed = (spec.profile ?? generic.name) === generic.name
-      const files = filesOf(spec)
+      const files = resolveFilesDirectory(spec)
       const profile = isAssumed ? duckdb : resolveProfile(spec.profile ?? '')
       return {
         profile: restrictFileCapability(profile, files),

@@ -4,7 +4,7 @@ import type { LostConnection } from '../../../execute/execute.js'
 import { TargetLost } from '../../../model/errors.js'
 import type { TargetFacts } from '../../../model/target.js'
 import { PROBE_WORKLOAD } from '../../../report/case-tables.js'
-import { targetDescription } from '../../../report/events.js'
+import { buildTargetDescribedEvent } from '../../../report/events.js'
 import { absentTarget } from '../../../targets/absent.js'
 import { generic } from '../../../targets/profile/generic.js'
 import { buildLossMismatch, getLostSql } from '../../../triage/loss.js'
@@ -13,7 +13,7 @@ import { unanswered } from '../../../triage/unanswered.js'
 import type { Sides } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
 import { openRecord, type RunFacts, type RunRecord } from '../../output/record.js'
-import { whileStarting } from '../../output/starting.js'
+import { withStartupNotice } from '../../output/starting.js'
 import { WORKLOADS } from '../../registry.js'
 import { type LakeRunSides, openSidesForRun } from '../../sides/lake-run.js'
 import type { TargetIncident } from '../../sides/opened-side.js'
@@ -53,7 +53,7 @@ export class RunOpener {
     const { flags, limit } = this
     const specs = { ...this.specs, skipsCancelProbe: !mayCancel(flags.workload) }
     try {
-      const sides = await whileStarting(specs, flags, () =>
+      const sides = await withStartupNotice(specs, flags, () =>
         openSidesForRun(specs, this.onIncident, {
           over: limit.end,
           untimed: (work) => limit.untimed(work),
@@ -77,7 +77,7 @@ export class RunOpener {
       this.opened ?? openRecord(this.flags, this.factsOf({ facts, secrets: this.secrets }))
     if (this.opened) {
       for (const role of ['reference', 'subject'] as const)
-        record.emit(targetDescription(role, facts[role]))
+        record.emit(buildTargetDescribedEvent(role, facts[role]))
     }
     this.opened = record
     for (const incident of this.incidents.splice(0)) record.emit({ type: 'incident', ...incident })
@@ -90,7 +90,7 @@ export class RunOpener {
   }
 
   private seen(lost: LostConnection, index: number): void {
-    const facts = { reference: placeholderFacts(this.specs.reference), subject: this.subject }
+    const facts = { reference: buildPlaceholderFacts(this.specs.reference), subject: this.subject }
     this.opened ??= openRecord(this.flags, this.factsOf({ facts, secrets: this.secrets }))
     const mismatch = buildLossMismatch(lost, generic)
     const seen = { workload: PROBE_WORKLOAD, index, oracle: unanswered.name, mismatch }
@@ -98,7 +98,7 @@ export class RunOpener {
   }
 
   private get subject(): TargetFacts {
-    return placeholderFacts(this.specs.subject)
+    return buildPlaceholderFacts(this.specs.subject)
   }
 
   private async end(record: RunRecord, error: unknown): Promise<number> {
@@ -122,6 +122,6 @@ function mayCancel(names: readonly string[] = []): boolean {
   return names.length === 0 || !names.every((name) => without.some((one) => one.name === name))
 }
 
-function placeholderFacts({ name }: TargetSpec): TargetFacts {
+function buildPlaceholderFacts({ name }: TargetSpec): TargetFacts {
   return { name, version: '', profile: '', address: '', nodes: [] }
 }

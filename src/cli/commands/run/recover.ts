@@ -1,4 +1,4 @@
-import { endpointOf } from '../../../config/settings.js'
+import { getLoginTarget } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import type { FaultState } from '../../../model/node-control.js'
 import { EVENT_VERSION, type RunEvent } from '../../../report/events.js'
@@ -10,7 +10,7 @@ import {
   findRepairCommand,
   printRepairCommands,
 } from '../../output/fault-journal.js'
-import { noteLine } from '../../output/lines.js'
+import { printStderrLine } from '../../output/lines.js'
 import { lookUpRunState } from '../../sides/own-run.js'
 import { removeLeftoversOf } from '../clean.js'
 import { isRunComplete, type ResumedRun } from './resume.js'
@@ -38,11 +38,11 @@ export async function repairFaults(request: RunRequest): Promise<RunRequest> {
 async function runRepair({ node }: FaultState, command: string): Promise<boolean> {
   try {
     await runCommand(command)
-    noteLine(`ran the repair command for ${node}`)
+    printStderrLine(`ran the repair command for ${node}`)
     return true
   } catch (error) {
     const mask = createMasker([process.env.PGPASSWORD ?? ''])
-    noteLine(mask(`could not repair ${node}: ${(error as Error).message}`))
+    printStderrLine(mask(`could not repair ${node}: ${(error as Error).message}`))
     return false
   }
 }
@@ -50,12 +50,14 @@ async function runRepair({ node }: FaultState, command: string): Promise<boolean
 /** Drops the schemas that earlier processes of a resumed run left on the subject. */
 export async function removeLeftovers({ flags, specs }: RunRequest): Promise<void> {
   const owners = flags.resumed ? listOwners(flags.resumed) : []
-  if (owners.length === 0 || !['pg', 'quack'].includes(endpointOf(specs.subject).kind)) return
+  if (owners.length === 0 || !['pg', 'quack'].includes(getLoginTarget(specs.subject).kind)) return
   try {
     await removeLeftoversOf(owners, flags)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    noteLine('could not remove what the killed run left; use npx --no-install goldeneye clean')
+    printStderrLine(
+      'could not remove what the killed run left; use npx --no-install goldeneye clean',
+    )
   }
 }
 

@@ -1,21 +1,21 @@
 import { realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadConfig } from '../../../config/config.js'
-import { configFromEnvironment } from '../../../config/find-config.js'
-import { flagOr, reportsFolder } from '../../../config/settings.js'
-import { type TargetSpec, withoutPassword } from '../../../config/target-spec.js'
+import { getConfigPathFromEnv } from '../../../config/find-config.js'
+import { resolveReportsFolder, resolveSetting } from '../../../config/settings.js'
+import { stripUrlPassword, type TargetSpec } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
 import { isSmokeCheck } from '../../../report/case-tables.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { EventOf } from '../../../report/events.js'
-import { plural } from '../../../report/numbers.js'
+import { pluralize } from '../../../report/numbers.js'
 import { readEvents } from '../../../report/read-events.js'
-import { shownPath } from '../../../report/render.js'
+import { formatDisplayPath } from '../../../report/render.js'
 import { findRunFolders } from '../../../report/runs.js'
-import { type RunSummary, summarize } from '../../../report/summary.js'
+import { type RunSummary, summarizeRun } from '../../../report/summary.js'
 import { type RunProgress, readRunProgress } from '../../../runner/run-progress.js'
-import { flagsOfTargets } from '../../one-case.js'
-import { noteLine } from '../../output/lines.js'
+import { parseTargetFlags } from '../../one-case.js'
+import { printStderrLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { type RunRequest, runRequest } from './run-request.js'
 
@@ -32,7 +32,7 @@ export interface ResumedRun extends RunProgress {
  */
 export function runToResume(flags: GivenFlags): ResumedRun | undefined {
   const named = typeof flags.resume === 'string' ? flags.resume : undefined
-  const folders = findRunFolders(named ?? reportsFolder(flags)).toReversed()
+  const folders = findRunFolders(named ?? resolveReportsFolder(flags)).toReversed()
   for (const folder of folders) {
     const log = readEvents(join(folder, EVENTS_FILE))
     const [started] = log
@@ -41,7 +41,7 @@ export function runToResume(flags: GivenFlags): ResumedRun | undefined {
       ...readRunProgress(log),
       folder: realpathSync(folder),
       started,
-      summary: summarize(log),
+      summary: summarizeRun(log),
     }
   }
   if (named === undefined) return undefined
@@ -62,7 +62,7 @@ function isSearch({ config }: EventOf<'run-started'>): boolean {
  */
 export function buildResumeRequest(resumed: ResumedRun, given: GivenFlags): RunRequest {
   const { started, summary } = resumed
-  const had = flagsOf(started)
+  const had = reconstructRunFlags(started)
   const now = Object.fromEntries(Object.entries(given).filter(([, value]) => isGiven(value)))
   for (const name of [
     'reference',
@@ -73,8 +73,8 @@ export function buildResumeRequest(resumed: ResumedRun, given: GivenFlags): RunR
     'scratch',
   ] as const) {
     const [other, before] = [given[name], had[name] ?? DEFAULT_TARGETS[name]]
-    if (other !== undefined && withoutPassword(other) !== before)
-      throw resumeConflictError(name, withoutPassword(other), before)
+    if (other !== undefined && stripUrlPassword(other) !== before)
+      throw resumeConflictError(name, stripUrlPassword(other), before)
   }
   // Keep the original baseline run: a folder of runs would now resolve to the resumed run itself.
   const earlier = typeof started.config.baseline === 'string' && { baseline: had.baseline }
@@ -96,14 +96,14 @@ export function buildResumeRequest(resumed: ResumedRun, given: GivenFlags): RunR
  * uses that one.
  */
 function restorePasswords(had: GivenFlags, given: GivenFlags): GivenFlags {
-  const { reference, subject } = loadConfig(given.config ?? had.config ?? configFromEnvironment())
+  const { reference, subject } = loadConfig(given.config ?? had.config ?? getConfigPathFromEnv())
   const current = {
-    reference: flagOr(undefined, 'reference', reference),
-    subject: flagOr(undefined, 'subject', subject),
-    baseline: flagOr(undefined, 'baseline'),
+    reference: resolveSetting(undefined, 'reference', reference),
+    subject: resolveSetting(undefined, 'subject', subject),
+    baseline: resolveSetting(undefined, 'baseline'),
   }
   const names = (['reference', 'subject', 'baseline'] as const).filter(
-    (name) => withoutPassword(current[name] ?? '') === had[name],
+    (name) => stripUrlPassword(current[name] ?? '') === had[name],
   )
   return Object.fromEntries(names.map((name) => [name, current[name]]))
 }
@@ -115,7 +115,7 @@ function isGiven(value: unknown): boolean {
 const DEFAULT_TARGETS: Readonly<Record<string, string>> = { reference: 'duckdb', subject: 'lab' }
 
 /** Reconstructs a run's flags, without passwords. */
-function flagsOf({
+function reconstructRunFlags({
   config,
   workloads,
   oracles,
@@ -126,7 +126,7 @@ function flagsOf({
   const time = (name: string) => (name in config ? `${config[name]}ms` : undefined)
   const shard = config.shard as RunRequest['search']['shard']
   return {
-    ...flagsOfTargets(targetFlags),
+    ...parseTargetFlags(targetFlags),
     ...{ workload: workloads, oracle: oracles, seed },
     shard: shard && `${shard.part}/${shard.of}`,
     cases: text('cases'),
@@ -142,12 +142,12 @@ function flagsOf({
     ducklakeVersion: text('ducklake'),
     faults: text('faults'),
     guidance: text('guidance'),
-    baseline: nameOf(config.baseline),
+    baseline: getBaselineName(config.baseline),
   }
 }
 
 /** A baseline is a target, or the folder of a run. */
-function nameOf(baseline: unknown): string | undefined {
+function getBaselineName(baseline: unknown): string | undefined {
   return typeof baseline === 'string' ? baseline : (baseline as TargetSpec | undefined)?.name
 }
 
@@ -183,7 +183,9 @@ function resumeConflictError(name: string, now = 'none', before = 'none'): Usage
 
 export function printResumeNote({ folder, finished }: ResumedRun): void {
   const cases = [...finished].filter((key) => !isSmokeCheck(key.replace(/ \d+$/, ''))).length
-  noteLine(`resuming ${shownPath(folder)}: ${plural(cases, 'case')} finished so far`)
+  printStderrLine(
+    `resuming ${formatDisplayPath(folder)}: ${pluralize(cases, 'case')} finished so far`,
+  )
 }
 
 /** Whether the run is complete, with nothing left to resume. */

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadConfig } from '../../../config/config.js'
-import { configFromEnvironment } from '../../../config/find-config.js'
+import { getConfigPathFromEnv } from '../../../config/find-config.js'
 import { resolveSearch, resolveSides, type SearchSettings } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import type { Plan } from '../../../model/plan.js'
@@ -17,24 +17,24 @@ import {
 import type { Learned } from '../../../runner/guidance/learned.js'
 import { createCapabilityChecker } from '../../../runner/requirements.js'
 import type { RunRecord } from '../../output/record.js'
-import { allOracles, allWorkloads, pick } from '../../registry.js'
-import { allNeedLakeClient, withClientsForRun } from '../../sides/lake-run.js'
+import { listAllOracles, listAllWorkloads, selectByName } from '../../registry.js'
+import { addLakeClientsForRun, allNeedLakeClient } from '../../sides/lake-run.js'
 import type { GivenFlags } from '../flags.js'
 
 export type RunRequest = ReturnType<typeof runRequest>
 
 export function runRequest(asked: GivenFlags) {
-  const { workloads: configured = [] } = loadConfig(asked.config ?? configFromEnvironment())
+  const { workloads: configured = [] } = loadConfig(asked.config ?? getConfigPathFromEnv())
   const names = asked.workload?.length ? asked.workload : configured
-  const named = pick(allWorkloads(), names, 'workload')
-  const flags = allNeedLakeClient(named) ? withClientsForRun(asked) : asked
+  const named = selectByName(listAllWorkloads(), names, 'workload')
+  const flags = allNeedLakeClient(named) ? addLakeClientsForRun(asked) : asked
   const { config, ...specs } = resolveSides(flags)
   const search = resolveSearch(flags, config)
-  const oracles = pick(allOracles(), flags.oracle ?? [], 'oracle')
+  const oracles = selectByName(listAllOracles(), flags.oracle ?? [], 'oracle')
   rejectIneffectiveFlags(search, named)
   const workloads =
     search.sessions === undefined ? named : named.map((workload) => workload.atOnce ?? workload)
-  return { flags, config, specs, search, workloads, oracles, guidance: guidanceOf(flags) }
+  return { flags, config, specs, search, workloads, oracles, guidance: resolveGuidance(flags) }
 }
 
 const FIXED_STORM = 'attach-storm-concurrent'
@@ -68,7 +68,7 @@ const WORKLOAD_SPECIFIC_FLAGS: readonly (readonly [
 function rejectIneffectiveFlags(search: SearchSettings, workloads: readonly Workload[]): void {
   for (const [setting, flag, what, isAble] of WORKLOAD_SPECIFIC_FLAGS) {
     if (search[setting] === undefined || workloads.some(isAble)) continue
-    const able = allWorkloads()
+    const able = listAllWorkloads()
       .filter(isAble)
       .map(({ name }) => name)
     throw new UsageError(
@@ -88,11 +88,15 @@ export function listSmokeChecks(
 ): readonly Plan[] {
   // A run resumed from an older version lists every workload except FIXED_STORM, so do not count that one.
   const count = (all: readonly Workload[]) => all.filter(({ name }) => name !== FIXED_STORM).length
-  if (count(workloads) < count(allWorkloads())) return []
+  if (count(workloads) < count(listAllWorkloads())) return []
   return buildSmokeChecks(createCapabilityChecker(profile).has, specs.reference.kind !== 'none')
 }
 
-export function guidanceOf({ guidance }: { readonly guidance?: string }): Guidance | undefined {
+export function resolveGuidance({
+  guidance,
+}: {
+  readonly guidance?: string
+}): Guidance | undefined {
   if (guidance === undefined) return undefined
   return guidance === 'none' ? NO_GUIDANCE : readGuidance(guidance)
 }

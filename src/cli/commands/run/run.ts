@@ -1,15 +1,15 @@
 import { realpathSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { additions } from '../../../config/find-config.js'
+import { getCustomWorkloadsAndOracles } from '../../../config/find-config.js'
 import { findBaselineRun, isByUrl } from '../../../config/settings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
 import { probeSharedSql } from '../../../probe/shared-sql.js'
-import { stoppedBy } from '../../../report/conclusion.js'
+import { classifyStopError } from '../../../report/conclusion.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { EventBody } from '../../../report/events.js'
 import { readEvents } from '../../../report/read-events.js'
-import { shownPath } from '../../../report/render.js'
+import { formatDisplayPath } from '../../../report/render.js'
 import { createBaselineStateMatcher } from '../../../runner/baseline-state.js'
 import { type CampaignEnd, runCampaign } from '../../../runner/campaign.js'
 import { Learned } from '../../../runner/guidance/learned.js'
@@ -18,7 +18,7 @@ import { emitLateServerReports } from '../../../runner/late-reports.js'
 import { Refusals } from '../../../runner/refusals/refusals.js'
 import { createCapabilityChecker } from '../../../runner/requirements.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
-import { profileAsFile } from '../../../targets/profile/as-file.js'
+import { toProfileFile } from '../../../targets/profile/as-file.js'
 import { generic } from '../../../targets/profile/generic.js'
 import {
   isProfilePath,
@@ -28,10 +28,10 @@ import {
 import type { Sides } from '../../../trial/trial.js'
 import { Interrupt } from '../../interrupt.js'
 import { watchLongCases } from '../../output/long-cases.js'
-import { type RunRecord, reportersOf, reportRun } from '../../output/record.js'
-import { trialSettings } from '../../registry.js'
+import { type RunRecord, reportRun, resolveReporters } from '../../output/record.js'
+import { buildTrialSettings } from '../../registry.js'
 import type { LakeRunSides } from '../../sides/lake-run.js'
-import { supportedOracles, supportedWorkloads } from '../../sides/supported.js'
+import { filterSupported, filterSupportedOracles } from '../../sides/supported.js'
 import { clock, nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-folder.js'
@@ -61,7 +61,7 @@ function saveLearnedProfile(
   if (!isFromFile && profile.name !== generic.name) return
   const known = isFromFile
     ? readProfileFile(spec.profile as string)
-    : profileAsFile(profile, { endpoint: subject.facts.version, types: {} })
+    : toProfileFile(profile, { endpoint: subject.facts.version, types: {} })
   const entries = refused.map(({ needs, because }) => ({ needs: [...needs], because }))
   writeFileSync(join(folder, LEARNED_PROFILE), printProfileFile({ ...known, refused: entries }))
 }
@@ -69,7 +69,7 @@ function saveLearnedProfile(
 export const STEPS_MAX = 80
 
 /** `goldeneye run`: runs a campaign and writes its event log and reports. Returns the exit code. */
-export async function run(given: GivenFlags): Promise<number> {
+export async function runCampaignCommand(given: GivenFlags): Promise<number> {
   const startedMs = performance.now()
   const resumed = given.resume === undefined ? undefined : runToResume(given)
   const request = resumed
@@ -77,13 +77,13 @@ export async function run(given: GivenFlags): Promise<number> {
     : runRequest(given)
   const { flags, config, specs, search, workloads, oracles } = request
   if (resumed && isRunComplete(resumed, search.durationMs))
-    return reportRun(resumed.folder, reportersOf(flags))
+    return reportRun(resumed.folder, resolveReporters(flags))
   if (resumed) printResumeNote(resumed)
-  reportersOf(flags) // Reject an unknown reporter before anything starts.
+  resolveReporters(flags) // Reject an unknown reporter before anything starts.
   const known = await readKnownFolder(flags, config.knownDifferences)
   const named = findBaselineRun(flags)
   // Resolve the path now, because `latest` is about to point to this run.
-  const earlier = named && shownPath(realpathSync(named))
+  const earlier = named && formatDisplayPath(realpathSync(named))
   const interrupt = new Interrupt()
   const limit = new TimeLimit(
     interrupt.signal,
@@ -133,11 +133,11 @@ export async function run(given: GivenFlags): Promise<number> {
   try {
     record = opening.record(opened.sides)
     const parts = { ...request, ...sides, known, earlier, record, interrupt, limit, opening }
-    const end = await campaign(parts)
+    const end = await executeCampaign(parts)
     await emitLateServerReports(opened.sides.subject, record.emit)
     return record.finish(end.kind === 'interrupted' ? interrupt.ending : end)
   } catch (error) {
-    record?.finish(stoppedBy(error))
+    record?.finish(classifyStopError(error))
     throw error
   } finally {
     interrupt.close()
@@ -158,15 +158,15 @@ type Parts = RunRequest &
     readonly opening: RunOpener
   }
 
-async function campaign(parts: Parts): Promise<CampaignEnd> {
+async function executeCampaign(parts: Parts): Promise<CampaignEnd> {
   const { opened, withoutClient, specs, record, search, workloads, oracles } = parts
   const { known, earlier, guidance, interrupt, limit, opening } = parts
   const learned = guidance && new Learned(guidance)
   const sides = applyBaselineRules(opened)
   const asking = (one: Sides) => learned?.asking(one) ?? one
   const emit = (event: EventBody) => record.emit(event)
-  const able = supportedWorkloads(workloads, { noun: 'workload', sides, withoutClient }, emit)
-  const judges = supportedOracles(oracles, sides, emit)
+  const able = filterSupported(workloads, { noun: 'workload', sides, withoutClient }, emit)
+  const judges = filterSupportedOracles(oracles, sides, emit)
   const refusals = sides.profile.isComplete ? undefined : new Refusals(sides.profile.refused)
   const sql = await probeSharedSql(sides, nextScope)
   if (sql.missingTypes.size > 0) {
@@ -180,7 +180,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
       refusals,
       questions: listSmokeChecks(parts, sides.profile),
       workloads: able,
-      ownWorkloads: new Set(additions().workloads.map(({ name }) => name)),
+      ownWorkloads: new Set(getCustomWorkloadsAndOracles().workloads.map(({ name }) => name)),
       oracles: judges,
       lanes:
         search.workers === undefined ? undefined : (await opened.lanes(search.workers)).map(asking),
@@ -205,7 +205,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
       shard: search.shard,
       before: parts.flags.resumed,
       settings: {
-        ...trialSettings(search.timeoutMs, limit.cut),
+        ...buildTrialSettings(search.timeoutMs, limit.cut),
         watches: watchLongCases((text) => record.within(text)),
       },
       nowMs: clock.nowMs,

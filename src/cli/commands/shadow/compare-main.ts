@@ -17,7 +17,7 @@ process.once('message', async (task) => {
   const { reportCommandError: explain } = await import('../../exit.js')
   const { endProcess } = await import('../../end-process.js')
   try {
-    const { compare } = await import('./compare.js')
+    const { compareShadowTraffic: compare } = await import('./compare.js')
     process.exitCode = await compare(task as Parameters<typeof compare>[0], signals)
   } catch (error) {
     process.exitCode = explain(error, (text) => process.stderr.write(text), 'goldeneye shadow')

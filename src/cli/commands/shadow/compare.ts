@@ -5,7 +5,7 @@ import { createNumberReplacer } from '../../../corpus/anonymise/swap.js'
 import { startLab } from '../../../lab/lab.js'
 import { UsageError } from '../../../model/errors.js'
 import type { EventBody } from '../../../report/events.js'
-import { formatCount, formatRate, plural } from '../../../report/numbers.js'
+import { formatCount, formatRate, pluralize } from '../../../report/numbers.js'
 import { Redactor } from '../../../runner/events/redact-events.js'
 import { FileLog } from '../../../runner/windows/file-log.js'
 import { Totals } from '../../../runner/windows/totals.js'
@@ -23,9 +23,9 @@ import { Shadow } from '../../../traffic/shadow/shadow.js'
 import { compareAtStart } from '../../../traffic/shadow/table-contents.js'
 import { listUserTables } from '../../../traffic/shadow/user-tables.js'
 import type { WriteGuard } from '../../../traffic/shadow/write-guard.js'
-import { noteLine } from '../../output/lines.js'
-import { libraryFor } from '../../sides/duckdb-side.js'
-import { bundledVersion } from '../../sides/own-version.js'
+import { printStderrLine } from '../../output/lines.js'
+import { ensureDuckDBLibrary } from '../../sides/duckdb-side.js'
+import { getBundledDuckDBVersion } from '../../sides/own-version.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { emitSubjectNote, type ReplayRun, replayRun, replaySettings } from '../replay/replay-run.js'
@@ -44,12 +44,16 @@ const KEY_BYTES = 32
 const NOTES_MAX = 20
 
 /** Compares the candidate with the production server until the traffic ends. Returns the exit code. */
-export async function compare(task: ShadowTask, signals: ShadowSignals): Promise<number> {
+export async function compareShadowTraffic(
+  task: ShadowTask,
+  signals: ShadowSignals,
+): Promise<number> {
   const { flags } = task
   const today = await openProduction(flags.to ?? '').catch(throwAsUsageError)
   const candidate = await prepareCandidate(flags)
   try {
-    const reference = flags.reference ?? (today.link ? referenceFor(today.facts.duckdb) : 'none')
+    const reference =
+      flags.reference ?? (today.link ? chooseReferenceTarget(today.facts.duckdb) : 'none')
     const oracle = ['differential']
     const shown = { ...flags, subject: flags.compare, reference, oracle }
     const settings = replaySettings({ ...shown, ...candidate.flags })
@@ -62,7 +66,9 @@ export async function compare(task: ShadowTask, signals: ShadowSignals): Promise
     const plan = { verb: 'shadow', cases: [NAME], reference: today.facts }
     // Passwords are keyed by spec identity, so only copy and rename the spec of a candidate that
     // goldeneye started.
-    const subject = candidate.isOwn ? named(specs.subject, flags.compare ?? '') : specs.subject
+    const subject = candidate.isOwn
+      ? renamePgTarget(specs.subject, flags.compare ?? '')
+      : specs.subject
     const told = { ...settings, flags: shown, specs: { ...specs, subject } }
     return await replayRun(told, plan, (run) =>
       compareTraffic(run, { ...task, ...signals, today, host, guard }),
@@ -73,7 +79,7 @@ export async function compare(task: ShadowTask, signals: ShadowSignals): Promise
   }
 }
 
-function named(spec: TargetSpec, name: string): TargetSpec {
+function renamePgTarget(spec: TargetSpec, name: string): TargetSpec {
   return spec.kind === 'pg' ? { ...spec, name } : spec
 }
 
@@ -88,8 +94,9 @@ interface ComparisonContext extends ShadowTask, ShadowSignals {
   readonly guard: WriteGuard
 }
 
-function referenceFor(duckdb: string | undefined): string {
-  if (duckdb !== undefined) return duckdb === bundledVersion() ? 'duckdb' : `duckdb@${duckdb}`
+function chooseReferenceTarget(duckdb: string | undefined): string {
+  if (duckdb !== undefined)
+    return duckdb === getBundledDuckDBVersion() ? 'duckdb' : `duckdb@${duckdb}`
   const found = findPostgres({ directory: undefined, path: process.env.PATH })
   return found.kind === 'none' ? 'none' : 'postgres:standbys=1'
 }
@@ -100,9 +107,9 @@ async function prepareCandidate(flags: GivenFlags) {
   const spec = /^duckdb[@:]/.test(text) ? parseTargetSpec(text, '--compare') : undefined
   if (spec?.kind !== 'duckdb')
     return { isOwn: false, flags: { subject: text }, close: async () => undefined }
-  const library = await libraryFor(spec, {
+  const library = await ensureDuckDBLibrary(spec, {
     role: 'subject',
-    onIncident: ({ detail }) => noteLine(detail),
+    onIncident: ({ detail }) => printStderrLine(detail),
     untimed: (work) => work(),
   })
   const lab = await startLab({ nodes: 1, library })
@@ -134,7 +141,7 @@ async function compareTraffic(
   if (isAgain) doubts.add('the comparison restarted, and queued traffic was not sent')
   const differing = servers ? await compareAtStart(servers, doubts) : []
   for (const detail of differing.slice(0, NOTES_MAX)) {
-    noteLine(`the servers differ at the start: ${detail}`)
+    printStderrLine(`the servers differ at the start: ${detail}`)
     say(`the servers differ at the start: ${detail}`)
   }
   const startedMs = clock.nowMs()
@@ -163,7 +170,7 @@ async function compareTraffic(
     },
     anonymise: (plan) => anonymizeCase({ header: {}, plan }, swap).case.plan,
     ...{ traffic, candidate, copied: today.host.database, gone, disconnected, guard, say },
-    warn: noteLine,
+    warn: printStderrLine,
     servers: flags.reads ? undefined : servers,
     loadFootprints: () => Footprints.load(catalog.ask, catalog.duckdb !== undefined),
     tables: () => listUserTables(ask),
@@ -175,14 +182,14 @@ async function compareTraffic(
     nowUs: clock.microseconds(),
     tell: (statements) =>
       record.within(
-        `${formatCount(statements)} statements, ${formatRate(statements, clock.nowMs() - startedMs)}, ${plural(log.shown.size, 'finding')}`,
+        `${formatCount(statements)} statements, ${formatRate(statements, clock.nowMs() - startedMs)}, ${pluralize(log.shown.size, 'finding')}`,
       ),
   }).run()
   for (const line of describeExcuses(result, totals.statements)) say(line)
   for (const claim of listClaims(result, totals.statements))
     record.emit({ type: 'claim', ...claim })
   for (const [found, { count }] of log.shown)
-    if (count > 1) say(`${found} occurs in ${plural(count, 'application statement')}`)
+    if (count > 1) say(`${found} occurs in ${pluralize(count, 'application statement')}`)
   for (const doubt of doubts.all.slice(0, NOTES_MAX))
     say(`differences are inconclusive in ${doubt}`)
   if (made.all.length > 0)

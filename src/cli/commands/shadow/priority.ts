@@ -13,13 +13,13 @@ export function setGroupPriority(pid: number | undefined, level: keyof typeof LE
   const priority = LEVELS[level]
   // On Linux, setPriority reaches only one thread.
   execFile('renice', [`${priority}`, '-g', `${pid}`], (failure) => {
-    if (failure) attempt(() => setPriority(pid, priority))
+    if (failure) tryPriorityChange(() => setPriority(pid, priority))
   })
   // With Linux autogroups, a nice value only counts within a session, and a detached process has its own.
-  attempt(() => writeFileSync(`/proc/${pid}/autogroup`, `${priority}`))
+  tryPriorityChange(() => writeFileSync(`/proc/${pid}/autogroup`, `${priority}`))
 }
 
-function attempt(change: () => void): void {
+function tryPriorityChange(change: () => void): void {
   try {
     change()
   } catch {

@@ -1,23 +1,23 @@
-import { endpointOf, type SideSpecs } from '../../../config/settings.js'
+import { getLoginTarget, type SideSpecs } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import type { TargetFacts } from '../../../model/target.js'
-import { duckdbVersionIn } from '../../../targets/duckdb/version.js'
-import { firstCell } from '../../../targets/first-cell.js'
+import { extractDuckDBVersion } from '../../../targets/duckdb/version.js'
+import { getFirstCell } from '../../../targets/first-cell.js'
 import { ConnectFailure } from '../../../targets/postgres-protocol/connection/connect-failure.js'
-import { hangUp } from '../../../targets/postgres-protocol/connection/limits.js'
+import { closeSocketGracefully } from '../../../targets/postgres-protocol/connection/limits.js'
 import { PgLink } from '../../../targets/postgres-protocol/pg-link.js'
 import {
-  addressOf,
   type ConnectionSettings,
+  formatAddress,
 } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import { connectUpstream, listHosts, selectHost } from '../../../traffic/proxy/upstream.js'
 import type { Ask } from '../../../traffic/shadow/user-tables.js'
 import { WriteGuard } from '../../../traffic/shadow/write-guard.js'
-import { noteLine } from '../../output/lines.js'
+import { printStderrLine } from '../../output/lines.js'
 import { awaitEndpoints } from '../../sides/await-endpoints.js'
-import { endpointsOf } from '../../sides/pg-side.js'
+import { resolveEndpoints } from '../../sides/pg-side.js'
 import { clock } from '../../surroundings.js'
-import { endpointsFor } from '../record/proxy-options.js'
+import { resolveUpstreamEndpoints } from '../record/proxy-options.js'
 
 const LIMITS = { timeoutMs: 10_000, cancelGraceMs: 1_000 }
 
@@ -47,9 +47,9 @@ export async function openOwnLink(settings: ConnectionSettings): Promise<OwnLink
     )
     return (await link).query(sql, LIMITS)
   }
-  const version = firstCell(await query('SELECT version()')) ?? ''
-  const library = firstCell(await query('SELECT library_version FROM pragma_version()')) ?? ''
-  const duckdb = duckdbVersionIn(library) ?? duckdbVersionIn(version)
+  const version = getFirstCell(await query('SELECT version()')) ?? ''
+  const library = getFirstCell(await query('SELECT library_version FROM pragma_version()')) ?? ''
+  const duckdb = extractDuckDBVersion(library) ?? extractDuckDBVersion(version)
   // The session that holds a lock may be waiting for this query.
   const limited: Ask = (sql) => query(`SET LOCAL lock_timeout = '1s'; ${sql}`)
   const canLimit = duckdb === undefined && (await limited('SELECT 1')).kind === 'rows'
@@ -63,19 +63,19 @@ export async function openOwnLink(settings: ConnectionSettings): Promise<OwnLink
 
 /** Throws ConnectFailure if no host can be reached. */
 export async function openProduction(url: string): Promise<Production> {
-  const endpoints = endpointsFor(url)
+  const endpoints = resolveUpstreamEndpoints(url)
   const { socket, endpoint: host } = await connectUpstream(endpoints)
-  await hangUp(socket)
+  await closeSocketGracefully(socket)
   const link = await openOwnLink(endpoints.find((one) => one.sessionAttributes) ?? host).catch(
     (error: unknown) => {
       if (!(error instanceof ConnectFailure)) throw error
-      noteLine(
+      printStderrLine(
         `goldeneye cannot log in at --to, so table contents are not compared: ${error.message}`,
       )
       return undefined
     },
   )
-  const address = addressOf(host)
+  const address = formatAddress(host)
   const { version = '', duckdb } = link ?? {}
   const facts = { name: `postgres://${address}`, version, duckdb, profile: '', address, nodes: [] }
   return { hosts: listHosts(endpoints), host, facts, link }
@@ -83,10 +83,10 @@ export async function openProduction(url: string): Promise<Production> {
 
 /** The one host of --compare that receives the traffic; undefined if goldeneye starts the candidate. */
 export async function findCandidateHost(specs: SideSpecs): Promise<ConnectionSettings | undefined> {
-  const spec = endpointOf(specs.subject)
+  const spec = getLoginTarget(specs.subject)
   if (spec.kind !== 'pg') return undefined
   await awaitEndpoints(specs, undefined)
-  const [first] = endpointsOf(spec, { passwords: specs.passwords, onSecret: () => undefined })
+  const [first] = resolveEndpoints(spec, { passwords: specs.passwords, onSecret: () => undefined })
   return first && selectHost(first)
 }
 
@@ -97,7 +97,7 @@ export async function openGuard(
   isReadOnly: boolean,
 ): Promise<WriteGuard> {
   const guard = new WriteGuard({ hosts, candidate, isReadOnly, nowMs: clock.nowMs })
-  const proof = await guard.prove({ server: addressOf(host), database: host.database })
+  const proof = await guard.prove({ server: formatAddress(host), database: host.database })
   if (proof.kind === 'unproven')
     throw new UsageError(
       `--compare is not proven to be a different database from --to, so writes could be applied twice: ${proof.because}`,

@@ -6,28 +6,28 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { parseDuration } from '../../../config/duration.js'
 import { UsageError } from '../../../model/errors.js'
 import { describeWriteError } from '../../../model/write-errors.js'
-import { addressOf } from '../../../targets/postgres-protocol/settings/connection-settings.js'
+import { formatAddress } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import {
   createManagedFolder,
   type ManagedFolder,
 } from '../../../targets/processes/managed-folder.js'
-import { programFile } from '../../../targets/processes/package-folder.js'
+import { resolveCompiledProgram } from '../../../targets/processes/package-folder.js'
 import { type ProxyOptions, SessionProxy } from '../../../traffic/proxy/session-proxy.js'
 import { FollowedSession } from '../../../traffic/stream/followed-session.js'
 import { SERVER_KEY } from '../../../traffic/stream/format.js'
 import { TrafficWriter } from '../../../traffic/stream/writer.js'
 import { EXIT } from '../../exit.js'
 import { Interrupt } from '../../interrupt.js'
-import { noteLine } from '../../output/lines.js'
+import { printStderrLine } from '../../output/lines.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import {
-  certificateOf,
-  endpointsFor,
+  buildListenError,
   isLoopback,
-  listenAddress,
-  listenError,
+  loadTlsCertificate,
+  parseListenAddress,
   requireReachableServer,
+  resolveUpstreamEndpoints,
 } from '../record/proxy-options.js'
 import { setGroupPriority } from './priority.js'
 import { BEGUN, parseSampleShare, type ShadowTask, STOPPING } from './task.js'
@@ -43,11 +43,11 @@ const TICK_MS = 250
  * `goldeneye shadow`: forwards application traffic to its server. A separate process compares the
  * candidate, so that the comparison can never block an application. Returns the exit code.
  */
-export async function shadow(flags: GivenFlags): Promise<number> {
+export async function runShadowCommand(flags: GivenFlags): Promise<number> {
   const { to = '', listen = '' } = flags
-  const address = listenAddress(listen)
-  const endpoints = endpointsFor(to)
-  const certificate = certificateOf(flags)
+  const address = parseListenAddress(listen)
+  const endpoints = resolveUpstreamEndpoints(to)
+  const certificate = loadTlsCertificate(flags)
   const forMs = flags.for === undefined ? undefined : parseDuration(flags.for, '--for', 1)
   const bytesMax = parseDiskSize(flags.disk ?? DISK_DEFAULT)
   parseSampleShare(flags.sample)
@@ -61,7 +61,7 @@ export async function shadow(flags: GivenFlags): Promise<number> {
       sessions += 1
       return new FollowedSession(() => comparison.writer, sessions, {
         ...startup,
-        [SERVER_KEY]: addressOf(server),
+        [SERVER_KEY]: formatAddress(server),
       })
     }
     // Listen right away, so that applications wait for the initial table comparison instead of being refused.
@@ -69,9 +69,9 @@ export async function shadow(flags: GivenFlags): Promise<number> {
     const ready = new Promise<void>((resolve) => {
       open = resolve
     })
-    const options = { endpoints, follow, ready, say: noteLine, certificate }
+    const options = { endpoints, follow, ready, say: printStderrLine, certificate }
     const proxy = await SessionProxy.listen(address, options).catch((error: unknown) => {
-      throw listenError(address, error)
+      throw buildListenError(address, error)
     })
     const refused = await comparison.begin()
     if (refused !== undefined) {
@@ -79,16 +79,16 @@ export async function shadow(flags: GivenFlags): Promise<number> {
       return interrupt.exitCode ?? refused
     }
     open()
-    const place = addressOf({ host: address.host, port: proxy.port })
-    const there = endpoints.map(addressOf)
+    const place = formatAddress({ host: address.host, port: proxy.port })
+    const there = endpoints.map(formatAddress)
     if (!isLoopback(address.host))
-      noteLine(`warning: anyone who can reach ${address.host} can also reach ${there}`)
-    noteLine(`connect to ${place} instead of ${there}; press Ctrl-C to stop`)
+      printStderrLine(`warning: anyone who can reach ${address.host} can also reach ${there}`)
+    printStderrLine(`connect to ${place} instead of ${there}; press Ctrl-C to stop`)
     const { signal } = interrupt
     await interrupt.wait(forMs)
     const exitCode = await comparison.end()
     if (proxy.isUsed && !signal.aborted) {
-      noteLine(
+      printStderrLine(
         'applications are still connected, and their traffic is forwarded until they disconnect; press Ctrl-C to stop',
       )
       while (proxy.isUsed && !signal.aborted) await pause(POLL_MS)
@@ -139,12 +139,12 @@ class Comparison {
       onFailure: (error) => {
         this.hasWriteFailed = true
         if (this.isEnding) this.stopChild()
-        noteLine(
+        printStderrLine(
           `the traffic cannot be written (${describeWriteError(error)}): the comparison has stopped, but traffic is still forwarded`,
         )
       },
     })
-    const child = fork(programFile('src/cli/commands/shadow/compare-main.ts'), [], {
+    const child = fork(resolveCompiledProgram('src/cli/commands/shadow/compare-main.ts'), [], {
       // Detach, so that Ctrl-C reaches only the forwarding process.
       detached: true,
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
@@ -192,7 +192,7 @@ class Comparison {
 
   private async after(code: number, hasBegun: boolean): Promise<number> {
     if (this.isEnding || !hasBegun || this.beginnings >= STARTS_MAX) return code
-    noteLine(
+    printStderrLine(
       `the comparison exited with code ${code} and is restarting; traffic is still forwarded`,
     )
     const refused = await this.begin().catch(() => code)

@@ -1,5 +1,5 @@
 import type { Claim } from '../../../report/events.js'
-import { formatCount, plural } from '../../../report/numbers.js'
+import { formatCount, pluralize } from '../../../report/numbers.js'
 import type { ShadowResult } from '../../../traffic/shadow/shadow.js'
 
 const TABLES_NAMED_MAX = 20
@@ -7,14 +7,14 @@ const TABLES_NAMED_MAX = 20
 /** Says how many results were excused, and why. */
 export function describeExcuses({ excused }: ShadowResult, compared: number): readonly string[] {
   return [
-    `excused ${formatCount(sum(excused))} of ${plural(compared, 'result')}`,
-    ...[...excused].map(([because, count]) => `excused ${plural(count, 'result')}: ${because}`),
+    `excused ${formatCount(sumCounts(excused))} of ${pluralize(compared, 'result')}`,
+    ...[...excused].map(([because, count]) => `excused ${pluralize(count, 'result')}: ${because}`),
   ]
 }
 
 /** The evidence that exit code 0 needs. */
 export function listClaims(result: ShadowResult, compared: number): readonly Claim[] {
-  const [excused, missed] = [sum(result.excused), sum(result.missed)]
+  const [excused, missed] = [sumCounts(result.excused), sumCounts(result.missed)]
   const { tables } = result
   const claims: Claim[] = [
     {
@@ -53,6 +53,6 @@ export function listClaims(result: ShadowResult, compared: number): readonly Cla
   return claims
 }
 
-function sum(counts: ReadonlyMap<string, number>): number {
+function sumCounts(counts: ReadonlyMap<string, number>): number {
   return [...counts.values()].reduce((total, count) => total + count, 0)
 }

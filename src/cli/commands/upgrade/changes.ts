@@ -3,7 +3,7 @@ import type { EventBody } from '../../../report/events.js'
 import type { ChangedStep } from '../../../runner/changes/all-changes.js'
 import type { WindowDifference } from '../../../runner/windows/replay-windows.js'
 import { describeChangeCause, listCauseMatches } from '../../../triage/accepted/cause-match.js'
-import { differenceKeyOf } from '../../../triage/identity/difference-key.js'
+import { buildDifferenceKey } from '../../../triage/identity/difference-key.js'
 import type { ReplayRun } from '../replay/replay-run.js'
 
 /** A longer list of locations would be unreadable. */
@@ -37,7 +37,7 @@ export class Changes {
     return [...this.groups]
       .sort(([, one], [, other]) => other.count - one.count)
       .map(([what, { places, count }]) => {
-        const sorted = ranges([...places].sort((one, other) => one - other))
+        const sorted = formatNumberRanges([...places].sort((one, other) => one - other))
         const shown = sorted.slice(0, PLACES_SHOWN_MAX).join(', ')
         const isCut = sorted.length > PLACES_SHOWN_MAX || places.size < count
         const where = `${this.placeNoun}${count === 1 ? '' : 's'} ${shown}${isCut ? ', ...' : ''}`
@@ -47,7 +47,7 @@ export class Changes {
 }
 
 /** Groups the changes of a file that was not streamed. `lines` holds each step's line number, if known. */
-export function groupedChanges(
+export function groupChangedSteps(
   changed: readonly ChangedStep[],
   lines: readonly number[] | undefined,
 ): readonly Change[] {
@@ -57,7 +57,7 @@ export function groupedChanges(
 }
 
 /** Formats sorted numbers, collapsing three or more consecutive ones into a range: `2, 4-7, 9`. */
-function ranges(numbers: readonly number[]): readonly string[] {
+function formatNumberRanges(numbers: readonly number[]): readonly string[] {
   const runs: number[][] = []
   for (const number of numbers) {
     const last = runs.at(-1)
@@ -79,7 +79,7 @@ export class ChangedLines {
 
   see({ oracle, mismatch, evidence, line }: WindowDifference): void {
     const { types } = this.run.opened.sides.profile
-    const sighting = differenceKeyOf(oracle.name, mismatch, { evidence, types })
+    const sighting = buildDifferenceKey(oracle.name, mismatch, { evidence, types })
     const known = this.run.known.find(sighting)
     const what = describeChangeCause(sighting, known ? [known.known.match] : this.causes)
     this.changes.add(known ? `accepted: ${what}` : what, line)

@@ -7,8 +7,8 @@ import type { Trial } from '../../../trial/trial.js'
 import { clock } from '../../surroundings.js'
 import type { NamedCase } from '../replay/replay-case.js'
 import { emitSubjectNote, type ReplayRun } from '../replay/replay-run.js'
-import { type Change, groupedChanges } from './changes.js'
-import { silentChangesBetween } from './silent-changes.js'
+import { type Change, groupChangedSteps } from './changes.js'
+import { listSilentChangesBetween } from './silent-changes.js'
 
 const STATEMENT_SHOWN_MAX = 160
 
@@ -23,14 +23,18 @@ export async function reportVersionChanges(
 ): Promise<void> {
   run.record.within(`${name}: finding all lines whose results change`)
   const { sides } = run.opened
-  const silent = silentChangesBetween(sides.reference.facts.duckdb, sides.subject.facts.duckdb)
+  const silent = listSilentChangesBetween(sides.reference.facts.duckdb, sides.subject.facts.duckdb)
   const hidden = plan.steps.flatMap((step, stepIndex) =>
     silent
       .filter(({ isIn }) => step.kind === 'statement' && isIn(step.statement.sql))
       .map(({ says }) => ({ what: says, stepIndex })),
   )
-  const changes = await findVersionChanges(plan, { ...changesSearch(run), causes }, loaded.lines)
-  for (const change of [...changes, ...groupedChanges(hidden, loaded.lines)])
+  const changes = await findVersionChanges(
+    plan,
+    { ...createChangesSearch(run), causes },
+    loaded.lines,
+  )
+  for (const change of [...changes, ...groupChangedSteps(hidden, loaded.lines)])
     run.record.emit({ type: 'version-change', what: name, ...change })
 }
 
@@ -42,10 +46,10 @@ export async function findVersionChanges(
 ): Promise<readonly Change[]> {
   const { changed, following } = await findAllChanges(plan, search)
   const rest = following.map((stepIndex) => ({ what: 'follows from these changes', stepIndex }))
-  return [changed, rest].flatMap((steps) => groupedChanges(steps, lines))
+  return [changed, rest].flatMap((steps) => groupChangedSteps(steps, lines))
 }
 
-export function changesSearch(
+export function createChangesSearch(
   run: Pick<ReplayRun, 'opened' | 'investigation' | 'known'>,
 ): ChangesSearch {
   const { oracles, signal, settings } = run.investigation
@@ -72,18 +76,18 @@ export async function reportSpeedChanges(
   const settings = { ...run.investigation.settings, signal: run.interrupt.signal }
   for (const change of await compareSpeed(evidence, sides, settings)) {
     const text = clipLine(statementAt(plan, change.stepIndex)?.sql ?? '', STATEMENT_SHOWN_MAX)
-    const where = placeOf({ name, lines: loaded.lines }, change.stepIndex)
-    emitSubjectNote(run, `${where} ${speedText(change)}: ${text}`)
+    const where = formatStepLocation({ name, lines: loaded.lines }, change.stepIndex)
+    emitSubjectNote(run, `${where} ${formatSpeedChange(change)}: ${text}`)
   }
 }
 
-function placeOf({ name, lines }: FileLines, step: number): string {
+function formatStepLocation({ name, lines }: FileLines, step: number): string {
   const line = lines?.[step]
   return line === undefined ? name : `${name}:${line}`
 }
 
 /** Example: `takes 4.1 times as long: 12 ms became 49 ms`. */
-function speedText({ referenceMs, subjectMs }: SpeedChange): string {
+function formatSpeedChange({ referenceMs, subjectMs }: SpeedChange): string {
   const isSlower = subjectMs > referenceMs
   const factor = isSlower ? subjectMs / referenceMs : referenceMs / subjectMs
   const change = `${referenceMs.toFixed(1)} ms → ${subjectMs.toFixed(1)} ms`

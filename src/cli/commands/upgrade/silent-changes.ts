@@ -33,7 +33,7 @@ const SILENT_CHANGES: readonly SilentChange[] = [
   },
 ]
 
-export function silentChangesBetween(
+export function listSilentChangesBetween(
   from: string | undefined,
   to: string | undefined,
 ): readonly SilentChange[] {

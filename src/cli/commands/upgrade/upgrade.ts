@@ -1,7 +1,7 @@
-import { duckdbTarget } from '../../../config/target-spec.js'
+import { toDuckDBTargetName } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
-import { noteLine } from '../../output/lines.js'
-import { bundledVersion } from '../../sides/own-version.js'
+import { printStderrLine } from '../../output/lines.js'
+import { getBundledDuckDBVersion } from '../../sides/own-version.js'
 import type { GivenFlags } from '../flags.js'
 import { withVersionFlagNames } from './own-flags.js'
 
@@ -9,7 +9,7 @@ import { withVersionFlagNames } from './own-flags.js'
  * `goldeneye upgrade [file...]`: replays files, or runs generated cases, on two DuckDB versions.
  * Returns the exit code.
  */
-export async function upgrade(
+export async function runUpgradeCommand(
   files: readonly string[],
   { from, to = '', duration, seed, speed = true, ...flags }: GivenFlags,
 ): Promise<number> {
@@ -19,11 +19,11 @@ export async function upgrade(
       'Pass a version, or omit --from.',
     )
   const sides = {
-    reference: from === undefined ? 'duckdb' : duckdbTarget(from),
-    subject: duckdbTarget(to),
+    reference: from === undefined ? 'duckdb' : toDuckDBTargetName(from),
+    subject: toDuckDBTargetName(to),
   }
   if (files.length === 0) {
-    const { run } = await import('../run/run.js')
+    const { runCampaignCommand: run } = await import('../run/run.js')
     const search = { ...(duration && { duration }), ...(seed && { seed }) }
     return runOnVersions(sides, () => run({ ...flags, ...sides, ...search }))
   }
@@ -33,7 +33,7 @@ export async function upgrade(
       `${unused} applies only to generated queries, but files were given`,
       'Omit either the flag or the files.',
     )
-  const { replay } = await import('../replay/replay.js')
+  const { runReplayCommand: replay } = await import('../replay/replay.js')
   return runOnVersions(sides, () => replay(files, { ...flags, ...sides }, { upgrade: { speed } }))
 }
 
@@ -46,12 +46,12 @@ async function runOnVersions(
   compare: () => Promise<number>,
 ): Promise<number> {
   const exitCode = await withVersionFlagNames(compare)
-  const version = versionOf(reference)
-  if (version !== undefined && version === versionOf(subject))
-    noteLine(`both sides were DuckDB ${version}, so no version difference could be detected`)
+  const version = resolveDuckDBVersion(reference)
+  if (version !== undefined && version === resolveDuckDBVersion(subject))
+    printStderrLine(`both sides were DuckDB ${version}, so no version difference could be detected`)
   return exitCode
 }
 
-function versionOf(target: string): string | undefined {
-  return target === 'duckdb' ? bundledVersion() : /^duckdb@([\d.]+)$/.exec(target)?.[1]
+function resolveDuckDBVersion(target: string): string | undefined {
+  return target === 'duckdb' ? getBundledDuckDBVersion() : /^duckdb@([\d.]+)$/.exec(target)?.[1]
 }

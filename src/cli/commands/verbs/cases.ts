@@ -78,8 +78,8 @@ export const RUN: Subcommands = {
       const asked = { ...options, workload: [...workloads, ...(options.workload ?? [])] }
       if (options.lastFailed)
         return (await import('../replay/last-failed.js')).replayLastFailed(asked)
-      if (options.dryRun) return (await import('../run/dry-run.js')).dryRun(asked)
-      return (await import('../run/run.js')).run(asked)
+      if (options.dryRun) return (await import('../run/dry-run.js')).printDryRun(asked)
+      return (await import('../run/run.js')).runCampaignCommand(asked)
     },
   },
 }
@@ -104,7 +104,8 @@ export const CASES: Subcommands = {
       ...KNOWN,
       ...OUTPUT,
     },
-    run: async (files, options) => (await import('../replay/replay.js')).replay(files, options),
+    run: async (files, options) =>
+      (await import('../replay/replay.js')).runReplayCommand(files, options),
   },
   upgrade: {
     says: 'show how a different DuckDB version changes the results of your queries',
@@ -129,7 +130,8 @@ export const CASES: Subcommands = {
       ...KNOWN,
       ...OUTPUT,
     },
-    run: async (files, options) => (await import('../upgrade/upgrade.js')).upgrade(files, options),
+    run: async (files, options) =>
+      (await import('../upgrade/upgrade.js')).runUpgradeCommand(files, options),
   },
   bisect: {
     says: 'find the first DuckDB version that returns a different result',
@@ -145,7 +147,7 @@ export const CASES: Subcommands = {
     },
     run: async (word, options) => {
       const { withVersionFlagNames: inOwnFlags } = await import('../upgrade/own-flags.js')
-      const { bisect } = await import('../bisect/bisect.js')
+      const { runBisectCommand: bisect } = await import('../bisect/bisect.js')
       return inOwnFlags(() => bisect(word, options))
     },
   },
@@ -159,7 +161,7 @@ export const CASES: Subcommands = {
       ...PROXY_FLAGS,
       '--out <file>': 'write the trace to this file (default: recorded-<time>.jsonl)',
     },
-    run: async (options) => (await import('../record/record.js')).record(options),
+    run: async (options) => (await import('../record/record.js')).runRecordCommand(options),
   },
   shadow: {
     says: "mirror an application's live traffic to a candidate server, and compare the results",
@@ -186,7 +188,7 @@ export const CASES: Subcommands = {
       ...KNOWN,
       ...OUTPUT,
     },
-    run: async (options) => (await import('../shadow/shadow.js')).shadow(options),
+    run: async (options) => (await import('../shadow/shadow.js')).runShadowCommand(options),
   },
   reduce: {
     says: 'reduce a case to a minimal one that reproduces the same mismatch',
@@ -210,7 +212,8 @@ export const CASES: Subcommands = {
       ...QUIET,
       ...ANONYMISE,
     },
-    run: async (file, options) => (await import('../reduce/reduce.js')).reduce(file, options),
+    run: async (file, options) =>
+      (await import('../reduce/reduce.js')).runReduceCommand(file, options),
   },
   export: {
     says: 'convert a case to SQL, a DuckDB test, a script, a bug report or a token',

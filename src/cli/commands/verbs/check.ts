@@ -36,6 +36,6 @@ export const CHECK: Subcommands = {
       '--seed <number>': 'generate the cases from this seed (default: 1)',
       ...OUTPUT,
     },
-    run: async (options) => (await import('../check/check.js')).check(options),
+    run: async (options) => (await import('../check/check.js')).runCheckCommand(options),
   },
 }

@@ -35,7 +35,7 @@ export const COLLECTIONS: Subcommands = {
       ...CONFIG,
     },
     run: async (word, options) =>
-      (await import('../corpus/corpus-add.js')).corpusAdd(word, options),
+      (await import('../corpus/corpus-add.js')).runCorpusAddCommand(word, options),
   },
   'corpus check': {
     says: 'replay the corpus, and fail if a seed or regression case has a mismatch',
@@ -48,7 +48,7 @@ export const COLLECTIONS: Subcommands = {
       ...OUTPUT,
     },
     run: async (names, options) =>
-      (await import('../corpus/corpus-check.js')).corpusCheck(names, options),
+      (await import('../corpus/corpus-check.js')).runCorpusCheckCommand(names, options),
   },
   'corpus list': {
     says: 'list the cases in the corpus, without connecting to a database',
@@ -58,7 +58,7 @@ export const COLLECTIONS: Subcommands = {
       ...JSON_TEXT,
     },
     run: async (names, options) =>
-      (await import('../corpus/corpus-list.js')).corpusList(names, options),
+      (await import('../corpus/corpus-list.js')).runCorpusListCommand(names, options),
   },
   'corpus minimize': {
     says: 'find the cheapest set of cases that covers every feature of the corpus; changes nothing by default',
@@ -79,7 +79,7 @@ export const COLLECTIONS: Subcommands = {
       ...QUIET,
     },
     run: async (folders, options) =>
-      (await import('../minimize/corpus-minimize.js')).corpusMinimize(folders, options),
+      (await import('../minimize/corpus-minimize.js')).runCorpusMinimizeCommand(folders, options),
   },
   known: { says: 'manage known differences: add, list and check' },
   'known add': {
@@ -104,7 +104,7 @@ export const COLLECTIONS: Subcommands = {
       ...TIMEOUT,
     },
     run: async (words, options) =>
-      (await import('../known/known-add.js')).knownAddAll(words, options),
+      (await import('../known/known-add.js')).addKnownDifferences(words, options),
   },
   'known list': {
     says: 'list the known differences, without connecting to a database',
@@ -113,7 +113,7 @@ export const COLLECTIONS: Subcommands = {
       ...JSON_TEXT,
       ...CONFIG,
     },
-    run: async (options) => (await import('../known/known-list.js')).knownList(options),
+    run: async (options) => (await import('../known/known-list.js')).runKnownListCommand(options),
   },
   'known check': {
     says: 'find known differences that are stale, expired, unused, too broad, or cannot run on the subject',
@@ -128,6 +128,6 @@ export const COLLECTIONS: Subcommands = {
       ...TARGETS,
       ...TIMEOUT,
     },
-    run: async (options) => (await import('../known/known-check.js')).knownCheck(options),
+    run: async (options) => (await import('../known/known-check.js')).runKnownCheckCommand(options),
   },
 }

@@ -12,7 +12,7 @@ const INIT: Subcommands = {
       '--subject <url>': 'test this server, such as postgres://me@host:5432/db (required)',
       '--wait <time>': 'wait this long for the server to accept connections (default: 0s)',
     },
-    run: async (options) => (await import('../init/init.js')).init(options),
+    run: async (options) => (await import('../init/init.js')).runInitCommand(options),
   },
 }
 
@@ -34,12 +34,13 @@ const OTHERS: Subcommands = {
       ...WAIT,
       ...REPORTS,
     },
-    run: async (groups, options) => (await import('../gate/gate.js')).gate(groups, options),
+    run: async (groups, options) =>
+      (await import('../gate/gate.js')).runGateCommand(groups, options),
   },
   report: {
     says: 'regenerate the reports of a run from its event log',
     takes: { '[run]': { says: 'the folder of the run', usual: 'reports/latest' } },
-    run: async (folder) => (await import('../report/report.js')).report(folder),
+    run: async (folder) => (await import('../report/report.js')).runReportCommand(folder),
   },
   'report history': {
     says: 'summarize many runs on one page: new, disappeared and flaky findings, speed and coverage',
@@ -63,7 +64,7 @@ const OTHERS: Subcommands = {
     says: 'list the available workloads, oracles, mutants, profiles, types, features or invariants',
     takes: { '[what]': 'workloads | oracles | mutants | profiles | types | features | invariants' },
     flags: JSON_TEXT,
-    run: async (what, options) => (await import('../list.js')).list(what, options),
+    run: async (what, options) => (await import('../list.js')).runListCommand(what, options),
   },
   lab: {
     says: 'start or stop a local test cluster, or inject faults into its nodes',
@@ -81,7 +82,8 @@ const OTHERS: Subcommands = {
       },
       '--json': 'print JSON (status only)',
     },
-    run: async (action, node, options) => (await import('../lab.js')).lab(action, node, options),
+    run: async (action, node, options) =>
+      (await import('../lab.js')).runLabCommand(action, node, options),
   },
   clean: {
     says: 'remove the objects that killed runs left on a server',
@@ -95,7 +97,7 @@ const OTHERS: Subcommands = {
       ...EXTENSIONS,
       ...CONFIG,
     },
-    run: async (options) => (await import('../clean.js')).clean(options),
+    run: async (options) => (await import('../clean.js')).runCleanCommand(options),
   },
 }
 

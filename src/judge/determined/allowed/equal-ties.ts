@@ -1,8 +1,8 @@
 import type { Rows } from '../../../model/outcome.js'
 import type { QueryShape } from '../query-shape.js'
-import { closingOf, type PlacedToken } from '../query-tokens.js'
+import { findClosingBracket, type PlacedToken } from '../query-tokens.js'
 import { findUnorderedCalls, findWindowAfter } from '../unordered-calls.js'
-import { textOf } from './query-text.js'
+import { sliceTokenText } from './query-text.js'
 import { ALLOWED_ROWS_MAX, type AskReference } from './ties.js'
 
 type Tokens = readonly PlacedToken[]
@@ -38,12 +38,12 @@ export async function hasOnlyEqualTies(
 function buildProbe(sql: string, item: Tokens): string | undefined {
   const [call, ...others] = findUnorderedCalls(item, () => false)
   if (call?.kind !== 'window' || !call.isWhole || others.length > 0) return undefined
-  const close = closingOf(item, 1)
+  const close = findClosingBracket(item, 1)
   const window = findWindowAfter(item, close)
   const keys = window?.specification && readSortKeys(sql, window.specification)
   const [first, last] = [item[0], window && item[window.end]]
   if (!keys || !first || !last || item[close + 1]?.word !== 'OVER') return undefined
-  const inputs = textOf(sql, item.slice(2, close)).replace(
+  const inputs = sliceTokenText(sql, item.slice(2, close)).replace(
     /^\*$|^DISTINCT\b|\b(?:IGNORE|RESPECT)\s+NULLS$/gi,
     '',
   )
@@ -65,5 +65,5 @@ function readSortKeys(sql: string, tokens: Tokens): readonly string[] | undefine
   const frame = clauses.flatMap((clause) => (isList(clause) ? [] : clause.slice(1)))
   if (!frame.every(({ kind, word }) => kind === 'number' || FRAME_WORDS.test(word)))
     return undefined
-  return clauses.filter(isList).map((clause) => textOf(sql, clause.slice(2)))
+  return clauses.filter(isList).map((clause) => sliceTokenText(sql, clause.slice(2)))
 }

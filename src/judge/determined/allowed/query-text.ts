@@ -1,18 +1,18 @@
 import type { Rows } from '../../../model/outcome.js'
-import { columnOf, withoutDirection } from '../order-keys.js'
+import { resolveResultColumn, stripSortDirection } from '../order-keys.js'
 import type { QueryShape } from '../query-shape.js'
-import { closingOf, nameOf, type PlacedToken } from '../query-tokens.js'
-import { itemNames } from '../select-items.js'
+import { findClosingBracket, normalizeIdentifier, type PlacedToken } from '../query-tokens.js'
+import { getPlainColumnName } from '../select-items.js'
 
 type Tokens = readonly PlacedToken[]
 
 /** Returns the source text of consecutive tokens, or an empty string if there are none. */
-export function textOf(sql: string, tokens: Tokens): string {
+export function sliceTokenText(sql: string, tokens: Tokens): string {
   const [first, last] = [tokens[0], tokens.at(-1)]
-  return first && last ? sql.slice(first.start, endOf(last)) : ''
+  return first && last ? sql.slice(first.start, getTokenEnd(last)) : ''
 }
 
-function endOf({ start, text }: PlacedToken): number {
+function getTokenEnd({ start, text }: PlacedToken): number {
   return start + text.length
 }
 
@@ -27,7 +27,7 @@ export interface Subquery {
  * Strips DISTINCT ON, ORDER BY and LIMIT from a query and exposes their terms as columns. Returns
  * undefined if that would change its meaning.
  */
-export function asSubquery(
+export function buildUnlimitedSubquery(
   sql: string,
   shape: QueryShape,
   { reference, terms }: { readonly reference: Rows; readonly terms: readonly Tokens[] },
@@ -35,11 +35,11 @@ export function asSubquery(
   const hidden: string[] = []
   const width = reference.columns.length
   const names = terms.map((term) => {
-    const plain = withoutDirection(term)
-    const column = columnOf(plain, shape, reference)
-    if (column === undefined) hidden.push(textOf(sql, plain))
+    const plain = stripSortDirection(term)
+    const column = resolveResultColumn(plain, shape, reference)
+    if (column === undefined) hidden.push(sliceTokenText(sql, plain))
     const place = column ?? width + hidden.length - 1
-    return `c${place + 1} ${textOf(sql, term.slice(plain.length))}`.trim()
+    return `c${place + 1} ${sliceTokenText(sql, term.slice(plain.length))}`.trim()
   })
   if (hidden.length > 0 && !canAddColumns(sql, shape, terms)) return undefined
   const columns = Array.from({ length: width + hidden.length }, (_, at) => `c${at + 1}`)
@@ -55,9 +55,9 @@ function buildSubqueryBody(sql: string, shape: QueryShape, hidden: readonly stri
   const { tokens } = shape
   const start = tokens[0]?.start ?? 0
   const end = startOfTail(shape) ?? sql.length
-  const on = typeof shape.distinct === 'string' ? undefined : distinctOnOf(shape)
+  const on = typeof shape.distinct === 'string' ? undefined : findDistinctOnRange(shape)
   const last = shape.arms[0]?.at(-1)?.at(-1)
-  const items = hidden.length > 0 && last ? endOf(last) : end
+  const items = hidden.length > 0 && last ? getTokenEnd(last) : end
   const before = on ? sql.slice(start, on.from) + sql.slice(on.to, items) : sql.slice(start, items)
   const added = hidden.map((term) => `, (${term})`).join('')
   return `${before}${added}${sql.slice(items, end)}`
@@ -68,17 +68,17 @@ function startOfTail({ tokens, order, limit }: QueryShape): number | undefined {
   const by = first ? tokens.indexOf(first) : -1
   const starts = [tokens[by - 2]?.start, limit?.tokens[0]?.start].filter((at) => at !== undefined)
   const last = tokens.at(-1)
-  return starts.length > 0 ? Math.min(...starts) : last && endOf(last)
+  return starts.length > 0 ? Math.min(...starts) : last && getTokenEnd(last)
 }
 
-function distinctOnOf({ tokens }: QueryShape) {
+function findDistinctOnRange({ tokens }: QueryShape) {
   const top = tokens[0]?.depth
   const at = tokens.findIndex(
     ({ word, depth }, index) =>
       word === 'DISTINCT' && depth === top && tokens[index + 1]?.word === 'ON',
   )
-  const close = tokens[closingOf(tokens, at + 2)]
-  return { from: tokens[at]?.start ?? 0, to: close ? endOf(close) : 0 }
+  const close = tokens[findClosingBracket(tokens, at + 2)]
+  return { from: tokens[at]?.start ?? 0, to: close ? getTokenEnd(close) : 0 }
 }
 
 /**
@@ -94,9 +94,11 @@ function canAddColumns(sql: string, shape: QueryShape, terms: readonly Tokens[])
     return false
   }
   const aliases = new Set(
-    items.flatMap((item) => (itemNames(item) === undefined ? [nameOf(item.at(-1))] : [])),
+    items.flatMap((item) =>
+      getPlainColumnName(item) === undefined ? [normalizeIdentifier(item.at(-1))] : [],
+    ),
   )
-  return terms.every((term) => term.every((token) => !aliases.has(nameOf(token))))
+  return terms.every((term) => term.every((token) => !aliases.has(normalizeIdentifier(token))))
 }
 
 function isAfterBy(tokens: Tokens, at: number): boolean {

@@ -3,8 +3,8 @@ import { groupBy } from '../../../model/group-by.js'
 import type { Row, Rows } from '../../../model/outcome.js'
 import { orderKeys } from '../order-keys.js'
 import type { QueryShape } from '../query-shape.js'
-import { sortKeys, tieGroups } from '../tie-groups.js'
-import { asSubquery } from './query-text.js'
+import { findTieGroups, sortKeys } from '../tie-groups.js'
+import { buildUnlimitedSubquery } from './query-text.js'
 
 /** Runs a query on the reference. Returns undefined if it does not return rows. */
 export type AskReference = (sql: string) => Promise<Rows | undefined>
@@ -32,7 +32,7 @@ export async function fetchRowsAroundLimit(
   if (offset === undefined || last > ALLOWED_ROWS_MAX) return undefined
   if (await isBetweenTies(cut, offset, ask)) return groupResultTies(cut)
   const terms = isOrderByAll(shape) ? [] : (shape.order ?? [])
-  const from = asSubquery(sql, shape, { reference, terms })
+  const from = buildUnlimitedSubquery(sql, shape, { reference, terms })
   if (!from) return undefined
   const all = reference.columns.map((_, at) => `c${at + 1}`)
   const order = isOrderByAll(shape) ? all : from.terms
@@ -42,7 +42,7 @@ export async function fetchRowsAroundLimit(
       `WHERE goldeneye_rank <= ${last} ORDER BY goldeneye_rank LIMIT ${ALLOWED_ROWS_MAX + 1}`,
   )
   if (!answer || answer.rows.length > ALLOWED_ROWS_MAX) return undefined
-  return partsByRank(answer.rows, { offset, reference })
+  return groupRowsByRank(answer.rows, { offset, reference })
 }
 
 /** Also true for `ORDER BY ALL DESC`, because the direction does not affect ties. */
@@ -71,12 +71,12 @@ async function isBetweenTies({ sql, shape, reference }: Cut, offset: number, ask
 
 /** Groups the result's own rows. No tie group is split, so the result contains each group completely. */
 function groupResultTies({ shape, reference }: Cut): readonly AllowedPart[] {
-  const groups = tieGroups(reference, orderKeys(shape, reference)?.keys ?? [])
+  const groups = findTieGroups(reference, orderKeys(shape, reference)?.keys ?? [])
   return groups.map(({ from, to }) => ({ from, to, rows: reference.rows.slice(from, to) }))
 }
 
 /** Groups rows by their rank, which is the one-based position of the first row of their tie group. */
-function partsByRank(
+function groupRowsByRank(
   rows: readonly Row[],
   { offset, reference }: { readonly offset: number; readonly reference: Rows },
 ): readonly AllowedPart[] {
@@ -95,7 +95,10 @@ export async function fetchDistinctOnCandidates(
 ): Promise<readonly AllowedPart[] | undefined> {
   if (typeof shape.distinct === 'string') return undefined
   const { on } = shape.distinct
-  const from = asSubquery(sql, shape, { reference, terms: [...on, ...(shape.order ?? [])] })
+  const from = buildUnlimitedSubquery(sql, shape, {
+    reference,
+    terms: [...on, ...(shape.order ?? [])],
+  })
   if (!from || isOrderByAll(shape)) return undefined
   const [groups, order] = [from.terms.slice(0, on.length), from.terms.slice(on.length)]
   const by = order.length > 0 ? ` ORDER BY ${order.join(', ')}` : ''

@@ -1,7 +1,7 @@
 import { CHOOSING_ANY } from '../function-classes.js'
-import { closingOf, type PlacedToken, splitAtCommas } from '../query-tokens.js'
+import { findClosingBracket, type PlacedToken, splitAtCommas } from '../query-tokens.js'
 import { findWindowAfter } from '../unordered-calls.js'
-import { textOf } from './query-text.js'
+import { sliceTokenText } from './query-text.js'
 
 type Tokens = readonly PlacedToken[]
 
@@ -19,20 +19,25 @@ export interface ValueList {
 export function buildValueList(sql: string, item: Tokens): ValueList | undefined {
   const name = item[0]?.text.toLowerCase() ?? ''
   if (item[1]?.text !== '(') return undefined
-  const close = closingOf(item, 1)
+  const close = findClosingBracket(item, 1)
   const window = findWindowAfter(item, close)
   if (window) {
     if (name !== 'row_number' || !window.specification) return undefined
     const call = item.slice(0, window.end + 1)
-    return { sql: rowNumbers(textOf(sql, window.specification)), call, isNumbering: true }
+    return {
+      sql: buildRowNumberRangeSql(sliceTokenText(sql, window.specification)),
+      call,
+      isNumbering: true,
+    }
   }
   const inside = item.slice(2, close)
   if (inside.some(({ word }) => word === 'ORDER' || word === 'DISTINCT')) return undefined
-  const filter = item[close + 1]?.word === 'FILTER' ? closingOf(item, close + 2) : undefined
-  const condition = filter === undefined ? '' : textOf(sql, item.slice(close + 4, filter))
-  const values = splitAtCommas(inside).map((argument) => textOf(sql, argument))
+  const filter =
+    item[close + 1]?.word === 'FILTER' ? findClosingBracket(item, close + 2) : undefined
+  const condition = filter === undefined ? '' : sliceTokenText(sql, item.slice(close + 4, filter))
+  const values = splitAtCommas(inside).map((argument) => sliceTokenText(sql, argument))
   const list = buildListExpression(name, values, condition)
-  const size = `count(*)${where([condition])}`
+  const size = `count(*)${printFilterClause([condition])}`
   if (list === undefined) return undefined
   return { sql: list, call: item.slice(0, (filter ?? close) + 1), size }
 }
@@ -46,26 +51,32 @@ function buildListExpression(
   const isExtreme = /^arg_?(min|max)(_null)?$|^(min|max)_by$/.test(name)
   if (isExtreme && values.length === 2) {
     const isNullKept = name.endsWith('_null')
-    const rows = where([condition, notNull(key), isNullKept ? '' : notNull(value)])
-    return valuesAtExtreme(/min/.test(name) ? 'min' : 'max', { value, key, rows })
+    const rows = printFilterClause([
+      condition,
+      printIsNotNull(key),
+      isNullKept ? '' : printIsNotNull(value),
+    ])
+    return buildValuesAtExtremeSql(/min/.test(name) ? 'min' : 'max', { value, key, rows })
   }
   if (values.length !== 1) return undefined
-  const known = where([condition, notNull(value)])
+  const known = printFilterClause([condition, printIsNotNull(value)])
   if (name === 'any_value') return `list(DISTINCT ${value})${known}`
-  if (name === 'mode') return mostFrequent(`histogram(${value})${known}`)
-  return CHOOSING_ANY.has(name) ? `list(DISTINCT ${value})${where([condition])}` : undefined
+  if (name === 'mode') return buildMostFrequentSql(`histogram(${value})${known}`)
+  return CHOOSING_ANY.has(name)
+    ? `list(DISTINCT ${value})${printFilterClause([condition])}`
+    : undefined
 }
 
-function notNull(value: string): string {
+function printIsNotNull(value: string): string {
   return `${value} IS NOT NULL`
 }
 
-function where(conditions: readonly string[]): string {
+function printFilterClause(conditions: readonly string[]): string {
   const given = conditions.filter((one) => one !== '').map((one) => `(${one})`)
   return given.length > 0 ? ` FILTER (WHERE ${given.join(' AND ')})` : ''
 }
 
-function valuesAtExtreme(
+function buildValuesAtExtremeSql(
   extreme: 'min' | 'max',
   { value, key, rows }: { readonly value: string; readonly key: string; readonly rows: string },
 ): string {
@@ -74,7 +85,7 @@ function valuesAtExtreme(
   return `list_transform(${best}, lambda p: p.v)`
 }
 
-function mostFrequent(histogram: string): string {
+function buildMostFrequentSql(histogram: string): string {
   const most = `list_max(map_values(${histogram}))`
   const entries = `list_filter(map_entries(${histogram}), lambda e: e.value = ${most})`
   return `list_transform(${entries}, lambda e: e.key)`
@@ -84,7 +95,7 @@ function mostFrequent(histogram: string): string {
  * Tied rows may get any number in their group's range, which starts at their rank and has one
  * number per tied row.
  */
-function rowNumbers(specification: string): string {
+function buildRowNumberRangeSql(specification: string): string {
   const peers = `count(*) OVER (${specification} RANGE BETWEEN CURRENT ROW AND CURRENT ROW)`
   const rank = `rank() OVER (${specification})`
   return `range(${rank}, ${rank} + ${peers})`

@@ -2,7 +2,7 @@ import type { AllowedValues } from '../../../model/allowed-rows.js'
 import type { Rows } from '../../../model/outcome.js'
 import { MATCHED_ROWS_MAX } from '../../rows/row-match.js'
 import type { QueryShape } from '../query-shape.js'
-import { columnsOfItems } from '../select-items.js'
+import { mapItemsToColumns } from '../select-items.js'
 import { ALLOWED_ROWS_MAX, type AskReference } from './ties.js'
 import { buildValueList, type ValueList } from './value-lists.js'
 
@@ -22,14 +22,14 @@ export async function fetchAllowedValues(
   const [items] = shape.arms
   const isPlain = shape.arms.length === 1 && !shape.limit && shape.distinct === 'no'
   if (!items || !isPlain || reference.rows.length > MATCHED_ROWS_MAX) return undefined
-  const places = columnsOfItems(items, reference.columns.length)
+  const places = mapItemsToColumns(items, reference.columns.length)
   const listed = items.flatMap((item, at): readonly ListedColumn[] => {
     const [index, ...more] = places?.[at] ?? []
     const list = index !== undefined && loose.has(index) ? buildValueList(sql, item) : undefined
     return list && index !== undefined && more.length === 0 ? [{ ...list, index }] : []
   })
   if (listed.length === 0) return undefined
-  const body = withoutOrder(sql, shape)
+  const body = stripOrderBy(sql, shape)
   if (!(await isAffordable(body, listed, ask))) return undefined
   const answer = await ask(replaceCalls(body, listed, ({ sql: list }) => list))
   if (!answer || answer.rows.length !== reference.rows.length) return undefined
@@ -42,7 +42,7 @@ export async function fetchAllowedValues(
 }
 
 /** Strips ORDER BY, which could name a replaced column. The rows are compared as a multiset here anyway. */
-function withoutOrder(sql: string, { tokens, order }: QueryShape): string {
+function stripOrderBy(sql: string, { tokens, order }: QueryShape): string {
   const [first] = order?.[0] ?? []
   const by = first ? tokens[tokens.indexOf(first) - 2] : undefined
   const [start, last] = [tokens[0]?.start ?? 0, tokens.at(-1)]

@@ -1,16 +1,16 @@
-import { OID, pgTypeOf } from '../../../types/sql-types.js'
-import { pgArrayText } from '../../../values/postgres/pg-array-text.js'
+import { findPgTypeByOid, OID } from '../../../types/sql-types.js'
+import { formatPgArray } from '../../../values/postgres/pg-array-text.js'
 import { readBinaryArray } from '../../../values/postgres/pg-binary-array.js'
 import { BINARY } from '../../../values/postgres/pg-binary-scalars.js'
 import { duckTypeOfOid } from '../../../values/postgres/wire-canonical.js'
 import { ProtocolError } from '../../../wire/server/protocol-error.js'
-import { wireType } from './wire-type.js'
+import { toWireType } from './wire-type.js'
 
 /**
  * The DuckDB type for a declared OID. Undefined if there is no equivalent, and for numeric (see
  * numericType).
  */
-export function declaredType(oid: number): string | undefined {
+export function getDuckDBTypeForOid(oid: number): string | undefined {
   return duckTypeOfOid(oid)?.name
 }
 
@@ -18,16 +18,16 @@ export function declaredType(oid: number): string | undefined {
  * The OID of a DuckDB type in ParameterDescription. A type that DuckDB could not infer is reported
  * as text.
  */
-export function parameterOid(duckdbType: string): number {
-  return duckdbType === 'UNKNOWN' ? OID.text : wireType(duckdbType).oid
+export function getParameterOid(duckdbType: string): number {
+  return duckdbType === 'UNKNOWN' ? OID.text : toWireType(duckdbType).oid
 }
 
 /** Converts a binary value of type `oid` to PostgreSQL's text format. */
-export function binaryParameter(bytes: Buffer, oid: number): string {
-  const { kind, isArray } = pgTypeOf(oid) ?? { kind: 'text', isArray: false }
+export function decodeBinaryParameter(bytes: Buffer, oid: number): string {
+  const { kind, isArray } = findPgTypeByOid(oid) ?? { kind: 'text', isArray: false }
   const cell = bytes.toString('latin1')
   const elements = isArray ? readBinaryArray(cell, kind) : undefined
-  const text = isArray ? elements && pgArrayText(elements) : BINARY[kind](cell, 0, cell.length)
+  const text = isArray ? elements && formatPgArray(elements) : BINARY[kind](cell, 0, cell.length)
   if (text !== undefined) return text
   throw new ProtocolError('incorrect binary data format in bind parameter', '22P03', false)
 }
@@ -36,16 +36,16 @@ const DECIMAL_DIGITS_MAX = 38
 const HUGEINT_MAX = 1n << 127n
 
 /** The narrowest type that holds a numeric exactly: HUGEINT, UHUGEINT, BIGNUM or DECIMAL; DOUBLE if none does. */
-export function numericType(text: string): string {
+export function chooseNumericType(text: string): string {
   const [, whole = '', fraction] = /^\s*[+-]?(\d*)(?:\.(\d*))?\s*$/.exec(text) ?? []
   if (whole === '' && !fraction) return 'DOUBLE'
-  if (fraction === undefined) return integerType(BigInt(text.trim()))
+  if (fraction === undefined) return chooseIntegerType(BigInt(text.trim()))
   const width = whole.replace(/^0+/, '').length + fraction.length
   if (width > DECIMAL_DIGITS_MAX) return 'DOUBLE'
   return `DECIMAL(${Math.max(width, 1)},${fraction.length})`
 }
 
-function integerType(value: bigint): string {
+function chooseIntegerType(value: bigint): string {
   if (value >= -HUGEINT_MAX && value < HUGEINT_MAX) return 'HUGEINT'
   return value > 0n && value < HUGEINT_MAX * 2n ? 'UHUGEINT' : 'BIGNUM'
 }

@@ -1,10 +1,10 @@
 import type { PgKind } from '../../../types/sql-types.js'
 import {
-  clockText,
-  floatText,
-  intervalParts,
+  formatFixedOrScientific,
+  formatIntervalTime,
+  parseCanonicalInterval,
+  shortenUtcOffset,
   trimFractionZeros,
-  withShortOffset,
 } from '../../../values/duckdb/duckdb-scalar-text.js'
 
 /**
@@ -13,27 +13,27 @@ import {
  */
 export const PG_TEXT: Readonly<Partial<Record<PgKind, (canonical: string) => string>>> = {
   bool: (cell) => cell.slice(0, 1),
-  float4: (cell) => numberText(cell, 5),
-  float8: (cell) => numberText(cell, 14),
+  float4: (cell) => formatPgFloat(cell, 5),
+  float8: (cell) => formatPgFloat(cell, 14),
   time: trimFractionZeros,
-  timetz: withShortOffset,
+  timetz: shortenUtcOffset,
   timestamp: trimFractionZeros,
   timestamptz: trimFractionZeros,
-  interval: intervalText,
+  interval: formatPgInterval,
 }
 
-function numberText(shortest: string, exponentMax: number): string {
+function formatPgFloat(shortest: string, exponentMax: number): string {
   if (shortest === 'nan') return 'NaN'
   if (shortest.endsWith('inf')) return shortest.replace('inf', 'Infinity')
-  return floatText(shortest, exponentMax)
+  return formatFixedOrScientific(shortest, exponentMax)
 }
 
 /**
  * Formats like `1 year 2 mons -3 days +04:05:06.789`. A positive part gets a sign if it follows a
  * negative one.
  */
-function intervalText(cell: string): string {
-  const [months, days, micros] = intervalParts(cell)
+function formatPgInterval(cell: string): string {
+  const [months, days, micros] = parseCanonicalInterval(cell)
   const parts: string[] = []
   let afterNegative = false
   const add = (count: number, unit: string) => {
@@ -46,6 +46,6 @@ function intervalText(cell: string): string {
   add(months % 12, 'mon')
   add(days, 'day')
   if (micros !== 0n || parts.length === 0)
-    parts.push((afterNegative && micros >= 0n ? '+' : '') + clockText(micros))
+    parts.push((afterNegative && micros >= 0n ? '+' : '') + formatIntervalTime(micros))
   return parts.join(' ')
 }

@@ -1,10 +1,10 @@
-import { type DuckType, parseDuckType, typeKey } from '../../../types/duck-type.js'
+import { type DuckType, getBaseTypeName, parseDuckType } from '../../../types/duck-type.js'
 import { COUNTERPARTS, OID, type PgKind } from '../../../types/sql-types.js'
-import { duckdbText } from '../../../values/duckdb/duckdb-text.js'
-import { fromDuckDB } from '../../../values/duckdb/from-duckdb.js'
-import { pgArrayText } from '../../../values/postgres/pg-array-text.js'
+import { formatAsDuckDBText } from '../../../values/duckdb/duckdb-text.js'
+import { canonicalizeDuckDBValue } from '../../../values/duckdb/from-duckdb.js'
+import { formatPgArray } from '../../../values/postgres/pg-array-text.js'
 import { BINARY_WRITERS } from '../../../values/postgres/pg-binary-writers.js'
-import { arrayOfBytes } from '../../../values/postgres/to-pg-binary.js'
+import { encodeBinaryArray } from '../../../values/postgres/to-pg-binary.js'
 import { EngineError } from '../../engine.js'
 import { PG_TEXT } from './pg-text.js'
 
@@ -20,10 +20,10 @@ export interface WireType {
 }
 
 /** The wire type of a DuckDB type. A type that PostgreSQL does not have is sent as text in DuckDB's own spelling. */
-export function wireType(duckdbType: string): WireType {
+export function toWireType(duckdbType: string): WireType {
   const type = parseDuckType(duckdbType)
   const isList = (type.id === 'LIST' || type.id === 'ARRAY') && isScalar(type.child)
-  return isList ? arrayType(type.child) : scalarType(type)
+  return isList ? buildArrayWireType(type.child) : buildScalarWireType(type)
 }
 
 function isScalar(type: DuckType): boolean {
@@ -35,19 +35,19 @@ const SIZES: Readonly<Partial<Record<PgKind, number>>> = {
   ...{ date: 4, time: 8, timetz: 12, timestamp: 8, timestamptz: 8, interval: 16 },
 }
 
-function counterpartOf(type: DuckType) {
-  return COUNTERPARTS.get(type.name === '"NULL"' ? 'INTEGER' : typeKey(type))
+function findPgCounterpart(type: DuckType) {
+  return COUNTERPARTS.get(type.name === '"NULL"' ? 'INTEGER' : getBaseTypeName(type))
 }
 
-function scalarType(type: DuckType): WireType {
-  const { kind, oid } = counterpartOf(type) ?? { kind: 'text', oid: OID.text }
+function buildScalarWireType(type: DuckType): WireType {
+  const { kind, oid } = findPgCounterpart(type) ?? { kind: 'text', oid: OID.text }
   const text = (value: unknown) =>
     kind === 'text'
-      ? (duckdbText(value, type) ?? '')
-      : (PG_TEXT[kind] ?? String)(fromDuckDB(value, type) ?? '')
+      ? (formatAsDuckDBText(value, type) ?? '')
+      : (PG_TEXT[kind] ?? String)(canonicalizeDuckDBValue(value, type) ?? '')
   const binary = (value: unknown) => {
     if (kind === 'text') return Buffer.from(text(value))
-    const bytes = BINARY_WRITERS[kind]?.(fromDuckDB(value, type) ?? '')
+    const bytes = BINARY_WRITERS[kind]?.(canonicalizeDuckDBValue(value, type) ?? '')
     if (bytes) return bytes
     const message = `Out of Range Error: ${type.name} is outside of what PostgreSQL's binary format holds`
     throw new EngineError(message, 'out-of-range', '22008')
@@ -57,17 +57,17 @@ function scalarType(type: DuckType): WireType {
   return { oid, size: SIZES[kind] ?? -1, modifier, text, binary }
 }
 
-function arrayType(child: DuckType): WireType {
-  const { oid, modifier, text, binary } = scalarType(child)
+function buildArrayWireType(child: DuckType): WireType {
+  const { oid, modifier, text, binary } = buildScalarWireType(child)
   const items = <T>(value: unknown, convert: (item: unknown) => T) =>
     (value as { readonly items: readonly unknown[] }).items.map((item) =>
       item === null || item === undefined ? null : convert(item),
     )
   return {
-    oid: counterpartOf(child)?.arrayOid ?? COUNTERPARTS.get('VARCHAR')?.arrayOid ?? 0,
+    oid: findPgCounterpart(child)?.arrayOid ?? COUNTERPARTS.get('VARCHAR')?.arrayOid ?? 0,
     size: -1,
     modifier,
-    text: (value) => pgArrayText(items(value, text)),
-    binary: (value) => arrayOfBytes(items(value, binary), oid),
+    text: (value) => formatPgArray(items(value, text)),
+    binary: (value) => encodeBinaryArray(items(value, binary), oid),
   }
 }

@@ -1,9 +1,16 @@
 import { clip } from '../../../model/clip.js'
 import { type CaseFaults, type Fault, formatFault } from '../../faults.js'
-import { visible } from '../../visible.js'
+import { escapeInvisible } from '../../visible.js'
 import { type Html, html } from '../template.js'
-import { chart, leftLabel, RIGHT_EDGE, type Scale, timeAxis, timeScale } from '../waits/axes.js'
-import { type Lane, type LaneSegment, nodeLanes, sessionLanes } from './lanes.js'
+import {
+  createTimeScale,
+  drawLeftAxisLabel,
+  drawTimeAxis,
+  RIGHT_EDGE,
+  renderChartSvg,
+  type Scale,
+} from '../waits/axes.js'
+import { buildNodeLanes, buildSessionLanes, type Lane, type LaneSegment } from './lanes.js'
 
 /** Bar styles in drawing order, so that rare states are on top. They differ in height as well as in color. */
 export const BAR_STYLES = {
@@ -32,23 +39,23 @@ const NAME_LENGTH_MAX = 9
  */
 export function drawFaultChart(one: CaseFaults): Html {
   const { faults, elapsedMs } = one
-  const [nodes, sessions] = [nodeLanes(one), sessionLanes(one)]
+  const [nodes, sessions] = [buildNodeLanes(one), buildSessionLanes(one)]
   const sessionHeight = Math.min(LANE_HEIGHT, SESSIONS_HEIGHT_MAX / sessions.length)
-  const marks = marksOf(faults, elapsedMs)
+  const marks = layOutFaultLabels(faults, elapsedMs)
   const top = (1 + Math.max(0, ...marks.map(({ row }) => row))) * ROW_HEIGHT
   const middle = top + nodes.length * LANE_HEIGHT
   const height = Math.ceil(middle + sessions.length * sessionHeight)
-  const x = timeScale(elapsedMs)
+  const x = createTimeScale(elapsedMs)
   const silences = new Map(faults.map(({ silence }) => [silence.atMs, silence.ms]))
   const label = 'Timeline of node states, writes per session and injected faults'
-  return chart(
+  return renderChartSvg(
     label,
     height,
     html`${[...silences].map(([atMs, ms]) => {
       const [from, to] = [x(atMs), x(ms === undefined ? elapsedMs : atMs + ms)]
       return html`<rect class="silent" x="${from}" y="${middle}" width="${to - from}" height="${height - middle}"/>`
     })}
-${timeAxis(elapsedMs, height)}
+${drawTimeAxis(elapsedMs, height)}
 ${drawLanes(nodes, { top, laneHeight: LANE_HEIGHT, x })}
 ${drawLanes(sessions, { top: middle, laneHeight: sessionHeight, x })}
 ${marks.map(({ text, at, row, side }) => {
@@ -72,10 +79,10 @@ function drawLanes(lanes: readonly Lane[], { top, laneHeight, x }: LaneLayout): 
     const y = Math.round(laneTop + laneHeight * BAR_Y)
     const wordY = Math.round(laneTop + laneHeight * WORD_Y)
     const said = laneHeight === LANE_HEIGHT ? placeLabels(stretches, x) : []
-    return html`${at % labelEvery === 0 && leftLabel(y, clip(visible(name), NAME_LENGTH_MAX))}
+    return html`${at % labelEvery === 0 && drawLeftAxisLabel(y, clip(escapeInvisible(name), NAME_LENGTH_MAX))}
 ${drawBars(stretches, { y, x, laneHeight })}
 ${said.map((word) => html`<text x="${word.at}" y="${wordY}">${word.text}</text>`)}
-<rect class="lane" x="0" y="${laneTop}" width="100%" height="${laneHeight}"><title>${visible(title)}</title></rect>
+<rect class="lane" x="0" y="${laneTop}" width="100%" height="${laneHeight}"><title>${escapeInvisible(title)}</title></rect>
 `
   })
 }
@@ -106,7 +113,7 @@ function placeLabels(stretches: readonly LaneSegment[], x: Scale) {
   const shown: { readonly text: string; readonly at: number }[] = []
   for (const { word, fromMs } of stretches.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const last = shown.at(-1)
-    const text = visible(word)
+    const text = escapeInvisible(word)
     const at = Math.min(x(fromMs) + 3, RIGHT_EDGE - text.length * LETTER_WIDTH)
     const endOfLast = last ? last.at + (last.text.length + 1) * LETTER_WIDTH : 0
     if (text !== '' && text !== last?.text && at >= endOfLast) shown.push({ text, at })
@@ -115,10 +122,10 @@ function placeLabels(stretches: readonly LaneSegment[], x: Scale) {
 }
 
 /** Assigns each fault label to a row, so that labels do not overlap. */
-function marksOf(faults: readonly Fault[], elapsedMs: number) {
+function layOutFaultLabels(faults: readonly Fault[], elapsedMs: number) {
   const ends: number[] = []
   return faults.map((fault) => {
-    const at = timeScale(elapsedMs)(fault.atMs)
+    const at = createTimeScale(elapsedMs)(fault.atMs)
     const text = formatFault(fault)
     const width = (text.length + 1) * LETTER_WIDTH
     const side = at + width > RIGHT_EDGE ? 'end' : 'start'

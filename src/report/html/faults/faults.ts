@@ -1,7 +1,13 @@
-import { type CaseFaults, faultTable, formatLostWrites } from '../../faults.js'
-import { plural } from '../../numbers.js'
+import { buildFaultTable, type CaseFaults, formatLostWrites } from '../../faults.js'
+import { pluralize } from '../../numbers.js'
 import type { RunSummary } from '../../summary.js'
-import { card, details, section, table, visibleHtml } from '../parts.js'
+import {
+  renderCard,
+  renderCollapsible,
+  renderEscapedLine,
+  renderSection,
+  renderTable,
+} from '../parts.js'
 import { type Html, type HtmlFragment, html } from '../template.js'
 import { BAR_STYLES, drawFaultChart } from './fault-chart.js'
 
@@ -22,20 +28,21 @@ export function renderFaultTimelines({ faults, findings }: RunSummary): HtmlFrag
     .map((one, at) => renderCase(one, { hasChart: at < CHARTS_MAX }))
   if (!first) return undefined
   const more =
-    others.length > 0 && details(`${plural(others.length, 'more case')} with faults`, others)
-  return section('Failover timeline', [first, more])
+    others.length > 0 &&
+    renderCollapsible(`${pluralize(others.length, 'more case')} with faults`, others)
+  return renderSection('Failover timeline', [first, more])
 }
 
 function renderCase(one: CaseFaults, { hasChart }: { readonly hasChart: boolean }): Html {
-  const faults = faultTable(one)
+  const faults = buildFaultTable(one)
   const lost = formatLostWrites(one)
-  return card(html`<p><b>${visibleHtml(faults.title)}</b></p>
+  return renderCard(html`<p><b>${renderEscapedLine(faults.title)}</b></p>
 ${lost !== undefined && html`<p class="loss">${lost}</p>`}
-${hasChart && html`${drawFaultChart(one)}${legend()}`}
-${table(faults)}`)
+${hasChart && html`${drawFaultChart(one)}${renderFaultLegend()}`}
+${renderTable(faults)}`)
 }
 
-function legend(): Html {
+function renderFaultLegend(): Html {
   const entries = Object.entries(BAR_STYLES).map(
     ([kind, { name, colour, height }]) => html`<span><svg width="16" height="14" aria-hidden="true">
 <path class="${kind}" stroke="${colour}" stroke-width="${height}" d="M0 7h16"/></svg> ${name}</span>\n`,

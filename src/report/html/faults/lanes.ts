@@ -1,6 +1,6 @@
 import { groupBy } from '../../../model/group-by.js'
-import { wordTable } from '../../../model/word-table.js'
-import { sum } from '../../case-tables.js'
+import { createLookupTable } from '../../../model/word-table.js'
+import { sumBy } from '../../case-tables.js'
 import { type CaseFaults, disruptsNode, listLeaderPeriods } from '../../faults.js'
 import { formatCount } from '../../numbers.js'
 
@@ -19,7 +19,7 @@ export interface Lane {
   readonly stretches: readonly LaneSegment[]
 }
 
-const STATES = wordTable({
+const STATES = createLookupTable({
   ...{ pause: 'paused', isolate: 'isolated', upgrade: 'upgraded', wipe: 'wiped' },
   'stop-replication': 'not replicating',
 })
@@ -30,7 +30,7 @@ const WRITE_OUTCOMES = {
   unknown: 'without a response',
 }
 
-export function nodeLanes(one: CaseFaults): readonly Lane[] {
+export function buildNodeLanes(one: CaseFaults): readonly Lane[] {
   const { faults, leaders, sessions } = one
   const named = [
     ...faults.filter(disruptsNode),
@@ -38,7 +38,7 @@ export function nodeLanes(one: CaseFaults): readonly Lane[] {
     ...sessions.flatMap(({ writes }) => writes),
   ]
   const names = new Set(named.flatMap(({ node }) => node ?? []))
-  return [...names].sort(byName).map((name) => {
+  return [...names].sort(compareNamesNaturally).map((name) => {
     const stretches = [...listUptime(one, name), ...listDowntime(one, name)]
     const words = stretches.filter(({ word }) => word !== '').map(({ word }) => word)
     return { name, title: [name, ...new Set(words)].join(', '), stretches }
@@ -69,14 +69,14 @@ function listUptime(one: CaseFaults, name: string): readonly LaneSegment[] {
 }
 
 /** Builds a lane per session. Each segment is labeled with the node that the session writes to. */
-export function sessionLanes({ sessions }: CaseFaults): readonly Lane[] {
-  const sorted = sessions.toSorted((a, b) => byName(a.session, b.session))
+export function buildSessionLanes({ sessions }: CaseFaults): readonly Lane[] {
+  const sorted = sessions.toSorted((a, b) => compareNamesNaturally(a.session, b.session))
   return sorted.map(({ session: name, writes }) => ({
     name,
     title: `${name}: ${[
       ...groupBy(writes, ({ end, node }) => `${WRITE_OUTCOMES[end]}${node ? ` (${node})` : ''}`),
     ]
-      .map(([end, same]) => `${formatCount(sum(same, ({ count }) => count))} ${end}`)
+      .map(([end, same]) => `${formatCount(sumBy(same, ({ count }) => count))} ${end}`)
       .join(', ')}`,
     stretches: writes.map(({ end: kind, node = '', atMs, ms }) => {
       return { kind, fromMs: atMs, toMs: atMs + ms, word: node }
@@ -85,6 +85,6 @@ export function sessionLanes({ sessions }: CaseFaults): readonly Lane[] {
 }
 
 /** `n10` comes after `n9`. */
-function byName(a: string, b: string): number {
+function compareNamesNaturally(a: string, b: string): number {
   return a.localeCompare(b, 'en', { numeric: true })
 }

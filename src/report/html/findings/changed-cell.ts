@@ -1,5 +1,5 @@
-import { type VisiblePart, visibleParts } from '../../visible.js'
-import { renderVisiblePart, visibleHtml } from '../parts.js'
+import { splitAtInvisibleChars, type VisiblePart } from '../../visible.js'
+import { renderEscapedLine, renderVisiblePart } from '../parts.js'
 import { type Html, html } from '../template.js'
 
 /** Cells that share fewer characters than this are easy to compare without help. */
@@ -16,7 +16,7 @@ export function renderChangedCell(text: string, opposite = ''): Html {
   const [own, other] = [splitCharacters(text), splitCharacters(opposite)]
   const start = countShared(own, other)
   const tail = countShared(own.slice(start).reverse(), other.slice(start).reverse())
-  if (start + tail < SHARED_MIN) return visibleHtml(text)
+  if (start + tail < SHARED_MIN) return renderEscapedLine(text)
   const end = own.length - tail
   const before = own.slice(Math.max(0, start - CONTEXT_MAX), start).map(renderVisiblePart)
   const changed = renderClipped(own.slice(start, end), CHANGED_MAX)
@@ -26,7 +26,7 @@ export function renderChangedCell(text: string, opposite = ''): Html {
 
 /** Splits a text into code points. An escape for an invisible character stays in one piece. */
 function splitCharacters(line: string): readonly VisiblePart[] {
-  return visibleParts(line).flatMap((part) =>
+  return splitAtInvisibleChars(line).flatMap((part) =>
     part.escaped ? part : [...part.text].map((text) => ({ text, escaped: false })),
   )
 }

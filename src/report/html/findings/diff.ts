@@ -1,6 +1,6 @@
 import { formatCount } from '../../numbers.js'
-import { CELL_SEPARATOR, sideBySide, type ValueLine } from '../../side-by-side.js'
-import { visibleHtml } from '../parts.js'
+import { buildSideBySideDiff, CELL_SEPARATOR, type ValueLine } from '../../side-by-side.js'
+import { renderEscapedLine } from '../parts.js'
 import { type Html, type HtmlFragment, html } from '../template.js'
 import { renderChangedCell } from './changed-cell.js'
 
@@ -17,7 +17,7 @@ const EMPTY = html`<span class="soft">(empty)</span>`
  * only the actual result has. It marks the same lines as the terminal does.
  */
 export function renderDiff(expected: DiffSide, actual: DiffSide): Html {
-  const { reference, subject } = sideBySide(expected.text, actual.text)
+  const { reference, subject } = buildSideBySideDiff(expected.text, actual.text)
   const hidden = [
     reference.hidden > 0 && `${formatCount(reference.hidden)} expected`,
     subject.hidden > 0 && `${formatCount(subject.hidden)} actual`,
@@ -26,12 +26,15 @@ export function renderDiff(expected: DiffSide, actual: DiffSide): Html {
     source !== undefined && html` <span class="soft">${source}</span>`
   return html`<div class="diff"><p class="legend"><span><del>- Expected</del>${renderSource(expected)}</span>
 <span><ins>+ Actual</ins>${renderSource(actual)}</span></p>
-<pre class="value">${interleave(reference.lines, subject.lines)}</pre>
+<pre class="value">${interleaveDiffLines(reference.lines, subject.lines)}</pre>
 ${hidden.length > 0 && html`<p class="soft small">Lines not shown: ${hidden.join(', ')}. Differing lines are listed first.</p>`}</div>`
 }
 
 /** Merges both sides. Before each shared line come the differing lines of either side, expected first. */
-function interleave(expected: readonly ValueLine[], actual: readonly ValueLine[]): HtmlFragment {
+function interleaveDiffLines(
+  expected: readonly ValueLine[],
+  actual: readonly ValueLine[],
+): HtmlFragment {
   const [removed, added] = [listChanged(expected), listChanged(actual)]
   const [left, right] = [[...expected], [...actual]]
   const lines: Html[] = []
@@ -43,7 +46,8 @@ function interleave(expected: readonly ValueLine[], actual: readonly ValueLine[]
     // Shared rows may come in any order, so they are taken from the expected side only.
     const shared = left.shift()
     right.shift()
-    if (shared) lines.push(html`<span>  ${shared.text ? visibleHtml(shared.text) : EMPTY}\n</span>`)
+    if (shared)
+      lines.push(html`<span>  ${shared.text ? renderEscapedLine(shared.text) : EMPTY}\n</span>`)
   }
   return lines
 }
@@ -62,7 +66,7 @@ function renderChanged({ cells }: ValueLine, opposite: ValueLine | undefined): H
   const others = opposite?.cells.length === cells.length ? opposite.cells : []
   return cells.map(({ text, differs }, index) => {
     const separator = index > 0 && CELL_SEPARATOR
-    if (!differs) return html`${separator}${text ? visibleHtml(text) : EMPTY}`
+    if (!differs) return html`${separator}${text ? renderEscapedLine(text) : EMPTY}`
     return html`${separator}<mark>${text ? renderChangedCell(text, others[index]?.text) : EMPTY}</mark>`
   })
 }

@@ -1,6 +1,6 @@
 import { clip } from '../../../model/clip.js'
 import type { FindingSummary } from '../../findings.js'
-import { visible } from '../../visible.js'
+import { escapeInvisible } from '../../visible.js'
 import { type Html, html } from '../template.js'
 import { getSeverity, SEVERITIES } from './severity.js'
 
@@ -28,7 +28,7 @@ export function renderFilterAttributes(finding: FindingSummary): Html {
 }
 
 function renderOption(value: string, label: string, count: number): Html | false {
-  const text = clip(visible(label), LABEL_LENGTH_MAX)
+  const text = clip(escapeInvisible(label), LABEL_LENGTH_MAX)
   return count > 0 && html`<option value="${value}">${text} (${count})</option>`
 }
 

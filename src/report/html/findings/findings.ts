@@ -1,8 +1,8 @@
 import { type FindingSummary, isCounted } from '../../findings.js'
-import { titleOf } from '../../format.js'
+import { formatFindingTitle } from '../../format.js'
 import type { RunSummary } from '../../summary.js'
 import { renderFindingArticle, renderFindingItem } from '../finding.js'
-import { section } from '../parts.js'
+import { renderSection } from '../parts.js'
 import { type Html, type HtmlFragment, html } from '../template.js'
 import { renderFilterAttributes, renderFilters } from './filters.js'
 import { getSeverity } from './severity.js'
@@ -20,7 +20,7 @@ export function renderFindings(summary: RunSummary, folder: string): HtmlFragmen
   const uncounted = shown.filter((finding) => !isCounted(finding)).map(render)
   const overview = findings.length > 1 && html`${renderFilters(findings)}${renderIndex(shown)}`
   const hasFindingsHeading = overview !== false || uncounted.length === 0
-  return html`${hasFindingsHeading && section('Findings', overview)}
+  return html`${hasFindingsHeading && renderSection('Findings', overview)}
 ${shown.filter(isCounted).map(render)}
 ${uncounted.length > 0 && renderGroup('Duplicates and other uncounted findings', uncounted)}
 ${items.length > 0 && renderGroup('More findings', html`<ul class="card">${items}</ul>`)}`
@@ -28,14 +28,14 @@ ${items.length > 0 && renderGroup('More findings', html`<ul class="card">${items
 
 /** Renders a section that disappears when the filters hide all its findings. */
 function renderGroup(title: string, content: HtmlFragment): Html {
-  return html`<section class="filtered">${section(title, content)}</section>`
+  return html`<section class="filtered">${renderSection(title, content)}</section>`
 }
 
 function renderIndex(findings: readonly FindingSummary[]): Html {
   const rows = findings.map(
     (finding) => html`<li ${renderFilterAttributes(finding)}><b>${getSeverity(finding)}</b>
 <a href="#${finding.id}">${finding.id}</a>
-<span>${titleOf(finding)}${!isCounted(finding) && html` <i class="soft">(not counted)</i>`}</span></li>\n`,
+<span>${formatFindingTitle(finding)}${!isCounted(finding) && html` <i class="soft">(not counted)</i>`}</span></li>\n`,
   )
   return html`<ul class="card small contents filtered">${rows}</ul>`
 }

@@ -1,6 +1,6 @@
 import { severityRank } from '../../../model/severity.js'
 import type { MismatchKind } from '../../../model/verdict.js'
-import { type FindingSummary, findingSeverity } from '../../findings.js'
+import { type FindingSummary, rankFindingSeverity } from '../../findings.js'
 
 /** The severity levels, most severe first. Each level extends down to the rank of its `last` kind. */
 const LEVELS = [
@@ -12,6 +12,6 @@ const LEVELS = [
 export const SEVERITIES = [...LEVELS.map(({ name }) => name), 'low'] as const
 
 export function getSeverity(finding: FindingSummary): (typeof SEVERITIES)[number] {
-  const rank = findingSeverity(finding)
+  const rank = rankFindingSeverity(finding)
   return LEVELS.find(({ last }) => rank <= severityRank(last))?.name ?? 'low'
 }

@@ -16,7 +16,7 @@ const BELOW = 20
  */
 export type Scale = (value: number) => number
 
-export function timeScale(elapsedMs: number): Scale {
+export function createTimeScale(elapsedMs: number): Scale {
   const width = WIDTH - LEFT - RIGHT
   return (ms) => Math.round(LEFT + (width * ms) / Math.max(elapsedMs, 1))
 }
@@ -27,8 +27,8 @@ const STEPS_MS = [
 const TICKS_MAX = 12
 
 /** Draws labeled vertical grid lines at round times. */
-export function timeAxis(elapsedMs: number, height: number): Html {
-  const x = timeScale(elapsedMs)
+export function drawTimeAxis(elapsedMs: number, height: number): Html {
+  const x = createTimeScale(elapsedMs)
   const step = STEPS_MS.find((ms) => elapsedMs / ms <= TICKS_MAX) ?? elapsedMs / TICKS_MAX
   const ticks = Array.from({ length: Math.floor(elapsedMs / step) + 1 }, (_, at) => at * step)
   return html`${ticks.map(
@@ -37,16 +37,16 @@ export function timeAxis(elapsedMs: number, height: number): Html {
   )}`
 }
 
-export function leftLabel(y: number, text: string): Html {
+export function drawLeftAxisLabel(y: number, text: string): Html {
   return html`<text x="${LEFT - 8}" y="${y + 4}" text-anchor="end">${text}</text>`
 }
 
-export function levelLine(y: number): Html {
+export function drawHorizontalGridLine(y: number): Html {
   return html`<path class="grid" d="M${LEFT} ${y}H${RIGHT_EDGE}"/>`
 }
 
 /** Wraps a chart as one image for screen readers. On a narrow page it scrolls in its own box. */
-export function chart(label: string, height: number, content: Html): Html {
+export function renderChartSvg(label: string, height: number, content: Html): Html {
   const box = `0 ${-ABOVE} ${WIDTH} ${ABOVE + height + BELOW}`
   return html`<div class="scroll"><svg class="chart" viewBox="${box}"
  role="img" aria-label="${label}">${content}</svg></div>`

@@ -1,7 +1,14 @@
 import { formatDuration } from '../../numbers.js'
 import type { Wait } from '../../waited.js'
 import { type Html, html } from '../template.js'
-import { chart, leftLabel, levelLine, type Scale, timeAxis, timeScale } from './axes.js'
+import {
+  createTimeScale,
+  drawHorizontalGridLine,
+  drawLeftAxisLabel,
+  drawTimeAxis,
+  renderChartSvg,
+  type Scale,
+} from './axes.js'
 import type { WaitKind } from './waits.js'
 
 const HEIGHT = 240
@@ -24,18 +31,18 @@ export function drawLatencyChart(kinds: readonly WaitKind[], elapsedMs: number):
     return Math.round(HEIGHT - share * HEIGHT)
   }
   const levels = Array.from({ length: decades + 1 }, (_, at) => MS_MIN * 10 ** at)
-  return chart(
+  return renderChartSvg(
     'Latency of each connection and statement, by start time',
     HEIGHT,
-    html`${timeAxis(elapsedMs, HEIGHT)}
-${levels.map((ms) => html`${levelLine(y(ms))}${leftLabel(y(ms), formatDuration(ms))}`)}
-${kinds.map((kind) => dots(kind, timeScale(elapsedMs), y))}
+    html`${drawTimeAxis(elapsedMs, HEIGHT)}
+${levels.map((ms) => html`${drawHorizontalGridLine(y(ms))}${drawLeftAxisLabel(y(ms), formatDuration(ms))}`)}
+${kinds.map((kind) => drawLatencyDots(kind, createTimeScale(elapsedMs), y))}
 ${PERCENTILES.map((share) => drawPercentileLine(share, { waits, elapsedMs, y }))}`,
   )
 }
 
 /** Draws one path for all dots of a kind. Dots at the same position are drawn once. */
-function dots({ waits, colour }: WaitKind, x: Scale, y: Scale): Html {
+function drawLatencyDots({ waits, colour }: WaitKind, x: Scale, y: Scale): Html {
   const places = new Set(waits.map(({ atMs, ms }) => `M${x(atMs)} ${y(ms)}h0`))
   return html`<path class="dots" stroke="${colour}" d="${[...places].join('')}"/>\n`
 }
@@ -48,7 +55,7 @@ interface Plotted {
 
 /** Draws a percentile line, with gaps at windows that have too few waits. */
 function drawPercentileLine(share: number, { waits, elapsedMs, y }: Plotted): Html {
-  const x = timeScale(elapsedMs)
+  const x = createTimeScale(elapsedMs)
   const count = Math.min(WINDOWS_MAX, Math.ceil(waits.length / WINDOW_WAITS))
   const windowMs = Math.max(elapsedMs, 1) / count
   const windows = Array.from({ length: count }, (): number[] => [])

@@ -1,49 +1,51 @@
 import { CONNECT } from '../../../model/client.js'
-import { loadTable, loadText, ownLoadText } from '../../loads.js'
+import { describeOwnLoad, loadTable, loadText } from '../../loads.js'
 import { formatDuration } from '../../numbers.js'
 import type { RunSummary } from '../../summary.js'
 import type { Wait, WaitedGroup } from '../../waited.js'
-import { card, section, table, visibleHtml } from '../parts.js'
+import { renderCard, renderEscapedLine, renderSection, renderTable } from '../parts.js'
 import { type Html, type HtmlFragment, html } from '../template.js'
 import { drawLatencyChart } from './latency-chart.js'
-import { sessionLanes } from './session-lanes.js'
+import { drawSessionLanes } from './session-lanes.js'
 
 /** The maximum number of cases with charts. A case with 500 sessions takes a third of a megabyte. */
 const CHARTS_MAX = 5
 const LONGEST_SHOWN = 5
 
-export function waits({ loads, waited }: RunSummary): HtmlFragment {
+export function renderWaitsSection({ loads, waited }: RunSummary): HtmlFragment {
   if (loads.length === 0) return undefined
-  const drawn = waited.toSorted((a, b) => longestMs(b) - longestMs(a)).slice(0, CHARTS_MAX)
+  const drawn = waited
+    .toSorted((a, b) => getLongestWaitMs(b) - getLongestWaitMs(a))
+    .slice(0, CHARTS_MAX)
   const cases = loads.map((load) => {
     const group = drawn.find((one) => one.workload === load.workload && one.index === load.index)
-    return html`<p>${visibleHtml(loadText(load))}</p>
-${table(loadTable(load))}
-<p class="soft small">${ownLoadText(load)}</p>
-${group && group.waits.length > 0 && charts(group)}`
+    return html`<p>${renderEscapedLine(loadText(load))}</p>
+${renderTable(loadTable(load))}
+<p class="soft small">${describeOwnLoad(load)}</p>
+${group && group.waits.length > 0 && renderWaitCharts(group)}`
   })
-  return section('Client latency', card(html`${cases}`))
+  return renderSection('Client latency', renderCard(html`${cases}`))
 }
 
-function longestMs({ load }: WaitedGroup): number {
+function getLongestWaitMs({ load }: WaitedGroup): number {
   return load.waits.reduce((most, { maxMs }) => Math.max(most, maxMs), 0)
 }
 
-function charts({ waits: all, load }: WaitedGroup): Html {
-  const kinds = kindsOf(all)
+function renderWaitCharts({ waits: all, load }: WaitedGroup): Html {
+  const kinds = groupWaitsByKind(all)
   return html`<h4>Latency over time</h4>
-${legend(kinds)}
+${renderWaitLegend(kinds)}
 ${drawLatencyChart(kinds, load.elapsedMs)}
 <h4>Waits per session</h4>
-${sessionLanes(kinds, load.elapsedMs)}
+${drawSessionLanes(kinds, load.elapsedMs)}
 <h4>Longest waits</h4>
-${longestTable(all)}`
+${renderLongestWaitsTable(all)}`
 }
 
-function legend(kinds: readonly WaitKind[]): Html {
+function renderWaitLegend(kinds: readonly WaitKind[]): Html {
   const entries = kinds.toReversed().map(
     ({ name, colour }) => html`<span><svg width="10" height="10" aria-hidden="true">
-<rect width="10" height="10" rx="2" fill="${colour}"/></svg> ${visibleHtml(name)}</span>\n`,
+<rect width="10" height="10" rx="2" fill="${colour}"/></svg> ${renderEscapedLine(name)}</span>\n`,
   )
   return html`<p class="legend">${entries}
 <span><svg width="22" height="10" aria-hidden="true"><path class="share half" d="M0 5h22"/></svg>
@@ -52,7 +54,7 @@ median</span>
 90th percentile</span></p>`
 }
 
-function longestTable(all: WaitedGroup['waits']): Html {
+function renderLongestWaitsTable(all: WaitedGroup['waits']): Html {
   const rows = all
     .toSorted((a, b) => b.ms - a.ms)
     .slice(0, LONGEST_SHOWN)
@@ -64,10 +66,10 @@ function longestTable(all: WaitedGroup['waits']): Html {
       because ?? 'ok',
     ])
   const heads = ['duration', 'session', 'operation', 'start', 'result']
-  return table({ heads, rows, numbers: ['duration', 'start'] })
+  return renderTable({ heads, rows, numbers: ['duration', 'start'] })
 }
 
-export type WaitKind = ReturnType<typeof kindsOf>[number]
+export type WaitKind = ReturnType<typeof groupWaitsByKind>[number]
 
 const CONNECT_COLOUR = '#4A9FF0'
 /** Colors for the statement kinds with the longest total wait. */
@@ -79,7 +81,7 @@ const FAILED_COLOUR = '#DB2F86'
  * Groups waits for drawing. Only the slowest kinds get their own color. Failures come last, so they
  * are drawn on top.
  */
-export function kindsOf(waits: readonly Wait[]) {
+export function groupWaitsByKind(waits: readonly Wait[]) {
   const done = waits.filter(({ because }) => because === undefined)
   const named = sortByTotalWait(done.filter(({ what }) => what !== CONNECT)).slice(
     0,

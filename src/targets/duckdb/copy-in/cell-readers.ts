@@ -1,11 +1,11 @@
-import { type DuckType, parseDuckType, typeKey } from '../../../types/duck-type.js'
+import { type DuckType, getBaseTypeName, parseDuckType } from '../../../types/duck-type.js'
 import { COUNTERPARTS, OID } from '../../../types/sql-types.js'
 import { duckdbTextOf } from '../../../values/duckdb/canonical-to-duckdb.js'
-import { blobText } from '../../../values/duckdb/duckdb-scalar-text.js'
-import { binaryReader } from '../../../values/postgres/from-pg-binary.js'
-import { textReader } from '../../../values/postgres/from-pg-text.js'
+import { formatDuckDBBlob } from '../../../values/duckdb/duckdb-scalar-text.js'
+import { createBinaryReader } from '../../../values/postgres/from-pg-binary.js'
+import { getTextReader } from '../../../values/postgres/from-pg-text.js'
 import { parseArrayText } from '../../../values/postgres/pg-array-text.js'
-import { CopyDataError, fieldText } from './copy-data-error.js'
+import { CopyDataError, decodeUtf8Field } from './copy-data-error.js'
 
 /** Converts a COPY field to text that DuckDB can cast to the column's type. Throws CopyDataError. */
 export type CellReader = (cell: string) => string
@@ -20,12 +20,12 @@ const WRITTEN_DIFFERENTLY = new Set([
  * Reads fields in text and CSV format. Text that is not in PostgreSQL's format is passed to DuckDB
  * unchanged.
  */
-export function fieldReader(typeName: string): CellReader {
+export function createTextFieldReader(typeName: string): CellReader {
   const type = parseDuckType(typeName)
-  if (typeKey(type) === 'BLOB') return byteaText
+  if (getBaseTypeName(type) === 'BLOB') return convertByteaToBlobText
   const isList = type.id === 'LIST' || type.id === 'ARRAY'
-  if (!isList && !WRITTEN_DIFFERENTLY.has(typeKey(type))) return (text) => text
-  const read = textReader(type)
+  if (!isList && !WRITTEN_DIFFERENTLY.has(getBaseTypeName(type))) return (text) => text
+  const read = getTextReader(type)
   return (text) => {
     if (isList && parseArrayText(text) === undefined) return text
     const canonical = read(text)
@@ -36,27 +36,27 @@ export function fieldReader(typeName: string): CellReader {
 const BYTEA_ESCAPE = /\\(?:\\|([0-3][0-7]{2}))/g
 
 /** `\x6162`, or `ab\000` as PostgreSQL wrote it before 9.0. */
-function byteaText(text: string): string {
+function convertByteaToBlobText(text: string): string {
   const hex = /^\\x((?:[0-9a-f]{2})*)$/i.exec(text)?.[1]
-  if (hex !== undefined) return blobText(Buffer.from(hex, 'hex'))
+  if (hex !== undefined) return formatDuckDBBlob(Buffer.from(hex, 'hex'))
   if (text.replace(BYTEA_ESCAPE, '').includes('\\')) return text
   const bytes = Buffer.from(text).toString('latin1')
   const plain = bytes.replace(BYTEA_ESCAPE, (_, octal?: string) =>
     octal === undefined ? '\\' : String.fromCharCode(Number.parseInt(octal, 8)),
   )
-  return blobText(Buffer.from(plain, 'latin1'))
+  return formatDuckDBBlob(Buffer.from(plain, 'latin1'))
 }
 
 /**
  * Reads the values of a binary COPY. The format has no OIDs, so each column is read as the
  * corresponding PostgreSQL type.
  */
-export function binaryCellReader(typeName: string): CellReader {
+export function createBinaryCellReader(typeName: string): CellReader {
   const type = parseDuckType(typeName)
-  const oidFor = oidChooser(type)
-  if (oidFor === undefined) return fieldText
+  const oidFor = createOidChooser(type)
+  if (oidFor === undefined) return decodeUtf8Field
   return (cell) => {
-    const canonical = binaryReader(type, oidFor(cell))(cell)
+    const canonical = createBinaryReader(type, oidFor(cell))(cell)
     if (canonical === undefined) throw new CopyDataError('incorrect binary data format')
     return duckdbTextOf(canonical, type) ?? ''
   }
@@ -66,9 +66,9 @@ export function binaryCellReader(typeName: string): CellReader {
 const INTEGER_OIDS: Readonly<Record<number, number>> = { 2: OID.int2, 4: OID.int4, 8: OID.int8 }
 
 /** Undefined for a type without a binary form, whose values are sent as text. */
-function oidChooser(type: DuckType): ((cell: string) => number) | undefined {
+function createOidChooser(type: DuckType): ((cell: string) => number) | undefined {
   const isList = type.id === 'LIST' || type.id === 'ARRAY'
-  const counterpart = COUNTERPARTS.get(typeKey(isList ? type.child : type))
+  const counterpart = COUNTERPARTS.get(getBaseTypeName(isList ? type.child : type))
   if (!counterpart) return undefined
   if (isList) return () => counterpart.arrayOid
   const { kind, oid } = counterpart

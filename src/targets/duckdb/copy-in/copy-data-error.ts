@@ -6,7 +6,7 @@ export class CopyDataError extends Error {
 }
 
 /** Decodes a field as UTF-8. `bytes` has one character per byte. Throws CopyDataError. */
-export function fieldText(bytes: string): string {
+export function decodeUtf8Field(bytes: string): string {
   if (!/[^ -~\t\n\r]/.test(bytes)) return bytes
   const buffer = Buffer.from(bytes, 'latin1')
   if (bytes.includes('\0') || !isUtf8(buffer))

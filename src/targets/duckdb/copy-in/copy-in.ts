@@ -7,11 +7,11 @@ import {
   CopyOptionError,
   parseCopyFromStdin,
 } from '../../../sql/copy-from-stdin.js'
-import { columnsOf } from '../describe.js'
+import { readResultColumns } from '../describe.js'
 import { describeByQuery } from '../describe-by-query.js'
 import { hasFunction } from '../library-functions.js'
-import { insertStatement, storedColumns } from './copy-target.js'
-import { rowsOrError } from './read-rows.js'
+import { insertStatement, resolveCopyColumns } from './copy-target.js'
+import { readRowsOrAbortTransaction } from './read-rows.js'
 
 /** Emulates `COPY ... FROM STDIN`, which embedded DuckDB lacks, with a single atomic INSERT. */
 export async function copyIn(
@@ -19,11 +19,11 @@ export async function copyIn(
   sql: string,
   data: CopyData | undefined,
 ): Promise<Outcome> {
-  const copy = optionsOf(sql)
+  const copy = parseCopyOptionsOrError(sql)
   if ('kind' in copy) return copy
-  const columns = await storedColumns(copy, (sql) => preparedColumns(connection, sql))
+  const columns = await resolveCopyColumns(copy, (sql) => describeResultColumns(connection, sql))
   const execute = (text: string) => connection.run(text)
-  const rows = await rowsOrError(copyBytes(data), { copy, columns }, execute)
+  const rows = await readRowsOrAbortTransaction(copyBytes(data), { copy, columns }, execute)
   const prepared = await connection.prepare(insertStatement({ copy, columns }, '$1'))
   try {
     prepared.bindVarchar(1, JSON.stringify(rows))
@@ -38,7 +38,7 @@ export async function copyIn(
  * Parses the COPY options. An unsupported option gives a `not-sent` error, as if the guard had
  * rejected the statement.
  */
-function optionsOf(sql: string): CopyFromStdin | Extract<Outcome, { kind: 'error' }> {
+function parseCopyOptionsOrError(sql: string): CopyFromStdin | Extract<Outcome, { kind: 'error' }> {
   try {
     return parseCopyFromStdin(sql) as CopyFromStdin
   } catch (error) {
@@ -49,12 +49,12 @@ function optionsOf(sql: string): CopyFromStdin | Extract<Outcome, { kind: 'error
   }
 }
 
-async function preparedColumns(connection: DuckDBConnection, sql: string) {
+async function describeResultColumns(connection: DuckDBConnection, sql: string) {
   if (!hasFunction('duckdb_prepared_statement_column_count'))
     return describeByQuery(connection, sql)
   const prepared = await connection.prepare(sql)
   try {
-    return columnsOf(prepared)
+    return readResultColumns(prepared)
   } finally {
     prepared.destroySync()
   }

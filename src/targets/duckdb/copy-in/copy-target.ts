@@ -3,7 +3,7 @@ import type { CopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { identifierName, quoteIdentifier } from '../../../sql/identifiers.js'
 import type { ResultColumn } from '../describe.js'
 import { CopyDataError } from './copy-data-error.js'
-import { csvRows, textRows } from './field-rows.js'
+import { parseCsvRows, parseTextFormatRows } from './field-rows.js'
 
 /** A COPY FROM STDIN and the columns that its rows fill. */
 export interface CopyTarget {
@@ -12,7 +12,7 @@ export interface CopyTarget {
 }
 
 /** The columns that get values: those named, or all that are not generated. `describe` executes nothing. */
-export async function storedColumns(
+export async function resolveCopyColumns(
   { table, columns }: CopyFromStdin,
   describe: (sql: string) => Promise<readonly ResultColumn[]>,
 ): Promise<readonly ResultColumn[]> {
@@ -34,13 +34,14 @@ export async function storedColumns(
 }
 
 /** The rows of text or CSV data, without the header. Throws CopyDataError. */
-export function fieldRows(
+export function parseTextOrCsvRows(
   data: Buffer,
   { copy, columns }: CopyTarget,
 ): readonly (readonly Cell[])[] {
   const bytes = data.toString('latin1')
   const names = columns.map(({ name }) => name.toLowerCase())
-  const rows = copy.format === 'csv' ? csvRows(bytes, copy, names) : textRows(bytes, copy)
+  const rows =
+    copy.format === 'csv' ? parseCsvRows(bytes, copy, names) : parseTextFormatRows(bytes, copy)
   if (copy.header === 'no') return rows
   const [header = [], ...others] = rows
   const isNamed = header.every((name, at) => name === identifierName(columns[at]?.name ?? ''))

@@ -2,10 +2,10 @@ import type { Cell } from '../../../model/outcome.js'
 import { COPY_ESCAPES } from '../../../sql/copy-data.js'
 import type { ColumnChoice, CopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { splitRawRows } from '../../../wire/client/copy-pieces.js'
-import { CopyDataError, fieldText } from './copy-data-error.js'
+import { CopyDataError, decodeUtf8Field } from './copy-data-error.js'
 
 /** An unquoted `\.` on its own line ends the data. All lines must use the same line ending as the first. */
-function rowsBeforeEnd(data: string, copy: CopyFromStdin) {
+function splitRowsUntilEndMarker(data: string, copy: CopyFromStdin) {
   let first: string | undefined
   const rows = splitRawRows(data, copy, (end) => {
     first ??= end
@@ -23,26 +23,32 @@ function rowsBeforeEnd(data: string, copy: CopyFromStdin) {
  * Parses CSV data as PostgreSQL does. `data` has one character per byte, and `columns` has
  * lowercase names.
  */
-export function csvRows(data: string, copy: CopyFromStdin, columns: readonly string[]): Cell[][] {
+export function parseCsvRows(
+  data: string,
+  copy: CopyFromStdin,
+  columns: readonly string[],
+): Cell[][] {
   const nullBytes = Buffer.from(copy.nullText).toString('latin1')
   const cellOf = (written: string, column = ''): Cell => {
     const isQuoted = written.includes(copy.quote)
-    const bytes = isQuoted ? unquoted(written, copy) : written
+    const bytes = isQuoted ? unquoteCsvField(written, copy) : written
     // By default, only an unquoted field can be NULL.
-    const mayBeNull = !has(copy.forceNotNull, column) && (!isQuoted || has(copy.forceNull, column))
-    return mayBeNull && bytes === nullBytes ? null : fieldText(bytes)
+    const mayBeNull =
+      !isColumnChosen(copy.forceNotNull, column) &&
+      (!isQuoted || isColumnChosen(copy.forceNull, column))
+    return mayBeNull && bytes === nullBytes ? null : decodeUtf8Field(bytes)
   }
-  return rowsBeforeEnd(data, copy).map((row) =>
+  return splitRowsUntilEndMarker(data, copy).map((row) =>
     row.map((written, at) => cellOf(written, columns[at])),
   )
 }
 
-function has(chosen: ColumnChoice, column: string): boolean {
+function isColumnChosen(chosen: ColumnChoice, column: string): boolean {
   return chosen === 'all' || chosen.has(column)
 }
 
 /** Quotes may begin and end anywhere in a field. */
-function unquoted(written: string, { quote, escape: escaper }: CopyFromStdin): string {
+function unquoteCsvField(written: string, { quote, escape: escaper }: CopyFromStdin): string {
   const parts: string[] = []
   let start = 0
   let isInside = false
@@ -63,25 +69,27 @@ function unquoted(written: string, { quote, escape: escaper }: CopyFromStdin): s
  * Parses text-format data as PostgreSQL does. `data` has one character per byte, so `\303\244`
  * decodes to one letter.
  */
-export function textRows(data: string, copy: CopyFromStdin): Cell[][] {
+export function parseTextFormatRows(data: string, copy: CopyFromStdin): Cell[][] {
   const nullBytes = Buffer.from(copy.nullText).toString('latin1')
-  return rowsBeforeEnd(data, copy).map((row) =>
-    row.map((field) => (field === nullBytes ? null : fieldText(unescaped(field)))),
+  return splitRowsUntilEndMarker(data, copy).map((row) =>
+    row.map((field) => (field === nullBytes ? null : decodeUtf8Field(unescapeTextField(field)))),
   )
 }
 
-function unescaped(field: string): string {
+function unescapeTextField(field: string): string {
   if (!field.includes('\\')) return field
   return field.replace(
     /\\(?:([0-7]{1,3})|x([0-9A-Fa-f]{1,2})|([\s\S]))/g,
     (_, octal?: string, hex?: string, other = '') => {
       if (other === '.') throw new CopyDataError('end-of-copy marker is not alone on its line')
-      if (octal !== undefined) return byte(Number.parseInt(octal, 8))
-      return hex === undefined ? (COPY_ESCAPES[other] ?? other) : byte(Number.parseInt(hex, 16))
+      if (octal !== undefined) return byteToChar(Number.parseInt(octal, 8))
+      return hex === undefined
+        ? (COPY_ESCAPES[other] ?? other)
+        : byteToChar(Number.parseInt(hex, 16))
     },
   )
 }
 
-function byte(code: number): string {
+function byteToChar(code: number): string {
   return String.fromCharCode(code & 0xff)
 }

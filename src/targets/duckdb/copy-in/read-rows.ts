@@ -4,18 +4,20 @@ import { copyBytes } from '../../../sql/copy-data.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { parseBinaryCopy } from '../../../wire/client/copy-binary.js'
 import { WireViolation } from '../../../wire/client/wire-violation.js'
-import { binaryCellReader, fieldReader } from './cell-readers.js'
+import { createBinaryCellReader, createTextFieldReader } from './cell-readers.js'
 import { CopyDataError } from './copy-data-error.js'
-import { type CopyTarget, checkCount, fieldRows } from './copy-target.js'
+import { type CopyTarget, checkCount, parseTextOrCsvRows } from './copy-target.js'
 
 /** The rows in the data of a COPY, each value as a text that DuckDB casts to its type. Throws CopyDataError. */
 function readRows(data: Buffer, target: CopyTarget): readonly (readonly Cell[])[] {
   const { copy, columns } = target
   const isBinary = copy.format === 'binary'
-  const readers = columns.map(({ type }) => (isBinary ? binaryCellReader(type) : fieldReader(type)))
+  const readers = columns.map(({ type }) =>
+    isBinary ? createBinaryCellReader(type) : createTextFieldReader(type),
+  )
   const rows = isBinary
     ? parseBinaryCopy(data, columns.length, { mayLackMarker: true })
-    : fieldRows(data, target)
+    : parseTextOrCsvRows(data, target)
   return rows.map((row) => {
     checkCount(row, columns)
     return row.map((cell, at) => (cell === null ? null : (readers[at]?.(cell) ?? cell)))
@@ -23,7 +25,7 @@ function readRows(data: Buffer, target: CopyTarget): readonly (readonly Cell[])[
 }
 
 /** Like `readRows`, but malformed data also aborts an open transaction, as any execution error does. */
-export async function rowsOrError(
+export async function readRowsOrAbortTransaction(
   data: Buffer,
   target: CopyTarget,
   execute: (sql: string) => Promise<unknown>,

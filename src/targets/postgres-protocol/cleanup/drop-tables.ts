@@ -1,6 +1,6 @@
 import { isSuccess, type Outcome } from '../../../model/outcome.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
-import { reasonOf } from '../pg-node.js'
+import { describeFailureReason } from '../pg-node.js'
 
 /**
  * Drops the tables of a schema one by one, because DuckDB 1.5 cannot replay a DROP SCHEMA CASCADE over an altered
@@ -14,7 +14,8 @@ export async function dropTablesOf(
     `SELECT database_name, table_name FROM duckdb_tables() WHERE schema_name = ${quoteString(schema)}`,
   )
   // A server without DuckDB's catalog functions answers with an error.
-  if (found.kind !== 'rows') return found.kind === 'error' ? undefined : reasonOf(found)
+  if (found.kind !== 'rows')
+    return found.kind === 'error' ? undefined : describeFailureReason(found)
   const drop = (parts: readonly string[]) =>
     query(`DROP TABLE ${parts.map(quoteIdentifier).join('.')} CASCADE`)
   let left = found.rows.map(([database, table]) => [database ?? '', schema, table ?? ''])
@@ -27,7 +28,7 @@ export async function dropTablesOf(
       // Some servers give their database a different name than its catalog does.
       const outcome = qualified.kind === 'error' ? await drop(parts.slice(1)) : qualified
       if (isSuccess(outcome)) continue
-      reason = reasonOf(outcome)
+      reason = describeFailureReason(outcome)
       if (outcome.kind !== 'error') return reason
       failed.push(parts)
     }

@@ -7,10 +7,10 @@ import { Checkpointer } from '../checkpoints.js'
 import { ConnectFailure } from '../connection/connect-failure.js'
 import { findDefaultCatalogs } from '../default-catalog.js'
 import { needsCheckpoints } from '../deployment.js'
-import { PgNode, reasonOf } from '../pg-node.js'
+import { describeFailureReason, PgNode } from '../pg-node.js'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { dropTablesOf } from './drop-tables.js'
-import { detach, type QueryableNode, tryExecute } from './leftovers.js'
+import { detachDatabase, type QueryableNode, tryExecute } from './leftovers.js'
 
 /** A schema or an attached database whose name has goldeneye's prefix. */
 export interface LeftoverObject {
@@ -60,7 +60,7 @@ export class OwnNamesOnEndpoint {
     const found = tried.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
     const failure = tried.find((one) => one.status === 'rejected')
     if (failure && found.length === 0) throw failure.reason
-    return [...new Map(found.map((one) => [keyOf(one), one])).values()]
+    return [...new Map(found.map((one) => [buildLeftoverKey(one), one])).values()]
   }
 
   /** Returns the reason if the object could not be dropped. */
@@ -97,8 +97,8 @@ export class OwnNamesOnEndpoint {
 
 /** Lists databases first, and omits their schemas, which disappear with the database. */
 async function findLeftoversOn(node: QueryableNode): Promise<readonly LeftoverObject[]> {
-  const databases = rowsOf(await node.query(DATABASES)) ?? []
-  const current = rowsOf(await node.query('SELECT current_database()'))?.[0]?.[0]
+  const databases = getOutcomeRows(await node.query(DATABASES)) ?? []
+  const current = getOutcomeRows(await node.query('SELECT current_database()'))?.[0]?.[0]
   const attached = databases.flatMap(([name]) => (isOurs(name) ? [name] : []))
   const schemas = (await listSchemas(node)).flatMap(
     ([database, name]): readonly LeftoverObject[] => {
@@ -114,9 +114,9 @@ async function listSchemas(node: QueryableNode): Promise<readonly Row[]> {
   let refusal = ''
   for (const question of SCHEMAS) {
     const answer = await node.query(question)
-    const rows = rowsOf(answer)
+    const rows = getOutcomeRows(answer)
     if (rows) return rows
-    refusal = reasonOf(answer)
+    refusal = describeFailureReason(answer)
   }
   throw new Error(refusal)
 }
@@ -126,7 +126,7 @@ async function dropOn(
   { kind, name, inDatabase }: LeftoverObject,
 ): Promise<string | undefined> {
   const quoted = quoteIdentifier(name)
-  if (kind === 'database') return detach(node, quoted)
+  if (kind === 'database') return detachDatabase(node, quoted)
   // A killed run may have altered the tables.
   const query = (sql: string) => node.query(sql)
   return (await dropTablesOf(name, query)) ?? dropSchema(node, quoted, inDatabase)
@@ -148,15 +148,17 @@ async function dropSchema(
 /** Polls, because a replica may still list a dropped object for a while. */
 async function isStillOn(node: QueryableNode, gone: LeftoverObject): Promise<boolean> {
   const isThere = async () =>
-    (await findLeftoversOn(node).catch(() => [])).some((one) => keyOf(one) === keyOf(gone))
+    (await findLeftoversOn(node).catch(() => [])).some(
+      (one) => buildLeftoverKey(one) === buildLeftoverKey(gone),
+    )
   return pollUntil(isThere, (isStill) => !isStill)
 }
 
-function keyOf({ kind, name, inDatabase }: LeftoverObject): string {
+function buildLeftoverKey({ kind, name, inDatabase }: LeftoverObject): string {
   return JSON.stringify([kind, name, inDatabase])
 }
 
-function rowsOf(outcome: Outcome): readonly Row[] | undefined {
+function getOutcomeRows(outcome: Outcome): readonly Row[] | undefined {
   return outcome.kind === 'rows' ? outcome.rows : undefined
 }
 

@@ -1,16 +1,16 @@
 import { isSuccess } from '../../../model/outcome.js'
 import type { Profile } from '../../../model/profile.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
-import { firstCell } from '../../first-cell.js'
+import { getFirstCell } from '../../first-cell.js'
 import { OWN_PREFIX } from '../../own-names.js'
-import { type PgNode, reasonOf } from '../pg-node.js'
+import { describeFailureReason, type PgNode } from '../pg-node.js'
 import { dropTablesOf } from './drop-tables.js'
 
 /**
  * Builds a query for the objects named `prefix` or `prefix_*`. Each row has the command that
  * removes the object, and its name.
  */
-export function leftoversQuery(profile: Profile, prefix: string): string {
+export function buildLeftoversQuery(profile: Profile, prefix: string): string {
   const start = prefix.endsWith('_') ? prefix : `${prefix}_`
   // Use substr instead of starts_with or LIKE: every dialect has it, and it does not treat `_` as a wildcard.
   const isOurs = (column: string) =>
@@ -45,21 +45,22 @@ export async function dropLeftovers(
   { profile, isRisky }: RemovalOptions,
 ): Promise<Removal> {
   const query = (sql: string) => node.query(sql)
-  const found = await query(leftoversQuery(profile, prefix))
-  if (found.kind !== 'rows') return { dropped: [], kept: [`${prefix}: ${reasonOf(found)}`] }
+  const found = await query(buildLeftoversQuery(profile, prefix))
+  if (found.kind !== 'rows')
+    return { dropped: [], kept: [`${prefix}: ${describeFailureReason(found)}`] }
   const tried: { readonly name: string; readonly refusal: string | undefined }[] = []
   for (const [verb, name = ''] of found.rows as readonly string[][]) {
     const quoted = quoteIdentifier(name)
     const blocked = isRisky && verb === 'DROP SCHEMA' ? await dropTablesOf(name, query) : undefined
     const refusal =
       verb === 'DETACH'
-        ? await detach(node, quoted)
+        ? await detachDatabase(node, quoted)
         : (blocked ?? (await tryExecute(node, `DROP SCHEMA ${quoted} CASCADE`)))
     tried.push({ name, refusal })
   }
   // A DROP may have succeeded even if its response was lost, or if a retry of it failed.
   const refused = tried.filter(({ refusal }) => refusal !== undefined)
-  const left = refused.length > 0 ? await query(leftoversQuery(profile, prefix)) : undefined
+  const left = refused.length > 0 ? await query(buildLeftoversQuery(profile, prefix)) : undefined
   const kept = refused.filter(
     ({ name }) => left?.kind !== 'rows' || left.rows.some(([, one]) => one === name),
   )
@@ -72,18 +73,21 @@ export async function dropLeftovers(
  * killed run may have left a shared session in one.
  */
 async function leaveOwnDatabase(node: QueryableNode): Promise<void> {
-  const current = firstCell(await node.query('SELECT current_database()'))
+  const current = getFirstCell(await node.query('SELECT current_database()'))
   if (!current?.startsWith(OWN_PREFIX)) return
   const others = await node.query(
     `SELECT database_name FROM duckdb_databases()
 WHERE NOT internal AND NOT starts_with(database_name, ${quoteString(OWN_PREFIX)}) ORDER BY database_oid`,
   )
-  const name = firstCell(others)
+  const name = getFirstCell(others)
   if (name) await node.query(`USE ${quoteIdentifier(name)}`)
 }
 
 /** Returns the reason if the database could not be detached. */
-export async function detach(node: QueryableNode, quoted: string): Promise<string | undefined> {
+export async function detachDatabase(
+  node: QueryableNode,
+  quoted: string,
+): Promise<string | undefined> {
   await leaveOwnDatabase(node)
   const refusal = await tryExecute(node, `DETACH ${quoted}`)
   // A server with its own parser may accept only one of the two spellings.
@@ -93,5 +97,5 @@ export async function detach(node: QueryableNode, quoted: string): Promise<strin
 
 export async function tryExecute(node: QueryableNode, sql: string): Promise<string | undefined> {
   const outcome = await node.query(sql)
-  return isSuccess(outcome) ? undefined : reasonOf(outcome)
+  return isSuccess(outcome) ? undefined : describeFailureReason(outcome)
 }

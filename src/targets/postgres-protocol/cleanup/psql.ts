@@ -1,24 +1,32 @@
 import { quoteShellWord } from '../../../model/shell-word.js'
 import type { Shell } from '../../../model/target.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
-import { addressOf, type ConnectionSettings, socketOf } from '../settings/connection-settings.js'
+import {
+  type ConnectionSettings,
+  formatAddress,
+  getUnixSocketPath,
+} from '../settings/connection-settings.js'
 import { toLibpqParameters } from '../settings/libpq-parameters.js'
 
 /** The psql command for an endpoint, and the statement that selects the scope's schema. Never contains a password. */
-export function psqlShell(settings: ConnectionSettings, schema: string): Shell {
+export function buildPsqlShell(settings: ConnectionSettings, schema: string): Shell {
   return {
-    command: psqlCommand(settings),
+    command: buildPsqlCommand(settings),
     first: `SET search_path = ${quoteString(schema)};`,
   }
 }
 
 /** Builds a psql command line that removes an object. `verb` is a command such as `DROP SCHEMA`. */
-export function psqlRemoval(settings: ConnectionSettings, verb: string, name: string): string {
+export function buildPsqlRemovalCommand(
+  settings: ConnectionSettings,
+  verb: string,
+  name: string,
+): string {
   const cascade = verb === 'DROP SCHEMA' ? ' CASCADE' : ''
-  return `${psqlCommand(settings)} -c ${quoteShellWord(`${verb} ${quoteIdentifier(name)}${cascade}`)}`
+  return `${buildPsqlCommand(settings)} -c ${quoteShellWord(`${verb} ${quoteIdentifier(name)}${cascade}`)}`
 }
 
-function psqlCommand(settings: ConnectionSettings): string {
+function buildPsqlCommand(settings: ConnectionSettings): string {
   const {
     host: _,
     port: _port,
@@ -27,8 +35,8 @@ function psqlCommand(settings: ConnectionSettings): string {
     ...more
   } = toLibpqParameters([settings])
   const places = [settings, ...(settings.others ?? [])].map((place) =>
-    socketOf(place) === undefined
-      ? addressOf({ ...place, others: [] })
+    getUnixSocketPath(place) === undefined
+      ? formatAddress({ ...place, others: [] })
       : `${encodeURIComponent(place.host)}:${place.port}`,
   )
   // Not URLSearchParams: it writes a space as `+`, which libpq reads as a plus sign.

@@ -1,7 +1,7 @@
 import { UsageError } from '../../../model/errors.js'
 import { type Failure, isDiskFull, type Outcome } from '../../../model/outcome.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
-import { firstCell } from '../../first-cell.js'
+import { getFirstCell } from '../../first-cell.js'
 
 type Query = (sql: string) => Promise<Outcome>
 
@@ -14,7 +14,7 @@ export async function verifyUnprotectedDatabase(
   { address, query }: { readonly address: string; readonly query: Query },
 ): Promise<void> {
   if (unprotected === undefined) return
-  const database = firstCell(await query('SELECT current_database()'))
+  const database = getFirstCell(await query('SELECT current_database()'))
   if (database !== unprotected)
     throw new UsageError(
       `--unprotected must name the database of ${address}: expected ${database ?? '(unknown)'}, got ${unprotected}.`,
@@ -50,17 +50,17 @@ export async function verifySchemaIsolation(
   await query(`DROP SCHEMA ${schema} CASCADE`)
   if (elsewhere.length > 0) {
     const put = `a table created in the schema ${name} ended up in ${elsewhere.join(', ')}`
-    throw noIsolationError(address, put)
+    throw buildNoIsolationError(address, put)
   }
   if (created.kind === 'error' && isDiskFull(created)) return created
   if (created.kind === 'error' && tableSchemas.length === 0) {
     const says = `CREATE SCHEMA succeeded, but creating a table in the schema failed: ${created.message}`
-    throw noIsolationError(address, says)
+    throw buildNoIsolationError(address, says)
   }
   return undefined
 }
 
-function noIsolationError(address: string, what: string): UsageError {
+function buildNoIsolationError(address: string, what: string): UsageError {
   return new UsageError(
     `Cannot isolate cases in their own schemas on ${address}: ${what.replace(/\.$/, '')}.`,
     'Give each run its own disposable database, and pass --unprotected <database>.',

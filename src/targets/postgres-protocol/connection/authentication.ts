@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto'
 import { createRequire } from 'node:module'
 import type { Socket } from 'node:net'
 import { serialize } from 'pg-protocol/dist/serializer.js'
-import { addressOf, type ConnectionSettings } from '../settings/connection-settings.js'
+import { type ConnectionSettings, formatAddress } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
-import { unsupportedAuthFailure } from './explain.js'
+import { buildUnsupportedAuthFailure } from './explain.js'
 
 interface ScramSession {
   readonly mechanism: string
@@ -85,7 +85,7 @@ export class Authentication {
         loadScram().finalizeSession(this.scram, content)
         return undefined
     }
-    throw unsupportedAuthFailure(settings, kind)
+    throw buildUnsupportedAuthFailure(settings, kind)
   }
 
   /** Throws ConnectFailure if the user's settings forbid the method. */
@@ -95,12 +95,12 @@ export class Authentication {
     this.isAsked = true
     if (!isAllowed(method, requireAuth))
       throw new ConnectFailure(
-        `${addressOf(settings)} wants ${method === 'none' ? 'no password' : method} where require_auth=${requireAuth} was asked for.`,
+        `${formatAddress(settings)} wants ${method === 'none' ? 'no password' : method} where require_auth=${requireAuth} was asked for.`,
         'Change the authentication method for this user on the server, or remove require_auth.',
       )
     if (channelBinding === 'require' && !mechanisms.includes('SCRAM-SHA-256-PLUS'))
       throw new ConnectFailure(
-        `${addressOf(settings)} does not bind the password to the connection, which channel_binding=require asks for.`,
+        `${formatAddress(settings)} does not bind the password to the connection, which channel_binding=require asks for.`,
         'Use TLS and a user with a scram-sha-256 password, or remove channel_binding.',
       )
   }

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { serialize } from 'pg-protocol/dist/serializer.js'
-import { addressOf, type ConnectionSettings } from '../settings/connection-settings.js'
+import { type ConnectionSettings, formatAddress } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
 import type { CancelKey } from './log-in.js'
 import { openTransport } from './transport.js'
@@ -26,9 +26,11 @@ export async function requestCancel(
   key: CancelKey,
   isTls: boolean,
 ): Promise<void> {
-  const address = addressOf(settings)
+  const address = formatAddress(settings)
   const turn = waitAtMost(turns.get(address), TIMEOUT_MS)
-  const sent = turn.then(() => send(settings, key, isTls && settings.sslNegotiation === 'direct'))
+  const sent = turn.then(() =>
+    sendCancelPacket(settings, key, isTls && settings.sslNegotiation === 'direct'),
+  )
   turns.set(
     address,
     turn.then(() => waitAtMost(Promise.allSettled([sent]), SPACING_MS)),
@@ -37,7 +39,7 @@ export async function requestCancel(
 }
 
 /** A server that expects TLS from the first byte accepts nothing else. */
-async function send(
+async function sendCancelPacket(
   settings: ConnectionSettings,
   key: CancelKey,
   isDirectTls: boolean,

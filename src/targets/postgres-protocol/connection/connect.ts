@@ -1,8 +1,16 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
-import { addressOf, type ConnectionSettings, socketOf } from '../settings/connection-settings.js'
+import {
+  type ConnectionSettings,
+  formatAddress,
+  getUnixSocketPath,
+} from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
-import { demandsTls, exitedOnConnectFailure, wantsDirectTls } from './explain.js'
-import { hangUp } from './limits.js'
+import {
+  buildDirectTlsFailure,
+  buildExitedOnConnectFailure,
+  buildTlsRequiredFailure,
+} from './explain.js'
+import { closeSocketGracefully } from './limits.js'
 import { type LoggedInConnection, logIn } from './log-in.js'
 import { type Encryption, openTransport } from './transport.js'
 
@@ -21,7 +29,7 @@ interface ConnectAttempt {
  */
 export async function connectEndpoint(settings: ConnectionSettings): Promise<LoggedInConnection> {
   const attempts: ConnectAttempt[] = []
-  for (const encryption of encryptionsFor(settings)) {
+  for (const encryption of listEncryptionsToTry(settings)) {
     try {
       return await connectOnce(settings, encryption)
     } catch (failure) {
@@ -31,14 +39,14 @@ export async function connectEndpoint(settings: ConnectionSettings): Promise<Log
     }
   }
   if (attempts.length > 1 && attempts.at(-1)?.failure.obstacle === 'absent')
-    throw exitedOnConnectFailure(settings)
+    throw buildExitedOnConnectFailure(settings)
   const { failure, encryption } = pickFailureToReport(attempts)
   const mayDemandTls = encryption === 'plain' && failure.obstacle === 'encryption'
   if (mayDemandTls && settings.sslMode === 'disable' && (await acceptsTls(settings)))
-    throw demandsTls(settings)
+    throw buildTlsRequiredFailure(settings)
   const mayBeDirect = encryption !== 'plain' && settings.sslNegotiation !== 'direct'
   if (mayBeDirect && failure.isQuestionUnknown && (await acceptsDirectTls(settings)))
-    throw wantsDirectTls(settings)
+    throw buildDirectTlsFailure(settings)
   throw failure
 }
 
@@ -70,10 +78,10 @@ function pickFailureToReport(attempts: readonly ConnectAttempt[]): ConnectAttemp
  */
 async function acceptsTls(settings: ConnectionSettings): Promise<boolean> {
   const asked: ConnectionSettings = { ...settings, sslMode: 'no-verify', password: undefined }
-  if (socketOf(asked) !== undefined) return false
+  if (getUnixSocketPath(asked) !== undefined) return false
   try {
     const { socket } = await connectOnce(asked, 'tls')
-    await hangUp(socket, serialize.end())
+    await closeSocketGracefully(socket, serialize.end())
     return true
   } catch (error) {
     return error instanceof ConnectFailure && error.obstacle === undefined
@@ -84,9 +92,9 @@ async function acceptsTls(settings: ConnectionSettings): Promise<boolean> {
  * The encryption modes to try in order, for as long as the endpoint rejects the connection because
  * of encryption.
  */
-function encryptionsFor(settings: ConnectionSettings): readonly Encryption[] {
+function listEncryptionsToTry(settings: ConnectionSettings): readonly Encryption[] {
   // As in libpq, a Unix socket is never encrypted.
-  if (socketOf(settings) !== undefined) return ['plain']
+  if (getUnixSocketPath(settings) !== undefined) return ['plain']
   switch (settings.sslMode) {
     case 'disable':
       return ['plain']
@@ -113,15 +121,15 @@ async function connectOnce(
   encryption: Encryption,
 ): Promise<LoggedInConnection> {
   const { over, connectTimeoutMs: timeoutMs = CONNECT_TIMEOUT_MS } = settings
-  if (over?.aborted) throw deadlineFailure(settings)
+  if (over?.aborted) throw buildDeadlineFailure(settings)
   const untilMs = performance.now() + timeoutMs
   const transport = await openTransport(settings, encryption, timeoutMs)
   return logIn(settings, transport, untilMs)
 }
 
-function deadlineFailure(settings: ConnectionSettings): ConnectFailure {
+function buildDeadlineFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `The time of the run is over, and ${addressOf(settings)} is not asked any more.`,
+    `The time of the run is over, and ${formatAddress(settings)} is not asked any more.`,
     'Increase --duration.',
   )
 }

@@ -1,16 +1,23 @@
 import { existsSync } from 'node:fs'
 import { NOT_LISTENING } from '../../../compat/outcomes.js'
 import { maskEchoedSecret } from '../../../model/secret.js'
-import { addressOf, type ConnectionSettings, socketOf } from '../settings/connection-settings.js'
+import {
+  type ConnectionSettings,
+  formatAddress,
+  getUnixSocketPath,
+} from '../settings/connection-settings.js'
 import { ConnectFailure, type ConnectFailureReason } from './connect-failure.js'
 import { NoAnswer } from './limits.js'
 
 // User-facing explanations of connection failures. None of them contains a password.
 
 /** Nothing is reachable at the address. */
-export function unreachableEndpoint(settings: ConnectionSettings, code: string): ConnectFailure {
-  const address = addressOf(settings)
-  const isSocket = socketOf(settings) !== undefined
+export function buildUnreachableFailure(
+  settings: ConnectionSettings,
+  code: string,
+): ConnectFailure {
+  const address = formatAddress(settings)
+  const isSocket = getUnixSocketPath(settings) !== undefined
   switch (code) {
     case 'ECONNREFUSED':
       return new ConnectFailure(
@@ -37,21 +44,21 @@ export function unreachableEndpoint(settings: ConnectionSettings, code: string):
         isSocket
           ? 'Check the permissions of the socket.'
           : 'Check host, port, network and firewall.',
-        obstacleOfCode(code),
+        classifySocketErrorCode(code),
       )
   }
 }
 
 /** The server accepted a connection and then exited. */
-export function exitedOnConnectFailure(settings: ConnectionSettings): ConnectFailure {
+export function buildExitedOnConnectFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `The server on ${addressOf(settings)} ends when a client connects: it closed the connection, and now nothing listens there.`,
+    `The server on ${formatAddress(settings)} ends when a client connects: it closed the connection, and now nothing listens there.`,
     'Check the server log for the reason.',
     'absent',
   )
 }
 
-function obstacleOfCode(code: string): ConnectFailureReason | undefined {
+function classifySocketErrorCode(code: string): ConnectFailureReason | undefined {
   if (code === 'EACCES') return undefined
   return code === 'EAGAIN' ? 'crowded' : 'absent'
 }
@@ -71,7 +78,7 @@ const OBSTACLE_OF = {
  * Something listens at the address, but it is not a PostgreSQL server. `text` is what it sent
  * before `error`, and may be empty.
  */
-export function notPostgresFailure(
+export function buildNotPostgresFailure(
   settings: ConnectionSettings,
   text: string,
   error?: unknown,
@@ -80,7 +87,7 @@ export function notPostgresFailure(
   const said = text === '' ? nothing : text.startsWith('HTTP') ? 'http' : 'garbage'
   if (said === 'silence')
     return new ConnectFailure(
-      `${addressOf(settings)} accepts connections and says nothing.`,
+      `${formatAddress(settings)} accepts connections and says nothing.`,
       'Check whether the server is hung, and that this is its PostgreSQL protocol port.',
       OBSTACLE_OF[said],
     )
@@ -90,16 +97,16 @@ export function notPostgresFailure(
     garbage: 'its answer is not of the protocol',
   }[said]
   return new ConnectFailure(
-    `${addressOf(settings)} is not a PostgreSQL server: ${what}.`,
+    `${formatAddress(settings)} is not a PostgreSQL server: ${what}.`,
     'Use the port that serves the PostgreSQL protocol.',
     OBSTACLE_OF[said],
     said === 'closed' || said === 'garbage',
   )
 }
 
-export function noTls(settings: ConnectionSettings): ConnectFailure {
+export function buildNoTlsFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `${addressOf(settings)} does not offer TLS, and sslmode=${settings.sslMode} demands it.`,
+    `${formatAddress(settings)} does not offer TLS, and sslmode=${settings.sslMode} demands it.`,
     'Enable TLS on the server, or use sslmode=prefer or sslmode=disable.',
     'no-tls',
   )
@@ -111,15 +118,18 @@ type SocketError = Partial<NodeJS.ErrnoException> & {
 }
 
 /** Prefers OpenSSL's short reason to its message, which contains source code positions. */
-function readableMessage({ code = '', reason, message }: SocketError): string {
+function formatSocketError({ code = '', reason, message }: SocketError): string {
   return code.startsWith('ERR_SSL_') ? (reason ?? message) : message
 }
 
-export function handshakeFailed(settings: ConnectionSettings, error: SocketError): ConnectFailure {
-  const address = addressOf(settings)
-  const message = readableMessage(error)
+export function buildTlsHandshakeFailure(
+  settings: ConnectionSettings,
+  error: SocketError,
+): ConnectFailure {
+  const address = formatAddress(settings)
+  const message = formatSocketError(error)
   if (/\balert\b/i.test(message) && /certificate|unknown ca/i.test(message))
-    return clientCertificateFailure(settings, message)
+    return buildClientCertFailure(settings, message)
   if (/certificate|self-signed|altnames/i.test(`${message} ${error.code}`))
     return new ConnectFailure(
       `The certificate of ${address} is not trusted: ${message}.`,
@@ -133,25 +143,25 @@ export function handshakeFailed(settings: ConnectionSettings, error: SocketError
   )
 }
 
-export function wantsDirectTls(settings: ConnectionSettings): ConnectFailure {
+export function buildDirectTlsFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `${addressOf(settings)} wants TLS from the first byte.`,
+    `${formatAddress(settings)} wants TLS from the first byte.`,
     'Add sslnegotiation=direct to the URL, and sslmode=require if it has no sslmode.',
     'encryption',
   )
 }
 
-export function demandsTls(settings: ConnectionSettings): ConnectFailure {
+export function buildTlsRequiredFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `${addressOf(settings)} demands TLS.`,
+    `${formatAddress(settings)} demands TLS.`,
     'Use sslmode=require.',
     'encryption',
   )
 }
 
-function clientCertificateFailure(settings: ConnectionSettings, message: string): ConnectFailure {
+function buildClientCertFailure(settings: ConnectionSettings, message: string): ConnectFailure {
   const { sslCert } = settings
-  const address = addressOf(settings)
+  const address = formatAddress(settings)
   if (sslCert === undefined || !existsSync(sslCert))
     return new ConnectFailure(
       `${address} asks for a certificate of the client, and there is none.`,
@@ -174,20 +184,20 @@ const METHODS: Readonly<Record<number, string>> = {
   9: 'SSPI',
 }
 
-export function unsupportedAuthFailure(
+export function buildUnsupportedAuthFailure(
   settings: ConnectionSettings,
   method: number,
 ): ConnectFailure {
   return new ConnectFailure(
-    `${addressOf(settings)} asks for ${METHODS[method] ?? 'a way to log in'}, which goldeneye does not speak.`,
+    `${formatAddress(settings)} asks for ${METHODS[method] ?? 'a way to log in'}, which goldeneye does not speak.`,
     `Let user "${settings.user}" log in with a password (in PostgreSQL: scram-sha-256 in pg_hba.conf).`,
   )
 }
 
 /** The run's deadline passed before the endpoint responded to the login. */
-export function loginDeadlineFailure(settings: ConnectionSettings): ConnectFailure {
+export function buildLoginDeadlineFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `The time of the run was over before ${addressOf(settings)} had answered the login.`,
+    `The time of the run was over before ${formatAddress(settings)} had answered the login.`,
     'Increase --duration.',
   )
 }
@@ -202,16 +212,19 @@ const BAN =
 export function findBan(settings: ConnectionSettings, message: string): ConnectFailure | undefined {
   if (!BAN.test(message)) return undefined
   return new ConnectFailure(
-    `${addressOf(settings)} has banned this client: ${message}.`,
+    `${formatAddress(settings)} has banned this client: ${message}.`,
     'Wait until the ban ends, or lift it on the server. Its log shows which attempts it counted.',
     'banned',
   )
 }
 
-export function loginFailed(settings: ConnectionSettings, error: SocketError): ConnectFailure {
+export function buildLoginFailure(
+  settings: ConnectionSettings,
+  error: SocketError,
+): ConnectFailure {
   const { user, database } = settings
-  const address = addressOf(settings)
-  const message = maskEchoedSecret(readableMessage(error), settings.password, [
+  const address = formatAddress(settings)
+  const message = maskEchoedSecret(formatSocketError(error), settings.password, [
     user,
     database,
     settings.host,
@@ -228,19 +241,22 @@ export function loginFailed(settings: ConnectionSettings, error: SocketError): C
       `${address} asks for a password of user "${user}", and none was given.`,
       'Provide the password in PGPASSWORD, ~/.pgpass or the URL.',
     )
-  if (/no pg_hba.conf entry/i.test(message)) return noHbaEntryFailure(settings, message)
-  if (/SSL required|requires? (?:SSL|TLS)|insecure/i.test(message)) return demandsTls(settings)
+  if (/no pg_hba.conf entry/i.test(message)) return buildNoHbaEntryFailure(settings, message)
+  if (/SSL required|requires? (?:SSL|TLS)|insecure/i.test(message))
+    return buildTlsRequiredFailure(settings)
   if (error.code === '3D000')
     return new ConnectFailure(
       `${address} has no database "${database}".`,
       'Check the database at the end of the URL.',
     )
   if (/client certificate|\balert\b.*(?:certificate|unknown ca)/i.test(message))
-    return clientCertificateFailure(settings, message)
+    return buildClientCertFailure(settings, message)
   return new ConnectFailure(
     `${address} does not accept the connection: ${message}.`,
     'Check the user name, the database name and the server log.',
-    /terminated unexpectedly|ECONNRESET/.test(message) ? 'crowded' : obstacleOf(error.code),
+    /terminated unexpectedly|ECONNRESET/.test(message)
+      ? 'crowded'
+      : classifyLoginSqlstate(error.code),
     false,
     /^[0-9A-Z]{5}$/.test(error.code ?? '') ? error.code : undefined,
   )
@@ -250,17 +266,17 @@ export function loginFailed(settings: ConnectionSettings, error: SocketError): C
  * PostgreSQL always mentions whether the connection was encrypted, even if that is not why it was
  * rejected.
  */
-function noHbaEntryFailure(settings: ConnectionSettings, message: string): ConnectFailure {
+function buildNoHbaEntryFailure(settings: ConnectionSettings, message: string): ConnectFailure {
   const { user, database } = settings
   const how = /no encryption|SSL off/i.test(message) ? 'without TLS' : 'with TLS'
   return new ConnectFailure(
-    `The pg_hba.conf of ${addressOf(settings)} has no line that lets user "${user}" into database "${database}" from here ${how}.`,
+    `The pg_hba.conf of ${formatAddress(settings)} has no line that lets user "${user}" into database "${database}" from here ${how}.`,
     'Add an entry to pg_hba.conf, or check the user and database names.',
     'encryption',
   )
 }
 
-function obstacleOf(sqlstate: string | undefined): ConnectFailureReason | undefined {
+function classifyLoginSqlstate(sqlstate: string | undefined): ConnectFailureReason | undefined {
   switch (sqlstate) {
     case '57P03':
       return 'starting'

@@ -42,7 +42,7 @@ export async function awaitWithDeadline<T>(
 }
 
 /** Sends an optional last message and waits for the peer to close. Destroys the socket after the timeout. */
-export async function hangUp(
+export async function closeSocketGracefully(
   socket: Socket,
   last?: Uint8Array,
   timeoutMs = CLOSE_TIMEOUT_MS,

@@ -4,7 +4,7 @@ import { type BufferedMessage, FrameReader } from '../../../wire/client/frame-re
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { Authentication } from './authentication.js'
 import { ConnectFailure } from './connect-failure.js'
-import { loginDeadlineFailure, loginFailed, notPostgresFailure } from './explain.js'
+import { buildLoginDeadlineFailure, buildLoginFailure, buildNotPostgresFailure } from './explain.js'
 import { awaitWithDeadline } from './limits.js'
 import type { Transport } from './transport.js'
 
@@ -41,10 +41,15 @@ export async function logIn(
     return await awaitWithDeadline(socket, { untilMs, over }, messages.untilReady(authentication))
   } catch (error) {
     if (error instanceof ConnectFailure) throw error
-    if (over?.aborted) throw loginDeadlineFailure(settings)
-    if (isKnown || messages.hasOne) throw loginFailed(settings, error as NodeJS.ErrnoException)
+    if (over?.aborted) throw buildLoginDeadlineFailure(settings)
+    if (isKnown || messages.hasOne)
+      throw buildLoginFailure(settings, error as NodeJS.ErrnoException)
     // Without an SSLRequest exchange, nothing has shown that this is a PostgreSQL server.
-    throw notPostgresFailure(settings, messages.reader.pendingBytes().toString('latin1'), error)
+    throw buildNotPostgresFailure(
+      settings,
+      messages.reader.pendingBytes().toString('latin1'),
+      error,
+    )
   }
 }
 

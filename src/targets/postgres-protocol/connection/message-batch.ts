@@ -1,8 +1,8 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
 import type { Column, Notice, Outcome, TransactionStatus } from '../../../model/outcome.js'
 import type { Delivery, Statement, WireForm } from '../../../model/statement.js'
-import { asksForCopyData } from '../../../sql/copy-from-stdin.js'
-import { parametersOf } from '../../../sql/parameters.js'
+import { hasCopyFromStdin } from '../../../sql/copy-from-stdin.js'
+import { takeRequiredParameters } from '../../../sql/parameters.js'
 import { splitStatements } from '../../../sql/split.js'
 import type { WireParameter } from '../parameter-oids.js'
 
@@ -95,7 +95,7 @@ export function keepPortalOpen(statement: WireStatement): WireStatement {
 /** Whether the client sends a Flush for this statement and waits for responses before its Sync. */
 export function waitsAtFlush({ sql, delivery, wire }: Statement): boolean {
   if (delivery === 'simple' || delivery === 'copy') return false
-  return wire?.fetchRows !== undefined || !!wire?.messages?.includes('H') || asksForCopyData(sql)
+  return wire?.fetchRows !== undefined || !!wire?.messages?.includes('H') || hasCopyFromStdin(sql)
 }
 
 /** Defers everything after a COPY FROM STDIN, or after a point at which a driver waits. */
@@ -119,12 +119,12 @@ function buildParts(statement: WireStatement): readonly Part[] {
         { bytes: [serialize.query(statement.text)], owed: [{ kind: 'query', asRows: undefined }] },
       ]
     case 'copy':
-      return [copy(statement)]
+      return [buildCopyOutMessage(statement)]
     case 'pipeline':
-      return pipeline(statement)
+      return buildPipelineMessages(statement)
     case 'extended':
     case 'prepared':
-      return extended(statement, statement.prepared)
+      return buildExtendedQueryMessages(statement, statement.prepared)
   }
 }
 
@@ -132,7 +132,7 @@ function buildParts(statement: WireStatement): readonly Part[] {
  * Wraps a statement in COPY TO STDOUT. If the text is not exactly one statement, it is wrapped
  * whole and the endpoint rejects it.
  */
-function copy({ text, wire }: WireStatement): Part {
+function buildCopyOutMessage({ text, wire }: WireStatement): Part {
   const slices = splitStatements(text)
   const asRows = wire?.results ?? 'text'
   const format = asRows === 'binary' ? ' (FORMAT "binary")' : ''
@@ -140,25 +140,28 @@ function copy({ text, wire }: WireStatement): Part {
   return { bytes: [serialize.query(words)], owed: [{ kind: 'query', asRows }] }
 }
 
-function pipeline(statement: WireStatement): readonly Part[] {
+function buildPipelineMessages(statement: WireStatement): readonly Part[] {
   const { text, parameters, wire } = statement
   const texts = splitStatements(text).map((slice) => slice.text)
   const parts = (texts.length === 0 ? [''] : texts).flatMap((one) => {
-    const used = texts.length > 1 ? parametersOf(one, parameters) : parameters
-    const messages = oneStatement({ ...statement, text: one, parameters: used })
+    const used = texts.length > 1 ? takeRequiredParameters(one, parameters) : parameters
+    const messages = buildStatementMessages({ ...statement, text: one, parameters: used })
     return wire?.sync === 'each' ? [...messages, SYNC] : messages
   })
   return wire?.sync === 'each' ? parts : [...parts, SYNC]
 }
 
 /** When paging, the Sync follows the last page, because outside a transaction it would close the portal. */
-function extended(statement: WireStatement, prepared: WireStatement['prepared']): readonly Part[] {
+function buildExtendedQueryMessages(
+  statement: WireStatement,
+  prepared: WireStatement['prepared'],
+): readonly Part[] {
   const { wire } = statement
-  if (wire?.fetchRows === undefined || wire.describeOnly || asksForCopyData(statement.text))
-    return [...oneStatement(statement, { prepared }), SYNC]
+  if (wire?.fetchRows === undefined || wire.describeOnly || hasCopyFromStdin(statement.text))
+    return [...buildStatementMessages(statement, { prepared }), SYNC]
   const paging = { rowsMax: wire.fetchRows, isAbandoned: wire.abandon === true }
   return [
-    ...oneStatement(statement, { prepared, paging }),
+    ...buildStatementMessages(statement, { prepared, paging }),
     { bytes: [serialize.flush()], owed: [] },
   ]
 }
@@ -168,8 +171,11 @@ interface StatementOptions {
   readonly paging?: Paging
 }
 
-function oneStatement(statement: WireStatement, options: StatementOptions = {}): readonly Part[] {
-  const letters = messageSequence(statement.wire, options.prepared?.isParsed === true)
+function buildStatementMessages(
+  statement: WireStatement,
+  options: StatementOptions = {},
+): readonly Part[] {
+  const letters = chooseMessageSequence(statement.wire, options.prepared?.isParsed === true)
   const groups = letters.match(/[^SH]+[SH]?/g) ?? []
   let isBound = false
   return groups.map((group) => {
@@ -180,13 +186,16 @@ function oneStatement(statement: WireStatement, options: StatementOptions = {}):
     return {
       bytes: sent.flatMap(({ bytes }) => bytes),
       owed: sent.flatMap(({ owed }) => owed),
-      isCopyIn: group.endsWith('E') && asksForCopyData(statement.text),
+      isCopyIn: group.endsWith('E') && hasCopyFromStdin(statement.text),
       isAwaited: /[SH]$/.test(group),
     }
   })
 }
 
-function messageSequence({ describeOnly, messages }: WireForm = {}, isParsed: boolean): string {
+function chooseMessageSequence(
+  { describeOnly, messages }: WireForm = {},
+  isParsed: boolean,
+): string {
   if (describeOnly) return isParsed ? 'D' : 'PD'
   if (messages !== undefined && (isParsed || messages.includes('P'))) return messages
   return isParsed ? 'BDE' : 'PBDE'
@@ -210,7 +219,10 @@ function buildMessage(letter: string, context: MessageContext): Part {
       const values = parameters.map(({ bytes, text: value }) => bytes ?? value)
       const bytes = serialize.bind({ statement: name, values, binary: formats === '1' })
       const owed = { kind: 'bind', formats, columns: prepared?.columns } as const
-      return { bytes: [formats.length > 1 ? withFormats(bytes, formats) : bytes], owed: [owed] }
+      return {
+        bytes: [formats.length > 1 ? setBindResultFormats(bytes, formats) : bytes],
+        owed: [owed],
+      }
     }
     case 'D': {
       if (wire?.describeOnly)
@@ -245,7 +257,7 @@ function buildMessage(letter: string, context: MessageContext): Part {
  * Sets per-column result formats in a Bind message. The library can only write one format for all
  * columns, at the end of the message.
  */
-function withFormats(bind: Buffer, formats: string): Buffer {
+function setBindResultFormats(bind: Buffer, formats: string): Buffer {
   const codes = Buffer.alloc(2 + 2 * formats.length)
   codes.writeInt16BE(formats.length)
   for (const [at, format] of [...formats].entries()) codes.writeInt16BE(Number(format), 2 + 2 * at)

@@ -1,6 +1,6 @@
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
-import { hangUp } from './limits.js'
+import { closeSocketGracefully } from './limits.js'
 import { openTransport } from './transport.js'
 
 /**
@@ -20,7 +20,7 @@ export async function pingEndpoint(
   const anonymous = { ...address, user: '', database: '', sslMode: 'no-verify' } as const
   try {
     const { socket } = await openTransport(anonymous, 'offered', timeoutMs)
-    await hangUp(socket)
+    await closeSocketGracefully(socket)
     return 'there'
   } catch (error) {
     if (!(error instanceof ConnectFailure)) throw error

@@ -7,15 +7,15 @@ import type {
   Row,
   TransactionStatus,
 } from '../../../model/outcome.js'
-import { pgTypeOf } from '../../../types/sql-types.js'
-import { holdsBytes } from '../../../values/postgres/cell-encoding.js'
+import { findPgTypeByOid } from '../../../types/sql-types.js'
+import { isByteEncodedType } from '../../../values/postgres/cell-encoding.js'
 import {
-  affectedRows,
   type BackendMessage,
   countOfTag,
   type ErrorOrNotice,
+  parseAffectedRowCount,
   readMessage,
-  verbOfTag,
+  stripCommandTagCounts,
 } from '../../../wire/client/backend-message.js'
 import { parseBinaryCopy } from '../../../wire/client/copy-binary.js'
 import { copyMessages } from '../../../wire/client/copy-messages.js'
@@ -23,11 +23,11 @@ import { parseTextCopy } from '../../../wire/client/copy-text.js'
 import { readDataRow } from '../../../wire/client/data-row.js'
 import {
   type BufferedMessage,
-  bytesOf,
   formatMessageType,
+  getMessageBytes,
 } from '../../../wire/client/frame-reader.js'
 import { TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
-import { classOfPgError } from '../sqlstate.js'
+import { classifyPgError } from '../sqlstate.js'
 import type { ExpectedResponse, Paging } from './message-batch.js'
 
 /** A larger result closes the connection: it would exhaust this process's memory, and no oracle needs it. */
@@ -185,7 +185,7 @@ export class ResponseCollector {
     if (head?.kind !== 'bind') throw this.unexpectedMessage(frame)
     this.owed.shift()
     const columns = this.known ?? head.columns
-    this.known = columns?.map((column, at) => inFormat(column, isBinaryAt(head.formats, at)))
+    this.known = columns?.map((column, at) => setColumnFormat(column, isBinaryAt(head.formats, at)))
   }
 
   /** Starts a result for a portal that was not described. */
@@ -202,7 +202,7 @@ export class ResponseCollector {
     this.hasParameters = true
     if (head?.kind === 'describe-only') return
     if (head?.kind !== 'describe-first') throw this.unexpectedMessage(frame)
-    const kindOf = (oid = 0) => pgTypeOf(oid)?.kind ?? oid
+    const kindOf = (oid = 0) => findPgTypeByOid(oid)?.kind ?? oid
     const at = head.oids.findIndex((oid, index) => oid !== 0 && kindOf(oid) !== kindOf(oids[index]))
     if (at >= 0)
       this.recordViolation(
@@ -214,7 +214,7 @@ export class ResponseCollector {
   private open(columns: readonly Column[]): void {
     this.result = {
       columns,
-      isBinary: columns.map(({ type }) => holdsBytes(type)),
+      isBinary: columns.map(({ type }) => isByteEncodedType(type)),
       rows: [],
       pageRows: 0,
     }
@@ -286,8 +286,8 @@ export class ResponseCollector {
   private outcomeOf(tag: string | undefined, frame: BufferedMessage): Outcome {
     const result = this.result ?? copyResult(this.copy)
     if (tag === undefined) return { kind: 'done', affected: undefined }
-    const verb = verbOfTag(tag)
-    if (!result) return { kind: 'done', affected: affectedRows(tag), tag: verb }
+    const verb = stripCommandTagCounts(tag)
+    if (!result) return { kind: 'done', affected: parseAffectedRowCount(tag), tag: verb }
     const { columns, rows } = result
     if (this.paging) return { kind: 'rows', columns, rows, tag: verb }
     const count = countOfTag(tag)
@@ -319,7 +319,7 @@ export class ResponseCollector {
   private onError({ sqlstate, message }: ErrorOrNotice): Buffer | undefined {
     this.push({
       kind: 'error',
-      errorClass: classOfPgError(sqlstate || undefined, message),
+      errorClass: classifyPgError(sqlstate || undefined, message),
       sqlstate: sqlstate || undefined,
       message,
       ...(!sqlstate && { lacksSqlstate: true as const }),
@@ -411,12 +411,12 @@ export class ResponseCollector {
 
   private recordViolation(frame: BufferedMessage, what: string): void {
     const sentence = `a message of type ${formatMessageType(frame.type)} ${what}`
-    this.violation ??= new WireViolation(sentence, bytesOf(frame))
+    this.violation ??= new WireViolation(sentence, getMessageBytes(frame))
   }
 
   private unexpectedMessage(frame: BufferedMessage): WireViolation {
     const what = `a message of type ${formatMessageType(frame.type)} has no place here`
-    return new WireViolation(what, bytesOf(frame), this.head && UNANSWERED[this.head])
+    return new WireViolation(what, getMessageBytes(frame), this.head && UNANSWERED[this.head])
   }
 
   private countBytes({ start, end }: BufferedMessage, overhead: number): void {
@@ -433,7 +433,7 @@ function isBinaryAt(formats: string, at: number): boolean {
   return (formats.length === 1 ? formats : formats[at]) === '1'
 }
 
-function inFormat(column: Column, isBinary: boolean): Column {
+function setColumnFormat(column: Column, isBinary: boolean): Column {
   if (column.type.kind !== 'pg') return column
   const { format: _, isUnasked: _unasked, ...type } = column.type
   return { ...column, type: isBinary ? { ...type, format: 'binary' } : type }

@@ -1,7 +1,7 @@
 import type { Outcome } from '../../../model/outcome.js'
 import {
-  addressOf,
   type ConnectionSettings,
+  formatAddress,
   type SessionAttributes,
 } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
@@ -56,7 +56,7 @@ async function openFirstMatch<T extends QueryableConnection>(
       const connection = await open(candidate)
       if (wanted === 'any' || (await isWanted(connection, wanted))) return connection
       await connection.close()
-      failures.push(wrongRoleFailure(wanted, candidate))
+      failures.push(buildWrongRoleFailure(wanted, candidate))
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       failures.push(error)
@@ -79,12 +79,12 @@ async function isWanted(
   return outcome.kind === 'rows' ? outcome.rows[0]?.[0] === answer : isUsual
 }
 
-function wrongRoleFailure(
+function buildWrongRoleFailure(
   wanted: SessionAttributes,
   candidate: ConnectionSettings,
 ): ConnectFailure {
   return new ConnectFailure(
-    `${addressOf(candidate)} is not what target_session_attrs=${wanted} asks for.`,
+    `${formatAddress(candidate)} is not what target_session_attrs=${wanted} asks for.`,
     'Add a matching server to the hosts in the URL, or remove target_session_attrs.',
   )
 }

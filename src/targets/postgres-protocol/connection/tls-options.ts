@@ -12,7 +12,7 @@ export const ALPN = 'postgresql'
  * Builds the TLS options for an endpoint. Throws ConnectFailure if a certificate or key file cannot
  * be used.
  */
-export function tlsOptions(settings: ConnectionSettings): ConnectionOptions {
+export function buildTlsOptions(settings: ConnectionSettings): ConnectionOptions {
   const { host, sslSni = true, sslNegotiation, tlsMin, tlsMax } = settings
   return {
     // The name to check in the certificate. It is also sent unencrypted (SNI), unless it is an IP address.
@@ -21,13 +21,13 @@ export function tlsOptions(settings: ConnectionSettings): ConnectionOptions {
     ...(sslNegotiation === 'direct' && { ALPNProtocols: [ALPN] }),
     ...(tlsMin && { minVersion: tlsMin }),
     ...(tlsMax && { maxVersion: tlsMax }),
-    ...verificationOptions(settings),
-    ...clientCertificateOptions(settings),
+    ...buildVerificationOptions(settings),
+    ...buildClientCertOptions(settings),
   }
 }
 
 /** As in libpq, modes weaker than verify-ca check the certificate only if a root certificate file exists. */
-function verificationOptions({
+function buildVerificationOptions({
   sslMode,
   sslRootCert,
   sslCrl,
@@ -45,7 +45,7 @@ function verificationOptions({
   }
 }
 
-function clientCertificateOptions({
+function buildClientCertOptions({
   sslCert,
   sslKey,
   sslPassword,

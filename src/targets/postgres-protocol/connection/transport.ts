@@ -2,25 +2,25 @@ import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
 import { serialize } from 'pg-protocol/dist/serializer.js'
-import { type ConnectionSettings, socketOf } from '../settings/connection-settings.js'
+import { type ConnectionSettings, getUnixSocketPath } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
 import {
+  buildNoTlsFailure,
+  buildNotPostgresFailure,
+  buildTlsHandshakeFailure,
+  buildUnreachableFailure,
   findBan,
-  handshakeFailed,
-  noTls,
-  notPostgresFailure,
-  unreachableEndpoint,
 } from './explain.js'
 import { awaitWithDeadline, NoAnswer } from './limits.js'
-import { ALPN, tlsOptions } from './tls-options.js'
+import { ALPN, buildTlsOptions } from './tls-options.js'
 
 /** Whether a connection is encrypted: never, always, or if the endpoint offers it. */
 export type Encryption = 'plain' | 'tls' | 'offered'
 
 /** The encryption for a single connection attempt that has no fallback if the login fails. */
-export function encryptionOf(settings: ConnectionSettings): Encryption {
+export function chooseEncryption(settings: ConnectionSettings): Encryption {
   const { sslMode } = settings
-  if (socketOf(settings) !== undefined || sslMode === 'disable') return 'plain'
+  if (getUnixSocketPath(settings) !== undefined || sslMode === 'disable') return 'plain'
   return sslMode === 'allow' || sslMode === 'prefer' ? 'offered' : 'tls'
 }
 
@@ -50,8 +50,8 @@ export async function openTransport(
   socket.destroy()
   // `E` is an error: the endpoint is not accepting clients, or does not support SSLRequest.
   if (answer === 'N' || answer.startsWith('E'))
-    throw findBan(settings, readErrorText(answer)) ?? noTls(settings)
-  throw notPostgresFailure(settings, answer)
+    throw findBan(settings, readErrorText(answer)) ?? buildNoTlsFailure(settings)
+  throw buildNotPostgresFailure(settings, answer)
 }
 
 /** The message field of an ErrorResponse. The server is not authenticated yet, so only short, printable text is kept. */
@@ -65,7 +65,7 @@ function readErrorText(answer: string): string {
 }
 
 async function openSocket(settings: ConnectionSettings, untilMs: number): Promise<Socket> {
-  const path = socketOf(settings)
+  const path = getUnixSocketPath(settings)
   const { host, port, hostAddress = host, over } = settings
   // A leading @ denotes a Linux abstract socket, whose real name starts with NUL.
   const place =
@@ -75,8 +75,8 @@ async function openSocket(settings: ConnectionSettings, untilMs: number): Promis
     await awaitWithDeadline(socket, { untilMs, over }, once(socket, 'connect'))
   } catch (error) {
     const { code = 'unknown' } = error as NodeJS.ErrnoException
-    if (code === 'ECONNRESET' || code === 'EPIPE') throw notPostgresFailure(settings, '')
-    throw unreachableEndpoint(settings, error instanceof NoAnswer ? 'ETIMEDOUT' : code)
+    if (code === 'ECONNRESET' || code === 'EPIPE') throw buildNotPostgresFailure(settings, '')
+    throw buildUnreachableFailure(settings, error instanceof NoAnswer ? 'ETIMEDOUT' : code)
   }
   socket.on('error', () => undefined) // The socket's user notices when it closes.
   return socket
@@ -106,7 +106,7 @@ async function sendSslRequest(
   const limit = { untilMs, over: settings.over }
   return awaitWithDeadline(socket, limit, Promise.race([said, ended])).catch((error) => {
     if (text !== '') return text
-    throw notPostgresFailure(settings, '', error)
+    throw buildNotPostgresFailure(settings, '', error)
   })
 }
 
@@ -126,7 +126,7 @@ async function upgradeToTls(
   untilMs: number,
 ): Promise<Socket> {
   try {
-    const secure = connectTls({ ...tlsOptions(settings), socket })
+    const secure = connectTls({ ...buildTlsOptions(settings), socket })
     await awaitWithDeadline(secure, { untilMs, over: settings.over }, once(secure, 'secureConnect'))
     secure.on('error', () => undefined) // The socket's user notices when it closes.
     // Without this check, a server for a different protocol could receive the password.
@@ -136,6 +136,6 @@ async function upgradeToTls(
   } catch (error) {
     socket.destroy()
     if (error instanceof ConnectFailure) throw error
-    throw handshakeFailed(settings, error as NodeJS.ErrnoException)
+    throw buildTlsHandshakeFailure(settings, error as NodeJS.ErrnoException)
   }
 }

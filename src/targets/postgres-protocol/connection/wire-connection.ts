@@ -4,12 +4,12 @@ import type { Notice, Outcome, Unknown } from '../../../model/outcome.js'
 import { readMessage } from '../../../wire/client/backend-message.js'
 import {
   type BufferedMessage,
-  bytesOf,
   type FrameReader,
   formatMessageType,
+  getMessageBytes,
 } from '../../../wire/client/frame-reader.js'
 import { TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
-import { hangUp } from './limits.js'
+import { closeSocketGracefully } from './limits.js'
 import type { MessageBatch, WireReply } from './message-batch.js'
 import { ResponseCollector } from './response-collector.js'
 
@@ -89,7 +89,7 @@ export class WireConnection {
     const stray = this.stray
     this.stray = undefined
     if (stray) return Promise.resolve({ outcomes: [stray.asOutcome()], status: undefined })
-    if (this.death !== undefined) return Promise.resolve(unknownReply(this.death))
+    if (this.death !== undefined) return Promise.resolve(buildConnectionLostReply(this.death))
     return new Promise((settle) => {
       const answers = new ResponseCollector(owed, copyData)
       this.exchange = { answers, notices: [], noticeBytes: 0, settle }
@@ -113,7 +113,10 @@ export class WireConnection {
 
   /** Sends Terminate, and destroys the socket if the endpoint takes too long to close it. */
   async close(): Promise<void> {
-    await hangUp(this.socket, this.socket.writableEnded ? undefined : serialize.end())
+    await closeSocketGracefully(
+      this.socket,
+      this.socket.writableEnded ? undefined : serialize.end(),
+    )
     this.die('the session was closed')
   }
 
@@ -162,7 +165,7 @@ export class WireConnection {
       throw new WireViolation(
         // Known differences and finding ids contain this text.
         `a message of type ${formatMessageType(frame.type)} that nobody asked for`,
-        bytesOf(frame),
+        getMessageBytes(frame),
       )
     const next = answers.take(frame)
     if (next) this.socket.write(next)
@@ -174,7 +177,7 @@ export class WireConnection {
     if (message.hasBrokenText)
       throw new WireViolation(
         `a message of type ${formatMessageType(frame.type)} has text that is not UTF-8`,
-        bytesOf(frame),
+        getMessageBytes(frame),
       )
     if (message.kind !== 'notice') return
     this.notices.push(message.report.message)
@@ -222,7 +225,7 @@ export class WireConnection {
     // The responses cannot be trusted any more, but the server probably still executes statements.
     this.markDead(violation.asOutcome(), death)
     const queries = this.cleanupSql.map((sql) => serialize.query(sql))
-    void hangUp(this.socket, Buffer.concat([...queries, serialize.end()]))
+    void closeSocketGracefully(this.socket, Buffer.concat([...queries, serialize.end()]))
   }
 
   /** Marks the connection as lost. The first reason is kept. */
@@ -256,7 +259,7 @@ export class WireConnection {
   }
 }
 
-function unknownReply(detail: string): WireReply {
+function buildConnectionLostReply(detail: string): WireReply {
   return {
     outcomes: [{ kind: 'unknown', reason: 'connection-lost', detail, isSent: false }],
     status: undefined,

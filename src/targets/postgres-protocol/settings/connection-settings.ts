@@ -1,16 +1,16 @@
 import { join } from 'node:path'
 import { UsageError } from '../../../model/errors.js'
 import type { EndpointHooks } from '../endpoint-hooks.js'
-import { type HostPort, hostList } from './host-list.js'
+import { type HostPort, parseHostList } from './host-list.js'
 import {
   type ConnectionParameters,
-  fromEnvironment,
+  readEnvironmentParameters,
   rejectUnsupportedValues,
 } from './parameters.js'
-import { type PgpassKey, passwordFrom, readPgpass } from './pgpass.js'
-import { fromService } from './service-file.js'
-import { oneOf, type TlsSettings, tlsSettings } from './tls-settings.js'
-import { fromUrl } from './url-parameters.js'
+import { findPgpassPassword, type PgpassKey, readPgpass } from './pgpass.js'
+import { readServiceParameters } from './service-file.js'
+import { parseTlsSettings, readEnumParameter, type TlsSettings } from './tls-settings.js'
+import { parseUrlParameters } from './url-parameters.js'
 
 export interface ConnectionSettings extends HostPort, TlsSettings, Partial<EndpointHooks> {
   readonly user: string
@@ -59,7 +59,7 @@ export interface ConnectionDefaults {
 }
 
 /** Formats host and port, or the Unix socket path, for display. Never includes a password. */
-export function addressOf({
+export function formatAddress({
   others = [],
   ...first
 }: HostPort & { readonly others?: readonly HostPort[] }): string {
@@ -69,7 +69,9 @@ export function addressOf({
 function formatHostPort(place: HostPort): string {
   const { host, port, standsFor } = place
   return (
-    standsFor ?? socketOf(place) ?? (host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`)
+    standsFor ??
+    getUnixSocketPath(place) ??
+    (host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`)
   )
 }
 
@@ -77,7 +79,7 @@ function formatHostPort(place: HostPort): string {
  * The Unix socket path if the host is a folder, otherwise undefined. A leading `@` denotes a Linux
  * abstract socket.
  */
-export function socketOf({ host, port }: HostPort): string | undefined {
+export function getUnixSocketPath({ host, port }: HostPort): string | undefined {
   return /^[/@]/.test(host) ? `${host}/.s.PGSQL.${port}` : undefined
 }
 
@@ -87,12 +89,17 @@ export function socketOf({ host, port }: HostPort): string | undefined {
  * one endpoint. A UsageError never includes the URL.
  */
 export function parsePgUrl(url: string, defaults: ConnectionDefaults): ConnectionSettings[] {
-  const given = mergeParameters(fromUrl(url), defaults)
+  const given = mergeParameters(parseUrlParameters(url), defaults)
   rejectUnsupportedValues(given)
-  const hosts = hostList(given, { looksForSocket: defaults.home !== undefined })
+  const hosts = parseHostList(given, { looksForSocket: defaults.home !== undefined })
   const user = given.get('user') || defaults.systemUser || 'postgres'
   const database = given.get('dbname') || user
-  const common = { user, database, ...tlsSettings(given, defaults), ...sessionOf(given) }
+  const common = {
+    user,
+    database,
+    ...parseTlsSettings(given, defaults),
+    ...parseSessionSettings(given),
+  }
   const passwordOf = createPasswordLookup(given, defaults)
   const endpoints = hosts.map((place) => ({
     ...place,
@@ -115,7 +122,7 @@ function mergeParameters(
   urlParameters: ConnectionParameters,
   { environment, home }: ConnectionDefaults,
 ): ConnectionParameters {
-  const envParameters = fromEnvironment(environment)
+  const envParameters = readEnvironmentParameters(environment)
   const [service, named] = (['service', 'servicefile'] as const).map(
     (name) => urlParameters.get(name) || envParameters.get(name),
   )
@@ -125,7 +132,7 @@ function mergeParameters(
     named || (home && join(home, '.pg_service.conf')),
     join(PGSYSCONFDIR || SYSTEM_FOLDER, 'pg_service.conf'),
   ].flatMap((file) => file || [])
-  return new Map([...envParameters, ...fromService(service, files), ...urlParameters])
+  return new Map([...envParameters, ...readServiceParameters(service, files), ...urlParameters])
 }
 
 function createPasswordLookup(
@@ -136,28 +143,28 @@ function createPasswordLookup(
   if (password) return () => password
   const file = given.get('passfile') || (home && join(home, '.pgpass'))
   const text = pgpass ?? (file ? readPgpass(file, onWarning) : undefined)
-  return (key) => (text === undefined ? undefined : passwordFrom(text, key))
+  return (key) => (text === undefined ? undefined : findPgpassPassword(text, key))
 }
 
-function sessionOf(
+function parseSessionSettings(
   given: ConnectionParameters,
 ): Pick<
   ConnectionSettings,
   'options' | 'applicationName' | 'connectTimeoutMs' | 'requireAuth' | 'sessionAttributes'
 > {
-  const attributes = oneOf(given, 'target_session_attrs', SESSION_ATTRIBUTES)
+  const attributes = readEnumParameter(given, 'target_session_attrs', SESSION_ATTRIBUTES)
   return {
     options: given.get('options') || undefined,
     applicationName:
       given.get('application_name') || given.get('fallback_application_name') || undefined,
-    connectTimeoutMs: timeoutOf(given.get('connect_timeout')),
+    connectTimeoutMs: parseConnectTimeoutMs(given.get('connect_timeout')),
     requireAuth: given.get('require_auth') || undefined,
     sessionAttributes: attributes === 'any' ? undefined : attributes,
   }
 }
 
 /** In libpq, 0 means no timeout. goldeneye then uses its default timeout. */
-function timeoutOf(seconds: string | undefined): number | undefined {
+function parseConnectTimeoutMs(seconds: string | undefined): number | undefined {
   if (!seconds) return undefined
   if (!/^\s*-?\d+\s*$/.test(seconds))
     throw new UsageError(

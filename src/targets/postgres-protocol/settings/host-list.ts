@@ -21,7 +21,7 @@ const PORT_MAX = 65_535
 export const SOCKET_FOLDERS = ['/var/run/postgresql', '/run/postgresql', '/tmp']
 
 /** Pairs hosts with ports: lists of equal length, or one port for all hosts. Defaults to the local server. */
-export function hostList(
+export function parseHostList(
   given: ConnectionParameters,
   { looksForSocket }: { readonly looksForSocket: boolean },
 ): readonly HostPort[] {
@@ -40,14 +40,15 @@ export function hostList(
       'Give one port for all hosts, or one for each of them.',
     )
   return Array.from({ length: count }, (_, index) => {
-    const port = portOf(ports[index] ?? ports[0] ?? '')
-    const address = addressOf(addresses[index])
-    const host = names[index] || address || (looksForSocket && socketFolder(port)) || DEFAULT_HOST
+    const port = parsePort(ports[index] ?? ports[0] ?? '')
+    const address = parseHostAddress(addresses[index])
+    const host =
+      names[index] || address || (looksForSocket && findSocketFolder(port)) || DEFAULT_HOST
     return { host, port, ...(address !== undefined && { hostAddress: address }) }
   })
 }
 
-function socketFolder(port: number): string | undefined {
+function findSocketFolder(port: number): string | undefined {
   return SOCKET_FOLDERS.find((folder) => existsSync(`${folder}/.s.PGSQL.${port}`))
 }
 
@@ -55,13 +56,13 @@ function listOf(text: string | undefined): readonly string[] {
   return text ? text.split(',') : []
 }
 
-function addressOf(text: string | undefined): string | undefined {
+function parseHostAddress(text: string | undefined): string | undefined {
   if (!text) return undefined
   if (isIP(text) !== 0) return text
   return refuse(`hostaddr "${text}" is not an IP address.`, 'Use host for host names.')
 }
 
-function portOf(text: string): number {
+function parsePort(text: string): number {
   const port = text.trim() === '' ? DEFAULT_PORT : Number(text)
   if (/^\s*\d*\s*$/.test(text) && port >= 1 && port <= PORT_MAX) return port
   return refuse(

@@ -1,4 +1,4 @@
-import { type ConnectionSettings, socketOf } from './connection-settings.js'
+import { type ConnectionSettings, getUnixSocketPath } from './connection-settings.js'
 
 /**
  * The libpq parameters for reaching the same endpoints. Omits the password, and files that libpq
@@ -10,7 +10,7 @@ export function toLibpqParameters(
   const all = endpoints.flatMap((endpoint) => [endpoint, ...(endpoint.others ?? [])])
   const [first] = all as [ConnectionSettings]
   const hasAddress = all.some(({ hostAddress }) => hostAddress !== undefined)
-  const isEncrypted = first.sslMode !== 'disable' && socketOf(first) === undefined
+  const isEncrypted = first.sslMode !== 'disable' && getUnixSocketPath(first) === undefined
   return {
     host: all.map(({ host }) => host).join(','),
     hostaddr: hasAddress ? all.map(({ hostAddress = '' }) => hostAddress).join(',') : undefined,
@@ -31,16 +31,16 @@ function toTlsParameters(
 ): Readonly<Record<string, string | undefined>> {
   const { sslMode, sslNegotiation, channelBinding } = settings
   return {
-    sslrootcert: sslMode === 'no-verify' ? undefined : unlessDefaultPath(settings.sslRootCert),
-    sslcert: unlessDefaultPath(settings.sslCert),
-    sslkey: unlessDefaultPath(settings.sslKey),
-    sslcrl: unlessDefaultPath(settings.sslCrl),
+    sslrootcert: sslMode === 'no-verify' ? undefined : omitDefaultPath(settings.sslRootCert),
+    sslcert: omitDefaultPath(settings.sslCert),
+    sslkey: omitDefaultPath(settings.sslKey),
+    sslcrl: omitDefaultPath(settings.sslCrl),
     sslnegotiation: sslNegotiation === 'direct' ? 'direct' : undefined,
     channel_binding: channelBinding,
   }
 }
 
 /** Returns the path, unless it is a default location that libpq searches anyway. */
-function unlessDefaultPath(path: string | undefined): string | undefined {
+function omitDefaultPath(path: string | undefined): string | undefined {
   return path !== undefined && /[\\/]\.postgresql[\\/][\w.]+$/.test(path) ? undefined : path
 }

@@ -98,7 +98,7 @@ export function parseParameterName(name: string, source: Source): ConnectionPara
 }
 
 /** The parameters set by environment variables. An empty variable counts as unset. */
-export function fromEnvironment(
+export function readEnvironmentParameters(
   environment: Readonly<Record<string, string | undefined>>,
 ): ConnectionParameters {
   const given = Object.entries<ParameterSupport>(KNOWN).flatMap(([name, { variable }]) => {
@@ -118,13 +118,13 @@ export function rejectUnsupportedValues(given: ConnectionParameters): void {
     throw new UsageError(
       `goldeneye does not support this ${name} setting.`,
       only.length === 0
-        ? `Remove ${name}${variableHint(name)}.`
-        : `Remove ${name}${variableHint(name)}, or use ${only.join(' or ')}.`,
+        ? `Remove ${name}${formatEnvVariableHint(name)}.`
+        : `Remove ${name}${formatEnvVariableHint(name)}, or use ${only.join(' or ')}.`,
     )
   }
 }
 
-function variableHint(name: ConnectionParameter): string {
+function formatEnvVariableHint(name: ConnectionParameter): string {
   const { variable }: ParameterSupport = KNOWN[name]
   return variable === undefined ? '' : ` (it may come from ${variable})`
 }

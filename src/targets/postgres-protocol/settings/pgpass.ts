@@ -36,14 +36,14 @@ export function readPgpass(
  * Returns the password of the first matching `host:port:database:user:password` line. `*` matches
  * anything, and `\:` is a literal colon.
  */
-export function passwordFrom(pgpass: string, key: PgpassKey): string | undefined {
+export function findPgpassPassword(pgpass: string, key: PgpassKey): string | undefined {
   const { host, port, database, user } = key
   // libpq looks up the default Unix socket as localhost.
   const hosts = SOCKET_FOLDERS.includes(host) ? [host, 'localhost'] : [host]
   const wanted = [hosts, [String(port)], [database], [user]]
   for (const line of pgpass.split(/\r?\n/)) {
     if (line.startsWith('#')) continue
-    const fields = fieldsOf(line)
+    const fields = splitPgpassLine(line)
     if (fields.length < 5) continue
     const plain = fields.map((field) => field.replace(/\\(.)/g, '$1'))
     if (wanted.every((want, i) => fields[i] === '*' || want.includes(plain[i] ?? '')))
@@ -53,7 +53,7 @@ export function passwordFrom(pgpass: string, key: PgpassKey): string | undefined
 }
 
 /** Splits at unescaped colons. */
-function fieldsOf(line: string): readonly string[] {
+function splitPgpassLine(line: string): readonly string[] {
   const fields: string[] = []
   for (const [, field = '', separator] of line.matchAll(/((?:\\.|[^:\\])*)(:|$)/g)) {
     fields.push(field)

@@ -10,10 +10,13 @@ import {
  * Reads a service (`[name]` followed by `parameter=value` lines) from the first file that defines
  * it. Throws UsageError if none does.
  */
-export function fromService(name: string, files: readonly string[]): ConnectionParameters {
+export function readServiceParameters(
+  name: string,
+  files: readonly string[],
+): ConnectionParameters {
   for (const file of files) {
-    const text = read(file)
-    const found = text === undefined ? undefined : sectionOf(text, name, file)
+    const text = tryReadTextFile(file)
+    const found = text === undefined ? undefined : parseServiceSection(text, name, file)
     if (found) return found
   }
   throw new UsageError(
@@ -24,7 +27,7 @@ export function fromService(name: string, files: readonly string[]): ConnectionP
   )
 }
 
-function read(file: string): string | undefined {
+function tryReadTextFile(file: string): string | undefined {
   try {
     return readTextFile(file)
   } catch (error) {
@@ -33,7 +36,11 @@ function read(file: string): string | undefined {
   }
 }
 
-function sectionOf(text: string, service: string, file: string): ConnectionParameters | undefined {
+function parseServiceSection(
+  text: string,
+  service: string,
+  file: string,
+): ConnectionParameters | undefined {
   let found: Map<ConnectionParameter, string> | undefined
   for (const [index, line] of text
     .split('\n')

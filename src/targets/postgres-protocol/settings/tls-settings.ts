@@ -52,16 +52,17 @@ interface TlsContext {
 const ENCRYPTED: readonly SslMode[] = ['require', 'no-verify', 'verify-ca', 'verify-full']
 
 /** Throws UsageError for a value that libpq does not accept, and for values that contradict each other. */
-export function tlsSettings(given: ConnectionParameters, context: TlsContext): TlsSettings {
+export function parseTlsSettings(given: ConnectionParameters, context: TlsContext): TlsSettings {
   const isSystem = given.get('sslrootcert') === 'system'
   const sslMode =
-    oneOf(given, 'sslmode', SSL_MODES) ?? (isSystem ? ('verify-full' as const) : 'prefer')
+    readEnumParameter(given, 'sslmode', SSL_MODES) ??
+    (isSystem ? ('verify-full' as const) : 'prefer')
   if (isSystem && sslMode !== 'verify-full')
     return refuse(
       `sslmode=${sslMode} is too weak for sslrootcert=system, which trusts many authorities.`,
       'Use sslmode=verify-full, or remove sslmode.',
     )
-  const sslNegotiation = oneOf(given, 'sslnegotiation', NEGOTIATIONS)
+  const sslNegotiation = readEnumParameter(given, 'sslnegotiation', NEGOTIATIONS)
   if (sslNegotiation === 'direct' && !ENCRYPTED.includes(sslMode))
     return refuse(
       `sslmode=${sslMode} is too weak for sslnegotiation=direct, which begins with TLS.`,
@@ -71,12 +72,12 @@ export function tlsSettings(given: ConnectionParameters, context: TlsContext): T
   return {
     sslMode,
     sslNegotiation,
-    ...(sslMode === 'disable' ? {} : filesOf(given, { ...context, isAnonymous, isSystem })),
+    ...(sslMode === 'disable' ? {} : resolveTlsFiles(given, { ...context, isAnonymous, isSystem })),
     sslPassword: given.get('sslpassword') || undefined,
     sslSni: given.get('sslsni') === '0' ? false : undefined,
-    tlsMin: oneOf(given, 'ssl_min_protocol_version', TLS_VERSIONS),
-    tlsMax: oneOf(given, 'ssl_max_protocol_version', TLS_VERSIONS),
-    channelBinding: oneOf(given, 'channel_binding', CHANNEL_BINDINGS),
+    tlsMin: readEnumParameter(given, 'ssl_min_protocol_version', TLS_VERSIONS),
+    tlsMax: readEnumParameter(given, 'ssl_max_protocol_version', TLS_VERSIONS),
+    channelBinding: readEnumParameter(given, 'channel_binding', CHANNEL_BINDINGS),
   }
 }
 
@@ -84,7 +85,7 @@ export function tlsSettings(given: ConnectionParameters, context: TlsContext): T
  * Reads a parameter that must be one of `known`, or throws UsageError. As in libpq, an empty value
  * counts as unset, except for sslmode.
  */
-export function oneOf<T extends string>(
+export function readEnumParameter<T extends string>(
   given: ConnectionParameters,
   name: ConnectionParameter,
   known: readonly T[],
@@ -98,7 +99,7 @@ export function oneOf<T extends string>(
 type Files = Pick<TlsSettings, 'sslRootCert' | 'sslCert' | 'sslKey' | 'sslCrl'>
 
 /** Resolves certificate and key files: the given ones, or else libpq's default locations. */
-function filesOf(
+function resolveTlsFiles(
   given: ConnectionParameters,
   context: TlsContext & { readonly isAnonymous: boolean; readonly isSystem: boolean },
 ): Files {
@@ -110,7 +111,7 @@ function filesOf(
   const sslCert = context.isAnonymous ? undefined : given.get('sslcert') || usual('postgresql.crt')
   const isUnchecked = given.get('sslmode') === 'no-verify'
   const sslRootCert = context.isSystem
-    ? systemCertificates(environment)
+    ? findSystemCaBundle(environment)
     : given.get('sslrootcert') || usual('root.crt')
   return {
     sslRootCert: isUnchecked ? undefined : sslRootCert,
@@ -128,7 +129,7 @@ const SYSTEM_CERTIFICATES = [
   '/etc/ssl/cert.pem',
 ]
 
-function systemCertificates({ SSL_CERT_FILE }: TlsContext['environment']): string {
+function findSystemCaBundle({ SSL_CERT_FILE }: TlsContext['environment']): string {
   const found = SSL_CERT_FILE || SYSTEM_CERTIFICATES.find(existsSync)
   return (
     found ??

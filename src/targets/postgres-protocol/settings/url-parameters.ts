@@ -12,27 +12,27 @@ const EXAMPLE = 'postgres://user@host:5432/database'
  * Parses `postgres://user:password@h1:1,h2:2/db?name=value`. Query parameters override the other
  * parts. A UsageError never shows a password.
  */
-export function fromUrl(url: string): ConnectionParameters {
+export function parseUrlParameters(url: string): ConnectionParameters {
   const [, rest] = /^postgres(?:ql)?:\/\/(.*)$/is.exec(url) ?? []
-  if (rest === undefined) return refuse('This is not a PostgreSQL URL.')
-  const { userInfo, place } = split(rest)
+  if (rest === undefined) return throwInvalidUrl('This is not a PostgreSQL URL.')
+  const { userInfo, place } = splitOffUserInfo(rest)
   const parts = /^([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/s.exec(place)
   const [, hosts = '', database = '', query = ''] = parts ?? []
   const [, user = '', password = ''] = /^([^:]*):?(.*)$/s.exec(userInfo) ?? []
   const before: readonly (readonly [ConnectionParameter, string])[] = [
-    ['user', decode(user)],
-    ['password', decode(password)],
-    ...hostsAndPorts(hosts),
-    ['dbname', decode(database)],
+    ['user', decodePercentEncoding(user)],
+    ['password', decodePercentEncoding(password)],
+    ...parseHostsAndPorts(hosts),
+    ['dbname', decodePercentEncoding(database)],
   ]
-  return new Map([...before.filter(([, value]) => value !== ''), ...queryOf(query)])
+  return new Map([...before.filter(([, value]) => value !== ''), ...parseQueryString(query)])
 }
 
 /**
  * Splits off user and password at the last `@`, ignoring any `@` in a query value such as
  * `h?user=me@corp.example`.
  */
-function split(rest: string): { readonly userInfo: string; readonly place: string } {
+function splitOffUserInfo(rest: string): { readonly userInfo: string; readonly place: string } {
   const first = [...rest.matchAll(/\?(\w+)=/g)].find(([, name = '']) => isParameter(name))
   const [, userInfo] = /^([^/]*)@/.exec(rest.slice(0, first?.index)) ?? []
   if (userInfo === undefined) return { userInfo: '', place: rest }
@@ -40,13 +40,14 @@ function split(rest: string): { readonly userInfo: string; readonly place: strin
 }
 
 /** Returns hosts and ports as two lists. With several hosts, an omitted port is 5432 regardless of PGPORT. */
-function hostsAndPorts(text: string): readonly (readonly [ConnectionParameter, string])[] {
+function parseHostsAndPorts(text: string): readonly (readonly [ConnectionParameter, string])[] {
   const read = text.split(',').map((one) => {
     const parts = /^(?:\[([0-9a-fA-F:.%]+)\]|([^:[\]]*))(?::([^:]*))?$/.exec(one)
-    if (!parts) return refuse('The URL has an invalid host.')
+    if (!parts) return throwInvalidUrl('The URL has an invalid host.')
     const [, address, name = '', port = ''] = parts
-    if (!/^\d*$/.test(port)) return refuse('The port in the URL must be a number from 1 to 65535.')
-    return { host: decode(address ?? name), port }
+    if (!/^\d*$/.test(port))
+      return throwInvalidUrl('The port in the URL must be a number from 1 to 65535.')
+    return { host: decodePercentEncoding(address ?? name), port }
   })
   return [
     ['host', read.map(({ host }) => host).join(',')],
@@ -54,37 +55,40 @@ function hostsAndPorts(text: string): readonly (readonly [ConnectionParameter, s
   ]
 }
 
-function queryOf(query: string): readonly (readonly [ConnectionParameter, string])[] {
+function parseQueryString(query: string): readonly (readonly [ConnectionParameter, string])[] {
   let before = ''
   return query.split('&').flatMap((text) => {
     if (text === '') return []
     const [, encoded, value = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? []
     if (encoded === undefined)
-      return refuse('The URL has a parameter without a value.', 'For example: ?sslmode=require.')
-    const name = decode(encoded)
+      return throwInvalidUrl(
+        'The URL has a parameter without a value.',
+        'For example: ?sslmode=require.',
+      )
+    const name = decodePercentEncoding(encoded)
     // JDBC's spelling.
     if (name === 'ssl' && value === 'true') return [['sslmode', 'require'] as const]
     const mayBePassword = before.endsWith('password') || query.includes('@')
     if (mayBePassword && !isParameter(name))
-      return refuse(
+      return throwInvalidUrl(
         'The URL has a parameter that may be part of an unescaped password.',
         'Write / as %2F, ? as %3F, & as %26 and @ as %40.',
       )
     before = name
-    return [[parseParameterName(name, 'The URL'), decode(value)] as const]
+    return [[parseParameterName(name, 'The URL'), decodePercentEncoding(value)] as const]
   })
 }
 
-function decode(text: string): string {
+function decodePercentEncoding(text: string): string {
   try {
     const decoded = decodeURIComponent(text)
     if (!decoded.includes('\0')) return decoded
   } catch {
     // An invalid encoding gets the same advice as a NUL.
   }
-  return refuse('The URL has invalid percent-encoding.', 'Write % as %25.')
+  return throwInvalidUrl('The URL has invalid percent-encoding.', 'Write % as %25.')
 }
 
-function refuse(message: string, hint = `For example: ${EXAMPLE}.`): never {
+function throwInvalidUrl(message: string, hint = `For example: ${EXAMPLE}.`): never {
   throw new UsageError(message, hint)
 }

@@ -8,7 +8,7 @@ import { exportScript } from '../../../../src/cases/export/script.js'
 import type { MutantName } from '../../../../src/faults/mutants.js'
 import { openLocalEngine } from '../../../../src/lab/local-engine.js'
 import { startPgServer } from '../../../../src/lab/pgwire/server.js'
-import { COMMON_TYPES, spellings } from '../../../../src/types/profile-oids.js'
+import { buildTypeSpellingMap, COMMON_TYPES } from '../../../../src/types/profile-oids.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-script-test-'))
 beforeAll(() => symlinkSync(resolve('node_modules'), join(folder, 'node_modules')))
@@ -50,7 +50,9 @@ async function runAgainst(
     await engine.close()
   })
   const file = join(folder, `${mutant ?? 'healthy'}.mjs`)
-  const oids = new Map([...spellings(COMMON_TYPES)].map(([type, { oids }]) => [type, oids]))
+  const oids = new Map(
+    [...buildTypeSpellingMap(COMMON_TYPES)].map(([type, { oids }]) => [type, oids]),
+  )
   const ordered = {
     outcome: { kind: 'done', affected: undefined },
     sureness: { kind: 'ordered' },

@@ -15,7 +15,7 @@ import {
   type DuckDBTarget,
   openDuckDBTarget,
 } from '../../../../src/targets/duckdb/duckdb-target.js'
-import { referenceAnswers } from '../../../../src/triage/reference-answers.js'
+import { collectReferenceResults } from '../../../../src/triage/reference-answers.js'
 import { queries } from '../../../../workloads/queries/queries.js'
 import { typedMutations } from '../../../../workloads/typed-mutations/typed-mutations.js'
 
@@ -46,7 +46,10 @@ function run(plan: Plan) {
 async function exported(whole: Case): Promise<string> {
   const { plan } = whole
   const reference = await run(plan)
-  return exportTest(whole, { name: 'test/x', answers: referenceAnswers({ plan, reference }) })
+  return exportTest(whole, {
+    name: 'test/x',
+    answers: collectReferenceResults({ plan, reference }),
+  })
 }
 
 /** Lists the records of an exported file whose expected result differs from DuckDB's. */

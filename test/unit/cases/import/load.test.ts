@@ -9,7 +9,7 @@ import { loadCase } from '../../../../src/cases/import/load.js'
 import { UsageError } from '../../../../src/model/errors.js'
 import { TEXT_LENGTH_MAX } from '../../../../src/model/limits.js'
 import { statementsOf } from '../../../../src/model/plan.js'
-import { classOfDuckDBError } from '../../../../src/sql/duckdb-error.js'
+import { classifyDuckDBError } from '../../../../src/sql/duckdb-error.js'
 import { bindPlaceholders } from '../../../../src/sql/placeholders.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-load-'))
@@ -117,7 +117,7 @@ test.each(seeds)('%s expects what DuckDB does, and survives printing and parsing
       )
       .then(
         () => 'ok',
-        (error: Error) => classOfDuckDBError(error.message),
+        (error: Error) => classifyDuckDBError(error.message),
       )
     if (expected !== undefined) expect(outcome, sql).toBe(expected)
   }

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { holdsAtLeast } from '../../../../src/files/stream-text.js'
+import { hasAtLeastBytes } from '../../../../src/files/stream-text.js'
 import {
   auditLine,
   csvLine,
@@ -142,7 +142,7 @@ test('rejects archives that are too large, damaged or unsupported', async () => 
   await expect(loadContent(huge)).rejects.toThrow('zip file contains more than 64 million')
   const padded = zstd(SCRIPT, 10_000)
   await expect(loadContent(padded)).rejects.toThrow('zstd file contains more than 64 million')
-  await expect(holdsAtLeast(join(writeFolder({ padded }), 'padded'), 2 ** 30)).rejects.toThrow(
+  await expect(hasAtLeastBytes(join(writeFolder({ padded }), 'padded'), 2 ** 30)).rejects.toThrow(
     '500 times its size',
   )
   await expect(loadContent(zstd(SCRIPT).subarray(0, -3))).rejects.toThrow('zstd file is damaged')

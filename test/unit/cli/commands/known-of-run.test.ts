@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { knownOfRun } from '../../../../src/cli/commands/known/known-case.js'
+import { readRunAsKnownCases } from '../../../../src/cli/commands/known/known-case.js'
 import type { EventBody } from '../../../../src/report/events.js'
 import { selectApplicableKnown } from '../../../../src/triage/accepted/known-events.js'
 import type { KnownCase } from '../../../../src/triage/accepted/load.js'
@@ -43,13 +43,13 @@ test('findings of a baseline run stay known through two later runs', () => {
   const found = findingEvents({ ...told, reference: 'a', subject: 'b' }).map((event) =>
     event.type === 'finding-closed' ? { ...event, sighting: SIGHTING } : event,
   )
-  const first = knownOfRun(runWith(...found))
+  const first = readRunAsKnownCases(runWith(...found))
   expect(first.map(({ name, known }) => [name, known.match.skeleton])).toEqual([
     ['GE-7f3a9c21', 'SELECT i1'],
   ])
-  const second = knownOfRun(runWith(...next(first)))
+  const second = readRunAsKnownCases(runWith(...next(first)))
   expect(second.map(({ name, known }) => ({ name, match: known.match }))).toEqual(
     first.map(({ name, known }) => ({ name, match: known.match })),
   )
-  expect(knownOfRun(runWith())).toEqual([])
+  expect(readRunAsKnownCases(runWith())).toEqual([])
 })

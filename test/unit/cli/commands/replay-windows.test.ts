@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import type { WindowOptions } from '../../../../src/cli/commands/replay/large-file.js'
-import { replay } from '../../../../src/cli/commands/replay/replay.js'
+import { runReplayCommand } from '../../../../src/cli/commands/replay/replay.js'
 import { startLab } from '../../../../src/lab/lab.js'
 import { OTHER_LIBRARY } from '../../../other-library.js'
 
@@ -19,7 +19,7 @@ async function eventsOf(file: string, subject: string, windows?: WindowOptions, 
   const flags = { subject, out: join(folder, 'reports'), reporter: 'json', quiet: true, onFolder }
   const small = { ...windows, windowSteps: 7, pieceLength: 400 }
   const asked = { ...flags, mutant, reduceBudget: '2m' }
-  const exitCode = await replay([file], asked, windows ? small : {})
+  const exitCode = await runReplayCommand([file], asked, windows ? small : {})
   const lines = readFileSync(join(run, 'events.ndjson'), 'utf8').trim().split('\n')
   const events = lines.map((line) => JSON.parse(line))
   const all = (type: string) => events.filter((event) => event.type === type)

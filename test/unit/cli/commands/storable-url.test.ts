@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { toStorableUrl } from '../../../../src/cli/commands/init/storable-url.js'
-import { fromUrl } from '../../../../src/targets/postgres-protocol/settings/url-parameters.js'
+import { parseUrlParameters } from '../../../../src/targets/postgres-protocol/settings/url-parameters.js'
 
 test.each([
   ['postgres://me:hunter2@h:1/db', ['password']],
@@ -24,5 +24,7 @@ test.each([
 ])('keeps the meaning of %s', (text) => {
   const { url, omitted } = toStorableUrl(text)
   expect(omitted).toEqual([])
-  expect(Object.fromEntries(fromUrl(url))).toEqual(Object.fromEntries(fromUrl(text)))
+  expect(Object.fromEntries(parseUrlParameters(url))).toEqual(
+    Object.fromEntries(parseUrlParameters(text)),
+  )
 })

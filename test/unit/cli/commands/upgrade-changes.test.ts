@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { groupedChanges } from '../../../../src/cli/commands/upgrade/changes.js'
-import { silentChangesBetween } from '../../../../src/cli/commands/upgrade/silent-changes.js'
+import { groupChangedSteps } from '../../../../src/cli/commands/upgrade/changes.js'
+import { listSilentChangesBetween } from '../../../../src/cli/commands/upgrade/silent-changes.js'
 import type { Evidence } from '../../../../src/model/history.js'
 import type { Outcome } from '../../../../src/model/outcome.js'
 import type { Mismatch } from '../../../../src/model/verdict.js'
@@ -32,7 +32,7 @@ test('groups statements with the same change, even if their expressions differ',
     ['outcome', row, error(`${division} ((i + 1) // 0). Use TRY(...) to return NULL`)],
     ['outcome', error('Parser Error: syntax error at or near "x"'), row],
   )
-  expect(groupedChanges(steps, [1, 4, 9, 12])).toEqual([
+  expect(groupChangedSteps(steps, [1, 4, 9, 12])).toEqual([
     { because: `an error: ${division}; lines 4, 9`, count: 2 },
     { because: 'other values; line 1', count: 1 },
     {
@@ -41,14 +41,14 @@ test('groups statements with the same change, even if their expressions differ',
     },
   ])
   const others = [0, 1, 3, 4, 5, 7].map((stepIndex) => ({ what: 'other values', stepIndex }))
-  expect(groupedChanges(others, undefined)).toEqual([
+  expect(groupChangedSteps(others, undefined)).toEqual([
     { because: 'other values; statements 1, 2, 4-6, 8', count: 6 },
   ])
 })
 
 test('detects silent changes in the SQL text, only for version ranges that include them', () => {
   const found = (sql: string, from = '1.5.6', to = '2.0.0') =>
-    silentChangesBetween(from, to).filter(({ isIn }) => isIn(sql)).length
+    listSilentChangesBetween(from, to).filter(({ isIn }) => isIn(sql)).length
   expect(found("FROM 's3://b/a.csv?s3_region=eu'")).toBe(1)
   expect(found("SELECT 's3://b/a.csv' -- ?s3_region")).toBe(0)
   expect(found("SET profiling_mode = 'detailed'")).toBe(1)

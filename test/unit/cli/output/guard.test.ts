@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
-import { printable } from '../../../../src/cli/output/guard.js'
+import { escapeForTerminal } from '../../../../src/cli/output/guard.js'
 import { renderLiveBlock } from '../../../../src/report/console/block.js'
 import { formatFinalSummary } from '../../../../src/report/console/final.js'
-import { eventLine } from '../../../../src/report/console/logfmt.js'
+import { formatEventLine } from '../../../../src/report/console/logfmt.js'
 import { LiveState } from '../../../../src/report/console/state.js'
 import type { EventBody } from '../../../../src/report/events.js'
 import { formatUntriaged } from '../../../../src/report/format.js'
-import { summarize } from '../../../../src/report/summary.js'
+import { summarizeRun } from '../../../../src/report/summary.js'
 import { numbered, syntheticRun } from '../../report/synthetic-run.js'
 
 afterEach(() => void vi.unstubAllEnvs())
@@ -36,27 +36,27 @@ const hostile = fc
 test('escapes every control character except line feed', () => {
   fc.assert(
     fc.property(hostile, (text) => {
-      expect(printable(text)).not.toMatch(CONTROL)
+      expect(escapeForTerminal(text)).not.toMatch(CONTROL)
     }),
   )
-  expect(printable('a\tb\u001b[31m\n')).toBe('a    b\\u001b[31m\n')
+  expect(escapeForTerminal('a\tb\u001b[31m\n')).toBe('a    b\\u001b[31m\n')
 })
 
 test('keeps only the color and cursor sequences that goldeneye uses', () => {
   const own = '\u001b[35mx\u001b[39m\u001b[3A\u001b[0J\r\u001b[2K'
-  expect(printable(own, 'colours')).toBe(own)
-  expect(printable('\u001b[31m\u001b[3A\r', 'colours')).toBe('\\u001b[31m\\u001b[3A\\u000d')
+  expect(escapeForTerminal(own, 'colours')).toBe(own)
+  expect(escapeForTerminal('\u001b[31m\u001b[3A\r', 'colours')).toBe('\\u001b[31m\\u001b[3A\\u000d')
 })
 
 test('neutralizes workflow commands in untrusted text in GitHub Actions', () => {
-  expect(printable('::error::x')).toBe('::error::x')
+  expect(escapeForTerminal('::error::x')).toBe('::error::x')
   vi.stubEnv('GITHUB_ACTIONS', 'true')
   fc.assert(
     fc.property(hostile, (text) => {
-      expect(printable(text)).not.toMatch(/^\s*::|##\[/m)
+      expect(escapeForTerminal(text)).not.toMatch(/^\s*::|##\[/m)
     }),
   )
-  expect(printable('::error::x', 'commands')).toBe('::error::x')
+  expect(escapeForTerminal('::error::x', 'commands')).toBe('::error::x')
 })
 
 /** Appends text to every event field that comes from a server, a file or a user. */
@@ -82,13 +82,13 @@ test('console lines contain no control characters, whatever the events contain',
       const events = numbered(
         whole.slice(0, length).map((body) => withText(body, text) as EventBody),
       )
-      const summary = summarize(events)
+      const summary = summarizeRun(events)
       const state = new LiveState()
       for (const event of events) state.add(event)
       const lines = [
         ...formatFinalSummary(summary, { color: false, folder: 'reports/a' }),
         ...renderLiveBlock(state, { elapsedMs: 1000, columns: 100, color: false }),
-        ...events.flatMap((event) => eventLine(event) ?? []),
+        ...events.flatMap((event) => formatEventLine(event) ?? []),
         ...formatUntriaged(summary),
       ]
       expect(lines.filter((line) => /\p{Cc}/u.test(line))).toEqual([])

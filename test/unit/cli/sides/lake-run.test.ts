@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { WORKLOADS } from '../../../../src/cli/registry.js'
 import {
+  addLakeClients,
+  addLakeClientsForRun,
   allNeedLakeClient,
-  withClients,
-  withClientsForRun,
 } from '../../../../src/cli/sides/lake-run.js'
-import { resolveSides, targetFlags } from '../../../../src/config/settings.js'
+import { listTargetFlags, resolveSides } from '../../../../src/config/settings.js'
 import { findPostgres } from '../../../../src/targets/postgres-server/binaries.js'
 
 beforeEach(() => {
@@ -42,27 +42,27 @@ test.each([
     { reference: 'none', subject: 'ducklake:lab' },
   ],
 ])('adds the DuckLake client to %j', (flags, expected) => {
-  expect(withClients({ ...flags, config: configFile({}) })).toMatchObject(expected)
+  expect(addLakeClients({ ...flags, config: configFile({}) })).toMatchObject(expected)
 })
 
 test('a run compares a catalog server with PostgreSQL, if that is installed', () => {
   const flags = { config: configFile({}), subject: 'lab' }
   const isInstalled = findPostgres({ path: process.env.PATH }).kind === 'found'
   const reference = isInstalled ? 'ducklake:postgres' : 'ducklake'
-  expect(withClientsForRun(flags)).toMatchObject({ reference })
+  expect(addLakeClientsForRun(flags)).toMatchObject({ reference })
   for (const other of [
     { postgresDir: flags.config },
     { reference: 'duckdb' },
     { subject: 'duckdb' },
   ])
-    expect(withClientsForRun({ ...flags, ...other }).reference).toBe('ducklake')
+    expect(addLakeClientsForRun({ ...flags, ...other }).reference).toBe('ducklake')
 })
 
 test('a configured target can host the catalog, and keeps its password and flags', () => {
   const prod = { kind: 'pg', url: 'postgres://u@h/d', password: { env: 'PROD_PASSWORD' } }
   const config = configFile({ targets: { prod }, subject: 'prod' })
   vi.stubEnv('PROD_PASSWORD', 'hunter2')
-  const flags = withClients({ config, extensionDir: 'ext', profile: 'generic' })
+  const flags = addLakeClients({ config, extensionDir: 'ext', profile: 'generic' })
   const { subject, passwords, extensionDirectory } = resolveSides(flags)
   expect(subject).toMatchObject({
     kind: 'ducklake',
@@ -73,7 +73,7 @@ test('a configured target can host the catalog, and keeps its password and flags
     'hunter2',
   )
   expect(extensionDirectory).toBe('ext')
-  const said = targetFlags({ ...flags, subject: 'ducklake:postgres://u:hunter2@h/d' })
+  const said = listTargetFlags({ ...flags, subject: 'ducklake:postgres://u:hunter2@h/d' })
   expect(said.join(' ')).toContain('--subject ducklake:postgres://u@h/d')
   expect(said.join(' ')).toContain('--extension-dir ext')
 })

@@ -10,12 +10,15 @@ import { clock, nextScope } from '../../../../src/cli/surroundings.js'
 import { resolveSides } from '../../../../src/config/settings.js'
 import { startLab } from '../../../../src/lab/lab.js'
 import { statement } from '../../../../src/model/statement.js'
-import { installedBindings, installedDuckDB } from '../../../../src/targets/duckdb/installed.js'
+import {
+  findBindingsPackage,
+  readBundledDuckDBVersion,
+} from '../../../../src/targets/duckdb/installed.js'
 import { tryPlan } from '../../../../src/trial/trial.js'
 import { LIBRARY_NAME, OTHER_LIBRARY } from '../../../other-library.js'
 import { startServer } from '../../targets/lab-server.js'
 
-const [BUNDLED = ''] = installedDuckDB().split('-')
+const [BUNDLED = ''] = readBundledDuckDBVersion().split('-')
 
 let folder: string
 
@@ -31,7 +34,7 @@ beforeEach(() => {
 
 /** Fakes a DuckDB version that npm has already installed in the cache. */
 function installedBefore(version: string): void {
-  const place = join(folder, 'goldeneye', 'duckdb', version, 'node_modules', installedBindings())
+  const place = join(folder, 'goldeneye', 'duckdb', version, 'node_modules', findBindingsPackage())
   mkdirSync(place, { recursive: true })
   symlinkSync(OTHER_LIBRARY, join(place, LIBRARY_NAME))
 }

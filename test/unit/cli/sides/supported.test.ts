@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { supportedWorkloads } from '../../../../src/cli/sides/supported.js'
+import { filterSupported } from '../../../../src/cli/sides/supported.js'
 import type { Capability, Profile } from '../../../../src/model/profile.js'
 import type { EventBody } from '../../../../src/report/events.js'
 import { absentTarget } from '../../../../src/targets/absent.js'
@@ -43,8 +43,6 @@ test.each([
   const events: EventBody[] = []
   const sides = { reference: absentTarget, subject: absentTarget, profile }
   const emit = (event: EventBody) => void events.push(event)
-  expect(supportedWorkloads([typedMutations], { noun: 'workload', sides }, emit)).toHaveLength(
-    count,
-  )
+  expect(filterSupported([typedMutations], { noun: 'workload', sides }, emit)).toHaveLength(count)
   expect(events.map((event) => event.type === 'incident' && event.detail)).toEqual(said)
 })

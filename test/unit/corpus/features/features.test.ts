@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import {
-  featuresOf,
-  messageTemplate,
+  collectTableNames,
+  listCaseFeatures,
   planFeatures,
-  tablesOf,
+  toMessageTemplate,
 } from '../../../../src/corpus/features/case-features.js'
 import type { Observation } from '../../../../src/corpus/features/reading.js'
-import { readType, typeEdges } from '../../../../src/corpus/features/type-names.js'
+import { listTypeEdges, readType } from '../../../../src/corpus/features/type-names.js'
 import type { StepRecord } from '../../../../src/model/history.js'
 import type { Outcome, Reply } from '../../../../src/model/outcome.js'
 import type { Plan, Step } from '../../../../src/model/plan.js'
@@ -46,7 +46,7 @@ function features(said: readonly Said[], explained: readonly string[] = []): rea
     }),
   )
   const observed: Observation = { records, explained }
-  return featuresOf(plan, observed, FUNCTIONS)
+  return listCaseFeatures(plan, observed, FUNCTIONS)
 }
 
 /** Filters features by their kind prefix. */
@@ -126,7 +126,7 @@ function failure(errorClass: 'catalog' | 'binder' | 'constraint', message: strin
 describe('types', () => {
   const edges = (text: string) => {
     const type = readType(significantTokens(text), 0)
-    return type ? [...typeEdges(type)] : []
+    return type ? [...listTypeEdges(type)] : []
   }
   test.each([
     ['decimal(18,2)', ['DECIMAL']],
@@ -225,7 +225,7 @@ describe('errors', () => {
     ],
     ['Invalid Input Error: my own words', "SELECT error('my own words')", '_'],
   ])('%s', (message, sql, template) => {
-    expect(messageTemplate(message, significantTokens(sql))).toBe(template)
+    expect(toMessageTemplate(message, significantTokens(sql))).toBe(template)
   })
 
   test('lists a crash as an error feature without a message', () => {
@@ -300,7 +300,7 @@ describe('sessions', () => {
     ['DROP TABLE ${schema:x}.t', ['t']],
     ['SELECT extract(year FROM d) FROM (SELECT 1)', ['d']],
   ])('tables of %s', (sql, names) => {
-    expect([...tablesOf(significantTokens(sql))]).toEqual(names)
+    expect([...collectTableNames(significantTokens(sql))]).toEqual(names)
   })
 })
 

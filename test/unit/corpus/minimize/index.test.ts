@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import {
   FeatureIndex,
+  hashCaseFile,
   type IndexFacts,
-  keyOf,
 } from '../../../../src/corpus/minimize/feature-index.js'
-import { pinnedBy } from '../../../../src/corpus/minimize/pinned.js'
-import { seemsSlow, weightsOf } from '../../../../src/corpus/minimize/weight.js'
+import { findPinReason } from '../../../../src/corpus/minimize/pinned.js'
+import { computeCaseWeights, isNearlySlow } from '../../../../src/corpus/minimize/weight.js'
 import { UsageError } from '../../../../src/model/errors.js'
 
 const FACTS: IndexFacts = { duckdb: 'v1.5.6', version: 1, timeoutMs: 30_000 }
@@ -92,9 +92,9 @@ test('throws a usage error if the index cannot be written', () => {
 
 test('derives the key from the contents and the extension, not the file name', () => {
   const bytes = Buffer.from('SELECT 1;')
-  expect(keyOf('a/x.sql', bytes)).toBe(keyOf('b/y.SQL', bytes))
-  expect(keyOf('x.sql', bytes)).not.toBe(keyOf('x.test', bytes))
-  expect(keyOf('x.sql', bytes)).not.toBe(keyOf('x.sql', Buffer.from('SELECT 2;')))
+  expect(hashCaseFile('a/x.sql', bytes)).toBe(hashCaseFile('b/y.SQL', bytes))
+  expect(hashCaseFile('x.sql', bytes)).not.toBe(hashCaseFile('x.test', bytes))
+  expect(hashCaseFile('x.sql', bytes)).not.toBe(hashCaseFile('x.sql', Buffer.from('SELECT 2;')))
 })
 
 test.each([
@@ -111,11 +111,11 @@ test.each([
   ['corpus/seeds/x.sql', '-- pin down what is wrong\nSELECT 1;', undefined],
   ['corpus/seeds/x.sql', 'SELECT 1;\n-- pin\n', undefined],
   ['corpus/seeds/known', 'SELECT 1;', undefined],
-])('%s %j is pinned: %s', (path, text, why) => expect(pinnedBy(path, text)).toBe(why))
+])('%s %j is pinned: %s', (path, text, why) => expect(findPinReason(path, text)).toBe(why))
 
 test('weights a case by its statement count, and higher only if it is clearly slow', () => {
   const usual = { ms: 10, statements: 6 }
-  const [one, noisy, long, slow, verySlow] = weightsOf([
+  const [one, noisy, long, slow, verySlow] = computeCaseWeights([
     usual,
     { ms: 35, statements: 6 },
     { ms: 20, statements: 16 },
@@ -126,10 +126,10 @@ test('weights a case by its statement count, and higher only if it is clearly sl
     usual,
   ])
   expect([one, noisy, long, slow, verySlow]).toEqual([10, 10, 20, 40, 160])
-  expect(seemsSlow({ ms: 25, statements: 6 }, 1)).toBe(true)
-  expect(seemsSlow(usual, 1)).toBe(false)
-  expect(weightsOf([{ ms: 0, statements: 1 }])).toEqual([5])
-  expect(weightsOf([])).toEqual([])
+  expect(isNearlySlow({ ms: 25, statements: 6 }, 1)).toBe(true)
+  expect(isNearlySlow(usual, 1)).toBe(false)
+  expect(computeCaseWeights([{ ms: 0, statements: 1 }])).toEqual([5])
+  expect(computeCaseWeights([])).toEqual([])
 })
 
 test('ignores a truncated selection line', () => {

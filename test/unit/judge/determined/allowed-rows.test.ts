@@ -9,7 +9,7 @@ import { type Statement, statement } from '../../../../src/model/statement.js'
 import type { Target } from '../../../../src/model/target.js'
 import { openDuckDBTarget } from '../../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
-import { execute } from '../../../../src/trial/trial.js'
+import { executeOnTarget } from '../../../../src/trial/trial.js'
 
 const TABLE = `CREATE TABLE cars AS SELECT * FROM (VALUES
   ('red', 'Ada', 3, 1.5), ('red', 'Bob', 3, 2.5), ('red', 'Cid', 1, NULL),
@@ -39,7 +39,7 @@ function run(steps: readonly Statement[]): Promise<Evidence> {
     nextScope: () => ({ schema: 'goldeneye_allowed_1' }),
   }
   const side = { scope: settings.nextScope(), settings, oracles: [differential], profile: duckdb }
-  return execute(plan, target, side).then((history) => ({
+  return executeOnTarget(plan, target, side).then((history) => ({
     plan,
     reference: history,
     subject: history,

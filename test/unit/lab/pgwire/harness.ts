@@ -8,7 +8,7 @@ import {
 } from '../../../../src/lab/pgwire/server.js'
 import { FrameReader, type WireMessage } from '../../../../src/wire/server/frame-reader.js'
 import type { MessageWriter } from '../../../../src/wire/server/message-writer.js'
-import { bytesOf, frame } from '../../../../src/wire/server/messages.js'
+import { buildWireMessage, serializeMessage } from '../../../../src/wire/server/messages.js'
 
 /** A server with its own in-memory DuckDB. */
 export interface TestServer extends PgServer {
@@ -154,7 +154,7 @@ export function startupPacket(
 }
 
 export function message(type: string, write: (writer: MessageWriter) => unknown): Buffer {
-  return bytesOf(frame(type, write))
+  return serializeMessage(buildWireMessage(type, write))
 }
 
 export const query = (sql: string) => message('Q', (w) => w.cstring(sql))

@@ -2,8 +2,11 @@ import { createHash, createHmac, pbkdf2Sync, randomBytes, timingSafeEqual } from
 import type { Connection } from '../../../../src/lab/pgwire/connection.js'
 import type { Authenticate } from '../../../../src/lab/pgwire/handshake.js'
 import { decodeUtf8, MessageReader } from '../../../../src/wire/server/message-reader.js'
-import { frame } from '../../../../src/wire/server/messages.js'
-import { malformed, ProtocolError } from '../../../../src/wire/server/protocol-error.js'
+import { buildWireMessage } from '../../../../src/wire/server/messages.js'
+import {
+  buildMalformedMessageError,
+  ProtocolError,
+} from '../../../../src/wire/server/protocol-error.js'
 
 /** The server's side of SCRAM-SHA-256 (RFC 5802, RFC 7677) without channel binding. */
 interface ScramExchange {
@@ -105,11 +108,12 @@ async function authenticate(
 ): Promise<boolean> {
   const scram = startScram(user, password)
   const ask = (kind: number, data: string) =>
-    connection.send(frame('R', (writer) => writer.int32(kind).utf8(data)))
+    connection.send(buildWireMessage('R', (writer) => writer.int32(kind).utf8(data)))
   ask(SASL, `${MECHANISM}\0\0`)
   const initial = await passwordMessage(connection)
   if (!initial) return false
-  if (initial.cstring() !== MECHANISM) throw malformed('unsupported SASL mechanism')
+  if (initial.cstring() !== MECHANISM)
+    throw buildMalformedMessageError('unsupported SASL mechanism')
   const first = scram.first(decodeUtf8(initial.nullableBytes() ?? new Uint8Array()))
   ask(SASL_CONTINUE, first)
   const answer = await passwordMessage(connection)
@@ -122,6 +126,6 @@ async function authenticate(
 async function passwordMessage(connection: Connection): Promise<MessageReader | undefined> {
   const frame = await connection.messageFrame(AUTH_BYTES_MAX)
   if (!frame) return undefined
-  if (frame.type !== 'p') throw malformed('expected a password response')
+  if (frame.type !== 'p') throw buildMalformedMessageError('expected a password response')
   return new MessageReader(frame.body)
 }

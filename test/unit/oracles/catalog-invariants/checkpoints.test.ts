@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { checkpointsOf } from '../../../../oracles/catalog-invariants/catalogs.js'
-import { checksOf, pickEvenlySpaced } from '../../../../oracles/catalog-invariants/checks.js'
-import { metadataStatements } from '../../../../oracles/catalog-invariants/statements.js'
+import { findCatalogCheckpoints } from '../../../../oracles/catalog-invariants/catalogs.js'
+import {
+  buildCatalogChecks,
+  pickEvenlySpaced,
+} from '../../../../oracles/catalog-invariants/checks.js'
+import { parseMetadataStatements } from '../../../../oracles/catalog-invariants/statements.js'
 import type { ErrorClass } from '../../../../src/model/error-class.js'
 import type { Plan, Step } from '../../../../src/model/plan.js'
 import { statement } from '../../../../src/model/statement.js'
@@ -21,7 +24,7 @@ function plan(...steps: readonly Step[]): Plan {
 }
 
 function places(one: Plan) {
-  return checkpointsOf(one).between.map(({ after, session }) => `${after} ${session}`)
+  return findCatalogCheckpoints(one).between.map(({ after, session }) => `${after} ${session}`)
 }
 
 describe('the catalog table that a statement writes', () => {
@@ -41,7 +44,7 @@ describe('the catalog table that a statement writes', () => {
     ['UPDATE ducklake_table SET table_id = ducklake_table.table_id', 'ducklake_table'],
     ["INSERT INTO other VALUES ('x.ducklake_snapshot')", undefined],
   ])('%s', (sql, written) => {
-    const [one] = metadataStatements(sql)
+    const [one] = parseMetadataStatements(sql)
     const found = one?.target && `${one.target.prefix}${one.target.table}`
     expect(found).toEqual(written)
   })
@@ -75,14 +78,17 @@ describe('checkpoints', () => {
   test('several catalogs are tracked separately by name', () => {
     const other = SNAPSHOT.replace('schema:lake', 'schema:pond')
     const one = plan(say('BEGIN'), say(SNAPSHOT), say(other), say('COMMIT'))
-    expect(checkpointsOf(one).atEnd.map(({ prefix }) => prefix)).toEqual([M, '"${schema:pond}".'])
+    expect(findCatalogCheckpoints(one).atEnd.map(({ prefix }) => prefix)).toEqual([
+      M,
+      '"${schema:pond}".',
+    ])
     expect(places(one)).toEqual(['3 a', '3 a'])
   })
 
   test('an inlined table is known once it is committed, and until it is dropped', () => {
     const made = [say('BEGIN'), say(`${SNAPSHOT};${INLINED};`)]
     const names = (...steps: readonly Step[]) =>
-      checkpointsOf(plan(...steps)).atEnd.flatMap(({ inlined }) => inlined)
+      findCatalogCheckpoints(plan(...steps)).atEnd.flatMap(({ inlined }) => inlined)
     expect(names(...made, say('COMMIT'))).toEqual(['ducklake_inlined_data_3_2'])
     expect(names(...made, say('ROLLBACK'))).toEqual([])
     expect(names(...made, say('COMMIT', { expect: 'transaction' }))).toEqual([])
@@ -95,7 +101,7 @@ describe('checkpoints', () => {
   test('a migrated catalog has the tables of specification 1.1', () => {
     const migration = say(`CREATE TABLE ${M}ducklake_view_column_tag(view_id BIGINT)`)
     const seen = (end: string) =>
-      checkpointsOf(plan(say(SNAPSHOT), say('BEGIN'), migration, say(end))).atEnd.map(
+      findCatalogCheckpoints(plan(say(SNAPSHOT), say('BEGIN'), migration, say(end))).atEnd.map(
         ({ spec }) => spec,
       )
     expect(seen('ROLLBACK')).toEqual(['1.0'])
@@ -104,7 +110,9 @@ describe('checkpoints', () => {
 
   test('only a DELETE from ducklake_snapshot counts as an expiry', () => {
     const expired = (sql: string) =>
-      checkpointsOf(plan(say(SNAPSHOT), say(sql))).atEnd.map(({ hasExpired }) => hasExpired)
+      findCatalogCheckpoints(plan(say(SNAPSHOT), say(sql))).atEnd.map(
+        ({ hasExpired }) => hasExpired,
+      )
     expect(expired(`DELETE FROM ${M}ducklake_snapshot WHERE snapshot_id = 1`)).toEqual([true])
     expect(expired(`DELETE FROM ${M}ducklake_tag USING ${M}ducklake_snapshot`)).toEqual([false])
   })
@@ -112,7 +120,7 @@ describe('checkpoints', () => {
 
 describe('catalog checks', () => {
   test('a plan without a catalog has no checks', () => {
-    expect(checksOf(plan(say('CREATE TABLE t (a INT)'), say('COMMIT')), 10)).toEqual([])
+    expect(buildCatalogChecks(plan(say('CREATE TABLE t (a INT)'), say('COMMIT')), 10)).toEqual([])
   })
 
   test('the final checks run on each node, but only once on the node of the writer', () => {
@@ -121,7 +129,7 @@ describe('catalog checks', () => {
       name,
       node: index < 2 ? ('leader' as const) : ('follower' as const),
     }))
-    const end = checksOf({ ...plan(...steps), sessions }, 10)
+    const end = buildCatalogChecks({ ...plan(...steps), sessions }, 10)
     expect(end.map(({ session, label, isRepeat }) => [session, label, isRepeat])).toEqual([
       ['a', 'catalog', undefined],
       ['a', 'versions', undefined],
@@ -135,7 +143,7 @@ describe('catalog checks', () => {
   test('inlined tables are checked in small groups, each table once', () => {
     const names = Array.from({ length: 30 }, (_, n) => `ducklake_inlined_data_1_${n}`)
     const made = names.map((name) => say(`CREATE TABLE ${M}${name}(r BIGINT, b BIGINT, e BIGINT)`))
-    const checks = checksOf(plan(say(SNAPSHOT), ...made), 0)
+    const checks = buildCatalogChecks(plan(say(SNAPSHOT), ...made), 0)
     const inlined = checks.filter(({ label }) => label.startsWith('inlined'))
     const asked = inlined.map(({ statement: { sql } }) => names.filter((one) => asks(sql, one)))
     expect(new Set(inlined.map(({ label }) => label)).size).toBe(inlined.length)
@@ -144,14 +152,17 @@ describe('catalog checks', () => {
   })
 
   test('system columns are found by position, whatever the client names them', () => {
-    const checks = checksOf(plan(say('BEGIN'), say(`${SNAPSHOT};${INLINED}`), say('COMMIT')), 10)
+    const checks = buildCatalogChecks(
+      plan(say('BEGIN'), say(`${SNAPSHOT};${INLINED}`), say('COMMIT')),
+      10,
+    )
     const texts = checks.filter(({ label }) => label === 'inlined').map((one) => one.statement.sql)
     expect(texts).toHaveLength(2)
     for (const sql of texts) expect(sql).toMatch(/_data_3_2 r\(ge_id, ge_begin, ge_end\)/)
   })
 
   test('checkpoints are thinned to the limit, and each covers all writes since the previous one', () => {
-    const { between } = checkpointsOf(
+    const { between } = findCatalogCheckpoints(
       plan(
         ...['tag', 'view', 'column', 'table'].flatMap((table) => [
           say('BEGIN'),

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { invariantsOf } from '../../../../oracles/catalog-invariants/inlined.js'
+import { listInlinedInvariants } from '../../../../oracles/catalog-invariants/inlined.js'
 import type { Invariant } from '../../../../oracles/catalog-invariants/invariant.js'
 import {
   CATALOG_INVARIANTS,
@@ -37,7 +37,10 @@ function corruptedCatalog(
     const { tables } = await makeSoundCatalog(send, spec)
     inlined = await inlinedTables([...tables.keys()], send)
     const has = ({ since = '1.0' }: Invariant) => since <= spec
-    asked = [...CATALOG_INVARIANTS.filter(has), ...Object.values(inlined).flatMap(invariantsOf)]
+    asked = [
+      ...CATALOG_INVARIANTS.filter(has),
+      ...Object.values(inlined).flatMap(listInlinedInvariants),
+    ]
   })
 
   test('a valid catalog violates no invariant', async () => {

@@ -1,8 +1,8 @@
 import type { DuckLakeVersion } from '../../../../src/index.js'
 import type { Catalog } from '../../../../workloads/ducklake-metadata/catalog/catalog.js'
 import {
-  createdCatalog,
-  creationText,
+  buildCatalogCreationSql,
+  buildInitialCatalog,
 } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
 import { buildCommit } from '../../../../workloads/ducklake-metadata/commit.js'
 import type { OperationMaker } from '../../../../workloads/ducklake-metadata/operation.js'
@@ -79,8 +79,8 @@ export async function makeSoundCatalog(
   const lake = { spec, encrypted: false }
   await run('DROP SCHEMA IF EXISTS lake CASCADE')
   await run('CREATE SCHEMA lake')
-  await run(creationText(lake).replaceAll(' PRIMARY KEY', ''))
-  let catalog = createdCatalog(lake)
+  await run(buildCatalogCreationSql(lake).replaceAll(' PRIMARY KEY', ''))
+  let catalog = buildInitialCatalog(lake)
   for (const [number, [make, target, value, flag]] of COMMITS.entries()) {
     const operation = make(catalog, { target, value, flag })
     if (!operation) throw new Error(`commit ${number} has nothing to work on`)

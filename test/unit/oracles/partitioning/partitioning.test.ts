@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { queryOf } from '../../../../oracles/contradictions/contradiction-oracle.js'
+import { extractCheckableQuery } from '../../../../oracles/contradictions/contradiction-oracle.js'
 import { splitQuery } from '../../../../oracles/contradictions/query-parts.js'
 import { partitioning } from '../../../../oracles/partitioning/partitioning.js'
 import { where } from '../../../../oracles/partitioning/rules.js'
@@ -7,7 +7,7 @@ import { parseCase } from '../../../../src/cases/case-file.js'
 import { statementsOf } from '../../../../src/model/plan.js'
 import { statement } from '../../../../src/model/statement.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
-import { mismatchOf, type Sides, tryPlan } from '../../../../src/trial/trial.js'
+import { findFirstMismatch, type Sides, tryPlan } from '../../../../src/trial/trial.js'
 import { type Lie, lyingTarget } from '../../runner/lying-target.js'
 import { twoDuckDBs } from '../../runner/two-duckdbs.js'
 
@@ -41,14 +41,14 @@ test('the partitions of a query add up to all of its rows on DuckDB', async () =
 
 test('if the partitions do not add up, the case ends with a statement that reproduces it', async () => {
   const { trial, sides } = await judged(`${ROWS}SELECT a FROM t WHERE a < b;`, wrongParts)
-  expect(mismatchOf(trial)?.mismatch.summary).toBe(
+  expect(findFirstMismatch(trial)?.mismatch.summary).toBe(
     'the condition of a query is true for 1, false for 2 and NULL for 1 of 3 rows',
   )
   const [plan] = partitioning.askInPlan?.(trial.evidence) ?? []
   if (!plan) throw new Error('there is no such statement')
   expect(statementsOf(plan).at(-1)?.sql).toContain('asked by the oracle partitioning: where')
   const again = await tryPlan(plan, sides, [partitioning], duckdbs.settings)
-  expect(mismatchOf(again)?.mismatch).toMatchObject({ mismatch: 'invariant', stepIndex: 2 })
+  expect(findFirstMismatch(again)?.mismatch).toMatchObject({ mismatch: 'invariant', stepIndex: 2 })
 })
 
 test('the reference is queried only if the subject contradicts itself, and then decides the verdict', async () => {
@@ -90,6 +90,6 @@ test.each([
   'FROM t SELECT a WHERE a > 1',
 ])('%s is not checked', (sql) => {
   const step = { kind: 'statement' as const, session: 'a', statement: statement(sql) }
-  const asked = queryOf(step)
+  const asked = extractCheckableQuery(step)
   expect(asked && where.question(asked.query)).toBeUndefined()
 })

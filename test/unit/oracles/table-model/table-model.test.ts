@@ -9,7 +9,7 @@ import type { Prediction } from '../../../../src/model/prediction.js'
 import { absentTarget } from '../../../../src/targets/absent.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { postgres } from '../../../../src/targets/profile/postgres.js'
-import { mismatchOf, tryPlan } from '../../../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../../../src/trial/trial.js'
 import { typedMutations } from '../../../../workloads/typed-mutations/typed-mutations.js'
 import { type Lie, lyingTarget } from '../../runner/lying-target.js'
 import { twoDuckDBs } from '../../runner/two-duckdbs.js'
@@ -24,7 +24,7 @@ async function judged(plan: Plan, lie: Lie = () => undefined) {
   }
   const trial = await tryPlan(plan, sides, [tableModel], duckdbs.settings)
   const predictions = trial.evidence.subject.predictions?.get('table-model') ?? []
-  return { mismatch: mismatchOf(trial)?.mismatch, predictions, trial }
+  return { mismatch: findFirstMismatch(trial)?.mismatch, predictions, trial }
 }
 
 const ofText = (text: string, lie?: Lie) => judged(parseCase(text, 'a.sql').plan, lie)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { UsageError } from '../../../../src/model/errors.js'
-import { contractChanges, formatProbeChanges } from '../../../../src/probe/changes.js'
+import { diffContracts, formatProbeChanges } from '../../../../src/probe/changes.js'
 import {
   type ContractFile,
   printContract,
@@ -98,7 +98,7 @@ test('distinguishes regressed features from other changes', () => {
     WINDOW: { is: 'refused' },
   })
   expect(
-    formatProbeChanges(contractChanges(before, after, [REFUSAL]), 'old.json'),
+    formatProbeChanges(diffContracts(before, after, [REFUSAL]), 'old.json'),
   ).toMatchInlineSnapshot(`
     "· clause CUBE
       - refused

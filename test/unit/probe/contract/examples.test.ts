@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { isSuccess } from '../../../../src/model/outcome.js'
-import { scriptOf } from '../../../../src/probe/contract/feature.js'
+import { printExampleScript } from '../../../../src/probe/contract/feature.js'
 import { OWN_CALLS, OWN_TABLE_CALLS } from '../../../../src/probe/contract/own-calls.js'
 import { runExample, Side } from '../../../../src/probe/contract/play.js'
 import { HAND_WRITTEN } from '../../../../src/probe/contract/probe-contract.js'
@@ -29,7 +29,8 @@ describe('the reference executes every example', () => {
       for (const example of examples) {
         if ('notAsked' in example) continue
         const { answer } = await side.in(example, (place) => runExample(example, place))
-        if (!isSuccess(answer)) refused.push(`${scriptOf(example)} ${JSON.stringify(answer)}`)
+        if (!isSuccess(answer))
+          refused.push(`${printExampleScript(example)} ${JSON.stringify(answer)}`)
       }
       expect(refused).toEqual([])
     },

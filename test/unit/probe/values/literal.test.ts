@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import {
-  arrayText,
-  literal,
+  convertTextToDialect,
+  formatPostgresArray,
+  formatTypedLiteral,
   type ProbeValue,
-  textFor,
 } from '../../../../src/probe/values/literal.js'
 import { parseDuckType } from '../../../../src/types/duck-type.js'
 
@@ -32,12 +32,16 @@ test.each<[string, ProbeValue, string, string | undefined]>([
   ],
 ])('%s %j', (name, value, duckdb, postgres) => {
   const type = parseDuckType(name)
-  expect(literal(value, type, 'duckdb')).toBe(duckdb)
-  if (postgres !== undefined) expect(literal(value, type, 'postgres')).toBe(postgres)
+  expect(formatTypedLiteral(value, type, 'duckdb')).toBe(duckdb)
+  if (postgres !== undefined) expect(formatTypedLiteral(value, type, 'postgres')).toBe(postgres)
 })
 
 test('formats arrays and dates as PostgreSQL text', () => {
   const items = ['a"b', null, 'NULL', 'back\\slash']
-  expect(arrayText(items, parseDuckType('VARCHAR'))).toBe('{"a\\"b",NULL,"NULL","back\\\\slash"}')
-  expect(textFor('0044-03-15 (BC)', parseDuckType('DATE'), 'postgres')).toBe('0044-03-15 BC')
+  expect(formatPostgresArray(items, parseDuckType('VARCHAR'))).toBe(
+    '{"a\\"b",NULL,"NULL","back\\\\slash"}',
+  )
+  expect(convertTextToDialect('0044-03-15 (BC)', parseDuckType('DATE'), 'postgres')).toBe(
+    '0044-03-15 BC',
+  )
 })

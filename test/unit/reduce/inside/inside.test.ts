@@ -3,11 +3,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Case } from '../../../../src/model/case.js'
 import type { Plan, Step } from '../../../../src/model/plan.js'
 import { type Statement, statement } from '../../../../src/model/statement.js'
-import { columnRemovals } from '../../../../src/reduce/inside/columns.js'
-import { layOut } from '../../../../src/reduce/inside/edits.js'
-import { insideRemovals } from '../../../../src/reduce/inside/inside.js'
+import { listColumnRemovals } from '../../../../src/reduce/inside/columns.js'
+import { formatSqlOnOneLine } from '../../../../src/reduce/inside/edits.js'
+import { listInStatementRemovals } from '../../../../src/reduce/inside/inside.js'
 import { buildSanityCheck } from '../../../../src/reduce/inside/sensible.js'
-import { withSql } from '../../../../src/reduce/with-text.js'
+import { replaceSqlAndPruneParams } from '../../../../src/reduce/with-text.js'
 import type { Grammar } from '../../../../src/sql/peg/grammar.js'
 import { parseText } from '../../../../src/sql/peg/parse.js'
 import { duckdbGrammar } from '../../../../src/targets/duckdb/grammar.js'
@@ -94,7 +94,7 @@ describe('removing a column', () => {
 
   test('removes every mention of the column, but not same-named columns of other tables', () => {
     const plan = planOf(texts.map((sql) => step(sql, sql.includes('$') ? { params } : {})))
-    const without = [...columnRemovals(plan, grammar)]
+    const without = [...listColumnRemovals(plan, grammar)]
     expect(without.map(({ what }) => what)).toEqual([
       'the column a of t',
       'the column b of t',
@@ -119,11 +119,13 @@ describe('removing a column', () => {
   })
 
   test("keeps a table's only column and the columns that the last step needs", () => {
-    expect([...columnRemovals(planOf([step('CREATE TABLE t (a INTEGER)')]), grammar)]).toEqual([])
+    expect([...listColumnRemovals(planOf([step('CREATE TABLE t (a INTEGER)')]), grammar)]).toEqual(
+      [],
+    )
     const needsB = ['CREATE TABLE t (a INTEGER, b INTEGER)', 'SELECT b FROM t'].map((sql) =>
       step(sql),
     )
-    expect([...columnRemovals(planOf(needsB), grammar)].map(({ what }) => what)).toEqual([
+    expect([...listColumnRemovals(planOf(needsB), grammar)].map(({ what }) => what)).toEqual([
       'the column a of t',
     ])
   })
@@ -170,19 +172,19 @@ test.each([
   ['SELECT - -1', 'SELECT - -1'],
   ['SELECT NULL :: DATE', 'SELECT NULL::DATE'],
 ])('normalizes the whitespace of %j', (before, after) => {
-  expect(layOut(before)).toBe(after)
+  expect(formatSqlOnOneLine(before)).toBe(after)
 })
 
 test('keeps and renumbers only the parameters that a statement still uses', () => {
   const params = ['x', 'y', 'z'].map((text) => ({ type: 'VARCHAR', text }))
   const before = statement('SELECT $1, $2, $3, $2', { params, delivery: 'extended' })
-  expect(withSql(before, 'SELECT $3, $1, $3')).toEqual({
+  expect(replaceSqlAndPruneParams(before, 'SELECT $3, $1, $3')).toEqual({
     ...before,
     sql: 'SELECT $2, $1, $2',
     params: [params[0], params[2]],
   })
-  expect(withSql(before, "SELECT '$1'").params).toEqual([])
-  expect(withSql(before, 'SELECT ?, ?, ?').params).toEqual(params)
+  expect(replaceSqlAndPruneParams(before, "SELECT '$1'").params).toEqual([])
+  expect(replaceSqlAndPruneParams(before, 'SELECT ?, ?, ?').params).toEqual(params)
 })
 
 describe('reducing on a real DuckDB', () => {
@@ -252,7 +254,7 @@ describe('reducing on a real DuckDB', () => {
     const result = await reducedWhile(texts, holds)
     expect(sqls(result.case.plan)).toEqual(smallest)
     expect(result.minimal).toBe(true)
-    for (const { what, plan } of insideRemovals(result.case.plan, grammar)) {
+    for (const { what, plan } of listInStatementRemovals(result.case.plan, grammar)) {
       expect(await holds(plan), what).toBe(false)
     }
   })

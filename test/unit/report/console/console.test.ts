@@ -2,11 +2,15 @@ import { describe, expect, test } from 'vitest'
 import { renderLiveBlock } from '../../../../src/report/console/block.js'
 import { formatFinalSummary } from '../../../../src/report/console/final.js'
 import { LiveConsole } from '../../../../src/report/console/live-console.js'
-import { eventLine, logfmt, progressLine } from '../../../../src/report/console/logfmt.js'
+import {
+  formatEventLine,
+  formatLogfmt,
+  formatProgressLine,
+} from '../../../../src/report/console/logfmt.js'
 import { LiveState } from '../../../../src/report/console/state.js'
-import { terminalOf } from '../../../../src/report/console/terminal.js'
+import { detectTerminal } from '../../../../src/report/console/terminal.js'
 import type { RunEvent } from '../../../../src/report/events.js'
-import { summarize } from '../../../../src/report/summary.js'
+import { summarizeRun } from '../../../../src/report/summary.js'
 import {
   findingEvents,
   finishedCase,
@@ -68,10 +72,10 @@ describe('the live block', () => {
 
 describe('progress lines without a terminal', () => {
   test('are logfmt', () => {
-    expect(logfmt({ a: 1, b: 'x y', c: '', d: 'k="v"', e: undefined })).toBe(
+    expect(formatLogfmt({ a: 1, b: 'x y', c: '', d: 'k="v"', e: undefined })).toBe(
       'a=1 b="x y" c="" d="k=\\"v\\""',
     )
-    expect(progressLine(stateOf(syntheticRun()), 30_000)).toBe(
+    expect(formatProgressLine(stateOf(syntheticRun()), 30_000)).toBe(
       't=30s cases=30 statements=1200 executed_on_both=83% features=30 findings=3 inconclusive=5',
     )
   })
@@ -81,14 +85,14 @@ describe('progress lines without a terminal', () => {
     const unconfirmed = { ...seen, status: 'unconfirmed' } as const
     const once = findingEvents({ ...unconfirmed, id: 'GE-00000001' })
     const gone = findingEvents({ ...unconfirmed, id: 'GE-00000002', observed: 'it was gone' })
-    const line = progressLine(stateOf(numbered([started, ...once, ...gone])), 1000)
+    const line = formatProgressLine(stateOf(numbered([started, ...once, ...gone])), 1000)
     expect(line).toContain(' findings=1 not_seen_again=1 ')
   })
 
   test('are printed for notable events only', () => {
     const lines = syntheticRun()
       .slice(opened - 2, opened + 5)
-      .map(eventLine)
+      .map(formatEventLine)
     expect(lines.map(String).join('\n')).toMatchInlineSnapshot(`
       "undefined
       undefined
@@ -109,7 +113,7 @@ describe('the final summary', () => {
     ['node-killed', /^! 1\.0 s {2}node killed: lab, it was full$/m],
   ] as const)('prints an incident of the kind %s', (kind, line) => {
     const incident = { type: 'incident', kind, target: 'lab', detail: 'it was full' } as const
-    const summary = summarize(numbered([started, incident]))
+    const summary = summarizeRun(numbered([started, incident]))
     expect(formatFinalSummary(summary, { color: false, folder }).join('\n')).toMatch(line)
   })
 
@@ -127,14 +131,14 @@ describe('the final summary', () => {
       target: 'lab',
       detail: 'no schema',
     } as const
-    const summary = summarize(numbered([started, ...lost, ...notRun, incident]))
+    const summary = summarizeRun(numbered([started, ...lost, ...notRun, incident]))
     const lines = formatFinalSummary(summary, { color: false, folder })
     expect(lines.filter((line) => line.startsWith('! and 6 more'))).toHaveLength(2)
     expect(lines).toContainEqual(expect.stringMatching(/lab, no schema$/))
   })
 
   test('shows each finding with its command, then the remarks, then the summary', () => {
-    const lines = formatFinalSummary(summarize(syntheticRun()), { color: false, folder })
+    const lines = formatFinalSummary(summarizeRun(syntheticRun()), { color: false, folder })
     expect(withoutBlobs(lines.slice(0, 22).join('\n'))).toMatchInlineSnapshot(`
       "
       ✗ GE-00c0ffee  value mismatch · Wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>, at SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0 (intermittent)
@@ -181,20 +185,22 @@ describe('the final summary', () => {
   })
 
   test('escapes control characters in values', () => {
-    const text = formatFinalSummary(summarize(syntheticRun()), { color: false, folder }).join('\n')
+    const text = formatFinalSummary(summarizeRun(syntheticRun()), { color: false, folder }).join(
+      '\n',
+    )
     expect(HOSTILE).toContain('\u001b')
     expect(text.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u)
   })
 
   test('prints the reduce command for a case whose reduction was cut short', () => {
     const cut = syntheticRun().map((one) => ('minimal' in one ? { ...one, minimal: false } : one))
-    expect(formatFinalSummary(summarize(cut), { color: false, folder })).toContain(
+    expect(formatFinalSummary(summarizeRun(cut), { color: false, folder })).toContain(
       "    reduce     npx --no-install goldeneye reduce reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'  # not minimal yet",
     )
   })
 
   test('uses color if asked', () => {
-    const lines = formatFinalSummary(summarize(syntheticRun()), { color: true, folder })
+    const lines = formatFinalSummary(summarizeRun(syntheticRun()), { color: true, folder })
     expect(lines.find((line) => line.includes('verdict'))).toContain(`${ESCAPE}[35m3 findings`)
   })
 })
@@ -225,7 +231,7 @@ describe('the terminal', () => {
     ],
     ['a sliver', { isTTY: true, columns: 3 }, { live: true, color: true, columns: 40 }],
   ])('%s', (_what, { isTTY, columns, ...environment }, expected) => {
-    expect(terminalOf({ isTTY, columns }, environment)).toEqual(expected)
+    expect(detectTerminal({ isTTY, columns }, environment)).toEqual(expected)
   })
 })
 

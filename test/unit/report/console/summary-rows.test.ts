@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { formatFinalSummary } from '../../../../src/report/console/final.js'
 import type { EventBody } from '../../../../src/report/events.js'
-import { summarize } from '../../../../src/report/summary.js'
+import { summarizeRun } from '../../../../src/report/summary.js'
 import { findingEvents, finishedCase, numbered, started } from '../synthetic-run.js'
 
 const end = (exitCode: number) => ({ type: 'run-finished', exitCode, reason: 'r' }) as const
@@ -9,7 +9,7 @@ const replay = { ...started, config: { files: ['a.sql'] }, workloads: ['a.sql'] 
 
 /** Returns the last paragraph of the final output. */
 function printSummary(...events: readonly EventBody[]): string {
-  const lines = formatFinalSummary(summarize(numbered(events)), {
+  const lines = formatFinalSummary(summarizeRun(numbered(events)), {
     color: false,
     folder: 'reports/a',
   })

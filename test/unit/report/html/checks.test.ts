@@ -3,11 +3,11 @@ import type { EventBody } from '../../../../src/report/events.js'
 import { renderChecks } from '../../../../src/report/html/checks.js'
 import { renderReportPage } from '../../../../src/report/html/page.js'
 import { html } from '../../../../src/report/html/template.js'
-import { summarize } from '../../../../src/report/summary.js'
+import { summarizeRun } from '../../../../src/report/summary.js'
 import { buildChecks, buildFinding, buildRun, CHANGES } from './runs.js'
 
 function render(events: readonly EventBody[]): string {
-  return html`${renderChecks(summarize(buildRun(events)))}`.text
+  return html`${renderChecks(summarizeRun(buildRun(events)))}`.text
 }
 
 function listTiles(section: string): readonly string[] {
@@ -54,6 +54,6 @@ test('a recording does not call its failures unchanged', () => {
 })
 
 test('the page lists a change only once', () => {
-  const summary = summarize(buildRun(buildChecks({ regression: 1, fixed: 1 }, CHANGES)))
+  const summary = summarizeRun(buildRun(buildChecks({ regression: 1, fixed: 1 }, CHANGES)))
   expect(renderReportPage(summary, 'reports/x').match(/step 5 type:1/g)).toHaveLength(1)
 })

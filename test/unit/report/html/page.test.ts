@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { renderReportPage } from '../../../../src/report/html/page.js'
-import { summarize } from '../../../../src/report/summary.js'
+import { summarizeRun } from '../../../../src/report/summary.js'
 import { buildChecks, buildFailover, buildFinding, buildRun } from './runs.js'
 
 function render(...run: Parameters<typeof buildRun>): string {
-  return renderReportPage(summarize(buildRun(...run)), 'reports/x')
+  return renderReportPage(summarizeRun(buildRun(...run)), 'reports/x')
 }
 
 test.each([

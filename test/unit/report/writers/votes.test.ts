@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { EventBody } from '../../../../src/report/events.js'
 import { renderFindingArticle } from '../../../../src/report/html/finding.js'
-import { summarize } from '../../../../src/report/summary.js'
-import { findingMarkdown } from '../../../../src/report/writers/markdown.js'
+import { summarizeRun } from '../../../../src/report/summary.js'
+import { renderFindingMarkdown } from '../../../../src/report/writers/markdown.js'
 import { HOSTILE, numbered, started, syntheticRun } from '../synthetic-run.js'
 
 const VOTES = [
@@ -16,7 +16,7 @@ function runWithVotes(votes: typeof VOTES) {
     if (body.type !== 'finding-closed') return body as EventBody
     return { ...body, attribution: 'genuine: all agree', blame: 'genuine', votes } as EventBody
   })
-  return summarize(numbered(bodies))
+  return summarizeRun(numbered(bodies))
 }
 
 test('the issue text and the page have the attribution table, escaped', () => {
@@ -24,7 +24,7 @@ test('the issue text and the page have the attribution table, escaped', () => {
   const finding = summary.findings[0]
   if (!finding) throw new Error('no finding')
   expect(finding.blame).toBe('genuine')
-  const text = findingMarkdown(finding, summary, 'reports/run')
+  const text = renderFindingMarkdown(finding, summary, 'reports/run')
   expect(text).toContain('| the reference again | agrees |  |')
   expect(text).toMatch(/^\| the subject again \| differs \| .*script.* \|$/m)
   expect(text).not.toContain('| differs | </script>')
@@ -38,11 +38,11 @@ test('a finding without attribution runs has no table', () => {
   const summary = runWithVotes([])
   const finding = summary.findings[0]
   if (!finding) throw new Error('no finding')
-  expect(findingMarkdown(finding, summary, 'reports/run')).not.toContain('**Attribution')
+  expect(renderFindingMarkdown(finding, summary, 'reports/run')).not.toContain('**Attribution')
   expect(renderFindingArticle(finding, summary, 'reports/run').text).not.toContain('rerun on')
 })
 
 test('an older event without attribution runs is read as having none', () => {
-  const [first] = summarize(numbered([started, ...syntheticRun()])).findings
+  const [first] = summarizeRun(numbered([started, ...syntheticRun()])).findings
   expect(first?.votes).toEqual([])
 })

@@ -16,10 +16,13 @@ import { UsageError } from '../../../../src/model/errors.js'
 import { EventLog } from '../../../../src/report/event-log.js'
 import type { RunEvent } from '../../../../src/report/events.js'
 import { createMasker } from '../../../../src/report/mask.js'
-import { rememberRun, renderRun, writeFileAtomically } from '../../../../src/report/render.js'
-import { summarize } from '../../../../src/report/summary.js'
-import { junitXml } from '../../../../src/report/writers/junit.js'
-import { findingMarkdown, summaryMarkdown } from '../../../../src/report/writers/markdown.js'
+import { renderRun, writeFileAtomically, writeLastRunFile } from '../../../../src/report/render.js'
+import { summarizeRun } from '../../../../src/report/summary.js'
+import { formatJunitXml } from '../../../../src/report/writers/junit.js'
+import {
+  renderFindingMarkdown,
+  renderSummaryMarkdown,
+} from '../../../../src/report/writers/markdown.js'
 import {
   findingEvents,
   finishedCase,
@@ -114,8 +117,8 @@ describe('rendering a run', () => {
 
   test('records the last run in the parent folder', () => {
     const folder = runFolder()
-    rememberRun(folder, renderRun(folder))
-    rememberRun(folder, renderRun(folder))
+    writeLastRunFile(folder, renderRun(folder))
+    writeLastRunFile(folder, renderRun(folder))
     expect(readlinkSync(join(out, 'latest'))).toBe('a-run')
     expect(JSON.parse(readFileSync(join(out, '.last-run.json'), 'utf8'))).toEqual({
       run: '2026-11-22T102407Z-main-a1b2',
@@ -127,7 +130,7 @@ describe('rendering a run', () => {
   test("leaves a user's own folder named latest alone", () => {
     const folder = runFolder()
     mkdirSync(join(out, 'latest'))
-    rememberRun(folder, renderRun(folder))
+    writeLastRunFile(folder, renderRun(folder))
     expect(readdirSync(out).sort()).toEqual(['.last-run.json', 'a-run', 'latest'])
   })
 
@@ -175,7 +178,7 @@ test('a secret appears in no report file, wherever it was logged', () => {
     log.append(isClosed ? { ...event, case: `SELECT '${secret}' -- ${said}\n;\n` } : event)
   }
   log.close()
-  rememberRun(log.folder, renderRun(log.folder))
+  writeLastRunFile(log.folder, renderRun(log.folder))
   const files = readdirSync(out, { recursive: true, withFileTypes: true }).filter((file) =>
     file.isFile(),
   )
@@ -193,7 +196,7 @@ test('a secret appears in no report file, wherever it was logged', () => {
 })
 
 describe('junit.xml', () => {
-  const xml = junitXml(summarize(syntheticRun()), 'reports/a-run')
+  const xml = formatJunitXml(summarizeRun(syntheticRun()), 'reports/a-run')
 
   test('has a suite for each workload, a test for each oracle, one for each finding', () => {
     const names = [...xml.matchAll(/<(testsuite|testcase) (?:[^>]*? )?name="([^"]+)"/g)]
@@ -223,24 +226,26 @@ describe('junit.xml', () => {
 
   test('reports an error if the run is inconclusive', () => {
     const lost = numbered([started, { type: 'target-lost', target: 'lab', reason: 'gone' }])
-    expect(junitXml(summarize(lost), 'r')).toMatch(
+    expect(formatJunitXml(summarizeRun(lost), 'r')).toMatch(
       /<error message="inconclusive: .*type="inconclusive"/,
     )
   })
 })
 
 describe('Markdown', () => {
-  const summary = summarize(syntheticRun())
+  const summary = summarizeRun(syntheticRun())
 
   test('has no raw control character, which would make it a binary file', () => {
     const [finding] = summary.findings
     const odd = finding && { ...finding, case: "SELECT '\0\x1b',\t0;" }
-    expect(odd && findingMarkdown(odd, summary, 'r')).toContain("SELECT '\\u0000\\u001b',\t0;")
+    expect(odd && renderFindingMarkdown(odd, summary, 'r')).toContain(
+      "SELECT '\\u0000\\u001b',\t0;",
+    )
   })
 
   test('formats a finding as an issue that can be pasted', () => {
     const [finding] = summary.findings
-    const text = finding ? findingMarkdown(finding, summary, 'reports/a-run') : ''
+    const text = finding ? renderFindingMarkdown(finding, summary, 'reports/a-run') : ''
     expect(withoutBlobs(text)).toMatchInlineSnapshot(`
       "# GE-00c0ffee: value mismatch · Wrong value: the text is \\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\>, at SELECT '\\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\>', -0.0 (intermittent)
 
@@ -289,7 +294,7 @@ describe('Markdown', () => {
   })
 
   test('escapes values outside of code blocks', () => {
-    const text = summaryMarkdown(summary, 'reports/a-run')
+    const text = renderSummaryMarkdown(summary, 'reports/a-run')
     const outside = text.replace(/^(`{3,})\w*\n[\s\S]*?\n\1$/gm, '')
     expect(outside).not.toMatch(/(?<!\\)<img/)
     expect(text).toContain('\\<img')
@@ -306,7 +311,7 @@ describe('Markdown', () => {
         subject: Array.from({ length: 50 }, () => 'ü'.repeat(300)).join('\n'),
       }),
     )
-    const text = summaryMarkdown(summarize(numbered([started, ...many.flat()])), 'r')
+    const text = renderSummaryMarkdown(summarizeRun(numbered([started, ...many.flat()])), 'r')
     expect(Buffer.byteLength(text)).toBeLessThan(901 * 1024)
     expect(text).toMatch(/Truncated. See index.html/)
   })

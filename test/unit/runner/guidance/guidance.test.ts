@@ -13,8 +13,11 @@ import {
   readGuidance,
 } from '../../../../src/runner/guidance/guidance-file.js'
 import { Learned } from '../../../../src/runner/guidance/learned.js'
-import { operatorsOf } from '../../../../src/runner/guidance/query-plans.js'
-import { createStatementScorer, wordsOf } from '../../../../src/runner/guidance/weights.js'
+import { extractOperatorTree } from '../../../../src/runner/guidance/query-plans.js'
+import {
+  createStatementScorer,
+  extractGuidanceWords,
+} from '../../../../src/runner/guidance/weights.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../../src/trial/trial.js'
 import { queries } from '../../../../workloads/queries/queries.js'
@@ -34,7 +37,14 @@ const LEARNED: Guidance = {
 
 test('tracks keywords, types and functions, but not identifiers', () => {
   const sql = 'SELECT a.k AS x0, lower(s)::VARCHAR FROM t1 AS a WHERE "Sum"(1) > 2'
-  expect([...wordsOf(sql)]).toEqual(['SELECT', 'AS', 'lower', 'VARCHAR', 'FROM', 'WHERE'])
+  expect([...extractGuidanceWords(sql)]).toEqual([
+    'SELECT',
+    'AS',
+    'lower',
+    'VARCHAR',
+    'FROM',
+    'WHERE',
+  ])
 })
 
 test('a guidance file round-trips', () => {
@@ -129,6 +139,6 @@ SELECT sqrt(a, a) FROM t;
 test('a query plan is identified by its operators', () => {
   const scan = { name: 'SEQ_SCAN', children: [], extra_info: { Table: 't' } }
   const join = { name: 'HASH_JOIN', children: [scan, scan], extra_info: { 'Join Type': 'LEFT' } }
-  expect(operatorsOf(JSON.stringify([join]))).toBe('HASH_JOIN LEFT(SEQ_SCAN(),SEQ_SCAN())')
-  expect(operatorsOf('no plan')).toBeUndefined()
+  expect(extractOperatorTree(JSON.stringify([join]))).toBe('HASH_JOIN LEFT(SEQ_SCAN(),SEQ_SCAN())')
+  expect(extractOperatorTree('no plan')).toBeUndefined()
 })

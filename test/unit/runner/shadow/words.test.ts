@@ -8,14 +8,14 @@ import {
   isAboutServer,
   SessionMemory,
 } from '../../../../src/traffic/shadow/exchange.js'
-import { Latencies, withoutValues } from '../../../../src/traffic/shadow/latencies.js'
+import { buildStatementTemplate, Latencies } from '../../../../src/traffic/shadow/latencies.js'
 
 test.each([
   ["SELECT * FROM a1 WHERE x = 'it''s' AND y=12.5", 'SELECT * FROM a1 WHERE x = ? AND y=?'],
   ['INSERT INTO t VALUES (1, 2),\n (3, 4)', 'INSERT INTO t VALUES (?, ...), ...'],
   ['SELECT $1', 'SELECT $1'],
 ])('%s', (sql, form) => {
-  expect(withoutValues(sql)).toBe(form)
+  expect(buildStatementTemplate(sql)).toBe(form)
 })
 
 test('marks only the tables that a statement writes as uncertain', () => {

@@ -1,14 +1,14 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { beforeAll, expect, test } from 'vitest'
-import { withPostgresStatements } from '../../../../src/sql/dialect-grammar.js'
+import { addPostgresSyntax } from '../../../../src/sql/dialect-grammar.js'
 import { significantTokens } from '../../../../src/sql/lexer.js'
-import { statementKinds } from '../../../../src/sql/names/statement-facts.js'
+import { listStatementRuleNames } from '../../../../src/sql/names/statement-facts.js'
 import { readUsableGrammar } from '../../../../src/sql/peg/usable.js'
 import { FunctionCatalog } from '../../../../src/targets/containment/functions.js'
-import { statementReader } from '../../../../src/targets/containment/reader.js'
+import { getSharedStatementReader } from '../../../../src/targets/containment/reader.js'
 import { checkSettingStatement } from '../../../../src/targets/containment/settings.js'
 import { STATEMENT_KINDS } from '../../../../src/targets/containment/statement-kinds.js'
-import { duckdbGrammarText } from '../../../../src/targets/duckdb/grammar-text.js'
+import { extractDuckDBGrammarText } from '../../../../src/targets/duckdb/grammar-text.js'
 
 /*
  * Anything that a new DuckDB version adds fails a test here until someone classifies it. If it is harmless,
@@ -57,7 +57,7 @@ function isRefused(sql: string): boolean {
 }
 
 const functions = new FunctionCatalog()
-beforeAll(async () => functions.learnFrom(undefined, await statementReader()))
+beforeAll(async () => functions.learnFrom(undefined, await getSharedStatementReader()))
 
 async function column(sql: string): Promise<readonly string[]> {
   const instance = await DuckDBInstance.create()
@@ -67,8 +67,8 @@ async function column(sql: string): Promise<readonly string[]> {
 }
 
 test('every statement kind of the installed DuckDB is allowed or explicitly rejected', async () => {
-  const grammar = readUsableGrammar(withPostgresStatements((await duckdbGrammarText()) ?? ''))
-  const kinds = grammar ? statementKinds(grammar) : []
+  const grammar = readUsableGrammar(addPostgresSyntax((await extractDuckDBGrammarText()) ?? ''))
+  const kinds = grammar ? listStatementRuleNames(grammar) : []
   expect(kinds).toEqual(
     expect.arrayContaining([
       'SelectStatement',

@@ -6,7 +6,7 @@ import {
   type ContainmentRules,
 } from '../../../../src/targets/containment/containment.js'
 import { FunctionCatalog } from '../../../../src/targets/containment/functions.js'
-import { statementReader } from '../../../../src/targets/containment/reader.js'
+import { getSharedStatementReader } from '../../../../src/targets/containment/reader.js'
 import { NEW_SESSION } from '../../../../src/targets/containment/session-namespace.js'
 
 const functions = new FunctionCatalog()
@@ -16,7 +16,7 @@ const OWN: ContainmentRules = { isOwnServer: true, hasFiles: true }
 
 let reader: StatementReader
 beforeAll(async () => {
-  reader = await statementReader()
+  reader = await getSharedStatementReader()
   await functions.learnFrom(undefined, reader)
 })
 
@@ -450,7 +450,7 @@ test.each([
 })
 
 test('keeps only the kind and names of a parsed statement, not its syntax tree', async () => {
-  const { facts } = (await statementReader()).read('EXPLAIN ANALYZE SELECT a FROM t')
+  const { facts } = (await getSharedStatementReader()).read('EXPLAIN ANALYZE SELECT a FROM t')
   const kept = new Set(facts?.statements.flatMap((statement) => Object.keys(statement)))
   expect([...kept]).toEqual(['rule', 'start', 'end'])
 })

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { extensionFiles } from '../../../../src/targets/duckdb/extension-files.js'
+import { findExtensionFiles } from '../../../../src/targets/duckdb/extension-files.js'
 
 const INSTALLED = { version: 'v1.2.3', platform: 'linux_amd64' }
 const EXTENSIONS = ['ducklake', 'postgres_scanner']
@@ -19,7 +19,7 @@ function folderWith(names: readonly string[], below = ''): string {
 test.each(['', 'v1.2.3/linux_amd64'])('both files are found in <folder>/%s', (below) => {
   const folder = folderWith(NAMES, below)
   const files = NAMES.map((name) => join(folder, below, name))
-  expect(extensionFiles(folder, EXTENSIONS, INSTALLED)).toEqual({ kind: 'found', files })
+  expect(findExtensionFiles(folder, EXTENSIONS, INSTALLED)).toEqual({ kind: 'found', files })
 })
 
 /** Creates the folder layout of `pip install --target`. */
@@ -38,18 +38,18 @@ test('both files are found where pip puts them', () => {
   const files = EXTENSIONS.map((name) =>
     join(folder, `duckdb_extension_${name}/extensions/v1.2.3/${name}.duckdb_extension`),
   )
-  expect(extensionFiles(folder, EXTENSIONS, INSTALLED)).toEqual({ kind: 'found', files })
+  expect(findExtensionFiles(folder, EXTENSIONS, INSTALLED)).toEqual({ kind: 'found', files })
 })
 
 test('names the missing file and the versions that are available', () => {
   const folder = folderWith(NAMES, 'v9.9.9/linux_amd64')
   writeFileSync(join(folder, NAMES[0] as string), '')
-  expect(extensionFiles(folder, EXTENSIONS, INSTALLED)).toEqual({
+  expect(findExtensionFiles(folder, EXTENSIONS, INSTALLED)).toEqual({
     kind: 'missing',
     reason: `there is no postgres_scanner.duckdb_extension for DuckDB v1.2.3 in ${folder}, which has v9.9.9`,
   })
   const ofPip = folderOfPip('v1.2.2')
-  expect(extensionFiles(ofPip, EXTENSIONS, INSTALLED)).toMatchObject({
+  expect(findExtensionFiles(ofPip, EXTENSIONS, INSTALLED)).toMatchObject({
     reason: expect.stringMatching(/ for DuckDB v1\.2\.3 in .*, which has v1\.2\.2$/),
   })
 })

@@ -1,6 +1,9 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, test } from 'vitest'
-import { duckdbPlatform, ownPlatform } from '../../../../src/targets/duckdb/extension-files.js'
+import {
+  detectDuckDBPlatform,
+  formatDuckDBPlatform,
+} from '../../../../src/targets/duckdb/extension-files.js'
 
 test.each([
   ['linux', 'x64', false, 'linux_amd64'],
@@ -9,7 +12,7 @@ test.each([
   ['darwin', 'arm64', false, 'osx_arm64'],
   ['win32', 'x64', false, 'windows_amd64'],
 ] as const)('%s on %s, musl %s: %s', (system, machine, isMusl, name) => {
-  expect(duckdbPlatform({ system, machine, isMusl })).toBe(name)
+  expect(formatDuckDBPlatform({ system, machine, isMusl })).toBe(name)
 })
 
 test('the platform name matches PRAGMA platform', async () => {
@@ -18,5 +21,5 @@ test('the platform name matches PRAGMA platform', async () => {
   const said = await connection.runAndReadAll('PRAGMA platform')
   connection.closeSync()
   instance.closeSync()
-  expect(said.getRows()).toEqual([[ownPlatform()]])
+  expect(said.getRows()).toEqual([[detectDuckDBPlatform()]])
 })

@@ -3,7 +3,11 @@ import { expect, test } from 'vitest'
 import type { Projection } from '../../../../src/model/profile.js'
 import { parseDuckType } from '../../../../src/types/duck-type.js'
 import { lostOnWire } from '../../../../src/types/loss-on-wire.js'
-import { lossesOf, project, projectLoss } from '../../../../src/values/compare/projection.js'
+import {
+  applyLossProjection,
+  applyProjection,
+  listColumnLosses,
+} from '../../../../src/values/compare/projection.js'
 import { duckTypeOfOid } from '../../../../src/values/postgres/wire-canonical.js'
 import { SCALARS } from '../expressions.js'
 import { useReference } from '../reference.js'
@@ -50,18 +54,21 @@ test.each<[type: string, as: Projection, cell: string, left: string]>([
   ['INTEGER', 'text', 'not INTEGER: seven', 'seven'],
   ['INTEGER', 'text', 'not INTEGER (oid 25): bytes 00', 'bytes 00'],
 ])('%s with projection %s: %j becomes %j', (type, as, cell, left) => {
-  expect(project(cell, parseDuckType(type), as)).toBe(left)
-  expect(project(left, parseDuckType(type), as)).toBe(left)
-  expect(project(null, parseDuckType(type), as)).toBeNull()
+  expect(applyProjection(cell, parseDuckType(type), as)).toBe(left)
+  expect(applyProjection(left, parseDuckType(type), as)).toBe(left)
+  expect(applyProjection(null, parseDuckType(type), as)).toBeNull()
 })
 
 test('a loss for one type leaves the other fields of a struct unchanged', () => {
   const type = parseDuckType('STRUCT("a" TIMESTAMP, "b" TIMESTAMP_NS)')
   const lossy = { as: 'milliseconds', because: 'only milliseconds are sent' } as const
-  const [loss, ...others] = lossesOf(type, new Map([['TIMESTAMP_NS', { oids: [1114], lossy }]]))
+  const [loss, ...others] = listColumnLosses(
+    type,
+    new Map([['TIMESTAMP_NS', { oids: [1114], lossy }]]),
+  )
   expect([loss, others]).toEqual([{ ...lossy, of: 'TIMESTAMP_NS' }, []])
   const cell = '{"a": "2024-01-01 00:00:00.000001", "b": "2024-01-01 00:00:00.000000001"}'
-  expect(loss && projectLoss(cell, type, loss)).toBe(
+  expect(loss && applyLossProjection(cell, type, loss)).toBe(
     '{"a": "2024-01-01 00:00:00.000001", "b": "2024-01-01 00:00:00.000"}',
   )
 })
@@ -101,7 +108,7 @@ test.each(PRINTED)(
         for (const at of [0, 2]) {
           const { type } = columns[at] as (typeof columns)[number]
           const duckType = parseDuckType(type.kind === 'duckdb' ? type.name : '')
-          const texts = rows.map((row) => project(row[at] ?? null, duckType, 'text'))
+          const texts = rows.map((row) => applyProjection(row[at] ?? null, duckType, 'text'))
           expect(texts).toEqual(rows.map((row) => row[at + 1]))
         }
       }),

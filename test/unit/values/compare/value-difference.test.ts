@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseDuckType } from '../../../../src/types/duck-type.js'
-import { valueDifferenceOf } from '../../../../src/values/compare/value-difference.js'
+import { classifyValueDifference } from '../../../../src/values/compare/value-difference.js'
 
 test.each([
   ['DOUBLE', 'nan', null, 'DOUBLE', 'nan became NULL'],
@@ -81,7 +81,7 @@ test.each([
   ],
   ['BLOB[]', '["\\\\xff00"]', 'not BLOB[]: {x}', 'BLOB', 'a value became no value'],
 ])('%s %s became %s', (type, reference, subject, innermost, how) => {
-  expect(valueDifferenceOf(reference, subject, parseDuckType(type))).toMatchObject({
+  expect(classifyValueDifference(reference, subject, parseDuckType(type))).toMatchObject({
     type: innermost,
     how,
   })
@@ -89,7 +89,7 @@ test.each([
 
 test('reports the containers around the differing value', () => {
   expect(
-    valueDifferenceOf('[{"a": [1]}]', '[{"a": [2]}]', parseDuckType('STRUCT(a INTEGER[])[]'))
+    classifyValueDifference('[{"a": [1]}]', '[{"a": [2]}]', parseDuckType('STRUCT(a INTEGER[])[]'))
       .inside,
   ).toEqual(['LIST', 'STRUCT', 'LIST'])
 })

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { EngineSession } from '../../../../src/lab/engine.js'
 import { type LocalEngine, openLocalEngine } from '../../../../src/lab/local-engine.js'
-import { duckdbText } from '../../../../src/values/duckdb/duckdb-text.js'
+import { formatAsDuckDBText } from '../../../../src/values/duckdb/duckdb-text.js'
 
 let engine: LocalEngine
 let session: EngineSession
@@ -19,7 +19,7 @@ async function expectSameText(sql: string): Promise<number> {
   const texts = await session.execute(`select columns(*)::varchar from (${sql})`, [])
   const columns = values.columns ?? []
   const ours = values.rows.map((row) =>
-    row.map((cell, at) => duckdbText(cell, columns[at]?.type ?? '')),
+    row.map((cell, at) => formatAsDuckDBText(cell, columns[at]?.type ?? '')),
   )
   expect(ours).toEqual(texts.rows)
   return values.rows.length * columns.length

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseDuckType } from '../../../../src/types/duck-type.js'
 import { columnReader } from '../../../../src/values/postgres/column-reader.js'
-import { textReader } from '../../../../src/values/postgres/from-pg-text.js'
+import { getTextReader } from '../../../../src/values/postgres/from-pg-text.js'
 
 test.each([
   ['BOOLEAN', 't', 'true'],
@@ -52,7 +52,7 @@ test.each([
   ['GEOMETRY[]', '{"POINT (1 2)"}', `?"['POINT (1 2)']"`],
   ['JSON[][]', '{{1},{"[]"}}', '?"[[1], [[]]]"'],
 ])('%s: %s is %s', (type, text, canonical) => {
-  expect(textReader(parseDuckType(type))(text)).toBe(canonical)
+  expect(getTextReader(parseDuckType(type))(text)).toBe(canonical)
 })
 
 test.each([
@@ -79,7 +79,7 @@ test.each([
   ['STRUCT("a" INTEGER)', "{'a': 1, 'b': 2}"],
   ['DOUBLE', '+Inf'],
 ])('%s: rejects %j', (type, text) => {
-  expect(textReader(parseDuckType(type))(text)).toBeUndefined()
+  expect(getTextReader(parseDuckType(type))(text)).toBeUndefined()
 })
 
 const TEXT = { kind: 'pg', modifier: -1 } as const
@@ -125,7 +125,7 @@ test.each([
   ['TIMESTAMP_S', '2024-01-01 00:00:00', '2024-01-01 00:00:00'],
   ['TIMESTAMP WITH TIME ZONE', '2024-01-01 00:00:00.5+00', '2024-01-01 00:00:00.500000+00'],
 ])('%s: %s is %s', (type, text, canonical) => {
-  expect(textReader(parseDuckType(type))(text)).toBe(canonical)
+  expect(getTextReader(parseDuckType(type))(text)).toBe(canonical)
 })
 
 test.each([
@@ -144,9 +144,9 @@ test.each([
   ['TIME', '12:34:56.'],
   ['BLOB', '\\xabc'],
 ])('%s: rejects the malformed text %j', (type, text) => {
-  expect(textReader(parseDuckType(type))(text)).toBeUndefined()
+  expect(getTextReader(parseDuckType(type))(text)).toBeUndefined()
 })
 
 test('an unquoted element may contain braces only as part of a placeholder', () => {
-  expect(textReader(parseDuckType('VARCHAR[]'))('{${price}}')).toBeUndefined()
+  expect(getTextReader(parseDuckType('VARCHAR[]'))('{${price}}')).toBeUndefined()
 })

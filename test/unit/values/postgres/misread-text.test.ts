@@ -1,8 +1,11 @@
 import { types } from 'pg'
 import { expect, test } from 'vitest'
 import { parseDuckType } from '../../../../src/types/duck-type.js'
-import { columnReader, misreadValue } from '../../../../src/values/postgres/column-reader.js'
-import { misreadCheck } from '../../../../src/values/postgres/misread-text.js'
+import {
+  columnReader,
+  recoverIntendedValue,
+} from '../../../../src/values/postgres/column-reader.js'
+import { createMisreadCheck } from '../../../../src/values/postgres/misread-text.js'
 
 const NUMERIC_8_2 = ((8 << 16) | 2) + 4
 
@@ -83,12 +86,12 @@ test.each([
   ['DOUBLE[]', 1022, '{1,inf}', 'node-postgres reads NaN', [1, Number.NaN]],
   ['STRUCT(a INTEGER)', 114, "{'a': 1}", 'JSON.parse refuses it', undefined],
 ] as const)('%s with OID %i and text %s: %s', (name, oid, text, reads, parsed) => {
-  expect(misreadCheck(parseDuckType(name), column(oid))?.(text)).toBe(reads)
+  expect(createMisreadCheck(parseDuckType(name), column(oid))?.(text)).toBe(reads)
   if (parsed !== undefined) expect(nodePostgres(oid)(text)).toEqual(parsed)
 })
 
 test('node-postgres drops the days of an INTERVAL that contains the word "month"', () => {
-  const reads = misreadCheck(parseDuckType('INTERVAL'), column(1186))
+  const reads = createMisreadCheck(parseDuckType('INTERVAL'), column(1186))
   expect(reads?.('1 month 2 days')).toBe('node-postgres reads only the years and months')
   expect({ ...nodePostgres(1186)('1 month 2 days') }).toEqual({ months: 1 })
   expect(reads?.('14 months')).toBeUndefined()
@@ -102,6 +105,6 @@ test('a DECIMAL must have all the digits of its declared scale', () => {
   expect(misread).toBe(
     "not DECIMAL(8,2) (node-postgres reads '1.5', and PostgreSQL sends 2 digits after the point): 1.5",
   )
-  expect(misreadValue(misread, type)).toBe('1.50')
+  expect(recoverIntendedValue(misread, type)).toBe('1.50')
   expect(columnReader(type, column(1700))('1.5')).toBe('1.50')
 })

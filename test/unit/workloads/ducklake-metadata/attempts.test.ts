@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest'
 import type { Catalog } from '../../../../workloads/ducklake-metadata/catalog/catalog.js'
-import { createdCatalog } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
-import { buildCommit, firstAttempt } from '../../../../workloads/ducklake-metadata/commit.js'
+import { buildInitialCatalog } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
+import {
+  buildCommit,
+  buildFirstCommitAttempt,
+} from '../../../../workloads/ducklake-metadata/commit.js'
 import type { OperationMaker } from '../../../../workloads/ducklake-metadata/operation.js'
 import { createTable } from '../../../../workloads/ducklake-metadata/operations/create.js'
 import { insertFiles } from '../../../../workloads/ducklake-metadata/operations/data.js'
 import {
-  committed,
   createMvccState,
+  recordCommit,
   takeSnapshot,
 } from '../../../../workloads/ducklake-metadata/races/mvcc.js'
 import {
@@ -28,8 +31,8 @@ test.each([
 ] as const)(
   'in a lake of %s, a client that loses every race makes %i attempts',
   (spec, attempts) => {
-    const empty = createdCatalog({ spec, encrypted: false })
-    const lake = firstAttempt(make(createTable, empty), empty, 0).commit.after
+    const empty = buildInitialCatalog({ spec, encrypted: false })
+    const lake = buildFirstCommitAttempt(make(createTable, empty), empty, 0).commit.after
     const writer = { session: 'loser', operation: make(insertFiles, lake), number: 1 }
     const plan = { writers: [writer], turns: [], style: 'batch', reader: undefined } as const
     const race: Race = {
@@ -43,7 +46,7 @@ test.each([
         batches += 1
         const { catalog } = takeSnapshot(race.world, 'winner')
         const won = buildCommit(make(insertFiles, catalog), catalog, 100 + batches)
-        race.world = committed(race.world, 'winner', won)
+        race.world = recordCommit(race.world, 'winner', won)
       }
       takeTurn(running)
     }

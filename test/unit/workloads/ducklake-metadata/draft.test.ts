@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createdCatalog } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
+import { buildInitialCatalog } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
 import { buildCommit } from '../../../../workloads/ducklake-metadata/commit.js'
 import type { Operation } from '../../../../workloads/ducklake-metadata/operation.js'
 
@@ -10,7 +10,7 @@ const IDLE: Operation = {
 }
 
 test('a commit without changes stores NULL, like the client, and not an empty string', () => {
-  const { statements, changes } = buildCommit(IDLE, createdCatalog(), 7)
+  const { statements, changes } = buildCommit(IDLE, buildInitialCatalog(), 7)
   expect(changes).toEqual([])
   expect(statements.at(-1)?.sql).toContain('ducklake_snapshot_changes VALUES (1, NULL,')
 })

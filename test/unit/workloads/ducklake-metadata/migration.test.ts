@@ -1,13 +1,13 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, test } from 'vitest'
 import {
-  createdCatalog,
-  creationText,
-  migratedCatalog,
-  oldestCreationText,
+  buildCatalogCreationSql,
+  buildInitialCatalog,
+  buildMigratedCatalog,
+  buildV01CreationSql,
 } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
 import { MIGRATIONS } from '../../../../workloads/ducklake-metadata/catalog/migration.js'
-import { tablesOf } from '../../../../workloads/ducklake-metadata/catalog/tables.js'
+import { listTableSpecs } from '../../../../workloads/ducklake-metadata/catalog/tables.js'
 import { buildCommit } from '../../../../workloads/ducklake-metadata/commit.js'
 import { migrate } from '../../../../workloads/ducklake-metadata/operations/migrate.js'
 
@@ -34,24 +34,24 @@ async function lakeOf(texts: readonly string[]) {
 }
 
 test('a migrated 1.0 lake has the same tables and column order as a new 1.1 lake', async () => {
-  const born = createdCatalog()
+  const born = buildInitialCatalog()
   const pick = { target: 0, value: 0, flag: false }
   const migration = migrate(born, pick)
   if (!migration) throw new Error('a lake of 1.0 can be migrated')
   const { statements, after } = buildCommit(migration, born, 1)
-  const created = await lakeOf([creationText({ spec: '1.1', encrypted: false })])
-  const migrated = await lakeOf([creationText(), ...statements.map(({ sql }) => sql)])
+  const created = await lakeOf([buildCatalogCreationSql({ spec: '1.1', encrypted: false })])
+  const migrated = await lakeOf([buildCatalogCreationSql(), ...statements.map(({ sql }) => sql)])
   expect(migrated.columns).toEqual(created.columns)
   expect(migrated.version).toEqual([['1.1']])
-  expect([...after.tables.keys()]).toEqual(tablesOf('1.1').map(([table]) => table))
+  expect([...after.tables.keys()]).toEqual(listTableSpecs('1.1').map(([table]) => table))
   expect(migrate(after, pick)).toBeUndefined()
 })
 
 test('a migrated 0.1 lake has the same tables and column order as a new lake', async () => {
-  const born = await lakeOf([creationText()])
-  const old = await lakeOf([oldestCreationText()])
+  const born = await lakeOf([buildCatalogCreationSql()])
+  const old = await lakeOf([buildV01CreationSql()])
   const migrated = await lakeOf([
-    oldestCreationText(),
+    buildV01CreationSql(),
     'BEGIN TRANSACTION',
     ...MIGRATIONS,
     'COMMIT',
@@ -61,5 +61,7 @@ test('a migrated 0.1 lake has the same tables and column order as a new lake', a
   expect(migrated.columns).toEqual(born.columns)
   expect(migrated.version).toEqual([['1.0']])
   expect(migrated.schema).toEqual([['main', '']])
-  expect([...migratedCatalog().tables.keys()]).toEqual([...createdCatalog().tables.keys()])
+  expect([...buildMigratedCatalog().tables.keys()]).toEqual([
+    ...buildInitialCatalog().tables.keys(),
+  ])
 })

@@ -4,8 +4,11 @@ import type {
   MetadataRow,
   RowEffect,
 } from '../../../../workloads/ducklake-metadata/catalog/catalog.js'
-import { createdCatalog } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
-import { buildCommit, firstAttempt } from '../../../../workloads/ducklake-metadata/commit.js'
+import { buildInitialCatalog } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
+import {
+  buildCommit,
+  buildFirstCommitAttempt,
+} from '../../../../workloads/ducklake-metadata/commit.js'
 import type {
   Operation,
   OperationMaker,
@@ -19,13 +22,13 @@ import {
   inlinedInsert,
 } from '../../../../workloads/ducklake-metadata/operations/inlined.js'
 import {
-  committed,
+  addUncommittedEffects,
+  clearUncommittedEffects,
   createMvccState,
-  hold,
   isConflicting,
   isTaken,
   predictBatchFailure,
-  release,
+  recordCommit,
   takeSnapshot,
 } from '../../../../workloads/ducklake-metadata/races/mvcc.js'
 
@@ -39,12 +42,12 @@ function make(maker: OperationMaker, catalog: Catalog): Operation {
 
 function after(base: Catalog, ...makers: readonly OperationMaker[]): Catalog {
   return makers.reduce(
-    (catalog, maker, i) => firstAttempt(make(maker, catalog), catalog, i).commit.after,
+    (catalog, maker, i) => buildFirstCommitAttempt(make(maker, catalog), catalog, i).commit.after,
     base,
   )
 }
 
-const table = after(createdCatalog(), createTable)
+const table = after(buildInitialCatalog(), createTable)
 
 test('a batch after another commit fails at its first statement, one before it at COMMIT', () => {
   const [one, two] = [
@@ -53,7 +56,11 @@ test('a batch after another commit fails at its first statement, one before it a
   ]
   const first = buildCommit(make(insertFiles, table), table, 1)
   const second = buildCommit(make(insertFiles, table), table, 2)
-  const world = committed(hold(createMvccState(table), 'a', first.effects), 'a', first)
+  const world = recordCommit(
+    addUncommittedEffects(createMvccState(table), 'a', first.effects),
+    'a',
+    first,
+  )
   expect(isTaken(createMvccState(table), one)).toBe(false)
   expect(predictBatchFailure(world, two, second)).toEqual({ at: 0, expect: 'constraint' })
   expect(isTaken(world, two)).toBe(true)
@@ -64,16 +71,16 @@ test('two commits that end the same row conflict at that statement, until the fi
   const first = buildCommit(make(dropTable, table), table, 1)
   const second = buildCommit(make(dropTable, table), table, 2)
   const view = takeSnapshot(createMvccState(table), 'b')
-  const world = hold(createMvccState(table), 'a', first.effects)
+  const world = addUncommittedEffects(createMvccState(table), 'a', first.effects)
   expect(predictBatchFailure(world, view, second)).toEqual({ at: 1, expect: 'transaction' })
-  expect(predictBatchFailure(release(world, 'a'), view, second)).toBeUndefined()
+  expect(predictBatchFailure(clearUncommittedEffects(world, 'a'), view, second)).toBeUndefined()
 })
 
 test('an update and a delete of one row do not conflict, but two deletes do', () => {
   const row: MetadataRow = { id: 1 }
   const update: RowEffect = { kind: 'update', table: 't', pairs: [[row, { id: 2 }]] }
   const remove: RowEffect = { kind: 'delete', table: 't', rows: [row] }
-  const world = hold(createMvccState(table), 'a', [remove])
+  const world = addUncommittedEffects(createMvccState(table), 'a', [remove])
   const view = takeSnapshot(world, 'b')
   expect(isConflicting(world, view, [update])).toBe(false)
   expect(isConflicting(world, view, [remove])).toBe(true)
@@ -82,7 +89,7 @@ test('an update and a delete of one row do not conflict, but two deletes do', ()
 
 test('a flush deletes the inlined rows before its commit, and again within it', () => {
   const full = after(table, inlinedInsert, inlinedDelete)
-  const { prelude, commit } = firstAttempt(make(flushInlined, full), full, 5)
+  const { prelude, commit } = buildFirstCommitAttempt(make(flushInlined, full), full, 5)
   const isDeletion = (sql: string) => sql.includes('DELETE FROM {M}.ducklake_inlined_data_')
   expect(prelude.filter(({ sql }) => isDeletion(sql))).toHaveLength(1)
   expect(commit.statements.filter(({ sql }) => isDeletion(sql))).toHaveLength(1)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { DuckLakeVersion } from '../../../../src/index.js'
-import { creationText } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
+import { buildCatalogCreationSql } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
 import { CHANGED_IN_1_1, TABLES_OF_1_0 } from './specification.js'
 
 /** `name(column TYPE, ...)` by name. */
@@ -23,7 +23,7 @@ test.each([
   ['1.0', 28],
   ['1.1', 29],
 ] as const)('a lake of %s has the tables of its specification, column by column', (spec, count) => {
-  const text = creationText({ spec, encrypted: false })
+  const text = buildCatalogCreationSql({ spec, encrypted: false })
   const made = tablesIn(text.replaceAll(/^INSERT .*$/gm, ''))
   expect(made.size).toBe(count)
   expect(Object.fromEntries(made)).toEqual(Object.fromEntries(SPECIFIED[spec]))

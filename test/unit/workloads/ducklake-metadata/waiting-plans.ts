@@ -13,7 +13,7 @@ import {
   inlinedInsert,
 } from '../../../../workloads/ducklake-metadata/operations/inlined.js'
 import { planOf } from '../../../../workloads/ducklake-metadata/plan.js'
-import { inPostgres } from '../../../../workloads/ducklake-metadata/postgres/in-postgres.js'
+import { rewritePlanForPostgres } from '../../../../workloads/ducklake-metadata/postgres/in-postgres.js'
 import { commitScene } from '../../../../workloads/ducklake-metadata/scenes.js'
 
 const wanted = (make: OperationMaker) => ({ make, pick: { target: 0, value: 0, flag: false } })
@@ -32,7 +32,7 @@ function racing(first: OperationMaker, second: OperationMaker, turns: readonly n
     ...{ actions: [...opening, race], waits: true },
     ...{ maxSteps: 80, attached: false, hidden: false, birth: DEFAULT_CREATION },
   })
-  return inPostgres(plan, 'copy-binary')
+  return rewritePlanForPostgres(plan, 'copy-binary')
 }
 
 /** Both writers begin and read. Then one continues, and the other blocks on its locks. */

@@ -4,7 +4,7 @@ import type { Outcome } from '../../../../model/outcome.js'
 import type { Step } from '../../../../model/plan.js'
 import type { Kept, Session, Shell } from '../../../../model/target.js'
 import type { Mismatch } from '../../../../model/verdict.js'
-import { visible, visibleLines } from '../../../../report/visible.js'
+import { escapeInvisible, escapeInvisibleLines } from '../../../../report/visible.js'
 import { formatStepText } from '../../../../triage/steps-shown.js'
 
 export interface StepPosition {
@@ -19,22 +19,22 @@ const INDENT = '    '
 
 /** Formats a header such as `corpus/x.case.sql:7: step 3 of 12`, followed by the step that will be sent. */
 export function formatNextStep({ name, line, index, count }: StepPosition, step: Step | undefined) {
-  const where = `${visible(name)}${line === undefined || !step ? '' : `:${line}`}`
+  const where = `${escapeInvisible(name)}${line === undefined || !step ? '' : `:${line}`}`
   if (!step) return [`${where}: end of the case, nothing is cleaned up yet`]
   const what = formatStepText(step)
   const delivery = step.kind === 'statement' ? `, ${step.statement.delivery}` : ''
   return [
-    `${where}: step ${index + 1} of ${count}, session ${visible(step.session)}${delivery}`,
-    ...visibleLines(what).map((text) => `${INDENT}${text}`),
-    ...paramsText(step),
+    `${where}: step ${index + 1} of ${count}, session ${escapeInvisible(step.session)}${delivery}`,
+    ...escapeInvisibleLines(what).map((text) => `${INDENT}${text}`),
+    ...formatStepParameters(step),
   ]
 }
 
-function paramsText(step: Step): readonly string[] {
+function formatStepParameters(step: Step): readonly string[] {
   if (step.kind !== 'statement') return []
   return step.statement.params.map(
     ({ type, text }, index) =>
-      `${INDENT}$${index + 1} = ${text === null ? 'NULL' : `'${visible(text)}'`} ${visible(type)}`,
+      `${INDENT}$${index + 1} = ${text === null ? 'NULL' : `'${escapeInvisible(text)}'`} ${escapeInvisible(type)}`,
   )
 }
 
@@ -46,7 +46,7 @@ export function formatStepResults(
   return [
     ...formatSideResult('reference', reference),
     ...formatSideResult('subject', subject),
-    ...(mismatch ? [`  ✗ ${visible(mismatch.summary)}`] : []),
+    ...(mismatch ? [`  ✗ ${escapeInvisible(mismatch.summary)}`] : []),
   ]
 }
 
@@ -56,42 +56,42 @@ function formatSideResult(side: string, record: StepRecord | undefined): readonl
   const [first, ...rest] = record.outcomes
   if (!first) return [`  ${side.padEnd(9)}  ok${status}`]
   return [
-    `  ${side.padEnd(9)}  ${visible(describeOutcome(first))}${status}`,
-    ...rowsText(first),
+    `  ${side.padEnd(9)}  ${escapeInvisible(describeOutcome(first))}${status}`,
+    ...formatResultRows(first),
     ...rest.flatMap((one) => [
-      `  ${' '.repeat(9)}  ${visible(describeOutcome(one))}`,
-      ...rowsText(one),
+      `  ${' '.repeat(9)}  ${escapeInvisible(describeOutcome(one))}`,
+      ...formatResultRows(one),
     ]),
   ]
 }
 
 const STATUS = { I: 'idle', T: 'in a transaction', E: 'in a failed transaction' } as const
 
-function rowsText(outcome: Outcome): readonly string[] {
+function formatResultRows(outcome: Outcome): readonly string[] {
   if (outcome.kind !== 'rows') return []
   const lines = describeRows(outcome.columns, outcome.rows).split('\n')
-  return lines.map((line) => `${INDENT}${INDENT}${visible(line)}`)
+  return lines.map((line) => `${INDENT}${INDENT}${escapeInvisible(line)}`)
 }
 
-export function sessionsText(
+export function formatSessionShells(
   side: string,
   sessions: ReadonlyMap<string, Session>,
 ): readonly string[] {
   return [...sessions].flatMap(([name, { shell }]) =>
-    shell ? [`  ${side}, session ${visible(name)}:`, ...shellText(shell)] : [],
+    shell ? [`  ${side}, session ${escapeInvisible(name)}:`, ...formatShellCommand(shell)] : [],
   )
 }
 
-function shellText({ command, first }: Shell): readonly string[] {
-  return [`${INDENT}${visible(command)}`, `${INDENT}${visible(first)}`]
+function formatShellCommand({ command, first }: Shell): readonly string[] {
+  return [`${INDENT}${escapeInvisible(command)}`, `${INDENT}${escapeInvisible(first)}`]
 }
 
 export function formatKeptState(side: string, { shells, cleanUp, notes }: Kept): readonly string[] {
   return [
     ...(shells.length > 0 ? [`the state of the ${side} is kept; inspect it with`] : []),
-    ...shells.flatMap(shellText),
+    ...shells.flatMap(formatShellCommand),
     ...(cleanUp.length > 0 ? ['  and remove it with'] : []),
-    ...cleanUp.map((command) => `${INDENT}${visible(command)}`),
-    ...notes.map((note) => `  ! ${side}: ${visible(note)}`),
+    ...cleanUp.map((command) => `${INDENT}${escapeInvisible(command)}`),
+    ...notes.map((note) => `  ! ${side}: ${escapeInvisible(note)}`),
   ]
 }

@@ -7,7 +7,12 @@ import { isAbsent } from '../../../../targets/absent.js'
 import type { Dialogue } from '../../../dialogue.js'
 import type { NamedCase } from '../replay-case.js'
 import { Barrier, type SideName } from './barrier.js'
-import { formatKeptState, formatNextStep, formatStepResults, sessionsText } from './step-text.js'
+import {
+  formatKeptState,
+  formatNextStep,
+  formatSessionShells,
+  formatStepResults,
+} from './step-text.js'
 
 export interface StepperOptions {
   readonly dialogue: Dialogue
@@ -72,7 +77,7 @@ export class Stepper {
           await this.save(canSave)
           break
         case '?':
-          dialogue.say(shellsOf(moments))
+          dialogue.say(formatShellsOfSides(moments))
           break
         default:
           dialogue.say([`unknown command "${line.trim()}"`])
@@ -123,7 +128,7 @@ export class Stepper {
   }
 
   private printShellsIfChanged(moments: ReadonlyMap<SideName, ExecutionState>): void {
-    const lines = shellsOf(moments)
+    const lines = formatShellsOfSides(moments)
     const text = lines.join('\n')
     if (text !== this.shells) this.options.dialogue.say(lines)
     this.shells = text
@@ -141,6 +146,6 @@ function isUnreachableByShell({ target, sessions }: ExecutionState): boolean {
   return !isAbsent(target.facts) && [...sessions.values()].every(({ shell }) => !shell)
 }
 
-function shellsOf(moments: ReadonlyMap<SideName, ExecutionState>): readonly string[] {
-  return [...moments].flatMap(([side, { sessions }]) => sessionsText(side, sessions))
+function formatShellsOfSides(moments: ReadonlyMap<SideName, ExecutionState>): readonly string[] {
+  return [...moments].flatMap(([side, { sessions }]) => formatSessionShells(side, sessions))
 }

@@ -30,13 +30,13 @@ export function createInspectionObservers(
   const dialogue = step
     ? new Dialogue(process.stdin, process.stderr, run.interrupt.signal)
     : undefined
-  const stepper = dialogue && stepperOf(one, run, dialogue)
+  const stepper = dialogue && createStepper(one, run, dialogue)
   const watch = (side: SideName): ExecutionObserver => ({
     before: stepper?.watch(side).before ?? (() => undefined),
     ended: stepper?.watch(side).ended,
     keep: keep ? createKeepHook(side, run, kept) : undefined,
   })
-  const within = progress(one, run)
+  const within = createProgressReporter(one, run)
   const subject = watch('subject')
   return {
     watches: {
@@ -48,7 +48,7 @@ export function createInspectionObservers(
   }
 }
 
-function stepperOf(one: NamedCase, run: ReplayRun, dialogue: Dialogue): Stepper {
+function createStepper(one: NamedCase, run: ReplayRun, dialogue: Dialogue): Stepper {
   let copies = 0
   return new Stepper(one, {
     dialogue,
@@ -73,7 +73,10 @@ function createKeepHook(
 }
 
 /** Shows the subject's progress, because it is usually the slower side. */
-function progress({ name, loaded }: NamedCase, { record }: ReplayRun): ExecutionObserver['before'] {
+function createProgressReporter(
+  { name, loaded }: NamedCase,
+  { record }: ReplayRun,
+): ExecutionObserver['before'] {
   const { length } = loaded.case.plan.steps
   return ({ records }) => {
     if (records.length < length) record.within(`${name}: step ${records.length + 1} of ${length}`)

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { readMessage, severityOf } from '../../../../../src/cases/import/server-log/message.js'
+import {
+  classifySeverity,
+  readMessage,
+} from '../../../../../src/cases/import/server-log/message.js'
 
 test.each([
   ['de', 'Anweisung: SELECT 1', 'Dauer: 1.5 ms  Ausführen S_1: SELECT 1'],
@@ -29,10 +32,10 @@ test.each([
 })
 
 test('recognizes severities in any language, and falls back to the SQLSTATE', () => {
-  expect(['LOGG', 'FEHLER', 'ATTENTION'].map((word) => severityOf(word, ''))).toEqual([
+  expect(['LOGG', 'FEHLER', 'ATTENTION'].map((word) => classifySeverity(word, ''))).toEqual([
     ...['log', 'error', 'notice'],
   ])
-  expect(['00000', '42P01', '01000'].map((state) => severityOf('?', state))).toEqual([
+  expect(['00000', '42P01', '01000'].map((state) => classifySeverity('?', state))).toEqual([
     ...['log', 'error', 'notice'],
   ])
 })

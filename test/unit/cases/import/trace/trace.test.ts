@@ -8,7 +8,7 @@ import { convertRecords, type TracePlan } from '../../../../../src/cases/import/
 import type { ErrorClass } from '../../../../../src/model/error-class.js'
 import { UsageError } from '../../../../../src/model/errors.js'
 import { statementsOf } from '../../../../../src/model/plan.js'
-import { classOfDuckDBError } from '../../../../../src/sql/duckdb-error.js'
+import { classifyDuckDBError } from '../../../../../src/sql/duckdb-error.js'
 import { bindPlaceholders, resolvePlaceholder } from '../../../../../src/sql/placeholders.js'
 import { skeleton } from '../../../../../src/sql/skeleton.js'
 import { splitStatements } from '../../../../../src/sql/split.js'
@@ -300,7 +300,7 @@ async function replay({ plan }: TracePlan): Promise<Replayed> {
       await sessions.get(step.session)?.runAndReadAll(sql)
     } catch (error) {
       const message = String((error as Error).message)
-      errors.set(index, { is: classOfDuckDBError(message), message })
+      errors.set(index, { is: classifyDuckDBError(message), message })
     }
   }
   for (const connection of sessions.values()) connection.closeSync()

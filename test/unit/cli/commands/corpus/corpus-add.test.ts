@@ -12,8 +12,8 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { encodeBlob } from '../../../../../src/cases/blob.js'
 import { parseCase } from '../../../../../src/cases/case-file.js'
-import { corpusAdd } from '../../../../../src/cli/commands/corpus/corpus-add.js'
-import { corpusList } from '../../../../../src/cli/commands/corpus/corpus-list.js'
+import { runCorpusAddCommand } from '../../../../../src/cli/commands/corpus/corpus-add.js'
+import { runCorpusListCommand } from '../../../../../src/cli/commands/corpus/corpus-list.js'
 import type { GivenFlags } from '../../../../../src/cli/commands/flags.js'
 import { UsageError } from '../../../../../src/model/errors.js'
 import { renderRun } from '../../../../../src/report/render.js'
@@ -73,7 +73,7 @@ function writeRun(name: string, told: Partial<typeof TOLD> = {}): void {
 async function add(word: string, flags: GivenFlags = {}): Promise<string> {
   printed = ''
   const to = flags.to ?? at('corpus/regressions')
-  expect(await corpusAdd(word, { out: at('reports'), ...flags, to })).toBe(0)
+  expect(await runCorpusAddCommand(word, { out: at('reports'), ...flags, to })).toBe(0)
   return printed.trim()
 }
 
@@ -169,7 +169,7 @@ test('explains why a case cannot be added, and writes nothing', async () => {
 
 async function list(flags: GivenFlags = {}): Promise<{ code: number; text: string }> {
   printed = ''
-  const code = await corpusList([at('corpus')], flags)
+  const code = await runCorpusListCommand([at('corpus')], flags)
   return { code, text: printed }
 }
 

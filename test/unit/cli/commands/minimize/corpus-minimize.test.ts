@@ -13,10 +13,10 @@ import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { GivenFlags } from '../../../../../src/cli/commands/flags.js'
 import {
-  corpusMinimize,
-  minimizeTask,
+  resolveMinimizeTask,
+  runCorpusMinimizeCommand,
 } from '../../../../../src/cli/commands/minimize/corpus-minimize.js'
-import { minimizedFiles } from '../../../../../src/cli/commands/minimize/minimize-files.js'
+import { readFilesToMinimize } from '../../../../../src/cli/commands/minimize/minimize-files.js'
 import {
   type CollectOptions,
   collectFeatures,
@@ -24,7 +24,7 @@ import {
 } from '../../../../../src/cli/commands/minimize/minimize-observe.js'
 import { FeatureIndex } from '../../../../../src/corpus/minimize/feature-index.js'
 import { UsageError } from '../../../../../src/model/errors.js'
-import { installedDuckDB } from '../../../../../src/targets/duckdb/installed.js'
+import { readBundledDuckDBVersion } from '../../../../../src/targets/duckdb/installed.js'
 
 /** Crashes the process with a stack overflow, because DuckDB parses nested JSON recursively. */
 const DEADLY = "SELECT json_structure(repeat('[', 100000) || repeat(']', 100000));\n"
@@ -71,7 +71,7 @@ async function minimize(folder: string, flags: GivenFlags = {}) {
       .replaceAll(/DuckDB \d\S+/g, 'DuckDB N')
   try {
     const own = { index: join(folder, 'index.ndjson'), workers: '1', quiet: true }
-    const code = await corpusMinimize([join(folder, 'corpus')], { ...own, ...flags })
+    const code = await runCorpusMinimizeCommand([join(folder, 'corpus')], { ...own, ...flags })
     return { code, stdout: said(stdout), stderr: said(stderr) }
   } finally {
     stdout.mockRestore()
@@ -147,7 +147,7 @@ test('counts linked paths as one case, survives link cycles, and reports danglin
   symlinkSync('z.sql', join(corpus, 'a.sql'))
   symlinkSync('nowhere.sql', join(corpus, 'dangling.sql'))
   symlinkSync('..', join(corpus, 'folder.sql', 'around'))
-  const files = minimizedFiles([corpus, join(corpus, 'folder.sql', 'around')])
+  const files = readFilesToMinimize([corpus, join(corpus, 'folder.sql', 'around')])
   expect(files.map(({ file }) => file)).toEqual(
     ['dangling.sql', 'folder.sql/in.case.sql', 'z.sql'].map((file) => join(corpus, file)),
   )
@@ -191,7 +191,7 @@ test('--merge adds only cases with new features, and skips duplicates and known 
 
 test('resumes an interrupted feature collection, and starts no DuckDB once the index is complete', async () => {
   const folder = newFolder({ 'a.sql': 'SELECT 1;', 'b.sql': 'SELECT 2;', 'c.sql': 'SELECT 3;' })
-  const files = minimizedFiles([folder])
+  const files = readFilesToMinimize([folder])
   const references = createReferencePool(1)
   onTestFinished(() => references.close())
   const observed = async (how: Partial<CollectOptions>): Promise<number> => {
@@ -213,7 +213,7 @@ test('resumes an interrupted feature collection, and starts no DuckDB once the i
   expect(await observed({ open })).toBe(0)
 
   const [lane] = await references.open()
-  expect(lane?.facts.version).toBe(`v${installedDuckDB().replace(/-.*/, '')}`)
+  expect(lane?.facts.version).toBe(`v${readBundledDuckDBVersion().replace(/-.*/, '')}`)
 })
 
 test('rejects invalid or conflicting flags before running anything', () => {
@@ -232,9 +232,9 @@ test('rejects invalid or conflicting flags before running anything', () => {
     [[corpus], { timeout: 'soon' }],
   ]
   for (const [roots, flags] of refused) {
-    expect(() => minimizeTask(roots, flags), JSON.stringify(flags)).toThrow(UsageError)
+    expect(() => resolveMinimizeTask(roots, flags), JSON.stringify(flags)).toThrow(UsageError)
   }
-  expect(minimizeTask([corpus], { to: join(folder, 'new') }).roots).toEqual([corpus])
+  expect(resolveMinimizeTask([corpus], { to: join(folder, 'new') }).roots).toEqual([corpus])
   expect(existsSync(join(folder, 'new'))).toBe(false)
 })
 
@@ -244,11 +244,11 @@ test('--delete without --yes requires a terminal', () => {
   const before = process.stdin.isTTY
   onTestFinished(() => void setTerminal(before))
   setTerminal(false)
-  expect(() => minimizeTask(['corpus'], { delete: true })).toThrow(
+  expect(() => resolveMinimizeTask(['corpus'], { delete: true })).toThrow(
     'needs a terminal to ask for confirmation',
   )
   setTerminal(true)
-  expect(minimizeTask(['corpus'], { delete: true }).flags).toEqual({ delete: true })
+  expect(resolveMinimizeTask(['corpus'], { delete: true }).flags).toEqual({ delete: true })
 })
 
 const INCLUDING = {

@@ -6,8 +6,8 @@ import { parseCase } from '../../../../../src/cases/case-file.js'
 import { formatNotReproduced } from '../../../../../src/cli/commands/reduce/reduce.js'
 import {
   formatUnconfirmedReason,
+  measurePlanSize,
   resumeCommand,
-  sizeOf,
 } from '../../../../../src/cli/commands/reduce/reduce-format.js'
 
 test('distinguishes a mismatch that does not reproduce from one that changes on each run', () => {
@@ -57,5 +57,9 @@ test('does not claim that both sides agree if the runs were interrupted', () => 
 
 test('measures statements and parameters in UTF-8 bytes', () => {
   const text = "-- @params VARCHAR 'é'\nSELECT $1;\nSELECT 22;\n"
-  expect(sizeOf(parseCase(text, 'a.sql').plan)).toEqual({ steps: 2, statements: 2, bytes: 27 })
+  expect(measurePlanSize(parseCase(text, 'a.sql').plan)).toEqual({
+    steps: 2,
+    statements: 2,
+    bytes: 27,
+  })
 })

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { parseCase } from '../../../../../src/cases/case-file.js'
-import { corpusCheck } from '../../../../../src/cli/commands/corpus/corpus-check.js'
-import { knownAdd } from '../../../../../src/cli/commands/known/known-add.js'
-import { knownCheck } from '../../../../../src/cli/commands/known/known-check.js'
-import { reduce } from '../../../../../src/cli/commands/reduce/reduce.js'
-import { replay } from '../../../../../src/cli/commands/replay/replay.js'
+import { runCorpusCheckCommand } from '../../../../../src/cli/commands/corpus/corpus-check.js'
+import { addKnownDifference } from '../../../../../src/cli/commands/known/known-add.js'
+import { runKnownCheckCommand } from '../../../../../src/cli/commands/known/known-check.js'
+import { runReduceCommand } from '../../../../../src/cli/commands/reduce/reduce.js'
+import { runReplayCommand } from '../../../../../src/cli/commands/replay/replay.js'
 import { printedBy } from '../../../../promises/stored.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-flaky-'))
@@ -26,7 +26,7 @@ function caseWith(name: string, header: string): string {
 
 test('@repeat exposes a flaky mismatch, and the case of its finding reproduces it', async () => {
   const replayed = (file: string, subject = FAULTY) =>
-    printedBy(() => replay([file], { ...flags, subject, known: false }))
+    printedBy(() => runReplayCommand([file], { ...flags, subject, known: false }))
   expect((await replayed(caseWith('once', ''))).code).toBe(0)
   expect((await replayed(caseWith('often', '-- @repeat 500'))).code).toBe(1)
   const [{ id, status }] = JSON.parse(
@@ -46,23 +46,25 @@ test('@repeat exposes a flaky mismatch, and the case of its finding reproduces i
 test('corpus check repeats a case while other cases run in parallel', async () => {
   const files = [caseWith('plain', ''), caseWith('repeated', '-- @repeat 500')]
   const { code } = await printedBy(() =>
-    corpusCheck(files, { ...flags, known: false, workers: '2' }),
+    runCorpusCheckCommand(files, { ...flags, known: false, workers: '2' }),
   )
   expect(code).toBe(1)
 })
 
 test('a flaky known difference is not reported as stale while the bug remains', async () => {
   const known = { ...flags, known: join(folder, 'known'), issue: 'URL', reason: '...' }
-  const added = await printedBy(() => knownAdd(caseWith('accepted', '-- @repeat 500'), known))
+  const added = await printedBy(() =>
+    addKnownDifference(caseWith('accepted', '-- @repeat 500'), known),
+  )
   expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('are placeholders')])
-  const { stdout } = await printedBy(() => knownCheck(known))
+  const { stdout } = await printedBy(() => runKnownCheckCommand(known))
   expect(stdout).toContain('still differs')
 })
 
 test('reduce gives a case with @repeat that many runs to reproduce', async () => {
   const file = caseWith('reduced', '-- @repeat 200')
   const { code, stdout } = await printedBy(() =>
-    reduce(file, { ...flags, reduceBudget: '1h', maxExecutions: '1' }),
+    runReduceCommand(file, { ...flags, reduceBudget: '1h', maxExecutions: '1' }),
   )
   expect([code, stdout]).toEqual([1, expect.stringContaining('-- @repeat 149')])
 })

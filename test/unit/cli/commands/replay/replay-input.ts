@@ -1,6 +1,6 @@
 import type { GivenFlags } from '../../../../../src/cli/commands/flags.js'
 import type { WindowOptions } from '../../../../../src/cli/commands/replay/large-file.js'
-import { replay } from '../../../../../src/cli/commands/replay/replay.js'
+import { runReplayCommand } from '../../../../../src/cli/commands/replay/replay.js'
 import { readRun } from '../../../../../src/report/render.js'
 import { writeFolder } from '../../../cases/import/inputs.js'
 
@@ -21,6 +21,6 @@ export async function replayInput(
     reduceBudget: '0',
     onFolder,
   }
-  await replay([path], { ...defaults, ...flags }, windows)
+  await runReplayCommand([path], { ...defaults, ...flags }, windows)
   return { ...readRun(folder), folder }
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { parseCaseWithLines } from '../../../../../../src/cases/case-file.js'
-import { replay } from '../../../../../../src/cli/commands/replay/replay.js'
+import { runReplayCommand } from '../../../../../../src/cli/commands/replay/replay.js'
 import { Barrier } from '../../../../../../src/cli/commands/replay/step/barrier.js'
 import { Stepper } from '../../../../../../src/cli/commands/replay/step/stepper.js'
 import { Dialogue } from '../../../../../../src/cli/dialogue.js'
@@ -274,7 +274,7 @@ test.each([
   const files = names.map((name) => join(directory, name))
   // The tests themselves may run in a terminal.
   Object.defineProperty(process.stdin, 'isTTY', { value: false, configurable: true })
-  const refused = await replay(files, flags).catch((error: unknown) => error)
+  const refused = await runReplayCommand(files, flags).catch((error: unknown) => error)
   if (!(refused instanceof UsageError)) throw refused
   expect(refused.message).toContain(says)
   expect(refused.hint).toContain(next)
