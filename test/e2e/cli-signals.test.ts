@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -100,12 +101,15 @@ test('a second SIGINT exits immediately, even in the middle of a statement', asy
   const running = start(place, ['replay', 'endless.sql', '--timeout', '10m', ...ON_ITSELF])
   await until(running, () => (isSent(place) ? true : undefined))
   const children = duckdbChildren(running.pid)
+  // Frozen children cannot cancel the statement. Otherwise the run may end before the second signal.
+  for (const { pid } of children) process.kill(pid, 'SIGSTOP')
   running.kill('SIGINT')
   await until(
     running,
     () => running.printed().includes('press Ctrl-C again to exit immediately') || undefined,
   )
   running.kill('SIGINT')
+  spawnSync('kill', ['-CONT', ...children.map(({ pid }) => String(pid))])
   expect((await running.ended).code).toBe(130)
   expect(children).toHaveLength(2)
   await untilGone(children)
