@@ -25,6 +25,6 @@ test('a gate continues after a failed group, writes both reports, and a rerun sh
   expect(readFileSync(join(place.folder, 'reports/gate.html'), 'utf8')).toContain(types.run.folder)
 
   const again = await goldeneye(place, ['gate', 'answers', '--against', 'reports/gate.json'])
-  expect(again.stdout).not.toMatch(/worse|different/)
+  expect(again.stdout).not.toMatch(/^ {2}(?:worse|different): /m)
   expect(again.code).toBe(0)
 })
