@@ -85,7 +85,7 @@ export class Contents {
     })
   }
 
-  get gravest(): ValueAnomaly | undefined {
+  get mostSevere(): ValueAnomaly | undefined {
     const what = VALUE_ANOMALIES.find((one) => this.found.has(one))
     return what && this.found.get(what)
   }

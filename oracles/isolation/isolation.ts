@@ -41,7 +41,7 @@ export const isolation = defineOracle({
 export function judgeTransactions(transactions: readonly Transaction[], sight: Visibility) {
   const contents = new Contents(transactions)
   const of = (by: readonly number[]) => by.flatMap((one) => transactions[one] ?? [])
-  const value = contents.gravest
+  const value = contents.mostSevere
   if (value) return buildAnomalyMismatch(value.what, [value.name], of(value.by))
   const order = findOrderAnomaly(transactions, contents, sight)
   return order && buildAnomalyMismatch(order.what, order.names, of(order.by))

@@ -112,9 +112,9 @@ function addFindingTestCase(
   { summary, folder }: { readonly summary: RunSummary; readonly folder: string },
 ): void {
   const test = suite.testCase().className(sanitizeForXml(finding.workload)).name(finding.id)
-  const graver = describeSevereDuplicates(summary.findings, [finding])
+  const duplicates = describeSevereDuplicates(summary.findings, [finding])
   const replay = replayLines(summary.started, finding, folder).map((line) => `replay  ${line}`)
-  const text = [...formatFindingText(finding, summary), ...graver, ...replay].join('\n')
+  const text = [...formatFindingText(finding, summary), ...duplicates, ...replay].join('\n')
   if (!isCounted(finding)) {
     test.skipped().standardOutput(sanitizeForXml(`${explainUncountedFinding(finding)}: ${text}`))
     return

@@ -515,7 +515,7 @@ test('the search for a wrong write does not resend a statement that got no respo
 })
 
 test.each([
-  ['when time runs out', new Interrupted(), 'the time limit was reached', []],
+  ['when time runs out', new Interrupted(), 'time ran out before a rerun', []],
   [
     'when the server becomes unreachable',
     new TargetLost('subject', 'it is gone'),
@@ -525,7 +525,7 @@ test.each([
   [
     'when the server becomes unreachable after a later case',
     new TargetLost('subject', 'it is gone'),
-    'the server continued',
+    'the server kept running',
     ['SELECT 1;'],
   ],
 ])('a statement without a response is a finding %s', async (_, because, observed, later) => {

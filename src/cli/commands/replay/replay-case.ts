@@ -70,8 +70,8 @@ export async function replayCase(whole: NamedCase, place: ReplayCaseOptions) {
   const { trial: asSent, one } = await tryCase(whole, place, results)
   const { trial: asRun, accepted } = await excludeKnownDifferences(asSent, one, place)
   const isLong = clock.nowMs() - startedMs > LONG_CASE_MS
-  const looked = await triageReplayedTrial(asRun, one, { ...place, investigation, isLong })
-  const { trial, because } = looked
+  const triaged = await triageReplayedTrial(asRun, one, { ...place, investigation, isLong })
+  const { trial, because } = triaged
   const mended = place.isNamed ? findFixedMismatchKind(trial, one) : undefined
   const lost = listLossIncidents(trial, opened.sides, one.name)
   const { profile } = opened.sides
@@ -82,9 +82,9 @@ export async function replayCase(whole: NamedCase, place: ReplayCaseOptions) {
     startedMs,
     profile,
   })
-  const inParts = looked.whole ? countParts(looked.whole).executedOnBoth : 0
-  for (const [evidence] of looked.whole?.done ?? []) results.observeRest(evidence)
-  if (looked.whole) results.observeRest(looked.whole.trial.evidence)
+  const inParts = triaged.whole ? countParts(triaged.whole).executedOnBoth : 0
+  for (const [evidence] of triaged.whole?.done ?? []) results.observeRest(evidence)
+  if (triaged.whole) results.observeRest(triaged.whole.trial.evidence)
   const account = accountForCase(one.name, original, results)
   // The errors that a test file expects count as executed.
   const expected = original.isTest
@@ -98,7 +98,7 @@ export async function replayCase(whole: NamedCase, place: ReplayCaseOptions) {
   const events = [
     ...lost,
     ...accepted,
-    ...looked.events,
+    ...triaged.events,
     ...(place.isNamed ? [account] : []),
     ended,
     ...reportBrokenExpectation(trial, one, place),
@@ -237,15 +237,15 @@ async function triageReplayedTrial(
   const ofAnswers =
     (await checkCrashAfterCase(trial, sides, investigation.settings)) ??
     judgeWithOracles(trial.evidence, sides, [unanswered])
-  const grave = findFirstMismatch(ofAnswers)
+  const first = findFirstMismatch(ofAnswers)
   // Failures among concurrent clients are left to the concurrency oracles.
-  if (!grave || trial.evidence.concurrent) return { trial, because: undefined, events: [] }
-  const looked = await triageReplayedMismatch(grave, ofAnswers, one, {
+  if (!first || trial.evidence.concurrent) return { trial, because: undefined, events: [] }
+  const triaged = await triageReplayedMismatch(first, ofAnswers, one, {
     ...place,
     investigation: { ...investigation, oracles: [unanswered] },
   })
-  const verdicts = [...trial.verdicts, ...looked.trial.verdicts]
-  return { ...looked, trial: { ...looked.trial, verdicts } }
+  const verdicts = [...trial.verdicts, ...triaged.trial.verdicts]
+  return { ...triaged, trial: { ...triaged.trial, verdicts } }
 }
 
 async function triageReplayedMismatch(
@@ -265,12 +265,12 @@ async function triageReplayedMismatch(
   const from = { workload: one.name, seed: '0', index }
   const options = { ...investigation, settings, tell, known, isFile: true }
   try {
-    const looked = await triageCase(trial, from, {
+    const triaged = await triageCase(trial, from, {
       sides: { ...opened.sides },
       options,
       record,
     })
-    return { ...looked, because: record.because, events: record.events }
+    return { ...triaged, because: record.because, events: record.events }
   } catch (error) {
     if (!isCutShort(error) || record.events.length === 0) throw error
     return { trial, because: undefined, events: record.events }
