@@ -131,13 +131,11 @@ export function summarizeGateRun(folder: string, name: string) {
       summary.faults,
       ({ faults }) => faults.filter((one) => !one.because && one.action !== 'repair').length,
     ),
-    findings: findings
-      .filter(isCounted)
-      .map((one) => ({
-        id: one.id,
-        title: formatFindingTitle(one),
-        alsoAs: listAliases(one, findings),
-      })),
+    findings: findings.filter(isCounted).map((one) => ({
+      id: one.id,
+      title: formatFindingTitle(one),
+      alsoAs: listAliases(one, findings),
+    })),
     refused: [...leftOut, ...linesOf(REFUSED)],
     open: [...summary.unrepaired.map(formatUnrepaired), ...linesOf(OPEN), ...elsewhere],
     hashes: {
