@@ -29,7 +29,8 @@ const SCOPE = `${SCHEMA}_0`
 
 /** Runs a plan on a fresh in-process DuckDB, only to see which results DuckDB returns. */
 export async function runInProcess(plan: Plan): Promise<readonly Answer[]> {
-  const instance = await DuckDBInstance.create(':memory:')
+  // With several threads, the last digits of a floating-point aggregate vary between runs.
+  const instance = await DuckDBInstance.create(':memory:', { threads: '1' })
   const files = mkdtempSync(join(tmpdir(), 'goldeneye-workload-'))
   try {
     return await new Runner(instance, files).run(plan)
