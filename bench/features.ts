@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { WORKLOADS } from '../src/cli/registry.js'
 import { planOf } from '../src/generate/sample.js'
 import { caseSeed } from '../src/generate/seed.js'
+import { WORKLOADS } from '../src/runner/registry.js'
 import { postgres } from '../src/targets/profile/postgres.js'
 
 /**

@@ -21,7 +21,9 @@ const LAYERS = [
   ['building-blocks.ts'],
   ['trial'],
   ['triage'],
-  ['config', 'probe', 'runner'],
+  ['config', 'probe'],
+  ['sides'],
+  ['runner'],
   ['expectations', 'traffic'],
   ['cli'],
   ['index.ts'],
@@ -111,7 +113,7 @@ test.each(Object.entries(RESTRICTED_PACKAGES))(
 
 test('time, randomness and the environment come in as arguments', () => {
   const own = sources('src', 'workloads', 'oracles').filter(
-    (file) => !/^src\/(cli|config|lab)\//.test(file),
+    (file) => !/^src\/(cli|config|lab|sides)\//.test(file),
   )
   const reaching = own.filter((file) =>
     /\b(Math\.random|Date\.now|process\.env)\b/.test(

@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { OpenedSides } from '../../src/cli/sides/sides.js'
 import { parseTargetSpec, type TargetSpec } from '../../src/config/target-spec.js'
 import { getClusterFault, type MutantName } from '../../src/faults/mutants.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
+import type { OpenedSides } from '../../src/sides/sides.js'
 import type { Sides } from '../../src/trial/trial.js'
 import { type BenchSidesOptions, openBoth } from '../sides.js'
 

@@ -1,8 +1,8 @@
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import pg from 'pg'
-import type { OpenedSides } from '../../src/cli/sides/sides.js'
 import type { Plan, Step } from '../../src/model/plan.js'
 import type { Statement } from '../../src/model/statement.js'
+import type { OpenedSides } from '../../src/sides/sides.js'
 import { bindPlaceholders } from '../../src/sql/placeholders.js'
 import type { ConnectionSettings } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 

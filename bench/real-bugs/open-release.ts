@@ -1,12 +1,12 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { buildTrialSettings, ORACLES } from '../../src/cli/registry.js'
-import { getDuckDBCacheFolder } from '../../src/cli/sides/duckdb-side.js'
-import { type OpenedSides, openSides } from '../../src/cli/sides/sides.js'
-import { filterSupportedOracles } from '../../src/cli/sides/supported.js'
 import { parseTargetSpec } from '../../src/config/target-spec.js'
 import type { Oracle } from '../../src/model/verdict.js'
+import { buildTrialSettings, ORACLES } from '../../src/runner/registry.js'
+import { filterSupportedOracles } from '../../src/runner/supported.js'
+import { getDuckDBCacheFolder } from '../../src/sides/duckdb-side.js'
+import { type OpenedSides, openSides } from '../../src/sides/sides.js'
 import { formatRelease, type Release } from './releases.js'
 
 /** A statement that hangs while it computes uses up the budget, so the timeout is shorter than in a normal run. */

@@ -1,10 +1,10 @@
 import { Command, CommanderError } from 'commander'
+import { readPackageVersion } from '../config/surroundings.js'
 import { UsageError } from '../model/errors.js'
 import { addSubcommands } from './commands/commands.js'
 import { expandAnonymiseFlag } from './commands/flags.js'
 import { EXIT, reportCommandError } from './exit.js'
 import { escapeStreamWrites } from './output/guard.js'
-import { readPackageVersion } from './surroundings.js'
 
 const EXAMPLES = `
 Examples:
@@ -127,7 +127,7 @@ export async function suggestRunCommand(
       'expected a command, got a URL',
       'to test that server, use npx --no-install goldeneye run --subject URL',
     )
-  const { WORKLOADS } = await import('./registry.js')
+  const { WORKLOADS } = await import('../runner/registry.js')
   const isWorkload = WORKLOADS.some(({ name }) => name === word)
   return isWorkload ? new UsageError(message, `npx --no-install goldeneye run ${word}`) : error
 }

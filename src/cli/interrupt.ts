@@ -2,8 +2,8 @@ import { once, setMaxListeners } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted } from '../model/errors.js'
 import type { StopReason } from '../report/conclusion.js'
+import { printStderrLine } from '../report/console/lines.js'
 import { EXIT, StoppedBySignal } from './exit.js'
-import { printStderrLine } from './output/lines.js'
 
 /**
  * The first Ctrl-C or SIGTERM requests a graceful stop, so that reports are written. The second

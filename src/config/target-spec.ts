@@ -9,7 +9,7 @@ import {
 
 /**
  * DuckDB configurations that must not change any result. Their settings are in
- * src/cli/sides/duckdb-side.ts.
+ * src/sides/duckdb-side.ts.
  */
 export const PERTURBATIONS = ['all', 'threads', 'order', 'optimizers', 'paths', 'vectors'] as const
 export type Perturbation = (typeof PERTURBATIONS)[number]

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { INVESTIGATION, openBoth } from '../../bench/sides.js'
-import type { OpenedSides } from '../../src/cli/sides/sides.js'
 import { parseUrlMutants } from '../../src/config/mutant.js'
 import { startLab } from '../../src/lab/lab.js'
 import type { Plan } from '../../src/model/plan.js'
 import { type Statement, statement } from '../../src/model/statement.js'
+import type { OpenedSides } from '../../src/sides/sides.js'
 import { findFirstMismatch, tryPlan } from '../../src/trial/trial.js'
 import { onPostgres, type Server, subjectByUrl } from './server-by-url.js'
 

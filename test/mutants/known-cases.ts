@@ -1,7 +1,6 @@
 import type { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { contextOf } from '../../bench/mutant-runs/one-campaign.js'
 import { INVESTIGATION } from '../../bench/sides.js'
-import { PROGRAMS, WORKLOADS } from '../../src/cli/registry.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
@@ -9,6 +8,7 @@ import { assert } from '../../src/model/errors.js'
 import type { History } from '../../src/model/history.js'
 import type { Plan } from '../../src/model/plan.js'
 import type { Mismatch } from '../../src/model/verdict.js'
+import { PROGRAMS, WORKLOADS } from '../../src/runner/registry.js'
 import {
   executeOnTarget,
   findFirstMismatch,

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { differential } from '../../oracles/differential/differential.js'
-import { type OpenedSides, openSides } from '../../src/cli/sides/sides.js'
-import { clock, nextScope } from '../../src/cli/surroundings.js'
+import { clock, nextScope } from '../../src/config/surroundings.js'
 import { parseTargetSpec } from '../../src/config/target-spec.js'
 import { type MutantName, NO_MUTATIONS } from '../../src/faults/mutants.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { Plan } from '../../src/model/plan.js'
 import { statement } from '../../src/model/statement.js'
+import { type OpenedSides, openSides } from '../../src/sides/sides.js'
 import { executeOnTarget, type TrialSettings } from '../../src/trial/trial.js'
 
 /** One value of each type that clients parse. Each is selected in its own statement. */

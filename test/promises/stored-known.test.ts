@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { ORACLES } from '../../src/cli/registry.js'
 import type { Outcome, TransactionStatus } from '../../src/model/outcome.js'
 import { statement } from '../../src/model/statement.js'
+import { ORACLES } from '../../src/runner/registry.js'
 import { classifyPgError } from '../../src/targets/postgres-protocol/sqlstate.js'
 import { lab } from '../../src/targets/profile/lab.js'
 import { coversDifference } from '../../src/triage/accepted/covers.js'

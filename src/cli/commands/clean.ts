@@ -7,13 +7,19 @@ import {
   resolveSides,
   type SideSpecs,
 } from '../../config/settings.js'
+import { clock } from '../../config/surroundings.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../model/errors.js'
+import { printLine, printStderrLine } from '../../report/console/lines.js'
 import { disruptsNode } from '../../report/faults.js'
 import { createMasker } from '../../report/mask.js'
 import { formatDuration, pluralize } from '../../report/numbers.js'
 import { readRun } from '../../report/render.js'
 import { findRunFolders } from '../../report/runs.js'
+import { printRepairCommands } from '../../sides/fault-journal.js'
+import { lookUpRunState } from '../../sides/own-run.js'
+import { resolveEndpoints } from '../../sides/pg-side.js'
+import { connectForQuackCleanup } from '../../sides/quack-side.js'
 import { OWN_PREFIX, parseOwnName } from '../../targets/own-names.js'
 import {
   type LeftoverObject,
@@ -29,12 +35,6 @@ import {
 } from '../../targets/postgres-protocol/shared-session.js'
 import { type CleaningRules, type CleanupDecision, decideCleanup } from '../../targets/to-clean.js'
 import { EXIT } from '../exit.js'
-import { printRepairCommands } from '../output/fault-journal.js'
-import { printLine, printStderrLine } from '../output/lines.js'
-import { lookUpRunState } from '../sides/own-run.js'
-import { resolveEndpoints } from '../sides/pg-side.js'
-import { connectForQuackCleanup } from '../sides/quack-side.js'
-import { clock } from '../surroundings.js'
 import type { GivenFlags } from './flags.js'
 
 interface Leftover {

@@ -44,7 +44,7 @@ export async function runListCommand(
 
 async function loadListEntries(what: string): Promise<readonly Entry[]> {
   const { listAllOracles: allOracles, listAllWorkloads: allWorkloads } = await import(
-    '../registry.js'
+    '../../runner/registry.js'
   )
   const described = (all: readonly Entry[]) => all.map(({ name, summary }) => ({ name, summary }))
   switch (what) {

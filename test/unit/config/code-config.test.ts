@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { listAllOracles, listAllWorkloads } from '../../../src/cli/registry.js'
 import { loadConfig } from '../../../src/config/config.js'
 import { prepareConfig } from '../../../src/config/find-config.js'
 import { planOf } from '../../../src/generate/sample.js'
 import { UsageError } from '../../../src/model/errors.js'
 import type { Evidence, History } from '../../../src/model/history.js'
 import type { Profile } from '../../../src/model/profile.js'
+import { listAllOracles, listAllWorkloads } from '../../../src/runner/registry.js'
 
 function written(name: string, text: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-config-'))

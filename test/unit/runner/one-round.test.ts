@@ -5,11 +5,11 @@ import {
   buildKnownCase,
   readRecordedDifference,
 } from '../../../src/cli/commands/known/known-case.js'
-import { ORACLES } from '../../../src/cli/registry.js'
 import type { Workload } from '../../../src/model/workload.js'
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
 import { type FindingSummary, groupFindings } from '../../../src/report/findings.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
+import { ORACLES } from '../../../src/runner/registry.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import type { KnownCase } from '../../../src/triage/accepted/load.js'

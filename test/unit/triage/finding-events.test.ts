@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { ORACLES } from '../../../src/cli/registry.js'
 import type { History } from '../../../src/model/history.js'
 import type { Plan } from '../../../src/model/plan.js'
 import type { Mismatch } from '../../../src/model/verdict.js'
+import { ORACLES } from '../../../src/runner/registry.js'
 import { buildFindingEvents } from '../../../src/triage/finding-events.js'
 import type { InvestigationResult } from '../../../src/triage/investigate/investigate.js'
 

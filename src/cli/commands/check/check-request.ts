@@ -14,10 +14,10 @@ import {
   PROFILE_COPY,
 } from '../../../expectations/suite/suite-folder.js'
 import { UsageError } from '../../../model/errors.js'
+import { listAllOracles, listAllWorkloads, selectByName } from '../../../runner/registry.js'
+import { addLakeClients, allNeedLakeClient } from '../../../sides/lake-run.js'
+import { getBundledDuckDBVersion } from '../../../sides/own-version.js'
 import { resolveReporters } from '../../output/record.js'
-import { listAllOracles, listAllWorkloads, selectByName } from '../../registry.js'
-import { addLakeClients, allNeedLakeClient } from '../../sides/lake-run.js'
-import { getBundledDuckDBVersion } from '../../sides/own-version.js'
 import type { GivenFlags } from '../flags.js'
 
 export interface CheckFlags extends GivenFlags {

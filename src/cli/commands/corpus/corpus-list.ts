@@ -1,7 +1,7 @@
 import { UsageError } from '../../../model/errors.js'
 import { statementsOf } from '../../../model/plan.js'
+import { printStderrLine } from '../../../report/console/lines.js'
 import { EXIT } from '../../exit.js'
-import { printStderrLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { type CorpusEntry, type CorpusKind, corpusFiles, readCorpus } from './corpus-folder.js'
 

@@ -2,7 +2,7 @@ import type { Config } from '../../../config/config.js'
 import { type SideSpecs, toCommandLineArgs } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { unknownNameError } from '../../../model/nearest.js'
-import { WORKLOADS } from '../../registry.js'
+import { WORKLOADS } from '../../../runner/registry.js'
 import { VERBS } from '../verbs/verbs.js'
 
 /** A named group of goldeneye commands that must all pass. Each command is a list of arguments. */

@@ -22,9 +22,9 @@ import { explainWhyNotApplicable, isExpired } from '../../../triage/accepted/kno
 import type { KnownCase } from '../../../triage/accepted/load.js'
 import { listCaseDifferences } from '../../../triage/differences.js'
 import { findFirstMismatch, tryPlan } from '../../../trial/trial.js'
+import { type BothSides, withBothSides } from '../../both-sides.js'
 import { EXIT } from '../../exit.js'
 import { requireEvidence } from '../../output/verdict.js'
-import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import type { GivenFlags } from '../flags.js'
 import { getTodayIsoDate, loadKnownIfPresent, resolveKnownFolder } from './known-folder.js'
 

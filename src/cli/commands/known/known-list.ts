@@ -1,11 +1,11 @@
 import { printConditions } from '../../../cases/known-conditions.js'
 import { printMatch } from '../../../cases/known-match-line.js'
 import { loadConfig } from '../../../config/config.js'
+import { printLine } from '../../../report/console/lines.js'
 import { escapeInvisible } from '../../../report/visible.js'
 import { isExpired } from '../../../triage/accepted/known-events.js'
 import type { KnownCase } from '../../../triage/accepted/load.js'
 import { EXIT } from '../../exit.js'
-import { printLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { getTodayIsoDate, loadKnownIfPresent, resolveKnownFolder } from './known-folder.js'
 

@@ -5,9 +5,9 @@ import { hashCaseFile } from '../../../corpus/minimize/feature-index.js'
 import { findPinReason } from '../../../corpus/minimize/pinned.js'
 import { UsageError } from '../../../model/errors.js'
 import { writeOrThrowUsageError } from '../../../model/write-errors.js'
+import { printStderrLine } from '../../../report/console/lines.js'
 import { anyCasesIn } from '../../case-files.js'
 import { findUnusedPath } from '../../new-files.js'
-import { printStderrLine } from '../../output/lines.js'
 import { corpusFiles } from '../corpus/corpus-folder.js'
 
 export interface MinimizedFile {

@@ -1,5 +1,6 @@
 import { loadCase } from '../../../cases/import/load.js'
 import type { SideSpecs } from '../../../config/settings.js'
+import { clock, nextScope } from '../../../config/surroundings.js'
 import { FEATURE_VERSION, listCaseFeatures } from '../../../corpus/features/case-features.js'
 import type { FunctionNames } from '../../../corpus/features/reading.js'
 import type { Candidate } from '../../../corpus/minimize/candidate.js'
@@ -21,10 +22,9 @@ import {
   queryFunctionNames,
 } from '../../../runner/observe.js'
 import { runInWorkerPool } from '../../../runner/worker-pool.js'
+import { type OpenedSides, openSides } from '../../../sides/sides.js'
 import { readBundledDuckDBVersion } from '../../../targets/duckdb/installed.js'
 import { probeProgress } from '../../output/probe-progress.js'
-import { type OpenedSides, openSides } from '../../sides/sides.js'
-import { clock, nextScope } from '../../surroundings.js'
 import type { MinimizeTask } from './corpus-minimize.js'
 import type { MinimizedFile } from './minimize-files.js'
 

@@ -8,6 +8,7 @@ import {
   formatCastLiteral,
   QUERY_TYPES,
 } from '../../../../workloads/queries/functions/types.js'
+import { nextScope, readPackageVersion } from '../../../config/surroundings.js'
 import { diffContracts, formatProbeChanges } from '../../../probe/changes.js'
 import {
   buildContractDocument,
@@ -20,11 +21,10 @@ import {
 } from '../../../probe/contract/contract-file.js'
 import { probeContract } from '../../../probe/contract/probe-contract.js'
 import { probePage, probeText } from '../../../probe/document.js'
+import { printStderrLine } from '../../../report/console/lines.js'
 import { escapeInvisible } from '../../../report/visible.js'
 import { EXIT } from '../../exit.js'
-import { printStderrLine } from '../../output/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
-import { nextScope, readPackageVersion } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { runProbeCommand } from './probe.js'
 import { applyClaim, buildFeaturesClaim } from './probe-claims.js'

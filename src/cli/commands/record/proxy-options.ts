@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
 import { parseTargetSpec, stripUrlPassword } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
+import { resolveEndpoints } from '../../../sides/pg-side.js'
 import { ConnectFailure } from '../../../targets/postgres-protocol/connection/connect-failure.js'
 import { closeSocketGracefully } from '../../../targets/postgres-protocol/connection/limits.js'
 import type { ConnectionSettings } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import type { ProxyOptions } from '../../../traffic/proxy/session-proxy.js'
 import { connectUpstream } from '../../../traffic/proxy/upstream.js'
-import { resolveEndpoints } from '../../sides/pg-side.js'
 import type { GivenFlags } from '../flags.js'
 
 export function resolveUpstreamEndpoints(to: string): readonly ConnectionSettings[] {

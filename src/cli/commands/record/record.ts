@@ -1,6 +1,8 @@
+import { clock } from '../../../config/surroundings.js'
 import { stripUrlPassword } from '../../../config/target-spec.js'
 import { quoteShellWord } from '../../../model/shell-word.js'
 import { describeWriteError, writeOrThrowUsageError } from '../../../model/write-errors.js'
+import { printLine, printStderrLine } from '../../../report/console/lines.js'
 import { pluralize } from '../../../report/numbers.js'
 import { formatAddress } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import { SessionProxy } from '../../../traffic/proxy/session-proxy.js'
@@ -10,9 +12,7 @@ import { TraceLog } from '../../../traffic/proxy/trace-log.js'
 import { EXIT } from '../../exit.js'
 import { Interrupt } from '../../interrupt.js'
 import { findUnusedPath, refuseToOverwrite } from '../../new-files.js'
-import { printLine, printStderrLine } from '../../output/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
-import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import {
   buildListenError,

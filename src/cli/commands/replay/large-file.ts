@@ -4,15 +4,15 @@ import {
   type StreamObserver,
 } from '../../../cases/import/stream/case-stream.js'
 import type { StreamOptions } from '../../../cases/import/stream/records.js'
+import { clock } from '../../../config/surroundings.js'
 import { Interrupted, TargetLost, UsageError } from '../../../model/errors.js'
+import { printStderrLine } from '../../../report/console/lines.js'
 import type { EventBody } from '../../../report/events.js'
 import { formatCount, formatPercent, formatRate, pluralize } from '../../../report/numbers.js'
 import { InputLedger } from '../../../runner/input/input-ledger.js'
 import { FileLog } from '../../../runner/windows/file-log.js'
 import { replayWindows, type WindowsProgress } from '../../../runner/windows/replay-windows.js'
 import { Totals } from '../../../runner/windows/totals.js'
-import { printStderrLine } from '../../output/lines.js'
-import { clock } from '../../surroundings.js'
 import { ChangedLines } from '../upgrade/changes.js'
 import { emitSubjectNote, type ReplayRun } from './replay-run.js'
 

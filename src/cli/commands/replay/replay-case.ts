@@ -1,4 +1,5 @@
 import type { LoadedCase } from '../../../cases/import/load.js'
+import { clock } from '../../../config/surroundings.js'
 import type { SourcePlace } from '../../../model/input.js'
 import type { CaseId, Plan, Step } from '../../../model/plan.js'
 import type { Profile } from '../../../model/profile.js'
@@ -34,7 +35,6 @@ import {
   type TrialSettings,
   tryPlan,
 } from '../../../trial/trial.js'
-import { clock } from '../../surroundings.js'
 import type { ReplayRun } from './replay-run.js'
 
 export interface NamedCase {

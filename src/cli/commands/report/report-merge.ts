@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { basename, join } from 'node:path'
 import { resolveReportsFolder } from '../../../config/settings.js'
+import { clock } from '../../../config/surroundings.js'
 import { decideExitCode } from '../../../report/conclusion.js'
 import { EVENTS_FILE, EventLog } from '../../../report/event-log.js'
 import { createMasker } from '../../../report/mask.js'
@@ -9,7 +10,6 @@ import { findRunFolders } from '../../../report/runs.js'
 import { summarizeRun } from '../../../report/summary.js'
 import { mergeShardLogs } from '../../../runner/merged-log.js'
 import { reportRun, resolveReporters } from '../../output/record.js'
-import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 
 /**

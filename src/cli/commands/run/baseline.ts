@@ -2,9 +2,9 @@ import { BaselineJudge } from '../../../expectations/baseline-judge.js'
 import { applyRecordedRules, extractRules } from '../../../expectations/suite/manifest.js'
 import type { EventBody } from '../../../report/events.js'
 import type { CampaignSettings } from '../../../runner/campaign.js'
+import type { OpenedSides } from '../../../sides/sides.js'
 import { ReconnectingTarget } from '../../../trial/reconnecting-target.js'
 import type { Sides } from '../../../trial/trial.js'
-import type { OpenedSides } from '../../sides/sides.js'
 
 /** With a baseline, its capabilities and rules apply to both servers, so the run does not adapt to a regression. */
 export function applyBaselineRules({ sides, baseline }: OpenedSides): Sides {

@@ -2,6 +2,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { printCase } from '../../../cases/case-file.js'
 import { listTargetFlags, resolveSetting, toCommandLineArgs } from '../../../config/settings.js'
+import { nextScope } from '../../../config/surroundings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
 import { planOf } from '../../../generate/sample.js'
 import { caseSeed } from '../../../generate/seed.js'
@@ -13,10 +14,17 @@ import { quoteShellWord } from '../../../model/shell-word.js'
 import type { Statement } from '../../../model/statement.js'
 import type { Scope } from '../../../model/target.js'
 import type { Oracle } from '../../../model/verdict.js'
+import { printLine } from '../../../report/console/lines.js'
 import { pluralize } from '../../../report/numbers.js'
 import { createStatementScorer } from '../../../runner/guidance/weights.js'
 import { createCapabilityChecker } from '../../../runner/requirements.js'
 import { numberSmokeChecks, Schedule } from '../../../runner/schedule.js'
+import { buildContainmentRules } from '../../../sides/containment-rules.js'
+import {
+  resolveEndpoints,
+  resolveFilesDirectory,
+  restrictFileCapability,
+} from '../../../sides/pg-side.js'
 import type { StatementReader } from '../../../sql/names/statement-facts.js'
 import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
@@ -36,14 +44,6 @@ import { quack } from '../../../targets/profile/quack.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import { selectApplicableKnown } from '../../../triage/accepted/known-events.js'
 import { EXIT } from '../../exit.js'
-import { printLine } from '../../output/lines.js'
-import { buildContainmentRules } from '../../sides/containment-rules.js'
-import {
-  resolveEndpoints,
-  resolveFilesDirectory,
-  restrictFileCapability,
-} from '../../sides/pg-side.js'
-import { nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { getTodayIsoDate, type KnownFolder, readKnownFolder } from '../known/known-folder.js'
 import { STEPS_MAX } from './run.js'

@@ -1,17 +1,17 @@
 import { getLoginTarget } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import type { FaultState } from '../../../model/node-control.js'
+import { printStderrLine } from '../../../report/console/lines.js'
 import { EVENT_VERSION, type RunEvent } from '../../../report/events.js'
 import { createMasker } from '../../../report/mask.js'
 import { eventsOfType } from '../../../report/summary.js'
-import { runCommand } from '../../../targets/processes/user-command.js'
 import {
   describeFault,
   findRepairCommand,
   printRepairCommands,
-} from '../../output/fault-journal.js'
-import { printStderrLine } from '../../output/lines.js'
-import { lookUpRunState } from '../../sides/own-run.js'
+} from '../../../sides/fault-journal.js'
+import { lookUpRunState } from '../../../sides/own-run.js'
+import { runCommand } from '../../../targets/processes/user-command.js'
 import { removeLeftoversOf } from '../clean.js'
 import { isRunComplete, type ResumedRun } from './resume.js'
 import type { RunRequest } from './run-request.js'

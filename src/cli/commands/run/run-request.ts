@@ -15,10 +15,10 @@ import {
   readGuidance,
 } from '../../../runner/guidance/guidance-file.js'
 import type { Learned } from '../../../runner/guidance/learned.js'
+import { listAllOracles, listAllWorkloads, selectByName } from '../../../runner/registry.js'
 import { createCapabilityChecker } from '../../../runner/requirements.js'
+import { addLakeClientsForRun, allNeedLakeClient } from '../../../sides/lake-run.js'
 import type { RunRecord } from '../../output/record.js'
-import { listAllOracles, listAllWorkloads, selectByName } from '../../registry.js'
-import { addLakeClientsForRun, allNeedLakeClient } from '../../sides/lake-run.js'
 import type { GivenFlags } from '../flags.js'
 
 export type RunRequest = ReturnType<typeof runRequest>

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { getCustomWorkloadsAndOracles } from '../../../config/find-config.js'
 import { findBaselineRun, isByUrl } from '../../../config/settings.js'
+import { clock, nextScope } from '../../../config/surroundings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
 import { probeSharedSql } from '../../../probe/shared-sql.js'
 import { classifyStopError } from '../../../report/conclusion.js'
@@ -16,7 +17,10 @@ import { Learned } from '../../../runner/guidance/learned.js'
 import { createStatementScorer } from '../../../runner/guidance/weights.js'
 import { emitLateServerReports } from '../../../runner/late-reports.js'
 import { Refusals } from '../../../runner/refusals/refusals.js'
+import { buildTrialSettings } from '../../../runner/registry.js'
 import { createCapabilityChecker } from '../../../runner/requirements.js'
+import { filterSupported, filterSupportedOracles } from '../../../runner/supported.js'
+import type { LakeRunSides } from '../../../sides/lake-run.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
 import { toProfileFile } from '../../../targets/profile/as-file.js'
 import { generic } from '../../../targets/profile/generic.js'
@@ -29,10 +33,6 @@ import type { Sides } from '../../../trial/trial.js'
 import { Interrupt } from '../../interrupt.js'
 import { watchLongCases } from '../../output/long-cases.js'
 import { type RunRecord, reportRun, resolveReporters } from '../../output/record.js'
-import { buildTrialSettings } from '../../registry.js'
-import type { LakeRunSides } from '../../sides/lake-run.js'
-import { filterSupported, filterSupportedOracles } from '../../sides/supported.js'
-import { clock, nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-folder.js'
 import { applyBaselineRules, createBaselineJudge } from './baseline.js'
@@ -115,7 +115,7 @@ export async function runCampaignCommand(given: GivenFlags): Promise<number> {
   // count.
   const isForeign = [specs.reference, specs.subject].some(isByUrl)
   if (isForeign) {
-    const { awaitEndpoints } = await import('../../sides/await-endpoints.js')
+    const { awaitEndpoints } = await import('../../../sides/await-endpoints.js')
     const waitedMs = await awaitEndpoints(specs, interrupt.signal)
     limit.start(search.durationMs, performance.now() - startedMs - waitedMs)
   }

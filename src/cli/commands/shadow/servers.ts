@@ -1,6 +1,10 @@
 import { getLoginTarget, type SideSpecs } from '../../../config/settings.js'
+import { clock } from '../../../config/surroundings.js'
 import { UsageError } from '../../../model/errors.js'
 import type { TargetFacts } from '../../../model/target.js'
+import { printStderrLine } from '../../../report/console/lines.js'
+import { awaitEndpoints } from '../../../sides/await-endpoints.js'
+import { resolveEndpoints } from '../../../sides/pg-side.js'
 import { extractDuckDBVersion } from '../../../targets/duckdb/version.js'
 import { getFirstCell } from '../../../targets/first-cell.js'
 import { ConnectFailure } from '../../../targets/postgres-protocol/connection/connect-failure.js'
@@ -13,10 +17,6 @@ import {
 import { connectUpstream, listHosts, selectHost } from '../../../traffic/proxy/upstream.js'
 import type { Ask } from '../../../traffic/shadow/user-tables.js'
 import { WriteGuard } from '../../../traffic/shadow/write-guard.js'
-import { printStderrLine } from '../../output/lines.js'
-import { awaitEndpoints } from '../../sides/await-endpoints.js'
-import { resolveEndpoints } from '../../sides/pg-side.js'
-import { clock } from '../../surroundings.js'
 import { resolveUpstreamEndpoints } from '../record/proxy-options.js'
 
 const LIMITS = { timeoutMs: 10_000, cancelGraceMs: 1_000 }

@@ -4,8 +4,10 @@ import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { parseDuration } from '../../../config/duration.js'
+import { clock } from '../../../config/surroundings.js'
 import { UsageError } from '../../../model/errors.js'
 import { describeWriteError } from '../../../model/write-errors.js'
+import { printStderrLine } from '../../../report/console/lines.js'
 import { formatAddress } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import {
   createManagedFolder,
@@ -18,8 +20,6 @@ import { SERVER_KEY } from '../../../traffic/stream/format.js'
 import { TrafficWriter } from '../../../traffic/stream/writer.js'
 import { EXIT } from '../../exit.js'
 import { Interrupt } from '../../interrupt.js'
-import { printStderrLine } from '../../output/lines.js'
-import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import {
   buildListenError,

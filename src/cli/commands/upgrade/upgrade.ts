@@ -1,7 +1,7 @@
 import { toDuckDBTargetName } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
-import { printStderrLine } from '../../output/lines.js'
-import { getBundledDuckDBVersion } from '../../sides/own-version.js'
+import { printStderrLine } from '../../../report/console/lines.js'
+import { getBundledDuckDBVersion } from '../../../sides/own-version.js'
 import type { GivenFlags } from '../flags.js'
 import { withVersionFlagNames } from './own-flags.js'
 

@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { WORKLOADS } from '../../../../src/cli/registry.js'
+import { listTargetFlags, resolveSides } from '../../../../src/config/settings.js'
+import { WORKLOADS } from '../../../../src/runner/registry.js'
 import {
   addLakeClients,
   addLakeClientsForRun,
   allNeedLakeClient,
-} from '../../../../src/cli/sides/lake-run.js'
-import { listTargetFlags, resolveSides } from '../../../../src/config/settings.js'
+} from '../../../../src/sides/lake-run.js'
 import { findPostgres } from '../../../../src/targets/postgres-server/binaries.js'
 
 beforeEach(() => {

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { differential } from '../../../../oracles/differential/differential.js'
-import { openSides } from '../../../../src/cli/sides/sides.js'
-import { clock, nextScope } from '../../../../src/cli/surroundings.js'
 import { resolveSides } from '../../../../src/config/settings.js'
+import { clock, nextScope } from '../../../../src/config/surroundings.js'
 import { startLab } from '../../../../src/lab/lab.js'
 import { statement } from '../../../../src/model/statement.js'
+import { openSides } from '../../../../src/sides/sides.js'
 import {
   findBindingsPackage,
   readBundledDuckDBVersion,

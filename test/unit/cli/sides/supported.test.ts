@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { filterSupported } from '../../../../src/cli/sides/supported.js'
 import type { Capability, Profile } from '../../../../src/model/profile.js'
 import type { EventBody } from '../../../../src/report/events.js'
+import { filterSupported } from '../../../../src/runner/supported.js'
 import { absentTarget } from '../../../../src/targets/absent.js'
 import { lab } from '../../../../src/targets/profile/lab.js'
 import { postgres } from '../../../../src/targets/profile/postgres.js'

@@ -1,8 +1,8 @@
-import type { TargetSpec } from '../../config/target-spec.js'
-import { TargetLost, UsageError } from '../../model/errors.js'
-import { readBundledDuckDBVersion } from '../../targets/duckdb/installed.js'
-import type { EmbeddedDuckDB } from '../../targets/postgres-protocol/embedded-duckdb.js'
-import type { ReferenceVariant } from '../../triage/attribution/reference-stability.js'
+import type { TargetSpec } from '../config/target-spec.js'
+import { TargetLost, UsageError } from '../model/errors.js'
+import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
+import type { EmbeddedDuckDB } from '../targets/postgres-protocol/embedded-duckdb.js'
+import type { ReferenceVariant } from '../triage/attribution/reference-stability.js'
 import { ensureDuckDBLibrary, openDuckDBSide } from './duckdb-side.js'
 import type { SideEnvironment } from './opened-side.js'
 

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { pingEndpoint } from '../../targets/postgres-protocol/connection/ping.js'
-import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
-import { startCommand } from '../../targets/processes/user-command.js'
-import type { RestartReason } from '../../targets/retry-until-back.js'
+import { pingEndpoint } from '../targets/postgres-protocol/connection/ping.js'
+import type { ConnectionSettings } from '../targets/postgres-protocol/settings/connection-settings.js'
+import { startCommand } from '../targets/processes/user-command.js'
+import type { RestartReason } from '../targets/retry-until-back.js'
 
 type Endpoint = Pick<ConnectionSettings, 'host' | 'port' | 'over' | 'awayMsMax'>
 

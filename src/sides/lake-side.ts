@@ -1,14 +1,11 @@
 import { dirname, join } from 'node:path'
-import type { LakeSpec, TargetSpec } from '../../config/target-spec.js'
-import { UsageError } from '../../model/errors.js'
-import type { DuckLakeTarget } from '../../targets/ducklake/ducklake-target.js'
-import type { LakeCatalog } from '../../targets/ducklake/lake-catalog.js'
-import {
-  findLakeExtensions,
-  installLakeExtensions,
-} from '../../targets/ducklake/lake-extensions.js'
-import { openLakeTarget } from '../../targets/ducklake/open-lake.js'
-import { ducklake } from '../../targets/profile/ducklake.js'
+import type { LakeSpec, TargetSpec } from '../config/target-spec.js'
+import { UsageError } from '../model/errors.js'
+import type { DuckLakeTarget } from '../targets/ducklake/ducklake-target.js'
+import type { LakeCatalog } from '../targets/ducklake/lake-catalog.js'
+import { findLakeExtensions, installLakeExtensions } from '../targets/ducklake/lake-extensions.js'
+import { openLakeTarget } from '../targets/ducklake/open-lake.js'
+import { ducklake } from '../targets/profile/ducklake.js'
 import { ensureDuckDBLibrary, getDuckDBCacheFolder, reportTargetReplaced } from './duckdb-side.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { SideSpecs } from '../../config/settings.js'
-import { ReconnectingTarget } from '../../trial/reconnecting-target.js'
-import { clock } from '../surroundings.js'
+import type { SideSpecs } from '../config/settings.js'
+import { clock } from '../config/surroundings.js'
+import { ReconnectingTarget } from '../trial/reconnecting-target.js'
 import type { TargetIncident } from './opened-side.js'
 import { type OpenedSides, openSides } from './sides.js'
 

@@ -1,7 +1,7 @@
-import type { SideSpecs } from '../../config/settings.js'
-import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
-import type { ContainmentRules } from '../../targets/containment/containment.js'
-import { FunctionCatalog } from '../../targets/containment/functions.js'
+import type { SideSpecs } from '../config/settings.js'
+import { isExternalServer, type TargetSpec } from '../config/target-spec.js'
+import type { ContainmentRules } from '../targets/containment/containment.js'
+import { FunctionCatalog } from '../targets/containment/functions.js'
 
 /**
  * What plans may do outside their own schemas. The rules are the same on both sides, and stricter

@@ -1,25 +1,25 @@
-import { lookUpSecret } from '../../config/secret.js'
-import type { SideSpecs } from '../../config/settings.js'
-import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
-import type { Profile } from '../../model/profile.js'
-import type { ServerLog } from '../../model/server-report.js'
-import { IN_PROCESS, type Target } from '../../model/target.js'
-import { wrapWithOverrides } from '../../model/wrap.js'
-import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
-import type { ContainmentRules } from '../../targets/containment/containment.js'
-import type { EndpointHooks } from '../../targets/postgres-protocol/endpoint-hooks.js'
-import { createManagedFolder } from '../../targets/processes/managed-folder.js'
-import type { RetryPolicy } from '../../targets/retry-until-back.js'
-import type { ReferenceVariant } from '../../triage/attribution/reference-stability.js'
+import { lookUpSecret } from '../config/secret.js'
+import type { SideSpecs } from '../config/settings.js'
+import { nextScope } from '../config/surroundings.js'
+import { isExternalServer, type TargetSpec } from '../config/target-spec.js'
+import type { Profile } from '../model/profile.js'
+import type { ServerLog } from '../model/server-report.js'
+import { IN_PROCESS, type Target } from '../model/target.js'
+import { wrapWithOverrides } from '../model/wrap.js'
+import { printStderrLine } from '../report/console/lines.js'
+import { absentProfile, absentTarget, isAbsent } from '../targets/absent.js'
+import type { ContainmentRules } from '../targets/containment/containment.js'
+import type { EndpointHooks } from '../targets/postgres-protocol/endpoint-hooks.js'
+import { createManagedFolder } from '../targets/processes/managed-folder.js'
+import type { RetryPolicy } from '../targets/retry-until-back.js'
+import type { ReferenceVariant } from '../triage/attribution/reference-stability.js'
 import {
   describeSettingDifferences,
   mergeFunctions,
   readEndpointSettings,
-} from '../../trial/endpoint-settings.js'
-import { isStandalone } from '../../trial/reference-crash.js'
-import type { Sides } from '../../trial/trial.js'
-import { printStderrLine } from '../output/lines.js'
-import { nextScope } from '../surroundings.js'
+} from '../trial/endpoint-settings.js'
+import { isStandalone } from '../trial/reference-crash.js'
+import type { Sides } from '../trial/trial.js'
 import { buildContainmentRules } from './containment-rules.js'
 import type { OpenedSide, SideEnvironment, TargetIncident } from './opened-side.js'
 import { Restarter } from './restarter.js'
@@ -164,7 +164,7 @@ class Opener {
   private async followedLog(): Promise<ServerLog | undefined> {
     const { serverLog } = this.specs
     if (serverLog === undefined) return undefined
-    const { openServerLog } = await import('../../targets/server-log/server-log.js')
+    const { openServerLog } = await import('../targets/server-log/server-log.js')
     const log = await openServerLog(serverLog)
     this.closers.push(() => log.close())
     return log

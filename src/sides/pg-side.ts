@@ -1,26 +1,26 @@
 import { userInfo } from 'node:os'
 import { resolve } from 'node:path'
-import { parseUrlMutants } from '../../config/mutant.js'
-import type { TargetSpec } from '../../config/target-spec.js'
-import { homeDirectory } from '../../files/home-directory.js'
-import type { Profile } from '../../model/profile.js'
-import { quoteShellWord } from '../../model/shell-word.js'
-import type { FilesDirectory } from '../../targets/binder.js'
-import type { EndpointCheck } from '../../targets/postgres-protocol/check-endpoint.js'
-import type { ClusterNodes } from '../../targets/postgres-protocol/cluster-nodes.js'
-import { createCommandControl } from '../../targets/postgres-protocol/command-control.js'
-import { openPgTarget } from '../../targets/postgres-protocol/open-pg-target.js'
-import type { PgTarget } from '../../targets/postgres-protocol/pg-target.js'
+import { parseUrlMutants } from '../config/mutant.js'
+import { nextScope } from '../config/surroundings.js'
+import type { TargetSpec } from '../config/target-spec.js'
+import { homeDirectory } from '../files/home-directory.js'
+import type { Profile } from '../model/profile.js'
+import { quoteShellWord } from '../model/shell-word.js'
+import { printStderrLine } from '../report/console/lines.js'
+import type { FilesDirectory } from '../targets/binder.js'
+import type { EndpointCheck } from '../targets/postgres-protocol/check-endpoint.js'
+import type { ClusterNodes } from '../targets/postgres-protocol/cluster-nodes.js'
+import { createCommandControl } from '../targets/postgres-protocol/command-control.js'
+import { openPgTarget } from '../targets/postgres-protocol/open-pg-target.js'
+import type { PgTarget } from '../targets/postgres-protocol/pg-target.js'
 import {
   type ConnectionDefaults,
   type ConnectionSettings,
   parsePgUrl,
-} from '../../targets/postgres-protocol/settings/connection-settings.js'
-import { generic } from '../../targets/profile/generic.js'
-import { resolveProfile } from '../../targets/profile/named.js'
-import { FaultJournal } from '../output/fault-journal.js'
-import { printStderrLine } from '../output/lines.js'
-import { nextScope } from '../surroundings.js'
+} from '../targets/postgres-protocol/settings/connection-settings.js'
+import { generic } from '../targets/profile/generic.js'
+import { resolveProfile } from '../targets/profile/named.js'
+import { FaultJournal } from './fault-journal.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 import { markRunActive } from './own-run.js'
 
@@ -104,7 +104,7 @@ async function openEndpointsWithMutant(
   const endpoints = resolveEndpoints(spec, around)
   if (spec.mutant === undefined) return endpoints
   const { startFaultProxies: withFault } = await import(
-    '../../targets/postgres-protocol/faulty-endpoints.js'
+    '../targets/postgres-protocol/faulty-endpoints.js'
   )
   const faulty = await withFault(endpoints, parseUrlMutants(spec.mutant))
   around.onOpened(() => faulty.stop())

@@ -1,15 +1,15 @@
-import { loadConfig } from '../../config/config.js'
-import { getConfigPathFromEnv } from '../../config/find-config.js'
+import { loadConfig } from '../config/config.js'
+import { getConfigPathFromEnv } from '../config/find-config.js'
 import {
   findBaselineRun,
   resolveSetting,
   type SideSpecs,
   type TargetFlags,
-} from '../../config/settings.js'
-import { extractLakeCatalogTarget, type TargetSpec } from '../../config/target-spec.js'
-import type { Workload } from '../../model/workload.js'
-import { LakeUnavailable } from '../../targets/ducklake/lake-extensions.js'
-import { findPostgres } from '../../targets/postgres-server/binaries.js'
+} from '../config/settings.js'
+import { extractLakeCatalogTarget, type TargetSpec } from '../config/target-spec.js'
+import type { Workload } from '../model/workload.js'
+import { LakeUnavailable } from '../targets/ducklake/lake-extensions.js'
+import { findPostgres } from '../targets/postgres-server/binaries.js'
 import type { TargetIncident } from './opened-side.js'
 import { openSides, type SidesCallbacks } from './sides.js'
 

@@ -1,10 +1,10 @@
-import { describeMissingCapabilities } from '../../model/missing-capabilities.js'
-import type { Capability } from '../../model/profile.js'
-import type { Oracle } from '../../model/verdict.js'
-import type { EventBody } from '../../report/events.js'
-import { type CapabilityRequirements, createCapabilityChecker } from '../../runner/requirements.js'
-import { isAbsent } from '../../targets/absent.js'
-import type { Sides } from '../../trial/trial.js'
+import { describeMissingCapabilities } from '../model/missing-capabilities.js'
+import type { Capability } from '../model/profile.js'
+import type { Oracle } from '../model/verdict.js'
+import type { EventBody } from '../report/events.js'
+import { isAbsent } from '../targets/absent.js'
+import type { Sides } from '../trial/trial.js'
+import { type CapabilityRequirements, createCapabilityChecker } from './requirements.js'
 
 /**
  * Skip reason for workloads that need the DuckLake client on both sides, and so cannot run with

@@ -40,13 +40,13 @@ import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.
 import { types } from '../../workloads/types/types.js'
 import { writeBursts } from '../../workloads/write-bursts/write-bursts.js'
 import { getCustomWorkloadsAndOracles } from '../config/find-config.js'
+import { clock, nextScope } from '../config/surroundings.js'
 import type { ClientPrograms } from '../execute/clients.js'
 import { UsageError } from '../model/errors.js'
 import { unknownNameError } from '../model/nearest.js'
 import type { Oracle } from '../model/verdict.js'
 import type { Workload } from '../model/workload.js'
 import type { TrialSettings } from '../trial/trial.js'
-import { clock, nextScope } from './surroundings.js'
 
 /** Every workload of goldeneye. Only this file knows all workloads and all oracles. */
 export const WORKLOADS: readonly Workload[] = [

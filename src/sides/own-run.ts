@@ -1,12 +1,7 @@
 import { join } from 'node:path'
-import { homeDirectory } from '../../files/home-directory.js'
-import {
-  deleteRunMark,
-  markRun,
-  type RunState,
-  runState,
-} from '../../targets/processes/run-marks.js'
-import { clock, THIS_RUN } from '../surroundings.js'
+import { clock, THIS_RUN } from '../config/surroundings.js'
+import { homeDirectory } from '../files/home-directory.js'
+import { deleteRunMark, markRun, type RunState, runState } from '../targets/processes/run-marks.js'
 
 /** The number of open external endpoints, and whether this run left objects on any of them. */
 let endpoints = 0

@@ -3,16 +3,16 @@ import {
   findUndo,
   type NodeAction,
   type NodeControl,
-} from '../../model/node-control.js'
-import { wrapWithOverrides } from '../../model/wrap.js'
-import { createMasker } from '../../report/mask.js'
-import { formatRepair, formatUnrepaired, listUnrepaired } from '../../report/unrepaired.js'
+} from '../model/node-control.js'
+import { wrapWithOverrides } from '../model/wrap.js'
+import { printStderrLine } from '../report/console/lines.js'
+import { createMasker } from '../report/mask.js'
+import { formatRepair, formatUnrepaired, listUnrepaired } from '../report/unrepaired.js'
 import {
   expandNodeCommand,
   type NodeCommands,
-} from '../../targets/postgres-protocol/command-control.js'
-import type { SideEnvironment, TargetIncident } from '../sides/opened-side.js'
-import { printStderrLine } from './lines.js'
+} from '../targets/postgres-protocol/command-control.js'
+import type { SideEnvironment, TargetIncident } from './opened-side.js'
 
 /** Logs each fault before its command runs. On exit, prints the repair commands for unrepaired faults. */
 export class FaultJournal {

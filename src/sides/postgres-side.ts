@@ -1,18 +1,15 @@
-import { parsePostgresMutants } from '../../config/mutant.js'
-import type { PostgresSpec } from '../../config/target-spec.js'
-import { TargetLost, UsageError } from '../../model/errors.js'
-import type { Profile } from '../../model/profile.js'
-import type { Target } from '../../model/target.js'
-import { startFaultProxies } from '../../targets/postgres-protocol/faulty-endpoints.js'
-import { openPgTarget } from '../../targets/postgres-protocol/open-pg-target.js'
-import { findPostgres } from '../../targets/postgres-server/binaries.js'
-import {
-  type PostgresCluster,
-  startPostgresCluster,
-} from '../../targets/postgres-server/cluster.js'
-import { ReplayWatch } from '../../targets/postgres-server/replication.js'
-import { sumProcessTreeUsage } from '../../targets/processes/usage.js'
-import { postgres } from '../../targets/profile/postgres.js'
+import { parsePostgresMutants } from '../config/mutant.js'
+import type { PostgresSpec } from '../config/target-spec.js'
+import { TargetLost, UsageError } from '../model/errors.js'
+import type { Profile } from '../model/profile.js'
+import type { Target } from '../model/target.js'
+import { startFaultProxies } from '../targets/postgres-protocol/faulty-endpoints.js'
+import { openPgTarget } from '../targets/postgres-protocol/open-pg-target.js'
+import { findPostgres } from '../targets/postgres-server/binaries.js'
+import { type PostgresCluster, startPostgresCluster } from '../targets/postgres-server/cluster.js'
+import { ReplayWatch } from '../targets/postgres-server/replication.js'
+import { sumProcessTreeUsage } from '../targets/processes/usage.js'
+import { postgres } from '../targets/profile/postgres.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
 export async function openPostgresSide(
