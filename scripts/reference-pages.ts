@@ -3,8 +3,8 @@ import { expandFlagText } from '../src/cli/commands/commands.js'
 import * as FLAGS from '../src/cli/commands/flags.js'
 import type { Subcommand } from '../src/cli/commands/verbs/verb.js'
 import { VERBS } from '../src/cli/commands/verbs/verbs.js'
-import { EXIT } from '../src/cli/exit.js'
 import { buildConfigJsonSchema } from '../src/config/config.js'
+import { EXIT } from '../src/model/exit-codes.js'
 
 type Schema = z.core.JSONSchema.JSONSchema
 

@@ -18,15 +18,15 @@ const LAYERS = [
   ['targets'],
   ['cases', 'lab'],
   ['corpus', 'execute', 'judge', 'reduce', 'report'],
-  ['building-blocks.ts'],
+  ['building-blocks.ts', 'terminal'],
   ['trial'],
   ['triage'],
   ['config', 'probe'],
   ['sides'],
   ['runner'],
   ['expectations', 'traffic'],
-  ['cli'],
-  ['index.ts'],
+  ['api'],
+  ['cli', 'index.ts'],
 ] as const
 
 const FOLDERS = LAYERS.flat().filter((name) => !name.endsWith('.ts'))
@@ -37,7 +37,8 @@ const RESTRICTED_PACKAGES: Readonly<Record<string, readonly string[]>> = {
   '@duckdb/node-api': ['src/targets/duckdb', 'src/lab', 'bench', 'test'],
   'fast-check': ['src/generate', 'src/model', 'workloads', 'test'],
   kysely: ['src/generate', 'workloads', 'test'],
-  pino: ['src/cli', 'test'],
+  pino: ['src/runner', 'test'],
+  commander: ['src/cli', 'bench', 'test'],
   'libpg-query': ['src/cases/import/postgres'],
 }
 
@@ -113,7 +114,7 @@ test.each(Object.entries(RESTRICTED_PACKAGES))(
 
 test('time, randomness and the environment come in as arguments', () => {
   const own = sources('src', 'workloads', 'oracles').filter(
-    (file) => !/^src\/(cli|config|lab|sides)\//.test(file),
+    (file) => !/^src\/(api|cli|config|lab|sides|terminal)\//.test(file),
   )
   const reaching = own.filter((file) =>
     /\b(Math\.random|Date\.now|process\.env)\b/.test(

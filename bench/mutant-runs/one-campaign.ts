@@ -4,6 +4,7 @@ import type { Oracle } from '../../src/model/verdict.js'
 import type { Workload, WorkloadContext } from '../../src/model/workload.js'
 import type { EventBody } from '../../src/report/events.js'
 import { runCampaign } from '../../src/runner/campaign.js'
+import { createFixedWorkers } from '../../src/runner/loop/workers.js'
 import { PROGRAMS, WORKLOADS } from '../../src/runner/registry.js'
 import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import type { OpenedSides } from '../../src/sides/sides.js'
@@ -53,7 +54,7 @@ export function contextOf({ profile, subject }: Sides): WorkloadContext {
 /** Runs a campaign on sides that are open. */
 export async function runBenchCampaign(
   { sides, perturbed }: Pick<OpenedSides, 'sides' | 'perturbed'>,
-  { perturbs = true, ...request }: CampaignRequest,
+  { perturbs = true, lanes, ...request }: CampaignRequest,
 ): Promise<CampaignResult> {
   const events: EventBody[] = []
   const startedMs = clock.nowMs()
@@ -66,6 +67,7 @@ export async function runBenchCampaign(
       ...request,
       settings: { ...INVESTIGATION.settings, programs: PROGRAMS },
       context: contextOf(sides),
+      workers: lanes && createFixedWorkers(lanes.length, async () => lanes),
       budget: request,
       ...(perturbs && { perturbed }),
       pause: async () => {},

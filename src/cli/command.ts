@@ -1,10 +1,11 @@
 import { Command, CommanderError } from 'commander'
 import { readPackageVersion } from '../config/surroundings.js'
 import { UsageError } from '../model/errors.js'
+import { EXIT } from '../model/exit-codes.js'
+import { escapeStreamWrites } from '../terminal/guard.js'
 import { addSubcommands } from './commands/commands.js'
 import { expandAnonymiseFlag } from './commands/flags.js'
-import { EXIT, reportCommandError } from './exit.js'
-import { escapeStreamWrites } from './output/guard.js'
+import { reportCommandError } from './exit.js'
 
 const EXAMPLES = `
 Examples:

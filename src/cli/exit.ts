@@ -1,28 +1,9 @@
 import { tmpdir } from 'node:os'
 import { CommanderError } from 'commander'
 import { TargetLost, UsageError } from '../model/errors.js'
+import { EXIT, StoppedBySignal } from '../model/exit-codes.js'
 import { isOutOfSpace } from '../model/write-errors.js'
 import { createMasker } from '../report/mask.js'
-
-export const EXIT = {
-  agree: 0,
-  findings: 1,
-  usage: 2,
-  inconclusive: 3,
-  ourBug: 4,
-  interrupted: 130,
-  terminated: 143,
-} as const
-
-/**
- * A command stopped and cleaned up after Ctrl-C or SIGTERM. A message was already printed when the
- * signal arrived.
- */
-export class StoppedBySignal extends Error {
-  constructor(readonly exitCode: number) {
-    super('stopped by a signal')
-  }
-}
 
 /**
  * Prints the error in one sentence with a next step, and returns the exit code. `command` is a name

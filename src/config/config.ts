@@ -178,7 +178,7 @@ const configSchema = z.strictObject({
     .describe('The seed from which cases are generated. Default: a random seed for `run`.'),
   cases: positiveInteger.describe('The number of cases after which `run` stops.'),
   workers: positiveInteger.describe(
-    'The number of cases that `run` executes concurrently. Default: 1.',
+    'The number of cases that `run` executes concurrently. Default: automatic, 1 to 4.',
   ),
   duration: text
     .optional()

@@ -13,7 +13,7 @@ const PART = /(\d+(?:\.\d+)?)\s*([a-z]*)\s*/gy
 
 /** A Node.js timer allows at most 2^31 - 1 milliseconds, which is almost 25 days. */
 const DURATION_DAYS_MAX = 24
-const DURATION_MS_MAX = DURATION_DAYS_MAX * 24 * 3_600_000
+export const DURATION_MS_MAX = DURATION_DAYS_MAX * 24 * 3_600_000
 
 /** Parses `90s`, `10 min`, `1h30m`, `1d` or `500ms` into whole milliseconds. A bare number means seconds. */
 export function parseDuration(text: string, flag: string, minMs = 0): number {
@@ -43,6 +43,22 @@ function parseMilliseconds(text: string): number | undefined {
     sum += Number(amount) * (unitMs ?? SECOND)
   }
   return sum
+}
+
+/** Validates a positive integer option of the API. Throws UsageError. */
+export function checkCount(
+  given: number | undefined,
+  option: string,
+  max = Number.MAX_SAFE_INTEGER,
+): number | undefined {
+  // JavaScript callers may pass the text of an environment variable.
+  const count = Number(given)
+  if (given === undefined || given === null) return undefined
+  if (Number.isInteger(count) && count >= 1 && count <= max) return count
+  throw new UsageError(
+    `the option ${option} must be a whole number from 1 to ${max}, got ${given}`,
+    `correct ${option}, or omit it`,
+  )
 }
 
 /** Parses an integer such as `1000` or `1_000` between `min` and an optional `max`. Throws UsageError. */

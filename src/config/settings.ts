@@ -9,7 +9,7 @@ import { EVENTS_FILE } from '../report/event-log.js'
 import type { NodeCommands } from '../targets/postgres-protocol/command-control.js'
 import { checkSpec } from './check-spec.js'
 import { type Config, loadConfig } from './config.js'
-import { parseCount, parseDuration } from './duration.js'
+import { checkCount, DURATION_MS_MAX, parseCount, parseDuration } from './duration.js'
 import { getConfigPathFromEnv } from './find-config.js'
 import { parseShard } from './shard.js'
 import {
@@ -369,7 +369,18 @@ export interface SearchFlags {
 
 export type SearchSettings = Readonly<ReturnType<typeof resolveSearch>>
 
-export function resolveSearch(flags: SearchFlags, config: Config) {
+/** Settings that a program passes as numbers. They take precedence over all other sources. */
+export interface SearchValues {
+  readonly seed?: bigint | number
+  readonly cases?: number
+  readonly durationMs?: number
+  readonly maxFindings?: number
+  readonly workers?: number
+}
+
+export function resolveSearch(flags: SearchFlags, config: Config, values: SearchValues = {}) {
+  const checked = (name: Exclude<keyof SearchValues, 'seed'>, max?: number) =>
+    checkCount(values[name], name, max)
   const number = (flag: keyof SearchFlags, name: string, configured?: number) => {
     const text = resolveSetting(flags[flag], name, configured)
     return text === undefined ? undefined : parseCount(text, `--${name}`, { min: 1 })
@@ -380,9 +391,11 @@ export function resolveSearch(flags: SearchFlags, config: Config) {
     const minMs = name === 'reduce-budget' ? 0 : 1
     return text === undefined ? undefined : parseDuration(text, `--${name}`, minMs)
   }
-  const seed = resolveSetting(flags.seed, 'seed', config.seed)
-  const cases = number('cases', 'cases', config.cases)
-  const durationMs = time('duration', 'duration', config.duration)
+  const seed = values.seed?.toString() ?? resolveSetting(flags.seed, 'seed', config.seed)
+  const cases = checked('cases') ?? number('cases', 'cases', config.cases)
+  const durationMs =
+    checkCount(values.durationMs && Math.round(values.durationMs), 'durationMs', DURATION_MS_MAX) ??
+    time('duration', 'duration', config.duration)
   const shard = resolveSetting(flags.shard, 'shard')
   return {
     seed: seed === undefined ? BigInt(randomBytes(4).readUInt32BE()) : parseSeed(seed),
@@ -393,17 +406,16 @@ export function resolveSearch(flags: SearchFlags, config: Config) {
     writers: parseOptionalCount(flags.writers, '--writers', { min: 1, max: WRITERS_MAX }),
     commits: parseOptionalCount(flags.commits, '--commits', { min: 1, max: COMMITS_MAX }),
     sessions: parseOptionalCount(flags.sessions, '--sessions', SESSIONS),
-    workers: parseOptionalCount(
-      resolveSetting(flags.workers, 'workers', config.workers),
-      '--workers',
-      {
+    workers:
+      checked('workers', WORKERS_MAX) ??
+      parseOptionalCount(resolveSetting(flags.workers, 'workers', config.workers), '--workers', {
         min: 1,
         max: WORKERS_MAX,
-      },
-    ),
+      }),
     ducklake: parseDuckLakeVersion(flags.ducklakeVersion),
     faults: flags.faults?.split(',').map((name) => name.trim()),
-    maxFindings: number('maxFindings', 'max-findings', config.maxFindings),
+    maxFindings:
+      checked('maxFindings') ?? number('maxFindings', 'max-findings', config.maxFindings),
     timeoutMs: time('timeout', 'timeout', config.timeout) ?? 30_000,
     confirm: number('confirm', 'confirm') ?? 3,
     reduceBudgetMs: time('reduceBudget', 'reduce-budget') ?? 20_000,

@@ -1,10 +1,13 @@
+import { Interrupted } from '../model/errors.js'
 import type { Evidence } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
 import { buildCaseFinishedEvent } from '../runner/events/case-events.js'
+import { runPipeline } from '../runner/loop/run-loop.js'
 import { Refusals } from '../runner/refusals/refusals.js'
 import { type SupportedTrial, SupportedTrials } from '../runner/refusals/supported-trials.js'
 import { buildRestOfCase } from '../triage/rest-of-case.js'
+import { retryFailedLogin } from '../trial/retry-login.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import { describeCheckedCase } from './case-event.js'
 import { formatCheckId } from './checks/check-result.js'
@@ -13,7 +16,6 @@ import { endsSession } from './checks/step-checks.js'
 import { compareResults } from './compare.js'
 import type { Expectations } from './expectation.js'
 import { CaseRecorder } from './record-case.js'
-import { retryFailedLogin } from './retry-login.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import type { RecordedCase, SuiteCase } from './suite/suite-folder.js'
 
@@ -47,17 +49,17 @@ export async function recordSuite(
   const { runs } = context
   const supported = createSupportedTrials(context)
   const started: StartedCase[] = []
-  for (const source of cases) {
+  await runPass(cases, context, async (source) => {
     context.tell?.(`${source.name}: run 1 of ${runs}`)
     started.push(...(await startCase(source, { ...context, supported }, emit)))
-  }
+  })
   for (let run = 2; run <= runs; run += 1)
-    for (const { name, recorder } of started) {
+    await runPass(started, context, async ({ name, recorder }) => {
       context.tell?.(`${name}: run ${run} of ${runs}`)
       await recorder.repeatUntil(run)
-    }
+    })
   const recorded: RecordedCase[] = []
-  for (const { recorder, previous, ...source } of started) {
+  await runPass(started, context, async ({ recorder, previous, ...source }) => {
     context.tell?.(`${source.name}: repeating unstable checks`)
     const expectations = await recorder.finish(runs)
     const [results = new Map()] = recorder.results
@@ -71,8 +73,18 @@ export async function recordSuite(
         { run: { results }, changes, unverified: 0, nondeterministic: 0 },
       ),
     )
-  }
+  })
   return recorded
+}
+
+/** Throws Interrupted after a signal, because a partial suite must not replace the stored one. */
+async function runPass<Case>(
+  source: readonly Case[],
+  { signal }: CheckContext,
+  run: (one: Case) => Promise<void>,
+): Promise<void> {
+  const end = await runPipeline({ source, signal, run })
+  if (end.kind === 'interrupted') throw new Interrupted()
 }
 
 /** Runs a case and its continuations for the first time, which fixes their plans. */

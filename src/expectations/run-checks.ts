@@ -1,11 +1,11 @@
 import type { Plan } from '../model/plan.js'
 import { judgeDeterministicResults } from '../triage/attribution/reference-stability.js'
 import type { Investigation } from '../triage/investigate/investigate.js'
+import { retryFailedLogin } from '../trial/retry-login.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import type { CheckResults } from './checks/check-result.js'
 import { checkTrial } from './checks/check-trial.js'
-import { retryFailedLogin } from './retry-login.js'
 
 export interface CheckContext
   extends Pick<

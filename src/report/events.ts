@@ -472,14 +472,17 @@ const runFinished = z.object({
   type: z.literal('run-finished'),
   exitCode: count,
   reason: z.string(),
-  /** goldeneye's CPU time as a fraction of the elapsed time. It may exceed 1 with several threads. */
+  /** Only in logs of earlier versions: goldeneye's CPU time and the machine's idle time, as fractions of the elapsed time. */
   busy: z.number().nonnegative().optional(),
-  /** The fraction of the time in which this machine's cores were idle, across all processes. */
   idle: z.number().min(0).max(1).optional(),
 })
 
+/** The most cases that ran at once, if goldeneye chose the number and it exceeded one. */
+const workersChosen = z.object({ type: z.literal('workers-chosen'), count })
+
 const bodySchema = z.discriminatedUnion('type', [
   runStarted,
+  workersChosen,
   targetDescribed,
   clientsWaited,
   faultsCaused,

@@ -33,7 +33,6 @@ import {
   formatUnseenDifferences,
   listSeenKnownDifferences,
 } from './known.js'
-import { suggestMoreWorkers } from './more-workers.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import { formatOnBothSuffix } from './on-both.js'
 import type { RunSummary } from './summary.js'
@@ -140,7 +139,7 @@ export function listRemarks(
       isUnchecked ? [`${WITHOUT_PROFILE.what}: ${WITHOUT_PROFILE.because}`] : [],
       'not checked: ',
     ],
-    ['Performance tip', [suggestMoreWorkers(summary)], '', 'soft'],
+    ['Workers', [formatChosenWorkers(summary)], '', 'soft'],
     ['Changes', summary.changes.map(formatCountedChange)],
     ['Ignored by the oracles', summary.ignored.map(formatCountedReason)],
     ['Concurrent clients', formatClientCounts(summary)],
@@ -326,4 +325,9 @@ function formatLostTarget(
     ? 'check that the --restart command stops the old process and starts a new one'
     : 'pass --restart COMMAND to restart it and continue'
   return `${target} is unreachable: ${reason}${target.includes('://') ? `; ${next}` : ''}`
+}
+
+function formatChosenWorkers({ chosenWorkers }: RunSummary): string | undefined {
+  if (chosenWorkers === undefined) return undefined
+  return `up to ${chosenWorkers} cases ran concurrently; pass --workers to choose the number`
 }

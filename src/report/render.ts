@@ -42,6 +42,16 @@ export function renderRun(
   reporters: readonly FileReporter[] = FILE_REPORTERS,
 ): RunSummary {
   const summary = readRun(folder)
+  writeReports(folder, summary, reporters)
+  return summary
+}
+
+/** Writes `run.json`, the folder of each finding, and the file of each reporter. Throws UsageError. */
+export function writeReports(
+  folder: string,
+  summary: RunSummary,
+  reporters: readonly FileReporter[],
+): void {
   const shown = formatDisplayPath(folder)
   writeOrThrowUsageError(`the report in ${folder}`, formatFreeSpaceHint(folder), () => {
     writeFileAtomically(join(folder, 'run.json'), stringifyWithBigInts(runJson(summary)))
@@ -49,7 +59,6 @@ export function renderRun(
     for (const { file, text } of reporters.map((name) => FILES[name]))
       writeFileAtomically(join(folder, file), text(summary, shown))
   })
-  return summary
 }
 
 export function writeLastRunFile(folder: string, summary: RunSummary): void {

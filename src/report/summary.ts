@@ -62,14 +62,8 @@ export function summarizeRun(events: readonly RunEvent[]) {
     subject: findTargetFacts(events, 'subject'),
     elapsedMs: events.at(-1)?.t ?? 0,
     finished: finish !== undefined,
-    /** Fractions of the elapsed time: goldeneye's CPU time, and the machine's idle time. */
-    busy: finish?.busy,
-    idle: finish?.idle,
-    /** The total duration of the cases that may run concurrently. */
-    shareableMs: eventsOfType(events, 'case-finished').reduce(
-      (sum, { alone, elapsedMs }) => (alone ? sum : sum + elapsedMs),
-      0,
-    ),
+    /** Set if goldeneye chose to run several cases concurrently. */
+    chosenWorkers: eventsOfType(events, 'workers-chosen').at(-1)?.count,
   }
 }
 

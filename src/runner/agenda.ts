@@ -19,6 +19,9 @@ interface AgendaOptions extends CaseSelection {
   readonly budget: Budget
 }
 
+/** Workers run ahead of their track by at most this many postponed cases. */
+const POSTPONED_MAX = 8
+
 export function trackOf(workload: string): Track {
   if (workload === SMOKE_CHECK_WORKLOAD) return 'smoke'
   return MAIN_WORKLOADS.includes(workload) ? 'main' : 'other'
@@ -35,6 +38,10 @@ export class Agenda {
   private readonly schedules: Readonly<Record<'main' | 'other', Schedule>>
   /** The first case of each main workload. */
   private readonly opening: ScheduledCase[]
+  private readonly postponed: Readonly<Record<'main' | 'other', ScheduledCase[]>> = {
+    main: [],
+    other: [],
+  }
 
   constructor(
     options: AgendaOptions,
@@ -59,18 +66,28 @@ export class Agenda {
   take(): ScheduledCase | SmokeCheck | undefined {
     if (this.opening.length > 0) return this.opening.shift()
     for (const track of this.shares?.rankTracks() ?? (['smoke', 'other'] as const)) {
-      const next = track === 'smoke' ? this.smokeChecks.shift() : this.schedules[track].take(1)[0]
+      const next =
+        track === 'smoke'
+          ? this.smokeChecks.shift()
+          : (this.postponed[track].shift() ?? this.schedules[track].take(1)[0])
       if (next) return next
     }
     return undefined
   }
 
-  /** Takes more cases from the track of a workload, for workers that run cases concurrently. Smoke checks run one at a time. */
-  takeAlong(workload: string, most: number): readonly ScheduledCase[] {
-    const track = trackOf(workload)
-    if (track === 'smoke') return []
-    if (!this.shares) return this.schedules.other.take(most)
-    if (this.opening.length > 0) return this.opening.splice(0, most)
-    return this.schedules[track].take(most)
+  /** Takes another case from the track of a workload, for a worker that is idle. */
+  takeAlong(workload: string): ScheduledCase | undefined {
+    const track = this.findSchedule(workload)
+    if (this.isOpening || this.postponed[track].length >= POSTPONED_MAX) return undefined
+    return this.schedules[track].take(1)[0]
+  }
+
+  /** Returns a case from `takeAlong`, which then runs in one of the next turns of its track. */
+  postpone(one: ScheduledCase): void {
+    this.postponed[this.findSchedule(one.id.workload)].push(one)
+  }
+
+  private findSchedule(workload: string): 'main' | 'other' {
+    return this.shares && trackOf(workload) === 'main' ? 'main' : 'other'
   }
 }

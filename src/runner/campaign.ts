@@ -1,93 +1,38 @@
 import type { LostConnection } from '../execute/execute.js'
-import { planOf } from '../generate/sample.js'
-import { caseSeed } from '../generate/seed.js'
 import { hasNodeFault, outageIn } from '../judge/outage.js'
 import type { ClientGroup } from '../model/client.js'
 import { TargetLost } from '../model/errors.js'
-import type { CaseId, Plan } from '../model/plan.js'
+import type { CaseId } from '../model/plan.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
-import type { Workload, WorkloadContext } from '../model/workload.js'
-import { PROBE_WORKLOAD, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
+import { isSmokeCheck, PROBE_WORKLOAD, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
-import type { RetryPolicy } from '../targets/retry-until-back.js'
 import { KnownDifferences } from '../triage/accepted/known-differences.js'
 import { describeKnownSkips } from '../triage/accepted/known-events.js'
 import { Findings } from '../triage/findings.js'
 import { FindingsLog } from '../triage/findings-log.js'
-import type { Investigation } from '../triage/investigate/investigate.js'
-import type { OwnLosses } from '../triage/own-losses.js'
 import { type CaseInParts, runCaseInParts } from '../triage/rest-of-case.js'
 import { unanswered } from '../triage/unanswered.js'
-import { type CutShort, isCutShort } from '../trial/cut-short.js'
+import { ignoreLossOrInterrupt, isCutShort } from '../trial/cut-short.js'
 import { ReconnectingTarget } from '../trial/reconnecting-target.js'
+import { hasFailedLogin } from '../trial/retry-login.js'
 import { findFirstMismatch, type Sides, type Trial } from '../trial/trial.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
-import { Agenda, trackOf } from './agenda.js'
-import { type createBaselineStateMatcher, dropMaskedStateMismatch } from './baseline-state.js'
+import { Agenda } from './agenda.js'
+import { dropMaskedStateMismatch } from './baseline-state.js'
+import type { CampaignSettings } from './campaign-settings.js'
 import type { CaseJudge } from './case-judge.js'
 import { CaseRemarks } from './case-remarks.js'
-import { type CaseRun, mustRunAlone, runCasesConcurrently } from './concurrent-cases.js'
 import { buildCaseFinishedEvent } from './events/case-events.js'
 import { computeCaseHashes } from './events/hashes.js'
 import { WaitRecorder } from './events/wait-recorder.js'
-import type { Learned } from './guidance/learned.js'
-import type { Refusals } from './refusals/refusals.js'
+import { mustRunAlone } from './exclusive-access.js'
+import { GeneratedCases, type PlannedCase } from './generated-cases.js'
+import type { Concurrency, RunEnd } from './loop/pipeline.js'
+import { runPipeline } from './loop/run-loop.js'
 import { type SupportedTrial, SupportedTrials } from './refusals/supported-trials.js'
-import { type RunProgress, restoreEarlierMismatch, SEEN_BEFORE } from './run-progress.js'
-import { type Budget, buildCaseKey, type ScheduledCase, type Shard } from './schedule.js'
-import { TimeShares } from './time-shares.js'
-
-export interface CampaignSettings extends Investigation {
-  readonly seed: bigint
-  readonly workloads: readonly Workload[]
-  readonly context: WorkloadContext
-  /** The names of user-written workloads. Only their unmet `expect` annotations are reported. */
-  readonly ownWorkloads?: ReadonlySet<string>
-  readonly budget: Budget
-  /** Milliseconds until statements are canceled. If connecting was slow, this is less than the duration. */
-  readonly leftMs?: number
-  readonly shard?: Shard
-  /** When resuming, the progress of the run's earlier process. */
-  readonly before?: RunProgress
-  /** Smoke checks: small fixed cases that expose the most common server bugs. */
-  readonly questions?: readonly Plan[]
-  /** Accepted differences, which are not reported as findings. If absent, every difference is a finding. */
-  readonly known?: KnownDifferences
-  /**
-   * Checks whether a case ended in the same state as in the baseline. Set if the baseline is an
-   * earlier run.
-   */
-  readonly endsAsBefore?: ReturnType<typeof createBaselineStateMatcher>
-  /**
-   * The features that the subject rejects, learned during the run and then skipped. If absent,
-   * every rejection is a finding.
-   */
-  readonly refusals?: Refusals
-  readonly learned?: Learned
-  /** Replaces the default policy, under which every mismatch is a finding. */
-  readonly createJudge?: (sides: Sides, options: CampaignSettings) => CaseJudge
-  /** One pair of sides per worker. By default, cases run one at a time. */
-  readonly lanes?: readonly Sides[]
-  readonly pause: (ms: number) => Promise<void>
-  readonly restart?: RetryPolicy['restart']
-  /**
-   * Milliseconds that the subject may be unreachable before it counts as lost. Default: the same as
-   * for the reference.
-   */
-  readonly awayMsMax?: number
-  /** Aborted a few seconds after the run's deadline. Nothing is sent to either side after that. */
-  readonly end?: AbortSignal
-  /**
-   * goldeneye's own statements that got no response from the subject, including any from before the
-   * campaign.
-   */
-  readonly own?: OwnLosses
-}
-
-export type CampaignEnd =
-  | { readonly kind: 'budget'; readonly reason: string }
-  | { readonly kind: 'interrupted' }
-  | { readonly kind: 'lost'; readonly target: string; readonly reason: string }
+import { restoreEarlierMismatch, SEEN_BEFORE } from './run-progress.js'
+import { buildCaseKey } from './schedule.js'
+import { TimeShares, TURN_SHARE } from './time-shares.js'
 
 /**
  * The maximum number of parts per case. Each further part resumes after a mismatch that masks the
@@ -95,26 +40,17 @@ export type CampaignEnd =
  */
 const PARTS_MAX = 8
 
-/**
- * The maximum fraction of the run's time for one batch of cases, or for the extra parts of one
- * case, so that every workload gets a turn.
- */
-const TURN_SHARE = 0.05
-
 /** The statement timeout for smoke checks. The reference runs each of them in a few milliseconds. */
 const SMOKE_CHECK_TIMEOUT_MS = 10_000
 
-/** The batch size per worker. A worker that finishes early can then start on the next case. */
-const CASES_PER_WORKER = 4
-
-const TIME_IS_UP: CampaignEnd = { kind: 'budget', reason: 'the time limit was reached' }
+const TIME_IS_UP = 'the time limit was reached'
 
 /** Runs a campaign and passes its events to `emit`, in order. It prints nothing and writes no files. */
 export async function runCampaign(
   sides: Sides,
   options: CampaignSettings,
   emit: (event: EventBody) => void,
-): Promise<CampaignEnd> {
+): Promise<RunEnd> {
   const gone = new AbortController()
   const withRetries = (
     target: Sides['subject'],
@@ -142,15 +78,13 @@ export async function runCampaign(
   return campaign.run()
 }
 
-/** A case and its plan, without the reads that would only reproduce known differences. */
-type PlannedCase = Pick<ScheduledCase, 'id'> & ReturnType<KnownDifferences['withoutKnownReads']>
-
 /**
- * Runs and judges cases, and divides the time between testing and triage. `findings` handles the
- * mismatches.
+ * The verdict policy for generated cases: every mismatch goes to `findings`, and testing and triage
+ * share the time.
  */
 class Campaign {
   private readonly agenda: Agenda
+  private readonly cases: GeneratedCases
   /** Undefined if the run has no time limit. */
   private readonly shares: TimeShares | undefined
   /** The workloads that have finished a case. */
@@ -171,7 +105,8 @@ class Campaign {
   private current: CaseId = { workload: '', seed: '', index: 0 }
   /** The latest case that injected a node fault. */
   private faulted: CaseId | undefined
-  private cut: CutShort | undefined
+  /** The subject of each worker's latest case, which knows how long it has been silent. */
+  private readonly workerSubjects = new Map<Sides, ReconnectingTarget>()
 
   constructor(
     private readonly sides: Sides & { readonly subject: ReconnectingTarget },
@@ -185,6 +120,7 @@ class Campaign {
     this.agenda = new Agenda({ ...options, finished: before?.finished }, this.shares)
     this.startedMs = options.nowMs()
     this.known = options.known ?? new KnownDifferences([])
+    this.cases = new GeneratedCases(this.agenda, this.shares, { ...options, known: this.known })
     const log = new FindingsLog(sides, emit, { openedBefore: before?.opened })
     this.log = log
     this.remarks = new CaseRemarks(sides, options, emit)
@@ -212,22 +148,34 @@ class Campaign {
     if (!this.caseJudge) own?.listen((lost) => this.findings.lost(lost))
   }
 
-  async run(): Promise<CampaignEnd> {
-    let end: CampaignEnd | undefined
-    try {
-      end = await this.work()
-    } catch (error) {
-      if (!isCutShort(error)) throw error
-      this.cut = error
-      end = this.toCampaignEnd(error)
-    } finally {
-      await this.caseJudge?.finish()
-      await this.findings.end(this.cut, this.options.budget.maxFindings)
-    }
-    if (end === TIME_IS_UP) this.reportSkippedChecks()
-    const frozen = end === TIME_IS_UP && this.frozen
-    if (frozen) return this.toCampaignEnd(frozen)
-    return end ?? { kind: 'budget', reason: 'every case was run' }
+  async run(): Promise<RunEnd> {
+    const { findings, options, cases } = this
+    const end = await runPipeline<PlannedCase, CaseRun>({
+      source: cases,
+      signal: options.signal,
+      start: () => this.reportEarlyCrashes(),
+      run: (one, executed) => this.runCase(one, executed),
+      concurrency: this.createConcurrency(),
+      triage: {
+        isDue: () => this.isTriageDue(),
+        next: (isLastTask) => findings.next(isLastTask ? undefined : this.reductionLimitMs),
+        // While the run has no finding, the verdict depends on whether a waiting mismatch is known.
+        mayOverrun: (limit) =>
+          limit === TIME_IS_UP &&
+          findings.count === 0 &&
+          findings.waitingCount > 0 &&
+          !options.stop.aborted,
+      },
+      findLimit: () => this.findLimit(),
+      aroundTurn: (first, turn) => cases.chargeTurn(first, turn),
+      finish: async (cut) => {
+        await this.caseJudge?.finish()
+        await findings.end(cut, options.budget.maxFindings)
+      },
+    }).catch((error: unknown) => this.toRunEnd(error))
+    if (end.kind !== 'budget' || end.reason !== TIME_IS_UP) return end
+    this.reportSkippedChecks()
+    return this.frozen ? this.toRunEnd(this.frozen) : end
   }
 
   /**
@@ -235,39 +183,14 @@ class Campaign {
    * ignores the cleanup.
    */
   private get frozen(): TargetLost | undefined {
-    const isFaultInjected = this.faulted === this.current
-    return this.options.end?.aborted && !isFaultInjected ? this.sides.subject.frozen : undefined
+    if (!this.options.end?.aborted || this.faulted === this.current) return undefined
+    return [this.sides.subject, ...this.workerSubjects.values()].find(({ frozen }) => frozen)
+      ?.frozen
   }
 
-  private async work(): Promise<CampaignEnd | undefined> {
-    for (const [index, lost] of (this.options.own?.early ?? []).entries())
-      await this.reportEarlyCrash(index, lost)
-    for (;;) {
-      if (this.findings.waitingCount === 0 && this.left.size === 0) this.log.settled()
-      const end = this.reasonToStop()
-      if (end) return this.triageDuringGracePeriod(end)
-      if (this.isTriageDue) await this.triage()
-      // Once every case has run, triage gets the rest of the time.
-      else if (!(await this.test()) && !(await this.findings.next())) return undefined
-    }
-  }
-
-  /** Runs the next cases; returns false if none is left. */
-  private async test(): Promise<boolean> {
-    const { nowMs } = this.options
-    const startedMs = nowMs()
-    const next = this.agenda.take()
-    if (!next) return false
-    const { id } = next
-    if ('plan' in next)
-      await this.runCase({ id, ...this.known.withoutKnownReads(next.plan) }, this.smokeCheckTrials)
-    else await this.runCases([this.plan(next), ...this.takeAlong(id.workload)])
-    this.shares?.charge(trackOf(id.workload), nowMs() - startedMs)
-    return true
-  }
-
-  private get isTriageDue(): boolean {
+  private isTriageDue(): boolean {
     const { findings, options, shares, agenda } = this
+    if (findings.waitingCount === 0 && this.left.size === 0) this.log.settled()
     if (findings.waitingCount === 0) return false
     // A severe mismatch may come from a later smoke check, and should be reported before a minor one.
     const isReady = findings.isUrgent || agenda.smokeChecks.length === 0
@@ -278,26 +201,13 @@ class Campaign {
     )
   }
 
-  private async triage(): Promise<void> {
+  private get reductionLimitMs(): number | undefined {
     const { findings, shares, options } = this
     // On a slow server, one finished reduction is worth more than several abandoned ones.
     const shareCount = Math.min(findings.waitingCount, findings.count + 2)
     // With --max-findings, triage is the goal of the run, so its time is not limited.
     const isLimited = options.budget.maxFindings === undefined && findings.waitingCount > 1
-    await findings.next(
-      isLimited ? shares?.limitReduction(findings.triagedMs, shareCount) : undefined,
-    )
-  }
-
-  /**
-   * Continues triage during the grace period while the run has no finding. The verdict depends on
-   * it, because a waiting mismatch may turn out to be known.
-   */
-  private async triageDuringGracePeriod(end: CampaignEnd): Promise<CampaignEnd> {
-    const { findings, options } = this
-    const isUndecided = () => findings.count === 0 && findings.waitingCount > 0
-    while (end === TIME_IS_UP && isUndecided() && !options.stop.aborted) await findings.next()
-    return end
+    return isLimited ? shares?.limitReduction(findings.triagedMs, shareCount) : undefined
   }
 
   private reportSkippedChecks(): void {
@@ -314,77 +224,60 @@ class Campaign {
     })
   }
 
-  /** Takes cases for the other workers. A workload's first case shows what an unknown server rejects, so it runs alone. */
-  private takeAlong(workload: string): PlannedCase[] {
-    const { lanes = [], refusals } = this.options
-    if (this.caseJudge) return []
-    if (lanes.length < 2 || (refusals !== undefined && !this.tried.has(workload))) return []
-    const most = lanes.length * CASES_PER_WORKER - 1
-    return this.agenda.takeAlong(workload, most).map((one) => this.plan(one))
-  }
-
-  private plan({ workload, id }: ScheduledCase): PlannedCase {
-    const seed = caseSeed(this.options.seed, workload.name, id.index)
-    return { id, ...this.known.withoutKnownReads(planOf(workload, this.options.context, seed)) }
-  }
-
-  /** Runs the cases and reports them in order, until the campaign has to stop. */
-  private async runCases(cases: PlannedCase[]): Promise<void> {
-    const ran = new Map<PlannedCase, CaseRun>()
-    if (cases.length > 1) await this.runBatch(cases, ran)
-    for (let next = cases[0]; next && (ran.has(next) || !this.reasonToStop()); next = cases[0]) {
-      await this.runCase(next, this.trials, ran.get(next))
-      cases.shift()
+  private createConcurrency(): Concurrency<PlannedCase, CaseRun> | undefined {
+    const { workers, refusals, tell } = this.options
+    if (!workers || this.caseJudge) return undefined
+    // A workload's first case shows what an unknown server rejects, so it runs alone.
+    const mayShare = ({ id, plan }: PlannedCase): boolean =>
+      !isSmokeCheck(id.workload) &&
+      (refusals === undefined || this.tried.has(id.workload)) &&
+      !mustRunAlone(plan)
+    return {
+      workers,
+      mayShare,
+      takeAlong: (first) => this.cases.takeAlong(first, mayShare),
+      execute: (planned, sides) => this.executeOnWorker(planned, sides),
+      isPassing: ({ part }) => !hasDifference(part),
+      reportPassing: (planned, run) => {
+        this.findings.upstream.consider(run.part.trial, planned.id)
+        this.report(planned, run, { trial: run.part.trial, parts: [run.part], done: [] })
+      },
+      onRunning: (running) =>
+        tell?.(`${running.map(({ id }) => `${id.workload} #${id.index}`).join(', ')}: running`),
     }
   }
 
-  private async runBatch(cases: PlannedCase[], ran: Map<PlannedCase, CaseRun>): Promise<void> {
-    const { lanes = [], stop, nowMs, oracles, refusals, grammar } = this.options
-    const settings = { ...this.options.settings, onStep: this.findings.settings.onStep }
-    const workload = cases[0]?.id.workload ?? ''
-    const turnEndMs = nowMs() + TURN_SHARE * this.durationMs
-    let isDifferent = false
-    await runCasesConcurrently([...cases], {
-      ...{ lanes, oracles, refusals, grammar, settings, nowMs },
+  private async executeOnWorker(
+    { id, plan }: PlannedCase,
+    sides: Sides,
+  ): Promise<CaseRun | undefined> {
+    const { nowMs, oracles, refusals, grammar, workers, pause, stop } = this.options
+    const startedMs = nowMs()
+    const settings = {
+      ...this.options.settings,
+      onStep: this.findings.settings.onStep,
+      onLost: (lost: LostConnection) => this.findings.lost(lost, id),
+    }
+    // A worker does not wait for a lost subject. Its case runs again alone, and waits then.
+    const subject = new ReconnectingTarget(sides.subject, {
+      nowMs,
+      pause,
       signal: stop,
-      more: () => {
-        if (isDifferent || nowMs() > turnEndMs || this.reasonToStop()) return []
-        const next = this.takeAlong(workload)
-        cases.push(...next)
-        return next
-      },
-      onRunning: (running) => {
-        const names = running.map(({ id }) => `${id.workload} #${id.index}`)
-        this.options.tell?.(`${names.join(', ')}: running`)
-      },
-      onDone: (planned, run) => {
-        ran.set(planned, run)
-        isDifferent ||= hasDifference(run)
-        this.reportAgreed(cases, ran)
-      },
-      onLost: ({ id }, lost) => {
-        isDifferent = true
-        this.findings.lost(lost, id)
-      },
+      awayMsMax: -1,
     })
+    this.workerSubjects.set(sides, subject)
+    this.current = id
+    const trials = new SupportedTrials({
+      ...{ sides: { ...sides, subject }, oracles, refusals, grammar, settings },
+      untilReached: (act) => act(),
+    })
+    const part = await ignoreLossOrInterrupt(() => trials.run(plan))
+    // Workers that the user did not ask for must not turn the server's connection limit into a finding.
+    if (!part || (workers?.isAutomatic && hasFailedLogin(part.trial))) return undefined
+    return { part, elapsedMs: nowMs() - startedMs }
   }
 
-  /** Reports the leading cases that have finished without a mismatch, while later ones are still running. */
-  private reportAgreed(cases: PlannedCase[], ran: ReadonlyMap<PlannedCase, CaseRun>): void {
-    for (let next = cases[0]; next; next = cases[0]) {
-      const run = ran.get(next)
-      if (!run || hasDifference(run)) return
-      cases.shift()
-      this.findings.upstream.consider(run.part.trial, next.id)
-      this.report(next, run, { trial: run.part.trial, parts: [run.part], done: [] })
-    }
-  }
-
-  private async runCase(
-    planned: PlannedCase,
-    trials: SupportedTrials,
-    ran?: CaseRun,
-  ): Promise<void> {
+  private async runCase(planned: PlannedCase, ran?: CaseRun): Promise<void> {
     const { id, plan } = planned
     this.current = id
     this.findings.begin(id)
@@ -394,8 +287,10 @@ class Campaign {
       return this.options.learned?.see(id.workload, evidence)
     }
     const startedMs = this.options.nowMs()
+    const trials = isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials
     const part = ran?.part ?? (await trials.run(plan))
     const run = ran ?? { part, elapsedMs: this.options.nowMs() - startedMs }
+    if (!ran && hasDifference(part)) this.options.workers?.backOff()
     this.report(planned, run, await this.judge(planned, part))
   }
 
@@ -418,7 +313,8 @@ class Campaign {
     const mayContinue = () =>
       parts.length < PARTS_MAX &&
       this.options.nowMs() - startedMs <= TURN_SHARE * this.durationMs &&
-      !this.reasonToStop()
+      !this.options.signal.aborted &&
+      this.findLimit() === undefined
     const whole = await runCaseInParts(seen, async (rest) => {
       if (!mayContinue()) return undefined
       const part = await this.trials.run(rest)
@@ -456,6 +352,11 @@ class Campaign {
       this.findings.reportAsSeen(again, id, SEEN_BEFORE)
   }
 
+  private async reportEarlyCrashes(): Promise<void> {
+    for (const [index, lost] of (this.options.own?.early ?? []).entries())
+      await this.reportEarlyCrash(index, lost)
+  }
+
   /** Reports a statement that crashed the subject before the first case as a separate case. */
   private async reportEarlyCrash(index: number, lost: LostConnection): Promise<void> {
     const id = { workload: PROBE_WORKLOAD, seed: this.options.seed.toString(), index }
@@ -477,31 +378,33 @@ class Campaign {
     return this.options.budget.durationMs ?? Number.POSITIVE_INFINITY
   }
 
-  private toCampaignEnd(error: CutShort): CampaignEnd {
+  /** A case that is interrupted without a signal was cut off by the time limit. */
+  private toRunEnd(error: unknown): RunEnd {
+    if (!isCutShort(error)) throw error
     if (this.options.signal.aborted) return { kind: 'interrupted' }
     return error instanceof TargetLost
       ? { kind: 'lost', target: error.target, reason: error.reason }
-      : TIME_IS_UP
+      : { kind: 'budget', reason: TIME_IS_UP }
   }
 
-  private reasonToStop(): CampaignEnd | undefined {
-    const { budget, signal, nowMs } = this.options
-    if (signal.aborted) return { kind: 'interrupted' }
-    if (budget.durationMs !== undefined && nowMs() - this.startedMs >= budget.durationMs) {
-      return TIME_IS_UP
-    }
+  private findLimit(): string | undefined {
+    const { budget, nowMs } = this.options
+    if (nowMs() - this.startedMs >= this.durationMs) return TIME_IS_UP
     const count = this.findings.count + (this.caseJudge?.findingCount ?? 0)
-    if (budget.maxFindings !== undefined && count >= budget.maxFindings) {
-      return { kind: 'budget', reason: `the findings limit was reached (${count} found)` }
-    }
-    return undefined
+    if (budget.maxFindings === undefined || count < budget.maxFindings) return undefined
+    return `the findings limit was reached (${count} found)`
   }
+}
+
+interface CaseRun {
+  readonly part: SupportedTrial
+  readonly elapsedMs: number
 }
 
 interface JudgedCase extends CaseInParts {
   readonly parts: readonly SupportedTrial[]
 }
 
-function hasDifference({ part: { trial, hung } }: CaseRun): boolean {
+function hasDifference({ trial, hung }: SupportedTrial): boolean {
   return hung.length > 0 || findFirstMismatch(trial) !== undefined
 }

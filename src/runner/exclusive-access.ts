@@ -14,6 +14,11 @@ export function findExclusiveAccessReason({ steps }: Plan): string | undefined {
   return undefined
 }
 
+/** Whether a plan must not run beside others, because it uses shared server state or has its own clients. */
+export function mustRunAlone(plan: Plan): boolean {
+  return plan.clients !== undefined || findExclusiveAccessReason(plan) !== undefined
+}
+
 function findExclusiveReasonInStep(step: Step): string | undefined {
   if (step.kind === 'cancel') return 'it cancels'
   if (step.kind !== 'statement') return undefined

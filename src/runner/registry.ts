@@ -148,3 +148,11 @@ export function selectByName<T extends { readonly name: string }>(
   if (unknown !== undefined) throw unknownNameError(`there is no ${noun}`, unknown, known)
   return all.filter(({ name }) => names.includes(name))
 }
+
+/** Whether a workload may send cancel requests. No names means all workloads, and a custom one may do anything. */
+export function mayCancel(names: readonly string[] = []): boolean {
+  const without = WORKLOADS.filter(
+    ({ features = [] }) => !features.some((one) => one.includes('cancel')),
+  )
+  return names.length === 0 || !names.every((name) => without.some((one) => one.name === name))
+}

@@ -13,6 +13,12 @@ const WEIGHTS: Readonly<Record<Track, number>> = { main: 0.55, smoke: 0.25, othe
 
 const TRIAGE_SHARE = 0.25
 
+/**
+ * The maximum fraction of the run's time for one turn of concurrent cases, or for the extra parts
+ * of one case, so that every workload gets a turn.
+ */
+export const TURN_SHARE = 0.05
+
 /** A run has at least two rounds, so that one long case at its end cannot take all the triage time. */
 const ROUNDS_MIN = 2
 const ROUND_MS_MAX = 60_000

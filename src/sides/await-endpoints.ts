@@ -1,9 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { getLoginTarget, type SideSpecs } from '../config/settings.js'
-import { printStderrLine } from '../report/console/lines.js'
 import { ConnectFailure } from '../targets/postgres-protocol/connection/connect-failure.js'
 import { PgLink } from '../targets/postgres-protocol/pg-link.js'
 import type { ConnectionSettings } from '../targets/postgres-protocol/settings/connection-settings.js'
+import { printStderrLine } from '../terminal/lines.js'
 import { resolveEndpoints } from './pg-side.js'
 
 const PAUSE_MS = 500

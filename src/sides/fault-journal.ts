@@ -5,13 +5,13 @@ import {
   type NodeControl,
 } from '../model/node-control.js'
 import { wrapWithOverrides } from '../model/wrap.js'
-import { printStderrLine } from '../report/console/lines.js'
 import { createMasker } from '../report/mask.js'
 import { formatRepair, formatUnrepaired, listUnrepaired } from '../report/unrepaired.js'
 import {
   expandNodeCommand,
   type NodeCommands,
 } from '../targets/postgres-protocol/command-control.js'
+import { printStderrLine } from '../terminal/lines.js'
 import type { SideEnvironment, TargetIncident } from './opened-side.js'
 
 /** Logs each fault before its command runs. On exit, prints the repair commands for unrepaired faults. */

@@ -3,7 +3,7 @@ import type { SideSpecs } from '../config/settings.js'
 import { clock } from '../config/surroundings.js'
 import { ReconnectingTarget } from '../trial/reconnecting-target.js'
 import type { TargetIncident } from './opened-side.js'
-import { type OpenedSides, openSides } from './sides.js'
+import { type OpenedSides, openSides, type SidesCallbacks } from './sides.js'
 
 /**
  * Opens the sides for a command that replays cases. With `--restart`, a crashed subject is
@@ -13,9 +13,9 @@ import { type OpenedSides, openSides } from './sides.js'
 export async function openRestartedSides(
   specs: SideSpecs,
   onIncident: (incident: TargetIncident) => void,
-  signal: AbortSignal,
+  { signal, ...callbacks }: SidesCallbacks & { readonly signal: AbortSignal },
 ): Promise<OpenedSides> {
-  const opened = await openSides(specs, onIncident)
+  const opened = await openSides(specs, onIncident, callbacks)
   const { restart } = opened
   if (!restart) return opened
   const awayMsMax = specs.waitMs ?? opened.sides.profile.awayMsMax

@@ -6,12 +6,12 @@ import type { Profile } from '../model/profile.js'
 import type { ServerLog } from '../model/server-report.js'
 import { IN_PROCESS, type Target } from '../model/target.js'
 import { wrapWithOverrides } from '../model/wrap.js'
-import { printStderrLine } from '../report/console/lines.js'
 import { absentProfile, absentTarget, isAbsent } from '../targets/absent.js'
 import type { ContainmentRules } from '../targets/containment/containment.js'
 import type { EndpointHooks } from '../targets/postgres-protocol/endpoint-hooks.js'
 import { createManagedFolder } from '../targets/processes/managed-folder.js'
 import type { RetryPolicy } from '../targets/retry-until-back.js'
+import { printStderrLine } from '../terminal/lines.js'
 import type { ReferenceVariant } from '../triage/attribution/reference-stability.js'
 import {
   describeSettingDifferences,

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import pg from 'pg'
 import { afterAll, assert, beforeAll, describe, expect, test, vi } from 'vitest'
-import { openOwnLink } from '../../src/cli/commands/shadow/servers.js'
+import { openOwnLink } from '../../src/api/shadow/servers.js'
 import { formatAddress } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import {

@@ -1,5 +1,4 @@
-import type { SearchFlags, TargetFlags } from '../../config/settings.js'
-import type { ResumedRun } from './run/resume.js'
+import type { InputOptions, SearchOptions, ShadowOptions } from '../../api/options.js'
 
 export type FlagText =
   | string
@@ -26,31 +25,24 @@ export type Flags = Readonly<Record<string, FlagText>>
  * The flags of all commands, as parsed by commander. The files in verbs/ define and describe each
  * command's flags.
  */
-export interface GivenFlags extends TargetFlags, SearchFlags {
+export interface GivenFlags extends SearchOptions, InputOptions, ShadowOptions {
   readonly against?: string
-  readonly anonymise?: string
   readonly anyTypes?: boolean
   readonly applies?: string
   readonly cert?: string
   readonly check?: boolean
-  readonly compare?: string
   readonly delete?: boolean
-  /** Keeps data values out of the run's record: cases are anonymized and results are stored as digests. */
-  readonly digest?: boolean
   readonly directory?: string
   readonly disk?: string
   readonly dryRun?: boolean
   readonly duckdb?: string
-  readonly encoding?: string
   readonly expires?: string
   readonly feature?: readonly string[]
   readonly for?: string
   readonly force?: boolean
   readonly format?: string
   readonly from?: string
-  readonly fromDatabase?: string
   readonly grep?: string
-  readonly guidance?: string
   readonly html?: string
   readonly index?: string
   readonly issue?: string
@@ -61,40 +53,20 @@ export interface GivenFlags extends TargetFlags, SearchFlags {
   readonly key?: string
   readonly lastFailed?: boolean
   readonly kind?: string
-  /** False for `--no-known`. */
-  readonly known?: string | boolean
   readonly listen?: string
-  readonly logLevel?: string
-  readonly logLinePrefix?: string
   readonly maxExecutions?: string
   readonly merge?: readonly string[]
-  readonly name?: string
   readonly nodes?: string
   readonly olderThan?: string
-  readonly oracle?: readonly string[]
-  /** API only: called with the run's folder. */
-  readonly onFolder?: (folder: string) => void
   readonly output?: string
   readonly owner?: string
-  readonly quiet?: boolean
-  /** Sends only read statements to the candidate. */
-  readonly reads?: boolean
   readonly reason?: string
-  readonly reporter?: string
-  /** The run to resume, or true for the latest run. */
-  readonly resume?: string | boolean
-  /** Set by --resume: the run that is being resumed. */
-  readonly resumed?: ResumedRun
   readonly runs?: string
-  readonly sample?: string
   readonly speed?: boolean
   readonly step?: boolean
   readonly strict?: boolean
-  readonly testData?: string
-  readonly to?: string
   readonly type?: readonly string[]
   readonly values?: string
-  readonly workload?: readonly string[]
   readonly yes?: boolean
 }
 

@@ -13,9 +13,9 @@ import {
 } from '../../lab/daemon.js'
 import { UsageError } from '../../model/errors.js'
 import { unknownNameError } from '../../model/nearest.js'
-import { printLine, printStderrLine } from '../../report/console/lines.js'
 import { pluralize } from '../../report/numbers.js'
 import { ensureDuckDBLibrary } from '../../sides/duckdb-side.js'
+import { printLine, printStderrLine } from '../../terminal/lines.js'
 import type { GivenFlags } from './flags.js'
 
 /** `goldeneye lab <action> [node]`: controls a lab cluster that runs in the background until `lab down`. */

@@ -1,8 +1,8 @@
 import { clock } from '../../config/surroundings.js'
 import { clip } from '../../model/clip.js'
-import { printStderrLine } from '../../report/console/lines.js'
 import { detectTerminal } from '../../report/console/terminal.js'
-import { writeOwn } from './guard.js'
+import { writeOwn } from '../../terminal/guard.js'
+import { printStderrLine } from '../../terminal/lines.js'
 
 /** How often progress is printed if the line cannot be repainted. */
 const PROGRESS_EVERY_MS = 5000

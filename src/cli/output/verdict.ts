@@ -1,8 +1,8 @@
+import { EXIT } from '../../model/exit-codes.js'
 import { findMissingEvidence, formatClaim } from '../../report/claims.js'
-import { printStderrLine } from '../../report/console/lines.js'
 import type { Claim } from '../../report/events.js'
 import { escapeInvisible } from '../../report/visible.js'
-import { EXIT } from '../exit.js'
+import { printStderrLine } from '../../terminal/lines.js'
 
 /**
  * Ends a command that has no event log. Prints the claims to stderr and returns `exitCode`, except that 0 becomes 3 if a claim

@@ -29,17 +29,13 @@ import {
 } from '../../trial/trial.js'
 import type { InputLedger } from '../input/input-ledger.js'
 import { StepResults } from '../input/step-results.js'
-import { BothSides, findSplitPoint } from './both-sides.js'
-import { EarlierSteps, measureStepTextLength, restrictEvidence } from './earlier-steps.js'
+import { runPipeline } from '../loop/run-loop.js'
+import { BothSides } from './both-sides.js'
+import { EarlierSteps, restrictEvidence } from './earlier-steps.js'
 import type { FileLog } from './file-log.js'
+import { StepWindows, WINDOW_STEPS } from './step-windows.js'
 import type { Totals } from './totals.js'
 
-const WINDOW_STEPS = 1_000
-/**
- * A window ends early once it exceeds this many characters. In a dump, a single COPY step can have
- * millions.
- */
-const WINDOW_LENGTH_MAX = 4 * 1024 * 1024
 const RERUNS_PER_FILE_MAX = 24
 
 export interface WindowDifference extends JudgedMismatch {
@@ -84,52 +80,30 @@ export async function replayWindows(
     ...place,
     sides: { ...place.sides },
   })
+  const windows = new StepWindows(parts, windowSteps)
   try {
-    let rest: StepsPart = { steps: [], lines: [], sources: [], sessions: [], share: 0 }
-    const replay = async (count: number) => {
-      const done = await run.window({ ...rest, steps: rest.steps.slice(0, count) })
-      for (const [index, step] of rest.steps.slice(0, done).entries())
-        place.ledger.addStep(step, rest.sources[index], run.results.get(step))
-      const line = rest.lines[done - 1] ?? 0
-      rest = {
-        ...rest,
-        steps: rest.steps.slice(done),
-        lines: rest.lines.slice(done),
-        sources: rest.sources.slice(done),
-      }
-      const { statements } = totals
-      place.tell({ statements, share: rest.share, line, findings: log.shown.size })
-    }
-    for await (const { steps, lines, sources, ...part } of parts) {
-      rest = {
-        ...part,
-        steps: [...rest.steps, ...steps],
-        lines: [...rest.lines, ...lines],
-        sources: [...rest.sources, ...sources],
-      }
-      // Hold back the last window, because the next part may begin with a step that `waits` for its
-      // last step.
-      for (let end = findWindowEnd(rest.steps, windowSteps); end < rest.steps.length; ) {
-        await replay(end)
-        end = findWindowEnd(rest.steps, windowSteps)
-      }
-    }
-    while (rest.steps.length > 0) await replay(findWindowEnd(rest.steps, windowSteps))
-    await run.end(rest)
+    const end = await runPipeline({
+      source: windows,
+      signal: investigation.signal,
+      run: async (window) => {
+        const done = await run.window(window)
+        for (const [index, step] of window.steps.slice(0, done).entries())
+          place.ledger.addStep(step, window.sources[index], run.results.get(step))
+        windows.consume(done)
+        const line = window.lines[done - 1] ?? 0
+        place.tell({
+          statements: totals.statements,
+          share: window.share,
+          line,
+          findings: log.shown.size,
+        })
+      },
+    })
+    if (end.kind === 'interrupted') throw new Interrupted()
+    await run.end(windows.rest)
   } finally {
     await run.close()
   }
-}
-
-/** Returns the number of steps in the next window: `windowSteps`, or fewer if they contain a lot of data. */
-function findWindowEnd(steps: readonly Step[], windowSteps: number): number {
-  let [count, length] = [0, 0]
-  for (const step of steps) {
-    if (count >= windowSteps || length >= WINDOW_LENGTH_MAX) break
-    count += 1
-    length += measureStepTextLength(step)
-  }
-  return findSplitPoint(steps, count)
 }
 
 class LongReplay {

@@ -1,4 +1,5 @@
 import type { Outcome, TransactionStatus } from '../../model/outcome.js'
+import { runPipeline } from '../../runner/loop/run-loop.js'
 import type { TrafficEvent, TrafficSpool } from '../stream/format.js'
 import { readTraffic } from '../stream/reader.js'
 import { Candidate, type CandidateOptions, LOST } from './candidate.js'
@@ -106,20 +107,15 @@ export class Shadow {
 
   /** Resolves when the traffic has ended and all of it was compared. */
   async run(): Promise<ShadowResult> {
-    const { totals, traffic, disconnected, tell } = this.options
+    const { traffic, disconnected } = this.options
     const { quietPoints } = this.tables
-    await this.tables.loadCatalog()
-    for await (const events of readTraffic(traffic, disconnected)) {
-      if (this.order.isIdle && quietPoints?.isDue) await this.scanTables()
-      for (const event of events) {
-        if (event.kind === 'stop') await this.stop()
-        else if (event.kind === 'open' && !this.isStopped) await this.admit(this.open(event))
-        else this.see(event)
-      }
-      if (this.isStopped && !quietPoints?.isPending) break
-      await this.order.room()
-      tell(totals.statements)
-    }
+    // The loop gets no signal: after one, the remaining traffic is still read to count what was missed.
+    await runPipeline({
+      source: readTraffic(traffic, disconnected),
+      start: () => this.tables.loadCatalog(),
+      run: (events) => this.replay(events),
+      findLimit: () => (this.isDone ? 'the comparison was stopped' : undefined),
+    })
     await this.order.room(true)
     await this.findings.end()
     for (const session of this.sessions.values()) session.drop()
@@ -129,6 +125,23 @@ export class Shadow {
       hasExcusedDifference: this.tables.excused.size > 0,
     }
     return { excused: this.findings.excused, missed: this.missed, tables }
+  }
+
+  private get isDone(): boolean {
+    return this.isStopped && !this.tables.quietPoints?.isPending
+  }
+
+  /** Queues a batch of traffic for the candidate, and waits until the queue has room for the next. */
+  private async replay(events: readonly TrafficEvent[]): Promise<void> {
+    if (this.order.isIdle && this.tables.quietPoints?.isDue) await this.scanTables()
+    for (const event of events) {
+      if (event.kind === 'stop') await this.stop()
+      else if (event.kind === 'open' && !this.isStopped) await this.admit(this.open(event))
+      else this.see(event)
+    }
+    if (this.isDone) return
+    await this.order.room()
+    this.options.tell(this.options.totals.statements)
   }
 
   private async stop(): Promise<void> {

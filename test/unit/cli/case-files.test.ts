@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { anyCasesIn } from '../../../src/cli/case-files.js'
+import { anyCasesIn } from '../../../src/api/inputs/case-files.js'
 
 test('skips cases in node_modules unless that folder is named', () => {
   const project = mkdtempSync(join(tmpdir(), 'goldeneye-'))

@@ -10,12 +10,12 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { readKnownFolder } from '../../../src/api/known/known-folder.js'
 import {
   addKnownDifference,
   addKnownDifferences,
 } from '../../../src/cli/commands/known/known-add.js'
 import { runKnownCheckCommand } from '../../../src/cli/commands/known/known-check.js'
-import { readKnownFolder } from '../../../src/cli/commands/known/known-folder.js'
 import { runKnownListCommand } from '../../../src/cli/commands/known/known-list.js'
 import { runReplayCommand } from '../../../src/cli/commands/replay/replay.js'
 import { type Lab, startLab } from '../../../src/lab/lab.js'

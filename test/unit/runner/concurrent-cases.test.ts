@@ -5,6 +5,7 @@ import type { Target } from '../../../src/model/target.js'
 import type { Workload } from '../../../src/model/workload.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
+import { createFixedWorkers } from '../../../src/runner/loop/workers.js'
 import { ORACLES } from '../../../src/runner/registry.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import type { Sides } from '../../../src/trial/trial.js'
@@ -88,7 +89,7 @@ async function runWithWorkers(
       workloads,
       context: { supports: () => true, maxSteps: 10 },
       budget: { cases: 24 },
-      lanes: Array.from({ length: lanes }, () => sides),
+      workers: createFixedWorkers(lanes, async () => Array.from({ length: lanes }, () => sides)),
       pause: async () => undefined,
       settings: two.settings,
       oracles: ORACLES.filter(({ name }) => name === 'differential'),

@@ -8,6 +8,7 @@ import type { Workload } from '../../../src/model/workload.js'
 import { wrapWithOverrides } from '../../../src/model/wrap.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
+import { createFixedWorkers } from '../../../src/runner/loop/workers.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import type { PgTarget } from '../../../src/targets/postgres-protocol/pg-target.js'
@@ -73,7 +74,7 @@ async function findingsOf(sent: Plan, lanes = 1, mode?: 'alone' | 'screened') {
       workloads: [{ ...invalidating, plan: () => fc.constant(sent) }],
       context: { supports: () => true, maxSteps: 10 },
       budget: { cases: 4 },
-      lanes: sides,
+      workers: createFixedWorkers(sides.length, async () => sides),
       pause: async () => undefined,
       settings: { ...two.settings, programs: new Map([[client.name, client]]) },
       oracles: [noOutage, mode === 'alone' ? unanswered : differential],

@@ -1,10 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { buildKnownCase, readRecordedDifference } from '../../../src/api/known/known-case.js'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
-import {
-  buildKnownCase,
-  readRecordedDifference,
-} from '../../../src/cli/commands/known/known-case.js'
 import type { Workload } from '../../../src/model/workload.js'
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
 import { type FindingSummary, groupFindings } from '../../../src/report/findings.js'

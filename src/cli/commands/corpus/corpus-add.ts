@@ -1,18 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { CORPUS, writeCase } from '../../../api/corpus/corpus-folder.js'
+import { anyCasesIn } from '../../../api/inputs/case-files.js'
+import { readConfirmedMismatch, resolveSingleFile } from '../../../api/inputs/one-case.js'
 import { printCase } from '../../../cases/case-file.js'
 import { addExpectations } from '../../../cases/expectations.js'
 import { isFolder, loadCase } from '../../../cases/import/load.js'
 import { resolveReportsFolder } from '../../../config/settings.js'
 import type { Case } from '../../../model/case.js'
+import { EXIT } from '../../../model/exit-codes.js'
 import type { Step } from '../../../model/plan.js'
-import { printLine, printStderrLine } from '../../../report/console/lines.js'
+import { printLine, printStderrLine } from '../../../terminal/lines.js'
 import { buildCaseSlug, slugify } from '../../../triage/identity/case-name.js'
-import { anyCasesIn } from '../../case-files.js'
-import { EXIT } from '../../exit.js'
-import { readConfirmedMismatch, resolveSingleFile } from '../../one-case.js'
 import type { GivenFlags } from '../flags.js'
-import { CORPUS, writeCase } from './corpus-folder.js'
 
 /**
  * `goldeneye corpus add`: saves a case under a descriptive name. Never adds a finding twice or

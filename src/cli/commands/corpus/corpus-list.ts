@@ -1,9 +1,14 @@
+import {
+  type CorpusEntry,
+  type CorpusKind,
+  corpusFiles,
+  readCorpus,
+} from '../../../api/corpus/corpus-folder.js'
 import { UsageError } from '../../../model/errors.js'
+import { EXIT } from '../../../model/exit-codes.js'
 import { statementsOf } from '../../../model/plan.js'
-import { printStderrLine } from '../../../report/console/lines.js'
-import { EXIT } from '../../exit.js'
+import { printStderrLine } from '../../../terminal/lines.js'
 import type { GivenFlags } from '../flags.js'
-import { type CorpusEntry, type CorpusKind, corpusFiles, readCorpus } from './corpus-folder.js'
 
 interface Listed {
   readonly file: string

@@ -3,7 +3,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 import { buildConfigJsonSchema } from '../../../config/config.js'
 import { findNearestConfigFile } from '../../../config/find-config.js'
 import { writeOrThrowUsageError } from '../../../model/write-errors.js'
-import { printLine } from '../../../report/console/lines.js'
+import { printLine } from '../../../terminal/lines.js'
 import { isPlainFolder, renderWorkflow } from './workflow.js'
 
 const CONFIG_FILE = 'goldeneye.config.json'

@@ -1,4 +1,18 @@
 import { existsSync } from 'node:fs'
+import { writeCase } from '../../../api/corpus/corpus-folder.js'
+import {
+  readConfirmedMismatch,
+  readFindingRecord,
+  resolveSingleFile,
+} from '../../../api/inputs/one-case.js'
+import {
+  buildKnownCase,
+  isUpgrade,
+  type KnownMetadata,
+  type ObservedDifference,
+  readRecordedDifference,
+} from '../../../api/known/known-case.js'
+import { getTodayIsoDate, resolveKnownFolder } from '../../../api/known/known-folder.js'
 import { printCase } from '../../../cases/case-file.js'
 import { getCaseDisplayName, loadCase } from '../../../cases/import/load.js'
 import { readConditions } from '../../../cases/known-conditions.js'
@@ -7,10 +21,12 @@ import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import { loadConfig } from '../../../config/config.js'
 import { resolveReportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
+import { EXIT } from '../../../model/exit-codes.js'
 import { OUTAGE_ORACLE } from '../../../model/verdict.js'
-import { printLine, printStderrLine } from '../../../report/console/lines.js'
 import { formatFindingTitle } from '../../../report/format.js'
+import { withBothSides } from '../../../runner/lifecycle/both-sides.js'
 import { getAgreementMessage } from '../../../targets/absent.js'
+import { printLine, printStderrLine } from '../../../terminal/lines.js'
 import { coversDifference } from '../../../triage/accepted/covers.js'
 import {
   KnownDifferences,
@@ -20,19 +36,7 @@ import { isExpired } from '../../../triage/accepted/known-events.js'
 import { type KnownCase, loadKnown } from '../../../triage/accepted/load.js'
 import { listCaseDifferences } from '../../../triage/differences.js'
 import { buildCaseSlug, slugify } from '../../../triage/identity/case-name.js'
-import { withBothSides } from '../../both-sides.js'
-import { EXIT } from '../../exit.js'
-import { readConfirmedMismatch, readFindingRecord, resolveSingleFile } from '../../one-case.js'
-import { writeCase } from '../corpus/corpus-folder.js'
 import type { GivenFlags } from '../flags.js'
-import {
-  buildKnownCase,
-  isUpgrade,
-  type KnownMetadata,
-  type ObservedDifference,
-  readRecordedDifference,
-} from './known-case.js'
-import { getTodayIsoDate, resolveKnownFolder } from './known-folder.js'
 
 /** Marks several differences as known with the same reason. Returns the highest exit code. */
 export async function addKnownDifferences(

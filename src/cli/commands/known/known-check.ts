@@ -1,16 +1,23 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import {
+  getTodayIsoDate,
+  loadKnownIfPresent,
+  resolveKnownFolder,
+} from '../../../api/known/known-folder.js'
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import type { Config } from '../../../config/config.js'
 import { parseCount } from '../../../config/duration.js'
 import { resolveReportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
 import { TargetLost, UsageError } from '../../../model/errors.js'
+import { EXIT } from '../../../model/exit-codes.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { RunEvent } from '../../../report/events.js'
 import { countKnownUse, type KnownUse } from '../../../report/known.js'
 import { pluralize } from '../../../report/numbers.js'
 import { readEvents } from '../../../report/read-events.js'
 import { escapeInvisible } from '../../../report/visible.js'
+import { type BothSides, withBothSides } from '../../../runner/lifecycle/both-sides.js'
 import { coversDifference } from '../../../triage/accepted/covers.js'
 import {
   type KnownDifferenceHealth,
@@ -22,11 +29,8 @@ import { explainWhyNotApplicable, isExpired } from '../../../triage/accepted/kno
 import type { KnownCase } from '../../../triage/accepted/load.js'
 import { listCaseDifferences } from '../../../triage/differences.js'
 import { findFirstMismatch, tryPlan } from '../../../trial/trial.js'
-import { type BothSides, withBothSides } from '../../both-sides.js'
-import { EXIT } from '../../exit.js'
 import { requireEvidence } from '../../output/verdict.js'
 import type { GivenFlags } from '../flags.js'
-import { getTodayIsoDate, loadKnownIfPresent, resolveKnownFolder } from './known-folder.js'
 
 const RUNS_READ_MAX = 500
 

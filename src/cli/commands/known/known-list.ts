@@ -1,13 +1,17 @@
+import {
+  getTodayIsoDate,
+  loadKnownIfPresent,
+  resolveKnownFolder,
+} from '../../../api/known/known-folder.js'
 import { printConditions } from '../../../cases/known-conditions.js'
 import { printMatch } from '../../../cases/known-match-line.js'
 import { loadConfig } from '../../../config/config.js'
-import { printLine } from '../../../report/console/lines.js'
+import { EXIT } from '../../../model/exit-codes.js'
 import { escapeInvisible } from '../../../report/visible.js'
+import { printLine } from '../../../terminal/lines.js'
 import { isExpired } from '../../../triage/accepted/known-events.js'
 import type { KnownCase } from '../../../triage/accepted/load.js'
-import { EXIT } from '../../exit.js'
 import type { GivenFlags } from '../flags.js'
-import { getTodayIsoDate, loadKnownIfPresent, resolveKnownFolder } from './known-folder.js'
 
 /** `goldeneye known list`: prints the known differences. Returns the exit code. */
 export async function runKnownListCommand(flags: GivenFlags): Promise<number> {

@@ -15,13 +15,13 @@ import { isTimeout } from '../../../model/outcome.js'
 import { statementsOf } from '../../../model/plan.js'
 import type { Target } from '../../../model/target.js'
 import { roundToTenths } from '../../../report/numbers.js'
+import { runInWorkerPool } from '../../../runner/loop/worker-pool.js'
 import {
   measurePlanDurationMs,
   type ObserveSettings,
   observePlan,
   queryFunctionNames,
 } from '../../../runner/observe.js'
-import { runInWorkerPool } from '../../../runner/worker-pool.js'
 import { type OpenedSides, openSides } from '../../../sides/sides.js'
 import { readBundledDuckDBVersion } from '../../../targets/duckdb/installed.js'
 import { probeProgress } from '../../output/probe-progress.js'

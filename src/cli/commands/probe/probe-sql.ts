@@ -9,6 +9,7 @@ import {
   QUERY_TYPES,
 } from '../../../../workloads/queries/functions/types.js'
 import { nextScope, readPackageVersion } from '../../../config/surroundings.js'
+import { EXIT } from '../../../model/exit-codes.js'
 import { diffContracts, formatProbeChanges } from '../../../probe/changes.js'
 import {
   buildContractDocument,
@@ -21,9 +22,8 @@ import {
 } from '../../../probe/contract/contract-file.js'
 import { probeContract } from '../../../probe/contract/probe-contract.js'
 import { probePage, probeText } from '../../../probe/document.js'
-import { printStderrLine } from '../../../report/console/lines.js'
 import { escapeInvisible } from '../../../report/visible.js'
-import { EXIT } from '../../exit.js'
+import { printStderrLine } from '../../../terminal/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
 import type { GivenFlags } from '../flags.js'
 import { runProbeCommand } from './probe.js'

@@ -1,19 +1,3 @@
-import { clock } from '../../../config/surroundings.js'
-import { stripUrlPassword } from '../../../config/target-spec.js'
-import { quoteShellWord } from '../../../model/shell-word.js'
-import { describeWriteError, writeOrThrowUsageError } from '../../../model/write-errors.js'
-import { printLine, printStderrLine } from '../../../report/console/lines.js'
-import { pluralize } from '../../../report/numbers.js'
-import { formatAddress } from '../../../targets/postgres-protocol/settings/connection-settings.js'
-import { SessionProxy } from '../../../traffic/proxy/session-proxy.js'
-import { recordSession } from '../../../traffic/proxy/session-recorder.js'
-import { TraceFile } from '../../../traffic/proxy/trace-file.js'
-import { TraceLog } from '../../../traffic/proxy/trace-log.js'
-import { EXIT } from '../../exit.js'
-import { Interrupt } from '../../interrupt.js'
-import { findUnusedPath, refuseToOverwrite } from '../../new-files.js'
-import { requireEvidence } from '../../output/verdict.js'
-import type { GivenFlags } from '../flags.js'
 import {
   buildListenError,
   isLoopback,
@@ -21,7 +5,23 @@ import {
   parseListenAddress,
   requireReachableServer,
   resolveUpstreamEndpoints,
-} from './proxy-options.js'
+} from '../../../api/shadow/proxy-options.js'
+import { clock } from '../../../config/surroundings.js'
+import { stripUrlPassword } from '../../../config/target-spec.js'
+import { findUnusedPath, refuseToOverwrite } from '../../../files/new-files.js'
+import { EXIT } from '../../../model/exit-codes.js'
+import { quoteShellWord } from '../../../model/shell-word.js'
+import { describeWriteError, writeOrThrowUsageError } from '../../../model/write-errors.js'
+import { pluralize } from '../../../report/numbers.js'
+import { Interrupt } from '../../../runner/lifecycle/interrupt.js'
+import { formatAddress } from '../../../targets/postgres-protocol/settings/connection-settings.js'
+import { printLine, printStderrLine } from '../../../terminal/lines.js'
+import { SessionProxy } from '../../../traffic/proxy/session-proxy.js'
+import { recordSession } from '../../../traffic/proxy/session-recorder.js'
+import { TraceFile } from '../../../traffic/proxy/trace-file.js'
+import { TraceLog } from '../../../traffic/proxy/trace-log.js'
+import { requireEvidence } from '../../output/verdict.js'
+import type { GivenFlags } from '../flags.js'
 
 /**
  * `goldeneye record`: runs a proxy that writes application traffic to a trace file until Ctrl-C.

@@ -1,4 +1,5 @@
 import { listTargetFlags, toCommandLineArgs } from '../../../config/settings.js'
+import { findUnusedPath } from '../../../files/new-files.js'
 import type { Case } from '../../../model/case.js'
 import { type Plan, statementsOf } from '../../../model/plan.js'
 import { quoteShellWord } from '../../../model/shell-word.js'
@@ -8,7 +9,6 @@ import { splitStatements } from '../../../sql/split.js'
 import { isAgreement } from '../../../targets/absent.js'
 import type { Finding } from '../../../triage/investigate/finding.js'
 import type { ShrinkProgress } from '../../../triage/investigate/shrink.js'
-import { findUnusedPath } from '../../new-files.js'
 import type { GivenFlags } from '../flags.js'
 
 const MATTERED_SHOWN_MAX = 6

@@ -1,7 +1,6 @@
 import { join, relative } from 'node:path'
 import { resolveReportsFolder } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
-import { printLine, printStderrLine } from '../../../report/console/lines.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import { type PastRun, toPastRun } from '../../../report/history/past-run.js'
 import { formatHistorySummary, renderHistoryPage } from '../../../report/html/history-page.js'
@@ -9,6 +8,7 @@ import { readEvents } from '../../../report/read-events.js'
 import { formatDisplayPath, writeFileAtomically } from '../../../report/render.js'
 import { findRunFolders } from '../../../report/runs.js'
 import { summarizeRun } from '../../../report/summary.js'
+import { printLine, printStderrLine } from '../../../terminal/lines.js'
 import type { GivenFlags } from '../flags.js'
 
 /** `goldeneye report history`: writes one page that summarizes all runs in a folder. */

@@ -1,8 +1,8 @@
 import { existsSync, realpathSync } from 'node:fs'
-import { printLine } from '../../../report/console/lines.js'
 import { formatEvidence, formatUntriaged } from '../../../report/format.js'
 import { formatDisplayPath, renderRun } from '../../../report/render.js'
 import { escapeInvisible } from '../../../report/visible.js'
+import { printLine } from '../../../terminal/lines.js'
 
 /** `goldeneye report <run>`: regenerates a run's reports from its event log. */
 export async function runReportCommand(folder: string): Promise<number> {

@@ -1,4 +1,4 @@
-import { STOPPING } from './task.js'
+import { STOPPING } from '../../../api/shadow/task.js'
 
 /** Entry point of the comparing process, which is separate from the process that forwards traffic. */
 process.title = 'goldeneye'
@@ -17,8 +17,8 @@ process.once('message', async (task) => {
   const { reportCommandError: explain } = await import('../../exit.js')
   const { endProcess } = await import('../../end-process.js')
   try {
-    const { compareShadowTraffic: compare } = await import('./compare.js')
-    process.exitCode = await compare(task as Parameters<typeof compare>[0], signals)
+    const { compareShadowTraffic: compare } = await import('../../../api/shadow/compare.js')
+    process.exitCode = (await compare(task as Parameters<typeof compare>[0], signals)).exitCode
   } catch (error) {
     process.exitCode = explain(error, (text) => process.stderr.write(text), 'goldeneye shadow')
   }

@@ -3,24 +3,6 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { parseDuration } from '../../../config/duration.js'
-import { clock } from '../../../config/surroundings.js'
-import { UsageError } from '../../../model/errors.js'
-import { describeWriteError } from '../../../model/write-errors.js'
-import { printStderrLine } from '../../../report/console/lines.js'
-import { formatAddress } from '../../../targets/postgres-protocol/settings/connection-settings.js'
-import {
-  createManagedFolder,
-  type ManagedFolder,
-} from '../../../targets/processes/managed-folder.js'
-import { resolveCompiledProgram } from '../../../targets/processes/package-folder.js'
-import { type ProxyOptions, SessionProxy } from '../../../traffic/proxy/session-proxy.js'
-import { FollowedSession } from '../../../traffic/stream/followed-session.js'
-import { SERVER_KEY } from '../../../traffic/stream/format.js'
-import { TrafficWriter } from '../../../traffic/stream/writer.js'
-import { EXIT } from '../../exit.js'
-import { Interrupt } from '../../interrupt.js'
-import type { GivenFlags } from '../flags.js'
 import {
   buildListenError,
   isLoopback,
@@ -28,9 +10,27 @@ import {
   parseListenAddress,
   requireReachableServer,
   resolveUpstreamEndpoints,
-} from '../record/proxy-options.js'
+} from '../../../api/shadow/proxy-options.js'
+import { BEGUN, parseSampleShare, type ShadowTask, STOPPING } from '../../../api/shadow/task.js'
+import { parseDuration } from '../../../config/duration.js'
+import { clock } from '../../../config/surroundings.js'
+import { UsageError } from '../../../model/errors.js'
+import { EXIT } from '../../../model/exit-codes.js'
+import { describeWriteError } from '../../../model/write-errors.js'
+import { Interrupt } from '../../../runner/lifecycle/interrupt.js'
+import { formatAddress } from '../../../targets/postgres-protocol/settings/connection-settings.js'
+import {
+  createManagedFolder,
+  type ManagedFolder,
+} from '../../../targets/processes/managed-folder.js'
+import { resolveCompiledProgram } from '../../../targets/processes/package-folder.js'
+import { printStderrLine } from '../../../terminal/lines.js'
+import { type ProxyOptions, SessionProxy } from '../../../traffic/proxy/session-proxy.js'
+import { FollowedSession } from '../../../traffic/stream/followed-session.js'
+import { SERVER_KEY } from '../../../traffic/stream/format.js'
+import { TrafficWriter } from '../../../traffic/stream/writer.js'
+import type { GivenFlags } from '../flags.js'
 import { setGroupPriority } from './priority.js'
-import { BEGUN, parseSampleShare, type ShadowTask, STOPPING } from './task.js'
 
 const DISK_DEFAULT = '1GB'
 const UNITS: Readonly<Record<string, number>> = { KB: 1 << 10, MB: 1 << 20, GB: 1 << 30 }

@@ -1,7 +1,7 @@
 import { toDuckDBTargetName } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
-import { printStderrLine } from '../../../report/console/lines.js'
 import { getBundledDuckDBVersion } from '../../../sides/own-version.js'
+import { printStderrLine } from '../../../terminal/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { withVersionFlagNames } from './own-flags.js'
 
@@ -23,9 +23,12 @@ export async function runUpgradeCommand(
     subject: toDuckDBTargetName(to),
   }
   if (files.length === 0) {
-    const { runCampaignCommand: run } = await import('../run/run.js')
+    const { searchForBugs } = await import('../../../api/run/run.js')
     const search = { ...(duration && { duration }), ...(seed && { seed }) }
-    return runOnVersions(sides, () => run({ ...flags, ...sides, ...search }))
+    return runOnVersions(
+      sides,
+      async () => (await searchForBugs({ ...flags, ...sides, ...search })).exitCode,
+    )
   }
   const unused = duration !== undefined ? '--duration' : seed !== undefined ? '--seed' : undefined
   if (unused)

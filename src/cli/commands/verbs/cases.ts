@@ -41,7 +41,7 @@ export const RUN: Subcommands = {
       '--oracle <name>': { says: 'use only this oracle; may be repeated', many: true },
       '--guidance <file>':
         'favor what an earlier run did not cover, using its guidance.json; pass none to start learning from scratch',
-      '--workers <n>': 'run this many cases concurrently (default: 1)',
+      '--workers <n>': 'run this many cases concurrently (default: automatic, 1 to 4)',
       '--writers <n>': 'use this many concurrent writers (ducklake-writers)',
       '--commits <n>':
         'make this many commits in total (ducklake-writers, write-bursts, transactions)',
@@ -78,8 +78,9 @@ export const RUN: Subcommands = {
       const asked = { ...options, workload: [...workloads, ...(options.workload ?? [])] }
       if (options.lastFailed)
         return (await import('../replay/last-failed.js')).replayLastFailed(asked)
-      if (options.dryRun) return (await import('../run/dry-run.js')).printDryRun(asked)
-      return (await import('../run/run.js')).runCampaignCommand(asked)
+      if (options.dryRun) return (await import('../dry-run.js')).printDryRun(asked)
+      const { searchForBugs } = await import('../../../api/run/run.js')
+      return (await searchForBugs(asked)).exitCode
     },
   },
 }

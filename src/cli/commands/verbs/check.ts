@@ -36,6 +36,9 @@ export const CHECK: Subcommands = {
       '--seed <number>': 'generate the cases from this seed (default: 1)',
       ...OUTPUT,
     },
-    run: async (options) => (await import('../check/check.js')).runCheckCommand(options),
+    run: async (options) =>
+      (await import('../../../api/check/check.js'))
+        .checkExpectations(options)
+        .then(({ exitCode }) => exitCode),
   },
 }

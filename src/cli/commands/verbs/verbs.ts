@@ -58,7 +58,7 @@ const OTHERS: Subcommands = {
       ...CONFIG,
     },
     run: async (folders, options) =>
-      (await import('../report/report-merge.js')).reportMerge(folders, options),
+      (await import('../../../api/merge-shards.js')).mergeShards(folders, options).exitCode,
   },
   list: {
     says: 'list the available workloads, oracles, mutants, profiles, types, features or invariants',
@@ -97,7 +97,7 @@ const OTHERS: Subcommands = {
       ...EXTENSIONS,
       ...CONFIG,
     },
-    run: async (options) => (await import('../clean.js')).runCleanCommand(options),
+    run: async (options) => (await import('../../../api/clean.js')).runCleanCommand(options),
   },
 }
 

@@ -1,7 +1,7 @@
 import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
+import { findInputs } from '../../../../src/api/inputs/case-files.js'
 import { loadCase } from '../../../../src/cases/import/load.js'
-import { findInputs } from '../../../../src/cli/case-files.js'
 import { type Files, listSql, writeFolder, zip } from './inputs.js'
 
 const [A, B, C, DOWN] = ['SELECT 1;', 'SELECT 2', 'SELECT 3;', 'DROP TABLE t;']

@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import type { WindowOptions } from '../../../../src/cli/commands/replay/large-file.js'
 import { runReplayCommand } from '../../../../src/cli/commands/replay/replay.js'
 import { startLab } from '../../../../src/lab/lab.js'
+import type { WindowOptions } from '../../../../src/runner/replay/large-file.js'
 import { OTHER_LIBRARY } from '../../../other-library.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-windows-'))

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { groupChangedSteps } from '../../../../src/cli/commands/upgrade/changes.js'
-import { listSilentChangesBetween } from '../../../../src/cli/commands/upgrade/silent-changes.js'
 import type { Evidence } from '../../../../src/model/history.js'
 import type { Outcome } from '../../../../src/model/outcome.js'
 import type { Mismatch } from '../../../../src/model/verdict.js'
+import { groupChangedSteps } from '../../../../src/runner/changes/changed-lines.js'
+import { listSilentChangesBetween } from '../../../../src/runner/changes/silent-changes.js'
 import { describeVersionChange } from '../../../../src/triage/identity/change-text.js'
 
 const row: Outcome = { kind: 'rows', columns: [], rows: [['1']] }

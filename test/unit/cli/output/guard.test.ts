@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
-import { escapeForTerminal } from '../../../../src/cli/output/guard.js'
 import { renderLiveBlock } from '../../../../src/report/console/block.js'
 import { formatFinalSummary } from '../../../../src/report/console/final.js'
 import { formatEventLine } from '../../../../src/report/console/logfmt.js'
@@ -8,6 +7,7 @@ import { LiveState } from '../../../../src/report/console/state.js'
 import type { EventBody } from '../../../../src/report/events.js'
 import { formatUntriaged } from '../../../../src/report/format.js'
 import { summarizeRun } from '../../../../src/report/summary.js'
+import { escapeForTerminal } from '../../../../src/terminal/guard.js'
 import { numbered, syntheticRun } from '../../report/synthetic-run.js'
 
 afterEach(() => void vi.unstubAllEnvs())

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { watchLongCases } from '../../../../src/cli/output/long-cases.js'
 import type { ExecutionState } from '../../../../src/execute/execute.js'
+import { watchLongCases } from '../../../../src/runner/long-cases.js'
 
 function told() {
   const texts: string[] = []

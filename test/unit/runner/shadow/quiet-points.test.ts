@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { openOwnLink } from '../../../../src/cli/commands/shadow/servers.js'
-import { listClaims } from '../../../../src/cli/commands/shadow/summary.js'
+import { openOwnLink } from '../../../../src/api/shadow/servers.js'
 import { findMissingEvidence } from '../../../../src/report/claims.js'
 import { Doubts } from '../../../../src/traffic/shadow/doubts.js'
 import { Footprints } from '../../../../src/traffic/shadow/footprints.js'
 import { GeneratedValues } from '../../../../src/traffic/shadow/generated-values.js'
 import { QuietPoints } from '../../../../src/traffic/shadow/quiet-points.js'
+import { listClaims } from '../../../../src/traffic/shadow/summary.js'
 import type { Ask } from '../../../../src/traffic/shadow/user-tables.js'
 import { startServer } from '../../targets/lab-server.js'
 

@@ -3,9 +3,9 @@ import { Interrupted } from '../../../../model/errors.js'
 import type { Plan } from '../../../../model/plan.js'
 import type { Profile } from '../../../../model/profile.js'
 import type { Mismatch, Oracle } from '../../../../model/verdict.js'
+import type { NamedCase } from '../../../../runner/replay/replay-case.js'
 import { isAbsent } from '../../../../targets/absent.js'
 import type { Dialogue } from '../../../dialogue.js'
-import type { NamedCase } from '../replay-case.js'
 import { Barrier, type SideName } from './barrier.js'
 import {
   formatKeptState,

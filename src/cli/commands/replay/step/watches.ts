@@ -3,10 +3,14 @@ import type { SideSpecs } from '../../../../config/settings.js'
 import type { ExecutionObserver } from '../../../../execute/execute.js'
 import { UsageError } from '../../../../model/errors.js'
 import type { Kept } from '../../../../model/target.js'
+import type { NamedCase } from '../../../../runner/replay/replay-case.js'
+import { type CaseInspection, watchProgress } from '../../../../runner/replay/replay-files.js'
+import type { ReplayRun } from '../../../../runner/replay/replay-run.js'
+import { findMissingSecret } from '../../../../runner/required-capabilities.js'
+import { printLine } from '../../../../terminal/lines.js'
 import { Dialogue } from '../../../dialogue.js'
-import type { NamedCase } from '../replay-case.js'
-import type { ReplayRun } from '../replay-run.js'
 import type { SideName } from './barrier.js'
+import { formatKeptState } from './step-text.js'
 import { Stepper } from './stepper.js'
 
 export interface InspectionFlags {
@@ -14,21 +18,15 @@ export interface InspectionFlags {
   readonly keep: boolean
 }
 
-/** The execution hooks for one case, and the state that they kept. The caller must close it. */
-export interface InspectionObservers {
-  readonly watches: Readonly<Record<SideName, ExecutionObserver>>
-  readonly kept: ReadonlyMap<SideName, Kept>
-  close(): void
-}
-
-export function createInspectionObservers(
+/** Creates the hooks for `--step` and `--keep`. The caller must close them. */
+export function inspectCase(
   one: NamedCase,
   run: ReplayRun,
-  { step, keep }: InspectionFlags,
-): InspectionObservers {
+  { step, keep, specs }: InspectionFlags & Pick<InspectionContext, 'specs'>,
+): CaseInspection {
   const kept = new Map<SideName, Kept>()
   const dialogue = step
-    ? new Dialogue(process.stdin, process.stderr, run.interrupt.signal)
+    ? new Dialogue(process.stdin, process.stderr, run.investigation.signal)
     : undefined
   const stepper = dialogue && createStepper(one, run, dialogue)
   const watch = (side: SideName): ExecutionObserver => ({
@@ -36,14 +34,18 @@ export function createInspectionObservers(
     ended: stepper?.watch(side).ended,
     keep: keep ? createKeepHook(side, run, kept) : undefined,
   })
-  const within = createProgressReporter(one, run)
   const subject = watch('subject')
   return {
     watches: {
       reference: watch('reference'),
-      subject: stepper ? subject : { ...subject, before: within },
+      subject: stepper ? subject : { ...subject, ...watchProgress(one, run) },
     },
-    kept,
+    afterCase: async () => {
+      if (kept.size === 0) return
+      printKeptState(one, kept)
+      dialogue?.close()
+      if (hasOwnLab(specs)) await waitForEnter(run.investigation.signal)
+    },
     close: () => dialogue?.close(),
   }
 }
@@ -72,15 +74,17 @@ function createKeepHook(
   }
 }
 
-/** Shows the subject's progress, because it is usually the slower side. */
-function createProgressReporter(
-  { name, loaded }: NamedCase,
-  { record }: ReplayRun,
-): ExecutionObserver['before'] {
-  const { length } = loaded.case.plan.steps
-  return ({ records }) => {
-    if (records.length < length) record.within(`${name}: step ${records.length + 1} of ${length}`)
-  }
+function printKeptState({ loaded }: NamedCase, kept: ReadonlyMap<SideName, Kept>): void {
+  for (const [side, what] of kept) printLine(formatKeptState(side, what).join('\n'))
+  // The statements contain only placeholders, but the tables that they created may contain the secrets.
+  if (findMissingSecret(loaded.case.plan, () => false))
+    printLine('  ! this case uses secrets, and the kept state may contain them')
+}
+
+async function waitForEnter(signal: AbortSignal): Promise<void> {
+  const dialogue = new Dialogue(process.stdin, process.stderr, signal)
+  await dialogue.ask('the lab stops when this command exits; press Enter to exit ')
+  dialogue.close()
 }
 
 export interface InspectionContext {
@@ -90,7 +94,7 @@ export interface InspectionContext {
 }
 
 /** Whether this command starts its own lab, which stops when the command exits. */
-export function hasOwnLab({ reference, subject }: InspectionContext['specs']): boolean {
+function hasOwnLab({ reference, subject }: InspectionContext['specs']): boolean {
   return reference.kind === 'lab' || subject.kind === 'lab'
 }
 

@@ -1,17 +1,13 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import {
-  type CorpusCaseResult,
-  checkCases,
-  formatCheckTotals,
-} from '../../../../../src/cli/commands/corpus/corpus-check.js'
-import { corpusFiles, readCorpus } from '../../../../../src/cli/commands/corpus/corpus-folder.js'
-import { Interrupt } from '../../../../../src/cli/interrupt.js'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { loadCorpusFiles } from '../../../../../src/api/corpus/corpus-check.js'
+import { formatCheckTotals } from '../../../../../src/cli/commands/corpus/corpus-check.js'
 import { nextScope } from '../../../../../src/config/surroundings.js'
 import type { EventBody } from '../../../../../src/report/events.js'
 import { ORACLES } from '../../../../../src/runner/registry.js'
+import { type CorpusCaseResult, checkCases } from '../../../../../src/runner/replay/check-cases.js'
 import { openDuckDBTarget } from '../../../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../../../src/triage/accepted/known-differences.js'
@@ -59,19 +55,15 @@ function writeCases(cases: Readonly<Record<string, string>> = CASES): string {
 
 async function check(folder: string, workers: number, timeoutMs = 30_000) {
   const events: EventBody[] = []
-  const interrupt = new Interrupt()
-  onTestFinished(() => interrupt.close())
-  const entries = await readCorpus(corpusFiles([folder]))
+  const entries = await loadCorpusFiles([folder])
   const checked: CorpusCaseResult[] = []
   await checkCases(entries, {
     workers,
-    tell: (one) => void checked.push(one),
-    interrupt,
+    onResult: (one) => void checked.push(one),
     known: new KnownDifferences([]),
     record: {
       emit: (event) => void events.push(event),
       within: () => undefined,
-      finish: () => 0,
       folder: directory,
     },
     opened: {
@@ -88,7 +80,7 @@ async function check(folder: string, workers: number, timeoutMs = 30_000) {
       confirm: 1,
       reduceBudgetMs: 0,
       nowMs: () => 0,
-      signal: interrupt.signal,
+      signal: new AbortController().signal,
       perturbed: async () => [],
     },
   })

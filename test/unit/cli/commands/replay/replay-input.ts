@@ -1,7 +1,7 @@
 import type { GivenFlags } from '../../../../../src/cli/commands/flags.js'
-import type { WindowOptions } from '../../../../../src/cli/commands/replay/large-file.js'
 import { runReplayCommand } from '../../../../../src/cli/commands/replay/replay.js'
 import { readRun } from '../../../../../src/report/render.js'
+import type { WindowOptions } from '../../../../../src/runner/replay/large-file.js'
 import { writeFolder } from '../../../cases/import/inputs.js'
 
 /** Replays a file or folder, by default against DuckDB, and returns the summary with the report's folder. */

@@ -1,0 +1,132 @@
+import { join } from 'node:path'
+import { parseCount } from '../../config/duration.js'
+import {
+  getLoginTarget,
+  resolveSearch,
+  resolveSetting,
+  resolveSides,
+} from '../../config/settings.js'
+import { DEFAULT_RUNS } from '../../expectations/record-case.js'
+import type { Manifest } from '../../expectations/suite/manifest.js'
+import {
+  assertSuiteFolder,
+  findManifest,
+  PROFILE_COPY,
+} from '../../expectations/suite/suite-folder.js'
+import { UsageError } from '../../model/errors.js'
+import { listAllOracles, listAllWorkloads, selectByName } from '../../runner/registry.js'
+import { addLakeClients, allNeedLakeClient } from '../../sides/lake-run.js'
+import { getBundledDuckDBVersion } from '../../sides/own-version.js'
+import type { SearchOptions } from '../options.js'
+import { resolveOutput } from '../output.js'
+
+export interface CheckFlags extends SearchOptions {
+  readonly runs?: string
+  readonly strict?: boolean
+  readonly expected: string
+  readonly update?: boolean
+  readonly regenerate?: boolean
+  readonly corpus?: readonly string[]
+}
+
+export type CheckRequest = ReturnType<typeof resolveCheckRequest>
+
+const RUNS_MAX = 100
+const CASES_MAX = 1_000
+
+/** Validates the flags and combines them with the recorded settings. Opens no target. Throws UsageError. */
+export function resolveCheckRequest(given: CheckFlags) {
+  const manifest = readPreviousManifest(given)
+  const kept = given.regenerate ? undefined : manifest
+  rejectUnusedFlags(given, kept !== undefined)
+  const workloads = kept
+    ? listAllWorkloads().filter(({ name }) => kept.workloads.includes(name))
+    : selectByName(listAllWorkloads(), given.workload ?? [], 'workload')
+  const needsClient = workloads.length > 0 && allNeedLakeClient(workloads)
+  const flags = applyRecordedTargets(needsClient ? addLakeClients(given) : given, kept)
+  const { config, baseline: _, ...specs } = resolveSides(flags)
+  if (specs.reference.kind === 'none')
+    throw new UsageError(
+      'check needs a reference to know the correct results',
+      'remove --reference none',
+    )
+  // The default subject is the built-in lab, which would pass in place of the user's server.
+  if (resolveSetting(given.subject, 'subject', config.subject) === undefined)
+    throw new UsageError(
+      'check needs a subject',
+      'name your server with --subject URL, or try it with --subject lab',
+    )
+  const seed = kept?.seed ?? flags.seed ?? '1'
+  const timeout = flags.timeout ?? (kept && `${kept.timeoutMs}ms`)
+  return {
+    output: resolveOutput(flags, config),
+    ...{ flags, config, specs, manifest, kept, workloads },
+    oracles:
+      kept && !flags.update
+        ? selectByName(listAllOracles(), kept.oracles, 'oracle')
+        : listAllOracles(),
+    search: resolveSearch({ ...flags, seed, timeout }, config),
+    runs: parseCount(flags.runs ?? `${DEFAULT_RUNS}`, '--runs', { min: 1, max: RUNS_MAX }),
+    count:
+      flags.cases === undefined
+        ? undefined
+        : parseCount(flags.cases, '--cases', { min: 1, max: CASES_MAX }),
+  }
+}
+
+function readPreviousManifest({ expected, update, regenerate }: CheckFlags): Manifest | undefined {
+  if (expected.trim() === '')
+    throw new UsageError('--expected is empty', 'name the folder of the suite')
+  if (update) assertSuiteFolder(expected)
+  try {
+    const manifest = findManifest(expected)
+    if (manifest || update) return manifest
+  } catch (error) {
+    if (update && regenerate && error instanceof UsageError) return undefined
+    throw error
+  }
+  throw new UsageError(
+    `there is no recorded suite in ${expected}`,
+    'record one by running this command with --update, and commit the folder',
+  )
+}
+
+function rejectUnusedFlags(flags: CheckFlags, keepsCases: boolean): void {
+  const generating = (['workload', 'cases', 'seed'] as const).find(
+    (name) => flags[name] !== undefined,
+  )
+  if (generating && keepsCases)
+    throw new UsageError(
+      `--${generating} has no effect, because ${flags.expected} already stores its cases`,
+      'remove the flag, or replace the cases with --update --regenerate',
+    )
+  const recording = (['runs', 'corpus', 'regenerate'] as const).find(
+    (name) => flags[name] !== undefined,
+  )
+  if (recording && !flags.update)
+    throw new UsageError(
+      `--${recording} only applies when recording`,
+      'add --update, or remove the flag',
+    )
+}
+
+/** Uses the recorded profile and reference version unless the user names others. An update follows the server's version. */
+function applyRecordedTargets(flags: CheckFlags, manifest: Manifest | undefined): CheckFlags {
+  if (!manifest) return flags
+  const { subject, isReferenceOpen } = resolveSides(flags)
+  const endpoint = getLoginTarget(subject)
+  const { profile, reference } = manifest
+  const needsProfile =
+    endpoint.kind === 'pg' && resolveSetting(endpoint.profile, 'profile') === undefined
+  const isPinned = isReferenceOpen && !flags.update && reference.kind === 'duckdb'
+  return {
+    ...flags,
+    ...(needsProfile && {
+      profile: profile === PROFILE_COPY ? join(flags.expected, profile) : profile,
+    }),
+    ...(isPinned && {
+      reference:
+        reference.version === getBundledDuckDBVersion() ? 'duckdb' : `duckdb@${reference.version}`,
+    }),
+  }
+}

@@ -1,0 +1,80 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { clock } from '../../config/surroundings.js'
+import type { CheckContext } from '../../expectations/run-checks.js'
+import { TargetLost } from '../../model/errors.js'
+import { shortHash } from '../../model/short-hash.js'
+import type { EventBody } from '../../report/events.js'
+import { executeRun, type OpenRun } from '../../runner/lifecycle/run.js'
+import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
+import type { RunEnd } from '../../runner/loop/pipeline.js'
+import { ALL_DONE } from '../../runner/loop/run-loop.js'
+import { buildTrialSettings, mayCancel } from '../../runner/registry.js'
+import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
+import { ReconnectingTarget } from '../../trial/reconnecting-target.js'
+import { type CheckFlags, type CheckRequest, resolveCheckRequest } from './check-request.js'
+import { prepareUpdate } from './update-suite.js'
+import { prepareVerification } from './verify-suite.js'
+
+/** The work of the command once both sides are open. */
+export type CheckJob = (
+  context: CheckContext,
+  output: { readonly emit: (event: EventBody) => void; readonly secrets: readonly string[] },
+) => Promise<void>
+
+/** Records or verifies a suite. Throws UsageError and TargetLost. */
+export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> {
+  const request = resolveCheckRequest(given)
+  const { flags, output, specs, search, kept } = request
+  const job = await (kept && !flags.update
+    ? prepareVerification(request, kept)
+    : prepareUpdate(request))
+  const description = {
+    ...{ verb: 'check', seed: search.seed, budget: {} },
+    workloads: request.workloads.map(({ name }) => name),
+    oracles: request.oracles.map(({ name }) => name),
+    settings: {
+      reference: specs.reference,
+      subject: specs.subject,
+      shard: search.shard,
+      timeoutMs: search.timeoutMs,
+      suite: shortHash(JSON.stringify(kept ?? {}), 12),
+    },
+  }
+  const probed = { ...specs, skipsCancelProbe: !mayCancel(flags.workload) }
+  return executeRun(
+    { kind: 'search', specs: probed, output, description, signal: flags.signal },
+    (run) => runJob(job, request, run),
+  )
+}
+
+async function runJob(
+  job: CheckJob,
+  { flags, specs, search, oracles }: CheckRequest,
+  { opened, record, signal }: OpenRun,
+): Promise<RunEnd> {
+  const { sides, restart, perturbed, secrets } = opened
+  const patience = { nowMs: clock.nowMs, pause, signal }
+  const awayMsMax = specs.waitMs ?? sides.profile.awayMsMax
+  const subject = new ReconnectingTarget(sides.subject, { ...patience, restart, awayMsMax })
+  const context: CheckContext = {
+    ...{
+      oracles,
+      signal,
+      perturbed,
+      nowMs: clock.nowMs,
+      grammar: duckdbGrammar,
+      tell: record.within,
+    },
+    sides: { ...sides, subject, reference: new ReconnectingTarget(sides.reference, patience) },
+    settings: { ...buildTrialSettings(search.timeoutMs, signal), opensInOrder: true },
+    reduceBudgetMs: search.reduceBudgetMs,
+  }
+  try {
+    await job(context, { emit: record.emit, secrets })
+  } catch (error) {
+    if (error instanceof TargetLost && !signal.aborted && subject.gone && !flags.update)
+      record.emit({ type: 'subject-died', reason: error.reason })
+    throw error
+  }
+  return signal.aborted ? { kind: 'interrupted' } : ALL_DONE
+}

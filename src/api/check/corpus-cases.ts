@@ -1,0 +1,35 @@
+import { existsSync } from 'node:fs'
+import { relative, sep } from 'node:path'
+import { type LoadedCase, loadCase } from '../../cases/import/load.js'
+import { toFileName } from '../../expectations/suite/generate-cases.js'
+import type { SuiteCase } from '../../expectations/suite/suite-folder.js'
+import { CORPUS, corpusFiles } from '../corpus/corpus-folder.js'
+import { anyCasesIn } from '../inputs/case-files.js'
+import { requireSecrets } from '../inputs/one-case.js'
+
+/** The folder in the suite that holds the copies of the user's cases. */
+export const CORPUS_PREFIX = 'corpus/'
+
+export interface CorpusCase extends SuiteCase {
+  readonly loaded: LoadedCase
+}
+
+/** The path as the suite stores it: relative, and the same on every platform. */
+export function toPortablePath(path: string): string {
+  return relative('', path).split(sep).join('/') || '.'
+}
+
+/** Throws UsageError if a named path has no case. The default folder may be absent or empty. */
+export function listCorpusFiles(paths: readonly string[] | undefined): string[] {
+  if (paths) return corpusFiles(paths).map(toPortablePath)
+  return existsSync(CORPUS) ? anyCasesIn(CORPUS).map(toPortablePath) : []
+}
+
+/** Throws UsageError for a file that cannot be read. */
+export async function loadCorpusCase(file: string): Promise<CorpusCase> {
+  const loaded = await loadCase(file, { environment: process.env })
+  const { plan } = loaded.case
+  requireSecrets(file, plan.steps, loaded.lines)
+  const name = CORPUS_PREFIX + toFileName(file)
+  return { name, id: { workload: file, seed: '0', index: 0 }, plan, loaded }
+}

@@ -1,0 +1,56 @@
+import { availableParallelism } from 'node:os'
+import { parseCount } from '../../config/duration.js'
+import { resolveSetting } from '../../config/settings.js'
+import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
+import {
+  type CorpusCaseResult,
+  type CorpusFile,
+  checkCases,
+} from '../../runner/replay/check-cases.js'
+import { describeBrokenFile } from '../inputs/case-files.js'
+import type { RunOptions } from '../options.js'
+import { executeReplayRun, resolveReplaySettings } from '../replay/replay-run.js'
+import { corpusFiles, readCorpus } from './corpus-folder.js'
+
+/** With more workers, contention between cases outweighs the time saved. */
+const WORKERS_DEFAULT_MAX = 4
+const WORKERS_MAX = 64
+
+export interface CorpusCheckOutcome extends RunOutcome {
+  /** The results of the cases that the run reached. */
+  readonly results: readonly CorpusCaseResult[]
+  readonly caseCount: number
+}
+
+/** Replays every case. The exit code is 1 if any case differs, 3 if any cannot run, and otherwise 0. */
+export async function checkCorpus(
+  names: readonly string[],
+  options: RunOptions,
+): Promise<CorpusCheckOutcome> {
+  const settings = resolveReplaySettings({ ...options, name: options.name ?? 'corpus-check' })
+  const workers = resolveWorkerCount(options)
+  const files = await loadCorpusFiles(names)
+  const plan = {
+    verb: 'corpus check',
+    needsCapabilities: true,
+    cases: files.map(({ file }) => file),
+  }
+  const results: CorpusCaseResult[] = []
+  const outcome = await executeReplayRun(settings, plan, (run) =>
+    checkCases(files, { ...run, workers, onResult: (result) => results.push(result) }),
+  )
+  return { ...outcome, results, caseCount: files.length }
+}
+
+export async function loadCorpusFiles(names: readonly string[]): Promise<readonly CorpusFile[]> {
+  const entries = await readCorpus(corpusFiles(names))
+  return entries.map(({ file, loaded, broken }) =>
+    loaded ? { file, loaded } : { file, ...describeBrokenFile(file, broken) },
+  )
+}
+
+function resolveWorkerCount(flags: RunOptions): number {
+  const text = resolveSetting(flags.workers, 'workers')
+  if (text === undefined) return Math.min(WORKERS_DEFAULT_MAX, availableParallelism())
+  return parseCount(text, '--workers', { min: 1, max: WORKERS_MAX })
+}

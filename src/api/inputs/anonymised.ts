@@ -1,0 +1,51 @@
+import { randomBytes } from 'node:crypto'
+import type { LoadedCase } from '../../cases/import/load.js'
+import { type AnonymizedCase, anonymizeCase } from '../../corpus/anonymise/case.js'
+import { isReadableCopy } from '../../corpus/anonymise/copied-rows.js'
+import { createNumberReplacer } from '../../corpus/anonymise/swap.js'
+import type { Case } from '../../model/case.js'
+import { UsageError } from '../../model/errors.js'
+import { statementsOf } from '../../model/plan.js'
+
+const KEY_BYTES = 32
+
+export function checkAnonymise(flag: string | undefined): void {
+  if (flag === undefined || flag === 'values' || flag === 'names') return
+  throw new UsageError(
+    `--anonymise=${flag} is not a valid mode`,
+    'use --anonymise for values, or --anonymise=names for names too',
+  )
+}
+
+/**
+ * Replaces the case's values using a random key that is then discarded. Without the flag, returns
+ * the case unchanged.
+ */
+export function applyAnonymiseFlag(whole: Case, flag: string | undefined): AnonymizedCase {
+  checkAnonymise(flag)
+  if (flag === undefined) return { case: whole, kept: [] }
+  const unread = statementsOf(whole.plan).find((one) => one.copyData && !isReadableCopy(one))
+  if (unread)
+    throw new UsageError(
+      `cannot anonymize the data of this COPY, because it is not in text or CSV format: ${unread.sql.trim()}`,
+      'write the rows as INSERT statements (pg_dump --inserts), or copy them as text',
+    )
+  return anonymizeCase(whole, createNumberReplacer(randomBytes(KEY_BYTES)), {
+    names: flag === 'names',
+  })
+}
+
+export function anonymiseLoadedCase(loaded: LoadedCase, flag: string | undefined): LoadedCase {
+  return flag === undefined
+    ? loaded
+    : { ...loaded, case: applyAnonymiseFlag(loaded.case, flag).case }
+}
+
+/**
+ * Formats a line such as `not anonymized: type widths (2), settings (1)`. Returns undefined
+ * if nothing was kept.
+ */
+export function formatKeptValues({ kept }: AnonymizedCase): string | undefined {
+  if (kept.length === 0) return undefined
+  return `not anonymized: ${kept.map(({ what, count }) => `${what} (${count})`).join(', ')}`
+}

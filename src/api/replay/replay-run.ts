@@ -1,0 +1,92 @@
+import { resolveSearch, resolveSides } from '../../config/settings.js'
+import type { TargetFacts } from '../../model/target.js'
+import { executeRun, type RunSpec } from '../../runner/lifecycle/run.js'
+import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
+import { ALL_DONE } from '../../runner/loop/run-loop.js'
+import { listAllOracles, selectByName } from '../../runner/registry.js'
+import { buildReplayInvestigation, type ReplayRun } from '../../runner/replay/replay-run.js'
+import { filterSupportedOracles } from '../../runner/supported.js'
+import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
+import { CHECKPOINTS_EVERYWHERE } from '../../trial/trial.js'
+import { readKnownFolder, startKnown } from '../known/known-folder.js'
+import type { RunOptions } from '../options.js'
+import { resolveOutput } from '../output.js'
+
+export type ReplaySettings = ReturnType<typeof resolveReplaySettings>
+
+/** Validates the options of a command that runs existing cases. Opens no target. Throws UsageError. */
+export function resolveReplaySettings(flags: RunOptions) {
+  const { config, ...specs } = resolveSides(flags)
+  const given = {
+    ...(flags.timeout && { timeout: flags.timeout }),
+    ...(flags.reduceBudget && { reduceBudget: flags.reduceBudget }),
+  }
+  const search = resolveSearch({ ...given, seed: '0' }, config)
+  const oracles = selectByName(listAllOracles(), flags.oracle ?? [], 'oracle')
+  return { flags, config, specs, search, oracles, output: resolveOutput(flags, config) }
+}
+
+export interface ReplayPlan {
+  readonly verb: string
+  readonly cases: readonly string[]
+  /** The reference to name in the report, if it is not the target on which cases are rerun. */
+  readonly reference?: TargetFacts
+  /** Set if cases are selected by the subject's capabilities. Otherwise the probe sends no cancel request. */
+  readonly needsCapabilities?: boolean
+}
+
+/** Executes a run whose `work` gets the known differences and the settings for existing cases. */
+export async function executeReplayRun(
+  settings: ReplaySettings,
+  plan: ReplayPlan,
+  work: (run: ReplayRun) => Promise<unknown>,
+): Promise<RunOutcome> {
+  const { flags, config, search } = settings
+  const folder = await readKnownFolder(flags, config.knownDifferences)
+  return executeRun(buildRunSpec(settings, plan), async ({ opened, record, signal }) => {
+    const { emit } = record
+    // A plan with its own reference can be judged even if there is no reference on which to rerun cases.
+    const oracles = plan.reference
+      ? settings.oracles
+      : filterSupportedOracles(settings.oracles, opened.sides, emit)
+    const basic = buildReplayInvestigation(opened, { oracles, signal, timeoutMs: search.timeoutMs })
+    const investigation = {
+      ...basic,
+      settings: { ...basic.settings, checkpointsMax: CHECKPOINTS_EVERYWHERE },
+      reduceBudgetMs: search.reduceBudgetMs,
+      baseline: opened.baseline,
+      grammar: duckdbGrammar,
+    }
+    await work({
+      opened,
+      record,
+      investigation,
+      known: startKnown(folder, opened, { oracles, emit }),
+    })
+    return signal.aborted ? { kind: 'interrupted' } : ALL_DONE
+  })
+}
+
+function buildRunSpec(
+  { flags, specs, search, oracles, output }: ReplaySettings,
+  { verb, cases, reference, needsCapabilities }: ReplayPlan,
+): RunSpec {
+  return {
+    kind: 'replay',
+    specs: { ...specs, skipsCancelProbe: !needsCapabilities },
+    output,
+    signal: flags.signal,
+    description: {
+      ...{ verb, reference, seed: search.seed, workloads: cases },
+      oracles: oracles.map(({ name }) => name),
+      budget: { cases: cases.length },
+      settings: {
+        reference: specs.reference,
+        subject: specs.subject,
+        baseline: specs.baseline,
+        timeoutMs: search.timeoutMs,
+        files: cases,
+      },
+    },
+  }
+}

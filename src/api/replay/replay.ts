@@ -1,0 +1,91 @@
+import { EmptyLogError, getCaseDisplayName, loadCase } from '../../cases/import/load.js'
+import { isLargeFile, type StepsPart } from '../../cases/import/stream/case-stream.js'
+import { resolveReportsFolder, type SideSpecs } from '../../config/settings.js'
+import { accountForFiles } from '../../runner/input/input-ledger.js'
+import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
+import {
+  type LargeFile,
+  openLargeFile,
+  type WindowOptions,
+} from '../../runner/replay/large-file.js'
+import type { NamedCase } from '../../runner/replay/replay-case.js'
+import { type ReplayFilesOptions, replayFiles } from '../../runner/replay/replay-files.js'
+import { readCorpus } from '../corpus/corpus-folder.js'
+import { anonymiseLoadedCase } from '../inputs/anonymised.js'
+import { describeBrokenFile, findInputs } from '../inputs/case-files.js'
+import { applyOriginalTargets, requireSecrets } from '../inputs/one-case.js'
+import type { InputOptions, RunOptions } from '../options.js'
+import { executeReplayRun, resolveReplaySettings } from './replay-run.js'
+
+export interface ReplayOptions extends RunOptions, InputOptions {}
+
+export interface ReplayHooks extends WindowOptions {
+  /** Validates that the cases can be inspected on these sides, before anything is opened. Throws UsageError. */
+  readonly prepareInspection?: (
+    cases: readonly NamedCase[],
+    specs: SideSpecs,
+  ) => ReplayFilesOptions['inspect']
+}
+
+/** Runs existing cases, SQL files, traces and logs on both sides. Throws UsageError and TargetLost. */
+export async function replayInputs(
+  words: readonly string[],
+  given: ReplayOptions,
+  { prepareInspection, ...windows }: ReplayHooks = {},
+): Promise<RunOutcome> {
+  const { files, skipped } = await findInputs(words, resolveReportsFolder(given))
+  const options = applyOriginalTargets(files, given)
+  const settings = resolveReplaySettings(options)
+  const reading = {
+    ...options,
+    ...windows,
+    quiet: settings.output.isQuiet,
+    environment: process.env,
+  }
+  // Inspecting and anonymizing need the whole case in memory, so large files are not streamed.
+  const isWhole = prepareInspection !== undefined || options.anonymise !== undefined
+  const largeFiles: string[] = []
+  for (const file of isWhole ? [] : files)
+    if (await isLargeFile(file, reading)) largeFiles.push(file)
+  const entries = await readCorpus(
+    files.filter((file) => !largeFiles.includes(file)),
+    async (file) =>
+      anonymiseLoadedCase(
+        await loadCase(file, { ...options, environment: process.env }),
+        options.anonymise,
+      ),
+  )
+  const failed = entries.flatMap(({ file, broken }) => (broken ? [{ file, error: broken }] : []))
+  // A broken file in a folder does not stop the others.
+  const isRefused = (file: string) => words.includes(file) || failed.length === files.length
+  for (const { file, error } of failed) if (isRefused(file)) throw error
+  const broken = failed.filter(({ error }) => !(error instanceof EmptyLogError))
+  for (const { file, error } of failed)
+    if (error instanceof EmptyLogError)
+      skipped.push({ path: file, skipReason: 'is a log without statements' })
+  const cases = entries.flatMap(({ file, loaded }): readonly NamedCase[] =>
+    loaded ? [{ name: getCaseDisplayName(file), loaded }] : [],
+  )
+  const large: LargeFile[] = []
+  for (const file of largeFiles) {
+    const see = ({ steps, lines }: StepsPart) => requireSecrets(file, steps, lines)
+    large.push(await openLargeFile(file, { ...reading, see }))
+  }
+  for (const { name, loaded } of cases) requireSecrets(name, loaded.case.plan.steps, loaded.lines)
+  const inspect = prepareInspection?.(cases, settings.specs)
+  const names = [...cases, ...large].map(({ name }) => name)
+  return executeReplayRun(settings, { verb: 'replay', cases: names }, (run) => {
+    for (const [at, { file, error }] of broken.entries()) {
+      const about = { workload: file, index: names.length + at, isLeftOut: false }
+      run.record.emit({ type: 'case-not-run', ...about, ...describeBrokenFile(file, error) })
+    }
+    if (skipped.length > 0)
+      run.record.emit(
+        accountForFiles(
+          skipped,
+          cases.map(({ loaded }) => loaded),
+        ),
+      )
+    return replayFiles({ cases, large }, run, { ...windows, inspect })
+  })
+}

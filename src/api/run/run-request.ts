@@ -1,0 +1,121 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { loadConfig } from '../../config/config.js'
+import { getConfigPathFromEnv } from '../../config/find-config.js'
+import { resolveSearch, resolveSides, type SearchSettings } from '../../config/settings.js'
+import { UsageError } from '../../model/errors.js'
+import type { Plan } from '../../model/plan.js'
+import type { Profile } from '../../model/profile.js'
+import type { Workload } from '../../model/workload.js'
+import { buildSmokeChecks } from '../../probe/smoke-checks.js'
+import {
+  type Guidance,
+  NO_GUIDANCE,
+  printGuidance,
+  readGuidance,
+} from '../../runner/guidance/guidance-file.js'
+import type { Learned } from '../../runner/guidance/learned.js'
+import type { RunRecord } from '../../runner/lifecycle/run-record.js'
+import { listAllOracles, listAllWorkloads, selectByName } from '../../runner/registry.js'
+import { createCapabilityChecker } from '../../runner/requirements.js'
+import { addLakeClientsForRun, allNeedLakeClient } from '../../sides/lake-run.js'
+import type { SearchOptions } from '../options.js'
+import type { ResumedRun } from './resume.js'
+
+export type RunRequest = ReturnType<typeof runRequest>
+
+export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
+  const { workloads: configured = [] } = loadConfig(asked.config ?? getConfigPathFromEnv())
+  const names = asked.workload?.length ? asked.workload : configured
+  const named = selectByName(listAllWorkloads(), names, 'workload')
+  const flags = allNeedLakeClient(named) ? addLakeClientsForRun(asked) : asked
+  const { config, ...specs } = resolveSides(flags)
+  const search = resolveSearch(flags, config, flags.numbers)
+  const oracles = selectByName(listAllOracles(), flags.oracle ?? [], 'oracle')
+  rejectIneffectiveFlags(search, named)
+  const workloads =
+    search.sessions === undefined ? named : named.map((workload) => workload.atOnce ?? workload)
+  return {
+    flags,
+    config,
+    specs,
+    search,
+    workloads,
+    oracles,
+    resumed,
+    guidance: resolveGuidance(flags),
+  }
+}
+
+const FIXED_STORM = 'attach-storm-concurrent'
+
+const hasClients = ({ name, programs = [] }: Workload) =>
+  programs.length > 0 && name !== FIXED_STORM
+
+const WORKLOAD_SPECIFIC_FLAGS: readonly (readonly [
+  setting: keyof SearchSettings,
+  flag: string,
+  what: string,
+  isAble: (workload: Workload) => boolean,
+])[] = [
+  ['sessions', '--sessions', 'concurrent sessions', ({ atOnce }) => atOnce !== undefined],
+  ['writers', '--writers', 'concurrent clients', hasClients],
+  ['commits', '--commits', 'concurrent clients', hasClients],
+  [
+    'faults',
+    '--faults',
+    'clients that write while nodes fail',
+    ({ name, isShownOnce }) => isShownOnce === true && name !== FIXED_STORM,
+  ],
+  [
+    'ducklake',
+    '--ducklake-version',
+    'DuckLake catalogs that a workload creates itself',
+    ({ makesLakes }) => makesLakes === true,
+  ],
+]
+
+function rejectIneffectiveFlags(search: SearchSettings, workloads: readonly Workload[]): void {
+  for (const [setting, flag, what, isAble] of WORKLOAD_SPECIFIC_FLAGS) {
+    if (search[setting] === undefined || workloads.some(isAble)) continue
+    const able = listAllWorkloads()
+      .filter(isAble)
+      .map(({ name }) => name)
+    throw new UsageError(
+      `${flag} is for ${what}, which these workloads do not have`,
+      `name ${able.join(' or ')}, or omit ${flag}`,
+    )
+  }
+}
+
+/** The file to pass to --guidance in the next run. */
+const LEARNED_GUIDANCE = 'guidance.json'
+
+/** The smoke checks of the run. There are none if the user has chosen workloads. */
+export function listSmokeChecks(
+  { workloads, specs }: RunRequest,
+  profile: Profile,
+): readonly Plan[] {
+  // A run resumed from an older version lists every workload except FIXED_STORM, so do not count that one.
+  const count = (all: readonly Workload[]) => all.filter(({ name }) => name !== FIXED_STORM).length
+  if (count(workloads) < count(listAllWorkloads())) return []
+  return buildSmokeChecks(createCapabilityChecker(profile).has, specs.reference.kind !== 'none')
+}
+
+export function resolveGuidance({
+  guidance,
+}: {
+  readonly guidance?: string
+}): Guidance | undefined {
+  if (guidance === undefined) return undefined
+  return guidance === 'none' ? NO_GUIDANCE : readGuidance(guidance)
+}
+
+export function saveGuidance(
+  learned: Learned,
+  workloads: readonly Workload[],
+  record: RunRecord,
+): void {
+  record.emit(learned.event(workloads))
+  writeFileSync(join(record.folder, LEARNED_GUIDANCE), printGuidance(learned.guidance))
+}

@@ -1,0 +1,80 @@
+import { planOf } from '../generate/sample.js'
+import { caseSeed } from '../generate/seed.js'
+import type { CaseId } from '../model/plan.js'
+import type { KnownDifferences } from '../triage/accepted/known-differences.js'
+import { type Agenda, trackOf } from './agenda.js'
+import type { CampaignSettings } from './campaign-settings.js'
+import type { ScheduledCase } from './schedule.js'
+import { type TimeShares, TURN_SHARE } from './time-shares.js'
+
+/** A case and its plan, without the reads that would only reproduce known differences. */
+export type PlannedCase = { readonly id: CaseId } & ReturnType<
+  KnownDifferences['withoutKnownReads']
+>
+
+/** The number of workers is reconsidered between turns, so a turn takes no new case after this time. */
+const TURN_MS_MAX = 5_000
+
+type GeneratorSettings = Pick<CampaignSettings, 'seed' | 'context' | 'nowMs' | 'budget'> & {
+  readonly known: KnownDifferences
+}
+
+/** The case source of `run`: generates the plans of the agenda's cases, and charges their time to its tracks. */
+export class GeneratedCases implements Iterable<PlannedCase> {
+  /** The plans of cases that were postponed, so that they are not generated twice. */
+  private readonly plans = new WeakMap<ScheduledCase, PlannedCase>()
+  private turnEndMs = 0
+
+  constructor(
+    private readonly agenda: Agenda,
+    private readonly shares: TimeShares | undefined,
+    private readonly settings: GeneratorSettings,
+  ) {}
+
+  *[Symbol.iterator](): Generator<PlannedCase> {
+    const { nowMs, known } = this.settings
+    for (let next = this.agenda.take(); next; next = this.agenda.take()) {
+      const startedMs = nowMs()
+      const planned =
+        'plan' in next ? { id: next.id, ...known.withoutKnownReads(next.plan) } : this.plan(next)
+      this.shares?.charge(trackOf(next.id.workload), nowMs() - startedMs)
+      yield planned
+    }
+  }
+
+  async chargeTurn({ id }: PlannedCase, turn: () => Promise<void>): Promise<void> {
+    const { nowMs, budget } = this.settings
+    const startedMs = nowMs()
+    this.turnEndMs = startedMs + Math.min(TURN_MS_MAX, TURN_SHARE * (budget.durationMs ?? Infinity))
+    await turn()
+    this.shares?.charge(trackOf(id.workload), nowMs() - startedMs)
+  }
+
+  /**
+   * Takes another case from the track of `first`. With a time limit, cases that must run alone wait
+   * for later turns of their track, so that they cannot use up the time of the other tracks.
+   */
+  takeAlong(first: PlannedCase, mayShare: (one: PlannedCase) => boolean): PlannedCase | undefined {
+    while (this.settings.nowMs() <= this.turnEndMs) {
+      const next = this.agenda.takeAlong(first.id.workload)
+      const planned = next && this.plan(next)
+      if (!planned || !this.shares || mayShare(planned)) return planned
+      this.plans.set(next, planned)
+      this.agenda.postpone(next)
+    }
+    return undefined
+  }
+
+  private plan(scheduled: ScheduledCase): PlannedCase {
+    const { seed, context, known } = this.settings
+    const { workload, id } = scheduled
+    return (
+      this.plans.get(scheduled) ?? {
+        id,
+        ...known.withoutKnownReads(
+          planOf(workload, context, caseSeed(seed, workload.name, id.index)),
+        ),
+      }
+    )
+  }
+}

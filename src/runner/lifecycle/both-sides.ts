@@ -1,0 +1,66 @@
+import type { SideSpecs } from '../../config/settings.js'
+import type { Case } from '../../model/case.js'
+import type { Oracle } from '../../model/verdict.js'
+import { openRestartedSides } from '../../sides/restarted-sides.js'
+import type { OpenedSides } from '../../sides/sides.js'
+import { printStderrLine } from '../../terminal/lines.js'
+import type { Investigation } from '../../triage/investigate/investigate.js'
+import { repeatCase } from '../../trial/repeat.js'
+import { type Trial, tryPlan } from '../../trial/trial.js'
+import { listAllOracles } from '../registry.js'
+import { buildReplayInvestigation } from '../replay/replay-run.js'
+import { filterSupportedOracles } from '../supported.js'
+import { runInterruptibly } from './interrupt.js'
+
+export interface BothSides {
+  readonly opened: OpenedSides
+  /** Settings for investigating a mismatch without reducing its case. */
+  readonly investigation: Investigation
+  /** Runs a case, repeatedly if its header asks for that. */
+  tryCase(whole: Case): Promise<Trial>
+}
+
+export interface BothSidesOptions extends SideSpecs {
+  readonly timeoutMs: number
+  readonly isQuiet?: boolean
+  readonly oracles?: readonly Oracle[]
+  /**
+   * Lets the running case finish after Ctrl-C; the caller must check the signal. By default the
+   * case is aborted.
+   */
+  readonly stopsItself?: boolean
+}
+
+/**
+ * Opens both sides, runs `work` and closes them. After Ctrl-C it still cleans up the endpoints,
+ * then throws StoppedBySignal.
+ */
+export function withBothSides<T>(
+  options: BothSidesOptions,
+  work: (both: BothSides) => Promise<T>,
+): Promise<T> {
+  const { timeoutMs, stopsItself } = options
+  const say = (text: string) => void (options.isQuiet || printStderrLine(text))
+  return runInterruptibly(async (signal) => {
+    const specs = { skipsCancelProbe: true, ...options }
+    const opened = await openRestartedSides(specs, ({ detail }) => say(detail), { signal })
+    try {
+      const { sides } = opened
+      const oracles = filterSupportedOracles(
+        options.oracles ?? listAllOracles(),
+        sides,
+        (event) => {
+          if (event.type === 'incident') say(event.detail)
+        },
+      )
+      const basic = buildReplayInvestigation(opened, { oracles, signal, timeoutMs })
+      const settings = { ...basic.settings, signal: stopsItself ? undefined : signal }
+      const investigation = { ...basic, settings }
+      const tryCase = (whole: Case) =>
+        repeatCase(whole, () => tryPlan(whole.plan, sides, oracles, settings), signal)
+      return await work({ opened, investigation, tryCase })
+    } finally {
+      await opened.close()
+    }
+  })
+}

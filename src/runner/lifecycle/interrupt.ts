@@ -1,0 +1,84 @@
+import { once, setMaxListeners } from 'node:events'
+import { setTimeout as pause } from 'node:timers/promises'
+import { Interrupted } from '../../model/errors.js'
+import { EXIT, StoppedBySignal } from '../../model/exit-codes.js'
+import type { StopReason } from '../../report/conclusion.js'
+import { printStderrLine } from '../../terminal/lines.js'
+
+/**
+ * The first Ctrl-C or SIGTERM requests a graceful stop, so that reports are written. The second
+ * exits immediately.
+ */
+export class Interrupt {
+  private readonly controller = new AbortController()
+  exitCode: number | undefined
+
+  private readonly onInterrupt = () => this.handleSignal(EXIT.interrupted)
+  private readonly onTerminate = () => this.handleSignal(EXIT.terminated)
+
+  private readonly onAbort = () => {
+    this.exitCode ??= EXIT.interrupted
+    this.controller.abort()
+  }
+
+  /** `how` tells the user what the first signal does. `callerSignal` acts like a first Ctrl-C, but prints nothing. */
+  constructor(
+    private readonly how = 'stopping after the running cases',
+    private readonly callerSignal?: AbortSignal,
+  ) {
+    // Every running statement listens to the signal, and concurrent clients can run hundreds.
+    setMaxListeners(0, this.signal)
+    process.on('SIGINT', this.onInterrupt)
+    process.on('SIGTERM', this.onTerminate)
+    callerSignal?.addEventListener('abort', this.onAbort)
+    if (callerSignal?.aborted) this.onAbort()
+  }
+
+  get signal(): AbortSignal {
+    return this.controller.signal
+  }
+
+  /** Why a run has ended. Only meaningful after a signal was received. */
+  get ending(): Extract<StopReason, { kind: 'interrupted' }> {
+    const signal = this.exitCode === EXIT.terminated ? 'SIGTERM' : 'SIGINT'
+    return { kind: 'interrupted', signal }
+  }
+
+  /** Waits for the first signal, for at most `ms` milliseconds. */
+  async wait(ms?: number): Promise<void> {
+    if (ms !== undefined) await pause(ms, undefined, { signal: this.signal }).catch(() => undefined)
+    else if (!this.signal.aborted) await once(this.signal, 'abort')
+  }
+
+  close(): void {
+    process.off('SIGINT', this.onInterrupt)
+    process.off('SIGTERM', this.onTerminate)
+    this.callerSignal?.removeEventListener('abort', this.onAbort)
+  }
+
+  private handleSignal(exitCode: number): void {
+    if (this.exitCode !== undefined) process.exit(exitCode)
+    this.exitCode = exitCode
+    const after = 'npx --no-install goldeneye clean then removes leftovers from the server'
+    printStderrLine(`${this.how}; press Ctrl-C again to exit immediately (${after})`)
+    this.controller.abort()
+  }
+}
+
+/**
+ * Runs `work` with a signal that Ctrl-C and SIGTERM abort. If it is aborted, waits for `work` to
+ * clean up, then throws StoppedBySignal.
+ */
+export async function runInterruptibly<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const interrupt = new Interrupt()
+  const { signal } = interrupt
+  try {
+    const result = await work(signal)
+    if (!signal.aborted) return result
+  } catch (error) {
+    if (!signal.aborted || !(error === signal.reason || error instanceof Interrupted)) throw error
+  } finally {
+    interrupt.close()
+  }
+  throw new StoppedBySignal(interrupt.exitCode ?? EXIT.interrupted)
+}

@@ -1,0 +1,125 @@
+import { clock, nextScope } from '../../config/surroundings.js'
+import type { TargetSpec } from '../../config/target-spec.js'
+import type { LostConnection } from '../../execute/execute.js'
+import { TargetLost } from '../../model/errors.js'
+import type { TargetFacts } from '../../model/target.js'
+import { PROBE_WORKLOAD } from '../../report/case-tables.js'
+import { buildTargetDescribedEvent } from '../../report/events.js'
+import { type LakeRunSides, openSidesForRun } from '../../sides/lake-run.js'
+import type { TargetIncident } from '../../sides/opened-side.js'
+import { openRestartedSides } from '../../sides/restarted-sides.js'
+import { absentTarget } from '../../targets/absent.js'
+import { generic } from '../../targets/profile/generic.js'
+import { withStartupNotice } from '../../terminal/startup-notice.js'
+import { buildLossMismatch, getLostSql } from '../../triage/loss.js'
+import { buildEarlyFindings, buildInternalLoss, OwnLosses } from '../../triage/own-losses.js'
+import { unanswered } from '../../triage/unanswered.js'
+import type { Sides } from '../../trial/trial.js'
+import type { RunSpec } from './run.js'
+import { openRecord, type RunOutcome, type RunRecord, type RunTargets } from './run-record.js'
+import type { TimeLimit } from './time-limit.js'
+
+const REFERENCE_TIMEOUT_MS = 5_000
+
+/**
+ * Opens a run's sides. If the endpoint crashes during the initial probes, opens the run record
+ * early to log the crash.
+ */
+export class RunOpener {
+  readonly losses = new OwnLosses(
+    (lost, index) => this.seen(lost, index),
+    () => this.limit.end.aborted,
+  )
+  private readonly secrets: string[] = []
+  private readonly incidents: TargetIncident[] = []
+  private opened: RunRecord | undefined
+
+  constructor(
+    private readonly spec: RunSpec,
+    private readonly limit: TimeLimit,
+    private readonly signal: AbortSignal,
+  ) {}
+
+  /**
+   * Returns the sides, unless the run ends here. It then has an outcome if its record was opened.
+   * Throws UsageError and TargetLost like openSides.
+   */
+  async open(): Promise<{ readonly sides?: LakeRunSides; readonly outcome?: RunOutcome }> {
+    const { specs, output } = this.spec
+    try {
+      return { sides: await withStartupNotice(specs, output, () => this.openSides()) }
+    } catch (error) {
+      if (this.opened) return { outcome: await this.end(this.opened, error) }
+      if (this.signal.aborted) return {}
+      throw error
+    }
+  }
+
+  private async openSides(): Promise<LakeRunSides> {
+    const { spec, limit, signal } = this
+    const onSecret = (secret: string) => this.secrets.push(secret)
+    if (spec.kind === 'replay') {
+      const opened = await openRestartedSides(spec.specs, this.onIncident, { signal, onSecret })
+      return { opened, withoutClient: undefined }
+    }
+    return openSidesForRun(spec.specs, this.onIncident, {
+      over: limit.end,
+      untimed: (work) => limit.untimed(work),
+      onSecret,
+      onUnanswered: ({ statements, outcome }) =>
+        this.losses.add(buildInternalLoss(statements, outcome)),
+    })
+  }
+
+  record({ reference, subject }: Pick<Sides, 'reference' | 'subject'>): RunRecord {
+    const facts = { reference: reference.facts, subject: subject.facts }
+    const record = this.opened ?? this.openRecord(facts)
+    if (this.opened) {
+      for (const role of ['reference', 'subject'] as const)
+        record.emit(buildTargetDescribedEvent(role, facts[role]))
+    }
+    this.opened = record
+    for (const incident of this.incidents.splice(0)) record.emit({ type: 'incident', ...incident })
+    return record
+  }
+
+  private openRecord(facts: RunTargets['facts']): RunRecord {
+    return openRecord(this.spec.output, this.spec.description, { facts, secrets: this.secrets })
+  }
+
+  private readonly onIncident = (incident: TargetIncident): void => {
+    if (this.opened) this.opened.emit({ type: 'incident', ...incident })
+    else this.incidents.push(incident)
+  }
+
+  private seen(lost: LostConnection, index: number): void {
+    const facts = {
+      reference: buildPlaceholderFacts(this.spec.specs.reference),
+      subject: this.subject,
+    }
+    this.opened ??= this.openRecord(facts)
+    const mismatch = buildLossMismatch(lost, generic)
+    const seen = { workload: PROBE_WORKLOAD, index, oracle: unanswered.name, mismatch }
+    this.opened.emit({ type: 'mismatch-seen', ...seen, statement: getLostSql(lost) })
+  }
+
+  private get subject(): TargetFacts {
+    return buildPlaceholderFacts(this.spec.specs.subject)
+  }
+
+  private async end(record: RunRecord, error: unknown): Promise<RunOutcome> {
+    const { name } = this.spec.specs.subject
+    const reason = error instanceof Error ? error.message : String(error)
+    const lost = error instanceof TargetLost ? error : new TargetLost(name, reason)
+    const subject = { ...absentTarget, facts: this.subject }
+    const sides = { reference: absentTarget, subject, profile: generic }
+    const settings = { timeoutMs: REFERENCE_TIMEOUT_MS, nowNs: clock.nowNs, nextScope }
+    for (const event of await buildEarlyFindings(this.losses.early, lost, { sides, settings }))
+      record.emit(event)
+    return record.finish({ kind: 'lost', target: lost.target, reason: lost.reason })
+  }
+}
+
+function buildPlaceholderFacts({ name }: TargetSpec): TargetFacts {
+  return { name, version: '', profile: '', address: '', nodes: [] }
+}

@@ -1,0 +1,163 @@
+import { randomBytes } from 'node:crypto'
+import { basename, join } from 'node:path'
+import { type Logger, pino } from 'pino'
+import { clock, readPackageVersion, THIS_RUN } from '../../config/surroundings.js'
+import { EXIT } from '../../model/exit-codes.js'
+import type { TargetFacts } from '../../model/target.js'
+import { decideExitCode, type StopReason } from '../../report/conclusion.js'
+import { EventLog } from '../../report/event-log.js'
+import { buildTargetDescribedEvent, type EventBody, type RunEvent } from '../../report/events.js'
+import { createMasker, type Masker } from '../../report/mask.js'
+import { type FileReporter, writeLastRunFile, writeReports } from '../../report/render.js'
+import type { RunObserver } from '../../report/run-observer.js'
+import { type RunSummary, summarizeRun } from '../../report/summary.js'
+import { Redactor } from '../events/redact-events.js'
+import type { RunEnd } from '../loop/pipeline.js'
+import type { Budget } from '../schedule.js'
+
+/** Where a run's log and reports go. */
+export interface RunOutput {
+  /** The folder of all runs. */
+  readonly out: string
+  /** Default: the name of the command. */
+  readonly name: string | undefined
+  readonly reporters: readonly FileReporter[]
+  readonly observer: RunObserver | undefined
+  readonly isQuiet: boolean
+  readonly logLevel: string
+  /** Whether cases are anonymized and results are stored as digests. */
+  readonly isDigested: boolean
+  /** The flags that a printed command needs to repeat the run. */
+  readonly targetFlags: readonly string[]
+  /** The log of a killed run, which this run continues. */
+  readonly resumed?: { readonly folder: string; readonly events: readonly RunEvent[] }
+}
+
+/** What the first event of the log says about a run. */
+export interface RunDescription {
+  readonly verb: string
+  readonly seed: bigint
+  readonly workloads: readonly string[]
+  readonly oracles: readonly string[]
+  readonly budget: Budget
+  readonly settings: Readonly<Record<string, unknown>>
+  /** The reference to name in the report, if it is not the one that is opened. */
+  readonly reference?: TargetFacts
+}
+
+export interface RunTargets {
+  readonly facts: Readonly<Record<'reference' | 'subject', TargetFacts>>
+  readonly secrets: readonly string[]
+}
+
+export interface RunOutcome {
+  readonly exitCode: number
+  /** Undefined if the run was interrupted before its event log was opened. */
+  readonly report?: { readonly folder: string; readonly summary: RunSummary }
+}
+
+export interface RunRecord {
+  emit(event: EventBody): void
+  /** Shows what the run is doing now. */
+  within(text: string): void
+  readonly withholding?: Redactor
+  readonly folder: string
+  /** Ends the event log and writes the reports. */
+  finish(ending: StopReason | Extract<RunEnd, { kind: 'lost' }>): RunOutcome
+}
+
+const KEY_BYTES = 32
+
+export function openRecord(
+  output: RunOutput,
+  description: RunDescription,
+  { facts, secrets }: RunTargets,
+): RunRecord {
+  const { out, name = description.verb, resumed, observer } = output
+  const mask = createMasker(secrets)
+  const options = { out, name, id: randomBytes(2).toString('hex'), now: clock.nowMs, mask }
+  const log = resumed
+    ? EventLog.reopen(resumed.folder, resumed.events, options)
+    : EventLog.open(options)
+  const debugLog = openLog(log.folder, output.logLevel, mask)
+  const events: RunEvent[] = [...(resumed?.events ?? [])]
+  observer?.onStart()
+  log.subscribe((event) => {
+    events.push(event)
+    // Skip the events that list thousands of statement results, which would flood the log file.
+    if (event.type !== 'clients-waited' && event.type !== 'faults-caused')
+      debugLog.info(event, event.type)
+    observer?.onEvent(event)
+  })
+  const run = {
+    ...{ run: basename(log.folder), name, targetFlags: [...output.targetFlags] },
+    startedAt: new Date(log.startedAtMs).toISOString(),
+    config: { ...description.settings },
+    seed: description.seed.toString(),
+    workloads: description.workloads,
+    oracles: description.oracles,
+    budget: { ...description.budget },
+  }
+  const shown = { ...facts, reference: description.reference ?? facts.reference }
+  // A resumed run's log already has its `run-started` event.
+  for (const event of buildRunStartEvents(run, shown).slice(resumed ? 1 : 0)) log.append(event)
+  const withholding = output.isDigested ? new Redactor(randomBytes(KEY_BYTES)) : undefined
+  const append = (event: EventBody) => log.append(withholding?.event(event) ?? event)
+  let isFinished = false
+  return {
+    // Ignore events emitted while the targets close, after the run has finished.
+    emit: (event) => void (isFinished || append(event)),
+    withholding,
+    within: (text) => observer?.onProgress(text),
+    folder: log.folder,
+    finish: (ending) => {
+      // The first call failed to write the reports and already threw.
+      if (isFinished) return { exitCode: EXIT.inconclusive }
+      if (ending.kind === 'lost')
+        append({ type: 'target-lost', target: ending.target, reason: ending.reason })
+      const how: StopReason = ending.kind === 'lost' ? { kind: 'budget' } : ending
+      log.append({ type: 'run-finished', ...decideExitCode(summarizeRun(events), how) })
+      isFinished = true
+      log.close()
+      observer?.onEnd()
+      return reportRun(log.folder, summarizeRun(events), output)
+    },
+  }
+}
+
+/** Writes the reports of a finished run, and tells the observer. */
+export function reportRun(
+  folder: string,
+  summary: RunSummary,
+  { reporters, observer }: Pick<RunOutput, 'reporters' | 'observer'>,
+): RunOutcome {
+  writeReports(folder, summary, reporters)
+  writeLastRunFile(folder, summary)
+  observer?.onReport(summary, folder)
+  return { exitCode: summary.exitCode, report: { folder, summary } }
+}
+
+/**
+ * Opens `goldeneye.log` in the run's folder: a debug log for goldeneye's developers, unlike the
+ * event log.
+ */
+export function openLog(folder: string, level: string, mask: Masker): Logger {
+  const destination = pino.destination({ dest: join(folder, 'goldeneye.log'), sync: true })
+  // A full disk is already reported when the events and reports are written.
+  destination.on('error', () => undefined)
+  return pino({ level, base: null, hooks: { streamWrite: mask } }, destination)
+}
+
+type RunStarted = Extract<EventBody, { readonly type: 'run-started' }>
+
+export function buildRunStartEvents(
+  run: Omit<RunStarted, 'type' | 'tool' | 'node' | 'platform'>,
+  facts: Readonly<Record<'reference' | 'subject', TargetFacts>>,
+): readonly EventBody[] {
+  const platform = `${process.platform} ${process.arch}`
+  return [
+    { type: 'run-started', ...run, tool: readPackageVersion(), node: process.version, platform },
+    buildTargetDescribedEvent('reference', facts.reference),
+    { type: 'target-described', role: 'subject', facts: facts.subject, owner: THIS_RUN },
+  ]
+}

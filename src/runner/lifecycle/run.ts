@@ -1,0 +1,131 @@
+import { isByUrl, type SideSpecs } from '../../config/settings.js'
+import { Interrupted, TargetLost } from '../../model/errors.js'
+import { EXIT } from '../../model/exit-codes.js'
+import { classifyStopError } from '../../report/conclusion.js'
+import type { OpenedSides } from '../../sides/sides.js'
+import type { OwnLosses } from '../../triage/own-losses.js'
+import { emitLateServerReports } from '../late-reports.js'
+import type { RunEnd } from '../loop/pipeline.js'
+import { Interrupt } from './interrupt.js'
+import { RunOpener } from './run-opener.js'
+import type { RunDescription, RunOutcome, RunOutput, RunRecord } from './run-record.js'
+import { TimeLimit } from './time-limit.js'
+
+/** Everything that differs between commands before their first case. */
+export interface RunSpec {
+  readonly specs: SideSpecs
+  readonly output: RunOutput
+  readonly description: RunDescription
+  /**
+   * `search` runs generated cases on a server that may hang or crash at any moment: it ends on
+   * time, and a crash during the initial probes is a finding. `replay` runs the user's own cases,
+   * whose data may be large, so its cleanup has no time limit.
+   */
+  readonly kind: 'search' | 'replay'
+  readonly deadline?: {
+    readonly durationMs: number | undefined
+    /** When the command began, by `performance.now()`. */
+    readonly startedMs: number
+    /** Whether mismatches may turn out to be accepted, which deserves a longer grace period. */
+    readonly hasKnown: boolean
+  }
+  /** Stops the run like Ctrl-C. */
+  readonly signal?: AbortSignal
+  /** Called once the endpoints respond, before the sides are opened. */
+  readonly prepare?: () => Promise<void>
+}
+
+/** A run whose sides and record are open. */
+export interface OpenRun {
+  readonly opened: OpenedSides
+  /** Why the DuckLake client is unavailable, if the catalog databases were opened instead. */
+  readonly withoutClient: string | undefined
+  readonly record: RunRecord
+  /** Aborted by Ctrl-C and SIGTERM. */
+  readonly signal: AbortSignal
+  readonly limit: TimeLimit
+  /** goldeneye's own statements that got no response from the subject. */
+  readonly losses: OwnLosses
+}
+
+const STOPPING: Readonly<Record<RunSpec['kind'], string>> = {
+  search: 'stopping after the running cases',
+  replay: 'stopping in the middle of the case',
+}
+
+/**
+ * The life cycle of every command that has an event log: handles signals and the deadline, opens
+ * the sides and the record, calls `work`, writes the reports however it ends, and cleans up.
+ * Throws UsageError, and TargetLost if a side cannot be opened.
+ */
+export async function executeRun(
+  spec: RunSpec,
+  work: (run: OpenRun) => Promise<RunEnd>,
+): Promise<RunOutcome> {
+  const interrupt = new Interrupt(STOPPING[spec.kind], spec.signal)
+  const limit = new TimeLimit(interrupt.signal, spec.deadline?.hasKnown)
+  const opener = new RunOpener(spec, limit, interrupt.signal)
+  try {
+    if (interrupt.exitCode !== undefined) return { exitCode: interrupt.exitCode }
+    const { sides, outcome } = await openWithinDeadline(spec, opener, { limit, interrupt })
+    if (!sides)
+      return { ...outcome, exitCode: interrupt.exitCode ?? outcome?.exitCode ?? EXIT.inconclusive }
+    try {
+      const record = opener.record(sides.opened.sides)
+      const run = { ...sides, record, limit, signal: interrupt.signal, losses: opener.losses }
+      return await recordWork(work, run, interrupt)
+    } finally {
+      interrupt.close()
+      limit.beginClosing()
+      await sides.opened.close()
+    }
+  } finally {
+    interrupt.close()
+    limit.close()
+  }
+}
+
+/**
+ * For an external endpoint, the time limit starts before connecting, because it may never respond.
+ * Targets that goldeneye starts do respond, and their startup time on a busy machine does not count.
+ */
+async function openWithinDeadline(
+  { specs, deadline, prepare }: RunSpec,
+  opener: RunOpener,
+  { limit, interrupt }: { readonly limit: TimeLimit; readonly interrupt: Interrupt },
+): ReturnType<RunOpener['open']> {
+  const isExternal = [specs.reference, specs.subject].some(isByUrl)
+  if (deadline && isExternal) {
+    const { awaitEndpoints } = await import('../../sides/await-endpoints.js')
+    const waitedMs = await awaitEndpoints(specs, interrupt.signal)
+    limit.start(deadline.durationMs, performance.now() - deadline.startedMs - waitedMs)
+  }
+  await prepare?.()
+  const result = await opener.open()
+  limit.opened()
+  if (!isExternal) limit.start(deadline?.durationMs)
+  return result
+}
+
+async function recordWork(
+  work: (run: OpenRun) => Promise<RunEnd>,
+  run: OpenRun,
+  interrupt: Interrupt,
+): Promise<RunOutcome> {
+  const { record, opened, signal } = run
+  try {
+    const end = await work(run).catch((error: unknown) => toRunEnd(error, signal))
+    await emitLateServerReports(opened.sides.subject, record.emit)
+    return record.finish(end.kind === 'interrupted' ? interrupt.ending : end)
+  } catch (error) {
+    record.finish(classifyStopError(error))
+    throw error
+  }
+}
+
+function toRunEnd(error: unknown, signal: AbortSignal): RunEnd {
+  const isLost = error instanceof TargetLost
+  if (error instanceof Interrupted || (isLost && signal.aborted)) return { kind: 'interrupted' }
+  if (isLost) return { kind: 'lost', target: error.target, reason: error.reason }
+  throw error
+}

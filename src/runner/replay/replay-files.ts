@@ -1,0 +1,131 @@
+import type { LoadedCase } from '../../cases/import/load.js'
+import type { ExecutionObserver } from '../../execute/execute.js'
+import type { EventBody } from '../../report/events.js'
+import { listCauseMatches } from '../../triage/accepted/cause-match.js'
+import { Duplicates } from '../../triage/duplicates.js'
+import type { Trial, TrialSettings } from '../../trial/trial.js'
+import { removeKnownDifferences } from '../changes/all-changes.js'
+import {
+  createChangesSearch,
+  reportSpeedChanges,
+  reportVersionChanges,
+} from '../changes/report-upgrade.js'
+import { accountForCase } from '../input/input-ledger.js'
+import { StepResults } from '../input/step-results.js'
+import { runPipeline } from '../loop/run-loop.js'
+import { createNeedsChecker } from '../needs.js'
+import { type LargeFile, replayLargeFile, type WindowOptions } from './large-file.js'
+import { type NamedCase, replayCase, skipKnownReads } from './replay-case.js'
+import { emitSubjectNote, type ReplayRun } from './replay-run.js'
+
+/** Lets the user look into one case while it runs, and at its data afterwards. */
+export interface CaseInspection {
+  readonly watches: TrialSettings['watches']
+  /** Called after the case is logged, while the targets are still open. */
+  afterCase(): Promise<void>
+  close(): void
+}
+
+export interface ReplayFilesOptions extends WindowOptions {
+  /** If set, each case runs only once, under this inspection. */
+  readonly inspect?: (one: NamedCase, run: ReplayRun) => CaseInspection
+}
+
+interface ReplayedCase {
+  readonly one: NamedCase
+  readonly trial: Trial
+  readonly events: readonly EventBody[]
+}
+
+/** The verdict policy of `replay`: each file is triaged completely before the next one starts. */
+export async function replayFiles(
+  { cases, large }: { readonly cases: readonly NamedCase[]; readonly large: readonly LargeFile[] },
+  opened: ReplayRun,
+  options: ReplayFilesOptions,
+): Promise<void> {
+  const run = withDuplicateGrouping(opened)
+  const { settings, signal } = run.investigation
+  const needs = cases.map(({ loaded }) => loaded.needs)
+  const findUnmetNeed = await createNeedsChecker(needs, run.opened.sides, settings.nextScope)
+  const compared: ReplayedCase[] = []
+  await runPipeline({
+    source: [...cases, ...large].entries(),
+    signal,
+    run: async ([index, file]) => {
+      if ('stream' in file) return replayLargeFile(file, index, { ...options, run })
+      const one = skipKnownReads(file, run.known)
+      const because = findUnmetNeed(one.loaded.needs) ?? findEmptyCaseReason(one.loaded)
+      if (because !== undefined) return reportSkippedFile(file, run, { index, because })
+      const replayed = await replayFile(one, run, { ...options, index })
+      if (options.upgrade) compared.push(replayed)
+    },
+  })
+  // A cause that one file reveals also explains the changes in the others, so this comes last.
+  const causes = compared.flatMap(({ events }) => listCauseMatches(events))
+  for (const { one, trial } of compared) await reportVersionChanges(one, trial, { run, causes })
+  for (const { one, trial } of options.upgrade?.speed ? compared : [])
+    await reportSpeedChanges(one, trial, run)
+}
+
+async function replayFile(
+  one: NamedCase,
+  run: ReplayRun,
+  { index, inspect, upgrade }: ReplayFilesOptions & { readonly index: number },
+): Promise<ReplayedCase> {
+  for (const detail of one.loaded.remarks ?? []) emitSubjectNote(run, `${one.name}: ${detail}`)
+  const inspection = inspect?.(one, run)
+  const removeKnown = (trial: Trial) => removeKnownDifferences(trial, createChangesSearch(run))
+  try {
+    const replayed = await replayCase(one, {
+      ...{ run, index, isNamed: true, isOnce: inspection !== undefined },
+      watches: inspection?.watches ?? { subject: watchProgress(one, run), reference: IDLE },
+      behindAccepted: upgrade && !run.known.isEmpty ? removeKnown : undefined,
+    })
+    for (const event of replayed.events) run.record.emit(event)
+    await inspection?.afterCase()
+    return replayed
+  } finally {
+    inspection?.close()
+  }
+}
+
+const IDLE: ExecutionObserver = { before: () => undefined }
+
+/** Shows a side's progress. It is used for the subject, which is usually the slower side. */
+export function watchProgress(
+  { name, loaded }: NamedCase,
+  { record }: ReplayRun,
+): ExecutionObserver {
+  const { length } = loaded.case.plan.steps
+  return {
+    before: ({ records }) => {
+      if (records.length < length) record.within(`${name}: step ${records.length + 1} of ${length}`)
+    },
+  }
+}
+
+function reportSkippedFile(
+  { name: workload, loaded }: NamedCase,
+  { record }: ReplayRun,
+  { index, because }: { readonly index: number; readonly because: string },
+): void {
+  record.emit({ type: 'case-not-run', workload, index, because, isLeftOut: true })
+  record.emit(accountForCase(workload, loaded, new StepResults(because)))
+}
+
+function findEmptyCaseReason({ case: { plan }, skipped }: LoadedCase): string | undefined {
+  return plan.steps.length === 0 ? (skipped[0]?.reason ?? 'holds no statement') : undefined
+}
+
+/**
+ * Groups duplicate findings as they are logged. Each file is still triaged separately, because each
+ * needs its own verdict.
+ */
+function withDuplicateGrouping(run: ReplayRun): ReplayRun {
+  const duplicates = new Duplicates()
+  const emit = (event: EventBody) => {
+    duplicates.learn(event)
+    run.record.emit(duplicates.assignGroup(event))
+  }
+  return { ...run, record: { ...run.record, emit } }
+}
