@@ -37,7 +37,7 @@ const RESTRICTED_PACKAGES: Readonly<Record<string, readonly string[]>> = {
   '@duckdb/node-api': ['src/targets/duckdb', 'src/lab', 'bench', 'test'],
   'fast-check': ['src/generate', 'src/model', 'workloads', 'test'],
   kysely: ['src/generate', 'workloads', 'test'],
-  pino: ['src/runner', 'test'],
+  pino: ['src/runner', 'src/sides', 'test'],
   commander: ['src/cli', 'bench', 'test'],
   'libpg-query': ['src/cases/import/postgres'],
 }

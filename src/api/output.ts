@@ -23,6 +23,7 @@ export function resolveOutput(options: RunOptions, config: Config): RunOutput {
     isQuiet,
     logLevel: options.logLevel ?? 'info',
     isDigested: options.digest === true,
+    hidesSql: options.digest === true,
     // Record the timeout, because it decides whether a slow response counts as a hang.
     targetFlags: [...listTargetFlags(options, config), ...toCommandLineArgs({ timeout })],
   }

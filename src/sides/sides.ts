@@ -1,6 +1,7 @@
+import type { Logger } from 'pino'
 import { lookUpSecret } from '../config/secret.js'
 import type { SideSpecs } from '../config/settings.js'
-import { nextScope } from '../config/surroundings.js'
+import { clock, nextScope } from '../config/surroundings.js'
 import { isExternalServer, type TargetSpec } from '../config/target-spec.js'
 import type { Profile } from '../model/profile.js'
 import type { ServerLog } from '../model/server-report.js'
@@ -21,7 +22,9 @@ import {
 import { isStandalone } from '../trial/reference-crash.js'
 import type { Sides } from '../trial/trial.js'
 import { buildContainmentRules } from './containment-rules.js'
+import { logTarget } from './logged-target.js'
 import type { OpenedSide, SideEnvironment, TargetIncident } from './opened-side.js'
+import { PendingOperations } from './pending-operations.js'
 import { Restarter } from './restarter.js'
 
 export interface OpenedSides {
@@ -47,6 +50,8 @@ type OnIncident = (incident: TargetIncident) => void
 export interface SidesCallbacks extends Partial<Pick<EndpointHooks, 'over' | 'onUnanswered'>> {
   readonly onSecret?: (secret: string) => void
   readonly untimed?: SideEnvironment['untimed']
+  /** Receives the connections, statements, retries and fault commands of every side. */
+  readonly logger?: Logger
 }
 
 /** Opens both sides. On failure, closes whatever was opened and throws UsageError or TargetLost. */
@@ -76,7 +81,7 @@ export async function openSides(
       subject,
       profile: { ...profile, unstable, ...aborts },
     })
-    const before = specs.baseline && (await opener.open(specs.baseline, 'baseline'))
+    const before = specs.baseline && (await opener.openLogged(specs.baseline, 'baseline'))
     const lanes = [Promise.resolve<Sides>(sides)]
     const { endpoints } = right
     const { restarter } = opener
@@ -132,6 +137,7 @@ class Opener {
   private reference: TargetSpec
   private readonly containment: ContainmentRules
   private both: BothOpened | undefined
+  private readonly pending = new PendingOperations(clock.nowMs)
 
   constructor(
     private readonly specs: SideSpecs,
@@ -151,13 +157,13 @@ class Opener {
   async openBoth(): Promise<BothOpened> {
     const { reference, subject } = this.specs
     const isDependent = reference.kind === 'duckdb' && isExternalServer(subject)
-    const first = isDependent ? undefined : await this.open(reference, 'reference')
+    const first = isDependent ? undefined : await this.openLogged(reference, 'reference')
     // Follow the log before anything is sent to the subject, because some sanitizers report a bug only once.
     const log = await this.followedLog()
-    const right = await this.open(subject, 'subject')
+    const right = await this.openLogged(subject, 'subject')
     if (log) Object.assign(right.target, { log })
     if (isDependent) this.reference = await this.referenceFor(reference, right)
-    this.both = { left: first ?? (await this.open(this.reference, 'reference')), right }
+    this.both = { left: first ?? (await this.openLogged(this.reference, 'reference')), right }
     return this.both
   }
 
@@ -182,8 +188,23 @@ class Opener {
     return { ...spec, storage: duckdb.storage }
   }
 
+  async openLogged(spec: TargetSpec, side: SideEnvironment['role']): Promise<OpenedSide> {
+    const opened = await this.open(spec, side)
+    const log = this.care.logger?.child({ side })
+    if (!log || opened === ABSENT) return opened
+    const { address, version } = opened.target.facts
+    log.info({ address, version }, 'target opened')
+    return {
+      ...opened,
+      target: logTarget(opened.target, log, this.pending),
+      again: async (worker) => ({
+        target: logTarget((await opened.again(worker)).target, log.child({ worker }), this.pending),
+      }),
+    }
+  }
+
   /** Opens one target. The module for each kind of target is imported only when needed. */
-  async open(spec: TargetSpec, role: SideEnvironment['role']): Promise<OpenedSide> {
+  private async open(spec: TargetSpec, role: SideEnvironment['role']): Promise<OpenedSide> {
     const around = this.around(role)
     switch (spec.kind) {
       case 'none':
@@ -336,6 +357,7 @@ class Opener {
     const failures: unknown[] = []
     for (const close of this.closers.splice(0).reverse())
       await close().catch((error: unknown) => failures.push(error))
+    this.pending.close()
     await this.folder.close()
     for (const warning of this.warnings) printStderrLine(warning)
     this.warnings.clear()

@@ -69,7 +69,7 @@ export async function compareShadowTraffic(
     const subject = candidate.isOwn
       ? renamePgTarget(specs.subject, flags.compare ?? '')
       : specs.subject
-    const output = resolveOutput(shown, settings.config)
+    const output = { ...resolveOutput(shown, settings.config), hidesSql: true }
     const told = { ...settings, output, flags: shown, specs: { ...specs, subject } }
     return await executeReplayRun(told, plan, (run) =>
       compareTraffic(run, { ...task, ...signals, today, host, guard }),

@@ -15,6 +15,7 @@ import { buildLossMismatch, getLostSql } from '../../triage/loss.js'
 import { buildEarlyFindings, buildInternalLoss, OwnLosses } from '../../triage/own-losses.js'
 import { unanswered } from '../../triage/unanswered.js'
 import type { Sides } from '../../trial/trial.js'
+import { DebugLog } from './debug-log.js'
 import type { RunSpec } from './run.js'
 import { openRecord, type RunOutcome, type RunRecord, type RunTargets } from './run-record.js'
 import type { TimeLimit } from './time-limit.js'
@@ -32,13 +33,22 @@ export class RunOpener {
   )
   private readonly secrets: string[] = []
   private readonly incidents: TargetIncident[] = []
+  private readonly debugLog: DebugLog
   private opened: RunRecord | undefined
 
   constructor(
     private readonly spec: RunSpec,
     private readonly limit: TimeLimit,
     private readonly signal: AbortSignal,
-  ) {}
+  ) {
+    const { logLevel: level, hidesSql } = spec.output
+    this.debugLog = new DebugLog({ level, hidesSql, secrets: this.secrets })
+  }
+
+  /** Call it after the sides are closed, so that their cleanup is logged. */
+  close(): void {
+    this.debugLog.close()
+  }
 
   /**
    * Returns the sides, unless the run ends here. It then has an outcome if its record was opened.
@@ -58,14 +68,20 @@ export class RunOpener {
   private async openSides(): Promise<LakeRunSides> {
     const { spec, limit, signal } = this
     const onSecret = (secret: string) => this.secrets.push(secret)
+    const { logger } = this.debugLog
     if (spec.kind === 'replay') {
-      const opened = await openRestartedSides(spec.specs, this.onIncident, { signal, onSecret })
+      const opened = await openRestartedSides(spec.specs, this.onIncident, {
+        signal,
+        onSecret,
+        logger,
+      })
       return { opened, withoutClient: undefined }
     }
     return openSidesForRun(spec.specs, this.onIncident, {
       over: limit.end,
       untimed: (work) => limit.untimed(work),
       onSecret,
+      logger,
       onUnanswered: ({ statements, outcome }) =>
         this.losses.add(buildInternalLoss(statements, outcome)),
     })
@@ -84,7 +100,11 @@ export class RunOpener {
   }
 
   private openRecord(facts: RunTargets['facts']): RunRecord {
-    return openRecord(this.spec.output, this.spec.description, { facts, secrets: this.secrets })
+    return openRecord(this.spec.output, this.spec.description, {
+      facts,
+      secrets: this.secrets,
+      debugLog: this.debugLog,
+    })
   }
 
   private readonly onIncident = (incident: TargetIncident): void => {

@@ -1,19 +1,19 @@
 import { randomBytes } from 'node:crypto'
-import { basename, join } from 'node:path'
-import { type Logger, pino } from 'pino'
+import { basename } from 'node:path'
 import { clock, readPackageVersion, THIS_RUN } from '../../config/surroundings.js'
 import { EXIT } from '../../model/exit-codes.js'
 import type { TargetFacts } from '../../model/target.js'
 import { decideExitCode, type StopReason } from '../../report/conclusion.js'
 import { EventLog } from '../../report/event-log.js'
 import { buildTargetDescribedEvent, type EventBody, type RunEvent } from '../../report/events.js'
-import { createMasker, type Masker } from '../../report/mask.js'
+import { createMasker } from '../../report/mask.js'
 import { type FileReporter, writeLastRunFile, writeReports } from '../../report/render.js'
 import type { RunObserver } from '../../report/run-observer.js'
 import { type RunSummary, summarizeRun } from '../../report/summary.js'
 import { Redactor } from '../events/redact-events.js'
 import type { RunEnd } from '../loop/pipeline.js'
 import type { Budget } from '../schedule.js'
+import type { DebugLog } from './debug-log.js'
 
 /** Where a run's log and reports go. */
 export interface RunOutput {
@@ -27,6 +27,8 @@ export interface RunOutput {
   readonly logLevel: string
   /** Whether cases are anonymized and results are stored as digests. */
   readonly isDigested: boolean
+  /** Whether the debug log must omit statements, because they contain the user's data. */
+  readonly hidesSql: boolean
   /** The flags that a printed command needs to repeat the run. */
   readonly targetFlags: readonly string[]
   /** The log of a killed run, which this run continues. */
@@ -48,6 +50,7 @@ export interface RunDescription {
 export interface RunTargets {
   readonly facts: Readonly<Record<'reference' | 'subject', TargetFacts>>
   readonly secrets: readonly string[]
+  readonly debugLog: DebugLog
 }
 
 export interface RunOutcome {
@@ -71,7 +74,7 @@ const KEY_BYTES = 32
 export function openRecord(
   output: RunOutput,
   description: RunDescription,
-  { facts, secrets }: RunTargets,
+  { facts, secrets, debugLog }: RunTargets,
 ): RunRecord {
   const { out, name = description.verb, resumed, observer } = output
   const mask = createMasker(secrets)
@@ -79,14 +82,14 @@ export function openRecord(
   const log = resumed
     ? EventLog.reopen(resumed.folder, resumed.events, options)
     : EventLog.open(options)
-  const debugLog = openLog(log.folder, output.logLevel, mask)
+  debugLog.openIn(log.folder)
   const events: RunEvent[] = [...(resumed?.events ?? [])]
   observer?.onStart()
   log.subscribe((event) => {
     events.push(event)
     // Skip the events that list thousands of statement results, which would flood the log file.
     if (event.type !== 'clients-waited' && event.type !== 'faults-caused')
-      debugLog.info(event, event.type)
+      debugLog.logger.info(event, event.type)
     observer?.onEvent(event)
   })
   const run = {
@@ -135,17 +138,6 @@ export function reportRun(
   writeLastRunFile(folder, summary)
   observer?.onReport(summary, folder)
   return { exitCode: summary.exitCode, report: { folder, summary } }
-}
-
-/**
- * Opens `goldeneye.log` in the run's folder: a debug log for goldeneye's developers, unlike the
- * event log.
- */
-export function openLog(folder: string, level: string, mask: Masker): Logger {
-  const destination = pino.destination({ dest: join(folder, 'goldeneye.log'), sync: true })
-  // A full disk is already reported when the events and reports are written.
-  destination.on('error', () => undefined)
-  return pino({ level, base: null, hooks: { streamWrite: mask } }, destination)
 }
 
 type RunStarted = Extract<EventBody, { readonly type: 'run-started' }>

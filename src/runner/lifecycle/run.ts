@@ -82,6 +82,7 @@ export async function executeRun(
   } finally {
     interrupt.close()
     limit.close()
+    opener.close()
   }
 }
 

@@ -1,0 +1,58 @@
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { expect, test } from 'vitest'
+import { searchForBugs } from '../../../src/api/run/run.js'
+import { replayCases, runCampaign, UsageError } from '../../../src/index.js'
+import { newPlace } from '../../e2e/cli.js'
+
+const search = () => ({ workloads: ['types'], subject: 'duckdb', seed: 1, out: newPlace().folder })
+
+test('a campaign returns its verdict and writes its reports', async () => {
+  const result = await runCampaign({ ...search(), cases: 3, workers: 2 })
+  expect(result).toMatchObject({ verdict: 'agree', exitCode: 0, findings: [] })
+  expect(result.conclusion).toMatch(/^0 findings after 3 cases/)
+  expect(existsSync(join(result.folder, 'index.html'))).toBe(true)
+})
+
+test('an aborted signal stops a campaign, which still writes its reports', async () => {
+  const options = search()
+  const stop = new AbortController()
+  const timer = setInterval(() => readdirSync(options.out).length > 0 && stop.abort(), 20)
+  const running = runCampaign({ ...options, durationMs: 3_600_000, signal: stop.signal })
+  const result = await running.finally(() => clearInterval(timer))
+  expect(result).toMatchObject({ verdict: 'interrupted', exitCode: 130 })
+  expect(existsSync(join(result.folder, 'run.json'))).toBe(true)
+})
+
+test.each([{ cases: 0 }, { cases: 1.5 }, { durationMs: Number.NaN }, { workers: 1_000 }])(
+  'an error about %o names the option',
+  async (option) => {
+    const running = runCampaign({ ...search(), ...option })
+    await expect(running).rejects.toThrow(UsageError)
+    await expect(running).rejects.toThrow(`the option ${Object.keys(option)[0]} must be`)
+  },
+)
+
+test('a resumed run keeps its folder of known differences', async () => {
+  const { out } = search()
+  const known = newPlace().folder
+  const stop = new AbortController()
+  const timer = setInterval(() => readdirSync(out).length > 0 && stop.abort(), 20)
+  const options = { workload: ['types'], subject: 'duckdb', duration: '1h', out, isSilent: true }
+  await searchForBugs({ ...options, known, signal: stop.signal }).finally(() =>
+    clearInterval(timer),
+  )
+  writeFileSync(join(known, 'broken.case.sql'), '-- goldeneye case 1\n-- @sesion b\nSELECT 1;\n')
+  await expect(searchForBugs({ resume: true, out, isSilent: true })).rejects.toThrow(
+    'broken.case.sql',
+  )
+})
+
+test('a finding whose run.json is damaged is a usage error', async () => {
+  const { folder } = newPlace()
+  const file = join(folder, 'findings/GE-00000000/case.sql')
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, '-- goldeneye case 1\nSELECT 1;\n')
+  writeFileSync(join(folder, 'run.json'), '{')
+  await expect(replayCases([file])).rejects.toThrow(/run\.json is damaged/)
+})
