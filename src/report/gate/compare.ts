@@ -1,6 +1,7 @@
 import { isSmokeCheck } from '../case-tables.js'
 import { formatCount, pluralize } from '../numbers.js'
 import { escapeInvisible } from '../visible.js'
+import { compareShellCommands } from './compare-shell.js'
 import type { GateGroup, GateRecord, GateRun } from './record.js'
 import { formatVerdict } from './verdicts.js'
 
@@ -32,6 +33,7 @@ function compareGroups(was: GateGroup, now: GateGroup, isReworded: boolean): Gat
   const runs = { old: old ?? [], recent: recent ?? [] }
   const idsBefore = new Set(runs.old.flatMap(({ findings }) => findings.flatMap(listFindingIds)))
   const skips = (isReworded ? compareSkipCounts : compareSkipReasons)(runs.old, runs.recent)
+  const shell = compareShellCommands(was.commands, now.commands)
   const isRed = was.exitCode === 0 && now.exitCode !== 0
   const worse = [
     ...(isRed ? [`agreed before, now: ${formatVerdict(now.exitCode)}`] : []),
@@ -42,8 +44,9 @@ function compareGroups(was: GateGroup, now: GateGroup, isReworded: boolean): Gat
     ),
     ...skips.worse,
     ...describeFewerStatements(runs.old, runs.recent),
+    ...shell.worse,
   ]
-  const other = [...skips.other, ...describeChangedHashes(runs.old, runs.recent)]
+  const other = [...skips.other, ...describeChangedHashes(runs.old, runs.recent), ...shell.other]
   const named = (text: string) => escapeInvisible(`${now.name}: ${text}`)
   return { worse: worse.map(named), other: other.map(named) }
 }

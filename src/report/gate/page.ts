@@ -1,3 +1,4 @@
+import { sumBy } from '../case-tables.js'
 import { mapExitCodeToVerdict } from '../conclusion.js'
 import { formatTargetAndVersion } from '../format.js'
 import { renderPage } from '../html/frame.js'
@@ -16,6 +17,8 @@ import { formatCount, formatDuration, formatPercent, pluralize } from '../number
 import { escapeInvisible } from '../visible.js'
 import type { GateChanges } from './compare.js'
 import type { GateCommand, GateGroup, GateRecord, GateRun } from './record.js'
+import { renderShellResult } from './shell-card.js'
+import { countExecutedTests } from './shell-text.js'
 import { formatGateConclusion, renderVerdictChip } from './verdicts.js'
 
 /** What changed since an earlier gate, and the name of its file. */
@@ -34,7 +37,8 @@ export function renderGatePage(gate: GateRecord, exitCode: number, since?: Chang
   )
   const subjects = sides('subject').join(', ')
   const facts = [
-    renderDefinition('Reference', renderEscapedLine(sides('reference').join(', '))),
+    runs.length > 0 &&
+      renderDefinition('Reference', renderEscapedLine(sides('reference').join(', '))),
     images,
     renderDefinition('Duration', formatDuration(gate.elapsedMs)),
   ]
@@ -77,14 +81,14 @@ a wrong result that goldeneye plants to verify that it detects mismatches.`
 const NUMBERS = ['cases', 'statements', 'executed on both', 'injected faults', 'findings']
 
 function groupTable({ groups }: GateRecord): Html {
+  const hasTests = groups.some(({ commands }) => commands.some(({ shell }) => shell?.junit))
+  const numbers = hasTests ? [...NUMBERS, 'JUnit tests'] : NUMBERS
   const rows = groups.map((group) => {
     const runs = group.commands.flatMap(({ run }) => run ?? [])
     const sum = (count: (run: GateRun) => number) =>
       runs.reduce((total, run) => total + count(run), 0)
     const statements = sum((run) => run.statements)
-    return [
-      html`<a href="#${buildGroupAnchor(group)}">${group.name}</a>`,
-      renderVerdictChip(group.exitCode),
+    const counts = [
       formatCount(sum(({ cases }) => cases.length)),
       formatCount(statements + sum(({ clientStatements }) => clientStatements)),
       formatPercent(
@@ -94,8 +98,20 @@ function groupTable({ groups }: GateRecord): Html {
       formatCount(sum(({ faults }) => faults)),
       formatCount(sum(({ findings }) => findings.length)),
     ]
+    const isShellOnly = group.commands.every(({ shell }) => shell)
+    return [
+      html`<a href="#${buildGroupAnchor(group)}">${group.name}</a>`,
+      renderVerdictChip(group.exitCode),
+      ...(isShellOnly ? counts.map(() => '–') : counts),
+      ...(hasTests ? [formatTestTotal(group)] : []),
+    ]
   })
-  return renderTable({ heads: ['group', 'verdict', ...NUMBERS], rows, numbers: NUMBERS })
+  return renderTable({ heads: ['group', 'verdict', ...numbers], rows, numbers })
+}
+
+function formatTestTotal({ commands }: GateGroup): string {
+  const files = commands.flatMap(({ shell }) => shell?.junit?.tests ?? [])
+  return files.length === 0 ? '–' : formatCount(sumBy(files, countExecutedTests))
 }
 
 function buildGroupAnchor({ name }: GateGroup): string {
@@ -105,7 +121,7 @@ function buildGroupAnchor({ name }: GateGroup): string {
 function groupSection(group: GateGroup): Html {
   const { name, exitCode, commands } = group
   return html`<h2 id="${buildGroupAnchor(group)}">${renderEscapedLine(name)} ${renderVerdictChip(exitCode)}</h2>
-${commands.map((one) => renderCard(renderCommandResult(one)))}`
+${commands.map((one) => renderCard(one.shell ? renderShellResult(one, one.shell) : renderCommandResult(one)))}`
 }
 
 function renderCommandResult({ again, conclusion, exitCode, elapsedMs, run }: GateCommand): Html {

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { isAboutSkipping } from '../../compat/findings.js'
-import { describeReadError } from '../../files/read-bytes.js'
-import { readTextFile } from '../../files/read-text.js'
+import { decodeText } from '../../files/decode-text.js'
+import { describeReadError, readBytes } from '../../files/read-bytes.js'
 import { UsageError } from '../../model/errors.js'
 import { shortHash } from '../../model/short-hash.js'
 import { sumBy } from '../case-tables.js'
@@ -17,6 +17,8 @@ import { formatUnrepaired } from '../unrepaired.js'
 const SCHEMA = 'goldeneye.gate/1'
 /** Increment this when skip reasons are reworded. Gates compare them as text only within one version. */
 const WORDING = 2
+/** A record names every case and every test of its commands. */
+const RECORD_BYTES_MAX = 256 * 1024 * 1024
 const count = z.number().int().nonnegative()
 const texts = z.array(z.string()).readonly()
 
@@ -54,14 +56,38 @@ const runSchema = z.object({
   cases: z.array(caseSchema).readonly(),
 })
 
+/** The test names in a JUnit file, by result. */
+const testsSchema = z.object({
+  passed: texts,
+  skipped: texts,
+  failed: z.array(z.object({ name: z.string(), message: z.string() })).readonly(),
+})
+
+/** The evidence from a shell command. Secrets are masked in all of it. */
+const shellSchema = z.object({
+  /** The value of GOLDENEYE_SEED in the command's environment. */
+  seed: z.string(),
+  /** The process's own exit code. Missing if a signal ended it, or if it could not be started. */
+  exitCode: count.optional(),
+  signal: z.string().optional(),
+  /** Standard output and standard error. The middle of a long output is omitted. */
+  output: z.string(),
+  /** Has either `tests`, or the `problem` that made the file unusable. */
+  junit: z
+    .object({ file: z.string(), tests: testsSchema.optional(), problem: z.string().optional() })
+    .optional(),
+})
+
 const commandSchema = z.object({
   /** The command line that repeats it, with targets and seed. */
   again: z.string(),
+  /** Always one of goldeneye's exit codes, even for a shell command. */
   exitCode: count,
   elapsedMs: count,
   conclusion: z.string(),
   /** Missing if the command writes no reports. */
   run: runSchema.optional(),
+  shell: shellSchema.optional(),
 })
 
 const gateSchema = z.object({
@@ -83,6 +109,8 @@ export type GateRecord = z.output<typeof gateSchema>
 export type GateGroup = GateRecord['groups'][number]
 export type GateCommand = GateGroup['commands'][number]
 export type GateRun = z.output<typeof runSchema>
+export type ShellEvidence = z.output<typeof shellSchema>
+export type TestResults = z.output<typeof testsSchema>
 
 export function buildGateRecord(facts: Omit<GateRecord, 'schema' | 'wording'>): GateRecord {
   return { schema: SCHEMA, wording: WORDING, ...facts }
@@ -91,7 +119,7 @@ export function buildGateRecord(facts: Omit<GateRecord, 'schema' | 'wording'>): 
 /** Reads a gate.json. Throws UsageError if the file is not a gate record. */
 export function readGate(file: string): GateRecord {
   try {
-    return gateSchema.parse(JSON.parse(readTextFile(file)))
+    return gateSchema.parse(JSON.parse(decodeText(readBytes(file, RECORD_BYTES_MAX), file)))
   } catch (error) {
     if (error instanceof UsageError) throw error
     const isRead = error instanceof SyntaxError || error instanceof z.ZodError

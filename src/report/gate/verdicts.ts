@@ -3,6 +3,15 @@ import { type Html, html } from '../html/template.js'
 import { pluralize } from '../numbers.js'
 import type { GateRecord } from './record.js'
 
+/** The exit codes that a gate assigns to its commands. */
+export const GATE_EXIT = {
+  passed: 0,
+  failed: 1,
+  usage: 2,
+  inconclusive: 3,
+  interrupted: 130,
+} as const
+
 /**
  * Exit codes from best to worst. A finding ranks last, because it says more about the server than a
  * failure to run.

@@ -1,19 +1,23 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { constants } from 'node:os'
-import { resolveCompiledProgram } from '../../../targets/processes/package-folder.js'
+import { resolveCompiledProgram } from '../targets/processes/package-folder.js'
 
 /**
  * Runs a goldeneye command in a child process, so that the gate survives a crash, and forwards its
  * output.
  */
-export async function runCommand(words: readonly string[], env: NodeJS.ProcessEnv) {
+export async function runGoldeneyeProcess(
+  words: readonly string[],
+  env: NodeJS.ProcessEnv,
+  onOutput: (text: Buffer) => void,
+) {
   const child = spawn(process.execPath, [resolveCompiledProgram('src/cli/main.ts'), ...words], {
     env,
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   let printed = ''
   child.stdout.on('data', (text: Buffer) => {
-    process.stdout.write(text)
+    onOutput(text)
     printed = (printed + text).slice(-LAST_LENGTH)
   })
   const forget = forwardSignals(child)

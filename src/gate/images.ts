@@ -1,7 +1,6 @@
-import type { Config } from '../../../config/config.js'
-import { resolveSetting } from '../../../config/settings.js'
-import { runCommand } from '../../../targets/processes/user-command.js'
-import type { GivenFlags } from '../flags.js'
+import type { Config } from '../config/config.js'
+import { resolveSetting, type TargetFlags } from '../config/settings.js'
+import { runCommand } from '../targets/processes/user-command.js'
 
 /**
  * Runs each side's configured `image` command, if any, and returns its output, such as the name of
@@ -9,7 +8,7 @@ import type { GivenFlags } from '../flags.js'
  */
 export async function runImageCommands(
   config: Config,
-  flags: GivenFlags,
+  flags: TargetFlags,
 ): Promise<Readonly<Record<string, string>>> {
   const sides = {
     reference: resolveSetting(flags.reference, 'reference', config.reference),
