@@ -25,6 +25,7 @@ const LAYERS = [
   ['sides'],
   ['runner'],
   ['expectations', 'traffic'],
+  ['gate'],
   ['cli'],
   ['index.ts'],
 ] as const

@@ -200,7 +200,7 @@ const configSchema = z.strictObject({
     .record(z.string().min(1), z.array(commandSchema).min(1))
     .optional()
     .describe(
-      'Named groups of commands that must all pass for `gate`. Write a command as `"run types --cases 40"` or as `{ "run": ["types"], "cases": 40 }`.',
+      'Named groups of commands that must all pass for `gate`. Write a command as `"run types --cases 40"` or as `{ "run": ["types"], "cases": 40 }`. To run your own command, write `{ "shell": "make test", "junit": "results.xml", "timeout": "10m" }`.',
     ),
 })
 
