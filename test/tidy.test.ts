@@ -25,7 +25,7 @@ const LAYERS = [
   ['sides'],
   ['runner'],
   ['expectations', 'traffic'],
-  ['api'],
+  ['api', 'gate'],
   ['cli', 'index.ts'],
 ] as const
 
