@@ -35,7 +35,7 @@ import {
   rollBackSharedSession,
 } from '../targets/postgres-protocol/shared-session.js'
 import { type CleaningRules, type CleanupDecision, decideCleanup } from '../targets/to-clean.js'
-import { printLine, printStderrLine } from '../terminal/lines.js'
+import { printStderrLine } from '../terminal/lines.js'
 
 interface Leftover {
   readonly kind: LeftoverObject['kind'] | 'folder'
@@ -44,9 +44,10 @@ interface Leftover {
   readonly remove: () => Promise<string | undefined>
 }
 
-/** `goldeneye clean`: removes objects that killed runs left on an endpoint. Returns the exit code. */
-export async function runCleanCommand(
+/** Removes objects that killed runs left on an endpoint, and passes a line about each to `print`. Returns the exit code. */
+export async function cleanLeftovers(
   flags: TargetFlags & { readonly olderThan?: string; readonly dryRun?: boolean },
+  print: (line: string) => void,
 ): Promise<number> {
   const { olderThan, dryRun = false } = flags
   const rules: CleaningRules = {
@@ -56,7 +57,7 @@ export async function runCleanCommand(
   }
   // Print the repair commands first, because connecting to a paused node would hang.
   printUnrepairedFaults(flags)
-  return cleanEndpoint(flags, { rules, isDry: dryRun, print: printLine })
+  return cleanEndpoint(flags, { rules, isDry: dryRun, print })
 }
 
 /** Removes only what the given processes created, unless they are still running on this machine. Throws UsageError. */

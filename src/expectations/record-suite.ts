@@ -100,7 +100,7 @@ async function startCase(
     const planned: Plan = next
     const adapted: SupportedTrial | undefined =
       origin === 'generated'
-        ? await retryFailedLogin(() => context.supported.run(planned))
+        ? await retryFailedLogin(() => context.supported.run(planned), context.onLoginRetry)
         : undefined
     const run: CheckedRun = adapted
       ? { trial: adapted.trial, results: checkTrial(adapted.trial, context.sides.profile) }

@@ -20,6 +20,8 @@ export interface CheckContext
     | 'tell'
   > {
   readonly sides: Sides
+  /** Called when an attempt is discarded because a login failed. */
+  readonly onLoginRetry?: () => void
 }
 
 /** One finished execution of a case. */
@@ -31,11 +33,16 @@ export interface CheckedRun {
 /** Throws TargetLost or Interrupted, so a run that was cut short never has results. */
 export async function runChecks(
   plan: Plan,
-  { sides, oracles, settings, signal }: CheckContext,
+  { sides, oracles, settings, signal, onLoginRetry }: CheckContext,
 ): Promise<CheckedRun> {
-  const { trial } = await retryFailedLogin(async () => ({
-    trial: await retryAfterTargetLoss(sides, signal, () => tryPlan(plan, sides, oracles, settings)),
-  }))
+  const { trial } = await retryFailedLogin(
+    async () => ({
+      trial: await retryAfterTargetLoss(sides, signal, () =>
+        tryPlan(plan, sides, oracles, settings),
+      ),
+    }),
+    onLoginRetry,
+  )
   return { trial, results: checkTrial(trial, sides.profile) }
 }
 

@@ -1,12 +1,12 @@
-import { EXIT } from '../model/exit-codes.js'
 import { clock, readPackageVersion } from '../config/surroundings.js'
+import { EXIT } from '../model/exit-codes.js'
 import {
   buildGateRecord,
   type GateCommand,
   type GateGroup,
   type GateRecord,
 } from '../report/gate/record.js'
-import {  pickWorstExitCode } from '../report/gate/verdicts.js'
+import { pickWorstExitCode } from '../report/gate/verdicts.js'
 import type { GateContext, GateListener } from './context.js'
 import { runGoldeneyeCommand } from './goldeneye-command.js'
 import type { CheckGroup } from './groups.js'

@@ -7,7 +7,7 @@ import {
   type GateRecord,
   readGate,
 } from '../report/gate/record.js'
-import {  pickWorstExitCode } from '../report/gate/verdicts.js'
+import { pickWorstExitCode } from '../report/gate/verdicts.js'
 import type { CheckGroup } from './groups.js'
 
 /** Reads an earlier gate record, keeping only the selected groups. Throws UsageError. */

@@ -15,6 +15,8 @@ import { type CheckFlags, type CheckRequest, resolveCheckRequest } from './check
 import { prepareUpdate } from './update-suite.js'
 import { prepareVerification } from './verify-suite.js'
 
+const LOGIN_RETRIED = 'a login failed, so a case ran again, and its first results were not checked'
+
 /** The work of the command once both sides are open. */
 export type CheckJob = (
   context: CheckContext,
@@ -68,6 +70,13 @@ async function runJob(
     sides: { ...sides, subject, reference: new ReconnectingTarget(sides.reference, patience) },
     settings: { ...buildTrialSettings(search.timeoutMs, signal), opensInOrder: true },
     reduceBudgetMs: search.reduceBudgetMs,
+    onLoginRetry: () =>
+      record.emit({
+        type: 'incident',
+        kind: 'other',
+        target: subject.facts.name,
+        detail: LOGIN_RETRIED,
+      }),
   }
   try {
     await job(context, { emit: record.emit, secrets })

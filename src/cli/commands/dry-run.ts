@@ -1,49 +1,33 @@
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { getTodayIsoDate, type KnownFolder, readKnownFolder } from '../../api/known/known-folder.js'
 import { STEPS_MAX } from '../../api/run/run.js'
 import { listSmokeChecks, runRequest } from '../../api/run/run-request.js'
+import {
+  describeSubjectOffline,
+  type SentTextRules,
+  simulateSentPlan,
+  type UnopenedSubject,
+} from '../../api/run/simulate-plan.js'
 import { printCase } from '../../cases/case-file.js'
 import { listTargetFlags, resolveSetting, toCommandLineArgs } from '../../config/settings.js'
 import { nextScope } from '../../config/surroundings.js'
-import type { TargetSpec } from '../../config/target-spec.js'
 import { planOf } from '../../generate/sample.js'
 import { caseSeed } from '../../generate/seed.js'
 import { LAB_ACTIONS } from '../../lab/lab-control.js'
 import { clip } from '../../model/clip.js'
 import { EXIT } from '../../model/exit-codes.js'
 import { describeMissingCapabilities } from '../../model/missing-capabilities.js'
-import { type CaseId, type Plan, type Step, statementsOf } from '../../model/plan.js'
+import { type CaseId, type Plan, statementsOf } from '../../model/plan.js'
 import { quoteShellWord } from '../../model/shell-word.js'
-import type { Statement } from '../../model/statement.js'
-import type { Scope } from '../../model/target.js'
 import type { Oracle } from '../../model/verdict.js'
 import { pluralize } from '../../report/numbers.js'
 import { createStatementScorer } from '../../runner/guidance/weights.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { numberSmokeChecks, Schedule } from '../../runner/schedule.js'
 import { buildContainmentRules } from '../../sides/containment-rules.js'
-import {
-  resolveEndpoints,
-  resolveFilesDirectory,
-  restrictFileCapability,
-} from '../../sides/pg-side.js'
-import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { Binder, type FilesDirectory } from '../../targets/binder.js'
-import { Containment, type ContainmentRules } from '../../targets/containment/containment.js'
 import { getSharedStatementReader } from '../../targets/containment/reader.js'
-import { SessionGuard } from '../../targets/containment/session-guard.js'
-import { readBundledDuckDBVersion } from '../../targets/duckdb/installed.js'
 import { listConfiguredActions } from '../../targets/postgres-protocol/command-control.js'
-import { duckdb } from '../../targets/profile/duckdb.js'
-import { ducklake } from '../../targets/profile/ducklake.js'
-import { generic } from '../../targets/profile/generic.js'
-import { lab } from '../../targets/profile/lab.js'
-import { resolveProfile } from '../../targets/profile/named.js'
-import { postgres } from '../../targets/profile/postgres.js'
-import { quack } from '../../targets/profile/quack.js'
 import { printLine } from '../../terminal/lines.js'
 import { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { selectApplicableKnown } from '../../triage/accepted/known-events.js'
@@ -193,95 +177,4 @@ class StatementCounter {
     const asked = questions > 0 ? `${pluralize(questions, 'smoke check')}, ` : ''
     return `${this.clients > 0 ? clients : ''}-- ${pluralize(cases, 'case')}, ${asked}${pluralize(all, 'statement')}: ${kinds}`
   }
-}
-
-export interface SentTextRules {
-  readonly subject: UnopenedSubject
-  readonly reader: StatementReader
-  readonly rules: ContainmentRules
-}
-
-/**
- * The plan as it would be sent in a scope, after the guard has checked it. Assumes that each
- * statement has its expected outcome.
- */
-export function simulateSentPlan(
-  plan: Plan,
-  { schema }: Scope,
-  { subject, reader, rules }: SentTextRules,
-) {
-  const { files, profile } = subject
-  const speaksPostgres = profile.sql === 'postgres'
-  const binder = new Binder(schema, { files, secrets: (name) => `\${secret:${name}}` })
-  const containment = new Containment(reader, rules)
-  const newGuard = () => new SessionGuard(containment, speaksPostgres ? 'pg_temp' : 'temp')
-  const guards = new Map(plan.sessions.map(({ name }) => [name, newGuard()]))
-  const keptBack: string[] = []
-  const bound = (one: Statement, guard: SessionGuard): readonly Statement[] => {
-    const contained = guard.check(speaksPostgres ? (one.postgres ?? one.sql) : one.sql)
-    if (contained.kind === 'refuse') {
-      keptBack.push(contained.because)
-      return []
-    }
-    if ((one.expect ?? 'ok') === 'ok') {
-      const outcomes = contained.after.map(() => ({ kind: 'done', affected: undefined }) as const)
-      guard.answered(contained, { outcomes, status: 'I' })
-    }
-    const sql = binder.bind(contained.unqualified ?? contained.sql)
-    const params = one.params.map(({ type, text }) => ({ type, text: text && binder.bind(text) }))
-    const { delivery, wire, copyData } = one
-    return [{ sql, params, delivery, wire, copyData }]
-  }
-  const steps = plan.steps.flatMap((step): readonly Step[] => {
-    if (step.kind === 'open') guards.set(step.session, newGuard())
-    if (step.kind !== 'statement') return [step]
-    const sent = bound(step.statement, guards.get(step.session) ?? newGuard())
-    return sent.map((statement) => ({ ...step, statement }))
-  })
-  return { plan: { ...plan, steps, features: [] }, keptBack }
-}
-
-type UnopenedSubject = ReturnType<typeof describeSubjectOffline>
-
-/**
- * Describes the subject without connecting. Throws UsageError for a URL or profile that a real run
- * would reject.
- */
-function describeSubjectOffline(spec: TargetSpec) {
-  // A real run probes the endpoint's capabilities. `isAssumed` means that all capabilities are
-  // assumed instead.
-  const bundled = { isAssumed: false, version: readBundledDuckDBVersion(), files: IN_PROCESS }
-  switch (spec.kind) {
-    case 'none':
-    case 'duckdb':
-      return { ...bundled, profile: duckdb }
-    case 'ducklake':
-      return { ...bundled, profile: ducklake }
-    case 'quack':
-      return { ...bundled, profile: quack, version: '', files: ENDPOINT_WORKING_DIRECTORY }
-    case 'lab':
-      return { ...bundled, profile: lab, files: ENDPOINT_WORKING_DIRECTORY }
-    case 'postgres':
-      return { ...bundled, profile: postgres, version: '', files: ENDPOINT_WORKING_DIRECTORY }
-    case 'pg': {
-      // Called only to validate the URL.
-      resolveEndpoints(spec, { passwords: new Map(), onSecret: () => undefined })
-      const isAssumed = (spec.profile ?? generic.name) === generic.name
-      const files = resolveFilesDirectory(spec)
-      const profile = isAssumed ? duckdb : resolveProfile(spec.profile ?? '')
-      return {
-        profile: restrictFileCapability(profile, files),
-        isAssumed,
-        version: '',
-        files: { kind: 'endpoint', directory: files?.directory ?? '.' } as const,
-      }
-    }
-  }
-}
-
-const ENDPOINT_WORKING_DIRECTORY: FilesDirectory = { kind: 'endpoint', directory: '.' }
-/** A placeholder: the folder that a real run creates has a random suffix. */
-const IN_PROCESS: FilesDirectory = {
-  kind: 'endpoint',
-  directory: join(tmpdir(), 'goldeneye-example'),
 }

@@ -1,5 +1,5 @@
-import { EXIT } from '../../model/exit-codes.js'
 import { constants } from 'node:os'
+import { EXIT } from '../../model/exit-codes.js'
 import type { ShellEvidence } from '../../report/gate/record.js'
 import { formatTestCounts } from '../../report/gate/shell-text.js'
 import { formatDuration } from '../../report/numbers.js'

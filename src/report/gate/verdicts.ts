@@ -1,4 +1,3 @@
-import { EXIT } from '../../model/exit-codes.js'
 import { mapExitCodeToVerdict, type RunVerdict, VERDICT_STYLES } from '../conclusion.js'
 import { type Html, html } from '../html/template.js'
 import { pluralize } from '../numbers.js'

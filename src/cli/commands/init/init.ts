@@ -1,3 +1,4 @@
+import { toStorableUrl } from '../../../api/init/storable-url.js'
 import { parseDuration } from '../../../config/duration.js'
 import { resolveSetting } from '../../../config/settings.js'
 import { parseTargetSpec, type TargetSpec } from '../../../config/target-spec.js'
@@ -11,7 +12,6 @@ import type { ConnectionParameter } from '../../../targets/postgres-protocol/set
 import { printLine } from '../../../terminal/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { createConfig, createWorkflow } from './project-files.js'
-import { toStorableUrl } from './storable-url.js'
 
 const COMMAND = 'npx --no-install goldeneye'
 

@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
+import { isPlainFolder, renderWorkflow } from '../../../api/init/workflow.js'
 import { buildConfigJsonSchema } from '../../../config/config.js'
 import { findNearestConfigFile } from '../../../config/find-config.js'
 import { writeOrThrowUsageError } from '../../../model/write-errors.js'
 import { printLine } from '../../../terminal/lines.js'
-import { isPlainFolder, renderWorkflow } from './workflow.js'
 
 const CONFIG_FILE = 'goldeneye.config.json'
 const SCHEMA_FILE = 'goldeneye.schema.json'

@@ -7,34 +7,27 @@ import {
 } from '../../../api/inputs/one-case.js'
 import {
   buildKnownCase,
-  isUpgrade,
   type KnownMetadata,
-  type ObservedDifference,
   readRecordedDifference,
 } from '../../../api/known/known-case.js'
 import { getTodayIsoDate, resolveKnownFolder } from '../../../api/known/known-folder.js'
+import { observeNewDifference } from '../../../api/known/observe-difference.js'
 import { printCase } from '../../../cases/case-file.js'
-import { getCaseDisplayName, loadCase } from '../../../cases/import/load.js'
+import { getCaseDisplayName } from '../../../cases/import/load.js'
 import { readConditions } from '../../../cases/known-conditions.js'
 import { isDay } from '../../../cases/known-header.js'
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import { loadConfig } from '../../../config/config.js'
-import { resolveReportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
+import { resolveReportsFolder } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { EXIT } from '../../../model/exit-codes.js'
 import { OUTAGE_ORACLE } from '../../../model/verdict.js'
 import { formatFindingTitle } from '../../../report/format.js'
-import { withBothSides } from '../../../runner/lifecycle/both-sides.js'
-import { getAgreementMessage } from '../../../targets/absent.js'
 import { printLine, printStderrLine } from '../../../terminal/lines.js'
 import { coversDifference } from '../../../triage/accepted/covers.js'
-import {
-  KnownDifferences,
-  mayDependOnEarlierSteps,
-} from '../../../triage/accepted/known-differences.js'
+import { mayDependOnEarlierSteps } from '../../../triage/accepted/known-differences.js'
 import { isExpired } from '../../../triage/accepted/known-events.js'
-import { type KnownCase, loadKnown } from '../../../triage/accepted/load.js'
-import { listCaseDifferences } from '../../../triage/differences.js'
+import { loadKnown } from '../../../triage/accepted/load.js'
 import { buildCaseSlug, slugify } from '../../../triage/identity/case-name.js'
 import type { GivenFlags } from '../flags.js'
 
@@ -151,37 +144,4 @@ function parseKnownMetadata({ issue, reason, owner, expires, applies }: GivenFla
 function requireKnownField(text: string | undefined, what: string, next: string): string {
   if (text?.trim()) return text.trim()
   throw new UsageError(`a known difference needs an ${what}`.replace('an r', 'a r'), `add ${next}`)
-}
-
-/**
- * Runs a case and returns its first difference that is not yet known, or a message that says why
- * there is none.
- */
-async function observeNewDifference(
-  file: string,
-  flags: GivenFlags,
-  accepted: readonly KnownCase[],
-): Promise<ObservedDifference | string> {
-  const { config, ...specs } = resolveSides(flags)
-  const { timeoutMs } = resolveSearch({ ...flags, seed: '0' }, config)
-  const { case: loaded } = await loadCase(file)
-  return withBothSides({ ...specs, timeoutMs, isQuiet: flags.quiet }, async (both) => {
-    const { reference, subject, profile } = both.opened.sides
-    const trial = await both.tryCase(loaded)
-    const { all } = listCaseDifferences(trial, profile, new KnownDifferences(accepted))
-    const open = all.find(({ known }) => !known)
-    if (open) {
-      const { key: sighting, mismatch } = open
-      const { stepIndex } = mismatch
-      const about = {
-        profile: subject.facts.profile,
-        isUpgrade: isUpgrade(reference.facts, subject.facts),
-      }
-      return { case: loaded, sighting, stepIndex, answers: [], ...about }
-    }
-    const known = all[0]?.known
-    return known
-      ? `every difference is already known: ${known.file}`
-      : `${getAgreementMessage(reference.facts)} with --subject ${subject.facts.name}, so there is no difference to accept`
-  })
 }

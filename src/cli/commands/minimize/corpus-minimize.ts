@@ -1,6 +1,25 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { CORPUS } from '../../../api/corpus/corpus-folder.js'
+import { resolveDependencies } from '../../../api/minimize/dependencies.js'
+import {
+  copyCases,
+  deleteIfUnchanged,
+  isBelow,
+  type MinimizedFile,
+  readFilesToMinimize,
+  readFolderCasesIfAny,
+} from '../../../api/minimize/minimize-files.js'
+import {
+  buildCandidates,
+  type ObservedCorpus,
+  withObservedCorpus,
+} from '../../../api/minimize/minimize-observe.js'
+import {
+  chooseWithDependencies,
+  selectFiles,
+  storeSelection,
+} from '../../../api/minimize/selection.js'
 import { isFolder } from '../../../cases/import/load.js'
 import { parseCount, parseDuration } from '../../../config/duration.js'
 import { resolveReportsFolder } from '../../../config/settings.js'
@@ -11,19 +30,10 @@ import { pluralize } from '../../../report/numbers.js'
 import { runInterruptibly } from '../../../runner/lifecycle/interrupt.js'
 import { printStderrLine } from '../../../terminal/lines.js'
 import { Dialogue } from '../../dialogue.js'
+import { probeProgress } from '../../output/probe-progress.js'
 import { requireEvidence } from '../../output/verdict.js'
 import type { GivenFlags } from '../flags.js'
-import { pinDependencies, resolveDependencies } from './dependencies.js'
-import {
-  copyCases,
-  deleteIfUnchanged,
-  isBelow,
-  type MinimizedFile,
-  readFilesToMinimize,
-  readFolderCasesIfAny,
-} from './minimize-files.js'
 import { formatMergeResult, formatMinimizeJson, formatMinimizeResult } from './minimize-format.js'
-import { buildCandidates, type ObservedCorpus, withObservedCorpus } from './minimize-observe.js'
 
 /**
  * `goldeneye corpus minimize`: selects the cheapest cases that cover all features of the corpus.
@@ -46,8 +56,11 @@ function observeAndConclude(
   task: MinimizeTask,
   conclude: (observed: ObservedCorpus, signal: AbortSignal) => Promise<void>,
 ): Promise<number> {
+  const print = probeProgress(task.isQuiet)
+  const progress = (done: number, all: number) =>
+    print(`analyzed ${done} of ${all} cases`, done === all)
   return runInterruptibly((signal) =>
-    withObservedCorpus(files, { ...task, signal }, async (observed) => {
+    withObservedCorpus(files, { ...task, signal, progress }, async (observed) => {
       if (signal.aborted) {
         printStderrLine(
           'nothing was changed; progress is saved in the index, so run the same command to resume',
@@ -86,46 +99,6 @@ async function minimizeCorpus(task: MinimizeTask): Promise<number> {
     )
     await applyCorpusSelection(choice, files, { ...task, signal })
   })
-}
-
-/**
- * Repeats the selection with more files pinned, until no kept case depends on a file that would be
- * dropped.
- */
-function chooseWithDependencies(
-  files: readonly MinimizedFile[],
-  observed: ObservedCorpus,
-): { readonly choice: CorpusSelection; readonly files: readonly MinimizedFile[] } {
-  const choice = chooseCases(
-    buildCandidates(files, observed.index, ({ pinned }) => pinned !== undefined),
-  )
-  const next = pinDependencies(files, new Set(choice.gone.map(({ name }) => name)))
-  return next.every((one, at) => one === files[at])
-    ? { choice, files }
-    : chooseWithDependencies(next, observed)
-}
-
-function selectFiles(
-  kept: CorpusSelection['kept'],
-  files: readonly MinimizedFile[],
-): readonly MinimizedFile[] {
-  const byName = new Map(files.map((one) => [one.file, one]))
-  return kept.flatMap(({ candidate }) => byName.get(candidate.name) ?? [])
-}
-
-/**
- * Stores the selection in the index. If several files have the same contents, these count as kept
- * if any of the files is.
- */
-function storeSelection(
-  { kept }: CorpusSelection,
-  files: readonly MinimizedFile[],
-  { index }: ObservedCorpus,
-): void {
-  const names = new Set(kept.map(({ candidate }) => candidate.name))
-  const keys = new Set(files.filter(({ file }) => names.has(file)).map(({ key }) => key))
-  const others = files.map(({ key }) => key).filter((key) => !keys.has(key) && index.get(key))
-  index.choose([...keys], others)
 }
 
 async function applyCorpusSelection(

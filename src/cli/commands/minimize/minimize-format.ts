@@ -1,8 +1,8 @@
+import type { MinimizedFile } from '../../../api/minimize/minimize-files.js'
+import type { ObservedCorpus } from '../../../api/minimize/minimize-observe.js'
 import type { Candidate } from '../../../corpus/minimize/candidate.js'
 import type { CorpusSelection, KeptCase } from '../../../corpus/minimize/choose.js'
 import { pluralize } from '../../../report/numbers.js'
-import type { MinimizedFile } from './minimize-files.js'
-import type { ObservedCorpus } from './minimize-observe.js'
 
 export interface MinimizeResult extends ObservedCorpus {
   readonly choice: CorpusSelection

@@ -1,6 +1,11 @@
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { loadSingleCase, requireSecrets } from '../../../api/inputs/one-case.js'
+import {
+  openJournal,
+  type ReduceJournal,
+  validateJournalFile,
+} from '../../../api/reduce-journal.js'
 import { printCase } from '../../../cases/case-file.js'
 import { parseCount, parseDuration } from '../../../config/duration.js'
 import { resolveReportsFolder } from '../../../config/settings.js'
@@ -46,7 +51,6 @@ import {
   reduceProgress,
   resumeCommand,
 } from './reduce-format.js'
-import { openJournal, type ReduceJournal, validateJournalFile } from './reduce-journal.js'
 
 const CONFIRM = 3
 /** With more concurrent candidates, most of their runs are wasted. */

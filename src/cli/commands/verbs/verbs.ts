@@ -1,3 +1,4 @@
+import { printLine } from '../../../terminal/lines.js'
 import { CONFIG, EXTENSIONS, JSON_TEXT, REPORTS, WAIT } from '../flags.js'
 import { CASES, RUN } from './cases.js'
 import { CHECK } from './check.js'
@@ -97,7 +98,8 @@ const OTHERS: Subcommands = {
       ...EXTENSIONS,
       ...CONFIG,
     },
-    run: async (options) => (await import('../../../api/clean.js')).runCleanCommand(options),
+    run: async (options) =>
+      (await import('../../../api/clean.js')).cleanLeftovers(options, printLine),
   },
 }
 

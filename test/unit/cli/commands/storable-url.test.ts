@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { toStorableUrl } from '../../../../src/cli/commands/init/storable-url.js'
+import { toStorableUrl } from '../../../../src/api/init/storable-url.js'
 import { parseUrlParameters } from '../../../../src/targets/postgres-protocol/settings/url-parameters.js'
 
 test.each([

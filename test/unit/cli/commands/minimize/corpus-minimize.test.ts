@@ -11,17 +11,17 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { readFilesToMinimize } from '../../../../../src/api/minimize/minimize-files.js'
+import {
+  type CollectOptions,
+  collectFeatures,
+  createReferencePool,
+} from '../../../../../src/api/minimize/minimize-observe.js'
 import type { GivenFlags } from '../../../../../src/cli/commands/flags.js'
 import {
   resolveMinimizeTask,
   runCorpusMinimizeCommand,
 } from '../../../../../src/cli/commands/minimize/corpus-minimize.js'
-import { readFilesToMinimize } from '../../../../../src/cli/commands/minimize/minimize-files.js'
-import {
-  type CollectOptions,
-  collectFeatures,
-  createReferencePool,
-} from '../../../../../src/cli/commands/minimize/minimize-observe.js'
 import { FeatureIndex } from '../../../../../src/corpus/minimize/feature-index.js'
 import { UsageError } from '../../../../../src/model/errors.js'
 import { readBundledDuckDBVersion } from '../../../../../src/targets/duckdb/installed.js'

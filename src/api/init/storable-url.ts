@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net'
-import type { ConnectionParameter } from '../../../targets/postgres-protocol/settings/parameters.js'
-import { parseUrlParameters } from '../../../targets/postgres-protocol/settings/url-parameters.js'
+import type { ConnectionParameter } from '../../targets/postgres-protocol/settings/parameters.js'
+import { parseUrlParameters } from '../../targets/postgres-protocol/settings/url-parameters.js'
 
 export interface StorableUrl {
   readonly url: string

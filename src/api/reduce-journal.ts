@@ -1,10 +1,10 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { UsageError } from '../../../model/errors.js'
-import { shortHash } from '../../../model/short-hash.js'
-import { writeOrThrowUsageError } from '../../../model/write-errors.js'
-import type { CandidateResult } from '../../../reduce/search.js'
-import type { ReductionJournal } from '../../../triage/investigate/shrink.js'
+import { UsageError } from '../model/errors.js'
+import { shortHash } from '../model/short-hash.js'
+import { writeOrThrowUsageError } from '../model/write-errors.js'
+import type { CandidateResult } from '../reduce/search.js'
+import type { ReductionJournal } from '../triage/investigate/shrink.js'
 
 /** Everything that a journal's results depend on. They are reused only if all of it is unchanged. */
 export interface ReduceJournalKey {

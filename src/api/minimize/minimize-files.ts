@@ -1,14 +1,14 @@
 import { constants, copyFileSync, existsSync, mkdirSync, readFileSync, unlinkSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
-import { corpusFiles } from '../../../api/corpus/corpus-folder.js'
-import { anyCasesIn } from '../../../api/inputs/case-files.js'
-import { isFolder } from '../../../cases/import/load.js'
-import { hashCaseFile } from '../../../corpus/minimize/feature-index.js'
-import { findPinReason } from '../../../corpus/minimize/pinned.js'
-import { findUnusedPath } from '../../../files/new-files.js'
-import { UsageError } from '../../../model/errors.js'
-import { writeOrThrowUsageError } from '../../../model/write-errors.js'
-import { printStderrLine } from '../../../terminal/lines.js'
+import { isFolder } from '../../cases/import/load.js'
+import { hashCaseFile } from '../../corpus/minimize/feature-index.js'
+import { findPinReason } from '../../corpus/minimize/pinned.js'
+import { findUnusedPath } from '../../files/new-files.js'
+import { UsageError } from '../../model/errors.js'
+import { writeOrThrowUsageError } from '../../model/write-errors.js'
+import { printStderrLine } from '../../terminal/lines.js'
+import { corpusFiles } from '../corpus/corpus-folder.js'
+import { anyCasesIn } from '../inputs/case-files.js'
 
 export interface MinimizedFile {
   readonly file: string

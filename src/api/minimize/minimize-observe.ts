@@ -1,36 +1,40 @@
-import { loadCase } from '../../../cases/import/load.js'
-import type { SideSpecs } from '../../../config/settings.js'
-import { clock, nextScope } from '../../../config/surroundings.js'
-import { FEATURE_VERSION, listCaseFeatures } from '../../../corpus/features/case-features.js'
-import type { FunctionNames } from '../../../corpus/features/reading.js'
-import type { Candidate } from '../../../corpus/minimize/candidate.js'
-import { FeatureIndex } from '../../../corpus/minimize/feature-index.js'
+import { loadCase } from '../../cases/import/load.js'
+import type { SideSpecs } from '../../config/settings.js'
+import { clock, nextScope } from '../../config/surroundings.js'
+import { FEATURE_VERSION, listCaseFeatures } from '../../corpus/features/case-features.js'
+import type { FunctionNames } from '../../corpus/features/reading.js'
+import type { Candidate } from '../../corpus/minimize/candidate.js'
+import { FeatureIndex } from '../../corpus/minimize/feature-index.js'
 import {
   computeCaseWeights,
   isNearlySlow,
   medianMsPerStatement,
-} from '../../../corpus/minimize/weight.js'
-import { assert, UsageError } from '../../../model/errors.js'
-import { isTimeout } from '../../../model/outcome.js'
-import { statementsOf } from '../../../model/plan.js'
-import type { Target } from '../../../model/target.js'
-import { roundToTenths } from '../../../report/numbers.js'
-import { runInWorkerPool } from '../../../runner/loop/worker-pool.js'
+} from '../../corpus/minimize/weight.js'
+import { assert, UsageError } from '../../model/errors.js'
+import { isTimeout } from '../../model/outcome.js'
+import { statementsOf } from '../../model/plan.js'
+import type { Target } from '../../model/target.js'
+import { roundToTenths } from '../../report/numbers.js'
+import { runInWorkerPool } from '../../runner/loop/worker-pool.js'
 import {
   measurePlanDurationMs,
   type ObserveSettings,
   observePlan,
   queryFunctionNames,
-} from '../../../runner/observe.js'
-import { type OpenedSides, openSides } from '../../../sides/sides.js'
-import { readBundledDuckDBVersion } from '../../../targets/duckdb/installed.js'
-import { probeProgress } from '../../output/probe-progress.js'
-import type { MinimizeTask } from './corpus-minimize.js'
+} from '../../runner/observe.js'
+import { type OpenedSides, openSides } from '../../sides/sides.js'
+import { readBundledDuckDBVersion } from '../../targets/duckdb/installed.js'
 import type { MinimizedFile } from './minimize-files.js'
 
 export interface ObservedCorpus extends CollectedFeatures {
   readonly index: FeatureIndex
   readonly duckdb: string
+}
+
+export interface ObserveOptions extends Omit<CollectOptions, 'index' | 'open'> {
+  /** The path of the feature index. */
+  readonly index: string
+  readonly workers: number
 }
 
 /**
@@ -39,22 +43,13 @@ export interface ObservedCorpus extends CollectedFeatures {
  */
 export async function withObservedCorpus<T>(
   files: readonly MinimizedFile[],
-  {
-    index: path,
-    workers,
-    timeoutMs,
-    signal,
-    isQuiet,
-  }: MinimizeTask & { readonly signal: AbortSignal },
+  { index: path, workers, timeoutMs, signal, progress }: ObserveOptions,
   use: (observed: ObservedCorpus) => Promise<T>,
 ): Promise<T> {
   const duckdb = readBundledDuckDBVersion()
   const index = new FeatureIndex(path, { duckdb, version: FEATURE_VERSION, timeoutMs })
   const references = createReferencePool(workers)
   try {
-    const print = probeProgress(isQuiet)
-    const progress = (done: number, all: number) =>
-      print(`analyzed ${done} of ${all} cases`, done === all)
     const how = { index, open: references.open, timeoutMs, signal, progress }
     return await use({ ...(await collectFeatures(files, how)), index, duckdb })
   } finally {

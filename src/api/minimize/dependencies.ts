@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { isFolder, loadCase } from '../../../cases/import/load.js'
-import { hashCaseFile } from '../../../corpus/minimize/feature-index.js'
-import { UsageError } from '../../../model/errors.js'
-import { statementsOf } from '../../../model/plan.js'
-import { type ReadPath, readPaths } from '../../../sql/read-paths.js'
+import { isFolder, loadCase } from '../../cases/import/load.js'
+import { hashCaseFile } from '../../corpus/minimize/feature-index.js'
+import { UsageError } from '../../model/errors.js'
+import { statementsOf } from '../../model/plan.js'
+import { type ReadPath, readPaths } from '../../sql/read-paths.js'
 import type { MinimizedFile } from './minimize-files.js'
 
 /** Adds the files that each case includes or reads. Included files become part of its key, because they decide its features. */
