@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { goldeneye, newPlace } from './cli.js'
@@ -51,5 +51,7 @@ test('a login that fails because of an earlier case is not a regression', async 
     const checked = await goldeneye(place, ['check', '--subject', url, '--strict'])
     expect(checked.code, checked.stdout + checked.stderr).toBe(0)
     expect(counts.rejectedLogins).toBe(failuresPerSession)
+    const report = readFileSync(join(place.folder, 'reports/latest/events.ndjson'), 'utf8')
+    expect(report).toMatch(/\d attempts? discarded unchecked, because a login failed/)
   }
 })

@@ -1,3 +1,4 @@
+import { pluralize } from '../../report/numbers.js'
 import { setTimeout as pause } from 'node:timers/promises'
 import { clock } from '../../config/surroundings.js'
 import type { CheckContext } from '../../expectations/run-checks.js'
@@ -14,8 +15,6 @@ import { ReconnectingTarget } from '../../trial/reconnecting-target.js'
 import { type CheckFlags, type CheckRequest, resolveCheckRequest } from './check-request.js'
 import { prepareUpdate } from './update-suite.js'
 import { prepareVerification } from './verify-suite.js'
-
-const LOGIN_RETRIED = 'a login failed, so a case ran again, and its first results were not checked'
 
 /** The work of the command once both sides are open. */
 export type CheckJob = (
@@ -58,6 +57,7 @@ async function runJob(
   const patience = { nowMs: clock.nowMs, pause, signal }
   const awayMsMax = specs.waitMs ?? sides.profile.awayMsMax
   const subject = new ReconnectingTarget(sides.subject, { ...patience, restart, awayMsMax })
+  let loginRetries = 0
   const context: CheckContext = {
     ...{
       oracles,
@@ -70,13 +70,9 @@ async function runJob(
     sides: { ...sides, subject, reference: new ReconnectingTarget(sides.reference, patience) },
     settings: { ...buildTrialSettings(search.timeoutMs, signal), opensInOrder: true },
     reduceBudgetMs: search.reduceBudgetMs,
-    onLoginRetry: () =>
-      record.emit({
-        type: 'incident',
-        kind: 'other',
-        target: subject.facts.name,
-        detail: LOGIN_RETRIED,
-      }),
+    onLoginRetry: () => {
+      loginRetries += 1
+    },
   }
   try {
     await job(context, { emit: record.emit, secrets })
@@ -84,6 +80,9 @@ async function runJob(
     if (error instanceof TargetLost && !signal.aborted && subject.gone && !flags.update)
       record.emit({ type: 'subject-died', reason: error.reason })
     throw error
+  } finally {
+    const detail = `${pluralize(loginRetries, 'attempt')} discarded unchecked, because a login failed and the case ran again`
+    if (loginRetries > 0) record.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
   }
   return signal.aborted ? { kind: 'interrupted' } : ALL_DONE
 }
