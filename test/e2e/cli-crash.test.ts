@@ -17,6 +17,8 @@ const SEARCH = [
 /** Long enough for a server to come back, even on a busy machine. */
 const LONG_WAIT = ['--wait', '5m']
 
+const HANG_TIMEOUT_SECONDS_MAX = 32
+
 function ofType(place: Place, type: string) {
   return eventsOf(place).filter((event) => event.type === type)
 }
@@ -176,13 +178,26 @@ test('a delayed crash has the same id whichever statement it hits, and accepting
   expect((await replayed({ does: 'ends', at: /SELECT 77/ }, 'SELECT 77')).code).toBe(1)
 })
 
+/**
+ * Doubles the timeout until the ignored INSERT is the first statement to exceed it. On a busy
+ * machine, a healthy statement or the reference can exceed a short one.
+ */
+async function runUntilInsertHangs(does: UnrulyOptions['does']) {
+  for (let seconds = 1; ; seconds *= 2) {
+    const place = newPlace()
+    const server = await unrulyServer({ does, at: INSERT })
+    const args = [...SEARCH, '--timeout', `${seconds}s`, '--subject', server.url]
+    const { code } = await goldeneye(place, args)
+    const [seen] = ofType(place, 'mismatch-seen')
+    if (INSERT.test(String(seen?.statement)) || seconds >= HANG_TIMEOUT_SECONDS_MAX)
+      return { place, code }
+  }
+}
+
 test('reports a hang if only the reference responds to a statement', {
   timeout: 900_000,
 }, async () => {
-  const place = newPlace()
-  const server = await unrulyServer({ does: 'does not answer', at: INSERT })
-  const args = [...SEARCH, '--timeout', '1s']
-  const { code } = await goldeneye(place, [...args, '--subject', server.url])
+  const { place, code } = await runUntilInsertHangs('does not answer')
   expect(code).toBe(1)
   const [closed] = ofType(place, 'finding-closed')
   expect(closed).toMatchObject({ status: 'confirmed', mismatch: { mismatch: 'hang' } })
@@ -191,10 +206,7 @@ test('reports a hang if only the reference responds to a statement', {
 test('reports a hang if a server stops responding altogether', {
   timeout: 900_000,
 }, async () => {
-  const place = newPlace()
-  const server = await unrulyServer({ does: 'falls silent', at: INSERT })
-  const args = [...SEARCH, '--timeout', '1s']
-  const { code } = await goldeneye(place, [...args, '--subject', server.url])
+  const { place, code } = await runUntilInsertHangs('falls silent')
   expect(code).toBe(1)
   const [closed] = ofType(place, 'finding-closed')
   expect(closed).toMatchObject({ mismatch: { mismatch: 'hang' } })

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import pg from 'pg'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { cancelUntil } from '../cancel-until.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
 import { parse, query, RawClient, sync } from '../unit/lab/pgwire/harness.js'
 
@@ -250,14 +251,6 @@ test.each([
   expect(await everywhere('FROM held')).toEqual(NAMES.map(() => [['2']]))
   client.close()
 })
-
-/** Cancels repeatedly, because a single request may arrive before its statement. */
-async function cancelUntil(running: Promise<unknown>, cancel: () => Promise<void>): Promise<void> {
-  for (let isOver = false; !isOver; ) {
-    await cancel()
-    isOver = await Promise.race([running.then(() => true), sleep(20).then(() => false)])
-  }
-}
 
 test('mutants can be toggled while the lab is up, and survive a node restart', async () => {
   const [follower] = followers()

@@ -79,7 +79,7 @@ if (found.kind === 'none') {
     await ask(first, 'SELECT pg_switch_wal()')
     await ask(first, 'CREATE TABLE further AS SELECT 1')
     await expect
-      .poll(() => target.control?.whyUnhealthy(), { timeout: 20_000 })
+      .poll(() => target.control?.whyUnhealthy())
       .toContain('ahead of its primary')
   })
 }

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { cancelUntil } from '../../../cancel-until.js'
 import { EngineError, type EngineSession } from '../../../../src/lab/engine.js'
 import { type LocalEngine, openLocalEngine } from '../../../../src/lab/local-engine.js'
 
@@ -216,7 +217,7 @@ test.each([
 
 test('cancel interrupts the running statement and leaves the session usable', async () => {
   const running = failure(run('select count(*) from range(10000000) a, range(10000000) b'))
-  setTimeout(() => session.cancel(), 20)
+  await cancelUntil(running, () => session.cancel())
   expect((await running).errorClass).toBe('interrupt')
   expect((await run('select 1')).rows).toEqual([[1]])
 })

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { cancelUntil } from '../../../cancel-until.js'
 import type { WireMessage } from '../../../../src/wire/server/frame-reader.js'
 import {
   bind,
@@ -396,8 +397,7 @@ describe('cancel', () => {
     const wrong = Buffer.from(key)
     wrong.writeInt32BE((key.readInt32BE(4) + 1) | 0, 4)
     await cancelWith(server.port, wrong)
-    await cancel()
-    expect(await raw.summary()).toBe('E:57014 Z:I')
+    expect(await cancelUntil(raw.summary(), cancel)).toBe('E:57014 Z:I')
     raw.send(query('select 1'))
     expect(await raw.summary()).toBe('T D C:SELECT 1 Z:I')
     raw.close()
