@@ -9,10 +9,13 @@ const LONG = [
   'test/e2e/',
   'test/mutants/',
   'test/postgres/',
-  'test/unit/workloads/',
+  'test/integration/workloads/',
 ]
 
-/** Runs the slowest tests first. */
+/**
+ * Runs the slowest tests first. The other files stay grouped by project, because a worker is only
+ * reused within a project.
+ */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {

@@ -1,0 +1,247 @@
+import { expect, test } from 'vitest'
+import { tableModel } from '../../../../oracles/table-model/table-model.js'
+import { parseCase } from '../../../../src/cases/case-file.js'
+import { planOf } from '../../../../src/generate/sample.js'
+import { caseSeed } from '../../../../src/generate/seed.js'
+import type { Outcome } from '../../../../src/model/outcome.js'
+import type { Plan } from '../../../../src/model/plan.js'
+import type { Prediction } from '../../../../src/model/prediction.js'
+import { absentTarget } from '../../../../src/targets/absent.js'
+import { duckdb } from '../../../../src/targets/profile/duckdb.js'
+import { postgres } from '../../../../src/targets/profile/postgres.js'
+import { findFirstMismatch, tryPlan } from '../../../../src/trial/trial.js'
+import { typedMutations } from '../../../../workloads/typed-mutations/typed-mutations.js'
+import { type Lie, lyingTarget } from '../../../unit/runner/lying-target.js'
+import { twoDuckDBs } from '../../../unit/runner/two-duckdbs.js'
+
+const duckdbs = twoDuckDBs('model')
+
+async function judged(plan: Plan, lie: Lie = () => undefined) {
+  const sides = {
+    reference: absentTarget,
+    subject: lyingTarget(duckdbs.honest, lie),
+    profile: duckdb,
+  }
+  const trial = await tryPlan(plan, sides, [tableModel], duckdbs.settings)
+  const predictions = trial.evidence.subject.predictions?.get('table-model') ?? []
+  return { mismatch: findFirstMismatch(trial)?.mismatch, predictions, trial }
+}
+
+const ofText = (text: string, lie?: Lie) => judged(parseCase(text, 'a.sql').plan, lie)
+
+const unpredicted = (predictions: readonly Prediction[]) =>
+  predictions.flatMap((one) => (one.kind === 'unpredicted' ? [one.because] : []))
+
+const TABLES = `
+CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR DEFAULT 'none', q INTEGER DEFAULT 7 CHECK (q < 1000));
+INSERT INTO t VALUES (1, 'a', 1), (2, 'b', 2), (3, 'c', NULL);
+CREATE TABLE s (k INTEGER, q INTEGER);
+INSERT INTO s VALUES (2, 20), (3, 30), (4, 40);
+`
+const READ = '\nSELECT k, v, q FROM t ORDER BY k;'
+
+const STATEMENTS = [
+  'MERGE INTO s USING (VALUES (5, 2), (6, 9)) AS n(q, k) ON s.k = n.k WHEN MATCHED THEN UPDATE BY NAME WHEN NOT MATCHED THEN INSERT BY POSITION RETURNING k, q',
+  'INSERT OR IGNORE INTO t (k, q) VALUES (1, 5), (1, 6), (9, 7), (9, 8)',
+  "INSERT INTO t VALUES (4, DEFAULT, 1 + 1), (5, 'x', DEFAULT) RETURNING k, v, q",
+  'INSERT INTO t (q, k) SELECT q, k + 10 FROM s WHERE q > 20 RETURNING *',
+  'INSERT INTO t BY NAME SELECT q, k + 10 AS k FROM s',
+  "INSERT OR IGNORE INTO t VALUES (1, 'x', 1), (9, 'y', 1)",
+  'INSERT OR REPLACE INTO t (k, q) VALUES (1, 99), (9, 5)',
+  'INSERT INTO t (k, q) SELECT k, q FROM s ON CONFLICT DO NOTHING RETURNING k',
+  'INSERT INTO t (k, q) SELECT k, q FROM s ON CONFLICT (k) DO UPDATE SET q = t.q + excluded.q WHERE t.v > $$a$$',
+  'INSERT INTO t VALUES (5, NULL, 1), (1, NULL, 1)',
+  'INSERT INTO t VALUES (5, NULL, 1000)',
+  "INSERT INTO t (k) VALUES ('x')",
+  'UPDATE t SET q = DEFAULT, v = upper(v) WHERE q IS NULL OR k = 1 RETURNING k, q + 1 AS more',
+  'UPDATE t AS u SET q = s.q + u.k FROM s WHERE s.k = u.k',
+  'UPDATE t SET q = (SELECT max(q) FROM t) WHERE k IN (SELECT k FROM s)',
+  'UPDATE t SET k = 2 WHERE k = 1',
+  'DELETE FROM t USING s WHERE s.k = t.k AND s.q > 20',
+  'DELETE FROM t WHERE q > 1 RETURNING v',
+  'TRUNCATE t',
+  'UPDATE t SET (q, v) = (k + 1, DEFAULT) WHERE k > 1',
+  'MERGE INTO t USING (VALUES (1, 5), (8, 6)) AS n(k, q) ON t.k = n.k WHEN MATCHED THEN UPDATE SET q = n.q',
+  'ALTER TABLE s ADD PRIMARY KEY (k); INSERT INTO s VALUES (NULL, 1)',
+  'CREATE UNIQUE INDEX i ON s (k); INSERT INTO s VALUES (2, 1); DROP INDEX i; INSERT INTO s VALUES (2, 1)',
+  'CREATE TABLE d (a INTEGER DEFAULT 4 NOT NULL); INSERT INTO d DEFAULT VALUES RETURNING a',
+  `MERGE INTO t USING s ON t.k = s.k WHEN MATCHED AND s.q > 20 THEN DELETE
+   WHEN MATCHED THEN UPDATE SET q = s.q, v = DEFAULT WHEN NOT MATCHED THEN INSERT (k) VALUES (s.k)
+   WHEN NOT MATCHED BY SOURCE THEN DELETE`,
+  'COPY t (k, v) FROM STDIN;\n7\t\\N\n8\tx\n\\.\nSELECT 1',
+]
+
+test.each(STATEMENTS)('the model predicts the result of DuckDB: %s', async (sql) => {
+  const { mismatch, predictions } = await ofText(`${TABLES}${sql};${READ}`)
+  expect(unpredicted(predictions)).toEqual([])
+  expect(mismatch).toBeUndefined()
+})
+
+test('the model follows definitions, sequences and generated columns', async () => {
+  const { mismatch, predictions } = await ofText(`
+CREATE SEQUENCE n START 5 INCREMENT 3;
+CREATE TYPE mood AS ENUM ('low', 'high');
+CREATE TABLE o (id BIGINT DEFAULT nextval('n'), m mood, a INTEGER, b INTEGER GENERATED ALWAYS AS (a * 2));
+INSERT INTO o (m, a) VALUES ('low', 1), ('high', 2) RETURNING id, b;
+UPDATE o SET a = a + 10 WHERE b = 4 RETURNING b;
+ALTER TABLE o ADD COLUMN c INTEGER DEFAULT 3;
+ALTER TABLE o RENAME COLUMN c TO d;
+ALTER TABLE o DROP COLUMN m;
+ALTER TABLE o RENAME TO p;
+INSERT INTO p (a) VALUES (5);
+SELECT id, a, b, d FROM p;
+CREATE TABLE c (o INTEGER PRIMARY KEY);
+CREATE TABLE e (o INTEGER REFERENCES c (o));
+INSERT INTO c VALUES (1);
+INSERT INTO e VALUES (2);
+INSERT INTO e VALUES (1);
+DELETE FROM c;
+SELECT o FROM c;
+CREATE TABLE w (v VARCHAR COLLATE "C" PRIMARY KEY);
+INSERT INTO w VALUES ('a'), ('B');
+SELECT v FROM w ORDER BY v;`)
+  expect(unpredicted(predictions)).toEqual([])
+  expect(mismatch).toBeUndefined()
+})
+
+test.each([
+  'FROM t',
+  'TABLE t',
+  'SELECT t FROM t',
+  'SELECT x FROM t AS x WHERE k = 1',
+  'SELECT count(*) FROM t',
+  'SELECT * FROM t NATURAL JOIN s',
+  'WITH c AS (FROM s) SELECT t.v, c.q FROM t JOIN c USING (k) ORDER BY ALL LIMIT 1',
+])('the model predicts the rows of a query on DuckDB: %s', async (sql) => {
+  const { mismatch, predictions } = await ofText(`${TABLES}${sql}`)
+  expect(predictions.at(-1)?.kind).toBe('predicted')
+  expect(mismatch).toBeUndefined()
+})
+
+test('only plain reads of a large table are predicted', async () => {
+  const { predictions } = await ofText(`CREATE TABLE t (i INTEGER);
+INSERT INTO t SELECT * FROM range(600);
+SELECT i FROM t ORDER BY i;
+SELECT sum(i) FROM t;`)
+  expect(predictions.map(({ kind }) => kind)).toEqual(['predicted', 'predicted', 'unpredicted'])
+})
+
+test('a transaction sees its snapshot and its own rows, and ROLLBACK removes them', async () => {
+  const { mismatch, predictions } = await ofText(`${TABLES}
+-- @session a
+BEGIN;
+SELECT k, v, q FROM t;
+-- @session b
+INSERT INTO t VALUES (8, 'b', 8);
+-- @session a
+INSERT INTO t VALUES (9, 'a', 9);
+SELECT k, v, q FROM t;
+COMMIT;
+SELECT k, v, q FROM t;
+BEGIN;
+DELETE FROM t;
+INSERT INTO t VALUES (1, 'again', 'x');
+INSERT INTO t VALUES (1, 'again', 1);
+ROLLBACK;${READ}`)
+  expect(unpredicted(predictions)).toEqual([])
+  expect(mismatch).toBeUndefined()
+})
+
+test('an unsupported statement is counted, and the model learns the rows from the next read', async () => {
+  const { mismatch, predictions } = await ofText(`${TABLES}
+INSERT INTO t (k) VALUES ((random() * 0)::INTEGER + 9);
+UPDATE t SET q = 1;${READ}
+UPDATE t SET q = 2;${READ}`)
+  expect(mismatch).toBeUndefined()
+  expect(unpredicted(predictions)).toEqual([
+    'it calls a nondeterministic function',
+    'the earlier contents of a table are unknown',
+    'the earlier contents of a table are unknown',
+  ])
+})
+
+test('nothing is predicted after a session changes its search path', async () => {
+  const { mismatch, predictions } = await ofText(`${TABLES}CREATE SCHEMA \${schema:x};
+USE \${schema:x};
+CREATE TABLE t (k INTEGER);
+INSERT INTO t VALUES (1);
+SELECT k FROM t;`)
+  expect(mismatch).toBeUndefined()
+  expect(unpredicted(predictions)).toEqual(['a session has changed its settings'])
+})
+
+const oneMore = (outcome: Outcome): Outcome | undefined =>
+  outcome.kind === 'done' && outcome.affected !== undefined
+    ? { ...outcome, affected: outcome.affected + 1 }
+    : undefined
+
+test.each<readonly [string, string, Lie]>([
+  [
+    'affected-rows',
+    'UPDATE t SET q = 1 WHERE k < 3',
+    (sql, one) => (/^UPDATE/.test(sql) ? oneMore(one) : undefined),
+  ],
+  [
+    'value',
+    'UPDATE t SET q = 5 WHERE k = 1 RETURNING q',
+    (sql, one) =>
+      /^UPDATE/.test(sql) && one.kind === 'rows' ? { ...one, rows: [['1']] } : undefined,
+  ],
+  [
+    'row-count',
+    'DELETE FROM t WHERE k = 1',
+    (sql, one) =>
+      /^SELECT/.test(sql) && one.kind === 'rows'
+        ? { ...one, rows: [...one.rows, ['1', 'a', '1']] }
+        : undefined,
+  ],
+  [
+    'outcome',
+    "INSERT INTO t VALUES (1, 'twice', 1)",
+    (_, one) => (one.kind === 'error' ? { kind: 'done', affected: 1 } : undefined),
+  ],
+])('a wrong result is found without a reference: %s', async (kind, sql, lie) => {
+  const { mismatch } = await ofText(`${TABLES}${sql};${READ}`, lie)
+  expect(mismatch?.mismatch).toBe(kind)
+  expect(mismatch?.summary).not.toContain('reference')
+})
+
+test('the model reports a protocol violation with the expected behavior', async () => {
+  const broken: Outcome = { kind: 'violation', what: 'a message has no place here', hex: '43' }
+  const lie: Lie = (sql) => (sql.includes('random') ? broken : undefined)
+  const { mismatch } = await ofText(`${TABLES}SELECT random();`, lie)
+  expect(mismatch?.mismatch).toBe('protocol')
+  expect(mismatch?.reference).toBe('an answer that keeps to the protocol')
+})
+
+const CASES = 12
+const SHARE_MIN = 0.9
+
+test.each([
+  ['a server with every capability', () => true],
+  ['PostgreSQL', postgres.capabilities.has.bind(postgres.capabilities)],
+])(
+  'the model correctly predicts over nine in ten writes of typed-mutations: %s',
+  async (_, supports) => {
+    const context = { supports, maxSteps: 80 }
+    const writes: Prediction[] = []
+    for (let index = 0; index < CASES; index += 1) {
+      const plan = planOf(typedMutations, context, caseSeed(2n, typedMutations.name, index))
+      const { mismatch, predictions } = await judged(plan)
+      expect(mismatch, `case ${index}`).toBeUndefined()
+      writes.push(...predictions.filter(({ isWrite }) => isWrite))
+    }
+    const predicted = writes.filter(({ kind }) => kind === 'predicted')
+    expect(predicted.length / writes.length).toBeGreaterThan(SHARE_MIN)
+  },
+)
+
+test.each([
+  ['random()', 'inconclusive'],
+  ['0.5', 'agree'],
+])('the model agrees only with writes that it has checked: %s', async (value, kind) => {
+  const { trial } = await ofText(
+    `CREATE TABLE r (x DOUBLE);\nINSERT INTO r VALUES (${value});\nFROM r;`,
+  )
+  expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual([kind])
+})

@@ -1,0 +1,164 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { parseCase } from '../../../src/cases/case-file.js'
+import type { Target } from '../../../src/model/target.js'
+import type { Workload } from '../../../src/model/workload.js'
+import type { EventBody } from '../../../src/report/events.js'
+import { runCampaign } from '../../../src/runner/campaign.js'
+import { ORACLES } from '../../../src/runner/registry.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import type { Sides } from '../../../src/trial/trial.js'
+import { lyingTarget } from '../../unit/runner/lying-target.js'
+import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+
+const two = twoDuckDBs('together')
+
+const numbers: Workload = {
+  name: 'numbers',
+  summary: '',
+  requires: [],
+  features: [],
+  plan: () =>
+    fc
+      .nat(3)
+      .map((n) => parseCase(`CREATE TABLE t AS SELECT ${n} AS i;\nSELECT i FROM t;`, 'n').plan),
+}
+
+/** Attaches a database, so it must run alone. */
+const databases: Workload = {
+  ...numbers,
+  name: 'databases',
+  plan: () => fc.constant(parseCase("ATTACH ':memory:' AS ${db:x};\nSELECT 1;", 'x').plan),
+}
+
+/** Records, for each session that is opened, whether other cases are running on the target. */
+function counting(target: Target, seen: string[], hold: RunOptions['hold']): Target {
+  const open = new Set<string>()
+  return {
+    ...target,
+    facts: target.facts,
+    reset: async (scope) => {
+      open.add(scope.schema)
+      await target.reset(scope)
+    },
+    open: async (node, scope) => {
+      seen.push(open.size > 1 ? 'beside others' : 'alone')
+      await hold?.()
+      return target.open(node, scope)
+    },
+    state: (scope) => target.state(scope),
+    clean: async (scope) => {
+      await target.clean(scope)
+      open.delete(scope.schema)
+    },
+    close: () => target.close(),
+  }
+}
+
+interface RunOptions {
+  /** Whether the subject is wrong only while several cases run. */
+  readonly isRightAlone?: boolean
+  readonly seen?: string[]
+  /** Awaited when a case starts on the subject. */
+  readonly hold?: () => Promise<void>
+  readonly onEvent?: (event: EventBody) => void
+  readonly tell?: (phase: string) => void
+}
+
+async function runWithWorkers(
+  workloads: readonly Workload[],
+  lanes: number,
+  { seen = [], onEvent = () => undefined, isRightAlone = false, tell, hold }: RunOptions = {},
+) {
+  const lying = lyingTarget(two.honest, (sql, outcome) =>
+    outcome.kind === 'rows' && sql.startsWith('SELECT i') && outcome.rows[0]?.[0] === '2'
+      ? { ...outcome, rows: [['3']] }
+      : undefined,
+  )
+  const sides: Sides = {
+    reference: two.reference,
+    subject: counting(lying, seen, hold),
+    profile: duckdb,
+  }
+  const events: EventBody[] = []
+  await runCampaign(
+    isRightAlone ? { ...sides, subject: two.honest } : sides,
+    {
+      seed: 1n,
+      workloads,
+      context: { supports: () => true, maxSteps: 10 },
+      budget: { cases: 24 },
+      lanes: Array.from({ length: lanes }, () => sides),
+      pause: async () => undefined,
+      settings: two.settings,
+      oracles: ORACLES.filter(({ name }) => name === 'differential'),
+      confirm: 1,
+      reduceBudgetMs: 0,
+      nowMs: () => 0,
+      signal: new AbortController().signal,
+      perturbed: async () => [],
+      tell,
+    },
+    (event) => {
+      events.push(event)
+      onEvent(event)
+    },
+  )
+  const findings = events.flatMap((event) => (event.type === 'finding-closed' ? [event.id] : []))
+  const cases = events.filter(({ type }) => type === 'case-finished')
+  return { cases, findings: new Set(findings), seen }
+}
+
+test('concurrent workers produce the same cases, verdicts and findings as one worker', async () => {
+  const [one, three] = [await runWithWorkers([numbers], 1), await runWithWorkers([numbers], 3)]
+  expect(three.cases).toEqual(one.cases)
+  expect(three.findings).toEqual(one.findings)
+  expect(one.findings.size).toBeGreaterThan(0)
+  expect(new Set(one.seen)).toEqual(new Set(['alone']))
+  expect(three.seen).toContain('beside others')
+})
+
+test('a case that changes shared state runs alone', async () => {
+  const { cases, seen } = await runWithWorkers([databases], 3)
+  expect(cases).toHaveLength(24)
+  expect(new Set(seen)).toEqual(new Set(['alone']))
+})
+
+test('a mismatch that only appears during concurrent cases is a flaky finding', async () => {
+  const statuses: unknown[] = []
+  const { findings, cases } = await runWithWorkers([numbers], 3, {
+    isRightAlone: true,
+    onEvent: (event) => event.type === 'finding-closed' && statuses.push(event.status),
+  })
+  expect(findings.size).toBeGreaterThan(0)
+  expect(new Set(statuses)).toEqual(new Set(['flaky']))
+  expect(cases).toHaveLength(24)
+})
+
+test('the progress line lists all running cases', async () => {
+  const phases: string[] = []
+  await runWithWorkers([numbers], 3, { tell: (phase) => phases.push(phase) })
+  expect(phases).toContain('numbers #0, numbers #1, numbers #2: running')
+})
+
+test('a case is reported while later ones run', async () => {
+  const seen: string[] = []
+  const begunBefore: number[] = []
+  const constant = { ...numbers, plan: () => fc.constant(parseCase('SELECT 1;', 'n').plan) }
+  // Each case continues once the next has started, so the workers alternate regardless of scheduling.
+  let release = () => {}
+  const hold = () =>
+    new Promise<void>((resolve) => {
+      release()
+      release = resolve
+      if (seen.length === 24) resolve()
+    })
+  await runWithWorkers([constant], 2, {
+    seen,
+    hold,
+    onEvent: ({ type }) => type === 'case-finished' && begunBefore.push(seen.length),
+  })
+  expect(begunBefore).toHaveLength(24)
+  // Workers that synchronized after each batch would report several cases at the same point.
+  expect(new Set(begunBefore).size).toBeGreaterThan(24 / 2)
+})

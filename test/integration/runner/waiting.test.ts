@@ -1,0 +1,170 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { parseCase } from '../../../src/cases/case-file.js'
+import type { Workload } from '../../../src/model/workload.js'
+import type { EventBody } from '../../../src/report/events.js'
+import { runCampaign } from '../../../src/runner/campaign.js'
+import { Refusals } from '../../../src/runner/refusals/refusals.js'
+import { ORACLES } from '../../../src/runner/registry.js'
+import type { Budget } from '../../../src/runner/schedule.js'
+import { MAIN_WORKLOADS, TimeShares } from '../../../src/runner/time-shares.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { generic } from '../../../src/targets/profile/generic.js'
+import { lyingTarget } from '../../unit/runner/lying-target.js'
+import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+
+const two = twoDuckDBs('waiting')
+
+function constantWorkload(name: string, sql: string): Workload {
+  const plan = () => fc.constant(parseCase(sql, name).plan)
+  return { name, summary: '', requires: [], features: [], plan }
+}
+
+/** Summarizes the events of a run against a server that returns 6 for 7, and `xx` for `x`. */
+async function summarizeRun(
+  { questions, ...budget }: Budget & { readonly questions?: readonly string[] },
+  workloads = [constantWorkload('numbers', 'SELECT 7;'), constantWorkload('texts', "SELECT 'x';")],
+  perturbMs = 100_000,
+): Promise<readonly string[]> {
+  const subject = lyingTarget(two.honest, (sql, outcome) => {
+    now += sql.includes('slow') ? 700_000 : 1_000
+    if (outcome.kind !== 'rows') return undefined
+    if (sql.startsWith('INSERT')) return { ...outcome, rows: [] }
+    if (sql.includes('7')) return { ...outcome, rows: [['6']] }
+    return sql.includes("'x'") ? { ...outcome, rows: [['xx']] } : undefined
+  })
+  // A statement takes 1 second. Triage runs the perturbed reference, which takes 100.
+  let now = 0
+  const events: EventBody[] = []
+  await runCampaign(
+    { reference: two.reference, subject, profile: { ...generic, types: duckdb.types } },
+    {
+      seed: 1n,
+      workloads,
+      context: { supports: () => true, maxSteps: 10 },
+      budget,
+      questions: questions?.map((sql) => parseCase(sql, 'question').plan),
+      refusals: new Refusals(),
+      pause: async () => undefined,
+      settings: two.settings,
+      oracles: ORACLES.filter(({ name }) => name === 'differential'),
+      confirm: 1,
+      reduceBudgetMs: 0,
+      nowMs: () => now,
+      signal: new AbortController().signal,
+      perturbed: async () => {
+        now += perturbMs
+        return []
+      },
+    },
+    (event) => events.push(event),
+  )
+  return events.flatMap((event) => {
+    if (event.type === 'case-finished') return [`case ${event.workload}`]
+    if (event.type === 'case-not-run') return [event.because]
+    if (event.type === 'mismatch-seen') return [`seen ${event.workload}`]
+    if (event.type === 'finding-closed' && event.observed) return [event.observed]
+    return event.type === 'finding-opened' ? [`finding ${event.workload}`] : []
+  })
+}
+
+describe('triage', () => {
+  test('follows each case if there is no time limit', async () => {
+    expect(await summarizeRun({ cases: 2 })).toEqual([
+      ...['seen numbers', 'case numbers', 'finding numbers'],
+      ...['seen texts', 'case texts', 'finding texts'],
+    ])
+  })
+
+  test('waits until the cases have run if there is a time limit', async () => {
+    expect(await summarizeRun({ cases: 2, durationMs: 60_000 }, undefined, 0)).toEqual([
+      ...['seen numbers', 'case numbers', 'seen texts', 'case texts'],
+      ...['finding numbers', 'finding texts'],
+    ])
+  })
+
+  test('leaves unreduced findings when the time is over', async () => {
+    const events = await summarizeRun({ durationMs: 1_000 }, [
+      constantWorkload('both', "SELECT 7; SELECT 'x';"),
+    ])
+    expect(events.slice(-3)).toEqual(['finding both', 'finding both', 'not reduced yet'])
+  })
+
+  test('ignores results that are nondeterministic on the reference', async () => {
+    const sql = "CREATE TABLE r AS SELECT uuid() AS u; SELECT u FROM r; SELECT 'x';"
+    const events = await summarizeRun({ durationMs: 1_000 }, [constantWorkload('random', sql)])
+    expect(events).toEqual(['seen random', 'case random', 'finding random'])
+  })
+})
+
+test('the main workloads start first and get at least half of the time', async () => {
+  const workloads = ['a', 'b', 'c', 'd', 'e', ...MAIN_WORKLOADS].map((name) =>
+    constantWorkload(name, 'SELECT 1;'),
+  )
+  const questions = Array<string>(30).fill('SELECT 1;')
+  const cases = (await summarizeRun({ questions, durationMs: 30_000 }, workloads)).filter((one) =>
+    one.startsWith('case '),
+  )
+  const main = MAIN_WORKLOADS.map((name) => `case ${name}`)
+  expect(cases.slice(0, main.length)).toEqual(main)
+  expect(cases.filter((one) => main.includes(one)).length).toBeGreaterThanOrEqual(cases.length / 2)
+  expect(cases).toEqual(expect.arrayContaining(['case questions', 'case e']))
+})
+
+test.each([10_000, 60_000, 3_600_000])(
+  'triage gets a quarter of %d ms, after the first tests',
+  (durationMs) => {
+    const shares = new TimeShares(durationMs)
+    let triagedMs = 0
+    for (let ms = 0; ms < durationMs; ms += 10)
+      if (shares.isTriageDue(ms, triagedMs)) triagedMs += 10
+    expect(triagedMs / durationMs).toBeCloseTo(0.25)
+    expect(shares.isTriageDue(3_000, 0)).toBe(false)
+  },
+)
+
+describe('smoke checks', () => {
+  test('stop at the first severe finding with --max-findings 1', async () => {
+    const questions = ['SELECT 1;', 'SELECT 7;', 'SELECT 2;']
+    expect(await summarizeRun({ questions, maxFindings: 1 })).toEqual([
+      'case questions',
+      'seen questions',
+      'case questions',
+      'finding questions',
+    ])
+  })
+
+  test('report how many did not fit into the duration', async () => {
+    const questions = ['SELECT 1 AS slow;', 'SELECT 2;', 'SELECT 3;']
+    expect(await summarizeRun({ questions, durationMs: 500_000 }, [])).toEqual([
+      'case questions',
+      '2 of 3 smoke checks did not fit into --duration',
+    ])
+  })
+})
+
+test('a hang is reported even if its case is rerun without a rejected statement', async () => {
+  let isFirst = true
+  const subject = lyingTarget(two.honest, (sql) => {
+    if (sql.includes('list_sum'))
+      return { kind: 'error', errorClass: 'not-implemented', message: 'not supported' }
+    if (sql !== 'SELECT 7' || !isFirst) return undefined
+    isFirst = false
+    return { kind: 'unknown', reason: 'timeout', detail: 'no answer' }
+  })
+  const events: EventBody[] = []
+  await runCampaign(
+    { reference: two.reference, subject, profile: { ...generic, types: duckdb.types } },
+    {
+      ...{ seed: 1n, workloads: [constantWorkload('sums', 'SELECT list_sum([1]);\nSELECT 7;')] },
+      ...{ context: { supports: () => true, maxSteps: 10 }, budget: { cases: 1 } },
+      ...{ refusals: new Refusals(), settings: two.settings, confirm: 1, reduceBudgetMs: 0 },
+      oracles: ORACLES.filter(({ name }) => name === 'differential'),
+      ...{ pause: async () => undefined, perturbed: async () => [] },
+      ...{ nowMs: () => 0, signal: new AbortController().signal },
+    },
+    (event) => events.push(event),
+  )
+  const closed = events.filter((event) => event.type === 'finding-closed')
+  expect(closed.map(({ mismatch }) => mismatch.mismatch)).toEqual(['hang'])
+})

@@ -1,0 +1,163 @@
+import { expect, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import { state } from '../../../oracles/state/state.js'
+import { printCase } from '../../../src/cases/case-file.js'
+import { planOfSessions } from '../../../src/model/plan.js'
+import { statement } from '../../../src/model/statement.js'
+import type { Session, Target } from '../../../src/model/target.js'
+import { buildSmokeChecks } from '../../../src/probe/smoke-checks.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { detectServerBugs } from '../../../src/triage/attribution/server-bugs.js'
+import { type Lie, mistakenTarget } from '../../unit/runner/lying-target.js'
+import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+import { lookingOn } from '../../unit/triage/looked-into.js'
+
+const two = twoDuckDBs('shared')
+const lookedInto = lookingOn(two)
+
+const ANY_TAG: Lie = (_sql, outcome) =>
+  outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
+
+/** Simulates a server with one DuckDB connection for all clients. Like many such servers, it may always report an idle status. */
+function withOneConnection(isAlwaysIdle: boolean): Target {
+  const byScope = new Map<string, Promise<Session>>()
+  const open: Target['open'] = async (node, scope) => {
+    byScope.set(scope.schema, byScope.get(scope.schema) ?? two.honest.open(node, scope))
+    const session = await (byScope.get(scope.schema) as Promise<Session>)
+    const send: Session['send'] = async (...sent) => {
+      const reply = await session.send(...sent)
+      return isAlwaysIdle ? { ...reply, status: 'I' } : reply
+    }
+    const close = async () => {
+      if (byScope.delete(scope.schema)) await session.close()
+    }
+    return { send, cancel: () => session.cancel(), close }
+  }
+  return { ...mistakenTarget(two.honest, (sql) => sql), open }
+}
+
+const QUESTIONS = buildSmokeChecks(() => true)
+  .filter(({ sessions }) => sessions.length > 1)
+  .map((plan) => printCase({ header: {}, plan }))
+
+test.each([false, true])(
+  'each smoke check with two sessions diagnoses a shared connection; always idle: %s',
+  async (isAlwaysIdle) => {
+    expect(QUESTIONS).not.toEqual([])
+    for (const text of QUESTIONS) {
+      const { diagnoses } = await lookedInto(text, ANY_TAG, withOneConnection(isAlwaysIdle))
+      expect([...new Set(diagnoses.filter(Boolean))], text).toEqual([
+        'all sessions share one connection',
+      ])
+      // The race for a key only yields a wrong error. The wrong status is equally severe and occurs at an earlier step.
+      const isSecond = isAlwaysIdle && text.includes('CREATE TABLE u')
+      expect(diagnoses.findIndex(Boolean), text).toBe(isSecond ? 1 : 0)
+    }
+  },
+)
+
+test('a dirty read is not blamed on a shared connection if BEGIN has no effect', async () => {
+  const text = `
+CREATE TABLE t (i INTEGER); BEGIN; INSERT INTO t VALUES (1);
+-- @session b
+SELECT * FROM t;`
+  const deaf = mistakenTarget(two.honest, (sql) =>
+    sql.replace(/^(?:BEGIN|ROLLBACK).*/, 'RESET VARIABLE other'),
+  )
+  const { diagnoses, causes } = await lookedInto(text, ANY_TAG, deaf)
+  expect([diagnoses[0], causes]).toEqual(['an earlier BEGIN has no effect', 2])
+})
+
+/** Simulates a server that opens a new connection for each statement. */
+function withNewConnections(): Target {
+  const open: Target['open'] = async (...where) => {
+    const send: Session['send'] = async (...sent) => {
+      const session = await two.honest.open(...where)
+      return session.send(...sent).finally(() => session.close())
+    }
+    return { send, cancel: async () => undefined, close: async () => undefined }
+  }
+  return { ...mistakenTarget(two.honest, (sql) => sql), open }
+}
+
+test.each([
+  "SET VARIABLE answer = 42; SELECT getvariable('answer');",
+  'CREATE TEMP TABLE t (i INTEGER); SELECT * FROM t;',
+  'PREPARE p AS SELECT 1; EXECUTE p;',
+  'BEGIN; COMMIT;',
+  'CREATE TABLE t (i INTEGER); BEGIN; CREATE TABLE u (i INTEGER);',
+])('a new connection for each statement is diagnosed in %s', async (text) => {
+  const oracles = [differential, state]
+  const { diagnoses } = await lookedInto(text, ANY_TAG, withNewConnections(), oracles)
+  expect(diagnoses[0]).toBe('each statement runs on a new connection')
+})
+
+test('an unrelated bug is not blamed on the connections of such a server', async () => {
+  const text = 'CREATE TABLE t AS SELECT 1 AS i; UPDATE t SET i = i + 1; SELECT * FROM t;'
+  const subject = mistakenTarget(withNewConnections(), (sql) => sql.replace('+ 1', '+ 2'))
+  expect((await lookedInto(text, ANY_TAG, subject)).diagnoses).toEqual([undefined])
+})
+
+test.each([
+  ['is healthy', /^$/],
+  ['ignores INSERT', /^INSERT .*/],
+  ['ignores BEGIN and ROLLBACK', /^(?:BEGIN|ROLLBACK)/],
+  ['ignores SET', /^SET .*/],
+])('a server that %s is not diagnosed with a connection bug', async (_, ignored) => {
+  const subject = mistakenTarget(two.honest, (sql) => sql.replace(ignored, 'RESET VARIABLE other'))
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  const plan = planOfSessions([
+    ['a', 'SELECT 1; SELECT 2'],
+    ['b', 'SELECT 3'],
+  ])
+  expect(await detectServerBugs(plan, sides, two.settings)).toEqual([])
+})
+
+test('a shared connection is diagnosed if the server disconnects instead of returning the error', async () => {
+  const closes: Lie = (sql, outcome) =>
+    outcome.kind === 'error'
+      ? { kind: 'unknown', reason: 'connection-lost', detail: '' }
+      : ANY_TAG(sql, outcome)
+  const text = '-- @session a\nBEGIN;\n-- @session b\nBEGIN;'
+  const { diagnoses } = await lookedInto(text, closes, withOneConnection(false))
+  expect(diagnoses).toEqual(['all sessions share one connection'])
+})
+
+test('a later query reveals that a disconnect committed an open transaction', async () => {
+  const open: Target['open'] = async (...where) => {
+    const session = await two.honest.open(...where)
+    const close = async () => {
+      await session.send(statement('COMMIT'), two.settings)
+      await session.close()
+    }
+    return { send: (...sent) => session.send(...sent), cancel: () => session.cancel(), close }
+  }
+  const text =
+    'CREATE TABLE t (c INTEGER); BEGIN; INSERT INTO t VALUES (0);\n-- @close a\n-- @open a\nFROM t;'
+  const subject = { ...mistakenTarget(two.honest, (sql) => sql), open }
+  const { diagnoses } = await lookedInto(text, ANY_TAG, subject)
+  expect(diagnoses).toEqual(['a transaction that is open when its client disconnects is committed'])
+})
+
+test('a snapshot that is taken at BEGIN is not blamed on the COMMIT of another session', async () => {
+  const text = `
+CREATE TABLE t (i INTEGER); BEGIN; INSERT INTO t VALUES (1);
+-- @session b
+BEGIN;
+-- @session a
+COMMIT;
+-- @session b
+SELECT * FROM t;`
+  const open: Target['open'] = async (...where) => {
+    const session = await two.honest.open(...where)
+    const send: Session['send'] = async (sent, limits) => {
+      const reply = await session.send(sent, limits)
+      if (sent.sql === 'BEGIN') await session.send(statement('FROM t'), limits)
+      return reply
+    }
+    return { send, cancel: () => session.cancel(), close: () => session.close() }
+  }
+  const eager = { ...mistakenTarget(two.honest, (sql) => sql), open }
+  const { diagnoses } = await lookedInto(text, ANY_TAG, eager)
+  expect(diagnoses).toEqual(['BEGIN takes the snapshot, before the first read'])
+})

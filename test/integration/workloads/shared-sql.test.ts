@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest'
+import { planOf } from '../../../src/generate/sample.js'
+import { caseSeed } from '../../../src/generate/seed.js'
+import type { Plan } from '../../../src/model/plan.js'
+import { postgres } from '../../../src/targets/profile/postgres.js'
+import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
+import { runInProcess } from '../../unit/workloads/in-process.js'
+
+const SEED = 7n
+const PLAN_COUNT = 150
+const RUN_COUNT = 10
+
+const context = { supports: postgres.capabilities.has.bind(postgres.capabilities), maxSteps: 80 }
+const plans = Array.from({ length: PLAN_COUNT }, (_, index) =>
+  planOf(typedMutations, context, caseSeed(SEED, typedMutations.name, index)),
+)
+
+test('statements for PostgreSQL have their expected outcomes on DuckDB', async () => {
+  for (const [index, plan] of plans.slice(0, RUN_COUNT).entries()) {
+    const answers = await runInProcess(plan)
+    const wrong = answers.filter(({ expect: expected, got }) => expected && expected !== got)
+    expect(wrong, `case ${index}`).toEqual([])
+  }
+})
+
+test('all shared features are reached, and no DuckDB-only feature', () => {
+  const reached = new Set(plans.flatMap(({ features }) => features))
+  const left = typedMutations.features.filter((feature) => !reached.has(feature))
+  expect(left).toMatchInlineSnapshot(`
+    [
+      "alter-struct-field",
+      "checkpoint",
+      "ddl-after-uncommitted-write",
+      "ddl-beside-snapshot",
+      "generated-column",
+      "insert-by-name",
+      "insert-or-ignore",
+      "insert-or-replace",
+      "macro",
+      "merge-by-source",
+      "merge-shorthand",
+      "nested-begin",
+      "nul-byte",
+      "parquet-round-trip",
+      "reopen",
+      "scratch-database",
+      "type-array",
+      "type-bignum",
+      "type-bit",
+      "type-enum",
+      "type-geometry",
+      "type-hugeint",
+      "type-list",
+      "type-map",
+      "type-nested-list",
+      "type-struct",
+      "type-time-ns",
+      "type-timestamp-ms",
+      "type-timestamp-ns",
+      "type-timestamp-s",
+      "type-tinyint",
+      "type-ubigint",
+      "type-uhugeint",
+      "type-uinteger",
+      "type-union",
+      "type-usmallint",
+      "type-utinyint",
+      "type-variant",
+      "wal-replay",
+    ]
+  `)
+})
+
+test('no statement waits for the end of a later step', () => {
+  const met = plans.flatMap((plan, index) => meetings(plan).map((sql) => ({ index, sql })))
+  expect(met).toEqual([])
+})
+
+const CHANGES = /^(?:UPDATE|DELETE FROM|TRUNCATE|ALTER TABLE|DROP TABLE) (\w+)/
+const INSERTS = /^(?:INSERT INTO|MERGE INTO|COPY) (\w+)/
+
+/** The statements that change a table to which another open transaction has written. */
+function meetings({ steps }: Plan): readonly string[] {
+  const open = new Map<string, Set<string>>()
+  return steps.flatMap((step) => {
+    if (step.kind !== 'statement') return []
+    const { session, statement } = step
+    const { sql } = statement
+    if (sql === 'BEGIN') open.set(session, new Set())
+    if (sql === 'COMMIT' || sql === 'ROLLBACK') open.delete(session)
+    const changed = CHANGES.exec(sql)?.[1] ?? (/ ON CONFLICT /.test(sql) && INSERTS.exec(sql)?.[1])
+    const written = changed || INSERTS.exec(sql)?.[1]
+    if (written) open.get(session)?.add(written)
+    const others = [...open].filter(([name]) => name !== session)
+    return changed && others.some(([, tables]) => tables.has(changed)) ? [sql] : []
+  })
+}
