@@ -1,12 +1,18 @@
-import { existsSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { statementsOf } from '../../../src/model/plan.js'
+import { type Plan, statementsOf } from '../../../src/model/plan.js'
 import { splitStatements } from '../../../src/sql/split.js'
+import { readTrace } from '../../traces/read-trace.js'
+import { convertTrace } from '../cases/import/trace/convert-trace.js'
 import { shapeOf } from './ducklake-metadata/shape.js'
 import { somePlans } from './ducklake-metadata-run.js'
 
-const RECORDED = new URL('../../../../shared/traces/shapes.jsonl', import.meta.url)
-const PLAN_COUNT = 600
+const PLAN_COUNT = 200
+
+/** Statements that spell out the recorded table's own columns, which differ from those of generated tables. */
+const OF_USER_COLUMNS =
+  /^(?:CREATE TABLE|INSERT INTO|SELECT \w+ AS col1,).*ducklake_inlined_data_\{T\}/
+/** DuckDB's log shows an appender as a statement, but the client sends no SQL for it. */
+const OF_APPENDER = /__duckdb_internal_appended_data/
 
 test('a shape has no constants, ids or repetitions', () => {
   const sql = `INSERT INTO "\${schema:lake}".ducklake_schema VALUES (1, 'it''s', NULL),(2, 'b', NULL);`
@@ -19,19 +25,18 @@ test('a shape has no constants, ids or repetitions', () => {
   )
 })
 
-test.skipIf(!existsSync(RECORDED))(
-  'the share of the recorded shapes that plans produce (skipped where the recording is absent)',
-  () => {
-    const lines = readFileSync(RECORDED, 'utf8').trim().split('\n')
-    const recorded = lines.map((line) => String(JSON.parse(line).shape))
-    const texts = new Set(
-      somePlans(PLAN_COUNT, true).flatMap((plan) => statementsOf(plan).map((one) => one.sql)),
-    )
-    const made = new Set(
-      [...texts].flatMap((sql) => splitStatements(sql).map(({ text }) => shapeOf(text))),
-    )
-    const missing = recorded.filter((shape) => !made.has(shapeOf(shape)))
-    expect(recorded).toHaveLength(264)
-    expect(missing.length / recorded.length).toBeLessThan(0.05)
-  },
-)
+function listShapes(plans: readonly Plan[]): ReadonlySet<string> {
+  const texts = new Set(plans.flatMap((plan) => statementsOf(plan).map(({ sql }) => sql)))
+  return new Set([...texts].flatMap((sql) => splitStatements(sql).map(({ text }) => shapeOf(text))))
+}
+
+test('plans produce 95% of the statement shapes that a real client sent', () => {
+  const { plan } = convertTrace(readTrace('ducklake-catalog'), 'catalog')
+  const recorded = [...listShapes([plan])].filter(
+    (shape) => !OF_USER_COLUMNS.test(shape) && !OF_APPENDER.test(shape),
+  )
+  const made = listShapes(somePlans(PLAN_COUNT, true))
+  const missing = recorded.filter((shape) => !made.has(shape))
+  expect(recorded.length).toBeGreaterThan(80)
+  expect(missing.length / recorded.length, missing.join('\n')).toBeLessThan(0.05)
+})

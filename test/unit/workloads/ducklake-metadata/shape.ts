@@ -9,6 +9,8 @@ export function shapeOf(sql: string): string {
 
 const MARKS: readonly (readonly [from: RegExp, to: string])[] = [
   [/\/\*.*?\*\//gs, ''],
+  // An imported trace has the placeholder without quotes.
+  [/(?<!")\$\{db:[a-z]+\}/g, '"$&"'],
   [/"\$\{db:[a-z]+\}"(?!\.)/g, '"{MDB}"'],
   [/"\$\{db:[a-z]+\}"\."main"|"\$\{schema:[a-z]+\}"/g, '{M}'],
   // Aliases that the generator adds where DuckDB would otherwise choose a name.

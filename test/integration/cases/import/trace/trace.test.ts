@@ -12,14 +12,11 @@ import { classifyDuckDBError } from '../../../../../src/sql/duckdb-error.js'
 import { bindPlaceholders, resolvePlaceholder } from '../../../../../src/sql/placeholders.js'
 import { skeleton } from '../../../../../src/sql/skeleton.js'
 import { splitStatements } from '../../../../../src/sql/split.js'
-import { recorded, titleOf } from '../../../../unit/corpus/recorded.js'
+import { readTrace } from '../../../../traces/read-trace.js'
 import { convertTrace } from '../../../../unit/cases/import/trace/convert-trace.js'
 
-const catalogTrace = recorded('ducklake-duckdb-catalog.jsonl')
-const wireTrace = recorded('ducklake-postgres-wire.jsonl')
-
-/** Replaying a recorded trace is slow on a busy machine. */
-const TIMEOUT_MS = 300_000
+const catalogTrace = readTrace('ducklake-catalog')
+const wireTrace = readTrace('ducklake-postgres')
 
 const lines = (...records: readonly object[]) =>
   records.map((one) => JSON.stringify(one)).join('\n')
@@ -328,71 +325,49 @@ function unexplained(
   })
 }
 
-test.skipIf(!catalogTrace)(
-  titleOf(
-    'a recorded DuckLake catalog replays without new errors, and 90% of its statements run',
-    catalogTrace,
-  ),
-  async () => {
-    const trace = convertTrace(catalogTrace ?? '', 'catalog')
-    expect(trace.statements).toBe(1822)
-    expect(trace.skipped.map(({ reason, count }) => `${count} ${reason}`)).toMatchInlineSnapshot(`
+test('a recorded DuckLake catalog replays without new errors, and 90% of its statements run', async () => {
+  const trace = convertTrace(catalogTrace, 'catalog')
+  expect(trace.statements).toBe(235)
+  expect(trace.skipped.map(({ reason, count }) => `${count} ${reason}`)).toMatchInlineSnapshot(`
       [
-        "4 reads data files that are not in the recording",
-        "3 reads the client’s secrets",
+        "1 reads the client’s secrets",
       ]
     `)
-    const replayed = await replay(trace)
-    expect(unexplained(trace, replayed)).toEqual([])
-    const races = [...trace.failures].filter(
-      ([index, was]) => replayed.errors.get(index)?.is !== was,
-    )
-    expect(races.length).toBeLessThanOrEqual(4)
-    const left = trace.skipped.reduce((sum, { count }) => sum + count, 0)
-    expect(left / trace.statements).toBeLessThan(0.1)
-  },
-  TIMEOUT_MS,
-)
+  const replayed = await replay(trace)
+  expect(unexplained(trace, replayed)).toEqual([])
+  const errors = [...replayed.errors].map(([index, { is }]) => [index, is])
+  expect(errors).toEqual([...trace.failures])
+  expect(errors).toHaveLength(2)
+  const left = trace.skipped.reduce((sum, { count }) => sum + count, 0)
+  expect(left / trace.statements).toBeLessThan(0.1)
+})
 
-test.skipIf(!wireTrace)(
-  titleOf('a recorded PostgreSQL session replays without new errors', wireTrace),
-  async () => {
-    const trace = convertTrace(wireTrace ?? '', 'wire')
-    // A text counts as a skipped statement only if no part of it runs. Its other parts are clauses.
-    expect(trace.skipped.map(({ count, unit, reason }) => [count, unit, reason])).toEqual([
-      [247, 'statement', 'returns a connection to its pool'],
-      [163, 'statement', 'reads PostgreSQL system information'],
-      [89, 'statement', 'uses PostgreSQL’s row addresses (ctid)'],
-      [15, 'clause', 'reads PostgreSQL system information'],
-      [13, 'statement', 'copies rows or files that are not in the recording'],
-    ])
-    expect(unexplained(trace, await replay(trace))).toEqual([])
-  },
-  TIMEOUT_MS,
-)
+test('a recorded PostgreSQL session replays without new errors', async () => {
+  const trace = convertTrace(wireTrace, 'wire')
+  // A text counts as a skipped statement only if no part of it runs. Its other parts are clauses.
+  expect(trace.skipped.map(({ count, unit, reason }) => [count, unit, reason])).toEqual([
+    [7, 'statement', 'returns a connection to its pool'],
+    [5, 'clause', 'reads PostgreSQL system information'],
+    [3, 'statement', 'reads PostgreSQL system information'],
+  ])
+  expect(unexplained(trace, await replay(trace))).toEqual([])
+})
 
-test.skipIf(!catalogTrace || !wireTrace)(
-  titleOf(
-    'splits every recorded text as DuckDB does, and round-trips a trace through a case file',
-    catalogTrace && wireTrace,
-  ),
-  async () => {
-    const instance = await DuckDBInstance.create(':memory:', { threads: '1' })
-    const connection = await instance.connect()
-    for (const text of [catalogTrace, wireTrace]) {
-      const { plan } = convertTrace(text ?? '', 'trace')
-      const texts = new Map(statementsOf(plan).map(({ sql }) => [skeleton(sql), sql]))
-      expect(texts.size).toBeGreaterThan(100)
-      for (const text of texts.values()) {
-        const sql = bindPlaceholders(text, (one) => resolvePlaceholder(one, NAMES))
-        const { count } = await connection.extractStatements(sql)
-        expect(splitStatements(sql), sql).toHaveLength(count)
-      }
-      const printed = printCase({ header: {}, plan })
-      expect(parseCase(printed, 'trace.case.sql').plan).toEqual(plan)
+test('splits every recorded text as DuckDB does, and round-trips a trace through a case file', async () => {
+  const instance = await DuckDBInstance.create(':memory:', { threads: '1' })
+  const connection = await instance.connect()
+  for (const text of [catalogTrace, wireTrace]) {
+    const { plan } = convertTrace(text, 'trace')
+    const texts = new Map(statementsOf(plan).map(({ sql }) => [skeleton(sql), sql]))
+    expect(texts.size).toBeGreaterThan(70)
+    for (const text of texts.values()) {
+      const sql = bindPlaceholders(text, (one) => resolvePlaceholder(one, NAMES))
+      const { count } = await connection.extractStatements(sql)
+      expect(splitStatements(sql), sql).toHaveLength(count)
     }
-    connection.closeSync()
-    instance.closeSync()
-  },
-  TIMEOUT_MS,
-)
+    const printed = printCase({ header: {}, plan })
+    expect(parseCase(printed, 'trace.case.sql').plan).toEqual(plan)
+  }
+  connection.closeSync()
+  instance.closeSync()
+})
