@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { eventsOf, goldeneye, newPlace, start, until } from './cli.js'
+import { eventsOf, goldeneye, newPlace, type Place, start, until } from './cli.js'
 import {
   type Misbehavior,
   type UnrulyOptions,
@@ -12,33 +12,44 @@ const INSERT = /INSERT INTO \S*\bt0\b/
 /** Generous, so that a busy machine passes and only a run that never ends fails. */
 const TIMEOUT = { timeout: 600_000 }
 
-const MANNERS: readonly Misbehavior[] = [
-  'falls silent',
-  'drips',
-  'notices without end',
-  'rows without end',
+/** A server that never finishes its response proves nothing. One that breaks the protocol is a finding. */
+const IN_A_CASE: readonly (readonly [does: Misbehavior, code: number])[] = [
+  ['falls silent', 3],
+  ['drips', 3],
+  ['notices without end', 3],
+  ['rows without end', 1],
 ]
 
-test.each(MANNERS)(
-  'a run ends on time if, in the middle of a case, the server %s',
+test.each(IN_A_CASE)(
+  'a run ends on time if, in the middle of a case, the server %s, and exits %i',
   TIMEOUT,
-  async (does) => {
+  async (does, expected) => {
     const server = await unrulyServer({ does, at: INSERT })
-    const { place, code, stderr } = await runUntilMet(server)
+    const { place, code, stderr } = await runUntil(
+      server,
+      (one) => expected !== 1 || hasMismatch(one),
+    )
     expect(stderr).not.toMatch(/\n\s+at /)
-    expect([1, 3]).toContain(code)
+    expect(code).toBe(expected)
     expect(eventsOf(place).at(-1)?.type).toBe('run-finished')
   },
 )
 
-/** Doubles the duration until the run reaches the trigger statement, which takes longer on a busy machine. */
-async function runUntilMet(server: UnrulyServer) {
+/**
+ * Doubles the duration until the run gets far enough, which takes longer on a busy machine. The
+ * statement timeout is longer than any duration, so silence never counts as a hang.
+ */
+async function runUntil(server: UnrulyServer, isFarEnough: (place: Place) => boolean) {
   for (let seconds = 2; ; seconds *= 2) {
     const place = newPlace()
     const args = ['run', 'typed-mutations', '--seed', '1', '--duration', `${seconds}s`]
-    const ended = await goldeneye(place, [...args, '--subject', server.url])
-    if (server.times > 0) return { place, ...ended }
+    const ended = await goldeneye(place, [...args, '--timeout', '10m', '--subject', server.url])
+    if (server.times > 0 && isFarEnough(place)) return { place, ...ended }
   }
+}
+
+function hasMismatch(place: Place): boolean {
+  return eventsOf(place).some(({ type }) => type === 'mismatch-seen')
 }
 
 const LOGIN = /\0user\0/
@@ -47,7 +58,7 @@ const ANYTHING = /^/
 
 /**
  * Servers that misbehave from the start: at the client's first bytes, at the login, or at the first
- * statement.
+ * statement. Nothing can run on them, so every command treats them like a failed login.
  */
 const FROM_THE_START: readonly UnrulyOptions[] = [
   { does: 'closes its half', at: ANYTHING },
@@ -76,7 +87,7 @@ test.each([
   { command: 'clean', servers: FROM_THE_START },
   { command: 'probe types', servers: FROM_THE_START },
 ])(
-  '$command exits and names the server if that misbehaves from the start',
+  '$command exits 2 and names the server if that misbehaves from the start',
   TIMEOUT,
   async ({ command, servers }) => {
     const startedMs = Date.now()
@@ -86,7 +97,7 @@ test.each([
       const running = start(newPlace(), [...command.split(' '), '--subject', server.url])
       const { code, stdout, stderr } = await running.ended
       expect(stderr, does).not.toMatch(/\n\s+at /)
-      expect([0, 1, 2, 3], does).toContain(code)
+      expect(code, `${does} at ${at}`).toBe(2)
       expect(`${stdout}${stderr}`, does).toMatch(/127\.0\.0\.1:\d+/)
       expect(server.heardMs - startedMs, does).toBeLessThan(LAST_HEARD_MS_MAX)
     })
