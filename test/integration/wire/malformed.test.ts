@@ -1,4 +1,5 @@
-import { describe, expect, test } from 'vitest'
+import { setImmediate as turn } from 'node:timers/promises'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { Binder } from '../../../src/targets/binder.js'
 import {
   complete,
@@ -156,8 +157,12 @@ describe('an unparsable or unexpected message is a violation that closes the con
   })
 
   test('when the server stalls mid-message until the statement timeout', async () => {
-    const link = await answeredBy(all(T, ROW.subarray(0, 9)))
-    const reply = await run(link, {}, { timeoutMs: 30, cancelGraceMs: 30 })
+    // The notice shows when the client has read the chunk.
+    const link = await answeredBy(all(message('N', 'SNOTICE\0Mread\0\0'), T, ROW.subarray(0, 9)))
+    useFakeTimeouts()
+    const running = run(link, {}, { timeoutMs: 30, cancelGraceMs: 30 })
+    while (link.notices.length === 0) await turn()
+    const reply = await advanceUntil(running)
     expect(linesOf(reply)).toEqual([
       'violation: the beginning of a message came, 9 bytes, and nothing more',
     ])
@@ -452,10 +457,26 @@ test('a message that declares an excessive size closes the connection', async ()
   expect(outcomes).toMatchObject([{ kind: 'unknown', reason: 'connection-lost' }])
 })
 
+function useFakeTimeouts(): void {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+}
+
+/** Advances the fake clock until the reply arrives. */
+async function advanceUntil<T>(reply: Promise<T>): Promise<T> {
+  while (!(await Promise.race([reply.then(() => true), turn(false)]))) vi.advanceTimersByTime(10)
+  return reply
+}
+
 test('cancels and then disconnects if the server never responds', async () => {
   const backend = await startBackend(() => undefined)
   const link = await linkTo(backend)
-  const reply = await run(link, {}, { timeoutMs: 20, cancelGraceMs: 20 })
+  useFakeTimeouts()
+  const running = run(link, {}, { timeoutMs: 20, cancelGraceMs: 20 })
+  await turn()
+  vi.advanceTimersByTime(20)
+  while (backend.cancels === 0) await turn()
+  const reply = await advanceUntil(running)
   expect(linesOf(reply)).toEqual(['unknown timeout'])
   expect(backend.cancels).toBe(1)
 })
