@@ -48,5 +48,8 @@ function describeSkip(test: TestCase): string {
 /** A file that fails to load or a hook that throws fails no test, so each counts as one failure. */
 function listSetupFailures(module: TestModule): readonly string[] {
   const suites = [...module.children.allSuites()].filter((suite) => suite.errors().length > 0)
-  return [...(module.errors().length > 0 ? [module.relativeModuleId] : []), ...suites.map(formatName)]
+  return [
+    ...(module.errors().length > 0 ? [module.relativeModuleId] : []),
+    ...suites.map(formatName),
+  ]
 }

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import pg from 'pg'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { cancelUntil } from '../cancel-until.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
+import { cancelUntil } from '../cancel-until.js'
 import { parse, query, RawClient, sync } from '../unit/lab/pgwire/harness.js'
 
 const NAMES = ['n1', 'n2', 'n3']

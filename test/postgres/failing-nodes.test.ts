@@ -78,8 +78,6 @@ if (found.kind === 'none') {
     await ask(first, 'CREATE TABLE ahead AS SELECT 1')
     await ask(first, 'SELECT pg_switch_wal()')
     await ask(first, 'CREATE TABLE further AS SELECT 1')
-    await expect
-      .poll(() => target.control?.whyUnhealthy())
-      .toContain('ahead of its primary')
+    await expect.poll(() => target.control?.whyUnhealthy()).toContain('ahead of its primary')
   })
 }

@@ -14,8 +14,8 @@ import type { PgTarget } from '../../../src/targets/postgres-protocol/pg-target.
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { unanswered } from '../../../src/triage/unanswered.js'
 import { INVALIDATING } from '../../unit/invalidating.js'
-import { startServer } from '../../unit/targets/lab-server.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+import { startServer } from '../../unit/targets/lab-server.js'
 
 const two = twoDuckDBs('invalidated')
 

@@ -12,8 +12,8 @@ import {
   parsePgUrl,
 } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { goldeneye, newPlace } from '../../e2e/cli.js'
-import { failure } from '../../unit/wire/backend.js'
 import { startServer } from '../../unit/targets/lab-server.js'
+import { failure } from '../../unit/wire/backend.js'
 
 const CANCEL_REQUEST = 80_877_102
 const BAN = failure('too many failed authentication attempts, try again in 15m0s', '53300')

@@ -8,8 +8,8 @@ import { type ContainmentRules, UNPROTECTED } from '../../../src/targets/contain
 import { buildPsqlShell } from '../../../src/targets/postgres-protocol/cleanup/psql.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { lab } from '../../../src/targets/profile/lab.js'
-import { linesOf } from '../../unit/wire/backend.js'
 import { startServer } from '../../unit/targets/lab-server.js'
+import { linesOf } from '../../unit/wire/backend.js'
 
 const SCOPE: Scope = { schema: 'goldeneye_kept_c1' }
 const LIMITS = { timeoutMs: 20_000 }

@@ -9,7 +9,12 @@ import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { tryPlan } from '../../../src/trial/trial.js'
-import { type Lie, lyingTarget, mistakenTarget, wrongCells } from '../../unit/runner/lying-target.js'
+import {
+  type Lie,
+  lyingTarget,
+  mistakenTarget,
+  wrongCells,
+} from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { accepted } from '../../unit/triage/accepted.js'
 import { lookingOn } from '../../unit/triage/looked-into.js'

@@ -2,7 +2,12 @@ import type { DuckDBConnection } from '@duckdb/node-api'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ducklakeMetadata } from '../../../workloads/ducklake-metadata/ducklake-metadata.js'
-import { type Answer, plansForPostgres, runPlan, somePlans } from '../../unit/workloads/ducklake-metadata-run.js'
+import {
+  type Answer,
+  plansForPostgres,
+  runPlan,
+  somePlans,
+} from '../../unit/workloads/ducklake-metadata-run.js'
 
 const PLAN_COUNT = 40
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { cancelUntil } from '../../../cancel-until.js'
 import { EngineError, type EngineSession } from '../../../../src/lab/engine.js'
 import { type LocalEngine, openLocalEngine } from '../../../../src/lab/local-engine.js'
+import { cancelUntil } from '../../../cancel-until.js'
 
 const MERGE =
   'merge into t using (select 9 a) s on t.a = s.a when not matched then insert (a) values (9)'

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { cancelUntil } from '../../../cancel-until.js'
 import { MUTANTS, type MutantName } from '../../../../src/faults/mutants.js'
 import { QUERIES } from '../../../../src/faults/queries.js'
 import { WRITES } from '../../../../src/faults/writes.js'
+import { cancelUntil } from '../../../cancel-until.js'
 import {
   bind,
   cellsOf,
@@ -519,7 +519,9 @@ test.each([undefined, 'cancelled-as-complete'] as const)(
     if (mutant) mutations.add(mutant)
     const { client, cancel } = await RawClient.cancellable(server.port)
     client.send(query('select count(*) from range(10000000) a, range(10000000) b'))
-    expect(await cancelUntil(answer(client), cancel)).toBe(mutant ? 'T:1 C:SELECT 0 Z:I' : 'E:57014 Z:I')
+    expect(await cancelUntil(answer(client), cancel)).toBe(
+      mutant ? 'T:1 C:SELECT 0 Z:I' : 'E:57014 Z:I',
+    )
     client.close()
   },
 )

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { cancelUntil } from '../../../cancel-until.js'
 import type { WireMessage } from '../../../../src/wire/server/frame-reader.js'
+import { cancelUntil } from '../../../cancel-until.js'
 import {
   bind,
   cancelWith,

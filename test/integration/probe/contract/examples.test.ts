@@ -4,8 +4,8 @@ import { printExampleScript } from '../../../../src/probe/contract/feature.js'
 import { OWN_CALLS, OWN_TABLE_CALLS } from '../../../../src/probe/contract/own-calls.js'
 import { runExample, Side } from '../../../../src/probe/contract/play.js'
 import { HAND_WRITTEN } from '../../../../src/probe/contract/probe-contract.js'
-import { sharedReferenceSession } from '../../../unit/probe/sides.js'
 import { nextScope } from '../../../unit/probe/contract/place.js'
+import { sharedReferenceSession } from '../../../unit/probe/sides.js'
 
 const reference = sharedReferenceSession()
 let side: Side

@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest'
 import { probeContract } from '../../../../src/probe/contract/probe-contract.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
+import {
+  nextScope,
+  type RejectionStyle,
+  withRejections,
+} from '../../../unit/probe/contract/place.js'
 import { onServer, sharedReferenceSession } from '../../../unit/probe/sides.js'
-import { nextScope, type RejectionStyle, withRejections } from '../../../unit/probe/contract/place.js'
 
 const reference = sharedReferenceSession()
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Step } from '../../../../src/model/plan.js'
-import { runPlan } from '../../../unit/workloads/ducklake-metadata-run.js'
 import { WAITING } from '../../../unit/workloads/ducklake-metadata/waiting-plans.js'
+import { runPlan } from '../../../unit/workloads/ducklake-metadata-run.js'
 
 /** The texts around the statements that wait, with their sessions. */
 function around(steps: readonly Step[]): readonly string[] {
