@@ -11,8 +11,6 @@ const PLAN_COUNT = 200
 /** Statements that spell out the recorded table's own columns, which differ from those of generated tables. */
 const OF_USER_COLUMNS =
   /^(?:CREATE TABLE|INSERT INTO|SELECT \w+ AS col1,).*ducklake_inlined_data_\{T\}/
-/** DuckDB's log shows an appender as a statement, but the client sends no SQL for it. */
-const OF_APPENDER = /__duckdb_internal_appended_data/
 
 test('a shape has no constants, ids or repetitions', () => {
   const sql = `INSERT INTO "\${schema:lake}".ducklake_schema VALUES (1, 'it''s', NULL),(2, 'b', NULL);`
@@ -32,9 +30,7 @@ function listShapes(plans: readonly Plan[]): ReadonlySet<string> {
 
 test('plans produce 95% of the statement shapes that a real client sent', () => {
   const { plan } = convertTrace(readTrace('ducklake-catalog'), 'catalog')
-  const recorded = [...listShapes([plan])].filter(
-    (shape) => !OF_USER_COLUMNS.test(shape) && !OF_APPENDER.test(shape),
-  )
+  const recorded = [...listShapes([plan])].filter((shape) => !OF_USER_COLUMNS.test(shape))
   const made = listShapes(somePlans(PLAN_COUNT, true))
   const missing = recorded.filter((shape) => !made.has(shape))
   expect(recorded.length).toBeGreaterThan(80)
