@@ -102,6 +102,7 @@ async function openEndpointsWithMutant(
   around: SideEnvironment,
 ): Promise<readonly ConnectionSettings[]> {
   const endpoints = resolveEndpoints(spec, around)
+  if (around.route) return Promise.all(endpoints.map(around.route))
   if (spec.mutant === undefined) return endpoints
   const { startFaultProxies: withFault } = await import(
     '../targets/postgres-protocol/faulty-endpoints.js'
