@@ -26,7 +26,7 @@ const places = await MutantSides.open()
 const times: number[] = []
 console.log('  seconds  of processors  mutant')
 for (const { name, area } of MUTANTS) {
-  if (chosen.length > 0 ? !chosen.includes(name) : area === 'session') continue
+  if (chosen.length > 0 ? !chosen.includes(name) : area === 'session' || area === 'tenant') continue
   const opened = await places.opened(name)
   const [startedMs, startedCpu] = [performance.now(), cpuSeconds()]
   let seen = [Number.NaN, Number.NaN]

@@ -98,16 +98,18 @@ function needsDeclarations({ sessions, steps, clients }: Plan): boolean {
   return (
     byUse.length !== sessions.length ||
     sessions.some(
-      ({ name, node, driver }, index) => node !== 'any' || driver || name !== byUse[index],
+      ({ name, node, driver, tenant }, index) =>
+        node !== 'any' || driver || tenant || name !== byUse[index],
     )
   )
 }
 
-function printSession({ name, node, driver }: SessionSpec): readonly string[] {
+function printSession({ name, node, driver, tenant }: SessionSpec): readonly string[] {
   return [
     `-- @session ${name}`,
     ...(node === 'any' ? [] : [`-- @node ${node}`]),
     ...(driver ? [`-- @driver ${printDriver(driver)}`] : []),
+    ...(tenant ? [`-- @tenant ${tenant}`] : []),
   ]
 }
 

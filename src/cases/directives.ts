@@ -52,6 +52,7 @@ export const DIRECTIVES = [
   'session',
   'node',
   'driver',
+  'tenant',
   'open',
   'close',
   'cancel',

@@ -54,13 +54,16 @@ export class PlanBuilder {
   private isWithoutData = false
   private readonly nodes = new Map<string, NodeChoice>()
   private readonly drivers = new Map<string, Driver>()
+  /** The sessions that use the second login. */
+  private readonly secondTenant = new Set<string>()
   /** Sessions that so far appear only in a `@cancel`, with its position. */
   private readonly onlyCancelled = new Map<string, Place>()
 
   get sessions(): readonly SessionSpec[] {
     return [...this.nodes].map(([name, node]) => {
       const driver = this.drivers.get(name)
-      return driver ? { name, node, driver } : { name, node }
+      const tenant = this.secondTenant.has(name) && { tenant: 2 as const }
+      return { name, node, ...(driver && { driver }), ...tenant }
     })
   }
 
@@ -154,6 +157,10 @@ export class PlanBuilder {
       driver: () => {
         const driver = read(readDriver, DRIVER_HINT)
         this.drivers.set(this.newSession('@driver', place), driver)
+      },
+      tenant: () => {
+        read((text) => (text === '2' ? text : undefined), '`-- @tenant 2` for the second login')
+        this.secondTenant.add(this.newSession('@tenant', place))
       },
       open: () => this.sessionStep('open', read(readName, '`-- @open a`'), place),
       close: () => this.sessionStep('close', read(readName, '`-- @close a`'), place),

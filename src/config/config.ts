@@ -50,6 +50,18 @@ const targetSchema = z.discriminatedUnion('kind', [
     password: password.describe(
       'Where to read the password. Default: `PGPASSWORD` or `~/.pgpass`.',
     ),
+    secondLogin: z
+      .strictObject({
+        url: z
+          .string()
+          .regex(/^postgres(ql)?:\/\//i, 'must begin with postgres://')
+          .describe('The connection URL of the other tenant. Do not include a password.'),
+        password: password.describe(
+          'Where to read its password. Default: `PGPASSWORD` or `~/.pgpass`.',
+        ),
+      })
+      .optional()
+      .describe('The login of another tenant, which the `tenants` workload needs.'),
     profile: z
       .string()
       .optional()

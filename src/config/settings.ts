@@ -131,6 +131,16 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     const spec = buildSpecFromConfig(text, target)
     if ('password' in target && target.password)
       passwords.set(spec, requirePasswordVariable(target.password.env, text))
+    if (
+      target.kind === 'pg' &&
+      target.secondLogin?.password &&
+      spec.kind === 'pg' &&
+      spec.secondLogin
+    )
+      passwords.set(
+        spec.secondLogin,
+        requirePasswordVariable(target.secondLogin.password.env, text),
+      )
     return spec
   }
   const referenceText = resolveSetting(flags.reference, 'reference', config.reference)
@@ -302,8 +312,11 @@ function buildSpecFromConfig(name: string, target: Config['targets'][string]): T
       return { ...target, name, directory: target.directory, mutant: target.mutant }
     case 'quack':
       return { kind: 'quack', name, address: target.address }
-    case 'pg':
-      return { kind: 'pg', name, url: target.url, profile: target.profile, files: target.files }
+    case 'pg': {
+      const { url, profile, files, secondLogin } = target
+      const spec = { kind: 'pg', name, url, profile, files } as const
+      return secondLogin ? { ...spec, secondLogin: { ...spec, url: secondLogin.url } } : spec
+    }
   }
 }
 

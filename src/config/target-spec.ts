@@ -34,6 +34,8 @@ export type TargetSpec =
       readonly name: string
       readonly nodes: number
       readonly mutant: string | undefined
+      /** Set if the lab has a second tenant. */
+      readonly tenants?: 2
     }
   | {
       readonly kind: 'pg'
@@ -42,6 +44,8 @@ export type TargetSpec =
       readonly profile: string | undefined
       readonly files: string | undefined
       readonly mutant?: string
+      /** The login of another tenant on the same server. */
+      readonly secondLogin?: Extract<TargetSpec, { kind: 'pg' }>
     }
   | QuackSpec
   | PostgresSpec
@@ -103,6 +107,7 @@ const LAB: TargetSettings = {
   settings: {
     mutant: { takes: 'NAME (npx --no-install goldeneye list mutants)' },
     nodes: { takes: `1..${LAB_NODES_MAX}`, usual: '3' },
+    tenants: { takes: '1..2', usual: '1' },
   },
 }
 
@@ -137,7 +142,8 @@ export function parseTargetSpec(text: string, flag: string): TargetSpec {
     case 'lab': {
       const read = readSettings(rest, flag, LAB)
       const { name, given } = read
-      return { kind, name, nodes: countOf(read, 'nodes', LAB), mutant: given.mutant }
+      const tenants = countOf(read, 'tenants', LAB) === 2 && { tenants: 2 as const }
+      return { kind, name, nodes: countOf(read, 'nodes', LAB), mutant: given.mutant, ...tenants }
     }
     case 'postgres':
       return buildPostgresSpec(readSettings(rest, flag, POSTGRES))

@@ -47,19 +47,20 @@ export class OpenSessions {
 
   async open(name: string): Promise<void> {
     if (this.open_.has(name)) return
-    const { node, driver } = this.specOf(name)
-    this.open_.set(name, new DialectSession(await this.target.open(node, this.scope, driver)))
+    const { node, driver, tenant } = this.specOf(name)
+    const scope = { ...this.scope, tenant }
+    this.open_.set(name, new DialectSession(await this.target.open(node, scope, driver)))
   }
 
   async attempt(name: string, onConnected: () => void): Promise<Outcome> {
     const { target, scope } = this
-    const { node } = this.specOf(name)
+    const { node, tenant } = this.specOf(name)
     if (!target.attempt) {
       await this.open(name)
       onConnected()
       return CONNECTED
     }
-    const tried = await target.attempt(node, scope, onConnected)
+    const tried = await target.attempt(node, { ...scope, tenant }, onConnected)
     if (tried.kind === 'refused') return tried.outcome
     this.open_.set(name, new DialectSession(tried.session))
     return CONNECTED

@@ -15,6 +15,7 @@ import { RECOVERY, REPLICATION } from './replication.js'
 import { CHOSEN_ROWS, INTERMITTENT, LARGE_ANSWERS } from './results.js'
 import { SESSIONS } from './sessions.js'
 import { STORAGE } from './storage.js'
+import { TENANTS } from './tenants.js'
 import { VALUES } from './values.js'
 import { WRITES } from './writes.js'
 
@@ -28,6 +29,7 @@ const AREAS = {
   recovery: RECOVERY,
   attach: { ...ATTACHED, ...STORAGE },
   session: SESSIONS,
+  tenant: TENANTS,
   writes: BURSTS,
   isolation: ISOLATION,
   catalog: { ...COMMITS, ...CATALOGS },
@@ -80,6 +82,7 @@ const ONLY_FOR_LAB: ReadonlySet<MutantName> = new Set([
   ...(['uncommitted-snapshot-seen', 'session-stays', 'file-stays-open', 'memory-stays'] as const),
   ...(['temporary-tables-stay', 'explain-executes', 'wal-lost'] as const),
   ...(['enum-as-ordinal', 'copy-in-binary-null-is-zero', 'stale-plan-after-ddl'] as const),
+  ...(Object.keys(TENANTS) as (keyof typeof TENANTS)[]),
 ])
 
 /**

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { mapStatements, type Plan } from '../model/plan.js'
 import type { Statement, WireForm } from '../model/statement.js'
+import { usesSecondLogin } from '../model/tenants.js'
 import type { Workload, WorkloadContext } from '../model/workload.js'
 import { splitStatements } from '../sql/split.js'
 import { isQuery, statementKind } from '../sql/statement-kind.js'
@@ -25,6 +26,8 @@ export function planOf(workload: Workload, context: WorkloadContext, caseSeed: b
     randomType: 'xoroshiro128plus',
     unbiased: true,
   })
+  // Both tenants must send the same text, and give their named statements the same numbers.
+  if (usesSecondLogin(plan as Plan)) return plan as Plan
   const dice = diceOf(seed ^ DELIVERY_SALT)
   // The DuckLake client runs in process and chooses its own protocol for the catalog.
   const isInProcess = workload.requires.includes('ducklake-client')

@@ -112,6 +112,8 @@ export const MISMATCH_CODES = [
   'session-state-not-discarded',
   'session-state-lost',
   'session-object-exists',
+  'tenant-state-visible',
+  'tenants-share-database',
   'resource-leak',
   'stall',
   'no-recovery',

@@ -15,6 +15,8 @@ export interface SessionSpec {
   readonly name: string
   readonly node: NodeChoice
   readonly driver?: Driver
+  /** Set if the session uses the target's second login. */
+  readonly tenant?: 2
 }
 
 /**

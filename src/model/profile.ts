@@ -40,7 +40,8 @@ export const ENGINE_CAPABILITIES: readonly EndpointCapability[] = [
 export const CLIENT_CAPABILITIES = ['ducklake-client'] as const
 
 export type EndpointCapability = (typeof CAPABILITIES)[number]
-export type Capability = EndpointCapability | (typeof CLIENT_CAPABILITIES)[number]
+/** `second-login` comes from the config file, and only the subject needs it. */
+export type Capability = EndpointCapability | (typeof CLIENT_CAPABILITIES)[number] | 'second-login'
 
 /**
  * Ways to simplify the values of both sides before comparing them, for types that an endpoint

@@ -5,7 +5,16 @@ import type { MismatchKind } from './verdict.js'
  * response, wrong errors, protocol details, types.
  */
 const KINDS_BY_SEVERITY: readonly (readonly MismatchKind[])[] = [
-  ['lost-commit', 'double-commit', 'stray-commit', 'state', 'invariant', 'nodes', 'stale-read'],
+  [
+    'lost-commit',
+    'double-commit',
+    'stray-commit',
+    'state',
+    'invariant',
+    'nodes',
+    'stale-read',
+    'tenant-leak',
+  ],
   ['row-count', 'value', 'order', 'affected-rows'],
   ['crash', 'server-report', 'hang', 'stall', 'leak'],
   ['outcome', 'error-class', 'status'],
@@ -32,7 +41,7 @@ export function severityRankForOracle(oracle: string, kind: string): number {
 
 /** Whether the mismatch is about data: lost rows, or wrong values, row counts or order. */
 export function isDataMismatch(kind: string): boolean {
-  return severityRank(kind) <= severityRank('value')
+  return kind !== 'tenant-leak' && severityRank(kind) <= severityRank('value')
 }
 
 /** Mismatches of this rank or a less severe one may still be waiting for triage when a run ends. */

@@ -5,6 +5,7 @@ import type { Profile } from './profile.js'
 import type { ServerLog } from './server-report.js'
 import type { StateReport, StateUnavailable } from './state.js'
 import type { Statement } from './statement.js'
+import type { TenantFacts } from './tenants.js'
 
 /**
  * Facts about a target, available once it is connected. They contain no secrets: `address` has no
@@ -18,6 +19,8 @@ export interface TargetFacts {
   readonly profile: string
   readonly address: string
   readonly nodes: readonly string[]
+  /** Set if the target has a second login. */
+  readonly tenants?: TenantFacts
 }
 
 /** The address of a target that is not reached through a socket. */
@@ -44,6 +47,8 @@ export interface Scope {
    * every run of a plan.
    */
   readonly turn?: number
+  /** Set while opening a session that uses the target's second login. */
+  readonly tenant?: 2
 }
 
 /** Instructions for inspecting a target's data in a terminal. They contain no secrets. */

@@ -30,6 +30,7 @@ export const MISMATCH_KINDS = [
   'hang',
   'leak',
   'stall',
+  'tenant-leak',
 ] as const
 
 export type MismatchKind = (typeof MISMATCH_KINDS)[number]
@@ -83,6 +84,8 @@ export interface Oracle {
   readonly requires?: readonly Capability[]
   /** The oracle needs only the subject's history, so it also works without a reference. */
   readonly judgesSubjectAlone?: boolean
+  /** The oracle also judges plans with two logins, which have no reference and no single final state. */
+  readonly judgesTenants?: boolean
   /** A mismatch that it also finds in the reference's history is a DuckDB bug, reported as upstream. Needs `judgesSubjectAlone`. */
   readonly reportsUpstream?: boolean
   /**

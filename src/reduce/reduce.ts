@@ -1,5 +1,6 @@
 import type { Case } from '../model/case.js'
 import { type Plan, statementAt } from '../model/plan.js'
+import { usesSecondLogin } from '../model/tenants.js'
 import { splitStatements } from '../sql/split.js'
 import { simplifyBetween, simplifyDelivery } from './delivery.js'
 import { INSIDE_PHASES } from './inside/inside.js'
@@ -79,8 +80,10 @@ const PHASES: readonly Phase[] = [
 export async function reduceCase(
   original: Case,
   stillFails: StillFails,
-  options: ReduceOptions,
+  asked: ReduceOptions,
 ): Promise<Reduction> {
+  // Without its WHERE clause, a tenant's catalog query would list the user's own objects.
+  const options = usesSecondLogin(original.plan) ? { ...asked, onlySteps: true } : asked
   const search = new Search(original, stillFails, options)
   await reduceAll(search, options)
   const { executions, recalled, runs, isStopped } = search

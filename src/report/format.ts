@@ -39,6 +39,7 @@ type Started = Pick<EventOf<'run-started'>, 'targetFlags'>
 const KINDS = createLookupTable({
   ...{ crash: 'crash', hang: 'hang', nodes: 'nodes disagree', invariant: 'broken invariant' },
   'server-report': 'server-reported error',
+  'tenant-leak': 'tenant leak',
 })
 
 /** The kind of a mismatch in words, such as `type mismatch` or `crash`. */

@@ -37,6 +37,7 @@ import { suggestMoreWorkers } from './more-workers.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import { formatOnBothSuffix } from './on-both.js'
 import type { RunSummary } from './summary.js'
+import { listUntestedTenantFeatures } from './tenants.js'
 import { collapseToOneLine, escapeInvisible } from './visible.js'
 
 export interface Remarks {
@@ -139,6 +140,11 @@ export function listRemarks(
       'Not checked',
       isUnchecked ? [`${WITHOUT_PROFILE.what}: ${WITHOUT_PROFILE.because}`] : [],
       'not checked: ',
+    ],
+    [
+      'Not tested',
+      listUntestedTenantFeatures(summary.ignored).map(formatCountedReason),
+      'not tested: ',
     ],
     ['Performance tip', [suggestMoreWorkers(summary)], '', 'soft'],
     ['Changes', summary.changes.map(formatCountedChange)],

@@ -2,6 +2,7 @@ import { isSmokeCheck } from './case-tables.js'
 import { mergeClaims } from './claims.js'
 import { type Claim, type EventOf, stripEventEnvelope } from './events.js'
 import type { CaseFaults } from './faults.js'
+import { buildTenantClaims } from './tenants.js'
 
 interface RunEvidence {
   readonly stated: readonly EventOf<'claim'>[]
@@ -15,6 +16,7 @@ export function listClaims(evidence: RunEvidence): readonly Claim[] {
   const stated = evidence.stated.map((event) => stripEventEnvelope<'claim'>(event))
   const main = stated.length > 0 ? stated : buildCaseClaims(evidence)
   return mergeClaims([
+    ...buildTenantClaims(evidence.finished),
     ...main,
     ...evidence.faults.flatMap((one) => buildFaultClaims(one, evidence)),
   ])

@@ -4,6 +4,7 @@ import type { Outcome } from '../model/outcome.js'
 import type { Plan } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import type { StateReport, StateUnavailable } from '../model/state.js'
+import { usesSecondLogin } from '../model/tenants.js'
 import type { Oracle } from '../model/verdict.js'
 
 /**
@@ -16,6 +17,7 @@ export function isCanaryCaught(
   oracles: readonly Oracle[],
   profile: Profile,
 ): boolean | undefined {
+  if (usesSecondLogin(evidence.plan)) return undefined
   const corrupted = corruptEvidence(evidence)
   const hasChecks = evidence.subject.checks !== undefined
   if (!corrupted || (!hasChecks && oracles.every(({ checks }) => checks))) return undefined

@@ -21,6 +21,7 @@ import { sessionIsolation } from '../../oracles/session-isolation/session-isolat
 import { settings } from '../../oracles/settings/settings.js'
 import { state } from '../../oracles/state/state.js'
 import { tableModel } from '../../oracles/table-model/table-model.js'
+import { tenantIsolation } from '../../oracles/tenant-isolation/tenant-isolation.js'
 import { wire } from '../../oracles/wire/wire.js'
 import { attachStormConcurrent } from '../../workloads/attach-storm/at-once/concurrent-storm.js'
 import { attachStorm } from '../../workloads/attach-storm/attach-storm.js'
@@ -35,6 +36,7 @@ import { largeWrites } from '../../workloads/large-writes/large-writes.js'
 import { protocolStates } from '../../workloads/protocol-states/protocol-states.js'
 import { queries } from '../../workloads/queries/queries.js'
 import { rareStatements } from '../../workloads/rare-statements/rare-statements.js'
+import { tenants } from '../../workloads/tenants/tenants.js'
 import { transactions } from '../../workloads/transactions/transactions.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import { types } from '../../workloads/types/types.js'
@@ -67,6 +69,7 @@ export const WORKLOADS: readonly Workload[] = [
   rareStatements,
   largeWrites,
   attachStormConcurrent,
+  tenants,
 ]
 /** A finding is attributed to the first oracle that detects it, so more specific oracles come first. */
 export const ORACLES: readonly Oracle[] = [
@@ -77,6 +80,7 @@ export const ORACLES: readonly Oracle[] = [
   acknowledgedWrites,
   isolation,
   sessionIsolation,
+  tenantIsolation,
   catalogConvergence,
   failoverOracle,
   noStall,

@@ -24,6 +24,7 @@ export function findMissingCapability(
 
 function listStepCapabilities(step: Step, { sessions }: Plan): readonly Capability[] {
   const several: Capability[] = sessions.length > 1 ? ['multi-session'] : []
+  if (sessions.some(({ tenant }) => tenant)) several.push('second-login')
   if (step.kind === 'cancel') return [...several, 'cancel']
   return step.kind === 'statement'
     ? [...several, ...listStatementCapabilities(step.statement)]

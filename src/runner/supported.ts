@@ -43,6 +43,8 @@ export function filterSupported<T extends CapabilityRequirements>(
     const where = { workload: name, index: 0, isLeftOut: true }
     if (missing.includes('ducklake-client'))
       emit({ type: 'case-not-run', ...where, because: withoutClient })
+    else if (missing.includes('second-login'))
+      emit({ type: 'case-not-run', ...where, because: describeMissingCapabilities(missing) })
     else tell(name, `is skipped: ${describeMissingCapabilities(missing)}`)
   }
   return able

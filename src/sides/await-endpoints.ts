@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { listLogins } from '../config/second-login.js'
 import { getLoginTarget, type SideSpecs } from '../config/settings.js'
 import { printStderrLine } from '../report/console/lines.js'
 import { ConnectFailure } from '../targets/postgres-protocol/connection/connect-failure.js'
@@ -22,6 +23,7 @@ export async function awaitEndpoints(
   const onSecret = () => undefined // No log exists yet, so there is nothing to mask.
   const endpoints = [specs.reference, specs.subject, ...(specs.baseline ? [specs.baseline] : [])]
     .map(getLoginTarget)
+    .flatMap(listLogins)
     .flatMap((spec) => (spec.kind === 'pg' ? resolveEndpoints(spec, { passwords, onSecret }) : []))
   await Promise.all(
     endpoints.map((endpoint) => waitForEndpoint({ ...endpoint, over }, startedMs + waitMs)),

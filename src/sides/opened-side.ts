@@ -40,6 +40,8 @@ export interface SideEnvironment {
   readonly copies?: string
   readonly usage?: () => ProcessUsage | undefined
   readonly control?: PgTargetOptions['control']
+  /** Puts a proxy in front of an endpoint, and returns the settings that reach it. */
+  readonly route?: (endpoint: ConnectionSettings) => Promise<ConnectionSettings>
   /** The user's fault injection commands for the endpoint's nodes. */
   readonly faults: NodeCommands | undefined
   /** Registers a close function. Call it as soon as a resource is open. */

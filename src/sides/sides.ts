@@ -1,3 +1,4 @@
+import { hasSecondLogin } from '../config/second-login.js'
 import { lookUpSecret } from '../config/secret.js'
 import type { SideSpecs } from '../config/settings.js'
 import { nextScope } from '../config/surroundings.js'
@@ -185,6 +186,8 @@ class Opener {
   /** Opens one target. The module for each kind of target is imported only when needed. */
   async open(spec: TargetSpec, role: SideEnvironment['role']): Promise<OpenedSide> {
     const around = this.around(role)
+    if (role !== 'reference' && hasSecondLogin({ ...this.specs, subject: spec }))
+      return (await import('./tenant-side.js')).openTenantSide(spec, around)
     switch (spec.kind) {
       case 'none':
         return ABSENT
@@ -347,7 +350,9 @@ class Opener {
 function intersectCapabilities(left: OpenedSide, right: OpenedSide): Profile['capabilities'] {
   const { capabilities } = right.profile
   if (left === ABSENT) return capabilities
-  return new Set([...capabilities].filter((one) => left.profile.capabilities.has(one)))
+  return new Set(
+    [...capabilities].filter((one) => one === 'second-login' || left.profile.capabilities.has(one)),
+  )
 }
 
 const ABSENT: OpenedSide = {

@@ -19,6 +19,7 @@ const ANY = { rows: 'none', because: 'there is no answer' } as const
 export const unanswered = defineOracle({
   name: 'differential',
   summary: 'The subject responds to every statement that the reference responds to.',
+  judgesTenants: true,
   judge: judgeEach,
 })
 

@@ -23,6 +23,7 @@ import {
 import { buildWithheldHistory, hasCrashed, REFERENCE_CRASHED } from './reference-crash.js'
 import { REPLAY_TIMEOUT_FACTOR, type RetriedReference, retryReference } from './retry-reference.js'
 import { judgeSubject, markUpstreamBug } from './shared-mismatches.js'
+import { selectOraclesForLogins, selectTargetForLogins } from './tenants.js'
 
 /** The two sides of a campaign, and what is known about the subject. */
 export interface Sides {
@@ -287,7 +288,9 @@ export function judgeWithOracles(
 ): Trial {
   const evidence = markUpstreamBug(asRun, oracles, profile)
   const isCrashed = !evidence.concurrent && hasCrashed(evidence.reference)
-  const able = oracles.filter((oracle) => oracle.appliesTo?.(evidence, profile) ?? true)
+  const able = selectOraclesForLogins(evidence.plan, oracles).filter(
+    (oracle) => oracle.appliesTo?.(evidence, profile) ?? true,
+  )
   const judge = (oracle: Oracle): Verdict =>
     isCrashed
       ? { kind: 'inconclusive', because: REFERENCE_CRASHED, ignored: [] }
@@ -340,7 +343,9 @@ export interface OneSide {
  * Executes a plan on one target with the campaign's settings. This is the only place that adds the
  * oracles' checks and predictions.
  */
-export async function executeOnTarget(plan: Plan, target: Target, side: OneSide): Promise<History> {
+export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): Promise<History> {
+  const target = selectTargetForLogins(plan, on, asked.profile !== undefined)
+  const side = { ...asked, oracles: selectOraclesForLogins(plan, asked.oracles) }
   const screened = side.screened ?? (await runOnCrashScreen(plan, target, side))
   if (target.crashScreen && screened && hasCrashed(screened)) {
     side.watch?.ended?.()

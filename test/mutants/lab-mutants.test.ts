@@ -14,6 +14,7 @@ const CLEAN_CASES = 8
 const OWN_TESTS: ReadonlySet<string> = new Set([
   'values',
   'session',
+  'tenant',
   'writes',
   'isolation',
   'catalog',

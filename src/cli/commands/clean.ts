@@ -96,11 +96,19 @@ interface CleanOptions extends Omit<RemovalOptions, 'say'> {
   readonly owners?: readonly string[]
 }
 
-async function cleanEndpoint(
-  flags: GivenFlags,
+async function cleanEndpoint(flags: GivenFlags, options: CleanOptions): Promise<number> {
+  const endpoint = resolveEndpointToClean(flags)
+  const exitCode = await cleanLogin(endpoint, options)
+  const spec = endpoint.spec.kind === 'pg' ? endpoint.spec.secondLogin : undefined
+  if (!spec) return exitCode
+  const print = (line: string) => options.print(`second login: ${line}`)
+  return Math.max(exitCode, await cleanLogin({ ...endpoint, spec }, { ...options, print }))
+}
+
+async function cleanLogin(
+  { spec, passwords, extensionDirectory }: ReturnType<typeof resolveEndpointToClean>,
   { rules, isDry, print, owners }: CleanOptions,
 ): Promise<number> {
-  const { spec, passwords, extensionDirectory } = resolveEndpointToClean(flags)
   const secrets: string[] = []
   const onSecret = (secret: string) => secrets.push(secret)
   const endpoints = spec.kind === 'pg' ? resolveEndpoints(spec, { passwords, onSecret }) : []

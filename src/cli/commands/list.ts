@@ -95,6 +95,7 @@ async function listInvariantEntries(): Promise<readonly Entry[]> {
 const TRIGGER_HINTS: Readonly<Record<string, string>> = {
   session: 'shown by attach-storm --sessions 20',
   writes: 'shown by write-bursts --sessions 20',
+  tenant: 'shown by tenants',
   recovery: 'shown by failover',
   isolation: 'shown by transactions',
 }

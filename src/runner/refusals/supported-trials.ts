@@ -1,5 +1,6 @@
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Plan } from '../../model/plan.js'
+import { usesSecondLogin } from '../../model/tenants.js'
 import type { Oracle } from '../../model/verdict.js'
 import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
@@ -57,7 +58,9 @@ export class SupportedTrials {
   async run(asPlanned: Plan): Promise<SupportedTrial> {
     const { refusals, grammar } = this.running
     const [refused, simplified, hung]: [CountedReason[], CountedReason[], Trial[]] = [[], [], []]
-    if (!refusals) return { trial: await this.tryOnce(asPlanned), refused, simplified, hung }
+    // Tenants send statements that must fail, and their oracle reports rejections itself.
+    if (!refusals || usesSecondLogin(asPlanned))
+      return { trial: await this.tryOnce(asPlanned), refused, simplified, hung }
     const learner = new Learner({ refusals, grammar, execute: (probe) => this.probe(probe) })
     let plan = asPlanned
     for (let reruns = 0; ; reruns += 1) {

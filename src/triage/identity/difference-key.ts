@@ -163,6 +163,7 @@ const SYSTEMATIC_KINDS: ReadonlySet<MismatchKind> = new Set([
   'protocol',
   'server-report',
   'tag',
+  'tenant-leak',
   'type',
 ])
 

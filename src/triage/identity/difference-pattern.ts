@@ -95,6 +95,10 @@ export function buildDifferencePattern(
     case 'leak':
     case 'stall':
       return buildUntypedPattern(describeObjectKind(mismatch))
+    case 'tenant-leak': {
+      const { code, facts } = mismatch
+      return buildUntypedPattern([code, facts?.variant, facts?.detail].filter(Boolean).join(' '))
+    }
     case 'row-count':
     case 'affected-rows':
       return describeRowCount(evidence, mismatch)

@@ -50,7 +50,8 @@ export function hashFindingId(parts: readonly unknown[]): string {
  */
 export function formatSignatureLines(facts: FindingFacts): readonly string[] {
   const { mismatch, showing, evidence, part } = facts
-  if (mismatch.mismatch === 'server-report') return [showing.how]
+  if (mismatch.mismatch === 'server-report' || mismatch.mismatch === 'tenant-leak')
+    return [showing.how]
   const deliveries = listProtocolModes(evidence.plan, mismatch.stepIndex)
   const context =
     mismatch.facts?.operations ?? listPreconditions(evidence, mismatch.stepIndex, part)

@@ -1,5 +1,6 @@
 import type { Case } from '../../model/case.js'
 import { type CaseId, type Plan, SCRATCH_DATABASE, statementsOf } from '../../model/plan.js'
+import { usesSecondLogin } from '../../model/tenants.js'
 import type { Mismatch, Oracle } from '../../model/verdict.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -180,6 +181,7 @@ async function reproduceInTrivialCase(
   { sides, all }: { readonly sides: Sides; readonly all: Investigation },
 ): Promise<(ConfirmedReduction & Pick<FoundMismatch, 'oracle'>) | undefined> {
   const isSure = first.seen === first.of
+  if (usesSecondLogin(original.plan)) return undefined
   if (all.reduceBudgetMs === 0 || buildOracleQueryFilter(original.plan)) return undefined
   const {
     shown,
@@ -277,7 +279,7 @@ async function concludeInvestigation(
   investigation.tell?.('finding the component at fault')
   const isUnseen = !shrunk && isUnconfirmed(first)
   const attribution =
-    isUnseen || investigation.reduceBudgetMs === 0 || found.oracle.readsLog
+    isUnseen || investigation.reduceBudgetMs === 0 || found.oracle.readsLog || usesSecondLogin(plan)
       ? undefined
       : await attributeBlame({ ...shown, isFlaky: finding.status === 'flaky' }, sides, {
           ...investigation,

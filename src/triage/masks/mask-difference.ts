@@ -34,7 +34,8 @@ export function maskDifference(evidence: Evidence, mask: DifferenceMask): readon
   const { stepIndex } = mask.mismatch
   if (reportsIdleInTransaction(mask.mismatch, evidence))
     return [maskIdleStatus(evidence, stepIndex)]
-  if (!mask.match && stepIndex !== undefined) return [maskWholeStep(evidence, stepIndex)]
+  const isWholeStep = !mask.match || mask.mismatch.mismatch === 'tenant-leak'
+  if (isWholeStep && stepIndex !== undefined) return [maskWholeStep(evidence, stepIndex)]
   const reference = evidence.reference.records[stepIndex ?? -1]
   const subject = evidence.subject.records[stepIndex ?? -1]
   if (stepIndex === undefined || !subject) return []
@@ -322,7 +323,7 @@ function nullifyCellsOfTypes(left: Rows, right: Rows, types: readonly string[]):
 }
 
 /** Mismatch kinds in which both sides had the same effect and only their responses differ. */
-const RESPONSE_ONLY_KINDS = ['column-names', 'type', 'value', 'order', 'tag']
+const RESPONSE_ONLY_KINDS = ['column-names', 'type', 'value', 'order', 'tag', 'tenant-leak']
 
 /**
  * Whether later mismatches may be consequences of this one: the transaction states differ, a

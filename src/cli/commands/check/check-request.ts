@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { parseCount } from '../../../config/duration.js'
+import { requireSecondLogin } from '../../../config/second-login.js'
 import {
   getLoginTarget,
   resolveSearch,
@@ -43,6 +44,7 @@ export function resolveCheckRequest(given: CheckFlags) {
   const needsClient = workloads.length > 0 && allNeedLakeClient(workloads)
   const flags = applyRecordedTargets(needsClient ? addLakeClients(given) : given, kept)
   const { config, baseline: _, ...specs } = resolveSides(flags)
+  if (given.workload?.length) requireSecondLogin(workloads, specs)
   if (specs.reference.kind === 'none')
     throw new UsageError(
       'check needs a reference to know the correct results',

@@ -16,6 +16,7 @@ import {
 } from '../../../expectations/suite/suite-folder.js'
 import { UsageError } from '../../../model/errors.js'
 import { describeMissingCapabilities } from '../../../model/missing-capabilities.js'
+import { usesSecondLogin } from '../../../model/tenants.js'
 import { probeSharedSql } from '../../../probe/shared-sql.js'
 import { buildSmokeChecks } from '../../../probe/smoke-checks.js'
 import { createMasker, type Masker } from '../../../report/mask.js'
@@ -158,7 +159,8 @@ async function selectCorpus(
 
 function hasSuccess({ plan, expectations }: RecordedCase): boolean {
   return [...expectations.values()].some(
-    ({ name, status }) => status === 'pass' && (name === 'succeeds' || plan.clients),
+    ({ name, status }) =>
+      status === 'pass' && (name === 'succeeds' || plan.clients || usesSecondLogin(plan)),
   )
 }
 

@@ -10,6 +10,7 @@ import { listTargetFlags, type SideSpecs, type TargetFlags } from '../../../conf
 import { clock, nextScope } from '../../../config/surroundings.js'
 import type { Case } from '../../../model/case.js'
 import { UsageError, unreachable } from '../../../model/errors.js'
+import { usesSecondLogin } from '../../../model/tenants.js'
 import { printStderrLine } from '../../../report/console/lines.js'
 import { EVENT_VERSION, eventSchema } from '../../../report/events.js'
 import { createMasker, maskDeep } from '../../../report/mask.js'
@@ -57,9 +58,10 @@ async function resolveExportRequest(word: string, asked: GivenFlags) {
     throw new UsageError('--check requires --anonymise', 'add --anonymise')
   const one = await loadSingleCase(word, { ...asked, anonymise: undefined })
   const { file, loaded } = one
-  if (loaded.case.plan.clients && !LOSSLESS_FORMATS.has(format))
+  const { plan } = loaded.case
+  if ((plan.clients || usesSecondLogin(plan)) && !LOSSLESS_FORMATS.has(format))
     throw new UsageError(
-      `${file} has concurrent clients, which the ${format} format cannot express`,
+      `${file} has ${plan.clients ? 'concurrent clients' : 'two logins'}, which the ${format} format cannot express`,
       'export it as case or blob; npx --no-install goldeneye replay runs it',
     )
   const flags = { ...one.flags, anonymise }

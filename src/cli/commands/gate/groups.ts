@@ -1,4 +1,5 @@
 import type { Config } from '../../../config/config.js'
+import { hasSecondLogin } from '../../../config/second-login.js'
 import { type SideSpecs, toCommandLineArgs } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { unknownNameError } from '../../../model/nearest.js'
@@ -42,7 +43,7 @@ const ROUNDS = 3
 
 function buildDefaultGroups({ subject, faults }: Pick<SideSpecs, 'subject' | 'faults'>) {
   const isOwn = ({ name, isShownOnce }: (typeof WORKLOADS)[number]) =>
-    !isShownOnce && name !== 'drivers' && name !== 'ducklake-client'
+    !isShownOnce && name !== 'drivers' && name !== 'ducklake-client' && name !== 'tenants'
   const workloads = WORKLOADS.filter(isOwn).map(({ name }) => name)
   const cases = String(ROUNDS * workloads.length)
   const canFail = faults !== undefined || subject.kind === 'lab' || subject.kind === 'postgres'
@@ -50,6 +51,9 @@ function buildDefaultGroups({ subject, faults }: Pick<SideSpecs, 'subject' | 'fa
     { name: 'workloads', commands: [['run', ...workloads, '--cases', cases]] },
     { name: 'drivers', commands: [['run', 'drivers', '--cases', '10']] },
     ...(canFail ? [{ name: 'durability', commands: [['run', 'failover', '--cases', '1']] }] : []),
+    ...(hasSecondLogin({ subject })
+      ? [{ name: 'tenants', commands: [['run', 'tenants', '--cases', '5']] }]
+      : []),
   ]
 }
 

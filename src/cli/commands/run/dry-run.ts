@@ -1,6 +1,7 @@
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { printCase } from '../../../cases/case-file.js'
+import { hasSecondLogin } from '../../../config/second-login.js'
 import { listTargetFlags, resolveSetting, toCommandLineArgs } from '../../../config/settings.js'
 import { nextScope } from '../../../config/surroundings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
@@ -43,6 +44,7 @@ import { postgres } from '../../../targets/profile/postgres.js'
 import { quack } from '../../../targets/profile/quack.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import { selectApplicableKnown } from '../../../triage/accepted/known-events.js'
+import { addSecondLoginCapability } from '../../../trial/tenants.js'
 import { EXIT } from '../../exit.js'
 import type { GivenFlags } from '../flags.js'
 import { getTodayIsoDate, type KnownFolder, readKnownFolder } from '../known/known-folder.js'
@@ -57,7 +59,9 @@ export async function printDryRun(asked: GivenFlags): Promise<number> {
   const request = runRequest(asked)
   const { flags, config, specs, search, workloads, oracles, guidance } = request
   const subject = describeSubjectOffline(specs.subject)
-  const supports = createCapabilityChecker(subject.profile)
+  const supports = createCapabilityChecker(
+    hasSecondLogin(specs) ? addSecondLoginCapability(subject.profile) : subject.profile,
+  )
   const { able, unable } = supports.divide(workloads)
   const read = await readKnownFolder(flags, config.knownDifferences)
   const known = selectKnownDifferences(read, oracles, subject)

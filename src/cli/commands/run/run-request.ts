@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadConfig } from '../../../config/config.js'
 import { getConfigPathFromEnv } from '../../../config/find-config.js'
+import { requireSecondLogin } from '../../../config/second-login.js'
 import { resolveSearch, resolveSides, type SearchSettings } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import type { Plan } from '../../../model/plan.js'
@@ -32,6 +33,8 @@ export function runRequest(asked: GivenFlags) {
   const search = resolveSearch(flags, config)
   const oracles = selectByName(listAllOracles(), flags.oracle ?? [], 'oracle')
   rejectIneffectiveFlags(search, named)
+  // A resumed run lists all its workloads, including those that it skipped.
+  if (names.length > 0 && !asked.resumed) requireSecondLogin(named, specs)
   const workloads =
     search.sessions === undefined ? named : named.map((workload) => workload.atOnce ?? workload)
   return { flags, config, specs, search, workloads, oracles, guidance: resolveGuidance(flags) }
@@ -86,8 +89,9 @@ export function listSmokeChecks(
   { workloads, specs }: RunRequest,
   profile: Profile,
 ): readonly Plan[] {
-  // A run resumed from an older version lists every workload except FIXED_STORM, so do not count that one.
-  const count = (all: readonly Workload[]) => all.filter(({ name }) => name !== FIXED_STORM).length
+  // A run resumed from an older version lists every workload except these two, so do not count them.
+  const count = (all: readonly Workload[]) =>
+    all.filter(({ name }) => name !== FIXED_STORM && name !== 'tenants').length
   if (count(workloads) < count(listAllWorkloads())) return []
   return buildSmokeChecks(createCapabilityChecker(profile).has, specs.reference.kind !== 'none')
 }
