@@ -1,3 +1,4 @@
+import { hasSecondLogin } from '../config/second-login.js'
 import type { Config } from '../config/config.js'
 import { type SideSpecs, toCommandLineArgs } from '../config/settings.js'
 import { UsageError } from '../model/errors.js'
@@ -54,7 +55,7 @@ const ROUNDS = 3
 
 function buildDefaultGroups({ subject, faults }: GroupSources['specs']): Record<string, Command[]> {
   const isOwn = ({ name, isShownOnce }: (typeof WORKLOADS)[number]) =>
-    !isShownOnce && name !== 'drivers' && name !== 'ducklake-client'
+    !isShownOnce && name !== 'drivers' && name !== 'ducklake-client' && name !== 'tenants'
   const workloads = WORKLOADS.filter(isOwn).map(({ name }) => name)
   const cases = ROUNDS * workloads.length
   const canFail = faults !== undefined || subject.kind === 'lab' || subject.kind === 'postgres'
@@ -62,6 +63,7 @@ function buildDefaultGroups({ subject, faults }: GroupSources['specs']): Record<
     workloads: [{ run: workloads, cases }],
     drivers: ['run drivers --cases 10'],
     ...(canFail && { durability: ['run failover --cases 1'] }),
+    ...(hasSecondLogin({ subject }) && { tenants: ['run tenants --cases 5'] }),
   }
 }
 

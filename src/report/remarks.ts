@@ -36,6 +36,7 @@ import {
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import { formatOnBothSuffix } from './on-both.js'
 import type { RunSummary } from './summary.js'
+import { listUntestedTenantFeatures } from './tenants.js'
 import { collapseToOneLine, escapeInvisible } from './visible.js'
 
 export interface Remarks {
@@ -138,6 +139,11 @@ export function listRemarks(
       'Not checked',
       isUnchecked ? [`${WITHOUT_PROFILE.what}: ${WITHOUT_PROFILE.because}`] : [],
       'not checked: ',
+    ],
+    [
+      'Not tested',
+      listUntestedTenantFeatures(summary.ignored).map(formatCountedReason),
+      'not tested: ',
     ],
     ['Workers', [formatChosenWorkers(summary)], '', 'soft'],
     ['Changes', summary.changes.map(formatCountedChange)],

@@ -1,3 +1,4 @@
+import { usesSecondLogin } from '../../model/tenants.js'
 import { readFileSync } from 'node:fs'
 import { getLoginTarget } from '../../config/settings.js'
 import type { Expectations } from '../../expectations/expectation.js'
@@ -158,7 +159,8 @@ async function selectCorpus(
 
 function hasSuccess({ plan, expectations }: RecordedCase): boolean {
   return [...expectations.values()].some(
-    ({ name, status }) => status === 'pass' && (name === 'succeeds' || plan.clients),
+    ({ name, status }) =>
+      status === 'pass' && (name === 'succeeds' || plan.clients || usesSecondLogin(plan)),
   )
 }
 

@@ -1,3 +1,5 @@
+import { hasSecondLogin } from '../../config/second-login.js'
+import { addSecondLoginCapability } from '../../trial/tenants.js'
 import { getTodayIsoDate, type KnownFolder, readKnownFolder } from '../../api/known/known-folder.js'
 import { STEPS_MAX } from '../../api/run/run.js'
 import { listSmokeChecks, runRequest } from '../../api/run/run-request.js'
@@ -41,7 +43,7 @@ export async function printDryRun(asked: GivenFlags): Promise<number> {
   const request = runRequest(asked)
   const { flags, config, specs, search, workloads, oracles, guidance } = request
   const subject = describeSubjectOffline(specs.subject)
-  const supports = createCapabilityChecker(subject.profile)
+  const supports = createCapabilityChecker(hasSecondLogin(specs) ? addSecondLoginCapability(subject.profile) : subject.profile)
   const { able, unable } = supports.divide(workloads)
   const read = await readKnownFolder(flags, config.knownDifferences)
   const known = selectKnownDifferences(read, oracles, subject)

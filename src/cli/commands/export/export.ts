@@ -1,3 +1,4 @@
+import { usesSecondLogin } from '../../../model/tenants.js'
 import { basename } from 'node:path'
 import {
   applyAnonymiseFlag,
@@ -61,9 +62,10 @@ async function resolveExportRequest(word: string, asked: GivenFlags) {
     throw new UsageError('--check requires --anonymise', 'add --anonymise')
   const one = await loadSingleCase(word, { ...asked, anonymise: undefined })
   const { file, loaded } = one
-  if (loaded.case.plan.clients && !LOSSLESS_FORMATS.has(format))
+  const { plan } = loaded.case
+  if ((plan.clients || usesSecondLogin(plan)) && !LOSSLESS_FORMATS.has(format))
     throw new UsageError(
-      `${file} has concurrent clients, which the ${format} format cannot express`,
+      `${file} has ${plan.clients ? 'concurrent clients' : 'two logins'}, which the ${format} format cannot express`,
       'export it as case or blob; npx --no-install goldeneye replay runs it',
     )
   const flags = { ...one.flags, anonymise }
