@@ -10,10 +10,30 @@ interface TypeParsers {
 
 let parsers: TypeParsers | undefined
 
-/** Parses a text with node-postgres's default parser for the OID. Throws if that parser does. */
+const BYTEA_ARRAY = 1001
+const TEXT_ARRAY = 1009
+
+/** The types whose parser never returns for some texts. Parse them only with `parseWithNodePostgres`. */
+export const GUARDED_OIDS: readonly number[] = [OID.bytea, BYTEA_ARRAY]
+
+/**
+ * Parses a text with node-postgres's default parser for the OID. Throws if that parser does, or if
+ * it would never return.
+ */
 export function parseWithNodePostgres(oid: number, text: string): unknown {
   parsers ??= new (createRequire(import.meta.url)('pg/lib/type-overrides.js'))() as TypeParsers
+  if (GUARDED_OIDS.includes(oid)) {
+    const parsed = oid === BYTEA_ARRAY ? parsers.getTypeParser(TEXT_ARRAY)(text) : text
+    if ([parsed].flat(Number.POSITIVE_INFINITY).some(hasStrayBackslash))
+      throw new Error('an endless loop on a backslash in a bytea value')
+  }
   return parsers.getTypeParser(oid)(text)
+}
+
+/** In bytea's escape format, a backslash must precede another one or three octal digits. DuckDB writes `a\x00`. */
+function hasStrayBackslash(text: unknown): boolean {
+  if (typeof text !== 'string' || text.startsWith('\\x')) return false
+  return text.replaceAll(/\\\\|\\[0-7]{3}/g, '').includes('\\')
 }
 
 /**
@@ -42,7 +62,7 @@ export function checkNodePostgresText(oid: number, text: string): string | undef
   try {
     return checkNodePostgresValue(oid, text, parseWithNodePostgres(oid, text))
   } catch {
-    return 'node-postgres throws an error'
+    return 'node-postgres cannot read it'
   }
 }
 

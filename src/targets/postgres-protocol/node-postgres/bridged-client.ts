@@ -1,6 +1,10 @@
 import { createRequire } from 'node:module'
 import { Duplex } from 'node:stream'
 import type pg from 'pg'
+import {
+  GUARDED_OIDS,
+  parseWithNodePostgres,
+} from '../../../values/postgres/node-postgres-values.js'
 
 /** The package's entry point would switch to libpq if NODE_PG_FORCE_NATIVE is set. */
 const loadClient = () =>
@@ -79,6 +83,8 @@ export class BridgedClient {
 
   constructor() {
     this.client.on('error', (error) => this.fail(error))
+    for (const oid of GUARDED_OIDS)
+      this.client.setTypeParser(oid, (text) => parseWithNodePostgres(oid, text))
     this.client.connect(() => undefined)
     this.receive(LOGGED_IN)
   }

@@ -63,7 +63,7 @@ function checkValue(oid: number, text: string, value: unknown): string | undefin
   try {
     return checkNodePostgresValue(oid, text, value)
   } catch {
-    return 'node-postgres throws an error'
+    return 'node-postgres cannot read it'
   }
 }
 
