@@ -70,6 +70,8 @@ typed-mutations add-column add-primary-key aggregate alter-default alter-not-nul
   type-timestamptz type-timetz type-tinyint type-ubigint type-uhugeint type-uinteger type-union
   type-usmallint type-utinyint type-uuid type-varchar type-variant unique-index update update-from
   update-tuple view-changed wal-replay write-beside-snapshot write-many
+node-postgres array-parameters arrays batch boundary-values delete error-in-transaction insert
+  named-twice parameters transaction update
 deliveries aggregate all-binary another-node another-session-named batch-pipeline
   batch-pipeline-binary batch-pipeline-each batch-simple binary-parameters copy ddl-add-column
   ddl-create-again ddl-create-index ddl-drop-column delete described echo extended extended-binary

@@ -285,7 +285,7 @@ const DRIVER_HINT =
   '`-- @driver pgjdbc 42.7.15 {"DateStyle":"ISO"}`: a name and its startup parameters'
 const CLIENT_HINT = '`-- @client a ducklake-writer {"seed":7}`: a session, a program, its arguments'
 const DELIVERY_HINT =
-  '`-- @delivery simple|extended|prepared|pipeline|copy`, optionally followed by results=binary, params=binary, fetch=2, messages=PDHBE, ...'
+  '`-- @delivery simple|extended|prepared|pipeline|copy`, optionally followed by results=binary, params=binary, fetch=2, messages=PDHBE, ...; client=node-postgres goes only with the first three modes and cancel=N'
 const PARAMS_HINT =
   "`-- @params DECIMAL(18,2) '1.50', INTEGER NULL`: a type and a quoted value each"
 const POSTGRES_HINT =

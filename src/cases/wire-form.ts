@@ -5,6 +5,7 @@ export type DeliveryText = Pick<Statement, 'delivery' | 'wire'>
 
 /** The options that may follow the kind of delivery. `fetch` and `cancel`, which take a number, are read separately. */
 const WORDS = createLookupTable<WireForm>({
+  'client=node-postgres': { client: 'node-postgres' },
   'results=binary': { results: 'binary' },
   'params=binary': { parameters: 'binary' },
   'sync=each': { sync: 'each' },
@@ -31,7 +32,15 @@ export function readDelivery(value: string): DeliveryText | undefined {
   const delivery = DELIVERIES.find((known) => known === kind)
   const forms = words.map(readWord)
   if (!delivery || forms.some((form) => form === undefined)) return undefined
-  return words.length === 0 ? { delivery } : { delivery, wire: Object.assign({}, ...forms) }
+  if (words.length === 0) return { delivery }
+  const wire: WireForm = Object.assign({}, ...forms)
+  return wire.client && !canClientSend(delivery, wire) ? undefined : { delivery, wire }
+}
+
+/** A real client chooses its own messages and formats. */
+function canClientSend(delivery: Statement['delivery'], wire: WireForm): boolean {
+  const { client: _, cancelAfterMs: _cancel, ...others } = wire
+  return delivery !== 'pipeline' && delivery !== 'copy' && Object.keys(others).length === 0
 }
 
 function readWord(word: string): WireForm | undefined {

@@ -14,6 +14,8 @@ export type DeclaredType =
       readonly format?: 'binary'
       readonly isUnasked?: true
       readonly isRead?: true
+      /** The cells for which a real client returned a wrong value, each with a note on what it read. */
+      readonly misreads?: ReadonlyMap<string, string>
     }
 
 export interface Column {

@@ -18,6 +18,11 @@ export type Delivery = (typeof DELIVERIES)[number]
  * one Sync follows at the end.
  */
 export interface WireForm {
+  /**
+   * Sends the statement through the real node-postgres client, and checks what it returns. Only with
+   * `simple`, `extended` and `prepared`, and with no other option except `cancelAfterMs`.
+   */
+  readonly client?: 'node-postgres'
   /** Not available with `simple`. `copy` reports no column types, so the reference's types are assumed. */
   readonly results?: 'binary'
   /** Sends parameters in binary if their type has a binary format. */

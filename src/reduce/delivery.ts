@@ -69,6 +69,7 @@ const SIMPLIFICATIONS: readonly { readonly what: string; readonly change: Change
     what: 'with default protocol options',
     change: (statement) => replaceWireOptions(statement, {}),
   },
+  { what: 'as a simple query of the same client', change: trySimpleClientQuery },
   { what: 'as an extended query', change: tryExtendedProtocol },
   { what: 'with its portal read to the end', change: dropWireOption('abandon') },
   { what: 'without a fetch size', change: dropWireOption('fetchRows') },
@@ -117,6 +118,11 @@ function applyChange(plan: Plan, indices: readonly number[], change: Change): Pl
 
 function trySimpleProtocol(statement: Statement): Statement {
   return statement.params.length > 0 ? statement : changeProtocolMode(statement, 'simple')
+}
+
+function trySimpleClientQuery(statement: Statement): Statement {
+  const { wire, params } = statement
+  return wire?.client && params.length === 0 ? { ...statement, delivery: 'simple' } : statement
 }
 
 /** An extended query cannot contain several statements. */

@@ -32,6 +32,7 @@ import { ducklakeWriters } from '../../workloads/ducklake-writers/ducklake-write
 import { failover } from '../../workloads/failover/failover.js'
 import { largeResults } from '../../workloads/large-results/large-results.js'
 import { largeWrites } from '../../workloads/large-writes/large-writes.js'
+import { nodePostgres } from '../../workloads/node-postgres/node-postgres.js'
 import { protocolStates } from '../../workloads/protocol-states/protocol-states.js'
 import { queries } from '../../workloads/queries/queries.js'
 import { rareStatements } from '../../workloads/rare-statements/rare-statements.js'
@@ -55,6 +56,7 @@ export const WORKLOADS: readonly Workload[] = [
   ducklakeClient,
   attachStorm,
   typedMutations,
+  nodePostgres,
   deliveries,
   protocolStates,
   drivers,

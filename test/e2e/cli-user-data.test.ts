@@ -19,7 +19,7 @@ import {
 const FILES = join(import.meta.dirname, 'user-files')
 const SHORT = ['--seed', '1', '--confirm', '1', '--reduce-budget', '1s']
 /** A case of every workload. */
-const SEARCH = ['run', '--cases', '8', ...SHORT]
+const SEARCH = ['run', '--cases', '9', ...SHORT]
 /** Each ignored ROLLBACK causes many later mismatches. The time limit bounds their triage. */
 const SEARCH_IN_TRANSACTIONS = [
   'run',

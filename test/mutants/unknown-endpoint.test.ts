@@ -89,7 +89,7 @@ describe('an endpoint without a profile is compared as its clients read it', () 
     ['boolean-as-word', 'value', 'psycopg without its C extension reads False'],
     ['decimal-zeros-lost', 'value', "node-postgres reads '7.5'"],
     ['infinity-as-inf', 'value', 'node-postgres reads NaN'],
-    ['interval-with-months', 'value', 'node-postgres reads only the years and months'],
+    ['interval-with-months', 'value', 'node-postgres reads {"months":5}'],
     ['one-sqlstate', 'error-class', 'P0001 for catalog and conversion'],
     ['errors-as-not-supported', 'error-class', 'SQLSTATE 0A000 marks'],
   ] as const)('%s is a difference of kind %s: %s', async (mutant, mismatch, summary) => {

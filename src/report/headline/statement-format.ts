@@ -37,6 +37,7 @@ const PROTOCOL_MODE_PHRASES = createLookupTable({
   prepared: ' as a prepared statement',
   pipeline: ' in a pipeline',
   copy: ' through COPY TO STDOUT',
+  'client=node-postgres': 'node-postgres',
   'results=binary': 'binary results',
   'params=binary': 'binary parameters',
   'sync=each': 'a Sync after each statement',

@@ -181,6 +181,7 @@ function listModeVariants(delivery: Delivery): readonly (readonly [need: string,
     [`wire:${delivery} parameters`, 'binary parameters'],
     [`wire:${delivery} fetchRows`, 'a row limit'],
     [`wire:${delivery} messages`, 'driver-specific messages'],
+    [`wire:${delivery} client`, 'node-postgres'],
     [FAILS, 'a statement that fails'],
   ]
 }

@@ -16,6 +16,8 @@ export interface WireParameter {
   readonly text: string | null
   /** The value in binary format. If set, it is sent instead of the text. */
   readonly bytes?: Buffer
+  /** The DuckDB type, for a client that serializes values itself. */
+  readonly type?: string
 }
 
 export interface ParameterBinding {
@@ -44,6 +46,7 @@ export function encodeWireParameter(
  * declares none.
  */
 export function hasUndeclared({ sql, params, wire }: Statement): boolean {
+  if (wire?.client) return params.length > 0
   const binding = {
     format: wire?.parameters ?? 'text',
     cast: findCastParameterNumbers(sql),

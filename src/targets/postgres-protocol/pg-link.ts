@@ -11,6 +11,7 @@ import {
 import { redactPassword } from './connection/redact-password.js'
 import { openMatchingHost } from './connection/session-attributes.js'
 import { type StartedConnection, startUp } from './connection/start-up.js'
+import { NodePostgresMode, usesNodePostgres } from './node-postgres/node-postgres-mode.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 import { TransactionWatch } from './transaction-watch.js'
 
@@ -82,6 +83,7 @@ export interface RunLimits {
 export class PgLink {
   /** Serializes statements, so that a dying connection loses only one and queued ones are never sent. */
   private last: Promise<unknown> = Promise.resolve()
+  private readonly nodePostgres = new NodePostgresMode()
   readonly transaction = new TransactionWatch()
   /** Set behind a pooler in session mode, which may be configured not to reset connections. */
   discardsOnClose = false
@@ -158,7 +160,9 @@ export class PgLink {
     if (cancelAfterMs !== undefined)
       timers.after(cancelAfterMs, () => timers.cancelAndRetry(CANCEL_AGAIN_MS))
     const sent = this.transaction.isOpen ? statement : keepPortalOpen(statement)
-    const reply = await this.started.connection.ask(buildMessageBatch(sent))
+    const reply = usesNodePostgres(sent)
+      ? await this.nodePostgres.ask(sent, this.started.connection)
+      : await this.started.connection.ask(buildMessageBatch(sent))
     limits.signal?.removeEventListener('abort', tooLate)
     await timers.stop(this.death === undefined)
     this.transaction.after(statement.text, reply)

@@ -188,6 +188,7 @@ export class PgSession implements Session {
     const parameters = params.map((parameter, i) => {
       const bound = parameter.text === null ? null : binder.bind(parameter.text)
       const sent = encodeWireParameter({ ...parameter, text: bound }, i + 1, { format, cast })
+      if (wire?.client) return { ...sent, type: parameter.type }
       return wire?.bound?.[i] === '0' ? { oid: sent.oid, text: sent.text } : sent
     })
     if (delivery === 'prepared') return { ...this.toPrepared({ text, parameters, wire }), ...data }
@@ -242,6 +243,7 @@ function buildNotOpenedOutcome(detail: string): Outcome {
 function buildPreparedStatementKey({
   text,
   parameters,
-}: Pick<WireStatement, 'text' | 'parameters'>): string {
-  return `${parameters.map(({ oid }) => oid).join()} ${text}`
+  wire,
+}: Pick<WireStatement, 'text' | 'parameters' | 'wire'>): string {
+  return `${wire?.client ?? ''} ${parameters.map(({ oid }) => oid).join()} ${text}`
 }

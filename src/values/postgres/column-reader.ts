@@ -32,7 +32,7 @@ export function columnReader(type: DuckType, from: DeclaredType): (cell: Cell) =
     if (cell === null) return null
     const value = read(cell)
     if (value === undefined) return `${NOT}${type.name}: ${cell}`
-    const reads = misread?.(cell)
+    const reads = from.misreads?.get(cell) ?? misread?.(cell)
     return reads === undefined ? value : `${NOT}${type.name} (${reads}): ${cell}`
   }
 }

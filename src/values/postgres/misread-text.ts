@@ -1,6 +1,7 @@
 import type { DeclaredType } from '../../model/outcome.js'
 import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
-import { findPgTypeByOid, type PgKind } from '../../types/sql-types.js'
+import { findPgTypeByOid, OID, type PgKind } from '../../types/sql-types.js'
+import { checkNodePostgresText, parseWithNodePostgres } from './node-postgres-values.js'
 import { type ArrayElement, parseArrayText } from './pg-array-text.js'
 
 /**
@@ -9,22 +10,24 @@ import { type ArrayElement, parseArrayText } from './pg-array-text.js'
  */
 export type MisreadCheck = (text: string) => string | undefined
 
+type ColumnType = Extract<DeclaredType, { readonly kind: 'pg' }>
+
 /**
  * Returns the check for a column. Clients choose their parser by the column's OID, so a text is
- * correct if PostgreSQL could have written it or if those parsers read it correctly. Measured with
- * node-postgres 8 (pg-types 2.2), psycopg 3.3 (C and Python) and psycopg2 2.9.
+ * correct if PostgreSQL could have written it or if those parsers read it correctly. node-postgres's
+ * own parsers run on other texts. The rules for psycopg 3.3 (C and Python) and psycopg2 2.9 were measured.
  */
 export function createMisreadCheck(type: DuckType, from: DeclaredType): MisreadCheck | undefined {
   if (from.kind !== 'pg' || from.format === 'binary') return undefined
   const known = findPgTypeByOid(from.oid)
   if (!known) return undefined
   if (known.isArray)
-    return createArrayCheck(checkOf(getInnermostElementType(type), known.kind, from.modifier))
-  return checkOf(type, known.kind, from.modifier)
+    return createArrayCheck(from.oid, checkOf(getInnermostElementType(type), known.kind, from))
+  return checkOf(type, known.kind, from)
 }
 
-function checkOf(type: DuckType, kind: PgKind, modifier: number): MisreadCheck | undefined {
-  if (kind === 'numeric') return createNumericCheck(modifier)
+function checkOf(type: DuckType, kind: PgKind, column: ColumnType): MisreadCheck | undefined {
+  if (kind === 'numeric') return createNumericCheck(column)
   // A JSON value is sent as it was stored, and DuckDB even stores NaN in JSON.
   return getBaseTypeName(type) === 'JSON' ? undefined : CHECKS[kind]
 }
@@ -50,8 +53,15 @@ function createPatternCheck(right: RegExp, reads: string | MisreadCheck): Misrea
   }
 }
 
-const TO_NULL = 'node-postgres reads null'
-const TO_NAN = 'node-postgres reads NaN'
+function createNodePostgresCheck(oid: number): MisreadCheck {
+  return (text) => checkNodePostgresText(oid, text)
+}
+
+/** Describes a value that node-postgres returns to the application with the server's spelling. */
+function describeVerbatim(oid: number, text: string): string | undefined {
+  return parseWithNodePostgres(oid, text) === text ? `node-postgres reads '${text}'` : undefined
+}
+
 const NO_PSYCOPG = 'psycopg without its C extension cannot read it'
 
 const DATE = String.raw`\d{4,}-\d\d-\d\d`
@@ -59,12 +69,17 @@ const CLOCK = String.raw`\d\d:\d\d:\d\d(?:\.\d{1,6})?`
 const ZONE = String.raw`[+-]\d\d(?::?\d\d){0,2}`
 const INFINITE = '-?infinity'
 
-/** A `T` before the time breaks node-postgres. A trailing `Z` or too many fractional digits break psycopg. */
-const describeTimestampMisread: MisreadCheck = (text) =>
-  /^\d+-\d\d-\d\d \d\d:\d\d:\d\d/.test(text) ? NO_PSYCOPG : TO_NULL
+/** node-postgres accepts a trailing `Z` and too many fractional digits, but psycopg does not. */
+function createTimestampCheck(oid: number, zone: string): MisreadCheck {
+  const right = new RegExp(`^(?:${DATE} ${CLOCK}${zone}(?: BC)?|${INFINITE})$`)
+  return createPatternCheck(right, (text) => checkNodePostgresText(oid, text) ?? NO_PSYCOPG)
+}
 
 const integer = createPatternCheck(/^(?:-?[1-9]\d*|0)$/, 'psycopg2 cannot read it')
-const float = createPatternCheck(/^(?:-?[\d.]+(?:[eE][+-]?\d+)?|-?Infinity|[Nn]a[Nn])$/, TO_NAN)
+const float = createPatternCheck(
+  /^(?:-?[\d.]+(?:[eE][+-]?\d+)?|-?Infinity|[Nn]a[Nn])$/,
+  createNodePostgresCheck(OID.float8),
+)
 
 const CHECKS: Readonly<Partial<Record<PgKind, MisreadCheck>>> = {
   bool: createPatternCheck(/^(?:t|f|false)$/, 'psycopg without its C extension reads False'),
@@ -74,20 +89,19 @@ const CHECKS: Readonly<Partial<Record<PgKind, MisreadCheck>>> = {
   oid: integer,
   float4: float,
   float8: float,
-  uuid: createPatternCheck(/^[^A-F]*$/, 'node-postgres reads capital letters'),
-  date: createPatternCheck(new RegExp(`^(?:${DATE}(?: BC)?|${INFINITE})$`), TO_NULL),
+  uuid: createPatternCheck(/^[^A-F]*$/, (text) => describeVerbatim(OID.uuid, text)),
+  date: createPatternCheck(
+    new RegExp(`^(?:${DATE}(?: BC)?|${INFINITE})$`),
+    createNodePostgresCheck(OID.date),
+  ),
   time: createPatternCheck(new RegExp(`^${CLOCK}$`), NO_PSYCOPG),
   timetz: createPatternCheck(new RegExp(`^${CLOCK}${ZONE}$`), NO_PSYCOPG),
-  timestamp: createPatternCheck(
-    new RegExp(`^(?:${DATE} ${CLOCK}(?: BC)?|${INFINITE})$`),
-    describeTimestampMisread,
+  timestamp: createTimestampCheck(OID.timestamp, ''),
+  timestamptz: createTimestampCheck(OID.timestamptz, ZONE),
+  interval: createPatternCheck(
+    /^(?:\S+ years? ?)?(?:\S+ mons? ?)?(?:\S+ days? ?)?[-+\d:.]*$/,
+    createNodePostgresCheck(OID.interval),
   ),
-  timestamptz: createPatternCheck(
-    new RegExp(`^(?:${DATE} ${CLOCK}${ZONE}(?: BC)?|${INFINITE})$`),
-    describeTimestampMisread,
-  ),
-  interval: (text) =>
-    /months? /.test(text) ? 'node-postgres reads only the years and months' : undefined,
   json: checkJsonSyntax,
   jsonb: checkJsonSyntax,
 }
@@ -104,13 +118,17 @@ function checkJsonSyntax(text: string): string | undefined {
 const MODIFIER_HEADER = 4
 
 /** If a numeric has a declared precision, PostgreSQL always writes all digits of its scale. */
-function createNumericCheck(modifier: number): MisreadCheck {
+function createNumericCheck({ oid, modifier }: ColumnType): MisreadCheck {
   const scale = modifier < MODIFIER_HEADER ? undefined : (modifier - MODIFIER_HEADER) & 0x7ff
   const fraction = scale === undefined ? '(?:\\.\\d+)?' : scale === 0 ? '' : `\\.\\d{${scale}}`
   const right = new RegExp(`^(?:-?\\d+${fraction}|NaN|-?Infinity)$`)
   const wanted =
-    scale === undefined ? '' : `, and PostgreSQL sends ${formatDigitCount(scale)} after the point`
-  return createPatternCheck(right, (text) => `node-postgres reads '${text}'${wanted}`)
+    scale !== undefined && `PostgreSQL sends ${formatDigitCount(scale)} after the point`
+  return createPatternCheck(right, (text) => {
+    // In an array, node-postgres converts the elements to numbers.
+    const reads = oid === OID.numeric && describeVerbatim(oid, text)
+    return [reads, wanted].filter(Boolean).join(', and ') || 'PostgreSQL spells it differently'
+  })
 }
 
 function formatDigitCount(count: number): string {
@@ -120,7 +138,7 @@ function formatDigitCount(count: number): string {
 const BARE_NULL = /[{,](?!NULL)[Nn][Uu][Ll][Ll](?=[,}])/
 
 /** Clients recognize NULL in an array only in uppercase. */
-function createArrayCheck(check: MisreadCheck | undefined): MisreadCheck {
+function createArrayCheck(oid: number, check: MisreadCheck | undefined): MisreadCheck {
   const ofElement = (element: ArrayElement): string | undefined => {
     if (element === null) return undefined
     return typeof element === 'string' ? check?.(element) : firstOf(element)
@@ -133,7 +151,7 @@ function createArrayCheck(check: MisreadCheck | undefined): MisreadCheck {
     return undefined
   }
   return (text) => {
-    if (!/^(?:\[[-+\d:]+\])*=?\{/.test(text)) return 'node-postgres reads an empty list'
+    if (!/^(?:\[[-+\d:]+\])*=?\{/.test(text)) return checkNodePostgresText(oid, text)
     if (!text.includes('"') && BARE_NULL.test(text)) return NO_PSYCOPG
     return check && firstOf(parseArrayText(text) ?? [])
   }

@@ -64,6 +64,8 @@ export interface MessageBatch {
   readonly owed: readonly ExpectedResponse[]
   /** The data to send when the endpoint first requests COPY input. */
   readonly copyData?: Uint8Array
+  /** Called with each valid message of the response. The bytes may be overwritten after the call. */
+  readonly onMessage?: (message: Buffer) => void
 }
 
 interface Part {

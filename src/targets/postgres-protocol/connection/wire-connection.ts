@@ -35,6 +35,7 @@ interface Exchange {
   readonly answers: ResponseCollector
   readonly notices: Notice[]
   noticeBytes: number
+  readonly onMessage: MessageBatch['onMessage']
   readonly settle: (reply: WireReply) => void
 }
 
@@ -85,14 +86,14 @@ export class WireConnection {
    * Sends a batch; call it once at a time. Always resolves: a missing response becomes an `unknown`
    * outcome.
    */
-  ask({ bytes, owed, copyData }: MessageBatch): Promise<WireReply> {
+  ask({ bytes, owed, copyData, onMessage }: MessageBatch): Promise<WireReply> {
     const stray = this.stray
     this.stray = undefined
     if (stray) return Promise.resolve({ outcomes: [stray.asOutcome()], status: undefined })
     if (this.death !== undefined) return Promise.resolve(buildConnectionLostReply(this.death))
     return new Promise((settle) => {
       const answers = new ResponseCollector(owed, copyData)
-      this.exchange = { answers, notices: [], noticeBytes: 0, settle }
+      this.exchange = { answers, notices: [], noticeBytes: 0, onMessage, settle }
       this.socket.write(bytes)
     })
   }
@@ -143,6 +144,7 @@ export class WireConnection {
     try {
       for (let frame = this.reader.next(); frame; frame = this.reader.next()) {
         this.take(frame)
+        this.exchange?.onMessage?.(getMessageBytes(frame))
         if (this.death !== undefined) return
       }
     } catch (error) {

@@ -92,7 +92,7 @@ test.each([
 
 test('node-postgres drops the days of an INTERVAL that contains the word "month"', () => {
   const reads = createMisreadCheck(parseDuckType('INTERVAL'), column(1186))
-  expect(reads?.('1 month 2 days')).toBe('node-postgres reads only the years and months')
+  expect(reads?.('1 month 2 days')).toBe('node-postgres reads {"months":1}')
   expect({ ...nodePostgres(1186)('1 month 2 days') }).toEqual({ months: 1 })
   expect(reads?.('14 months')).toBeUndefined()
 })
