@@ -33,7 +33,7 @@ const FOLDERS = LAYERS.flat().filter((name) => !name.endsWith('.ts'))
 
 /** Packages that only some folders may import. */
 const RESTRICTED_PACKAGES: Readonly<Record<string, readonly string[]>> = {
-  pg: ['src/targets/postgres-protocol', 'bench', 'test'],
+  pg: ['src/targets/postgres-protocol', 'src/values/postgres', 'bench', 'test'],
   '@duckdb/node-api': ['src/targets/duckdb', 'src/lab', 'bench', 'test'],
   'fast-check': ['src/generate', 'src/model', 'workloads', 'test'],
   kysely: ['src/generate', 'workloads', 'test'],
@@ -60,7 +60,7 @@ function sources(...folders: string[]): readonly string[] {
 function importsOf(file: string): readonly Import[] {
   const text = readFileSync(join(root, file), 'utf8')
   const found = text.matchAll(
-    /(?:^|\n)(?:import|export)\b[^'";]*?from '([^']+)'|import\('([^']+)'\)/g,
+    /(?:^|\n)(?:import|export)\b[^'";]*?from '([^']+)'|(?:import|require)\('([^']+)'\)/g,
   )
   return [...found].map((match) => {
     const name = match[1] ?? match[2] ?? ''
