@@ -1,15 +1,13 @@
 // Records what drivers send to PostgreSQL, for the workload `drivers`:
 //   npm run build && node scripts/drivers/record.mjs FOLDER postgres://user@127.0.0.1:5432/db [driver ...]
 // The drivers are installed in FOLDER. The script creates and drops a table `duck` in the database.
-import { spawn, spawnSync } from 'node:child_process'
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import pg from 'pg'
+import { recordTraffic, runShell } from './recorder.mjs'
 
-const HERE = fileURLToPath(new URL('.', import.meta.url))
 const STORED = fileURLToPath(new URL('../../workloads/drivers/recorded', import.meta.url))
-const GOLDENEYE = fileURLToPath(new URL('../../dist/src/cli/main.js', import.meta.url))
 
 const python = (client, name, packages) => ({
   install: `python3 -m venv python && python/bin/pip install -q ${packages}`,
@@ -75,20 +73,6 @@ if (!url)
   throw new Error('usage: node scripts/drivers/record.mjs FOLDER postgres://... [driver ...]')
 mkdirSync(folder, { recursive: true })
 
-function shell(command, { href = '', username, host, pathname } = {}) {
-  const JDBC = `jdbc:postgresql://${host}${pathname}?user=${username}`
-  const env = { ...process.env, HERE: HERE.replace(/\/$/, ''), URL: href, JDBC, TZ: 'UTC' }
-  const asked = {
-    cwd: resolve(folder),
-    env,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'inherit'],
-  }
-  const { status, stdout } = spawnSync('sh', ['-c', command], asked)
-  if (status !== 0) throw new Error(`${command} ended with ${status}`)
-  return stdout.trim()
-}
-
 async function withTable(act) {
   const client = new pg.Client(url)
   await client.connect()
@@ -103,28 +87,12 @@ async function withTable(act) {
 
 async function record(name) {
   const { install, version, run, actions = USUAL } = DRIVERS[name]
-  shell(install)
+  runShell(folder, install)
   const trace = join(resolve(folder), `${name}.jsonl`)
-  rmSync(trace, { force: true })
-  const words = [GOLDENEYE, 'record', '--to', url, '--listen', '127.0.0.1:0', '--out', trace]
-  const recorder = spawn('node', words, { stdio: ['ignore', 'ignore', 'pipe'] })
-  const ended = new Promise((done) => recorder.on('exit', done))
-  const port = await new Promise((found, lost) => {
-    recorder.on('exit', () => lost(new Error('the recorder has ended')))
-    recorder.stderr.on('data', (bytes) => {
-      const [, number] = /connect to [^ ]*:(\d+)/.exec(bytes) ?? []
-      if (number) found(number)
-    })
-  })
-  const through = new URL(url)
-  through.port = port
-  try {
-    await withTable(() => shell(run, through))
-  } finally {
-    recorder.kill('SIGINT')
-    await ended
-  }
-  const text = caseOf({ driver: `${name} ${shell(version)}`, actions, lines: linesOf(trace) })
+  const lines = await recordTraffic(url, trace, (proxy) =>
+    withTable(() => runShell(folder, run, proxy)),
+  )
+  const text = caseOf({ driver: `${name} ${runShell(folder, version)}`, actions, lines })
   const file = name.toLowerCase().replaceAll('.', '-')
   const constant = file.toUpperCase().replaceAll('-', '_')
   const about = '/** Written by scripts/drivers/record.mjs. */\n'
@@ -135,12 +103,6 @@ async function record(name) {
   )
   console.log(`${name}: ${text.split('\n').length} lines`)
 }
-
-const linesOf = (file) =>
-  readFileSync(file, 'utf8')
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line))
 
 /** Builds a case with one session per action. Only the first session keeps the driver's setup statements. */
 function caseOf({ driver, actions, lines }) {

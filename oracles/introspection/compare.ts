@@ -1,0 +1,129 @@
+import { quoteIdentifier } from '../../src/building-blocks.js'
+import type { DeclaredColumn, ForeignKey, Index, Relation } from './relations.js'
+import { isSameType } from './type-names.js'
+
+/** A difference between a catalog query's result and the case's DDL. */
+export interface Problem {
+  /** Contains no name from the case, because it is part of the finding's id: `missing column`. */
+  readonly what: string
+  /** The words that follow `what` in the summary, such as the column's name. */
+  readonly about?: string
+  readonly expected: string
+  readonly actual: string
+}
+
+/** A column as a catalog lists it. */
+export interface ListedColumn {
+  readonly name: string
+  readonly type: string
+  readonly isNotNull: boolean
+  readonly defaultSql: string | undefined
+}
+
+export function formatName(name: string): string {
+  return /^[a-z]\w*$/.test(name) && name === name.toLowerCase() ? name : quoteIdentifier(name)
+}
+
+function formatNames(names: readonly string[]): string {
+  return names.length === 0 ? 'none' : `(${names.map(formatName).join(', ')})`
+}
+
+export function compareValues(what: string, expected: string, actual: string): Problem | undefined {
+  return expected === actual ? undefined : { what, expected, actual }
+}
+
+/** Compares two lists in any order. A duplicate counts as unexpected. */
+function compareItems(
+  noun: string,
+  expected: readonly string[],
+  actual: readonly string[],
+): Problem | undefined {
+  const missing = expected.find((item) => !actual.includes(item))
+  const extra = actual.find((item, at) => !expected.includes(item) || actual.indexOf(item) < at)
+  if (missing === undefined && extra === undefined) return undefined
+  const adjective = extra === undefined ? 'missing' : missing === undefined ? 'unexpected' : 'wrong'
+  return {
+    what: `${adjective} ${noun}`,
+    expected: expected.toSorted().join(', ') || 'none',
+    actual: actual.toSorted().join(', ') || 'none',
+  }
+}
+
+export function compareNames(
+  noun: string,
+  expected: readonly string[],
+  actual: readonly string[],
+): Problem | undefined {
+  return compareItems(noun, expected.map(formatName), actual.map(formatName))
+}
+
+export function compareColumns(
+  { kind, columns }: Relation,
+  listed: readonly ListedColumn[],
+): Problem | undefined {
+  const expected = columns.map(({ name }) => name)
+  const actual = listed.map(({ name }) => name)
+  return (
+    compareNames('column', expected, actual) ??
+    compareValues('wrong column order', formatNames(expected), formatNames(actual)) ??
+    columns
+      .map((column, at) => {
+        const problem = compareColumn(column, listed[at] as ListedColumn, kind)
+        return problem && { ...problem, about: `of column ${formatName(column.name)}` }
+      })
+      .find((problem) => problem !== undefined)
+  )
+}
+
+function compareColumn(
+  column: DeclaredColumn,
+  listed: ListedColumn,
+  kind: Relation['kind'],
+): Problem | undefined {
+  if (!isSameType(column.type, listed.type))
+    return { what: 'wrong type', expected: column.type, actual: listed.type }
+  // A server may or may not derive these for a view.
+  if (kind === 'view') return undefined
+  const describe = ({ isNotNull }: { isNotNull: boolean }) => (isNotNull ? 'NOT NULL' : 'nullable')
+  return (
+    compareValues('wrong nullability', describe(column), describe(listed)) ??
+    compareDefault(column.defaultValue, listed.defaultSql)
+  )
+}
+
+/** Accepts the literal with any quotes and casts: `'x'::text`, `CAST(42 AS BIGINT)`. */
+function compareDefault(value: string | undefined, sql = 'NULL'): Problem | undefined {
+  const [, text, number] = /^(?:CAST)?\(*(?:'([^']*)'|([\d.]+))/i.exec(sql) ?? []
+  const isSame = value === undefined ? /^(?:NULL\b.*)?$/i.test(sql) : value === (text ?? number)
+  if (isSame) return undefined
+  return { what: 'wrong default', expected: value ?? 'none', actual: sql === 'NULL' ? 'none' : sql }
+}
+
+export function comparePrimaryKey(
+  { primaryKey }: Relation,
+  listed: readonly string[],
+): Problem | undefined {
+  const format = (key: readonly string[]) => (key.length === 0 ? [] : [formatNames(key)])
+  return compareItems('primary key', format(primaryKey), format(listed))
+}
+
+export function compareForeignKeys(
+  { foreignKeys }: Relation,
+  listed: readonly ForeignKey[],
+): Problem | undefined {
+  const format = ({ columns, parent, parentColumns }: ForeignKey) =>
+    `${formatNames(columns)} REFERENCES ${formatName(parent)} ${formatNames(parentColumns)}`
+  return compareItems('foreign key', foreignKeys.map(format), listed.map(format))
+}
+
+/** A server may also list the indexes that it builds for keys, under names of its choice. */
+export function compareIndexes(table: Relation, listed: readonly Index[]): Problem | undefined {
+  const keys = [table.primaryKey, ...table.foreignKeys.map(({ columns }) => columns)]
+  const isForKey = ({ name, columns }: Index) =>
+    !table.indexes.some((index) => index.name === name) &&
+    keys.some((key) => key.length > 0 && formatNames(key) === formatNames(columns))
+  const format = ({ name, isUnique, columns }: Index) =>
+    `${isUnique ? 'UNIQUE ' : ''}${formatName(name)} ${formatNames(columns)}`
+  const explicit = listed.filter((index) => !isForKey(index))
+  return compareItems('index', table.indexes.map(format), explicit.map(format))
+}

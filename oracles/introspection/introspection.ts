@@ -1,0 +1,88 @@
+import {
+  type CatalogQuery,
+  defineOracle,
+  type Evidence,
+  isSuccess,
+  type Mismatch,
+  type Outcome,
+  parseCatalogQuery,
+  type Row,
+  STAND_IN_COLUMN,
+  statementAt,
+  statementsOf,
+  verdictOf,
+} from '../../src/building-blocks.js'
+import { applyDdl } from './apply-ddl.js'
+import { formatName, type Problem } from './compare.js'
+import { EMPTY_TABLE, type Relations } from './relations.js'
+import { type Expected, RULES } from './rules.js'
+
+export const introspection = defineOracle({
+  name: 'introspection',
+  summary:
+    'The catalog queries of psql, pgjdbc and SQLAlchemy describe the tables that the case created.',
+  judgesSubjectAlone: true,
+  mayMissCanary: true,
+  appliesTo: (evidence) => checkQueries(evidence).length > 0,
+  judge: (evidence) =>
+    verdictOf(
+      checkQueries(evidence).flatMap(({ stepIndex, query, problem }) =>
+        problem ? buildMismatch(stepIndex, query, problem) : [],
+      ),
+    ),
+})
+
+interface CheckedQuery {
+  readonly stepIndex: number
+  readonly query: CatalogQuery
+  readonly problem: Problem | undefined
+}
+
+/** Follows the DDL that succeeded on the subject. Stops at a statement whose effect is unknown. */
+function checkQueries({ plan, subject }: Evidence): readonly CheckedQuery[] {
+  if (!statementsOf(plan).some(parseCatalogQuery)) return []
+  const checked: CheckedQuery[] = []
+  let relations: Relations | undefined = new Map()
+  for (const { stepIndex, outcomes } of subject.records) {
+    const statement = statementAt(plan, stepIndex)
+    const query = parseCatalogQuery(statement)
+    const [outcome] = outcomes
+    if (query) {
+      const rule = RULES.get(`${query.call} ${query.name}`)
+      const rows = outcomes.length === 1 ? readRows(outcome) : undefined
+      if (rule && rows)
+        checked.push({ stepIndex, query, problem: rule(rows, buildExpected(query, relations)) })
+    } else if (statement && outcome?.kind !== 'error')
+      relations = isSuccess(outcome) ? applyDdl(relations, statement.sql) : undefined
+    if (!relations) break
+  }
+  return checked
+}
+
+/** Returns undefined for an error, for a stand-in's result, and for binary cells, which no client requested. */
+function readRows(outcome: Outcome | undefined): readonly Row[] | undefined {
+  if (outcome?.kind !== 'rows' || outcome.columns[0]?.name === STAND_IN_COLUMN) return undefined
+  const isBinary = outcome.columns.some(({ type }) => type.kind === 'pg' && type.format)
+  return isBinary ? undefined : outcome.rows
+}
+
+function buildExpected({ table: name = '' }: CatalogQuery, relations: Relations): Expected {
+  const table = relations.get(name)
+  return { relations, names: table ? [name] : [], table: table ?? EMPTY_TABLE }
+}
+
+function buildMismatch(stepIndex: number, query: CatalogQuery, problem: Problem): Mismatch {
+  const { what, about, expected, actual } = problem
+  const call = query.table === undefined ? query.call : `${query.call} ${formatName(query.table)}`
+  return {
+    kind: 'mismatch',
+    mismatch: 'invariant',
+    code: 'wrong-introspection',
+    facts: { variant: `${what} in ${query.call}`, expected, actual },
+    stepIndex,
+    summary: `${what}${about ? ` ${about}` : ''} in ${call}: expected ${expected}, got ${actual}`,
+    reference: expected,
+    subject: actual,
+    ignored: [],
+  }
+}

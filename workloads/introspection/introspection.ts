@@ -1,0 +1,120 @@
+import {
+  type Dice,
+  defineWorkload,
+  newScript,
+  type Plan,
+  planFrom,
+  reach,
+  send,
+  story,
+  type WorkloadContext,
+} from '../../src/building-blocks.js'
+import { listWorkloadFeatures } from '../features.js'
+import {
+  alterTable,
+  createIndex,
+  createTable,
+  createView,
+  DDL_SESSION,
+  dropIndex,
+  dropRelation,
+  type SchemaState,
+} from './ddl.js'
+import { PGJDBC } from './recorded/pgjdbc.js'
+import { PSQL } from './recorded/psql.js'
+import { SQLALCHEMY } from './recorded/sqlalchemy.js'
+import {
+  buildCatalogStatement,
+  getClientName,
+  isAboutTable,
+  type RecordedCall,
+  type RecordedQuery,
+  type Recording,
+} from './recording.js'
+
+export const RECORDINGS: readonly Recording[] = [PSQL, PGJDBC, SQLALCHEMY]
+
+interface IntrospectionState extends SchemaState {
+  readonly recording: Recording
+}
+
+/** Steps reserved for the last action and the closing calls. Describing a table takes up to 12. */
+const CLOSING_STEPS = 26
+
+function begin(context: WorkloadContext, dice: Dice): IntrospectionState {
+  const recording = dice.pick(RECORDINGS)
+  const script = newScript([{ name: DDL_SESSION, node: 'leader', driver: recording.driver }])
+  const world = { script, context, nextNumber: 1, relations: new Map(), formerNames: [], recording }
+  createTable(world, dice)
+  createTable(world, dice)
+  return world
+}
+
+function sendCall(world: IntrospectionState, call: RecordedCall, table?: string): void {
+  const name = `${getClientName(world.recording)} ${call.name}`
+  reach(world, name.replaceAll(/[^a-z]+/gi, '-').toLowerCase())
+  for (const query of selectQueries(world, call, table))
+    send(world.script, DDL_SESSION, buildCatalogStatement(query, name, table))
+}
+
+/** A client stops after its first query if the table does not exist, and psql asks less about a view. */
+function selectQueries(
+  { recording, relations }: IntrospectionState,
+  { queries }: RecordedCall,
+  table: string | undefined,
+): readonly RecordedQuery[] {
+  const kind = relations.get(table ?? '')?.kind
+  if (kind === undefined) return queries.slice(0, 1)
+  if (kind === 'table' || recording !== PSQL) return queries
+  return queries.filter(({ name }) => ['oid', 'flags', 'columns'].includes(name))
+}
+
+function listSchema(world: IntrospectionState): void {
+  for (const call of world.recording.calls) if (!isAboutTable(call)) sendCall(world, call)
+}
+
+function describe(world: IntrospectionState, table: string): void {
+  for (const call of world.recording.calls) if (isAboutTable(call)) sendCall(world, call, table)
+}
+
+function describeAny(world: IntrospectionState, dice: Dice): void {
+  describe(world, dice.pick([...world.relations.keys()]))
+}
+
+function describeFormer(world: IntrospectionState, dice: Dice): void {
+  if (world.formerNames.length === 0) return
+  reach(world, 'former-name')
+  describe(world, dice.pick(world.formerNames))
+}
+
+function finish(world: IntrospectionState, dice: Dice): Plan {
+  listSchema(world)
+  describeAny(world, dice)
+  return planFrom(world.script)
+}
+
+export const introspection = defineWorkload({
+  name: 'introspection',
+  summary:
+    'The catalog queries of psql, pgjdbc and SQLAlchemy, while tables are created and changed.',
+  requires: ['schemas', 'binary-parameters'],
+  features: listWorkloadFeatures('introspection'),
+  plan: (context) =>
+    story<IntrospectionState>({
+      begin: (dice) => begin(context, dice),
+      intents: [
+        { weight: 2, act: createTable },
+        { weight: 1, act: createView },
+        { weight: 3, act: createIndex },
+        { weight: 7, act: alterTable },
+        { weight: 1, act: dropIndex },
+        { weight: 2, act: dropRelation },
+        { weight: 1, act: listSchema },
+        { weight: 4, act: describeAny },
+        { weight: 1, act: describeFormer },
+      ],
+      length: { min: 12, max: 28 },
+      full: ({ script }) => script.steps.length > context.maxSteps - CLOSING_STEPS,
+      end: finish,
+    }),
+})
