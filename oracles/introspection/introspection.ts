@@ -7,7 +7,7 @@ import {
   type Outcome,
   parseCatalogQuery,
   type Row,
-  STAND_IN_COLUMN,
+  STAND_IN,
   statementAt,
   statementsOf,
   verdictOf,
@@ -61,7 +61,7 @@ function checkQueries({ plan, subject }: Evidence): readonly CheckedQuery[] {
 
 /** Returns undefined for an error, for a stand-in's result, and for binary cells, which no client requested. */
 function readRows(outcome: Outcome | undefined): readonly Row[] | undefined {
-  if (outcome?.kind !== 'rows' || outcome.columns[0]?.name === STAND_IN_COLUMN) return undefined
+  if (outcome?.kind !== 'rows' || outcome.rows[0]?.[1] === STAND_IN) return undefined
   const isBinary = outcome.columns.some(({ type }) => type.kind === 'pg' && type.format)
   return isBinary ? undefined : outcome.rows
 }

@@ -20,8 +20,8 @@ export interface CatalogQuery {
 /** Stands for the first cell that the call's `oid` query returned. */
 export const OID_PLACEHOLDER = '${oid}'
 
-/** The first column of a stand-in's result. */
-export const STAND_IN_COLUMN = 'stand_in'
+/** The second cell of a stand-in's result. It is a value because the reducer renames columns. */
+export const STAND_IN = 'stand-in'
 
 const HEADER = /^-- catalog query ([\w-]+) of (\S+ \S+)(?: for (.+))?\n/
 
@@ -29,7 +29,7 @@ const HEADER = /^-- catalog query ([\w-]+) of (\S+ \S+)(?: for (.+))?\n/
 export function formatStandIn({ call, name, table }: CatalogQuery, parameterCount: number): string {
   const parameters = Array.from({ length: parameterCount }, (_, at) => `, $${at + 1}`).join('')
   const about = table === undefined ? '' : ` for "${table}"`
-  return `-- catalog query ${name} of ${call}${about}\nSELECT 0 AS ${STAND_IN_COLUMN}${parameters}`
+  return `-- catalog query ${name} of ${call}${about}\nSELECT 0, '${STAND_IN}'${parameters}`
 }
 
 /** Undefined for any other statement. */
