@@ -115,6 +115,12 @@ rare-statements copy-options database-copied described-table enum-of-query expla
   prepare-other-types schema-dropped sequence-options table-as update-tuple variables view-forms
 large-writes delete-across-groups literal-1-mib parameter-1-mib parameter-1-mib-binary
   update-1000-times update-1000-times-pipeline update-1000-times-syncs update-100000
+introspection add-column change-default change-not-null change-type composite-key create-index
+  create-table create-view default drop-column drop-index drop-table drop-view foreign-key
+  former-name pgjdbc-getcolumns pgjdbc-getimportedkeys pgjdbc-getindexinfo pgjdbc-getprimarykeys
+  pgjdbc-gettables primary-key psql-d psql-dt rename-column rename-table sqlalchemy-get-columns
+  sqlalchemy-get-foreign-keys sqlalchemy-get-indexes sqlalchemy-get-pk-constraint
+  sqlalchemy-get-table-names sqlalchemy-get-view-names unusual-names
 `
 
 export function listWorkloadFeatures(workload: string): readonly string[] {

@@ -8,6 +8,7 @@ import {
   describeOutcome,
   distinctIgnored,
   type Evidence,
+  findCatalogRejection,
   hasOneRow,
   type Ignored,
   type Inconclusive,
@@ -51,6 +52,8 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
   let undecided: Inconclusive | undefined
   const rules = { profile, hasPrecisions: sendsPrecisions(evidence.subject, profile) }
   for (const stepIndex of evidence.plan.steps.keys()) {
+    // The run reports such a query as not executed. `judgeEachStep` keeps it, so `check` sees a regression.
+    if (findCatalogRejection(evidence, stepIndex)) continue
     const verdict = judgeStepOnce(evidence, stepIndex, rules)
     const cause = affected.causeOf(stepIndex)
     ignored.push(...verdict.ignored)

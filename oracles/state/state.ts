@@ -1,6 +1,7 @@
 import {
   defineOracle,
   type Evidence,
+  findCatalogRejection,
   type History,
   hasAttempts,
   type Mismatch,
@@ -47,12 +48,15 @@ const NOT_REPEATED = 'the final state of the reference is nondeterministic'
  * node could not be queried.
  */
 function findInconclusiveVerdict(evidence: Evidence): Verdict | undefined {
-  const refused = evidence.subject.records.find((record) => isRefused(record, evidence.reference))
+  const mayWrite = ({ stepIndex }: StepRecord) => !findCatalogRejection(evidence, stepIndex)
+  const refused = evidence.subject.records
+    .filter(mayWrite)
+    .find((record) => isRefused(record, evidence.reference))
   if (refused)
     return buildInconclusiveVerdict(`the subject does not support step ${refused.stepIndex + 1}`)
-  const kept = evidence.reference.records.find((record) =>
-    isWithheldFromOneSide(record, evidence.subject),
-  )
+  const kept = evidence.reference.records
+    .filter(mayWrite)
+    .find((record) => isWithheldFromOneSide(record, evidence.subject))
   if (kept) return buildInconclusiveVerdict(`step ${kept.stepIndex + 1} was sent to only one side`)
   for (const side of ['reference', 'subject'] as const) {
     const history = evidence[side]

@@ -56,6 +56,7 @@ const STORED = {
   'catalog-invariant': ({ variant, detail }) => `${variant} does not hold: ${detail}`,
   'catalog-table-missing': ({ detail }) => `a table of the catalog is missing: seen ${detail}`,
   'lake-model': ({ variant, detail }) => `DuckLake ${variant}${detail ? ` (${detail})` : ''}`,
+  'wrong-introspection': ({ variant = '' }) => variant,
   'filter-count': ({ expected, actual }) =>
     `a filter keeps ${actual} rows, and its condition is true for ${expected}`,
   'where-partition': ({ counts: [whenTrue, whenFalse, whenNull, all] = [] }) =>

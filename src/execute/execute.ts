@@ -11,6 +11,7 @@ import { applySpelling } from '../sql/spelling.js'
 import { isAbsent } from '../targets/absent.js'
 import { type AllowedRowsFinder, findAllowedRows } from './allowed-rows.js'
 import { BlockedWriters, listWaitersAfter } from './blocked-writers.js'
+import { sendWithCatalogLookup } from './catalog-queries.js'
 import { Checks } from './checks.js'
 import { type ClientEnvironment, type ClientPrograms, runClients } from './clients.js'
 import type { PostgresEmulation } from './dialect-session.js'
@@ -127,7 +128,9 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
   const send = async (index: number) =>
     // The absent reference answers nothing, so its USE never counts as a success.
     (isAbsent(target.facts) ? undefined : withholdOutsideScratch(plan, index, records)) ??
-    executeStep(plan.steps[index], sessions, execution)
+    sendWithCatalogLookup({ plan, stepIndex: index, records }, (step) =>
+      executeStep(step, sessions, execution),
+    )
   const ahead = new BlockedWriters(send, execution.nowNs)
   for (const [stepIndex, step] of plan.steps.entries()) {
     await groups.run(stepIndex)

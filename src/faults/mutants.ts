@@ -6,6 +6,7 @@ import type { ClusterFault, ClusterMutant } from './cluster-fault.js'
 import { COMMITS } from './commits.js'
 import { COPIES } from './copies.js'
 import { ENDPOINTS } from './endpoints.js'
+import { INTROSPECTION } from './introspection.js'
 import { ISOLATION } from './isolation.js'
 import { MESSAGES } from './messages.js'
 import { PREPARED } from './prepared.js'
@@ -31,6 +32,7 @@ const AREAS = {
   writes: BURSTS,
   isolation: ISOLATION,
   catalog: { ...COMMITS, ...CATALOGS },
+  introspection: INTROSPECTION,
   endpoint: ENDPOINTS,
   intermittent: INTERMITTENT,
 }

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
-import { mapStatements, type Plan } from '../model/plan.js'
+import { parseCatalogQuery } from '../model/catalog-query.js'
+import { mapStatements, type Plan, statementsOf } from '../model/plan.js'
 import type { Statement, WireForm } from '../model/statement.js'
 import type { Workload, WorkloadContext } from '../model/workload.js'
 import { splitStatements } from '../sql/split.js'
@@ -25,6 +26,8 @@ export function planOf(workload: Workload, context: WorkloadContext, caseSeed: b
     randomType: 'xoroshiro128plus',
     unbiased: true,
   })
+  // Recorded catalog queries are sent exactly as their client sends them.
+  if (plan && statementsOf(plan).some(parseCatalogQuery)) return plan
   const dice = diceOf(seed ^ DELIVERY_SALT)
   // The DuckLake client runs in process and chooses its own protocol for the catalog.
   const isInProcess = workload.requires.includes('ducklake-client')

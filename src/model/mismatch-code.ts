@@ -58,6 +58,7 @@ export const MISMATCH_CODES = [
   'catalog-invariant',
   'catalog-table-missing',
   'lake-model',
+  'wrong-introspection',
   // Queries that must agree with each other.
   'filter-count',
   'where-partition',

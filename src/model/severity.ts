@@ -27,6 +27,8 @@ export function severityRank(kind: string): number {
  * it tells the client that lost rows were committed.
  */
 export function severityRankForOracle(oracle: string, kind: string): number {
+  // A wrong catalog row is a wrong result, not damaged data.
+  if (oracle === 'introspection') return severityRank('value')
   return severityRank(oracle === 'commit-protocol' && kind === 'tag' ? 'lost-commit' : kind)
 }
 

@@ -261,6 +261,12 @@ function explainNothingJudged(evidence: ConclusionFacts) {
     const names = idle.map(({ oracle }) => oracle).join(' and ')
     return { reason: `there was nothing to judge for ${names}`, next }
   }
+  // Other oracles may pass a workload's setup without testing what the workload is for.
+  const [only, ...others] = workloads.filter(({ workload }) => !isSmokeCheck(workload))
+  if (others.length === 0 && idle.some(({ oracle }) => oracle === only?.workload)) {
+    const next = 'see the report for what was not executed, or choose a different subject'
+    return { reason: `there was nothing to judge for ${only?.workload}`, next }
+  }
   // A claim with a next step explains more than an oracle that has no verdict because of it.
   const explained = findMissingEvidence(evidence.claims.filter(({ next }) => next !== undefined))
   if (explained) return explained

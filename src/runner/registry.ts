@@ -9,6 +9,7 @@ import { failover as failoverOracle } from '../../oracles/failover/failover.js'
 import { constraints } from '../../oracles/integrity/constraints.js'
 import { indexReads } from '../../oracles/integrity/index-reads.js'
 import { internalErrors } from '../../oracles/internal-errors/internal-errors.js'
+import { introspection as introspectionOracle } from '../../oracles/introspection/introspection.js'
 import { isolation } from '../../oracles/isolation/isolation.js'
 import { lakeModel } from '../../oracles/lake-model/lake-model.js'
 import { leaks } from '../../oracles/leaks/leaks.js'
@@ -30,6 +31,7 @@ import { ducklakeClient } from '../../workloads/ducklake-client/ducklake-client.
 import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-metadata.js'
 import { ducklakeWriters } from '../../workloads/ducklake-writers/ducklake-writers.js'
 import { failover } from '../../workloads/failover/failover.js'
+import { introspection } from '../../workloads/introspection/introspection.js'
 import { largeResults } from '../../workloads/large-results/large-results.js'
 import { largeWrites } from '../../workloads/large-writes/large-writes.js'
 import { protocolStates } from '../../workloads/protocol-states/protocol-states.js'
@@ -67,6 +69,7 @@ export const WORKLOADS: readonly Workload[] = [
   rareStatements,
   largeWrites,
   attachStormConcurrent,
+  introspection,
 ]
 /** A finding is attributed to the first oracle that detects it, so more specific oracles come first. */
 export const ORACLES: readonly Oracle[] = [
@@ -83,6 +86,7 @@ export const ORACLES: readonly Oracle[] = [
   leaks,
   differential,
   internalErrors,
+  introspectionOracle,
   lakeModel,
   reopening,
   catalogInvariants,

@@ -47,6 +47,8 @@ LockedTables <- 'OF' List(Identifier)
 LockWait <- 'NOWAIT' / SkipLocked
 SkipLocked <- 'SKIP' 'LOCKED'
 PrefixOperator <- QualifiedOperator / MinusPrefixOperator / PlusPrefixOperator / TildePrefixOperator / '@'
+QualifiedOperator <- 'OPERATOR' Parens(CatalogMatch / AnyOp)
+CatalogMatch <- 'PG_CATALOG' '.' '~'
 ListOperator <- '&&' / '@>' / '<@' / '<->' / '<=>'
 SubstringParameters <- Expression 'FROM' Expression SubstringFor?
 SubstringFor <- 'FOR' Expression

@@ -5,6 +5,7 @@ import { copyIn } from './copy-in.js'
 import { deliveries } from './deliveries.js'
 import { recordedDrivers } from './drivers.js'
 import { ducklakeFitness } from './ducklake-fitness.js'
+import { catalogIntrospection } from './introspection.js'
 import { leftInLog } from './left-in-log.js'
 import { parameters } from './parameters.js'
 import { postgresWords } from './postgres-words.js'
@@ -37,6 +38,7 @@ if ('reason' in postgres) {
     describe('the wire oracle', () => wireOracle(postgres))
     describe('the protocol-states workload', () => workload(postgres))
     describe('recorded driver traffic', () => recordedDrivers(postgres))
+    describe('catalog introspection', () => catalogIntrospection(postgres))
     describe('the typed-mutations workload', () => typedChanges(postgres))
     describe('an endpoint without a profile', () => unknownEndpoint(postgres))
     describe('PostgreSQL variants', () => postgresWords(postgres))

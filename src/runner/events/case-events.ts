@@ -1,3 +1,4 @@
+import { listCatalogRejections } from '../../model/catalog-query.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence } from '../../model/history.js'
 import { isSuccess } from '../../model/outcome.js'
@@ -103,7 +104,11 @@ export function buildCaseFinishedEvent(
     ...(more.alone && { alone: true }),
     newFeatures: [...more.newFeatures],
     ignored: ignored.map((entry) => ({ ...entry, count: 1 })),
-    skipped: [...(more.skipped ?? []), ...listBlockedStatements(trial.evidence)],
+    skipped: [
+      ...(more.skipped ?? []),
+      ...listBlockedStatements(trial.evidence),
+      ...listCatalogRejections(trial.evidence),
+    ],
     ...(more.simplified?.length && { simplified: [...more.simplified] }),
     ...(concurrent && {
       clients: [...countClientActivity(concurrent)],

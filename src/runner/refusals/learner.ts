@@ -1,3 +1,4 @@
+import { findCatalogRejection } from '../../model/catalog-query.js'
 import type { Evidence } from '../../model/history.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
@@ -38,6 +39,8 @@ export class Learner {
     for (const [stepIndex, record] of evidence.subject.records.entries()) {
       if (!isRefusedAt(evidence, stepIndex) || record.isReopened) continue
       if (isLost(record)) break
+      // The features of a catalog query's stand-in say nothing about the query.
+      if (findCatalogRejection(evidence, stepIndex)) continue
       const step = await this.explain(evidence, stepIndex, hasDiverged)
       if (step) unsupported.push(step)
       hasDiverged ||= mayBreakLaterSteps(evidence, stepIndex)

@@ -29,6 +29,12 @@ const UNCATALOGED = new Set(
   'if ifnull percentile_cont percentile_disc bucket no_such_function'.split(' '),
 )
 
+/** Read-only functions of PostgreSQL that clients' catalog queries call. DuckDB lacks them, but a server may emulate them. */
+const INTROSPECTION = new Set(
+  `_pg_expandarray array_upper json_build_object pg_get_indexdef pg_get_serial_sequence pg_get_statisticsobjdef_columns
+  pg_get_triggerdef pg_get_userbyid pg_partition_ancestors pg_relation_is_publishable`.split(/\s+/),
+)
+
 /** DuckDB's table functions that read its catalog or files. */
 const READS = /^(?:duckdb|pragma|read|parquet)_\w+$/
 
@@ -46,6 +52,7 @@ function isListed(name: string): boolean {
   return (
     [READS, SWITCHES].some((names) => names.test(name)) ||
     HARMLESS.has(name) ||
+    INTROSPECTION.has(name) ||
     UNCATALOGED.has(name)
   )
 }

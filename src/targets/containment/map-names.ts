@@ -52,6 +52,9 @@ function mapNameInStringLiteral(
   context: NameMappingContext,
 ): MappedName {
   const text = tokens[name.start]?.text ?? ''
+  // `'16384'::regclass` is an OID, like `16384::regclass`. As an argument of nextval it is not a read.
+  const isOid = /^'\d+'$/.test(text) && tokens[name.end]?.text === '::'
+  if (isOid && name.kind === 'table' && name.use === 'reads') return { text }
   // \u and U& escapes could hide a name from this check.
   const inside = /^u/i.test(text) ? [] : tokenize(parseStringLiteral(text)).filter(isSignificant)
   const isName = inside.every(({ text }, index) => (index % 2 === 0 ? isPart(text) : text === '.'))

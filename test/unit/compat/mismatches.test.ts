@@ -154,6 +154,7 @@ test('the stored strings do not change', () => {
     catalog-invariant: VARIANT does not hold: DETAIL
     catalog-table-missing: a table of the catalog is missing: seen DETAIL
     lake-model: DuckLake VARIANT (DETAIL)
+    wrong-introspection: VARIANT
     filter-count: a filter keeps ACTUAL rows, and its condition is true for EXPECTED
     where-partition: the condition of a query is true for 1, false for 2 and NULL for 3 of 4 rows
     having-partition: the groups that HAVING keeps and leaves out are not all groups
