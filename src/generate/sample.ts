@@ -1,5 +1,6 @@
 import fc from 'fast-check'
-import { mapStatements, type Plan } from '../model/plan.js'
+import { parseCatalogQuery } from '../model/catalog-query.js'
+import { mapStatements, type Plan, statementsOf } from '../model/plan.js'
 import type { Statement, WireForm } from '../model/statement.js'
 import { usesSecondLogin } from '../model/tenants.js'
 import type { Workload, WorkloadContext } from '../model/workload.js'
@@ -28,6 +29,8 @@ export function planOf(workload: Workload, context: WorkloadContext, caseSeed: b
   })
   // Both tenants must send the same text, and give their named statements the same numbers.
   if (usesSecondLogin(plan as Plan)) return plan as Plan
+  // Recorded catalog queries are sent exactly as their client sends them.
+  if (plan && statementsOf(plan).some(parseCatalogQuery)) return plan
   const dice = diceOf(seed ^ DELIVERY_SALT)
   // The DuckLake client runs in process and chooses its own protocol for the catalog.
   const isInProcess = workload.requires.includes('ducklake-client')

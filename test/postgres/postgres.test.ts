@@ -5,6 +5,7 @@ import { copyIn } from './copy-in.js'
 import { deliveries } from './deliveries.js'
 import { recordedDrivers } from './drivers.js'
 import { ducklakeFitness } from './ducklake-fitness.js'
+import { catalogIntrospection } from './introspection.js'
 import { leftInLog } from './left-in-log.js'
 import { realNodePostgres } from './node-postgres.js'
 import { parameters } from './parameters.js'
@@ -39,6 +40,7 @@ if ('reason' in postgres) {
     describe('the protocol-states workload', () => workload(postgres))
     describe('recorded driver traffic', () => recordedDrivers(postgres))
     describe('the real node-postgres client', () => realNodePostgres(postgres))
+    describe('catalog introspection', () => catalogIntrospection(postgres))
     describe('the typed-mutations workload', () => typedChanges(postgres))
     describe('an endpoint without a profile', () => unknownEndpoint(postgres))
     describe('PostgreSQL variants', () => postgresWords(postgres))
