@@ -1,133 +1,82 @@
-import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
-import pg from 'pg'
 import type { Plan, Step } from '../../src/model/plan.js'
-import type { Statement } from '../../src/model/statement.js'
-import type { OpenedSides } from '../../src/sides/sides.js'
-import { bindPlaceholders } from '../../src/sql/placeholders.js'
-import type { ConnectionSettings } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
+import { type Statement, statement } from '../../src/model/statement.js'
+import { quoteIdentifier } from '../../src/sql/identifiers.js'
+import { findPlaceholders } from '../../src/sql/placeholders.js'
+import { applySpelling } from '../../src/sql/spelling.js'
+import { Binder, type FilesDirectory } from '../../src/targets/binder.js'
 
-/** Sends a plan's statements with only the drivers: no history, comparison or final state. */
-export interface Bare {
-  run(plan: Plan, schema: string): Promise<void>
+/** A driver on its own: no guard, history, comparison or final state. */
+export interface BareDriver {
+  readonly files: FilesDirectory
+  connect(session: number): Promise<BareConnection>
   close(): Promise<void>
 }
 
-interface Connection {
+export interface BareConnection {
+  /** Rejects if the statement fails. */
   send(statement: Statement): Promise<unknown>
   close(): Promise<void>
 }
 
-type Connect = (session: number) => Promise<Connection>
-
-/** node-api in this process. */
-export async function bareDuckDB(directory: string): Promise<Bare> {
-  const instance = await DuckDBInstance.create(':memory:', { threads: '1' })
-  const connect: Connect = async () => duckdbConnection(await instance.connect())
-  return {
-    run: (plan, schema) => runPlan(plan, { connect, schema, files: directory }),
-    close: async () => instance.closeSync(),
-  }
-}
-
-function duckdbConnection(connection: DuckDBConnection): Connection {
-  return {
-    send: async ({ sql, params }) => {
-      const result = await connection.runAndReadAll(
-        sql,
-        params.map(({ text }) => text),
-      )
-      return result.getRows()
-    },
-    close: async () => connection.closeSync(),
-  }
-}
-
-/** Connects node-postgres to one of the subject's endpoints, round-robin. */
-async function connectBare(
-  { endpoints = [], sides }: OpenedSides,
-  session: number,
-): Promise<pg.Client> {
-  const { host, port, user, database, password } = endpoints[
-    session % endpoints.length
-  ] as ConnectionSettings
-  const client = new pg.Client({ host, port, user, database, password })
-  await client.connect()
-  for (const sql of sides.profile.sessionSetup) await client.query(sql)
-  return client
-}
-
-/** node-postgres with its own parsers. */
-export function barePg(opened: OpenedSides): Bare {
-  const connect: Connect = async (session) => {
-    const client = await connectBare(opened, session)
-    return {
-      send: ({ sql, params, delivery }) =>
-        delivery === 'simple'
-          ? client.query(sql)
-          : client.query({ text: sql, values: params.map(({ text }) => text), rowMode: 'array' }),
-      close: () => client.end(),
-    }
-  }
-  return {
-    run: (plan, schema) => runPlan(plan, { connect, schema, files: '.' }),
-    close: async () => {},
-  }
-}
-
-interface Place {
-  readonly connect: Connect
+/** A plan whose placeholders are bound beforehand, so that only the driver's work is measured. */
+export interface BareScript {
   readonly schema: string
-  readonly files: string
+  readonly sessions: readonly string[]
+  readonly steps: readonly Step[]
+  readonly cleanup: readonly string[]
+  readonly binder: Binder
 }
 
-async function runPlan(plan: Plan, place: Place): Promise<void> {
-  const admin = await place.connect(0)
-  await admin.send(plain(`CREATE SCHEMA ${place.schema}`))
-  const sessions = new Map<string, Connection>()
-  const attached = new Set<string>()
+export function buildBareScript(plan: Plan, schema: string, files: FilesDirectory): BareScript {
+  const binder = new Binder(schema, { files })
+  const cleanup = new Set<string>()
+  const bind = (one: Statement): Statement => {
+    for (const { kind, name } of findPlaceholders(one.sql)) {
+      if (kind === 'db') cleanup.add(`DETACH DATABASE IF EXISTS ${schema}_${name}`)
+      if (kind === 'schema' && name) cleanup.add(`DROP SCHEMA IF EXISTS ${schema}_${name} CASCADE`)
+    }
+    const params = one.params.map(({ text, ...rest }) => ({
+      ...rest,
+      text: text === null ? null : binder.bind(text),
+    }))
+    return { ...one, sql: binder.bind(applySpelling(one).sql), params }
+  }
+  const steps = plan.steps.map((step) =>
+    step.kind === 'statement' ? { ...step, statement: bind(step.statement) } : step,
+  )
+  cleanup.add(`DROP SCHEMA ${quoteIdentifier(schema)} CASCADE`)
+  const sessions = plan.sessions.map(({ name }) => name)
+  return { schema, sessions, steps, cleanup: [...cleanup], binder }
+}
+
+/**
+ * Runs a script in its own schema, and drops what it created. Like goldeneye, it opens the sessions
+ * concurrently and reuses `admin` between cases. Returns the number of statements that failed.
+ */
+export async function runBareScript(
+  script: BareScript,
+  { driver, admin }: { readonly driver: BareDriver; readonly admin: BareConnection },
+): Promise<number> {
+  const sessions = new Map<string, BareConnection>()
+  const open = async (name: string) => {
+    const session = await driver.connect(script.sessions.indexOf(name))
+    sessions.set(name, session)
+    await session.send(statement(`SET search_path = '${script.schema}'`))
+  }
+  let failures = 0
+  await admin.send(statement(`CREATE SCHEMA ${script.schema}`))
   try {
-    for (const [index, { name }] of plan.sessions.entries())
-      sessions.set(name, await openSession(place, index))
-    for (const step of plan.steps) await runStep(step, { place, sessions, attached })
+    await Promise.all(script.sessions.map(open))
+    for (const step of script.steps) {
+      const session = sessions.get(step.session)
+      if (step.kind === 'open' && !session) await open(step.session)
+      if (step.kind === 'close' && sessions.delete(step.session)) await session?.close()
+      if (step.kind === 'statement') await session?.send(step.statement).catch(() => failures++)
+    }
   } finally {
-    for (const session of sessions.values()) await session.close()
-    for (const name of attached) await admin.send(plain(`DETACH ${name}`)).catch(() => undefined)
-    await admin.send(plain(`DROP SCHEMA ${place.schema} CASCADE`)).catch(() => undefined)
-    await admin.close()
+    await Promise.all([...sessions.values()].map((session) => session.close()))
+    for (const sql of script.cleanup) await admin.send(statement(sql)).catch(() => undefined)
+    script.binder.removeDirectories()
   }
-}
-
-async function openSession(place: Place, index: number): Promise<Connection> {
-  const session = await place.connect(index)
-  await session.send(plain(`SET search_path = '${place.schema}'`))
-  return session
-}
-
-interface Running {
-  readonly place: Place
-  readonly sessions: Map<string, Connection>
-  readonly attached: Set<string>
-}
-
-async function runStep(step: Step, { place, sessions, attached }: Running): Promise<void> {
-  if (step.kind === 'open') sessions.set(step.session, await openSession(place, sessions.size))
-  if (step.kind === 'close') {
-    await sessions.get(step.session)?.close()
-    sessions.delete(step.session)
-  }
-  if (step.kind !== 'statement') return
-  const sql = bindPlaceholders(step.statement.sql, ({ kind, name }) => {
-    const bound = name === undefined ? place.schema : `${place.schema}_${name}`
-    if (kind === 'db') attached.add(bound)
-    return kind === 'dir' ? `${place.files}/${bound}` : bound
-  })
-  // Errors are ignored, because nothing is compared here.
-  await sessions
-    .get(step.session)
-    ?.send({ ...step.statement, sql })
-    .catch(() => undefined)
-}
-
-function plain(sql: string): Statement {
-  return { sql, params: [], delivery: 'simple' }
+  return failures
 }
