@@ -74,6 +74,15 @@ export const significantTokens = memoizeByText((text): readonly Token[] =>
   tokenize(text).filter(isSignificant),
 )
 
+/** Yields the significant tokens without keeping them, for callers that read a text only once. */
+export function* scanSignificantTokens(text: string): Generator<Token, undefined> {
+  for (let at = 0; at < text.length; ) {
+    const token = scanTokenAt(text, at)
+    at += token.text.length
+    if (isSignificant(token)) yield token
+  }
+}
+
 /** The token that begins at `start`, which must be inside the text. */
 export function scanTokenAt(text: string, start: number): Token {
   const code = text.charCodeAt(start)
@@ -244,11 +253,8 @@ function scanOperator(text: string, start: number): Token {
  */
 export function readLeadingWords(sql: string, count: number): readonly string[] {
   const words: string[] = []
-  for (let at = 0; at < sql.length && words.length < count; ) {
-    const token = scanTokenAt(sql, at)
-    at += token.text.length
-    if (!isSignificant(token)) continue
-    if (token.kind !== 'word') break
+  for (const token of scanSignificantTokens(sql)) {
+    if (token.kind !== 'word' || words.length >= count) break
     words.push(token.text.toUpperCase())
   }
   return words

@@ -30,18 +30,26 @@ export function readPaths(sql: string): readonly ReadPath[] {
   if (!MAY_HAVE_PATH.test(sql)) return []
   return splitStatements(sql).flatMap(({ text, start }) => {
     const tokens = tokenizeWithDepth(text)
+    const hasReader = tokens.some(({ word }) => READS_FILES.test(word))
     return tokens.flatMap(({ token }, at) => {
       const isName = token.kind === 'quoted-identifier'
       if (!isName && token.kind !== 'string') return []
       const path = isName ? identifierName(token.text) : parseStringLiteral(token.text)
-      const kind = path.includes('${') ? undefined : classifyRead(tokens, at, path)
+      if (path.includes('${')) return []
+      const isArgument = hasReader && isReaderArgument(tokens, at)
+      const kind = classifyRead(tokens, at, path, isArgument)
       const from = start + token.start
       return kind ? [{ path, start: from, end: from + token.text.length, kind }] : []
     })
   })
 }
 
-function classifyRead(tokens: readonly TokenWithDepth[], at: number, path: string) {
+function classifyRead(
+  tokens: readonly TokenWithDepth[],
+  at: number,
+  path: string,
+  isArgument: boolean,
+) {
   const verb = tokens[0]?.word
   const before = tokens[at - 1]?.word ?? ''
   if (verb === 'IMPORT' || (verb === 'PRAGMA' && tokens[1]?.word === 'IMPORT_DATABASE'))
@@ -51,11 +59,15 @@ function classifyRead(tokens: readonly TokenWithDepth[], at: number, path: strin
       ? 'database'
       : undefined
   if (verb === 'COPY' && before === 'FROM') return 'data'
+  if (isArgument) return 'data'
+  if (!DATA_FILE.test(path)) return undefined
   const isTable = BEFORE_TABLE.has(before) || (before === ',' && isAmongTables(tokens, at))
-  if (isTable && DATA_FILE.test(path)) return 'data'
+  return isTable ? 'data' : undefined
+}
+
+function isReaderArgument(tokens: readonly TokenWithDepth[], at: number): boolean {
+  const before = tokens[at - 1]?.word ?? ''
   return /^[([,]$/.test(before) && READS_FILES.test(findEnclosingCall(tokens, at))
-    ? 'data'
-    : undefined
 }
 
 function findAttachPathIndex(tokens: readonly TokenWithDepth[]): number {
@@ -70,10 +82,11 @@ export function isReadOnly(tokens: readonly Pick<Token, 'text'>[]): boolean {
 /** Whether a comma separates tables, and not columns. */
 function isAmongTables(tokens: readonly TokenWithDepth[], at: number): boolean {
   const depth = tokens[at]?.depth ?? 0
-  const inside = tokens.slice(0, at).findLast((one) => {
+  const clause = findIndexBefore(tokens, at, (one) => {
     const isClause = one.depth === depth && (one.word === 'FROM' || ENDS_TABLES.has(one.word))
     return isClause || one.depth < depth
   })
+  const inside = tokens[clause]
   return inside?.word === 'FROM' && inside.depth === depth
 }
 
@@ -83,8 +96,17 @@ function isAmongTables(tokens: readonly TokenWithDepth[], at: number): boolean {
  */
 export function findEnclosingCall(tokens: readonly TokenWithDepth[], at: number): string {
   const depth = (tokens[at]?.depth ?? 0) - 1
-  const open = tokens.findLastIndex(
-    ({ word, depth: outside }, index) => index < at && word === '(' && outside === depth,
-  )
+  const open = findIndexBefore(tokens, at, (one) => one.word === '(' && one.depth === depth)
   return tokens[open - 1]?.word ?? ''
+}
+
+/** Searches backward from a token, so that the time depends on the distance and not on the statement's length. */
+function findIndexBefore(
+  tokens: readonly TokenWithDepth[],
+  at: number,
+  isMatch: (token: TokenWithDepth) => boolean,
+): number {
+  let index = Math.min(at, tokens.length) - 1
+  while (index >= 0 && !isMatch(tokens[index] as TokenWithDepth)) index -= 1
+  return index
 }

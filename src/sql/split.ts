@@ -1,5 +1,5 @@
 import { memoizeByText } from './cached-by-text.js'
-import { isSignificant, type Token, tokenize } from './lexer.js'
+import { scanSignificantTokens } from './lexer.js'
 
 /** One statement of a text: from its first to its last token, without the semicolon. */
 export interface StatementSlice {
@@ -14,19 +14,18 @@ export interface StatementSlice {
  */
 export const splitStatements = memoizeByText((text): readonly StatementSlice[] => {
   const slices: StatementSlice[] = []
-  let current: Token[] = []
+  let start: number | undefined
+  let end = 0
   const finish = () => {
-    const first = current[0]
-    const last = current.at(-1)
-    if (first && last) {
-      const end = last.start + last.text.length
-      slices.push({ text: text.slice(first.start, end), start: first.start, end })
-    }
-    current = []
+    if (start !== undefined) slices.push({ text: text.slice(start, end), start, end })
+    start = undefined
   }
-  for (const token of tokenize(text)) {
+  for (const token of scanSignificantTokens(text)) {
     if (token.kind === 'operator' && token.text === ';') finish()
-    else if (isSignificant(token)) current.push(token)
+    else {
+      start ??= token.start
+      end = token.start + token.text.length
+    }
   }
   finish()
   return slices

@@ -1,11 +1,12 @@
-import { iterateTopLevelIndexes } from './brackets.js'
+import { getBracketDepthChange } from './brackets.js'
 import { memoizeByText } from './cached-by-text.js'
-import { significantTokens, type Token } from './lexer.js'
+import { scanSignificantTokens, significantTokens, type Token, wordOf } from './lexer.js'
 import { splitStatements } from './split.js'
 
 const MODIFIERS = new Set(['OR', 'REPLACE', 'TEMP', 'TEMPORARY', 'PERSISTENT', 'LOCAL', 'UNIQUE'])
 const QUERY_WORDS = new Set(['SELECT', 'FROM', 'VALUES', 'TABLE', 'PIVOT', 'UNPIVOT', '('])
 const WITH_BODIES = new Set([...QUERY_WORDS, 'INSERT', 'UPDATE', 'DELETE', 'MERGE'])
+const RETURNING = new Set(['RETURNING'])
 const SYNONYMS: Readonly<Record<string, string>> = {
   START: 'BEGIN',
   END: 'COMMIT',
@@ -26,45 +27,48 @@ const RETURN_ROWS = new Set([
  * Returns the statement's kind in uppercase, such as `CREATE TABLE` or `SELECT` (also for FROM,
  * VALUES and WITH ... SELECT). Empty for an empty text.
  */
-export const statementKind = memoizeByText((sql) => classifyStatementTokens(significantTokens(sql)))
+export const statementKind = memoizeByText((sql) =>
+  classifyStatementTokens(scanSignificantTokens(sql)),
+)
 
 export function isQuery(sql: string): boolean {
-  const tokens = significantTokens(sql)
-  const kind = classifyStatementTokens(tokens)
+  const kind = statementKind(sql)
   if (RETURN_ROWS.has(kind)) return true
   const isChange = ['INSERT', 'UPDATE', 'DELETE', 'MERGE'].includes(kind)
-  return (
-    isChange &&
-    listTopLevelTokens(tokens).some((token) => uppercaseWordOrOperator(token) === 'RETURNING')
-  )
+  return isChange && findTopLevelWord(significantTokens(sql), RETURNING) !== undefined
 }
 
-function classifyStatementTokens(tokens: readonly Token[]): string {
-  const first = uppercaseWordOrOperator(tokens[0])
+/** Reads only as many tokens as it needs, because the rest of a statement may be very long. */
+function classifyStatementTokens(tokens: Generator<Token, undefined>): string {
+  const first = uppercaseWordOrOperator(tokens.next().value)
   if (QUERY_WORDS.has(first)) return 'SELECT'
   if (first === 'WITH') return classifyWithStatement(tokens)
-  if (['CREATE', 'DROP', 'ALTER'].includes(first)) {
-    const object = tokens.slice(1).find((token) => !MODIFIERS.has(uppercaseWordOrOperator(token)))
-    return object ? `${first} ${uppercaseWordOrOperator(object)}` : first
+  if (!['CREATE', 'DROP', 'ALTER'].includes(first)) return SYNONYMS[first] ?? first
+  for (const token of tokens) {
+    const object = uppercaseWordOrOperator(token)
+    if (!MODIFIERS.has(object)) return `${first} ${object}`
   }
-  return SYNONYMS[first] ?? first
+  return first
 }
 
 /**
  * Finds the main verb of a WITH statement. CTE bodies are in parentheses, and no top-level FROM can
  * precede the verb.
  */
-function classifyWithStatement(tokens: readonly Token[]): string {
-  const verb = listTopLevelTokens(tokens).find((token) =>
-    WITH_BODIES.has(uppercaseWordOrOperator(token)),
-  )
-  return !verb || QUERY_WORDS.has(uppercaseWordOrOperator(verb))
-    ? 'SELECT'
-    : uppercaseWordOrOperator(verb)
+function classifyWithStatement(tokens: Iterable<Token>): string {
+  const verb = findTopLevelWord(tokens, WITH_BODIES)
+  return verb === undefined || QUERY_WORDS.has(verb) ? 'SELECT' : verb
 }
 
-function listTopLevelTokens(tokens: readonly Token[]): readonly Token[] {
-  return [...iterateTopLevelIndexes(tokens)].map((at) => tokens[at] as Token)
+/** Returns the first of `words` that appears outside all brackets. */
+function findTopLevelWord(tokens: Iterable<Token>, words: ReadonlySet<string>): string | undefined {
+  let depth = 0
+  for (const token of tokens) {
+    depth = Math.max(0, depth + getBracketDepthChange(token))
+    const word = depth === 0 ? wordOf(token) : ''
+    if (words.has(word)) return word
+  }
+  return undefined
 }
 
 function uppercaseWordOrOperator(token: Token | undefined): string {

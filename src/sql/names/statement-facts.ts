@@ -1,4 +1,5 @@
-import { isSignificant, type Token, tokenize } from '../lexer.js'
+import { memoizeByText, TextCache } from '../cached-by-text.js'
+import { significantTokens, type Token } from '../lexer.js'
 import type { Grammar } from '../peg/grammar.js'
 import { parseText, type SyntaxNode } from '../peg/parse.js'
 import { findObjectNames, NAMING_RULES, type ObjectName } from './object-names.js'
@@ -19,14 +20,15 @@ export interface ParsedStatement {
   readonly facts: StatementFacts | undefined
 }
 
-const SHAPES_KEPT = 4_000
+/** The total length of the cached shapes. A limit on their number would keep thousands of long INSERTs. */
+const SHAPE_CHARACTERS_KEPT = 2_000_000
 
 /**
  * Parses statements, with a cache that ignores string and number literals, because clients keep
  * sending the same shapes.
  */
 export class StatementReader {
-  private readonly known = new Map<string, StatementFacts | null>()
+  private readonly known = new TextCache<StatementFacts | null>(SHAPE_CHARACTERS_KEPT)
 
   private readonly kinds: ReadonlySet<string>
   private readonly rules: ReadonlySet<string>
@@ -36,17 +38,16 @@ export class StatementReader {
     this.rules = new Set([...NAMING_RULES, ...this.kinds])
   }
 
-  read(sql: string): ParsedStatement {
-    const tokens = tokenize(sql).filter(isSignificant)
+  /** Also cached by text, because both sides of a case send the same statements. */
+  readonly read = memoizeByText((sql): ParsedStatement => {
+    const tokens = significantTokens(sql)
     const shape = tokens.map(maskLiteralToken).join('\n')
     const known = this.known.get(shape)
     if (known !== undefined) return { tokens, facts: known ?? undefined }
     const facts = this.parse(sql)
-    const [oldest] = this.known.keys()
-    if (this.known.size >= SHAPES_KEPT && oldest !== undefined) this.known.delete(oldest)
-    this.known.set(shape, facts ?? null)
+    this.known.add(shape, facts ?? null)
     return { tokens, facts }
-  }
+  })
 
   private parse(sql: string): StatementFacts | undefined {
     const tree = parseText(sql, this.grammar, this.rules)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoizeByText } from '../../../src/sql/cached-by-text.js'
+import { memoizeByText, TextCache } from '../../../src/sql/cached-by-text.js'
 
 test('computes each text once, until it is evicted', () => {
   const read: string[] = []
@@ -17,4 +17,11 @@ test('computes each text once, until it is evicted', () => {
   lengthOf(other ?? '')
   lengthOf(first)
   expect(read).toEqual(['first', 'huge ', 'other', 'first'])
+})
+
+test('a cache is limited by the length of its texts, not by their number', () => {
+  const cache = new TextCache<number>(10)
+  const texts = ['aaaa', 'bbb', 'cc', 'dddd', 'far too long']
+  for (const text of texts) cache.add(text, text.length)
+  expect(texts.map((text) => cache.get(text))).toEqual([undefined, 3, 2, 4, undefined])
 })

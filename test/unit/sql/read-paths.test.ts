@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { readPaths } from '../../../src/sql/read-paths.js'
+import { findEnclosingCall, readPaths } from '../../../src/sql/read-paths.js'
+import { tokenizeWithDepth } from '../../../src/sql/token-depth.js'
 
 test.each([
   ["SELECT 'a.csv', * FROM 'a.csv'", ['a.csv']],
@@ -20,4 +21,17 @@ test.each([
   const found = readPaths(sql)
   expect(found.map(({ path }) => path)).toEqual(paths)
   for (const { path, start, end } of found) expect(sql.slice(start + 1, end - 1)).toBe(path)
+})
+
+test('finds the enclosing call without reading the rest of a long statement', () => {
+  const tokens = tokenizeWithDepth(`SELECT f('a')${", g('b')".repeat(1000)}`)
+  let reads = 0
+  const counted = new Proxy(tokens, {
+    get: (all, key) => {
+      reads += 1
+      return Reflect.get(all, key)
+    },
+  })
+  expect(findEnclosingCall(counted, 3)).toBe('F')
+  expect(reads).toBeLessThan(10)
 })
