@@ -20,6 +20,7 @@ import {
   type ResolvedEvidence,
   resolveLostCommits,
 } from './indeterminate-commits.js'
+import { listOracleChecks } from './oracle-checks.js'
 import { buildWithheldHistory, hasCrashed, REFERENCE_CRASHED } from './reference-crash.js'
 import { REPLAY_TIMEOUT_FACTOR, type RetriedReference, retryReference } from './retry-reference.js'
 import { judgeSubject, markUpstreamBug } from './shared-mismatches.js'
@@ -413,7 +414,7 @@ function collectOracleChecks(
 ): readonly Check[] {
   const most = settings.checkpointsMax ?? CHECKPOINTS_MAX
   const asking = isAskedLater ? oracles.filter((oracle) => !oracle.asksSubjectFirst) : oracles
-  const all = asking.flatMap((oracle) => oracle.checks?.(plan, most, isAlone) ?? [])
+  const all = asking.flatMap((oracle) => listOracleChecks(oracle, plan, { most, isAlone }))
   return facts.nodes.length > 1 ? all : all.filter(({ isRepeat }) => !isRepeat)
 }
 
