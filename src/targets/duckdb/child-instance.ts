@@ -2,19 +2,15 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
-import { readLeadingWords } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { ParameterBinder } from './bind-parameters.js'
 import { ChildSession } from './child-session.js'
 import { restrictFileAccess } from './confine.js'
+import { mayChangeInstance } from './instance-changes.js'
 import { setDuckDBLibrary } from './library-functions.js'
 import { keepByteOrderMarks } from './node-api-fixes.js'
 import { ALL_OPTIMIZERS, type InstanceSettings } from './protocol.js'
 
-/** Statements that change the instance in ways that later cases could see. */
-const CHANGES_SETTINGS = new Set(['SET', 'RESET', 'PRAGMA', 'LOAD', 'INSTALL'])
-/** Calls such as `CALL enable_logging()` change settings too. */
-const SWITCHES = /^call\s+(?:en|dis)able_/i
 const MAY_LEAVE_THINGS = /^(?:attach|create\b.*\b(?:schema|main|secret|memory)\b)/is
 
 /** One DuckDB instance, with a connection for goldeneye's own statements and one for casts. */
@@ -57,9 +53,7 @@ export class ChildInstance {
   watch(sql: string): void {
     if (this.isChanged) return
     for (const { text } of splitStatements(sql)) {
-      // Variables belong to the connection.
-      if (readLeadingWords(text, 2)[1] === 'VARIABLE') continue
-      if (CHANGES_SETTINGS.has(readLeadingWords(text, 1)[0] ?? '') || SWITCHES.test(text)) {
+      if (mayChangeInstance(text)) {
         this.isChanged = true
         this.binder.keepNothing()
       }

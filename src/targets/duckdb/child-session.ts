@@ -2,7 +2,7 @@ import type { DuckDBConnection, DuckDBPreparedStatement } from '@duckdb/node-api
 import { isSuccess, type Outcome, type Reply, type TransactionStatus } from '../../model/outcome.js'
 import type { Parameter, Statement } from '../../model/statement.js'
 import { isCopyFromStdin } from '../../sql/copy-from-stdin.js'
-import { significantTokens } from '../../sql/lexer.js'
+import { readLeadingWords, significantTokens, wordOf } from '../../sql/lexer.js'
 import { takeRequiredParameters } from '../../sql/parameters.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -36,8 +36,8 @@ function inferCommandTag(sql: string, before: TransactionStatus): string | undef
 
 /** PostgreSQL tags CREATE TABLE AS as SELECT, and does not tag START TRANSACTION as BEGIN. */
 function isSpecial(kind: string, sql: string): boolean {
-  const words = significantTokens(sql).map(({ text }) => text.toUpperCase())
-  return kind === 'BEGIN' ? words[0] === 'START' : kind === 'CREATE TABLE' && words.includes('AS')
+  if (kind === 'BEGIN') return readLeadingWords(sql, 1)[0] === 'START'
+  return kind === 'CREATE TABLE' && significantTokens(sql).some((token) => wordOf(token) === 'AS')
 }
 
 /** Maximum number of prepared statements that a session caches; the oldest is evicted first. */

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events'
 import { isSuccess, type Outcome, type Unknown } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { statement } from '../../model/statement.js'
@@ -56,6 +57,8 @@ export class PgNode {
   readonly limits: RunLimits
   /** Aborted when the node is closed, so that no pending login outlives it. */
   private readonly closing = new AbortController()
+  /** Aborted by `closing` or at the run's deadline. It is shared, because Node keeps a record of every combined signal. */
+  private readonly over: AbortSignal
   /** Set during fault injection, when missing responses are expected. */
   mayFail = false
   /** Known after the first connection. */
@@ -71,6 +74,8 @@ export class PgNode {
   ) {
     this.address = formatAddress(settings)
     this.limits = { timeoutMs: OWN_TIMEOUT_MS, cancelGraceMs }
+    this.over = AbortSignal.any([this.closing.signal, ...(settings.over ? [settings.over] : [])])
+    setMaxListeners(0, this.over) // Each open connection listens.
   }
 
   /** Throws ConnectFailure. */
@@ -238,10 +243,8 @@ export class PgNode {
   }
 
   private openThrottled({ startup, timeoutMs }: OpenOptions): Promise<PgLink> {
-    const { connectTimeoutMs = timeoutMs, over } = this.settings
-    const signals = [this.closing.signal, ...(over ? [over] : [])]
-    const over_ = AbortSignal.any(signals)
-    const settings = { ...this.settings, startup, connectTimeoutMs, over: over_ }
+    const { connectTimeoutMs = timeoutMs } = this.settings
+    const settings = { ...this.settings, startup, connectTimeoutMs, over: this.over }
     return getConnectionThrottle(this.settings).open(() => this.openLink(settings))
   }
 

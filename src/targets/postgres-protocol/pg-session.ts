@@ -36,6 +36,8 @@ export interface PgSessionHost {
   /** Set if other clients use this server: the statement that undoes a switch to a database of the case. */
   readonly resetSql?: string
   readonly onClose: () => void
+  /** Called with the final SQL of each statement, before it is sent. */
+  readonly onSend?: (sql: string) => void
   /** Computed lazily, because a connection storm opens thousands of sessions. */
   readonly shell?: () => Shell
   /** Whether to send a statement's PostgreSQL variant, if it has one. */
@@ -150,6 +152,7 @@ export class PgSession implements Session {
     if (typeof link === 'string')
       return { outcomes: [buildNotOpenedOutcome(link)], status: undefined }
     const wire = this.bind(this.host.isPooled ? toUnnamedStatement(statement) : statement)
+    this.host.onSend?.(wire.text)
     const within = { timeoutMs, cancelGraceMs: Math.min(cancelGraceMs, timeoutMs), signal }
     const reply = await link.run(wire, within)
     const crash = await detectInvalidation(reply.outcomes.at(-1), (sql) => link.query(sql, within))

@@ -104,6 +104,8 @@ interface OpenScope {
   readonly room: DiskSpace
   /** The number of sessions opened so far. `any` and `follower` use it for round robin. */
   opened: number
+  /** Whether a session sent a name that starts with the scope's, such as `${db:x}`. */
+  hasOtherNames: boolean
 }
 
 type PgSessionStart = Pick<PgSessionHost, 'link' | 'isNotLetIn' | 'isBare'> & {
@@ -204,7 +206,7 @@ export class PgTarget implements Target {
     let outcome: Outcome | undefined
     for (const waitMs of RETRY_WAITS_MS) {
       // Stop waiting for the endpoint after the run's deadline.
-      await pause(waitMs, undefined, { signal: over }).catch(() => undefined)
+      if (waitMs > 0) await pause(waitMs, undefined, { signal: over }).catch(() => undefined)
       if (outcome && over?.aborted) break
       const node = await this.nodes.homeOf(scope)
       const send = (sql: string) => node.query(sql)
@@ -294,6 +296,9 @@ export class PgTarget implements Target {
       resetSql: this.options.containment.isOwnServer ? undefined : buildSearchPathReset(node),
       cancelGraceMs: this.options.cancelGraceMs ?? graceOf(this.profile),
       onClose: () => open.sessions.delete(session),
+      onSend: (sql) => {
+        open.hasOtherNames ||= sql.includes(`${scope.schema}_`)
+      },
       shell: () => buildPsqlShell(node.settings, scope.schema),
       wantsPostgresWords: this.options.profile.sql === 'postgres',
       hasNoPlace: !this.hasSchemas,
@@ -338,7 +343,9 @@ export class PgTarget implements Target {
     this.scopes.delete(scope.schema)
     const isRisky = open?.checkpoints?.isRisky === true
     await open?.globals?.restore()
-    await this.dropped.drop(await this.nodes.homeOf(scope), scope.schema, isRisky)
+    // A scope without sessions was filled by another client, whose statements are unknown.
+    const isOnlySchema = this.hasSchemas && !!open && open.opened > 0 && !open.hasOtherNames
+    await this.dropped.drop(await this.nodes.homeOf(scope), scope.schema, isRisky, isOnlySchema)
     await open?.checkpoints?.afterCleanup()
   }
 
@@ -401,6 +408,7 @@ export class PgTarget implements Target {
       sessions: new Set<PgSession>(),
       room: {},
       opened: 0,
+      hasOtherNames: false,
     }
     this.scopes.set(schema, scope)
     return scope

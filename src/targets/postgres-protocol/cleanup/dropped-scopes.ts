@@ -18,9 +18,18 @@ export class DroppedScopes {
   }
 
   /** Returns true if the whole scope was dropped. */
-  async drop(node: QueryableNode, schema: string, hasAltered: boolean): Promise<boolean> {
+  async drop(
+    node: QueryableNode,
+    schema: string,
+    hasAltered: boolean,
+    isOnlySchema = false,
+  ): Promise<boolean> {
     const isRisky = hasAltered || this.all.get(schema) === true
-    const { kept } = await dropLeftovers(node, schema, { profile: this.profile, isRisky })
+    const { kept } = await dropLeftovers(node, schema, {
+      profile: this.profile,
+      isRisky,
+      isOnlySchema,
+    })
     this.all.set(schema, isRisky)
     if (kept.length > 0) this.failures.set(schema, kept)
     else this.failures.delete(schema)

@@ -37,24 +37,29 @@ export interface RemovalOptions {
   readonly profile: Profile
   /** Whether the schemas may contain altered tables in a DuckDB file (drop-tables.ts). */
   readonly isRisky: boolean
+  /** Set if nothing but the schema named `prefix` can exist, which saves the search. */
+  readonly isOnlySchema?: boolean
 }
 
 export async function dropLeftovers(
   node: QueryableNode,
   prefix: string,
-  { profile, isRisky }: RemovalOptions,
+  { profile, isRisky, isOnlySchema }: RemovalOptions,
 ): Promise<Removal> {
   const query = (sql: string) => node.query(sql)
-  const found = await query(buildLeftoversQuery(profile, prefix))
+  const found = isOnlySchema
+    ? { kind: 'rows' as const, rows: [['DROP SCHEMA', prefix]] }
+    : await query(buildLeftoversQuery(profile, prefix))
   if (found.kind !== 'rows')
     return { dropped: [], kept: [`${prefix}: ${describeFailureReason(found)}`] }
   const tried: { readonly name: string; readonly refusal: string | undefined }[] = []
+  if (found.rows.some(([verb]) => verb === 'DETACH')) await leaveOwnDatabase(node)
   for (const [verb, name = ''] of found.rows as readonly string[][]) {
     const quoted = quoteIdentifier(name)
     const blocked = isRisky && verb === 'DROP SCHEMA' ? await dropTablesOf(name, query) : undefined
     const refusal =
       verb === 'DETACH'
-        ? await detachDatabase(node, quoted)
+        ? await tryDetach(node, quoted)
         : (blocked ?? (await tryExecute(node, `DROP SCHEMA ${quoted} CASCADE`)))
     tried.push({ name, refusal })
   }
@@ -89,6 +94,10 @@ export async function detachDatabase(
   quoted: string,
 ): Promise<string | undefined> {
   await leaveOwnDatabase(node)
+  return tryDetach(node, quoted)
+}
+
+async function tryDetach(node: QueryableNode, quoted: string): Promise<string | undefined> {
   const refusal = await tryExecute(node, `DETACH ${quoted}`)
   // A server with its own parser may accept only one of the two spellings.
   if (refusal === undefined) return undefined
