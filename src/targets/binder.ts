@@ -2,6 +2,7 @@ import { mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { Outcome, Reply } from '../model/outcome.js'
 import { isOrdinaryWord, wholeWordPattern } from '../model/secret.js'
+import { mayCreateMacro } from '../sql/macros.js'
 import {
   bindPlaceholders,
   formatPlaceholder,
@@ -69,8 +70,6 @@ export interface BinderOptions {
  */
 const SECRET_FRAGMENT_MAX = 2
 
-const MACRO = /\b(?:macro|function|(?:from|import)\s+database)\b/i
-
 /**
  * Replaces a scope's placeholders with real values in statements, and restores them in results.
  * Results must not contain secrets, or names that differ between the sides.
@@ -103,7 +102,7 @@ export class Binder {
 
   /** Throws UsageError when the text names a secret that was not given. */
   bind(text: string): string {
-    if (MACRO.test(text)) this.mayHaveMacros = true
+    this.mayHaveMacros ||= mayCreateMacro(text)
     return bindPlaceholders(text, (placeholder) => {
       const replacement = resolvePlaceholder(placeholder, this.names)
       this.remember(replacement, placeholder)

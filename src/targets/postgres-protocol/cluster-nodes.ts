@@ -78,7 +78,7 @@ export class ClusterNodes {
   private async waitForLeader(): Promise<PgNode | undefined> {
     const over = this.all[0]?.settings.over
     for (const waitMs of this.hasLeader ? NEXT_LEADER_WAITS_MS : [0]) {
-      await pause(waitMs, undefined, { signal: over }).catch(() => undefined)
+      if (waitMs > 0) await pause(waitMs, undefined, { signal: over }).catch(() => undefined)
       const leader = await this.leaderNow()
       if (leader) this.hasLeader = true
       if (leader || over?.aborted) return leader
