@@ -1,5 +1,5 @@
-import { hasSecondLogin } from '../config/second-login.js'
 import type { Config } from '../config/config.js'
+import { hasSecondLogin } from '../config/second-login.js'
 import { type SideSpecs, toCommandLineArgs } from '../config/settings.js'
 import { UsageError } from '../model/errors.js'
 import { unknownNameError } from '../model/nearest.js'

@@ -1,5 +1,5 @@
-import { hasSecondLogin } from '../config/second-login.js'
 import type { Logger } from 'pino'
+import { hasSecondLogin } from '../config/second-login.js'
 import { lookUpSecret } from '../config/secret.js'
 import type { SideSpecs } from '../config/settings.js'
 import { clock, nextScope } from '../config/surroundings.js'

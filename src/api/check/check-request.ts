@@ -1,6 +1,6 @@
-import { requireSecondLogin } from '../../config/second-login.js'
 import { join } from 'node:path'
 import { parseCount } from '../../config/duration.js'
+import { requireSecondLogin } from '../../config/second-login.js'
 import {
   getLoginTarget,
   resolveSearch,

@@ -1,10 +1,10 @@
-import { pluralize } from '../../report/numbers.js'
 import { setTimeout as pause } from 'node:timers/promises'
 import { clock } from '../../config/surroundings.js'
 import type { CheckContext } from '../../expectations/run-checks.js'
 import { TargetLost } from '../../model/errors.js'
 import { shortHash } from '../../model/short-hash.js'
 import type { EventBody } from '../../report/events.js'
+import { pluralize } from '../../report/numbers.js'
 import { executeRun, type OpenRun } from '../../runner/lifecycle/run.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
 import type { RunEnd } from '../../runner/loop/pipeline.js'
@@ -82,7 +82,8 @@ async function runJob(
     throw error
   } finally {
     const detail = `${pluralize(loginRetries, 'attempt')} discarded unchecked, because a login failed and the case ran again`
-    if (loginRetries > 0) record.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
+    if (loginRetries > 0)
+      record.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
   }
   return signal.aborted ? { kind: 'interrupted' } : ALL_DONE
 }

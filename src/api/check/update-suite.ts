@@ -1,4 +1,3 @@
-import { usesSecondLogin } from '../../model/tenants.js'
 import { readFileSync } from 'node:fs'
 import { getLoginTarget } from '../../config/settings.js'
 import type { Expectations } from '../../expectations/expectation.js'
@@ -17,6 +16,7 @@ import {
 } from '../../expectations/suite/suite-folder.js'
 import { UsageError } from '../../model/errors.js'
 import { describeMissingCapabilities } from '../../model/missing-capabilities.js'
+import { usesSecondLogin } from '../../model/tenants.js'
 import { probeSharedSql } from '../../probe/shared-sql.js'
 import { buildSmokeChecks } from '../../probe/smoke-checks.js'
 import { createMasker, type Masker } from '../../report/mask.js'

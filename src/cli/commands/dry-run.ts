@@ -1,5 +1,3 @@
-import { hasSecondLogin } from '../../config/second-login.js'
-import { addSecondLoginCapability } from '../../trial/tenants.js'
 import { getTodayIsoDate, type KnownFolder, readKnownFolder } from '../../api/known/known-folder.js'
 import { STEPS_MAX } from '../../api/run/run.js'
 import { listSmokeChecks, runRequest } from '../../api/run/run-request.js'
@@ -10,6 +8,7 @@ import {
   type UnopenedSubject,
 } from '../../api/run/simulate-plan.js'
 import { printCase } from '../../cases/case-file.js'
+import { hasSecondLogin } from '../../config/second-login.js'
 import { listTargetFlags, resolveSetting, toCommandLineArgs } from '../../config/settings.js'
 import { nextScope } from '../../config/surroundings.js'
 import { planOf } from '../../generate/sample.js'
@@ -33,6 +32,7 @@ import { listConfiguredActions } from '../../targets/postgres-protocol/command-c
 import { printLine } from '../../terminal/lines.js'
 import { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { selectApplicableKnown } from '../../triage/accepted/known-events.js'
+import { addSecondLoginCapability } from '../../trial/tenants.js'
 import type { GivenFlags } from './flags.js'
 
 /**
@@ -43,7 +43,9 @@ export async function printDryRun(asked: GivenFlags): Promise<number> {
   const request = runRequest(asked)
   const { flags, config, specs, search, workloads, oracles, guidance } = request
   const subject = describeSubjectOffline(specs.subject)
-  const supports = createCapabilityChecker(hasSecondLogin(specs) ? addSecondLoginCapability(subject.profile) : subject.profile)
+  const supports = createCapabilityChecker(
+    hasSecondLogin(specs) ? addSecondLoginCapability(subject.profile) : subject.profile,
+  )
   const { able, unable } = supports.divide(workloads)
   const read = await readKnownFolder(flags, config.knownDifferences)
   const known = selectKnownDifferences(read, oracles, subject)

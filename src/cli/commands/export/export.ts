@@ -1,4 +1,3 @@
-import { usesSecondLogin } from '../../../model/tenants.js'
 import { basename } from 'node:path'
 import {
   applyAnonymiseFlag,
@@ -19,6 +18,7 @@ import { refuseToOverwrite, writeNewFile } from '../../../files/new-files.js'
 import type { Case } from '../../../model/case.js'
 import { UsageError, unreachable } from '../../../model/errors.js'
 import { EXIT } from '../../../model/exit-codes.js'
+import { usesSecondLogin } from '../../../model/tenants.js'
 import { EVENT_VERSION, eventSchema } from '../../../report/events.js'
 import { createMasker, maskDeep } from '../../../report/mask.js'
 import { summarizeRun } from '../../../report/summary.js'
