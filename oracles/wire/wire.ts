@@ -14,6 +14,7 @@ import { CODES, type FirstDifference } from './first-difference.js'
 import { type DeliveredStatement, type DeliveryGroup, groupEquivalentStatements } from './groups.js'
 import { compareSent, isRefused } from './same-answer.js'
 import { explainAllowedDifference } from './same-state.js'
+import { judgeValidTests } from './valid-tests.js'
 
 export const wire = defineOracle({
   name: 'wire',
@@ -29,8 +30,7 @@ export const wire = defineOracle({
 function judgeWire(evidence: Evidence, profile: Profile): Verdict {
   const violation = findProtocolViolation(evidence) ?? findErrorWithoutSqlstate(evidence)
   if (violation) return violation
-  const ignored: Ignored[] = []
-  const mismatches: Mismatch[] = []
+  const { mismatches, ignored } = judgeValidTests(evidence)
   for (const group of groupEquivalentStatements(evidence)) {
     for (const other of group.others) {
       const left = explainSkippedPair(group, other, profile)

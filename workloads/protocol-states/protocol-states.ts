@@ -5,6 +5,7 @@ import {
   planFrom,
   reach,
   story,
+  VALID_TESTS,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
 import type { PlanState } from '../plan-state.js'
@@ -92,8 +93,10 @@ export const protocolStates = defineWorkload({
       ],
       length: { min: 5, max: 14 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
-      end: (world) => {
-        for (const { name } of world.script.sessions) readWholeTable(world, name)
+      end: (world, dice) => {
+        const protocolTest = { kind: 'valid', name: dice.pick(VALID_TESTS) } as const
+        for (const [at, { name }] of world.script.sessions.entries())
+          readWholeTable(world, name, at === 0 ? { protocolTest } : {})
         return planFrom(world.script)
       },
     }),

@@ -35,8 +35,12 @@ export function generateInsertSql(world: PlanState): string {
   return `INSERT INTO t VALUES (${key}, 'row ${key}', ${key * 10})`
 }
 
-export function readWholeTable(world: PlanState, session: string): void {
-  addStatement(world, session, 'SELECT * FROM t ORDER BY k', { compare: ORDERED })
+export function readWholeTable(
+  world: PlanState,
+  session: string,
+  more: Pick<Statement, 'protocolTest'> = {},
+): void {
+  addStatement(world, session, 'SELECT * FROM t ORDER BY k', { compare: ORDERED, ...more })
 }
 
 type StatementDelivery = Pick<Statement, 'delivery' | 'wire'>

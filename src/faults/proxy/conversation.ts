@@ -202,7 +202,7 @@ export class Conversation implements ProxiedConnection {
     }
     // An error while the server waits for data ends the COPY.
     if (unasked.some(({ type }) => type === 'E')) this.copying = undefined
-    this.sendToClient(unasked)
+    this.sendToClient(unasked.filter((one) => this.intercept?.forwards?.(one) ?? true))
   }
 
   private collectResponse(waiting: PendingRequest, frame: WireMessage): void {

@@ -2,10 +2,11 @@ import type { WireMessage } from '../../wire/server/frame-reader.js'
 import type { ClientRequest, ProxiedConnection } from './requests.js'
 
 /** Handles one client request in place of the server. */
-export type Interceptor = (
-  request: ClientRequest,
-  connection: ProxiedConnection,
-) => Promise<readonly WireMessage[]>
+export interface Interceptor {
+  (request: ClientRequest, connection: ProxiedConnection): Promise<readonly WireMessage[]>
+  /** Whether the client gets a message that answers no request, such as those of the login. Default: yes. */
+  readonly forwards?: (message: WireMessage) => boolean
+}
 
 /** What a fault knows about its server. */
 export interface FaultyServer {

@@ -107,13 +107,15 @@ function readColumn(reader: MessageReader): Column {
 }
 
 /** Each field is a code letter and a string. A zero byte ends the list. */
-function readReport(reader: MessageReader): ErrorOrNotice {
+export function readReportFields(reader: MessageReader): ReadonlyMap<string, string> {
   const fields = new Map<string, string>()
-  for (;;) {
-    const code = reader.uint8()
-    if (code === 0) break
+  for (let code = reader.uint8(); code !== 0; code = reader.uint8())
     fields.set(String.fromCharCode(code), reader.text())
-  }
+  return fields
+}
+
+function readReport(reader: MessageReader): ErrorOrNotice {
+  const fields = readReportFields(reader)
   return {
     severity: fields.get('V') ?? fields.get('S') ?? '',
     sqlstate: fields.get('C'),

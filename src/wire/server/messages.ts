@@ -99,6 +99,12 @@ export function rewriteErrorResponse(
   return buildErrorFromFields(fields)
 }
 
+export function removeErrorFields(error: WireMessage, letters: readonly string[]): WireMessage {
+  return buildErrorFromFields(
+    [...readErrorFields(error)].filter(([letter]) => !letters.includes(letter)),
+  )
+}
+
 export interface ErrorReport {
   /** A fatal error ends the connection. */
   readonly severity: 'ERROR' | 'FATAL'

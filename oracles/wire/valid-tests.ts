@@ -1,0 +1,100 @@
+import {
+  clip,
+  describeProtocolResponse,
+  type Evidence,
+  type Ignored,
+  type Mismatch,
+  statementAt,
+  type ValidTestName,
+  type ValidTestResult,
+} from '../../src/building-blocks.js'
+
+type Anomaly = Pick<Mismatch, 'code' | 'summary' | 'reference' | 'subject'> & {
+  readonly variant?: string
+}
+
+/** Judges the valid protocol tests of a case: Close, the severity of an error, and BackendKeyData. */
+export function judgeValidTests({ plan, subject }: Evidence) {
+  const mismatches: Mismatch[] = []
+  const ignored: Ignored[] = []
+  for (const { stepIndex, protocolTest: result } of subject.records) {
+    const test = statementAt(plan, stepIndex)?.protocolTest
+    if (test?.kind !== 'valid' || !result || result.kind === 'invalid') continue
+    const found = result.kind === 'skipped' ? result : CHECKS[test.name](result)
+    if (!found) continue
+    if ('because' in found)
+      ignored.push({ what: `the protocol test ${test.name}`, because: found.because })
+    else {
+      const { variant, ...anomaly } = found
+      const facts = { variant, operations: [], postgresRule: 'message-flow' } as const
+      const rest = { kind: 'mismatch', mismatch: 'protocol', ignored: [] } as const
+      mismatches.push({ ...rest, ...anomaly, facts, stepIndex })
+    }
+  }
+  return { mismatches, ignored }
+}
+
+type Check = (result: ValidTestResult) => Anomaly | Pick<Ignored, 'because'> | undefined
+
+const CHECKS: Readonly<Record<ValidTestName, Check>> = {
+  'close-statement': (result) => checkClose(result, 'statement'),
+  'close-portal': (result) => checkClose(result, 'portal'),
+  'error-severity': checkSeverity,
+  'backend-key': checkBackendKey,
+}
+
+/** Both targets of Close give the same finding, because one missing handler is the likely cause. */
+function checkClose({ response }: ValidTestResult, target: string): Anomaly | undefined {
+  const count = response.types.split('3').length - 1
+  if (count === 1 && /^[^E]*C3Z$/.test(response.types)) return undefined
+  const isUnconfirmed = count === 0
+  return {
+    code: 'close-unconfirmed',
+    variant: isUnconfirmed ? 'missing' : 'misplaced',
+    summary: isUnconfirmed
+      ? `no CloseComplete after the Close of a ${target}, so drivers that wait for it hang or lose sync`
+      : `wrong response to the Close of a ${target}: expected one CloseComplete between CommandComplete and ReadyForQuery`,
+    reference:
+      'ParseComplete, BindComplete, RowDescription, DataRow, CommandComplete, CloseComplete, ReadyForQuery',
+    subject: describeProtocolResponse(response),
+  }
+}
+
+const SEVERITY_LENGTH_MAX = 20
+const OTHER_SEVERITIES = /^(?:FATAL|PANIC|WARNING|NOTICE|DEBUG|INFO|LOG|error)$/
+
+/** Field S may be translated. Field V never is, and PostgreSQL has sent it since version 9.6. */
+function checkSeverity({ response, version }: ValidTestResult): ReturnType<Check> {
+  if (!response.severity || response.end !== 'complete')
+    return { because: 'the failing query got no readable error, or lost its connection' }
+  const { localized, fixed } = response.severity
+  const show = (text?: string) => (text ? clip(text, SEVERITY_LENGTH_MAX) : 'missing')
+  const wrong = (variant: string, summary: string): Anomaly => ({
+    code: 'wrong-error-severity',
+    variant,
+    summary,
+    reference: 'S: ERROR, V: ERROR',
+    subject: `S: ${show(localized)}, V: ${show(fixed)}`,
+  })
+  if (!localized)
+    return wrong('missing', 'an error has no severity (field S), which the protocol requires')
+  const other = fixed !== undefined && fixed !== 'ERROR' ? fixed : undefined
+  const actual = other ?? (OTHER_SEVERITIES.test(localized) ? localized : undefined)
+  if (actual !== undefined)
+    return wrong('wrong', `wrong error severity: expected ERROR, got ${show(actual)}`)
+  if (fixed !== undefined || !(Number.parseFloat(version ?? '') >= 9.6)) return undefined
+  return wrong(
+    'missing-nonlocalized',
+    'an error has no nonlocalized severity (field V), although the server reports version 9.6 or later',
+  )
+}
+
+function checkBackendKey({ hasCancelKey }: ValidTestResult): Anomaly | undefined {
+  if (hasCancelKey) return undefined
+  return {
+    code: 'backend-key-missing',
+    summary: 'no valid BackendKeyData at login, so clients cannot cancel statements',
+    reference: 'BackendKeyData with a process id and a secret key of 4 bytes each',
+    subject: 'no such message before the first ReadyForQuery',
+  }
+}

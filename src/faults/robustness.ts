@@ -1,0 +1,64 @@
+import type { WireMessage } from '../wire/server/frame-reader.js'
+import { readFrontendMessage } from '../wire/server/frontend-message.js'
+import { bindWith, removeErrorFields, sqlstateOf } from '../wire/server/messages.js'
+import { defineErrorMutant } from './messages.js'
+import { defineResponseMutant, type Interceptor, type ProxyMutant, pass } from './proxy/fault.js'
+
+const hasProtocolError = (answer: readonly WireMessage[]) =>
+  answer.some((one) => sqlstateOf(one) === '08P01')
+
+/** Mutants that only protocol tests detect. */
+export const ROBUSTNESS = {
+  'unknown-format-as-text': {
+    summary: 'an unknown format code in Bind is read as text',
+    fault: () => () => (request, connection) =>
+      connection.exchange(request.frames.map(replaceUnknownFormats)),
+  },
+  'protocol-error-unanswered': defineResponseMutant(
+    'a request that violates the protocol gets no response',
+    (answer) => (hasProtocolError(answer) ? [] : answer),
+  ),
+  'protocol-error-ends-sessions': {
+    summary: 'a request that violates the protocol ends all other open sessions',
+    fault: endSessionsAfterProtocolError,
+  },
+  'close-unconfirmed': defineResponseMutant('Close gets no CloseComplete', (answer) =>
+    answer.filter(({ type }) => type !== '3'),
+  ),
+  'severity-missing': defineErrorMutant('errors have no severity fields', (error) =>
+    removeErrorFields(error, ['S', 'V']),
+  ),
+  'backend-key-missing': {
+    summary: 'the login ends without BackendKeyData',
+    fault: () => () =>
+      Object.assign<Interceptor, Pick<Interceptor, 'forwards'>>(
+        (request, connection) => pass(request, connection),
+        { forwards: ({ type }) => type !== 'K' },
+      ),
+  },
+} satisfies Readonly<Record<string, ProxyMutant>>
+
+function replaceUnknownFormats(frame: WireMessage): WireMessage {
+  const message = readFrontendMessage(frame)
+  if (message.kind !== 'bind') return frame
+  const replace = (formats: readonly number[]) => formats.map((code) => (code === 1 ? 1 : 0))
+  return bindWith({
+    ...message,
+    parameterFormats: replace(message.parameterFormats),
+    resultFormats: replace(message.resultFormats),
+  })
+}
+
+/** A session notices the end at its next request. */
+function endSessionsAfterProtocolError(): () => Interceptor {
+  let errorCount = 0
+  return () => {
+    const countAtLogin = errorCount
+    return async (request, connection) => {
+      if (errorCount > countAtLogin) connection.hangUp()
+      const answer = await connection.exchange(request.frames)
+      if (hasProtocolError(answer)) errorCount += 1
+      return answer
+    }
+  }
+}
