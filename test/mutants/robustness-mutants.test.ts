@@ -7,8 +7,7 @@ import { robustness } from '../../oracles/robustness/robustness.js'
 import { wire } from '../../oracles/wire/wire.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import type { MutantName } from '../../src/faults/mutants.js'
-import { openLocalEngine } from '../../src/lab/local-engine.js'
-import { startPgServer } from '../../src/lab/pgwire/server.js'
+import { startLab } from '../../src/lab/lab.js'
 import { type Plan, statementsOf } from '../../src/model/plan.js'
 import type { ProtocolTest } from '../../src/model/protocol-test.js'
 import { buildHeadline } from '../../src/report/headline/headline.js'
@@ -18,9 +17,8 @@ import { protocolRobustness } from '../../workloads/protocol-robustness/protocol
 import { ALL_VALID, listInvalidTests, planOfTests } from '../protocol-tests.js'
 import { subjectByUrl } from './server-by-url.js'
 
-const mutations = new Set<MutantName>()
-const engine = await openLocalEngine({ path: ':memory:' })
-const server = await startPgServer({ host: '127.0.0.1', port: 0, engine, mutations })
+const lab = await startLab({ nodes: 1 })
+const labPort = lab.endpoints[0]?.port ?? 0
 
 function openAt(port: number, reference?: string): Promise<OpenedSides> {
   const at = { url: `goldeneye@127.0.0.1:${port}/lab`, stop: async () => {} }
@@ -29,17 +27,16 @@ function openAt(port: number, reference?: string): Promise<OpenedSides> {
 
 let opened: OpenedSides
 beforeAll(async () => {
-  opened = await openAt(server.port)
+  opened = await openAt(labPort)
 })
 afterAll(async () => {
   await opened.close()
-  await server.close()
-  await engine.close()
+  await lab.close()
 })
 
-function enable(mutant: MutantName): void {
-  mutations.add(mutant)
-  onTestFinished(() => mutations.clear())
+async function enable(mutant: MutantName): Promise<void> {
+  await lab.mutate(new Set([mutant]))
+  onTestFinished(() => lab.mutate(new Set()))
 }
 
 function run(plan: Plan, sides: Sides = opened.sides, isTimeoutFixed = true) {
@@ -70,18 +67,18 @@ test.each<[MutantName, RegExp]>([
   ['unknown-format-as-text', /^Invalid message accepted as valid: a Bind with the unknown/],
   ['protocol-error-ends-sessions', /^Other sessions broken by an invalid message: /],
 ])('the workload finds %s, and reduces it to one message', async (mutant, headline) => {
-  enable(mutant)
+  await enable(mutant)
   const [finding] = await findAll({ workloads: [protocolRobustness], cases: 60, maxFindings: 1 })
   expect(finding && buildHeadline(finding)).toMatch(headline)
   const { plan } = parseCase(finding?.case ?? '', 'finding.case.sql')
   expect(statementsOf(plan)).toMatchObject([{ protocolTest: { kind: 'invalid' } }])
   expect(findFirstMismatch(await run(plan))?.mismatch.code).toBe(finding?.mismatch.code)
-  mutations.clear()
+  await lab.mutate(new Set())
   expect(findFirstMismatch(await run(plan))).toBeUndefined()
 })
 
 test('an invalid message without a response is a hang', async () => {
-  enable('protocol-error-unanswered')
+  await enable('protocol-error-unanswered')
   const trial = await run(planOfTests([TOO_FEW]), opened.sides, false)
   expect(findFirstMismatch(trial)?.mismatch).toMatchObject({
     mismatch: 'hang',
@@ -95,7 +92,7 @@ test.each<[MutantName, RegExp]>([
   ['severity-missing', /^An error has no severity/],
   ['backend-key-missing', /^No valid BackendKeyData at login/],
 ])('%s is one finding, however often it occurs', async (mutant, headline) => {
-  enable(mutant)
+  await enable(mutant)
   const plan = planOfTests([...ALL_VALID, ...ALL_VALID])
   const findings = await findAll({
     workloads: [protocolRobustness],
@@ -113,11 +110,11 @@ async function startFragileServer() {
     for (const socket of sockets) socket.destroy()
   }
   const listener = createServer((client) => {
-    const lab = connect(server.port, '127.0.0.1')
-    for (const socket of [client, lab]) sockets.add(socket.on('error', () => socket.destroy()))
-    client.pipe(lab)
-    lab.on('data', (bytes) => (bytes.includes('08P01') ? crash() : client.write(bytes)))
-    lab.on('end', () => client.end())
+    const behind = connect(labPort, '127.0.0.1')
+    for (const socket of [client, behind]) sockets.add(socket.on('error', () => socket.destroy()))
+    client.pipe(behind)
+    behind.on('data', (bytes) => (bytes.includes('08P01') ? crash() : client.write(bytes)))
+    behind.on('end', () => client.end())
   })
   await once(listener.listen(0, '127.0.0.1'), 'listening')
   const fragile = await openAt((listener.address() as AddressInfo).port, 'none')

@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { isSuccess, type Outcome } from '../../../../model/outcome.js'
 import {
   describeProtocolResponse,
@@ -38,6 +39,8 @@ import {
 const WAIT_FACTOR = 20
 const WAIT_MS_MIN = 2000
 
+/** How long a server may need to notice that a client has disconnected. */
+const RELEASE_MS = 400
 const TOO_MANY_CONNECTIONS = '53300'
 
 export interface TestedServer {
@@ -173,7 +176,11 @@ async function checkNewSession(
   settings: ConnectionSettings,
   limits: Limits,
 ): Promise<OtherSessions> {
-  const result = await exchangeAlone(settings, [QUERY], limits)
+  const first = await exchangeAlone(settings, [QUERY], limits)
+  // A server with few connections may not have released the previous one yet.
+  const isCrowded = first instanceof ConnectFailure && first.obstacle === 'crowded'
+  if (isCrowded) await pause(RELEASE_MS)
+  const result = isCrowded ? await exchangeAlone(settings, [QUERY], limits) : first
   if (!(result instanceof ConnectFailure))
     return {
       isDown: false,
