@@ -2,6 +2,8 @@ import { parseDuration } from '../src/config/duration.js'
 import { MUTANTS } from '../src/faults/mutants.js'
 import { findMutant } from '../src/faults/stack.js'
 import { failover } from '../workloads/failover/failover.js'
+import { protocolRobustness } from '../workloads/protocol-robustness/protocol-robustness.js'
+import { protocolStates } from '../workloads/protocol-states/protocol-states.js'
 import { MutantSides } from './mutant-runs/mutant-sides.js'
 import { runBenchCampaign } from './mutant-runs/one-campaign.js'
 import { benchmark, read } from './parts/arguments.js'
@@ -36,6 +38,7 @@ for (const { name, area } of MUTANTS) {
     maxFindings: 1,
     reduceBudgetMs: REDUCE_BUDGET_MS,
     ...(area === 'recovery' && { workloads: [failover] }),
+    ...(area === 'robustness' && { workloads: [protocolRobustness, protocolStates] }),
     onEvent: ({ type }) => {
       if (type === 'mismatch-seen' && Number.isNaN(seen[0]))
         seen = [(performance.now() - startedMs) / 1000, cpuSeconds() - startedCpu]

@@ -23,6 +23,7 @@ import { declaresKnownDifference, findMissingKnownField } from './known-header.j
 import { LineCounter } from './line-counter.js'
 import { printSqlOnOneLine } from './one-line-text.js'
 import { type Place, PlanBuilder } from './plan-builder.js'
+import { printProtocolTest } from './protocol-test-line.js'
 import { printDelivery } from './wire-form.js'
 
 /** Reads a case file, or plain SQL as a case with one session `a`. Throws UsageError with file and line. */
@@ -112,11 +113,12 @@ function printSession({ name, node, driver }: SessionSpec): readonly string[] {
 }
 
 function printStatement(statement: Statement): readonly string[] {
-  const { sql, postgres, params, spelling, same, waits, expect, compare } = statement
+  const { sql, postgres, params, spelling, same, waits, protocolTest, expect, compare } = statement
   const delivery = printDelivery(statement)
   const isOneStatement = isPlain(sql)
   const data = printCopyData(statement, isOneStatement)
   return [
+    ...(protocolTest ? [`-- @protocol ${printProtocolTest(protocolTest)}`] : []),
     ...(delivery === undefined ? [] : [`-- @delivery ${delivery}`]),
     ...(spelling?.length ? [`-- @spelling ${spelling.join(' ')}`] : []),
     ...(same === undefined ? [] : [`-- @same ${same}`]),

@@ -63,6 +63,7 @@ export const DIRECTIVES = [
   'postgres',
   'data',
   'waits',
+  'protocol',
   'expect',
   'compare',
   'batch',

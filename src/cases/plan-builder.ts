@@ -19,6 +19,7 @@ import {
   readParams,
 } from './directives.js'
 import { readOneLine } from './one-line-text.js'
+import { readProtocolTest, suggestProtocolTest } from './protocol-test-line.js'
 import { readDelivery } from './wire-form.js'
 
 export type StatementOptions = Partial<Omit<Statement, 'sql'>>
@@ -170,6 +171,8 @@ export class PlanBuilder {
       data: () => this.data(place, read(readData, DATA_HINT)),
       waits: () =>
         this.addToNext(place, { waits: read(readNothing, '`-- @waits`, with nothing after it') }),
+      protocol: () =>
+        this.addToNext(place, { protocolTest: read(readProtocolTest, suggestProtocolTest(value)) }),
       expect: () => this.addToNext(place, { expect: read(readExpect, EXPECT_HINT) }),
       compare: () => this.addToNext(place, { compare: read(readCompare, COMPARE_HINT) }),
       batch: () => this.fail(place, '@batch without its text and @end', BATCH_HINT),

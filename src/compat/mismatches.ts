@@ -41,6 +41,15 @@ const STORED = {
     `results are described as ${expected} and come as ${actual}`,
   'late-responses':
     'from here on each answer is that of the statement before: the endpoint answers late',
+  'invalid-message-accepted': ({ variant }) => `the invalid message ${variant} is accepted`,
+  'invalid-message-unanswered': ({ variant }) => `the invalid message ${variant} gets no response`,
+  'invalid-message-breaks-sessions': ({ variant }) =>
+    `the invalid message ${variant} breaks other sessions`,
+  'invalid-message-crashes-server': ({ variant }) =>
+    `the invalid message ${variant} crashes the server`,
+  'close-unconfirmed': ({ variant }) => `CloseComplete is ${variant}`,
+  'wrong-error-severity': ({ variant }) => `the severity of an error is ${variant}`,
+  'backend-key-missing': 'BackendKeyData is missing',
   'outage-exit': 'the server ends under concurrent clients',
   'outage-disconnect': 'the server closes every connection under concurrent clients',
   'outage-freeze': 'the server stops answering anybody under concurrent clients',

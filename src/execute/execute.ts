@@ -30,6 +30,8 @@ export interface Execution extends PostgresEmulation {
   readonly readState: boolean
   /** Opens the sessions one at a time, so that a race between logins cannot change the results. */
   readonly opensInOrder?: boolean
+  /** Set for the subject only, so that a reference server never gets an invalid message. */
+  readonly runsProtocolTests?: boolean
   readonly watch?: ExecutionObserver
   readonly programs?: ClientPrograms
   readonly checks?: readonly Check[]
@@ -205,7 +207,11 @@ async function executeStep(step: Step | undefined, sessions: OpenSessions, execu
     case 'statement': {
       if (step.statement.sql === LIVENESS_CHECK) await pause(LIVENESS_PAUSE_MS)
       const session = sessions.get(step.session)
-      return session ? session.send(applySpelling(step.statement), execution) : CLOSED
+      if (!session) return CLOSED
+      const test = execution.runsProtocolTests && step.statement.protocolTest
+      const protocolTest = test && (await session.session.testProtocol?.(test, execution.limits))
+      const reply = await session.send(applySpelling(step.statement), execution)
+      return protocolTest ? { ...reply, protocolTest } : reply
     }
     default:
       return unreachable(step)

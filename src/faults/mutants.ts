@@ -13,6 +13,7 @@ import type { Fault, ProxyMutant } from './proxy/fault.js'
 import { QUERIES } from './queries.js'
 import { RECOVERY, REPLICATION } from './replication.js'
 import { CHOSEN_ROWS, INTERMITTENT, LARGE_ANSWERS } from './results.js'
+import { ROBUSTNESS } from './robustness.js'
 import { SESSIONS } from './sessions.js'
 import { STORAGE } from './storage.js'
 import { VALUES } from './values.js'
@@ -22,6 +23,7 @@ import { WRITES } from './writes.js'
 const AREAS = {
   values: VALUES,
   wire: { ...MESSAGES, ...PREPARED, ...COPIES, ...LARGE_ANSWERS },
+  robustness: ROBUSTNESS,
   sql: { ...CHOSEN_ROWS, ...QUERIES, ...WRITES },
   transaction: TRANSACTIONS,
   replication: REPLICATION,

@@ -4,6 +4,7 @@ import type { ClientEvent, OwnLoad } from './client.js'
 import type { Reply } from './outcome.js'
 import type { Plan } from './plan.js'
 import type { Prediction } from './prediction.js'
+import type { ProtocolTestResult } from './protocol-test.js'
 import type { ServerReport } from './server-report.js'
 import type { StateReport, StateUnavailable } from './state.js'
 import type { TargetFacts } from './target.js'
@@ -21,6 +22,8 @@ export interface StepRecord extends Reply {
   readonly isReopened?: boolean
   /** Set on the reference only, if the statement has more than one valid result. */
   readonly allowed?: AllowedRows
+  /** The result of the statement's protocol test. Only for a subject that speaks the protocol. */
+  readonly protocolTest?: ProtocolTestResult
   /** The problems that the server logged during this step. Undefined if its log is not monitored. */
   readonly reports?: readonly ServerReport[]
 }

@@ -1,3 +1,5 @@
+import { PROTOCOL_TEST_CODES } from './protocol-test.js'
+
 /**
  * The anomalies that the built-in oracles report. Event logs and expectations store these codes, so a code is never renamed or
  * reused. Program logic reads a mismatch's code and facts; its summary is only for people.
@@ -36,6 +38,7 @@ export const MISMATCH_CODES = [
   'unrequested-binary',
   'misdescribed-format',
   'late-responses',
+  ...PROTOCOL_TEST_CODES,
   // Crashes and hangs.
   'no-response',
   'endless-response',

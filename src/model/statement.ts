@@ -1,4 +1,5 @@
 import type { ErrorClass } from './error-class.js'
+import type { ProtocolTest } from './protocol-test.js'
 
 /**
  * The protocol modes in which a statement can be sent. In process, all but `pipeline` behave
@@ -137,6 +138,8 @@ export interface Statement {
   readonly same?: string
   /** Only for `COPY ... FROM STDIN`. If absent, no data is sent and no rows are copied. */
   readonly copyData?: CopyData
+  /** Runs on the subject before the statement, on a separate connection. */
+  readonly protocolTest?: ProtocolTest
   /** The expected error class, or `ok`. Undefined if the workload does not know. */
   readonly expect?: ErrorClass | 'ok'
   readonly compare?: Comparison

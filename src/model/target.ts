@@ -2,6 +2,7 @@ import type { NodeControl } from './node-control.js'
 import type { Outcome, Reply } from './outcome.js'
 import type { Driver, NodeChoice } from './plan.js'
 import type { Profile } from './profile.js'
+import type { ProtocolTest, ProtocolTestResult } from './protocol-test.js'
 import type { ServerLog } from './server-report.js'
 import type { StateReport, StateUnavailable } from './state.js'
 import type { Statement } from './statement.js'
@@ -128,6 +129,8 @@ export interface Session {
   readonly node?: string
   /** Endpoint errors and lost connections are returned as outcomes, not thrown. */
   send(statement: Statement, limits: Limits): Promise<Reply>
+  /** Runs a protocol test on this session's server. Only for the PostgreSQL protocol. */
+  testProtocol?(test: ProtocolTest, limits: Limits): Promise<ProtocolTestResult>
   /** Sends a cancel request. Does nothing in process, because no statement is running. */
   cancel(): Promise<void>
   /**

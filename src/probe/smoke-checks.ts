@@ -1,5 +1,6 @@
 import { type Plan, planOfSessions, planOfStatements } from '../model/plan.js'
 import type { Capability } from '../model/profile.js'
+import { VALID_TESTS } from '../model/protocol-test.js'
 import { type Statement, statement } from '../model/statement.js'
 import { CHANGES } from './contract/changes.js'
 import { CLAUSES } from './contract/clauses.js'
@@ -36,6 +37,9 @@ export function buildSmokeChecks(
     ...PREPARATIONS.map(planReuse),
     planOfStatements(COMMENTS),
     ...batchIntoPlans(FUNCTION_CALLS.map((call) => statement(`SELECT ${call} AS v`))),
+    planOfStatements(
+      VALID_TESTS.map((name) => statement('SELECT 1', { protocolTest: { kind: 'valid', name } })),
+    ),
   ]
   if (!has('schemas') || !hasReference)
     return [planOfStatements(PROTOCOL_CHECKS), ...reads, ...last]

@@ -61,6 +61,7 @@ type Change = (statement: Statement, session?: SessionSpec) => Statement
 const SIMPLIFICATIONS: readonly { readonly what: string; readonly change: Change }[] = [
   { what: 'without its PostgreSQL variant', change: dropPostgresVariant },
   { what: 'without @waits', change: dropWaits },
+  { what: 'without @protocol', change: ({ protocolTest, ...statement }) => statement },
   { what: 'as a simple query with literals', change: toSimpleWithLiterals },
   { what: 'without parameters', change: inlineParameters },
   { what: 'as a simple query', change: trySimpleProtocol },

@@ -2,6 +2,7 @@ import { isSmokeCheck } from './case-tables.js'
 import { mergeClaims } from './claims.js'
 import { type Claim, type EventOf, stripEventEnvelope } from './events.js'
 import type { CaseFaults } from './faults.js'
+import { buildRobustnessClaims } from './robustness-claim.js'
 
 interface RunEvidence {
   readonly stated: readonly EventOf<'claim'>[]
@@ -16,6 +17,7 @@ export function listClaims(evidence: RunEvidence): readonly Claim[] {
   const main = stated.length > 0 ? stated : buildCaseClaims(evidence)
   return mergeClaims([
     ...main,
+    ...buildRobustnessClaims(evidence.finished),
     ...evidence.faults.flatMap((one) => buildFaultClaims(one, evidence)),
   ])
 }

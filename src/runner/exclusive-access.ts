@@ -17,7 +17,8 @@ export function findExclusiveAccessReason({ steps }: Plan): string | undefined {
 function findExclusiveReasonInStep(step: Step): string | undefined {
   if (step.kind === 'cancel') return 'it cancels'
   if (step.kind !== 'statement') return undefined
-  const { sql, wire } = step.statement
+  const { sql, wire, protocolTest } = step.statement
+  if (protocolTest?.kind === 'invalid') return 'it sends an invalid message'
   if (wire?.cancelAfterMs !== undefined) return 'it cancels'
   const named = findPlaceholders(sql).find(({ kind }) => kind === 'db' || kind === 'dir')
   if (named) return 'it attaches databases'

@@ -16,6 +16,7 @@ import { noOutage } from '../../oracles/no-outage/no-outage.js'
 import { noStall } from '../../oracles/no-stall/no-stall.js'
 import { partitioning } from '../../oracles/partitioning/partitioning.js'
 import { reopening } from '../../oracles/reopening/reopening.js'
+import { robustness } from '../../oracles/robustness/robustness.js'
 import { serverLog } from '../../oracles/server-log/server-log.js'
 import { sessionIsolation } from '../../oracles/session-isolation/session-isolation.js'
 import { settings } from '../../oracles/settings/settings.js'
@@ -32,6 +33,7 @@ import { ducklakeWriters } from '../../workloads/ducklake-writers/ducklake-write
 import { failover } from '../../workloads/failover/failover.js'
 import { largeResults } from '../../workloads/large-results/large-results.js'
 import { largeWrites } from '../../workloads/large-writes/large-writes.js'
+import { protocolRobustness } from '../../workloads/protocol-robustness/protocol-robustness.js'
 import { protocolStates } from '../../workloads/protocol-states/protocol-states.js'
 import { queries } from '../../workloads/queries/queries.js'
 import { rareStatements } from '../../workloads/rare-statements/rare-statements.js'
@@ -68,10 +70,13 @@ export const WORKLOADS: readonly Workload[] = [
   largeWrites,
   attachStormConcurrent,
 ]
+/** These may crash a server, so they are in no default list and run only if the user names them. */
+export const OPT_IN_WORKLOADS: readonly Workload[] = [protocolRobustness]
 /** A finding is attributed to the first oracle that detects it, so more specific oracles come first. */
 export const ORACLES: readonly Oracle[] = [
   serverLog,
   noOutage,
+  robustness,
   commitOrder,
   commitProtocol,
   acknowledgedWrites,
@@ -101,6 +106,17 @@ export const PROGRAMS: ClientPrograms = collectClientPrograms(WORKLOADS)
 /** The built-in workloads plus those in the user's config file. Throws UsageError on a duplicate name. */
 export function listAllWorkloads(): readonly Workload[] {
   return concatUniqueNames(WORKLOADS, getCustomWorkloadsAndOracles().workloads, 'workload')
+}
+
+/** Every workload that the user can name, including the opt-in ones. */
+export function listNameableWorkloads(): readonly Workload[] {
+  return concatUniqueNames(listAllWorkloads(), OPT_IN_WORKLOADS, 'workload')
+}
+
+/** The named workloads, or all but the opt-in ones if `names` is empty. Throws UsageError for an unknown name. */
+export function selectWorkloads(names: readonly string[]): readonly Workload[] {
+  if (names.length === 0) return listAllWorkloads()
+  return selectByName(listNameableWorkloads(), names, 'workload')
 }
 
 export function listAllOracles(): readonly Oracle[] {

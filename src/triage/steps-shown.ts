@@ -1,4 +1,5 @@
 import { printParams } from '../cases/directives.js'
+import { printProtocolTest } from '../cases/protocol-test-line.js'
 import { printDelivery } from '../cases/wire-form.js'
 import { describeOutcome } from '../judge/describe.js'
 import type { Evidence, StepRecord } from '../model/history.js'
@@ -36,8 +37,9 @@ function describeSending(sent: Statement, isOverWire: boolean) {
 /** Formats a step for a report. A PostgreSQL variant of the statement is shown after the main text. */
 export function formatStepText(step: Step): string {
   if (step.kind !== 'statement') return `-- ${step.kind} session ${step.session}`
-  const { sql, postgres } = applySpelling(step.statement)
-  return postgres === undefined ? sql : `${sql}\n-- in PostgreSQL's words:\n${postgres}`
+  const { sql, postgres, protocolTest } = applySpelling(step.statement)
+  const text = protocolTest ? `${sql}\n-- after @protocol ${printProtocolTest(protocolTest)}` : sql
+  return postgres === undefined ? text : `${text}\n-- in PostgreSQL's words:\n${postgres}`
 }
 
 function extractSingleOid(record: StepRecord | undefined) {

@@ -387,6 +387,7 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
       profile && isRepeatable(plan) ? createAllowedRowsFinder(profile.unstable) : undefined,
     // Without a profile, the target is the subject.
     ...(profile === undefined && {
+      runsProtocolTests: true,
       onLost: settings.onLost,
       onStep: settings.onStep,
       onCut: settings.onCut,

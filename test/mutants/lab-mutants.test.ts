@@ -20,6 +20,7 @@ const OWN_TESTS: ReadonlySet<string> = new Set([
   'endpoint',
   'intermittent',
   'recovery',
+  'robustness',
 ])
 const OTHERS = MUTANTS.filter(({ area }) => !OWN_TESTS.has(area))
 

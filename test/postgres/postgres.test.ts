@@ -8,6 +8,7 @@ import { ducklakeFitness } from './ducklake-fitness.js'
 import { leftInLog } from './left-in-log.js'
 import { parameters } from './parameters.js'
 import { postgresWords } from './postgres-words.js'
+import { protocolRobustness } from './protocol-robustness.js'
 import { protocolStates } from './protocol-states.js'
 import { secureConnections } from './secure-connections.js'
 import { startPostgres } from './server.js'
@@ -29,6 +30,7 @@ if ('reason' in postgres) {
   afterAll(() => postgres.stop())
   describe(`PostgreSQL ${postgres.major}`, () => {
     describe('protocol states', () => protocolStates(postgres))
+    describe('protocol robustness', () => protocolRobustness(postgres))
     describe('protocol modes', () => deliveries(postgres))
     describe('COPY FROM STDIN', () => copyIn(postgres))
     describe('types', () => types(postgres))

@@ -4,6 +4,7 @@ import type { Delivery, Statement } from '../../model/statement.js'
 import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
 import { getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
+import { explainOmittedTest } from '../protocol-test-line.js'
 import { printDelivery } from '../wire-form.js'
 import { SCRIPT_COMPARISON } from './script-comparison.js'
 import { SCRIPT_RUNTIME } from './script-runtime.js'
@@ -120,6 +121,7 @@ function explainPgLimitations(statement: Statement): {
   if (wire.describeOnly) return { skip: 'it is only described, not executed' }
   if (statement.copyData) return { skip: 'pg cannot send the data of COPY FROM STDIN' }
   if (wire.cancelAfterMs !== undefined) return { skip: 'it is canceled while it runs' }
+  if (statement.protocolTest) return { note: explainOmittedTest(statement).join() }
   const isAsInCase = statement.wire === undefined && delivery !== 'pipeline' && delivery !== 'copy'
   return isAsInCase ? {} : { note: `the case sends it as ${printDelivery(statement)}` }
 }

@@ -7,6 +7,7 @@ import { isSignificant, tokenize } from '../../sql/lexer.js'
 import { inlineParametersAsLiterals } from '../../sql/parameters.js'
 import { formatPlaceholder, type Placeholder } from '../../sql/placeholders.js'
 import { applySpellings } from '../../sql/spelling.js'
+import { explainOmittedTest } from '../protocol-test-line.js'
 import { printDelivery } from '../wire-form.js'
 import {
   describeSessionNodes,
@@ -99,6 +100,7 @@ function printStatementLines(statement: Statement): readonly string[] {
   const delivery = printDelivery(statement)
   const { expect, postgres } = statement
   return [
+    ...explainOmittedTest(statement, '-- '),
     ...(delivery === undefined ? [] : [`-- sent as: ${delivery}`]),
     ...(expect === undefined || expect === 'ok' ? [] : [`-- this fails: ${expect} error`]),
     ...(postgres === undefined

@@ -10,6 +10,7 @@ import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { getSecretVariableName } from '../file-secrets.js'
+import { explainOmittedTest } from '../protocol-test-line.js'
 import { printDelivery } from '../wire-form.js'
 import {
   describeSessionNodes,
@@ -235,7 +236,8 @@ function extractExceptionType({ message }: Failure): string {
 
 function printProtocolComment(statement: Statement): string {
   const delivery = printDelivery(statement)
-  return delivery === undefined ? '' : `# sent as: ${delivery}`
+  const sentAs = delivery === undefined ? [] : [`# sent as: ${delivery}`]
+  return [...explainOmittedTest(statement, '# '), ...sentAs].join('\n')
 }
 
 function commentOutWithReason(why: string, sql: string): Record {

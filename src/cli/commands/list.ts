@@ -43,7 +43,7 @@ export async function runListCommand(
 }
 
 async function loadListEntries(what: string): Promise<readonly Entry[]> {
-  const { listAllOracles: allOracles, listAllWorkloads: allWorkloads } = await import(
+  const { listAllOracles: allOracles, listNameableWorkloads: allWorkloads } = await import(
     '../../runner/registry.js'
   )
   const described = (all: readonly Entry[]) => all.map(({ name, summary }) => ({ name, summary }))
@@ -97,6 +97,7 @@ const TRIGGER_HINTS: Readonly<Record<string, string>> = {
   writes: 'shown by write-bursts --sessions 20',
   recovery: 'shown by failover',
   isolation: 'shown by transactions',
+  robustness: 'shown by protocol-robustness or protocol-states',
 }
 
 async function listMutantEntries(): Promise<readonly Entry[]> {

@@ -11,6 +11,7 @@ import { type AnyMismatch, decodeMismatch } from '../../compat/mismatches.js'
 import { hasError, parseError } from '../../compat/outcomes.js'
 import { parseInjectedFaults, parseReplacement } from '../../compat/symptoms.js'
 import { clip, excerptFirstDifference } from '../../model/clip.js'
+import { isProtocolTestCode } from '../../model/protocol-test.js'
 import { OUTAGE_ORACLE } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -79,6 +80,7 @@ export function buildHeadline(finding: HeadlineInput): string {
 
 function buildSentence(asLogged: HeadlineInput): string {
   if (asLogged.headline !== undefined) return escapeInvisible(asLogged.headline)
+  if (isProtocolTestCode(asLogged.mismatch.code)) return escapeInvisible(asLogged.mismatch.summary)
   // The summary of `commit-order` names the commit first, which would leave no room for what is wrong.
   const { snapshot, summary = asLogged.mismatch.summary } =
     decodeMismatch(asLogged.mismatch).facts.divergence ?? {}

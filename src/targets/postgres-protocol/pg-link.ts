@@ -1,5 +1,7 @@
 import { lateAnswer, type Outcome, type Unknown } from '../../model/outcome.js'
+import type { ProtocolTest, ProtocolTestResult } from '../../model/protocol-test.js'
 import { maskEchoedSecret } from '../../model/secret.js'
+import type { Limits } from '../../model/target.js'
 import { splitStatements } from '../../sql/split.js'
 import { requestCancel } from './connection/cancel.js'
 import {
@@ -8,6 +10,7 @@ import {
   type WireReply,
   type WireStatement,
 } from './connection/message-batch.js'
+import { runProtocolTest } from './connection/protocol-tests/run-test.js'
 import { redactPassword } from './connection/redact-password.js'
 import { openMatchingHost } from './connection/session-attributes.js'
 import { type StartedConnection, startUp } from './connection/start-up.js'
@@ -182,6 +185,12 @@ export class PgLink {
   async query(text: string, limits: RunLimits): Promise<Outcome> {
     const reply = await this.run({ text, delivery: 'simple', parameters: [] }, limits)
     return reply.outcomes.at(-1) ?? { kind: 'done', affected: undefined }
+  }
+
+  /** Runs a protocol test on other connections to the same server. This connection must survive it. */
+  testProtocol(test: ProtocolTest, limits: Limits & RunLimits): Promise<ProtocolTestResult> {
+    const query = (sql: string) => this.query(sql, limits)
+    return runProtocolTest(test, { settings: this.settings, query }, limits)
   }
 
   cut(): void {

@@ -1,4 +1,5 @@
 import { isDiskFull, isSuccess, type Outcome, type Reply } from '../../model/outcome.js'
+import type { ProtocolTest, ProtocolTestResult } from '../../model/protocol-test.js'
 import { type Statement, statement } from '../../model/statement.js'
 import type { Limits, Session, Shell } from '../../model/target.js'
 import { copyBytes } from '../../sql/copy-data.js'
@@ -163,6 +164,12 @@ export class PgSession implements Session {
       await link.query(text, within)
     }
     return reply
+  }
+
+  async testProtocol(test: ProtocolTest, limits: Limits): Promise<ProtocolTestResult> {
+    const { link, cancelGraceMs } = this.host
+    if (typeof link === 'string') return { kind: 'skipped', because: link }
+    return link.testProtocol(test, { ...limits, cancelGraceMs })
   }
 
   async cancel(): Promise<void> {

@@ -19,6 +19,7 @@ import { isAboutSqlstate } from '../../model/mismatch-code.js'
 import type { Cell, Outcome, Violation } from '../../model/outcome.js'
 import { statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
+import { isProtocolTestCode } from '../../model/protocol-test.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { isTextual } from '../../types/opaque-types.js'
@@ -63,6 +64,7 @@ export function buildDifferencePattern(
   mismatch: Mismatch,
   types: Profile['types'] = new Map(),
 ): DifferencePattern {
+  if (isProtocolTestCode(mismatch.code)) return buildUntypedPattern(formatStoredSummary(mismatch))
   const evidence = getMaskedEvidence(mismatch, rawEvidence)
   switch (mismatch.mismatch) {
     case 'value': {

@@ -8,6 +8,7 @@ import type { Evidence } from '../../model/history.js'
 import { isLivenessCheck } from '../../model/liveness-check.js'
 import { aloneIn, mapStatements, type Plan } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
+import { isProtocolTestCode } from '../../model/protocol-test.js'
 import type { Statement } from '../../model/statement.js'
 import { type Mismatch, mismatchesIn } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -200,6 +201,9 @@ function buildTrivialPlans(
   const step = plan.steps[stepIndex]
   if (step?.kind !== 'statement' || isLivenessCheck(plan, stepIndex)) return []
   const alone = (statement: Statement) => aloneIn(plan, step.session, statement)
+  const { protocolTest } = step.statement
+  if (isProtocolTestCode(mismatch.code))
+    return [[alone({ ...SIMPLE_MODE, sql: 'SELECT 1', protocolTest })]]
   const sent = copyProtocolMode(step.statement)
   const queries = buildLiteralQueries(trial.evidence, mismatch, types)
   const ways = sent.delivery === 'simple' ? [sent] : [SIMPLE_MODE, sent]

@@ -6,6 +6,7 @@ import type { KnownMatch } from '../../model/known.js'
 import { type Column, isSuccess, type Outcome, type Rows } from '../../model/outcome.js'
 import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
+import { isProtocolTestCode } from '../../model/protocol-test.js'
 import { isDataMismatch } from '../../model/severity.js'
 import { type Mismatch, mismatchesIn, type Oracle, type Verdict } from '../../model/verdict.js'
 import { isRead } from '../../sql/statement-kind.js'
@@ -176,9 +177,13 @@ function replaceStepRecords(
 function excludeStepFromComparison(
   evidence: Evidence,
   record: StepRecord,
-  { mismatch }: Mismatch,
+  { mismatch, code }: Mismatch,
 ): Evidence {
   const { stepIndex, outcomes } = record
+  if (isProtocolTestCode(code)) {
+    const records = evidence.subject.records.with(stepIndex, { ...record, protocolTest: undefined })
+    return { ...evidence, subject: { ...evidence.subject, records } }
+  }
   const kept = outcomes.map((outcome): Outcome => {
     if (outcome.kind === 'violation') return { kind: 'done', affected: undefined }
     if (outcome.kind === 'done' && mismatch === 'tag') return { ...outcome, tag: undefined }
@@ -335,6 +340,8 @@ export function hasConsequences(
 ): boolean {
   const { mismatch, stepIndex } = found
   if (stepIndex === undefined || RESPONSE_ONLY_KINDS.includes(mismatch)) return false
+  // A protocol test has its own connection.
+  if (isProtocolTestCode(found.code)) return mismatch === 'crash'
   if (reportsIdleInTransaction(found, evidence)) return false
   const isDone = haveBothSucceeded(evidence, stepIndex) && !hasMissingResults(evidence, stepIndex)
   if (mismatch === 'outcome' && isDone) return false

@@ -140,6 +140,13 @@ test('the stored strings do not change', () => {
     unrequested-binary: results come in binary where the client has asked for text
     misdescribed-format: results are described as EXPECTED and come as ACTUAL
     late-responses: from here on each answer is that of the statement before: the endpoint answers late
+    invalid-message-accepted: the invalid message VARIANT is accepted
+    invalid-message-unanswered: the invalid message VARIANT gets no response
+    invalid-message-breaks-sessions: the invalid message VARIANT breaks other sessions
+    invalid-message-crashes-server: the invalid message VARIANT crashes the server
+    close-unconfirmed: CloseComplete is VARIANT
+    wrong-error-severity: the severity of an error is VARIANT
+    backend-key-missing: BackendKeyData is missing
     outage-exit: the server ends under concurrent clients
     outage-disconnect: the server closes every connection under concurrent clients
     outage-freeze: the server stops answering anybody under concurrent clients

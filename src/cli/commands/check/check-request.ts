@@ -14,7 +14,12 @@ import {
   PROFILE_COPY,
 } from '../../../expectations/suite/suite-folder.js'
 import { UsageError } from '../../../model/errors.js'
-import { listAllOracles, listAllWorkloads, selectByName } from '../../../runner/registry.js'
+import {
+  listAllOracles,
+  listNameableWorkloads,
+  selectByName,
+  selectWorkloads,
+} from '../../../runner/registry.js'
 import { addLakeClients, allNeedLakeClient } from '../../../sides/lake-run.js'
 import { getBundledDuckDBVersion } from '../../../sides/own-version.js'
 import { resolveReporters } from '../../output/record.js'
@@ -38,8 +43,8 @@ export function resolveCheckRequest(given: CheckFlags) {
   const kept = given.regenerate ? undefined : manifest
   rejectUnusedFlags(given, kept !== undefined)
   const workloads = kept
-    ? listAllWorkloads().filter(({ name }) => kept.workloads.includes(name))
-    : selectByName(listAllWorkloads(), given.workload ?? [], 'workload')
+    ? listNameableWorkloads().filter(({ name }) => kept.workloads.includes(name))
+    : selectWorkloads(given.workload ?? [])
   const needsClient = workloads.length > 0 && allNeedLakeClient(workloads)
   const flags = applyRecordedTargets(needsClient ? addLakeClients(given) : given, kept)
   const { config, baseline: _, ...specs } = resolveSides(flags)

@@ -15,7 +15,13 @@ import {
   readGuidance,
 } from '../../../runner/guidance/guidance-file.js'
 import type { Learned } from '../../../runner/guidance/learned.js'
-import { listAllOracles, listAllWorkloads, selectByName } from '../../../runner/registry.js'
+import {
+  listAllOracles,
+  listAllWorkloads,
+  OPT_IN_WORKLOADS,
+  selectByName,
+  selectWorkloads,
+} from '../../../runner/registry.js'
 import { createCapabilityChecker } from '../../../runner/requirements.js'
 import { addLakeClientsForRun, allNeedLakeClient } from '../../../sides/lake-run.js'
 import type { RunRecord } from '../../output/record.js'
@@ -26,7 +32,7 @@ export type RunRequest = ReturnType<typeof runRequest>
 export function runRequest(asked: GivenFlags) {
   const { workloads: configured = [] } = loadConfig(asked.config ?? getConfigPathFromEnv())
   const names = asked.workload?.length ? asked.workload : configured
-  const named = selectByName(listAllWorkloads(), names, 'workload')
+  const named = selectWorkloads(names)
   const flags = allNeedLakeClient(named) ? addLakeClientsForRun(asked) : asked
   const { config, ...specs } = resolveSides(flags)
   const search = resolveSearch(flags, config)
@@ -87,7 +93,8 @@ export function listSmokeChecks(
   profile: Profile,
 ): readonly Plan[] {
   // A run resumed from an older version lists every workload except FIXED_STORM, so do not count that one.
-  const count = (all: readonly Workload[]) => all.filter(({ name }) => name !== FIXED_STORM).length
+  const count = (all: readonly Workload[]) =>
+    all.filter((one) => one.name !== FIXED_STORM && !OPT_IN_WORKLOADS.includes(one)).length
   if (count(workloads) < count(listAllWorkloads())) return []
   return buildSmokeChecks(createCapabilityChecker(profile).has, specs.reference.kind !== 'none')
 }
