@@ -64,6 +64,7 @@ export const DIRECTIVES = [
   'postgres',
   'data',
   'waits',
+  'protocol',
   'expect',
   'compare',
   'batch',

@@ -1,3 +1,4 @@
+import { buildRobustnessClaims } from './robustness-claim.js'
 import { isSmokeCheck } from './case-tables.js'
 import { mergeClaims } from './claims.js'
 import { type Claim, type EventOf, stripEventEnvelope } from './events.js'
@@ -18,6 +19,7 @@ export function listClaims(evidence: RunEvidence): readonly Claim[] {
   return mergeClaims([
     ...buildTenantClaims(evidence.finished),
     ...main,
+    ...buildRobustnessClaims(evidence.finished),
     ...evidence.faults.flatMap((one) => buildFaultClaims(one, evidence)),
   ])
 }

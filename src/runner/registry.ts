@@ -1,3 +1,4 @@
+import { protocolRobustness } from '../../workloads/protocol-robustness/protocol-robustness.js'
 import { acknowledgedWrites } from '../../oracles/acknowledged-writes/acknowledged-writes.js'
 import { catalogConvergence } from '../../oracles/catalog-convergence/catalog-convergence.js'
 import { catalogInvariants } from '../../oracles/catalog-invariants/catalog-invariants.js'
@@ -17,6 +18,7 @@ import { noOutage } from '../../oracles/no-outage/no-outage.js'
 import { noStall } from '../../oracles/no-stall/no-stall.js'
 import { partitioning } from '../../oracles/partitioning/partitioning.js'
 import { reopening } from '../../oracles/reopening/reopening.js'
+import { robustness } from '../../oracles/robustness/robustness.js'
 import { serverLog } from '../../oracles/server-log/server-log.js'
 import { sessionIsolation } from '../../oracles/session-isolation/session-isolation.js'
 import { settings } from '../../oracles/settings/settings.js'
@@ -76,10 +78,13 @@ export const WORKLOADS: readonly Workload[] = [
   tenants,
   introspection,
 ]
+/** These may crash a server, so they are in no default list and run only if the user names them. */
+export const OPT_IN_WORKLOADS: readonly Workload[] = [protocolRobustness]
 /** A finding is attributed to the first oracle that detects it, so more specific oracles come first. */
 export const ORACLES: readonly Oracle[] = [
   serverLog,
   noOutage,
+  robustness,
   commitOrder,
   commitProtocol,
   acknowledgedWrites,
@@ -111,6 +116,17 @@ export const PROGRAMS: ClientPrograms = collectClientPrograms(WORKLOADS)
 /** The built-in workloads plus those in the user's config file. Throws UsageError on a duplicate name. */
 export function listAllWorkloads(): readonly Workload[] {
   return concatUniqueNames(WORKLOADS, getCustomWorkloadsAndOracles().workloads, 'workload')
+}
+
+/** Every workload that the user can name, including the opt-in ones. */
+export function listNameableWorkloads(): readonly Workload[] {
+  return concatUniqueNames(listAllWorkloads(), OPT_IN_WORKLOADS, 'workload')
+}
+
+/** The named workloads, or all but the opt-in ones if `names` is empty. Throws UsageError for an unknown name. */
+export function selectWorkloads(names: readonly string[]): readonly Workload[] {
+  if (names.length === 0) return listAllWorkloads()
+  return selectByName(listNameableWorkloads(), names, 'workload')
 }
 
 export function listAllOracles(): readonly Oracle[] {

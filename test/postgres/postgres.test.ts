@@ -10,6 +10,7 @@ import { leftInLog } from './left-in-log.js'
 import { realNodePostgres } from './node-postgres.js'
 import { parameters } from './parameters.js'
 import { postgresWords } from './postgres-words.js'
+import { protocolRobustness } from './protocol-robustness.js'
 import { protocolStates } from './protocol-states.js'
 import { secureConnections } from './secure-connections.js'
 import { startPostgres } from './server.js'
@@ -31,6 +32,7 @@ if ('reason' in postgres) {
   afterAll(() => postgres.stop())
   describe(`PostgreSQL ${postgres.major}`, () => {
     describe('protocol states', () => protocolStates(postgres))
+    describe('protocol robustness', () => protocolRobustness(postgres))
     describe('protocol modes', () => deliveries(postgres))
     describe('COPY FROM STDIN', () => copyIn(postgres))
     describe('types', () => types(postgres))

@@ -1,3 +1,5 @@
+import { listNameableWorkloads } from '../../runner/registry.js'
+import { selectWorkloads } from '../../runner/registry.js'
 import { join } from 'node:path'
 import { parseCount } from '../../config/duration.js'
 import { requireSecondLogin } from '../../config/second-login.js'
@@ -41,8 +43,8 @@ export function resolveCheckRequest(given: CheckFlags) {
   const kept = given.regenerate ? undefined : manifest
   rejectUnusedFlags(given, kept !== undefined)
   const workloads = kept
-    ? listAllWorkloads().filter(({ name }) => kept.workloads.includes(name))
-    : selectByName(listAllWorkloads(), given.workload ?? [], 'workload')
+    ? listNameableWorkloads().filter(({ name }) => kept.workloads.includes(name))
+    : selectWorkloads(given.workload ?? [])
   const needsClient = workloads.length > 0 && allNeedLakeClient(workloads)
   const flags = applyRecordedTargets(needsClient ? addLakeClients(given) : given, kept)
   const { config, baseline: _, ...specs } = resolveSides(flags)

@@ -1,3 +1,5 @@
+import { OPT_IN_WORKLOADS } from '../../runner/registry.js'
+import { selectWorkloads } from '../../runner/registry.js'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadConfig } from '../../config/config.js'
@@ -28,7 +30,7 @@ export type RunRequest = ReturnType<typeof runRequest>
 export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
   const { workloads: configured = [] } = loadConfig(asked.config ?? getConfigPathFromEnv())
   const names = asked.workload?.length ? asked.workload : configured
-  const named = selectByName(listAllWorkloads(), names, 'workload')
+  const named = selectWorkloads(names)
   const flags = allNeedLakeClient(named) ? addLakeClientsForRun(asked) : asked
   const { config, ...specs } = resolveSides(flags)
   const search = resolveSearch(flags, config, flags.numbers)
@@ -94,14 +96,16 @@ function rejectIneffectiveFlags(search: SearchSettings, workloads: readonly Work
 /** The file to pass to --guidance in the next run. */
 const LEARNED_GUIDANCE = 'guidance.json'
 
+/** A default run that an older version started lists every workload except these, and may be resumed. */
+const NEWER_WORKLOADS: readonly string[] = [FIXED_STORM, 'node-postgres', 'tenants', 'introspection']
+
 /** The smoke checks of the run. There are none if the user has chosen workloads. */
 export function listSmokeChecks(
   { workloads, specs }: RunRequest,
   profile: Profile,
 ): readonly Plan[] {
-  // A run resumed from an older version lists every workload except these two, so do not count them.
   const count = (all: readonly Workload[]) =>
-    all.filter(({ name }) => name !== FIXED_STORM && name !== 'tenants').length
+    all.filter((one) => !NEWER_WORKLOADS.includes(one.name) && !OPT_IN_WORKLOADS.includes(one)).length
   if (count(workloads) < count(listAllWorkloads())) return []
   return buildSmokeChecks(createCapabilityChecker(profile).has, specs.reference.kind !== 'none')
 }
