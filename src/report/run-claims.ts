@@ -1,8 +1,8 @@
-import { buildRobustnessClaims } from './robustness-claim.js'
 import { isSmokeCheck } from './case-tables.js'
 import { mergeClaims } from './claims.js'
 import { type Claim, type EventOf, stripEventEnvelope } from './events.js'
 import type { CaseFaults } from './faults.js'
+import { buildRobustnessClaims } from './robustness-claim.js'
 import { buildTenantClaims } from './tenants.js'
 
 interface RunEvidence {

@@ -1,5 +1,3 @@
-import { listNameableWorkloads } from '../../runner/registry.js'
-import { selectWorkloads } from '../../runner/registry.js'
 import { join } from 'node:path'
 import { parseCount } from '../../config/duration.js'
 import { requireSecondLogin } from '../../config/second-login.js'
@@ -17,7 +15,13 @@ import {
   PROFILE_COPY,
 } from '../../expectations/suite/suite-folder.js'
 import { UsageError } from '../../model/errors.js'
-import { listAllOracles, listAllWorkloads, selectByName } from '../../runner/registry.js'
+import {
+  listAllOracles,
+  listAllWorkloads,
+  listNameableWorkloads,
+  selectByName,
+  selectWorkloads,
+} from '../../runner/registry.js'
 import { addLakeClients, allNeedLakeClient } from '../../sides/lake-run.js'
 import { getBundledDuckDBVersion } from '../../sides/own-version.js'
 import type { SearchOptions } from '../options.js'

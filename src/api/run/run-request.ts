@@ -1,5 +1,3 @@
-import { OPT_IN_WORKLOADS } from '../../runner/registry.js'
-import { selectWorkloads } from '../../runner/registry.js'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadConfig } from '../../config/config.js'
@@ -19,7 +17,13 @@ import {
 } from '../../runner/guidance/guidance-file.js'
 import type { Learned } from '../../runner/guidance/learned.js'
 import type { RunRecord } from '../../runner/lifecycle/run-record.js'
-import { listAllOracles, listAllWorkloads, selectByName } from '../../runner/registry.js'
+import {
+  listAllOracles,
+  listAllWorkloads,
+  OPT_IN_WORKLOADS,
+  selectByName,
+  selectWorkloads,
+} from '../../runner/registry.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { addLakeClientsForRun, allNeedLakeClient } from '../../sides/lake-run.js'
 import type { SearchOptions } from '../options.js'
@@ -97,7 +101,12 @@ function rejectIneffectiveFlags(search: SearchSettings, workloads: readonly Work
 const LEARNED_GUIDANCE = 'guidance.json'
 
 /** A default run that an older version started lists every workload except these, and may be resumed. */
-const NEWER_WORKLOADS: readonly string[] = [FIXED_STORM, 'node-postgres', 'tenants', 'introspection']
+const NEWER_WORKLOADS: readonly string[] = [
+  FIXED_STORM,
+  'node-postgres',
+  'tenants',
+  'introspection',
+]
 
 /** The smoke checks of the run. There are none if the user has chosen workloads. */
 export function listSmokeChecks(
@@ -105,7 +114,8 @@ export function listSmokeChecks(
   profile: Profile,
 ): readonly Plan[] {
   const count = (all: readonly Workload[]) =>
-    all.filter((one) => !NEWER_WORKLOADS.includes(one.name) && !OPT_IN_WORKLOADS.includes(one)).length
+    all.filter((one) => !NEWER_WORKLOADS.includes(one.name) && !OPT_IN_WORKLOADS.includes(one))
+      .length
   if (count(workloads) < count(listAllWorkloads())) return []
   return buildSmokeChecks(createCapabilityChecker(profile).has, specs.reference.kind !== 'none')
 }
