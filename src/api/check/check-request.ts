@@ -17,7 +17,6 @@ import {
 import { UsageError } from '../../model/errors.js'
 import {
   listAllOracles,
-  listAllWorkloads,
   listNameableWorkloads,
   selectByName,
   selectWorkloads,
