@@ -1,5 +1,8 @@
-/** Which node is faulty: one follower, any leader after the first, or each node that was paused or down. */
-export type FaultyNode = 'follower' | 'next-leader' | 'returned'
+/**
+ * Which node is faulty: one follower, any leader after the first, each node that was paused or down,
+ * or each node with a newer version than another one.
+ */
+export type FaultyNode = 'follower' | 'next-leader' | 'returned' | 'upgraded'
 
 /** How many times affected log entries are applied: skipped or duplicated. */
 interface WrongTimes {
@@ -32,6 +35,18 @@ export type ClusterFault =
    * writes are repeated.
    */
   | { readonly kind: 'ends'; readonly writes: 'lost' | 'repeated' }
+  /** After the leader fails, writes are rejected for this long. */
+  | { readonly kind: 'elects-slowly'; readonly ms: number }
+  /** Writes are accepted although most nodes are down. */
+  | { readonly kind: 'ignores-quorum' }
+  /** An isolated node executes its clients' writes alone, and discards them when it reconnects. */
+  | { readonly kind: 'writes-alone' }
+  /** A starting node uses its stored log without validating it. */
+  | { readonly kind: 'trusts-storage' }
+  /** Every node reports that it is ready, whatever its state. */
+  | { readonly kind: 'always-ready' }
+  /** The last `last` matching log entries are missing from a backup. */
+  | (WrongTimes & { readonly kind: 'backs-up'; readonly statements: RegExp; readonly last: number })
 
 export interface ClusterMutant {
   readonly summary: string

@@ -70,4 +70,33 @@ export const RECOVERY = {
     'a node that was paused or down skips some writes of the other nodes',
     { kind: 'executes', node: 'returned', statements: CHANGES_ROWS, every: 5, times: 0 },
   ),
+  'slow-election': defineClusterMutant(
+    'after the leader fails, writes are rejected for 40 seconds',
+    {
+      kind: 'elects-slowly',
+      ms: 40_000,
+    },
+  ),
+  'minority-acknowledges': defineClusterMutant(
+    'a node acknowledges writes although most nodes are down',
+    { kind: 'ignores-quorum' },
+  ),
+  'isolated-leader-writes': defineClusterMutant(
+    'a leader that is cut off from the other nodes keeps acknowledging writes',
+    { kind: 'writes-alone' },
+  ),
+  'mixed-versions-skip-entry': defineClusterMutant(
+    'during a rolling upgrade, an upgraded node skips some writes of the other nodes',
+    { kind: 'executes', node: 'upgraded', statements: CHANGES_ROWS, every: 2, times: 0 },
+  ),
+  'damaged-log-served': defineClusterMutant(
+    'a node with a corrupt, truncated, stale or foreign log starts and serves wrong rows',
+    { kind: 'trusts-storage' },
+  ),
+  'always-ready': defineClusterMutant('a node that is down or cut off reports that it is ready', {
+    kind: 'always-ready',
+  }),
+  'backup-misses-writes': defineClusterMutant('a backup lacks the last acknowledged changes', {
+    ...{ kind: 'backs-up', statements: CHANGES_ROWS, last: 100, times: 0 },
+  }),
 }

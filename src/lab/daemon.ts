@@ -19,6 +19,9 @@ export const LAB_ACTIONS = [
   'wipe',
   'pause',
   'continue',
+  'isolate',
+  'reconnect',
+  'upgrade',
   'promote',
 ] as const
 export type LabAction = (typeof LAB_ACTIONS)[number]

@@ -1,8 +1,15 @@
-import type { NodeAction, NodeControl } from '../model/node-control.js'
+import {
+  type Damage,
+  type Guarantees,
+  type NodeAction,
+  type NodeControl,
+  RESTORED_NODE,
+} from '../model/node-control.js'
 import type { Lab } from './lab.js'
 import { canPause } from './node-process.js'
+import { LAB_DAMAGES } from './stored-log.js'
 
-type Act = (lab: Lab, node: string) => Promise<void>
+type Act = (lab: Lab, node: string, damage: Damage) => void | Promise<void>
 
 const ACTS: Readonly<Partial<Record<NodeAction, Act>>> = {
   kill: (lab, node) => lab.kill(node),
@@ -11,21 +18,48 @@ const ACTS: Readonly<Partial<Record<NodeAction, Act>>> = {
   wipe: (lab, node) => lab.wipe(node),
   pause: (lab, node) => lab.pause(node),
   continue: (lab, node) => lab.continue(node),
+  isolate: (lab, node) => lab.isolate(node),
+  reconnect: (lab, node) => lab.reconnect(node),
+  upgrade: (lab, node) => lab.upgrade(node),
+  corrupt: (lab, node, damage) => lab.corrupt(node, damage),
+  reseed: (lab, node) => lab.reseed(node),
+  backup: (lab) => lab.backUp(),
+  restore: (lab) => lab.restore(),
+  'discard-restore': (lab) => lab.discardRestored(),
+}
+
+const GUARANTEES: Guarantees = {
+  hasQuorum: true,
+  // An election is immediate. The limit leaves room for an overloaded machine.
+  resumeWithinMs: 30_000,
+  unreadyWithinMs: 1_000,
+  lagMsMax: undefined,
 }
 
 export const LAB_ACTIONS: ReadonlySet<NodeAction> = new Set(
-  (Object.keys(ACTS) as NodeAction[]).filter((action) => canPause() || action !== 'pause'),
+  ([...Object.keys(ACTS), 'ready'] as NodeAction[]).filter(
+    (action) => canPause() || action !== 'pause',
+  ),
 )
 
 /** Lets a run inject faults into the nodes of its lab. */
 export function createLabNodeControl(lab: Lab): NodeControl {
+  const listAddresses = () => {
+    const restored = lab.restoredEndpoint && { ...lab.restoredEndpoint, name: RESTORED_NODE }
+    const all = restored ? [...lab.endpoints, restored] : lab.endpoints
+    return all.map(({ name, host, port }) => ({ name, address: `${host}:${port}` }))
+  }
   return {
     nodes: lab.endpoints.map(({ name }) => name),
     actions: LAB_ACTIONS,
-    nameAt: (address) =>
-      lab.endpoints.find(({ host, port }) => address === `${host}:${port}`)?.name,
+    guarantees: GUARANTEES,
+    damages: LAB_DAMAGES,
+    ownsNodes: true,
+    nameAt: (address) => listAddresses().find((one) => one.address === address)?.name,
+    addressOf: (node) => listAddresses().find(({ name }) => name === node)?.address,
     leader: async () => lab.leader(),
-    act: async (action, node) => ACTS[action]?.(lab, node),
+    act: async (action, node, damage = LAB_DAMAGES[0]) => ACTS[action]?.(lab, node, damage),
+    isReady: async (node) => lab.isReady(node),
     // A node counts as up once it has replayed the log as of its start.
     whyUnhealthy: async () => {
       const down = (await lab.status()).find(({ state }) => state !== 'up')

@@ -1,7 +1,9 @@
+import { randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { ClusterFault, FaultyNode } from '../faults/cluster-fault.js'
 import { getClusterFault, type Mutations, NO_MUTATIONS } from '../faults/mutants.js'
+import type { Damage } from '../model/node-control.js'
 import { findFreePorts } from '../targets/processes/free-ports.js'
 import { createManagedFolder, type ManagedFolder } from '../targets/processes/managed-folder.js'
 import type { Entry } from './entry.js'
@@ -9,7 +11,8 @@ import { Log } from './log.js'
 import { type LabOfNodes, NodeProcess } from './node-process.js'
 import { Replicator } from './replicator.js'
 import type { Snapshot } from './snapshot.js'
-import { applyStartupFault, listWritesToRepeat } from './wrong-entries.js'
+import { StoredLog } from './stored-log.js'
+import { applyBackupFault, applyStartupFault, listWritesToRepeat } from './wrong-entries.js'
 
 const NODES = 3
 /** Small enough that a starting node quickly replays the log after the last snapshot. */
@@ -39,10 +42,12 @@ export interface LabEndpoint {
 /** The state of one node. The indexes are log positions. */
 export interface NodeReport {
   readonly name: string
-  readonly state: 'up' | 'paused' | 'down' | 'damaged'
+  readonly state: 'up' | 'paused' | 'isolated' | 'down' | 'damaged'
   /** Why the node failed to start. */
   readonly reason?: string
   readonly role?: 'leader' | 'follower'
+  /** The number of the node's software version, which `upgrade` increments. */
+  readonly version?: number
   readonly term?: number
   readonly lastIndex?: number
   readonly commitIndex?: number
@@ -76,6 +81,11 @@ export class Lab implements LabOfNodes {
   private readonly replicator: Replicator
   private leading: NodeProcess | undefined
   private term = 0
+  /** With the slow-election mutant: when writes are accepted again. */
+  private electedAtMs = 0
+  private readonly id = randomUUID()
+  /** The separate one-node lab that was started from the last backup. */
+  private restoredLab: Lab | undefined
   private mutations: Mutations
   private isClosing = false
   /** The nodes that were stopped on purpose. */
@@ -177,6 +187,72 @@ export class Lab implements LabOfNodes {
     rmSync(join(this.options.directory, name), { recursive: true, force: true })
   }
 
+  /** Cuts a node off from the others. It still accepts clients, but rejects their writes and linearizable reads. */
+  async isolate(name: string): Promise<void> {
+    const node = this.node(name)
+    if (!node.isUp && !node.isIsolated)
+      throw new Error(`${name} is not up, so it cannot be isolated`)
+    node.hasFailed = true
+    node.isolate()
+    await this.assign()
+  }
+
+  async reconnect(name: string): Promise<void> {
+    const node = this.node(name)
+    if (this.writesAlone(node)) return this.restart(name)
+    node.reconnect()
+    await this.assign()
+  }
+
+  /** Restarts a node with the next version number. All versions run the same code, unless a mutant is enabled. */
+  async upgrade(name: string): Promise<void> {
+    await this.stop(name)
+    this.node(name).version += 1
+    await this.restart(name)
+  }
+
+  /** Gives a node that is down a damaged copy of the log. */
+  corrupt(name: string, damage: Damage): void {
+    const node = this.node(name)
+    if (node.processId !== undefined) throw new Error(`${name} is running; stop it first`)
+    this.findStoredLog(node).writeDamaged(this.history.entries, damage)
+  }
+
+  /** Discards a node's files, and starts it from the cluster's snapshot and log. */
+  async reseed(name: string): Promise<void> {
+    await this.stop(name)
+    await this.wipe(name)
+    await this.restart(name)
+  }
+
+  isReady(name: string): boolean {
+    return this.fault?.kind === 'always-ready' || (this.node(name).isUp && this.hasMajority())
+  }
+
+  /** Copies the snapshot and the log, replacing the previous backup. */
+  async backUp(): Promise<void> {
+    await this.discardRestored()
+    this.history.copyTo(this.backupFolder, applyBackupFault(this.fault, this.history.entries))
+  }
+
+  /** Starts a separate one-node lab from the backup. */
+  async restore(): Promise<void> {
+    const { backupFolder: directory, options } = this
+    if (!existsSync(directory)) throw new Error('there is no backup')
+    this.restoredLab ??= await startLab({ nodes: 1, directory, library: options.library })
+  }
+
+  get restoredEndpoint(): LabEndpoint | undefined {
+    return this.restoredLab?.endpoints[0]
+  }
+
+  /** Stops the restored lab, and deletes the backup. */
+  async discardRestored(): Promise<void> {
+    await this.restoredLab?.close()
+    this.restoredLab = undefined
+    rmSync(this.backupFolder, { recursive: true, force: true })
+  }
+
   async promote(name: string): Promise<void> {
     const node = this.node(name)
     if (!node.isUp || !this.hasMajority())
@@ -199,16 +275,15 @@ export class Lab implements LabOfNodes {
   async close(): Promise<void> {
     this.isClosing = true
     await Promise.all(this.nodes.map((node) => node.kill()))
+    await this.discardRestored()
     if (this.temporary) await this.temporary.close()
     else this.history.save()
   }
 
   log(entry: Entry, from: NodeProcess): void {
-    if ('sql' in entry && !this.hasMajority()) {
-      from.tell('refuse', entry.session)
-      return
-    }
-    this.replicator.send(entry, from)
+    if ('sql' in entry && this.writesAlone(from)) from.tell('execute', [entry])
+    else if ('sql' in entry && !this.acceptsWrites(from)) from.tell('refuse', entry.session)
+    else this.replicator.send(entry, from)
   }
 
   hasMajority(): boolean {
@@ -217,12 +292,14 @@ export class Lab implements LabOfNodes {
 
   async confirm(from: NodeProcess): Promise<boolean> {
     await this.replicator.reached(from)
-    return this.hasMajority()
+    return this.writesAlone(from) || (!from.isIsolated && this.hasMajority())
   }
 
   /** Truncates the log up to a snapshot, unless a node is still loading the previous one. */
   keep(snapshot: Snapshot): void {
     if (this.nodes.some(({ isUp, processId }) => processId !== undefined && !isUp)) return
+    // These mutants alter log entries. A recent snapshot would hide their effect.
+    if (this.fault?.kind === 'trusts-storage' || this.fault?.kind === 'backs-up') return
     this.history.beginAfter(snapshot)
   }
 
@@ -233,6 +310,34 @@ export class Lab implements LabOfNodes {
       this.log(entry, node)
     this.log({ kind: 'close', sessions: `${name}.` }, node)
     void this.assign()
+  }
+
+  private get backupFolder(): string {
+    return join(this.options.directory, 'restored-backup')
+  }
+
+  private acceptsWrites(node: NodeProcess): boolean {
+    const hasQuorum = this.hasMajority() || this.fault?.kind === 'ignores-quorum'
+    return hasQuorum && !node.isIsolated && performance.now() >= this.electedAtMs
+  }
+
+  private writesAlone(node: NodeProcess): boolean {
+    return node.isIsolated && this.fault?.kind === 'writes-alone'
+  }
+
+  private findStoredLog({ name }: NodeProcess): StoredLog {
+    return new StoredLog(join(this.options.directory, name), this.id)
+  }
+
+  /** Returns the entries that a starting node replays. Throws if its stored log is unusable. */
+  private recoverLog(node: NodeProcess): Entry[] {
+    const [stored, { entries }] = [this.findStoredLog(node), this.history]
+    if (!stored.exists) return entries
+    if (this.fault?.kind === 'trusts-storage') return stored.readUnvalidated(entries)
+    node.failure = stored.whyUnusable()
+    if (node.failure) throw new Error(`${node.name} failed to start: ${node.failure}`)
+    stored.remove()
+    return entries
   }
 
   private get fault(): ClusterFault | undefined {
@@ -247,6 +352,7 @@ export class Lab implements LabOfNodes {
   private matchesRole(which: FaultyNode, node: NodeProcess): boolean {
     const { nodes, leading, term } = this
     if (which === 'follower') return node === nodes.findLast((one) => one !== leading)
+    if (which === 'upgraded') return nodes.some(({ version }) => version < node.version)
     return which === 'returned' ? node.hasFailed : node === leading && term > 1
   }
 
@@ -259,13 +365,13 @@ export class Lab implements LabOfNodes {
   private async start(node: NodeProcess): Promise<void> {
     const { options, endpoints, history, fault } = this
     const { snapshotEvery = SNAPSHOT_EVERY, library, copies } = options
-    this.stoppedOnPurpose.delete(node)
     if (!this.hasMajority())
       history.entries = applyStartupFault(fault, 'no-majority', history.entries)
     const directory = join(options.directory, node.name)
     const entries = existsSync(directory)
-      ? history.entries
+      ? this.recoverLog(node)
       : applyStartupFault(fault, 'wiped', history.entries)
+    this.stoppedOnPurpose.delete(node)
     mkdirSync(directory, { recursive: true })
     const { snapshot, snapshots } = history
     await node.start({
@@ -278,6 +384,9 @@ export class Lab implements LabOfNodes {
   /** Elects a leader if there is none, and sends each node its role and mutants. */
   private async assign(): Promise<void> {
     if (!this.leading?.isUp) {
+      const { fault } = this
+      if (this.leading && fault?.kind === 'elects-slowly')
+        this.electedAtMs = performance.now() + fault.ms
       this.leading = this.hasMajority() ? this.nodes.find(({ isUp }) => isUp) : undefined
       if (this.leading) this.term += 1
     }
@@ -297,6 +406,7 @@ export class Lab implements LabOfNodes {
   private async report(node: NodeProcess): Promise<NodeReport> {
     const { name, failure: reason } = node
     if (node.isPaused) return { name, state: 'paused' }
+    if (node.isIsolated) return { name, state: 'isolated' }
     if (reason !== undefined) return { name, state: 'damaged', reason }
     const appliedIndex = node.isUp ? await node.ask('progress') : undefined
     if (appliedIndex === undefined) return { name, state: 'down' }
@@ -304,6 +414,14 @@ export class Lab implements LabOfNodes {
     const snapshotIndex = snapshot?.index ?? 0
     const role = node === this.leading ? 'leader' : 'follower'
     const positions = { lastIndex, commitIndex: lastIndex, appliedIndex, snapshotIndex }
-    return { name, state: 'up', role, term: this.term, ...positions, leader: this.leader() }
+    return {
+      name,
+      state: 'up',
+      role,
+      version: node.version,
+      term: this.term,
+      ...positions,
+      leader: this.leader(),
+    }
   }
 }

@@ -1,4 +1,5 @@
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -52,6 +53,16 @@ export class Log {
     for (const name of readdirSync(this.snapshots))
       if (Number(name) < snapshot.index)
         rmSync(join(this.snapshots, name), { recursive: true, force: true })
+  }
+
+  /** Writes the snapshot and these entries to a folder, from which a new lab can start. */
+  copyTo(directory: string, entries: Entry[]): void {
+    const { snapshot } = this
+    const copy = Object.assign(new Log(directory), { snapshot, entries })
+    const name = String(snapshot?.index)
+    if (snapshot)
+      cpSync(join(this.snapshots, name), join(copy.snapshots, name), { recursive: true })
+    copy.save()
   }
 
   save(): void {

@@ -39,6 +39,10 @@ export class NodeProcess {
   hasFailed = false
   /** The reason, if the node failed to start. */
   failure: string | undefined
+  /** The number of the software version. An upgrade increments it. */
+  version = 1
+  /** While the node is isolated: the log entries that have not reached it. */
+  private withheld: Entry[] | undefined
   private child: ChildProcess | undefined
   private channel: Channel<NodeCalls> | undefined
   private hasStarted = false
@@ -48,9 +52,14 @@ export class NodeProcess {
     private readonly lab: LabOfNodes,
   ) {}
 
-  /** Whether the node serves clients. */
+  /** Whether the node serves clients and counts toward the majority. */
   get isUp(): boolean {
-    return this.hasStarted && !this.isPaused
+    return this.hasStarted && !this.isPaused && !this.isIsolated
+  }
+
+  /** Whether the node is cut off from the log. Clients can still connect to it. */
+  get isIsolated(): boolean {
+    return this.withheld !== undefined
   }
 
   get processId(): number | undefined {
@@ -70,6 +79,7 @@ export class NodeProcess {
       this.channel = undefined
       this.hasStarted = false
       this.isPaused = false
+      this.withheld = undefined
       this.hasFailed = true
       this.lab.ended(this)
     })
@@ -91,6 +101,22 @@ export class NodeProcess {
 
   ask: Channel<NodeCalls>['ask'] = (...call) =>
     this.channel?.ask(...call) ?? Promise.resolve(undefined)
+
+  /** Sends log entries to the node, or keeps them until it is reconnected. */
+  replicate(entries: readonly Entry[]): void {
+    if (this.withheld) this.withheld.push(...entries)
+    else this.tell('execute', entries)
+  }
+
+  isolate(): void {
+    this.withheld ??= []
+  }
+
+  reconnect(): void {
+    const { withheld } = this
+    this.withheld = undefined
+    if (withheld) this.replicate(withheld)
+  }
 
   pause(): void {
     if (!canPause())

@@ -3,6 +3,7 @@ import type { ClusterFault } from '../faults/cluster-fault.js'
 import type { Entry } from './entry.js'
 import type { Log } from './log.js'
 import type { NodeProcess } from './node-process.js'
+import { markEntrySkipped } from './wrong-entries.js'
 
 /**
  * With the writes-lost-with-leader mutant: how long the leader acknowledges unreplicated writes
@@ -33,7 +34,7 @@ export class Replicator {
     log.entries.push(entry)
     for (const node of this.isolated ? [this.isolated.node] : nodes) {
       const isRight = node === from || !isFaulty(node)
-      node.tell('execute', [isRight ? entry : this.wrong(entry)])
+      node.replicate([isRight ? entry : this.wrong(entry)])
     }
   }
 
@@ -57,7 +58,7 @@ export class Replicator {
     const count = log.lastIndex - lastIndex
     const lost = log.entries.slice(log.entries.length - count).map(markEntrySkipped)
     log.entries.splice(log.entries.length - count, count, ...lost)
-    for (const other of nodes) if (other !== node) other.tell('execute', lost)
+    for (const other of nodes) if (other !== node) other.replicate(lost)
   }
 
   private wrong(entry: Entry): Entry {
@@ -67,8 +68,4 @@ export class Replicator {
     this.faultyCount += 1
     return this.faultyCount % fault.every === 0 ? { ...entry, times: fault.times } : entry
   }
-}
-
-function markEntrySkipped(entry: Entry): Entry {
-  return entry.kind === 'execute' ? { ...entry, times: 0 } : entry
 }

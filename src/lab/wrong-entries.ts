@@ -7,8 +7,24 @@ export function applyStartupFault(
   where: Extract<ClusterFault, { kind: 'starts' }>['where'],
   entries: Entry[],
 ): Entry[] {
-  if (fault?.kind !== 'starts' || fault.where !== where) return entries
-  const { statements, last, times } = fault
+  return fault?.kind === 'starts' && fault.where === where
+    ? alterLastEntries(entries, fault)
+    : entries
+}
+
+/** The log entries for a backup. They are unchanged unless a `backs-up` fault is enabled. */
+export function applyBackupFault(fault: ClusterFault | undefined, entries: Entry[]): Entry[] {
+  return fault?.kind === 'backs-up' ? alterLastEntries(entries, fault) : entries
+}
+
+export function markEntrySkipped(entry: Entry): Entry {
+  return entry.kind === 'execute' ? { ...entry, times: 0 } : entry
+}
+
+function alterLastEntries(
+  entries: readonly Entry[],
+  { statements, last, times }: Extract<ClusterFault, { last: number }>,
+): Entry[] {
   const wrong = new Set(filterExecutes(entries, statements).slice(-last))
   return entries.map((entry) =>
     wrong.has(entry as Execute) ? { ...(entry as Execute), times } : entry,
