@@ -1,7 +1,5 @@
 import {
   agree,
-  type ClientEvent,
-  DecisiveStatements,
   defineOracle,
   describeOutcome,
   type FaultEvent,
@@ -9,8 +7,15 @@ import {
   type Mismatch,
   type Outcome,
   verdictOf,
-  warningOfLoss,
 } from '../../src/building-blocks.js'
+import {
+  collectWrites,
+  describeFault,
+  findEndOfFault,
+  listFaultEvents,
+  type Write,
+} from './history.js'
+import { findLateResumption } from './resumption.js'
 
 /**
  * A fault tests something only if clients were active: a write must have been acknowledged within
@@ -22,13 +27,6 @@ const BEFORE_NS = 1_000_000_000n
  * only once clients can write again, or after two minutes.
  */
 const SILENCE_NS_MAX = 60_000_000_000n
-
-interface Write {
-  readonly node: string | undefined
-  readonly invokedNs: bigint
-  readonly completedNs: bigint
-  readonly isAcknowledged: boolean
-}
 
 export const failover = defineOracle({
   name: 'failover',
@@ -51,7 +49,9 @@ export const failover = defineOracle({
       )
     for (const episode of splitIntoFaultEpisodes(faults)) {
       const [last] = episode.slice(-1) as [FaultEvent]
-      const awake = episode.find((fault) => hasWritesDuringPause(fault, last, writes))
+      const awake = episode.find((fault) =>
+        hasWritesDuringPause(fault, findEndOfFault(fault, episode) ?? last, writes),
+      )
       if (awake)
         return buildInconclusiveVerdict(
           `${describeFault(awake)}: the node kept acknowledging writes`,
@@ -74,7 +74,8 @@ export const failover = defineOracle({
           buildFailoverMismatch('writes-not-resumed', last, 'no write is acknowledged'),
         ])
     }
-    return agree()
+    const late = findLateResumption(events, writes)
+    return late ? verdictOf([late]) : agree()
   },
 })
 
@@ -132,10 +133,6 @@ function describeFaultOutcome(outcome: Outcome): string {
   return outcome.kind === 'error' ? outcome.message : describeOutcome(outcome)
 }
 
-function describeFault({ action, node }: FaultEvent): string {
-  return node === undefined ? action : `${action} ${node}`
-}
-
 const SUMMARIES = {
   'no-recovery': 'the cluster does not recover',
   'no-takeover': 'no client can write',
@@ -163,20 +160,4 @@ function buildFailoverMismatch(
 
 function buildInconclusiveVerdict(because: string) {
   return { kind: 'inconclusive', because, ignored: [] } as const
-}
-
-function listFaultEvents(events: readonly ClientEvent[]): readonly FaultEvent[] {
-  return events.flatMap((event) => (event.kind === 'fault' ? [event] : []))
-}
-
-function collectWrites(events: readonly ClientEvent[]): readonly Write[] {
-  const decisive = new DecisiveStatements()
-  return events.flatMap((event): readonly Write[] => {
-    if (event.kind !== 'statement') return []
-    const { session, statement, outcomes, invokedNs, completedNs } = event
-    const isWrite = decisive.has(session, statement)
-    decisive.answered(session, statement, event)
-    const isAcknowledged = outcomes.every(isSuccess) && !warningOfLoss(event)
-    return isWrite ? [{ node: event.node, invokedNs, completedNs, isAcknowledged }] : []
-  })
 }

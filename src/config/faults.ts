@@ -1,8 +1,35 @@
 import * as z from 'zod'
-import { type FaultAction, type NodeAction, UNDONE_BY } from '../model/node-control.js'
-import { expandNodeCommand } from '../targets/postgres-protocol/command-control.js'
+import { UsageError } from '../model/errors.js'
+import {
+  DAMAGES,
+  type FaultAction,
+  type NodeAction,
+  RESTORED_NODE,
+  UNDONE_BY,
+} from '../model/node-control.js'
+import {
+  expandNodeCommand,
+  type NodeCommands,
+} from '../targets/postgres-protocol/command-control.js'
+import { parseDuration } from './duration.js'
 
 const command = z.string().trim().min(1).optional()
+
+const address = z.string().regex(/.:\d+$/, 'must be an address such as db1:5432')
+
+/** A duration such as `30s`, converted to milliseconds. */
+const duration = z
+  .string()
+  .transform((text, { addIssue }) => {
+    try {
+      return parseDuration(text, 'duration', 1)
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error
+      addIssue({ code: 'custom', message: 'must be a duration such as 30s' })
+      return z.NEVER
+    }
+  })
+  .optional()
 
 const acts = {
   kill: command.describe('Crashes the node with SIGKILL.'),
@@ -20,6 +47,18 @@ const acts = {
   ),
   'start-replication': command.describe('Resumes replication after `stop-replication`.'),
   upgrade: command.describe('Restarts the node with a different version.'),
+  ready: command.describe('Exits 0 if the node reports that it is ready for clients.'),
+  corrupt: command.describe(
+    'Applies `{damage}` to the files of a killed follower. Runs only with `--faults corrupt-follower`.',
+  ),
+  reseed: command.describe(
+    "Discards the node's data after `corrupt`, and starts it with a copy from the other nodes.",
+  ),
+  backup: command.describe('Takes a backup of the running cluster. `{node}` is the leader.'),
+  restore: command.describe(
+    'Restores the latest backup into a separate server at `restoreAddress`, and starts it.',
+  ),
+  'discard-restore': command.describe('Stops and deletes the server that `restore` created.'),
 } satisfies Readonly<Record<NodeAction, typeof command>>
 
 const verifies = (fault: NodeAction) =>
@@ -33,16 +72,38 @@ const verifySchema = z.strictObject({
   isolate: verifies('isolate'),
   'stop-replication': verifies('stop-replication'),
   upgrade: verifies('upgrade'),
+  corrupt: verifies('corrupt'),
 })
 
 /** A target's `faults` setting. src/targets/postgres-protocol/command-control.ts runs its commands. */
 export const faultsSchema = z
   .strictObject({
     nodes: z
-      .record(z.string().min(1), z.string().regex(/.:\d+$/, 'must be an address such as db1:5432'))
+      .record(z.string().min(1), address)
       .refine((nodes) => Object.keys(nodes).length > 0, 'must list at least one node')
       .describe('The address of each node by name, such as `{ "db-0": "db-0.example:5432" }`.'),
     ...acts,
+    damages: z
+      .array(z.enum(DAMAGES))
+      .min(1)
+      .optional()
+      .describe('The values of `{damage}` that your `corrupt` command supports. Default: all.'),
+    restoreAddress: address
+      .optional()
+      .describe('The address of the server that `restore` creates. It must not be one of `nodes`.'),
+    quorum: z
+      .boolean()
+      .optional()
+      .describe('Declares that a minority of `nodes` never acknowledges a write. Default: false.'),
+    resumeWithin: duration.describe(
+      'How soon writes must resume after a minority of the nodes fails. Default: `60s` with `quorum`.',
+    ),
+    unreadyWithin: duration.describe(
+      'How long `ready` may still succeed after a fault. Default: `10s`.',
+    ),
+    maxLag: duration.describe(
+      'How far a ready follower may be behind, unless reads are linearizable. Default: no limit.',
+    ),
     leader: command.describe(
       'Prints the name of the node that accepts writes. Default: goldeneye queries the nodes.',
     ),
@@ -63,11 +124,43 @@ export const faultsSchema = z
       if (undo !== undefined && undo !== 'start' && faults[undo] === undefined)
         wrong(key, `needs the command "${undo}", which undoes it`)
       // One command on the leader may stop replication for all nodes.
-      if (key.endsWith('-replication')) continue
+      if (key.endsWith('-replication') || BACKUP_ACTIONS.includes(key)) continue
       const texts = Object.entries(faults.nodes).map((node) =>
         expandNodeCommand(faults[key] ?? '', ...node),
       )
       if (new Set(texts).size < texts.length)
         wrong(key, 'is the same for several nodes: use {node}, {host} or {port} in the command')
     }
+    for (const [key, message] of listIncompleteSettings(faults)) wrong(key, message)
   })
+
+const BACKUP_ACTIONS: readonly NodeAction[] = ['backup', 'restore', 'discard-restore']
+
+/** The settings that are unsafe, or could never be verified, without the listed ones. */
+const NEEDS: readonly (readonly [keyof NodeCommands, readonly (keyof NodeCommands)[]])[] = [
+  ['corrupt', ['kill', 'start']],
+  ['damages', ['corrupt']],
+  ['backup', ['restore']],
+  ['restore', ['backup', 'restoreAddress']],
+  ['unreadyWithin', ['ready']],
+  ['maxLag', ['ready']],
+]
+
+function* listIncompleteSettings(faults: NodeCommands): Generator<readonly [string, string]> {
+  const { nodes, corrupt, verify, restoreAddress = '', quorum, resumeWithin } = faults
+  for (const [key, others] of NEEDS) {
+    const missing = others.find((other) => faults[other] === undefined)
+    if (faults[key] !== undefined && missing) yield [key, `needs the setting "${missing}"`]
+  }
+  if (corrupt !== undefined && verify?.corrupt === undefined)
+    yield ['corrupt', 'needs "verify": { "corrupt": COMMAND }, which confirms the damage']
+  if (Object.values(nodes).includes(restoreAddress))
+    yield ['restoreAddress', 'is the address of a node: restore into a separate server']
+  if (faults.restore !== undefined && Object.hasOwn(nodes, RESTORED_NODE))
+    yield ['nodes', `must not use the name "${RESTORED_NODE}", which is reserved for "restore"`]
+  if ((quorum || resumeWithin !== undefined) && Object.keys(nodes).length < 3)
+    yield [
+      quorum ? 'quorum' : 'resumeWithin',
+      'needs at least three nodes: list every voter in "nodes"',
+    ]
+}

@@ -1,14 +1,14 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Client, ClientEvent, FaultEvent, Program, Request } from '../model/client.js'
+import type { Client, ClientEvent, FaultEvent, Note, Program, Request } from '../model/client.js'
 import { AssertionFailure, Interrupted, UsageError, unreachable } from '../model/errors.js'
 import { isSuccess, type Outcome, type Reply, type Rows } from '../model/outcome.js'
 import type { ClientSpec } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
 import type { ProcessUsage } from '../model/target.js'
 import { isInUnreportedTransaction } from '../sql/unreported-transaction.js'
-import type { NodeFaults } from './node-faults.js'
+import type { ActionResult, NodeFaults } from './node-faults.js'
 import type { Silence } from './silence.js'
-import { WriteProgress } from './write-progress.js'
+import { buildErrorOutcome, WriteProgress } from './write-progress.js'
 
 export type ClientPrograms = ReadonlyMap<string, Program>
 
@@ -18,8 +18,11 @@ export interface ClientEnvironment {
   /** Returns the endpoint's errors as outcomes instead of throwing them. */
   readonly send: (session: string, statement: Statement) => Promise<Reply>
   readonly reopen: (session: string) => Promise<void>
-  /** Makes one attempt to open the session. `onConnected` is called when the endpoint is ready for it. */
-  readonly open: (session: string, onConnected: () => void) => Promise<Outcome>
+  /**
+   * Makes one attempt to open the session, at `address` if it is given. `onConnected` is called when
+   * the endpoint is ready for it.
+   */
+  readonly open: (session: string, onConnected: () => void, address?: string) => Promise<Outcome>
   readonly close: (session: string) => Promise<void>
   readonly cut: (session: string) => void
   readonly nodeOf?: (session: string) => string | undefined
@@ -72,6 +75,11 @@ function startClientProgram(
 
 const EMPTY_REPLY: Reply = { outcomes: [], status: undefined }
 
+const DONE: Outcome = { kind: 'done', affected: undefined }
+
+/** A timer may fire slightly early, and the wait must cover the whole period. */
+const TIMER_MARGIN_MS = 100
+
 interface ClientGroupContext {
   readonly place: ClientEnvironment
   readonly events: ClientEvent[]
@@ -82,6 +90,7 @@ interface ClientGroupContext {
 
 class ClientRunner {
   private isUntold = false
+  private hasNotedCluster = false
 
   constructor(
     private readonly session: string,
@@ -106,7 +115,7 @@ class ClientRunner {
   }
 
   private async handleRequest(request: Request): Promise<Reply> {
-    const { place, events, progress } = this.around
+    const { place, progress } = this.around
     const { session } = this
     if (request.kind === 'reopen' || request.kind === 'close') this.isUntold = false
     switch (request.kind) {
@@ -119,7 +128,7 @@ class ClientRunner {
         await place.reopen(session)
         return EMPTY_REPLY
       case 'open':
-        return this.open()
+        return this.open(request.node)
       case 'close':
         await place.close(session)
         return EMPTY_REPLY
@@ -129,20 +138,30 @@ class ClientRunner {
         return this.nodes()
       case 'act':
         return this.fault(request, () =>
-          place.faults.act(request.action, request.node, place.signal),
+          place.faults.perform(request.action, request.node, {
+            signal: place.signal,
+            damage: request.damage,
+          }),
         )
+      case 'actions':
+        return { outcomes: [place.faults.listActions()], status: undefined }
+      case 'ready':
+        return this.checkReadiness(request.node)
+      case 'await-unready':
+        await this.wait(place.faults.unreadyAfterMs + TIMER_MARGIN_MS)
+        return EMPTY_REPLY
       case 'repair':
         return this.repair()
       case 'cut':
         return this.fault({ action: 'cut' }, async () => {
           const { size } = progress.asking
           for (const one of progress.asking) place.cut(one)
-          return { kind: 'done', affected: size }
+          return { outcome: { kind: 'done', affected: size } }
         })
       case 'until':
         return { outcomes: [await progress.until(request)], status: undefined }
       case 'note':
-        events.push({ kind: 'note', session, atNs: place.nowNs(), note: request.note })
+        this.note(request.note)
         return EMPTY_REPLY
       default:
         return unreachable(request)
@@ -150,31 +169,47 @@ class ClientRunner {
   }
 
   private async nodes(): Promise<Reply> {
-    const { place, events } = this.around
-    const { leader, reply } = await place.faults.nodes()
-    const note = { kind: 'leader', node: leader } as const
-    events.push({ kind: 'note', session: this.session, atNs: place.nowNs(), note })
+    const { faults } = this.around.place
+    const { leader, reply } = await faults.nodes()
+    const cluster = this.hasNotedCluster ? undefined : faults.describeCluster()
+    this.hasNotedCluster = true
+    if (cluster) this.note(cluster)
+    this.note({ kind: 'leader', node: leader })
     return reply
+  }
+
+  private async checkReadiness(node: string): Promise<Reply> {
+    const isReady = await this.around.place.faults.isReady(node)
+    this.note({ kind: 'ready', node, isReady })
+    const outcome = isReady ? DONE : buildErrorOutcome(`${node} is not ready`)
+    return { outcomes: [outcome], status: undefined }
+  }
+
+  private note(note: Note): void {
+    const { place, events } = this.around
+    events.push({ kind: 'note', session: this.session, atNs: place.nowNs(), note })
   }
 
   /** Also looks up the leader again, because it may have changed. */
   private async repair(): Promise<Reply> {
     const { faults, signal } = this.around.place
-    const reply = await this.fault({ action: 'repair' }, () => faults.repair(signal))
+    const reply = await this.fault({ action: 'repair' }, async () => ({
+      outcome: await faults.repair(signal),
+    }))
     if (reply.outcomes.every(isSuccess)) await this.nodes()
     return reply
   }
 
   private async fault(
     { action, node }: Pick<FaultEvent, 'action'> & { readonly node?: string },
-    act: () => Promise<Outcome>,
+    act: () => Promise<ActionResult>,
   ): Promise<Reply> {
     const { place, events } = this.around
     const invokedNs = place.nowNs()
-    const outcome = await act()
+    const result = await act()
     const times = { invokedNs, completedNs: place.nowNs() }
-    events.push({ kind: 'fault', session: this.session, action, node, ...times, outcome })
-    return { outcomes: [outcome], status: undefined }
+    events.push({ kind: 'fault', session: this.session, action, node, ...times, ...result })
+    return { outcomes: [result.outcome], status: undefined }
   }
 
   private async send(statement: Statement): Promise<Reply> {
@@ -193,17 +228,29 @@ class ClientRunner {
     return this.isUntold ? { ...reply, status: 'T' } : reply
   }
 
-  private async open(): Promise<Reply> {
+  private async open(node: string | undefined): Promise<Reply> {
     const { place, events } = this.around
     const { session } = this
     const invokedNs = place.nowNs()
     let connectedNs: bigint | undefined
-    const outcome = await place.open(session, () => {
+    const onConnected = () => {
       connectedNs = place.nowNs()
-    })
+    }
+    const address = node && place.faults.addressOf(node)
+    const outcome =
+      node !== undefined && address === undefined
+        ? buildErrorOutcome(`the address of ${node} is unknown`)
+        : await place.open(session, onConnected, address)
     this.trackResponsiveness(outcome, true)
     const completedNs = connectedNs ?? place.nowNs()
-    events.push({ kind: 'connection', session, invokedNs, completedNs, outcome })
+    events.push({
+      kind: 'connection',
+      session,
+      ...(node && { node }),
+      invokedNs,
+      completedNs,
+      outcome,
+    })
     return { outcomes: [outcome], status: outcome.kind === 'done' ? 'I' : undefined }
   }
 

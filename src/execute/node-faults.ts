@@ -1,5 +1,13 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { findUndo, type NodeAction, type NodeControl } from '../model/node-control.js'
+import type { FaultEvent, Note } from '../model/client.js'
+import {
+  DAMAGES,
+  type Damage,
+  findUndo,
+  type NodeAction,
+  type NodeControl,
+  RESTORED_NODE,
+} from '../model/node-control.js'
 import type { Outcome, Reply, Rows } from '../model/outcome.js'
 import { buildErrorOutcome } from './write-progress.js'
 
@@ -14,7 +22,19 @@ const NODE_COLUMNS: Rows['columns'] = [
   { name: 'role', type: { kind: 'duckdb', name: 'VARCHAR' } },
 ]
 
+const ACTION_COLUMNS: Rows['columns'] = [
+  { name: 'action', type: { kind: 'duckdb', name: 'VARCHAR' } },
+]
+
 const DONE: Outcome = { kind: 'done', affected: undefined }
+
+/** The result of an action, as its event records it. */
+export type ActionResult = Pick<FaultEvent, 'outcome' | 'damage' | 'isRefused'>
+
+interface ActionOptions {
+  readonly signal?: AbortSignal
+  readonly damage?: Damage
+}
 
 /** Injects the faults that one group of clients requests, and tracks what must be undone. */
 export class NodeFaults {
@@ -34,17 +54,75 @@ export class NodeFaults {
     return { leader, reply: { outcomes: [outcome], status: undefined } }
   }
 
-  async act(action: NodeAction, node: string, signal?: AbortSignal): Promise<Outcome> {
+  /** The cluster's size and guarantees, for the oracles. */
+  describeCluster(): Note | undefined {
+    const { control } = this
+    return (
+      control && {
+        kind: 'cluster',
+        nodeCount: control.nodes.length,
+        guarantees: control.guarantees,
+      }
+    )
+  }
+
+  listActions(): Outcome {
+    const rows = [...(this.control?.actions ?? [])].map((action) => [action])
+    return { kind: 'rows', columns: ACTION_COLUMNS, rows }
+  }
+
+  addressOf(node: string): string | undefined {
+    return this.control?.addressOf(node)
+  }
+
+  async isReady(node: string): Promise<boolean> {
+    return (await this.control?.isReady(node)) === true
+  }
+
+  get resumeWithinMs(): number | undefined {
+    return this.control?.guarantees.resumeWithinMs
+  }
+
+  /** How long a node that a fault has degraded may keep reporting that it is ready. */
+  get unreadyAfterMs(): number {
+    const { unreadyWithinMs = 0, lagMsMax = 0 } = this.control?.guarantees ?? {}
+    return Math.max(unreadyWithinMs, lagMsMax)
+  }
+
+  /** Like `act`, with the details for the event. A corrupted node may refuse to start, which is not an error. */
+  async perform(
+    action: NodeAction,
+    node: string,
+    { signal, damage: wanted }: ActionOptions,
+  ): Promise<ActionResult> {
+    const damage =
+      action === 'corrupt' ? chooseDamage(wanted, this.control?.damages ?? []) : undefined
+    const mayRefuse = action === 'start' && this.toUndo.get(node)?.has('reseed')
+    const outcome = await this.act(action, node, { signal, damage })
+    if (mayRefuse && outcome.kind === 'error')
+      return { outcome: { kind: 'done', affected: 0 }, isRefused: true }
+    return { outcome, ...(damage && { damage }) }
+  }
+
+  async act(
+    action: NodeAction,
+    node: string,
+    { signal, damage }: ActionOptions = {},
+  ): Promise<Outcome> {
     const { control } = this
     const before = this.hasAny ? undefined : await control?.whyUnhealthy()
     if (before !== undefined)
       return buildErrorOutcome(`the cluster was unhealthy before the first fault: ${before}`)
-    if (!control?.nodes.includes(node))
+    // A restore must never target one of the cluster's own nodes.
+    const isOfBackup = action === 'restore' || action === 'discard-restore'
+    if (!control || !(isOfBackup ? node === RESTORED_NODE : control.nodes.includes(node)))
       return buildErrorOutcome(
         `${node} is not one of the nodes that goldeneye controls; check that their addresses match the URL`,
       )
     if (!control.actions.has(action))
       return buildErrorOutcome(`no "${action}" command is configured`)
+    const unsafe = await control.whyUnsafe?.(action)
+    if (unsafe !== undefined) return buildErrorOutcome(unsafe)
     this.hasAny = true
     this.hasAnyOfNode = true
     const undone = this.toUndo.get(node) ?? new Set()
@@ -53,9 +131,11 @@ export class NodeFaults {
     // Record the undo first, because a failed action may still have had a partial effect.
     const undo = findUndo(action)
     if (undo) undone.add(undo)
-    const observer = await control.observe?.(action, node)
+    // Reseeding starts the node. A repair must not start it with the damaged files first.
+    if (action === 'corrupt') undone.delete('start')
+    const observer = await control.observe?.(action, node, damage)
     try {
-      await control.act(action, node)
+      await control.act(action, node, damage)
       const unverified = await observer?.verify(signal)
       return unverified === undefined ? DONE : buildErrorOutcome(unverified)
     } catch (error) {
@@ -78,7 +158,7 @@ export class NodeFaults {
       }
     }
     await Promise.all([...toUndo].map(undo))
-    const nodes = [...toUndo.keys()]
+    const nodes = [...toUndo.keys()].filter((node) => node !== RESTORED_NODE)
     toUndo.clear()
     const untilMs = performance.now() + HEALTHY_WITHIN_MS
     for (;;) {
@@ -93,6 +173,14 @@ export class NodeFaults {
       await pause(POLL_INTERVAL_MS)
     }
   }
+}
+
+/** Maps a plan's damage to one that the target supports, so that a replay applies the same one. */
+function chooseDamage(
+  wanted: Damage = DAMAGES[0],
+  supported: readonly Damage[],
+): Damage | undefined {
+  return supported.includes(wanted) ? wanted : supported[DAMAGES.indexOf(wanted) % supported.length]
 }
 
 async function waitUntilUp(control: NodeControl, node: string): Promise<void> {

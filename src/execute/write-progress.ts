@@ -41,7 +41,10 @@ export class WriteProgress {
 
   constructor(
     private clients: number,
-    private readonly around: { nowNs: () => bigint; faults: { hasAnyOfNode: boolean } },
+    private readonly around: {
+      nowNs: () => bigint
+      faults: { hasAnyOfNode: boolean; resumeWithinMs?: number }
+    },
   ) {}
 
   /**
@@ -49,6 +52,7 @@ export class WriteProgress {
    * at all, or take too long.
    */
   until({ writes, count }: { readonly writes: Waiting['writes']; readonly count: number }) {
+    const withinMs = Math.max(WRITES_WITHIN_MS, 2 * (this.around.faults.resumeWithinMs ?? 0))
     return new Promise<Outcome>((resolve) => {
       const end = (outcome: Outcome) => {
         clearTimeout(timer)
@@ -59,10 +63,10 @@ export class WriteProgress {
         () =>
           end(
             buildErrorOutcome(
-              `fewer than ${count} writes were ${writes} within ${WRITES_WITHIN_MS / 1000} s`,
+              `fewer than ${count} writes were ${writes} within ${withinMs / 1000} s`,
             ),
           ),
-        WRITES_WITHIN_MS,
+        withinMs,
       )
       const one: Waiting = { writes, left: count, end }
       this.waiting.add(one)

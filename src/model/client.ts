@@ -1,4 +1,4 @@
-import type { NodeAction } from './node-control.js'
+import type { Damage, Guarantees, NodeAction } from './node-control.js'
 import type { Outcome, Reply } from './outcome.js'
 import type { Statement } from './statement.js'
 
@@ -11,8 +11,11 @@ export type Request =
   | { readonly kind: 'wait'; readonly ms: number }
   /** Closes the connection and opens a new one to the same node. */
   | { readonly kind: 'reopen' }
-  /** Makes one connection attempt, and replies whether it succeeded. Only for programs with `connects`. */
-  | { readonly kind: 'open' }
+  /**
+   * Makes one connection attempt, and replies whether it succeeded. Only for programs with `connects`.
+   * With `node`, it connects to exactly that node, whatever its role.
+   */
+  | { readonly kind: 'open'; readonly node?: string }
   | { readonly kind: 'close' }
   /**
    * Measures the server processes that goldeneye started. The reply has one row per resource: name
@@ -24,8 +27,23 @@ export type Request =
    * `leader` or `follower`.
    */
   | { readonly kind: 'nodes' }
-  /** Performs an action on a node. The reply is an error if the action fails. */
-  | { readonly kind: 'act'; readonly action: NodeAction; readonly node: string }
+  /**
+   * Performs an action on a node. The reply is an error if the action fails. If the target does not
+   * support `damage`, it applies another one. If a corrupted node refuses to start, the reply is
+   * `done` with 0 affected.
+   */
+  | {
+      readonly kind: 'act'
+      readonly action: NodeAction
+      readonly node: string
+      readonly damage?: Damage
+    }
+  /** Replies with one row for each action that the target supports. */
+  | { readonly kind: 'actions' }
+  /** Runs a node's readiness check. The reply is an error if the node is not ready. */
+  | { readonly kind: 'ready'; readonly node: string }
+  /** Waits for as long as a degraded node may keep reporting that it is ready. */
+  | { readonly kind: 'await-unready' }
   /**
    * Undoes all faults and waits until the cluster is healthy. The reply is an error if it does not
    * recover.
@@ -103,11 +121,22 @@ export type Note =
     }
   /** The current leader, or undefined while there is none. */
   | { readonly kind: 'leader'; readonly node: string | undefined }
+  /** The number of nodes that goldeneye controls, and what their cluster promises. */
+  | { readonly kind: 'cluster'; readonly nodeCount: number; readonly guarantees: Guarantees }
+  /** The result of a node's readiness check. */
+  | { readonly kind: 'ready'; readonly node: string; readonly isReady: boolean }
+  /** The guarantee that the client's faults are meant to test. Without evidence for it, the case is inconclusive. */
+  | { readonly kind: 'tests'; readonly guarantee: TestedGuarantee }
   /**
    * An event that the report counts. Example: `what` is `gave up`, and `because` is
    * `inserted_into_table met dropped_table`.
    */
   | { readonly kind: 'fact'; readonly what: string; readonly because: string }
+
+export type TestedGuarantee = 'quorum' | 'readiness' | 'damaged-storage' | 'backup'
+
+/** The `asks` label of a query that reads all rows directly from one node. */
+export const ROWS_OF_NODE = 'rows of node'
 
 /**
  * The required effect of one client statement, regardless of concurrent writes.
@@ -182,6 +211,8 @@ export interface ClientStatement extends Reply {
 /** A client's attempt to connect. The outcome is `done` or the failure. */
 export interface ConnectionAttempt {
   readonly session: string
+  /** Set if the client asked for a specific node. */
+  readonly node?: string
   readonly invokedNs: bigint
   readonly completedNs: bigint
   readonly outcome: Outcome
@@ -193,6 +224,10 @@ export interface FaultEvent {
   readonly action: NodeAction | 'cut' | 'repair'
   /** Undefined if the action did not target a single node. */
   readonly node: string | undefined
+  /** The damage that `corrupt` applied. */
+  readonly damage?: Damage
+  /** Set if `start` failed on a corrupted node, which is a valid reaction to the damage. */
+  readonly isRefused?: true
   readonly invokedNs: bigint
   readonly completedNs: bigint
   readonly outcome: Outcome

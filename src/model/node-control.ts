@@ -1,6 +1,6 @@
 /**
  * Maps each fault that can be injected into a node to the action that undoes it. A node must be
- * killed before it is wiped.
+ * killed before it is wiped or corrupted.
  */
 export const UNDONE_BY = {
   kill: 'start',
@@ -9,11 +9,47 @@ export const UNDONE_BY = {
   pause: 'continue',
   'stop-replication': 'start-replication',
   isolate: 'reconnect',
+  corrupt: 'reseed',
+  restore: 'discard-restore',
 } as const
 
 export type FaultAction = keyof typeof UNDONE_BY
-/** `upgrade` starts a node with a different version. */
-export type NodeAction = FaultAction | (typeof UNDONE_BY)[FaultAction] | 'upgrade'
+/** `upgrade` starts a node with a different version. `ready` succeeds if the node reports that it is ready. */
+export type NodeAction =
+  | FaultAction
+  | (typeof UNDONE_BY)[FaultAction]
+  | 'upgrade'
+  | 'backup'
+  | 'ready'
+
+/** The name of the separate server that `restore` creates. It is not one of the cluster's nodes. */
+export const RESTORED_NODE = 'restored-copy'
+
+/** What `corrupt` can do to a node's files. A foreign file comes from a different cluster. */
+export const DAMAGES = [
+  'corrupt-log',
+  'truncated-log',
+  'stale-log',
+  'foreign-log',
+  'corrupt-snapshot',
+  'truncated-snapshot',
+  'stale-snapshot',
+  'foreign-snapshot',
+] as const
+
+export type Damage = (typeof DAMAGES)[number]
+
+/** What a cluster promises, in addition to keeping acknowledged writes. */
+export interface Guarantees {
+  /** Whether a write is acknowledged only with a majority of the nodes. */
+  readonly hasQuorum: boolean
+  /** How soon writes resume after a minority of the nodes fails. Undefined if no time is promised. */
+  readonly resumeWithinMs: number | undefined
+  /** How long a node may keep reporting that it is ready after a fault. */
+  readonly unreadyWithinMs: number
+  /** How far a ready follower with local reads may be behind. Undefined if there is no limit. */
+  readonly lagMsMax: number | undefined
+}
 
 /**
  * Controls the nodes of a cluster: either the lab's, or the user's through the commands in their
@@ -22,6 +58,13 @@ export type NodeAction = FaultAction | (typeof UNDONE_BY)[FaultAction] | 'upgrad
 export interface NodeControl {
   readonly nodes: readonly string[]
   readonly actions: ReadonlySet<NodeAction>
+  readonly guarantees: Guarantees
+  /** The damages that `corrupt` supports. */
+  readonly damages: readonly Damage[]
+  /** Set if goldeneye started the nodes, so that they hold no user data. */
+  readonly ownsNodes?: true
+  /** Returns the client address of a node, or of `RESTORED_NODE`. */
+  readonly addressOf: (node: string) => string | undefined
   /** Returns the name of the node that clients reach at this address. */
   readonly nameAt: (address: string) => string | undefined
   /** Returns the node that accepts writes, or undefined while there is none. */
@@ -30,9 +73,13 @@ export interface NodeControl {
    * Resolves once the action is done, which may be before the cluster reacts to it. Throws if the
    * action fails.
    */
-  act(action: NodeAction, node: string): Promise<void>
+  act(action: NodeAction, node: string, damage?: Damage): Promise<void>
+  /** Whether the node reports that it is ready for clients. */
+  isReady(node: string): Promise<boolean>
+  /** Returns the reason if the action must not run, because it could destroy data or prove nothing. */
+  whyUnsafe?(action: NodeAction): Promise<string | undefined>
   /** Starts to observe a node before `action`. Absent if goldeneye owns the processes and so knows their state. */
-  observe?(action: NodeAction, node: string): Promise<FaultObserver>
+  observe?(action: NodeAction, node: string, damage?: Damage): Promise<FaultObserver>
   /** Whether the node answers on a new connection. Unlike `whyUnhealthy`, this works after the run was interrupted. */
   isUp?(node: string): Promise<boolean>
   /**
@@ -59,4 +106,9 @@ export interface FaultState {
 /** Returns the action that repairs a fault, or undefined if `action` needs no repair. */
 export function findUndo(action: string): NodeAction | undefined {
   return Object.hasOwn(UNDONE_BY, action) ? UNDONE_BY[action as FaultAction] : undefined
+}
+
+/** Whether the action repairs a fault. */
+export function isUndo(action: string): boolean {
+  return Object.values<string>(UNDONE_BY).includes(action)
 }

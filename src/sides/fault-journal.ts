@@ -1,4 +1,5 @@
 import {
+  type Damage,
   type FaultState,
   findUndo,
   type NodeAction,
@@ -10,9 +11,16 @@ import { createMasker } from '../report/mask.js'
 import { formatRepair, formatUnrepaired, listUnrepaired } from '../report/unrepaired.js'
 import {
   expandNodeCommand,
+  mapNodeAddresses,
   type NodeCommands,
 } from '../targets/postgres-protocol/command-control.js'
 import type { SideEnvironment, TargetIncident } from './opened-side.js'
+
+interface NodeCall {
+  readonly action: NodeAction
+  readonly node: string
+  readonly damage: Damage | undefined
+}
 
 /** Logs each fault before its command runs. On exit, prints the repair commands for unrepaired faults. */
 export class FaultJournal {
@@ -35,7 +43,7 @@ export class FaultJournal {
 
   watch(control: NodeControl): NodeControl {
     return wrapWithOverrides(control, {
-      act: (action, node) => this.act(control, action, node),
+      act: (action, node, damage) => this.act(control, { action, node, damage }),
       isUp: async (node) => {
         const isUp = (await control.isUp?.(node)) === true
         if (isUp) this.logRepaired([node])
@@ -43,16 +51,19 @@ export class FaultJournal {
       },
       whyUnhealthy: async () => {
         const reason = await control.whyUnhealthy()
-        if (reason === undefined) this.logRepaired(control.nodes)
-        return reason
+        if (reason !== undefined) return reason
+        this.logRepaired(control.nodes)
+        // A damaged node may look healthy. No further fault may run until it was reseeded.
+        const damaged = listUnrepaired(this.states).find(({ action }) => action === 'corrupt')
+        return damaged && `${damaged.node} was corrupted and has not been reseeded`
       },
     })
   }
 
-  private async act(control: NodeControl, action: NodeAction, node: string): Promise<void> {
+  private async act(control: NodeControl, { action, node, damage }: NodeCall): Promise<void> {
     if (findUndo(action)) this.log({ action, node, isRepaired: false })
     try {
-      await control.act(action, node)
+      await control.act(action, node, damage)
     } catch (error) {
       const detail = `${action}: ${(error as Error).message}`
       this.around.onIncident({ kind: 'other', target: node, detail })
@@ -60,6 +71,8 @@ export class FaultJournal {
     }
     for (const fault of listUnrepaired(this.states))
       if (fault.node === node && findUndo(fault.action) === action) this.undone.add(fault)
+    // The cluster's health says nothing about the restored server, so the command's success has to do.
+    if (action === 'discard-restore') this.logRepaired([node])
   }
 
   /**
@@ -91,7 +104,7 @@ export function findRepairCommand(
 ): string | undefined {
   const undo = findUndo(action)
   const command = undo && commands?.[undo]
-  const address = new Map(Object.entries(commands?.nodes ?? {})).get(node)
+  const address = commands && mapNodeAddresses(commands).get(node)
   return command && address && expandNodeCommand(command, node, address)
 }
 

@@ -1,18 +1,31 @@
 import fc from 'fast-check'
-import { defineWorkload, type Plan, UsageError, type Workload } from '../../src/building-blocks.js'
+import {
+  DAMAGES,
+  type Damage,
+  defineWorkload,
+  type Plan,
+  UsageError,
+  type Workload,
+} from '../../src/building-blocks.js'
 import { stormClock } from '../attach-storm/at-once/clock.js'
 import { ducklakeWriters } from '../ducklake-writers/ducklake-writers.js'
 import { transactions } from '../transactions/transactions.js'
 import { writeBursts } from '../write-bursts/write-bursts.js'
 import { faults } from './faults.js'
-import { type FaultSchedule, SCHEDULES, type WritesBetween } from './schedules.js'
+import { pinnedWriter } from './pinned-writer.js'
+import type { FaultSchedule, WritesBetween } from './routines.js'
+import { SCHEDULES } from './schedules.js'
+
+type Writers = readonly [Workload, WritesBetween]
+
+const BURSTS: Writers = [writeBursts, { before: 200, between: 20 }]
 
 /**
  * The workloads whose clients keep writing during the faults. A DuckLake commit has about fifty
  * statements, so fewer are needed.
  */
-const WRITERS: readonly (readonly [Workload, WritesBetween])[] = [
-  [writeBursts, { before: 200, between: 20 }],
+const WRITERS: readonly Writers[] = [
+  BURSTS,
   [transactions, { before: 50, between: 10 }],
   [ducklakeWriters, { before: 6, between: 3 }],
 ]
@@ -23,10 +36,10 @@ export const failover = defineWorkload({
   summary: 'Nodes and connections fail while clients write; no acknowledged write may be lost.',
   requires: ['multi-session', 'schemas', 'transactions'],
   features: Object.keys(SCHEDULES),
-  programs: [faults],
+  programs: [faults, pinnedWriter],
   isShownOnce: true,
   plan: (context) => {
-    const { faults: asked, nodeActions, nodeCount } = context
+    const { faults: asked, nodeActions, nodeCount, ownsNodes } = context
     const possible = Object.entries<FaultSchedule>(SCHEDULES).filter(([, { needs }]) =>
       needs.every((action) => nodeActions?.has(action)),
     )
@@ -38,22 +51,44 @@ export const failover = defineWorkload({
         `available faults: ${able.join(', ')}; see docs/guides/failover.md to enable others`,
       )
     // `--faults` may still name the others: the only node that goldeneye controls may be one of many.
-    const fitting = possible.flatMap(([name, { needsFollower }]) =>
-      needsFollower && nodeCount === 1 ? [] : name,
+    const fitting = possible.flatMap(([name, { needsFollower, isOptIn }]) =>
+      (needsFollower && nodeCount === 1) || (isOptIn && !ownsNodes) ? [] : name,
     )
     return fc
       .tuple(fc.constantFrom(...(asked ?? fitting)), fc.constantFrom(...WRITERS))
-      .chain(([schedule, [workload, writes]]) =>
-        workload
-          .plan(context)
-          .map((plan) => addFaultInjectionClient(plan, { schedule, ...writes })),
-      )
+      .chain(([schedule, writers]) => {
+        const { needs, needsBursts, needsPinnedWriter } = new Map(possible).get(
+          schedule,
+        ) as FaultSchedule
+        const [workload, writes] = needsBursts ? BURSTS : writers
+        const damages = needs.includes('corrupt')
+          ? fc.constantFrom(...DAMAGES)
+          : fc.constant(undefined)
+        return fc.tuple(workload.plan(context), damages).map(([plan, damage]) => {
+          const args = { schedule, ...writes, ...(damage && { damage }) }
+          return addFaultInjectionClient(needsPinnedWriter ? addPinnedWriter(plan) : plan, args)
+        })
+      })
   },
 })
 
+function addPinnedWriter({ sessions, clients = [], ...plan }: Plan): Plan {
+  const client = {
+    session: 'pinned',
+    program: pinnedWriter.name,
+    args: {},
+    at: clients[0]?.at ?? 0,
+  }
+  return {
+    ...plan,
+    sessions: [...sessions, { name: client.session, node: 'any' }],
+    clients: [client, ...clients],
+  }
+}
+
 function addFaultInjectionClient(
   plan: Plan,
-  args: WritesBetween & { readonly schedule: string },
+  args: WritesBetween & { readonly schedule: string; readonly damage?: Damage },
 ): Plan {
   // The fault schedule ends the storm, so the clock client is removed.
   const clients = (plan.clients ?? []).filter(({ program }) => program !== stormClock.name)

@@ -1,33 +1,15 @@
-import type { FaultAction, NodeAction, Reply } from '../../src/building-blocks.js'
+import type { FaultAction, NodeAction } from '../../src/building-blocks.js'
+import { leaderInMinority, splitBrain } from './minority-schedules.js'
+import { backupRestore, corruptFollower, readiness } from './node-read-schedules.js'
 import {
-  type ClientRoutine,
-  isDone,
-  waitMilliseconds,
-} from '../attach-storm/at-once/client-routines.js'
-
-/** A sequence of faults to inject while clients write. It ends with all nodes up again. */
-export interface FaultSchedule {
-  /** The node actions that the schedule requires. */
-  readonly needs: readonly NodeAction[]
-  /** Whether the schedule targets a follower, or waits for one to take over. */
-  readonly needsFollower?: boolean
-  readonly run: (writes: WritesBetween) => ClientRoutine<void>
-}
-
-/** The number of writes to acknowledge before the first fault, and before each later action. */
-export interface WritesBetween {
-  readonly before: number
-  readonly between: number
-}
-
-const POLL_MS = 100
-/** The maximum number of polls while waiting for a new leader. */
-const LEADER_POLLS_MAX = 600
-
-interface NodeInCluster {
-  readonly name: string
-  readonly leads: boolean
-}
+  applyNodeAction,
+  type FaultSchedule,
+  failLeader,
+  listNodes,
+  type NodeInCluster,
+  repairCluster,
+  waitForWrites,
+} from './routines.js'
 
 export const SCHEDULES = {
   'kill-leader': defineLeaderFaultSchedule('kill'),
@@ -67,6 +49,11 @@ export const SCHEDULES = {
       }
     },
   },
+  'split-brain': splitBrain,
+  'leader-in-minority': leaderInMinority,
+  'corrupt-follower': corruptFollower,
+  readiness,
+  'backup-restore': backupRestore,
 } satisfies Readonly<Record<string, FaultSchedule>>
 
 function defineLeaderFaultSchedule(fault: FaultAction): FaultSchedule {
@@ -104,7 +91,7 @@ function defineNodeFaultSchedule(fault: FaultAction, choose: Choose): FaultSched
 
 /**
  * Applies the actions to one chosen node at a time, with writes in between, and repairs each node
- * before the next.
+ * before the next. It stops at the first failure, so that a bad upgrade does not reach every node.
  */
 function defineRollingSchedule(actions: readonly NodeAction[], choose?: Choose): FaultSchedule {
   return {
@@ -117,54 +104,10 @@ function defineRollingSchedule(actions: readonly NodeAction[], choose?: Choose):
         yield { kind: 'until', writes: 'sent', count: 1 }
         for (const [at, action] of actions.entries()) {
           if (at > 0) yield* waitForWrites(between)
-          yield* applyNodeAction(action, name)
+          if (!(yield* applyNodeAction(action, name))) return
         }
-        yield* repairCluster(between)
+        if (!(yield* repairCluster(between))) return
       }
     },
   }
-}
-
-/** Waits until `count` more writes are acknowledged. The schedule continues even if they never are. */
-function* waitForWrites(count: number): ClientRoutine<void> {
-  yield { kind: 'until', writes: 'acknowledged', count }
-}
-
-function* applyNodeAction(action: NodeAction, node: string): ClientRoutine<boolean> {
-  return isDone(yield { kind: 'act', action, node })
-}
-
-/**
- * Injects a fault into the leader. An unresponsive node keeps its clients waiting, so their
- * connections are cut once there is a new leader.
- */
-function* failLeader(fault: FaultAction, between: number): ClientRoutine<void> {
-  // If there is no leader, the action fails and reports that.
-  const before = findLeaderName(yield* listNodes()) ?? 'leader'
-  yield { kind: 'until', writes: 'sent', count: 1 }
-  if (!(yield* applyNodeAction(fault, before))) return
-  for (let left = LEADER_POLLS_MAX; left > 0; left -= 1) {
-    const leader = findLeaderName(yield* listNodes())
-    if (leader !== undefined && leader !== before) break
-    yield* waitMilliseconds(POLL_MS)
-  }
-  yield { kind: 'cut' }
-  yield* waitForWrites(between)
-  yield* repairCluster(between)
-}
-
-function* repairCluster(between: number): ClientRoutine<void> {
-  yield { kind: 'repair' }
-  yield* waitForWrites(between)
-}
-
-function* listNodes(): ClientRoutine<readonly NodeInCluster[]> {
-  const { outcomes }: Reply = yield { kind: 'nodes' }
-  const [answer] = outcomes
-  if (answer?.kind !== 'rows') return []
-  return answer.rows.map(([name, role]) => ({ name: name ?? '', leads: role === 'leader' }))
-}
-
-function findLeaderName(nodes: readonly NodeInCluster[]): string | undefined {
-  return nodes.find(({ leads }) => leads)?.name
 }

@@ -1,5 +1,6 @@
+import { askedIn } from '../../judge/answered-writes.js'
 import { latestOf } from '../../judge/waits.js'
-import type { ClientEvent, ClientGroup } from '../../model/client.js'
+import { type ClientEvent, type ClientGroup, ROWS_OF_NODE } from '../../model/client.js'
 import { groupBy } from '../../model/group-by.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { CaseId } from '../../model/plan.js'
@@ -36,13 +37,16 @@ export function buildFaultsCausedEvent(
     type: 'faults-caused',
     ...{ workload, index, at, elapsedMs },
     leaders: listLeaderNotes(events, sinceMs),
+    ...describeChecks(events, sinceMs),
     faults: faults.map((fault, place) => {
-      const { action, node, outcome } = fault
+      const { action, node, outcome, damage, isRefused } = fault
       const atMs = sinceMs(fault.invokedNs)
       const endMs = sinceMs(fault.completedNs)
       const next = faults[place + 1]
       return {
         ...{ action, node, atMs, ms: endMs - atMs },
+        ...(damage && { damage }),
+        ...(isRefused && { isRefused }),
         ...(!isSuccess(outcome) && {
           because: outcome.kind === 'error' ? outcome.message : summarizeFailure(outcome),
         }),
@@ -58,6 +62,43 @@ export function buildFaultsCausedEvent(
 }
 
 type Clock = (ns: bigint) => number
+
+/** Returns the guarantee that the case tests, and the changes in each node's readiness and direct reads. */
+function describeChecks(events: readonly ClientEvent[], sinceMs: Clock) {
+  const [guarantee] = events.flatMap((event) =>
+    event.kind === 'note' && event.note.kind === 'tests' ? event.note.guarantee : [],
+  )
+  if (guarantee === undefined) return {}
+  const readiness = events.flatMap((event) =>
+    event.kind === 'note' && event.note.kind === 'ready'
+      ? {
+          node: event.note.node,
+          result: event.note.isReady ? 'ready' : 'not-ready',
+          ns: event.atNs,
+        }
+      : [],
+  )
+  const reads = askedIn(events).flatMap(({ about, node, outcomes, completedNs: ns }) =>
+    about === ROWS_OF_NODE && node
+      ? { node, result: outcomes.every(isSuccess) ? 'served' : 'query-failed', ns }
+      : [],
+  )
+  const logins = events.flatMap((event) =>
+    event.kind === 'connection' && event.node && !isSuccess(event.outcome)
+      ? { node: event.node, result: 'login-failed', ns: event.completedNs }
+      : [],
+  )
+  const checks = [readiness, [...reads, ...logins]]
+    .flatMap((all) => [
+      ...groupBy(
+        all.toSorted((a, b) => Number(a.ns - b.ns)),
+        ({ node }) => node,
+      ).values(),
+    ])
+    .flatMap((own) => own.filter(({ result }, at) => result !== own[at - 1]?.result))
+    .map(({ node, result, ns }) => ({ node, result, atMs: sinceMs(ns) }))
+  return { guarantee, checks: checks.sort((a, b) => a.atMs - b.atMs) }
+}
 
 function listLeaderNotes(events: readonly ClientEvent[], sinceMs: Clock): CausedFaults['leaders'] {
   return events.flatMap((event) =>

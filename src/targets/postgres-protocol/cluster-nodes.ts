@@ -1,16 +1,23 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { NodeChoice } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
-import type { Scope } from '../../model/target.js'
+import type { NodeAddress, Scope } from '../../model/target.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { findLeaderAmong, isTrueResult } from './detect-server.js'
-import { describeFailureReason, type PgNode } from './pg-node.js'
+import { describeFailureReason, PgNode } from './pg-node.js'
 import { waitForReplay } from './replay.js'
 
-type ClusterBehavior = Pick<Profile, 'tables' | 'reads' | 'followers' | 'leaderQuery'>
+/**
+ * Delays between attempts to find a leader. An election can take as long as their sum. They are
+ * short, because they add to the measured write outage.
+ */
+const NEXT_LEADER_WAITS_MS = [0, 250, 500, ...Array<number>(15).fill(1000)]
 
-/** Delays between attempts to find a leader. An election can take as long as their sum. */
-const NEXT_LEADER_WAITS_MS = [0, 250, 500, 1000, 2000, 4000, 8000]
+/** Splits `db1:5432` or `[::1]:5432`. */
+export function splitAddress(address: string): { readonly host: string; readonly port: string } {
+  const at = address.lastIndexOf(':')
+  return { host: address.slice(0, at).replace(/^\[(.*)\]$/, '$1'), port: address.slice(at + 1) }
+}
 
 /** The nodes of an endpoint. Decides which node serves which purpose. */
 export class ClusterNodes {
@@ -19,8 +26,21 @@ export class ClusterNodes {
 
   constructor(
     readonly all: readonly PgNode[],
-    private readonly behavior: ClusterBehavior,
+    private readonly behavior: Profile,
   ) {}
+
+  /**
+   * Returns the node at an address from the config file. If the address is not in the URL, the node
+   * uses the URL's login, and only supports connection attempts.
+   */
+  findNodeAt(address: string): PgNode {
+    const known = this.all.find((node) => node.address === address)
+    if (known) return known
+    const { settings, limits } = this.all[0] as PgNode
+    const { hostAddress, standsFor, others, sessionAttributes, ...login } = settings
+    const { host, port } = splitAddress(address)
+    return new PgNode({ ...login, host, port: Number(port) }, this.behavior, limits.cancelGraceMs)
+  }
 
   /** The nodes that hold the objects of a case. */
   having(scope: Scope): readonly PgNode[] {
@@ -46,10 +66,11 @@ export class ClusterNodes {
    * if a leader is needed and there is none, because a follower would reject all writes.
    */
   async forSession(
-    choice: NodeChoice,
+    choice: NodeChoice | NodeAddress,
     { opened, mayLag }: { readonly opened: number; readonly mayLag: boolean },
     scope: Scope,
   ): Promise<PgNode> {
+    if (typeof choice === 'object') return this.findNodeAt(choice.address)
     const { all } = this
     const { reads, followers } = this.behavior
     const isReader = choice === 'reader' || typeof choice === 'number'

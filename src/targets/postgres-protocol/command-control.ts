@@ -1,7 +1,16 @@
-import type { NodeAction, NodeControl } from '../../model/node-control.js'
+import {
+  DAMAGES,
+  type Damage,
+  type Guarantees,
+  type NodeAction,
+  type NodeControl,
+  RESTORED_NODE,
+  UNDONE_BY,
+} from '../../model/node-control.js'
 import { quoteShellWord } from '../../model/shell-word.js'
 import { runCommand } from '../processes/user-command.js'
-import type { ClusterNodes } from './cluster-nodes.js'
+import { type ClusterNodes, splitAddress } from './cluster-nodes.js'
+import { pingEndpoint } from './connection/ping.js'
 import { observeFault, type VerifiedAction } from './fault-effect.js'
 import { acceptsClients } from './node-witness.js'
 
@@ -15,26 +24,92 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
   readonly healed?: string
   /** For each fault, a command that succeeds once it is in effect. It replaces goldeneye's own check. */
   readonly verify?: Readonly<Partial<Record<VerifiedAction, string>>>
+  readonly damages?: readonly Damage[]
+  /** The address of the separate server that `restore` creates. */
+  readonly restoreAddress?: string
+  readonly quorum?: boolean
+  /** This and the following durations are in milliseconds. `Guarantees` explains them. */
+  readonly resumeWithin?: number
+  readonly unreadyWithin?: number
+  readonly maxLag?: number
 }
 
-/** Fills the `{node}`, `{host}` and `{port}` placeholders of a command for one node. */
-export function expandNodeCommand(command: string, node: string, address: string): string {
-  const at = address.lastIndexOf(':')
-  const host = address.slice(0, at).replace(/^\[(.*)\]$/, '$1')
-  const words: Readonly<Record<string, string>> = { node, host, port: address.slice(at + 1) }
-  return command.replaceAll(/(?<!\$)\{(node|host|port)\}/g, (_, name) =>
-    quoteShellWord(words[name] ?? ''),
-  )
+const DEFAULT_RESUME_WITHIN_MS = 60_000
+const DEFAULT_UNREADY_WITHIN_MS = 10_000
+const PING_TIMEOUT_MS = 5_000
+/** A readiness check that takes longer counts as failed, as it does for a load balancer. */
+const READY_TIMEOUT_MS = 10_000
+/** The time limit for the commands that copy a whole database. */
+const COPY_TIMEOUT_MS = 600_000
+const COPYING_ACTIONS: readonly NodeAction[] = ['backup', 'restore', 'reseed']
+
+const ACTIONS: ReadonlySet<string> = new Set<NodeAction>([
+  ...(Object.entries(UNDONE_BY).flat() as NodeAction[]),
+  'upgrade',
+  'backup',
+  'ready',
+])
+
+/** Fills the `{node}`, `{host}` and `{port}` placeholders of a command for one node, and `{damage}` if one is given. */
+export function expandNodeCommand(
+  command: string,
+  node: string,
+  address: string,
+  damage?: Damage,
+): string {
+  const { host, port } = splitAddress(address)
+  const words: Readonly<Record<string, string | undefined>> = { node, host, port, damage }
+  return command.replaceAll(/(?<!\$)\{(node|host|port|damage)\}/g, (placeholder, name) => {
+    const word = words[name]
+    return word === undefined ? placeholder : quoteShellWord(word)
+  })
 }
 
-export function listConfiguredActions({
+export function listConfiguredActions(commands: NodeCommands): ReadonlySet<NodeAction> {
+  const given = Object.keys(commands).filter((key): key is NodeAction => ACTIONS.has(key))
+  return new Set(given.filter((action) => commands[action] !== undefined))
+}
+
+/** Returns the address of each node by name, including the server that `restore` creates. */
+export function mapNodeAddresses({
   nodes,
-  leader,
-  healed,
-  verify,
-  ...acts
-}: NodeCommands): ReadonlySet<NodeAction> {
-  return new Set(Object.keys(acts) as NodeAction[])
+  restoreAddress,
+}: NodeCommands): ReadonlyMap<string, string> {
+  const addresses = new Map(Object.entries(nodes))
+  if (restoreAddress !== undefined) addresses.set(RESTORED_NODE, restoreAddress)
+  return addresses
+}
+
+/** Returns undefined if the action has the default time limit of a command. */
+function getCommandTimeoutMs(action: NodeAction): number | undefined {
+  if (action === 'ready') return READY_TIMEOUT_MS
+  return COPYING_ACTIONS.includes(action) ? COPY_TIMEOUT_MS : undefined
+}
+
+function readGuarantees({
+  quorum = false,
+  resumeWithin,
+  unreadyWithin,
+  maxLag,
+}: NodeCommands): Guarantees {
+  return {
+    hasQuorum: quorum,
+    resumeWithinMs: resumeWithin ?? (quorum ? DEFAULT_RESUME_WITHIN_MS : undefined),
+    unreadyWithinMs: unreadyWithin ?? DEFAULT_UNREADY_WITHIN_MS,
+    lagMsMax: maxLag,
+  }
+}
+
+/** A server that is already listening may hold the user's data, and would be mistaken for the restored one. */
+async function explainUnsafeRestore(
+  address: string,
+  cluster: ClusterNodes,
+): Promise<string | undefined> {
+  if (cluster.all.some((node) => node.address === address))
+    return `"restoreAddress" is in the subject's URL; restore into a separate server`
+  const presence = await pingEndpoint(cluster.findNodeAt(address).settings, PING_TIMEOUT_MS)
+  if (presence !== 'there') return undefined
+  return `a server is already running at ${address}; stop it, or change "restoreAddress"`
 }
 
 /**
@@ -43,8 +118,9 @@ export function listConfiguredActions({
  */
 export function createCommandControl(commands: NodeCommands, cluster: ClusterNodes): NodeControl {
   const nodes = new Map(Object.entries(commands.nodes))
-  const { leader, healed } = commands
-  const nameAt = (address: string) => [...nodes].find(([, one]) => one === address)?.[0]
+  const addresses = mapNodeAddresses(commands)
+  const { leader, healed, restoreAddress } = commands
+  const nameAt = (address: string) => [...addresses].find(([, one]) => one === address)?.[0]
   const leaderBySql = async () => {
     const node = await cluster.leaderNow()
     return node && nameAt(node.address)
@@ -57,29 +133,44 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
     )
   }
   const findEndpoint = (node: string) =>
-    cluster.all.find(({ address }) => address === nodes.get(node))?.settings
+    node === RESTORED_NODE && restoreAddress !== undefined
+      ? cluster.findNodeAt(restoreAddress).settings
+      : cluster.all.find(({ address }) => address === nodes.get(node))?.settings
+  const run = async (action: NodeAction, node: string, damage?: Damage) => {
+    const [command, address] = [commands[action], addresses.get(node)]
+    if (command === undefined || address === undefined) return
+    await runCommand(expandNodeCommand(command, node, address, damage), getCommandTimeoutMs(action))
+  }
   const findLeader = () =>
     leader === undefined ? leaderBySql() : runLeaderCommand(leader).catch(() => undefined)
   return {
     nodes: [...nodes.keys()],
     actions: listConfiguredActions(commands),
+    guarantees: readGuarantees(commands),
+    damages: commands.damages ?? DAMAGES,
     nameAt,
+    addressOf: (node) => addresses.get(node),
     leader: findLeader,
-    observe: (action, node) => {
-      const address = nodes.get(node) ?? ''
+    whyUnsafe: async (action) =>
+      action === 'restore' && restoreAddress !== undefined
+        ? explainUnsafeRestore(restoreAddress, cluster)
+        : undefined,
+    observe: (action, node, damage) => {
+      const address = addresses.get(node) ?? ''
       const verify = commands.verify?.[action as VerifiedAction]
       return observeFault(action, {
         endpoint: findEndpoint(node),
         peers: cluster.all.filter((one) => one.address !== address).map(({ settings }) => settings),
         isLeader: async () => (await findLeader()) === node,
-        verifyCommand: verify && expandNodeCommand(verify, node, address),
+        verifyCommand: verify && expandNodeCommand(verify, node, address, damage),
       })
     },
-    act: async (action, node) => {
-      const [command, address] = [commands[action], nodes.get(node)]
-      if (command !== undefined && address !== undefined)
-        await runCommand(expandNodeCommand(command, node, address))
-    },
+    act: run,
+    isReady: (node) =>
+      run('ready', node).then(
+        () => commands.ready !== undefined,
+        () => false,
+      ),
     isUp: async (node) => {
       const endpoint = findEndpoint(node)
       return endpoint !== undefined && acceptsClients(endpoint)

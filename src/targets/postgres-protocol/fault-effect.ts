@@ -13,10 +13,12 @@ const EFFECT_WITHIN_MS: Readonly<Record<VerifiedAction, number>> = {
   kill: 5_000,
   pause: 5_000,
   wipe: 5_000,
+  corrupt: 5_000,
   'stop-replication': 10_000,
   isolate: 15_000,
   drain: 30_000,
   upgrade: 30_000,
+  restore: 60_000,
 }
 
 /** How long a paused node must stay silent, and a stalled standby must not advance. */
@@ -91,7 +93,11 @@ async function chooseEffect(
     return { isSeen, otherwise: 'its "verify" command still fails' }
   }
   // A client cannot see the files of a node that is down.
-  if (action === 'wipe') return undefined
+  if (action === 'wipe' || action === 'corrupt') return undefined
+  if (action === 'restore') {
+    const otherwise = 'no server accepts connections at "restoreAddress"'
+    return endpoint && { isSeen: () => acceptsClients(endpoint), otherwise }
+  }
   const witness = await open(endpoint)
   if (!witness || !endpoint) return undefined
   const otherwise = 'the node still responds on an existing connection'

@@ -7,6 +7,18 @@ import { UsageError } from '../../../src/model/errors.js'
 
 const NODES = { n1: 'a:5432', n2: 'b:5432' }
 
+const CORRUPT = {
+  ...{ nodes: NODES, kill: 'k {node}', start: 's {node}', reseed: 'r {node}' },
+  ...{ corrupt: 'c {node} {damage}', verify: { corrupt: 'v {node}' } },
+}
+const BACKUP = {
+  nodes: NODES,
+  backup: 'b',
+  restore: 'r',
+  'discard-restore': 'd',
+  restoreAddress: 'c:5432',
+}
+
 function read(faults: unknown): unknown {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-config-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
@@ -39,6 +51,13 @@ test('kill needs no start command, and one command may stop replication for all 
   expect(read(faults)).toMatchObject({ faults })
 })
 
+test('accepts complete corruption and backup settings, and converts durations', () => {
+  const faults = { ...CORRUPT, ...BACKUP, nodes: { ...NODES, n3: 'd:5432' }, quorum: true }
+  expect(read({ ...faults, resumeWithin: '1m30s' })).toMatchObject({
+    faults: { ...faults, resumeWithin: 90_000 },
+  })
+})
+
 test.each([
   [{ kill: 'k {node}' }, 'faults.nodes: '],
   [{ nodes: {} }, 'faults.nodes: must list at least one node'],
@@ -48,6 +67,16 @@ test.each([
   [{ nodes: NODES, kill: 'ssh {port}' }, 'faults.kill: is the same for several nodes'],
   [{ nodes: NODES, pause: 'p {node}' }, 'faults.pause: needs the command "continue"'],
   [{ nodes: NODES, isolate: 'i {host}' }, 'faults.isolate: needs the command "reconnect"'],
+  [{ ...CORRUPT, reseed: undefined }, 'faults.corrupt: needs the command "reseed"'],
+  [{ ...CORRUPT, start: undefined }, 'faults.corrupt: needs the setting "start"'],
+  [{ ...CORRUPT, verify: undefined }, 'faults.corrupt: needs "verify"'],
+  [{ ...CORRUPT, damages: ['burnt-log'] }, 'faults.damages'],
+  [{ ...BACKUP, restoreAddress: undefined }, 'faults.restore: needs the setting "restoreAddress"'],
+  [{ ...BACKUP, restoreAddress: NODES.n2 }, 'faults.restoreAddress: is the address of a node'],
+  [{ ...BACKUP, 'discard-restore': undefined }, 'needs the command "discard-restore"'],
+  [{ nodes: NODES, backup: 'b' }, 'faults.backup: needs the setting "restore"'],
+  [{ nodes: NODES, quorum: true }, 'faults.quorum: needs at least three nodes'],
+  [{ nodes: NODES, ready: 'r {node}', maxLag: 'soon' }, 'faults.maxLag: must be a duration'],
 ])('rejects the faults %j', (faults, says) => {
   expect(refusal(faults)).toContain(says)
 })

@@ -9,6 +9,18 @@ import { statement } from '../../../src/model/statement.js'
 
 const OK: Reply = { outcomes: [{ kind: 'done', affected: 1 }], status: 'I' }
 
+const NO_GUARANTEES = {
+  guarantees: {
+    hasQuorum: false,
+    resumeWithinMs: undefined,
+    unreadyWithinMs: 0,
+    lagMsMax: undefined,
+  },
+  damages: [],
+  addressOf: () => undefined,
+  isReady: async () => false,
+}
+
 /** Sends its session's name `times` times, then notes the counter that all clients share. */
 const teller = defineProgram({
   name: 'teller',
@@ -118,6 +130,7 @@ test("records each statement's node, and the leader after a repair", async () =>
     },
   })
   const faults = new NodeFaults({
+    ...NO_GUARANTEES,
     nodes,
     actions: new Set(['kill', 'start']),
     nameAt: () => undefined,
@@ -131,16 +144,18 @@ test("records each statement's node, and the leader after a repair", async () =>
   const at = place({ programs, faults, nodeOf: () => 'n2' })
   const events = await runClients([{ session: 'f', program: 'killer', args: {}, at: 0 }], at)
   const said = events.map((event) => {
-    if (event.kind === 'note') return event.note.kind === 'leader' && event.note.node
+    if (event.kind === 'note')
+      return event.note.kind === 'leader' ? event.note.node : event.note.kind
     return event.kind === 'fault' ? event.action : event.kind === 'statement' && event.node
   })
-  expect(said.slice(0, 3)).toEqual(['n1', 'kill', 'n2'])
-  expect(said.slice(3)).toEqual(['repair', nodes[0]])
+  expect(said.slice(0, 4)).toEqual(['cluster', 'n1', 'kill', 'n2'])
+  expect(said.slice(4)).toEqual(['repair', nodes[0]])
 })
 
 test('an interrupted repair still undoes the fault, exactly once', async () => {
   const acts: string[] = []
   const faults = new NodeFaults({
+    ...NO_GUARANTEES,
     nodes: ['n1'],
     actions: new Set(['kill', 'start']),
     nameAt: () => undefined,

@@ -64,6 +64,31 @@ test('a cluster that stays down is a mismatch, and a fault that could not be inj
   expect(judge(KILL, fault('repair', 3000, 9000, refused))).toMatch(/does not recover after repair/)
 })
 
+test('writes must resume within the declared time after a minority fails', () => {
+  const declare = (nodeCount: number, resumeWithinMs: number | undefined): ClientEvent => {
+    const guarantees = { hasQuorum: true, resumeWithinMs, unreadyWithinMs: 0, lagMsMax: undefined }
+    return {
+      kind: 'note',
+      session: 'f',
+      atNs: 0n,
+      note: { kind: 'cluster', nodeCount, guarantees },
+    }
+  }
+  const outage = (node: string) => [
+    ...[write(1900, 1950), write(2001, 2010, LOST), KILL, { ...write(8000, 8001, LOST), node }],
+    ...[write(12_000, 12_005), fault('repair', 13_000, 13_001), write(14_000, 14_001)],
+  ]
+  expect(judge(declare(3, 5000), ...outage('n2'))).toBe(
+    'writes were unavailable for 10 s after kill n1, although a majority was up; the limit is 5 s',
+  )
+  expect(judge(declare(3, 11_000), ...outage('n2'))).toBe('agree')
+  expect(judge(declare(3, undefined), ...outage('n2'))).toBe('agree')
+  // One of two nodes is not a minority.
+  expect(judge(declare(2, 5000), ...outage('n2'))).toBe('agree')
+  // The clients only tried the failed node.
+  expect(judge(declare(3, 5000), ...outage('n1'))).toBe('agree')
+})
+
 test.each([
   ['n1', 'pause n1: the node kept acknowledging writes'],
   ['n2', 'agree'],

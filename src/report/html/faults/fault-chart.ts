@@ -1,5 +1,5 @@
 import { clip } from '../../../model/clip.js'
-import { type CaseFaults, type Fault, formatFault } from '../../faults.js'
+import { type CaseFaults, formatFault } from '../../faults.js'
 import { escapeInvisible } from '../../visible.js'
 import { type Html, html } from '../template.js'
 import {
@@ -10,6 +10,7 @@ import {
   renderChartSvg,
   type Scale,
 } from '../waits/axes.js'
+import { listCheckLabels } from './checks.js'
 import { buildNodeLanes, buildSessionLanes, type Lane, type LaneSegment } from './lanes.js'
 
 /** Bar styles in drawing order, so that rare states are on top. They differ in height as well as in color. */
@@ -41,7 +42,7 @@ export function drawFaultChart(one: CaseFaults): Html {
   const { faults, elapsedMs } = one
   const [nodes, sessions] = [buildNodeLanes(one), buildSessionLanes(one)]
   const sessionHeight = Math.min(LANE_HEIGHT, SESSIONS_HEIGHT_MAX / sessions.length)
-  const marks = layOutFaultLabels(faults, elapsedMs)
+  const marks = layOutMarks(one)
   const top = (1 + Math.max(0, ...marks.map(({ row }) => row))) * ROW_HEIGHT
   const middle = top + nodes.length * LANE_HEIGHT
   const height = Math.ceil(middle + sessions.length * sessionHeight)
@@ -121,12 +122,13 @@ function placeLabels(stretches: readonly LaneSegment[], x: Scale) {
   return shown
 }
 
-/** Assigns each fault label to a row, so that labels do not overlap. */
-function layOutFaultLabels(faults: readonly Fault[], elapsedMs: number) {
+/** Assigns the label of each fault and check to a row, so that labels do not overlap. */
+function layOutMarks(one: CaseFaults) {
+  const faults = one.faults.map((fault) => ({ text: formatFault(fault), atMs: fault.atMs }))
+  const labels = [...faults, ...listCheckLabels(one)].sort((a, b) => a.atMs - b.atMs)
   const ends: number[] = []
-  return faults.map((fault) => {
-    const at = createTimeScale(elapsedMs)(fault.atMs)
-    const text = formatFault(fault)
+  return labels.map(({ text, atMs }) => {
+    const at = createTimeScale(one.elapsedMs)(atMs)
     const width = (text.length + 1) * LETTER_WIDTH
     const side = at + width > RIGHT_EDGE ? 'end' : 'start'
     const from = side === 'end' ? at - width : at

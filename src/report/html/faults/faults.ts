@@ -1,4 +1,5 @@
 import { buildFaultTable, type CaseFaults, formatLostWrites } from '../../faults.js'
+import { buildHeadline } from '../../headline/headline.js'
 import { pluralize } from '../../numbers.js'
 import type { RunSummary } from '../../summary.js'
 import {
@@ -16,16 +17,17 @@ const CHARTS_MAX = 5
 
 /** Renders one case's timeline, and the others collapsed so that the findings stay near the top. */
 export function renderFaultTimelines({ faults, findings }: RunSummary): HtmlFragment {
-  const hasFinding = ({ workload, index }: CaseFaults) =>
-    findings.some(({ seen }) =>
+  const listFindings = ({ workload, index }: CaseFaults) =>
+    findings.filter(({ seen }) =>
       seen.some((one) => one.workload === workload && one.index === index),
     )
+  const hasFinding = (one: CaseFaults) => listFindings(one).length > 0
   const countLost = ({ lostWrites }: CaseFaults) => lostWrites?.count ?? 0
   const [first, ...others] = faults
     .toSorted(
       (a, b) => countLost(b) - countLost(a) || Number(hasFinding(b)) - Number(hasFinding(a)),
     )
-    .map((one, at) => renderCase(one, { hasChart: at < CHARTS_MAX }))
+    .map((one, at) => renderCase(one, { hasChart: at < CHARTS_MAX, findings: listFindings(one) }))
   if (!first) return undefined
   const more =
     others.length > 0 &&
@@ -33,10 +35,15 @@ export function renderFaultTimelines({ faults, findings }: RunSummary): HtmlFrag
   return renderSection('Failover timeline', [first, more])
 }
 
-function renderCase(one: CaseFaults, { hasChart }: { readonly hasChart: boolean }): Html {
+interface CaseOptions extends Pick<RunSummary, 'findings'> {
+  readonly hasChart: boolean
+}
+
+function renderCase(one: CaseFaults, { hasChart, findings }: CaseOptions): Html {
   const faults = buildFaultTable(one)
   const lost = formatLostWrites(one)
   return renderCard(html`<p><b>${renderEscapedLine(faults.title)}</b></p>
+${findings.map((finding) => html`<p>${finding.id}: ${buildHeadline(finding)}</p>`)}
 ${lost !== undefined && html`<p class="loss">${lost}</p>`}
 ${hasChart && html`${drawFaultChart(one)}${renderFaultLegend()}`}
 ${renderTable(faults)}`)

@@ -1,4 +1,5 @@
 import { groupBy } from '../../../model/group-by.js'
+import { RESTORED_NODE } from '../../../model/node-control.js'
 import { createLookupTable } from '../../../model/word-table.js'
 import { sumBy } from '../../case-tables.js'
 import { type CaseFaults, disruptsNode, listLeaderPeriods } from '../../faults.js'
@@ -21,6 +22,7 @@ export interface Lane {
 
 const STATES = createLookupTable({
   ...{ pause: 'paused', isolate: 'isolated', upgrade: 'upgraded', wipe: 'wiped' },
+  corrupt: 'corrupted',
   'stop-replication': 'not replicating',
 })
 
@@ -38,6 +40,7 @@ export function buildNodeLanes(one: CaseFaults): readonly Lane[] {
     ...sessions.flatMap(({ writes }) => writes),
   ]
   const names = new Set(named.flatMap(({ node }) => node ?? []))
+  names.delete(RESTORED_NODE)
   return [...names].sort(compareNamesNaturally).map((name) => {
     const stretches = [...listUptime(one, name), ...listDowntime(one, name)]
     const words = stretches.filter(({ word }) => word !== '').map(({ word }) => word)

@@ -1,0 +1,48 @@
+import {
+  defineOracle,
+  isSuccess,
+  type TestedGuarantee,
+  type Verdict,
+} from '../../../src/building-blocks.js'
+import { listFaultEvents, listNotes } from '../history.js'
+import { judgeBackup } from './backup.js'
+import { judgeDamagedStorage } from './damaged-storage.js'
+import { buildInconclusive, explainUntested, type FaultHistory } from './fault-history.js'
+import { judgeQuorum } from './quorum.js'
+import { judgeReadiness } from './readiness.js'
+
+const JUDGES: Readonly<Record<TestedGuarantee, (history: FaultHistory) => Verdict>> = {
+  quorum: judgeQuorum,
+  readiness: judgeReadiness,
+  'damaged-storage': judgeDamagedStorage,
+  backup: judgeBackup,
+}
+
+export const clusterGuarantees = defineOracle({
+  name: 'cluster-guarantees',
+  summary:
+    'A minority acknowledges no write, ready nodes serve, damaged nodes serve no wrong data, and backups restore.',
+  judgesSubjectAlone: true,
+  mayMissCanary: true,
+  appliesTo: ({ concurrent }) => {
+    const events = concurrent?.clients.flat() ?? []
+    const guarantee = listNotes(events, 'tests')[0]?.guarantee
+    // With asynchronous replication, a minority acknowledges writes by design.
+    if (guarantee === 'quorum')
+      return listNotes(events, 'cluster')[0]?.guarantees.hasQuorum === true
+    return guarantee !== undefined
+  },
+  judge: ({ concurrent }, profile) => {
+    const events = concurrent?.clients.flat() ?? []
+    const [[tests], [cluster]] = [listNotes(events, 'tests'), listNotes(events, 'cluster')]
+    if (!tests || !cluster) return buildInconclusive('no fault commands are configured')
+    if (profile.tables === 'local' && tests.guarantee !== 'backup')
+      return buildInconclusive('the nodes do not share their tables')
+    const { nodeCount, guarantees } = cluster
+    const faults = listFaultEvents(events)
+    const history = { events, faults, nodeCount, guarantees, profile }
+    const verdict = JUDGES[tests.guarantee](history)
+    const isCutShort = verdict.kind === 'agree' && faults.some(({ outcome }) => !isSuccess(outcome))
+    return isCutShort ? explainUntested(history, 'a fault command failed') : verdict
+  },
+})

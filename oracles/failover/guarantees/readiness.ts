@@ -1,0 +1,103 @@
+import {
+  type AnsweredWrite,
+  agree,
+  findUndo,
+  isSuccess,
+  type Verdict,
+  writesIn,
+} from '../../../src/building-blocks.js'
+import { describeFault, listNotes, type TimedNote, toNanoseconds } from '../history.js'
+import {
+  buildViolation,
+  explainUntested,
+  type FaultHistory,
+  hasLinearizableReads,
+} from './fault-history.js'
+import { describeRead, listNodeReads, type NodeRead } from './node-reads.js'
+import { findShownWrites, findWrongRows } from './served-rows.js'
+
+type Check = TimedNote<'ready'>
+
+/** A healthy standby may cancel a query that conflicts with recovery. */
+const RETRYABLE_SQLSTATE = '40001'
+
+const PROBLEMS = {
+  missing: 'lacks acknowledged writes',
+  gap: 'has a write without an earlier one',
+  unwritten: 'returns a row that no client wrote',
+}
+
+/** A node that reports ready must accept a connection, and serve the writes that its consistency level promises. */
+export function judgeReadiness(history: FaultHistory): Verdict {
+  const { events, faults } = history
+  const checks = listNotes(events, 'ready')
+  const [reads, writes] = [listNodeReads(events), writesIn(events)]
+  for (const read of reads) {
+    const own = checks.filter(({ node }) => node === read.node)
+    const verdict = read.rows ? checkRows(read, writes, history) : checkFailure(read, own, history)
+    if (verdict) return verdict
+  }
+  if (!reads.some(({ rows }) => rows !== undefined))
+    return explainUntested(history, 'no node reported ready; check the "ready" command')
+  const isDegraded = faults.some(({ action, outcome }) => findUndo(action) && isSuccess(outcome))
+  return isDegraded ? agree() : explainUntested(history, 'there was no follower to degrade')
+}
+
+/** A failed read counts if the node was ready before and after it, and had had time to notice its last fault. */
+function checkFailure(
+  read: NodeRead,
+  checks: readonly Check[],
+  history: FaultHistory,
+): Verdict | undefined {
+  const { node, outcome, invokedNs } = read
+  if (outcome.kind === 'error' && outcome.sqlstate === RETRYABLE_SQLSTATE) return undefined
+  if (!checks.find(({ atNs }) => atNs > invokedNs)?.isReady) return undefined
+  const fault = findLastFault(read, history)
+  const isNoticed =
+    !fault ||
+    invokedNs - fault.completedNs >= toNanoseconds(history.guarantees.unreadyWithinMs) ||
+    checks.some(({ atNs, isReady }) => !isReady && atNs > fault.completedNs && atNs < invokedNs)
+  if (!isNoticed) return undefined
+  return buildViolation({
+    mismatch: 'stall',
+    code: 'ready-node-unavailable',
+    variant: fault?.action ?? 'no fault',
+    summary: `${node} reports ready but does not serve clients${fault ? ` after ${describeFault(fault)}` : ''}`,
+    reference: 'a ready node accepts a connection and answers a query',
+    subject: describeRead(read),
+  })
+}
+
+function checkRows(
+  read: NodeRead,
+  writes: readonly AnsweredWrite[],
+  history: FaultHistory,
+): Verdict | undefined {
+  const wrong = findWrongRows(
+    findShownWrites(read.rows ?? [], writes),
+    findRequiredNs(read, history),
+  )
+  if (!wrong) return undefined
+  const fault = findLastFault(read, history)
+  return buildViolation({
+    code: 'ready-node-wrong',
+    variant: wrong.kind,
+    summary: `${read.node} reports ready but ${PROBLEMS[wrong.kind]}${fault ? ` after ${describeFault(fault)}` : ''}`,
+    reference: wrong.expected,
+    subject: describeRead(read, wrong.found),
+  })
+}
+
+/** The read must show the writes that were acknowledged before this time. Undefined if it may lag without limit. */
+function findRequiredNs({ node, invokedNs }: NodeRead, history: FaultHistory): bigint | undefined {
+  const isAlwaysLeader = listNotes(history.events, 'leader').every((leader) => leader.node === node)
+  if (hasLinearizableReads(history) || isAlwaysLeader) return invokedNs
+  const { lagMsMax } = history.guarantees
+  return lagMsMax === undefined ? undefined : invokedNs - toNanoseconds(lagMsMax)
+}
+
+function findLastFault({ node, invokedNs }: NodeRead, { faults }: FaultHistory) {
+  return faults.findLast(
+    (one) => one.node === node && findUndo(one.action) && one.completedNs < invokedNs,
+  )
+}

@@ -1,0 +1,87 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { NodeFaults } from '../../../src/execute/node-faults.js'
+import { RESTORED_NODE } from '../../../src/model/node-control.js'
+import { FaultJournal } from '../../../src/sides/fault-journal.js'
+import { ClusterNodes } from '../../../src/targets/postgres-protocol/cluster-nodes.js'
+import {
+  createCommandControl,
+  type NodeCommands,
+} from '../../../src/targets/postgres-protocol/command-control.js'
+import { PgNode } from '../../../src/targets/postgres-protocol/pg-node.js'
+import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
+import { findFreePorts } from '../../../src/targets/processes/free-ports.js'
+import { postgres } from '../../../src/targets/profile/postgres.js'
+
+/** Sets up a node whose commands only log their calls. Nothing listens at its address. */
+async function setUp(overrides: Partial<NodeCommands> = {}) {
+  const folder = mkdtempSync(join(tmpdir(), 'goldeneye-faults-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  const file = join(folder, 'calls')
+  writeFileSync(file, '')
+  const log = (text: string) => `echo ${text} >> '${file}'`
+  const address = `127.0.0.1:${(await findFreePorts(1))[0]}`
+  const commands: NodeCommands = {
+    ...{ nodes: { n1: address }, healed: 'true', verify: { kill: 'true', corrupt: 'true' } },
+    ...{ kill: log('kill'), start: log('start'), corrupt: log('{damage}'), reseed: log('reseed') },
+    ...{ restore: log('restore'), 'discard-restore': log('discard'), ...overrides },
+  }
+  const endpoints = parsePgUrl(`postgres://me@${address}/db`, { environment: {} })
+  const cluster = new ClusterNodes(
+    endpoints.map((one) => new PgNode(one, postgres, 0)),
+    postgres,
+  )
+  const journal = new FaultJournal(commands, {
+    onIncident: () => undefined,
+    onOpened: (close) => onTestFinished(async () => void (await close())),
+  })
+  const control = journal.watch(createCommandControl(commands, cluster))
+  const listCalls = () => readFileSync(file, 'utf8').split('\n').filter(Boolean)
+  return { control, faults: new NodeFaults(control), listCalls }
+}
+
+test('a corrupted node gets a supported damage, and the repair reseeds it without starting it', async () => {
+  const { faults, listCalls } = await setUp({ damages: ['stale-snapshot'] })
+  await faults.act('kill', 'n1')
+  const result = await faults.perform('corrupt', 'n1', { damage: 'foreign-log' })
+  expect(result).toMatchObject({ outcome: { kind: 'done' }, damage: 'stale-snapshot' })
+  expect(await faults.repair()).toMatchObject({ kind: 'done' })
+  expect(listCalls()).toEqual(['kill', 'stale-snapshot', 'reseed'])
+})
+
+test('a failed start is a refusal only after corruption', async () => {
+  const { faults } = await setUp({ start: 'false' })
+  await faults.act('kill', 'n1')
+  expect((await faults.perform('start', 'n1', {})).outcome.kind).toBe('error')
+  await faults.perform('corrupt', 'n1', {})
+  expect(await faults.perform('start', 'n1', {})).toMatchObject({ isRefused: true })
+  await faults.repair()
+})
+
+test('no further fault runs while a corrupted node has not been reseeded', async () => {
+  const { control, faults, listCalls } = await setUp({ reseed: 'false' })
+  await faults.perform('corrupt', 'n1', {})
+  expect(await faults.repair(AbortSignal.abort())).toMatchObject({ kind: 'error' })
+  expect(await new NodeFaults(control).act('kill', 'n1')).toMatchObject({
+    message: expect.stringContaining('n1 was corrupted and has not been reseeded'),
+  })
+  expect(listCalls()).toEqual(['corrupt-log'])
+})
+
+test('a restore never runs on a node, or at an address where a server is running', async () => {
+  const [port] = await findFreePorts(1)
+  // "N" declines TLS, as a PostgreSQL server does.
+  const server = createServer((socket) => socket.once('data', () => socket.write('N')))
+  await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve))
+  onTestFinished(() => void server.close())
+  const { faults, listCalls } = await setUp({ restoreAddress: `127.0.0.1:${port}` })
+  expect(await faults.act('restore', 'n1')).toMatchObject({ kind: 'error' })
+  expect(await faults.act('restore', RESTORED_NODE)).toMatchObject({
+    message: expect.stringContaining('a server is already running'),
+  })
+  await faults.repair()
+  expect(listCalls()).toEqual([])
+})

@@ -1,0 +1,90 @@
+import type { Damage, FaultAction, NodeAction, Reply } from '../../src/building-blocks.js'
+import {
+  type ClientRoutine,
+  isDone,
+  waitMilliseconds,
+} from '../attach-storm/at-once/client-routines.js'
+import type { Pin } from './pinned-writer.js'
+
+/** A sequence of faults to inject while clients write. It ends with all nodes up again. */
+export interface FaultSchedule {
+  /** The node actions that the schedule requires. */
+  readonly needs: readonly NodeAction[]
+  /** Whether the schedule targets a follower, or waits for one to take over. */
+  readonly needsFollower?: boolean
+  /** The schedule reads or writes the tables of `write-bursts` itself, so it needs those clients. */
+  readonly needsBursts?: true
+  /** The schedule needs the client that keeps writing to one node. */
+  readonly needsPinnedWriter?: true
+  /** The fault could spread to the user's data, so on their cluster it runs only if `--faults` names it. */
+  readonly isOptIn?: true
+  readonly run: (call: ScheduleCall) => ClientRoutine<void>
+}
+
+export interface ScheduleCall extends WritesBetween {
+  readonly damage: Damage
+  readonly pin: Pin
+}
+
+/** The number of writes to acknowledge before the first fault, and before each later action. */
+export interface WritesBetween {
+  readonly before: number
+  readonly between: number
+}
+
+export const POLL_MS = 100
+/** The maximum number of polls while waiting for a new leader. */
+const LEADER_POLLS_MAX = 600
+
+export interface NodeInCluster {
+  readonly name: string
+  readonly leads: boolean
+}
+
+/** Waits until `count` more writes are acknowledged. The schedule continues even if they never are. */
+export function* waitForWrites(count: number): ClientRoutine<void> {
+  yield { kind: 'until', writes: 'acknowledged', count }
+}
+
+export function* applyNodeAction(action: NodeAction, node: string): ClientRoutine<boolean> {
+  return isDone(yield { kind: 'act', action, node })
+}
+
+/** Injects a fault into the leader, waits for its successor, and repairs the cluster. */
+export function* failLeader(fault: FaultAction, between: number): ClientRoutine<void> {
+  // If there is no leader, the action fails and reports that.
+  const before = findLeaderName(yield* listNodes()) ?? 'leader'
+  yield { kind: 'until', writes: 'sent', count: 1 }
+  if (!(yield* applyNodeAction(fault, before))) return
+  yield* waitForTakeover(before, between)
+  yield* repairCluster(between)
+}
+
+/** An unresponsive node keeps its clients waiting, so their connections are cut once there is a new leader. */
+export function* waitForTakeover(before: string, between: number): ClientRoutine<void> {
+  for (let left = LEADER_POLLS_MAX; left > 0; left -= 1) {
+    const leader = findLeaderName(yield* listNodes())
+    if (leader !== undefined && leader !== before) break
+    yield* waitMilliseconds(POLL_MS)
+  }
+  yield { kind: 'cut' }
+  yield* waitForWrites(between)
+}
+
+/** Undoes all faults. Returns false if the cluster does not recover. */
+export function* repairCluster(between: number): ClientRoutine<boolean> {
+  const isHealthy = isDone(yield { kind: 'repair' })
+  yield* waitForWrites(between)
+  return isHealthy
+}
+
+export function* listNodes(): ClientRoutine<readonly NodeInCluster[]> {
+  const { outcomes }: Reply = yield { kind: 'nodes' }
+  const [answer] = outcomes
+  if (answer?.kind !== 'rows') return []
+  return answer.rows.map(([name, role]) => ({ name: name ?? '', leads: role === 'leader' }))
+}
+
+export function findLeaderName(nodes: readonly NodeInCluster[]): string | undefined {
+  return nodes.find(({ leads }) => leads)?.name
+}
