@@ -8,8 +8,14 @@ import { PROGRAMS } from '../../src/runner/registry.js'
 import { type Sides, tryPlan } from '../../src/trial/trial.js'
 import { failover } from '../../workloads/failover/failover.js'
 
+const ORACLES = INVESTIGATION.oracles.filter(({ name }) =>
+  ['cluster-guarantees', 'acknowledged-writes', 'failover'].includes(name),
+)
+
 async function openLab(mutant?: MutantName): Promise<Sides> {
-  const opened = await openBoth(mutant === undefined ? 'lab' : `lab:mutant=${mutant}`)
+  const opened = await openBoth(mutant === undefined ? 'lab' : `lab:mutant=${mutant}`, {
+    reference: 'none',
+  })
   onTestFinished(() => opened.close())
   return opened.sides
 }
@@ -24,7 +30,9 @@ function buildPlan(fault: string, sides: Sides): Plan {
   for (let seed = 0n; ; seed += 1n) {
     const plan = planOf(failover, context, seed)
     if (!plan.clients?.some(({ program }) => program === 'burst-writer')) continue
-    const clients = plan.clients.map((client) =>
+    // Watchers cost time, and no verdict here depends on them.
+    const needed = plan.clients.filter(({ program }) => program !== 'burst-watcher')
+    const clients = needed.map((client) =>
       client.program === 'faults'
         ? { ...client, args: { ...(client.args as object), before: 40, between: 10 } }
         : client,
@@ -36,12 +44,7 @@ function buildPlan(fault: string, sides: Sides): Plan {
 /** Returns each oracle's mismatch code, or the kind of its verdict. */
 async function judge(fault: string, sides: Sides): Promise<Record<string, string | undefined>> {
   const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }
-  const { verdicts } = await tryPlan(
-    buildPlan(fault, sides),
-    sides,
-    INVESTIGATION.oracles,
-    settings,
-  )
+  const { verdicts } = await tryPlan(buildPlan(fault, sides), sides, ORACLES, settings)
   return Object.fromEntries(
     verdicts.map(({ oracle, verdict }) => [
       oracle.name,
