@@ -91,6 +91,12 @@ const STORED = {
   'no-recovery': ({ name }) => `the cluster does not recover after ${name}`,
   'no-takeover': ({ name }) => `nobody can write after ${name}`,
   'writes-not-resumed': ({ name }) => `clients cannot write any more after ${name}`,
+  'writes-resume-late': ({ name }) => `writes resume late after ${name}`,
+  'minority-write': ({ variant }) => `a minority acknowledges writes after ${variant}`,
+  'ready-node-unavailable': ({ variant }) => `a ready node does not serve after ${variant}`,
+  'ready-node-wrong': ({ variant }) => `a ready node serves wrong rows (${variant})`,
+  'damaged-node-serves': ({ variant }) => `a damaged node serves wrong rows (${variant})`,
+  'wrong-backup': ({ variant }) => `a restored backup has wrong rows (${variant})`,
 } satisfies StoredSentences
 
 type StoredSentences = Readonly<

@@ -291,7 +291,7 @@ class ClientGroups {
         return reply
       },
       reopen: async (name) => void (await sessions.reopen(name, limits)),
-      open: (name, onConnected) => sessions.attempt(name, onConnected),
+      open: (...call) => sessions.attempt(...call),
       close: (name) => sessions.close(name),
       nodeOf: (name) => sessions.nodeOf(name),
       cut: (name) => {

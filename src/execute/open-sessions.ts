@@ -51,9 +51,9 @@ export class OpenSessions {
     this.open_.set(name, new DialectSession(await this.target.open(node, this.scope, driver)))
   }
 
-  async attempt(name: string, onConnected: () => void): Promise<Outcome> {
+  async attempt(name: string, onConnected: () => void, address?: string): Promise<Outcome> {
     const { target, scope } = this
-    const { node } = this.specOf(name)
+    const node = address === undefined ? this.specOf(name).node : { address }
     if (!target.attempt) {
       await this.open(name)
       onConnected()

@@ -35,12 +35,23 @@ export function writesIn(events: readonly ClientEvent[]): readonly AnsweredWrite
 const AMBIGUOUS_SQLSTATE = /^(?:08|57P0|57014|40003|XX)/
 
 export function endOfWrite(outcome: Outcome | undefined, reply?: Reply): AnsweredWrite['end'] {
-  if (isSuccess(outcome)) return reply && warningOfLoss(reply) ? 'unknown' : 'done'
+  if (isSuccess(outcome)) return reply && mayBeUnreplicated(reply) ? 'unknown' : 'done'
   if (outcome?.kind !== 'error')
     return outcome?.kind === 'unknown' && outcome.isSent === false ? 'refused' : 'unknown'
   const isUnsure =
     outcome.errorClass === 'internal' || AMBIGUOUS_SQLSTATE.test(outcome.sqlstate ?? '')
   return isUnsure ? 'unknown' : 'refused'
+}
+
+/**
+ * In the extended protocol, PostgreSQL reports success before it commits. If it is shut down while it waits for a standby, the
+ * client gets that response with a warning, and then loses its connection.
+ */
+function mayBeUnreplicated(reply: Reply): boolean {
+  const isShutDown = reply.notices?.some(
+    ({ severity, sqlstate }) => severity === 'WARNING' && sqlstate === '57P01',
+  )
+  return isShutDown === true || warningOfLoss(reply) !== undefined
 }
 
 export interface AskedStatement extends ClientStatement {

@@ -117,6 +117,12 @@ export const MISMATCH_CODES = [
   'no-recovery',
   'no-takeover',
   'writes-not-resumed',
+  'writes-resume-late',
+  'minority-write',
+  'ready-node-unavailable',
+  'ready-node-wrong',
+  'damaged-node-serves',
+  'wrong-backup',
 ] as const
 
 export type MismatchCode = (typeof MISMATCH_CODES)[number]

@@ -63,6 +63,11 @@ export interface Kept {
   readonly notes: readonly string[]
 }
 
+/** Selects one node of a cluster, whatever its role. */
+export interface NodeAddress {
+  readonly address: string
+}
+
 /** A new session, or the endpoint's response if connecting failed. */
 export type SessionAttempt =
   | { readonly kind: 'open'; readonly session: Session }
@@ -96,7 +101,7 @@ export interface Target {
    * the scope's schema. Calls `onConnected` once the connection is ready.
    */
   readonly attempt?: (
-    node: NodeChoice,
+    node: NodeChoice | NodeAddress,
     scope: Scope,
     onConnected: () => void,
   ) => Promise<SessionAttempt>

@@ -200,10 +200,17 @@ const faultsCaused = z.object({
   elapsedMs: milliseconds,
   /** The leader at each time that a client checked. `node` is missing if there was no leader. */
   leaders: listOf(z.object({ node: z.string().optional(), atMs: milliseconds })),
+  /** The guarantee that the `cluster-guarantees` oracle checks in this case. */
+  guarantee: z.string().optional(),
+  /** Readiness checks and direct reads. Only a change of a node's result is listed. */
+  checks: listOf(z.object({ node: z.string(), result: z.string(), atMs: milliseconds })).optional(),
   faults: listOf(
     z.object({
       action: z.string(),
       node: z.string().optional(),
+      damage: z.string().optional(),
+      /** Set if a corrupted node refused to start. */
+      isRefused: z.boolean().optional(),
       atMs: milliseconds,
       ms: milliseconds,
       /** Why the fault could not be injected. */

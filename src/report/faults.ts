@@ -29,6 +29,12 @@ const PAST_TENSE = createLookupTable({
   ...{ kill: 'killed', drain: 'stopped', wipe: 'wiped', start: 'started', upgrade: 'upgraded' },
   ...{ pause: 'paused', continue: 'continued', isolate: 'isolated', reconnect: 'reconnected' },
   ...{ 'stop-replication': 'cut off from replication', 'start-replication': 'replicating again' },
+  ...{
+    corrupt: 'corrupted',
+    reseed: 'reseeded',
+    backup: 'backed up',
+    restore: 'started from a backup',
+  },
   ...{ cut: 'connections cut', repair: 'repair' },
 })
 
@@ -37,8 +43,11 @@ export function formatFault({
   action,
   node,
   because,
-}: Pick<Fault, 'action' | 'node' | 'because'>): string {
-  const done = PAST_TENSE[action] ?? action
+  damage,
+  isRefused,
+}: Pick<Fault, 'action' | 'node' | 'because' | 'damage' | 'isRefused'>): string {
+  const verb = isRefused ? 'refused to start' : (PAST_TENSE[action] ?? action)
+  const done = damage === undefined ? verb : `${verb} (${damage})`
   if (because !== undefined)
     return escapeInvisible(`${action}${node === undefined ? '' : ` of ${node}`} failed`)
   return escapeInvisible(node === undefined ? done : `${node} ${done}`)
@@ -103,7 +112,7 @@ function formatDisruptions(one: CaseFaults): string {
         )
         return isLeader ? `${node} (leader)` : node
       })
-      return formatFault({ action: first.action, node: names.join(', ') })
+      return formatFault({ ...first, node: [...new Set(names)].join(', ') })
     })
     .join(', ')
 }

@@ -1,7 +1,9 @@
+import { isUndo } from '../model/node-control.js'
 import { isSmokeCheck } from './case-tables.js'
 import { mergeClaims } from './claims.js'
 import { type Claim, type EventOf, stripEventEnvelope } from './events.js'
 import type { CaseFaults } from './faults.js'
+import { buildGuaranteeClaims } from './guarantee-claims.js'
 
 interface RunEvidence {
   readonly stated: readonly EventOf<'claim'>[]
@@ -17,6 +19,7 @@ export function listClaims(evidence: RunEvidence): readonly Claim[] {
   return mergeClaims([
     ...main,
     ...evidence.faults.flatMap((one) => buildFaultClaims(one, evidence)),
+    ...evidence.faults.flatMap((one) => buildGuaranteeClaims(one, evidence.finished)),
   ])
 }
 
@@ -35,7 +38,7 @@ function buildFaultClaims(one: CaseFaults, { finished }: RunEvidence): readonly 
   const isFinished = finished.some(
     ({ workload, index }) => workload === one.workload && index === one.index,
   )
-  const ofNodes = one.faults.filter(({ node }) => node !== undefined)
+  const ofNodes = one.faults.filter(({ node, action }) => node !== undefined && !isUndo(action))
   const injected =
     ofNodes.length > 0 ? ofNodes : one.faults.filter(({ action }) => action === 'cut')
   // The time limit may end a run in the middle of a case, which says nothing about the fault commands.

@@ -6,6 +6,7 @@ import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js
 import { constants } from '../../oracles/constants/constants.js'
 import { differential } from '../../oracles/differential/differential.js'
 import { failover as failoverOracle } from '../../oracles/failover/failover.js'
+import { clusterGuarantees } from '../../oracles/failover/guarantees/cluster-guarantees.js'
 import { constraints } from '../../oracles/integrity/constraints.js'
 import { indexReads } from '../../oracles/integrity/index-reads.js'
 import { internalErrors } from '../../oracles/internal-errors/internal-errors.js'
@@ -74,6 +75,7 @@ export const ORACLES: readonly Oracle[] = [
   noOutage,
   commitOrder,
   commitProtocol,
+  clusterGuarantees,
   acknowledgedWrites,
   isolation,
   sessionIsolation,

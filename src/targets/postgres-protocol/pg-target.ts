@@ -9,6 +9,7 @@ import { quoteShellWord } from '../../model/shell-word.js'
 import type { StateReport, StateUnavailable } from '../../model/state.js'
 import type {
   Kept,
+  NodeAddress,
   ProcessUsage,
   Scope,
   SessionAttempt,
@@ -153,9 +154,9 @@ export class PgTarget implements Target {
     const control = options.control?.(this.nodes)
     this.control = control && {
       ...control,
-      act: (action, node) => {
+      act: (...call) => {
         for (const one of nodes) one.mayFail = true
-        return control.act(action, node)
+        return control.act(...call)
       },
     }
     this.facts = {
@@ -252,7 +253,7 @@ export class PgTarget implements Target {
   }
 
   async attempt(
-    choice: NodeChoice,
+    choice: NodeChoice | NodeAddress,
     scope: Scope,
     onConnected: () => void,
   ): Promise<SessionAttempt> {

@@ -186,6 +186,12 @@ test('the stored strings do not change', () => {
     no-recovery: the cluster does not recover after NAME
     no-takeover: nobody can write after NAME
     writes-not-resumed: clients cannot write any more after NAME
+    writes-resume-late: writes resume late after NAME
+    minority-write: a minority acknowledges writes after VARIANT
+    ready-node-unavailable: a ready node does not serve after VARIANT
+    ready-node-wrong: a ready node serves wrong rows (VARIANT)
+    damaged-node-serves: a damaged node serves wrong rows (VARIANT)
+    wrong-backup: a restored backup has wrong rows (VARIANT)
     rawBytes: raw bytes as text
     unquotedElements: elements without quotes
     finiteInfinity: infinity became a moment

@@ -16,6 +16,12 @@ test.each([
   ['a write', DONE, [], 'done'],
   ['a write that may not be replicated', DONE, [CANCELLED], 'unknown'],
   ['a write with RETURNING that may not be replicated', ROWS, [CANCELLED], 'unknown'],
+  [
+    'a write whose wait for a standby ends in a shutdown',
+    DONE,
+    [{ ...CANCELLED, sqlstate: '57P01' }],
+    'unknown',
+  ],
 ] as const)('%s', (_, outcome, notices, end) => {
   const at = { session: 's', invokedNs: 0n, completedNs: 1n, status: 'I' } as const
   const events: readonly ClientEvent[] = [

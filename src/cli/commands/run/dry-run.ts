@@ -71,6 +71,7 @@ export async function printDryRun(asked: GivenFlags): Promise<number> {
       specs.subject.kind === 'lab'
         ? LAB_ACTIONS
         : specs.faults && listConfiguredActions(specs.faults),
+    ownsNodes: specs.subject.kind === 'lab',
     nodeCount:
       specs.subject.kind === 'lab'
         ? specs.subject.nodes

@@ -197,6 +197,7 @@ async function executeCampaign(parts: Parts): Promise<CampaignEnd> {
         ducklake: search.ducklake,
         faults: search.faults,
         nodeActions: sides.subject.control?.actions,
+        ownsNodes: sides.subject.control?.ownsNodes,
         nodeCount: sides.subject.control?.nodes.length,
         wanted: guidance && createStatementScorer(guidance),
       },

@@ -69,7 +69,8 @@ const OTHERS: Subcommands = {
   lab: {
     says: 'start or stop a local test cluster, or inject faults into its nodes',
     takes: {
-      '<action>': 'up | down | status | kill | stop | restart | pause | continue | wipe | promote',
+      '<action>':
+        'up | down | status | kill | stop | restart | pause | continue | isolate | reconnect | upgrade | wipe | promote',
       '[node]': 'the node to act on: n1, n2, ...',
     },
     flags: {
