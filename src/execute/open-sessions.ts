@@ -52,9 +52,10 @@ export class OpenSessions {
     this.open_.set(name, new DialectSession(await this.target.open(node, scope, driver)))
   }
 
-  async attempt(name: string, onConnected: () => void): Promise<Outcome> {
+  async attempt(name: string, onConnected: () => void, address?: string): Promise<Outcome> {
     const { target, scope } = this
-    const { node, tenant } = this.specOf(name)
+    const { node: choice, tenant } = this.specOf(name)
+    const node = address === undefined ? choice : { address }
     if (!target.attempt) {
       await this.open(name)
       onConnected()

@@ -55,6 +55,7 @@ export async function printDryRun(asked: GivenFlags): Promise<number> {
     clients: search,
     ducklake: search.ducklake,
     faults: search.faults,
+    ownsNodes: specs.subject.kind === 'lab',
     nodeActions:
       specs.subject.kind === 'lab'
         ? LAB_ACTIONS
