@@ -1,3 +1,4 @@
+import { isLivenessCheck } from '../../model/liveness-check.js'
 import { mapStatements, type Plan } from '../../model/plan.js'
 import type { Capability, Profile } from '../../model/profile.js'
 import type { Comparison, Statement, WireForm } from '../../model/statement.js'
@@ -90,6 +91,8 @@ export function buildSubqueryVariants(
   const step = plan.steps[stepIndex]
   const items = AS_TEXT[mismatch]
   if (items === undefined || step?.kind !== 'statement') return undefined
+  // A rewritten liveness check would not pause, so it could succeed before the crash by chance.
+  if (isLivenessCheck(plan, stepIndex)) return undefined
   const { sql } = step.statement
   if (statementKind(sql) !== 'SELECT' || splitStatements(sql).length > 1) return undefined
   const around = (what: string, select: string): PlanVariant => {
