@@ -143,7 +143,7 @@ class Campaign {
         untilReached: (act) => retryAfterTargetLoss(sides, stop, act),
       })
     this.trials = trialsWithin(settings.timeoutMs)
-    this.smokeCheckTrials = trialsWithin(Math.min(settings.timeoutMs, SMOKE_CHECK_TIMEOUT_MS))
+    this.smokeCheckTrials = trialsWithin(this.getTimeoutMs(SMOKE_CHECK_WORKLOAD))
     this.caseJudge = options.createJudge?.(sides, { ...options, signal: stop })
     if (!this.caseJudge) own?.listen((lost) => this.findings.lost(lost))
   }
@@ -229,9 +229,7 @@ class Campaign {
     if (!workers || this.caseJudge) return undefined
     // A workload's first case shows what an unknown server rejects, so it runs alone.
     const mayShare = ({ id, plan }: PlannedCase): boolean =>
-      !isSmokeCheck(id.workload) &&
-      (refusals === undefined || this.tried.has(id.workload)) &&
-      !mustRunAlone(plan)
+      (refusals === undefined || this.tried.has(id.workload)) && !mustRunAlone(plan)
     return {
       workers,
       mayShare,
@@ -255,6 +253,7 @@ class Campaign {
     const startedMs = nowMs()
     const settings = {
       ...this.options.settings,
+      timeoutMs: this.getTimeoutMs(id.workload),
       onStep: this.findings.settings.onStep,
       onLost: (lost: LostConnection) => this.findings.lost(lost, id),
     }
@@ -372,6 +371,11 @@ class Campaign {
     await this.findings.consider(trial, id)
     const elapsedMs = this.options.nowMs() - startedMs
     this.emit(buildCaseFinishedEvent(id, trial, { elapsedMs, newFeatures: [] }))
+  }
+
+  private getTimeoutMs(workload: string): number {
+    const { timeoutMs } = this.options.settings
+    return isSmokeCheck(workload) ? Math.min(timeoutMs, SMOKE_CHECK_TIMEOUT_MS) : timeoutMs
   }
 
   private get durationMs(): number {

@@ -1,6 +1,7 @@
 import { planOf } from '../generate/sample.js'
 import { caseSeed } from '../generate/seed.js'
-import type { CaseId } from '../model/plan.js'
+import type { CaseId, Plan } from '../model/plan.js'
+import { isSmokeCheck } from '../report/case-tables.js'
 import type { KnownDifferences } from '../triage/accepted/known-differences.js'
 import { type Agenda, trackOf } from './agenda.js'
 import type { CampaignSettings } from './campaign-settings.js'
@@ -32,11 +33,10 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   ) {}
 
   *[Symbol.iterator](): Generator<PlannedCase> {
-    const { nowMs, known } = this.settings
+    const { nowMs } = this.settings
     for (let next = this.agenda.take(); next; next = this.agenda.take()) {
       const startedMs = nowMs()
-      const planned =
-        'plan' in next ? { id: next.id, ...known.withoutKnownReads(next.plan) } : this.plan(next)
+      const planned = 'plan' in next ? this.prepare(next.id, next.plan) : this.plan(next)
       this.shares?.charge(trackOf(next.id.workload), nowMs() - startedMs)
       yield planned
     }
@@ -56,6 +56,7 @@ export class GeneratedCases implements Iterable<PlannedCase> {
    */
   takeAlong(first: PlannedCase, mayShare: (one: PlannedCase) => boolean): PlannedCase | undefined {
     while (this.settings.nowMs() <= this.turnEndMs) {
+      if (isSmokeCheck(first.id.workload)) return this.takeSmokeCheck(mayShare)
       const next = this.agenda.takeAlong(first.id.workload)
       const planned = next && this.plan(next)
       if (!planned || !this.shares || mayShare(planned)) return planned
@@ -65,16 +66,25 @@ export class GeneratedCases implements Iterable<PlannedCase> {
     return undefined
   }
 
+  /** Smoke checks are ordered by importance, so none overtakes one that must run alone. */
+  private takeSmokeCheck(mayShare: (one: PlannedCase) => boolean): PlannedCase | undefined {
+    const [next] = this.agenda.smokeChecks
+    const planned = next && this.prepare(next.id, next.plan)
+    if (!planned || !mayShare(planned)) return undefined
+    this.agenda.smokeChecks.shift()
+    return planned
+  }
+
   private plan(scheduled: ScheduledCase): PlannedCase {
-    const { seed, context, known } = this.settings
+    const { seed, context } = this.settings
     const { workload, id } = scheduled
     return (
-      this.plans.get(scheduled) ?? {
-        id,
-        ...known.withoutKnownReads(
-          planOf(workload, context, caseSeed(seed, workload.name, id.index)),
-        ),
-      }
+      this.plans.get(scheduled) ??
+      this.prepare(id, planOf(workload, context, caseSeed(seed, workload.name, id.index)))
     )
+  }
+
+  private prepare(id: CaseId, plan: Plan): PlannedCase {
+    return { id, ...this.settings.known.withoutKnownReads(plan) }
   }
 }

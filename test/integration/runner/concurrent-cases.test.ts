@@ -1,8 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
+import type { Plan } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
 import type { Workload } from '../../../src/model/workload.js'
+import { SMOKE_CHECK_WORKLOAD } from '../../../src/report/case-tables.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
 import { createFixedWorkers } from '../../../src/runner/loop/workers.js'
@@ -60,6 +62,7 @@ interface RunOptions {
   /** Whether the subject is wrong only while several cases run. */
   readonly isRightAlone?: boolean
   readonly seen?: string[]
+  readonly questions?: readonly Plan[]
   /** Awaited when a case starts on the subject. */
   readonly hold?: () => Promise<void>
   readonly onEvent?: (event: EventBody) => void
@@ -69,7 +72,14 @@ interface RunOptions {
 async function runWithWorkers(
   workloads: readonly Workload[],
   lanes: number,
-  { seen = [], onEvent = () => undefined, isRightAlone = false, tell, hold }: RunOptions = {},
+  {
+    seen = [],
+    onEvent = () => undefined,
+    isRightAlone = false,
+    tell,
+    hold,
+    questions,
+  }: RunOptions = {},
 ) {
   const lying = lyingTarget(two.honest, (sql, outcome) =>
     outcome.kind === 'rows' && sql.startsWith('SELECT i') && outcome.rows[0]?.[0] === '2'
@@ -87,6 +97,7 @@ async function runWithWorkers(
     {
       seed: 1n,
       workloads,
+      questions,
       context: { supports: () => true, maxSteps: 10 },
       budget: { cases: 24 },
       workers: createFixedWorkers(lanes, async () => Array.from({ length: lanes }, () => sides)),
@@ -117,6 +128,18 @@ test('concurrent workers produce the same cases, verdicts and findings as one wo
   expect(one.findings.size).toBeGreaterThan(0)
   expect(new Set(one.seen)).toEqual(new Set(['alone']))
   expect(three.seen).toContain('beside others')
+})
+
+test('smoke checks run concurrently, and are reported in order', async () => {
+  const questions = ['SELECT 1;', 'SELECT 2;', 'SELECT 3;', 'CHECKPOINT;', 'SELECT 4;'].map(
+    (sql) => parseCase(sql, 'smoke').plan,
+  )
+  const { cases, seen } = await runWithWorkers([databases], 3, { questions })
+  expect(cases.slice(0, 5)).toMatchObject(
+    [0, 1, 2, 3, 4].map((index) => ({ index, workload: SMOKE_CHECK_WORKLOAD })),
+  )
+  expect(seen.slice(0, 3)).toContain('beside others')
+  expect(new Set(seen.slice(3))).toEqual(new Set(['alone']))
 })
 
 test('a case that changes shared state runs alone', async () => {
