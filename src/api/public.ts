@@ -2,6 +2,7 @@ import type { ConfigFile } from '../config/config.js'
 import type { RunVerdict } from '../report/conclusion.js'
 import type { FindingSummary } from '../report/findings.js'
 import type { RunOutcome } from '../runner/lifecycle/run-record.js'
+import { checkFileList, checkOptions } from './check-options.js'
 import type { RunOptions } from './options.js'
 
 /** Gives `goldeneye.config.ts` its types. */
@@ -71,12 +72,14 @@ export async function replayCases(
   files: readonly string[],
   options: SidesOptions = {},
 ): Promise<RunResult> {
+  checkFileList(files)
   const { replayInputs } = await import('./replay/replay.js')
   return toRunResult(await replayInputs(files, await prepareOptions(options)))
 }
 
 /** Imports an executable config file, because settings are read synchronously afterwards. */
 async function prepareOptions(options: SidesOptions): Promise<RunOptions> {
+  checkOptions(options)
   const { getConfigPathFromEnv, prepareConfig } = await import('../config/find-config.js')
   const { reference, subject, profile, config, oracles, out, isPrinted, signal } = options
   await prepareConfig(config ?? getConfigPathFromEnv())

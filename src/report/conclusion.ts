@@ -54,7 +54,7 @@ export interface ConclusionFacts extends CaseTables, WithReference {
 
 export type StopReason =
   | { readonly kind: 'budget' }
-  | { readonly kind: 'interrupted'; readonly signal: 'SIGINT' | 'SIGTERM' }
+  | { readonly kind: 'interrupted'; readonly signal: 'SIGINT' | 'SIGTERM' | 'the caller' }
   | { readonly kind: 'bug' | 'usage'; readonly message: string }
 
 export function classifyStopError(error: unknown): StopReason {
@@ -71,7 +71,7 @@ export function decideExitCode(
     return { exitCode: 4, reason: `goldeneye itself failed: ${ending.message}` }
   if (ending.kind === 'usage') return { exitCode: 2, reason: ending.message }
   if (ending.kind === 'interrupted') {
-    const exitCode = ending.signal === 'SIGINT' ? 130 : 143
+    const exitCode = ending.signal === 'SIGTERM' ? 143 : 130
     return { exitCode, reason: `stopped by ${ending.signal}` }
   }
   const { checks } = evidence
@@ -264,7 +264,8 @@ function explainNothingJudged(evidence: ConclusionFacts) {
   // Other oracles may pass a workload's setup without testing what the workload is for.
   const [only, ...others] = workloads.filter(({ workload }) => !isSmokeCheck(workload))
   if (others.length === 0 && idle.some(({ oracle }) => oracle === only?.workload)) {
-    const next = 'see the report for what was not executed, or choose a different subject'
+    const next =
+      'see the report for what was not executed; run more cases, or choose a different subject'
     return { reason: `there was nothing to judge for ${only?.workload}`, next }
   }
   // A claim with a next step explains more than an oracle that has no verdict because of it.

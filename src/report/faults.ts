@@ -81,12 +81,14 @@ export function formatCaseFaults(one: CaseFaults): string {
   const acknowledged = sumBy(writes.filter(isAcknowledged), ({ count }) => count)
   const caused = `${escapeInvisible(workload)} #${index}: ${formatDisruptions(one)}`
   if (acknowledged === 0) return `${caused}, which proves nothing: no write was ever acknowledged`
+  // The restored copy is checked separately.
+  const where = faults.some(({ action }) => action === 'restore') ? ' from the live cluster' : ''
   const lost = lostWrites?.count === 0 ? 'none' : formatCount(lostWrites?.count ?? 0)
   return [
     `${caused} after ${pluralize(faults[0]?.acknowledged ?? 0, 'write')}`,
     formatWriteOutage(faults),
     `${pluralize(acknowledged, 'write')} acknowledged`,
-    lostWrites ? `${lost} lost` : 'losses unknown: the data was not read afterward',
+    lostWrites ? `${lost} lost${where}` : 'losses unknown: the data was not read afterward',
   ].join(', ')
 }
 

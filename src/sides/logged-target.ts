@@ -97,7 +97,7 @@ function describeOutcome(outcome: Outcome): string {
     case 'error':
       return `error ${outcome.sqlstate ?? outcome.errorClass}`
     case 'unknown':
-      return outcome.reason
+      return outcome.isCut ? 'abandoned, because the run ended' : outcome.reason
     default:
       return outcome.kind
   }

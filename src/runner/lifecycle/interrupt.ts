@@ -40,6 +40,7 @@ export class Interrupt {
 
   /** Why a run has ended. Only meaningful after a signal was received. */
   get ending(): Extract<StopReason, { kind: 'interrupted' }> {
+    if (this.callerSignal?.aborted) return { kind: 'interrupted', signal: 'the caller' }
     const signal = this.exitCode === EXIT.terminated ? 'SIGTERM' : 'SIGINT'
     return { kind: 'interrupted', signal }
   }

@@ -8,7 +8,7 @@ import { newPlace } from '../../e2e/cli.js'
 const search = () => ({ workloads: ['types'], subject: 'duckdb', seed: 1, out: newPlace().folder })
 
 test('a campaign returns its verdict and writes its reports', async () => {
-  const result = await runCampaign({ ...search(), cases: 3, workers: 2 })
+  const result = await runCampaign({ ...search(), cases: 3, workers: 2, ...{ label: 'ignored' } })
   expect(result).toMatchObject({ verdict: 'agree', exitCode: 0, findings: [] })
   expect(result.conclusion).toMatch(/^0 findings after 3 cases/)
   expect(existsSync(join(result.folder, 'index.html'))).toBe(true)
@@ -21,6 +21,7 @@ test('an aborted signal stops a campaign, which still writes its reports', async
   const running = runCampaign({ ...options, durationMs: 3_600_000, signal: stop.signal })
   const result = await running.finally(() => clearInterval(timer))
   expect(result).toMatchObject({ verdict: 'interrupted', exitCode: 130 })
+  expect(result.conclusion).toContain('stopped by the caller')
   expect(existsSync(join(result.folder, 'run.json'))).toBe(true)
 })
 
@@ -32,6 +33,18 @@ test.each([{ cases: 0 }, { cases: 1.5 }, { durationMs: Number.NaN }, { workers: 
     await expect(running).rejects.toThrow(`the option ${Object.keys(option)[0]} must be`)
   },
 )
+
+test.each([
+  [{ subjet: 'duckdb' }, 'there is no option "subjet"'],
+  [{ workloads: 'queries' }, 'the option workloads must be an array of strings'],
+  [{ signal: new AbortController() }, 'the option signal must be an AbortSignal'],
+])('a JavaScript caller that passes %o gets a usage error', async (options, message) => {
+  await expect(runCampaign(options as never)).rejects.toThrow(message)
+})
+
+test('replayCases rejects a string in place of the list of files', async () => {
+  await expect(replayCases('a.sql' as never)).rejects.toThrow('must be an array of strings')
+})
 
 test('a resumed run keeps its folder of known differences', async () => {
   const { out } = search()
