@@ -45,13 +45,14 @@ test('a login that fails because of an earlier case is not a regression', async 
   const recorded = await goldeneye(place, ['check', '--subject', clean.url, '--update', ...small])
   expect(recorded.code, recorded.stdout + recorded.stderr).toBe(0)
 
-  // Three failures outlast the immediate retries.
+  // The connection's own retry absorbs one failure. Three make the case run again.
   for (const failuresPerSession of [1, 3]) {
     const { url, counts } = await startReusingServer({ ignoresReset: true, failuresPerSession })
     const checked = await goldeneye(place, ['check', '--subject', url, '--strict'])
     expect(checked.code, checked.stdout + checked.stderr).toBe(0)
     expect(counts.rejectedLogins).toBe(failuresPerSession)
     const report = readFileSync(join(place.folder, 'reports/latest/events.ndjson'), 'utf8')
-    expect(report).toMatch(/\d attempts? discarded unchecked, because a login failed/)
+    const isDiscarded = /\d attempts? discarded unchecked, because a login failed/.test(report)
+    expect(isDiscarded).toBe(failuresPerSession > 1)
   }
 })
