@@ -2,9 +2,13 @@ import { expect, onTestFinished, test } from 'vitest'
 import { runBenchCampaign } from '../../bench/mutant-runs/one-campaign.js'
 import { openBoth } from '../../bench/sides.js'
 import { buildSmokeChecks } from '../../src/probe/smoke-checks.js'
+import { ORACLES } from '../../src/runner/registry.js'
 
 /** Most are found in the first ten cases, whatever the seed. */
 const CASES = 40
+
+/** If the mutant hits another oracle's own query, the finding is a broken invariant instead of the expected kind. */
+const COMPARING = ORACLES.filter(({ name }) => name === 'differential')
 
 test.each([
   ['value-wrong-at-times', ['value']],
@@ -16,6 +20,7 @@ test.each([
   const { events } = await runBenchCampaign(opened, {
     seed: 3n,
     cases: CASES,
+    oracles: COMPARING,
     maxFindings: 1,
     reduceBudgetMs: 0,
   })
