@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { runReplayCommand } from '../../../../src/cli/commands/replay/replay.js'
+import { replayInputs } from '../../../../src/api/replay/replay.js'
 import { startLab } from '../../../../src/lab/lab.js'
 import type { WindowOptions } from '../../../../src/runner/replay/large-file.js'
 import { OTHER_LIBRARY } from '../../../other-library.js'
@@ -12,15 +12,13 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Replays a file and returns the run's events. */
 async function eventsOf(file: string, subject: string, windows?: WindowOptions, mutant?: string) {
-  let run = ''
-  const onFolder = (name: string) => {
-    run = name
-  }
-  const flags = { subject, out: join(folder, 'reports'), reporter: 'json', quiet: true, onFolder }
+  const flags = { subject, out: join(folder, 'reports'), reporter: 'json', quiet: true }
   const small = { ...windows, windowSteps: 7, pieceLength: 400 }
   const asked = { ...flags, mutant, reduceBudget: '2m' }
-  const exitCode = await runReplayCommand([file], asked, windows ? small : {})
-  const lines = readFileSync(join(run, 'events.ndjson'), 'utf8').trim().split('\n')
+  const { exitCode, report } = await replayInputs([file], asked, windows ? small : {})
+  const lines = readFileSync(join(report?.folder ?? '', 'events.ndjson'), 'utf8')
+    .trim()
+    .split('\n')
   const events = lines.map((line) => JSON.parse(line))
   const all = (type: string) => events.filter((event) => event.type === type)
   return { exitCode, all, ids: all('finding-closed').map(({ id }) => id) }

@@ -1,5 +1,5 @@
+import { replayInputs } from '../../../../../src/api/replay/replay.js'
 import type { GivenFlags } from '../../../../../src/cli/commands/flags.js'
-import { runReplayCommand } from '../../../../../src/cli/commands/replay/replay.js'
 import { readRun } from '../../../../../src/report/render.js'
 import type { WindowOptions } from '../../../../../src/runner/replay/large-file.js'
 import { writeFolder } from '../../../cases/import/inputs.js'
@@ -10,17 +10,13 @@ export async function replayInput(
   flags: GivenFlags = {},
   windows: WindowOptions = {},
 ) {
-  let folder = ''
-  const onFolder = (name: string) => {
-    folder = name
-  }
   const defaults = {
     subject: 'duckdb',
     out: writeFolder({}),
     quiet: true,
     reduceBudget: '0',
-    onFolder,
   }
-  await runReplayCommand([path], { ...defaults, ...flags }, windows)
+  const { report } = await replayInputs([path], { ...defaults, ...flags }, windows)
+  const folder = report?.folder ?? ''
   return { ...readRun(folder), folder }
 }
