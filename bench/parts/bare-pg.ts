@@ -51,7 +51,11 @@ async function send(client: pg.Client, one: Statement, names: Map<string, string
   }
   const isBatch = delivery === 'pipeline' && sql.includes(';')
   for (const { text } of isBatch ? splitStatements(sql) : [{ text: sql }])
-    await client.query({ ...options, text })
+    await client.query({ ...options, text }).catch((error: unknown) => {
+      // If a query that fetches pages fails, node-postgres sends no Sync, and the next query would wait forever.
+      if (options.rows && error instanceof pg.DatabaseError) client.connection.sync()
+      throw error
+    })
 }
 
 const AS_TEXT = { format: 'text', cast: new Set<number>() } as const
