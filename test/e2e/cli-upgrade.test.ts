@@ -5,6 +5,13 @@ import { findBindingsPackage } from '../../src/targets/duckdb/installed.js'
 import { LIBRARY_NAME, OTHER_LIBRARY } from '../other-library.js'
 import { expectUsageError, goldeneye, newPlace, type Place } from './cli.js'
 
+/** Commands run in an empty environment, but npm may need these variables to reach its registry. */
+const NETWORK_SETTINGS = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) =>
+    /^(?:npm_config_(?:registry|cafile|userconfig)|NODE_EXTRA_CA_CERTS|\w+_proxy)$/i.test(name),
+  ),
+)
+
 function queries(place: Place, ...lines: readonly string[]): string {
   const file = join(place.folder, 'queries.sql')
   writeFileSync(file, lines.join('\n'))
@@ -23,7 +30,7 @@ test('compares with a library file of a different version', async () => {
 
 test('installs a version from npm only once', async ({ skip }) => {
   const place = newPlace()
-  const cache = { XDG_CACHE_HOME: join(place.folder, 'cache') }
+  const cache = { ...NETWORK_SETTINGS, XDG_CACHE_HOME: join(place.folder, 'cache') }
   const file = queries(place, 'SELECT NULL::GEOMETRY AS g;', 'SELECT 1 AS one;')
   const upgrade = ['upgrade', '--from', '1.4.4', '--to', '1.5.6', file]
   const first = await goldeneye(place, upgrade, cache)
