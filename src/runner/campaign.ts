@@ -271,8 +271,13 @@ class Campaign {
       untilReached: (act) => act(),
     })
     const part = await ignoreLossOrInterrupt(() => trials.run(plan))
+    if (!part) return undefined
     // Workers that the user did not ask for must not turn the server's connection limit into a finding.
-    if (!part || (workers?.isAutomatic && hasFailedLogin(part.trial))) return undefined
+    if (workers?.isAutomatic && hasFailedLogin(part.trial)) {
+      const detail = `${id.workload} #${id.index} could not log in while other cases ran, so that attempt was not checked`
+      this.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
+      return undefined
+    }
     return { part, elapsedMs: nowMs() - startedMs }
   }
 
