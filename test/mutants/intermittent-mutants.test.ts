@@ -2,13 +2,16 @@ import { expect, onTestFinished, test } from 'vitest'
 import { runBenchCampaign } from '../../bench/mutant-runs/one-campaign.js'
 import { openBoth } from '../../bench/sides.js'
 import { buildSmokeChecks } from '../../src/probe/smoke-checks.js'
-import { ORACLES } from '../../src/runner/registry.js'
+import { WORKLOADS } from '../../src/runner/registry.js'
 
 /** Most are found in the first ten cases, whatever the seed. */
 const CASES = 40
 
-/** If the mutant hits another oracle's own query, the finding is a broken invariant instead of the expected kind. */
-const COMPARING = ORACLES.filter(({ name }) => name === 'differential')
+/**
+ * With concurrent clients, scheduling decides which result the mutant corrupts. Clients also act on
+ * what they read, so a wrong value can first show as any kind of mismatch.
+ */
+const SEQUENTIAL = WORKLOADS.filter(({ programs }) => !programs)
 
 test.each([
   ['value-wrong-at-times', ['value']],
@@ -20,7 +23,7 @@ test.each([
   const { events } = await runBenchCampaign(opened, {
     seed: 3n,
     cases: CASES,
-    oracles: COMPARING,
+    workloads: SEQUENTIAL,
     maxFindings: 1,
     reduceBudgetMs: 0,
   })
