@@ -228,6 +228,19 @@ test.each([
   expect(ofType(place, 'finding-closed')).toHaveLength(1)
 })
 
+test.each([
+  ['a probe query', /pg_lsn|VALUES \(1\) RETURNING/],
+  ['the settings query', /duckdb_settings/],
+  ['a workload statement', INSERT],
+])('does not blame the cleanup for a crash at %s', async (_, at) => {
+  const place = newPlace()
+  const server = await unrulyServer({ does: 'ends unnoticed', at })
+  const { code } = await goldeneye(place, [...SEARCH, '--subject', server.url])
+  expect(code).toBe(1)
+  for (const { statement } of ofType(place, 'mismatch-seen')) expect(statement).toMatch(at)
+  expect(ofType(place, 'finding-closed')).toHaveLength(1)
+})
+
 test('confirms a crash during the probe with --restart', {
   timeout: 900_000,
 }, async () => {

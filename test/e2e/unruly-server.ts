@@ -7,6 +7,8 @@ import { startServer } from '../unit/targets/lab-server.js'
 export type Misbehavior =
   /** Simulates a crash: closes every connection and stops listening. */
   | 'ends'
+  /** Like `ends`, but the other connections find out only when they next send something. */
+  | 'ends unnoticed'
   /** Sends the response, then crashes. */
   | 'answers and ends'
   /** Keeps listening, but closes each connection at its first query. */
@@ -162,6 +164,11 @@ export class UnrulyServer {
     switch (this.options.does) {
       case 'ends':
         void this.endAndComeBack()
+        return
+      case 'ends unnoticed':
+        this.isStuck = true
+        this.server?.close()
+        client.destroy()
         return
       case 'serves nobody':
         this.isStuck = true

@@ -90,6 +90,8 @@ export class PgLink {
   readonly transaction = new TransactionWatch()
   /** Set behind a pooler in session mode, which may be configured not to reset connections. */
   discardsOnClose = false
+  /** Whether a statement found the connection closed, which may mean that the server has crashed. */
+  isLost = false
 
   private constructor(
     private readonly settings: ConnectionSettings,
@@ -169,6 +171,8 @@ export class PgLink {
     limits.signal?.removeEventListener('abort', tooLate)
     await timers.stop(this.death === undefined)
     this.transaction.after(statement.text, reply)
+    const last = reply.outcomes.at(-1)
+    this.isLost ||= last?.kind === 'unknown' && last.reason === 'connection-lost'
     return late && reply.status !== undefined ? toCanceledReply(reply, late) : reply
   }
 

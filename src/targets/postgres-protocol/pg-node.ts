@@ -52,6 +52,8 @@ export class PgNode {
    * database.
    */
   private mayBeMoved = false
+  /** Whether a session has lost its connection since the last internal statement. */
+  private mayHaveCrashed = false
   /** Set after a statement got no response. */
   private silent: { readonly outcome: Outcome; readonly untilMs: number } | undefined
   readonly limits: RunLimits
@@ -206,6 +208,7 @@ export class PgNode {
     const gone = [...this.issued].filter(({ death }) => death !== undefined)
     for (const link of gone) this.issued.delete(link)
     this.mayBeMoved ||= gone.some(({ transaction }) => transaction.hasSentUse)
+    this.mayHaveCrashed ||= gone.some(({ isLost }) => isLost)
     if (!gone.some(({ transaction }) => transaction.isOpen)) return
     if (this.isNarrow_) await this.link?.close()
     const { kind } = await detectSharedTransaction(this.settings)
@@ -302,6 +305,7 @@ export class PgNode {
     try {
       await this.rollBackAbandoned()
       await this.restoreDefaultDatabase()
+      await this.detectClosedLink()
       const link = await this.connected()
       const outcome = await link.query(sql, this.limits)
       const crash = await detectInvalidation(outcome, (next) => link.query(next, this.limits))
@@ -316,6 +320,16 @@ export class PgNode {
       }
       return parseEarlierInvalidation(error.message) ?? lost
     }
+  }
+
+  /**
+   * The connections of a crashed server close one by one, so the internal connection may still look
+   * open. A trivial query finds out, or the next internal statement would be blamed for the crash too.
+   */
+  private async detectClosedLink(): Promise<void> {
+    if (!this.mayHaveCrashed || this.mayFail) return
+    this.mayHaveCrashed = false
+    await this.link?.query('SELECT 1', { ...this.limits, timeoutMs: PING_TIMEOUT_MS })
   }
 
   private reportIfUnanswered(sql: string, outcome: Outcome): Outcome {
