@@ -45,6 +45,8 @@ export type ClusterFault =
   | { readonly kind: 'trusts-storage' }
   /** Every node reports that it is ready, whatever its state. */
   | { readonly kind: 'always-ready' }
+  /** A leader that is cut off from the other nodes keeps reporting that it is ready. */
+  | { readonly kind: 'leader-stays-ready' }
   /** The last `last` matching log entries are missing from a backup. */
   | (WrongTimes & { readonly kind: 'backs-up'; readonly statements: RegExp; readonly last: number })
 

@@ -96,6 +96,10 @@ export const RECOVERY = {
   'always-ready': defineClusterMutant('a node that is down or cut off reports that it is ready', {
     kind: 'always-ready',
   }),
+  'isolated-leader-ready': defineClusterMutant(
+    'a leader that is cut off keeps reporting that it is ready',
+    { kind: 'leader-stays-ready' },
+  ),
   'backup-misses-writes': defineClusterMutant('a backup lacks the last acknowledged changes', {
     ...{ kind: 'backs-up', statements: CHANGES_ROWS, last: 100, times: 0 },
   }),

@@ -193,7 +193,7 @@ export class Lab implements LabOfNodes {
     if (!node.isUp && !node.isIsolated)
       throw new Error(`${name} is not up, so it cannot be isolated`)
     node.hasFailed = true
-    node.isolate()
+    node.isolate(node === this.leading)
     await this.assign()
   }
 
@@ -226,7 +226,10 @@ export class Lab implements LabOfNodes {
   }
 
   isReady(name: string): boolean {
-    return this.fault?.kind === 'always-ready' || (this.node(name).isUp && this.hasMajority())
+    const [node, kind] = [this.node(name), this.fault?.kind]
+    if (kind === 'always-ready' || (kind === 'leader-stays-ready' && node.isIsolatedLeader))
+      return true
+    return node.isUp && this.hasMajority()
   }
 
   /** Copies the snapshot and the log, replacing the previous backup. */

@@ -43,6 +43,7 @@ export class NodeProcess {
   version = 1
   /** While the node is isolated: the log entries that have not reached it. */
   private withheld: Entry[] | undefined
+  private wasLeader = false
   private child: ChildProcess | undefined
   private channel: Channel<NodeCalls> | undefined
   private hasStarted = false
@@ -60,6 +61,11 @@ export class NodeProcess {
   /** Whether the node is cut off from the log. Clients can still connect to it. */
   get isIsolated(): boolean {
     return this.withheld !== undefined
+  }
+
+  /** Whether the node is cut off, and was the leader when that happened. */
+  get isIsolatedLeader(): boolean {
+    return this.isIsolated && this.wasLeader
   }
 
   get processId(): number | undefined {
@@ -108,7 +114,8 @@ export class NodeProcess {
     else this.tell('execute', entries)
   }
 
-  isolate(): void {
+  isolate(isLeader: boolean): void {
+    if (!this.isIsolated) this.wasLeader = isLeader
     this.withheld ??= []
   }
 

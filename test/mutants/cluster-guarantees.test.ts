@@ -58,6 +58,7 @@ const GUARANTEES = [
   ['split-brain', 'isolated-leader-writes', 'minority-write'],
   ['corrupt-follower', 'damaged-log-served', 'damaged-node-serves'],
   ['readiness', 'always-ready', 'ready-node-unavailable'],
+  ['leader-readiness', 'isolated-leader-ready', 'ready-node-unavailable'],
   ['backup-restore', 'backup-misses-writes', 'wrong-backup'],
 ] as const
 

@@ -11,6 +11,7 @@ import {
   findLeaderName,
   listNodes,
   repairCluster,
+  waitForTakeover,
   waitForWrites,
 } from './routines.js'
 
@@ -75,10 +76,7 @@ export const readiness: FaultSchedule = {
       yield { kind: 'until', writes: 'sent', count: 1 }
       if (!(yield* applyNodeAction(fault, node))) return
       yield* waitForWrites(between)
-      if (isDone(yield { kind: 'ready', node })) {
-        yield { kind: 'await-unready' }
-        yield* readIfReady(node)
-      }
+      yield* readIfStillReady(node)
       const undo = UNDONE_BY[fault]
       if (actions.includes(undo) && !(yield* applyNodeAction(undo, node))) return
       for (let left = STARTING_ATTEMPTS; left > 0 && !(yield* readIfReady(node)); left -= 1)
@@ -86,6 +84,35 @@ export const readiness: FaultSchedule = {
       if (!(yield* repairCluster(between))) return
     }
   },
+}
+
+/**
+ * Isolates the leader, and compares its readiness with what it serves once it has a successor. This is
+ * separate from `readiness`, because a change of leader loses writes under asynchronous replication.
+ */
+export const leaderReadiness: FaultSchedule = {
+  needs: ['ready', 'isolate'],
+  needsFollower: true,
+  needsBursts: true,
+  run: function* ({ before, between }) {
+    yield { kind: 'note', note: { kind: 'tests', guarantee: 'readiness' } }
+    yield* waitForWrites(before)
+    const leader = findLeaderName(yield* listNodes())
+    if (leader !== undefined && (yield* readIfReady(leader))) {
+      yield { kind: 'until', writes: 'sent', count: 1 }
+      if (!(yield* applyNodeAction('isolate', leader))) return
+      yield* waitForTakeover(leader, between)
+      yield* readIfStillReady(leader)
+    }
+    yield* repairCluster(between)
+  },
+}
+
+/** Reads from a degraded node if it reports ready even after the time that it gets to notice the fault. */
+function* readIfStillReady(node: string): ClientRoutine<void> {
+  if (!isDone(yield { kind: 'ready', node })) return
+  yield { kind: 'await-unready' }
+  yield* readIfReady(node)
 }
 
 /** Returns whether the node is ready. If it then fails to serve, a second check shows whether it still claims to be. */

@@ -1,6 +1,11 @@
 import type { FaultAction, NodeAction } from '../../src/building-blocks.js'
 import { leaderInMinority, splitBrain } from './minority-schedules.js'
-import { backupRestore, corruptFollower, readiness } from './node-read-schedules.js'
+import {
+  backupRestore,
+  corruptFollower,
+  leaderReadiness,
+  readiness,
+} from './node-read-schedules.js'
 import {
   applyNodeAction,
   type FaultSchedule,
@@ -53,6 +58,7 @@ export const SCHEDULES = {
   'leader-in-minority': leaderInMinority,
   'corrupt-follower': corruptFollower,
   readiness,
+  'leader-readiness': leaderReadiness,
   'backup-restore': backupRestore,
 } satisfies Readonly<Record<string, FaultSchedule>>
 

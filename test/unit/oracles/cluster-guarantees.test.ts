@@ -168,6 +168,22 @@ describe('readiness', () => {
     )
   })
 
+  test('a former leader may lag only as far as a follower', () => {
+    const stale = [
+      insert(1),
+      fault(10, 'isolate', 'n1'),
+      note(15, { kind: 'leader', node: 'n2' }),
+      insert(20),
+      note(500, { kind: 'ready', node: 'n1', isReady: true }),
+      read(501, 'n1', [1]),
+    ]
+    expect(judge(...stale)).toBe('ready-node-wrong missing')
+    expect(createJudge('readiness', {}, postgres)(...stale)).toBe('agree')
+    expect(createJudge('readiness', { lagMsMax: 100 }, postgres)(...stale)).toBe(
+      'ready-node-wrong missing',
+    )
+  })
+
   test('a node that is never ready proves nothing', () => {
     expect(judge(insert(1), ready(4, false), fault(10, 'kill', 'n3'))).toBe('inconclusive')
   })

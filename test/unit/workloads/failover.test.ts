@@ -22,7 +22,13 @@ test('no fault that needs a follower is chosen for a single node', () => {
 })
 
 test('a destructive fault needs its command, and corruption of a user cluster must be named too', () => {
-  for (const name of ['split-brain', 'rolling-upgrade', 'corrupt-follower', 'backup-restore']) {
+  for (const name of [
+    'split-brain',
+    'rolling-upgrade',
+    'corrupt-follower',
+    'leader-readiness',
+    'backup-restore',
+  ]) {
     expect(chosenFor(3)).not.toContain(name)
     expect(() => chosenFor(3, { faults: [name] })).toThrow('is not available for this target')
   }
