@@ -10,11 +10,10 @@ import type { LocalEngine } from './local-engine.js'
 import type { ReadGate } from './read-gate.js'
 import type { SavedSession } from './snapshot.js'
 import { classifyInterruptibility } from './statement/interruption.js'
+import { UnsavedDatabases } from './unsaved-databases.js'
 
 /** DuckDB's CHECKPOINT fails while another connection reads. */
 const NEEDS_EXCLUSIVE = /^\s*(force\s+checkpoint|checkpoint|vacuum)\b/i
-/** A snapshot cannot record how such a database was attached. */
-const NOT_SAVED = /^\s*attach\b[\s\S]*\b(?:hidden|encryption_key)\b/i
 /** How long the reads-early mutants delay a write. */
 const STALE_MS = 30
 
@@ -64,7 +63,7 @@ export class Machine {
   private readonly clients = new Map<string, WaitingClient>()
   /** Indexes of statements that were interrupted before this node reached them. */
   private readonly interrupted = new Set<number>()
-  private isUnsaved = false
+  private readonly unsaved = new UnsavedDatabases()
 
   constructor(private readonly options: MachineOptions) {
     this.index = options.index
@@ -78,7 +77,7 @@ export class Machine {
     const sessions = [...this.sessions.values()]
     const isIdle = ({ engine, hasTemporary }: MachineSession) =>
       engine.status() === 'I' && !hasTemporary
-    return !this.isUnsaved && sessions.every(isIdle)
+    return !this.unsaved.hasAny && sessions.every(isIdle)
   }
 
   push(entries: readonly Entry[]): void {
@@ -177,7 +176,7 @@ export class Machine {
       else for (let left = times; left > 0; left -= 1) await this.executeOnce(session, entry)
       if (leaves === 'setting') session.settings.push(sql)
       session.hasTemporary ||= leaves === 'temporary'
-      this.isUnsaved ||= NOT_SAVED.test(sql)
+      this.unsaved.track(sql)
     } catch (error) {
       if (!(error instanceof EngineError)) throw error
       if (client && error.errorClass === 'interrupt') this.logAbort(id, sql)

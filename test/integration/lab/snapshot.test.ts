@@ -101,6 +101,18 @@ test.each([
   expect(machine.isQuiet).toBe(false)
 })
 
+test('snapshots resume once every hidden database is detached', async () => {
+  const { run, machine } = await start()
+  await run(`ATTACH OR REPLACE ':memory:' AS "A" (HIDDEN true)`)
+  await run("ATTACH ':memory:' AS b (HIDDEN)")
+  await run('DETACH DATABASE IF EXISTS a;')
+  expect(machine.isQuiet).toBe(false)
+  // A rollback does not undo a DETACH.
+  for (const sql of ['BEGIN', 'DETACH b', 'ROLLBACK']) await run(sql)
+  await expect(run('USE b')).rejects.toThrow('No catalog')
+  expect(machine.isQuiet).toBe(true)
+})
+
 test('takes no snapshot if DuckDB cannot copy the data', async () => {
   const { run, take } = await start()
   await run('CREATE TABLE parent (id INT PRIMARY KEY)')
