@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
+import type { Outcome } from '../../../src/model/outcome.js'
 import type { Plan } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
 import type { Workload } from '../../../src/model/workload.js'
@@ -61,6 +62,10 @@ function counting(target: Target, seen: string[], hold: RunOptions['hold']): Tar
 interface RunOptions {
   /** Whether the subject is wrong only while several cases run. */
   readonly isRightAlone?: boolean
+  /** Whether the number of workers counts as goldeneye's own choice. */
+  readonly isAutomatic?: boolean
+  /** Replaces the subject's wrong results. */
+  readonly outcome?: Outcome
   readonly seen?: string[]
   readonly questions?: readonly Plan[]
   /** Awaited when a case starts on the subject. */
@@ -76,6 +81,8 @@ async function runWithWorkers(
     seen = [],
     onEvent = () => undefined,
     isRightAlone = false,
+    isAutomatic = false,
+    outcome: wrong,
     tell,
     hold,
     questions,
@@ -83,7 +90,7 @@ async function runWithWorkers(
 ) {
   const lying = lyingTarget(two.honest, (sql, outcome) =>
     outcome.kind === 'rows' && sql.startsWith('SELECT i') && outcome.rows[0]?.[0] === '2'
-      ? { ...outcome, rows: [['3']] }
+      ? (wrong ?? { ...outcome, rows: [['3']] })
       : undefined,
   )
   const sides: Sides = {
@@ -100,7 +107,10 @@ async function runWithWorkers(
       questions,
       context: { supports: () => true, maxSteps: 10 },
       budget: { cases: 24 },
-      workers: createFixedWorkers(lanes, async () => Array.from({ length: lanes }, () => sides)),
+      workers: {
+        ...createFixedWorkers(lanes, async () => Array.from({ length: lanes }, () => sides)),
+        isAutomatic,
+      },
       pause: async () => undefined,
       settings: two.settings,
       oracles: ORACLES.filter(({ name }) => name === 'differential'),
@@ -156,6 +166,27 @@ test('a mismatch that only appears during concurrent cases is a flaky finding', 
   })
   expect(findings.size).toBeGreaterThan(0)
   expect(new Set(statuses)).toEqual(new Set(['flaky']))
+  expect(cases).toHaveLength(24)
+})
+
+test('an automatic worker reports a failed login, and its case runs again alone', async () => {
+  const incidents: string[] = []
+  const { plan } = parseCase('SELECT i FROM (VALUES (2)) AS t(i);', 'n')
+  const oneRead = { ...numbers, plan: () => fc.constant(plan) }
+  const { findings, cases } = await runWithWorkers([oneRead], 3, {
+    isRightAlone: true,
+    isAutomatic: true,
+    outcome: {
+      kind: 'unknown',
+      reason: 'connection-lost',
+      detail: 'too many clients',
+      isSent: false,
+      isOpened: false,
+    },
+    onEvent: (event) => event.type === 'incident' && incidents.push(event.detail),
+  })
+  expect(incidents[0]).toMatch(/^numbers #\d+ could not log in while other cases ran/)
+  expect(findings.size).toBe(0)
   expect(cases).toHaveLength(24)
 })
 
