@@ -12,6 +12,7 @@ import { clock } from '../config/surroundings.js'
 import type { TargetSpec } from '../config/target-spec.js'
 import { UsageError } from '../model/errors.js'
 import { EXIT } from '../model/exit-codes.js'
+import type { Outcome } from '../model/outcome.js'
 import { disruptsNode } from '../report/faults.js'
 import { createMasker } from '../report/mask.js'
 import { formatDuration, pluralize } from '../report/numbers.js'
@@ -171,12 +172,15 @@ async function endAbandonedTransaction(
   { isDry, say }: Pick<RemovalOptions, 'isDry' | 'say'>,
 ): Promise<void> {
   const kind = await detectAbandonedTransaction(endpoint)
-  if (kind === 'none') return
+  if (kind === 'none' || kind === 'unknown') return
   // A failed transaction blocks even reads and can only be rolled back, so a dry run ends it too.
   const isKept = isDry && kind === 'open'
-  if (!isKept) await rollBackSharedSession(endpoint)
-  const verb = isKept ? 'would end' : 'ended  '
+  const verb = isKept ? 'would end' : describeRollback(await rollBackSharedSession(endpoint))
   say(`${verb}  an abandoned transaction that all clients of ${formatAddress(endpoint)} share`)
+}
+
+function describeRollback(outcome: Outcome | undefined): string {
+  return outcome && outcome.kind !== 'unknown' ? 'ended  ' : 'could not end'
 }
 
 async function listLeftovers(

@@ -116,3 +116,16 @@ test('writes the reports on SIGTERM while the server is unresponsive', TIMEOUT, 
   expect(code).toBe(143)
   expect(stdout).toContain('it had not responded')
 })
+
+test('clean does not take a slow response for a failed transaction', TIMEOUT, async () => {
+  const rollbacks = await unrulyServer({ does: 'hangs up', at: /ROLLBACK/ })
+  const server = await unrulyServer({
+    does: 'does not answer',
+    at: /SELECT 1\0/,
+    upstream: rollbacks.port,
+  })
+  const { stdout } = await goldeneye(newPlace(), ['clean', '--dry-run', '--subject', server.url])
+  expect(stdout).not.toContain('abandoned transaction')
+  expect(rollbacks.times).toBe(0)
+  expect(stdout).toContain('nothing on 127.0.0.1')
+})

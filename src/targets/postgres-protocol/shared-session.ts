@@ -1,4 +1,4 @@
-import { isSuccess, type Outcome } from '../../model/outcome.js'
+import { isSuccess, isTimeout, type Outcome } from '../../model/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { getFirstCell } from '../first-cell.js'
 import { parseOwnName } from '../own-names.js'
@@ -22,6 +22,8 @@ const TRANSACTION_ID_SQL = 'SELECT txid_current()::VARCHAR'
 /** The transaction that a new client inherits, if all clients of a server share one session. */
 export type SharedTransaction =
   | { readonly kind: 'none' | 'aborted' }
+  /** The server did not respond in time. It may be busy with another client's transaction. */
+  | { readonly kind: 'unknown' }
   | { readonly kind: 'open'; readonly number: string | undefined }
 
 /**
@@ -33,6 +35,7 @@ export async function detectSharedTransaction(
 ): Promise<SharedTransaction> {
   const seen = await withNewLink(settings, async (link): Promise<SharedTransaction> => {
     const { outcomes, status } = await link.run(simple('SELECT 1'), LIMITS)
+    if (outcomes.some(isTimeout)) return { kind: 'unknown' }
     if (status === 'E' || !outcomes.every(isSuccess)) return { kind: 'aborted' }
     const [number, next] = [
       await link.query(TRANSACTION_ID_SQL, LIMITS),
