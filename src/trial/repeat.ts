@@ -3,16 +3,17 @@ import { findFirstMismatch, type Trial } from './trial.js'
 
 /**
  * Repeats a case up to its header's `repeat` count to catch flaky bugs, stopping at the first run
- * that does not agree. Returns the last trial.
+ * for which `isFinal` holds. By default, that is a run that does not agree. Returns the last trial.
  */
 export async function repeatCase(
   { header: { repeat = 1 } }: Case,
   run: () => Promise<Trial>,
   signal: AbortSignal,
+  isFinal: (trial: Trial) => boolean = (trial) => !isAgreeingTrial(trial),
 ): Promise<Trial> {
   for (let runs = 1; ; runs += 1) {
     const trial = await run()
-    if (runs >= repeat || signal.aborted || !isAgreeingTrial(trial)) return { ...trial, runs }
+    if (runs >= repeat || signal.aborted || isFinal(trial)) return { ...trial, runs }
   }
 }
 

@@ -9,7 +9,7 @@ import { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { explainWhyNotApplicable } from '../../triage/accepted/known-events.js'
 import type { KnownCase } from '../../triage/accepted/load.js'
 import { listCaseDifferences } from '../../triage/differences.js'
-import { findFirstMismatch, tryPlan } from '../../trial/trial.js'
+import { findFirstMismatch, type Sides, type Trial } from '../../trial/trial.js'
 import type { RunOptions } from '../options.js'
 
 export interface KnownReplayResult {
@@ -92,19 +92,18 @@ async function replayOne(
   differences: KnownDifferences,
 ): Promise<KnownReplayResult> {
   const { header, plan } = known.case
-  const times = Math.max(header.repeat ?? 1, RUNS_TO_AGREE[plan.clients ? 'clients' : 'steps'])
-  for (let time = 1; ; time += 1) {
-    const last = await replayKnownOnce(known, both, differences)
-    if (time === times || last.shows === 'differs') return last
-  }
+  const repeat = Math.max(header.repeat ?? 1, RUNS_TO_AGREE[plan.clients ? 'clients' : 'steps'])
+  const classify = (trial: Trial): KnownReplayResult =>
+    classifyTrial(trial, known, { sides: both.opened.sides, differences })
+  const stillDiffers = (trial: Trial): boolean => classify(trial).shows === 'differs'
+  return classify(await both.tryCase({ header: { repeat }, plan }, stillDiffers))
 }
 
-async function replayKnownOnce(
+function classifyTrial(
+  trial: Trial,
   { case: whole, known }: KnownCase,
-  { opened: { sides }, investigation: { oracles, settings } }: BothSides,
-  differences: KnownDifferences,
-): Promise<KnownReplayResult> {
-  const trial = await tryPlan(whole.plan, sides, oracles, settings)
+  { sides, differences }: { readonly sides: Sides; readonly differences: KnownDifferences },
+): KnownReplayResult {
   const on = `on ${sides.subject.facts.name} ${sides.subject.facts.version}`.trim()
   const { all } = listCaseDifferences(trial, sides.profile, differences)
   // With concurrent clients, the same bug can appear in a different statement on each run.

@@ -16,8 +16,8 @@ export interface BothSides {
   readonly opened: OpenedSides
   /** Settings for investigating a mismatch without reducing its case. */
   readonly investigation: Investigation
-  /** Runs a case, repeatedly if its header asks for that. */
-  tryCase(whole: Case): Promise<Trial>
+  /** Runs a case, repeatedly if its header asks for that. `isFinal` ends the repetition, as in `repeatCase`. */
+  tryCase(whole: Case, isFinal?: (trial: Trial) => boolean): Promise<Trial>
 }
 
 export interface BothSidesOptions extends SideSpecs {
@@ -56,8 +56,8 @@ export function withBothSides<T>(
       const basic = buildReplayInvestigation(opened, { oracles, signal, timeoutMs })
       const settings = { ...basic.settings, signal: stopsItself ? undefined : signal }
       const investigation = { ...basic, settings }
-      const tryCase = (whole: Case) =>
-        repeatCase(whole, () => tryPlan(whole.plan, sides, oracles, settings), signal)
+      const tryCase: BothSides['tryCase'] = (whole, isFinal) =>
+        repeatCase(whole, () => tryPlan(whole.plan, sides, oracles, settings), signal, isFinal)
       return await work({ opened, investigation, tryCase })
     } finally {
       await opened.close()
