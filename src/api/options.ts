@@ -1,4 +1,5 @@
-import type { SearchFlags, SearchValues, TargetFlags } from '../config/settings.js'
+import type { SearchFlags, SearchValues } from '../config/search-settings.js'
+import type { TargetFlags } from '../config/settings.js'
 
 /*
  * The options of the API's commands. Most are settings, which may also come from the environment

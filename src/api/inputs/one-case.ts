@@ -4,13 +4,9 @@ import * as z from 'zod'
 import { formatMissingSecretHint } from '../../cases/file-secrets.js'
 import { getCaseDisplayName, isFolder, loadCase } from '../../cases/import/load.js'
 import { findMigrations } from '../../cases/import/migrations/layout.js'
+import { resolveSearch } from '../../config/search-settings.js'
 import { lookUpSecret } from '../../config/secret.js'
-import {
-  resolveReportsFolder,
-  resolveSearch,
-  resolveSides,
-  type TargetFlags,
-} from '../../config/settings.js'
+import { resolveReportsFolder, resolveSides, type TargetFlags } from '../../config/settings.js'
 import { listFiles } from '../../files/file-tree.js'
 import { UsageError } from '../../model/errors.js'
 import type { Step } from '../../model/plan.js'

@@ -1,5 +1,6 @@
 import { loadCase } from '../../cases/import/load.js'
-import { resolveSearch, resolveSides } from '../../config/settings.js'
+import { resolveSearch } from '../../config/search-settings.js'
+import { resolveSides } from '../../config/settings.js'
 import { withBothSides } from '../../runner/lifecycle/both-sides.js'
 import { getAgreementMessage } from '../../targets/absent.js'
 import { KnownDifferences } from '../../triage/accepted/known-differences.js'

@@ -1,6 +1,7 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
 import type { Config } from '../../config/config.js'
-import { resolveSearch, resolveSides } from '../../config/settings.js'
+import { resolveSearch } from '../../config/search-settings.js'
+import { resolveSides } from '../../config/settings.js'
 import { TargetLost, UsageError } from '../../model/errors.js'
 import { type BothSides, withBothSides } from '../../runner/lifecycle/both-sides.js'
 import { coversDifference } from '../../triage/accepted/covers.js'

@@ -1,4 +1,5 @@
-import { resolveSearch, resolveSides } from '../../config/settings.js'
+import { resolveSearch } from '../../config/search-settings.js'
+import { resolveSides } from '../../config/settings.js'
 import type { TargetFacts } from '../../model/target.js'
 import { executeRun, type RunSpec } from '../../runner/lifecycle/run.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'

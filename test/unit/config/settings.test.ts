@@ -2,12 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import {
-  findBaselineRun,
-  listTargetFlags,
-  resolveSearch,
-  resolveSides,
-} from '../../../src/config/settings.js'
+import { resolveSearch } from '../../../src/config/search-settings.js'
+import { findBaselineRun, listTargetFlags, resolveSides } from '../../../src/config/settings.js'
 import { UsageError } from '../../../src/model/errors.js'
 
 beforeEach(() => {

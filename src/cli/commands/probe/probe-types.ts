@@ -1,5 +1,6 @@
 import { parseCount } from '../../../config/duration.js'
-import { resolveSearch, resolveSides } from '../../../config/settings.js'
+import { resolveSearch } from '../../../config/search-settings.js'
+import { resolveSides } from '../../../config/settings.js'
 import { readPackageVersion } from '../../../config/surroundings.js'
 import { EXIT } from '../../../model/exit-codes.js'
 import { unknownNameError } from '../../../model/nearest.js'

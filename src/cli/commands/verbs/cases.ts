@@ -1,4 +1,5 @@
-import type { SearchFlags, TargetFlags } from '../../../config/settings.js'
+import type { SearchFlags } from '../../../config/search-settings.js'
+import type { TargetFlags } from '../../../config/settings.js'
 import {
   ANONYMISE,
   CONFIG,
@@ -240,6 +241,7 @@ export const CASES: Subcommands = {
 
 /** Validates the flags early, before the slow import of the `run` modules. */
 async function checkFlags(options: TargetFlags & SearchFlags): Promise<void> {
-  const { resolveSearch, resolveSides } = await import('../../../config/settings.js')
+  const { resolveSearch } = await import('../../../config/search-settings.js')
+  const { resolveSides } = await import('../../../config/settings.js')
   resolveSearch(options, resolveSides(options).config)
 }
