@@ -1,5 +1,6 @@
 import { UsageError } from '../model/errors.js'
 import { findNearestWord } from '../model/nearest.js'
+import { printStderrLine } from '../terminal/lines.js'
 import type { CampaignOptions } from './public.js'
 
 interface OptionType {
@@ -20,14 +21,15 @@ const SIGNAL: OptionType = {
 /** Numbers are validated together with their range, and `isPrinted` may be any truthy value. */
 const OPTION_TYPES: Readonly<Record<keyof CampaignOptions, OptionType | undefined>> = {
   ...{ reference: TEXT, subject: TEXT, profile: TEXT, config: TEXT, out: TEXT },
-  ...{ oracles: TEXTS, workloads: TEXTS, signal: SIGNAL, isPrinted: undefined },
+  ...{ oracles: TEXTS, workloads: TEXTS, faults: TEXTS, signal: SIGNAL, isPrinted: undefined },
   ...{ seed: undefined, cases: undefined, durationMs: undefined },
   ...{ maxFindings: undefined, workers: undefined },
 }
 
 /**
  * Validates the options of a JavaScript caller. A misspelled `subject` would test the lab and pass,
- * so a name that resembles an option is an error. Other names are ignored, as in earlier releases.
+ * so a name that resembles an option is an error. Other names only get a warning, because earlier
+ * releases accepted them.
  */
 export function checkOptions(options: CampaignOptions): void {
   const types = new Map(Object.entries(OPTION_TYPES))
@@ -36,6 +38,7 @@ export function checkOptions(options: CampaignOptions): void {
     const meant = types.has(name) ? undefined : findNearestWord(name, [...types.keys()])
     if (meant !== undefined && !(meant in options))
       throw new UsageError(`there is no option "${name}"`, `did you mean ${meant}?`)
+    if (!types.has(name)) printStderrLine(`warning: there is no option "${name}", so it is ignored`)
     const type = types.get(name)
     if (type) checkType(`the option ${name}`, value, type)
   }

@@ -30,6 +30,8 @@ export interface SidesOptions {
 /** Options of `goldeneye run`. Without `cases` or `durationMs`, a campaign runs for one minute. */
 export interface CampaignOptions extends SidesOptions {
   readonly workloads?: readonly string[]
+  /** Restricts the `failover` workload to these scenarios, like `--faults`. */
+  readonly faults?: readonly string[]
   readonly seed?: bigint | number
   readonly cases?: number
   readonly durationMs?: number
@@ -64,7 +66,9 @@ export async function runCampaign(options: CampaignOptions = {}): Promise<RunRes
   const { workloads: workload, seed, cases, durationMs, maxFindings, workers } = options
   const numbers = { seed, cases, durationMs, maxFindings, workers }
   const { searchForBugs } = await import('./run/run.js')
-  return toRunResult(await searchForBugs({ ...(await prepareOptions(options)), workload, numbers }))
+  const prepared = await prepareOptions(options)
+  const faults = options.faults?.join(',')
+  return toRunResult(await searchForBugs({ ...prepared, workload, faults, numbers }))
 }
 
 /** Runs case files, SQL files, traces or findings on both sides. Throws as `runCampaign` does. */

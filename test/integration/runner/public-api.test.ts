@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { searchForBugs } from '../../../src/api/run/run.js'
 import { replayCases, runCampaign, UsageError } from '../../../src/index.js'
 import { newPlace } from '../../e2e/cli.js'
@@ -40,6 +40,20 @@ test.each([
   [{ signal: new AbortController() }, 'the option signal must be an AbortSignal'],
 ])('a JavaScript caller that passes %o gets a usage error', async (options, message) => {
   await expect(runCampaign(options as never)).rejects.toThrow(message)
+})
+
+test('an unknown option gets a warning', async () => {
+  const write = vi.spyOn(process.stderr, 'write')
+  onTestFinished(() => write.mockRestore())
+  await expect(runCampaign({ logLevel: 'debug', cases: 0 } as never)).rejects.toThrow('cases')
+  expect(write.mock.calls.join()).toContain('there is no option "logLevel", so it is ignored')
+})
+
+test('the faults option restricts the failover scenarios', async () => {
+  const options = { out: search().out, subject: 'lab:nodes=1', workloads: ['failover'], cases: 1 }
+  await expect(runCampaign({ ...options, faults: ['replication-stops'] })).rejects.toThrow(
+    'the fault "replication-stops" is not available',
+  )
 })
 
 test('replayCases rejects a string in place of the list of files', async () => {
