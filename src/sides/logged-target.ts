@@ -77,6 +77,12 @@ function logControl(control: NodeControl, log: Logger, pending: PendingOperation
       log.info(fields, 'fault command: running')
       await pending.track({ log, name: 'fault command', fields }, () => control.act(...given))
     },
+    isReady: (node) =>
+      pending.track(
+        { log, name: 'readiness check', fields: { node } },
+        () => control.isReady(node),
+        (isReady) => ({ node, result: isReady ? 'ready' : 'not ready' }),
+      ),
     whyUnhealthy: () =>
       pending.track(
         { log, name: 'health check', fields: {} },
