@@ -48,7 +48,7 @@ export const failover = defineWorkload({
     if (odd !== undefined)
       throw new UsageError(
         `the fault "${odd}" is not available for this target`,
-        `available faults: ${able.join(', ')}; see docs/guides/failover.md to enable others`,
+        `${describeMissingCommands(odd, nodeActions)}available faults: ${able.join(', ')}; see docs/guides/failover.md to enable others`,
       )
     // `--faults` may still name the others: the only node that goldeneye controls may be one of many.
     const fitting = possible.flatMap(([name, { needsFollower, isOptIn }]) =>
@@ -71,6 +71,13 @@ export const failover = defineWorkload({
       })
   },
 })
+
+/** Returns an empty string if no scenario has this name. */
+function describeMissingCommands(name: string, defined: ReadonlySet<string> | undefined): string {
+  const needs = new Map(Object.entries<FaultSchedule>(SCHEDULES)).get(name)?.needs ?? []
+  const missing = needs.filter((action) => !defined?.has(action)).map((action) => `"${action}"`)
+  return missing.length === 0 ? '' : `it needs ${missing.join(', ')} in the target's "faults"; `
+}
 
 function addPinnedWriter({ sessions, clients = [], ...plan }: Plan): Plan {
   const client = {

@@ -20,6 +20,9 @@ const RETRY_MS = 200
 const STARTING_ATTEMPTS = 150
 /** The number of attempts to reach a node that should be either up or down already. */
 const SETTLED_ATTEMPTS = 10
+/** A former leader gets about a minute to restart as a follower. */
+const RESTART_ATTEMPTS = 60
+const RESTART_RETRY_MS = 1_000
 /** A damaged node may serve correct rows at first, and wrong ones once it has replayed its log. */
 const DAMAGED_READS = 3
 
@@ -102,10 +105,25 @@ export const leaderReadiness: FaultSchedule = {
       yield { kind: 'until', writes: 'sent', count: 1 }
       if (!(yield* applyNodeAction('isolate', leader))) return
       yield* waitForTakeover(leader, between)
+      yield* waitForRestart(leader)
       yield* readIfStillReady(leader)
     }
     yield* repairCluster(between)
   },
+}
+
+/**
+ * A leader may step down by restarting. Even a wrong readiness check fails meanwhile, so this waits
+ * while the node is not ready and refuses connections.
+ */
+function* waitForRestart(node: string): ClientRoutine<void> {
+  for (let left = RESTART_ATTEMPTS; left > 0; left -= 1) {
+    if (isDone(yield { kind: 'ready', node })) return
+    const reply = yield { kind: 'open', node }
+    if (isDone(reply)) return void (yield { kind: 'close' })
+    if (reply.outcomes.some((one) => one.kind === 'unknown' && one.reason === 'timeout')) return
+    yield* waitMilliseconds(RESTART_RETRY_MS)
+  }
 }
 
 /** Reads from a degraded node if it reports ready even after the time that it gets to notice the fault. */

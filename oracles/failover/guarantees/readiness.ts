@@ -21,6 +21,9 @@ type Check = TimedNote<'ready'>
 /** A healthy standby may cancel a query that conflicts with recovery. */
 const RETRYABLE_SQLSTATE = '40001'
 
+const EXPECTED_WRITES =
+  'every write that was acknowledged before the read, less any lag that "maxLag" allows a follower'
+
 const PROBLEMS = {
   missing: 'lacks acknowledged writes',
   gap: 'has a write without an earlier one',
@@ -51,6 +54,7 @@ function checkFailure(
 ): Verdict | undefined {
   const { node, outcome, invokedNs } = read
   if (outcome.kind === 'error' && outcome.sqlstate === RETRYABLE_SQLSTATE) return undefined
+  if (!checks.findLast(({ atNs }) => atNs <= invokedNs)?.isReady) return undefined
   if (!checks.find(({ atNs }) => atNs > invokedNs)?.isReady) return undefined
   const fault = findLastFault(read, history)
   const isNoticed =
@@ -83,7 +87,7 @@ function checkRows(
     code: 'ready-node-wrong',
     variant: wrong.kind,
     summary: `${read.node} reports ready but ${PROBLEMS[wrong.kind]}${fault ? ` after ${describeFault(fault)}` : ''}`,
-    reference: wrong.expected,
+    reference: wrong.kind === 'missing' ? EXPECTED_WRITES : wrong.expected,
     subject: describeRead(read, wrong.found),
   })
 }

@@ -15,7 +15,8 @@ const EFFECT_WITHIN_MS: Readonly<Record<VerifiedAction, number>> = {
   wipe: 5_000,
   corrupt: 5_000,
   'stop-replication': 10_000,
-  isolate: 15_000,
+  // If all writes are blocked, no lag appears, and the only sign is that the leader's lease expires.
+  isolate: 60_000,
   drain: 30_000,
   upgrade: 30_000,
   restore: 60_000,

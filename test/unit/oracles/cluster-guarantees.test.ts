@@ -158,6 +158,12 @@ describe('readiness', () => {
     expect(judge(...start, ready(15, false), fail(20))).toBe('ready-node-unavailable kill')
   })
 
+  test('a node may refuse a connection just before it becomes ready', () => {
+    expect(judge(...start, ready(200, false), connect(201, 'n3', LOST), ready(203, true))).toBe(
+      'agree',
+    )
+  })
+
   test('a follower may lag only if its reads are local, and within the declared limit', () => {
     const stale = [...start, insert(20), ready(500, true), read(501, 'n3', [1])]
     expect(judge(...stale)).toBe('ready-node-wrong missing')

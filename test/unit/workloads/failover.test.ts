@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
 import { planOf } from '../../../src/generate/sample.js'
 import { caseSeed } from '../../../src/generate/seed.js'
+import type { Request } from '../../../src/model/client.js'
 import type { NodeAction } from '../../../src/model/node-control.js'
+import type { Outcome } from '../../../src/model/outcome.js'
 import type { WorkloadContext } from '../../../src/model/workload.js'
 import { failover } from '../../../workloads/failover/failover.js'
+import { newPin } from '../../../workloads/failover/pinned-writer.js'
 import { SCHEDULES } from '../../../workloads/failover/schedules.js'
 
 function chosenFor(nodeCount: number, more: Partial<WorkloadContext> = {}): readonly string[] {
@@ -36,4 +39,32 @@ test('a destructive fault needs its command, and corruption of a user cluster mu
   expect(chosenFor(3, { nodeActions })).not.toContain('corrupt-follower')
   expect(chosenFor(3, { nodeActions, faults: ['corrupt-follower'] })).toEqual(['corrupt-follower'])
   expect(chosenFor(3, { nodeActions, ownsNodes: true })).toContain('corrupt-follower')
+})
+
+test('an unavailable fault names the commands that it needs', () => {
+  expect(() => chosenFor(3, { faults: ['readiness'] })).toThrow(
+    expect.objectContaining({ hint: expect.stringContaining('it needs "ready" in') }),
+  )
+})
+
+test('leader-readiness waits for a former leader that restarts, and then reads from it', () => {
+  const done = { kind: 'done', affected: undefined } as const
+  const refused = { kind: 'error', errorClass: 'other', message: 'shutting down' } as const
+  let [leader, refusals] = ['n1', 0]
+  const leadersAtReads: string[] = []
+  const respond = (request: Request): Outcome => {
+    if (request.kind === 'act') [leader, refusals] = ['n2', 9]
+    if (request.kind === 'send') leadersAtReads.push(leader)
+    if (request.kind === 'nodes') return { kind: 'rows', columns: [], rows: [[leader, 'leader']] }
+    return ['ready', 'open'].includes(request.kind) && refusals-- > 0 ? refused : done
+  }
+  const routine = SCHEDULES['leader-readiness'].run({
+    before: 1,
+    between: 1,
+    damage: 'corrupt-log',
+    pin: newPin(),
+  })
+  for (let next = routine.next(); !next.done; )
+    next = routine.next({ outcomes: [respond(next.value)], status: undefined })
+  expect(leadersAtReads).toEqual(['n1', 'n2'])
 })
