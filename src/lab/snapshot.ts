@@ -47,6 +47,15 @@ export class SnapshotTaker {
     return new SnapshotTaker(admin, folder, await readGlobalSettings(admin))
   }
 
+  /** Whether a snapshot would have to checkpoint an attached file. */
+  async needsCheckpoint(): Promise<boolean> {
+    const databases = await this.databases().catch((error: unknown) => {
+      if (!(error instanceof EngineError)) throw error
+      return [] // `take` fails in the same way, and skips this snapshot.
+    })
+    return databases.some(({ path, isReadOnly }) => path !== undefined && !isReadOnly)
+  }
+
   /** Takes a snapshot. The database must be idle. Returns undefined if DuckDB cannot copy its contents. */
   async take(
     index: number,
