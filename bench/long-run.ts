@@ -133,6 +133,12 @@ function reportRun(file: string, { durationMs, spawnedAtMs, exitedAtMs }: Timing
     `workers ${workers}`,
     `event log ${(statSync(file).size / 1e6).toFixed(2)} MB, ${formatCount(events.length)} events`,
     `result: ${last.reason}`,
+    // The run's folder is deleted, so this is the only record of a finding.
+    ...events.flatMap((event) =>
+      event.type === 'finding-opened'
+        ? `${event.workload} #${event.index}: ${event.mismatch.summary}`
+        : [],
+    ),
   ]
   for (const line of lines) console.log(`  ${line}`)
 }
