@@ -151,9 +151,15 @@ export interface MismatchFacts {
   readonly name?: string
   /** Text that identifies the mismatch further, such as a server's error message. */
   readonly detail?: string
-  /** A row count, error class, SQLSTATE, transaction status or format. */
+  /** A count, command tag, column name, type, error class, SQLSTATE, transaction status or format. */
   readonly expected?: string
   readonly actual?: string
+  /** The reference's name for the type of the column. */
+  readonly type?: string
+  /** The one cell that differs, in canonical text. Long values are excerpted around the difference, and `null` is SQL NULL. */
+  readonly cell?: { readonly expected: string | null; readonly actual: string | null }
+  /** For a regression, what the recorded server returned, such as `SQLSTATE 23505`. */
+  readonly previous?: string
   /** The printed cells of one wrong row. Absent if the row is too long for a headline. */
   readonly expectedRow?: readonly string[]
   readonly actualRow?: readonly string[]
