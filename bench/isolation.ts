@@ -20,7 +20,7 @@ for (let round = 0; round < ROUNDS; round += 1) {
   const started = cpuSeconds()
   const all = transactionsIn(events)
   const sight = { isApart: () => false, mayLag: false, isSerializable: false }
-  const found = judgeTransactions(all, sight)
+  const [found] = judgeTransactions(all, sight)
   const seconds = cpuSeconds() - started
   const perSecond = Math.round(all.length / seconds).toLocaleString('en')
   console.log(

@@ -6,6 +6,7 @@ import {
   type Concurrent,
   defineOracle,
   describeRow,
+  distinctAnomalies,
   type Ignored,
   type Mismatch,
   mayLeaderBeOld,
@@ -14,11 +15,11 @@ import {
   wholeReads,
   writesIn,
 } from '../../src/building-blocks.js'
-import { checkConcurrentReads } from './concurrent-reads.js'
+import { checkConcurrentReads, type ReadRules } from './concurrent-reads.js'
 import { checkFinalRows, computeExpectedRows } from './contents.js'
 import { checkCounterOrders, checkCounterTotals } from './counters.js'
 import { buildWriteMismatch } from './write-mismatch.js'
-import { checkWriteResponse } from './write-responses.js'
+import { checkWriteResponse, dependsOnStoredRows } from './write-responses.js'
 
 export const acknowledgedWrites = defineOracle({
   name: 'acknowledged-writes',
@@ -31,32 +32,54 @@ export const acknowledgedWrites = defineOracle({
     const events = concurrent?.clients.flat() ?? []
     const writes = writesIn(events)
     const asked = askedIn(events).filter(({ outcomes }) => outcomes.at(-1)?.kind === 'rows')
-    const reads = (what: string) => asked.filter(({ about }) => about === what)
     if (!writes.some(({ end }) => end === 'done'))
       return buildInconclusiveVerdict('the server acknowledged no write')
-    if (reads('all rows').length === 0)
+    if (!asked.some(({ about }) => about === 'all rows'))
       return buildInconclusiveVerdict('no session could read the rows afterward')
-    const [whole, right] = [wholeReads(asked), computeExpectedRows(writes)]
-    // Check the final contents first, because they say the most about the cause.
-    const found =
-      findFirstMismatch(whole, (read) => checkFinalRows(read, right)) ??
-      checkCounterTotals(writes, reads('all counters')) ??
-      findFirstMismatch(writes, checkWriteResponse) ??
-      checkCounterOrders(writes) ??
-      findFirstMismatch(reads('own rows'), checkReadYourWrites) ??
-      checkConcurrentReads(
-        reads('sums by session'),
-        writes,
-        buildConsistencyRules(concurrent, profile),
-      )
-    const isOld =
-      found?.mismatch === 'stale-read' && concurrent && mayLeaderBeOld(concurrent, profile)
-    if (found && !isOld) return verdictOf([found], noteUnansweredWrites(writes))
-    if (whole.length === 0)
+    const mayBeStale = concurrent !== undefined && mayLeaderBeOld(concurrent, profile)
+    const found = listAnomalies(writes, asked, buildConsistencyRules(concurrent, profile)).filter(
+      ({ mismatch }) => !(mayBeStale && mismatch === 'stale-read'),
+    )
+    if (found.length === 0 && wholeReads(asked).length === 0)
       return buildInconclusiveVerdict('the server sent fewer rows than it counted')
-    return verdictOf([], noteUnansweredWrites(writes))
+    return verdictOf(found, noteUnansweredWrites(writes))
   },
 })
+
+/**
+ * The final contents come first, because they say the most about the cause. Wrong rows explain the
+ * responses and reads that depend on them, and a wrong total explains a counter's numbers.
+ */
+function listAnomalies(
+  writes: readonly AnsweredWrite[],
+  asked: readonly AskedStatement[],
+  rules: ReadRules,
+): readonly Mismatch[] {
+  const reads = (what: string) => asked.filter(({ about }) => about === what)
+  const expected = computeExpectedRows(writes)
+  const rows = wholeReads(asked).flatMap((read) => checkFinalRows(read, expected))
+  const totals = checkCounterTotals(writes, reads('all counters'))
+  const damaged = new Set(rows.map(({ writer }) => writer))
+  const responses: Mismatch[] = []
+  for (const write of writes) {
+    const mismatch = checkWriteResponse(write)
+    if (!mismatch) continue
+    // The final contents do not show a wrong row that was deleted later.
+    if (rows.length > 0 && dependsOnStoredRows(write)) damaged.add(write.session)
+    else responses.push(mismatch)
+  }
+  const isIntact = ({ session }: { readonly session: string }) => !damaged.has(session)
+  return distinctAnomalies([
+    ...rows.map(({ mismatch }) => mismatch),
+    ...totals,
+    ...responses,
+    ...(totals.length === 0 ? checkCounterOrders(writes) : []),
+    ...reads('own rows')
+      .filter(isIntact)
+      .flatMap((read) => checkReadYourWrites(read) ?? []),
+    ...checkConcurrentReads(reads('sums by session'), writes.filter(isIntact), rules),
+  ])
+}
 
 function buildInconclusiveVerdict(because: string) {
   return { kind: 'inconclusive', because, ignored: [] } as const
@@ -101,15 +124,4 @@ function noteUnansweredWrites(writes: readonly AnsweredWrite[]): readonly Ignore
         },
       ]
     : []
-}
-
-function findFirstMismatch<T>(
-  all: readonly T[],
-  find: (one: T) => Mismatch | undefined,
-): Mismatch | undefined {
-  for (const one of all) {
-    const found = find(one)
-    if (found) return found
-  }
-  return undefined
 }

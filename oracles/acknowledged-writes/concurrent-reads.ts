@@ -20,11 +20,11 @@ export interface ReadRules {
  * A read must show each session's rows as they were after one of its writes, and no older than any
  * state already acknowledged or read.
  */
-export function checkConcurrentReads(
+export function* checkConcurrentReads(
   reads: readonly AskedStatement[],
   writes: readonly AnsweredWrite[],
   rules: ReadRules,
-): Mismatch | undefined {
+): Iterable<Mismatch> {
   const { bySession, owners } = buildSessionStates(writes)
   const seen = new SeenStates(rules.isOneOrder)
   const inOrder = reads.toSorted((a, b) => Number(a.invokedNs - b.invokedNs))
@@ -43,10 +43,9 @@ export function checkConcurrentReads(
       const end = countUntil(states, ({ invokedNs }) => invokedNs < read.completedNs)
       const at = states.states.slice(from, end).findIndex(isShown)
       if (at >= 0) seen.add(read, writer, from + at)
-      else return describeWrongSums({ read, writer, sums, isShown, from, end }, states)
+      else yield describeWrongSums({ read, writer, sums, isShown, from, end }, states)
     }
   }
-  return undefined
 }
 
 function parseCountAndTotal([, count, total]: Row): Sums {
@@ -110,7 +109,7 @@ function describeWrongSums(
   { read, writer, sums, isShown, from, end }: WrongSums,
   { states }: SessionStates,
 ): Mismatch {
-  const isOld = states.slice(0, from).some(isShown)
+  const isOld = states.some((state, at) => at < from && isShown(state))
   const right = states.slice(from, end).map(formatSums)
   const summary = isOld
     ? `stale read: ${read.session} read an old version of the rows of ${writer}`

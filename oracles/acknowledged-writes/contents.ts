@@ -53,29 +53,49 @@ export function computeExpectedRows(writes: readonly AnsweredWrite[]): ExpectedR
   return rows
 }
 
+export interface WrongRow {
+  readonly mismatch: Mismatch
+  /** The session that owns the row. Undefined if no client wrote it. */
+  readonly writer?: string
+}
+
 export function checkFinalRows(
   { session, outcomes }: AskedStatement,
   right: ExpectedRows,
-): Mismatch | undefined {
+): readonly WrongRow[] {
   const last = outcomes.at(-1)
-  if (last?.kind !== 'rows') return undefined
+  if (last?.kind !== 'rows') return []
+  const wrong: WrongRow[] = []
   const found = new Map<string, string | null>()
+  const repeated = new Set<string>()
   for (const row of last.rows) {
-    const [key, value = null] = row
-    const own = right.get(key ?? '')
-    if (!own) return describeStrayRow(session, row)
-    if (found.has(key ?? '')) {
-      const summary = `a write was applied twice: written by ${own.by.session}, read by ${session}`
-      const sides = { right: `${key} once`, found: `${key} more than once`, write: own.by }
-      return buildWriteMismatch('double-commit', { code: 'duplicate-write', summary }, sides)
+    const [key, value] = [row[0] ?? '', row[1] ?? null]
+    const own = right.get(key)
+    if (!own) wrong.push({ mismatch: describeStrayRow(session, row) })
+    else if (found.has(key)) {
+      repeated.add(key)
+      wrong.push({
+        mismatch: describeRepeatedRow({ key, value, session }, own),
+        writer: own.by.session,
+      })
     }
-    found.set(key ?? '', value)
+    found.set(key, value)
   }
   for (const [key, own] of right) {
     const value = found.get(key) ?? null
-    if (!own.values.includes(value)) return describeWrongValue({ key, value, session }, own)
+    if (own.values.includes(value) || repeated.has(key)) continue
+    wrong.push({
+      mismatch: describeWrongValue({ key, value, session }, own),
+      writer: own.by.session,
+    })
   }
-  return undefined
+  return wrong
+}
+
+function describeRepeatedRow({ key, session }: FoundValue, { by }: ExpectedRow): Mismatch {
+  const summary = `a write was applied twice: written by ${by.session}, read by ${session}`
+  const sides = { right: `${key} once`, found: `${key} more than once`, write: by }
+  return buildWriteMismatch('double-commit', { code: 'duplicate-write', summary }, sides)
 }
 
 function describeStrayRow(session: string, row: Row): Mismatch {

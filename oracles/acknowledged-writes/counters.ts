@@ -25,29 +25,22 @@ function groupByCounter(
  * Checks the order of writes. All sessions increment the same counters and get back the new value,
  * which reveals that order.
  */
-export function checkCounterOrders(writes: readonly AnsweredWrite[]): Mismatch | undefined {
-  for (const [counter, own] of groupByCounter(writes)) {
-    const found = checkCounterOrder(counter, own)
-    if (found) return found
-  }
-  return undefined
+export function checkCounterOrders(writes: readonly AnsweredWrite[]): readonly Mismatch[] {
+  return [...groupByCounter(writes)].flatMap(([counter, own]) => [
+    ...checkCounterOrder(counter, own),
+  ])
 }
 
 export function checkCounterTotals(
   writes: readonly AnsweredWrite[],
   reads: readonly AskedStatement[],
-): Mismatch | undefined {
-  for (const [counter, own] of groupByCounter(writes)) {
-    const found = checkCounterTotal(counter, own, reads)
-    if (found) return found
-  }
-  return undefined
+): readonly Mismatch[] {
+  return [...groupByCounter(writes)].flatMap(([counter, own]) => [
+    ...checkCounterTotal(counter, own, reads),
+  ])
 }
 
-function checkCounterOrder(
-  counter: string,
-  writes: readonly AnsweredWrite[],
-): Mismatch | undefined {
+function* checkCounterOrder(counter: string, writes: readonly AnsweredWrite[]): Iterable<Mismatch> {
   const counts = writes
     .flatMap((write): readonly Count[] => {
       const number = readReturnedNumber(write)
@@ -60,7 +53,7 @@ function checkCounterOrder(
     const next = counts[at - 1]
     if (next?.number === one.number) {
       const summary = `two increments of counter ${counter} returned the same number: ${one.write.session} and ${next.write.session}`
-      return buildWriteMismatch(
+      yield buildWriteMismatch(
         'value',
         { code: 'duplicate-counter-value', summary },
         {
@@ -68,10 +61,9 @@ function checkCounterOrder(
           found: `${one.number} for both`,
         },
       )
-    }
-    if (earliest && earliest.write.request.completedNs < one.write.request.invokedNs) {
+    } else if (earliest && earliest.write.request.completedNs < one.write.request.invokedNs) {
       const summary = `a later increment of counter ${counter} returned a lower number: ${one.write.session} after ${earliest.write.session}`
-      return buildWriteMismatch(
+      yield buildWriteMismatch(
         'order',
         { code: 'real-time-order', summary },
         {
@@ -83,7 +75,6 @@ function checkCounterOrder(
     if (!earliest || one.write.request.completedNs < earliest.write.request.completedNs)
       earliest = one
   }
-  return undefined
 }
 
 function readReturnedNumber({ outcome, end }: AnsweredWrite): number | undefined {
@@ -92,11 +83,11 @@ function readReturnedNumber({ outcome, end }: AnsweredWrite): number | undefined
 }
 
 /** A counter's final value must include every acknowledged write, and may include the unanswered ones. */
-function checkCounterTotal(
+function* checkCounterTotal(
   counter: string,
   writes: readonly AnsweredWrite[],
   reads: readonly AskedStatement[],
-): Mismatch | undefined {
+): Iterable<Mismatch> {
   const done = writes.filter(({ end }) => end === 'done').length
   for (const { session, outcomes } of reads) {
     const last = outcomes.at(-1)
@@ -109,7 +100,7 @@ function checkCounterTotal(
         ? (['lost-commit', 'lost-write', 'an acknowledged write is lost'] as const)
         : (['double-commit', 'duplicate-write', 'a write was applied twice'] as const)
     const summary = `${what}: an increment of counter ${counter}, read by ${session}`
-    return buildWriteMismatch(
+    yield buildWriteMismatch(
       kind,
       { code, summary },
       {
@@ -118,5 +109,4 @@ function checkCounterTotal(
       },
     )
   }
-  return undefined
 }

@@ -43,6 +43,13 @@ export function checkWriteResponse(write: AnsweredWrite): Mismatch | undefined {
   return checkReturningRows(write) ?? checkAffectedRows(write)
 }
 
+/** Whether the right response depends on the session's earlier writes, unlike that of a successful INSERT. */
+export function dependsOnStoredRows({ expected, outcome, end }: AnsweredWrite): boolean {
+  if (outcome?.kind === 'violation') return false
+  if (expected.kind !== 'changes' || end !== 'done') return true
+  return expected.rows.length === 0 || expected.rows.some(({ before }) => before !== null)
+}
+
 /** Returns the affected-row count that the endpoint reported, if any. */
 function getReportedRowCount({ outcome }: AnsweredWrite): number | undefined {
   if (outcome?.kind === 'rows') return outcome.count ?? outcome.rows.length

@@ -4,6 +4,7 @@ import {
   type ClientEvent,
   type Described,
   defineOracle,
+  distinctAnomalies,
   type Mismatch,
   verdictOf,
 } from '../../src/building-blocks.js'
@@ -31,11 +32,14 @@ export const catalogConvergence = defineOracle({
     const events = concurrent?.clients.flat() ?? []
     const lists = collectDatabaseLists(events)
     const changes = listDatabaseChanges(events)
-    const found =
-      findMissingAfterAttach(events) ??
-      findUnexplainedListing(lists, changes) ??
-      findDivergentLists(lists)
-    return verdictOf(found ? [found] : [])
+    const unexplained = [...findUnexplainedListings(lists, changes)]
+    const reported = new Set(unexplained.map(({ name }) => name))
+    const found = [
+      findMissingAfterAttach(events),
+      ...unexplained.map(({ mismatch }) => mismatch),
+      findDivergentLists(omitNames(lists, reported)),
+    ]
+    return verdictOf(distinctAnomalies(found.filter((one) => one !== undefined)))
   },
 })
 
@@ -75,10 +79,10 @@ function findMissingAfterAttach(events: readonly ClientEvent[]): Mismatch | unde
 }
 
 /** Detects a node that lists a database that should not exist, or omits one that should. */
-function findUnexplainedListing(
+function* findUnexplainedListings(
   lists: Lists,
   changes: readonly DatabaseChange[],
-): Mismatch | undefined {
+): Iterable<{ readonly name: string; readonly mismatch: Mismatch }> {
   const byName = groupChangesByName(changes)
   for (const [session, list] of lists) {
     for (const name of new Set([...list, ...byName.keys()])) {
@@ -91,14 +95,16 @@ function findUnexplainedListing(
       const by = last ? `, last ${last.makes ? 'made' : 'dropped'} by ${last.session}` : ''
       const summary = `${what}: ${name} in the list of ${session}${by}`
       const code = list.has(name) ? 'database-unexpected' : 'database-missing'
-      return buildMismatch(
-        'state',
-        { code, summary },
-        { reference: `${name} ${right}`, subject: `${name} ${said}` },
-      )
+      const sides = { reference: `${name} ${right}`, subject: `${name} ${said}` }
+      yield { name, mismatch: buildMismatch('state', { code, summary }, sides) }
     }
   }
-  return undefined
+}
+
+function omitNames(lists: Lists, names: ReadonlySet<string>): Lists {
+  return new Map(
+    [...lists].map(([session, list]) => [session, new Set(subtractNames(list, names))]),
+  )
 }
 
 function groupChangesByName(

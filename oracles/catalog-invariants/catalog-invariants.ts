@@ -2,10 +2,12 @@ import {
   agree,
   type CheckRecord,
   defineOracle,
+  distinctBy,
   distinctIgnored,
   type Evidence,
   type Ignored,
   type Verdict,
+  verdictOf,
 } from '../../src/building-blocks.js'
 import { askInPlan, type InvariantFailure } from './ask-in-plan.js'
 import { findCatalogCheckpoints } from './catalogs.js'
@@ -26,7 +28,8 @@ export const catalogInvariants = defineOracle({
   judgesSubjectAlone: true,
   checks: buildCatalogChecks,
   askInPlan: (evidence) => {
-    const shown = findSubjectFailure(evidence, readChecksOfBothSides(evidence))
+    const violations = listSubjectOnlyViolations(evidence, readChecksOfBothSides(evidence))
+    const [shown] = listSubjectFailures(evidence, violations)
     return shown ? askInPlan(evidence, shown) : []
   },
   appliesTo: ({ plan, reference, subject }) =>
@@ -50,15 +53,21 @@ function judgeCatalogs(evidence: Evidence): Verdict {
   const sides = readChecksOfBothSides(evidence)
   const { subject } = sides
   const ignored = distinctIgnored(listIgnoredChecks(evidence, subject))
-  const shown = findSubjectFailure(evidence, sides)
-  const apart = shown && findEarlierDivergence(evidence, shown)
+  const violations = listSubjectOnlyViolations(evidence, sides)
+  const failures = listSubjectFailures(evidence, violations)
+  const found = failures
+    .filter((one) => findEarlierDivergence(evidence, one) === undefined)
+    .map((one) =>
+      one.kind === 'violation'
+        ? buildViolationMismatch(evidence, one.violation, violations)
+        : buildMissingTableMismatch(evidence, one.record),
+    )
+  if (found.length > 0) return verdictOf(found, ignored)
+  const apart = failures[0] && findEarlierDivergence(evidence, failures[0])
   if (apart !== undefined) {
     const because = `step ${apart + 1} failed only on the subject, which may have left the catalog inconsistent`
     return { kind: 'inconclusive', because, ignored }
   }
-  if (shown?.kind === 'violation')
-    return buildViolationMismatch(evidence, listSubjectOnlyViolations(evidence, sides), ignored)
-  if (shown?.kind === 'missing') return buildMissingTableMismatch(evidence, shown.record, ignored)
   const both = listHardViolations(subject)
   const unexplained = both.find((one) => findKnownClientCause(one) === undefined)
   if (unexplained) return buildSharedViolationVerdict(evidence, unexplained, ignored)
@@ -79,18 +88,16 @@ function ignoreClientViolation(one: InvariantViolation): Ignored {
   return { what: `a violation of ${one.invariant}`, because }
 }
 
-/**
- * Returns the first invariant that only the subject violates, or else a table that only the subject
- * lacks.
- */
-function findSubjectFailure(
+/** Lists the first violation of each invariant, then a table that only the subject lacks. */
+function listSubjectFailures(
   evidence: Evidence,
-  sides: CheckResultsOfSides,
-): InvariantFailure | undefined {
-  const [violation] = listSubjectOnlyViolations(evidence, sides)
-  if (violation) return { kind: 'violation', violation }
+  violations: readonly InvariantViolation[],
+): readonly InvariantFailure[] {
+  const failures = distinctBy(violations, ({ invariant }) => invariant).map(
+    (violation): InvariantFailure => ({ kind: 'violation', violation }),
+  )
   const record = findTableMissingOnSubject(evidence)
-  return record && { kind: 'missing', record }
+  return record ? [...failures, { kind: 'missing', record }] : failures
 }
 
 function listSubjectOnlyViolations(

@@ -40,11 +40,9 @@ const SHOWN_MAX = 10
 
 export function buildViolationMismatch(
   { plan }: Evidence,
+  first: InvariantViolation,
   violations: readonly InvariantViolation[],
-  ignored: readonly Ignored[],
 ): Mismatch {
-  const [first] = violations
-  if (!first) throw new Error('expected at least one violation')
   const { invariant, after } = first
   const alike = violations.filter((one) => one.invariant === invariant && one.after === after)
   const rows = [...new Set(alike.map(formatViolationDetail))]
@@ -60,14 +58,13 @@ export function buildViolationMismatch(
     summary: `${invariant} does not hold: ${detail}`,
     reference: `${invariant} holds: no row\n${why}`,
     subject: [`${invariant} does not hold`, ...rows.slice(0, SHOWN_MAX), ...more].join('\n'),
-    ignored,
+    ignored: [],
   }
 }
 
 export function buildMissingTableMismatch(
   { plan }: Evidence,
   { check, outcome }: CheckRecord,
-  ignored: readonly Ignored[],
 ): Mismatch {
   return {
     kind: 'mismatch',
@@ -78,7 +75,7 @@ export function buildMissingTableMismatch(
     summary: `a table of the catalog is missing: seen ${describePosition(plan, check)}`,
     reference: 'every table of the catalog is there',
     subject: outcome?.kind === 'error' ? outcome.message : 'no answer',
-    ignored,
+    ignored: [],
   }
 }
 

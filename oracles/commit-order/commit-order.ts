@@ -4,6 +4,7 @@ import {
   attemptsOf,
   type Concurrent,
   defineOracle,
+  distinctAnomalies,
   type Evidence,
   faultsOf,
   hasAttempts,
@@ -11,12 +12,15 @@ import {
   isWrong,
   type Mismatch,
   mayLeaderBeOld,
+  mismatchesIn,
   newestOrder,
+  type OrderFault,
   ordersIn,
   type Profile,
   staleReads,
   type TellsOrder,
   type Verdict,
+  verdictOf,
 } from '../../src/building-blocks.js'
 import { differential } from '../differential/differential.js'
 import {
@@ -42,10 +46,7 @@ export const commitOrder = defineOracle({
 
 type Run = Evidence & { readonly concurrent: Concurrent }
 
-/**
- * Checks the acknowledgments of individual commits first, then their combined result. The first
- * violation decides the verdict.
- */
+/** Checks the acknowledgments of individual commits first, then their combined result. */
 function judgeRun(run: Run, profile: Profile): Verdict {
   const attempts = run.concurrent.clients.flatMap(attemptsOf)
   const ignored = [
@@ -55,43 +56,66 @@ function judgeRun(run: Run, profile: Profile): Verdict {
   const orders = run.concurrent.clients.flatMap(ordersIn)
   const newest = newestOrder(orders)
   const others = orders.filter((order) => order !== newest)
-  const wrong =
-    findOrderViolation([newest], attempts) ??
-    findStaleRead(run, attempts, profile) ??
-    findOrderViolation(others, attempts)
-  if (wrong) return { kind: 'mismatch', stepIndex: undefined, ignored, ...wrong }
-  const [fault] = faultsOf(newest, attempts)
-  const because = fault && explainMissingOrder(fault)
-  if (because !== undefined) return { kind: 'inconclusive', because, ignored }
-  return findSerialDivergence(run, attempts, profile) ?? agree(ignored)
+  const faults = faultsOf(newest, attempts)
+  const wrong = [
+    ...describeOrderViolations(faults, newest),
+    ...findStaleRead(run, omitLostCommits(attempts, faults), profile),
+    ...others.flatMap((order) => describeOrderViolations(faultsOf(order, attempts), order)),
+  ].map((one): Mismatch => ({ kind: 'mismatch', stepIndex: undefined, ignored: [], ...one }))
+  // A serial replay means nothing without a sound order.
+  const replay: Verdict = faults[0]
+    ? { kind: 'inconclusive', because: explainMissingOrder(faults[0]), ignored }
+    : (findSerialDivergence(run, attempts, profile) ?? agree(ignored))
+  if (wrong.length === 0) return replay
+  return verdictOf(distinctAnomalies([...wrong, ...mismatchesIn(replay)]), ignored)
 }
 
 function listSkippedAsIgnored({ leftOut }: Concurrent): readonly Ignored[] {
   return leftOut.map(({ because }) => ({ what: because, because: 'they provide no evidence' }))
 }
 
-/** An undefined order means that no node could report one. */
-function findOrderViolation(
-  orders: readonly (TellsOrder | undefined)[],
+/** Describes only the most severe violation of each snapshot, because the others follow from it. */
+function describeOrderViolations(
+  faults: readonly OrderFault[],
+  order: TellsOrder | undefined,
+): readonly MismatchWording[] {
+  const explained = new Set<number>()
+  return faults.filter(isWrong).flatMap((fault) => {
+    const positions = listPositions(fault)
+    const isExplained = positions.some((position) => explained.has(position))
+    for (const position of positions) explained.add(position)
+    return isExplained ? [] : [buildOrderMismatch(fault, order?.session ?? 'nobody')]
+  })
+}
+
+function listPositions(fault: OrderFault): readonly number[] {
+  if (fault.kind === 'twice') return fault.positions
+  return 'position' in fault ? [fault.position] : []
+}
+
+/** A read that misses a lost commit is not stale. */
+function omitLostCommits(
   attempts: readonly Attempt[],
-): MismatchWording | undefined {
-  for (const order of orders) {
-    const fault = faultsOf(order, attempts).find(isWrong)
-    if (fault) return buildOrderMismatch(fault, order?.session ?? 'nobody')
-  }
-  return undefined
+  faults: readonly OrderFault[],
+): readonly Attempt[] {
+  const lost = new Set(faults.flatMap((fault) => (fault.kind === 'lost' ? [fault.key] : [])))
+  return attempts.filter(({ write }) => !write?.key || !lost.has(write.key))
 }
 
 /** Sessions on nodes with local reads may lag. All others must see every acknowledged commit. */
-function findStaleRead({ concurrent }: Run, attempts: readonly Attempt[], profile: Profile) {
-  if (mayLeaderBeOld(concurrent, profile)) return undefined
+function findStaleRead(
+  { concurrent }: Run,
+  attempts: readonly Attempt[],
+  profile: Profile,
+): readonly MismatchWording[] {
+  if (mayLeaderBeOld(concurrent, profile)) return []
   const mayLag = new Set(
     concurrent.plan.sessions
       .filter(({ node }) => profile.reads === 'local' && (node === 'reader' || node === 'follower'))
       .map(({ name }) => name),
   )
   const found = staleReads(attempts).filter(({ attempt }) => !mayLag.has(attempt.session))
-  return found[0] && buildStaleReadMismatch(found[0], found.length)
+  return found[0] ? [buildStaleReadMismatch(found[0], found.length)] : []
 }
 
 const NOT_REPLAYED: Ignored = {
@@ -103,7 +127,7 @@ function wasReplayed({ reference }: Run): boolean {
   return reference.records.some(({ outcomes }) => outcomes.length > 0)
 }
 
-/** Finds the first step at which the run differs from its serial replay, and the first commit that can explain it. */
+/** Finds how the run differs from its serial replay, and the first commit that can explain each difference. */
 function findSerialDivergence(
   run: Run,
   attempts: readonly Attempt[],
@@ -112,11 +136,13 @@ function findSerialDivergence(
   if (!wasReplayed(run)) return undefined
   const verdict = differential.judge(run, profile)
   if (verdict.kind !== 'mismatch') return verdict.kind === 'inconclusive' ? verdict : undefined
-  const { stepIndex = 0 } = verdict
-  const shown = run.concurrent.positions[stepIndex]
   const begun = findFirstDivergence(run, findFinalReadsStart(run), profile)
-  const at = Math.min(shown ?? Number.POSITIVE_INFINITY, begun ?? Number.POSITIVE_INFINITY)
-  return Number.isFinite(at) ? attachDivergence(verdict, at, attempts) : verdict
+  const located = distinctAnomalies(mismatchesIn(verdict)).map((mismatch) => {
+    const shown = run.concurrent.positions[mismatch.stepIndex ?? 0]
+    const at = Math.min(shown ?? Number.POSITIVE_INFINITY, begun ?? Number.POSITIVE_INFINITY)
+    return Number.isFinite(at) ? attachDivergence(mismatch, at, attempts) : mismatch
+  })
+  return verdictOf(located, verdict.ignored)
 }
 
 /** Returns the first step of the final reads, which see the newest state. */

@@ -2,6 +2,7 @@ import {
   agree,
   type Concurrent,
   defineOracle,
+  distinctAnomalies,
   distinctIgnored,
   type Evidence,
   type History,
@@ -10,6 +11,7 @@ import {
   type Profile,
   type StepRecord,
   type Verdict,
+  verdictOf,
 } from '../../src/building-blocks.js'
 import type { CommitProtocolTrace } from './attempts.js'
 import { checkClientAssumptions } from './client-assumptions.js'
@@ -34,13 +36,23 @@ export const commitProtocol = defineOracle({
 function judgeProtocol(evidence: Evidence, profile: Profile): Verdict {
   const protocol = readCommitProtocolTrace(evidence, profile)
   const { concurrent } = evidence
-  const [first] = sortByStepIndex([
+  const all = sortByStepIndex([
     ...checkRaces(protocol.attempts),
     ...(concurrent ? checkSessionReads(protocol) : checkSnapshotReads(protocol, profile)),
     ...checkClientAssumptions(protocol, profile),
   ])
-  const found = first && concurrent ? { ...first, stepIndex: undefined } : first
-  return addCommitLossWarnings(found ?? agreeIfChecked(protocol), protocol)
+  const own = omitConsequences(all)
+  const found = concurrent
+    ? distinctAnomalies(own).map((one) => ({ ...one, stepIndex: undefined }))
+    : own
+  const verdict = found.length > 0 ? verdictOf(found) : agreeIfChecked(protocol)
+  return addCommitLossWarnings(verdict, protocol)
+}
+
+/** Once a snapshot has two winners, a read of the newest snapshot returns both. */
+function omitConsequences(inOrder: readonly Mismatch[]): readonly Mismatch[] {
+  const from = inOrder.findIndex(({ code }) => code === 'duplicate-snapshot')
+  return inOrder.filter(({ code }, at) => from < 0 || at < from || code !== 'wrong-row-count')
 }
 
 /** Correct reads say nothing about commits that the oracle could not follow. */

@@ -2,10 +2,13 @@ import {
   agree,
   defineOracle,
   describeOutcome,
+  distinctAnomalies,
   type FaultEvent,
   isSuccess,
   type Mismatch,
+  mismatchesIn,
   type Outcome,
+  type Verdict,
   verdictOf,
 } from '../../src/building-blocks.js'
 import {
@@ -39,45 +42,56 @@ export const failover = defineOracle({
     const faults = listFaultEvents(events)
     const writes = collectWrites(events)
     const failed = faults.find(({ outcome }) => !isSuccess(outcome))
-    if (failed?.action === 'repair')
-      return verdictOf([
-        buildFailoverMismatch('no-recovery', failed, describeFaultOutcome(failed.outcome)),
-      ])
-    if (failed)
-      return buildInconclusiveVerdict(
-        `${describeFault(failed)}: ${describeFaultOutcome(failed.outcome)}`,
-      )
-    for (const episode of splitIntoFaultEpisodes(faults)) {
-      const [last] = episode.slice(-1) as [FaultEvent]
-      const awake = episode.find((fault) =>
-        hasWritesDuringPause(fault, findEndOfFault(fault, episode) ?? last, writes),
-      )
-      if (awake)
-        return buildInconclusiveVerdict(
-          `${describeFault(awake)}: the node kept acknowledging writes`,
-        )
-      const idle = episode.map((fault) => explainIdleClients(fault, writes))
-      const [because] = idle
-      if (because !== undefined && !idle.includes(undefined))
-        return buildInconclusiveVerdict(because)
-      const silent = findFaultWithoutTakeover(episode, writes)
-      if (silent)
-        return verdictOf([
-          buildFailoverMismatch(
-            'no-takeover',
-            silent,
-            'writes resumed only after the fault was undone',
-          ),
-        ])
-      if (!writes.some((one) => one.isAcknowledged && one.invokedNs > last.completedNs))
-        return verdictOf([
-          buildFailoverMismatch('writes-not-resumed', last, 'no write is acknowledged'),
-        ])
-    }
-    const late = findLateResumption(events, writes)
-    return late ? verdictOf([late]) : agree()
+    const episodes = splitIntoFaultEpisodes(faults)
+    // After a failed command, the state of the cluster is unknown.
+    const verdicts = episodes
+      .slice(0, failed && episodes.findIndex((episode) => episode.includes(failed)))
+      .map((episode) => ({ episode, verdict: judgeEpisode(episode, writes) }))
+    const recovered = verdicts.flatMap(({ episode, verdict }) =>
+      verdict.kind === 'agree' ? episode : [],
+    )
+    const all = [
+      ...(failed ? [judgeFailedCommand(failed)] : []),
+      ...verdicts.map(({ verdict }) => verdict),
+      findLateResumption(recovered, events, writes) ?? agree(),
+    ]
+    const found = distinctAnomalies(all.flatMap(mismatchesIn))
+    if (found.length > 0) return verdictOf(found)
+    return all.find(({ kind }) => kind === 'inconclusive') ?? agree()
   },
 })
+
+function judgeFailedCommand(fault: FaultEvent): Verdict {
+  const outcome = describeFaultOutcome(fault.outcome)
+  return fault.action === 'repair'
+    ? buildFailoverMismatch('no-recovery', fault, outcome)
+    : buildInconclusiveVerdict(`${describeFault(fault)}: ${outcome}`)
+}
+
+function judgeEpisode(episode: readonly FaultEvent[], writes: readonly Write[]): Verdict {
+  const [last] = episode.slice(-1) as [FaultEvent]
+  const awake = episode.find((fault) =>
+    hasWritesDuringPause(fault, findEndOfFault(fault, episode) ?? last, writes),
+  )
+  if (awake)
+    return buildInconclusiveVerdict(`${describeFault(awake)}: the node kept acknowledging writes`)
+  const idle = episode.map((fault) => explainIdleClients(fault, writes))
+  const [because] = idle
+  if (because !== undefined && !idle.includes(undefined)) return buildInconclusiveVerdict(because)
+  const found: Mismatch[] = []
+  const silent = findFaultWithoutTakeover(episode, writes)
+  if (silent)
+    found.push(
+      buildFailoverMismatch(
+        'no-takeover',
+        silent,
+        'writes resumed only after the fault was undone',
+      ),
+    )
+  if (!writes.some((one) => one.isAcknowledged && one.invokedNs > last.completedNs))
+    found.push(buildFailoverMismatch('writes-not-resumed', last, 'no write is acknowledged'))
+  return verdictOf(found)
+}
 
 /** Splits the faults into episodes, each ending with a repair. */
 function splitIntoFaultEpisodes(faults: readonly FaultEvent[]): readonly (readonly FaultEvent[])[] {

@@ -8,7 +8,6 @@ import {
   describeFault,
   findEndOfFault,
   formatSeconds,
-  listFaultEvents,
   listNotes,
   toNanoseconds,
   type Write,
@@ -26,6 +25,7 @@ interface Period {
 
 /** Finds a write outage that lasted longer than the cluster promises, while only a minority of its nodes had a fault. */
 export function findLateResumption(
+  faults: readonly FaultEvent[],
   events: readonly ClientEvent[],
   writes: readonly Write[],
 ): Mismatch | undefined {
@@ -33,7 +33,6 @@ export function findLateResumption(
   const limitMs = cluster?.guarantees.resumeWithinMs
   if (!cluster || limitMs === undefined) return undefined
   const limitNs = toNanoseconds(limitMs)
-  const faults = listFaultEvents(events)
   for (const fault of faults.filter(({ action }) => TAKES_NODE_AWAY.includes(action))) {
     const end = findEndOfFault(fault, faults)
     if (!end) continue

@@ -1,6 +1,7 @@
 import {
   type Check,
   defineOracle,
+  distinctBy,
   type Evidence,
   type Mismatch,
   type MismatchCode,
@@ -65,22 +66,20 @@ export function defineIntegrityOracle(definition: Definition): Oracle {
       listResults(name, evidence).some(({ check }) => isValid(check, evidence)),
     judge: (evidence) =>
       verdictOf(
-        findFailures(evidence)
-          .slice(0, 1)
-          .map(
-            ({ check, summary, details }): Mismatch => ({
-              kind: 'mismatch',
-              mismatch: 'invariant',
-              code,
-              facts: { variant: check.label },
-              // The step before a check is not the one at fault.
-              stepIndex: listInPlan(name, evidence.plan).length > 0 ? check.after : undefined,
-              summary,
-              reference: 'no rows',
-              subject: details,
-              ignored: [],
-            }),
-          ),
+        distinctBy(findFailures(evidence), ({ check }) => `${check.label} ${check.about}`).map(
+          ({ check, summary, details }): Mismatch => ({
+            kind: 'mismatch',
+            mismatch: 'invariant',
+            code,
+            facts: { variant: check.label },
+            // The step before a check is not the one at fault.
+            stepIndex: listInPlan(name, evidence.plan).length > 0 ? check.after : undefined,
+            summary,
+            reference: 'no rows',
+            subject: details,
+            ignored: [],
+          }),
+        ),
       ),
   })
 }

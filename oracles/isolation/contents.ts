@@ -50,6 +50,8 @@ export class Contents {
   readonly read: number[] = []
   /** Maps the last observed element of a list to the acknowledged appends that no transaction saw. */
   readonly unseen = new Map<number, number[]>()
+  /** The transactions with a value anomaly. Their dependencies would only show it again as a cycle. */
+  readonly anomalous = new Set<number>()
   private readonly isUnfinished: boolean[] = []
   private readonly keyNumbers = new Map<string, number[]>()
   /** Indexed by key id: the longest observed text of a list, and its last element. */
@@ -85,9 +87,10 @@ export class Contents {
     })
   }
 
-  get mostSevere(): ValueAnomaly | undefined {
-    const what = VALUE_ANOMALIES.find((one) => this.found.has(one))
-    return what && this.found.get(what)
+  /** One example of each anomaly, most severe first. A lost update explains a wrong sum. */
+  get anomalies(): readonly ValueAnomaly[] {
+    const all = VALUE_ANOMALIES.flatMap((what) => this.found.get(what) ?? [])
+    return this.found.has('lost-update') ? all.filter(({ what }) => what !== 'wrong-sum') : all
   }
 
   /**
@@ -210,12 +213,14 @@ export class Contents {
   private isKept(value: number, by: number): boolean {
     const writer = this.writers[value]
     if (writer === undefined || this.transactions[writer]?.end !== 'failed') return true
+    this.anomalous.add(writer)
     this.report('rolled-back', this.keys[value] ?? NONE, by, value)
     return false
   }
 
   /** Keeps one example of each anomaly, with the transactions that wrote and read the value. */
   private report(what: ValueAnomaly['what'], key: number | string, by: number, value = NONE): void {
+    this.anomalous.add(by)
     if (this.found.has(what)) return
     const writer = this.writers[value]
     const all = writer === undefined || writer === by ? [by] : [writer, by]

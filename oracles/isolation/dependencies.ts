@@ -17,9 +17,12 @@ export class Dependencies {
   /** The id of the value that causes each dependency. */
   readonly values: number[] = []
 
+  constructor(private readonly excluded: ReadonlySet<number>) {}
+
   /** Ignores an undefined transaction, which stands for the writer of a key's initial value. */
   add(from: number | undefined, to: number | undefined, kind: number, value: number): void {
     if (from === to || from === undefined || to === undefined) return
+    if (this.excluded.has(from) || this.excluded.has(to)) return
     this.from.push(from)
     this.to.push(to)
     this.kinds.push(kind)
@@ -41,7 +44,7 @@ export function buildDependencies(
   { isThere, reads }: TransactionFilter,
 ): Dependencies {
   const { writers, next, readers, read, unseen } = contents
-  const all = new Dependencies()
+  const all = new Dependencies(contents.anomalous)
   for (let value = 0; value < next.length; value += 1) {
     const after = next[value]
     if (after !== undefined) all.add(writers[value], writers[after], OVERWRITES, after)

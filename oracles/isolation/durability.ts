@@ -2,6 +2,7 @@ import {
   findLostTransactions,
   listWrites,
   type Mismatch,
+  type MismatchCode,
   type Transaction,
 } from '../../src/building-blocks.js'
 
@@ -29,4 +30,17 @@ export function findDataLoss(transactions: readonly Transaction[]): Mismatch | u
     subject: [`${lost.length} missing, such as:`, ...statements].join('\n'),
     ignored: [],
   }
+}
+
+/** The anomalies that do not depend on the version order, which lost transactions split in two. */
+const UNRELATED_TO_LOSS: ReadonlySet<MismatchCode | undefined> = new Set<MismatchCode>([
+  'aborted-read',
+  'unwritten-value',
+  'intermediate-read',
+  'non-repeatable-read',
+  'wrong-sum',
+])
+
+export function mayFollowFromLoss({ code }: Mismatch): boolean {
+  return !UNRELATED_TO_LOSS.has(code)
 }

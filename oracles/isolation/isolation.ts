@@ -1,16 +1,17 @@
 import {
-  agree,
   type ClientEvent,
   defineOracle,
+  type Mismatch,
   type Profile,
   type Transaction,
   transactionsIn,
+  verdictOf,
 } from '../../src/building-blocks.js'
 import { findReadersOfCanceled, READS_OF_CANCELED } from './cancelled-commits.js'
 import { Contents } from './contents.js'
-import { findDataLoss } from './durability.js'
+import { findDataLoss, mayFollowFromLoss } from './durability.js'
 import { buildAnomalyMismatch } from './messages.js'
-import { findOrderAnomaly, type Visibility } from './wrong-order.js'
+import { findOrderAnomalies, type Visibility } from './wrong-order.js'
 
 export const isolation = defineOracle({
   name: 'isolation',
@@ -33,18 +34,25 @@ export const isolation = defineOracle({
     // A read on a node that may lag is not evidence of data loss.
     const current = transactions.filter((one) => !(sight.mayLag && sight.isApart(one)))
     const loss = hasNodeFault ? findDataLoss(current) : undefined
-    const verdict = loss ?? judgeTransactions(transactions, sight) ?? agree()
-    return excused.size > 0 ? { ...verdict, ignored: [READS_OF_CANCELED] } : verdict
+    const anomalies = judgeTransactions(transactions, sight)
+    const found = loss ? [loss, ...anomalies.filter((one) => !mayFollowFromLoss(one))] : anomalies
+    return verdictOf(found, excused.size > 0 ? [READS_OF_CANCELED] : [])
   },
 })
 
-export function judgeTransactions(transactions: readonly Transaction[], sight: Visibility) {
+/** Returns one mismatch for each type of anomaly. Those that the values alone prove come first. */
+export function judgeTransactions(
+  transactions: readonly Transaction[],
+  sight: Visibility,
+): readonly Mismatch[] {
   const contents = new Contents(transactions)
   const of = (by: readonly number[]) => by.flatMap((one) => transactions[one] ?? [])
-  const value = contents.mostSevere
-  if (value) return buildAnomalyMismatch(value.what, [value.name], of(value.by))
-  const order = findOrderAnomaly(transactions, contents, sight)
-  return order && buildAnomalyMismatch(order.what, order.names, of(order.by))
+  return [
+    ...contents.anomalies.map(({ what, name, by }) => buildAnomalyMismatch(what, [name], of(by))),
+    ...findOrderAnomalies(transactions, contents, sight).map(({ what, names, by }) =>
+      buildAnomalyMismatch(what, names, of(by)),
+    ),
+  ]
 }
 
 function hasTransactions(events: readonly ClientEvent[]): boolean {

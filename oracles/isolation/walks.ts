@@ -21,7 +21,9 @@ interface Rules {
  * before the first one began.
  */
 export interface ImpossiblePaths {
-  readonly circle?: DependencyPath | undefined
+  /** The shortest cycle of each strongly connected component, shortest first. */
+  readonly cycles: readonly DependencyPath[]
+  /** Searched only if there is no cycle. */
   readonly toPast?: DependencyPath | undefined
 }
 
@@ -58,22 +60,26 @@ export function findImpossiblePaths(
   }
   const graph = new Graph(2 * times.began.length, starts.subarray(0, count), ends)
   const { of, order, count: components } = graph.components()
-  const dependenciesOf = (way: DependencyPath | undefined) => way?.map((arc) => because[arc] ?? 0)
-  if (components < graph.size) return { circle: dependenciesOf(findShortestCycle(graph, of)) }
-  return { toPast: dependenciesOf(findPathToPast(graph, order, times)) }
+  const dependenciesOf = (way: DependencyPath) => way.map((arc) => because[arc] ?? 0)
+  if (components < graph.size) return { cycles: findShortestCycles(graph, of).map(dependenciesOf) }
+  const toPast = findPathToPast(graph, order, times)
+  return { cycles: [], toPast: toPast && dependenciesOf(toPast) }
 }
 
-function findShortestCycle(graph: Graph, components: Int32Array): DependencyPath | undefined {
+function findShortestCycles(graph: Graph, components: Int32Array): readonly DependencyPath[] {
   const sizes = new Map<number, number>()
   for (const one of components) sizes.set(one, (sizes.get(one) ?? 0) + 1)
-  let shortest: DependencyPath | undefined
+  const shortest = new Map<number, { readonly vertex: number; readonly way: DependencyPath }>()
   for (const [vertex, component] of components.entries()) {
     if (sizes.get(component) === 1) continue
-    const most = shortest?.length ?? Infinity
+    const most = shortest.get(component)?.way.length ?? Infinity
     const isUsed = (one: number) => components[one] === component
-    shortest = graph.way(vertex, (one) => one === vertex, { most, isUsed }) ?? shortest
+    const way = graph.way(vertex, (one) => one === vertex, { most, isUsed })
+    if (way) shortest.set(component, { vertex, way })
   }
-  return shortest
+  return [...shortest.values()]
+    .sort((a, b) => a.way.length - b.way.length || a.vertex - b.vertex)
+    .map(({ way }) => way)
 }
 
 /**

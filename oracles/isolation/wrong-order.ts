@@ -1,4 +1,4 @@
-import type { Transaction } from '../../src/building-blocks.js'
+import { distinctBy, type Transaction } from '../../src/building-blocks.js'
 import { type Contents, NONE } from './contents.js'
 import {
   addSessions,
@@ -39,12 +39,12 @@ export interface Visibility {
 
 const ALL = OVERWRITES | READS | FOLLOWS | MISSES
 
-/** Finds an anomaly that no transaction order explains: first on the leader, then on the other nodes. */
-export function findOrderAnomaly(
+/** Finds one example of each anomaly that no transaction order explains: first on the leader, then on the other nodes. */
+export function findOrderAnomalies(
   transactions: readonly Transaction[],
   contents: Contents,
   { isApart, mayLag, isSerializable }: Visibility,
-): OrderAnomaly | undefined {
+): readonly OrderAnomaly[] {
   const apart = transactions.map(isApart)
   const isThere = (by: number) => !apart[by]
   const own = buildDependencies(contents, { isThere, reads: isThere })
@@ -52,8 +52,8 @@ export function findOrderAnomaly(
     began: transactions.map(getBeginPosition),
     ended: transactions.map(getEndPosition),
   }
-  const found = findAnomalyInGraph(own, times, { contents, isSerializable })
-  if (found || !apart.includes(true)) return found
+  const found = findAnomaliesInGraph(own, times, { contents, isSerializable })
+  if (!apart.includes(true)) return found
   // The leader's rw dependencies say nothing about the order in which another node shows commits.
   const others = buildDependencies(contents, { isThere: () => true, reads: (by) => !isThere(by) })
   addSessions(others, transactions, (by) => !isThere(by))
@@ -61,7 +61,8 @@ export function findOrderAnomaly(
     began: times.began.map((at, by) => (apart[by] && mayLag ? 0 : at)),
     ended: times.ended.map((at, by) => (apart[by] ? Infinity : at)),
   }
-  return findAnomalyInGraph(others, timesApart, { contents, isSerializable: false })
+  const foundApart = findAnomaliesInGraph(others, timesApart, { contents, isSerializable: false })
+  return distinctBy([...found, ...foundApart], ({ what }) => what)
 }
 
 function getBeginPosition({ beganAt }: Transaction): number {
@@ -81,22 +82,54 @@ interface Judged {
  * Real time is checked by snapshot isolation rules at every level, because a serial order need not
  * match real time.
  */
-function findAnomalyInGraph(
+function findAnomaliesInGraph(
   all: Dependencies,
   times: Times,
   judged: Judged,
-): OrderAnomaly | undefined {
+): readonly OrderAnomaly[] {
   const waysOf = (kinds: number, isSerializable = false) =>
     findImpossiblePaths(all, times, { kinds, isSerializable })
-  const { circle, toPast } = waysOf(ALL)
-  if (toPast) return describeAnomaly(all, toPast, judged, classifyMissedWrite(all, toPast, judged))
-  if (circle) {
-    // Cycles with fewer dependency types are more severe: report G0 before G1c.
-    const mostSevere = waysOf(OVERWRITES).circle ?? waysOf(OVERWRITES | READS).circle ?? circle
-    return describeAnomaly(all, mostSevere, judged, classifyCycle(all, mostSevere))
+  const { cycles, toPast } = waysOf(ALL)
+  // Cycles with fewer dependency types are more severe: report G0 before G1c.
+  const narrower = cycles.length > 0 ? [OVERWRITES, OVERWRITES | READS] : []
+  const bySeverity = [...narrower.flatMap((kinds) => waysOf(kinds).cycles), ...cycles]
+  const missed = listMissedCommits(all, times)
+  const toPasts = [...(toPast ? [toPast] : []), ...[...missed].map((one) => [one])]
+  const skews = judged.isSerializable ? waysOf(ALL, true).cycles : []
+  // A further cycle through a stale read is only a consequence of that read.
+  const isIndependent = (way: DependencyPath) => !way.some((one) => missed.has(one))
+  const found: readonly (readonly [OrderAnomaly['what'], DependencyPath])[] = [
+    ...bySeverity
+      .filter((way, at) => at === 0 || isIndependent(way))
+      .map((way) => [classifyCycle(all, way), way] as const),
+    ...toPasts.map((way) => [classifyMissedWrite(all, way, judged), way] as const),
+    ...skews
+      .filter((way) => isWriteSkew(all, way) && isIndependent(way))
+      .map((way) => ['not-serializable', way] as const),
+  ]
+  return distinctBy(found, ([what]) => what).map(([what, way]) =>
+    describeAnomaly(all, way, judged, what),
+  )
+}
+
+/** Lists the rw dependencies on a transaction that had ended before the reader began. */
+function listMissedCommits(
+  { kinds, from, to }: Dependencies,
+  { began, ended }: Times,
+): ReadonlySet<number> {
+  const missed = new Set<number>()
+  for (let one = 0; one < kinds.length; one += 1) {
+    if (kinds[one] !== MISSES) continue
+    if ((ended[to[one] ?? NONE] ?? Infinity) < (began[from[one] ?? NONE] ?? 0)) missed.add(one)
   }
-  const skew = judged.isSerializable ? waysOf(ALL, true).circle : undefined
-  return skew && describeAnomaly(all, skew, judged, 'not-serializable')
+  return missed
+}
+
+/** Snapshot isolation allows only the cycles with two consecutive rw dependencies. */
+function isWriteSkew({ kinds }: Dependencies, cycle: DependencyPath): boolean {
+  return cycle.some(
+    (one, at) => kinds[one] === MISSES && kinds[cycle.at(at - 1) ?? NONE] === MISSES,
+  )
 }
 
 function classifyMissedWrite(

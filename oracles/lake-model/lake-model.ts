@@ -13,8 +13,10 @@ import {
   type Profile,
   statementAt,
   type Verdict,
+  verdictOf,
 } from '../../src/building-blocks.js'
 import { differential } from '../differential/differential.js'
+import { listIndependentMismatches } from './consequences.js'
 import { classifyError, classifyStatement, listOperations } from './describe.js'
 import type { LakeSql } from './lake-sql.js'
 import { listSnapshotChecks, ORACLE, parseStep, predictLakeOutcomes } from './predict.js'
@@ -36,31 +38,35 @@ function listPredictions({ predictions }: History): readonly Prediction[] {
   return predictions?.get(ORACLE) ?? []
 }
 
-/** Reports only the first mismatch, because later ones may follow from it. */
 function judgeAgainstLakeModel(evidence: Evidence, profile: Profile): Verdict {
   const predictions = listPredictions(evidence.subject)
   const skipped = predictions.filter((one) => one.kind === 'unpredicted')
   const ignored = distinctIgnored(
     skipped.map(({ because }) => ({ what: 'a statement on a lake', because })),
   )
-  for (const prediction of predictions) {
-    const mismatch = compareStep(prediction, evidence, profile)
-    if (!mismatch) continue
-    if (!differsFromReference(evidence, prediction.stepIndex, profile))
-      return { ...mismatch, ignored }
+  const byStep = new Map(predictions.map((one) => [one.stepIndex, one]))
+  const found = listIndependentMismatches(evidence, (stepIndex) => {
+    const prediction = byStep.get(stepIndex)
+    return prediction && compareStep(prediction, evidence, profile)
+  })
+  if (found[0]) {
+    const end = findDifferenceFromReference(evidence, profile)
+    const own = found.filter(({ stepIndex = 0 }) => stepIndex < end)
+    if (own.length > 0) return verdictOf(own, ignored)
     const because =
       'the subject differs from both the model and the reference; see the oracle differential'
-    return { kind: 'inconclusive', because, stepIndex: prediction.stepIndex, ignored }
+    return { kind: 'inconclusive', because, stepIndex: found[0].stepIndex, ignored }
   }
   if (skipped.length * 2 <= predictions.length) return agree(ignored)
   const because = `the model skipped most statements: ${skipped.at(-1)?.because}`
   return { kind: 'inconclusive', because, ignored }
 }
 
-function differsFromReference(evidence: Evidence, stepIndex: number, profile: Profile): boolean {
-  if (evidence.reference.target.profile !== 'ducklake') return false
+/** Returns the first step at which the subject differs from a reference lake, or Infinity. */
+function findDifferenceFromReference(evidence: Evidence, profile: Profile): number {
+  if (evidence.reference.target.profile !== 'ducklake') return Infinity
   const verdict = differential.judge(evidence, profile)
-  return verdict.kind === 'mismatch' && (verdict.stepIndex ?? Infinity) <= stepIndex
+  return verdict.kind === 'mismatch' ? (verdict.stepIndex ?? Infinity) : Infinity
 }
 
 const SYMPTOMS: Readonly<Record<string, string>> = {

@@ -2,6 +2,7 @@ import {
   defineOracle,
   describeOutcome,
   diffRows,
+  distinctBy,
   type Evidence,
   isSuccess,
   type Mismatch,
@@ -19,8 +20,16 @@ export const reopening = defineOracle({
   reportsUpstream: true,
   mayMissCanary: true,
   appliesTo: (evidence) => listObservations(evidence).length > 0,
-  judge: (evidence) => verdictOf(listObservations(evidence).flatMap(judgeObservation).slice(0, 1)),
+  judge: (evidence) => verdictOf(listMismatches(evidence)),
 })
+
+/** A damaged table or file stays damaged, so each statement reports each anomaly once. */
+function listMismatches(evidence: Evidence): readonly Mismatch[] {
+  return distinctBy(
+    listObservations(evidence).flatMap(judgeObservation),
+    ({ code, stepIndex }) => `${code} ${statementAt(evidence.plan, stepIndex)?.sql}`,
+  )
+}
 
 /** The result of reopening a file or, with `before`, of reading a table again. */
 interface Observation {

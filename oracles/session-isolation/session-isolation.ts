@@ -6,6 +6,7 @@ import {
   type Described,
   defineOracle,
   describeRow,
+  distinctAnomalies,
   type Mismatch,
   type Row,
   verdictOf,
@@ -46,11 +47,11 @@ export const sessionIsolation = defineOracle({
     const events = concurrent?.clients.flat() ?? []
     const asked = askedIn(events)
     const own = new Set(asked.flatMap(({ row }) => row ?? []))
-    const [first] = [
+    const found = [
       ...asked.flatMap((one) => checkSessionState(one, own)),
       ...events.flatMap((event) => findForeignObject(event)),
     ]
-    return verdictOf(first ? [first] : [])
+    return verdictOf(distinctAnomalies(found))
   },
 })
 

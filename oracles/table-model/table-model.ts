@@ -5,6 +5,7 @@ import {
   type Evidence,
   type History,
   type Ignored,
+  mismatchesIn,
   type Outcome,
   type Prediction,
   type Profile,
@@ -12,6 +13,7 @@ import {
   type StepRecord,
   statementsOf,
   type Verdict,
+  verdictOf,
 } from '../../src/building-blocks.js'
 import { differential } from '../differential/differential.js'
 import { predictHistory } from './follow.js'
@@ -86,12 +88,15 @@ function rewordForModel(verdict: Verdict): Verdict {
       return verdict
     case 'inconclusive':
       return { ...verdict, because: said(verdict.because) }
-    case 'mismatch': {
-      // An unpredicted result is compared with itself, which can only reveal a protocol violation.
-      const isBroken = verdict.mismatch === 'protocol'
-      const reference = isBroken ? 'an answer that keeps to the protocol' : verdict.reference
-      return { ...verdict, summary: said(verdict.summary), reference }
-    }
+    case 'mismatch':
+      return verdictOf(
+        mismatchesIn(verdict).map((one) => {
+          // An unpredicted result is compared with itself, which can only reveal a protocol violation.
+          const isBroken = one.mismatch === 'protocol'
+          const reference = isBroken ? 'an answer that keeps to the protocol' : one.reference
+          return { ...one, summary: said(one.summary), reference }
+        }),
+      )
   }
 }
 

@@ -143,6 +143,8 @@ function chooseRowComparison(pair: DeliveryPair, rows: Rows): Omit<DeliveryRowRu
 }
 
 function diffErrors(left: Failure, right: Failure): FirstDifference | undefined {
+  // A missing SQLSTATE is a mismatch of its own.
+  if (left.lacksSqlstate || right.lacksSqlstate) return undefined
   const hasBoth = left.sqlstate !== undefined && right.sqlstate !== undefined
   const isSame = hasBoth ? left.sqlstate === right.sqlstate : left.errorClass === right.errorClass
   if (isSame) return undefined

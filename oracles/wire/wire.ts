@@ -1,7 +1,6 @@
 import {
   agree,
   defineOracle,
-  describeOutcome,
   distinctIgnored,
   type Evidence,
   type Ignored,
@@ -15,6 +14,11 @@ import { type DeliveredStatement, type DeliveryGroup, groupEquivalentStatements 
 import { compareSent, isRefused } from './same-answer.js'
 import { explainAllowedDifference } from './same-state.js'
 import { judgeValidTests } from './valid-tests.js'
+import {
+  findErrorWithoutSqlstate,
+  findProtocolViolation,
+  listUnreliableSteps,
+} from './violations.js'
 
 export const wire = defineOracle({
   name: 'wire',
@@ -28,11 +32,15 @@ export const wire = defineOracle({
 
 /** Protocol violations come first, because responses after one are unreliable. */
 function judgeWire(evidence: Evidence, profile: Profile): Verdict {
-  const violation = findProtocolViolation(evidence) ?? findErrorWithoutSqlstate(evidence)
-  if (violation) return violation
+  const { records } = evidence.subject
+  const violations = [findProtocolViolation, findErrorWithoutSqlstate].flatMap((find) =>
+    records.flatMap((record) => find(record) ?? []),
+  )
+  const unreliable = listUnreliableSteps(evidence)
   const { mismatches, ignored } = judgeValidTests(evidence)
   for (const group of groupEquivalentStatements(evidence)) {
     for (const other of group.others) {
+      if (unreliable.has(group.first.stepIndex) || unreliable.has(other.stepIndex)) continue
       const left = explainSkippedPair(group, other, profile)
       const verdict = left ? agree([left]) : judgePair(evidence, group, other)
       ignored.push(...verdict.ignored)
@@ -40,7 +48,7 @@ function judgeWire(evidence: Evidence, profile: Profile): Verdict {
     }
   }
   const inOrder = mismatches.sort((a, b) => (a.stepIndex ?? 0) - (b.stepIndex ?? 0))
-  return verdictOf(inOrder, distinctIgnored(ignored))
+  return verdictOf([...violations, ...inOrder], distinctIgnored(ignored))
 }
 
 /** Explains why the results of two protocol modes are not compared. Returns undefined if they are. */
@@ -74,48 +82,6 @@ function hasAccepted(all: readonly DeliveredStatement[], refused: DeliveredState
       sent.statement.params.length === parameters &&
       !isRefused(sent),
   )
-}
-
-function findProtocolViolation({ subject }: Evidence): Mismatch | undefined {
-  for (const { stepIndex, outcomes } of subject.records) {
-    const violation = outcomes.find((outcome) => outcome.kind === 'violation')
-    if (violation?.kind !== 'violation') continue
-    const { what, hex } = violation
-    const reference = 'a message that keeps to the protocol'
-    return buildProtocolMismatch({
-      code: 'protocol-violation',
-      facts: { detail: what, postgresRule: 'message-flow' },
-      stepIndex,
-      summary: what,
-      reference,
-      subject: `${what}\nbytes ${hex}`,
-    })
-  }
-  return undefined
-}
-
-/** An error without SQLSTATE is a violation, because clients use it to distinguish errors. */
-function findErrorWithoutSqlstate({ subject }: Evidence): Mismatch | undefined {
-  for (const { stepIndex, outcomes } of subject.records) {
-    const failure = outcomes.find((outcome) => outcome.kind === 'error' && outcome.lacksSqlstate)
-    if (failure?.kind !== 'error') continue
-    const summary = 'an error has no SQLSTATE, so clients cannot classify it'
-    const subject = describeOutcome(failure)
-    const reference = 'an error with five characters of SQLSTATE'
-    return buildProtocolMismatch({
-      code: 'sqlstate-missing',
-      facts: { postgresRule: 'sqlstate' },
-      stepIndex,
-      summary,
-      reference,
-      subject,
-    })
-  }
-  return undefined
-}
-
-function buildProtocolMismatch(what: Omit<Mismatch, 'kind' | 'mismatch' | 'ignored'>): Mismatch {
-  return { kind: 'mismatch', mismatch: 'protocol', ...what, ignored: [] }
 }
 
 function judgePair(

@@ -1,11 +1,11 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { contextOf } from '../../bench/mutant-runs/one-campaign.js'
 import { INVESTIGATION, openBoth } from '../../bench/sides.js'
 import { isolation } from '../../oracles/isolation/isolation.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
-import type { MismatchKind } from '../../src/model/verdict.js'
+import { type MismatchKind, mismatchesIn } from '../../src/model/verdict.js'
 import type { OpenedSides } from '../../src/sides/sides.js'
 import { findFirstMismatch, type Sides, tryPlan } from '../../src/trial/trial.js'
 import { transactions } from '../../workloads/transactions/transactions.js'
@@ -51,6 +51,25 @@ describe('transactions on the lab detect', () => {
   test('nothing without a mutant', async () => {
     expect(await kindsUntil(await sides.with(undefined))).toEqual([])
   })
+})
+
+test('two bugs in one history are both reported', async () => {
+  const subject = 'lab:nodes=1,mutant=snapshot-per-statement+rollback-ignored'
+  const opened = await openBoth(subject, { reference: 'none' })
+  onTestFinished(() => opened.close())
+  const settings = { ...INVESTIGATION.settings, programs }
+  const wanted = ['aborted-read', 'lost-update']
+  let codes: readonly (string | undefined)[] = []
+  for (
+    let seed = 1n;
+    seed <= CASES_MAX && !wanted.every((one) => codes.includes(one));
+    seed += 1n
+  ) {
+    const plan = planOf(transactions, contextOf(opened.sides), seed)
+    const { verdicts } = await tryPlan(plan, opened.sides, [isolation], settings)
+    codes = verdicts.flatMap(({ verdict }) => mismatchesIn(verdict)).map(({ code }) => code)
+  }
+  expect(codes).toEqual(expect.arrayContaining(wanted))
 })
 
 onPostgres('transactions on PostgreSQL show', (start) => {

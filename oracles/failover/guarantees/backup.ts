@@ -3,6 +3,7 @@ import {
   isSuccess,
   RESTORED_NODE,
   type Verdict,
+  verdictOf,
   writesIn,
 } from '../../../src/building-blocks.js'
 import {
@@ -31,15 +32,16 @@ export function judgeBackup(history: FaultHistory): Verdict {
   if (!read.rows)
     return buildInconclusive(`the restored server could not be read: ${describeRead(read)}`)
   const shown = findShownWrites(read.rows, writesIn(events))
-  const wrong = findWrongRows(shown, backup.invokedNs)
-  if (wrong)
-    return buildViolation({
+  const found = findWrongRows(shown, backup.invokedNs).map((wrong) =>
+    buildViolation({
       code: 'wrong-backup',
       variant: wrong.kind,
       summary: SUMMARIES[wrong.kind],
       reference: wrong.expected,
       subject: describeRead(read, wrong.found),
-    })
+    }),
+  )
+  if (found.length > 0) return verdictOf(found)
   const applied = [...shown.applied.keys()].map(({ request }) => request)
   if (applied.some(({ invokedNs }) => invokedNs > restore.completedNs))
     return buildInconclusive(

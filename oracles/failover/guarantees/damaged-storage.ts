@@ -29,7 +29,7 @@ export function judgeDamagedStorage(history: FaultHistory): Verdict {
   const writes = writesIn(events)
   for (const read of reads) {
     const requiredNs = hasLinearizableReads(history) ? read.invokedNs : undefined
-    const wrong = read.rows && findWrongRows(findShownWrites(read.rows, writes), requiredNs)
+    const [wrong] = read.rows ? findWrongRows(findShownWrites(read.rows, writes), requiredNs) : []
     if (!wrong) continue
     const damage = fault.damage ?? 'damaged-file'
     return buildViolation({

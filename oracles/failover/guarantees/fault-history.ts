@@ -25,7 +25,7 @@ export interface Violation extends Pick<Mismatch, 'summary' | 'reference' | 'sub
   readonly mismatch?: Mismatch['mismatch']
 }
 
-export function buildViolation({ variant, mismatch = 'invariant', ...rest }: Violation): Verdict {
+export function buildViolation({ variant, mismatch = 'invariant', ...rest }: Violation): Mismatch {
   return {
     kind: 'mismatch',
     mismatch,

@@ -1,9 +1,12 @@
 import {
   type AnsweredWrite,
   agree,
+  distinctAnomalies,
   findUndo,
   isSuccess,
+  type Mismatch,
   type Verdict,
+  verdictOf,
   writesIn,
 } from '../../../src/building-blocks.js'
 import { describeFault, listNotes, type TimedNote, toNanoseconds } from '../history.js'
@@ -35,11 +38,11 @@ export function judgeReadiness(history: FaultHistory): Verdict {
   const { events, faults } = history
   const checks = listNotes(events, 'ready')
   const [reads, writes] = [listNodeReads(events), writesIn(events)]
-  for (const read of reads) {
+  const found = reads.flatMap((read) => {
     const own = checks.filter(({ node }) => node === read.node)
-    const verdict = read.rows ? checkRows(read, writes, history) : checkFailure(read, own, history)
-    if (verdict) return verdict
-  }
+    return read.rows ? checkRows(read, writes, history) : (checkFailure(read, own, history) ?? [])
+  })
+  if (found.length > 0) return verdictOf(distinctAnomalies(found))
   if (!reads.some(({ rows }) => rows !== undefined))
     return explainUntested(history, 'no node reported ready; check the "ready" command')
   const isDegraded = faults.some(({ action, outcome }) => findUndo(action) && isSuccess(outcome))
@@ -51,7 +54,7 @@ function checkFailure(
   read: NodeRead,
   checks: readonly Check[],
   history: FaultHistory,
-): Verdict | undefined {
+): Mismatch | undefined {
   const { node, outcome, invokedNs } = read
   if (outcome.kind === 'error' && outcome.sqlstate === RETRYABLE_SQLSTATE) return undefined
   if (!checks.findLast(({ atNs }) => atNs <= invokedNs)?.isReady) return undefined
@@ -76,20 +79,21 @@ function checkRows(
   read: NodeRead,
   writes: readonly AnsweredWrite[],
   history: FaultHistory,
-): Verdict | undefined {
-  const wrong = findWrongRows(
+): readonly Mismatch[] {
+  const found = findWrongRows(
     findShownWrites(read.rows ?? [], writes),
     findRequiredNs(read, history),
   )
-  if (!wrong) return undefined
   const fault = findLastFault(read, history)
-  return buildViolation({
-    code: 'ready-node-wrong',
-    variant: wrong.kind,
-    summary: `${read.node} reports ready but ${PROBLEMS[wrong.kind]}${fault ? ` after ${describeFault(fault)}` : ''}`,
-    reference: wrong.kind === 'missing' ? EXPECTED_WRITES : wrong.expected,
-    subject: describeRead(read, wrong.found),
-  })
+  return found.map((wrong) =>
+    buildViolation({
+      code: 'ready-node-wrong',
+      variant: wrong.kind,
+      summary: `${read.node} reports ready but ${PROBLEMS[wrong.kind]}${fault ? ` after ${describeFault(fault)}` : ''}`,
+      reference: wrong.kind === 'missing' ? EXPECTED_WRITES : wrong.expected,
+      subject: describeRead(read, wrong.found),
+    }),
+  )
 }
 
 /** The read must show the writes that were acknowledged before this time. Undefined if it may lag without limit. */

@@ -43,6 +43,8 @@ export function findShownWrites(
     const shown = found.get(key) ?? null
     const last = own.findIndex(({ value }) => value === shown)
     if (shown === null && last >= 0) continue
+    // A value that was never written does not say which writes were applied.
+    if (shown !== null && last < 0) continue
     for (const [at, { write }] of own.entries()) (at <= last ? applied : absent).set(write, key)
   }
   return { applied, absent, unwritten }
@@ -62,14 +64,23 @@ function listVersions(writes: readonly AnsweredWrite[]): ReadonlyMap<string, rea
 export function findWrongRows(
   shown: ShownWrites,
   requiredNs: bigint | undefined,
+): readonly WrongRows[] {
+  const { unwritten } = shown
+  const absent = findAbsentWrites(shown, requiredNs)
+  const expected = 'only rows that clients wrote, each once'
+  return [
+    ...(unwritten === undefined
+      ? []
+      : [{ kind: 'unwritten', expected, found: unwritten } as const]),
+    ...(absent ? [absent] : []),
+  ]
+}
+
+/** Missing writes usually leave a gap too, so only one of the two is reported. */
+function findAbsentWrites(
+  { applied, absent }: ShownWrites,
+  requiredNs: bigint | undefined,
 ): WrongRows | undefined {
-  const { applied, absent, unwritten } = shown
-  if (unwritten !== undefined)
-    return {
-      kind: 'unwritten',
-      expected: 'only rows that clients wrote, each once',
-      found: unwritten,
-    }
   const lacking = [...absent]
     .filter(([{ end }]) => end === 'done')
     .sort(([a], [b]) => Number(a.request.completedNs - b.request.completedNs))

@@ -7,6 +7,7 @@ import type { History } from '../../../src/model/history.js'
 import type { Cell, Outcome } from '../../../src/model/outcome.js'
 import type { Profile } from '../../../src/model/profile.js'
 import { statement } from '../../../src/model/statement.js'
+import { mismatchesIn } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
 
@@ -63,7 +64,8 @@ function judgedAs(profile: Profile, ...events: readonly (readonly ClientEvent[])
   const concurrent = { plan, clients: [events.flat()], positions: [], leftOut: [] }
   const evidence = { plan, reference: history, subject: history, concurrent }
   const verdict = acknowledgedWrites.judge(evidence, profile)
-  return verdict.kind === 'mismatch' ? `${verdict.mismatch}: ${verdict.summary}` : verdict.kind
+  const lines = mismatchesIn(verdict).map(({ mismatch, summary }) => `${mismatch}: ${summary}`)
+  return lines.join('\n') || verdict.kind
 }
 
 test('each acknowledged write must be stored exactly once', () => {
@@ -183,4 +185,20 @@ test('the verdict is inconclusive if no write was acknowledged or no read succee
   expect(judge(INSERTED)).toBe('inconclusive')
   const refused = writes('a', change('1', null, '5'), CONFLICT, [1, 2])
   expect(judge(refused, reads('all rows', rows()))).toBe('inconclusive')
+})
+
+test('a lost write hides no independent anomaly, and its consequences are not reported', () => {
+  const lost = [INSERTED, writes('a', change('1', '5', '7'), { kind: 'done', affected: 0 }, [3, 4])]
+  const emptyRead = reads('sums by session', rows(), [30, 31])
+  const listKinds = (...events: readonly (readonly ClientEvent[])[]) =>
+    judge(...lost, emptyRead, ...events).match(/^[\w-]+/gm)
+  expect(listKinds(reads('all rows', rows()))).toEqual(['lost-commit'])
+  const miscounted = writes('b', change('2', null, '1'), { kind: 'done', affected: 2 }, [1, 2])
+  const rejected = writes('c', change('3', null, '1'), CONFLICT, [1, 2])
+  expect(listKinds(miscounted, rejected, reads('all rows', rows(['2', '1'], ['3', '1'])))).toEqual([
+    'lost-commit',
+    'stray-commit',
+    'affected-rows',
+    'stale-read',
+  ])
 })

@@ -4,6 +4,7 @@ import type { ClientEvent, FaultEvent } from '../../../src/model/client.js'
 import type { History } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statement } from '../../../src/model/statement.js'
+import { mismatchesIn } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 
 const DONE: Outcome = { kind: 'done', affected: 1 }
@@ -32,7 +33,11 @@ function judge(...events: readonly ClientEvent[]) {
   const concurrent = { plan, clients: [events], positions: [], leftOut: [] }
   const verdict = failover.judge({ plan, reference: history, subject: history, concurrent }, duckdb)
   if (verdict.kind === 'inconclusive') return verdict.because
-  return verdict.kind === 'mismatch' ? verdict.summary : verdict.kind
+  return (
+    mismatchesIn(verdict)
+      .map(({ summary }) => summary)
+      .join('; ') || verdict.kind
+  )
 }
 
 const KILL = fault('kill', 2000, 2005)
@@ -96,4 +101,11 @@ test.each([
   const before = [write(1900, 1950), write(2001, 2010, LOST), fault('pause', 2000, 2005)]
   const during = { ...write(5000, 5001), node }
   expect(judge(...before, during, fault('repair', 6000, 6001), write(7000, 7001))).toBe(expected)
+})
+
+test('a missing takeover does not hide that writes never resume', () => {
+  const events = [write(1900, 1950), write(2001, 2010, LOST), KILL]
+  expect(judge(...events, fault('repair', 180_000, 180_100))).toBe(
+    'no client can write after kill n1; writes do not resume after repair n1',
+  )
 })

@@ -49,7 +49,7 @@ function historyOf(text: string): readonly ClientEvent[] {
 }
 
 function judge(text: string, sight = SNAPSHOT): string {
-  const found = judgeTransactions(transactionsIn(historyOf(text)), sight)
+  const [found] = judgeTransactions(transactionsIn(historyOf(text)), sight)
   return found ? `${found.mismatch}: ${found.reference}` : 'agree'
 }
 
@@ -151,7 +151,7 @@ const SEEDS = Array.from({ length: 20 }, (_, seed) => seed)
 function shown(engine: Engine, sight: Visibility): readonly (string | undefined)[] {
   return SEEDS.map((seed) => {
     const events = runInMemory(engine, { seed, sessions: 8, commits: 400 })
-    return judgeTransactions(transactionsIn(events), sight)?.mismatch
+    return judgeTransactions(transactionsIn(events), sight)[0]?.mismatch
   })
 }
 
@@ -164,7 +164,7 @@ test('an engine that provides its isolation level is never flagged', () => {
 test('snapshot isolation that is checked as serializable only lacks a serial order', () => {
   const kinds = Array.from({ length: 300 }, (_, seed) => {
     const events = runInMemory('snapshot', { seed, sessions: 4, commits: 20 })
-    return judgeTransactions(transactionsIn(events), SERIALIZABLE)?.mismatch ?? 'nothing'
+    return judgeTransactions(transactionsIn(events), SERIALIZABLE)[0]?.mismatch ?? 'nothing'
   })
   expect(new Set(kinds)).toEqual(new Set(['nothing', 'state']))
 })
@@ -225,4 +225,29 @@ test.each([
 
 test('an append that is missing from a non-empty list is lost', () => {
   expect(judge('a( ax+1 a) b( bx+2 b) c( cx:0,2 c)')).toMatch(/^lost-commit/)
+})
+
+const READ_SKEW = 'a( b( bx:0 ax+1 ay+2 a) by:0,2 b)'
+const LOST_UPDATE = 'e( f( er:0 fr:0 er=3 fr=4 e) f)'
+const ABORTED_READ = 'g( gs=5 g! h( hs:5 h)'
+const STALE_READ = 'g( gs:0 gs=5 g) h( hs:0 h) i( is:5 i)'
+const WRITE_SKEW = 'e( f( er:0 fr:0 es:0 fs:0 er=3 fs=4 e) f)'
+
+test.each([
+  [
+    ['aborted-read', 'lost-update'],
+    [LOST_UPDATE, ABORTED_READ],
+  ],
+  [
+    ['lost-update', 'read-skew', 'stale-read'],
+    [READ_SKEW, LOST_UPDATE, STALE_READ],
+  ],
+  [
+    ['read-skew', 'write-skew'],
+    [READ_SKEW, WRITE_SKEW],
+  ],
+  [['intermediate-read'], ['a( ax+1 b( bx:0,1 ax+2 a) b) c( cx:0,1,2 c)']],
+])('a history has exactly the independent anomalies %j', (codes, parts) => {
+  const found = judgeTransactions(transactionsIn(historyOf(parts.join(' '))), SERIALIZABLE)
+  expect(found.map(({ code }) => code)).toEqual(codes)
 })

@@ -26,6 +26,7 @@ test.each([
   const outcomes = [{ kind: 'rows', rows: value === null ? [] : [['1', value]] }]
   const read = { session: 'r1', outcomes } as unknown as AskedStatement
   expect(
-    checkFinalRows(read, computeExpectedRows([write('done', null, '5'), ...writes]))?.code,
+    checkFinalRows(read, computeExpectedRows([write('done', null, '5'), ...writes]))[0]?.mismatch
+      .code,
   ).toBe(code)
 })

@@ -4,6 +4,7 @@ import type { Evidence } from '../../../src/model/history.js'
 import type { Cell, Outcome, Rows, TransactionStatus } from '../../../src/model/outcome.js'
 import type { NodeChoice, SessionSpec, Step } from '../../../src/model/plan.js'
 import { type Statement, statement } from '../../../src/model/statement.js'
+import { mismatchesIn } from '../../../src/model/verdict.js'
 import { boilstream } from '../../../src/targets/profile/boilstream.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 
@@ -302,4 +303,20 @@ test('two steps are not compared if their results also differ on the reference',
   const sent = [plain(rowsOf(['1'])), plain(rowsOf(['2']))]
   expect(judge(sent, sent)).toMatchObject({ kind: 'agree', ignored: [{}] })
   expect(judge(sent, [plain(rowsOf(['1'])), plain(rowsOf(['1']))]).kind).toBe('mismatch')
+})
+
+test('a protocol violation hides neither a missing SQLSTATE nor a wrong value in another session', () => {
+  const bare: Outcome = { kind: 'error', errorClass: 'other', message: 'no', lacksSqlstate: true }
+  const verdict = judge([
+    plain(rowsOf(['1'])),
+    { session: 'broken', ...plain({ kind: 'violation', what: 'a short DataRow', hex: '44' }) },
+    { session: 'broken', ...plain(rowsOf([])) },
+    plain(rowsOf(['2'])),
+    { how: { same: 'q2' }, ...plain(bare) },
+  ])
+  expect(mismatchesIn(verdict).map(({ code, stepIndex }) => `${code} ${stepIndex}`)).toEqual([
+    'protocol-violation 1',
+    'sqlstate-missing 4',
+    'wrong-value 3',
+  ])
 })

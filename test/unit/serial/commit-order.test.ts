@@ -4,6 +4,7 @@ import { commitOrder } from '../../../oracles/commit-order/commit-order.js'
 import { attemptsOf, ordersIn } from '../../../src/judge/serial/attempts.js'
 import { faultsOf, staleReads } from '../../../src/judge/serial/order.js'
 import type { ClientEvent, Committed } from '../../../src/model/client.js'
+import { mismatchesIn } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { type EventTransform, type Faults, type ToyRun, toyEvidence } from './toy.js'
 
@@ -162,4 +163,14 @@ test('does not apply to a plan without clients', () => {
   expect(commitOrder.judge(evidence, duckdb)).toEqual({ kind: 'agree', ignored: [] })
   expect(commitOrder.appliesTo?.(evidence, duckdb)).toBe(false)
   expect(commitOrder.appliesTo?.(toyEvidence({ seed: 3 }), duckdb)).toBe(true)
+})
+
+test.each<[Faults, readonly string[]]>([
+  [{ lags: true, misreads: true }, ['stale-read', 'row-count']],
+  [{ doubles: true, lags: true }, ['double-commit', 'stale-read']],
+])('reports both faults of %j in one history', (faults, kinds) => {
+  const found = SEEDS.map((seed) =>
+    mismatchesIn(judge({ seed, faults })).map(({ mismatch }) => mismatch),
+  )
+  expect(found).toContainEqual(kinds)
 })

@@ -4,6 +4,7 @@ import type { CheckRecord } from '../../../../src/model/check.js'
 import type { Evidence } from '../../../../src/model/history.js'
 import type { Outcome, Row } from '../../../../src/model/outcome.js'
 import { statement } from '../../../../src/model/statement.js'
+import { mismatchesIn } from '../../../../src/model/verdict.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { DONE, evidenceOf, failed } from '../evidence.js'
 
@@ -208,4 +209,10 @@ describe('snapshot contents over time', () => {
     expect(found.kind).toBe(summary ? 'mismatch' : 'agree')
     if (summary) expect(found).toMatchObject({ summary: expect.stringMatching(summary) })
   })
+})
+
+test('each violated invariant is reported once', () => {
+  const later = asked('catalog', 2, rows(['A1', '3', 'y'], ['V1', '9', 'x']))
+  const found = mismatchesIn(verdict(broken(1, 'A1', '3', 'y').with(2, later)))
+  expect(found.map(({ facts }) => facts?.variant)).toEqual(['A1', 'V1'])
 })

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { commitProtocol } from '../../../../oracles/commit-protocol/commit-protocol.js'
 import type { Outcome } from '../../../../src/model/outcome.js'
+import { mismatchesIn } from '../../../../src/model/verdict.js'
 import { lab } from '../../../../src/targets/profile/lab.js'
 import { postgres } from '../../../../src/targets/profile/postgres.js'
 import {
@@ -367,4 +368,14 @@ test('commits that the oracle cannot follow are inconclusive', () => {
       ['a', 'COMMIT'],
     ]),
   ).toBe('inconclusive')
+})
+
+test('a wrong error for a lost race does not hide a stale read', () => {
+  const evidence = evidenceOf([
+    ...RACE,
+    ['b', 'COMMIT', refused('XX000', 'no')],
+    ['c', LATEST, newest(0), 'I'],
+  ])
+  const found = mismatchesIn(commitProtocol.judge(evidence, lab))
+  expect(found.map(({ code }) => code)).toEqual(['race-error-not-retryable', 'stale-read'])
 })
