@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { detectDuckDBPlatform } from '../../src/targets/duckdb/extension-files.js'
+import { detectDuckDBPlatform } from '../../src/targets/duckdb/platform.js'
 import {
   findLakeExtensions,
   installLakeExtensions,

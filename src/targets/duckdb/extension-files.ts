@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { listInstalledDuckDBs } from './installed.js'
+import { detectDuckDBPlatform } from './platform.js'
 
 /** The extension files, or the reason why they are missing. */
 export type ExtensionFiles =
@@ -83,31 +84,4 @@ function listExtensionVersions(folder: string, names: readonly string[]): readon
   const parents = [root, ...names.map((name) => getPipExtensionFolder(root, name))]
   const found = parents.flatMap((parent) => (existsSync(parent) ? readdirSync(parent) : []))
   return [...new Set(found.filter((name) => /^v\d+\.\d+\.\d+$/.test(name)))].sort()
-}
-
-export interface MachineFacts {
-  readonly system: NodeJS.Platform
-  readonly machine: string
-  /** Whether programs run on musl in place of glibc, as on Alpine Linux. */
-  readonly isMusl: boolean
-}
-
-/** The platform as DuckDB names it in the folders of its extensions: `linux_amd64`, `linux_arm64_musl`, `osx_arm64`. */
-export function formatDuckDBPlatform({ system, machine, isMusl }: MachineFacts): string {
-  const systems: Readonly<Record<string, string>> = { darwin: 'osx', win32: 'windows' }
-  const machines: Readonly<Record<string, string>> = { x64: 'amd64' }
-  const name = `${systems[system] ?? system}_${machines[machine] ?? machine}`
-  return system === 'linux' && isMusl ? `${name}_musl` : name
-}
-
-export function detectDuckDBPlatform(): string {
-  const { platform: system, arch: machine } = process
-  return formatDuckDBPlatform({ system, machine, isMusl: system === 'linux' && !hasGlibc() })
-}
-
-function hasGlibc(): boolean {
-  const { header } = process.report.getReport() as {
-    readonly header: { readonly glibcVersionRuntime?: string }
-  }
-  return header.glibcVersionRuntime !== undefined
 }

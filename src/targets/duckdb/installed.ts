@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { basename, dirname, join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { assert } from '../../model/errors.js'
+import { detectMachine, formatBindingsPackage } from './platform.js'
 
 const PACKAGE = '@duckdb/node-api'
 
@@ -23,10 +24,7 @@ export function readBundledDuckDBVersion(): string {
 
 /** The package with DuckDB's library for this machine, such as `@duckdb/node-bindings-linux-x64`. */
 export function findBindingsPackage(): string {
-  const scope = dirname(resolvePackageRoot(PACKAGE))
-  const found = readdirSync(scope).find((name) => name.startsWith('node-bindings-'))
-  assert(found, `${scope} has no bindings`)
-  return `${basename(scope)}/${found}`
+  return formatBindingsPackage(detectMachine())
 }
 
 /**

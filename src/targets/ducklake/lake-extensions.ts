@@ -11,12 +11,9 @@ import { join } from 'node:path'
 import { UsageError } from '../../model/errors.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { DuckDBChild } from '../duckdb/child-process.js'
-import {
-  detectDuckDBPlatform,
-  findExtensionFiles,
-  findLoadableExtensions,
-} from '../duckdb/extension-files.js'
+import { findExtensionFiles, findLoadableExtensions } from '../duckdb/extension-files.js'
 import { listInstalledDuckDBs } from '../duckdb/installed.js'
+import { detectDuckDBPlatform } from '../duckdb/platform.js'
 
 /** The extensions of the DuckLake client cannot be installed, found or loaded. */
 export class LakeUnavailable extends UsageError {

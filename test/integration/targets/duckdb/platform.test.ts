@@ -1,9 +1,11 @@
+import { createRequire } from 'node:module'
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, test } from 'vitest'
 import {
   detectDuckDBPlatform,
+  formatBindingsPackage,
   formatDuckDBPlatform,
-} from '../../../../src/targets/duckdb/extension-files.js'
+} from '../../../../src/targets/duckdb/platform.js'
 
 test.each([
   ['linux', 'x64', false, 'linux_amd64'],
@@ -22,4 +24,17 @@ test('the platform name matches PRAGMA platform', async () => {
   connection.closeSync()
   instance.closeSync()
   expect(said.getRows()).toEqual([[detectDuckDBPlatform()]])
+})
+
+test("the package names are those of DuckDB's bindings, whatever the layout of node_modules", () => {
+  const { optionalDependencies } = createRequire(import.meta.url)(
+    '@duckdb/node-bindings/package.json',
+  )
+  const names = ['x64', 'arm64'].flatMap((machine) => [
+    formatBindingsPackage({ system: 'linux', machine, isMusl: true }),
+    ...(['linux', 'darwin', 'win32'] as const).map((system) =>
+      formatBindingsPackage({ system, machine, isMusl: false }),
+    ),
+  ])
+  expect(names.sort()).toEqual(Object.keys(optionalDependencies).sort())
 })
