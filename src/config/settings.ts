@@ -10,6 +10,8 @@ import { toClusterSettings } from './cluster.js'
 import { type Config, loadConfig } from './config.js'
 import { parseDuration } from './duration.js'
 import { getConfigPathFromEnv } from './find-config.js'
+import { listConfiguredLogins } from './logins.js'
+import { listLogins } from './second-login.js'
 import {
   buildLakeSpec,
   extractLakeCatalogTarget,
@@ -127,18 +129,11 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     if (catalog) return buildLakeSpec(resolve(catalog, flag), flag)
     if (!target) return parseSpecWithSuggestion(text, flag, Object.keys(config.targets))
     const spec = buildSpecFromConfig(text, target)
-    if ('password' in target && target.password)
-      passwords.set(spec, requirePasswordVariable(target.password.env, text))
-    if (
-      target.kind === 'pg' &&
-      target.secondLogin?.password &&
-      spec.kind === 'pg' &&
-      spec.secondLogin
-    )
-      passwords.set(
-        spec.secondLogin,
-        requirePasswordVariable(target.secondLogin.password.env, text),
-      )
+    const logins = listConfiguredLogins(target)
+    for (const [at, login] of listLogins(spec).entries()) {
+      const variable = logins[at]?.password?.env
+      if (variable) passwords.set(login, requirePasswordVariable(variable, text))
+    }
     return spec
   }
   const referenceText = resolveSetting(flags.reference, 'reference', config.reference)

@@ -1,6 +1,7 @@
 import { unescape as unescapeUrlPart } from 'node:querystring'
 import { stripVTControlCharacters } from 'node:util'
 import type { Config } from '../../config/config.js'
+import { listConfiguredLogins } from '../../config/logins.js'
 import { clip } from '../../model/clip.js'
 import { escapeForRegExp, MASK, replacePasswords } from '../../model/secret.js'
 import { createMasker, type Masker } from '../../report/mask.js'
@@ -18,12 +19,9 @@ const BASE64_LENGTH_MIN = 8
 
 /** The passwords of all configured targets, including those that the gate does not use. */
 export function listTargetPasswords(config: Config, env: NodeJS.ProcessEnv): readonly string[] {
-  const urls = [config.subject, config.reference]
-  const variables: string[] = []
-  for (const target of Object.values(config.targets)) {
-    if (target.kind === 'pg') urls.push(target.url)
-    if ('password' in target && target.password) variables.push(target.password.env)
-  }
+  const logins = Object.values(config.targets).flatMap(listConfiguredLogins)
+  const urls = [config.subject, config.reference, ...logins.map(({ url }) => url)]
+  const variables = logins.flatMap(({ password }) => password?.env ?? [])
   return [
     ...urls.flatMap((url) => extractPasswords(url ?? '')),
     ...variables.flatMap((name) => env[name] ?? []),

@@ -126,6 +126,18 @@ test('gate reports a newly failing test against an earlier record, and stores no
   ).not.toContain(LOGIN)
 })
 
+test('gate masks the password of a second login', async () => {
+  const place = newPlace()
+  const secondLogin = { url: 'postgres://two@127.0.0.1/test', password: { env: 'TWO_PW' } }
+  const targets = { prod: { kind: 'pg', url: 'postgres://me@127.0.0.1/test', secondLogin } }
+  writeConfig(place, { targets, gates: { own: [{ shell: 'echo "with $TWO_PW"' }] } })
+  const TWO_PW = 'hunter-3y8'
+  const { stdout, stderr } = await goldeneye(place, ['gate'], { TWO_PW })
+  const reports = readReport(place, 'gate.json') + readReport(place, 'gate.html')
+  expect(reports).toContain('with ***')
+  expect(stdout + stderr + reports).not.toContain(TWO_PW)
+})
+
 async function startWaitingGate(place: Place) {
   const shell = `trap 'echo cleaned up; exit 0' INT TERM; sh -c 'echo "pid $$"; exec sleep 3000'`
   writeConfig(place, { gates: { first: [{ shell }], second: [{ shell: 'touch second' }] } })
