@@ -28,7 +28,7 @@ runs:
       run: sh "$GITHUB_ACTION_PATH/scripts/action.sh"
     - name: Keep the reports
       if: always()
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
         path: |

@@ -49,7 +49,7 @@ test('init writes a config, its schema and a workflow, and sends no statement', 
   expect(config.targets[config.subject]).toEqual({ kind: 'pg', url })
   expect(JSON.parse(read(place, config.$schema))).toEqual(buildConfigJsonSchema())
   expect(read(place, WORKFLOW).match(/(?<=^ +- run: ).*/gm)).toEqual([
-    'npm ci',
+    'npm ci --allow-git=root',
     'npx --no-install goldeneye check',
   ])
   expect(read(place, WORKFLOW)).not.toContain('PGPASSWORD')

@@ -25,15 +25,18 @@ jobs:
   check:
     runs-on: ubuntu-latest
 ${folder && defaults}    steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
       # goldeneye must be a dependency in package.json, from a packed file or from git.
-      - run: npm ci
+      - run: npm ci --allow-git=root
       # Start your server here, unless the runner can already reach it:
       # - run: ./start-server.sh
       - run: npx --no-install goldeneye check
         env:
           GOLDENEYE_WAIT: 60s
-${needsPassword ? password : ''}      - uses: actions/upload-artifact@v4
+${needsPassword ? password : ''}      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: goldeneye
