@@ -5,7 +5,7 @@ inputs:
     description: The server to test, such as postgres://me@127.0.0.1:5432/db. Required unless GOLDENEYE_SUBJECT, the command or the config file names one
     default: ""
   baseline:
-    description: The last release as a target, or the reports of an earlier run. What they show, too, does not fail the job
+    description: The last release as a target, or the reports of an earlier run. What they show, too, does not fail the job. Not for check
     default: ""
   command:
     description: The command and its flags. Use check to fail only on regressions. Quotes keep words together, and nothing is expanded

@@ -12,6 +12,14 @@ while IFS= read -r word; do set -- "$@" "$word"; done <<WORDS
 $words
 WORDS
 
+if [ "$1" = check ] && [ -n "${INPUT_BASELINE:-}" ]; then
+  echo '::error::check compares with its recorded suite, not with a baseline. Remove the input "baseline", or use the command run.'
+  exit 2
+fi
+if [ "$1" = run ] && [ -z "$GOLDENEYE_BASELINE" ] && [ -e corpus/expected/goldeneye-suite.json ]; then
+  echo '::notice::run ignores the suite in corpus/expected. To fail only on regressions, set the input "command" to check.'
+fi
+
 status=0
 node "$GITHUB_ACTION_PATH/dist/src/cli/main.js" "$@" || status=$?
 if [ "$status" != 0 ] && [ -n "${GITHUB_STEP_SUMMARY:-}" ]; then

@@ -12,6 +12,7 @@ goldeneye:
     - test -e node_modules/.bin/goldeneye || npm install --no-save --allow-git=root "${GOLDENEYE_PACKAGE:?}"
     # goldeneye rejects an empty subject, so a missing variable fails the job.
     - export GOLDENEYE_SUBJECT="${GOLDENEYE_SUBJECT:-}"
+    - if [[ "$GOLDENEYE_COMMAND" == run* && -z "${GOLDENEYE_BASELINE:-}" && -e corpus/expected/goldeneye-suite.json ]]; then echo 'run ignores the suite in corpus/expected. To fail only on regressions, set GOLDENEYE_COMMAND to check.'; fi
     # xargs reads quotes and executes nothing of the text.
     - words=$(xargs printf '%s\n' <<<"$GOLDENEYE_COMMAND"); mapfile -t words <<<"$words"; npx --no-install goldeneye "${words[@]}"
   # GitLab accepts one code quality file per job, and a gate writes one per run.

@@ -91,6 +91,25 @@ test("the GitHub action rejects an empty subject, and keeps the job's own", asyn
   ])
 })
 
+test('the GitHub action rejects a baseline for check', async () => {
+  const env = { GITHUB_ACTION_PATH: ROOT, COMMAND: 'check', INPUT_BASELINE: 'duckdb' }
+  const { code, stdout } = await job(newPlace(), linesOf('action.yml', /^ +run: (.+)$/gm), env)
+  expect([code, stdout]).toEqual([2, expect.stringMatching(/^::error::.*"baseline"/)])
+})
+
+test.each([
+  ['action.yml', /^ +run: (.+)$/gm],
+  ['examples/ci/gitlab.yml', /^ {4}- (if .*)$/gm],
+])('%s suggests check once a suite exists', async (file, line) => {
+  const place = newPlace()
+  const env = { GITHUB_ACTION_PATH: ROOT, COMMAND: 'run --help', GOLDENEYE_COMMAND: 'run' }
+  const run = async () => (await job(place, linesOf(file, line), env)).stdout
+  expect(await run()).not.toContain('run ignores the suite')
+  const suite = ['--workload', 'types', '--cases', '1', '--runs', '1']
+  await goldeneye(place, ['check', '--update', '--subject', 'duckdb', ...suite])
+  expect(await run()).toMatch(/run ignores the suite.* to check/)
+})
+
 test('the GitLab template merges the code quality reports of several runs', async () => {
   const place = newPlace()
   for (const run of ['2026-a', '2026-b']) {
@@ -109,7 +128,7 @@ test('the GitLab template runs and writes its declared artifacts', TIMEOUT, asyn
   symlinkSync(MAIN, join(place.folder, 'node_modules/.bin/goldeneye'))
   const script = linesOf('examples/ci/gitlab.yml', /^ {4}- (\w.* .*)$/gm)
   const kept = linesOf('examples/ci/gitlab.yml', /^ +(?:junit|codequality): (.+)$/gm)
-  expect([script.length, kept.length]).toEqual([5, 2])
+  expect([script.length, kept.length]).toEqual([6, 2])
   const ran = await job(place, [...script, `ls ${kept.join(' ')}`], {
     GOLDENEYE_COMMAND: 'replay "a $(session).sql"',
     GOLDENEYE_SUBJECT: 'duckdb',
