@@ -41,6 +41,7 @@ export * from './generate/writer.js'
 
 /** @internal Judging results, for the built-in oracles and for backward compatibility. */
 
+export { AffectedObjects } from './judge/affected-objects.js'
 export {
   type AnsweredWrite,
   type AskedStatement,
@@ -49,7 +50,8 @@ export {
   wholeReads,
   writesIn,
 } from './judge/answered-writes.js'
-export { compareOutcomes, type OutcomeVerdict } from './judge/compare-outcomes.js'
+export { assertOutcomes, compareOutcomes, type OutcomeVerdict } from './judge/compare-outcomes.js'
+export { hasConsequences } from './judge/consequences.js'
 export { distinctIgnored } from './judge/define.js'
 export {
   type Described,
@@ -74,10 +76,14 @@ export { diffRows } from './judge/rows/row-diff.js'
 export * from './judge/serial/attempts.js'
 export * from './judge/serial/order.js'
 export { oneSqlstate } from './judge/sqlstates.js'
+export { assertNodes, assertState } from './judge/state-assertions.js'
 export { buildStateMismatch, compareNodes, compareWithReference } from './judge/state-mismatch.js'
 export { type StatementOf, type Transaction, transactionsIn } from './judge/transactions.js'
 export { type AnswerPlace, comparisonAt } from './judge/unrepeated.js'
+export { findUnreportedBegin } from './judge/unreported-transactions.js'
 export { type ClientWait, latestOf, percentile, waitsForAnother, waitsOf } from './judge/waits.js'
+export { type Assertion, listPrimaryFailures } from './model/assertion.js'
+export { LOCATION } from './model/mismatch-location.js'
 
 /** @internal The model: plans, results and targets. */
 

@@ -1,5 +1,6 @@
 import {
   agree,
+  assertNodes,
   buildStateMismatch,
   compareNodes,
   defineOracle,
@@ -27,6 +28,7 @@ export const nodeAgreement = defineOracle({
     )
   },
   judge: (evidence) => judgeNodes(evidence),
+  listAssertions: assertNodes,
 })
 
 function judgeNodes(evidence: Evidence): Verdict {

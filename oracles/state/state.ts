@@ -1,4 +1,5 @@
 import {
+  assertState,
   buildStateMismatch,
   compareWithReference,
   defineOracle,
@@ -6,6 +7,7 @@ import {
   findCatalogRejection,
   type History,
   hasAttempts,
+  isNotSent,
   type StepRecord,
   type Verdict,
   verdictOf,
@@ -20,6 +22,7 @@ export const state = defineOracle({
   // Without the commit order of concurrent clients, the correct state is unknown.
   appliesTo: ({ concurrent }) => !concurrent || hasAttempts(concurrent.clients),
   judge: (evidence) => judgeStates(evidence),
+  listAssertions: assertState,
 })
 
 function judgeStates(evidence: Evidence): Verdict {
@@ -83,8 +86,7 @@ function isRefused({ stepIndex, outcomes }: StepRecord, reference: History): boo
 /** Whether a statement was withheld from one side and succeeded on the other. */
 function isWithheldFromOneSide({ stepIndex, outcomes }: StepRecord, subject: History): boolean {
   const answers = [outcomes.at(-1), subject.records[stepIndex]?.outcomes.at(-1)]
-  const isNotSent = answers.some((one) => one?.kind === 'error' && one.errorClass === 'not-sent')
-  return isNotSent && answers.some((one) => one && one.kind !== 'error')
+  return answers.some(isNotSent) && answers.some((one) => one && one.kind !== 'error')
 }
 
 function buildInconclusiveVerdict(because: string): Verdict {

@@ -10,17 +10,18 @@ import { listCaseDifferences } from '../triage/differences.js'
 import { isCutShort } from '../trial/cut-short.js'
 import { ReconnectingTarget } from '../trial/reconnecting-target.js'
 import type { Trial } from '../trial/trial.js'
-import { type CaseVerdict, judgeCase, runOnSubject } from './check-case.js'
-import { parseStepIndex } from './checks/check-result.js'
-import { checkTrial } from './checks/check-trial.js'
+import { judgeCase, runOnSubject } from './check-case.js'
+import { parseStepIndex } from './check-result.js'
+import { checkTrial } from './check-trial.js'
 import { type Change, compareResults, isRegression } from './compare.js'
+import type { CaseVerdict } from './compare-run.js'
 import { recordExpectations } from './expectation.js'
 import { Instability } from './instability.js'
 import { CaseRecorder, DEFAULT_RUNS } from './record-case.js'
 import { createSupportedTrials, getExecutedPlan } from './record-suite.js'
 import { RegressionLog } from './regression-log.js'
 import type { CheckContext } from './run-checks.js'
-import { SharedFindings } from './triage/shared-findings.js'
+import { SharedFindings } from './shared-findings.js'
 
 /**
  * `run --baseline TARGET`: records each case on the baseline, and then applies the rule of `check`
@@ -66,7 +67,7 @@ export class BaselineJudge implements CaseJudge {
         await recorder.add(first)
         expectations = await recorder.finish(DEFAULT_RUNS)
       }
-      instability.add(plan, expectations)
+      instability.add(expectations)
       const verdict = await judgeCase(run, { plan, expectations, instability }, context)
       const recorded = { id, name: `${id.workload} #${id.index}`, plan, expectations }
       this.log.add(recorded, this.dropKnown(id, verdict), {
@@ -86,7 +87,7 @@ export class BaselineJudge implements CaseJudge {
   }
 
   async finish(): Promise<void> {
-    const ids = await this.log.triage(this.onBaseline)
+    const ids = await this.log.triage()
     for (const event of this.shared.listEvents(ids)) this.emit(event)
   }
 

@@ -3,9 +3,9 @@ import { groupBy } from '../model/group-by.js'
 import { statementAt } from '../model/plan.js'
 import { CHANGE_KINDS, type CheckChange } from '../report/checks/check-events.js'
 import type { EventBody } from '../report/events.js'
-import type { CaseVerdict } from './check-case.js'
-import { type CheckLocation, formatCheckId, parseStepIndex } from './checks/check-result.js'
+import { type CheckLocation, formatCheckId, parseStepIndex } from './check-result.js'
 import type { Change } from './compare.js'
+import type { CaseVerdict } from './compare-run.js'
 import { describeFailure } from './expectation.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
@@ -52,13 +52,15 @@ export function describeCheckedCase(
   const counts = {
     passed: run.results.size - failed.length,
     failedAsExpected: failed.filter((key) => !changedIds.has(key)).length,
-    ...{
-      regression: count('regression'),
-      fixed: count('fixed'),
-      changed: count('changed'),
-      flaky: count('flaky'),
-    },
-    ...{ unstable: unstable.length, unverified, nondeterministic },
+    regression: count('regression'),
+    fixed: count('fixed'),
+    changed: count('changed'),
+    flaky: count('flaky'),
+    version: count('version'),
+    unrecorded: count('unrecorded'),
+    unstable: unstable.length,
+    unverified,
+    nondeterministic,
   }
   return {
     type: 'case-checked',

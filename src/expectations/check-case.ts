@@ -1,29 +1,17 @@
+import { hasConsequences } from '../judge/consequences.js'
 import { isTimeout } from '../model/outcome.js'
 import { type Plan, statementsOf } from '../model/plan.js'
-import { formatCheckId, isFatal, parseStepIndex } from './checks/check-result.js'
-import { formatObjectCheck } from './checks/state-checks.js'
-import { isUsableReference } from './checks/step-checks.js'
-import { type Change, compareResults, isRegression } from './compare.js'
+import { type Doubt, findDoubt, isConfirmed } from '../triage/confirmation-rule.js'
+import { formatCheckId, isFatal } from './check-result.js'
+import { type Change, isRegression } from './compare.js'
+import { type CaseVerdict, compareRun } from './compare-run.js'
 import type { Expectations } from './expectation.js'
-import type { Instability } from './instability.js'
-import {
-  type CheckContext,
-  type CheckedRun,
-  dropNondeterministic,
-  runChecks,
-} from './run-checks.js'
+import { Instability } from './instability.js'
+import { judgeOnNewVersion } from './new-version.js'
+import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 
-/** How often a case is run again to confirm a regression that timing could explain. */
+/** How often a case is run again to confirm a regression that chance or timing could explain. */
 const CONFIRMATION_RUNS = 2
-
-export interface CaseVerdict {
-  readonly run: CheckedRun
-  readonly changes: readonly Change[]
-  /** Recorded checks that could not be evaluated because the reference failed. */
-  readonly unverified: number
-  /** Recorded checks that were skipped because the reference disagrees with itself. */
-  readonly nondeterministic: number
-}
 
 export interface ExpectedCase {
   readonly plan: Plan
@@ -62,105 +50,103 @@ export async function judgeCase(
   expected: ExpectedCase,
   context: CheckContext,
 ): Promise<CaseVerdict> {
-  const verdict = await compareRun(first, expected.expectations, context)
-  const regressions = verdict.changes.filter(isRegression)
-  const needed = listNeededReproductions(verdict, expected, context)
-  // The job already fails, and the other regressions may be consequences of the confirmed one.
-  if (regressions.length === 0 || needed.includes(0)) return verdict
-  const reruns: ReadonlySet<string>[] = []
-  while (reruns.length < CONFIRMATION_RUNS) {
-    const again = await compareRun(
-      await runOnSubject(expected, context),
-      expected.expectations,
-      context,
-    )
-    const repeated = again.changes.filter(isRegression)
-    if (listNeededReproductions(again, expected, context).includes(0)) return again
-    reruns.push(new Set(repeated.map(formatCheckId)))
+  const judge = async (run: CheckedRun): Promise<Attempt> => {
+    const asRecorded = await compareRun(run, expected.expectations, context)
+    const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())
+    const verdict = moved
+      ? await judgeOnNewVersion(asRecorded, expected.expectations, moved)
+      : asRecorded
+    return { verdict, suspects: listSuspects(verdict, expected, context) }
   }
-  const confirmed = regressions.map((change, at): Change => {
-    const count = reruns.filter((ids) => ids.has(formatCheckId(change))).length
-    return count >= (needed[at] ?? 0) ? change : { ...change, kind: 'flaky' }
-  })
+  const original = await judge(first)
+  const attempts = [original]
+  while (original.suspects.length > 0) {
+    for (const attempt of attempts) {
+      const others = attempts.filter((other) => other !== attempt)
+      if (attempt.suspects.some((one) => isRecurring(one, others)))
+        return markFlaky(attempt, others)
+    }
+    if (attempts.length > CONFIRMATION_RUNS) break
+    attempts.push(await judge(await runOnSubject(expected, context)))
+  }
+  return markFlaky(original, attempts.slice(1))
+}
+
+interface Attempt {
+  readonly verdict: CaseVerdict
+  readonly suspects: readonly Suspect[]
+}
+
+/** A regressed check, before confirmation. */
+interface Suspect {
+  readonly change: Change
+  readonly doubt: Doubt
+  /** It recurs in a run that has a suspect with the same key. */
+  readonly key: string
+}
+
+/** An intermittent bug strikes different statements in each run, so most recurrence is counted per case. */
+const WHOLE_CASE = 'case'
+
+function isRecurring({ doubt, key }: Suspect, others: readonly Attempt[]): boolean {
+  const seen = others.filter(({ suspects }) => suspects.some((one) => one.key === key)).length
+  return isConfirmed(doubt, { seen, of: CONFIRMATION_RUNS })
+}
+
+/** If the case fails before all reruns are done, its other regressions stand, because they may be consequences. */
+function markFlaky({ verdict, suspects }: Attempt, others: readonly Attempt[]): CaseVerdict {
+  if (others.length < CONFIRMATION_RUNS) return verdict
+  const flaky = new Set(
+    suspects.filter((one) => !isRecurring(one, others)).map(({ change }) => change),
+  )
   return {
     ...verdict,
-    changes: [...confirmed, ...verdict.changes.filter((one) => !isRegression(one))],
+    changes: verdict.changes.map((one) => (flaky.has(one) ? { ...one, kind: 'flaky' } : one)),
   }
 }
 
-/** For each regression: in how many of the confirmation runs it must occur again. */
-function listNeededReproductions(
+function listSuspects(
   { run, changes }: CaseVerdict,
   expected: ExpectedCase,
-  context: CheckContext,
-): number[] {
-  // The other failures of this run may be consequences of an old, intermittent bug.
-  const isDisturbed =
-    !expected.plan.clients &&
-    [...run.results].some(
-      ([id, result]) =>
-        result.failure &&
-        expected.instability.includes(result) &&
-        expected.expectations.get(id)?.status !== 'fail',
-    )
-  return changes
-    .filter(isRegression)
-    .map((change) =>
-      isDisturbed && !isFatal(change.result?.failure)
-        ? CONFIRMATION_RUNS
-        : countNeededReproductions(change, expected, context),
-    )
-}
-
-function countNeededReproductions(
-  change: Change,
-  { plan, instability }: ExpectedCase,
   { oracles }: CheckContext,
+): Suspect[] {
+  const { plan, expectations, instability } = expected
+  const own = Instability.of(expectations)
+  const disturbedFrom = findDisturbance(run, expected)
+  const mayCancel = statementsOf(plan).some(({ wire }) => wire?.cancelAfterMs !== undefined)
+  return changes.filter(isRegression).map((change): Suspect => {
+    const { result } = change
+    const id = formatCheckId(change)
+    if (isFatal(result?.failure)) return { change, doubt: undefined, key: id }
+    if (!result || mayCancel || own.strikesAtRandom(result))
+      return { change, doubt: 'timing', key: id }
+    if (instability.strikesAtRandom(result)) return { change, doubt: 'timing', key: 'random' }
+    // No recording has every anomaly that concurrent clients can meet.
+    const mayBeOld =
+      plan.clients !== undefined ||
+      instability.includes(result) ||
+      (result.stepIndex ?? Infinity) > disturbedFrom
+    const doubt = findDoubt(
+      oracles.find(({ name }) => name === result.oracle),
+      mayBeOld,
+    )
+    return { change, doubt, key: plan.clients || doubt === 'timing' ? id : WHOLE_CASE }
+  })
+}
+
+/** Returns the first step at which an old, intermittent bug may have made the two sides diverge. */
+function findDisturbance(
+  { results, trial }: CheckedRun,
+  { expectations, instability }: ExpectedCase,
 ): number {
-  const { result } = change
-  if (!result || instability.includes(change)) return CONFIRMATION_RUNS
-  if (isFatal(result.failure)) return 0
-  const isTimed =
-    oracles.some(({ name, needsRepetition }) => name === result.oracle && needsRepetition) ||
-    statementsOf(plan).some(({ wire }) => wire?.cancelAfterMs !== undefined)
-  if (isTimed) return CONFIRMATION_RUNS
-  return plan.clients ? 1 : 0
-}
-
-/** Compares a run with the expectations. A change counts only if the reference is deterministic. */
-export async function compareRun(
-  raw: CheckedRun,
-  expectations: Expectations,
-  context: CheckContext,
-): Promise<CaseVerdict> {
-  const isChanged = compareResults(expectations, raw.results).some(({ kind }) => kind !== 'fixed')
-  const run = isChanged ? await dropNondeterministic(raw, context) : raw
-  const all = compareResults(expectations, run.results)
-  const verified = all.filter((change) => !hasReferenceFailed(change, run))
-  const changes = verified.filter((change) => !isNondeterministic(change, run))
-  return {
-    run,
-    changes,
-    unverified: all.length - verified.length,
-    nondeterministic: verified.length - changes.length,
+  for (const [id, result] of results) {
+    const isIntermittent = instability.includes(result) && expectations.get(id)?.status !== 'fail'
+    if (
+      isIntermittent &&
+      result.failure &&
+      hasConsequences(result.failure.mismatch, trial.evidence)
+    )
+      return result.stepIndex ?? Infinity
   }
-}
-
-function hasReferenceFailed(change: Change, { trial }: CheckedRun): boolean {
-  if (change.result || !isRegression(change)) return false
-  const { records, state } = trial.evidence.reference
-  const record = records[parseStepIndex(change) ?? -1]
-  if (record) return !isUsableReference(record)
-  const isLost = records.some(({ outcomes }) => outcomes.some(({ kind }) => kind === 'unknown'))
-  return isLost || state.some(({ kind }) => kind === 'unavailable')
-}
-
-function isNondeterministic(change: Change, { trial }: CheckedRun): boolean {
-  const { unrepeated } = trial.evidence
-  if (change.result || !unrepeated) return false
-  const stepIndex = parseStepIndex(change)
-  return (
-    unrepeated.answers.some((answer) => answer.stepIndex === stepIndex) ||
-    unrepeated.objects.some((key) => formatObjectCheck(key) === change.name)
-  )
+  return Infinity
 }

@@ -1,4 +1,10 @@
-import { NODE_ORACLE } from '../model/verdict.js'
+import { isFormat1Failure, wasHiddenInFormat1 } from '../compat/expectations.js'
+import { buildMissingValue } from '../judge/rows/row-differences.js'
+import type { MissingValue } from '../model/assertion.js'
+import { LOCATION } from '../model/mismatch-location.js'
+import { isDataMismatch, severityRank } from '../model/severity.js'
+import type { MismatchKind } from '../model/verdict.js'
+import { rankUnusual } from '../values/ordinary.js'
 import {
   type CheckFailure,
   type CheckLocation,
@@ -9,64 +15,77 @@ import {
   isDependent,
   isFatal,
   JUDGED,
-} from './checks/check-result.js'
-import { digestFailure, type Expectation, type Expectations } from './expectation.js'
+  parseStepIndex,
+} from './check-result.js'
+import { digestFailure, digestValue, type Expectation, type Expectations } from './expectation.js'
 
 /**
  * A difference between a check's recorded and current result.
  *
- * - `regression`: the check passed, and now fails or no longer executes.
+ * - `regression`: the check fails in a way that was not recorded, or no longer executes.
  * - `fixed`: the check failed, and now passes.
- * - `changed`: the check fails differently, or fails now that it executes for the first time.
- * - `flaky`: a timing-dependent regression that did not reproduce.
+ * - `changed`: a detail of a failure changed, or a fix exposed a milder failure. Neither is wrong data.
+ * - `flaky`: a regression that needed confirmation and did not reproduce.
+ * - `version`: the result is correct for the DuckDB version to which the server has moved.
+ * - `unrecorded`: a failure that the suite's older format could not record.
  */
 export interface Change extends CheckLocation {
-  readonly kind: 'regression' | 'fixed' | 'changed' | 'flaky'
-  /** Undefined if the check did not execute. A regression lists only the newly wrong cells. */
+  readonly kind: 'regression' | 'fixed' | 'changed' | 'flaky' | 'version' | 'unrecorded'
+  /** Undefined if the check did not execute. The mismatch of a regression shows what is new. */
   readonly result?: CheckResult
 }
 
 /** The regression rule. It is a pure function of the expectations and the results. */
 export function compareResults(expectations: Expectations, results: CheckResults): Change[] {
-  const recorded = [...expectations].flatMap(([id, expectation]) => {
+  const changes = [...expectations].flatMap(([id, expectation]) => {
     const result = results.get(id)
     return result ? compareCheck(expectation, result) : compareAbsent(expectation, results)
   })
-  const hasFix = recorded.some(({ kind }) => kind === 'fixed')
-  const added = [...results].flatMap(([id, result]) => {
-    if (expectations.has(id) || !result.failure) return []
-    // Many oracles stop at their first anomaly or compare two wrong results with each other, so a
-    // fix in the same case can expose an anomaly that was there before.
-    const hasPassed =
-      result.oracle === NODE_ORACLE
-        ? !hasRecordedDivergence(result, expectations)
-        : isAnomaly(result) && wasJudged(result, expectations) && !hasFix
-    return [toChange(hasPassed || isFatal(result.failure) ? 'regression' : 'changed', result)]
-  })
-  return [...recorded, ...added]
+  const fixes = changes.filter(({ kind, name }) => kind === 'fixed' && BLOCKING_CHECKS.has(name))
+  const older = [...expectations.values()].filter(isFormat1Failure)
+  const failed = new Set<string>()
+  for (const [id, result] of results) {
+    if (!result.failure) continue
+    failed.add(id)
+    if (expectations.has(id)) continue
+    if (wasHiddenInFormat1(result, older, (one) => failed.has(formatCheckId(one))))
+      changes.push(toChange('unrecorded', result))
+    else changes.push(toChange(isExposedByFix(result, fixes) ? 'changed' : 'regression', result))
+  }
+  return changes
 }
 
-/** Older suites have no checks between nodes. They recorded diverging nodes as a failure of the `state` oracle. */
-function hasRecordedDivergence(check: CheckLocation, expectations: Expectations): boolean {
-  if (wasJudged(check, expectations)) return false
-  return [...expectations.values()].some(
-    ({ section, status }) =>
-      /^(?:oracle )?state$/.test(section) && (status === 'fail' || status === 'unstable'),
-  )
+/** The checks whose failure keeps other checks from executing. */
+const BLOCKING_CHECKS: ReadonlyMap<string, MismatchKind> = new Map([
+  ['no-crash', 'crash'],
+  ['no-hang', 'hang'],
+  ['protocol', 'protocol'],
+  ['succeeds', 'outcome'],
+  ['outcome', 'outcome'],
+])
+
+/** Whether a check executes for the first time because a more severe failure was fixed. */
+function isExposedByFix(result: CheckResult, fixes: readonly Change[]): boolean {
+  const { failure, stepIndex } = result
+  if (!failure || stepIndex === undefined || isAnomaly(result)) return false
+  return fixes.some((fix) => {
+    const [kind = '', at = Infinity] = [BLOCKING_CHECKS.get(fix.name), parseStepIndex(fix)]
+    const wasBlocked =
+      at === stepIndex || (at < stepIndex && kind !== 'outcome' && !isDependent(result))
+    return wasBlocked && severityRank(kind) < severityRank(failure.mismatch.mismatch)
+  })
 }
 
 function toChange(kind: Change['kind'], result: CheckResult): Change {
   return { kind, section: result.section, name: result.name, result }
 }
 
-function wasJudged({ section }: CheckLocation, checks: Expectations | CheckResults): boolean {
-  return checks.has(formatCheckId({ section, name: JUDGED }))
-}
-
 function compareAbsent(expectation: Expectation, results: CheckResults): Change[] {
   const { section, name, status } = expectation
-  if (isAnomaly(expectation))
-    return status === 'fail' && wasJudged(expectation, results)
+  // These checks are listed only if they fail. Another check shows whether they executed.
+  const witness = isAnomaly(expectation) ? JUDGED : name.startsWith('other:') && 'outcome'
+  if (witness)
+    return status === 'fail' && results.has(formatCheckId({ section, name: witness }))
       ? [{ kind: 'fixed', section, name }]
       : []
   return status === 'pass' && !isDependent(expectation)
@@ -75,24 +94,68 @@ function compareAbsent(expectation: Expectation, results: CheckResults): Change[
 }
 
 function compareCheck(expectation: Expectation, result: CheckResult): Change[] {
-  const { status, positions, digest } = expectation
+  const { status, positions = [], sqlstate, note } = expectation
   const { failure } = result
   if (!failure) return status === 'fail' ? [toChange('fixed', result)] : []
-  if (status === 'pass' || status === 'optional') return [toChange('regression', result)]
-  const worse = positions && keepNewCells(failure, new Set(positions))
-  if (worse) return [toChange('regression', { ...result, failure: worse })]
-  if (status === 'unstable') return []
-  if (positions && failure.cells && failure.cells.length < positions.length)
-    return [toChange('fixed', result)]
-  return digest === undefined || digest === digestFailure(failure)
-    ? []
-    : [toChange('changed', result)]
+  const regress = (shown: CheckFailure, previous?: string): Change[] => [
+    toChange('regression', { ...result, failure: previous ? addPrevious(shown, previous) : shown }),
+  ]
+  if (status === 'pass' || status === 'optional')
+    return regress(
+      failure,
+      sqlstate && sqlstate !== result.sqlstate ? `SQLSTATE ${sqlstate}` : undefined,
+    )
+  const recorded = new Set(positions)
+  const added = failure.missing?.filter(({ position }) => !recorded.has(position)) ?? []
+  if (added.length > 0) return regress(focusOnValues(failure, added))
+  const kind = classifyFailure(expectation, failure)
+  if (kind === 'regression')
+    return regress(focusOnValues(failure, listNewValues(expectation, failure)), note)
+  return kind && status === 'fail' ? [toChange(kind, result)] : []
 }
 
-function keepNewCells(failure: CheckFailure, old: ReadonlySet<number>): CheckFailure | undefined {
-  const cells = failure.cells?.filter(({ position }) => !old.has(position)) ?? []
-  const [first] = cells
-  return first && { ...failure, cells, expected: first.expected, actual: first.actual }
+/** Compares a failure with the recorded failure of the same check. Undefined if nothing has changed. */
+function classifyFailure(
+  expectation: Expectation,
+  failure: CheckFailure,
+): Change['kind'] | undefined {
+  const { digest, symptoms, values, positions = [] } = expectation
+  // Format 1 has the same digest for all wrong results of an anomaly.
+  if (isFormat1Failure(expectation) && isAnomaly(expectation)) return undefined
+  const isSameResult = digest === digestFailure(failure)
+  // Which rows are paired, and so the symptom of the same wrong values, can depend on the row order.
+  if (isSameResult && !isFatal(failure)) return undefined
+  const hasNewSymptom = symptoms && failure.symptoms.some((one) => !symptoms.includes(one))
+  if (failure.missing && failure.missing.length < positions.length)
+    return (values ? listNewValues(expectation, failure).length > 0 : hasNewSymptom)
+      ? 'regression'
+      : 'fixed'
+  if (hasNewSymptom) return 'regression'
+  if (isSameResult || digest === undefined) return undefined
+  return isDataMismatch(failure.mismatch.mismatch) ? 'regression' : 'changed'
+}
+
+function listNewValues({ values }: Expectation, { missing = [] }: CheckFailure): MissingValue[] {
+  return values ? missing.filter((one) => !values.includes(digestValue(one))) : []
+}
+
+/** Makes a column's failure show one of these values, because its other wrong values are old. */
+function focusOnValues(failure: CheckFailure, values: readonly MissingValue[]): CheckFailure {
+  const [first] = values.toSorted(
+    (one, other) => rankUnusual(one.expected) - rankUnusual(other.expected),
+  )
+  const column = failure.mismatch[LOCATION]?.cell?.column
+  if (!first || !column) return failure
+  const at = failure.all.findIndex((one) =>
+    values.some(({ expected }) => expected === one[LOCATION]?.cell?.reference),
+  )
+  const mismatch = failure.all[at] ?? { ...failure.mismatch, ...buildMissingValue(column, first) }
+  return { ...failure, mismatch }
+}
+
+function addPrevious(failure: CheckFailure, previous: string): CheckFailure {
+  const { mismatch } = failure
+  return { ...failure, mismatch: { ...mismatch, facts: { ...mismatch.facts, previous } } }
 }
 
 export function isRegression({ kind }: Pick<Change, 'kind'>): boolean {

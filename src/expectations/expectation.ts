@@ -1,12 +1,14 @@
-import { clipLine, excerptFirstDifference } from '../model/clip.js'
+import { printActualValue } from '../judge/rows/missing-values.js'
+import type { MissingValue } from '../model/assertion.js'
 import { shortHash } from '../model/short-hash.js'
+import { describeMismatch } from '../report/headline/describe-mismatch.js'
 import {
   type CheckFailure,
   type CheckLocation,
   type CheckResult,
   type CheckResults,
   isDependent,
-} from './checks/check-result.js'
+} from './check-result.js'
 
 /** The recorded result of one check. */
 export interface Expectation extends CheckLocation {
@@ -19,6 +21,12 @@ export interface Expectation extends CheckLocation {
   readonly positions?: readonly number[]
   /** A hash of the wrong result. Undefined if the wrong result varies between runs. */
   readonly digest?: string
+  /** Hashes of a column's wrong values, which tell a partial fix from new wrong data. */
+  readonly values?: readonly string[]
+  /** The ways in which the check failed. Undefined in a file of format 1. */
+  readonly symptoms?: readonly string[]
+  /** For an error that passed: the subject's SQLSTATE. It never affects a verdict. */
+  readonly sqlstate?: string
   /** A description for reviewers. It never affects a verdict. */
   readonly note?: string
 }
@@ -49,26 +57,40 @@ function combineCheckResults(
   const [first] = failures
   if (!first) {
     const isStable = !results.includes(undefined) || isDependent({ section, name })
-    return { section, name, status: isStable ? 'pass' : 'optional' }
+    const sqlstate = results[0]?.sqlstate?.match(/^\w+$/)?.[0]
+    return { section, name, status: isStable ? 'pass' : 'optional', ...(sqlstate && { sqlstate }) }
   }
   const positions = new Set(
-    failures.flatMap(({ cells = [] }) => cells.map(({ position }) => position)),
+    failures.flatMap(({ missing = [] }) => missing.map(({ position }) => position)),
   )
   const isStable =
     failures.length === results.length &&
-    failures.every(({ cells = [] }) => cells.length === positions.size)
-  const digests = new Set(failures.map(digestFailure))
+    failures.every(({ missing = [] }) => missing.length === positions.size)
+  // One occurrence of an unstable failure does not show whether its wrong result varies.
+  const isRepeated =
+    new Set(failures.map(digestFailure)).size === 1 && (isStable || failures.length > 1)
+  const values = [
+    ...new Set(isRepeated && positions.size > 1 ? first.missing?.map(digestValue) : []),
+  ]
   return {
     section,
     name,
     status: isStable ? 'fail' : 'unstable',
     ...(positions.size > 0 && { positions: [...positions].sort((a, b) => a - b) }),
-    ...(isStable && digests.size === 1 && { digest: digestFailure(first) }),
+    ...(isRepeated && { digest: digestFailure(first) }),
+    ...(values.length > 0 && values.length <= VALUES_MAX && { values: values.sort() }),
+    symptoms: [...new Set(failures.flatMap(({ symptoms }) => symptoms))].sort(),
     note: describeFailure(first),
   }
 }
 
 const DIGEST_LENGTH = 8
+const VALUE_DIGEST_LENGTH = 4
+const VALUES_MAX = 64
+
+export function digestValue(value: MissingValue): string {
+  return shortHash(hideScopeNames(printActualValue(value)), VALUE_DIGEST_LENGTH)
+}
 
 export function digestFailure({ observed }: CheckFailure): string {
   return shortHash(hideScopeNames(observed), DIGEST_LENGTH)
@@ -79,19 +101,11 @@ function hideScopeNames(text: string): string {
   return text.replaceAll(/goldeneye_\w+/g, 'goldeneye_…')
 }
 
-const TITLE_LENGTH_MAX = 160
-const VALUE_LENGTH_MAX = 120
-
-/** Example: `Wrong INTEGER value: expected 0, got NULL`. */
-export function describeFailure({
-  title,
-  expected,
-  actual,
-}: Pick<CheckFailure, 'title' | 'expected' | 'actual'>): string {
-  const isLong = Math.max(expected.length, actual.length) > VALUE_LENGTH_MAX
-  const { left, right } = isLong
-    ? excerptFirstDifference(expected, actual, VALUE_LENGTH_MAX)
-    : { left: expected, right: actual }
-  const text = `${clipLine(title, TITLE_LENGTH_MAX)}: expected ${left}, got ${right}`
-  return hideScopeNames(text).replaceAll('\n', ' / ')
+/** Example: `Wrong INTEGER value: expected 0, got NULL`. A suite stores no address. */
+export function describeFailure({ mismatch }: Pick<CheckFailure, 'mismatch'>): string {
+  const nodes = mismatch.facts?.nodes ?? []
+  const text = hideScopeNames(describeMismatch(mismatch))
+  return nodes
+    .filter((node) => /:\d+$/.test(node))
+    .reduce((rest, node) => rest.replaceAll(node, 'a node'), text)
 }

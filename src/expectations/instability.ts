@@ -1,25 +1,47 @@
-import type { Plan } from '../model/plan.js'
-import { type CheckLocation, formatCheckId, getAspect, isAnomaly } from './checks/check-result.js'
+import { groupBy } from '../model/group-by.js'
+import { type CheckResult, getAspect, parseStepIndex } from './check-result.js'
 import type { Expectations } from './expectation.js'
 
-/** The intermittent failures of the recorded server. They can occur in a different case in every run. */
-export class Instability {
-  private readonly types = new Set<string>()
+/** A symptom that is unstable at this many steps of one case can strike any statement. */
+const RANDOM_STEPS_MIN = 3
 
-  add({ clients }: Plan, expectations: Expectations): void {
-    for (const expectation of expectations.values()) {
-      if (expectation.status === 'unstable' || (clients && isAnomaly(expectation)))
-        this.types.add(getType(expectation))
+/** The symptoms with which the recorded server failed intermittently in sequential cases. */
+export class Instability {
+  private readonly symptoms = new Set<string>()
+  private readonly random = new Set<string>()
+
+  static of(...cases: readonly Expectations[]): Instability {
+    const instability = new Instability()
+    for (const expectations of cases) instability.add(expectations)
+    return instability
+  }
+
+  add(expectations: Expectations): void {
+    const unstable = [...expectations.values()].filter(({ status }) => status === 'unstable')
+    // Format 1 has no symptoms, so the type of the check stands in for them.
+    const occurrences = unstable.flatMap((one) =>
+      (one.symptoms ?? [getAspect(one)]).map((symptom) => ({ symptom, step: parseStepIndex(one) })),
+    )
+    for (const [symptom, same] of groupBy(occurrences, (one) => one.symptom)) {
+      this.symptoms.add(symptom)
+      if (new Set(same.map(({ step }) => step)).size >= RANDOM_STEPS_MIN) this.random.add(symptom)
     }
   }
 
-  /** Whether the recorded server also failed this type of check intermittently. */
-  includes(check: CheckLocation): boolean {
-    return this.types.has(getType(check))
+  /** Whether some check was unstable with the symptoms of this failure. */
+  includes(result: CheckResult): boolean {
+    return hasSymptoms(this.symptoms, result)
+  }
+
+  strikesAtRandom(result: CheckResult): boolean {
+    return hasSymptoms(this.random, result)
   }
 }
 
-function getType(check: CheckLocation): string {
-  const name = getAspect(check)
-  return isAnomaly(check) ? formatCheckId({ ...check, name }) : name
+function hasSymptoms(recorded: ReadonlySet<string>, result: CheckResult): boolean {
+  const { failure } = result
+  return (
+    failure !== undefined &&
+    (recorded.has(getAspect(result)) || failure.symptoms.every((one) => recorded.has(one)))
+  )
 }

@@ -1,7 +1,8 @@
 import type { Plan } from '../model/plan.js'
 import { isDataMismatch } from '../model/severity.js'
 import { hasNondeterministicResults } from '../triage/attribution/reference-stability.js'
-import type { CheckResults } from './checks/check-result.js'
+import { type AcceptedMismatch, listAcceptedMismatches } from './accepted-failures.js'
+import type { CheckResults } from './check-result.js'
 import { type Expectations, recordExpectations } from './expectation.js'
 import {
   type CheckContext,
@@ -18,6 +19,8 @@ const UNSTABLE_RUNS_FACTOR = 3
 /** Collects repeated runs of one case, and combines them into expectations. */
 export class CaseRecorder {
   readonly results: CheckResults[] = []
+  /** The independent mismatches of all runs. */
+  readonly mismatches: AcceptedMismatch[] = []
   private isDeterministic = false
 
   constructor(
@@ -28,12 +31,13 @@ export class CaseRecorder {
   /** Adds a finished run. Wrong rows are recorded only if the reference is deterministic. */
   async add(raw: CheckedRun): Promise<void> {
     const hasWrongRows = [...raw.results.values()].some(
-      ({ failure }) => failure && isDataMismatch(failure.kind),
+      ({ failure }) => failure && isDataMismatch(failure.mismatch.mismatch),
     )
     const isDoubted = hasWrongRows && !this.isDeterministic
     const run = isDoubted ? await dropNondeterministic(raw, this.context) : raw
     if (isDoubted) this.isDeterministic = !hasNondeterministicResults(run.trial.evidence)
     this.results.push(run.results)
+    this.mismatches.push(...listAcceptedMismatches(run, this.context.sides.profile))
   }
 
   async repeatUntil(runs: number): Promise<void> {

@@ -1,5 +1,6 @@
 import { Interrupted } from '../model/errors.js'
 import type { Evidence } from '../model/history.js'
+import { endsSession } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
 import { buildCaseFinishedEvent } from '../runner/events/case-events.js'
@@ -9,10 +10,10 @@ import { type SupportedTrial, SupportedTrials } from '../runner/refusals/support
 import { buildRestOfCase } from '../triage/rest-of-case.js'
 import { retryFailedLogin } from '../trial/retry-login.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
+import { AcceptedFailures } from './accepted-failures.js'
 import { describeCheckedCase } from './case-event.js'
-import { formatCheckId } from './checks/check-result.js'
-import { checkTrial } from './checks/check-trial.js'
-import { endsSession } from './checks/step-checks.js'
+import { formatCheckId } from './check-result.js'
+import { checkTrial } from './check-trial.js'
 import { compareResults } from './compare.js'
 import type { Expectations } from './expectation.js'
 import { CaseRecorder } from './record-case.js'
@@ -49,41 +50,56 @@ export async function recordSuite(
   const { runs } = context
   const supported = createSupportedTrials(context)
   const started: StartedCase[] = []
-  await runPass(cases, context, async (source) => {
-    context.tell?.(`${source.name}: run 1 of ${runs}`)
+  await runPass(cases, `run 1 of ${runs}`, context, async (source) => {
     started.push(...(await startCase(source, { ...context, supported }, emit)))
   })
   for (let run = 2; run <= runs; run += 1)
-    await runPass(started, context, async ({ name, recorder }) => {
-      context.tell?.(`${name}: run ${run} of ${runs}`)
-      await recorder.repeatUntil(run)
-    })
+    await runPass(started, `run ${run} of ${runs}`, context, ({ recorder }) =>
+      recorder.repeatUntil(run),
+    )
+  const accepted = new AcceptedFailures()
   const recorded: RecordedCase[] = []
-  await runPass(started, context, async ({ recorder, previous, ...source }) => {
-    context.tell?.(`${source.name}: repeating unstable checks`)
-    const expectations = await recorder.finish(runs)
-    const [results = new Map()] = recorder.results
-    const changes = (previous ? compareResults(previous, results) : []).filter(
-      (change) => expectations.get(formatCheckId(change))?.status !== 'unstable',
-    )
-    recorded.push({ ...source, expectations })
-    emit(
-      describeCheckedCase(
-        { ...source, expectations },
-        { run: { results }, changes, unverified: 0, nondeterministic: 0 },
-      ),
-    )
-  })
+  await runPass(
+    started,
+    'repeating unstable checks',
+    context,
+    async ({ recorder, previous, ...source }) => {
+      const expectations = await recorder.finish(runs)
+      const [results = new Map()] = recorder.results
+      const changes = (previous ? compareResults(previous, results) : []).filter(
+        (change) =>
+          change.kind !== 'unrecorded' &&
+          expectations.get(formatCheckId(change))?.status !== 'unstable',
+      )
+      accepted.add(source.name, recorder.mismatches)
+      recorded.push({ ...source, expectations })
+      emit(
+        describeCheckedCase(
+          { ...source, expectations },
+          { run: { results }, changes, unverified: 0, nondeterministic: 0 },
+        ),
+      )
+    },
+  )
+  emit(accepted.toEvent())
   return recorded
 }
 
 /** Throws Interrupted after a signal, because a partial suite must not replace the stored one. */
-async function runPass<Case>(
-  source: readonly Case[],
-  { signal }: CheckContext,
+async function runPass<Case extends { readonly name: string }>(
+  cases: readonly Case[],
+  pass: string,
+  { signal, tell }: CheckContext,
   run: (one: Case) => Promise<void>,
 ): Promise<void> {
-  const end = await runPipeline({ source, signal, run })
+  const end = await runPipeline({
+    source: cases.entries(),
+    signal,
+    run: ([at, one]) => {
+      tell?.(`${at + 1} of ${cases.length}: ${one.name} (${pass})`)
+      return run(one)
+    },
+  })
   if (end.kind === 'interrupted') throw new Interrupted()
 }
 

@@ -4,8 +4,8 @@ import type { Investigation } from '../triage/investigate/investigate.js'
 import { retryFailedLogin } from '../trial/retry-login.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
-import type { CheckResults } from './checks/check-result.js'
-import { checkTrial } from './checks/check-trial.js'
+import type { CheckResults } from './check-result.js'
+import { checkTrial } from './check-trial.js'
 
 export interface CheckContext
   extends Pick<
@@ -20,6 +20,8 @@ export interface CheckContext
     | 'tell'
   > {
   readonly sides: Sides
+  /** Set if the server has moved to another DuckDB version. Resolves to undefined if that version is unavailable. */
+  readonly openNewVersion?: () => Promise<CheckContext | undefined>
   /** Called when an attempt is discarded because a login failed. */
   readonly onLoginRetry?: () => void
 }

@@ -1,6 +1,8 @@
+import type { Assertion } from '../model/assertion.js'
 import { clip, excerptFirstDifference, firstLine } from '../model/clip.js'
 import { unreachable } from '../model/errors.js'
 import type { Anomaly, MismatchFacts } from '../model/mismatch-code.js'
+import { LOCATION, type MismatchLocation } from '../model/mismatch-location.js'
 import type { Column, DeclaredType, Outcome, Row } from '../model/outcome.js'
 import type { MismatchKind } from '../model/verdict.js'
 
@@ -30,19 +32,16 @@ const CELL_SHOWN_MAX = 60
 const NAME_LENGTH_MAX = 30
 
 /**
- * Describes how two rows differ. For long rows, shows only the first differing cell, around the
+ * Describes how two rows differ. For long rows, shows only the cell in column `at`, around the
  * position of the difference.
  */
 export function describeChange(
   columns: readonly Column[],
   [one, other]: readonly [Row, Row],
-  tolerant: ReadonlyMap<number, unknown> = new Map(),
+  at = one.findIndex((cell, index) => cell !== other[index]),
 ): string {
   if (rowFacts([one, other]).expectedRow)
     return `(${describeRow(one)}) became (${describeRow(other)})`
-  const changed = [...one.keys()].filter((at) => one[at] !== other[at])
-  // Name a cell that is compared with a tolerance only if no other cell differs.
-  const at = changed.find((index) => !tolerant.has(index)) ?? changed[0] ?? 0
   const change = excerptFirstDifference(one[at] ?? 'NULL', other[at] ?? 'NULL', CELL_SHOWN_MAX)
   const name = clip(columns[at]?.name ?? String(at + 1), NAME_LENGTH_MAX)
   const far = change.same > CELL_SHOWN_MAX && `at character ${change.same + 1}`
@@ -94,4 +93,22 @@ export interface Difference extends Partial<Anomaly> {
   readonly summary: string
   readonly reference: string
   readonly subject: string
+  readonly [LOCATION]?: MismatchLocation
+}
+
+export function buildDifference(
+  mismatch: MismatchKind,
+  described: Described,
+  [reference = '', subject = '']: readonly string[],
+): Difference {
+  return { mismatch, ...described, reference, subject }
+}
+
+/** Builds an assertion that passes if there is no difference. */
+export function buildAssertion(
+  name: string,
+  difference: Difference | undefined,
+  observed = difference?.subject,
+): Assertion<Difference> {
+  return difference ? { name, failures: [difference], observed } : { name, failures: [] }
 }

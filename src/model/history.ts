@@ -2,6 +2,7 @@ import type { AllowedRows } from './allowed-rows.js'
 import type { CheckRecord } from './check.js'
 import type { ClientEvent, OwnLoad } from './client.js'
 import type { Reply } from './outcome.js'
+import { isDiskFull, isNotSent } from './outcome.js'
 import type { Plan } from './plan.js'
 import type { Prediction } from './prediction.js'
 import type { ProtocolTestResult } from './protocol-test.js'
@@ -112,4 +113,16 @@ export function statusBefore(
 export function hasAnswer(record: StepRecord | undefined): boolean {
   const outcomes = record?.outcomes ?? []
   return outcomes.length > 0 && !outcomes.some((one) => one.kind === 'error' && one.isUnread)
+}
+
+/** Whether the reference gave a result that the subject can be compared with. */
+export function isUsableReference({ outcomes }: StepRecord): boolean {
+  return outcomes.every((outcome) => {
+    if (outcome.kind !== 'error') return outcome.kind === 'rows' || outcome.kind === 'done'
+    return outcome.errorClass !== 'internal' && !isNotSent(outcome) && !isDiskFull(outcome)
+  })
+}
+
+export function endsSession({ outcomes, isReopened }: StepRecord): boolean {
+  return !isReopened && outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')
 }

@@ -157,3 +157,13 @@ export function isSuccess(outcome: Outcome | undefined): outcome is Rows | Done 
 export function isTimeout(outcome: Outcome): boolean {
   return outcome.kind === 'unknown' && outcome.reason === 'timeout'
 }
+
+/**
+ * Whether goldeneye itself withheld the statement, or could not read its result. Stored histories
+ * and custom oracles know this outcome as an error of the class `not-sent`, but no server sent it.
+ */
+export function isNotSent(outcome: Outcome | undefined): outcome is NotSent {
+  return outcome?.kind === 'error' && outcome.errorClass === 'not-sent'
+}
+
+export type NotSent = Failure & { readonly errorClass: 'not-sent' }

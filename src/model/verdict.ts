@@ -1,6 +1,8 @@
+import type { Assertion } from './assertion.js'
 import type { Check } from './check.js'
 import type { Evidence, History } from './history.js'
 import type { MismatchCode, MismatchFacts } from './mismatch-code.js'
+import { LOCATION, type MismatchLocation } from './mismatch-location.js'
 import type { Plan } from './plan.js'
 import type { Evaluate, Prediction } from './prediction.js'
 import type { Capability, Profile } from './profile.js'
@@ -55,6 +57,7 @@ export interface Mismatch {
   readonly reference: string
   readonly subject: string
   readonly ignored: readonly Ignored[]
+  readonly [LOCATION]?: MismatchLocation
   /** Further mismatches that are independent of this one, in step order. */
   readonly others?: readonly Mismatch[]
 }
@@ -133,6 +136,8 @@ export interface Oracle {
   judge(evidence: Evidence, profile: Profile): Verdict
   /** For the oracle that compares both sides step by step: a verdict for every step, even after a mismatch. */
   judgeEachStep?(evidence: Evidence, profile: Profile): readonly Verdict[]
+  /** Lists everything that `judge` compares, including what passes and what follows from an earlier mismatch. */
+  listAssertions?(evidence: Evidence, profile: Profile): readonly Assertion<Mismatch>[]
 }
 
 export function agree(ignored: readonly Ignored[] = []): Agree {
@@ -143,16 +148,8 @@ export function mismatchesIn(verdict: Verdict): readonly Mismatch[] {
   if (verdict.kind !== 'mismatch') return []
   const { others = [], ...first } = verdict
   if (others.length === 0) return [verdict]
-  const all = SPLIT.get(verdict) ?? [first, ...others]
-  SPLIT.set(verdict, all)
-  return all
+  return [first, ...others]
 }
-
-/**
- * Caches the result of `mismatchesIn`. It must return the same objects each time, because evidence
- * is looked up by mismatch identity.
- */
-const SPLIT = new WeakMap<Mismatch, readonly Mismatch[]>()
 
 /**
  * Combines an oracle's mismatches, given in step order, into one verdict. Returns `agree` if there

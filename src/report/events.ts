@@ -1,7 +1,13 @@
 import * as z from 'zod'
 import type { TargetFacts } from '../model/target.js'
 import { VALUE_FORMATS } from '../model/value-format.js'
-import { caseChecked, checksStarted, subjectDied } from './checks/check-events.js'
+import {
+  caseChecked,
+  checksStarted,
+  failuresAccepted,
+  regressionConfirmed,
+  subjectDied,
+} from './checks/check-events.js'
 import { caseNodeSchema, topologySchema } from './cluster/cluster-events.js'
 import { inputAccounted } from './input/input-event.js'
 import { anomalyFields } from './mismatch-facts.js'
@@ -321,6 +327,8 @@ const findingClosed = z.object({
   originalCase: z.string(),
   /** For a regression: the check that regressed. Its statement may have older failures too. */
   headline: z.string().optional(),
+  /** For a regression: the arguments of `check` that run its case again. */
+  recheck: z.array(z.string()).readonly().optional(),
   /** The minimal case as a sqllogictest file with the reference's results. */
   test: z.string().optional(),
   mismatch: mismatchSchema,
@@ -501,6 +509,8 @@ const bodySchema = z.discriminatedUnion('type', [
   inputAccounted,
   checksStarted,
   caseChecked,
+  regressionConfirmed,
+  failuresAccepted,
   subjectDied,
   mismatchSeen,
   findingOpened,

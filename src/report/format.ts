@@ -259,10 +259,18 @@ export function formatUnrepairedLines({ unrepaired }: RunSummary): readonly stri
  */
 export function replayLines(
   { targetFlags }: Started,
-  finding: Pick<FindingSummary, 'id' | 'case'>,
+  finding: Pick<FindingSummary, 'id' | 'case' | 'recheck'>,
   folder: string | undefined,
   command: 'replay' | 'reduce' = 'replay',
 ): readonly string[] {
+  // A replay of a regression would keep failing after its fix, because of the server's old bugs.
+  if (finding.recheck && command === 'replay')
+    return [
+      [
+        'npx --no-install goldeneye check',
+        ...[...finding.recheck, ...targetFlags].map(quoteShellWord),
+      ].join(' '),
+    ]
   // Encodes the case as it is in the log, so that masked secrets stay masked here.
   const blob = encodeText(finding.case)
   const isShort = blob.length <= BLOB_SHOWN_MAX

@@ -1,9 +1,11 @@
-import { ANY_STATEMENT } from '../cases/known-match-line.js'
+import { printDelivery } from '../cases/wire-form.js'
 import { generalizeSymptom } from '../compat/symptoms.js'
+import { hasConsequences } from '../judge/consequences.js'
 import { isOutage } from '../judge/outage.js'
 import type { Evidence } from '../model/history.js'
-import type { KnownMatch } from '../model/known.js'
+import { statementAt } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
+import { isProtocolTestCode } from '../model/protocol-test.js'
 import { severityRank } from '../model/severity.js'
 import {
   type Mismatch,
@@ -12,7 +14,6 @@ import {
   type Oracle,
   type Verdict,
 } from '../model/verdict.js'
-import { judgeSubject } from '../trial/shared-mismatches.js'
 import type { Trial } from '../trial/trial.js'
 import { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
@@ -23,29 +24,21 @@ import {
   type DifferenceKey,
   isReportingDifference,
 } from './identity/difference-key.js'
-import { rememberEvidence } from './identity/seen-in.js'
-import {
-  hasConsequences,
-  maskDifference,
-  maskRepeats,
-  removeSameLabel,
-} from './masks/mask-difference.js'
 import { isConclusiveWithoutRerun } from './unanswered.js'
 
 /** A single mismatch of a trial, with the results that show it. */
 export interface CaseDifference {
   readonly oracle: Oracle
   readonly mismatch: Mismatch
-  /** The results, with all earlier differences masked. */
   readonly evidence: Evidence
   readonly key: DifferenceKey
   /** The known difference that covers this one, if any. */
   readonly known: KnownCase | undefined
   /**
-   * Selects what to mask in order to find further differences. Undefined masks the statement's
-   * whole result.
+   * Set for a regression, which has failed the job already. Nothing excuses it, and it repeats only
+   * regressions of the same group. Its oracle reports only mismatches that still show it.
    */
-  readonly match: KnownMatch | undefined
+  readonly regressionGroup?: string
 }
 
 /** The independent differences of a trial. */
@@ -56,8 +49,8 @@ export interface CaseDifferences {
 }
 
 /**
- * Lists a trial's differences by judging it repeatedly, masking the latest difference each time.
- * Nothing is executed. A difference in the end state or in the results of concurrent clients may
+ * Lists the mismatches of all oracles, without those that may follow from another. Nothing is
+ * executed or compared. A difference in the end state or in the results of concurrent clients may
  * share its cause with another difference, so it is checked last and counts only if none of the
  * others can have changed the state.
  */
@@ -73,8 +66,19 @@ export function listCaseDifferences(
     // No wrong result explains why nodes differ from each other.
     const end = oracle.name === NODE_ORACLE ? undefined : blockedAt
     if (end !== undefined && oracle.judgesSubjectAlone) continue
-    const search = new Search(oracle, { profile, known, all: found, asRun: trial.evidence })
-    blockedAt = search.from(verdict, end) ?? blockedAt
+    const isStateIntact = oracle.name === NODE_ORACLE || found.every(leavesStateIntact)
+    const mismatches = mismatchesIn(verdict).filter(
+      (one) =>
+        (end === undefined || (one.stepIndex ?? end) < end) &&
+        !isAlreadyReported(one, found, trial.evidence),
+    )
+    const own = describeMismatches(mismatches, { oracle, evidence: trial.evidence, profile, known })
+    found.push(
+      ...own.all.filter(
+        (one) => one.mismatch.stepIndex !== undefined || one.known || isStateIntact,
+      ),
+    )
+    blockedAt = own.blockedAt ?? blockedAt
   }
   // An oracle that does not use the reference may report a mere consequence of an earlier difference.
   const mayFollow = ({ oracle, mismatch }: CaseDifference) =>
@@ -110,137 +114,106 @@ export function hasReconnected({ evidence, mismatch }: CaseDifference): boolean 
   return evidence.subject.records[mismatch.stepIndex ?? -1]?.isReopened === true
 }
 
-interface SearchOptions {
+interface OracleContext extends Pick<CaseDifference, 'oracle' | 'evidence'> {
   readonly profile: Profile
   readonly known: KnownDifferences
-  /** The differences found so far, including those of earlier oracles. */
-  readonly all: CaseDifference[]
-  readonly asRun: Evidence
+}
+
+/** A file can have thousands of identical wrong tags. Only this many of each reporting difference are listed. */
+const REPEATS_MAX = 40
+
+/** Describes one oracle's mismatches, up to the end of the first step that has consequences. */
+function describeMismatches(
+  mismatches: readonly Mismatch[],
+  context: OracleContext,
+): CaseDifferences {
+  const { oracle, evidence, profile, known: accepted } = context
+  const all = new Map<string, CaseDifference>()
+  const times = new Map<string, number>()
+  let end: number | undefined
+  for (const mismatch of mismatches) {
+    const { stepIndex } = mismatch
+    // The anomalies of concurrent clients are not ordered by step.
+    if (
+      end !== undefined &&
+      (stepIndex ?? Infinity) > end &&
+      !(evidence.concurrent && oracle.judgesSubjectAlone)
+    )
+      continue
+    const key = buildDifferenceKey(oracle.name, mismatch, { evidence, types: profile.types })
+    const known = accepted.isEmpty
+      ? undefined
+      : (accepted.find(key) ?? accepted.withAnswers(computeResultsId(evidence, mismatch)))
+    const difference = { oracle, mismatch, evidence, key, known }
+    const symptom = JSON.stringify([buildBaseSymptomKey(key), known?.name])
+    const place = JSON.stringify([stepIndex, symptom, mismatch.code])
+    if (blocksLaterSteps(difference, context)) end ??= stepIndex
+    if (all.has(place)) continue
+    const count = (times.get(symptom) ?? 0) + 1
+    times.set(symptom, count)
+    if (count <= REPEATS_MAX || !isReportingDifference(key)) all.set(place, difference)
+  }
+  const listed = [...all.values()]
+  return { all: listed, blockedAt: listed.find(mayHideOthers)?.mismatch.stepIndex ?? end }
 }
 
 /**
- * After this many identical reporting differences, the rest are masked in one pass, because each
- * separate mask means judging the whole case again.
+ * Later steps can be judged if only the affected-row count may be wrong. That does not hold if the
+ * count is a known difference for one statement, whose rows may be wrong too.
  */
-const REPEATS_MAX = 40
+function blocksLaterSteps(
+  { mismatch, key, known }: CaseDifference,
+  context: OracleContext,
+): boolean {
+  const mayBeOnlyCount =
+    key.kind === 'affected-rows' &&
+    (known
+      ? known.known.match.shows === generalizeSymptom(key)
+      : !context.known.mayBecomeKnown(key))
+  return !mayBeOnlyCount && hasConsequences(mismatch, context.evidence, context.profile)
+}
 
-class Search {
-  private readonly used = new Set<string>()
-  private readonly before: readonly CaseDifference[]
-  /** Occurrences per symptom. */
-  private readonly times = new Map<string, number>()
+/**
+ * Whether the rest of the case needs a rerun without this step. A model stops following a table that
+ * is wrong, and a custom oracle may return only its first mismatch.
+ */
+function mayHideOthers({ oracle, mismatch: { mismatch, code, facts } }: CaseDifference): boolean {
+  if (oracle.name === 'differential' || oracle.readsLog || facts?.modes || isProtocolTestCode(code))
+    return false
+  return code === undefined || !['protocol', 'tag', 'tenant-leak'].includes(mismatch)
+}
 
-  constructor(
-    private readonly oracle: Oracle,
-    private readonly options: SearchOptions,
-  ) {
-    this.before = [...options.all]
-  }
-
-  /** Searches the steps before `end`. Returns the step after which nothing can be judged, if there is one. */
-  from(verdict: Verdict, end: number | undefined): number | undefined {
-    let evidence = this.options.asRun
-    for (let next = verdict; ; next = this.judge(evidence)) {
-      const [mismatch] = mismatchesIn(next)
-      if (!mismatch || (end !== undefined && (mismatch.stepIndex ?? end) >= end)) return undefined
-      const elsewhere = this.dropAlreadyReported(evidence, mismatch)
-      if (elsewhere) {
-        evidence = elsewhere
-        continue
-      }
-      rememberEvidence(mismatch, evidence)
-      const found = this.differenceOf(mismatch, evidence)
-      const isOfState = mismatch.stepIndex === undefined
-      const { all } = this.options
-      const isIndependent = !isOfState || this.oracle.name === NODE_ORACLE
-      if (isIndependent || found.known || all.every(leavesStateIntact)) all.push(found)
-      if (isOfState) return undefined
-      const without = this.without(found, next)
-      if (!without) return mismatch.stepIndex
-      evidence = without
-    }
-  }
-
-  private judge(evidence: Evidence): Verdict {
-    return judgeSubject(this.oracle, evidence, this.options.profile)
-  }
-
-  /**
-   * Applies a known difference at most once per step and mismatch kind (for types, once per pair of
-   * types). Anything that still differs is a separate difference.
-   */
-  private differenceOf(mismatch: Mismatch, evidence: Evidence): CaseDifference {
-    const { known: accepted, profile, asRun } = this.options
-    const key = buildDifferenceKey(this.oracle.name, mismatch, { evidence, types: profile.types })
-    const { oracle, kind, skeleton, shows } = key
-    const found = { oracle: this.oracle, mismatch, evidence, key }
-    const known = accepted.find(key)
-    const what = kind === 'type' ? mismatch.summary : known?.known.match.shows
-    const once = JSON.stringify([known?.name, mismatch.stepIndex, kind, what])
-    if (known && !this.used.has(once)) {
-      this.used.add(once)
-      return { ...found, known, match: known.known.match }
-    }
-    const sameAnswers = accepted.withAnswers(computeResultsId(asRun, mismatch))
-    if (sameAnswers) return { ...found, known: sameAnswers, match: undefined }
-    return { ...found, known: undefined, match: { oracle, kinds: [kind], skeleton, shows } }
-  }
-
-  /** Masks a difference in the evidence. Returns undefined if later differences may be its consequences. */
-  private without(found: CaseDifference, verdict: Verdict): Evidence | undefined {
-    const { mismatch, evidence, match, key, known } = found
-    const { profile } = this.options
-    const times = (this.times.get(buildBaseSymptomKey(key)) ?? 0) + 1
-    this.times.set(buildBaseSymptomKey(key), times)
-    if (!this.mayBeOnlyCount(found) && hasConsequences(mismatch, evidence, profile))
-      return undefined
-    const mask = { oracle: this.oracle, mismatch, match, profile }
-    // A known difference for one statement must not mask other statements.
-    const isNarrow = known !== undefined && match?.skeleton !== ANY_STATEMENT
-    const isSystematic = times >= REPEATS_MAX && isReportingDifference(key) && !isNarrow
-    const masks = maskDifference(
-      isSystematic ? maskRepeats(evidence, verdict, mask) : evidence,
-      mask,
+/**
+ * If a statement is sent in several protocol modes, one wrong result differs from all the others.
+ * That is no news if the result was reported for the same kind of mismatch, a violation or its type.
+ */
+function isAlreadyReported(
+  { mismatch, stepIndex, facts }: Mismatch,
+  earlier: readonly CaseDifference[],
+  { plan }: Evidence,
+): boolean {
+  const modes = facts?.modes
+  if (!modes) return false
+  return earlier.some(({ key, mismatch: other }) => {
+    const sent = statementAt(plan, other.stepIndex)
+    return (
+      [mismatch, 'protocol', 'type'].includes(key.kind) &&
+      sent?.same !== undefined &&
+      sent.same === statementAt(plan, stepIndex)?.same &&
+      modes.includes(printDelivery(sent) ?? 'simple')
     )
-    return masks.find((one) => !isSameVerdict(this.judge(one), mismatch))
-  }
-
-  /**
-   * Whether only the affected-row count may be wrong, so that later steps can be judged. This is
-   * false if the count is a known difference for one statement, whose rows may be wrong too.
-   */
-  private mayBeOnlyCount({ key, known, match }: CaseDifference): boolean {
-    if (key.kind !== 'affected-rows') return false
-    return known && match
-      ? match.shows === generalizeSymptom(key)
-      : !this.options.known.mayBecomeKnown(key)
-  }
-
-  /**
-   * Prevents double reports from oracles that compare several ways of sending one statement, where
-   * one wrong result differs from all the others. A mismatch is a duplicate if it disappears once
-   * we stop comparing the results already reported for the same mismatch kind, a protocol violation
-   * or a wrong type. Returns the evidence without those comparisons, or undefined if the mismatch
-   * is new.
-   */
-  private dropAlreadyReported(evidence: Evidence, mismatch: Mismatch): Evidence | undefined {
-    if (!this.oracle.judgesSubjectAlone) return undefined
-    const steps = this.before
-      .filter((one) => [mismatch.mismatch, 'protocol', 'type'].includes(one.key.kind))
-      .flatMap((one) => one.mismatch.stepIndex ?? [])
-    const without = { ...evidence, plan: steps.reduce(removeSameLabel, evidence.plan) }
-    return isSameVerdict(this.judge(without), mismatch) ? undefined : without
-  }
+  })
 }
 
 export function isSameVerdict(
   verdict: Verdict,
-  { mismatch, stepIndex, summary }: Mismatch,
+  { mismatch, stepIndex, summary, facts }: Mismatch,
 ): boolean {
   return (
     verdict.kind === 'mismatch' &&
     verdict.mismatch === mismatch &&
     verdict.stepIndex === stepIndex &&
-    verdict.summary === summary
+    verdict.summary === summary &&
+    verdict.facts?.name === facts?.name
   )
 }

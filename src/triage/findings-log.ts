@@ -79,7 +79,13 @@ export class FindingsLog implements FindingsRecord {
     const step = plan.steps[moveToBlamedStep(difference.mismatch, plan).stepIndex ?? -1]
     const line = step && lineOf?.(step)
     const where = { workload, index, line, types: this.sides.profile.types, answers, cause }
-    const events = buildFindingEvents(finding, nameOf(this.opened), where)
+    const { previous } = difference.mismatch.facts ?? {}
+    const mismatch = { ...finding.mismatch, facts: { ...finding.mismatch.facts, previous } }
+    const events = buildFindingEvents(
+      previous ? { ...finding, mismatch } : finding,
+      nameOf(this.opened),
+      where,
+    )
     for (const event of withholding?.finding(events, finding.trial.evidence) ?? events)
       this.emit(event)
     // Log the original mismatch too, because reduction may change its type, for example from DATE

@@ -1,4 +1,5 @@
 import type { LostConnection } from '../execute/execute.js'
+import { reportsTransactions } from '../judge/unreported-transactions.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import { formatValueSymptom } from '../model/value-format.js'
@@ -23,7 +24,6 @@ import type { Investigation, InvestigationResult } from './investigate/investiga
 import { type Cause, Investigator, type InvestigatorContext } from './investigator.js'
 import { confirmLaggingResponses, findFirstLagging } from './lagging-responses.js'
 import { isInternalStatement, Losses } from './losses.js'
-import { reportsTransactions } from './masks/mask-difference.js'
 import { Queue, type WaitingDifference } from './queue.js'
 import { buildSymptomKey, Repeats } from './repeats.js'
 import type { JudgedPart } from './rest-of-case.js'
@@ -267,7 +267,8 @@ export class Findings {
     if (!this.options.settings.signal?.aborted) this.losses.add(lost, from)
   }
 
-  private add(waiting: WaitingDifference, isFurther = false): void {
+  /** Queues one difference. */
+  add(waiting: WaitingDifference, isFurther = false): void {
     const { difference, from } = waiting
     const { known, key, oracle, mismatch } = difference
     if (known) {
@@ -336,11 +337,11 @@ export class Findings {
     const listed = new Set<string>()
     for (const waiting of all) {
       const { difference, from, alike = [] } = waiting
-      const symptom = buildSymptomKey(difference.key)
+      const symptom = difference.regressionGroup ?? buildSymptomKey(difference.key)
       const id = this.repeats.find(difference) ?? this.untriaged.get(symptom)
       this.queue.takeLike(difference)
       if (id !== undefined) this.again(id, waiting)
-      else if (difference.oracle.needsRepetition)
+      else if (difference.oracle.needsRepetition && !difference.regressionGroup)
         this.record.nothing(`${difference.mismatch.summary}; no time was left to repeat it`, from)
       // A connection lost during one of goldeneye's internal statements may only mean that someone
       // restarted the server.
@@ -366,8 +367,10 @@ export class Findings {
   }
 
   reportAsSeen(trial: Trial, from: CaseId, observed: string): void {
-    const [difference, ...others] = this.differencesIn(trial).all
-    if (difference) this.reportUnrepeatable({ difference, others, trial, from }, observed)
+    const { all } = this.differencesIn(trial)
+    const unexplained = all.filter((one) => !one.known && !this.repeats.find(one))
+    for (const difference of unexplained.length > 0 ? unexplained : all.slice(0, 1))
+      this.reportUnrepeatable({ difference, others: all, trial, from }, observed)
   }
 
   private reportUnrepeatable(waiting: WaitingDifference, observed: string): void {
@@ -402,9 +405,9 @@ export class Findings {
     const tell = (phase: string) => options.tell?.(`${name}${phase}`)
     const investigation = { ...this.limitInvestigation(seen, limitMs), tell }
     const where = { sides, known: options.known, investigation }
-    const ended = await retryAfterTargetLoss(sides, options.signal, () =>
-      locateDelayedCrash(seen, where),
-    )
+    const ended =
+      !seen.difference.regressionGroup &&
+      (await retryAfterTargetLoss(sides, options.signal, () => locateDelayedCrash(seen, where)))
     if (!ended)
       return new Investigator(
         seen,
@@ -423,7 +426,11 @@ export class Findings {
   private limitInvestigation({ difference }: WaitingDifference, limitMs: number): Investigation {
     const { options } = this
     const { nowMs, known, baseline } = options
-    const settings = { ...this.settings, keepsLostCommits: this.losses.isInvestigated }
+    // The reruns of a regression may meet old crashes, which must not become findings.
+    const settings = {
+      ...(difference.regressionGroup ? options.settings : this.settings),
+      keepsLostCommits: this.losses.isInvestigated,
+    }
     // A half-finished reduction of a known difference would fail a run that should pass.
     const decidesVerdict = this.count === 0 && (!known.isEmpty || baseline !== undefined)
     const needsAllRuns = decidesVerdict || difference.oracle.needsRepetition
@@ -480,6 +487,7 @@ export class Findings {
 
   private conclude(waiting: WaitingDifference, conclusion: InvestigationResult): Cause | undefined {
     const { difference, from } = waiting
+    if (difference.regressionGroup) return this.concludeRegression(waiting, conclusion)
     if (conclusion.kind === 'doubtful') return void this.record.nothing(conclusion.because, from)
     const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
     if (often) return void this.reportUnrepeatable(waiting, often)
@@ -503,6 +511,18 @@ export class Findings {
     if (elsewhere === undefined) this.ids.add(group)
     this.record.finding(conclusion, group, waiting)
     this.learn(difference, id)
+    return id
+  }
+
+  /** A regression is a finding even if triage could not reproduce it. */
+  private concludeRegression(waiting: WaitingDifference, result: InvestigationResult): Cause {
+    const isReproduced =
+      result.kind === 'finding' && isCounted({ ...result, blame: result.attribution?.blame })
+    if (isReproduced) this.record.finding(result, result.id, waiting)
+    const id = isReproduced
+      ? result.id
+      : this.reportUnreduced(waiting, 'the check failed, but not again during triage')
+    this.repeats.addMismatch(id, waiting.difference)
     return id
   }
 

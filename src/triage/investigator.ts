@@ -89,6 +89,10 @@ export class Investigator {
 
   async run(): Promise<Cause | undefined> {
     const { context: place, found } = this
+    if (this.waiting.difference.regressionGroup !== undefined) {
+      const how = { ...this.investigation, oracles: [found.oracle] }
+      return place.conclude(await investigateMismatch(found, place.origin, place.sides, how))
+    }
     if (found.trial.evidence.concurrent) return this.triageConcurrent()
     const known =
       (await this.retryUntilReachable(() => this.findKnownLiteral())) ??
@@ -203,18 +207,8 @@ export class Investigator {
     if (!known.hasDiagnosis || isConclusiveWithoutRerun(mismatch) || oracle.judgesSubjectAlone)
       return undefined
     const found = truncateAtMismatch({ trial: { evidence, verdicts: [] }, oracle, mismatch }, sides)
-    // The status shows whether a BEGIN had an effect, so it must not be masked.
-    const { subject, ...rest } = found.trial.evidence
-    const asRun = this.waiting.trial.evidence.subject.records
-    const records = subject.records.map((one, at) => ({ ...one, status: asRun[at]?.status }))
-    const trial = { evidence: { ...rest, subject: { ...subject, records } }, verdicts: [] }
     const isKnown = (one: string) => known.diagnosed(one) !== undefined
-    const diagnosis = await findSimulatedBug(
-      { ...found, trial },
-      sides,
-      this.investigation,
-      isKnown,
-    )
+    const diagnosis = await findSimulatedBug(found, sides, this.investigation, isKnown)
     return diagnosis === undefined ? undefined : known.diagnosed(diagnosis)
   }
 

@@ -6,10 +6,10 @@ import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import { type CaseDifference, listCaseDifferences } from './differences.js'
 import { focusOnDivergedObject } from './diverged-objects.js'
+import { ignoreDifferences } from './focus-oracle.js'
 import type { DifferenceKey } from './identity/difference-key.js'
 import type { FoundMismatch } from './identity/signature.js'
 import type { Investigation } from './investigate/investigate.js'
-import { buildMaskedOracle } from './masks/masked-oracle.js'
 import type { WaitingDifference } from './queue.js'
 import { unanswered } from './unanswered.js'
 
@@ -54,9 +54,9 @@ export async function isolateDifference(
     const shorter = await tryPlan({ ...plan, steps }, context.sides, oracles, settings)
     const { all } = listCaseDifferences(shorter, context.sides.profile, context.known)
     const same = all.find((one) => !one.known && isSame(one, difference))
-    if (same) return maskOtherDifferences(all.slice(0, all.indexOf(same)), same, shorter, context)
+    if (same) return focusOnDifference(all.slice(0, all.indexOf(same)), same, shorter, context)
   }
-  return maskOtherDifferences(before, difference, trial, context)
+  return focusOnDifference(before, difference, trial, context)
 }
 
 /**
@@ -85,7 +85,7 @@ function isSame(one: CaseDifference, other: CaseDifference): boolean {
   return JSON.stringify(partsOf(one)) === JSON.stringify(partsOf(other))
 }
 
-function maskOtherDifferences(
+function focusOnDifference(
   others: readonly CaseDifference[],
   sought: CaseDifference,
   trial: Trial,
@@ -93,9 +93,9 @@ function maskOtherDifferences(
 ): IsolatedMismatch {
   const { oracle, mismatch } = sought
   // For internal statements only the lost response is recorded, so other oracles' differences there
-  // cannot be masked.
+  // are unknown.
   const blind = (oracle === unanswered ? [oracle] : oracles).map((one) =>
-    buildMaskedOracle(one, others, sought),
+    ignoreDifferences(one, others, sought),
   )
   const same = blind.find(({ name }) => name === oracle.name) ?? oracle
   return { trial, oracle: same, mismatch, oracles: blind }

@@ -18,7 +18,13 @@ export function buildSymptomKey(key: DifferenceKey): string {
 }
 
 /** The fingerprint of an unreduced mismatch: its symptom, and the statement's skeleton if the symptom depends on the statement. */
-export function buildMismatchFingerprint({ key, mismatch, evidence }: CaseDifference): string {
+export function buildMismatchFingerprint({
+  key,
+  mismatch,
+  evidence,
+  regressionGroup,
+}: CaseDifference): string {
+  if (regressionGroup !== undefined) return regressionGroup
   const hasNoStatement = evidence.concurrent !== undefined && mismatch.stepIndex === undefined
   if (hasNoStatement) return JSON.stringify([buildSymptomKey(key), key.oracle])
   if (key.operations) return JSON.stringify([buildSymptomKey(key), key.operations])

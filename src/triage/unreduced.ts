@@ -4,7 +4,6 @@ import { type CaseId, statementAt, statementsOf } from '../model/plan.js'
 import { isRead } from '../sql/statement-kind.js'
 import type { Sides, Trial } from '../trial/trial.js'
 import { listCaseDifferences } from './differences.js'
-import { getMaskedEvidence, rememberEvidence } from './identity/seen-in.js'
 import type { FoundMismatch } from './identity/signature.js'
 import { extractConcurrentExcerpt } from './investigate/concurrent-excerpt.js'
 import { buildFinding, type Finding } from './investigate/finding.js'
@@ -52,7 +51,6 @@ function extractQuery({ trial, oracle, mismatch }: FoundMismatch): FoundMismatch
     subject: cut(subject),
   })
   const moved = { ...mismatch, stepIndex: 0 }
-  rememberEvidence(moved, extract(getMaskedEvidence(mismatch, trial.evidence)))
   return { trial: { ...trial, evidence: extract(trial.evidence) }, oracle, mismatch: moved }
 }
 

@@ -35,6 +35,19 @@ export interface CheckFlags extends SearchOptions {
   readonly update?: boolean
   readonly regenerate?: boolean
   readonly corpus?: readonly string[]
+  /** The cases that the user named. */
+  readonly only?: readonly string[]
+  readonly lastFailed?: boolean
+  readonly bail?: boolean
+}
+
+/** Whether only some cases run. An update then keeps the suite's settings and all other cases. */
+export function isPartial({ only = [], lastFailed }: CheckFlags): boolean {
+  return only.length > 0 || lastFailed === true
+}
+
+export function isFullUpdate(flags: CheckFlags): boolean {
+  return flags.update === true && !isPartial(flags)
 }
 
 export type CheckRequest = ReturnType<typeof resolveCheckRequest>
@@ -44,7 +57,8 @@ const CASES_MAX = 1_000
 
 /** Validates the flags and combines them with the recorded settings. Opens no target. Throws UsageError. */
 export function resolveCheckRequest(given: CheckFlags) {
-  const manifest = readPreviousManifest(given)
+  rejectConflicts(given)
+  const manifest = readPreviousManifest({ ...given, update: isFullUpdate(given) })
   const kept = given.regenerate ? undefined : manifest
   rejectUnusedFlags(given, kept !== undefined)
   const workloads = kept
@@ -53,7 +67,7 @@ export function resolveCheckRequest(given: CheckFlags) {
   const needsClient = workloads.length > 0 && allNeedLakeClient(workloads)
   const flags = applyRecordedTargets(needsClient ? addLakeClients(given) : given, kept)
   const { config, baseline: _, ...resolved } = resolveSides(flags)
-  const specs = withRecordedCluster(resolved, kept, given.update === true)
+  const specs = withRecordedCluster(resolved, kept, isFullUpdate(given))
   if (given.workload?.length) requireSecondLogin(workloads, specs)
   if (specs.reference.kind === 'none')
     throw new UsageError(
@@ -69,9 +83,9 @@ export function resolveCheckRequest(given: CheckFlags) {
   const seed = kept?.seed ?? flags.seed ?? '1'
   const timeout = flags.timeout ?? (kept && `${kept.timeoutMs}ms`)
   return {
-    output: resolveOutput(flags, config),
+    output: resolveOutput(needsClient ? flags : given, config),
     ...{ flags, config, specs, manifest, kept, workloads },
-    oracles: kept && !flags.update ? selectOracles(kept.oracles) : listAllOracles(),
+    oracles: kept && !isFullUpdate(flags) ? selectOracles(kept.oracles) : listAllOracles(),
     search: resolveSearch({ ...flags, seed, timeout }, config),
     runs: parseCount(flags.runs ?? `${DEFAULT_RUNS}`, '--runs', { min: 1, max: RUNS_MAX }),
     count:
@@ -116,8 +130,24 @@ function readPreviousManifest({ expected, update, regenerate }: CheckFlags): Man
   }
   throw new UsageError(
     `there is no recorded suite in ${expected}`,
-    'record one by running this command with --update, and commit the folder',
+    'record one with check --update, and commit the folder',
   )
+}
+
+function rejectConflicts(flags: CheckFlags): void {
+  if (resolveSetting(flags.baseline, 'baseline'))
+    throw new UsageError(
+      'check cannot use a baseline, because it compares with its recorded suite',
+      'remove the baseline (GOLDENEYE_BASELINE, or the input of the action), or use run --baseline',
+    )
+  if (flags.lastFailed && flags.only?.length)
+    throw new UsageError('--last-failed selects the cases itself', 'remove the flag or the names')
+  const whole = (['regenerate', 'corpus'] as const).find((name) => flags[name] !== undefined)
+  if (whole && isPartial(flags))
+    throw new UsageError(
+      `--${whole} applies to the whole suite`,
+      'remove it, or do not select cases',
+    )
 }
 
 function rejectUnusedFlags(flags: CheckFlags, keepsCases: boolean): void {
@@ -147,7 +177,7 @@ function applyRecordedTargets(flags: CheckFlags, manifest: Manifest | undefined)
   const { profile, reference } = manifest
   const needsProfile =
     endpoint.kind === 'pg' && resolveSetting(endpoint.profile, 'profile') === undefined
-  const isPinned = isReferenceOpen && !flags.update && reference.kind === 'duckdb'
+  const isPinned = isReferenceOpen && !isFullUpdate(flags) && reference.kind === 'duckdb'
   return {
     ...flags,
     ...(needsProfile && {

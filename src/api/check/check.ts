@@ -12,7 +12,12 @@ import { ALL_DONE } from '../../runner/loop/run-loop.js'
 import { buildTrialSettings, mayCancel } from '../../runner/registry.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
 import { ReconnectingTarget } from '../../trial/reconnecting-target.js'
-import { type CheckFlags, type CheckRequest, resolveCheckRequest } from './check-request.js'
+import {
+  type CheckFlags,
+  type CheckRequest,
+  isFullUpdate,
+  resolveCheckRequest,
+} from './check-request.js'
 import { prepareUpdate } from './update-suite.js'
 import { prepareVerification } from './verify-suite.js'
 
@@ -26,7 +31,7 @@ export type CheckJob = (
 export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> {
   const request = resolveCheckRequest(given)
   const { flags, output, specs, search, kept } = request
-  const job = await (kept && !flags.update
+  const job = await (kept && !isFullUpdate(flags)
     ? prepareVerification(request, kept)
     : prepareUpdate(request))
   const description = {

@@ -21,8 +21,6 @@ import { usesSecondLogin } from '../../model/tenants.js'
 import { probeSharedSql } from '../../probe/shared-sql.js'
 import { buildSmokeChecks } from '../../probe/smoke-checks.js'
 import { createMasker, type Masker } from '../../report/mask.js'
-import { pluralize } from '../../report/numbers.js'
-import { createNeedsChecker } from '../../runner/needs.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { filterSupportedOracles } from '../../runner/supported.js'
 import { isProfilePath } from '../../targets/profile/profile-file.js'
@@ -34,9 +32,10 @@ import {
   type CorpusCase,
   listCorpusFiles,
   loadCorpusCase,
-  loadVolatileCase,
+  selectRunnable,
   toPortablePath,
 } from './corpus-cases.js'
+import { describeEnvironment } from './recorded-settings.js'
 
 interface Selection {
   readonly cases: readonly CaseToRecord[]
@@ -93,7 +92,7 @@ function selectStored({ flags, kept }: CheckRequest): Selection | undefined {
 }
 
 /** An update replaces a damaged file, for example one with a merge conflict. */
-function readPrevious(folder: string, name: string): Expectations | undefined {
+export function readPrevious(folder: string, name: string): Expectations | undefined {
   try {
     return readExpectations(folder, name)
   } catch (error) {
@@ -135,33 +134,21 @@ async function selectGenerated(
 
 async function selectCorpus(
   corpus: readonly CorpusCase[],
-  { sides, settings }: CheckContext,
+  context: CheckContext,
   { flags, kept }: CheckRequest,
 ): Promise<Selection> {
-  const findUnmetNeed = await createNeedsChecker(
-    corpus.map(({ loaded }) => loaded.needs),
-    sides,
-    settings.nextScope,
-  )
-  const cases: CaseToRecord[] = []
-  const skipped: Record<string, string> = {}
-  for (const { loaded, ...one } of corpus) {
-    const reason =
-      one.plan.steps.length === 0 ? 'the file has no statement to run' : findUnmetNeed(loaded.needs)
-    const isUnchanged = kept?.cases[one.name]?.hash === hashPlan(one.plan)
-    const previous = isUnchanged ? readPrevious(flags.expected, one.name) : undefined
-    for (const [at, input] of loaded.skipped.entries())
-      skipped[`${one.id.workload} (part ${at + 1})`] =
-        `${pluralize(input.count, input.unit)}: ${input.reason}`
-    if (reason === undefined) cases.push({ ...one, origin: 'fixed', previous })
-    else skipped[one.id.workload] = reason
-    const variant =
-      reason === undefined &&
-      sides.profile.capabilities.has('replicas') &&
-      (await loadVolatileCase({ ...one, loaded }))
-    if (variant) cases.push({ ...variant, origin: 'fixed' })
-  }
-  return { cases, skipped }
+  const { cases, skipped } = await selectRunnable(corpus, context)
+  const toRecord = cases.map(({ name, id, plan }): CaseToRecord => {
+    const isUnchanged = kept?.cases[name]?.hash === hashPlan(plan)
+    return {
+      name,
+      id,
+      plan,
+      origin: 'fixed',
+      previous: isUnchanged ? readPrevious(flags.expected, name) : undefined,
+    }
+  })
+  return { cases: toRecord, skipped }
 }
 
 function hasSuccess({ plan, expectations }: RecordedCase): boolean {
@@ -171,7 +158,7 @@ function hasSuccess({ plan, expectations }: RecordedCase): boolean {
   )
 }
 
-function maskNotes(recorded: RecordedCase, mask: Masker): RecordedCase {
+export function maskNotes(recorded: RecordedCase, mask: Masker): RecordedCase {
   const entries = [...recorded.expectations].map(
     ([id, one]) => [id, { ...one, note: one.note && mask(one.note) }] as const,
   )
@@ -195,6 +182,7 @@ function describeSettings(
     profile: profileText === undefined ? profile : PROFILE_COPY,
     rules: extractRules(sides.profile),
     cluster: recordCluster(sides.subject.facts),
+    environment: describeEnvironment(sides),
     skipped: {},
   }
   return { settings, profileText }

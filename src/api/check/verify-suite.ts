@@ -1,83 +1,101 @@
-import { printCase } from '../../cases/case-file.js'
 import { checkSuite } from '../../expectations/check-suite.js'
-import { applyRecordedRules, type Manifest } from '../../expectations/suite/manifest.js'
-import { verifyRecordedCluster } from '../../expectations/suite/recorded-cluster.js'
-import {
-  readCases,
-  readExpectations,
-  type SuiteCase,
-} from '../../expectations/suite/suite-folder.js'
-import { UsageError } from '../../model/errors.js'
+import { recordSuite } from '../../expectations/record-suite.js'
+import type { CheckContext } from '../../expectations/run-checks.js'
+import type { Manifest } from '../../expectations/suite/manifest.js'
+import { readCases, readExpectations, writeSuite } from '../../expectations/suite/suite-folder.js'
+import type { EventBody } from '../../report/events.js'
+import { createMasker } from '../../report/mask.js'
 import { requireSecrets } from '../inputs/one-case.js'
 import type { CheckJob } from './check.js'
-import type { CheckRequest } from './check-request.js'
-import { listCorpusFiles, loadCorpusCase } from './corpus-cases.js'
+import { type CheckRequest, isPartial } from './check-request.js'
+import { selectRunnable, toPortablePath } from './corpus-cases.js'
+import { addUnrecordedFiles, type CurrentCase } from './current-cases.js'
+import { applyRecordedSettings } from './recorded-settings.js'
+import { selectCases } from './select-cases.js'
+import { maskNotes, readPrevious } from './update-suite.js'
 
-/** Reads the whole suite, so that a damaged file is reported before any target is opened. Throws UsageError. */
+const DEFAULT_FOLDER = 'corpus/expected'
+
+/**
+ * Prepares a job that runs with the suite's recorded settings: a check, or an update of some cases.
+ * A damaged file is reported before any target is opened. Throws UsageError.
+ */
 export async function prepareVerification(
-  { flags, search, specs }: CheckRequest,
+  request: CheckRequest,
   manifest: Manifest,
 ): Promise<CheckJob> {
-  const { expected: source, strict: isStrict } = flags
-  const all = readCases(source, manifest).map((one) => ({
+  const { flags, search, runs } = request
+  const { expected: source, strict: isStrict, update, bail } = flags
+  const stored = readCases(source, manifest).map((one) => ({
     ...one,
-    expectations: readExpectations(source, one.name, manifest.cases[one.name]?.checks),
+    expectations: update
+      ? (readPrevious(source, one.name) ?? new Map())
+      : readExpectations(source, one.name, manifest.cases[one.name]?.checks),
   }))
-  for (const { name, plan } of all) requireSecrets(name, plan.steps)
+  const { all, skipped } = await addUnrecordedFiles(stored, manifest)
   const { part = 1, of = 1 } = search.shard ?? {}
-  const selected = all.filter((_, at) => (at + 1) % of === part % of)
-  const skipped = { ...manifest.skipped, ...(await findUnrecordedFiles(all, manifest)) }
-  return async (context, { emit }) => {
-    const { reference, subject, profile } = context.sides
-    const [recorded, actual] = [
-      `${manifest.reference.kind} ${manifest.reference.version}`,
-      `${specs.reference.kind} ${reference.facts.duckdb ?? reference.facts.version}`,
-    ]
-    if (recorded !== actual)
-      throw new UsageError(
-        `the suite was recorded with the reference ${recorded}, got ${actual}`,
-        'name the recorded reference with --reference, or record again with --update',
-      )
-    if (manifest.cluster) verifyRecordedCluster(manifest.cluster, subject.facts)
-    if (!subject.log && context.oracles.some(({ readsLog }) => readsLog))
-      throw new UsageError(
-        'the suite was recorded with --server-log',
-        'add --server-log, or record again with --update',
-      )
-    emit({
-      type: 'checks-started',
-      mode: 'check',
+  const wanted = selectCases(all, request).filter((_, at) => (at + 1) % of === part % of)
+  for (const { name, plan } of wanted) requireSecrets(name, plan.steps)
+  return async (opened, { emit, secrets }) => {
+    const context = applyRecordedSettings(opened, manifest, request, emit)
+    const selected = await dropUnrunnable(wanted, { ...context, skipped }, emit)
+    const started = {
       source,
       isStrict,
+      isPartial: isPartial(flags),
       cases: selected.length,
       shard: part,
-    })
-    for (const [workload, because] of Object.entries(skipped))
+    }
+    emit({ type: 'checks-started', mode: update ? 'update' : 'check', ...started })
+    const rest = Object.entries(skipped).filter(
+      ([file]) => !selected.some(({ id, loaded }) => loaded && id.workload === file),
+    )
+    for (const [workload, because] of isPartial(flags) ? [] : rest)
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
-    const sides = { reference, subject, profile: applyRecordedRules(profile, manifest.rules) }
-    await checkSuite({ all, selected }, { ...context, sides }, emit)
+    const suiteFlags = toPortablePath(source) === DEFAULT_FOLDER ? [] : ['--expected', source]
+    if (!update) return checkSuite({ all, selected, bail, suiteFlags }, context, emit)
+    const toRecord = selected.map(({ name, id, plan, expectations, loaded }) =>
+      loaded
+        ? { name, id, plan, origin: 'fixed' as const }
+        : { name, id, plan, origin: 'stored' as const, previous: expectations },
+    )
+    const recorded = await recordSuite(toRecord, { ...context, runs }, emit)
+    const cases = recorded.map((one) => maskNotes(one, createMasker(secrets)))
+    writeSuite(source, {
+      settings: {
+        ...manifest,
+        skipped: Object.fromEntries(rest.filter(([name]) => name in manifest.skipped)),
+      },
+      cases,
+      kept: manifest.cases,
+    })
   }
 }
 
-/** The suite runs its own copies of the corpus, so the user must learn about files that were added or edited since. */
-async function findUnrecordedFiles(
-  cases: readonly SuiteCase[],
-  manifest: Manifest,
-): Promise<Record<string, string>> {
-  const print = ({ plan }: SuiteCase): string => printCase({ header: {}, plan })
-  const byName = new Map(cases.map((one) => [one.name, one]))
-  const unrecorded: Record<string, string> = {}
-  try {
-    for (const file of listCorpusFiles(manifest.corpus).filter((one) => !manifest.skipped[one])) {
-      const current = await loadCorpusCase(file)
-      const stored = byName.get(current.name)
-      if (!stored || print(stored) !== print(current))
-        unrecorded[file] =
-          'the file was added or edited after the suite was recorded; run check --update'
-    }
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error
-    unrecorded.corpus = `only the recorded copies were checked: ${error.message}`
-  }
-  return unrecorded
+/** A new corpus file that cannot run makes the job inconclusive, unless the recording skipped it too. */
+async function dropUnrunnable(
+  cases: readonly CurrentCase[],
+  context: CheckContext & Pick<Manifest, 'skipped'>,
+  emit: (event: EventBody) => void,
+): Promise<CurrentCase[]> {
+  const files = cases.flatMap(({ loaded, ...one }) => (loaded ? [{ ...one, loaded }] : []))
+  const runnable = await selectRunnable(files, context)
+  for (const [workload, because] of Object.entries(runnable.skipped))
+    if (!(workload in context.skipped))
+      emit({
+        type: 'case-not-run',
+        workload,
+        index: 0,
+        because,
+        isLeftOut: !files.some(({ id }) => id.workload === workload),
+      })
+  const unrecorded = runnable.cases.map((one) => ({
+    expectations: new Map(),
+    ...one,
+    isUnrecorded: true,
+  }))
+  return [
+    ...cases.filter(({ name, loaded }) => !loaded && !unrecorded.some((one) => one.name === name)),
+    ...unrecorded,
+  ]
 }

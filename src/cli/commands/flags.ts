@@ -52,6 +52,7 @@ export interface GivenFlags extends SearchOptions, InputOptions, ShadowOptions {
   readonly keep?: boolean
   readonly key?: string
   readonly lastFailed?: boolean
+  readonly bail?: boolean
   readonly kind?: string
   readonly listen?: string
   readonly maxExecutions?: string

@@ -3,10 +3,12 @@ import { UsageError } from '../../model/errors.js'
 import { groupBy } from '../../model/group-by.js'
 import { type Plan, statementAt } from '../../model/plan.js'
 import { escapeInvisible } from '../../report/visible.js'
-import { formatCheckId, parseStepIndex } from '../checks/check-result.js'
+import { formatCheckId, parseStepIndex } from '../check-result.js'
 import type { Expectation, Expectations } from '../expectation.js'
 
-const HEADER = 'goldeneye expectations 1'
+const HEADER = 'goldeneye expectations 2'
+/** Format 1 has no `as`, `values` or `sqlstate`. */
+const READABLE_HEADER = /^goldeneye expectations [12]$/
 /** The last line. Without it, a truncated file would silently drop checks. */
 const FOOTER = 'end'
 const SQL_LENGTH_MAX = 100
@@ -23,7 +25,9 @@ export function printExpectations(expectations: Expectations, plan: Plan): strin
     .flatMap(([section, checks]) => {
       const sorted = checks.toSorted((left, right) => compareNames(left.name, right.name))
       const printNames = (status: Expectation['status']): string[] => {
-        const names = sorted.filter((check) => check.status === status).map(({ name }) => name)
+        const names = sorted
+          .filter((check) => check.status === status)
+          .map(({ name, sqlstate }) => (sqlstate ? `${name}=${sqlstate}` : name))
         return names.length > 0 ? [`${status} ${collapseColumnRanges(names).join(' ')}`] : []
       }
       return [
@@ -49,12 +53,22 @@ function printComment(text: string | undefined): string {
   return text ? ` # ${escapeInvisible(text.replaceAll(/\s+/g, ' ').trim())}` : ''
 }
 
-function printFailure({ status, name, positions, digest, note }: Expectation): string {
+function printFailure({
+  status,
+  name,
+  positions,
+  digest,
+  values,
+  symptoms,
+  note,
+}: Expectation): string {
   const words = [
     status,
     name,
     positions && `at=${printRanges(positions)}`,
     digest && `got=${digest}`,
+    values && `values=${values.join()}`,
+    symptoms && `as=${symptoms.join()}`,
   ]
   return words.filter(Boolean).join(' ') + printComment(note)
 }
@@ -82,7 +96,8 @@ function printRanges(sorted: readonly number[]): string {
 }
 
 const SECTION = /^\[(step [1-9]\d*(?:\.[1-9]\d*)?|state|oracle \S+)\]$/
-const FAILURE = /^(fail|unstable) (\S+)(?: at=(\S+))?(?: got=([\da-f]+))?$/
+const FAILURE =
+  /^(fail|unstable) (\S+)(?: at=(\S+))?(?: got=([\da-f]+))?(?: values=([\da-f,]+))?(?: as=(\S+))?$/
 
 /** Throws UsageError with the file and line. */
 export function parseExpectations(text: string, file: string): Expectations {
@@ -102,7 +117,8 @@ export function parseExpectations(text: string, file: string): Expectations {
         reject(`"${clip(range, 40)}" is not a valid range`)
       return Array.from({ length }, (_, at) => Number(from) + at)
     })
-  if (lines[0]?.trim() !== HEADER) reject(`expected "${HEADER}" as the first line`)
+  if (!READABLE_HEADER.test(lines[0]?.trim() ?? ''))
+    reject(`expected "${HEADER}" as the first line`)
   for (const line of lines.slice(1, -1)) {
     lineNumber += 1
     const [code = '', ...comment] = line.split('#')
@@ -135,13 +151,18 @@ function parseChecks(
       const [, aspect, ranges] = OF_COLUMNS.exec(word) ?? []
       return ranges ? parseRanges(ranges).map((column) => `${aspect}:${column}`) : [word]
     })
-    return names.map((name) => ({ name, status: first }))
+    return names.map((word) => {
+      const [name = '', sqlstate] = word.split('=')
+      return { name, status: first, ...(sqlstate && { sqlstate }) }
+    })
   }
-  const [, status, name, ranges, digest] = FAILURE.exec(line) ?? []
+  const [, status, name, ranges, digest, values, symptoms] = FAILURE.exec(line) ?? []
   if (name === undefined) return undefined
   const details = {
     ...(ranges && { positions: parseRanges(ranges) }),
     ...(digest && { digest }),
+    ...(values && { values: values.split(',') }),
+    ...(symptoms && { symptoms: symptoms.split(',') }),
     ...(note && { note }),
   }
   return [{ name, status: status === 'fail' ? 'fail' : 'unstable', ...details }]

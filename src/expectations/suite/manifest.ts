@@ -53,6 +53,8 @@ const manifestSchema = z.object({
   rules: rulesSchema,
   /** Absent for a single server, and in older suites. */
   cluster: recordedClusterSchema.optional(),
+  /** Facts that decide what is sent and how it is judged, so that a check can name a change. Absent in older suites. */
+  environment: z.record(z.string(), z.string()).optional(),
   /** The files and folders given with `--corpus`. */
   corpus: z.array(z.string()).readonly().optional(),
   /** Workloads and corpus files that have no case in the suite, with the reason. */

@@ -20,6 +20,8 @@ export interface SuiteCase {
 
 export interface RecordedCase extends SuiteCase {
   readonly expectations: Expectations
+  /** A corpus file that was added or edited since the recording. */
+  readonly isUnrecorded?: boolean
 }
 
 /** The suite's copy of a profile file. */
@@ -88,16 +90,18 @@ export interface Suite {
   readonly settings: SuiteSettings
   readonly cases: readonly RecordedCase[]
   readonly profileText?: string
+  /** The entries of cases whose files stay as they are. */
+  readonly kept?: Manifest['cases']
 }
 
 /** Writes a suite. It removes only files that the previous manifest lists. Throws UsageError. */
 export function writeSuite(
   folder: string,
-  { settings, cases, profileText }: Suite,
+  { settings, cases, profileText, kept }: Suite,
   previous?: Manifest,
 ): void {
   const files = new Map([['.gitattributes', GIT_ATTRIBUTES]])
-  const entries: Manifest['cases'] = {}
+  const entries: Manifest['cases'] = { ...kept }
   for (const { name, id, plan, expectations } of cases) {
     const text = printCase({ header: {}, plan })
     files.set(name + CASE_SUFFIX, text)

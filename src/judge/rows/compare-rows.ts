@@ -1,309 +1,131 @@
-import type { Column, Row, Rows } from '../../model/outcome.js'
-import type { Profile } from '../../model/profile.js'
+import type { Assertion } from '../../model/assertion.js'
+import type { Column, Rows } from '../../model/outcome.js'
 import type { Ignored } from '../../model/verdict.js'
-import { WITHOUT_PROFILE } from '../../model/without-profile.js'
-import { getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
-import { isFittingOid } from '../../types/fitting-oid.js'
-import { findPgTypeByOid, getPgKindOfSharedType, OID } from '../../types/sql-types.js'
-import { describeWrongModifier } from '../../types/type-modifier.js'
-import { parseMarked } from '../../values/postgres/column-reader.js'
-import {
-  type Described,
-  type Difference,
-  describeChange,
-  describeRows,
-  rowFacts,
-  typeName,
-} from '../describe.js'
-import type { Determined, Ties } from '../determined/determine.js'
-import { findTieGroups, sortKeys } from '../determined/tie-groups.js'
+import { buildAssertion, type Difference } from '../describe.js'
 import { compareAllowed } from './allowed-rows.js'
-import { applyRules, type RuledRows } from './cell-rule.js'
-import { comparableRows } from './cells.js'
-import { pickRowPair } from './differing-cells.js'
-import type { RowDiff } from './row-diff.js'
-import { matchRows } from './row-match.js'
+import {
+  alignColumns,
+  assertColumn,
+  assertColumnCount,
+  listUncheckedTypes,
+  type RowRules,
+} from './compare-columns.js'
+import { assertContents } from './compare-contents.js'
+import { type MatchedResults, matchResults } from './match-results.js'
+import { retypeColumn } from './retyped.js'
+import { buildWrongRowCount, findWrongFormat } from './row-differences.js'
 import { inferSentFormats } from './sent-formats.js'
 
-export interface RowRules {
-  readonly comparison: Determined
-  readonly profile: Profile
-  /** The endpoint has been seen to send DECIMAL precisions, so a DECIMAL without one has lost it. */
-  readonly hasPrecisions?: boolean
+export interface RowComparison {
+  readonly assertions: readonly Assertion<Difference>[]
+  readonly ignored: readonly Ignored[]
 }
 
-export function compareRows(reference: Rows, subject: Rows, rules: RowRules) {
-  if (rules.comparison.rows === 'none') return { difference: undefined, ignored: [] }
-  const difference = compareColumns(reference.columns, subject.columns, rules)
-  if (difference) return { difference, ignored: [] }
-  const compared = compareInSentFormat(reference, subject, rules)
-  const ignored = [
-    ...compared.ignored,
-    ...noteUnknownTypeOids(subject.columns),
-    ...noteUndeclaredTypes(reference.columns, subject.columns, rules.profile),
-  ]
-  return { ...compared, ignored }
+/** Compares two result sets. No assertion is skipped because a different column or aspect failed. */
+export function compareRows(reference: Rows, subject: Rows, rules: RowRules): RowComparison {
+  if (rules.comparison.rows === 'none') return { assertions: [], ignored: [] }
+  const width = assertColumnCount(reference, subject)
+  const compare = width.failures.length === 0 ? compareAligned : compareSharedColumns
+  const { assertions, ignored } = compare(reference, subject, rules)
+  return { assertions: [width, ...assertions], ignored }
 }
 
-/**
- * Notes DuckDB-only types that cannot be checked exactly: several OIDs are valid for them, and only
- * a profile says which one the endpoint uses.
- */
-function noteUndeclaredTypes(
-  reference: readonly Column[],
-  subject: readonly Column[],
-  { types }: Profile,
-): readonly Ignored[] {
-  const isUndeclared = reference.some(({ type }, at) => {
-    if (type.kind !== 'duckdb' || subject[at]?.type.kind !== 'pg') return false
-    const key = getBaseTypeName(parseDuckType(type.name))
-    return getPgKindOfSharedType(key) === undefined && !types.has(key)
-  })
-  return isUndeclared ? [WITHOUT_PROFILE] : []
-}
-
-/**
- * Notes columns with an unknown type OID that the profile allows. Their text is parsed as the
- * reference's type.
- */
-function noteUnknownTypeOids(columns: readonly Column[]): readonly Ignored[] {
-  return columns.flatMap(({ name, type }) => {
-    const isKnown = type.kind !== 'pg' || type.oid === 0 || findPgTypeByOid(type.oid) !== undefined
-    if (isKnown) return []
-    return [{ what: `the type of column ${name}`, because: `type oid ${type.oid} is not known` }]
-  })
-}
-
-function compareColumns(reference: readonly Column[], subject: readonly Column[], rules: RowRules) {
-  if (reference.length !== subject.length) {
-    return buildDifference(
-      'type',
-      { code: 'wrong-column-count', summary: 'the number of columns differs' },
-      [formatColumns(reference), formatColumns(subject)],
-    )
+function compareSharedColumns(reference: Rows, subject: Rows, rules: RowRules): RowComparison {
+  const indices = alignColumns(reference, subject)
+  const aligned = {
+    ...subject,
+    columns: reference.columns.map((column, at) => subject.columns[indices[at] ?? -1] ?? column),
+    rows: subject.rows.map((row) => indices.map((at = -1) => row[at] ?? null)),
   }
-  for (const [index, column] of reference.entries()) {
-    const other = subject[index] as Column
-    if (isUndescribed(other)) continue
-    if (isWrittenName(column.name) && column.name !== other.name) {
-      const summary = `column ${index + 1} has the wrong name`
-      return buildDifference('column-names', { code: 'wrong-column-name', summary }, [
-        column.name,
-        other.name,
-      ])
-    }
-    const fault = describeWrongType(column, other, rules)
-    if (fault) return buildDifference('type', fault, [typeName(column.type), typeName(other.type)])
-    const misread = findMisreadModifier(column, other)
-    if (misread) return misread
+  const absent = indices.flatMap((at, index) =>
+    at === undefined ? [{ index, rule: 'any' as const }] : [],
+  )
+  const comparison = {
+    ...rules.comparison,
+    columns: [...(rules.comparison.columns ?? []), ...absent],
+    allowed: undefined,
   }
-  return undefined
-}
-
-/** COPY results have no column names or types. */
-export function isUndescribed({ name, type }: Column): boolean {
-  return type.kind === 'pg' && type.oid === 0 && name === ''
-}
-
-/**
- * Whether the user wrote a column's name. DuckDB names `SELECT 1` after its value, and generates
- * names such as `count_star()` that differ between builds.
- */
-export function isWrittenName(name: string): boolean {
-  return !/[()"']| COLLATE |^[\d.]+$/.test(name)
-}
-
-/** Detects a correct type with a modifier that clients would misread. */
-export function findMisreadModifier({ name, type: left }: Column, { type: right }: Column) {
-  if (left.kind !== 'duckdb' || right.kind !== 'pg') return undefined
-  const misread = describeWrongModifier(parseDuckType(left.name), right.oid, right.modifier)
-  if (misread === undefined) return undefined
-  const said = `a type with the modifier ${right.modifier}`
-  const summary = `column ${name} has ${said}, from which clients read ${misread}`
-  return buildDifference('type', { code: 'wrong-type-modifier', summary }, [left.name, said])
-}
-
-/** Describes a wrong column type and how clients would read it. Returns undefined if the type is correct. */
-function describeWrongType(
-  reference: Column,
-  subject: Column,
-  rules: RowRules,
-): Described | undefined {
-  const summary = `column ${reference.name} has the wrong type`
-  const wrong: Described = { code: 'wrong-column-type', summary }
-  const [left, right] = [reference.type, subject.type]
-  if (left.kind === 'duckdb' && right.kind === 'duckdb') {
-    return left.name === right.name ? undefined : wrong
-  }
-  if (left.kind === 'pg' && right.kind === 'pg') return left.oid === right.oid ? undefined : wrong
-  if (left.kind !== 'duckdb' || right.kind !== 'pg') return undefined
-  const type = parseDuckType(left.name)
-  const declared = rules.profile.types.get(getBaseTypeName(type))
-  if (declared && !declared.oids.includes(right.oid)) return wrong
-  if (!declared && !isFittingOid(type, right.oid))
-    return { ...wrong, summary: `${summary}: clients read ${getClientTypeName(right.oid)}` }
-  const isBare = type.id === 'DECIMAL' && right.oid === OID.numeric && right.modifier < 0
-  return isBare && rules.hasPrecisions
-    ? { code: 'lost-precision', summary: `${summary}: it has lost its precision` }
-    : undefined
-}
-
-/** Returns the PostgreSQL type as which clients parse a column, or text for an unknown OID. */
-function getClientTypeName(oid: number): string {
-  const type = findPgTypeByOid(oid)
-  return type ? `${type.kind}${type.isArray ? '[]' : ''}` : 'text'
-}
-
-/**
- * An endpoint may send a different format (text or binary) than it declared or was asked for. Wrong
- * values in the actual format are reported before the wrong format.
- */
-function compareInSentFormat(reference: Rows, subject: Rows, rules: RowRules) {
-  const compared = compareContents(reference, subject, rules)
-  const sent = compared.difference ? inferSentFormats(subject, reference) : subject
-  const again = sent === subject ? compared : compareContents(reference, sent, rules)
-  return again.difference ? again : { ...again, difference: findWrongFormat(subject, sent) }
-}
-
-function findWrongFormat(subject: Rows, sent: Rows): Difference | undefined {
-  for (const [index, { type }] of subject.columns.entries()) {
-    const came = sent.columns[index]?.type
-    if (type.kind !== 'pg' || came?.kind !== 'pg') continue
-    const [said = 'text', really = 'text'] = [type.format, came.format]
-    const facts = { expected: said, actual: really }
-    if (type.isUnasked && really === 'binary')
-      return buildDifference(
-        'protocol',
-        { code: 'unrequested-binary', facts: { actual: really }, summary: BINARY_UNASKED },
-        ['text', 'binary'],
-      )
-    if (said === really) continue
-    const summary = `results are described as ${said} and come as ${really}`
-    return buildDifference('protocol', { code: 'misdescribed-format', facts, summary }, [
-      said,
-      really,
-    ])
-  }
-  return undefined
-}
-
-const BINARY_UNASKED = 'results are sent in binary although the client requested text'
-
-function compareContents(reference: Rows, subject: Rows, rules: RowRules) {
-  const { comparison, profile } = rules
-  if (comparison.rows === 'columns') return { difference: undefined, ignored: [] }
-  if (comparison.rows === 'count') {
-    return { difference: compareCounts(reference, subject), ignored: [] }
-  }
-  const { columns } = reference
-  const both = comparableRows(reference, subject, profile.types)
-  const left = applyRules(both.reference, columns, comparison.columns)
-  const right = applyRules(both.subject, columns, comparison.columns)
-  const diff =
-    comparison.rows === 'ties' && comparison.ties
-      ? matchInTies(left.rows, right.rows, comparison.ties, { columns, tolerant: left.tolerant })
-      : matchRows(left.rows, right.rows, comparison.rows === 'ordered', left.tolerant)
-  const difference =
-    describeRowDiff(diff, {
-      columns,
-      left: left.rows,
-      right: right.rows,
-      tolerant: left.tolerant,
-    }) ??
-    (comparison.allowed && compareAllowed(reference, subject, { ...rules, both }))
-  return { difference, ignored: both.ignored }
-}
-
-function compareCounts(reference: Rows, subject: Rows): Difference | undefined {
-  const [left, right] = [reference.rows.length, subject.rows.length]
-  if (left === right) return undefined
-  return buildDifference('row-count', describeRowCounts(left, right), [`${left}`, `${right}`])
-}
-
-interface RowsOfBothSides {
-  readonly columns: readonly Column[]
-  readonly left: readonly Row[]
-  readonly right: readonly Row[]
-  readonly tolerant: RuledRows['tolerant']
-}
-
-function describeRowDiff(diff: RowDiff, { columns, left, right, tolerant }: RowsOfBothSides) {
-  if (diff.kind === 'same') return undefined
-  const shown = (sides: readonly (readonly Row[])[]) =>
-    sides.map((rows) => describeRows(columns, rows))
-  if (diff.kind === 'order') {
-    const summary = `the rows are the same, but row ${diff.rowIndex + 1} is in the wrong position`
-    return buildDifference('order', { code: 'wrong-order', summary }, shown([left, right]))
-  }
-  if (left.length !== right.length) {
-    const sides = shown([diff.onlyReference, diff.onlySubject])
-    return buildDifference('row-count', describeRowCounts(left.length, right.length), sides)
-  }
-  const pair = pickRowPair(diff, columns)
-  const summary = describeChange(columns, pair, tolerant)
-  const sides = shown([
-    moveFirst(diff.onlyReference, pair[0]),
-    moveFirst(diff.onlySubject, pair[1]),
-  ])
-  const rule = hasWrongFormat(pair, columns) && { postgresRule: 'value-format' as const }
-  const facts = { ...rowFacts(pair), ...rule }
-  return buildDifference('value', { code: 'wrong-value', facts, summary }, sides)
-}
-
-function moveFirst(rows: readonly Row[], row: Row): readonly Row[] {
-  const at = rows.indexOf(row)
-  return at <= 0 ? rows : [row, ...rows.toSpliced(at, 1)]
-}
-
-/** Whether a PostgreSQL client cannot decode the first wrong cell, or decodes it as a different value. */
-function hasWrongFormat([expected, actual]: readonly [Row, Row], list: readonly Column[]): boolean {
-  const at = expected.findIndex((cell, index) => cell !== actual[index])
-  const type = list[at]?.type
-  return type?.kind === 'duckdb' && parseMarked(actual[at] ?? '', type.name) !== undefined
-}
-
-function describeRowCounts(reference: number, subject: number): Described {
+  const { assertions, ignored } = compareAligned(reference, aligned, { ...rules, comparison })
+  // Columns that share only their position may be unrelated.
+  const isGuess = aligned.columns.some(({ name }, at) => name !== reference.columns[at]?.name)
   return {
-    code: 'wrong-row-count',
-    facts: { expected: `${reference}`, actual: `${subject}` },
-    summary: `the reference has ${reference} row${reference === 1 ? '' : 's'}, the subject ${subject}`,
+    assertions: isGuess ? assertions.map((one) => ({ ...one, isSecondary: true })) : assertions,
+    ignored,
   }
 }
 
-function formatColumns(list: readonly Column[]): string {
-  return list.map((column) => `${column.name} ${typeName(column.type)}`).join(', ')
+function compareAligned(reference: Rows, subject: Rows, rules: RowRules): RowComparison {
+  const { comparison, profile } = rules
+  const ofColumns = reference.columns.map((column, at) =>
+    assertColumn([column, subject.columns[at] as Column], at, rules),
+  )
+  const unchecked = listUncheckedTypes(reference, subject, profile)
+  if (comparison.rows === 'columns') return { assertions: ofColumns.flat(), ignored: unchecked }
+  if (comparison.rows === 'count')
+    return {
+      assertions: [...ofColumns.flat(), assertRowCount(reference, subject)],
+      ignored: unchecked,
+    }
+  const mistyped = [...ofColumns.keys()].filter((at) =>
+    ofColumns[at]?.some(({ failures }) => failures[0]?.mismatch === 'type'),
+  )
+  const { assertions, ignored } = compareValues(reference, subject, mistyped, rules)
+  return { assertions: [...ofColumns.flat(), ...assertions], ignored: [...ignored, ...unchecked] }
 }
 
-function buildDifference(
-  mismatch: Difference['mismatch'],
-  described: Described,
-  [reference, subject]: readonly string[],
-): Difference {
-  return { mismatch, ...described, reference: reference ?? '', subject: subject ?? '' }
+/** Values are compared in the format in which they really arrived, and come before a wrong format. */
+function compareValues(
+  reference: Rows,
+  subject: Rows,
+  mistyped: readonly number[],
+  rules: RowRules,
+): RowComparison {
+  const { comparison } = rules
+  const findDisallowed = (rows: Rows, { diff, canonical }: MatchedResults) =>
+    diff.kind === 'same'
+      ? comparison.allowed && compareAllowed(reference, rows, { ...rules, both: canonical })
+      : undefined
+  const declared = matchResults(reference, subject, rules)
+  const isRight = declared.diff.kind === 'same' && !findDisallowed(subject, declared)
+  const sent = isRight ? subject : inferSentFormats(subject, reference)
+  const asSent = sent === subject ? declared : matchResults(reference, sent, rules)
+  const typed = isRight
+    ? sent
+    : mistyped.reduce((rows, at) => retypeColumn(reference, rows, at), sent)
+  const retyped = typed === sent ? asSent : matchResults(reference, typed, rules)
+  const compared = [...reference.columns.keys()].filter(
+    (at) => !comparison.columns?.some(({ index, rule }) => index === at && rule === 'any'),
+  )
+  const disallowed = isRight ? undefined : findDisallowed(typed, retyped)
+  const formats = subject.columns.flatMap((column, at) => {
+    const wrong = findWrongFormat(column, sent.columns[at] as Column)
+    const isAsRequested =
+      column.type.kind === 'pg' && column.type.isUnasked && wrong?.subject === 'text'
+    const own = compared.includes(at)
+      ? [buildAssertion(`format:${at + 1}`, isAsRequested ? undefined : wrong)]
+      : []
+    return wrong && !own[0]?.failures.length
+      ? [...own, buildAssertion(`other:format-${at + 1}`, wrong)]
+      : own
+  })
+  const assertions = [
+    assertRowCount(reference, subject, retyped),
+    ...assertContents({ asSent, retyped, compared }, rules),
+    // Any of several rows may be returned, so the wrong one is not recorded.
+    ...(disallowed ? [buildAssertion('other:allowed-rows', disallowed, disallowed.mismatch)] : []),
+    ...formats,
+  ]
+  return { assertions, ignored: asSent.canonical.ignored }
 }
 
-/**
- * Compares sort keys position by position, and rows with equal keys as a multiset. In a group that
- * LIMIT or OFFSET may split, only the keys are compared.
- */
-function matchInTies(
-  reference: readonly Row[],
-  subject: readonly Row[],
-  { keys, cut }: Ties,
-  { columns, tolerant }: { readonly columns: readonly Column[] } & Pick<RuledRows, 'tolerant'>,
-): RowDiff {
-  if (reference.length !== subject.length) return matchRows(reference, subject, false, tolerant)
-  const keyOf = sortKeys(columns, keys)
-  const firstOutOfPlace = reference.findIndex((row, at) => keyOf(row) !== keyOf(subject[at] as Row))
-  if (firstOutOfPlace >= 0) {
-    const diff = matchRows(reference, subject, false, tolerant)
-    return diff.kind === 'same' ? { kind: 'order', rowIndex: firstOutOfPlace } : diff
-  }
-  for (const { from, to } of findTieGroups({ columns, rows: reference }, keys)) {
-    if ((cut.first && from === 0) || (cut.last && to === reference.length)) continue
-    const [left, right] = [reference.slice(from, to), subject.slice(from, to)]
-    const diff = matchRows(left, right, false, tolerant)
-    if (diff.kind !== 'same') return diff
-  }
-  return { kind: 'same' }
+function assertRowCount(
+  { rows: left }: Rows,
+  { rows: right }: Rows,
+  results?: MatchedResults,
+): Assertion<Difference> {
+  const wrong =
+    left.length === right.length
+      ? undefined
+      : buildWrongRowCount(left.length, right.length, results)
+  return buildAssertion('row-count', wrong, `${right.length}`)
 }

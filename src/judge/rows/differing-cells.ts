@@ -1,6 +1,9 @@
 import { SYMPTOMS } from '../../compat/symptoms.js'
+import type { Evidence } from '../../model/history.js'
+import { type DifferingCell, LOCATION } from '../../model/mismatch-location.js'
 import type { Cell, Column, Outcome, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
+import type { Mismatch } from '../../model/verdict.js'
 import { anyDuckType } from '../../types/duck-type.js'
 import { classifyValueDifference } from '../../values/compare/value-difference.js'
 import { rankUnusual } from '../../values/ordinary.js'
@@ -13,6 +16,21 @@ export const PARTNERS_MAX = 200
 
 /** How many rows with more ordinary values are tried in place of the first wrong row. */
 const CANDIDATES_MAX = 20
+
+/** Returns the cell that a value mismatch is about. If its oracle names none, that is the step's first wrong cell. */
+export function findWrongCell(
+  { reference, subject }: Evidence,
+  { stepIndex = -1, [LOCATION]: location }: Pick<Mismatch, 'stepIndex' | typeof LOCATION>,
+  types: Profile['types'],
+): DifferingCell | undefined {
+  const actual = subject.records[stepIndex]?.outcomes ?? []
+  return (
+    location?.cell ??
+    reference.records[stepIndex]?.outcomes.flatMap((one, at) =>
+      findDifferingCells(one, actual[at], types),
+    )[0]
+  )
+}
 
 /** Returns the cells that differ in the pair of rows that `pickRowPair` chooses. */
 export function findDifferingCells(

@@ -2,7 +2,15 @@ import { z } from 'zod'
 
 const count = z.number().int().nonnegative()
 
-export const CHANGE_KINDS = ['regression', 'fixed', 'changed', 'flaky', 'unstable'] as const
+export const CHANGE_KINDS = [
+  'regression',
+  'fixed',
+  'changed',
+  'flaky',
+  'version',
+  'unrecorded',
+  'unstable',
+] as const
 
 const changeSchema = z.object({
   kind: z.enum(CHANGE_KINDS),
@@ -19,6 +27,10 @@ export const countsSchema = z.object({
   fixed: count,
   changed: count,
   flaky: count,
+  /** Results that are correct for the DuckDB version to which the server has moved. */
+  version: count.default(0),
+  /** Failures that the suite's older format could not record. */
+  unrecorded: count.default(0),
   unstable: count,
   /** Recorded checks that could not be evaluated because the reference failed. */
   unverified: count,
@@ -33,6 +45,8 @@ export const checksStarted = z.object({
   /** The folder of the suite, or the name of the baseline. */
   source: z.string(),
   isStrict: z.boolean().optional(),
+  /** The user selected some cases of the suite. */
+  isPartial: z.boolean().optional(),
   /** The number of cases that this process has to check, if it is fixed. */
   cases: count.optional(),
   shard: count.optional(),
@@ -46,6 +60,21 @@ export const caseChecked = z.object({
   counts: countsSchema,
   /** The first changes of each kind. */
   changes: z.array(changeSchema).readonly(),
+})
+
+/** A failure, the name of its case and its statement, which is empty for the final state. */
+const failureFields = { name: z.string(), detail: z.string(), sql: z.string() }
+
+/** The first regression of its group, logged before triage. */
+export const regressionConfirmed = z.object({
+  type: z.literal('regression-confirmed'),
+  ...failureFields,
+})
+
+/** The failures of a recording, most severe first. Each group shows its smallest example. */
+export const failuresAccepted = z.object({
+  type: z.literal('failures-accepted'),
+  groups: z.array(z.object({ ...failureFields, severity: count, cases: count })).readonly(),
 })
 
 /** The subject stopped responding during the checks and did not recover. This counts as a new crash. */

@@ -15,10 +15,10 @@ export function formatCheckVerdict(checks: CheckSummary): string {
   return hasFailed(checks) ? 'results differ from the expectations (--strict)' : 'no regressions'
 }
 
-export function formatCheckCounts({ mode, counts, cases }: CheckSummary): string {
+export function formatCheckCounts({ mode, counts, cases, accepted }: CheckSummary): string {
   const failing = {
     check: 'failed as expected',
-    update: 'failed',
+    update: accepted ? `failed in ${pluralize(accepted.length, 'group')}` : 'failed',
     baseline: 'also in the baseline',
   }
   const parts = [
@@ -27,6 +27,8 @@ export function formatCheckCounts({ mode, counts, cases }: CheckSummary): string
     [counts.fixed, 'fixed'],
     [counts.changed, 'changed'],
     [counts.flaky, 'flaky'],
+    [counts.version, 'changed with the DuckDB version'],
+    [counts.unrecorded, 'failed without a recorded result'],
     [counts.unstable, 'unstable'],
     [counts.nondeterministic, 'skipped as nondeterministic'],
   ] as const
@@ -46,10 +48,45 @@ export function suggestNextStep(checks: CheckSummary): string | undefined {
   if (mode === 'baseline') return hasFailed(checks) ? 'fix the regressions' : undefined
   if (checks.death !== undefined) return 'look for the crash in the server log'
   if (counts.regression > 0)
-    return 'fix the regressions, or accept them by running this command with --update'
+    return 'fix the regressions and run check --last-failed, or accept them with check --last-failed --update'
+  if (counts.version + counts.unrecorded > 0)
+    return 'record the whole suite again with check --update'
   return counts.fixed + counts.changed > 0
-    ? 'run this command with --update to record the changes'
+    ? 'record the changes with check --last-failed --update'
     : undefined
+}
+
+export function formatFailure({
+  name,
+  detail,
+  sql,
+}: Record<'name' | 'detail' | 'sql', string>): string {
+  return escapeInvisible(`${name}: ${detail}${sql && `, in ${sql}`}`)
+}
+
+/** One line for each group of failures that a recording accepted. */
+function listAcceptedFailures({ accepted = [] }: CheckSummary): readonly string[] {
+  return accepted.map(
+    ({ cases, ...example }) =>
+      `${formatFailure(example)}${cases > 1 ? ` (${pluralize(cases, 'case')})` : ''}`,
+  )
+}
+
+const ACCEPTED_TITLE = 'Accepted failures, most severe first'
+const ACCEPTED_SHOWN_MAX = 40
+
+export function formatAcceptedFailures(checks: CheckSummary | undefined): readonly string[] {
+  const all = checks ? listAcceptedFailures(checks) : []
+  if (all.length === 0) return []
+  const shown = all
+    .slice(0, ACCEPTED_SHOWN_MAX)
+    .map((line, at) => `${`${at + 1}.`.padStart(4)} ${line}`)
+  const rest = all.length - shown.length
+  return [
+    `${ACCEPTED_TITLE}:`,
+    ...shown,
+    ...(rest > 0 ? [`and ${pluralize(rest, 'more group')} in the report`] : []),
+  ]
 }
 
 export function formatChange(name: string, { check, detail, sql }: CheckChange): string {
@@ -61,12 +98,15 @@ const TITLES: Readonly<Record<CheckChange['kind'], string>> = {
   fixed: 'Fixed checks',
   changed: 'Wrong results that changed',
   flaky: 'Failures that did not reproduce',
+  version: "Results that changed with the server's DuckDB version",
+  unrecorded: 'Failures that the older format of the suite could not record',
   unstable: 'Unstable checks',
 }
 
 export function listCheckRemarks(checks: CheckSummary | undefined): readonly Remarks[] {
   if (!checks) return []
-  return CHANGE_KINDS.flatMap((kind) => {
+  const accepted = listAcceptedFailures(checks)
+  const changed = CHANGE_KINDS.flatMap((kind) => {
     const lines = checks.cases.flatMap(({ name, changes, counts }) => {
       const listed = changes
         .filter((change) => change.kind === kind)
@@ -82,4 +122,5 @@ export function listCheckRemarks(checks: CheckSummary | undefined): readonly Rem
       ? [{ title: TITLES[kind], lines, mark: isPrinted ? `${kind}: ` : undefined }]
       : []
   })
+  return accepted.length > 0 ? [{ title: ACCEPTED_TITLE, lines: accepted }, ...changed] : changed
 }

@@ -29,6 +29,8 @@ export function summarizeChecks(events: readonly RunEvent[]) {
     mode: first.mode,
     source: first.source,
     isStrict: starts.some(({ isStrict }) => isStrict),
+    isPartial: first.isPartial,
+    accepted: events.find((event) => event.type === 'failures-accepted')?.groups,
     caseCount: Math.max(
       cases.length,
       sumBy([...shards.values()], (count) => count),
@@ -51,7 +53,7 @@ export function hasFailed(checks: CheckSummary): boolean {
 
 /** Exit code 0 requires a verdict for every case of a suite, and statements that succeeded on both sides. */
 export function listCheckClaims(
-  { mode, cases, caseCount, counts }: CheckSummary,
+  { mode, cases, caseCount, counts, isPartial }: CheckSummary,
   totals: { readonly statements: number; readonly executedOnBoth: number },
 ): readonly Claim[] {
   return [
@@ -71,6 +73,8 @@ export function listCheckClaims(
       asked: totals.statements,
       verified: totals.executedOnBoth,
       because: 'they failed on at least one side',
+      // A single case may consist only of statements that must fail.
+      ...(isPartial && counts.passed > 0 && { isOptional: true }),
     },
   ]
 }

@@ -1,4 +1,5 @@
 import { compareOutcomes } from '../../judge/compare-outcomes.js'
+import { hasConsequences } from '../../judge/consequences.js'
 import { comparisonAt } from '../../judge/unrepeated.js'
 import type { Evidence } from '../../model/history.js'
 import type { KnownMatch } from '../../model/known.js'
@@ -14,7 +15,6 @@ import type { KnownDifferences } from '../../triage/accepted/known-differences.j
 import type { KnownOccurrence } from '../../triage/accepted/known-events.js'
 import { describeVersionChange } from '../../triage/identity/change-text.js'
 import { buildDifferenceKey } from '../../triage/identity/difference-key.js'
-import { hasConsequences } from '../../triage/masks/mask-difference.js'
 import {
   executeOnTarget,
   type Sides,

@@ -1,4 +1,5 @@
 import type { StepsPart } from '../../cases/import/stream/case-stream.js'
+import { mayHaveDivergedRows } from '../../judge/consequences.js'
 import { Interrupted } from '../../model/errors.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { CaseId, Plan, Step } from '../../model/plan.js'
@@ -11,11 +12,6 @@ import type { KnownDifferences } from '../../triage/accepted/known-differences.j
 import { describeKnownSkips } from '../../triage/accepted/known-events.js'
 import { Findings } from '../../triage/findings.js'
 import type { Investigation } from '../../triage/investigate/investigate.js'
-import {
-  maskIdleStatus,
-  mayHaveDivergedRows,
-  reportsIdleInTransaction,
-} from '../../triage/masks/mask-difference.js'
 import { isCutShort } from '../../trial/cut-short.js'
 import { findStepSkipReason } from '../../trial/one-sided.js'
 import {
@@ -209,7 +205,7 @@ class LongReplay {
       : restrictEvidence(window, { ...plan, steps })
   }
 
-  private async judge(window: Evidence, fromStep = 0): Promise<void> {
+  private async judge(window: Evidence): Promise<void> {
     const { sides, investigation, totals, log } = this.context
     const oracles = investigation.oracles.filter(({ readsState, checks }) => !readsState && !checks)
     let trial = judgeWithOracles(window, sides, oracles)
@@ -224,9 +220,7 @@ class LongReplay {
       oracle,
       verdict: restrictVerdictToWindow(verdict, added),
     }))
-    const found = listFirstOracleMismatches({ evidence, verdicts }).filter(
-      ({ mismatch: { stepIndex = added } }) => stepIndex - added >= fromStep,
-    )
+    const found = listFirstOracleMismatches({ evidence, verdicts })
     const doubts: string[] = []
     for (const one of found) {
       const line = log.lines.get(evidence.plan.steps[one.mismatch.stepIndex ?? -1] as Step) ?? 0
@@ -246,12 +240,7 @@ class LongReplay {
         isInconclusive ? { kind: 'inconclusive', because, ignored } : verdict,
       )
     }
-    // The oracle stops at a BEGIN after which the subject reports idle, so the steps after it are
-    // judged again.
-    const idle = found.find(({ mismatch }) => reportsIdleInTransaction(mismatch, evidence))
-      ?.mismatch.stepIndex
-    if (idle === undefined) this.earlier.add(window, log.lines)
-    else await this.judge(maskIdleStatus(window, idle - added), idle - added + 1)
+    this.earlier.add(window, log.lines)
   }
 
   /**

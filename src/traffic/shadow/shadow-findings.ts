@@ -1,3 +1,4 @@
+import { mayHaveDivergedRows } from '../../judge/consequences.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import { type CaseId, type Plan, planOfStatements } from '../../model/plan.js'
 import { type Statement, statement as toStatement } from '../../model/statement.js'
@@ -10,7 +11,6 @@ import { isAbsent } from '../../targets/absent.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { Findings, type FindingsRecord, type SeenDifference } from '../../triage/findings.js'
 import type { Investigation } from '../../triage/investigate/investigate.js'
-import { mayHaveDivergedRows } from '../../triage/masks/mask-difference.js'
 import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import {
   judgeWithOracles,
@@ -133,7 +133,8 @@ export class ShadowFindings {
     })
     const trial = judgeWithOracles(evidence, sides, this.oracles)
     totals.addEvidence(evidence)
-    const [found] = listFirstOracleMismatches(trial)
+    const all = listFirstOracleMismatches(trial)
+    const [found] = all
     if (!found) {
       for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
       return
@@ -146,11 +147,12 @@ export class ShadowFindings {
       if (!isRead(sql)) doubts.add('a write selected rows by server-specific ids', [sql])
       return
     }
-    const form = this.groupOf(`${found.mismatch.mismatch} ${skeleton(sql)}`)
+    const kinds = new Set(all.map(({ mismatch }) => `${mismatch.mismatch} ${mismatch.facts?.type}`))
+    const form = this.groupOf(`${[...kinds].sort().join()} ${skeleton(sql)}`)
     const own = usesGenerated(text, made, left[0]) ? GENERATED_VALUES_DIFFER : undefined
     await this.settle({ trial, form, doubt: doubt ?? doubts.about(text) ?? own, copied: undefined })
     // Later reads of these tables may differ as a result.
-    if (!isRead(sql) && mayHaveDivergedRows(found.mismatch, evidence))
+    if (!isRead(sql) && all.some(({ mismatch }) => mayHaveDivergedRows(mismatch, evidence)))
       doubts.add('an earlier write had a different effect on the candidate', [sql])
   }
 

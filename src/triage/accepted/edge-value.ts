@@ -1,9 +1,8 @@
-import { findDifferingCells } from '../../judge/rows/differing-cells.js'
+import { findWrongCell } from '../../judge/rows/differing-cells.js'
 import type { Evidence } from '../../model/history.js'
 import type { Cell } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import type { Mismatch } from '../../model/verdict.js'
-import { getMaskedEvidence } from '../identity/seen-in.js'
 
 /** Classes of values that servers often handle separately. Known differences store these names in `edge=`. */
 const EDGES: readonly (readonly [name: string, pattern: RegExp])[] = [
@@ -28,10 +27,7 @@ export function findEdge(
   types: Profile['types'],
 ): { readonly edge?: string } {
   if (mismatch.mismatch !== 'value' || mismatch.stepIndex === undefined) return {}
-  const { reference, subject } = getMaskedEvidence(mismatch, evidence)
-  const expected = reference.records[mismatch.stepIndex]?.outcomes ?? []
-  const actual = subject.records[mismatch.stepIndex]?.outcomes ?? []
-  const [first] = expected.flatMap((outcome, at) => findDifferingCells(outcome, actual[at], types))
+  const first = findWrongCell(evidence, mismatch, types)
   const edge = first && classifyValue(first.reference)
   return edge === undefined ? {} : { edge }
 }

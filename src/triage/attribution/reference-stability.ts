@@ -104,7 +104,10 @@ export async function checkReferenceStability(
   const isWhole = !hasNondeterministicResults({ ...evidence, unrepeated })
   const left = isWhole ? [mismatch] : judge(evidence.subject, unrepeated)
   const same = left.find(
-    (one) => one.mismatch === mismatch.mismatch && one.stepIndex === mismatch.stepIndex,
+    (one) =>
+      one.mismatch === mismatch.mismatch &&
+      one.stepIndex === mismatch.stepIndex &&
+      one.facts?.type === mismatch.facts?.type,
   )
   // An oracle may ignore the list of nondeterministic results, so it must also accept the
   // reference's own reruns.

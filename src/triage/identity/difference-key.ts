@@ -23,7 +23,6 @@ import {
   formatDifferencePattern,
 } from './difference-pattern.js'
 import { listInvolvedTypes } from './fingerprint.js'
-import { getMaskedEvidence } from './seen-in.js'
 import { getCulpritSql, moveToBlamedStep } from './signature.js'
 import { usesOf } from './uses.js'
 
@@ -70,13 +69,8 @@ export function buildDifferenceKey(
   const pattern = buildDifferencePattern(evidence, mismatch, types)
   const { limit, fault } = pattern
   const shows = describeSymptom(mismatch, evidence, pattern)
-  // Copy the mismatch, because the original object would look up its remembered evidence (see seen-in.ts).
   const former = () =>
-    buildDifferencePattern(
-      applyLegacyErrorClasses(getMaskedEvidence(mismatch, evidence)),
-      { ...mismatch },
-      types,
-    )
+    buildDifferencePattern(applyLegacyErrorClasses(evidence, mismatch), mismatch, types)
   const formerShows = NAMES_CLASSES.has(mismatch.mismatch)
     ? formatDifferencePattern(former())
     : shows
@@ -138,12 +132,17 @@ function describeSymptom(
 /** The mismatch kinds whose symptom names error classes. */
 const NAMES_CLASSES: ReadonlySet<MismatchKind> = new Set(['outcome', 'error-class', 'crash'])
 
-function applyLegacyErrorClasses({ reference, subject, ...rest }: Evidence): Evidence {
+function applyLegacyErrorClasses(
+  { reference, subject, ...rest }: Evidence,
+  { stepIndex }: Mismatch,
+): Evidence {
   const former = (outcome: Outcome): Outcome =>
     outcome.kind === 'error' ? { ...outcome, errorClass: getLegacyErrorClass(outcome) } : outcome
   const renamed = (history: History): History => ({
     ...history,
-    records: history.records.map((one) => ({ ...one, outcomes: one.outcomes.map(former) })),
+    records: history.records.map((one, at) =>
+      at === stepIndex ? { ...one, outcomes: one.outcomes.map(former) } : one,
+    ),
   })
   return { ...rest, reference: renamed(reference), subject: renamed(subject) }
 }
@@ -201,12 +200,4 @@ export function treatUnreadableAsRows(shows: string): string {
   return outcome?.expected === 'error not-sent'
     ? printWrongOutcome({ ...outcome, expected: 'rows' })
     : shows
-}
-
-/**
- * Returns a key for a symptom in statements with the same skeleton, independent of the oracle. Each
- * key is triaged once.
- */
-export function buildTriageKey({ kind, skeleton, shows, limit, format }: DifferenceKey): string {
-  return JSON.stringify([kind, skeleton, shows, limit, format])
 }

@@ -12,11 +12,12 @@ import {
   SYMPTOMS,
 } from '../../compat/symptoms.js'
 import { isOutage } from '../../judge/outage.js'
-import { findDifferingCells } from '../../judge/rows/differing-cells.js'
+import { findWrongCell } from '../../judge/rows/differing-cells.js'
 import type { Evidence } from '../../model/history.js'
 import { isLivenessCheck } from '../../model/liveness-check.js'
 import { isAboutSqlstate } from '../../model/mismatch-code.js'
-import type { Cell, Outcome, Violation } from '../../model/outcome.js'
+import { type DifferingCell, LOCATION } from '../../model/mismatch-location.js'
+import type { Outcome, Violation } from '../../model/outcome.js'
 import { statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import { isProtocolTestCode } from '../../model/protocol-test.js'
@@ -33,7 +34,6 @@ import { classifyValueDifference } from '../../values/compare/value-difference.j
 import { readMarkedText } from '../../values/postgres/column-reader.js'
 import { getTextReader } from '../../values/postgres/from-pg-text.js'
 import { normalizeErrorSentence } from './change-text.js'
-import { getMaskedEvidence } from './seen-in.js'
 import { describeSizeLimit } from './size-limit.js'
 
 /** How the results of a mismatch differ, regardless of the statement and its values. */
@@ -60,19 +60,18 @@ export interface DifferencePattern {
  * cases with the same bug get the same pattern.
  */
 export function buildDifferencePattern(
-  rawEvidence: Evidence,
+  evidence: Evidence,
   mismatch: Mismatch,
   types: Profile['types'] = new Map(),
 ): DifferencePattern {
   if (isProtocolTestCode(mismatch.code)) return buildUntypedPattern(formatStoredSummary(mismatch))
-  const evidence = getMaskedEvidence(mismatch, rawEvidence)
   switch (mismatch.mismatch) {
     case 'value': {
       const pattern =
         describeValueMismatch(evidence, mismatch, types) ??
         describeProtocolModeMismatch(evidence, mismatch)
       const isMissing =
-        rawEvidence.concurrent && decodeMismatch(mismatch).code === 'missing-result-set'
+        evidence.concurrent && decodeMismatch(mismatch).code === 'missing-result-set'
       return isMissing ? { ...pattern, fault: FAULTS.missingResultSet } : pattern
     }
     case 'protocol':
@@ -89,7 +88,7 @@ export function buildDifferencePattern(
     case 'double-commit':
     case 'stray-commit':
     case 'stale-read':
-      return buildUntypedPattern(printInjectedFaults(mismatch.mismatch, rawEvidence.faults))
+      return buildUntypedPattern(printInjectedFaults(mismatch.mismatch, evidence.faults))
     case 'column-names':
     case 'nodes':
     case 'invariant':
@@ -238,17 +237,16 @@ function describeValueMismatch(
   mismatch: Mismatch,
   types: Profile['types'],
 ): DifferencePattern | undefined {
-  for (const stepIndex of [mismatch.stepIndex, ...listEquivalentSteps(evidence, mismatch)]) {
-    for (const [ours, theirs] of pairOutcomes(evidence, { stepIndex })) {
-      const [cell] = findDifferingCells(ours, theirs, types)
-      if (cell?.column.type.kind !== 'duckdb') continue
-      const type = parseDuckType(cell.column.type.name)
-      const found = classifyValueDifference(cell.reference, cell.subject, type)
-      const fault = findEncodingBug(cell, type)
-      const difference = { ...found, ...(fault !== undefined && { fault }) }
-      if (difference.how !== SYMPTOMS.truncated) return difference
-      return { ...difference, limit: describeSizeLimit(cell.subject?.length ?? 0, 'characters') }
-    }
+  const others = listEquivalentSteps(evidence, mismatch).map((stepIndex) => ({ stepIndex }))
+  for (const place of [mismatch, ...others]) {
+    const cell = findWrongCell(evidence, place, types)
+    if (cell?.column.type.kind !== 'duckdb') continue
+    const type = parseDuckType(cell.column.type.name)
+    const found = classifyValueDifference(cell.reference, cell.subject, type)
+    const fault = findEncodingBug(cell, type)
+    const difference = { ...found, ...(fault !== undefined && { fault }) }
+    if (difference.how !== SYMPTOMS.truncated) return difference
+    return { ...difference, limit: describeSizeLimit(cell.subject?.length ?? 0, 'characters') }
   }
   return undefined
 }
@@ -272,10 +270,7 @@ function describeProtocolModeMismatch(evidence: Evidence, mismatch: Mismatch): D
   }
 }
 
-interface DifferingCell {
-  readonly reference: Cell
-  readonly subject: Cell
-}
+type BothCells = Omit<DifferingCell, 'column'>
 
 const BY_NAME: CanonicalValueFold = {
   ...CANONICAL_FOLD,
@@ -291,10 +286,7 @@ const NUL = '\\u0000'
  */
 const RAW = /^\W?[\p{Cc}\xff]/u
 
-function findEncodingBug(
-  { reference, subject }: DifferingCell,
-  type: DuckType,
-): string | undefined {
+function findEncodingBug({ reference, subject }: BothCells, type: DuckType): string | undefined {
   const [ours, theirs] = [reference, subject].map((cell) => foldCanonical(cell, type, BY_NAME))
   if (ours === theirs) return FAULTS.reorderedFields
   // An opaque type accepts any text, so no reader rejects these bytes.
@@ -323,7 +315,7 @@ function findEncodingBug(
 const ELEMENT_SYMPTOMS: readonly string[] = [SYMPTOMS.lostNullElements, SYMPTOMS.emptyAsNull]
 
 /** Finds an element-level symptom in a list of JSON or VARIANT, which is compared as a whole. */
-function findElementSymptom({ reference, subject }: DifferingCell): string | undefined {
+function findElementSymptom({ reference, subject }: BothCells): string | undefined {
   const [ours, theirs] = [reference, subject].map((cell) => {
     const inner = /^\?"\[(.*)\]"$/s.exec(cell ?? '')?.[1]
     const parts = inner ? inner.split(/, ?/) : []
@@ -339,7 +331,7 @@ function findElementSymptom({ reference, subject }: DifferingCell): string | und
  * split or alter those elements.
  */
 function isUnquoted(
-  { reference, subject }: DifferingCell,
+  { reference, subject }: BothCells,
   type: DuckType,
   list: CanonicalValueFold['list'],
 ): boolean {
@@ -417,9 +409,9 @@ function describeObjectKind(found: Mismatch): string {
 }
 
 function describeRowCount(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  const sizes = pairOutcomes(evidence, mismatch).map((pair) =>
-    pair.map(countReturnedOrAffectedRows),
-  )
+  const sizes = pairOutcomes(evidence, mismatch)
+    .slice(mismatch[LOCATION]?.answer)
+    .map((pair) => pair.map(countReturnedOrAffectedRows))
   const firstDifference = sizes.find(([ours, theirs]) => ours !== theirs)
   const [ours = 0, theirs = 0] = firstDifference ?? []
   // A server that does not count affected rows always reports the same number, whether that is too
@@ -439,7 +431,9 @@ function countReturnedOrAffectedRows(outcome: Outcome | undefined): number {
 }
 
 function describeOutcomeKinds(evidence: Evidence, mismatch: Mismatch): string {
-  const pairs = pairOutcomes(evidence, mismatch).map((pair) => pair.map(describeOutcomeKind))
+  const pairs = pairOutcomes(evidence, mismatch)
+    .slice(mismatch[LOCATION]?.answer)
+    .map((pair) => pair.map(describeOutcomeKind))
   const [expected, actual] = pairs.find(([ours, theirs]) => ours !== theirs) ?? []
   return expected && actual ? printWrongOutcome({ expected, actual }) : mismatch.mismatch
 }

@@ -3,13 +3,16 @@ import { identifierName } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens } from '../../sql/lexer.js'
 
+const identifiers = new WeakMap<Plan, ReadonlySet<string>>()
+
 /**
  * Returns the first line of an error message without quoted text, numbers, addresses and the plan's
  * identifiers. For example, `Table with name t0 does not exist!` and the same message about t1
  * share a template.
  */
 export function buildMessageTemplate(message: string, plan: Plan): string {
-  const names = collectPlanIdentifiers(plan)
+  const names = identifiers.get(plan) ?? collectPlanIdentifiers(plan)
+  identifiers.set(plan, names)
   const [line = ''] = message.trimStart().split('\n', 1)
   return (
     line

@@ -93,7 +93,7 @@ export function findReproducedMismatch(
   // Concurrent clients send different statements in every run, so only the oracle and the kind can
   // be compared.
   const own = trial.verdicts.find(({ oracle }) => oracle.name === signature.oracle)?.verdict
-  return own?.kind === 'mismatch' && own.mismatch === signature.mismatch ? own : undefined
+  return own && mismatchesIn(own).find(({ mismatch }) => mismatch === signature.mismatch)
 }
 
 function differsFromSignature(
@@ -164,7 +164,7 @@ export function getCulpritSql({ stepIndex }: { readonly stepIndex?: number }, pl
 }
 
 /** A server report can arrive after the next statement was sent, so it is tied to no statement kind. */
-function getMismatchStatementKinds(mismatch: Mismatch, plan: Plan): ReadonlySet<string> {
+export function getMismatchStatementKinds(mismatch: Mismatch, plan: Plan): ReadonlySet<string> {
   if (mismatch.mismatch === 'server-report') return new Set()
   return collectStatementKinds(getCulpritSql(mismatch, plan))
 }

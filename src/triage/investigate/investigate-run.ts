@@ -3,6 +3,7 @@ import type { Concurrent } from '../../model/history.js'
 import type { CaseId, Plan } from '../../model/plan.js'
 import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import type { Sides } from '../../trial/trial.js'
+import { findDoubt, isConfirmed } from '../confirmation-rule.js'
 import { buildMismatchSignature, type FoundMismatch } from '../identity/signature.js'
 import { extractConcurrentExcerpt } from './concurrent-excerpt.js'
 import { countRuns, mergeCounts, type ReproductionCounts } from './confirm.js'
@@ -23,19 +24,20 @@ export async function investigateConcurrentRun(
   const plan = appendOracleQuery(found, concurrent)
   const { oracle, mismatch } = found
   const runs = await repeatConcurrentRun(plan, found, sides, investigation)
-  if (oracle.needsRepetition && (runs.of === 1 || runs.seen < runs.of)) {
-    const doubt =
+  const reruns = { ...runs, seen: runs.seen - 1, of: runs.of - 1 }
+  // An outage that does not recur may have been an operator's restart. An internal error is always
+  // a server bug.
+  const doubt = findDoubt(oracle, isOutage(mismatch) && mismatch.code !== 'outage-invalidated')
+  if (doubt === 'timing' && !isConfirmed(doubt, reruns)) {
+    const reason =
       runs.of === 1
         ? 'no time was left to repeat it; increase --duration'
         : `it reproduced in only ${runs.seen} of ${runs.of} runs`
-    return { kind: 'doubtful', because: `${mismatch.summary}; ${doubt}` }
+    return { kind: 'doubtful', because: `${mismatch.summary}; ${reason}` }
   }
   const excerpt = extractConcurrentExcerpt(found, concurrent)
   if (runs.of === 1) return buildFinding(excerpt, { sides, from, plan, observed: NOT_REPEATED })
-  // An outage that does not recur may have been an operator's restart. An internal error is always
-  // a server bug.
-  const isOpen = isOutage(mismatch) && mismatch.code !== 'outage-invalidated'
-  const counted = isOpen && runs.seen === 1 ? { ...runs, seen: 0, of: runs.of - 1 } : runs
+  const counted = isConfirmed(doubt, reruns) ? runs : reruns
   return buildFinding(excerpt, { sides, from, plan, runs: counted })
 }
 

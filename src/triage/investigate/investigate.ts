@@ -1,7 +1,7 @@
 import type { Case } from '../../model/case.js'
 import { type CaseId, type Plan, SCRATCH_DATABASE, statementsOf } from '../../model/plan.js'
 import { usesSecondLogin } from '../../model/tenants.js'
-import type { Mismatch, Oracle } from '../../model/verdict.js'
+import type { Oracle } from '../../model/verdict.js'
 import { NODE_ORACLE } from '../../model/verdict.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -20,6 +20,7 @@ import {
   hasNondeterministicResults,
   type ReferenceVariant,
 } from '../attribution/reference-stability.js'
+import { findDoubt, isConfirmed } from '../confirmation-rule.js'
 import type { CaseDifference } from '../differences.js'
 import {
   buildMismatchSignature,
@@ -301,7 +302,7 @@ async function concludeInvestigation(
   },
   investigation: Investigation,
 ): Promise<InvestigationResult> {
-  const counted = countOriginalRun(shrunk?.runs ?? first, found.mismatch, sides, investigation)
+  const counted = countOriginalRun(shrunk?.runs ?? first, found, sides, investigation)
   const shown = { ...found, ...shrunk?.shown, oracle: found.oracle }
   const { reduction, tiers } = shrunk ?? {}
   // It is unknown which of the original's features the reduced case still has, but a safety rule
@@ -330,15 +331,15 @@ async function concludeInvestigation(
  */
 function countOriginalRun(
   counted: ReproductionCounts,
-  { mismatch }: Mismatch,
+  { oracle, mismatch: { mismatch } }: FoundMismatch,
   { reference }: Sides,
   { disturbances = () => 0 }: Investigation,
 ): ReproductionCounts {
   const isLoss = mismatch === 'crash' || mismatch === 'hang'
   const isDisturbed = disturbances() > 0 || isAbsent(reference.facts)
   // A sanitizer may report a bug only once per process.
-  const isSure = mismatch === 'server-report'
-  if (!isUnconfirmed(counted) || (!isSure && (isLoss || isDisturbed))) return counted
+  const doubt = findDoubt(oracle, mismatch !== 'server-report' && (isLoss || isDisturbed))
+  if (!isUnconfirmed(counted) || !isConfirmed(doubt, counted)) return counted
   return { ...counted, seen: 1, of: counted.of + 1 }
 }
 

@@ -1,5 +1,6 @@
-import { findDifferingCells } from '../../judge/rows/differing-cells.js'
+import { findWrongCell } from '../../judge/rows/differing-cells.js'
 import type { Evidence } from '../../model/history.js'
+import type { DifferingCell } from '../../model/mismatch-location.js'
 import type { Cell, Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import type { Mismatch } from '../../model/verdict.js'
@@ -10,7 +11,6 @@ import { CANONICAL_FOLD, foldCanonical } from '../../values/canonical-tree.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { pickOrdinary, rankUnusual } from '../../values/ordinary.js'
 import { suggestSimplerTypes } from '../../values/simpler-types.js'
-import { getMaskedEvidence } from '../identity/seen-in.js'
 import { getCulpritSql } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 
@@ -33,7 +33,7 @@ export function buildLiteralQueries(
   mismatch: Mismatch,
   types: Profile['types'],
 ): readonly string[] {
-  const values = listSuspectValues(getMaskedEvidence(mismatch, evidence), mismatch, types)
+  const values = listSuspectValues(evidence, mismatch, types)
   // If the reference's result is unreadable, take the values from the statement's text.
   const written = () => getCulpritSql(mismatch, evidence.plan).match(SCALAR_LITERAL) ?? []
   const found = isUnanswered(mismatch)
@@ -55,7 +55,7 @@ export function buildOrdinaryQuery(
   types: Profile['types'],
 ): string | undefined {
   if (mismatch.mismatch !== 'value') return undefined
-  const wrong = listSuspectValues(getMaskedEvidence(mismatch, evidence), mismatch, types).at(-1)
+  const wrong = listSuspectValues(evidence, mismatch, types).at(-1)
   if (!wrong || wrong.cell === null || rankUnusual(wrong.cell) === 0) return undefined
   const cell = pickOrdinary(wrong.type)
   return cell && `SELECT ${formatCastLiteral({ cell, type: wrong.type })}`
@@ -67,15 +67,14 @@ interface Value {
 }
 
 function listSuspectValues(
-  { reference, subject }: Evidence,
-  { stepIndex = -1, mismatch }: Mismatch,
+  evidence: Evidence,
+  found: Mismatch,
   types: Profile['types'],
 ): readonly Value[] {
-  const ours = reference.records[stepIndex]?.outcomes ?? []
-  const theirs = subject.records[stepIndex]?.outcomes ?? []
-  switch (mismatch) {
+  const ours = evidence.reference.records[found.stepIndex ?? -1]?.outcomes ?? []
+  switch (found.mismatch) {
     case 'value':
-      return ours.flatMap((outcome, at) => findWrongValues(outcome, theirs[at], types))
+      return listWrongValues(findWrongCell(evidence, found, types))
     case 'type':
       return ours.flatMap(listDistinctColumnTypes).map((type) => ({ cell: null, type }))
     case 'protocol':
@@ -91,13 +90,7 @@ function listSuspectValues(
   }
 }
 
-function findWrongValues(
-  ours: Outcome,
-  theirs: Outcome | undefined,
-  types: Profile['types'],
-): readonly Value[] {
-  // The mismatch refers to the first differing cell. Other cells in its row may have unrelated bugs.
-  const [first] = findDifferingCells(ours, theirs, types)
+function listWrongValues(first: DifferingCell | undefined): readonly Value[] {
   if (first?.column.type.kind !== 'duckdb') return []
   // The subject's value may be unreadable, so search it as text. Elements missing from it are tried first.
   const isThere = ({ cell }: Value) => Number(first.subject?.includes(cell ?? 'NULL') ?? false)

@@ -7,12 +7,12 @@ import type { MismatchKind } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import { listCaseDifferences } from '../../../src/triage/differences.js'
+import { ignoreDifferences } from '../../../src/triage/focus-oracle.js'
 import {
   buildDifferenceKey,
   type DifferenceKey,
 } from '../../../src/triage/identity/difference-key.js'
 import type { Investigation } from '../../../src/triage/investigate/investigate.js'
-import { buildMaskedOracle } from '../../../src/triage/masks/masked-oracle.js'
 import { triageCase } from '../../../src/triage/whole-case.js'
 import { type Sides, tryPlan } from '../../../src/trial/trial.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../../unit/runner/lying-target.js'
@@ -211,7 +211,7 @@ test('a wrapped error is masked while a later mismatch is investigated', async (
   const trial = await tryPlan(plan, sides, [differential], settings)
   const { all } = listCaseDifferences(trial, duckdb)
   const verdicts = all.map((one, at) =>
-    buildMaskedOracle(differential, all.slice(0, at), one).judge(trial.evidence, duckdb),
+    ignoreDifferences(differential, all.slice(0, at), one).judge(trial.evidence, duckdb),
   )
   expect(verdicts).toMatchObject([{ mismatch: 'outcome' }, { mismatch: 'value' }])
 })

@@ -1,22 +1,29 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isolation } from '../../../oracles/isolation/isolation.js'
-import { checkTrial } from '../../../src/expectations/checks/check-trial.js'
+import { checkTrial } from '../../../src/expectations/check-trial.js'
 import { compareResults } from '../../../src/expectations/compare.js'
-import { recordExpectations } from '../../../src/expectations/expectation.js'
+import { type Expectations, recordExpectations } from '../../../src/expectations/expectation.js'
 import type { CheckedRun } from '../../../src/expectations/run-checks.js'
-import { createMatcher } from '../../../src/expectations/triage/reduce-regression.js'
-import type { FailedCheck } from '../../../src/expectations/triage/regression-groups.js'
-import { listSymptoms } from '../../../src/expectations/triage/symptom.js'
+import { OldBugs } from '../../../src/expectations/still-regresses.js'
 import type { Outcome } from '../../../src/model/outcome.js'
-import { type MismatchKind, verdictOf } from '../../../src/model/verdict.js'
+import { type Mismatch, type MismatchKind, verdictOf } from '../../../src/model/verdict.js'
 import { generic } from '../../../src/targets/profile/generic.js'
 import { DONE, evidenceOf, failed, integers, stateOf } from '../oracles/evidence.js'
 import { checkEvidence, checkStatement, table } from './results.js'
 
-function listChanges(before: readonly CheckedRun[], now: CheckedRun) {
+const toFormat1 = (all: Expectations): Expectations =>
+  new Map([...all].map(([id, one]) => [id, { ...one, symptoms: undefined }]))
+
+function listChanges(
+  before: readonly CheckedRun[],
+  now: CheckedRun,
+  convert = (all: Expectations) => all,
+) {
   const expectations = recordExpectations(before.map(({ results }) => results))
-  return compareResults(expectations, now.results).map(({ kind, name }) => `${kind} ${name}`)
+  return compareResults(convert(expectations), now.results).map(
+    ({ kind, name }) => `${kind} ${name}`,
+  )
 }
 
 const pairs = (a: number, b: number, c: number, d: number) =>
@@ -32,6 +39,12 @@ const retype = (rows: typeof RIGHT) => ({
   ...rows,
   columns: table([], ['INTEGER', 'BIGINT']).columns,
 })
+const withRows = (...more: number[][]) => table([[1, 10], [2, 20], ...more])
+const widen = (rows: typeof RIGHT): Outcome => ({
+  ...rows,
+  columns: [{ name: 'extra', type: { kind: 'duckdb', name: 'INTEGER' } }, ...rows.columns],
+  rows: rows.rows.map((row) => ['0', ...row]),
+})
 
 test.each<[string, Outcome, Outcome, string[]]>([
   ['the same wrong cell', ONE_WRONG, ONE_WRONG, []],
@@ -44,12 +57,34 @@ test.each<[string, Outcome, Outcome, string[]]>([
   ['a tag that is no longer sent', RIGHT, { ...RIGHT, tag: undefined }, ['regression tag']],
   ['swapped cells', RIGHT, pairs(1, 20, 2, 10), ['regression rows']],
   ['a fix', ONE_WRONG, RIGHT, ['fixed value:2']],
-  ['a different wrong value', ONE_WRONG, pairs(1, 12, 2, 20), ['changed value:2']],
+  ['a different wrong value', ONE_WRONG, pairs(1, 12, 2, 20), ['regression value:2']],
+  ['a partial fix', pairs(1, 11, 2, 21), ONE_WRONG, ['fixed value:2']],
   [
-    'a fix that exposes an old bug',
+    'a partial fix beside a new wrong value',
+    pairs(1, 11, 2, 21),
+    pairs(1, 12, 2, 20),
+    ['regression value:2'],
+  ],
+  ['even more rows', withRows([3, 30]), withRows([3, 30], [4, 40]), ['regression row-count']],
+  ['a wrong value beside an extra column', widen(RIGHT), widen(ONE_WRONG), ['regression value:2']],
+  [
+    'an error that becomes a wrong type',
+    failed('XX000'),
+    retype(RIGHT),
+    ['fixed succeeds', 'changed type:2'],
+  ],
+  ['a reworded error', failed('XX000', 'no'), failed('XX000', 'never'), ['changed succeeds']],
+  [
+    'an error that becomes internal',
+    failed('42601'),
+    { kind: 'error', errorClass: 'internal', message: 'bug' },
+    ['regression succeeds'],
+  ],
+  [
+    'an error that becomes wrong data',
     failed('XX000'),
     ONE_WRONG,
-    ['fixed succeeds', 'changed value:2'],
+    ['fixed succeeds', 'regression value:2'],
   ],
   ['different ids in an error', failed('XX000', 'id 7 is bad'), failed('XX000', 'id 9 is bad'), []],
 ])('%s', (_, before, now, changes) => {
@@ -89,6 +124,7 @@ test('one wrong object of the final state does not excuse another', () => {
   })
   const run = (t: string, u: string) => checkEvidence(evidenceOf(side('a', 'b'), side(t, u)))
   expect(listChanges([run('x', 'b')], run('x', 'y'))).toEqual(['regression object:rows:u'])
+  expect(listChanges([run('x', 'b')], run('z', 'b'))).toEqual(['regression object:rows:t'])
 })
 
 test('concurrent cases are compared by oracle and anomaly type', () => {
@@ -116,6 +152,17 @@ test('concurrent cases are compared by oracle and anomaly type', () => {
     'regression invariant/invariant',
   ])
   expect(listChanges(before, run(7, 'lost-commit'))).toContain('regression lost-commit/lost-commit')
+  expect(listChanges(before, run(7, 'invariant'))).toEqual([
+    'fixed stale-read/stale-read',
+    'regression invariant/invariant',
+  ])
+  // Format 1 recorded only an oracle's first anomaly. One that displaces it is new.
+  expect(listChanges(before, run(7, 'stale-read', 'invariant'), toFormat1)).toEqual([
+    'unrecorded invariant/invariant',
+  ])
+  expect(listChanges(before, run(7, 'invariant', 'stale-read'), toFormat1)).toEqual([
+    'regression invariant/invariant',
+  ])
 })
 
 test('a result regresses exactly if a cell that was right is now wrong', () => {
@@ -138,17 +185,35 @@ test('a result regresses exactly if a cell that was right is now wrong', () => {
   )
 })
 
+test('an unstable check excuses only its recorded symptom', () => {
+  const runs = [RIGHT, ONE_WRONG].map((actual) => checkStatement(RIGHT, actual))
+  expect(listChanges(runs, checkStatement(RIGHT, pairs(1, 12, 2, 20)))).toEqual([])
+  expect(listChanges(runs, checkStatement(RIGHT, pairs(1, -10, 2, 20)))).toEqual([
+    'regression value:2',
+  ])
+})
+
+test('a regression names the SQLSTATE that was recorded', () => {
+  const run = (sqlstate: string) =>
+    checkStatement(
+      { kind: 'error', errorClass: 'constraint', message: 'duplicate' },
+      failed(sqlstate),
+    ).results
+  const [change] = compareResults(recordExpectations([run('23505')]), run('42000'))
+  expect(change?.result?.failure?.mismatch.facts?.previous).toBe('SQLSTATE 23505')
+})
+
 test('reduction rejects a candidate that only shows an old bug', () => {
-  const { results, trial } = checkStatement(integers('5'), integers(null), 'SELECT f(5)')
-  const original = {
-    check: results.get('step 1 value:1') as FailedCheck,
-    plan: trial.evidence.plan,
+  const find = (value: string, sql: string) => {
+    const { results, trial } = checkStatement(integers(value), integers(null), sql)
+    return [results.get('step 1 value:1')?.failure?.mismatch as Mismatch, trial.evidence] as const
   }
-  const sameValues = checkStatement(integers('5'), integers(null), 'SELECT 5')
-  const find = createMatcher(original, new Set())
-  expect(find(sameValues)?.name).toBe('value:1')
-  expect(find(checkStatement(integers('0'), integers(null), 'SELECT 0'))).toBeUndefined()
-  const findExact = createMatcher(original, new Set(listSymptoms(original.check, original.plan)))
-  expect(findExact(sameValues)).toBeUndefined()
-  expect(findExact({ results, trial })?.name).toBe('value:1')
+  const [original, sameValues] = [find('5', 'SELECT f(5)'), find('5', 'SELECT 5')]
+  const oldBugs = new OldBugs(generic)
+  const stillRegresses = oldBugs.createStillRegresses(...original)
+  expect(stillRegresses(...sameValues, generic)).toBe(true)
+  expect(stillRegresses(...find('0', 'SELECT 0'), generic)).toBe(false)
+  oldBugs.add(...sameValues)
+  expect(stillRegresses(...sameValues, generic)).toBe(false)
+  expect(stillRegresses(...original, generic)).toBe(true)
 })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { formatCheckId } from '../../../src/expectations/checks/check-result.js'
-import { formatObjectCheck } from '../../../src/expectations/checks/state-checks.js'
+import { formatCheckId } from '../../../src/expectations/check-result.js'
+import { escapeWord } from '../../../src/expectations/check-result.js'
 import { recordExpectations } from '../../../src/expectations/expectation.js'
 import {
   parseExpectations,
@@ -31,7 +31,7 @@ test('parsing a printed file gives the same expectations', () => {
   const location = fc.record({
     section: fc.constantFrom('step 1', 'step 1.2', 'step 10', 'state', 'oracle wire'),
     name: fc.oneof(
-      anyText.map(formatObjectCheck),
+      anyText.map((key) => escapeWord(`object:${key}`)),
       fc.integer({ min: 1, max: 12 }).map((at) => `value:${at}`),
     ),
   })

@@ -1,6 +1,6 @@
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
-import { checkTrial } from '../../../src/expectations/checks/check-trial.js'
+import { checkTrial } from '../../../src/expectations/check-trial.js'
 import type { CheckedRun } from '../../../src/expectations/run-checks.js'
 import type { Evidence } from '../../../src/model/history.js'
 import type { Outcome, Rows } from '../../../src/model/outcome.js'

@@ -21,7 +21,7 @@ test('only the changed part of a long row is shown', () => {
     ['1', '0.1', `${long}abc${long}`],
     ['1', '0.2', `${long}abd${long}`],
   ] as const
-  const shown = describeChange(COLUMNS, change, new Map([[1, 'a float']]))
+  const shown = describeChange(COLUMNS, change, 2)
   expect(shown).toMatch(/^in column v at character 100003, …x{8}abcx+… became …x{8}abdx+…$/)
   expect(shown.length).toBeLessThan(200)
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { compareRows } from '../../../src/judge/rows/compare-rows.js'
+import { listPrimaryFailures } from '../../../src/model/assertion.js'
 import type { Row, Rows } from '../../../src/model/outcome.js'
 import { generic } from '../../../src/targets/profile/generic.js'
-import { maskCells } from '../../../src/triage/masks/mask-cells.js'
 import { isByteEncodedType } from '../../../src/values/postgres/cell-encoding.js'
 
 const RULES = { comparison: { rows: 'bag', because: 'a test' }, profile: generic } as const
@@ -19,31 +19,35 @@ function sent(oids: readonly number[], row: Row, format?: 'binary'): Rows {
   return { kind: 'rows', columns, rows: [row] }
 }
 
+function compare(...given: Parameters<typeof compareRows>) {
+  const all = listPrimaryFailures(compareRows(...given).assertions)
+  return { all, difference: all[0] }
+}
+
 test('non-ASCII text that is described as binary is a wrong format, not a wrong value', () => {
   const subject = sent([1009], [Buffer.from('{𝄞}').toString('latin1')], 'binary')
-  const { difference } = compareRows(right(['VARCHAR[]'], ['["𝄞"]']), subject, RULES)
+  const { difference } = compare(right(['VARCHAR[]'], ['["𝄞"]']), subject, RULES)
   expect(difference?.summary).toBe('results are described as binary and come as text')
 })
 
 test.each([undefined, 'binary'] as const)(
   'a wrong four-character text is not decoded as a binary FLOAT; described as %s',
   (format) => {
-    const { difference } = compareRows(
-      right(['FLOAT'], ['inf']),
-      sent([700], ['+Inf'], format),
-      RULES,
-    )
+    const { difference } = compare(right(['FLOAT'], ['inf']), sent([700], ['+Inf'], format), RULES)
     expect(difference?.summary).toBe('(inf) became (not FLOAT: +Inf)')
   },
 )
 
 test('a column in the wrong format is not reported as a second wrong value', () => {
-  const [reference, subject] = maskCells(
+  const { all } = compare(
     right(['INTEGER', 'VARCHAR'], ['0', '']),
     sent([23, 25], ['0', null], 'binary'),
-    { shows: 'VARCHAR: empty became NULL', types: generic.types },
+    RULES,
   )
-  expect(subject.rows).toEqual(reference.rows)
+  expect(all.map(({ code, facts }) => [code, facts?.type])).toEqual([
+    ['wrong-value', 'VARCHAR'],
+    ['misdescribed-format', undefined],
+  ])
 })
 
 test.each([
@@ -54,14 +58,14 @@ test.each([
   // Decode the bytes as the client does.
   const encoding = isByteEncodedType({ kind: 'pg', oid, modifier: -1 }) ? 'latin1' : 'utf8'
   const subject = sent([oid], [Buffer.from(hex, 'hex').toString(encoding)])
-  const { difference } = compareRows(right([type], [value]), subject, RULES)
+  const { difference } = compare(right([type], [value]), subject, RULES)
   expect(difference?.summary).toBe('results are described as text and come as binary')
 })
 
 test('a garbled cell does not affect the correct cells of its column', () => {
   const reference = { ...right(['INTEGER[]'], []), rows: [['[]'], ['[1]']] }
   const subject = { ...sent([1007], [], 'binary'), rows: [['{}'], ['{\u0001}']] }
-  expect(compareRows(reference, subject, RULES).difference?.summary).toMatch(/^\(\[1\]\) became/)
+  expect(compare(reference, subject, RULES).difference?.summary).toMatch(/^\(\[1\]\) became/)
 })
 
 test.each([
@@ -69,7 +73,7 @@ test.each([
   ['POINT (1 3)', 'value'],
 ])('a GEOMETRY as the text of a bytea is compared by its value: %s', (value, mismatch) => {
   const subject = sent([17], ['\\x0101000000000000000000f03f0000000000000040'])
-  expect(
-    compareRows(right(['GEOMETRY'], [`?"${value}"`]), subject, RULES).difference?.mismatch,
-  ).toBe(mismatch)
+  expect(compare(right(['GEOMETRY'], [`?"${value}"`]), subject, RULES).difference?.mismatch).toBe(
+    mismatch,
+  )
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { nodeAgreement } from '../../../oracles/node-agreement/node-agreement.js'
-import { checkTrial } from '../../../src/expectations/checks/check-trial.js'
+import { checkTrial } from '../../../src/expectations/check-trial.js'
 import { compareResults } from '../../../src/expectations/compare.js'
 import { recordExpectations } from '../../../src/expectations/expectation.js'
 import { formatStoredSides } from '../../../src/judge/state-mismatch.js'

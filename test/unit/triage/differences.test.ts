@@ -10,9 +10,9 @@ import { skeleton } from '../../../src/sql/skeleton.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import { listCaseDifferences } from '../../../src/triage/differences.js'
+import { ignoreDifferences } from '../../../src/triage/focus-oracle.js'
 import { buildDifferenceKey } from '../../../src/triage/identity/difference-key.js'
 import { buildDifferencePattern } from '../../../src/triage/identity/difference-pattern.js'
-import { buildMaskedOracle } from '../../../src/triage/masks/masked-oracle.js'
 import { DONE, evidenceOf, failed, integers } from '../oracles/evidence.js'
 import { accepted } from './accepted.js'
 
@@ -272,7 +272,7 @@ test('the oracle reports the sought mismatch first if the earlier ones are maske
     const verdicts = [{ oracle: differential, verdict: differential.judge(evidence, duckdb) }]
     const { all } = listCaseDifferences({ evidence, verdicts }, duckdb)
     for (const [at, one] of all.entries()) {
-      const oracle = buildMaskedOracle(differential, all.slice(0, at), one)
+      const oracle = ignoreDifferences(differential, all.slice(0, at), one)
       const [found] = mismatchesIn(oracle.judge(evidence, duckdb))
       const key = found && buildDifferenceKey(oracle.name, found, { evidence, types: duckdb.types })
       expect(key?.shows).toBe(one.key.shows)
@@ -293,7 +293,7 @@ test('each wrong value in a row can be investigated separately', () => {
   expect(all).toHaveLength(columns.length)
   const seen = all.map((one, at) => {
     const { key } = one
-    const alone = buildMaskedOracle(differential, all.slice(0, at), one).judge(evidence, duckdb)
+    const alone = ignoreDifferences(differential, all.slice(0, at), one).judge(evidence, duckdb)
     const [found] = mismatchesIn(alone)
     return (
       found &&

@@ -4,6 +4,10 @@ import type { Subcommands } from './verb.js'
 export const CHECK: Subcommands = {
   check: {
     says: 'run a recorded suite, and fail only if something got worse',
+    takes: {
+      '[case...]':
+        'run only these cases: names such as smoke/012, folders of the suite, or corpus files',
+    },
     flags: {
       ...TARGETS,
       '--subject <target>':
@@ -13,14 +17,17 @@ export const CHECK: Subcommands = {
         says: 'keep the recorded suite in this folder',
         usual: 'corpus/expected',
       },
-      '--strict': 'fail also on fixes, changed wrong results and flaky failures',
+      '--last-failed':
+        'run only the cases that failed when they were last checked; with --update, also those with fixes',
+      '--bail': 'stop after the first case with a regression',
+      '--strict': 'fail also on fixes, changed failures and flaky failures',
       '--shard <part>': 'run only this part of the suite, such as 3/8',
       '--timeout <time>': 'limit the time for each statement (default: as recorded, initially 30s)',
       '--reduce-budget <time>': 'limit the time spent reducing each regression (default: 20s)',
       Recording: '',
       '--update': {
         says: 'record the current results as the expectations',
-        excludes: ['strict', 'shard'],
+        excludes: ['strict', 'shard', 'bail'],
       },
       '--runs <n>': 'run each case this many times to detect unstable checks (default: 3)',
       '--corpus <path>': {
@@ -36,9 +43,9 @@ export const CHECK: Subcommands = {
       '--seed <number>': 'generate the cases from this seed (default: 1)',
       ...OUTPUT,
     },
-    run: async (options) =>
+    run: async (only, options) =>
       (await import('../../../api/check/check.js'))
-        .checkExpectations(options)
+        .checkExpectations({ ...options, only })
         .then(({ exitCode }) => exitCode),
   },
 }

@@ -1,45 +1,32 @@
-import type { Mismatch, MismatchKind } from '../../model/verdict.js'
+import type { MissingValue } from '../model/assertion.js'
+import type { Mismatch, MismatchKind } from '../model/verdict.js'
 
-/** Why a check failed. */
 export interface CheckFailure {
-  readonly kind: MismatchKind
-  /** What is wrong, without values: `Wrong DATE value`. */
-  readonly title: string
-  readonly expected: string
-  readonly actual: string
+  /** The mismatch to show. */
+  readonly mismatch: Mismatch
+  /** A column can have wrong values with several symptoms. */
+  readonly all: readonly Mismatch[]
+  /** How the check fails, without values or names: `wrong-value/sign`. */
+  readonly symptoms: readonly string[]
   /** The wrong result without names, addresses and other details that vary between runs. */
   readonly observed: string
-  /** For the values of a column: each reference value that the subject did not return, the most ordinary first. */
-  readonly cells?: readonly WrongCell[]
-  /** The mismatch as its oracle reported it, if it describes exactly this failure. */
-  readonly mismatch?: Mismatch
+  readonly missing?: readonly MissingValue[]
 }
 
-export interface WrongCell {
-  /** The position among the reference's sorted values, from 1. Row order does not affect it. */
-  readonly position: number
-  readonly expected: string
-  readonly actual: string
-}
-
-/** One executed check of a step, such as `tag` or `value:2`. */
-export interface NamedCheck {
-  readonly name: string
-  /** Undefined if the check passed. */
-  readonly failure?: CheckFailure
-}
-
-export interface CheckResult extends NamedCheck {
-  /** `step 3`, `step 3.2` for the second statement of a batch, `state` or `oracle NAME`. */
-  readonly section: string
+/** An assertion of an oracle, under the name that expectation files use for it. */
+export interface CheckResult extends CheckLocation {
   readonly oracle: string
   readonly stepIndex?: number
+  readonly sqlstate?: string
+  /** Undefined if the check passed. */
+  readonly failure?: CheckFailure
 }
 
 /** The executed checks of one case, by `formatCheckId`. A check that did not execute is absent. */
 export type CheckResults = ReadonlyMap<string, CheckResult>
 
 export interface CheckLocation {
+  /** `step 3`, `step 3.2` for the second statement of a batch, `state` or `oracle NAME`. */
   readonly section: string
   readonly name: string
 }
@@ -83,11 +70,12 @@ const FATAL_KINDS: ReadonlySet<MismatchKind> = new Set([
 
 /** A new failure of these kinds fails the job even if it does not reproduce. */
 export function isFatal(failure: CheckFailure | undefined): boolean {
-  return failure !== undefined && FATAL_KINDS.has(failure.kind)
+  return failure !== undefined && FATAL_KINDS.has(failure.mismatch.mismatch)
 }
 
-type FailureText = Omit<CheckFailure, 'observed'> & Partial<Pick<CheckFailure, 'observed'>>
-
-export function buildNamedCheck(name: string, isPassed: boolean, failure: FailureText): NamedCheck {
-  return isPassed ? { name } : { name, failure: { observed: failure.actual, ...failure } }
+/** Escapes every character that could separate words in an expectation file. */
+export function escapeWord(text: string): string {
+  return text.replaceAll(/[^\w:.${}"-]/gu, (char) =>
+    Buffer.from(char).toString('hex').replaceAll(/../g, '%$&'),
+  )
 }

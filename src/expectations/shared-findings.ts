@@ -1,11 +1,11 @@
-import type { CaseId } from '../../model/plan.js'
-import type { EventBody } from '../../report/events.js'
-import { listCaseDifferences } from '../../triage/differences.js'
-import { buildFindingEvents } from '../../triage/finding-events.js'
-import { computeResultsId } from '../../triage/identity/answers-id.js'
-import { buildUnreduced } from '../../triage/unreduced.js'
-import type { Sides } from '../../trial/trial.js'
-import type { CaseVerdict } from '../check-case.js'
+import type { CaseId } from '../model/plan.js'
+import type { EventBody } from '../report/events.js'
+import { listCaseDifferences } from '../triage/differences.js'
+import { buildFindingEvents } from '../triage/finding-events.js'
+import { computeResultsId } from '../triage/identity/answers-id.js'
+import { buildUnreduced } from '../triage/unreduced.js'
+import type { Sides } from '../trial/trial.js'
+import type { CaseVerdict } from './compare-run.js'
 
 /** The mismatches that the baseline has too. They do not fail the run, so each symptom gets one unreduced example. */
 export class SharedFindings {

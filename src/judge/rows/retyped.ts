@@ -1,5 +1,3 @@
-import { typeName } from '../../judge/describe.js'
-import { readAs } from '../../judge/rows/read-values.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
 import { getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
 import { isFittingOid } from '../../types/fitting-oid.js'
@@ -10,6 +8,8 @@ import { sentText } from '../../values/postgres/cell-encoding.js'
 import { createBinaryReader } from '../../values/postgres/from-pg-binary.js'
 import { getTextReader } from '../../values/postgres/from-pg-text.js'
 import { duckTypeOfOid } from '../../values/postgres/wire-canonical.js'
+import { typeName } from '../describe.js'
+import { readAs } from './read-values.js'
 
 /**
  * Converts one column of the subject's result to the reference's type. A value that differs only

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { retypeColumn } from '../../../src/judge/rows/retyped.js'
 import type { DeclaredType, Rows } from '../../../src/model/outcome.js'
-import { retypeColumn } from '../../../src/triage/masks/retyped.js'
 
 const rows = (type: DeclaredType, cell: string): Rows => ({
   kind: 'rows',

@@ -1,11 +1,10 @@
-import {
-  type Evidence,
-  type Plan,
-  type Profile,
-  significantTokens,
-  splitStatements,
-  statementKind,
-} from '../../src/building-blocks.js'
+import type { Evidence } from '../model/history.js'
+import type { Plan } from '../model/plan.js'
+import type { Profile } from '../model/profile.js'
+import { significantTokens } from '../sql/lexer.js'
+import { splitStatements } from '../sql/split.js'
+import { statementKind } from '../sql/statement-kind.js'
+import { hasDivergedStatus } from './consequences.js'
 
 const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE', 'EXPLAIN'])
 
@@ -28,14 +27,11 @@ export class AffectedObjects {
   isEverything = false
   /** Maps each object name to the step that caused its difference. */
   private readonly causes = new Map<string, number>()
-  private readonly related: ReadonlyMap<string, ReadonlySet<string>>
 
   constructor(
     private readonly plan: Plan,
     private readonly profile: Profile,
-  ) {
-    this.related = getCachedRelatedObjects(plan)
-  }
+  ) {}
 
   /** Returns the earlier step that may cause this one to differ, if any. */
   causeOf(stepIndex: number): number | undefined {
@@ -45,11 +41,16 @@ export class AffectedObjects {
     return known === undefined ? undefined : this.causes.get(known)
   }
 
-  add({ reference, subject }: Evidence, stepIndex: number, cause: number): void {
+  has(name: string): boolean {
+    return this.causes.has(normalizeIdentifier(name))
+  }
+
+  add(evidence: Evidence, stepIndex: number, cause: number): void {
+    const { reference, subject } = evidence
     const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
     const outcomes = [...(left?.outcomes ?? []), ...(right?.outcomes ?? [])]
     const isLost = outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')
-    const isOtherStatus = this.profile.status !== 'untold' && left?.status !== right?.status
+    const isOtherStatus = hasDivergedStatus(evidence, stepIndex, this.profile)
     const texts = listSqlTextsAt(this.plan, stepIndex)
     if (!left || !right || isLost || isOtherStatus || texts.length === 0) {
       this.isEverything = true
@@ -65,15 +66,24 @@ export class AffectedObjects {
       if (READS.has(kind)) continue
       if (target === undefined) this.isEverything = true
       else
-        for (const name of this.related.get(target) ?? [target])
+        for (const name of getCachedRelatedObjects(this.plan).get(target) ?? [target])
           if (!this.causes.has(name)) this.causes.set(name, cause)
     }
   }
 }
 
+/** Returns the kind of the last statement that changes an object, or an empty string. */
+export function findLastWriteKind({ steps }: Plan, name: string): string {
+  if (name === '') return ''
+  const changes = (text: string): boolean =>
+    WRITES.test(statementKind(text)) && findChangedObjectName(text) === normalizeIdentifier(name)
+  const last = steps.flatMap(listStepSqlTexts).findLast(changes)
+  return last === undefined ? '' : statementKind(last)
+}
+
 type Step = Plan['steps'][number]
 
-// Caches: a case is judged once per difference, and tokenizing its statements costs more than judging.
+// Caches: a case is judged again after each rerun, and tokenizing its statements costs more than judging.
 const RELATED = new WeakMap<Plan['steps'], ReadonlyMap<string, ReadonlySet<string>>>()
 const NAMES = new WeakMap<Step, readonly string[]>()
 
@@ -83,7 +93,7 @@ function getCachedRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<st
   return related
 }
 
-function listStepIdentifiers(step: Step): readonly string[] {
+export function listStepIdentifiers(step: Step): readonly string[] {
   const names = NAMES.get(step) ?? listStepSqlTexts(step).flatMap(listIdentifiers)
   NAMES.set(step, names)
   return names

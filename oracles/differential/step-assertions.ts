@@ -1,0 +1,101 @@
+import {
+  type Assertion,
+  describeOutcome,
+  type Evidence,
+  endsSession,
+  isNotSent,
+  isTimeout,
+  isUsableReference,
+  type Mismatch,
+  mismatchesIn,
+  type Outcome,
+  type StepRecord,
+  statementAt,
+} from '../../src/building-blocks.js'
+import type { ComparedStep } from './compare-step.js'
+
+/** Lists the assertions of a compared step. A statement that was not sent has none. */
+export function listStepAssertions(
+  evidence: Evidence,
+  stepIndex: number,
+  step: ComparedStep,
+): Assertion<Mismatch>[] {
+  const [reference, subject] = [
+    evidence.reference.records[stepIndex],
+    evidence.subject.records[stepIndex],
+  ]
+  const statement = statementAt(evidence.plan, stepIndex)
+  if (!statement || !reference || !subject || !isUsableReference(reference)) return []
+  if (subject.outcomes.some(isNotSent) || followsLostConnection(evidence, subject)) return []
+  const mismatches = mismatchesIn(step.verdict)
+  const all = assertConnection(reference, subject, mismatches)
+  const isAnswered = all.every(({ failures }) => failures.length === 0)
+  // A cancel request races with its statement, so only the verdict says whether the result is wrong.
+  if (isAnswered && statement.wire?.cancelAfterMs === undefined) {
+    // Only the first missing result of a batch fails. The statements after it did not execute.
+    const executed = subject.outcomes.length + (subject.outcomes.at(-1)?.kind === 'error' ? 0 : 1)
+    const answers = step.answers.slice(0, Math.min(executed, reference.outcomes.length))
+    all.push(
+      ...answers.flatMap(({ assertions }) => assertions),
+      ...(step.status ? [step.status] : []),
+    )
+  }
+  const covered = new Set(all.flatMap(({ failures }) => failures.map(({ code }) => code)))
+  const others = mismatches
+    .filter(({ code }) => !covered.has(code))
+    .map((one) => ({ name: `other:${one.code}`, failures: [one] }))
+  return [...all, ...others].map((one) => ({
+    ...one,
+    stepIndex,
+    ...(step.isExempt && { failures: [] }),
+  }))
+}
+
+/** The statement that lost the connection has the failure. The later ones did not execute. */
+function followsLostConnection(
+  { subject }: Evidence,
+  { outcomes: [first], stepIndex }: StepRecord,
+): boolean {
+  if (first?.kind !== 'unknown' || first.isSent !== false) return false
+  for (let at = stepIndex - 1; at >= 0; at -= 1) {
+    const record = subject.records[at]
+    if (record && endsSession(record)) return true
+  }
+  return false
+}
+
+const CONNECTION_ASSERTIONS = [
+  [
+    'no-crash',
+    'crash',
+    'connection-closed',
+    (one: Outcome) => one.kind === 'unknown' && !isTimeout(one),
+  ],
+  ['no-hang', 'hang', 'no-response', isTimeout],
+  ['protocol', 'protocol', 'protocol-violation', (one: Outcome) => one.kind === 'violation'],
+] as const
+
+/** These fail even if the verdict is inconclusive, for example for a statement that may be waiting for a lock. */
+function assertConnection(
+  reference: StepRecord,
+  { outcomes, stepIndex }: StepRecord,
+  mismatches: readonly Mismatch[],
+): Assertion<Mismatch>[] {
+  return CONNECTION_ASSERTIONS.map(([name, mismatch, code, isWrong]) => {
+    const wrong = outcomes.find(isWrong)
+    if (!wrong) return { name, failures: [] }
+    const subject = describeOutcome(wrong)
+    const failure: Mismatch = mismatches.findLast((one) => one.mismatch === mismatch) ?? {
+      kind: 'mismatch',
+      mismatch,
+      code,
+      ...(wrong.kind === 'violation' && { facts: { detail: wrong.what } }),
+      stepIndex,
+      summary: subject,
+      reference: describeOutcome(reference.outcomes.at(-1)),
+      subject,
+      ignored: [],
+    }
+    return { name, failures: [failure] }
+  })
+}

@@ -1,0 +1,84 @@
+import { getAnomalyName } from '../compat/mismatches.js'
+import type { Assertion } from '../model/assertion.js'
+import type { Evidence } from '../model/history.js'
+import type { Profile } from '../model/profile.js'
+import { type Mismatch, mismatchesIn } from '../model/verdict.js'
+import { buildDifferencePattern } from '../triage/identity/difference-pattern.js'
+import type { Trial } from '../trial/trial.js'
+import {
+  type CheckResult,
+  type CheckResults,
+  escapeWord,
+  formatCheckId,
+  JUDGED,
+} from './check-result.js'
+
+type PlacedAssertion = Assertion<Mismatch> & { readonly section: string }
+
+/**
+ * Names the assertions and mismatches of a trial as checks. Nothing is compared here. A concurrent
+ * case has different steps in every run, so its only checks are the anomaly types of each oracle.
+ */
+export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): CheckResults {
+  const results = new Map<string, CheckResult>()
+  for (const judged of verdicts)
+    for (const assertion of placeAssertions(judged, evidence, profile)) {
+      const { section, name, stepIndex, sqlstate, missing, failures: all } = assertion
+      const [mismatch] = all
+      const failure = mismatch && {
+        mismatch,
+        all,
+        missing,
+        observed: assertion.observed ?? mismatch.mismatch,
+        symptoms: all.map((one) => nameSymptom(one, evidence, profile)),
+      }
+      const id = formatCheckId(assertion)
+      if (!results.has(id))
+        results.set(id, { section, name, oracle: judged.oracle.name, stepIndex, sqlstate, failure })
+    }
+  return results
+}
+
+function placeAssertions(
+  { oracle, verdict }: Trial['verdicts'][number],
+  evidence: Evidence,
+  profile: Profile,
+): PlacedAssertion[] {
+  const own = evidence.concurrent ? undefined : oracle.listAssertions?.(evidence, profile)
+  if (own && oracle.judgeEachStep)
+    return own.map((one) => ({ ...one, section: formatStepSection(one) }))
+  const named = own?.map((one) => ({ ...one, name: escapeWord(one.name) }))
+  if (named && oracle.name === 'state') return named.map((one) => ({ ...one, section: 'state' }))
+  if (verdict.kind === 'inconclusive') return []
+  const anomalies = named ?? mismatchesIn(verdict).map((one) => toAnomaly(one, evidence))
+  const section = `oracle ${escapeWord(oracle.name)}`
+  return [{ name: JUDGED, failures: [] }, ...anomalies].map((one) => ({ ...one, section }))
+}
+
+function formatStepSection({ stepIndex = 0, answer }: Assertion<Mismatch>): string {
+  return `step ${stepIndex + 1}${answer === undefined ? '' : `.${answer + 1}`}`
+}
+
+function toAnomaly(mismatch: Mismatch, { concurrent }: Evidence): Assertion<Mismatch> {
+  const { stepIndex, code, subject } = mismatch
+  const step = !concurrent && stepIndex !== undefined ? `:step-${stepIndex + 1}` : ''
+  const type = escapeWord(getAnomalyName(mismatch)).replaceAll(':', '/')
+  // No other check compares the rows of a catalog query, so the wrong ones are recorded here.
+  const observed = code === 'wrong-introspection' ? subject : undefined
+  return { name: `${mismatch.mismatch}/${type}${step}`, failures: [mismatch], stepIndex, observed }
+}
+
+/** For these kinds, one code covers failures as different as a rounded number and a lost one. */
+const SUBDIVIDED_KINDS: ReadonlySet<string> = new Set([
+  'value',
+  'row-count',
+  'outcome',
+  'status',
+  'tag',
+])
+
+function nameSymptom(mismatch: Mismatch, evidence: Evidence, { types }: Profile): string {
+  const isSubdivided = !evidence.concurrent && SUBDIVIDED_KINDS.has(mismatch.mismatch)
+  const how = isSubdivided ? [buildDifferencePattern(evidence, mismatch, types).how] : []
+  return [getAnomalyName(mismatch), ...how].map((part) => part.replaceAll(/\W+/g, '-')).join('/')
+}

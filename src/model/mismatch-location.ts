@@ -1,0 +1,18 @@
+import type { Cell, Column } from './outcome.js'
+
+/** The key of a mismatch's location. It is a symbol because the event log must not store whole cells. */
+export const LOCATION = Symbol('location')
+
+/** Tells apart the mismatches of one step. */
+export interface MismatchLocation {
+  /** The index of the statement within the step's text. */
+  readonly answer?: number
+  readonly cell?: DifferingCell
+}
+
+/** One cell of both results, in canonical text. */
+export interface DifferingCell {
+  readonly column: Column
+  readonly reference: Cell
+  readonly subject: Cell
+}

@@ -1,0 +1,26 @@
+import type { Oracle } from '../model/verdict.js'
+
+/**
+ * Why one occurrence of a mismatch may not be enough.
+ *
+ * - `chance`: something besides the bug may have caused it, such as a restart of the server.
+ * - `timing`: a busy machine, or an old bug that strikes at random, can cause it in any run.
+ */
+export type Doubt = 'chance' | 'timing' | undefined
+
+export function findDoubt(
+  oracle: Pick<Oracle, 'needsRepetition'> | undefined,
+  mayBeChance: boolean,
+): Doubt {
+  if (oracle?.needsRepetition) return 'timing'
+  return mayBeChance ? 'chance' : undefined
+}
+
+/** The confirmation rule of every command. The counts are those of the reruns, without the original run. */
+export function isConfirmed(
+  doubt: Doubt,
+  { seen, of }: { readonly seen: number; readonly of: number },
+): boolean {
+  if (doubt === undefined) return true
+  return seen > 0 && (doubt === 'chance' || seen === of)
+}
