@@ -1,6 +1,7 @@
 import { dirname } from 'node:path'
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
 import { hasOccurrenceCount } from '../compat/findings.js'
+import { translateObserved } from '../compat/wording.js'
 import { clip } from '../model/clip.js'
 import { groupBy } from '../model/group-by.js'
 import { quoteShellWord } from '../model/shell-word.js'
@@ -27,7 +28,6 @@ import {
   rankFindingSeverity,
 } from './findings.js'
 import { buildHeadline, type HeadlineInput } from './headline/headline.js'
-import { translateObserved } from './headline/stored-text.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import type { RunSummary } from './summary.js'
 import { formatRepair, formatUnrepaired } from './unrepaired.js'

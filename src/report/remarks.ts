@@ -1,3 +1,4 @@
+import { translateSymptom } from '../compat/wording.js'
 import { clip } from '../model/clip.js'
 import { parseValueSymptom } from '../model/value-format.js'
 import { WITHOUT_PROFILE } from '../model/without-profile.js'
@@ -25,7 +26,6 @@ import {
   formatVersionWarning,
   groupText,
 } from './format.js'
-import { translateSymptom } from './headline/stored-text.js'
 import { formatFailure, formatGroups, formatInputTotals } from './input/input-summary.js'
 import {
   formatExpiredDifferences,

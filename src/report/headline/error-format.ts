@@ -9,7 +9,7 @@ import {
 } from '../../compat/outcomes.js'
 import { FAULTS } from '../../compat/symptoms.js'
 import { LIVENESS_CHECK, OWN_SESSION } from '../../model/liveness-check.js'
-
+import { joinText, NO_MESSAGE, renderMismatch } from './describe-mismatch.js'
 import type { HeadlineInput } from './headline.js'
 import {
   describeContext,
@@ -23,7 +23,7 @@ import {
 
 /** Returns the server's message, without the error class that goldeneye added. */
 function getServerMessage({ message }: StoredError): string {
-  return message || '(no message)'
+  return message || NO_MESSAGE
 }
 
 const COPY_OPTIONS = /^COPY .* FROM STDIN \S/i
@@ -32,21 +32,18 @@ export function describeWrongOutcome(finding: HeadlineInput): string {
   const { mismatch } = finding
   // The reference imitates these options, some of which DuckDB itself lacks.
   const whose = COPY_OPTIONS.test(getMismatchSql(finding)) ? ' (PostgreSQL options)' : ''
-  const [expected, actual] = [parseError(mismatch.reference), parseError(mismatch.subject)]
-  if (actual)
-    return `unexpected error${describeContext(finding)}${whose}: ${getServerMessage(actual)}`
-  if (expected)
-    return `missing error${formatAtStatement(finding)}: expected "${getServerMessage(expected)}", got success`
-  return `${mismatch.summary}: ${getMismatchSql(finding) || 'a statement'}`
+  const text = renderMismatch(mismatch)
+  if (text.detail === undefined)
+    return `${text.problem}: ${getMismatchSql(finding) || 'a statement'}`
+  return joinText(text, formatAtStatement(finding) + (isErrorExpected(finding) ? '' : whose))
 }
 
-export function describeWrongError(finding: HeadlineInput): string | undefined {
-  const { summary, subject } = finding.mismatch
-  const { code, facts } = decodeMismatch(finding.mismatch)
-  if (code === 'sqlstate-internal' || code === 'sqlstate-unsupported')
-    return summary + formatAtStatement(finding)
-  if (code !== 'wrong-error-class' && code !== 'unexpected-internal-error') return undefined
-  return `wrong error class${formatAtStatement(finding)}: expected ${facts.expected}, got ${parseError(subject)?.text ?? subject}`
+export function describeWrongError(finding: HeadlineInput): string {
+  const { code } = decodeMismatch(finding.mismatch)
+  const text = renderMismatch(finding.mismatch)
+  const isOfStatement =
+    text.detail !== undefined || code === 'sqlstate-internal' || code === 'sqlstate-unsupported'
+  return joinText(text, isOfStatement ? formatAtStatement(finding) : '')
 }
 
 export function describeLostConnection(finding: HeadlineInput): string {

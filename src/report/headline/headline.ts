@@ -7,18 +7,30 @@ import {
   printNoEffect,
 } from '../../compat/diagnoses.js'
 import { parseReferenceSettings, parseTablePresence } from '../../compat/findings.js'
-import { type AnyMismatch, decodeMismatch } from '../../compat/mismatches.js'
+import { decodeMismatch } from '../../compat/mismatches.js'
 import { hasError, parseError } from '../../compat/outcomes.js'
 import { parseInjectedFaults, parseReplacement } from '../../compat/symptoms.js'
-import { clip, excerptFirstDifference } from '../../model/clip.js'
+import { clip } from '../../model/clip.js'
 import { isProtocolTestCode } from '../../model/protocol-test.js'
 import { OUTAGE_ORACLE } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { EventMismatch, EventOf, EventStep } from '../events.js'
-import { expandMessageTypeBytes } from '../message-names.js'
-import { formatCount, pluralize } from '../numbers.js'
 import { collapseToOneLine, escapeInvisible } from '../visible.js'
+import {
+  formatExpected,
+  resolvePgTypeName,
+  shortenObjectName,
+  simplifyPlaceholders,
+} from './change-format.js'
+import {
+  capitalize,
+  fitToLine,
+  formatPrevious,
+  HEADLINE_LENGTH_MAX,
+  joinText,
+  renderMismatch,
+} from './describe-mismatch.js'
 import {
   describeHang,
   describeIgnoredCancel,
@@ -38,11 +50,7 @@ import {
   getMismatchStep,
   STATEMENT_LENGTH_MAX,
 } from './statement-format.js'
-import { formatExpected, translateChange } from './stored-text.js'
-import { describeWrongValue, resolvePgTypeName } from './value-format.js'
-
-const HEADLINE_LENGTH_MAX = 200
-const CHANGED_LENGTH_MAX = 30
+import { describeWrongValue } from './value-format.js'
 
 /**
  * Oracles that check a guarantee instead of comparing results. Their summary already describes the
@@ -74,8 +82,7 @@ export interface HeadlineInput {
 
 /** Builds a one-line sentence that describes the bug as a client sees it: what is wrong, the expected and actual result, and where. */
 export function buildHeadline(finding: HeadlineInput): string {
-  // Only a plain word is capitalized, so that a name such as `n1` or `sum(c0)` keeps its spelling.
-  return buildSentence(finding).replace(/^[a-z](?=[a-z]*[ :,])/, (first) => first.toUpperCase())
+  return capitalize(buildSentence(finding)) + formatPrevious(finding.mismatch)
 }
 
 function buildSentence(asLogged: HeadlineInput): string {
@@ -97,8 +104,7 @@ function buildSentence(asLogged: HeadlineInput): string {
     describeIgnoredCancel(finding) ??
     ofKind?.(finding) ??
     mismatch.summary
-  const words = mismatch.mismatch === 'protocol' ? expandMessageTypeBytes(sentence) : sentence
-  const said = [describeEngineBug(finding), refineDiagnosis(finding), words]
+  const said = [describeEngineBug(finding), refineDiagnosis(finding), sentence]
     .filter(Boolean)
     .join(': ')
   const conditions = [
@@ -109,7 +115,7 @@ function buildSentence(asLogged: HeadlineInput): string {
       : describeSessionCount(finding),
   ].filter(Boolean)
   const suffix = conditions.length > 0 ? ` (${collapseToOneLine(conditions.join(', '))})` : ''
-  const clipped = clip(collapseToOneLine(simplifyPlaceholders(said)), HEADLINE_LENGTH_MAX)
+  const clipped = fitToLine(said, mismatch)
   return clipped + suffix + rewriteOf(finding) + describeScope(finding, said)
 }
 
@@ -172,18 +178,6 @@ function refineDiagnosis({ diagnosis, steps = [], mismatch }: HeadlineInput): st
 
 const SETTING = /^SET (?:SESSION |LOCAL |GLOBAL )?(TIME ZONE|\w+)/i
 
-/** Formats a row count mismatch without naming the sides: `expected 1 row, got 0`. */
-function formatRowCounts(mismatch: AnyMismatch): string {
-  const { code, facts } = decodeMismatch(mismatch)
-  if (code !== 'wrong-row-count' || facts.actual === undefined)
-    return translateChange(mismatch.summary)
-  const format = (count = '') => (/^\d+$/.test(count) ? formatCount(Number(count)) : count)
-  return formatExpected(
-    `${format(facts.expected)} row${facts.expected === '1' ? '' : 's'}`,
-    format(facts.actual),
-  )
-}
-
 /**
  * A minimal case has a second session only if the bug needs it, so the last statement alone would
  * mislead.
@@ -212,7 +206,8 @@ function describeWrongWrite({ write, steps = [], mismatch }: HeadlineInput): str
   const presence = parseTablePresence(write.summary)
   if (presence)
     return `table ${table} ${presence === 'missing' ? 'is missing' : 'should not exist'}${where}${after}`
-  return `wrong rows in ${table}${where}${after}: ${formatRowCounts(write)}`
+  const { problem, detail = problem } = renderMismatch({ ...write, mismatch: 'row-count' })
+  return `wrong rows in ${table}${where}${after}: ${detail}`
 }
 
 /**
@@ -228,95 +223,42 @@ function trimToFirstWrite(table: string, batch: string): string {
   return first && first !== all[0] ? `…; ${batch.slice(first.start)}` : batch
 }
 
-function describeFinalState({ mismatch, steps = [], reduced }: HeadlineInput): string | undefined {
-  const { variant: kind, name, detail, nodes: [left, right] = [] } = decodeMismatch(mismatch).facts
-  if (kind === undefined || name === undefined) return undefined
-  if (mismatch.code === 'nodes-diverge' && detail !== undefined)
-    return `node ${detail} lacks the table ${shortenObjectName(name)}; if tables are node-local, set "cluster": {"tables": "local"}`
-  const line = `${kind}:${name}: `
-  const [ours = '', theirs = ''] = [mismatch.reference, mismatch.subject].map((text) => {
-    const said = text.split('\n').find((one) => one.startsWith(line))
-    // Drop the digest after the row count, which means nothing to a reader.
-    return said
-      ?.slice(line.length)
-      .replace(/^(\d+) rows?[ ,].*/, (_, n) => pluralize(Number(n), 'row'))
-  })
-  const what = `the ${kind} ${/s$/.test(kind) ? 'of ' : ''}${shortenObjectName(name)}`
+function describeFinalState({ mismatch, steps = [], reduced }: HeadlineInput): string {
+  const text = renderMismatch(mismatch)
   // The last step is known to matter only in a minimal case.
-  const after = reduced?.minimal ? formatAfterStep(steps.at(-1)) : ''
-  const isNodes = mismatch.mismatch === 'nodes'
-  const [one = '', other = ''] = clipAroundDifference(ours || 'present', theirs || 'present')
-  const change = isNodes ? `${one} vs. ${other}` : formatExpected(one, other)
-  const how = ours === theirs ? 'different values' : change
-  return isNodes
-    ? `nodes ${left} and ${right} differ in ${what}${after}: ${how}`
-    : `wrong final state of ${what}${after}: ${how}`
+  return joinText(text, reduced?.minimal && text.detail ? formatAfterStep(steps.at(-1)) : '')
 }
 
-/** Clips two long texts to the region around their first difference. */
-function clipAroundDifference(ours: string, theirs: string): readonly string[] {
-  if (Math.max(ours.length, theirs.length) <= CHANGED_LENGTH_MAX) return [ours, theirs]
-  const { left, right } = excerptFirstDifference(ours, theirs, CHANGED_LENGTH_MAX)
-  return [left, right]
-}
-
-/** Drops the case's own schema, which holds nearly all of its objects. */
-function shortenObjectName(name: string): string {
-  return simplifyPlaceholders(name.replace('${schema}.', ''))
-}
-
-/**
- * Replaces schema and database placeholders with their names. The case's own schema is abbreviated,
- * as its name varies by run.
- */
-function simplifyPlaceholders(text: string): string {
-  return text.replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1').replaceAll('${schema}', 'goldeneye_…')
+function describeAtStatement(finding: HeadlineInput): string {
+  const text = renderMismatch(finding.mismatch)
+  const where = formatAtStatement(finding)
+  return text.detail === undefined ? joinText(text, where) : appendContext(joinText(text), where)
 }
 
 type Describer = (finding: HeadlineInput) => string | undefined
 
 const DESCRIBERS: Readonly<Record<string, Describer>> = {
   value: describeWrongValue,
-  'row-count': (finding) =>
-    appendContext(
-      `wrong row count: ${formatRowCounts(finding.mismatch)}`,
-      describeContext(finding),
-    ),
-  'affected-rows': (finding) =>
-    appendContext(
-      `wrong affected-row count: ${translateChange(finding.mismatch.summary)}`,
-      describeContext(finding),
-    ),
+  'row-count': describeAtStatement,
+  'affected-rows': describeAtStatement,
   order: (finding) => {
     const nulls = describeMovedNulls(finding)
     const context = describeContext(finding)
     return nulls ? appendContext(nulls, context) : `wrong row order${context}`
   },
-  'column-names': (finding) => {
-    const { summary, reference, subject } = finding.mismatch
-    const [expected = '', actual = ''] = clipAroundDifference(reference, subject)
-    const { code, facts } = decodeMismatch(finding.mismatch)
-    const how =
-      code === 'wrong-column-name' && !facts.modes ? formatExpected(expected, actual) : summary
-    return appendContext(`wrong column name: ${how}`, formatAtStatement(finding))
-  },
+  'column-names': describeAtStatement,
   crash: describeLostConnection,
   hang: describeHang,
   outcome: describeWrongOutcome,
   'error-class': describeWrongError,
   status: (finding) => {
     const hasFailed = parseError(getMismatchStep(finding)?.subject)
-    const { expected, actual } = decodeMismatch(finding.mismatch).facts
-    const change = actual && (expected ? formatExpected(expected, actual) : `got ${actual}`)
-    const what = `wrong transaction status${hasFailed ? ' after an error' : ''}`
-    return appendContext(
-      `${what}: ${change || finding.mismatch.summary}`,
-      formatAtStatement(finding),
-    )
+    const text = joinText(renderMismatch(finding.mismatch), hasFailed ? ' after an error' : '')
+    return appendContext(text, formatAtStatement(finding))
   },
   tag: (finding) => {
     const [said = '', kinds] = getActualAndExpected(finding)
-    if (said === '') return undefined
+    if (said === '') return describeAtStatement(finding)
     if (
       kinds.every((one) => one.startsWith('ROLLBACK')) &&
       statementKind(getMismatchSql(finding)) === 'COMMIT'
@@ -329,7 +271,7 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
   },
   type: (finding) => {
     const [said = '', types] = getActualAndExpected(finding)
-    if (said === '') return `${finding.mismatch.summary}${formatAtStatement(finding)}`
+    if (said === '') return describeAtStatement(finding)
     if (decodeMismatch(finding.mismatch).code === 'lost-precision')
       return `missing precision in the column type: expected ${formatNameList(types)}${describeProtocolMode(getMismatchStep(finding))}`
     // The minimal case needs the function, so other columns of that type are correct.

@@ -2,6 +2,7 @@ import { decodeMismatch } from '../../compat/mismatches.js'
 import { decodeViolation } from '../../compat/outcomes.js'
 import { FAULTS } from '../../compat/symptoms.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import { joinText, renderMismatch } from './describe-mismatch.js'
 import type { HeadlineInput } from './headline.js'
 import {
   formatAfterStep,
@@ -9,7 +10,6 @@ import {
   getMismatchSql,
   getMismatchStep,
 } from './statement-format.js'
-import { translateViolation } from './stored-text.js'
 
 /** The headline of a protocol mismatch; undefined if its summary says enough. */
 export function describeProtocol(finding: HeadlineInput): string | undefined {
@@ -45,7 +45,7 @@ function describeViolation(
   const isNext = unexpected === '1' || unexpected === '2'
   if (!unanswered && isNext && getMismatchStep(finding)?.delivery?.startsWith('pipeline'))
     return `missing response to Execute: got the next statement's response instead, at ${asked}`
-  return `protocol violation at ${asked}: ${translateViolation(what)}${unanswered ? `; no response to ${unanswered}` : ''}`
+  return joinText(renderMismatch(finding.mismatch), ` at ${asked}`)
 }
 
 /** A server may support only some of the formats. */

@@ -7,10 +7,19 @@ import {
   parseValueSymptom,
   type ValueSymptom,
 } from '../../compat/symptoms.js'
+import { translateSymptom } from '../../compat/wording.js'
 import { clip } from '../../model/clip.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
 import { findTypeNameByOid } from '../../types/sql-types.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
+import {
+  formatCell,
+  formatExpected,
+  joinCells,
+  NULL_TEXT,
+  resolvePgTypeName,
+} from './change-format.js'
+import { renderMismatch } from './describe-mismatch.js'
 import type { HeadlineInput } from './headline.js'
 import {
   extractSymptomTypes,
@@ -26,19 +35,18 @@ import {
   getMismatchSql,
   getMismatchStep,
 } from './statement-format.js'
-import { formatExpected, translateChange, translateSymptom } from './stored-text.js'
 
 /** Limits the sent value, so that the protocol mode after it still fits. */
 const SENT_LENGTH_MAX = 45
 
-const NULL_TEXT = "the string 'NULL'"
-
 export function describeWrongValue(finding: HeadlineInput): string {
   const { sighting } = finding
   const cells = extractWrongCells(finding)
-  const summary = cells
-    ? formatExpected(formatCells(cells.expected), formatCells(cells.actual))
-    : translateChange(finding.mismatch.summary)
+  const { problem, detail = '' } = renderMismatch(finding.mismatch)
+  const summary =
+    cells && !finding.mismatch.facts?.cell
+      ? formatExpected(joinCells(cells.expected), joinCells(cells.actual))
+      : detail
   // If the statement only selects the value, the value says it all.
   const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
     ? describeProtocolMode(getMismatchStep(finding))
@@ -48,7 +56,7 @@ export function describeWrongValue(finding: HeadlineInput): string {
   if (type === undefined || how === undefined)
     return isNestedText
       ? appendContext(`lists are sent in both PostgreSQL and DuckDB syntax: ${summary}`, where)
-      : (describeModeDifference(finding) ?? appendContext(`wrong value: ${summary}`, where))
+      : (describeModeDifference(finding) ?? appendContext(`${problem}: ${summary}`, where))
   if (type === 'UNION' && cells?.expected.join() === NULL_TEXT && cells.actual.join() === 'NULL')
     return appendContext('wrong UNION value: expected a UNION with a NULL member, got NULL', where)
   const names = listTypesWithSymptom(finding, { type, how })
@@ -76,17 +84,11 @@ export function describeWrongValue(finding: HeadlineInput): string {
   )
 }
 
-/** Parentheses delimit a row of several cells, and a value whose ends would otherwise be invisible. */
-function formatCells(cells: readonly string[]): string {
-  const text = cells.join(' | ')
-  return cells.length === 1 && /^\S(?:.*\S)?$/s.test(text) ? text : `(${text})`
-}
-
 /** Names both protocol modes, because either result may be the wrong one. */
 function describeModeDifference(finding: HeadlineInput): string | undefined {
   const { modes = [], expectedRow, actualRow } = decodeMismatch(finding.mismatch).facts
   if (!expectedRow || !actualRow || modes[0] === modes[1]) return undefined
-  const values = [expectedRow, actualRow].map(formatCells)
+  const values = [expectedRow, actualRow].map(joinCells)
   const both = modes.map(
     (delivery, at) => values[at] + (describeProtocolMode({ delivery }) || ' in a simple query'),
   )
@@ -153,9 +155,9 @@ function describeUnreadable(
   const { sighting, reduced } = finding
   if (!sighting || cells?.expected.length !== 1) return undefined
   const [right] = cells.expected
-  const [marked] = sighting.types.flatMap(
-    (type) => parseMarked(cells.actual.join(' | '), type) ?? [],
-  )
+  const [marked] = [finding.mismatch.facts?.type ?? [], sighting.types]
+    .flat()
+    .flatMap((type) => parseMarked(cells.actual.join(' | '), type) ?? [])
   if (!marked) return undefined
   const { reads, text } = marked
   const needs = sighting.uses?.length
@@ -205,26 +207,18 @@ interface WrongCells {
   readonly actual: readonly string[]
 }
 
-/** The cells of a wrong row. For a minimal case, only the wrong cells, and opaque values without quotes. */
+/** The cell that differs. Older logs have only the row, which is narrowed to its wrong cells if the case is minimal. */
 function extractWrongCells({ mismatch, reduced }: HeadlineInput): WrongCells | undefined {
-  const { expectedRow: expected, actualRow: actual, modes } = decodeMismatch(mismatch).facts
-  if (!expected || !actual || modes) return undefined
+  const { cell, expectedRow: expected, actualRow: actual, modes } = decodeMismatch(mismatch).facts
+  if (modes) return undefined
+  if (cell) return { expected: [formatCell(cell.expected)], actual: [formatCell(cell.actual)] }
+  if (!expected || !actual) return undefined
   const isWrong = (_: string, at: number) => expected[at] !== actual[at]
   if (!reduced?.minimal || expected.length !== actual.length || !expected.some(isWrong))
     return { expected, actual }
-  const plain = (cell: string) =>
-    /^\?"(?!NULL")((?:[^"\\]|\\.)*)"$/s.exec(cell)?.[1]?.replaceAll(/\\(["\\])/g, '$1') ??
-    (cell.replace(/^\?"NULL"/, NULL_TEXT) || 'an empty string')
+  const format = (text: string) => formatCell(text === 'NULL' ? null : text)
   return {
-    expected: expected.filter(isWrong).map(plain),
-    actual: actual.filter(isWrong).map(plain),
+    expected: expected.filter(isWrong).map(format),
+    actual: actual.filter(isWrong).map(format),
   }
-}
-
-/**
- * Returns PostgreSQL's type name for `oid 25`, or for `oid 25 modifier 0` from a server that sends
- * no modifiers.
- */
-export function resolvePgTypeName(said = ''): string | undefined {
-  return findTypeNameByOid(Number(/^oid (\d+)(?: modifier 0)?$/.exec(said)?.[1]))
 }

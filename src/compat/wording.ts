@@ -1,17 +1,18 @@
 /**
  * Translates frozen strings for display. Finding ids and known differences depend on the stored
- * wording (see src/compat), so it cannot change where it is produced.
+ * wording, so it cannot change where it is produced.
  */
+
+import { createLookupTable } from '../model/word-table.js'
 import {
   FAULTS,
   parseReplacement,
   parseValueSymptom,
   parseWrongOutcome,
   SYMPTOMS,
-} from '../../compat/symptoms.js'
-import { createLookupTable } from '../../model/word-table.js'
+} from './symptoms.js'
 
-export function formatExpected(expected: string, actual: string): string {
+function formatExpected(expected: string, actual: string): string {
   return `expected ${expected}, got ${actual}`
 }
 

@@ -3,7 +3,7 @@ import {
   translateChange,
   translateSymptom,
   translateViolation,
-} from '../../../src/report/headline/stored-text.js'
+} from '../../../src/compat/wording.js'
 
 test.each([
   ['(1) became (2)', 'expected (1), got (2)'],

@@ -1,0 +1,90 @@
+import type { AnyMismatch } from '../compat/mismatches.js'
+import { type UpgradedMismatch, upgradeMismatch } from '../compat/older-facts.js'
+import { firstLine } from '../model/clip.js'
+import { identifierName } from '../sql/identifiers.js'
+import { isKeyword } from '../sql/keywords.js'
+import { significantTokens } from '../sql/lexer.js'
+import { splitStatements } from '../sql/split.js'
+import { statementKind } from '../sql/statement-kind.js'
+import { anyDuckType, getBaseTypeName, isList } from '../types/duck-type.js'
+
+export interface DisplayGroupOptions {
+  /** Regressions of different statement kinds never share a group. */
+  readonly isRegression?: boolean
+}
+
+/**
+ * Returns the key under which reports group a mismatch, reduced or not. `sql` is its statement, or
+ * empty if it has none. Equal keys mean a similar symptom, and say nothing about the cause.
+ */
+export function getDisplayGroup(
+  mismatch: AnyMismatch,
+  sql: string,
+  { isRegression = false }: DisplayGroupOptions = {},
+): string {
+  const upgraded = upgradeMismatch(mismatch)
+  const { code = mismatch.mismatch, facts } = upgraded
+  const symptom = describeSymptom(upgraded, sql)
+  const kinds = [...new Set(splitStatements(sql).map(({ text }) => statementKind(text)))]
+  const kind = isRegression ? kinds.join('; ') : symptom === undefined && classifyBatch(kinds)
+  return [code, facts.variant, symptom, kind].filter(Boolean).join(' | ')
+}
+
+function classifyBatch(kinds: readonly string[]): string {
+  return kinds.length > 1 ? 'batch' : kinds.join()
+}
+
+/** The facts that group a mismatch whatever its statement. Undefined if the kind of statement does. */
+function describeSymptom({ code, facts }: UpgradedMismatch, sql: string): string | undefined {
+  const { type, expected, actual, detail } = facts
+  switch (code) {
+    case 'wrong-value':
+      return type && getTypeFamily(type)
+    case 'wrong-column-type':
+      return actual?.replace(/ modifier .*/, '')
+    case 'wrong-tag':
+      return actual?.replaceAll(/ \d+/g, '')
+    case 'wrong-status':
+      return actual && `${expected} ${actual}`
+    case 'unexpected-error':
+    case 'protocol-violation':
+      return detail && maskNamesAndValues(detail, sql)
+    case 'missing-result-set':
+    case 'unexpected-result-set':
+    case 'wrong-type-modifier':
+    case 'lost-precision':
+    case 'sqlstate-internal':
+    case 'sqlstate-unsupported':
+    case 'sqlstate-shared':
+    case 'sqlstate-missing':
+    case 'unrequested-binary':
+    case 'misdescribed-format':
+      return ''
+    default:
+      return undefined
+  }
+}
+
+const TYPE_FAMILIES: readonly (readonly [family: string, names: RegExp])[] = [
+  ['integer', /^U?(?:(?:TINY|SMALL|BIG|HUGE)INT|INTEGER)$/],
+  ['float', /^(?:FLOAT|DOUBLE)$/],
+  ['date and time', /^(?:DATE|TIME)/],
+  ['nested', /^(?:STRUCT|MAP|UNION)$/],
+]
+
+function getTypeFamily(name: string): string {
+  const type = anyDuckType(name)
+  if (isList(type)) return 'list'
+  const base = getBaseTypeName(type)
+  return TYPE_FAMILIES.find(([, names]) => names.test(base))?.[0] ?? base
+}
+
+/** Masks quoted text, numbers, generated names and the statement's own names in an error message. */
+function maskNamesAndValues(message: string, sql: string): string {
+  const names = new Set(significantTokens(sql).map(({ text }) => identifierName(text)))
+  const isName = (word: string) => /[\d_]/.test(word) || (names.has(word) && !isKeyword(word))
+  return firstLine(message)
+    .replaceAll(/"[^"]*"|'[^']*'|\$\{[^}]*\}/g, '_')
+    .replaceAll(/[\p{L}\p{N}_]+/gu, (word) => (isName(word) ? '_' : word))
+    .replaceAll(/-?_(?:[\s.,:-]*_)*/g, '_')
+}

@@ -1,0 +1,52 @@
+import { excerptFirstDifference } from '../../model/clip.js'
+import type { Cell } from '../../model/outcome.js'
+import { findTypeNameByOid } from '../../types/sql-types.js'
+
+const CHANGED_LENGTH_MAX = 30
+
+export const NULL_TEXT = "the string 'NULL'"
+
+export function formatExpected(expected: string, actual: string): string {
+  return `expected ${expected}, got ${actual}`
+}
+
+/** Formats a cell in canonical text, so that NULL, the string `'NULL'` and the empty string differ. */
+export function formatCell(cell: Cell): string {
+  if (cell === null) return 'NULL'
+  const opaque = /^\?"((?:[^"\\]|\\.)*)"$/s.exec(cell)?.[1]?.replaceAll(/\\(["\\])/g, '$1')
+  const text = opaque ?? cell.replace(/^\?"NULL"/, NULL_TEXT)
+  return text === 'NULL' ? NULL_TEXT : text || 'an empty string'
+}
+
+/** Parentheses delimit a row of several cells, and a value whose ends would otherwise be invisible. */
+export function joinCells(cells: readonly string[]): string {
+  const text = cells.join(' | ')
+  return cells.length === 1 && /^\S(?:.*\S)?$/s.test(text) ? text : `(${text})`
+}
+
+/** Clips two long texts to the region around their first difference. */
+export function clipAroundDifference(one: string, other: string): readonly [string, string] {
+  if (Math.max(one.length, other.length) <= CHANGED_LENGTH_MAX) return [one, other]
+  const { left, right } = excerptFirstDifference(one, other, CHANGED_LENGTH_MAX)
+  return [left, right]
+}
+
+/** Returns PostgreSQL's type name for `oid 25`, or for `oid 25 modifier 0` from a server that sends no modifiers. */
+export function resolvePgTypeName(declared = ''): string | undefined {
+  return findTypeNameByOid(Number(/^oid (\d+)(?: modifier 0)?$/.exec(declared)?.[1]))
+}
+
+/** Drops the parameters, fields or labels of a type: `DECIMAL(4,1)[]` becomes `DECIMAL[]`. */
+export function shortenTypeName(type: string): string {
+  return type.replace(/\(.*\)/s, '')
+}
+
+/** Drops the case's own schema, which holds nearly all of its objects. */
+export function shortenObjectName(name: string): string {
+  return simplifyPlaceholders(name.replace('${schema}.', ''))
+}
+
+/** Replaces schema and database placeholders with their names. The case's own schema is abbreviated, as its name varies by run. */
+export function simplifyPlaceholders(text: string): string {
+  return text.replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1').replaceAll('${schema}', 'goldeneye_…')
+}

@@ -1,0 +1,178 @@
+import type { AnyMismatch } from '../../compat/mismatches.js'
+import { upgradeMismatch } from '../../compat/older-facts.js'
+import { translateViolation } from '../../compat/wording.js'
+import { clip } from '../../model/clip.js'
+import type { MismatchCode, MismatchFacts } from '../../model/mismatch-code.js'
+import { createLookupTable } from '../../model/word-table.js'
+import { parseMarked } from '../../values/postgres/column-reader.js'
+import { expandMessageTypeBytes } from '../message-names.js'
+import { formatCount } from '../numbers.js'
+import { collapseToOneLine } from '../visible.js'
+import {
+  clipAroundDifference,
+  formatCell,
+  formatExpected,
+  joinCells,
+  resolvePgTypeName,
+  shortenObjectName,
+  shortenTypeName,
+  simplifyPlaceholders,
+} from './change-format.js'
+
+export const HEADLINE_LENGTH_MAX = 200
+
+/** The two halves of `wrong row count: expected 1 row, got 0`. A headline may put the statement between them. */
+export interface MismatchText {
+  readonly problem: string
+  readonly detail?: string
+}
+
+/** Describes a mismatch on one printable line, without its statement: `Wrong DATE value: expected X, got Y`. */
+export function describeMismatch(mismatch: AnyMismatch): string {
+  const sentence = joinText(renderMismatch(mismatch))
+  return capitalize(fitToLine(sentence, mismatch)) + formatPrevious(mismatch)
+}
+
+/** Renders a mismatch from its code and facts. If they do not describe it, uses the oracle's summary. */
+export function renderMismatch(mismatch: AnyMismatch): MismatchText {
+  const { code, facts, summary } = upgradeMismatch(mismatch)
+  const text = code && RENDERERS[code]?.(facts)
+  if (text && facts.modes && text.detail)
+    return { ...text, detail: `between protocol modes, ${text.detail}` }
+  const problem = PROBLEMS_BY_KIND[mismatch.mismatch ?? '']
+  return text ?? (problem ? { problem, detail: summary } : { problem: summary })
+}
+
+/** `where` is a phrase with a leading space, such as ` at SELECT 1`. */
+export function joinText({ problem, detail }: MismatchText, where = ''): string {
+  return `${problem}${where}${detail === undefined ? '' : `: ${detail}`}`
+}
+
+export function fitToLine(sentence: string, { mismatch }: AnyMismatch): string {
+  const text = mismatch === 'protocol' ? expandMessageTypeBytes(sentence) : sentence
+  return clip(collapseToOneLine(simplifyPlaceholders(text)), HEADLINE_LENGTH_MAX)
+}
+
+/** Only a plain word is capitalized, so that a name such as `n1` or `sum(c0)` keeps its spelling. */
+export function capitalize(sentence: string): string {
+  return sentence.replace(/^[a-z](?=[a-z]*[ :,])/, (first) => first.toUpperCase())
+}
+
+/** For a regression, the suffix that says what the recorded server returned. */
+export function formatPrevious({ facts }: AnyMismatch): string {
+  const text = collapseToOneLine(simplifyPlaceholders(facts?.previous ?? ''))
+  return text && `; previously ${clip(text, HEADLINE_LENGTH_MAX / 2)}`
+}
+
+const PROBLEMS_BY_KIND = createLookupTable({
+  value: 'wrong value',
+  'row-count': 'wrong row count',
+  'affected-rows': 'wrong affected-row count',
+  'column-names': 'wrong column name',
+  status: 'wrong transaction status',
+})
+
+/** Returns undefined if a fact that it needs is missing. */
+type Renderer = (facts: MismatchFacts) => MismatchText | undefined
+
+type PairFormat = (expected: string, actual: string) => readonly [string, string]
+
+function renderChange(problem: string, format: PairFormat = (...pair) => pair): Renderer {
+  return ({ expected, actual }) =>
+    expected === undefined || actual === undefined
+      ? undefined
+      : { problem, detail: formatExpected(...format(expected, actual || 'none')) }
+}
+
+const RENDERERS: Readonly<Partial<Record<MismatchCode, Renderer>>> = {
+  'wrong-value': renderValue,
+  'wrong-order': () => ({ problem: 'wrong row order' }),
+  'wrong-row-count': renderChange('wrong row count', formatRowCounts),
+  'wrong-affected-rows': renderChange('wrong affected-row count', (...counts) => {
+    const [expected, actual] = formatRowCounts(...counts)
+    return [`${expected} changed`, actual]
+  }),
+  'wrong-column-count': renderChange('wrong column count'),
+  'wrong-column-name': renderChange('wrong column name', clipAroundDifference),
+  'wrong-column-type': renderChange('wrong column type', (expected, actual) => [
+    resolvePgTypeName(expected) ?? expected,
+    resolvePgTypeName(actual) ?? actual,
+  ]),
+  'wrong-type-modifier': renderChange('wrong type modifier'),
+  'lost-precision': ({ expected }) => ({
+    problem: 'missing precision in the column type',
+    detail: `expected ${expected}`,
+  }),
+  'wrong-tag': renderChange('wrong command tag'),
+  'wrong-status': ({ expected, actual }) => {
+    const detail = actual && (expected ? formatExpected(expected, actual) : `got ${actual}`)
+    return detail ? { problem: 'wrong transaction status', detail } : undefined
+  },
+  'unexpected-error': ({ detail }) =>
+    detail === undefined
+      ? undefined
+      : { problem: 'unexpected error', detail: detail || NO_MESSAGE },
+  'missing-error': ({ detail }) =>
+    detail === undefined
+      ? undefined
+      : {
+          problem: 'missing error',
+          detail: formatExpected(`"${detail || NO_MESSAGE}"`, 'success'),
+        },
+  'wrong-error-class': renderErrorClass,
+  'unexpected-internal-error': renderErrorClass,
+  'protocol-violation': ({ detail = '', name }) => ({
+    problem: 'protocol violation',
+    detail: `${translateViolation(detail)}${name ? `; no response to ${name}` : ''}`,
+  }),
+  'wrong-final-state': (facts) => renderObject(facts, 'wrong final state of', formatExpected),
+  'nodes-diverge': renderNodes,
+}
+
+export const NO_MESSAGE = '(no message)'
+
+function formatRowCounts(expected: string, actual: string): readonly [string, string] {
+  const format = (count: string) => (/^\d+$/.test(count) ? formatCount(Number(count)) : count)
+  return [`${format(expected)} row${expected === '1' ? '' : 's'}`, format(actual)]
+}
+
+function renderValue(facts: MismatchFacts): MismatchText | undefined {
+  const { type, cell, expectedRow, actualRow, modes } = facts
+  const problem = type ? `wrong ${shortenTypeName(type)} value` : 'wrong value'
+  if (!cell) {
+    if (!expectedRow || !actualRow || modes) return undefined
+    return { problem, detail: formatExpected(joinCells(expectedRow), joinCells(actualRow)) }
+  }
+  const marked = type ? parseMarked(cell.actual ?? '', type) : undefined
+  const change = formatExpected(
+    joinCells([formatCell(cell.expected)]),
+    joinCells([formatCell(marked?.text ?? cell.actual)]),
+  )
+  return { problem, detail: marked ? `${change} (${marked.reads ?? 'unparsable'})` : change }
+}
+
+function renderErrorClass(facts: MismatchFacts): MismatchText | undefined {
+  return renderChange('wrong error class')({ ...facts, actual: facts.detail ?? facts.actual })
+}
+
+function renderNodes(facts: MismatchFacts): MismatchText | undefined {
+  const { name = '', detail, nodes = [] } = facts
+  if (detail === undefined)
+    return renderObject(facts, `nodes ${nodes.join(' and ')} differ in`, (a, b) => `${a} vs. ${b}`)
+  return {
+    problem: `node ${detail} lacks the table ${shortenObjectName(name)}; if tables are node-local, set "cluster": {"tables": "local"}`,
+  }
+}
+
+function renderObject(
+  { variant, name, expected, actual }: MismatchFacts,
+  lead: string,
+  formatPair: (one: string, other: string) => string,
+): MismatchText | undefined {
+  if (variant === undefined || name === undefined) return undefined
+  const pair = clipAroundDifference(expected || 'present', actual || 'present')
+  return {
+    problem: `${lead} the ${variant} ${variant.endsWith('s') ? 'of ' : ''}${shortenObjectName(name)}`,
+    detail: expected === actual ? 'different values' : formatPair(...pair),
+  }
+}
