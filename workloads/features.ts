@@ -13,7 +13,7 @@ ducklake-metadata add-column add-data-files add-field attach-existing attach-hid
   attached-catalog batch-fails-at-the-end change-type cleanup-by-time cleanup-files column-checks
   comment-column comment-table comment-view comment-view-column commit-batch commit-extended
   commit-split compaction-candidates conflict-before-commit count-from-metadata count-inlined
-  create-catalog create-macro create-schema create-table create-table-as create-table-macro
+  create-catalog create-macro create-nested-schema create-schema create-table create-table-as create-table-macro
   create-view delete-conflict-check drop-column drop-field drop-macro drop-not-null drop-schema
   drop-table drop-view encrypted-lake expire-by-time expire-files expire-snapshots expire-table
   failed-then-commit failed-then-rollback file-stats flush-inlined flush-inlined-deletes

@@ -1,7 +1,11 @@
 import { type Catalog, listLiveRows } from '../ducklake-metadata/catalog/catalog.js'
 import type { SnapshotChange } from '../ducklake-metadata/catalog/change.js'
 
-const ENTRY = /([a-z_]+):(?:(\d+)|("(?:[^"]|"")*")(?:\.("(?:[^"]|"")*"))?)(?:,|$)/y
+const NAME = /"(?:[^"]|"")*"/g
+const ENTRY = new RegExp(
+  String.raw`([a-z_]+):(?:(\d+)|(${NAME.source}(?:\.${NAME.source})*))(?:,|$)`,
+  'y',
+)
 
 /** Parses `changes_made`. Returns undefined if it is malformed, which a client treats as an error. */
 export function readChanges(
@@ -13,10 +17,10 @@ export function readChanges(
   while (ENTRY.lastIndex < changesText.length) {
     const found = ENTRY.exec(changesText)
     if (!found) return undefined
-    const [, kind = '', id, first, second] = found
+    const [, kind = '', id, path = ''] = found
     changes.push(
       convertEntryToChange(
-        { kind, id, names: [first, second].map(stripIdentifierQuotes) },
+        { kind, id, names: (path.match(NAME) ?? []).map(stripIdentifierQuotes) },
         catalog,
       ),
     )
@@ -27,29 +31,29 @@ export function readChanges(
 interface Entry {
   readonly kind: string
   readonly id: string | undefined
-  readonly names: readonly (string | undefined)[]
+  readonly names: readonly string[]
 }
 
 /**
  * Change kinds that only other programs produce need no special handling, because none of
  * goldeneye's changes conflict with them.
  */
-function convertEntryToChange(
-  { kind, id, names: [first = '', second] }: Entry,
-  catalog: Catalog,
-): SnapshotChange {
+function convertEntryToChange({ kind, id, names }: Entry, catalog: Catalog): SnapshotChange {
   if (id !== undefined) {
     const files: readonly number[] = []
     return (kind === 'deleted_from_table'
       ? { kind, id: Number(id), files }
       : { kind, id: Number(id) }) as unknown as SnapshotChange
   }
-  if (second === undefined) return { kind: 'created_schema', name: first }
-  const schema = listLiveRows(catalog, 'ducklake_schema').find((row) => row.schema_name === first)
-  const schemaId = schema ? Number(schema.schema_id) : -1
-  return { kind, schemaId, schema: first, name: second } as SnapshotChange
+  const [name = '', schema] = names.toReversed()
+  if (schema === undefined) return { kind: 'created_schema', name }
+  const row = listLiveRows(catalog, 'ducklake_schema').find((one) => one.schema_name === schema)
+  const schemaId = row ? Number(row.schema_id) : -1
+  if (kind === 'created_schema') return { kind, schemaId, parents: names.slice(0, -1), name }
+  const nesting = names.length > 2 && { parents: names.slice(0, -2) }
+  return { kind, schemaId, ...nesting, schema, name } as SnapshotChange
 }
 
-function stripIdentifierQuotes(quoted: string | undefined): string | undefined {
-  return quoted?.slice(1, -1).replaceAll('""', '"')
+function stripIdentifierQuotes(quoted: string): string {
+  return quoted.slice(1, -1).replaceAll('""', '"')
 }

@@ -25,13 +25,20 @@ export const CREATIONS = [
 
 /**
  * One entry of `changes_made`. `files` lists the data files that a delete touched. For a dropped
- * schema, `name` is the schema's name.
+ * schema, `name` is the schema's name. `parents` names the schemas around a nested schema, outermost first.
  */
 export type SnapshotChange =
-  | { readonly kind: 'created_schema'; readonly name: string }
+  | {
+      readonly kind: 'created_schema'
+      /** The parent of a nested schema. */
+      readonly schemaId?: number
+      readonly parents?: readonly string[]
+      readonly name: string
+    }
   | {
       readonly kind: (typeof CREATIONS)[number]
       readonly schemaId: number
+      readonly parents?: readonly string[]
       readonly schema: string
       readonly name: string
     }
@@ -46,8 +53,12 @@ type SnapshotChangeKind = SnapshotChange['kind']
 
 export function printChange(change: SnapshotChange): string {
   if ('id' in change) return `${change.kind}:${change.id}`
-  if (change.kind === 'created_schema') return `created_schema:${quoteIdentifier(change.name)}`
-  return `${change.kind}:${quoteIdentifier(change.schema)}.${quoteIdentifier(change.name)}`
+  const path = [
+    ...(change.parents ?? []),
+    ...('schema' in change ? [change.schema] : []),
+    change.name,
+  ]
+  return `${change.kind}:${path.map(quoteIdentifier).join('.')}`
 }
 
 /** Changes that drop or alter a table. An operation that was planned on the old table is not retried. */
@@ -99,6 +110,8 @@ function isConflictingChange(
   if (!('id' in change)) return hasNameConflict(change, other)
   if (change.kind === 'dropped_schema' && isRelation(other))
     return isSameNameIgnoringCase(change.name, other.schema)
+  if (change.kind === 'dropped_schema' && other.kind === 'created_schema')
+    return change.id === other.schemaId
   if (!('id' in other) || other.id !== change.id) return false
   // Two deletes conflict only if they touch the same file, which the client checks with a separate query.
   if (change.kind === 'deleted_from_table' && other.kind === 'deleted_from_table')

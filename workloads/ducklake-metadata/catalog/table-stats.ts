@@ -38,13 +38,15 @@ export function mergeTableStats(draft: Draft, added: AddedRowStats): void {
     const added = stats.filter((one) => one.column_id === row.column_id)
     const all = known ? [known, ...added] : added
     const nan = all.some((one) => one.contains_nan === true)
+    // New files cannot restore bounds that a migration has cleared.
+    const isUnknown = draft.base.spec !== '1.0' && known !== undefined && !hasBounds(known)
     return {
       table_id: tableId,
       column_id: Number(row.column_id),
       contains_null:
         known?.contains_null === true || added.some((one) => Number(one.null_count) > 0),
       contains_nan: type.hasNan ? nan : null,
-      ...(!nan && mergeMinMaxBounds(type, all.filter(hasBounds))),
+      ...(!nan && !isUnknown && mergeMinMaxBounds(type, all.filter(hasBounds))),
     }
   })
   if (old.table) updateStats(draft, 'data', { table, columns })

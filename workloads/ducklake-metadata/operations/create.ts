@@ -4,6 +4,7 @@ import type { CREATIONS } from '../catalog/change.js'
 import { buildColumnRows, getColumnTemplate } from '../catalog/columns.js'
 import { addMetadataInserts, bumpSchemaVersion, type Draft, endRowsById } from '../catalog/draft.js'
 import { addInlinedTable } from '../catalog/inlining.js'
+import { listSchemaPath } from '../catalog/schemas.js'
 import { buildDeterministicUuid } from '../catalog/value.js'
 import {
   defineTableOperation,
@@ -58,9 +59,9 @@ function recordCreation(
   kind: (typeof CREATIONS)[number],
   { schemaId, name }: QualifiedName,
 ): void {
-  const rows = listLiveRows(draft.base, 'ducklake_schema')
-  const schema = String(rows.find((row) => row.schema_id === schemaId)?.schema_name)
-  draft.changes.push({ kind, schemaId, schema, name })
+  const path = listSchemaPath(draft.base, schemaId)
+  const nesting = path.length > 1 && { parents: path.slice(0, -1) }
+  draft.changes.push({ kind, schemaId, ...nesting, schema: String(path.at(-1)), name })
 }
 
 /** Picks a live schema. There is always one, because `main` is never dropped. */
@@ -68,15 +69,19 @@ function chooseSchema(catalog: Catalog, target: number): number {
   return Number(pickByIndex(listLiveRows(catalog, 'ducklake_schema'), target)?.schema_id)
 }
 
-export const createSchema: OperationMaker = (catalog, { value }) => {
+/** With `flag`, nests the schema in another, which needs 1.1. Schema names are unique in the whole lake. */
+export const createSchema: OperationMaker = (catalog, { target, value, flag }) => {
   const schemas = listLiveRows(catalog, 'ducklake_schema')
   const name = findUnusedName(
     schemas.map((row) => String(row.schema_name)),
     value,
   )
+  const parent = flag && catalog.spec !== '1.0' ? pickByIndex(schemas, target) : undefined
+  const schemaId = Number(parent?.schema_id)
+  const nesting = parent && { schemaId, parents: listSchemaPath(catalog, schemaId) }
   return {
-    features: ['create-schema'],
-    applies: () => true,
+    features: [parent ? 'create-nested-schema' : 'create-schema'],
+    applies: parent ? requireLive('schema', schemaId) : () => true,
     write: (draft) => {
       bumpSchemaVersion(draft)
       const id = buildDeterministicUuid(draft.operation, 0)
@@ -84,11 +89,12 @@ export const createSchema: OperationMaker = (catalog, { value }) => {
         schema_id: draft.nextCatalogId++,
         schema_uuid: id,
         schema_name: name,
-        path: buildObjectPath(name, id),
+        path: `${parent?.path ?? ''}${buildObjectPath(name, id)}`,
         path_is_relative: true,
+        parent_schema_id: parent ? schemaId : null,
       }
       addMetadataInserts(draft, 'schemas', { ducklake_schema: [row] })
-      draft.changes.push({ kind: 'created_schema', name })
+      draft.changes.push({ kind: 'created_schema', ...nesting, name })
     },
   }
 }

@@ -6,6 +6,7 @@ import {
   pluckNumbers,
 } from '../catalog/catalog.js'
 import { bumpSchemaVersion, type Draft, endRowsById } from '../catalog/draft.js'
+import { listSchemaTree } from '../catalog/schemas.js'
 import { type OperationMaker, pickByIndex, requireLive } from '../operation.js'
 
 type Dropped = 'table' | 'view' | 'macro'
@@ -82,14 +83,19 @@ export const dropSchema: OperationMaker = (catalog, { target }) => {
     applies: requireLive('schema', id),
     write: (draft) => {
       bumpSchemaVersion(draft)
+      const dropped = listSchemaTree(draft.base, schema)
+      const ids = pluckNumbers(dropped, 'schema_id')
       for (const kind of ['table', 'view', 'macro'] as const) {
-        const rows = filterRowsByIds(listLiveRows(draft.base, `ducklake_${kind}`), 'schema_id', [
-          id,
-        ])
+        const rows = filterRowsByIds(listLiveRows(draft.base, `ducklake_${kind}`), 'schema_id', ids)
         endDroppedObjectRows(draft, kind, pluckNumbers(rows, `${kind}_id`))
       }
-      endRowsById(draft, 'ducklake_schema', { column: 'schema_id', ids: [id] })
-      draft.changes.push({ kind: 'dropped_schema', id, name: String(schema.schema_name) })
+      endRowsById(draft, 'ducklake_schema', { column: 'schema_id', ids })
+      for (const row of dropped)
+        draft.changes.push({
+          kind: 'dropped_schema',
+          id: Number(row.schema_id),
+          name: String(row.schema_name),
+        })
     },
   }
 }

@@ -1,4 +1,9 @@
-import { type Catalog, getMetadataRows, type RowEffect } from '../catalog/catalog.js'
+import {
+  type Catalog,
+  getMetadataRows,
+  type MetadataRow,
+  type RowEffect,
+} from '../catalog/catalog.js'
 import type { Draft } from '../catalog/draft.js'
 import { getSystemColumnNames } from '../catalog/inlining.js'
 import { createText, listColumnsAddedInV11, listTableSpecs, TABLES } from '../catalog/tables.js'
@@ -20,6 +25,7 @@ export const migrate: OperationMaker = (catalog) => {
       addMigrationStatement(draft, MISSING_VERSIONS)
       addMigrationStatement(draft, FIELD_DEFAULTS)
       addNewTablesAndColumns(draft)
+      addMigrationStatement(draft, MISTYPED_BOUNDS, [buildClearedBoundsEffect(draft.base)])
       addMigrationStatement(
         draft,
         "UPDATE {M}.ducklake_metadata SET value = '1.1' WHERE key = 'version'",
@@ -83,6 +89,29 @@ SET initial_default = old.initial_default, default_value = old.default_value
 FROM {M}.ducklake_column AS old
 WHERE renamed.parent_column IS NOT NULL AND renamed.initial_default IS NULL AND old.initial_default IS NOT NULL
 AND old.table_id = renamed.table_id AND old.column_id = renamed.column_id AND old.begin_snapshot < renamed.begin_snapshot`
+
+/**
+ * Clears the bounds that older clients may have stored with the wrong type. The specification does
+ * not say which those are, so the model takes every column whose type has changed.
+ */
+const MISTYPED_BOUNDS = `UPDATE {M}.ducklake_table_column_stats AS stats SET min_value = NULL, max_value = NULL
+WHERE (SELECT COUNT(DISTINCT c.column_type) FROM {M}.ducklake_column c
+WHERE c.table_id = stats.table_id AND c.column_id = stats.column_id) > 1`
+
+function buildClearedBoundsEffect(catalog: Catalog): RowEffect {
+  const table = 'ducklake_table_column_stats'
+  const pairs = getMetadataRows(catalog, table)
+    .filter((row) => hasChangedType(catalog, row))
+    .map((row) => [row, { ...row, min_value: null, max_value: null }] as const)
+  return { kind: 'update', table, pairs }
+}
+
+function hasChangedType(catalog: Catalog, { table_id, column_id }: MetadataRow): boolean {
+  const versions = getMetadataRows(catalog, 'ducklake_column').filter(
+    (row) => row.table_id === table_id && row.column_id === column_id,
+  )
+  return new Set(versions.map((row) => row.column_type)).size > 1
+}
 
 function addNewTablesAndColumns(draft: Draft): void {
   for (const [table, columns] of listTableSpecs('1.1')) {
