@@ -96,7 +96,7 @@ function parseOptionalCount(
   return text === undefined ? undefined : parseCount(text, flag, range)
 }
 
-function parseDuckLakeVersion(text: string | undefined): DuckLakeVersion | undefined {
+export function parseDuckLakeVersion(text: string | undefined): DuckLakeVersion | undefined {
   const version = DUCKLAKE_VERSIONS.find((one) => one === text)
   if (text === undefined || version) return version
   throw new UsageError(

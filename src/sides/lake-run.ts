@@ -1,5 +1,6 @@
 import { loadConfig } from '../config/config.js'
 import { getConfigPathFromEnv } from '../config/find-config.js'
+import { parseDuckLakeVersion, type SearchFlags } from '../config/search-settings.js'
 import {
   findBaselineRun,
   resolveSetting,
@@ -10,6 +11,7 @@ import { extractLakeCatalogTarget, type TargetSpec } from '../config/target-spec
 import type { Workload } from '../model/workload.js'
 import { LakeUnavailable } from '../targets/ducklake/lake-extensions.js'
 import { findPostgres } from '../targets/postgres-server/binaries.js'
+import { selectLakeClient } from './lake-client.js'
 import type { TargetIncident } from './opened-side.js'
 import { openSides, type SidesCallbacks } from './sides.js'
 
@@ -38,9 +40,12 @@ export function addLakeClients<T extends TargetFlags>(flags: T): T {
  * Like `addLakeClients`, but a catalog server is compared with real PostgreSQL by default, if that is installed. The client has separate
  * code for PostgreSQL catalogs, and only such a reference shows that a bug in this code is not the server's.
  */
-export function addLakeClientsForRun<T extends TargetFlags>(flags: T): T {
-  const wrapped = addLakeClients(flags)
+export function addLakeClientsForRun<T extends TargetFlags & SearchFlags>(flags: T): T {
   const config = loadConfig(flags.config ?? getConfigPathFromEnv())
+  const version = parseDuckLakeVersion(flags.ducklakeVersion)
+  const given = resolveSetting(flags.extensionDir, 'extension-dir', config.extensionDir)
+  const client = version && { extensionDir: selectLakeClient(version, given) }
+  const wrapped = { ...addLakeClients(flags), ...client }
   const isNamed = resolveSetting(flags.reference, 'reference', config.reference) !== undefined
   if (isNamed || !extractLakeCatalogTarget(wrapped.subject ?? '')) return wrapped
   const directory = resolveSetting(flags.postgresDir, 'postgres-dir')

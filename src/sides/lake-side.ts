@@ -1,12 +1,12 @@
-import { dirname, join } from 'node:path'
 import type { LakeSpec, TargetSpec } from '../config/target-spec.js'
 import { UsageError } from '../model/errors.js'
 import type { DuckLakeTarget } from '../targets/ducklake/ducklake-target.js'
 import type { LakeCatalog } from '../targets/ducklake/lake-catalog.js'
-import { findLakeExtensions, installLakeExtensions } from '../targets/ducklake/lake-extensions.js'
+import { findLakeExtensions } from '../targets/ducklake/lake-extensions.js'
 import { openLakeTarget } from '../targets/ducklake/open-lake.js'
 import { ducklake } from '../targets/profile/ducklake.js'
-import { ensureDuckDBLibrary, getDuckDBCacheFolder, reportTargetReplaced } from './duckdb-side.js'
+import { ensureDuckDBLibrary, reportTargetReplaced } from './duckdb-side.js'
+import { ensureLakeClient } from './lake-client.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
 /** Opens the catalog and the real DuckLake client that uses it. Throws LakeUnavailable. */
@@ -15,7 +15,7 @@ export async function openLakeSide(
   around: SideEnvironment,
   openCatalog: (spec: TargetSpec) => Promise<OpenedSide>,
 ): Promise<OpenedSide> {
-  const extensionDirectory = around.extensionDirectory ?? (await installExtensions(around))
+  const extensionDirectory = await ensureLakeClient(around)
   const version = findLakeExtensions(extensionDirectory).missingRelease
   const library = await ensureDuckDBLibrary(
     { kind: 'duckdb', name: spec.name, threads: 1, version },
@@ -39,21 +39,6 @@ export async function openLakeSide(
       return { target: await open(name, resolveLakeCatalog(opened && { ...opened, ...again })) }
     },
   }
-}
-
-/** Installs into goldeneye's cache, so that the user's own DuckDB extensions stay as they are. */
-async function installExtensions({ role, onIncident, untimed }: SideEnvironment): Promise<string> {
-  const folder = join(dirname(getDuckDBCacheFolder()), 'extensions')
-  const detail = `installing the DuckLake extensions into ${folder}`
-  await untimed(() =>
-    installLakeExtensions({
-      folder,
-      repository: process.env.GOLDENEYE_EXTENSION_REPOSITORY,
-      httpProxy: process.env.http_proxy ?? process.env.HTTP_PROXY,
-      onInstall: () => onIncident({ kind: 'other', target: role, detail }),
-    }),
-  )
-  return folder
 }
 
 function resolveLakeCatalog(opened: OpenedSide | undefined): LakeCatalog {

@@ -38,6 +38,7 @@ export const ducklakeClient = defineWorkload({
   summary:
     'The real DuckLake client: writes, DDL, conflicts and maintenance, checked against plain tables.',
   requires: ['ducklake-client'],
+  makesLakes: true,
   features: listWorkloadFeatures('ducklake-client'),
   plan: (context) =>
     story<LakeState>({

@@ -13,6 +13,7 @@ import { quoteString } from '../../sql/identifiers.js'
 import { DuckDBChild } from '../duckdb/child-process.js'
 import { findExtensionFiles, findLoadableExtensions } from '../duckdb/extension-files.js'
 import { listInstalledDuckDBs } from '../duckdb/installed.js'
+import { prepareLibraryEnvironment } from '../duckdb/other-versions.js'
 import { detectDuckDBPlatform } from '../duckdb/platform.js'
 
 /** The extensions of the DuckLake client cannot be installed, found or loaded. */
@@ -31,6 +32,8 @@ const INSTALL_MS_MAX = 300_000
 
 export interface LakeExtensions {
   readonly files: readonly string[]
+  /** The DuckDB release that they were built for, unless that is a development build. */
+  readonly release?: string
   /** The installed DuckDB package that loads them, unless it is the bundled one. */
   readonly module?: string
   /** The DuckDB release that they need, such as `1.5.0`, if no installed package has it. */
@@ -45,7 +48,9 @@ export function findLakeExtensions(folder: string): LakeExtensions {
   const { files } = found
   const release = readRelease(files[0] as string)
   const installed = listInstalledDuckDBs().find(({ version }) => version.split('-')[0] === release)
-  return installed ? { files, module: installed.module } : { files, missingRelease: release }
+  return installed
+    ? { files, release, module: installed.module }
+    : { files, release, missingRelease: release }
 }
 
 /** Searches the layouts of INSTALL and of pip. */
@@ -75,20 +80,36 @@ function readRelease(file: string): string | undefined {
   return /^v(\d+\.\d+\.\d+)/.exec(field.toString('latin1'))?.[1]
 }
 
+export interface ReleaseToLoad {
+  readonly version: string
+  /** Undefined for the bundled release. */
+  readonly library: string | undefined
+}
+
 export interface InstallOptions {
   readonly folder: string
   /** A URL or folder that replaces DuckDB's own repository. */
   readonly repository?: string
   readonly httpProxy?: string
   readonly onInstall: () => void
+  /** The DuckDB release to install them for, such as `2.0.0`. Default: each installed DuckDB in turn. */
+  readonly release?: ReleaseToLoad
 }
 
-/** Runs DuckDB's INSTALL unless the folder already has the extensions. Tries each installed DuckDB. Throws LakeUnavailable. */
+/** Runs DuckDB's INSTALL unless the folder already has the extensions. Throws LakeUnavailable. */
 export async function installLakeExtensions(options: InstallOptions): Promise<void> {
-  if (findLoadableExtensions(options.folder, EXTENSIONS).kind === 'found') return
+  const { folder, release } = options
+  const present = release
+    ? findExtensionFiles(folder, EXTENSIONS, {
+        version: `v${release.version}`,
+        platform: detectDuckDBPlatform(),
+      })
+    : findLoadableExtensions(folder, EXTENSIONS)
+  if (present.kind === 'found') return
   options.onInstall()
   const failures: string[] = []
-  for (const { module } of listInstalledDuckDBs()) {
+  const modules = release ? [undefined] : listInstalledDuckDBs().map(({ module }) => module)
+  for (const module of modules) {
     try {
       return await runInstall(module, options)
     } catch (error) {
@@ -103,7 +124,10 @@ async function runInstall(module: string | undefined, options: InstallOptions): 
   const { folder, repository, httpProxy } = options
   mkdirSync(folder, { recursive: true })
   const creation = { extension_directory: folder, ...(httpProxy && { http_proxy: httpProxy }) }
+  const library = options.release?.library
   const child = await DuckDBChild.start({
+    library,
+    environment: library === undefined ? undefined : prepareLibraryEnvironment(library, folder),
     module,
     creation,
     global: {},

@@ -49,7 +49,7 @@ export const RUN: Subcommands = {
       '--faults <names>':
         'inject only these node faults, such as kill-leader,rolling-restart (failover)',
       '--ducklake-version <version>':
-        'create DuckLake catalogs of this version: 1.0 or 1.1 (default: chosen by the seed)',
+        'create DuckLake catalogs of this version: 1.0 or 1.1 (default: chosen by the seed, or by the real client)',
       '--sessions <n>':
         'open this many concurrent sessions, 2 to 500 (attach-storm, write-bursts, transactions)',
       '--last-failed': {
