@@ -78,7 +78,7 @@ test('a recorded divergence does not excuse another table, even when it is fixed
 
 test.each([
   ['optional', 'regression'],
-  ['fail', 'changed'],
+  ['fail', 'unrecorded'],
 ] as const)('in an older suite whose final state is %s, a divergence is a %s', (status, kind) => {
   const recorded = new Map([
     ['state object:rows:t', { section: 'state', name: 'object:rows:t', status }],
