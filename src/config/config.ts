@@ -12,6 +12,7 @@ import { clusterSchema } from './cluster.js'
 import { faultsSchema } from './faults.js'
 import { findNearestConfigFile, getImportedSettings, isCodeConfig } from './find-config.js'
 import { hooksSchema } from './hooks.js'
+import { serverFactsSchema } from './server-facts.js'
 import { LAB_NODES_MAX, POSTGRES_READS, QUACK_ADDRESS, REPLICATIONS } from './target-spec.js'
 
 const KNOWN_DIFFERENCES = 'corpus/known'
@@ -96,6 +97,11 @@ const targetSchema = z.discriminatedUnion('kind', [
       .min(1)
       .optional()
       .describe("A shell command that prints the server's container image, which `gate` records."),
+    server: serverFactsSchema
+      .optional()
+      .describe(
+        'Overrides the facts that goldeneye detects about the server. A value that is less safe than the detected one prints a warning.',
+      ),
     cluster: clusterSchema
       .optional()
       .describe(

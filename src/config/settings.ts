@@ -51,6 +51,8 @@ export interface SideSpecs {
    * that it runs.
    */
   readonly isReferenceOpen?: boolean
+  /** Set if the reference's results are stored, so a failed download must not change its version. */
+  readonly isRecording?: boolean
   readonly passwords: ReadonlyMap<TargetSpec, string>
   readonly extensionDirectory?: string
   readonly unprotected?: string
@@ -319,6 +321,7 @@ function buildSpecFromConfig(name: string, target: Config['targets'][string]): T
         profile,
         files,
         ...(target.cluster && { cluster: toClusterSettings(target.cluster) }),
+        ...(target.server && { server: target.server }),
       } as const
       return secondLogin ? { ...spec, secondLogin: { ...spec, url: secondLogin.url } } : spec
     }

@@ -1,4 +1,5 @@
 import { UsageError } from '../model/errors.js'
+import type { ServerFacts } from '../model/server-facts.js'
 import type { ClusterSettings } from '../model/topology.js'
 import {
   countOf,
@@ -46,6 +47,8 @@ export type TargetSpec =
       readonly files: string | undefined
       readonly mutant?: string
       readonly cluster?: ClusterSettings
+      /** Overrides what goldeneye detects. */
+      readonly server?: ServerFacts
       /** The login of another tenant on the same server. */
       readonly secondLogin?: Extract<TargetSpec, { kind: 'pg' }>
     }

@@ -3,6 +3,7 @@ import type { Outcome, Reply } from './outcome.js'
 import type { Driver, NodeChoice } from './plan.js'
 import type { Profile } from './profile.js'
 import type { ProtocolTest, ProtocolTestResult } from './protocol-test.js'
+import type { ResolvedServerFacts } from './server-facts.js'
 import type { ServerLog } from './server-report.js'
 import type { NodeState, StateOptions } from './state.js'
 import type { Statement } from './statement.js'
@@ -23,6 +24,8 @@ export interface TargetFacts {
   readonly nodes: readonly string[]
   /** Set if the target has several nodes. */
   readonly topology?: Topology
+  /** Set for a server that the user runs. */
+  readonly server?: ResolvedServerFacts
   /** Set if the target has a second login. */
   readonly tenants?: TenantFacts
 }

@@ -11,6 +11,7 @@ import {
 import { caseNodeSchema, topologySchema } from './cluster/cluster-events.js'
 import { inputAccounted } from './input/input-event.js'
 import { anomalyFields } from './mismatch-facts.js'
+import { resolvedServerFactsSchema } from './server-facts.js'
 
 /** The major version of the event log. A reader upgrades older events one version at a time, and rejects newer ones. */
 export const EVENT_VERSION = 1
@@ -29,6 +30,7 @@ export const factsSchema = z.object({
   address: z.string(),
   nodes: listOf(z.string()),
   topology: topologySchema.optional(),
+  server: resolvedServerFactsSchema.optional(),
 })
 
 /** A mismatch as reported by an oracle (model/verdict.ts). Its kind is any string, so that old logs can be read. */
@@ -393,6 +395,8 @@ const findingSeen = z.object({
 
 const incident = z.object({
   type: z.literal('incident'),
+  /** The DuckDB version that could not be installed as the reference. */
+  unavailableDuckDB: z.string().optional(),
   kind: z.enum(['target-died', 'target-replaced', 'node-killed', 'node-restarted', 'other']),
   target: z.string(),
   detail: z.string(),

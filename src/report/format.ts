@@ -314,7 +314,8 @@ export function formatClientCounts({ clients }: Pick<CaseTables, 'clients'>): re
  * there are no findings.
  */
 export function formatVersionWarning(
-  run: Pick<RunSummary, 'reference' | 'subject'> & { readonly findings: readonly unknown[] },
+  run: Pick<RunSummary, 'reference' | 'subject'> &
+    Partial<Pick<RunSummary, 'incidents'>> & { readonly findings: readonly unknown[] },
 ): string | undefined {
   const { findings, reference, subject } = run
   const [right, other] = [reference, subject].map(
@@ -323,7 +324,9 @@ export function formatVersionWarning(
   if (findings.length === 0 || !right || !other || right === other) return undefined
   const said = `the reference runs DuckDB v${right} and the subject v${other}: a finding may be a difference between these versions`
   const isServer = subject?.profile !== 'duckdb'
-  return isServer
+  const isUnavailable =
+    other.includes('-') || run.incidents?.some((one) => one.unavailableDuckDB === other)
+  return isServer && !isUnavailable
     ? `${said}; --reference duckdb@${other} compares with the same version (or duckdb:path/to/libduckdb.so if it is not on npm)`
     : said
 }

@@ -35,6 +35,7 @@ import {
 } from './known.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import { formatOnBothSuffix } from './on-both.js'
+import { formatServerFacts } from './server-facts.js'
 import type { RunSummary } from './summary.js'
 import { listUntestedTenantFeatures } from './tenants.js'
 import { collapseToOneLine, escapeInvisible } from './visible.js'
@@ -102,6 +103,7 @@ export function listRemarks(
       '! first failure: ',
       'info',
     ],
+    ['Detected', [formatServerFacts(summary.subject?.server)], 'detected: '],
     ['Versions', [formatVersionWarning(summary)], ''],
     // Report files have a table for each case with faults.
     ['Faults', isShort ? summary.faults.map(formatCaseFaults) : [], ''],

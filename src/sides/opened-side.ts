@@ -13,6 +13,8 @@ export interface TargetIncident {
   readonly kind: 'target-died' | 'target-replaced' | 'node-killed' | 'node-restarted' | 'other'
   readonly target: string
   readonly detail: string
+  /** The DuckDB version that could not be installed as the reference. */
+  readonly unavailableDuckDB?: string
 }
 
 export interface OpenedSide {

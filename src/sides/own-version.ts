@@ -1,14 +1,19 @@
+import type { SideSpecs } from '../config/settings.js'
 import type { TargetSpec } from '../config/target-spec.js'
 import { TargetLost, UsageError } from '../model/errors.js'
 import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
+import { listAvailableVersions, UnpublishedVersion } from '../targets/duckdb/other-versions.js'
+import { findNearestPatch } from '../targets/duckdb/version.js'
 import type { EmbeddedDuckDB } from '../targets/postgres-protocol/embedded-duckdb.js'
 import type { ReferenceVariant } from '../triage/attribution/reference-stability.js'
-import { ensureDuckDBLibrary, openDuckDBSide } from './duckdb-side.js'
+import { ensureDuckDBLibrary, getDuckDBCacheFolder, openDuckDBSide } from './duckdb-side.js'
 import type { SideEnvironment } from './opened-side.js'
 
 type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
 
-/** The library is optional, so the run must not wait long for its installation. */
+type Environment = SideEnvironment & Pick<SideSpecs, 'isRecording'>
+
+/** Unless it is recording, a run can do without the library, so it must not wait long for its installation. */
 const INSTALL_MS_MAX = 30_000
 
 const RELEASE = /^\d+\.\d+\.\d+$/
@@ -19,8 +24,12 @@ export function getBundledDuckDBVersion(): string {
 }
 
 export type OwnVersion =
-  | { readonly spec: DuckDBSpec; readonly missing?: undefined }
-  | { readonly spec?: undefined; readonly missing: string }
+  | {
+      readonly spec: DuckDBSpec
+      readonly missing?: undefined
+      readonly isFailedDownload?: undefined
+    }
+  | { readonly spec?: undefined; readonly missing: string; readonly isFailedDownload?: boolean }
 
 /**
  * Finds or installs the DuckDB version that an endpoint runs. If it is unavailable, returns the
@@ -28,41 +37,63 @@ export type OwnVersion =
  */
 export async function findMatchingDuckDB(
   { version }: EmbeddedDuckDB,
-  around: SideEnvironment,
+  around: Environment,
 ): Promise<OwnVersion> {
   const spec = { kind: 'duckdb', name: 'duckdb', threads: 1 } as const
   if (version === getBundledDuckDBVersion()) return { spec }
   if (!RELEASE.test(version)) return { missing: `DuckDB ${version} is not a release` }
   const named: DuckDBSpec = { ...spec, name: `duckdb@${version}`, version }
   try {
-    await ensureDuckDBLibrary(named, around, { msMax: INSTALL_MS_MAX })
+    await ensureDuckDBLibrary(named, around, {
+      msMax: around.isRecording ? undefined : INSTALL_MS_MAX,
+    })
     return { spec: named }
   } catch (error) {
-    if (error instanceof UsageError) return { missing: error.message }
+    if (error instanceof UsageError)
+      return { missing: error.message, isFailedDownload: !(error instanceof UnpublishedVersion) }
     throw error
   }
 }
 
 /**
- * Selects the endpoint's own DuckDB version as the reference. Otherwise, version differences would
- * be reported as endpoint bugs.
+ * Selects the endpoint's own DuckDB version as the reference, or else the nearest patch release.
+ * Otherwise, version differences would be reported as endpoint bugs. Throws UsageError if a download
+ * fails while recording.
  */
 export async function selectMatchingReference(
   within: EmbeddedDuckDB,
   named: DuckDBSpec,
-  around: SideEnvironment,
+  around: Environment,
 ): Promise<DuckDBSpec> {
-  const { spec, missing } = await findMatchingDuckDB(within, around)
-  if (spec) return spec
   const { version } = within
-  const isOnNpm = RELEASE.test(version) && !missing.startsWith('npm has no')
-  const flag = isOnNpm ? `duckdb@${version} or ` : ''
+  const own = await findMatchingDuckDB(within, around)
+  if (own.spec) return own.spec
+  const nearest = own.isFailedDownload ? undefined : await findNearestDuckDB(version, around)
+  const { spec = named, missing, isFailedDownload } = nearest ?? own
+  if (isFailedDownload && around.isRecording)
+    throw new UsageError(
+      `nothing was recorded, because ${missing}`,
+      `try again when npm can download it, or ${LIBRARY_HINT}`,
+    )
+  const reasons = [own.missing, nearest?.missing].filter(Boolean).join(' and ')
   around.onIncident({
     kind: 'other',
     target: named.name,
-    detail: `the server runs DuckDB ${version} but is compared with ${getBundledDuckDBVersion()}, because ${missing}; --reference ${flag}duckdb:path/to/libduckdb.so compares it with its own version`,
+    detail: `the server runs DuckDB ${version} but is compared with ${spec.version ?? getBundledDuckDBVersion()}, because ${reasons}; ${LIBRARY_HINT}`,
+    unavailableDuckDB: version,
   })
-  return named
+  return spec
+}
+
+const LIBRARY_HINT = "name the server's library with --reference duckdb:path/to/libduckdb.so"
+
+async function findNearestDuckDB(
+  version: string,
+  around: Environment,
+): Promise<OwnVersion | undefined> {
+  const releases = await around.untimed(() => listAvailableVersions(getDuckDBCacheFolder()))
+  const nearest = findNearestPatch(version, releases)
+  return nearest === undefined ? undefined : findMatchingDuckDB({ version: nearest }, around)
 }
 
 /**

@@ -160,6 +160,7 @@ export function resolveEndpoints(
     ...endpoint,
     connectTimeoutMs: endpoint.connectTimeoutMs ?? connectMsMax,
     ...(password !== undefined && { password }),
+    ...(spec.server && { overrides: { ...spec.server, warn: warnOnce } }),
     ...around.care,
     awayMsMax: around.care?.awayMsMax ?? awayMsMax,
   })

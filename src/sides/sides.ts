@@ -184,7 +184,7 @@ class Opener {
   private async referenceFor(named: DuckDBSpec, { duckdb }: OpenedSide): Promise<DuckDBSpec> {
     if (!duckdb) return named
     const { selectMatchingReference: referenceLike } = await import('./own-version.js')
-    const around = this.around('reference')
+    const around = { ...this.around('reference'), isRecording: this.specs.isRecording }
     const spec = this.specs.isReferenceOpen ? await referenceLike(duckdb, named, around) : named
     return { ...spec, storage: duckdb.storage }
   }

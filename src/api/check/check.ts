@@ -46,7 +46,11 @@ export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> 
       suite: shortHash(JSON.stringify(kept ?? {}), 12),
     },
   }
-  const probed = { ...specs, skipsCancelProbe: !mayCancel(flags.workload) }
+  const probed = {
+    ...specs,
+    skipsCancelProbe: !mayCancel(flags.workload),
+    isRecording: flags.update,
+  }
   return executeRun(
     { kind: 'search', specs: probed, output, description, signal: flags.signal },
     (run) => runJob(job, request, run),

@@ -4,10 +4,10 @@ import { UsageError } from '../../model/errors.js'
 import type { TargetFacts } from '../../model/target.js'
 import { awaitEndpoints } from '../../sides/await-endpoints.js'
 import { resolveEndpoints } from '../../sides/pg-side.js'
-import { extractDuckDBVersion } from '../../targets/duckdb/version.js'
 import { getFirstCell } from '../../targets/first-cell.js'
 import { ConnectFailure } from '../../targets/postgres-protocol/connection/connect-failure.js'
 import { closeSocketGracefully } from '../../targets/postgres-protocol/connection/limits.js'
+import { detectDuckDBVersion } from '../../targets/postgres-protocol/embedded-duckdb.js'
 import { PgLink } from '../../targets/postgres-protocol/pg-link.js'
 import {
   type ConnectionSettings,
@@ -48,8 +48,7 @@ export async function openOwnLink(settings: ConnectionSettings): Promise<OwnLink
     return (await link).query(sql, LIMITS)
   }
   const version = getFirstCell(await query('SELECT version()')) ?? ''
-  const library = getFirstCell(await query('SELECT library_version FROM pragma_version()')) ?? ''
-  const duckdb = extractDuckDBVersion(library) ?? extractDuckDBVersion(version)
+  const duckdb = await detectDuckDBVersion(query, version)
   // The session that holds a lock may be waiting for this query.
   const limited: Ask = (sql) => query(`SET LOCAL lock_timeout = '1s'; ${sql}`)
   const canLimit = duckdb === undefined && (await limited('SELECT 1')).kind === 'rows'

@@ -3,6 +3,7 @@ import type { Token } from '../../sql/lexer.js'
 import { getUnqualifiedName } from '../../sql/names/object-names.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { evaluateInDuckDB } from '../duckdb/evaluate.js'
+import { readShapedRows, TEXT_CELL } from '../result-shape.js'
 
 /**
  * Functions that count as volatile (in DuckDB, all table functions do) but change at most their own
@@ -75,7 +76,10 @@ export class FunctionCatalog {
     const rows = server && (await queryRows(server, DUCKDB_FUNCTIONS_SQL))
     if (rows) this.learnDuckDB(rows, reader)
     else if (server)
-      for (const [name, volatility] of (await queryRows(server, POSTGRES_FUNCTIONS_SQL)) ?? [])
+      for (const [name, volatility] of readShapedRows(
+        await server(POSTGRES_FUNCTIONS_SQL),
+        POSTGRES_FUNCTION,
+      ) ?? [])
         this.learn(name, volatility !== 'v')
   }
 
@@ -126,6 +130,7 @@ FROM duckdb_functions() WHERE internal OR schema_name = 'main'`
 /** 11 is the OID of pg_catalog. A case cannot reach functions in other schemas. */
 const POSTGRES_FUNCTIONS_SQL =
   'SELECT DISTINCT proname, provolatile FROM pg_catalog.pg_proc WHERE pronamespace = 11'
+const POSTGRES_FUNCTION = [TEXT_CELL, /^[isv]$/]
 
 async function queryRows(ask: AskCatalog, sql: string): Promise<readonly Row[] | undefined> {
   const outcome = await ask(sql)

@@ -21,6 +21,9 @@ const INSTALL_MS_MAX = 300_000
 /** Timeout for npm's first response, so that a missing network is reported quickly. */
 const FETCH_MS_MAX = 5_000
 
+/** npm does not have the version. Unlike a failed download, trying again does not help. */
+export class UnpublishedVersion extends UsageError {}
+
 export interface VersionsFolder {
   /** Holds other versions of DuckDB. It may be deleted at any time; they are then installed again. */
   readonly versions: string
@@ -142,7 +145,7 @@ function buildInstallError(
   const library = formatLibraryHint(flag)
   // Offline, npm uses its cached metadata, and the `before` setting may hide new versions.
   if (/No matching version/.test(stderr) && !/with a date before/.test(stderr))
-    return new UsageError(
+    return new UnpublishedVersion(
       `npm has no DuckDB ${version}`,
       `\`npm view ${bindings} versions\` lists the available versions; or ${library}`,
     )

@@ -7,3 +7,15 @@ const VERSION = /(?:^|\bDuckDB )v?(\d+\.\d+\.\d+(?:-[\w.]+)?)/i
 export function extractDuckDBVersion(text: string): string | undefined {
   return VERSION.exec(text)?.[1]
 }
+
+/** Finds the closest other release with the same major and minor version. Of two equally close ones, the older wins. */
+export function findNearestPatch(version: string, releases: Iterable<string>): string | undefined {
+  const series = `${version.split('.', 2).join('.')}.`
+  const getPatch = (one: string): number => Number.parseInt(one.slice(series.length), 10)
+  const getDistance = (one: string): number => Math.abs(getPatch(one) - getPatch(version))
+  return [...releases]
+    .filter((one) => one !== version && one.startsWith(series))
+    .sort(
+      (one, other) => getDistance(one) - getDistance(other) || getPatch(one) - getPatch(other),
+    )[0]
+}

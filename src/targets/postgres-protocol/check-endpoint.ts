@@ -5,6 +5,7 @@ import {
   verifyUnprotectedDatabase,
 } from './cleanup/schema-isolation.js'
 import { type Catalog, findDefaultCatalogs, verifyCatalogs } from './default-catalog.js'
+import { overrideStorage } from './overrides.js'
 import type { PgNode } from './pg-node.js'
 
 export interface EndpointCheck {
@@ -46,6 +47,8 @@ export async function verifyIsolation(
   return undefined
 }
 
-export function findCatalogsOn(node: PgNode): Promise<readonly Catalog[]> {
-  return findDefaultCatalogs((sql) => node.query(sql), node.settings.database)
+export async function findCatalogsOn(node: PgNode): Promise<readonly Catalog[]> {
+  const { database, overrides } = node.settings
+  const detected = await findDefaultCatalogs((sql) => node.query(sql), database)
+  return detected.map((catalog) => overrideStorage(catalog, overrides, node.address))
 }

@@ -1,8 +1,9 @@
 import { UsageError } from '../../model/errors.js'
 import type { Outcome } from '../../model/outcome.js'
+import type { StorageKind } from '../../model/server-facts.js'
 import { quoteShellWord } from '../../model/shell-word.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
-import { getFirstCell } from '../first-cell.js'
+import { ANY_CELL, readShapedRows, readShapedValue, TEXT_CELL } from '../result-shape.js'
 import { ScopeSchemas } from '../scope-schemas.js'
 
 type Query = (sql: string) => Promise<Outcome>
@@ -10,7 +11,7 @@ type Query = (sql: string) => Promise<Outcome>
 /** A database in which the server may put the schemas of a case. */
 export interface Catalog {
   readonly name: string
-  readonly storage: 'memory' | 'file' | 'ducklake' | 'unknown'
+  readonly storage: StorageKind | 'unknown'
 }
 
 const DATABASES = 'SELECT database_name, type, path FROM duckdb_databases() WHERE NOT internal'
@@ -26,7 +27,7 @@ export async function findDefaultCatalogs(
 ): Promise<readonly Catalog[]> {
   const all = await listCatalogs(query, DATABASES)
   if (all.length === 0) {
-    const current = getFirstCell(await query('SELECT current_database()'))
+    const current = readShapedValue(await query('SELECT current_database()'), TEXT_CELL)
     return [...new Set([current, asked])].flatMap((name) =>
       name ? { name, storage: 'unknown' } : [],
     )
@@ -42,7 +43,10 @@ export async function findDefaultCatalogs(
 
 async function listCatalogs(query: Query, sql: string): Promise<readonly Catalog[]> {
   const found = await query(sql)
-  return (found.kind === 'rows' ? found.rows : []).map(([name, type, path]) => ({
+  // A sign of a lake counts even in a malformed result, because ignoring it would allow writes.
+  const hasLake = found.kind === 'rows' && found.rows.some(([, type]) => type === 'ducklake')
+  const rows = hasLake ? found.rows : readShapedRows(found, [TEXT_CELL, /^[a-z][\w-]*$/i, ANY_CELL])
+  return (rows ?? []).map(([name, type, path]) => ({
     name: name ?? '',
     storage: type === 'ducklake' ? type : path ? 'file' : 'memory',
   }))

@@ -1,4 +1,5 @@
 import type { Profile } from '../../model/profile.js'
+import type { StorageKind } from '../../model/server-facts.js'
 import type { ServerTrait } from '../containment/containment.js'
 import { type Catalog, mayBeFile } from './default-catalog.js'
 import { dropCapabilities } from './probe-node.js'
@@ -37,6 +38,14 @@ export function restrictProfile(profile: Profile, deployment: Deployment): Profi
   return deployment.isPooled
     ? { ...dropCapabilities(stored, 'cancel'), movesSessions: true }
     : stored
+}
+
+/** The storage of the candidate that needs the most care. Undefined if it is unknown. */
+export function getStorageKind({ catalogs }: Deployment): StorageKind | undefined {
+  const kind = (['ducklake', 'file', 'unknown', 'memory'] as const).find((one) =>
+    catalogs.some(({ storage }) => storage === one),
+  )
+  return kind === 'unknown' ? undefined : kind
 }
 
 function isLake({ catalogs }: Pick<Deployment, 'catalogs'>): boolean {

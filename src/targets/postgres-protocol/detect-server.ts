@@ -3,6 +3,7 @@ import type { Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { getFirstCell } from '../first-cell.js'
 import { postgres } from '../profile/postgres.js'
+import { readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
 import type { PgNode } from './pg-node.js'
 
 /** Only PostgreSQL has this type. No endpoint with DuckDB's SQL was seen to have both this one and HUGEINT. */
@@ -17,8 +18,9 @@ const ASK_AGAIN_MS = 100
  */
 export async function detectBaseProfile(nodes: readonly PgNode[], base: Profile): Promise<Profile> {
   const [first] = nodes as [PgNode]
-  const returnsRows = async (sql: string) => (await first.query(sql)).kind === 'rows'
-  if (!(await returnsRows(POSTGRES_ONLY)) || (await returnsRows(DUCKDB_ONLY))) return base
+  const hasLsn = readShapedValue(await first.query(POSTGRES_ONLY), ZERO_LSN_CELL) !== undefined
+  // Any result rules out PostgreSQL, which rejects the query.
+  if (!hasLsn || (await first.query(DUCKDB_ONLY)).kind === 'rows') return base
   const { sessionSetup, leaderQuery, followers } = postgres
   const found = { ...base, sessionSetup, leaderQuery, followers }
   for (const node of nodes) await node.setUpAs(found)

@@ -1,6 +1,8 @@
 import type { Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
+import type { ServerFacts } from '../../model/server-facts.js'
 import { extractDuckDBVersion } from '../duckdb/version.js'
+import { ANY_CELL, readShapedRows, readShapedValue } from '../result-shape.js'
 
 /** The DuckDB embedded in an endpoint, as far as the endpoint reports it. */
 export interface EmbeddedDuckDB {
@@ -13,20 +15,35 @@ export interface EmbeddedDuckDB {
   readonly storage?: string
 }
 
-/**
- * `said` is the endpoint's result for `SELECT version()`. Some endpoints report a PostgreSQL
- * version there.
- */
+type Query = (sql: string) => Promise<Outcome>
+
+interface KnownFacts {
+  /** The endpoint's result for `SELECT version()`, which may name a PostgreSQL version. */
+  readonly said: string
+  readonly profile: Profile
+  readonly overrides?: ServerFacts
+}
+
 export async function detectEmbeddedDuckDB(
-  query: (sql: string) => Promise<Outcome>,
-  { said, profile }: { readonly said: string; readonly profile: Profile },
+  query: Query,
+  { said, profile, overrides = {} }: KnownFacts,
 ): Promise<EmbeddedDuckDB | undefined> {
-  if (!profile.capabilities.has('duckdb-catalog')) return undefined
-  const library = await query('SELECT library_version FROM pragma_version()')
+  const hasCatalog = profile.capabilities.has('duckdb-catalog')
   const version =
-    extractDuckDBVersion(getRowsOrEmpty(library)[0]?.[0] ?? '') ?? extractDuckDBVersion(said)
+    overrides.duckdb ?? (hasCatalog ? await detectDuckDBVersion(query, said) : undefined)
   if (version === undefined) return undefined
-  return { version, storage: findStorageVersion(await query(DATABASES)) }
+  if (overrides.storage && overrides.storage !== 'file') return { version }
+  const detected = hasCatalog ? findStorageVersion(await query(DATABASES)) : undefined
+  return { version, storage: overrides.storageVersion ?? detected }
+}
+
+/** The space keeps a server from mistaking this for a call of `version()`, and the second column shows if it does. */
+const LIBRARY = 'SELECT library_version, source_id FROM pragma_version( )'
+
+/** Asks the library itself. Falls back to `said`, the result of `SELECT version()`, which a server may hard-code. */
+export async function detectDuckDBVersion(query: Query, said: string): Promise<string | undefined> {
+  const library = readShapedValue(await query(LIBRARY), /^v?\d+\.\d+\.\d+\S*$/, ANY_CELL)
+  return extractDuckDBVersion(library ?? said)
 }
 
 const DATABASES = `SELECT coalesce(database_name = current_database(), false)::INTEGER, path, tags['storage_version']
@@ -34,13 +51,9 @@ FROM duckdb_databases() WHERE NOT internal AND type = 'duckdb'`
 
 /** The storage version of the current database, or of the only database if the server renames it. */
 function findStorageVersion(databases: Outcome): string | undefined {
-  const rows = getRowsOrEmpty(databases)
+  const rows = readShapedRows(databases, [/^[01]$/, ANY_CELL, ANY_CELL]) ?? []
   const current =
     rows.find(([isCurrent]) => isCurrent === '1') ?? (rows.length === 1 ? rows[0] : undefined)
   const [, path, storage] = current ?? []
   return path ? /v\d+\.\d+\.\d+/.exec(storage ?? '')?.[0] : undefined
-}
-
-function getRowsOrEmpty(outcome: Outcome): readonly (readonly (string | null)[])[] {
-  return outcome.kind === 'rows' ? outcome.rows : []
 }

@@ -1,21 +1,28 @@
 import { assert, UsageError } from '../../model/errors.js'
 import type { Profile } from '../../model/profile.js'
+import type { ResolvedServerFacts } from '../../model/server-facts.js'
 import type { ContainmentRules } from '../containment/containment.js'
 import { FunctionCatalog } from '../containment/functions.js'
 import { getSharedStatementReader } from '../containment/reader.js'
-import { getFirstCell } from '../first-cell.js'
 import { OWN_PREFIX } from '../own-names.js'
 import { generic } from '../profile/generic.js'
 import { resolveProfile } from '../profile/named.js'
+import { readShapedValue, TEXT_CELL } from '../result-shape.js'
 import { findCatalogsOn, verifyDatabases, verifyIsolation } from './check-endpoint.js'
 import { dropLeftovers } from './cleanup/leftovers.js'
 import { applyTopology, resolveTopology } from './cluster/resolve-topology.js'
 import { type ClusterLayout, ClusterNodes, moveToAddress } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { type Catalog, narrowCatalogs } from './default-catalog.js'
-import { type Deployment, findTraits, needsCheckpoints, restrictProfile } from './deployment.js'
+import {
+  type Deployment,
+  findTraits,
+  getStorageKind,
+  needsCheckpoints,
+  restrictProfile,
+} from './deployment.js'
 import { detectBaseProfile } from './detect-server.js'
-import { detectEmbeddedDuckDB } from './embedded-duckdb.js'
+import { detectEmbeddedDuckDB, type EmbeddedDuckDB } from './embedded-duckdb.js'
 import { PgNode } from './pg-node.js'
 import { CANCEL_GRACE_MS, PgTarget } from './pg-target.js'
 import type { PgTargetOptions } from './pg-target-options.js'
@@ -49,7 +56,7 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const cluster = new ClusterNodes(hosts, applyTopology(base, layout.topology), layout)
     const leader = await cluster.leader()
     const ask = (sql: string) => leader.query(sql)
-    const version = getFirstCell(await ask('SELECT version()')) ?? 'unknown'
+    const version = readShapedValue(await ask('SELECT version()'), TEXT_CELL) ?? 'unknown'
     const isProtected = check !== undefined && check.unprotected === undefined
     const noSchema = isProtected
       ? await verifyIsolation(leader, await cluster.listWriters(), name)
@@ -74,12 +81,16 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
       : await dropLeftovers(leader, name, { profile: able, isRisky: false })
     const isCreated = Boolean(left?.dropped.length)
     const reader = await getSharedStatementReader()
-    const duckdb = await detectEmbeddedDuckDB(ask, { said: version, profile: found })
+    const { overrides } = leader.settings
+    const duckdb = await detectEmbeddedDuckDB(ask, { said: version, profile: found, overrides })
     await containment.functions?.learnFrom(ask, reader)
     const seen = {
       profile: applyTopology(able, layout.topology),
       version,
       duckdb,
+      server: containment.isOwnServer
+        ? undefined
+        : collectFacts(hosts, { deployment, duckdb, profile: found }),
       reader,
       noSchema,
       containment,
@@ -105,6 +116,30 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     await Promise.all(nodes.map((node) => node.close()))
     throw error instanceof ConnectFailure ? error.asUsageError() : error
   }
+}
+
+interface Detection {
+  readonly deployment: Deployment
+  readonly duckdb: EmbeddedDuckDB | undefined
+  readonly profile: Profile
+}
+
+function collectFacts(
+  hosts: readonly PgNode[],
+  { deployment, duckdb, profile }: Detection,
+): ResolvedServerFacts {
+  const pooler = hosts.find((host) => host.pooler)?.pooler?.mode ?? 'none'
+  const facts = {
+    duckdb: duckdb?.version,
+    storage: getStorageKind(deployment),
+    storageVersion: duckdb?.storage,
+    pooler: deployment.isPooled ? 'transaction' : pooler,
+  } as const
+  const overrides = new Map(Object.entries(hosts[0]?.settings.overrides ?? {}))
+  const configured = Object.entries(facts).flatMap(([name, value]) =>
+    value !== undefined && value === overrides.get(name) ? name : [],
+  )
+  return { ...facts, dialect: profile.sql ?? 'duckdb', configured }
 }
 
 interface OpenedNodes extends Pick<ClusterLayout, 'members'> {

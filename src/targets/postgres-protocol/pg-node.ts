@@ -9,7 +9,7 @@ import { pingEndpoint } from './connection/ping.js'
 import { buildHookError } from './hooks/sql-hooks.js'
 import { detectInvalidation, parseEarlierInvalidation } from './invalidated.js'
 import { PgLink, type RunLimits } from './pg-link.js'
-import { addPoolerStartup, detectPooler, type Pooler } from './pooler.js'
+import { addPoolerStartup, type Pooler, resolvePooler } from './pooler.js'
 import { type ConnectionSettings, formatAddress } from './settings/connection-settings.js'
 import {
   detectSharedTransaction,
@@ -157,7 +157,7 @@ export class PgNode {
   /** Looks for a pooler on the first connection, before anything is set there. */
   private async openDetected(startup: ConnectionSettings['startup']): Promise<PgLink> {
     const link = await this.openThrottled({ startup })
-    this.detection ??= detectPooler(link, this.settings)
+    this.detection ??= resolvePooler(link, this.settings)
     this.pooler = await this.detection.catch(async (error: unknown) => {
       await link.close()
       throw error

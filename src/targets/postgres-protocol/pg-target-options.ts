@@ -52,6 +52,7 @@ export type OpenedOptions = PgTargetOptions & {
   readonly version: string
   readonly reported: Target['reported']
   readonly duckdb: EmbeddedDuckDB | undefined
+  readonly server: Target['facts']['server']
   readonly reader: StatementReader
   readonly containment: ContainmentRules
   /** The endpoint's error if case schemas cannot be created. */

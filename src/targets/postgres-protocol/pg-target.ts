@@ -112,6 +112,7 @@ export class PgTarget implements Target {
       address: hosts.map((node) => node.address).join(','),
       nodes: nodes.map((node) => node.address),
       ...(topology && { topology }),
+      ...(options.server && { server: options.server }),
     }
   }
 

@@ -1,6 +1,7 @@
 import { isSuccess } from '../../model/outcome.js'
-import { getFirstCell } from '../first-cell.js'
+import { INTEGER_CELL, readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
 import { ConnectFailure } from './connection/connect-failure.js'
+import { overridePooler } from './overrides.js'
 import { PgLink } from './pg-link.js'
 import { type ConnectionSettings, formatAddress } from './settings/connection-settings.js'
 import { withPgLink } from './shared-session.js'
@@ -21,14 +22,39 @@ const DUCKDB_ID = 'SELECT current_connection_id()::VARCHAR'
 const COUNTER_MAX = 0xffff
 const ROUNDS = 4
 
-/** Detects a pooler without changing session state. May close `link`. Throws ConnectFailure for statement mode. */
-export async function detectPooler(
+/** Detects a pooler and applies the configured mode. May close `link`. Throws ConnectFailure for statement mode. */
+export async function resolvePooler(
+  link: PgLink,
+  settings: ConnectionSettings,
+): Promise<Pooler | undefined> {
+  const detected = await detectPooler(link, settings)
+  const mode = overridePooler(detected?.mode, settings.overrides, formatAddress(settings))
+  if (!mode) return undefined
+  if (detected) return { ...detected, mode }
+  // The caller reconnects with the startup parameters for a pooler.
+  await link.close()
+  return {
+    mode,
+    isPostgres: (await withPgLink(PgLink.open(settings), readPostgresId)) !== undefined,
+  }
+}
+
+async function readPostgresId(link: PgLink): Promise<string | undefined> {
+  return readShapedValue(await link.query(POSTGRES_ID, LIMITS), INTEGER_CELL, ZERO_LSN_CELL)
+}
+
+async function readDuckDBId(link: PgLink): Promise<string | undefined> {
+  return readShapedValue(await link.query(DUCKDB_ID, LIMITS), INTEGER_CELL)
+}
+
+/** Detects a pooler without changing session state. */
+async function detectPooler(
   link: PgLink,
   settings: ConnectionSettings,
 ): Promise<Pooler | undefined> {
   const { processId = 0 } = link
   if (processId >>> 0 <= COUNTER_MAX && !link.reported.has('in_hot_standby')) return undefined
-  const backend = getFirstCell(await link.query(POSTGRES_ID, LIMITS))
+  const backend = await readPostgresId(link)
   if (backend === String(processId)) return undefined
   await link.close()
   const isPostgres = backend !== undefined
@@ -36,7 +62,7 @@ export async function detectPooler(
   if (!isPostgres && !(await isPgBouncer(settings))) return undefined
   const isDedicated = await withPgLink(PgLink.open(settings), (first) =>
     withPgLink(PgLink.open(settings), (second) =>
-      hasDedicatedConnections([first, second], isPostgres ? POSTGRES_ID : DUCKDB_ID),
+      hasDedicatedConnections([first, second], isPostgres ? readPostgresId : readDuckDBId),
     ),
   )
   if (isDedicated) return { mode: 'session', isPostgres }
@@ -65,12 +91,12 @@ async function isPgBouncer(settings: ConnectionSettings): Promise<boolean> {
  */
 async function hasDedicatedConnections(
   [first, second]: readonly [PgLink, PgLink],
-  sql: string,
+  readId: (link: PgLink) => Promise<string | undefined>,
 ): Promise<boolean> {
   const ids = new Map<PgLink, string>()
   for (let round = 0; round < ROUNDS; round += 1)
     for (const link of [first, first, second, second]) {
-      const id = getFirstCell(await link.query(sql, LIMITS))
+      const id = await readId(link)
       if (id === undefined || id !== (ids.get(link) ?? id)) return false
       ids.set(link, id)
     }

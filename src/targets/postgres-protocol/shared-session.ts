@@ -1,7 +1,7 @@
 import { isSuccess, isTimeout, type Outcome } from '../../model/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
-import { getFirstCell } from '../first-cell.js'
 import { parseOwnName } from '../own-names.js'
+import { ANY_CELL, INTEGER_CELL, readShapedValue } from '../result-shape.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
 import { pollUntil } from './poll.js'
@@ -40,11 +40,9 @@ export async function detectSharedTransaction(
     const [number, next] = [
       await link.query(TRANSACTION_ID_SQL, LIMITS),
       await link.query(TRANSACTION_ID_SQL, LIMITS),
-    ]
-    const isSame = getFirstCell(number) !== undefined && getFirstCell(number) === getFirstCell(next)
-    return status === 'T' || isSame
-      ? { kind: 'open', number: getFirstCell(number) }
-      : { kind: 'none' }
+    ].map((outcome) => readShapedValue(outcome, INTEGER_CELL))
+    const isSame = number !== undefined && number === next
+    return status === 'T' || isSame ? { kind: 'open', number } : { kind: 'none' }
   })
   return seen ?? { kind: 'none' }
 }
@@ -144,7 +142,7 @@ function isOwn(path = ''): boolean {
 async function queryCurrentSetting(name: string, ask: Ask): Promise<string | undefined> {
   const answer = await ask(`SELECT system.main.current_setting('${name}')`)
   // Some endpoints send an empty string as NULL.
-  return answer.kind === 'rows' ? (getFirstCell(answer) ?? '') : undefined
+  return readShapedValue(answer, ANY_CELL)
 }
 
 const LIMITS = { timeoutMs: CHECK_TIMEOUT_MS, cancelGraceMs: 0 }

@@ -8,6 +8,7 @@ import { quoteString } from '../../sql/identifiers.js'
 import type { FilesDirectory } from '../binder.js'
 import { buildCatalogQuery } from '../catalog-query.js'
 import { getFirstCell } from '../first-cell.js'
+import { readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
 import { probeCopyCapabilities, probeWireCapabilities } from './probe-wire.js'
 
 /** What a probe needs: a dedicated connection, a unique name, and a folder for files. */
@@ -44,7 +45,7 @@ export async function probeProfile(
   ])
   found.set('duckdb-types', hasTypes)
   // An endpoint with PostgreSQL's types and none of DuckDB's gets the PostgreSQL variant of statements.
-  const sql = !hasTypes && (await can("SELECT '0/0'::pg_lsn")) ? ('postgres' as const) : undefined
+  const sql = !hasTypes && (await hasLsnType(session)) ? ('postgres' as const) : undefined
   found.set('transactions', await can('BEGIN', 'ROLLBACK'))
   const hasSessions = !found.get('transactions') || (await allowsConcurrentSessions(session))
   found.set('multi-session', hasSessions)
@@ -102,6 +103,11 @@ async function checkOrder(session: ProfileProbeConnection): Promise<void> {
         'Look for a duplicate or missing protocol message in its responses to the first queries.',
       )
   }
+}
+
+async function hasLsnType(session: ProfileProbeConnection): Promise<boolean> {
+  const { outcomes } = await session.ask(statement("SELECT '0/0'::pg_lsn"))
+  return outcomes.some((outcome) => readShapedValue(outcome, ZERO_LSN_CELL) !== undefined)
 }
 
 const MARKERS = ['goldeneye 1', 'goldeneye 2']

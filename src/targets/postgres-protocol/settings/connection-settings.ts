@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { UsageError } from '../../../model/errors.js'
 import type { EndpointHooks } from '../endpoint-hooks.js'
+import type { Overrides } from '../overrides.js'
 import { type HostPort, parseHostList } from './host-list.js'
 import {
   type ConnectionParameters,
@@ -28,6 +29,7 @@ export interface ConnectionSettings extends HostPort, TlsSettings, Partial<Endpo
   readonly sessionAttributes?: SessionAttributes
   /** The servers to try next when this one does not have that role. */
   readonly others?: readonly ConnectionSettings[]
+  readonly overrides?: Overrides
 }
 
 const SESSION_ATTRIBUTES = [
