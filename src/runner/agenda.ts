@@ -24,6 +24,20 @@ interface AgendaOptions extends CaseSelection {
 /** Workers run ahead of their track by at most this many postponed cases. */
 const POSTPONED_MAX = 8
 
+/** This many cases of each workload are generated ahead, so that the small ones can run first. */
+const SORTED_ROUNDS: Readonly<Record<WorkloadTrack, number>> = { main: 4, other: 1, cluster: 1 }
+
+type MeasureCase = (one: ScheduledCase) => number
+
+/** The smallest case of every workload comes first, then the other cases by size. */
+function sortSmallFirst(cases: readonly ScheduledCase[], measure: MeasureCase): ScheduledCase[] {
+  const sorted = cases.toSorted((one, other) => measure(one) - measure(other))
+  const smallest = sorted.filter(
+    (one) => one === sorted.find(({ workload }) => workload === one.workload),
+  )
+  return [...new Set([...smallest, ...sorted])]
+}
+
 export function trackOf(workload: string): Track {
   if (workload === SMOKE_CHECK_WORKLOAD) return 'smoke'
   if (CLUSTER_WORKLOADS.includes(workload)) return 'cluster'
@@ -31,16 +45,19 @@ export function trackOf(workload: string): Track {
 }
 
 /**
- * Decides which case runs next. With a time limit, each main workload runs once, and then the tracks take turns by their share of
- * the time. Without one, every case runs anyway, so the order is fixed: smoke checks, then the workloads in turn.
+ * Decides which case runs next. With a time limit, the smoke checks run first, then the smallest of the first cases of each
+ * main workload, and then the tracks take turns by their share of the time. Without one, every case runs anyway, so the order is fixed: smoke checks, then the workloads in turn.
  */
 export class Agenda {
   /** The smoke checks that have not been taken yet. */
   readonly smokeChecks: SmokeCheck[]
   readonly smokeCheckCount: number
   private readonly schedules: Readonly<Record<WorkloadTrack, Schedule>>
-  /** The first case of each main workload. */
-  private readonly opening: ScheduledCase[]
+  /** The first cases of each track, smallest first. They are generated when the track starts. */
+  private readonly first: Partial<Record<WorkloadTrack, ScheduledCase[]>> = {}
+  private readonly countWorkloads: (track: WorkloadTrack) => number
+  /** The number of main workloads that still wait for their first case. */
+  private openingCount: number
   private readonly postponed: Readonly<Record<WorkloadTrack, ScheduledCase[]>> = {
     main: [],
     other: [],
@@ -65,32 +82,45 @@ export class Agenda {
       other: schedule('other'),
       cluster: schedule('cluster'),
     }
-    this.opening = [...this.schedules.main.take(workloads.filter(isIn('main')).length)]
+    this.countWorkloads = (track) => workloads.filter(isIn(track)).length
+    this.openingCount = this.countWorkloads('main')
   }
 
-  /** Whether a main workload still waits for its first case. */
+  /** Whether smoke checks, or the first case of a main workload, go before everything else. */
   get isOpening(): boolean {
-    return this.opening.length > 0
+    return this.isSmokeDue || this.openingCount > 0
+  }
+
+  private get isSmokeDue(): boolean {
+    return this.smokeChecks.length > 0 && this.shares?.hasSmokeTime !== false
   }
 
   /** Takes the next case or smoke check; undefined if none is left. */
-  take(): ScheduledCase | SmokeCheck | undefined {
-    if (this.opening.length > 0) return this.opening.shift()
-    for (const track of this.shares?.rankTracks() ?? (['smoke', 'other'] as const)) {
+  take(measure: MeasureCase): ScheduledCase | SmokeCheck | undefined {
+    if (this.isSmokeDue) return this.smokeChecks.shift()
+    const opening: readonly Track[] = this.openingCount > 0 ? ['main'] : []
+    this.openingCount -= opening.length
+    for (const track of [...opening, ...(this.shares?.rankTracks() ?? (['other'] as const))]) {
       const next =
         track === 'smoke'
           ? this.smokeChecks.shift()
-          : (this.postponed[track].shift() ?? this.schedules[track].take(1)[0])
+          : (this.postponed[track].shift() ?? this.takeFrom(track, measure))
       if (next) return next
     }
     return undefined
   }
 
   /** Takes another case from the track of a workload, for a worker that is idle. */
-  takeAlong(workload: string): ScheduledCase | undefined {
+  takeAlong(workload: string, measure: MeasureCase): ScheduledCase | undefined {
     const track = this.findSchedule(workload)
     if (this.isOpening || this.postponed[track].length >= POSTPONED_MAX) return undefined
-    return this.schedules[track].take(1)[0]
+    return this.takeFrom(track, measure)
+  }
+
+  private takeFrom(track: WorkloadTrack, measure: MeasureCase): ScheduledCase | undefined {
+    const count = this.shares ? this.countWorkloads(track) * SORTED_ROUNDS[track] : 0
+    this.first[track] ??= sortSmallFirst(this.schedules[track].take(count), measure)
+    return this.first[track].shift() ?? this.schedules[track].take(1)[0]
   }
 
   /** Returns a case from `takeAlong`, which then runs in one of the next turns of its track. */

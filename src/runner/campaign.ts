@@ -6,6 +6,7 @@ import type { CaseId } from '../model/plan.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { isSmokeCheck, PROBE_WORKLOAD, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
+import { pluralize } from '../report/numbers.js'
 import { KnownDifferences } from '../triage/accepted/known-differences.js'
 import { describeKnownSkips } from '../triage/accepted/known-events.js'
 import { Findings } from '../triage/findings.js'
@@ -29,16 +30,15 @@ import { mustRunAlone } from './exclusive-access.js'
 import { GeneratedCases, type PlannedCase } from './generated-cases.js'
 import type { Concurrency, RunEnd } from './loop/pipeline.js'
 import { runPipeline } from './loop/run-loop.js'
-import { type SupportedTrial, SupportedTrials } from './refusals/supported-trials.js'
+import { MaskedSteps, PARTS_MAX } from './masked-steps.js'
+import {
+  type RerunBudget,
+  type SupportedTrial,
+  SupportedTrials,
+} from './refusals/supported-trials.js'
 import { restoreEarlierMismatch, SEEN_BEFORE } from './run-progress.js'
 import { buildCaseKey } from './schedule.js'
 import { TimeShares, TURN_SHARE } from './time-shares.js'
-
-/**
- * The maximum number of parts per case. Each further part resumes after a mismatch that masks the
- * later steps.
- */
-const PARTS_MAX = 8
 
 /** The statement timeout for smoke checks. The reference runs each of them in a few milliseconds. */
 const SMOKE_CHECK_TIMEOUT_MS = 10_000
@@ -101,6 +101,8 @@ class Campaign {
   private readonly findings: Findings
   private readonly caseJudge: CaseJudge | undefined
   private readonly trials: SupportedTrials
+  private readonly masked: MaskedSteps
+  private readonly reruns: RerunBudget
   private readonly smokeCheckTrials: SupportedTrials
   private current: CaseId = { workload: '', seed: '', index: 0 }
   /** The latest case that injected a node fault. */
@@ -120,13 +122,27 @@ class Campaign {
     this.agenda = new Agenda({ ...options, finished: before?.finished }, this.shares)
     this.startedMs = options.nowMs()
     this.known = options.known ?? new KnownDifferences([])
-    this.cases = new GeneratedCases(this.agenda, this.shares, { ...options, known: this.known })
     const log = new FindingsLog(sides, emit, { openedBefore: before?.opened })
     this.log = log
     this.remarks = new CaseRemarks(sides, options, emit)
     const settings = { ...options.settings, onCut: (cut: LostConnection) => log.cut(cut) }
     const found = { ...options, settings, known: this.known, signal: stop, before: before?.events }
-    this.findings = new Findings(sides, found, log)
+    this.findings = new Findings(sides, { ...found, isTimed }, log)
+    const { clock } = this.findings
+    this.cases = new GeneratedCases(this.agenda, this.shares, {
+      ...options,
+      known: this.known,
+      clock,
+    })
+    this.reruns = {
+      charge: (work) => clock.charge(work),
+      hasTime: () =>
+        this.shares?.mayRerun(
+          options.nowMs() - this.startedMs,
+          clock.spentMs,
+          this.findings.hasNewGroup,
+        ) ?? true,
+    }
     const waits = new WaitRecorder(emit, sides.subject.facts.name)
     const onClients = (group: ClientGroup) => {
       waits.record(this.current, group)
@@ -139,10 +155,12 @@ class Campaign {
     const trialsWithin = (timeoutMs: number) =>
       new SupportedTrials({
         ...{ sides, oracles, refusals, grammar },
+        reruns: this.reruns,
         settings: { ...this.findings.settings, onClients, timeoutMs },
         untilReached: (act) => retryAfterTargetLoss(sides, stop, act),
       })
     this.trials = trialsWithin(settings.timeoutMs)
+    this.masked = new MaskedSteps(this.findings, this.trials)
     this.smokeCheckTrials = trialsWithin(this.getTimeoutMs(SMOKE_CHECK_WORKLOAD))
     this.caseJudge = options.createJudge?.(sides, { ...options, signal: stop })
     if (!this.caseJudge) own?.listen((lost) => this.findings.lost(lost))
@@ -158,12 +176,12 @@ class Campaign {
       concurrency: this.createConcurrency(),
       triage: {
         isDue: () => this.isTriageDue(),
-        next: (isLastTask) => findings.next(isLastTask ? undefined : this.reductionLimitMs),
+        next: (isLastTask) => this.triageNext(isLastTask),
         // While the run has no finding, the verdict depends on whether a waiting mismatch is known.
         mayOverrun: (limit) =>
           limit === TIME_IS_UP &&
           findings.count === 0 &&
-          findings.waitingCount > 0 &&
+          this.hasTriageWork &&
           !options.stop.aborted,
       },
       findLimit: () => this.findLimit(),
@@ -175,6 +193,7 @@ class Campaign {
     }).catch((error: unknown) => this.toRunEnd(error))
     if (end.kind !== 'budget' || end.reason !== TIME_IS_UP) return end
     this.reportSkippedChecks()
+    this.reportMaskedSteps()
     return this.frozen ? this.toRunEnd(this.frozen) : end
   }
 
@@ -188,13 +207,29 @@ class Campaign {
       ?.frozen
   }
 
+  private get hasTriageWork(): boolean {
+    return this.findings.waitingCount + this.masked.waitingCount > 0
+  }
+
+  /** Masked steps may hide a new group, so they go before further examples of the known ones. */
+  private async triageNext(isLastTask: boolean): Promise<boolean> {
+    const { findings, masked } = this
+    const isMaskedFirst =
+      findings.waitingCount === 0 || (findings.count > 0 && !findings.hasNewGroup)
+    return (
+      (isMaskedFirst && (await masked.runNext())) ||
+      findings.next(isLastTask ? undefined : this.reductionLimitMs)
+    )
+  }
+
   private isTriageDue(): boolean {
     const { findings, options, shares, agenda } = this
     if (findings.waitingCount === 0 && this.left.size === 0) this.log.settled()
-    if (findings.waitingCount === 0) return false
+    if (!this.hasTriageWork) return false
     // A severe mismatch may come from a later smoke check, and should be reported before a minor one.
     const isReady = findings.isUrgent || agenda.smokeChecks.length === 0
-    if (options.budget.maxFindings !== undefined && isReady) return true
+    if (options.budget.maxFindings !== undefined && isReady && findings.waitingCount > 0)
+      return true
     if (!shares) return agenda.smokeChecks.length === 0
     return (
       !agenda.isOpening && shares.isTriageDue(options.nowMs() - this.startedMs, findings.triagedMs)
@@ -208,6 +243,13 @@ class Campaign {
     // With --max-findings, triage is the goal of the run, so its time is not limited.
     const isLimited = options.budget.maxFindings === undefined && findings.waitingCount > 1
     return isLimited ? shares?.limitReduction(findings.triagedMs, shareCount) : undefined
+  }
+
+  private reportMaskedSteps(): void {
+    const count = this.masked.untestedCount
+    const detail = `skipping the steps that a mismatch masks in ${pluralize(count, 'case')}: no time was left to rerun them`
+    if (count > 0)
+      this.emit({ type: 'incident', kind: 'other', target: this.sides.subject.facts.name, detail })
   }
 
   private reportSkippedChecks(): void {
@@ -268,6 +310,7 @@ class Campaign {
     this.current = id
     const trials = new SupportedTrials({
       ...{ sides: { ...sides, subject }, oracles, refusals, grammar, settings },
+      reruns: this.reruns,
       untilReached: (act) => act(),
     })
     const part = await ignoreLossOrInterrupt(() => trials.run(plan))
@@ -299,8 +342,8 @@ class Campaign {
   }
 
   /**
-   * Queues a case's mismatches for triage. Reruns the rest of the case to find mismatches that an
-   * earlier one masks.
+   * Queues a case's mismatches for triage. Steps that a mismatch masks are rerun at once only if
+   * the verdict may depend on them, or if time is unlimited.
    */
   private async judge({ id, plan }: PlannedCase, first: SupportedTrial): Promise<JudgedCase> {
     const { profile } = this.sides
@@ -313,6 +356,10 @@ class Campaign {
     }
     const parts = [first]
     const seen = await consider(first)
+    if (this.findings.defersReruns) {
+      this.masked.add(id, seen)
+      return { trial: seen.trial, parts, done: [] }
+    }
     const startedMs = this.options.nowMs()
     const mayContinue = () =>
       parts.length < PARTS_MAX &&
@@ -321,7 +368,7 @@ class Campaign {
       this.findLimit() === undefined
     const whole = await runCaseInParts(seen, async (rest) => {
       if (!mayContinue()) return undefined
-      const part = await this.trials.run(rest)
+      const part = await this.reruns.charge(() => this.trials.run(rest))
       parts.push(part)
       return consider(part)
     })

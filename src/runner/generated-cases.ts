@@ -3,6 +3,7 @@ import { caseSeed } from '../generate/seed.js'
 import type { CaseId, Plan } from '../model/plan.js'
 import { isSmokeCheck } from '../report/case-tables.js'
 import type { KnownDifferences } from '../triage/accepted/known-differences.js'
+import type { TriageClock } from '../triage/triage-clock.js'
 import { type Agenda, trackOf } from './agenda.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import type { ScheduledCase } from './schedule.js'
@@ -16,13 +17,17 @@ export type PlannedCase = { readonly id: CaseId } & ReturnType<
 /** The number of workers is reconsidered between turns, so a turn takes no new case after this time. */
 const TURN_MS_MAX = 5_000
 
+/** Concurrent clients and bulk data are not visible in a plan's steps, and count as this many. */
+const LARGE_CASE_STEPS = 10_000
+
 type GeneratorSettings = Pick<CampaignSettings, 'seed' | 'context' | 'nowMs' | 'budget'> & {
   readonly known: KnownDifferences
+  readonly clock: TriageClock
 }
 
 /** The case source of `run`: generates the plans of the agenda's cases, and charges their time to its tracks. */
 export class GeneratedCases implements Iterable<PlannedCase> {
-  /** The plans of cases that were postponed, so that they are not generated twice. */
+  /** A case that is measured or postponed is not generated twice. */
   private readonly plans = new WeakMap<ScheduledCase, PlannedCase>()
   private turnEndMs = 0
 
@@ -34,8 +39,10 @@ export class GeneratedCases implements Iterable<PlannedCase> {
 
   *[Symbol.iterator](): Generator<PlannedCase> {
     const { nowMs } = this.settings
-    for (let next = this.agenda.take(); next; next = this.agenda.take()) {
+    for (;;) {
       const startedMs = nowMs()
+      const next = this.agenda.take(this.measure)
+      if (!next) return
       const planned = 'plan' in next ? this.prepare(next.id, next.plan) : this.plan(next)
       this.shares?.charge(trackOf(next.id.workload), nowMs() - startedMs)
       yield planned
@@ -43,11 +50,11 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   }
 
   async chargeTurn({ id }: PlannedCase, turn: () => Promise<void>): Promise<void> {
-    const { nowMs, budget } = this.settings
-    const startedMs = nowMs()
+    const { nowMs, budget, clock } = this.settings
+    const [startedMs, triagedMs] = [nowMs(), clock.spentMs]
     this.turnEndMs = startedMs + Math.min(TURN_MS_MAX, TURN_SHARE * (budget.durationMs ?? Infinity))
     await turn()
-    this.shares?.charge(trackOf(id.workload), nowMs() - startedMs)
+    this.shares?.charge(trackOf(id.workload), nowMs() - startedMs - (clock.spentMs - triagedMs))
   }
 
   /**
@@ -57,10 +64,9 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   takeAlong(first: PlannedCase, mayShare: (one: PlannedCase) => boolean): PlannedCase | undefined {
     while (this.settings.nowMs() <= this.turnEndMs) {
       if (isSmokeCheck(first.id.workload)) return this.takeSmokeCheck(mayShare)
-      const next = this.agenda.takeAlong(first.id.workload)
+      const next = this.agenda.takeAlong(first.id.workload, this.measure)
       const planned = next && this.plan(next)
       if (!planned || !this.shares || mayShare(planned)) return planned
-      this.plans.set(next, planned)
       this.agenda.postpone(next)
     }
     return undefined
@@ -78,9 +84,20 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   private plan(scheduled: ScheduledCase): PlannedCase {
     const { seed, context } = this.settings
     const { workload, id } = scheduled
-    return (
+    const planned =
       this.plans.get(scheduled) ??
       this.prepare(id, planOf(workload, context, caseSeed(seed, workload.name, id.index)))
+    this.plans.set(scheduled, planned)
+    return planned
+  }
+
+  private readonly measure = (scheduled: ScheduledCase): number => {
+    const { steps, clients } = this.plan(scheduled).plan
+    const { isLarge, isShownOnce } = scheduled.workload
+    return (
+      steps.length +
+      (clients || isLarge ? LARGE_CASE_STEPS : 0) +
+      (isShownOnce ? LARGE_CASE_STEPS : 0)
     )
   }
 

@@ -1,4 +1,4 @@
-/** The workloads that start first and get most of the testing time. */
+/** The workloads that start after the smoke checks and get most of the testing time. */
 export const MAIN_WORKLOADS: readonly string[] = [
   'ducklake-metadata',
   'attach-storm',
@@ -12,15 +12,16 @@ export const CLUSTER_WORKLOADS: readonly string[] = ['replication', 'replication
 /** The parts of a run that share its testing time. */
 export type Track = 'main' | 'smoke' | 'other' | 'cluster'
 
-/** `cluster` is a share of all testing time, and the others divide the rest. */
-const WEIGHTS: Readonly<Record<Track, number>> = {
-  main: 0.55,
-  smoke: 0.25,
-  other: 0.2,
-  cluster: 0.2,
-}
+/** Smoke checks run first, for at most this fraction of the run's time. */
+const SMOKE_SHARE = 1 / 3
+
+/** The shares of the testing time after the smoke checks. Without a cluster, `other` gets that share too. */
+const MAIN_SHARE = 0.55
+const CLUSTER_SHARE = 0.2
 
 const TRIAGE_SHARE = 0.25
+/** The part of a round's triage time that cases may use for reruns while mismatches wait. */
+const RERUN_SHARE = 0.25
 
 /**
  * The maximum fraction of the run's time for one turn of concurrent cases, or for the extra parts
@@ -46,23 +47,32 @@ export class TimeShares {
     this.testedMs[track] += elapsedMs
   }
 
-  /** Orders the tracks by how far they are behind their share. Other workloads get the time that smoke checks do not need. */
+  get hasSmokeTime(): boolean {
+    return this.testedMs.smoke < SMOKE_SHARE * this.durationMs
+  }
+
+  /** Orders the tracks by priority. Smoke checks that did not fit run only if nothing else is left. */
   rankTracks(): readonly Track[] {
-    const { main, smoke, other, cluster } = this.testedMs
-    const isSmokeBehind = smoke / WEIGHTS.smoke <= other / WEIGHTS.other
-    const rest: readonly Track[] = isSmokeBehind ? ['smoke', 'other'] : ['other', 'smoke']
-    const total = main + smoke + other
-    const ranked: readonly Track[] =
-      main <= WEIGHTS.main * total ? ['main', ...rest] : [...rest, 'main']
-    return cluster < WEIGHTS.cluster * (total + cluster)
-      ? ['cluster', ...ranked]
-      : [...ranked, 'cluster']
+    const { main, other, cluster } = this.testedMs
+    const total = main + other + cluster
+    const rest: readonly Track[] =
+      cluster < CLUSTER_SHARE * total ? ['cluster', 'other'] : ['other', 'cluster']
+    return main <= MAIN_SHARE * total ? ['main', ...rest, 'smoke'] : [...rest, 'main', 'smoke']
+  }
+
+  private get roundMs(): number {
+    return this.durationMs / Math.max(ROUNDS_MIN, Math.ceil(this.durationMs / ROUND_MS_MAX))
   }
 
   isTriageDue(elapsedMs: number, triagedMs: number): boolean {
-    const rounds = Math.max(ROUNDS_MIN, Math.ceil(this.durationMs / ROUND_MS_MAX))
-    const roundMs = this.durationMs / rounds
+    const { roundMs } = this
     return triagedMs < Math.floor(elapsedMs / roundMs + TRIAGE_SHARE) * roundMs * TRIAGE_SHARE
+  }
+
+  /** Whether a case may use triage time ahead of triage's turn, to run again without an unsupported feature. */
+  mayRerun(elapsedMs: number, triagedMs: number, isTriageWaiting: boolean): boolean {
+    const rounds = Math.floor(elapsedMs / this.roundMs) + (isTriageWaiting ? RERUN_SHARE : 1)
+    return triagedMs < rounds * this.roundMs * TRIAGE_SHARE
   }
 
   /** Returns the milliseconds that the next reduction may take, if this many reductions share the remaining time. */

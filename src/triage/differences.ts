@@ -17,6 +17,7 @@ import {
 import type { Trial } from '../trial/trial.js'
 import { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
+import { dropLaterReads } from './diverged-tables.js'
 import { computeResultsId } from './identity/answers-id.js'
 import {
   buildBaseSymptomKey,
@@ -85,7 +86,11 @@ export function listCaseDifferences(
     oracle.judgesSubjectAlone &&
     !isConclusiveWithoutRerun(mismatch) &&
     (mismatch.stepIndex ?? 0) > (blockedAt ?? Infinity)
-  const all = found.filter((one) => !mayFollow(one))
+  const all = dropLaterReads(
+    found.filter((one) => !mayFollow(one)),
+    trial.evidence,
+    known,
+  )
   if (!all.some(({ mismatch }) => isOutage(mismatch))) return { all, blockedAt }
   // After an outage every statement is lost and every client stalls. Keep one such difference,
   // preferably the server's own report, which explains the most.

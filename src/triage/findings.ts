@@ -28,6 +28,7 @@ import { Queue, type WaitingDifference } from './queue.js'
 import { buildSymptomKey, Repeats } from './repeats.js'
 import type { JudgedPart } from './rest-of-case.js'
 import { mayFollowWrite } from './symptoms.js'
+import { TriageClock } from './triage-clock.js'
 import { applyDeadline, DeadlinePassed } from './trial-deadline.js'
 import { buildUnreduced } from './unreduced.js'
 import { UpstreamFindings } from './upstream.js'
@@ -44,6 +45,8 @@ export interface FindingsOptions extends Investigation {
    * generated case and must never be a local path.
    */
   readonly isFile?: boolean
+  /** Testing and triage share a time limit. */
+  readonly isTimed?: boolean
   /** The events logged by an earlier process of the same run. */
   readonly before?: readonly RunEvent[]
   /** Aborted a few seconds after the run's deadline. From then on, not even the reference is queried. */
@@ -94,7 +97,7 @@ export class Findings {
   private readonly byResultsId: ReadonlyMap<string, string>
   private readonly losses: Losses
   readonly upstream: UpstreamFindings
-  private spentMs = 0
+  readonly clock: TriageClock
   private lateId: string | undefined
   /** Whether the subject has ever reported an open transaction. */
   private hasReportedTransaction = false
@@ -104,6 +107,7 @@ export class Findings {
     private readonly options: FindingsOptions,
     private readonly record: FindingsRecord,
   ) {
+    this.clock = new TriageClock(options.nowMs)
     const recordSeen = record.seen.bind(record)
     this.losses = new Losses(sides, options.oracles, options.known, recordSeen)
     this.upstream = new UpstreamFindings(sides, options, record)
@@ -129,11 +133,25 @@ export class Findings {
   }
 
   get triagedMs(): number {
-    return this.spentMs
+    return this.clock.spentMs
   }
 
   get waitingCount(): number {
     return this.queue.size + this.upstream.waitingCount
+  }
+
+  /**
+   * Whether reruns can wait for triage's turn, which may never come. They cannot while the run might
+   * still pass, because its verdict would depend on them.
+   */
+  get defersReruns(): boolean {
+    const { isTimed = false, known } = this.options
+    return isTimed && (this.count > 0 || (known.isEmpty && this.queue.size > 0))
+  }
+
+  /** Whether a mismatch waits whose display group has had no triage yet. */
+  get hasNewGroup(): boolean {
+    return this.queue.hasNewGroup
   }
 
   /** Whether a wrong result, crash or hang waits for triage. */
@@ -155,10 +173,13 @@ export class Findings {
     this.hasReportedTransaction ||= reportsTransactions(asRun.evidence.subject)
     this.losses.reached(asRun.evidence.subject)
     this.upstream.consider(asRun, from)
-    const trial = await this.excludeNondeterministic(asRun, from)
+    const trial =
+      this.defersReruns && !isFurther
+        ? asRun
+        : await this.clock.charge(() => this.excludeNondeterministic(asRun, from))
     const { all, blockedAt } = this.differencesIn(trial)
-    const own = await this.withoutClientBugs(all, from)
-    const lateFrom = await this.lateFrom(own, trial, from)
+    const own = await this.clock.charge(() => this.withoutClientBugs(all, from))
+    const lateFrom = await this.clock.charge(() => this.lateFrom(own, trial, from))
     const isRight = ({ mismatch: { stepIndex } }: CaseDifference) =>
       lateFrom === undefined || (stepIndex !== undefined && stepIndex < lateFrom)
     for (const difference of own.filter(isRight))
@@ -286,8 +307,7 @@ export class Findings {
   async next(limitMs = Number.POSITIVE_INFINITY): Promise<boolean> {
     if (this.waitingCount === 0) return false
     const waiting = this.queue.take()
-    const startedMs = this.options.nowMs()
-    try {
+    await this.clock.charge(async () => {
       await (waiting ? this.triage(waiting, limitMs) : this.upstream.next(limitMs))
       for (const one of this.queue.all) {
         const id = this.repeats.find(one.difference)
@@ -295,9 +315,7 @@ export class Findings {
         this.queue.takeLike(one.difference)
         this.again(id, one)
       }
-    } finally {
-      this.spentMs += this.options.nowMs() - startedMs
-    }
+    })
     return true
   }
 

@@ -1,9 +1,11 @@
 import type { CaseId } from '../model/plan.js'
 import { FIRST_DEFERRABLE_RANK, severityRankForOracle } from '../model/severity.js'
+import { getDisplayGroup } from '../report/display-group.js'
 import type { Trial } from '../trial/trial.js'
 import type { CaseDifference } from './differences.js'
 import { isSystematicMismatch } from './identity/difference-key.js'
-import { buildMismatchFingerprint, buildSymptomKey } from './repeats.js'
+import { getCulpritSql } from './identity/signature.js'
+import { buildMismatchFingerprint } from './repeats.js'
 
 /** A mismatch that waits for triage. */
 export interface WaitingDifference {
@@ -22,7 +24,7 @@ const ALIKE_MAX = 50
 /** The mismatches that wait for triage: the smallest one for each fingerprint. */
 export class Queue {
   private readonly waiting = new Map<string, WaitingDifference>()
-  /** How many times each symptom has been dequeued. */
+  /** How many times each display group has been dequeued. */
   private readonly taken = new Map<string, number>()
 
   /** In triage order: the most severe first, then the smallest. */
@@ -46,6 +48,10 @@ export class Queue {
     )
   }
 
+  get hasNewGroup(): boolean {
+    return [...this.waiting.values()].some((one) => !this.taken.has(getGroup(one)))
+  }
+
   has(difference: CaseDifference): boolean {
     return this.waiting.has(buildMismatchFingerprint(difference))
   }
@@ -65,8 +71,7 @@ export class Queue {
   take(): WaitingDifference | undefined {
     const [next] = this.all
     if (!next) return undefined
-    const symptom = buildSymptomKey(next.difference.key)
-    this.taken.set(symptom, (this.taken.get(symptom) ?? 0) + 1)
+    this.taken.set(getGroup(next), (this.taken.get(getGroup(next)) ?? 0) + 1)
     return this.takeLike(next.difference)
   }
 
@@ -85,10 +90,25 @@ export class Queue {
     }
   }
 
-  /** A symptom drops by one severity class each time it is taken, so that one bug cannot use all the time. */
+  /** Every group gets its turn before any gets another, because the summary prints one example of each. */
   private rank(one: WaitingDifference): number {
-    return rankDifferenceSeverity(one) + (this.taken.get(buildSymptomKey(one.difference.key)) ?? 0)
+    return rankDifferenceSeverity(one) + ROUND_RANK * (this.taken.get(getGroup(one)) ?? 0)
   }
+}
+
+/** Greater than any severity rank. */
+const ROUND_RANK = 10
+
+const groups = new WeakMap<CaseDifference, string>()
+
+function getGroup({ difference }: WaitingDifference): string {
+  const { mismatch, evidence, regressionGroup } = difference
+  const group =
+    regressionGroup ??
+    groups.get(difference) ??
+    getDisplayGroup(mismatch, getCulpritSql(mismatch, evidence.plan))
+  groups.set(difference, group)
+  return group
 }
 
 function rankDifferenceSeverity({

@@ -26,8 +26,8 @@ export async function runCaseInParts(
 ): Promise<CaseInParts> {
   const done: CaseInParts['done'][number][] = []
   let { trial, blockedAt } = first
-  while (blockedAt !== undefined && !hasBrokenLake(trial)) {
-    const rest = buildRestOfCase(trial.evidence, blockedAt)
+  for (;;) {
+    const rest = buildNextPart({ trial, blockedAt })
     const next = rest && (await run(rest.plan, done.length + 1))
     if (!rest || !next) break
     done.push([trial.evidence, rest.done])
@@ -35,6 +35,13 @@ export async function runCaseInParts(
     blockedAt = next.blockedAt
   }
   return { trial, done }
+}
+
+/** Undefined if no rerun could test anything more. */
+export function buildNextPart({ trial, blockedAt }: JudgedPart): RestOfCase | undefined {
+  return blockedAt === undefined || hasBrokenLake(trial)
+    ? undefined
+    : buildRestOfCase(trial.evidence, blockedAt)
 }
 
 /** An inconsistent lake usually stays inconsistent, so each rerun would only fail at its next read. */

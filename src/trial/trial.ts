@@ -77,7 +77,11 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   /** Set during triage, where waiting for the full replication lag in every rerun would take minutes. */
   readonly isLagWaitShort?: boolean
   /** Observers for the execution of a plan, one for each side. */
-  readonly watches?: { readonly reference: ExecutionObserver; readonly subject: ExecutionObserver }
+  readonly watches?: {
+    readonly reference: ExecutionObserver
+    readonly subject: ExecutionObserver
+    readonly isLockstep?: boolean
+  }
 }
 
 /** One plan that was executed on both sides, with the verdicts of all oracles in their order. */
@@ -150,8 +154,8 @@ async function executeOnBoth(
   { reference, subject }: Sides,
   { asReference, asSubject }: Readonly<Record<'asReference' | 'asSubject', OneSide>>,
 ): Promise<[History, History]> {
-  // Observers may wait for each other, so with observers the screening needs a separate run.
-  if (subject.crashScreen && !asSubject.watch) {
+  // Sides that advance in lockstep wait for each other, so their screening needs a separate run.
+  if (subject.crashScreen && !asSubject.settings.watches?.isLockstep) {
     const screened = await executeOnTarget(plan, reference, asReference)
     return [screened, await executeOnTarget(plan, subject, { ...asSubject, screened })]
   }
@@ -183,6 +187,7 @@ async function judgeWithDeferredChecks(
 ): Promise<Trial> {
   const trial = judgeWithOracles(evidence, sides, oracles)
   const asked = new Set(evidence.subject.checks?.map(({ check }) => check.oracle))
+  for (const { check } of evidence.reference.checks ?? []) asked.delete(check.oracle)
   const isDoubted = trial.verdicts.some(
     ({ oracle, verdict }) =>
       oracle.asksSubjectFirst && asked.has(oracle.name) && verdict.kind === 'mismatch',

@@ -1,3 +1,4 @@
+import { findCatalogRejection } from '../../model/catalog-query.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Plan } from '../../model/plan.js'
 import { usesSecondLogin } from '../../model/tenants.js'
@@ -5,6 +6,7 @@ import type { Oracle } from '../../model/verdict.js'
 import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
+import { truncateEvidenceAfterStep } from '../../triage/investigate/up-to-mismatch.js'
 import { unanswered } from '../../triage/unanswered.js'
 import { hasCrashed } from '../../trial/reference-crash.js'
 import {
@@ -18,12 +20,23 @@ import {
 } from '../../trial/trial.js'
 import { Learner, type UnsupportedStep } from './learner.js'
 import type { Refusals } from './refusals.js'
+import { findRejection } from './rejection.js'
+import { needsOfStep } from './statement-needs.js'
 import type { StoredTypes } from './stored-types.js'
 
 /** One rejection can mask another, so a case may need several reruns. The last one stops before the first rejection. */
 const RERUNS_MAX = 3
 
+/** Limits and accounts for every execution of a case after its first. */
+export interface RerunBudget {
+  hasTime(): boolean
+  charge<T>(work: () => Promise<T>): Promise<T>
+}
+
+const UNLIMITED: RerunBudget = { hasTime: () => true, charge: (work) => work() }
+
 export interface TrialContext {
+  readonly reruns?: RerunBudget
   readonly sides: Sides
   readonly oracles: readonly Oracle[]
   readonly settings: TrialSettings
@@ -56,12 +69,16 @@ export class SupportedTrials {
   constructor(private readonly running: TrialContext) {}
 
   async run(asPlanned: Plan): Promise<SupportedTrial> {
-    const { refusals, grammar } = this.running
+    const { refusals, grammar, reruns: budget = UNLIMITED } = this.running
     const [refused, simplified, hung]: [CountedReason[], CountedReason[], Trial[]] = [[], [], []]
     // Tenants send statements that must fail, and their oracle reports rejections itself.
     if (!refusals || usesSecondLogin(asPlanned))
       return { trial: await this.tryOnce(asPlanned), refused, simplified, hung }
-    const learner = new Learner({ refusals, grammar, execute: (probe) => this.probe(probe) })
+    const learner = new Learner({
+      refusals,
+      grammar,
+      execute: (probe) => budget.charge(() => this.probe(probe)),
+    })
     let plan = asPlanned
     for (let reruns = 0; ; reruns += 1) {
       const stored = await this.withStoredColumns(plan)
@@ -69,14 +86,16 @@ export class SupportedTrials {
       refused.push(...stored.because.map((because) => ({ what: 'column', because, count: 1 })))
       const supported = refusals.supportedPart(
         plan,
-        await this.readReferenceRecords(plan),
+        await budget.charge(() => this.readReferenceRecords(plan)),
         reruns > 0,
       )
       refused.push(...supported.refused.map((one) => ({ what: 'statement', ...one })))
       simplified.push(...supported.simplified.map((one) => ({ what: 'statement', ...one })))
       plan = supported.plan
-      const trial = await this.tryOnce(plan)
+      const trial = await (reruns > 0 ? budget : UNLIMITED).charge(() => this.tryOnce(plan))
       if (hasCrashed(trial.evidence.reference)) return { trial, refused, simplified, hung }
+      if (!budget.hasTime())
+        return this.cutAtRejection({ trial, refused, simplified, hung }, refusals)
       const unsupported = reruns < RERUNS_MAX ? await learner.learn(trial.evidence) : []
       if (unsupported.length === 0) {
         // Only the last trial is reported. Disabling a protocol mode earlier would hide the lost connection.
@@ -90,6 +109,36 @@ export class SupportedTrials {
       )
       refused.push(...rest.skipped)
       plan = { ...plan, steps: rest.steps }
+    }
+  }
+
+  /** Without time to isolate a rejected feature, only the steps before it can be judged. */
+  private cutAtRejection(whole: SupportedTrial, refusals: Refusals): SupportedTrial {
+    const { sides, oracles } = this.running
+    const { evidence } = whole.trial
+    const { steps } = evidence.plan
+    refusals.countLosses(evidence)
+    if (evidence.concurrent) return whole
+    refusals.recordSuccesses(evidence)
+    // The rejection of features that have worked before is a mismatch.
+    const at = steps.findIndex(
+      (_, index) =>
+        findRejection(evidence, index) &&
+        !findCatalogRejection(evidence, index) &&
+        refusals.filterUnproven(needsOfStep(evidence, index)).size > 0,
+    )
+    if (at < 0) return whole
+    const because =
+      'the server rejected it or an earlier statement, and no time was left to rerun the case'
+    return {
+      ...whole,
+      trial: judgeWithOracles(
+        truncateEvidenceAfterStep(evidence, at - 1),
+        sides,
+        oracles.filter(({ readsState }) => !readsState),
+      ),
+      refused: [...whole.refused, { what: 'statement', because, count: steps.length - at }],
+      hung: [...whole.hung, ...judgeForHangs(whole.trial, sides)],
     }
   }
 

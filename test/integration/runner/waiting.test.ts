@@ -62,6 +62,7 @@ async function summarizeRun(
   return events.flatMap((event) => {
     if (event.type === 'case-finished') return [`case ${event.workload}`]
     if (event.type === 'case-not-run') return [event.because]
+    if (event.type === 'incident') return [event.detail]
     if (event.type === 'mismatch-seen') return [`seen ${event.workload}`]
     if (event.type === 'finding-closed' && event.observed) return [event.observed]
     return event.type === 'finding-opened' ? [`finding ${event.workload}`] : []
@@ -97,7 +98,7 @@ describe('triage', () => {
   })
 })
 
-test('the main workloads start first and get at least half of the time', async () => {
+test('smoke checks get the first third of the time, and the main workloads at least half of the rest', async () => {
   const workloads = ['a', 'b', 'c', 'd', 'e', ...MAIN_WORKLOADS].map((name) =>
     constantWorkload(name, 'SELECT 1;'),
   )
@@ -106,9 +107,41 @@ test('the main workloads start first and get at least half of the time', async (
     one.startsWith('case '),
   )
   const main = MAIN_WORKLOADS.map((name) => `case ${name}`)
-  expect(cases.slice(0, main.length)).toEqual(main)
-  expect(cases.filter((one) => main.includes(one)).length).toBeGreaterThanOrEqual(cases.length / 2)
-  expect(cases).toEqual(expect.arrayContaining(['case questions', 'case e']))
+  const rest = cases.slice(10)
+  expect(cases.slice(0, 10)).toEqual(Array(10).fill('case questions'))
+  expect(rest.slice(0, main.length)).toEqual(main)
+  expect(rest.filter((one) => main.includes(one)).length).toBeGreaterThanOrEqual(rest.length / 2)
+  expect(rest).toContain('case e')
+  expect(rest).not.toContain('case questions')
+})
+
+test('small cases run before large ones', async () => {
+  const workloads = [
+    constantWorkload('attach-storm', 'SELECT 1; SELECT 2;'),
+    constantWorkload('typed-mutations', 'SELECT 1;'),
+  ]
+  expect(await summarizeRun({ cases: 4, durationMs: 60_000 }, workloads)).toEqual(
+    ['typed-mutations', 'attach-storm', 'typed-mutations', 'attach-storm'].map(
+      (name) => `case ${name}`,
+    ),
+  )
+})
+
+test('steps that a mismatch masks wait for triage, which finds their bugs', async () => {
+  const masking = constantWorkload(
+    'masking',
+    "CREATE TABLE t (i INT); INSERT INTO t VALUES (1) RETURNING i; SELECT 'x';",
+  )
+  expect(await summarizeRun({ cases: 2, durationMs: 600_000 }, [masking], 0)).toEqual([
+    'seen masking',
+    'case masking',
+    'case masking',
+    'finding masking',
+    'finding masking',
+  ])
+  expect(await summarizeRun({ durationMs: 1_000 }, [masking], 0)).toContain(
+    'skipping the steps that a mismatch masks in 1 case: no time was left to rerun them',
+  )
 })
 
 test.each([10_000, 60_000, 3_600_000])(

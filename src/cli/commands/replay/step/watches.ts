@@ -37,6 +37,7 @@ export function inspectCase(
   const subject = watch('subject')
   return {
     watches: {
+      isLockstep: true,
       reference: watch('reference'),
       subject: stepper ? subject : { ...subject, ...watchProgress(one, run) },
     },

@@ -1,0 +1,60 @@
+import type { CaseId, Plan } from '../model/plan.js'
+import type { Findings } from '../triage/findings.js'
+import { buildNextPart, type JudgedPart } from '../triage/rest-of-case.js'
+import type { SupportedTrials } from './refusals/supported-trials.js'
+
+/** The maximum number of parts per case. Each further part resumes after a mismatch that masks the later steps. */
+export const PARTS_MAX = 8
+/** Beyond this number, the largest case is dropped. */
+const WAITING_MAX = 500
+
+interface WaitingPart {
+  readonly id: CaseId
+  readonly plan: Plan
+  readonly parts: number
+}
+
+/** The cases whose later steps a mismatch masks. Triage reruns them, smallest first, if it has time. */
+export class MaskedSteps {
+  private readonly waiting: WaitingPart[] = []
+  private dropped = 0
+
+  constructor(
+    private readonly findings: Findings,
+    private readonly trials: SupportedTrials,
+  ) {}
+
+  get waitingCount(): number {
+    return this.waiting.length
+  }
+
+  /** The number of cases whose masked steps have not been tested. */
+  get untestedCount(): number {
+    return this.waiting.length + this.dropped
+  }
+
+  add(id: CaseId, part: JudgedPart, parts = 1): void {
+    const plan = buildNextPart(part)?.plan
+    if (!plan) return
+    if (parts >= PARTS_MAX) this.dropped += 1
+    else this.waiting.push({ id, plan, parts })
+    this.waiting.sort((one, other) => one.plan.steps.length - other.plan.steps.length)
+    this.dropped += this.waiting.splice(WAITING_MAX).length
+  }
+
+  /** Returns false if no case waits. Throws TargetLost and Interrupted. */
+  async runNext(): Promise<boolean> {
+    const { findings, trials, waiting } = this
+    const [next] = waiting
+    if (!next) return false
+    await findings.clock.charge(async () => {
+      findings.begin(next.id)
+      const { trial, hung } = await trials.run(next.plan)
+      for (const one of hung) await findings.consider(one, next.id, true)
+      const judged = await findings.consider(trial, next.id, true)
+      waiting.shift()
+      this.add(next.id, judged, next.parts + 1)
+    })
+    return true
+  }
+}
