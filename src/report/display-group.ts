@@ -30,14 +30,39 @@ export function getDisplayGroup(
   return [code, facts.variant, symptom, kind].filter(Boolean).join(' | ')
 }
 
+/** What `getFindingGroup` reads of a `finding-closed` event. */
+export interface GroupedFinding {
+  readonly mismatch: AnyMismatch & { readonly stepIndex?: number }
+  readonly steps: readonly { readonly text: string }[]
+  readonly write?: { readonly stepIndex: number }
+}
+
+/** Wrong rows in a table are grouped by the statement that wrote them, whichever read revealed them. */
+export function getFindingGroup(
+  { mismatch, steps, write }: GroupedFinding,
+  options: DisplayGroupOptions = {},
+): string {
+  const sql = steps[(write ?? mismatch).stepIndex ?? -1]?.text ?? ''
+  if (!write || write.stepIndex === mismatch.stepIndex)
+    return getDisplayGroup(mismatch, sql, options)
+  const code = mismatch.mismatch === 'nodes' ? 'nodes-diverge' : 'wrong-final-state'
+  return getDisplayGroup({ code, facts: { variant: 'rows' }, summary: '' }, sql, options)
+}
+
 function classifyBatch(kinds: readonly string[]): string {
   return kinds.length > 1 ? 'batch' : kinds.join()
 }
 
 /** The facts that group a mismatch whatever its statement. Undefined if the kind of statement does. */
-function describeSymptom({ code, facts }: UpgradedMismatch, sql: string): string | undefined {
+function describeSymptom(
+  { code, facts, summary }: UpgradedMismatch,
+  sql: string,
+): string | undefined {
   const { type, expected, actual, detail } = facts
   switch (code) {
+    // Only its summary describes the mismatch of a custom oracle.
+    case undefined:
+      return `${maskNamesAndValues(summary, sql)} ${statementKind(sql)}`
     case 'wrong-value':
       return type && getTypeFamily(type)
     case 'wrong-column-type':

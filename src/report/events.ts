@@ -317,7 +317,7 @@ const findingClosed = z.object({
   finding: z.string(),
   /** The fingerprint: `GE-` and eight hexadecimal digits. */
   id: z.string().regex(/^GE-[0-9a-f]{8}$/),
-  /** The id of an earlier finding that this one probably duplicates. */
+  /** The id of the example of this finding's group. Only older logs have it; reports compute it. */
   cause: z.string().optional(),
   status: z.enum(['confirmed', 'flaky', 'unconfirmed']),
   /**

@@ -1,9 +1,11 @@
 import { parseReplacement, parseValueSymptom } from '../compat/symptoms.js'
+import { groupBy } from '../model/group-by.js'
 import { severityRankForOracle } from '../model/severity.js'
 import { formatValueSymptom, type ValueSymptom } from '../model/value-format.js'
 import { isSingleValueSelect, type StatementForm } from '../sql/one-value.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
+import { type DisplayGroupOptions, getFindingGroup } from './display-group.js'
 import { type EventOf, type FactsOf, type RunEvent, stripEventEnvelope } from './events.js'
 
 export interface Occurrence {
@@ -59,13 +61,10 @@ export function describeExternalBlame({
 /** Why a finding does not make a run fail. */
 export function explainUncountedFinding(finding: FindingSummary): string {
   const { cause } = finding
-  return (
-    describeExternalBlame(finding) ??
-    (cause ? `probably a duplicate of ${cause}` : 'not reproduced')
-  )
+  return describeExternalBlame(finding) ?? (cause ? `grouped with ${cause}` : 'not reproduced')
 }
 
-/** Whether a finding makes a run fail. */
+/** Whether a finding is the example of a group that makes a run fail. */
 export function isCounted(
   finding: Pick<FindingSummary, 'status' | 'observed' | 'blame' | 'cause'>,
 ): boolean {
@@ -97,7 +96,7 @@ export function listAliases(
   return [...new Set(names)].filter((name) => name !== id)
 }
 
-/** Joins the events of each finding by its provisional name, then groups findings with the same fingerprint. */
+/** Joins the events of each finding by its provisional name, merges findings with the same id, and groups them for display. */
 export function groupFindings(events: readonly RunEvent[]) {
   const eventGroups = groupEventsByFinding(events)
   const byId = new Map<string, FindingSummary>()
@@ -119,6 +118,8 @@ export function groupFindings(events: readonly RunEvent[]) {
       answers: [...new Set(finding.answers.concat(answers))],
     })
   }
+  const isRegression = events.some((one) => one.type === 'checks-started' && one.mode !== 'update')
+  for (const one of assignGroups([...byId.values()], { isRegression })) byId.set(one.id, one)
   for (const { cause, sighting, status, mismatch, steps } of byId.values()) {
     const first = byId.get(cause ?? '')
     // An unconfirmed duplicate only resembles the finding, so it is no evidence of the bug's scope.
@@ -137,6 +138,45 @@ export function groupFindings(events: readonly RunEvent[]) {
   // Findings that fail the run come first, in order of severity.
   const findings = [...all.filter(isCounted), ...all.filter((one) => !isCounted(one))]
   return { groups: groupFindingsByCause(findings), findings, open }
+}
+
+/** The display group of a finding. One that does not fail the run never shares it with one that does. */
+export function getGroupKey(
+  finding: Omit<FactsOf<'finding-closed'>, 'finding' | 'answers'>,
+  options: DisplayGroupOptions,
+): string {
+  const group = getFindingGroup(finding, options)
+  if (isCounted({ ...finding, cause: undefined })) return group
+  return `${group} | ${describeExternalBlame(finding) ?? 'not reproduced'}`
+}
+
+/** Sets each member's `cause` to the id of its group's example. A `cause` from an older log keeps its finding in that group. */
+function assignGroups(
+  findings: readonly FindingSummary[],
+  options: DisplayGroupOptions,
+): readonly FindingSummary[] {
+  const own = findings.filter(({ cause }) => cause === undefined)
+  const examples = new Map<string, string | undefined>()
+  for (const members of groupBy(own, (one) => getGroupKey(one, options)).values()) {
+    const [example] = members.toSorted(compareAsExamples)
+    for (const { id } of members) examples.set(id, example?.id)
+  }
+  return findings.map((one) => {
+    const cause = examples.get(one.cause ?? one.id) ?? one.cause
+    return cause === one.id ? one : { ...one, cause }
+  })
+}
+
+/** The best confirmed finding comes first, then the smallest. The id makes the choice independent of the order of events. */
+function compareAsExamples(one: FindingSummary, other: FindingSummary): number {
+  const measure = ({ steps }: FindingSummary) =>
+    steps.reduce((sum, { text }) => sum + text.length, 0)
+  return (
+    rankFindingConfidence(other) - rankFindingConfidence(one) ||
+    one.steps.length - other.steps.length ||
+    measure(one) - measure(other) ||
+    one.id.localeCompare(other.id)
+  )
 }
 
 function addSymptom(

@@ -82,9 +82,9 @@ export function formatUntriaged({ unfollowed, open, finished }: LeftOpen): reado
   ]
 }
 
-/** Example: `GE-1 has probable duplicates: GE-2, GE-3`. */
+/** Example: `GE-1 has similar findings: GE-2, GE-3`. */
 export function groupText({ id, members }: FindingGroup): string {
-  return `${id} has probable duplicates: ${members.slice(1).join(', ')}`
+  return `${id} has similar findings: ${members.slice(1).join(', ')}`
 }
 
 type WithFiles = Pick<RunSummary, 'findings' | 'started'>

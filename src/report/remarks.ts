@@ -131,7 +131,7 @@ export function listRemarks(
       'not executed: ',
     ],
     ['Sent as simple queries', summary.simplified.map(countText), 'sent as a simple query: '],
-    ['Probable duplicates', summary.groups.map(groupText), ''],
+    ['Similar findings', summary.groups.map(groupText)],
     [
       'Coverage',
       formatCoverageLines(summary, isShort ? NAMES_ON_TERMINAL : Number.POSITIVE_INFINITY),
@@ -264,7 +264,7 @@ export function buildFindingRemarks(
         formatReductionSummary(finding),
         attribution && `attribution: ${attribution}`,
         signature.length > 0 ? `signature: ${signature.join(' | ')}` : undefined,
-        group && (group.id === id ? groupText(group) : `probably a duplicate of ${group.id}`),
+        group && (group.id === id ? groupText(group) : `grouped with ${group.id}`),
         `goldeneye ${started.tool}, node ${started.node}, ${started.platform}`,
       ],
     ],

@@ -1,7 +1,6 @@
 import { UsageError } from '../model/errors.js'
 import type { EventOf, RunEvent } from '../report/events.js'
 import { summarizeRun } from '../report/summary.js'
-import { Duplicates } from '../triage/duplicates.js'
 import { buildCaseKey, type Shard } from './schedule.js'
 
 /** The settings that all shards of a run must share. Otherwise they would run different cases. */
@@ -33,8 +32,6 @@ export function mergeShardLogs(logs: readonly Log[]) {
   const [first, ...others] = parts
   if (!first) throw new UsageError('there are no runs to merge', 'name the folders of the shards')
   for (const { started } of others) requireSameRun(first.started, started)
-  const duplicates = new Duplicates()
-  for (const event of parts.flatMap(({ log }) => log)) duplicates.learn(event)
   const names = new Map<string, string>()
   const finished = new Set<string>()
   const merged = parts
@@ -46,7 +43,7 @@ export function mergeShardLogs(logs: readonly Log[]) {
         const name = `${at} ${event.finding}`
         const finding = names.get(name) ?? `F${names.size + 1}`
         names.set(name, finding)
-        return [duplicates.assignGroup({ ...event, finding })]
+        return [{ ...event, finding }]
       }
       if (event.type !== 'case-finished') return [event]
       // A shard that was run twice counts once.

@@ -17,7 +17,6 @@ export interface FindingOccurrence extends Occurrence {
   readonly types?: Profile['types']
   /** The id of the results that showed the finding (see identity/answers-id.ts). */
   readonly answers?: string
-  readonly cause?: string
 }
 
 export function buildFindingEvents(
@@ -51,7 +50,6 @@ export function buildFindingEvents(
       type: 'finding-closed',
       finding,
       id: conclusion.id,
-      ...(where.cause !== undefined && where.cause !== conclusion.id && { cause: where.cause }),
       status: conclusion.status,
       ...(conclusion.observed !== undefined && { observed: conclusion.observed }),
       case: printCase(conclusion.case),

@@ -70,7 +70,7 @@ export class FindingsLog implements FindingsRecord {
       this.emit(buildKnownMatchedEvent(known, from))
   }
 
-  finding(finding: Finding, cause: string, { trial, difference, from }: WaitingDifference): void {
+  finding(finding: Finding, { trial, difference, from }: WaitingDifference): void {
     this.opened += 1
     const { workload, index } = from
     const { nameOf = (count: number) => `F${count}`, lineOf, withholding } = this.options
@@ -78,7 +78,7 @@ export class FindingsLog implements FindingsRecord {
     const { plan } = trial.evidence
     const step = plan.steps[moveToBlamedStep(difference.mismatch, plan).stepIndex ?? -1]
     const line = step && lineOf?.(step)
-    const where = { workload, index, line, types: this.sides.profile.types, answers, cause }
+    const where = { workload, index, line, types: this.sides.profile.types, answers }
     const { previous } = difference.mismatch.facts ?? {}
     const mismatch = { ...finding.mismatch, facts: { ...finding.mismatch.facts, previous } }
     const events = buildFindingEvents(

@@ -3,6 +3,7 @@ import { reportsTransactions } from '../judge/unreported-transactions.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import { formatValueSymptom } from '../model/value-format.js'
+import { getFindingGroup } from '../report/display-group.js'
 import type { RunEvent } from '../report/events.js'
 import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
@@ -15,7 +16,6 @@ import { judgeDeterministicResults, type Repetition } from './attribution/refere
 import { findClientBugs, findOptimizerBug } from './attribution/variant-bugs.js'
 import { locateDelayedCrash } from './delayed-crash.js'
 import { type CaseDifference, type CaseDifferences, listCaseDifferences } from './differences.js'
-import { Duplicates } from './duplicates.js'
 import { computeResultsId } from './identity/answers-id.js'
 import { type DifferenceKey, isSystematicMismatch } from './identity/difference-key.js'
 import { getCulpritSql } from './identity/signature.js'
@@ -27,6 +27,7 @@ import { isInternalStatement, Losses } from './losses.js'
 import { Queue, type WaitingDifference } from './queue.js'
 import { buildSymptomKey, Repeats } from './repeats.js'
 import type { JudgedPart } from './rest-of-case.js'
+import { describeStepsForReport } from './steps-shown.js'
 import { mayFollowWrite } from './symptoms.js'
 import { TriageClock } from './triage-clock.js'
 import { applyDeadline, DeadlinePassed } from './trial-deadline.js'
@@ -64,8 +65,7 @@ export interface FindingsRecord {
   /** Records a new difference before triage, in case the run ends in the meantime. */
   seen(difference: Pick<CaseDifference, 'oracle' | 'mismatch'>, text: string, from: CaseId): void
   accepted(known: KnownOccurrence, from: CaseId): void
-  /** `cause` is the id of the first finding in its display group, which may be its own. */
-  finding(finding: Finding, cause: string, waiting: WaitingDifference): void
+  finding(finding: Finding, waiting: WaitingDifference): void
   /** Records a further occurrence of a finding. */
   again(id: string, seen: SeenDifference): void
   nothing(because: string, from: CaseId): void
@@ -85,15 +85,14 @@ export class Findings {
   /** Settings for every trial of the run. Their hooks log a lost connection immediately. */
   readonly settings: TrialSettings
   private readonly queue = new Queue()
-  private readonly duplicates = new Duplicates()
   private readonly repeats = new Repeats()
   /** Maps each symptom to the id of the finding that was reported for it without triage. */
   private readonly untriaged = new Map<string, string>()
   private readonly stale: InvestigatorContext['stale'] = new Map()
   /** The steps after whose response the server exited. */
   private readonly crashingSteps = new Set<Step | undefined>()
-  /** The group ids of the findings that fail the run. */
-  private readonly ids: Set<string>
+  /** The display groups of the findings that fail the run. */
+  private readonly groups: Set<string>
   private readonly byResultsId: ReadonlyMap<string, string>
   private readonly losses: Losses
   readonly upstream: UpstreamFindings
@@ -115,11 +114,8 @@ export class Findings {
     this.settings = { ...options.settings, onStep, onLost: (lost) => this.lost(lost) }
     const { before = [] } = options
     const closed = before.flatMap((event) => (event.type === 'finding-closed' ? event : []))
-    for (const event of before) {
-      const member = this.duplicates.learn(event)
-      if (member) this.repeats.addReduced(member)
-    }
-    this.ids = new Set(closed.filter(isCounted).map(({ id }) => id))
+    this.repeats.addLogged(before)
+    this.groups = new Set(closed.filter(isCounted).map((one) => getFindingGroup(one)))
     this.byResultsId = new Map(
       before.flatMap((event) => {
         const isSeen = event.type === 'finding-closed' || event.type === 'finding-seen'
@@ -129,7 +125,7 @@ export class Findings {
   }
 
   get count(): number {
-    return this.ids.size
+    return this.groups.size
   }
 
   get triagedMs(): number {
@@ -217,8 +213,8 @@ export class Findings {
     const runs = { seen: 1, of: 1, instead: [] }
     const finding = buildFinding(found, { from: this.originOf(from), sides: this.sides, runs })
     this.lateId = finding.id
-    this.ids.add(finding.id)
-    this.record.finding(finding, finding.id, { difference, others: all, trial, from })
+    this.groups.add(getGroup(finding))
+    this.record.finding(finding, { difference, others: all, trial, from })
     return step
   }
 
@@ -398,8 +394,8 @@ export class Findings {
   private reportUnreduced(waiting: WaitingDifference, observed: string): string {
     const from = this.originOf(waiting.from)
     const finding = buildUnreduced(waiting, { from, sides: this.sides, observed })
-    this.ids.add(finding.id)
-    this.record.finding(finding, finding.id, waiting)
+    this.groups.add(getGroup(finding))
+    this.record.finding(finding, waiting)
     return finding.id
   }
 
@@ -518,16 +514,15 @@ export class Findings {
     }
     // An unconfirmed finding says nothing about similar mismatches, so they are not counted as its repeats.
     if (conclusion.status === 'unconfirmed' && conclusion.observed === undefined)
-      return void this.record.finding(conclusion, conclusion.id, waiting)
+      return void this.record.finding(conclusion, waiting)
     const { id, attribution, reduction, case: reduced } = conclusion
     const elsewhere = describeExternalBlame({ blame: attribution?.blame })
     const isMinimal = reduction?.minimal === true
     const member = { id, key: reducedKey, plan: reduced.plan, isMinimal, elsewhere }
-    const group = this.duplicates.add(member)
     this.repeats.addMismatch(id, difference)
     this.repeats.addReduced(member)
-    if (elsewhere === undefined) this.ids.add(group)
-    this.record.finding(conclusion, group, waiting)
+    if (elsewhere === undefined) this.groups.add(getGroup(conclusion))
+    this.record.finding(conclusion, waiting)
     this.learn(difference, id)
     return id
   }
@@ -536,7 +531,7 @@ export class Findings {
   private concludeRegression(waiting: WaitingDifference, result: InvestigationResult): Cause {
     const isReproduced =
       result.kind === 'finding' && isCounted({ ...result, blame: result.attribution?.blame })
-    if (isReproduced) this.record.finding(result, result.id, waiting)
+    if (isReproduced) this.record.finding(result, waiting)
     const id = isReproduced
       ? result.id
       : this.reportUnreduced(waiting, 'the check failed, but not again during triage')
@@ -574,6 +569,10 @@ function buildKnownOccurrence(
     : `${kind}: ${shows}`
   const way = cause ?? (after === undefined ? plain : 'wrong rows')
   return { known, oracle, kind, shows: way, isReduced }
+}
+
+function getGroup({ mismatch, write, trial }: Finding): string {
+  return getFindingGroup({ mismatch, write, steps: describeStepsForReport(trial.evidence) })
 }
 
 function getDifferenceSql({ mismatch, evidence }: CaseDifference): string {

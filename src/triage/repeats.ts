@@ -1,7 +1,11 @@
+import { parseCase } from '../cases/case-file.js'
 import { FAULTS } from '../compat/symptoms.js'
+import type { Plan } from '../model/plan.js'
+import type { MismatchKind } from '../model/verdict.js'
+import type { RunEvent } from '../report/events.js'
+import { describeExternalBlame } from '../report/findings.js'
 import type { CaseDifference } from './differences.js'
-import { type GroupMember, listNeededFeatures } from './duplicates.js'
-import { collectCaseFeatures } from './identity/case-features.js'
+import { collectCaseFeatures, listDistinctiveFeatures } from './identity/case-features.js'
 import {
   buildBaseSymptomKey,
   type DifferenceKey,
@@ -37,13 +41,22 @@ function hasOperationsOf(key: DifferenceKey, finding: DifferenceKey): boolean {
   return finding.operations?.every((operation) => key.operations?.includes(operation)) ?? true
 }
 
+interface ReducedFinding {
+  readonly id: string
+  readonly key: DifferenceKey
+  readonly plan: Plan
+  readonly isMinimal: boolean
+  /** Set if the finding does not fail the run. */
+  readonly elsewhere?: string
+}
+
 /** Recognizes further occurrences of a finding, so that triage does not reduce the same mismatch again. */
 export class Repeats {
   private readonly byKey = new Map<string, string>()
   /** The findings that were reduced to a single statement, by symptom. */
-  private readonly bySymptom = new Map<string, (GroupMember & { needs: readonly string[] })[]>()
+  private readonly bySymptom = new Map<string, (ReducedFinding & { needs: readonly string[] })[]>()
   /** The findings whose oracle lists operations. Their symptom alone does not identify them. */
-  private readonly withOperations: GroupMember[] = []
+  private readonly withOperations: ReducedFinding[] = []
 
   addMismatch(id: string, difference: CaseDifference): void {
     this.byKey.set(buildMismatchFingerprint(difference), id)
@@ -54,7 +67,7 @@ export class Repeats {
     this.byKey.set(buildSymptomKey(key), id)
   }
 
-  addReduced(member: GroupMember): void {
+  addReduced(member: ReducedFinding): void {
     const { key, plan, isMinimal, elsewhere } = member
     if (key.operations) this.withOperations.push(member)
     // A finding that does not fail the run must not excuse other statements.
@@ -64,6 +77,22 @@ export class Repeats {
       ...others,
       { ...member, needs: listNeededFeatures(plan) },
     ])
+  }
+
+  /** Adds the findings that an earlier process of the run reproduced. */
+  addLogged(events: readonly RunEvent[]): void {
+    const minimal = new Set<string>()
+    for (const event of events) {
+      if (event.type === 'finding-reduced' && event.minimal) minimal.add(event.finding)
+      if (event.type !== 'finding-closed') continue
+      const { id, sighting, mismatch, status } = event
+      const isMinimal = minimal.delete(event.finding)
+      if (!sighting || status === 'unconfirmed') continue
+      const { header, plan } = parseCase(event.case, id)
+      const kind = mismatch.mismatch as MismatchKind
+      const key = { ...sighting, oracle: header.oracle ?? '', kind }
+      this.addReduced({ id, key, plan, isMinimal, elsewhere: describeExternalBlame(event) })
+    }
   }
 
   /**
@@ -86,6 +115,13 @@ export class Repeats {
         edge === key.edge && needs.every((feature) => features.has(feature)),
     )?.id
   }
+}
+
+/** Lists the features of a minimal case. Features that only produce rows count if there are no others. */
+function listNeededFeatures(plan: Plan): readonly string[] {
+  const all = collectCaseFeatures(plan)
+  const distinctive = listDistinctiveFeatures(all)
+  return distinctive.length > 0 ? distinctive : [...all]
 }
 
 const statementFeatures = new WeakMap<CaseDifference, ReadonlySet<string>>()

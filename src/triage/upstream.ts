@@ -138,7 +138,7 @@ export class UpstreamFindings {
     // internal error cannot.
     const isDoubtful =
       reduced?.status === 'unconfirmed' && finding.mismatch.code !== 'internal-error'
-    record.finding(isDoubtful ? finding : { ...finding, attribution }, finding.id, seen)
+    record.finding(isDoubtful ? finding : { ...finding, attribution }, seen)
     const symptom = formatSymptom(seen)
     for (const other of this.waiting.get(symptom)?.slice(1) ?? []) record.again(finding.id, other)
     this.waiting.delete(symptom)

@@ -42,7 +42,12 @@ async function runAndTriage(mutant: MutantName, text: string) {
   await triageCase(trial, FROM, { sides, options, record })
   const diagnoses = record.findings.map(({ attribution }) => attribution?.diagnosis)
   const writes = record.findings.flatMap(({ write }) => write ?? [])
-  return { causes: new Set(record.causes).size, diagnoses: [...new Set(diagnoses)], writes, record }
+  return {
+    causes: new Set(record.findings.map(({ id }) => id)).size,
+    diagnoses: [...new Set(diagnoses)],
+    writes,
+    record,
+  }
 }
 
 const TABLE = "CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR);\nINSERT INTO t VALUES (1, '');"

@@ -54,7 +54,7 @@ async function triageTrial(
   const options = { ...INVESTIGATION, ...time, settings, oracles, known, baseline }
   const record = new Recorded()
   await triageCase(trial, FROM, { sides: await mutants.with(mutant), options, record })
-  const causes = record.findings.filter(({ id }, at) => id === record.causes[at])
+  const causes = record.findings
   return { ...record, causes, kinds: causes.map(({ mismatch }) => mismatch.mismatch) }
 }
 

@@ -7,7 +7,7 @@ import { shortHash } from '../../model/short-hash.js'
 import { sumBy } from '../case-tables.js'
 import { EVENTS_FILE } from '../event-log.js'
 import { factsSchema, type RunEvent } from '../events.js'
-import { describeExternalBlame, isCounted, listAliases } from '../findings.js'
+import { describeExternalBlame, listFailingWithDuplicates } from '../findings.js'
 import { formatFindingTitle } from '../format.js'
 import { readEvents } from '../read-events.js'
 import { listRemarks } from '../remarks.js'
@@ -159,10 +159,11 @@ export function summarizeGateRun(folder: string, name: string) {
       summary.faults,
       ({ faults }) => faults.filter((one) => !one.because && one.action !== 'repair').length,
     ),
-    findings: findings.filter(isCounted).map((one) => ({
+    // Members are listed separately, or an old finding would hide a new one in its group.
+    findings: listFailingWithDuplicates(findings).map((one) => ({
       id: one.id,
       title: formatFindingTitle(one),
-      alsoAs: listAliases(one, findings),
+      alsoAs: one.answers,
     })),
     refused: [...leftOut, ...linesOf(REFUSED)],
     open: [...summary.unrepaired.map(formatUnrepaired), ...linesOf(OPEN), ...elsewhere],

@@ -2,7 +2,6 @@ import type { LoadedCase } from '../../cases/import/load.js'
 import type { ExecutionObserver } from '../../execute/execute.js'
 import type { EventBody } from '../../report/events.js'
 import { listCauseMatches } from '../../triage/accepted/cause-match.js'
-import { Duplicates } from '../../triage/duplicates.js'
 import type { Trial, TrialSettings } from '../../trial/trial.js'
 import { removeKnownDifferences } from '../changes/all-changes.js'
 import {
@@ -47,10 +46,9 @@ interface ReplayedCase {
 /** The verdict policy of `replay`: each file is triaged completely before the next one starts. */
 export async function replayFiles(
   { cases, large, variants = [] }: ReplayInputs,
-  opened: ReplayRun,
+  run: ReplayRun,
   options: ReplayFilesOptions,
 ): Promise<void> {
-  const run = withDuplicateGrouping(opened)
   const { settings, signal } = run.investigation
   const needs = cases.map(({ loaded }) => loaded.needs)
   const findUnmetNeed = await createNeedsChecker(needs, run.opened.sides, settings.nextScope)
@@ -136,17 +134,4 @@ function reportSkippedFile(
 
 function findEmptyCaseReason({ case: { plan }, skipped }: LoadedCase): string | undefined {
   return plan.steps.length === 0 ? (skipped[0]?.reason ?? 'holds no statement') : undefined
-}
-
-/**
- * Groups duplicate findings as they are logged. Each file is still triaged separately, because each
- * needs its own verdict.
- */
-function withDuplicateGrouping(run: ReplayRun): ReplayRun {
-  const duplicates = new Duplicates()
-  const emit = (event: EventBody) => {
-    duplicates.learn(event)
-    run.record.emit(duplicates.assignGroup(event))
-  }
-  return { ...run, record: { ...run.record, emit } }
 }

@@ -19,8 +19,8 @@ export class FileLog extends FindingsLog {
     this.lines = lines
   }
 
-  override finding(finding: Finding, cause: string, waiting: WaitingDifference): void {
-    super.finding(finding, cause, waiting)
+  override finding(finding: Finding, waiting: WaitingDifference): void {
+    super.finding(finding, waiting)
     this.count(finding.id, 0)
   }
 

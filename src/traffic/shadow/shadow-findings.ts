@@ -107,9 +107,9 @@ export class ShadowFindings {
         log.accepted(...what)
         this.shownId ??= ACCEPTED
       },
-      finding: (finding, cause, waiting) => {
-        log.finding(finding, cause, waiting)
-        again(cause, waiting)
+      finding: (finding, waiting) => {
+        log.finding(finding, waiting)
+        again(finding.id, waiting)
       },
     }
     this.findings = new Findings({ ...sides }, { ...investigation, known, isFile: true }, record)

@@ -32,9 +32,9 @@ test('on the page, a finding and its duplicates link to each other', () => {
   const page = renderReportPage(summarizeRun(events), 'reports/x')
   const link = (id: string) => `<a href="#${id}">${id}</a>`
   expect(page).toContain(
-    `<li>${link('GE-7f3a9c21')} has probable duplicates: ${link('GE-deadbeef')}</li>`,
+    `<li>${link('GE-7f3a9c21')} has similar findings: ${link('GE-deadbeef')}</li>`,
   )
-  expect(page).toContain(`probably a duplicate of ${link('GE-7f3a9c21')}`)
+  expect(page).toContain(`grouped with ${link('GE-7f3a9c21')}`)
 })
 
 test('the terminal mentions a duplicate that is more severe than its finding', () => {
@@ -84,7 +84,7 @@ test('CI reports name a lost commit that is counted as a duplicate', () => {
     expect(JSON.stringify(write(summary, 'x'))).toContain(
       'more severe duplicate, GE-deadbeef: lost-commit',
     )
-  expect(formatJunitXml(summary, 'x')).toContain('probably a duplicate of GE-7f3a9c21')
+  expect(formatJunitXml(summary, 'x')).toContain('grouped with GE-7f3a9c21')
   expect(JSON.parse(formatCodeQualityReport(summary, 'x'))).toContainEqual(
     expect.objectContaining({ fingerprint: 'GE-deadbeef', severity: 'critical' }),
   )

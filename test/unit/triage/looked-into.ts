@@ -39,7 +39,7 @@ export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
     return {
       cases: cases.map((texts) => texts.join('; ')),
       deliveries: record.findings.map((one) => statementsOf(one.case.plan).at(-1)?.delivery),
-      causes: new Set(record.causes).size,
+      causes: new Set(record.findings.map(({ id }) => id)).size,
       diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
       rewritten: record.findings.map(({ attribution }) => attribution?.rewritten),
       seen: record.unfollowed,

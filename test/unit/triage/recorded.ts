@@ -7,7 +7,6 @@ export const FROM = { workload: 'a.sql', seed: '0', index: 0 }
 /** Records the triage result of each difference in a case. */
 export class Recorded implements FindingsRecord {
   readonly findings: Finding[] = []
-  readonly causes: string[] = []
   readonly known: KnownOccurrence[] = []
   readonly doubts: string[] = []
   readonly unfollowed: string[] = []
@@ -15,9 +14,8 @@ export class Recorded implements FindingsRecord {
   readonly explained: (number | undefined)[] = []
   readonly explainedKinds: string[] = []
 
-  finding(finding: Finding, cause: string): void {
+  finding(finding: Finding): void {
     this.findings.push(finding)
-    this.causes.push(cause)
   }
 
   accepted(known: KnownOccurrence): void {

@@ -47,12 +47,14 @@ export async function addKnownDifferences(
   let exitCode: number = EXIT.agree
   for (const word of words) exitCode = Math.max(exitCode, await addKnownDifference(word, flags))
   const named = new Set(files.map((file) => readFindingRecord(file)?.finding.id))
-  for (const record of files.flatMap((file) => readFindingRecord(file) ?? []))
-    for (const one of record.run.findings)
-      if (one.cause === record.finding.id && !named.has(one.id))
-        printStderrLine(
-          `${one.id} may be a duplicate of ${one.cause}, but is not accepted unless you name it: ${formatFindingTitle(one)}`,
-        )
+  for (const { finding, run } of files.flatMap((file) => readFindingRecord(file) ?? []))
+    for (const one of run.findings) {
+      if ((one.cause ?? one.id) !== (finding.cause ?? finding.id) || named.has(one.id)) continue
+      named.add(one.id)
+      printStderrLine(
+        `${one.id} is grouped with ${finding.id}, but is not accepted unless you name it: ${formatFindingTitle(one)}`,
+      )
+    }
   return exitCode
 }
 
