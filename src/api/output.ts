@@ -14,12 +14,13 @@ export function resolveOutput(options: RunOptions, config: Config): RunOutput {
     ? FILE_REPORTERS
     : resolveReporters(options.reporter)
   const isQuiet = options.quiet === true || options.isSilent === true
+  const printsEvents = options.logLevel === 'info' || options.logLevel === 'debug'
   const timeout = resolveSetting(options.timeout, 'timeout', config.timeout)
   return {
     out: resolveSetting(options.out, 'out', config.out) ?? 'reports',
     name: options.name,
     reporters: FILE_REPORTERS.filter((name) => names.includes(name)),
-    observer: names.includes('console') ? createConsoleReporter(isQuiet) : undefined,
+    observer: names.includes('console') ? createConsoleReporter(isQuiet, printsEvents) : undefined,
     isQuiet,
     logLevel: options.logLevel ?? 'info',
     isDigested: options.digest === true,

@@ -63,7 +63,7 @@ function recoverFacts(
       return { detail: parseError(reference)?.message }
     case 'wrong-error-class':
     case 'unexpected-internal-error':
-      return { detail: parseError(subject)?.text ?? subject }
+      return { detail: parseError(subject)?.text }
     case 'wrong-final-state':
     case 'nodes-diverge':
       return { expected: readObject(reference, facts), actual: readObject(subject, facts) }

@@ -12,13 +12,18 @@ export interface StoredError {
 /** Reads `error catalog 42P01: no such table`; undefined for any other outcome. */
 export function parseError(outcome = ''): StoredError | undefined {
   const [, text, errorClass = ''] = /^error (([\w-]*).*)$/s.exec(outcome) ?? []
-  if (text === undefined) return undefined
+  if (text === undefined || errorClass === 'not-sent') return undefined
   return { errorClass, message: text.replace(/^[^:]*: /, '').trim(), text }
 }
 
 /** Whether any statement of a step failed. */
 export function hasError(outcomes = ''): boolean {
-  return /(?:^|; )error /.test(outcomes)
+  return /(?:^|; )error (?!not-sent)/.test(outcomes)
+}
+
+/** A statement that goldeneye did not send is stored like an error, but must not be shown as one. */
+export function translateNotSent(outcomes: string): string {
+  return outcomes.replaceAll(/(^|; )error not-sent\b/g, '$1not sent')
 }
 
 /** The error that a server sent before it closed the connection. */

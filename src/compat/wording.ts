@@ -51,6 +51,7 @@ const CLASS_TEXTS = createLookupTable({
   'a moment': 'a finite value',
   'no value': 'an unreadable value',
   'an empty text': 'an empty string',
+  'error not-sent': 'a statement that was not sent',
   done: 'no result set',
   'unknown timeout': 'a timeout',
 })

@@ -7,6 +7,9 @@ type CaseFinished = EventOf<'case-finished'>
 /** The key under which `clients` counts the statements of concurrent clients. */
 export const CLIENT_STATEMENTS = { what: 'clients', because: 'statements' } as const
 
+/** The `what` under which `failures` counts statements that goldeneye did not send. */
+export const UNSENT_STATEMENT = 'unsent statement'
+
 export type OracleSummary = CaseTables['oracles'][number]
 
 export type WorkloadSummary = CaseTables['workloads'][number]
@@ -20,6 +23,11 @@ export const PROBE_WORKLOAD = 'probe'
 /** Returns the name to show for a stored workload name. */
 export function formatWorkloadName(workload: string): string {
   return workload === SMOKE_CHECK_WORKLOAD ? 'smoke checks' : workload
+}
+
+/** Replaces the stored workload names in a text such as `questions #3: running`. */
+export function formatActivityText(text: string): string {
+  return text.replaceAll(/\S+(?= #\d)/g, formatWorkloadName)
 }
 
 /** Smoke checks and probes are the same in every run, so they do not count as cases. */

@@ -1,7 +1,7 @@
 import { clip } from '../model/clip.js'
 import { UsageError } from '../model/errors.js'
 import type { FaultState } from '../model/node-control.js'
-import { type CaseTables, countSmokeChecks, isSmokeCheck } from './case-tables.js'
+import { type CaseTables, countSmokeChecks, isSmokeCheck, UNSENT_STATEMENT } from './case-tables.js'
 import { formatCheckCounts, formatCheckVerdict, suggestNextStep } from './checks/check-format.js'
 import { type CheckSummary, hasFailed } from './checks/check-summary.js'
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
@@ -226,8 +226,7 @@ function explainNothingJudged(evidence: ConclusionFacts) {
         ? `fix or remove the statement at ${first.file}:${first.line}; later failures usually follow from it`
         : suggestMissingTablesFix(workloads.map(({ workload }) => workload))
     const most = failures.slice(0, FAILURES_SHOWN_MAX).map(formatCountedFailure).join(', ')
-    const count = formatFailedStatements(failed, totals.statements)
-    return { reason: `${count}${formatOnBothSuffix(evidence, ' on both sides')}: ${most}`, next }
+    return { reason: `${describeUnexecuted(failed, evidence)}: ${most}`, next }
   }
   // A file may consist only of statements that are expected to fail.
   const isMeant =
@@ -278,6 +277,15 @@ function explainNothingJudged(evidence: ConclusionFacts) {
       next: 'fix the cause and run the command again, or choose other oracles with --oracle',
     }
   )
+}
+
+function describeUnexecuted(count: number, evidence: ConclusionFacts): string {
+  const { failures, totals } = evidence
+  const unsent = failures.filter(({ what }) => what === UNSENT_STATEMENT).length
+  if (unsent === failures.length)
+    return `${formatCount(count)} of ${pluralize(totals.statements, 'statement')} not sent`
+  const where = formatOnBothSuffix(evidence, ' on both sides')
+  return `${formatFailedStatements(count, totals.statements)}${where}${unsent > 0 ? ' or were not sent' : ''}`
 }
 
 export function isUnreadable({ failures }: Pick<CaseTables, 'failures'>): boolean {

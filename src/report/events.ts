@@ -262,6 +262,8 @@ const caseNotRun = z.object({
   because: z.string(),
   /** Whether the case is meant for other endpoints, so that this is not a failure. */
   isLeftOut: z.boolean().default(false),
+  /** Set if the workload needs optional configuration, such as a second login. */
+  isOptional: z.boolean().optional(),
 })
 
 /**
@@ -402,6 +404,8 @@ const incident = z.object({
   detail: z.string(),
   /** Logged before a fault command runs, and again after its repair. The command is not logged, because it may hold secrets. */
   fault: z.object({ action: z.string(), node: z.string(), isRepaired: z.boolean() }).optional(),
+  /** Set if work is skipped because it needs optional configuration. */
+  isOptional: z.boolean().optional(),
   /** The case whose pending mismatch this incident closes. */
   workload: z.string().optional(),
   index: count.optional(),

@@ -1,3 +1,4 @@
+import { translateNotSent } from '../compat/outcomes.js'
 import { parseReplacement, parseValueSymptom } from '../compat/symptoms.js'
 import { groupBy } from '../model/group-by.js'
 import { severityRankForOracle } from '../model/severity.js'
@@ -240,6 +241,8 @@ function buildFindingSummary(events: FindingEvents): FindingSummary | undefined 
   const { answers, ...facts } = dropProvisionalName(closed)
   return {
     ...facts,
+    mismatch: translateSides(facts.mismatch),
+    steps: facts.steps.map(translateSides),
     ...{ oracle, workload, index, line, file },
     openedMs: opened.t,
     confirmed: confirmed && dropProvisionalName(confirmed),
@@ -248,6 +251,14 @@ function buildFindingSummary(events: FindingEvents): FindingSummary | undefined 
     shows: [],
     seenAt: [],
     answers: answers === undefined ? [] : [answers],
+  }
+}
+
+function translateSides<T extends Readonly<Record<'reference' | 'subject', string>>>(both: T): T {
+  return {
+    ...both,
+    reference: translateNotSent(both.reference),
+    subject: translateNotSent(both.subject),
   }
 }
 

@@ -2,7 +2,13 @@ import { translateSymptom } from '../compat/wording.js'
 import { clip } from '../model/clip.js'
 import { parseValueSymptom } from '../model/value-format.js'
 import { WITHOUT_PROFILE } from '../model/without-profile.js'
-import { mergeReasons, type OracleSummary, sumBy } from './case-tables.js'
+import {
+  countSmokeChecks,
+  formatWorkloadName,
+  mergeReasons,
+  type OracleSummary,
+  sumBy,
+} from './case-tables.js'
 import { listCheckRemarks } from './checks/check-format.js'
 import { formatFailedStatements, isUnreadable } from './conclusion.js'
 import type { TextColour } from './console/paint.js'
@@ -70,8 +76,9 @@ export function listRemarks(
   summary: RunSummary,
   place: 'terminal' | 'page' = 'page',
 ): readonly Remarks[] {
-  const { known, notRun, input } = summary
+  const { known, input } = summary
   const isShort = place === 'terminal'
+  const { notRun, incidents } = isShort ? omitUnconfigured(summary) : summary
   const placesMax = isShort ? PLACES_ON_TERMINAL : PLACES_ON_PAGE
   const hasInput = input.groups.length > 0
   const bothSides = formatOnBothSuffix(summary, ' on both sides')
@@ -110,7 +117,7 @@ export function listRemarks(
     ['Unreachable', summary.lost.map((one) => formatLostTarget(one, summary)), '! ', 'info'],
     ['Untriaged mismatches', formatUntriaged(summary), summary.checks ? undefined : '! ', 'info'],
     ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(formatCaseNotRun), '! ', 'info'],
-    ['Incidents', summary.incidents.map(formatIncident), '! '],
+    ['Incidents', incidents.map(formatIncident), '! '],
     ['Skipped', notRun.filter((one) => one.isLeftOut).map(formatCaseNotRun), 'skipped: '],
     ['Mostly failing', describeMostlyFailing(summary), '! ', 'info'],
     [
@@ -152,6 +159,15 @@ export function listRemarks(
     ['Ignored by the oracles', summary.ignored.map(formatCountedReason)],
     ['Concurrent clients', formatClientCounts(summary)],
   ])
+}
+
+/** In a run of all workloads, nobody asked for those that need optional configuration, so they are not warnings. */
+export function omitUnconfigured(summary: RunSummary): Pick<RunSummary, 'notRun' | 'incidents'> {
+  if (countSmokeChecks(summary.workloads) === 0) return summary
+  return {
+    notRun: summary.notRun.filter(({ isOptional }) => !isOptional),
+    incidents: summary.incidents.filter(({ isOptional }) => !isOptional),
+  }
 }
 
 function dropEmpty(rows: readonly Row[]): readonly Remarks[] {
@@ -202,7 +218,7 @@ function describeMostlyFailing(summary: RunSummary): readonly string[] {
     .filter(({ statements, failedOnBoth }) => failedOnBoth * 2 > statements)
     .map(({ workload, statements, failedOnBoth }) => {
       const count = formatFailedStatements(failedOnBoth, statements)
-      return `${workload}: ${count}${formatOnBothSuffix(summary, ' on both sides')}; ${advice}`
+      return `${formatWorkloadName(workload)}: ${count}${formatOnBothSuffix(summary, ' on both sides')}; ${advice}`
     })
 }
 

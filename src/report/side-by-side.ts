@@ -6,28 +6,38 @@ const SAME_SHOWN_MAX = 5
 /** The separator between two cells of a row (judge/describe.ts). */
 export const CELL_SEPARATOR = ' | '
 
-export type ValueLine = ValueSide['lines'][number]
+export type ValueLine = ReturnType<typeof markLines>[number]
 
-export type ValueSide = ReturnType<typeof buildSide>
+export type ValueSide = ReturnType<typeof shorten>
 
 /**
  * Marks the lines that only one side has or that moved, and the differing cells in them. For a long
  * value, it keeps the header line, the differing lines and a few others.
  */
-export function buildSideBySideDiff(reference: string, subject: string) {
+export function buildSideBySideDiff(
+  reference: string,
+  subject: string,
+  linesMax = LINES_SHOWN_MAX,
+) {
   const left = reference.split('\n')
   const right = subject.split('\n')
   const [marksLeft, marksRight] = markDifferences(left, right)
   return {
-    reference: buildSide(
-      left,
-      marksLeft,
-      right.filter((_, index) => marksRight[index]),
+    reference: shorten(
+      markLines(
+        left,
+        marksLeft,
+        right.filter((_, index) => marksRight[index]),
+      ),
+      linesMax,
     ),
-    subject: buildSide(
-      right,
-      marksRight,
-      left.filter((_, index) => marksLeft[index]),
+    subject: shorten(
+      markLines(
+        right,
+        marksRight,
+        left.filter((_, index) => marksLeft[index]),
+      ),
+      linesMax,
     ),
   }
 }
@@ -61,18 +71,21 @@ function markUnpaired(lines: readonly string[], others: readonly string[]): Mark
  * Builds one side. Its n-th differing line is compared with the n-th line of `opposite`, the other
  * side's differing lines.
  */
-function buildSide(texts: readonly string[], marks: Marks, opposite: readonly string[]) {
+function markLines(texts: readonly string[], marks: Marks, opposite: readonly string[]) {
   let differing = 0
-  const lines = texts.map((text, index) => {
+  return texts.map((text, index) => {
     if (!marks[index]) return { text, differs: false, cells: [{ text, differs: false }] }
     differing += 1
     return { text, differs: true, cells: markDifferingCells(text, opposite[differing - 1]) }
   })
-  if (lines.length <= LINES_SHOWN_MAX) return { lines, hidden: 0 }
+}
+
+function shorten(lines: readonly ValueLine[], linesMax: number) {
+  if (lines.length <= linesMax) return { lines, hidden: 0 }
   const [first, ...rest] = lines
   const same = rest.filter((line) => !line.differs).slice(0, SAME_SHOWN_MAX)
   const ordered = [...(first ? [first] : []), ...rest.filter((line) => line.differs), ...same]
-  const shown = ordered.slice(0, LINES_SHOWN_MAX)
+  const shown = ordered.slice(0, linesMax)
   return { lines: shown, hidden: lines.length - shown.length }
 }
 

@@ -13,6 +13,14 @@ import { type CapabilityRequirements, createCapabilityChecker } from './requirem
 const NO_CLIENT =
   'both sides have to be the real client: run it by itself with --extension-dir, see docs/guides/ducklake-client.md'
 
+/** Capabilities that come from the user's configuration, not from the server. */
+const OPTIONAL: readonly Capability[] = [
+  'attach-file',
+  'ducklake-client',
+  'replicas',
+  'second-login',
+]
+
 interface SupportCheckOptions {
   readonly noun: 'workload' | 'oracle'
   readonly sides: Sides
@@ -30,22 +38,22 @@ export function filterSupported<T extends CapabilityRequirements>(
 ): readonly T[] {
   const { has, divide } = createCapabilityChecker(sides.profile)
   const { able, unable } = divide(all)
-  const tell = (name: string, what: string) => {
-    const detail = `the ${noun} ${name} ${what}`
-    emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
+  const tell = (name: string, what: string, missing: readonly Capability[]) => {
+    const detail = `the ${noun} ${name} ${what}: ${describeMissingCapabilities(missing)}`
+    const optional = missing.every((one) => OPTIONAL.includes(one)) && { isOptional: true }
+    emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail, ...optional })
   }
   // Report partial skips first, because the terminal shows only the first few notes.
   for (const { name, leavesOut = {} } of able)
     for (const [capability, what] of Object.entries(leavesOut) as [Capability, string][])
-      if (!has(capability))
-        tell(name, `skips ${what}: ${describeMissingCapabilities([capability])}`)
+      if (!has(capability)) tell(name, `skips ${what}`, [capability])
   for (const { name, missing } of unable) {
-    const where = { workload: name, index: 0, isLeftOut: true }
+    const where = { workload: name, index: 0, isLeftOut: true, isOptional: true }
     if (missing.includes('ducklake-client'))
       emit({ type: 'case-not-run', ...where, because: withoutClient })
     else if (missing.includes('second-login') || missing.includes('replicas'))
       emit({ type: 'case-not-run', ...where, because: describeMissingCapabilities(missing) })
-    else tell(name, `is skipped: ${describeMissingCapabilities(missing)}`)
+    else tell(name, 'is skipped', missing)
   }
   return able
 }

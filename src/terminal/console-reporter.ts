@@ -7,7 +7,7 @@ import { publishToGitHubJob } from './github-job.js'
 import { writeOwn } from './guard.js'
 
 /** Prints a run's progress to stderr, unless `isQuiet` is set, and its summary to stdout. */
-export function createConsoleReporter(isQuiet: boolean): RunObserver {
+export function createConsoleReporter(isQuiet: boolean, printsEvents = false): RunObserver {
   let live: LiveConsole | undefined
   return {
     onStart: () => {
@@ -17,6 +17,7 @@ export function createConsoleReporter(isQuiet: boolean): RunObserver {
         stream: { write: (text) => writeOwn(process.stderr, text, 'colours') },
         terminal: () => detectTerminal(process.stderr, process.env),
         elapsedMs: () => performance.now() - startedMs,
+        printsEvents,
       })
       live.start()
     },

@@ -21,7 +21,14 @@ function queries(place: Place, ...lines: readonly string[]): string {
 test('compares with a library file of a different version', async () => {
   const place = newPlace()
   const file = queries(place, 'CREATE TABLE t AS SELECT 1 AS i;', 'FROM t;')
-  const { code, stdout, stderr } = await goldeneye(place, ['upgrade', '--to', OTHER_LIBRARY, file])
+  const { code, stdout, stderr } = await goldeneye(place, [
+    'upgrade',
+    '--to',
+    OTHER_LIBRARY,
+    '--log-level',
+    'info',
+    file,
+  ])
   expect(stdout).toContain('0 findings after 1 case, 2 statements (100% executed on both)')
   expect(stderr).toMatch(/role=reference name=duckdb version=v1\.5\.6/)
   expect(stderr).toMatch(/role=subject name=\S+ version=v1\.5\.5/)

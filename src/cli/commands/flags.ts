@@ -155,9 +155,8 @@ export const OUTPUT: Flags = {
   '--name <name>': 'name this run',
   ...QUIET,
   '--log-level <level>': {
-    says: 'log messages of this level and above',
+    says: 'log messages of this level and above (info if omitted); without a terminal, debug and info also print raw events',
     choices: ['debug', 'info', 'warn', 'error'],
-    usual: 'info',
   },
 }
 

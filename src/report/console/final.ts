@@ -16,7 +16,11 @@ import { createPainter, type Paint, type TextColour } from './paint.js'
 import { formatSummaryRows } from './summary-rows.js'
 
 const FINDINGS_SHOWN_MAX = 5
-const FINDINGS_LISTED_MAX = 20
+/** Leaves room for the lines printed during a default run, which prints at most 150 in all. */
+const LINES_MAX = 114
+/** The lines that are kept for one-line findings, however long the full ones are. */
+const LISTED_MIN = 15
+const VALUE_LINES_MAX = 4
 
 export interface FinalOptions {
   readonly color: boolean
@@ -26,29 +30,63 @@ export interface FinalOptions {
 /** Formats the final output of a run: the findings, the remarks, and last the summary rows. */
 export function formatFinalSummary(summary: RunSummary, options: FinalOptions): readonly string[] {
   const paint = createPainter(options.color)
-  const groups = summary.findings.filter(({ cause }) => cause === undefined)
-  const triaged = groups.filter(({ observed }) => observed !== NOT_TRIAGED)
-  // An unreduced case is too long to read on a terminal.
-  const shown = (triaged.some(isCounted) ? triaged : groups).slice(0, FINDINGS_SHOWN_MAX)
-  const others = groups.filter((one) => !shown.includes(one))
-  const rest = others.slice(0, FINDINGS_LISTED_MAX)
-  const [hidden, waiting] = [others.length - rest.length, groups.length - triaged.length]
-  const sections = [
-    summary.changes.map((one) => `  ${escapeInvisible(formatCountedChange(one))}`),
-    ...shown.map((finding) => formatFindingBlock(finding, summary, options)),
-    [
-      ...rest.map((finding) => formatFindingLine(finding, paint)),
-      ...(hidden > 0 ? [`and ${pluralize(hidden, 'more finding')} in the report`] : []),
-      ...(waiting > 0
-        ? [
-            `${pluralize(waiting, 'finding')} not reduced yet; reduce one with: npx --no-install goldeneye reduce ID`,
-          ]
-        : []),
-    ],
+  const changes = summary.changes.map((one) => `  ${escapeInvisible(formatCountedChange(one))}`)
+  const end = joinSections([
     [...formatRemarkLines(summary, paint), ...formatUnrepairedLines(summary)],
     formatSummaryRows(summary, options.folder, paint),
-  ]
+  ])
+  const findings = formatGroups(summary, options, LINES_MAX - end.length)
+  return [...joinSections([changes]), ...findings, ...end]
+}
+
+function joinSections(sections: readonly (readonly string[])[]): readonly string[] {
   return sections.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []))
+}
+
+/** Prints the first confirmed groups in full, and as many others as fit on one line each. */
+function formatGroups(
+  summary: RunSummary,
+  options: FinalOptions,
+  linesMax: number,
+): readonly string[] {
+  const groups = summary.findings.filter(({ cause }) => cause === undefined)
+  const rest = new Set(groups)
+  const blocks: string[] = []
+  for (const finding of selectFullFindings(groups)) {
+    const block = ['', ...formatFindingBlock(finding, summary, options)]
+    const reserved = Math.min(rest.size - 1, LISTED_MIN) + LIST_FRAME_LINES
+    if (blocks.length > 0 && blocks.length + block.length + reserved > linesMax) break
+    blocks.push(...block)
+    rest.delete(finding)
+  }
+  const paint = createPainter(options.color)
+  const listed = [...rest].slice(0, Math.max(0, linesMax - blocks.length - LIST_FRAME_LINES))
+  const hidden = rest.size - listed.length
+  const waiting = groups.filter(({ observed }) => observed === NOT_TRIAGED).length
+  const list = [
+    ...listed.map((one) => formatFindingLine(one, paint) + formatMemberCount(one, summary)),
+    hidden > 0 && `and ${pluralize(hidden, 'more finding')} in the report`,
+    waiting > 0 &&
+      `${pluralize(waiting, 'finding')} not reduced yet; reduce one with: npx --no-install goldeneye reduce ID`,
+  ]
+  return [...blocks, ...joinSections([list.filter((line) => line !== false)])]
+}
+
+/** The empty line above the list, and the two notes below it. */
+const LIST_FRAME_LINES = 3
+
+/** If nothing was confirmed, a finding that could not be rerun, such as a fatal crash, is the only lead. */
+function selectFullFindings(groups: readonly FindingSummary[]): readonly FindingSummary[] {
+  const confirmed = groups.filter(({ status }) => status !== 'unconfirmed')
+  const shown = confirmed.some(isCounted)
+    ? confirmed
+    : groups.filter(({ observed }) => observed !== NOT_TRIAGED)
+  return shown.slice(0, FINDINGS_SHOWN_MAX)
+}
+
+function formatMemberCount({ id }: FindingSummary, { findings }: RunSummary): string {
+  const { length } = findings.filter(({ cause }) => cause === id)
+  return length > 0 ? `  (+${formatCount(length)} similar)` : ''
 }
 
 /** Limits on the remarks printed after the findings, in total and per kind. The report has all of them. */
@@ -85,11 +123,12 @@ export function formatFindingBlock(
   { color, folder }: FinalOptions,
 ): readonly string[] {
   const paint = createPainter(color)
-  const [title, ...lines] = formatFindingText(finding, summary)
+  const [title, place, ...lines] = formatFindingText(finding, summary, VALUE_LINES_MAX)
   const commandLine = (command: 'replay' | 'reduce') =>
     `    ${command}     ${replayLines(getTargets(finding, summary), finding, folder, command)[0]}`
   return [
     paint(pickFindingColour(finding), `${pickFindingGlyph(finding)} ${title}`),
+    `    ${place}${formatMemberCount(finding, summary)}`,
     ...lines.map(
       (line) => `    ${line.endsWith('◀') || line.includes('▶') ? paint('fail', line) : line}`,
     ),

@@ -1,11 +1,9 @@
-import { clip } from '../../model/clip.js'
+import { formatActivityText } from '../case-tables.js'
 import type { RunEvent } from '../events.js'
-import { groupFindings } from '../findings.js'
-import { escapeInvisible } from '../visible.js'
 import { renderLiveBlock } from './block.js'
-import { formatFindingLine } from './final.js'
-import { formatEventLine, formatProgressLine } from './logfmt.js'
-import { createPainter } from './paint.js'
+import { formatEventLine } from './logfmt.js'
+import { Notices } from './notices.js'
+import { formatProgressLine } from './progress-line.js'
 import { LiveState } from './state.js'
 import type { Terminal } from './terminal.js'
 
@@ -19,10 +17,12 @@ export interface LiveConsoleOptions {
   /** Called at every repaint, so that a resized window is noticed. */
   readonly terminal: () => Terminal
   readonly elapsedMs: () => number
+  /** Without a terminal, print raw events instead of notices. */
+  readonly printsEvents?: boolean
 }
 
 /**
- * Shows a run's progress: a repainted status block on a terminal, or one line per event otherwise.
+ * Shows a run's progress: a repainted status block on a terminal, or plain lines otherwise.
  * Call `stop` when done.
  */
 export class LiveConsole {
@@ -32,7 +32,7 @@ export class LiveConsole {
    * identical lines.
    */
   readonly #seen = new Set<string>()
-  #story: RunEvent[] = []
+  readonly #notices = new Notices(this.#state)
   #painted = 0
   #timer: NodeJS.Timeout | undefined
 
@@ -47,7 +47,7 @@ export class LiveConsole {
 
   onEvent(event: RunEvent): void {
     this.#state.add(event)
-    if (this.options.terminal().live) this.#keep(event)
+    if (this.options.terminal().live || !this.options.printsEvents) this.#keep(event)
     else if (!this.#isRepeated(event)) this.#say(formatEventLine(event))
   }
 
@@ -58,7 +58,8 @@ export class LiveConsole {
   }
 
   within(text: string): void {
-    this.#state.within = text
+    this.#state.within = formatActivityText(text)
+    this.#state.lastActivity = this.#state.within
   }
 
   stop(): void {
@@ -81,33 +82,12 @@ export class LiveConsole {
   }
 
   #keep(event: RunEvent): void {
-    const line = this.#permanentLine(event)
+    const terminal = this.options.terminal()
+    const line = this.#notices.describe(event, terminal)
     if (line === undefined) return
     this.#erase()
     this.#say(line)
-    if (this.#timer) this.#tick()
-  }
-
-  #permanentLine(event: RunEvent): string | undefined {
-    const { color, columns } = this.options.terminal()
-    const paint = createPainter(color)
-    if (event.type === 'incident') {
-      const text = `! ${event.kind.replace('-', ' ')}: ${event.target}, ${event.detail}`
-      return paint('info', clip(escapeInvisible(text), columns - 1))
-    }
-    if (event.type === 'target-lost')
-      return paint('info', escapeInvisible(`! ${event.target} is unreachable: ${event.reason}`))
-    return this.#findingLine(event)
-  }
-
-  #findingLine(event: RunEvent): string | undefined {
-    if (!('finding' in event)) return undefined
-    this.#story.push(event)
-    if (event.type !== 'finding-closed') return undefined
-    const ofFinding = this.#story.filter((one) => 'finding' in one && one.finding === event.finding)
-    this.#story = this.#story.filter((one) => !ofFinding.includes(one))
-    const [finding] = groupFindings(ofFinding).findings
-    return finding && formatFindingLine(finding, createPainter(this.options.terminal().color))
+    if (this.#timer && terminal.live) this.#tick()
   }
 
   #say(line: string | undefined): void {

@@ -1,14 +1,9 @@
 import { clip } from '../../model/clip.js'
 import type { EventOf, EventType, RunEvent } from '../events.js'
-import { formatDuration, formatPercent } from '../numbers.js'
-import { formatOnBothSuffix } from '../on-both.js'
+import { formatDuration } from '../numbers.js'
 import { escapeInvisible } from '../visible.js'
 
-import type { LiveState } from './state.js'
-
 const SUMMARY_LENGTH_MAX = 300
-
-const NOW_LENGTH_MAX = 100
 
 type Pairs = Readonly<Record<string, string | number | undefined>>
 
@@ -18,24 +13,6 @@ export function formatLogfmt(pairs: Pairs): string {
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => `${key}=${quoteLogfmtValue(escapeInvisible(String(value)))}`)
     .join(' ')
-}
-
-export function formatProgressLine(state: LiveState, elapsedMs: number): string {
-  const notSeenAgain = [...state.findings.values()].filter((one) => one === 'unconfirmed').length
-  return formatLogfmt({
-    t: joinNumberAndUnit(formatDuration(elapsedMs)),
-    cases: state.cases,
-    statements: state.statements,
-    client_statements: state.clientStatements || undefined,
-    [`executed${formatOnBothSuffix(state, '_on_both')}`]: joinNumberAndUnit(
-      formatPercent(state.executedOnBoth, state.statements),
-    ),
-    features: state.features,
-    findings: state.findings.size - notSeenAgain,
-    not_seen_again: notSeenAgain || undefined,
-    inconclusive: state.inconclusive,
-    now: state.within === undefined ? undefined : clip(state.within, NOW_LENGTH_MAX),
-  })
 }
 
 export function formatEventLine(event: RunEvent): string | undefined {

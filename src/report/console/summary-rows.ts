@@ -4,10 +4,10 @@ import { countSmokeChecks, isSmokeCheck, sumBy } from '../case-tables.js'
 import { formatClaim } from '../claims.js'
 import { formatCluster } from '../cluster/cluster-summary.js'
 import { VERDICT_STYLES } from '../conclusion.js'
-import { type FindingSummary, isCounted, rankFindingSeverity } from '../findings.js'
+import { type FindingSummary, isCounted, NOT_TRIAGED, rankFindingSeverity } from '../findings.js'
 import { formatNextStep } from '../format.js'
 import { formatCount, formatDuration, pluralize } from '../numbers.js'
-import { isWorkloadRun, listIdleWorkloads } from '../remarks.js'
+import { isWorkloadRun, listIdleWorkloads, omitUnconfigured } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { escapeInvisible } from '../visible.js'
 import type { Paint, TextColour } from './paint.js'
@@ -32,6 +32,7 @@ export function formatSummaryRows(
     ...listWorkloadRows(summary),
     ['by severity', joinCounts(countBySeverity(summary.findings)), 'fail'],
     ['not tested', joinCounts(countUntested(summary)), 'info'],
+    ['not configured', listUnconfigured(summary), 'soft'],
     ['evidence', [...summary.claims.map(formatClaim), ...describeReproduced(summary)]],
     ['duration', [`${formatDuration(summary.elapsedMs)}, seed ${summary.started.seed}`]],
     ['report', [folder]],
@@ -119,7 +120,8 @@ function countBySeverity(findings: readonly FindingSummary[]): readonly Count[] 
 
 /** Counts the work that was skipped or has no verdict. The remarks above the summary give the reasons. */
 function countUntested(summary: RunSummary): readonly Count[] {
-  const { notRun, input, checks, oracles, incidents, open, unfollowed } = summary
+  const { input, checks, oracles, open, unfollowed } = summary
+  const { notRun, incidents } = omitUnconfigured(summary)
   const skippedRuns = notRun.filter(({ isLeftOut }) => isLeftOut)
   const smokeChecks = skippedRuns.filter(({ workload }) => isSmokeCheck(workload)).length
   const skipped =
@@ -157,6 +159,12 @@ function countUntested(summary: RunSummary): readonly Count[] {
   ]
 }
 
+function listUnconfigured(summary: RunSummary): readonly string[] {
+  const { notRun } = omitUnconfigured(summary)
+  const names = summary.notRun.filter((one) => !notRun.includes(one)).map((one) => one.workload)
+  return names.length > 0 ? [names.join(', ')] : []
+}
+
 function describeReproduced({ findings }: RunSummary): readonly string[] {
   const counted = findings.filter(isCounted)
   if (counted.length === 0) return []
@@ -172,7 +180,9 @@ function describeReproduced({ findings }: RunSummary): readonly string[] {
 function suggestFallbackStep(summary: RunSummary): string | undefined {
   const first = summary.findings.find(isCounted)
   if (summary.verdict === 'findings' && first)
-    return `reproduce ${first.id} with its replay command above`
+    return first.observed === NOT_TRIAGED
+      ? `reduce ${first.id} with the command above`
+      : `reproduce ${first.id} with its replay command above`
   return summary.verdict === 'agree' && isWorkloadRun(summary)
     ? 'test more cases with a longer --duration or a different --seed'
     : undefined

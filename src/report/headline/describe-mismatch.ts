@@ -152,7 +152,10 @@ function renderValue(facts: MismatchFacts): MismatchText | undefined {
 }
 
 function renderErrorClass(facts: MismatchFacts): MismatchText | undefined {
-  return renderChange('wrong error class')({ ...facts, actual: facts.detail ?? facts.actual })
+  return renderChange('wrong error class')({
+    ...facts,
+    actual: facts.detail ?? facts.actual ?? 'another error',
+  })
 }
 
 function renderNodes(facts: MismatchFacts): MismatchText | undefined {

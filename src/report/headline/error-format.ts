@@ -11,9 +11,11 @@ import { FAULTS } from '../../compat/symptoms.js'
 import { LIVENESS_CHECK, OWN_SESSION } from '../../model/liveness-check.js'
 import { joinText, NO_MESSAGE, renderMismatch } from './describe-mismatch.js'
 import type { HeadlineInput } from './headline.js'
+import { excerptSql } from './sql-excerpt.js'
 import {
   describeContext,
   describeProtocolMode,
+  findFocus,
   formatAfterStep,
   formatAtStatement,
   getMismatchSql,
@@ -26,6 +28,8 @@ function getServerMessage({ message }: StoredError): string {
   return message || NO_MESSAGE
 }
 
+const LAST_STATEMENT_LENGTH_MAX = 140
+
 const COPY_OPTIONS = /^COPY .* FROM STDIN \S/i
 
 export function describeWrongOutcome(finding: HeadlineInput): string {
@@ -34,7 +38,7 @@ export function describeWrongOutcome(finding: HeadlineInput): string {
   const whose = COPY_OPTIONS.test(getMismatchSql(finding)) ? ' (PostgreSQL options)' : ''
   const text = renderMismatch(mismatch)
   if (text.detail === undefined)
-    return `${text.problem}: ${getMismatchSql(finding) || 'a statement'}`
+    return `${text.problem}: ${excerptSql(getMismatchSql(finding), findFocus(finding), LAST_STATEMENT_LENGTH_MAX) || 'a statement'}`
   return joinText(text, formatAtStatement(finding) + (isErrorExpected(finding) ? '' : whose))
 }
 

@@ -1,3 +1,4 @@
+import { upgradeMismatch } from '../../compat/older-facts.js'
 import { parseError } from '../../compat/outcomes.js'
 import { clip } from '../../model/clip.js'
 import { createLookupTable } from '../../model/word-table.js'
@@ -7,6 +8,7 @@ import type { EventStep } from '../events.js'
 import { formatFrontendMessages } from '../message-names.js'
 import { escapeSignificantWhitespace } from '../visible.js'
 import type { HeadlineInput } from './headline.js'
+import { excerptSql } from './sql-excerpt.js'
 
 export const STATEMENT_LENGTH_MAX = 70
 
@@ -24,10 +26,8 @@ export function appendContext(sentence: string, context: string): string {
   return `${sentence}${/^ (?:at|after) /.test(context) ? ',' : ''}${context}`
 }
 
-/** Whether the reference returned an error. goldeneye's own `not-sent` errors do not count. */
 export function isErrorExpected({ mismatch }: HeadlineInput): boolean {
-  const error = parseError(mismatch.reference)
-  return error !== undefined && error.errorClass !== 'not-sent'
+  return parseError(mismatch.reference) !== undefined
 }
 
 /** Phrases for the options of a `-- @delivery` line, in the terms of PostgreSQL's documentation. */
@@ -90,7 +90,16 @@ export function formatAtStatement(finding: HeadlineInput, isAtEnd = false): stri
   const rest =
     describeProtocolMode(getMismatchStep(finding)) + describeRequiredType(finding) + after
   const isWhole = isAtEnd && !rest && finding.reduced?.minimal
-  return shown ? ` at ${isWhole ? shown : clip(shown, STATEMENT_LENGTH_MAX)}${rest}` : ''
+  if (!shown) return ''
+  const focus = count || again ? undefined : findFocus(finding)
+  return ` at ${isWhole ? shown : excerptSql(shown, focus, STATEMENT_LENGTH_MAX)}${rest}`
+}
+
+/** The word of the statement that the mismatch is about: its column, RETURNING, or what an error quotes. */
+export function findFocus({ mismatch }: HeadlineInput): string | undefined {
+  const { code, facts } = upgradeMismatch(mismatch)
+  if (code === 'missing-result-set') return 'RETURNING'
+  return code === 'unexpected-error' ? /"(\w+)"/.exec(facts.detail ?? '')?.[1] : facts.name
 }
 
 /** Names the type that a failing write depends on. The reduction makes columns and parameters INTEGER where it can, so any other type matters. */

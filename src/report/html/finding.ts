@@ -1,6 +1,4 @@
-import { clip } from '../../model/clip.js'
 import { createLookupTable } from '../../model/word-table.js'
-import type { EventStep } from '../events.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
 import {
   formatFindingStatus,
@@ -8,7 +6,6 @@ import {
   formatMismatchKind,
   formatMismatchStep,
   formatOccurrence,
-  formatSendComment,
   formatTargetAndVersion,
   replayLines,
 } from '../format.js'
@@ -23,22 +20,19 @@ import { listReproStatements } from '../writers/finding-text.js'
 import { renderDiff } from './findings/diff.js'
 import { renderFilterAttributes } from './findings/filters.js'
 import { getSeverity } from './findings/severity.js'
+import { renderSteps } from './findings/steps.js'
 import {
   renderBulletList,
   renderCodeBlock,
   renderCollapsible,
   renderCopyableCommand,
   renderEscapedLine,
-  renderEscapedLines,
   renderTable,
 } from './parts.js'
 import { type Html, html } from './template.js'
 
 /** The most characters of one case on the page, so that a page with fifty findings stays below 5 MB. */
 const CASE_LENGTH_MAX = 24_000
-
-const STEPS_SHOWN_MAX = 60
-const STATEMENT_LENGTH_MAX = 1_500
 
 /** Labels for a finding's `blame`. The status already names a different version, the baseline or an upstream bug. */
 const LIKELY_CAUSES = createLookupTable({
@@ -78,15 +72,24 @@ ${cause && html`<span class="chip">likely cause: ${cause}</span>`}
 ${headline.endsWith('…') && html`<p class="small">${renderEscapedLine(mismatch.summary)}</p>`}
 ${renderResults(finding, summary)}${source && html`<p class="small">${source}</p>`}
 <h4>${caseTitle} · mismatch: ${renderEscapedLine(formatMismatchStep(finding))}</h4>
-${finding.steps.length > 0 ? renderSteps(finding, summary) : reduced}
+${finding.steps.length > 0 ? renderSteps(finding, hasNoReference(summary)) : reduced}
 <h4>Reproduce</h4>
 ${fromFile}${fromToken && html`<p class="soft small">Or, without the report folder:</p>${fromToken}`}
-${votes && renderCollapsible(votes.title, renderTable(votes))}
+${renderMembers(finding, summary)}${votes && renderCollapsible(votes.title, renderTable(votes))}
 ${buildFindingRemarks(finding, summary).map(({ title, lines }) => renderCollapsible(title, renderBulletList(lines)))}
 ${finding.steps.length > 0 && renderCollapsible('Case file', reduced)}
 ${renderCollapsible('Original case', original)}
 </article>
 `
+}
+
+/** Links the example of a group to its other members. */
+function renderMembers({ id }: FindingSummary, { findings }: RunSummary): Html | undefined {
+  const items = findings
+    .filter(({ cause }) => cause === id)
+    .map((one) => html`<li><a href="#${one.id}">${one.id}</a> ${buildHeadline(one)}</li>`)
+  if (items.length === 0) return undefined
+  return renderCollapsible(pluralize(items.length, 'similar finding'), html`<ul>${items}</ul>`)
 }
 
 function renderResults(
@@ -118,31 +121,4 @@ ${formatFindingTitle(finding)}${renderCollapsible(`SQL (${formatFindingStatus(fi
 
 function renderCaseBlock(text: string, file: string): Html {
   return html`${renderCodeBlock(text, CASE_LENGTH_MAX, file)}<p class="small"><a href="${file}">${file}</a></p>`
-}
-
-function renderSteps({ steps: all, mismatch, id }: FindingSummary, summary: RunSummary): Html {
-  const isAlone = hasNoReference(summary)
-  const culprit = mismatch.stepIndex ?? -1
-  const first = Math.max(0, Math.min(culprit + 1, all.length) - STEPS_SHOWN_MAX)
-  const shown = all.slice(first, first + STEPS_SHOWN_MAX)
-  const hidden = all.length - shown.length
-  const file = `findings/${id}/case.sql`
-  const rest = html`<p class="soft small">${pluralize(hidden, 'more step')} in
-<a href="${file}">${file}</a>.</p>`
-  return html`<table class="steps"><thead><tr><th scope="col">session</th><th scope="col">statement</th>
-${!isAlone && html`<th scope="col">reference</th>`}<th scope="col">subject</th></tr></thead><tbody>
-${shown.map((step, offset) => renderStep(step, { isCulprit: first + offset === culprit, isAlone }))}</tbody></table>
-${hidden > 0 && rest}`
-}
-
-function renderStep(
-  step: EventStep,
-  { isCulprit, isAlone }: { readonly isCulprit: boolean; readonly isAlone: boolean },
-): Html {
-  const text = renderEscapedLines(clip(step.text, STATEMENT_LENGTH_MAX) + formatSendComment(step))
-  const [kind, glyph] = isCulprit ? ['culprit', '▶'] : ['step', ' ']
-  return html`<tr class="${kind}"><td>${glyph} ${renderEscapedLine(step.session)}</td>
-<td class="sql">${text}</td>${!isAlone && html`<td class="result" data-side="reference">${renderEscapedLine(step.reference)}</td>`}
-<td class="result" data-side="subject">${renderEscapedLine(step.subject)}</td></tr>
-`
 }

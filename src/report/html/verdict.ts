@@ -1,7 +1,9 @@
+import { countSmokeChecks } from '../case-tables.js'
 import type { CheckSummary } from '../checks/check-summary.js'
 import type { RunVerdict } from '../conclusion.js'
 import { isCounted } from '../findings.js'
 import { formatDuration, pluralize } from '../numbers.js'
+import { listIdleWorkloads } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { formatRepair, formatUnrepaired } from '../unrepaired.js'
 import { renderEscapedLine } from './parts.js'
@@ -41,13 +43,22 @@ function formatFailedChecks({ mode, counts, death }: CheckSummary): string | und
   return death === undefined ? undefined : 'Server stopped responding'
 }
 
+function formatRunSize({ totals, workloads }: RunSummary): string {
+  const smokeChecks = countSmokeChecks(workloads)
+  return [
+    pluralize(totals.cases - smokeChecks, 'case'),
+    ...(smokeChecks > 0 ? [pluralize(smokeChecks, 'smoke check')] : []),
+    pluralize(totals.statements + totals.clientStatements, 'statement'),
+  ].join(', ')
+}
+
 /** Renders the lines below the heading: its reason, the size of the run, and nodes that need repair. */
 export function renderVerdictDetails(summary: RunSummary): Html {
-  const { reason, totals, elapsedMs, exitCode, unrepaired } = summary
+  const { reason, elapsedMs, exitCode, unrepaired } = summary
   const repeatsHeading = formatVerdict(summary).toLowerCase().startsWith(reason)
-  const statements = pluralize(totals.statements + totals.clientStatements, 'statement')
+  const idle = listIdleWorkloads(summary).length
   const warnings = unrepaired.map((fault) => `${formatUnrepaired(fault)}: ${formatRepair(fault)}`)
   return html`${!repeatsHeading && html`<p>${renderEscapedLine(reason)}</p>`}
 ${warnings.map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
-<p class="soft">${statements} in ${formatDuration(elapsedMs)} · exit code ${exitCode} · <a href="#details">run details</a></p>`
+<p class="soft">${formatRunSize(summary)} in ${formatDuration(elapsedMs)}${idle > 0 && ` · ${pluralize(idle, 'workload')} finished no case`} · exit code ${exitCode} · <a href="#details">run details</a></p>`
 }

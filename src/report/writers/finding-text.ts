@@ -22,11 +22,15 @@ const STATEMENT_LENGTH_MAX = 1_000
 const STEPS_SHOWN_MAX = 12
 
 /** A finding as plain text of a few KB at most, safe to print on a terminal. */
-export function formatFindingText(finding: FindingSummary, summary: RunSummary): readonly string[] {
+export function formatFindingText(
+  finding: FindingSummary,
+  summary: RunSummary,
+  valueLinesMax?: number,
+): readonly string[] {
   return [
     `${finding.id}  ${formatFindingTitle(finding)}`,
     `${formatOccurrence(finding)}  ${formatMismatchStep(finding)}  ${formatFindingStatus(finding)}`,
-    ...formatBothResults(finding, summary),
+    ...formatBothResults(finding, summary, valueLinesMax),
     ...formatStepLines(finding, summary),
   ]
 }
@@ -35,8 +39,9 @@ export function formatFindingText(finding: FindingSummary, summary: RunSummary):
 export function formatBothResults(
   { mismatch, subjectAlone, blame, targets }: FindingSummary,
   summary: RunSummary,
+  linesMax?: number,
 ): readonly string[] {
-  const { reference, subject } = buildSideBySideDiff(mismatch.reference, mismatch.subject)
+  const { reference, subject } = buildSideBySideDiff(mismatch.reference, mismatch.subject, linesMax)
   // Neither node is known to be the correct one.
   if (mismatch.code === 'nodes-diverge')
     return [

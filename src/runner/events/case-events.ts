@@ -3,7 +3,7 @@ import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence } from '../../model/history.js'
 import { isSuccess } from '../../model/outcome.js'
 import { type CaseId, statementAt } from '../../model/plan.js'
-import { mergeReasons } from '../../report/case-tables.js'
+import { mergeReasons, UNSENT_STATEMENT } from '../../report/case-tables.js'
 import type { CountedReason, EventBody } from '../../report/events.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { CaseInParts } from '../../triage/rest-of-case.js'
@@ -27,7 +27,8 @@ export function countStatements(evidence: Evidence, steps?: ReadonlySet<number>)
       const answer = subject?.outcomes[index]
       statements += 1
       if (isSuccess(outcome) && isSuccess(answer)) executedOnBoth += 1
-      if (outcome.kind === 'error' && answer?.kind === 'error') failedOnBoth += 1
+      if (outcome.kind === 'error' && answer?.kind === 'error' && answer.errorClass !== 'not-sent')
+        failedOnBoth += 1
     }
   }
   return {
@@ -151,7 +152,7 @@ export function countSharedFailures(
   steps?: ReadonlySet<number>,
 ): readonly CountedReason[] {
   if (isAbsent(reference.target)) return []
-  const counts = new Map<string, number>()
+  const failures: CountedReason[] = []
   for (const { stepIndex, outcomes } of reference.records) {
     const { expect = 'ok', mayReject } = statementAt(plan, stepIndex) ?? {}
     // A statement may need an object whose creation the server rejected.
@@ -159,12 +160,13 @@ export function countSharedFailures(
     if (isExpectedToFail || steps?.has(stepIndex) === false) continue
     for (const [index, outcome] of outcomes.entries()) {
       if (outcome.kind !== 'error' || !NEVER_EXECUTED.has(outcome.errorClass)) continue
-      if (subject.records[stepIndex]?.outcomes[index]?.kind !== 'error') continue
-      const because = maskNamesAndNumbers(outcome.message)
-      counts.set(because, (counts.get(because) ?? 0) + 1)
+      const answer = subject.records[stepIndex]?.outcomes[index]
+      if (answer?.kind !== 'error') continue
+      const what = answer.errorClass === 'not-sent' ? UNSENT_STATEMENT : 'statement'
+      failures.push({ what, because: maskNamesAndNumbers(outcome.message), count: 1 })
     }
   }
-  return [...counts].map(([because, count]) => ({ what: 'statement', because, count }))
+  return mergeReasons(failures)
 }
 
 function maskNamesAndNumbers(message: string): string {

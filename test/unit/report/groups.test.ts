@@ -146,7 +146,15 @@ test('the terminal lists the first groups, and the page has the SQL of every unr
   const more = ids.flatMap((id, at) => {
     const steps = [{ session: 'a', text: `SELECT member_${at}_`, reference: '', subject: '' }]
     const facts = { finding: id, id, steps, status: 'unconfirmed', observed: NOT_TRIAGED } as const
-    return story.map((event) => ({ ...event, ...facts }) as typeof event)
+    return story.map((event) =>
+      'mismatch' in event && typeof event.mismatch === 'object'
+        ? ({
+            ...event,
+            ...facts,
+            mismatch: { ...event.mismatch, mismatch: `own-${at}` },
+          } as typeof event)
+        : event,
+    )
   })
   const summary = summarizeRun([...run, ...more])
   const terminal = formatFinalSummary(summary, { color: false, folder: 'reports/x' }).join('\n')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { renderLiveBlock } from '../../../src/report/console/block.js'
 import { formatFinalSummary } from '../../../src/report/console/final.js'
-import { formatProgressLine } from '../../../src/report/console/logfmt.js'
+import { formatProgressLine } from '../../../src/report/console/progress-line.js'
 import { LiveState } from '../../../src/report/console/state.js'
 import type { RunEvent } from '../../../src/report/events.js'
 import { renderReportPage } from '../../../src/report/html/page.js'

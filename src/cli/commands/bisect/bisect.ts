@@ -10,7 +10,7 @@ import {
 import { UsageError } from '../../../model/errors.js'
 import { EXIT } from '../../../model/exit-codes.js'
 import { mismatchesIn } from '../../../model/verdict.js'
-import { sumBy } from '../../../report/case-tables.js'
+import { sumBy, UNSENT_STATEMENT } from '../../../report/case-tables.js'
 import type { Claim } from '../../../report/events.js'
 import { escapeInvisible } from '../../../report/visible.js'
 import { createChangesSearch, findVersionChanges } from '../../../runner/changes/report-upgrade.js'
@@ -91,7 +91,10 @@ function buildStatementsClaim(version: string, { evidence }: Trial): Claim {
     what: `${version} gives the same results`,
     unit: 'statement',
     asked: statements,
-    verified: executedOnBoth + failedOnBoth - sumBy(failures, ({ count }) => count),
+    verified:
+      executedOnBoth +
+      failedOnBoth -
+      sumBy(failures, ({ what, count }) => (what === UNSENT_STATEMENT ? 0 : count)),
     shareMin: 0.5,
     because: failures[0]?.because,
     next: 'make the case create everything that its statements need',

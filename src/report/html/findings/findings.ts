@@ -18,11 +18,13 @@ export function renderFindings(summary: RunSummary, folder: string): HtmlFragmen
   const items = findings.slice(ARTICLES_MAX).map(renderFindingItem)
   const render = (finding: FindingSummary) => renderFindingArticle(finding, summary, folder)
   const uncounted = shown.filter((finding) => !isCounted(finding)).map(render)
-  const overview = findings.length > 1 && html`${renderFilters(findings)}${renderIndex(shown)}`
+  const overview =
+    findings.length > 1 &&
+    html`${renderFilters(findings)}${renderIndex(shown.filter(({ cause }) => cause === undefined))}`
   const hasFindingsHeading = overview !== false || uncounted.length === 0
   return html`${hasFindingsHeading && renderSection('Findings', overview)}
 ${shown.filter(isCounted).map(render)}
-${uncounted.length > 0 && renderGroup('Duplicates and other uncounted findings', uncounted)}
+${uncounted.length > 0 && renderGroup('Similar and uncounted findings', uncounted)}
 ${items.length > 0 && renderGroup('More findings', html`<ul class="card">${items}</ul>`)}`
 }
 

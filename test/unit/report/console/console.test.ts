@@ -2,14 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { renderLiveBlock } from '../../../../src/report/console/block.js'
 import { formatFinalSummary } from '../../../../src/report/console/final.js'
 import { LiveConsole } from '../../../../src/report/console/live-console.js'
-import {
-  formatEventLine,
-  formatLogfmt,
-  formatProgressLine,
-} from '../../../../src/report/console/logfmt.js'
+import { formatEventLine, formatLogfmt } from '../../../../src/report/console/logfmt.js'
+import { formatProgressLine } from '../../../../src/report/console/progress-line.js'
 import { LiveState } from '../../../../src/report/console/state.js'
 import { detectTerminal } from '../../../../src/report/console/terminal.js'
 import type { RunEvent } from '../../../../src/report/events.js'
+import { NOT_TRIAGED } from '../../../../src/report/findings.js'
+import { renderReportPage } from '../../../../src/report/html/page.js'
 import { summarizeRun } from '../../../../src/report/summary.js'
 import {
   findingEvents,
@@ -21,6 +20,15 @@ import {
   withoutBlobs,
 } from '../synthetic-run.js'
 
+const STEP = { session: 'a', text: 'FROM t', reference: '1 row', subject: '1 row' }
+const FOUND = {
+  id: 'GE-00000001',
+  index: 0,
+  kind: 'order',
+  summary: '',
+  reference: '1',
+  subject: '2',
+}
 const ESCAPE = '\u001b'
 function stateOf(events: readonly RunEvent[]): LiveState {
   const state = new LiveState()
@@ -71,12 +79,18 @@ describe('the live block', () => {
 })
 
 describe('progress lines without a terminal', () => {
-  test('are logfmt', () => {
+  test('quote the values of raw events', () => {
     expect(formatLogfmt({ a: 1, b: 'x y', c: '', d: 'k="v"', e: undefined })).toBe(
       'a=1 b="x y" c="" d="k=\\"v\\""',
     )
-    expect(formatProgressLine(stateOf(syntheticRun()), 30_000)).toBe(
-      't=30s cases=30 statements=1200 executed_on_both=83% features=30 findings=3 inconclusive=5',
+  })
+
+  test('show the totals and the activity, even between two cases', () => {
+    const state = new LiveState()
+    state.lastActivity = '38 of 239'
+    for (const event of syntheticRun()) state.add(event)
+    expect(formatProgressLine(state, 30_000)).toBe(
+      '[30 s] 30 cases, 1,200 statements, 3 findings; 38 of 239',
     )
   })
 
@@ -86,7 +100,7 @@ describe('progress lines without a terminal', () => {
     const once = findingEvents({ ...unconfirmed, id: 'GE-00000001' })
     const gone = findingEvents({ ...unconfirmed, id: 'GE-00000002', observed: 'it was gone' })
     const line = formatProgressLine(stateOf(numbered([started, ...once, ...gone])), 1000)
-    expect(line).toContain(' findings=1 not_seen_again=1 ')
+    expect(line).toContain(' 1 finding, 1 not reproduced')
   })
 
   test('are printed for notable events only', () => {
@@ -199,6 +213,56 @@ describe('the final summary', () => {
     )
   })
 
+  test('gives an unreduced finding one line', () => {
+    const found = findingEvents({
+      ...FOUND,
+      steps: [STEP],
+      status: 'unconfirmed',
+      observed: NOT_TRIAGED,
+    })
+    const lines = formatFinalSummary(summarizeRun(numbered([started, ...found])), {
+      color: false,
+      folder,
+    })
+    expect(lines.slice(1, 3)).toEqual([
+      expect.stringMatching(/^✗ GE-00000001 /),
+      expect.stringMatching(/^1 finding not reduced yet/),
+    ])
+  })
+
+  test('does not show a statement that was not sent as an error', () => {
+    const unsent = 'error not-sent: it is outside the case'
+    const steps = [{ ...STEP, text: 'DROP TABLE u', reference: unsent, subject: unsent }, STEP]
+    const summary = summarizeRun(
+      numbered([started, ...findingEvents({ ...FOUND, kind: 'crash', steps, stepIndex: 1 })]),
+    )
+    for (const text of [
+      formatFinalSummary(summary, { color: false, folder }).join('\n'),
+      renderReportPage(summary, folder),
+    ]) {
+      expect(text).toContain('not sent: it is outside the case')
+      expect(text).not.toMatch(/not-sent|a failed DROP/)
+    }
+  })
+
+  test.each([
+    ['questions', /not configured {2}tenants/, /skipped/],
+    ['queries', /skipped: tenants: no login/, /not configured/],
+  ])('reports an optional workload in a run of %s', (workload, shown, hidden) => {
+    const skipped = {
+      type: 'case-not-run',
+      workload: 'tenants',
+      index: 0,
+      because: 'no login',
+      isLeftOut: true,
+      isOptional: true,
+    } as const
+    const events = numbered([started, skipped, finishedCase(0, { workload }), finishedCase(1)])
+    const text = formatFinalSummary(summarizeRun(events), { color: false, folder }).join('\n')
+    expect(text).toMatch(shown)
+    expect(text).not.toMatch(hidden)
+  })
+
   test('uses color if asked', () => {
     const lines = formatFinalSummary(summarizeRun(syntheticRun()), { color: true, folder })
     expect(lines.find((line) => line.includes('verdict'))).toContain(`${ESCAPE}[35m3 findings`)
@@ -236,7 +300,7 @@ describe('the terminal', () => {
 })
 
 describe('the live console', () => {
-  function watch(live: boolean, events = syntheticRun()): string {
+  function watch(live: boolean, events = syntheticRun(), printsEvents = false): string {
     let text = ''
     const stream = {
       write: (more: string) => {
@@ -244,7 +308,7 @@ describe('the live console', () => {
       },
     }
     const terminal = () => ({ live, color: false, columns: 100 })
-    const watched = new LiveConsole({ stream, terminal, elapsedMs: () => 5000 })
+    const watched = new LiveConsole({ stream, terminal, elapsedMs: () => 5000, printsEvents })
     watched.start()
     for (const event of events) watched.onEvent(event)
     watched.stop()
@@ -270,11 +334,38 @@ describe('the live console', () => {
       const where = { workload: 'types', index, oracle: 'differential' }
       return { type: 'mismatch-seen', ...where, mismatch } as const
     })
-    expect(watch(false, numbered(seen)).match(/index=\d/g)).toEqual(['index=0', 'index=2'])
+    expect(watch(false, numbered(seen), true).match(/index=\d/g)).toEqual(['index=0', 'index=2'])
+    expect(watch(false, numbered(seen))).toBe('? UPDATE  types #0\n? DELETE  types #2\n')
+  })
+
+  test('prints the same findings and incidents without a terminal, and no raw events', () => {
+    expect(watch(false).trimEnd().split('\n')).toEqual(screenAfter(watch(true)))
+  })
+
+  test('a run with hundreds of long findings leaves ten of its 150 lines for progress', () => {
+    const rows = (name: string) => Array.from({ length: 30 }, (_, at) => name + at).join('\n')
+    const steps = Array.from({ length: 30 }, () => STEP)
+    const bodies = Array.from({ length: 200 }, (_, index) => [
+      { type: 'incident', kind: 'other', target: 'lab', detail: `${index}` } as const,
+      ...findingEvents({
+        id: `GE-${`${index}`.padStart(8, '0')}`,
+        index,
+        kind: `own-${index}`,
+        summary: 'wrong',
+        reference: rows('a'),
+        subject: rows('b'),
+        steps,
+      }),
+    ])
+    const events = numbered([started, ...bodies.flat()]).map((event) => ({ ...event, t: 0 }))
+    const final = formatFinalSummary(summarizeRun(events), { color: false, folder: 'r' })
+    expect(watch(false, events).split('\n').length + final.length).toBeLessThanOrEqual(140)
+    const named = final.filter((line) => line.startsWith('✗ ')).length
+    expect(final).toContain(`and ${200 - named} more findings in the report`)
   })
 
   test('writes no control sequences without a terminal', () => {
-    const text = watch(false)
+    const text = watch(false, syntheticRun(), true)
     expect(text).not.toContain('\u001b')
     expect(text.trimEnd().split('\n')).toHaveLength(3 + 3 * 4 + 1 + 1)
   })

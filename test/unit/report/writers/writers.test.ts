@@ -305,7 +305,7 @@ describe('Markdown', () => {
       findingEvents({
         id: `GE-${String(index).padStart(8, '0')}`,
         index,
-        kind: 'value',
+        kind: `own-${index}`,
         summary: 'é'.repeat(200),
         reference: 'x'.repeat(5000),
         subject: Array.from({ length: 50 }, () => 'ü'.repeat(300)).join('\n'),

@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest'
+import type { MismatchCode, MismatchFacts } from '../../../src/model/mismatch-code.js'
+import { describeMismatch } from '../../../src/report/headline/describe-mismatch.js'
+import { buildHeadline } from '../../../src/report/headline/headline.js'
+import { excerptSql } from '../../../src/report/headline/sql-excerpt.js'
+
+const BARE = {
+  kind: 'mismatch',
+  summary: 'unused',
+  reference: '',
+  subject: '',
+  ignored: [],
+} as const
+
+test.each<[string, string, MismatchCode, MismatchFacts]>([
+  [
+    "Wrong VARCHAR value: expected the string 'NULL', got NULL",
+    'value',
+    'wrong-value',
+    { type: 'VARCHAR', cell: { expected: 'NULL', actual: null } },
+  ],
+  [
+    'Wrong ENUM value: expected it became sad, got an empty string',
+    'value',
+    'wrong-value',
+    { type: "ENUM('it became sad')", cell: { expected: 'it became sad', actual: '' } },
+  ],
+  [
+    'Wrong DATE value: expected infinity, got \\u001b (unparsable)',
+    'value',
+    'wrong-value',
+    { type: 'DATE', cell: { expected: 'infinity', actual: 'not DATE: \u001b' } },
+  ],
+  [
+    'Wrong row count: expected 1 row, got 2,000',
+    'row-count',
+    'wrong-row-count',
+    { expected: '1', actual: '2000' },
+  ],
+  [
+    'Wrong column type: expected DATE, got text',
+    'type',
+    'wrong-column-type',
+    { expected: 'DATE', actual: 'oid 25' },
+  ],
+  [
+    'Wrong command tag: expected BEGIN, got OK',
+    'tag',
+    'wrong-tag',
+    { expected: 'BEGIN', actual: 'OK' },
+  ],
+  [
+    'Wrong error class: expected constraint, got parser; previously SQLSTATE 23505',
+    'error-class',
+    'wrong-error-class',
+    { expected: 'constraint', actual: 'parser', previous: 'SQLSTATE 23505' },
+  ],
+])('%s', (text, kind, code, facts) => {
+  const mismatch = { ...BARE, mismatch: kind, code, facts }
+  expect([describeMismatch(mismatch), buildHeadline({ mismatch })]).toEqual([text, text])
+})
+
+const FILLER = '0, '.repeat(30)
+
+test.each([
+  [`SELECT ${FILLER}f(1, [2, 3]) AS c9 FROM t`, 'c9', 'SELECT … f(1, [2, 3]) AS c9 FROM t'],
+  [`INSERT INTO t VALUES (${FILLER}0) returning c`, 'RETURNING', 'INSERT … returning c'],
+  ['SELECT 1, 2 AS c', 'c', 'SELECT 1, 2 AS c'],
+  [`SELECT 1, c, ${FILLER}0`, 'c', 'SELECT 1, c, 0, 0, 0, 0, 0, 0, 0, 0, 0,…'],
+])('the excerpt of %s around %s', (sql, focus, shown) => {
+  expect(excerptSql(sql, focus, 40)).toBe(shown)
+})
