@@ -1,44 +1,18 @@
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { expectUsageError, goldeneye, newPlace, type Place } from './cli.js'
+import {
+  expectExit,
+  lab,
+  newProject,
+  OLD,
+  read,
+  readSuite,
+  SCRIPT,
+  SMALL,
+} from './check-project.js'
+import { expectUsageError, goldeneye, newPlace } from './cli.js'
 import { unrulyServer } from './unruly-server.js'
-
-const SCRIPT = `CREATE TABLE t (d DOUBLE, v VARCHAR);
-INSERT INTO t VALUES ('nan', 'a'), ('inf', ''), (1.5, 'b');
-SELECT d, v FROM t;
-SELECT 'last statement';
-`
-const SMALL = ['--update', '--workload', 'types', '--cases', '1', '--runs', '2']
-const OLD = 'nan-as-null+empty-text-as-null'
-
-const lab = (mutants: string) => ['--subject', `lab:nodes=1,mutant=${mutants}`]
-const read = (place: Place, file: string) => readFileSync(join(place.folder, file), 'utf8')
-
-function newProject(script = SCRIPT): Place {
-  const place = newPlace()
-  mkdirSync(join(place.folder, 'corpus'))
-  writeFileSync(join(place.folder, 'corpus/a.sql'), script)
-  return place
-}
-
-function readSuite(place: Place) {
-  const names = readdirSync(join(place.folder, 'corpus/expected'), {
-    recursive: true,
-    encoding: 'utf8',
-  })
-  return Object.fromEntries(
-    names
-      .filter((name) => name.includes('.'))
-      .map((name) => [name, read(place, `corpus/expected/${name}`)]),
-  )
-}
-
-async function expectExit(place: Place, args: string[], code: number, env = {}) {
-  const ended = await goldeneye(place, args, env)
-  expect(ended.code, ended.stdout + ended.stderr).toBe(code)
-  return ended.stdout + ended.stderr
-}
 
 test('check passes with old bugs and fixes, and fails for a new bug in the same column', async () => {
   const place = newProject()

@@ -13,6 +13,8 @@ export function describeEnvironment({ subject: { facts } }: Sides): Record<strin
   return {
     "goldeneye's version": readPackageVersion(),
     [SERVER_VERSION]: facts.duckdb ?? 'unknown',
+    "the server's pooler": facts.server?.pooler ?? 'none',
+    "the server's storage": facts.server?.storage ?? 'unknown',
   }
 }
 
