@@ -1,5 +1,6 @@
 import {
   type History,
+  isNotSent,
   type Notice,
   type Outcome,
   type Plan,
@@ -116,6 +117,7 @@ class Reader {
 
   private said(said: StatementResult): void {
     const { session, stepIndex, outcome } = said
+    if (isNotSent(outcome)) return
     const kind = statementKind(said.sql)
     if (outcome.kind === 'unknown') this.lost(said)
     else if (kind === 'BEGIN' && outcome.kind === 'done') {

@@ -4,6 +4,7 @@ import {
   type Grammar,
   type History,
   identifierName,
+  isNotSent,
   isSuccess,
   knownCopyFromStdin,
   type Outcome,
@@ -87,6 +88,8 @@ class HistoryPredictor {
     const { session, outcomes, status, isReopened } = record
     const outcome = outcomes.at(-1)
     if (statement.wire?.describeOnly) return undefined
+    if (outcomes.length === 1 && isNotSent(outcome) && !outcome.isUnread && status !== 'E')
+      return undefined
     if (statement.wire?.abandon) {
       // An abandoned portal returns only its first page.
       if (statementKind(statement.sql) === 'SELECT') this.tables.seenBy(session)

@@ -4,6 +4,7 @@ import {
   distinctIgnored,
   type Evidence,
   type Ignored,
+  isNotSent,
   type Mismatch,
   type Profile,
   type Verdict,
@@ -61,6 +62,8 @@ function explainSkippedPair(
     const because = 'reads are local, so another node may lag'
     return { what: 'results from another node', because }
   }
+  if ([first, other].some(({ record }) => record.outcomes.some(isNotSent)))
+    return { what: 'a protocol mode', because: 'the statement was not sent' }
   const refused = [first, other].filter(isRefused)
   const [one] = refused
   if (!one || refused.length === 2 || hasAccepted([first, ...others], one)) return undefined

@@ -1,4 +1,5 @@
 import type { Outcome, Reply, TransactionStatus } from '../model/outcome.js'
+import { isNotSent } from '../model/outcome.js'
 import { type Statement, statement } from '../model/statement.js'
 import type { Limits, Session } from '../model/target.js'
 import { takeRequiredParameters } from '../sql/parameters.js'
@@ -62,7 +63,7 @@ export class DialectSession {
   private async abortAfterError(reply: Reply, send: StatementSender): Promise<Reply> {
     const last = reply.outcomes.at(-1)
     // The guard withholds a statement from both sides, so the subject saw no error.
-    const isSeen = last?.kind === 'error' && last.errorClass !== 'not-sent'
+    const isSeen = last?.kind === 'error' && !isNotSent(last)
     if (reply.status !== 'T' || !isSeen) return reply
     const { status } = await send(FAIL_TRANSACTION)
     return { outcomes: reply.outcomes, status }

@@ -1,5 +1,5 @@
 import type { StepRecord } from '../model/history.js'
-import { isSuccess, type Outcome } from '../model/outcome.js'
+import { isNotSent, isSuccess, type Outcome } from '../model/outcome.js'
 
 /**
  * How a driver interprets responses, which a recording cannot show. Observed by running it against
@@ -62,7 +62,7 @@ export function maskPartsDriverIgnores(
 
 /** Whether the guard blocked the statement, which says nothing about the endpoint. */
 export function isUnsent({ outcomes }: StepRecord): boolean {
-  return outcomes.some((one) => one.kind === 'error' && one.errorClass === 'not-sent')
+  return outcomes.some(isNotSent)
 }
 
 const SQLSTATES: Readonly<Record<string, string>> = { constraint: '23505', interrupt: '57014' }

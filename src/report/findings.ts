@@ -147,7 +147,8 @@ export function getGroupKey(
   options: DisplayGroupOptions,
 ): string {
   const group = getFindingGroup(finding, options)
-  if (isCounted({ ...finding, cause: undefined })) return group
+  // Regressions were grouped before triage, when their whole cases were known.
+  if (isCounted({ ...finding, cause: undefined })) return options.isRegression ? finding.id : group
   return `${group} | ${describeExternalBlame(finding) ?? 'not reproduced'}`
 }
 

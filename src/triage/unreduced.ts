@@ -4,6 +4,7 @@ import { type CaseId, statementAt, statementsOf } from '../model/plan.js'
 import { isRead } from '../sql/statement-kind.js'
 import type { Sides, Trial } from '../trial/trial.js'
 import { listCaseDifferences } from './differences.js'
+import { hashFindingId } from './identity/fingerprint.js'
 import type { FoundMismatch } from './identity/signature.js'
 import { extractConcurrentExcerpt } from './investigate/concurrent-excerpt.js'
 import { buildFinding, type Finding } from './investigate/finding.js'
@@ -27,7 +28,12 @@ export function buildUnreduced(
   const found = concurrent
     ? extractConcurrentExcerpt(whole, concurrent)
     : (extractQuery(whole) ?? truncateAtMismatch(whole, origin.sides))
-  return buildFinding(found, { ...origin, plan: concurrent?.plan })
+  const finding = buildFinding(found, { ...origin, plan: concurrent?.plan })
+  if (difference.regressionGroup === undefined || mismatch.stepIndex !== undefined) return finding
+  // All wrong tables of one unreduced case would otherwise share an id, and so become one finding.
+  const id = hashFindingId([finding.id, difference.regressionGroup])
+  const renamed = { ...finding.case, header: { ...finding.case.header, finding: id } }
+  return { ...finding, id, case: renamed, original: renamed }
 }
 
 /** Keeps only the query with a wrong value or type, if its case writes nothing. Such a case can have a hundred wrong values. */

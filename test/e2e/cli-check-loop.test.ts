@@ -1,8 +1,12 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
+import { startLab } from '../../src/lab/lab.js'
+import { findBindingsPackage } from '../../src/targets/duckdb/installed.js'
+import { LIBRARY_NAME } from '../other-library.js'
 import { expectExit, lab, newProject, OLD, readSuite, SMALL } from './check-project.js'
-import { goldeneye, newPlace } from './cli.js'
+import { goldeneye, NETWORK_SETTINGS, newPlace } from './cli.js'
+import { unrulyServer } from './unruly-server.js'
 
 test('a regression can be rerun, fixed and accepted case by case', async () => {
   const place = newProject()
@@ -81,21 +85,43 @@ test('a worse anomaly fails the job, although it displaces a recorded one', asyn
 
 test("a change of the server's DuckDB is named and is no regression, unlike a bug beside it", async () => {
   const place = newProject(
-    "SELECT count(struct_keys(CASE WHEN i < 0 THEN {'a': i} END)) FROM range(3) AS r(i);\nSELECT '';\n",
+    "SELECT count(struct_keys(CASE WHEN i < 0 THEN {'a': i} END)) FROM range(3) AS r(i);\nSELECT 'last statement';\n",
   )
-  await expectExit(place, ['check', '--subject', 'lab:nodes=1', ...SMALL], 0)
-  const check = (settings: string) => [
-    'check',
-    'corpus',
-    '--subject',
-    `lab:nodes=1,duckdb=2.0.0${settings}`,
-  ]
-  const green = await expectExit(place, check(''), 0)
+  const env = { ...NETWORK_SETTINGS, XDG_CACHE_HOME: join(place.folder, 'cache') }
+  const start = async (options = {}) => {
+    const server = await startLab({ nodes: 1, ...options })
+    onTestFinished(() => server.close())
+    return [
+      '--subject',
+      `postgres://goldeneye@127.0.0.1:${server.endpoints[0]?.port}/lab?sslmode=disable`,
+    ]
+  }
+  await expectExit(place, ['check', ...(await start()), ...SMALL], 0)
+  await expectExit(
+    place,
+    ['replay', 'corpus/a.sql', '--subject', 'duckdb@2.0.0', '--reference', 'duckdb@2.0.0'],
+    0,
+    env,
+  )
+  const library = join(
+    env.XDG_CACHE_HOME,
+    'goldeneye/duckdb/2.0.0/node_modules',
+    findBindingsPackage(),
+    LIBRARY_NAME,
+  )
+  const moved = await start({ library })
+  const green = await expectExit(place, ['check', 'corpus', ...moved], 0, env)
   expect(green).toContain('1 changed with the DuckDB version')
   expect(green).toMatch(
     /DuckDB version has changed since the suite was recorded: it was 1\.5\.\d+, and is 2\.0\.0/,
   )
-  expect(await expectExit(place, check(',mutant=empty-text-as-null'), 1)).toContain(
-    '1 check regressed',
-  )
+  const upstream = Number(new URL(moved[1] ?? '').port)
+  const { url } = await unrulyServer({
+    does: 'fails when it is done',
+    at: /last statement/,
+    upstream,
+  })
+  const red = await expectExit(place, ['check', 'corpus', '--subject', url], 1, env)
+  expect(red).toMatch(/regressed in 1 case.* 1 changed with the DuckDB version/)
+  expect(red).not.toContain('--reference duckdb@2.0.0')
 })

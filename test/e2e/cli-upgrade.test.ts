@@ -3,14 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { findBindingsPackage } from '../../src/targets/duckdb/installed.js'
 import { LIBRARY_NAME, OTHER_LIBRARY } from '../other-library.js'
-import { expectUsageError, goldeneye, newPlace, type Place } from './cli.js'
-
-/** Commands run in an empty environment, but npm may need these variables to reach its registry. */
-const NETWORK_SETTINGS = Object.fromEntries(
-  Object.entries(process.env).filter(([name]) =>
-    /^(?:npm_config_(?:registry|cafile|userconfig)|NODE_EXTRA_CA_CERTS|\w+_proxy)$/i.test(name),
-  ),
-)
+import { expectUsageError, goldeneye, NETWORK_SETTINGS, newPlace, type Place } from './cli.js'
 
 function queries(place: Place, ...lines: readonly string[]): string {
   const file = join(place.folder, 'queries.sql')

@@ -166,3 +166,10 @@ export async function untilCases(place: Place, running: Running, count: number):
     eventsOf(place).filter(({ type }) => type === 'case-finished').length >= count || undefined
   await until(running, enough)
 }
+
+/** Commands run in an empty environment, but npm may need these variables to reach its registry. */
+export const NETWORK_SETTINGS = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) =>
+    /^(?:npm_config_(?:registry|cafile|userconfig)|NODE_EXTRA_CA_CERTS|\w+_proxy)$/i.test(name),
+  ),
+)

@@ -1,3 +1,4 @@
+import { formatAcceptedFailures } from '../checks/check-format.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
 import {
   formatCountedChange,
@@ -33,6 +34,7 @@ export function formatFinalSummary(summary: RunSummary, options: FinalOptions): 
   const changes = summary.changes.map((one) => `  ${escapeInvisible(formatCountedChange(one))}`)
   const end = joinSections([
     [...formatRemarkLines(summary, paint), ...formatUnrepairedLines(summary)],
+    formatAcceptedFailures(summary.checks),
     formatSummaryRows(summary, options.folder, paint),
   ])
   const findings = formatGroups(summary, options, LINES_MAX - end.length)
@@ -77,7 +79,7 @@ const LIST_FRAME_LINES = 3
 
 /** If nothing was confirmed, a finding that could not be rerun, such as a fatal crash, is the only lead. */
 function selectFullFindings(groups: readonly FindingSummary[]): readonly FindingSummary[] {
-  const confirmed = groups.filter(({ status }) => status !== 'unconfirmed')
+  const confirmed = groups.filter(({ status, recheck }) => recheck || status !== 'unconfirmed')
   const shown = confirmed.some(isCounted)
     ? confirmed
     : groups.filter(({ observed }) => observed !== NOT_TRIAGED)
@@ -125,7 +127,7 @@ export function formatFindingBlock(
   const paint = createPainter(color)
   const [title, place, ...lines] = formatFindingText(finding, summary, VALUE_LINES_MAX)
   const commandLine = (command: 'replay' | 'reduce') =>
-    `    ${command}     ${replayLines(getTargets(finding, summary), finding, folder, command)[0]}`
+    `    ${finding.recheck && command === 'replay' ? 'rerun ' : command}     ${replayLines(getTargets(finding, summary), finding, folder, command)[0]}`
   return [
     paint(pickFindingColour(finding), `${pickFindingGlyph(finding)} ${title}`),
     `    ${place}${formatMemberCount(finding, summary)}`,

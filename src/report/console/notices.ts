@@ -1,5 +1,6 @@
 import { isAboutSkipping } from '../../compat/findings.js'
 import { clip } from '../../model/clip.js'
+import { formatFailure } from '../checks/check-format.js'
 import { getDisplayGroup } from '../display-group.js'
 import type { EventOf, RunEvent } from '../events.js'
 import { getGroupKey, groupFindings, NOT_TRIAGED } from '../findings.js'
@@ -29,6 +30,8 @@ export class Notices {
     const paint = createPainter(color)
     if (event.type === 'target-lost')
       return paint('info', escapeInvisible(`! ${event.target} is unreachable: ${event.reason}`))
+    if (event.type === 'regression-confirmed')
+      return paint('fail', `✗ regression in ${formatFailure(event)}`)
     if (event.type === 'incident') {
       const line = this.#describeIncident(event)
       return line && paint('info', clip(line, live ? columns - 1 : INCIDENT_LENGTH_MAX))
@@ -36,7 +39,7 @@ export class Notices {
     // A terminal's status block shows triage, and `check` expects most of its mismatches.
     if (event.type === 'mismatch-seen')
       return live || this.state.checkMode ? undefined : this.#describeMismatch(event)
-    if (!('finding' in event)) return undefined
+    if (!('finding' in event) || this.state.checkMode) return undefined
     const events = [...(this.#open.get(event.finding) ?? []), event]
     this.#open.set(event.finding, events)
     if (event.type !== 'finding-closed') return undefined

@@ -79,7 +79,7 @@ function formatWorkloadCounts(summary: RunSummary, isInRow: (name: string) => bo
       'statement',
     ),
     ...(concurrent > 0 ? [pluralize(concurrent, 'concurrent statement')] : []),
-    pluralize(groups.length, 'finding'),
+    ...(summary.checks?.mode === 'update' ? [] : [pluralize(groups.length, 'finding')]),
   ].join(', ')
 }
 

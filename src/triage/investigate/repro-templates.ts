@@ -6,6 +6,7 @@ import {
 } from '../../compat/symptoms.js'
 import type { Evidence } from '../../model/history.js'
 import { isLivenessCheck } from '../../model/liveness-check.js'
+import { isNotSent } from '../../model/outcome.js'
 import { aloneIn, mapStatements, type Plan } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import { isProtocolTestCode } from '../../model/protocol-test.js'
@@ -180,7 +181,7 @@ const NO_NAMES: Plan = { sessions: [], steps: [], features: [] }
 function listStepErrorMessages({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatch) {
   const outcomes = [reference, subject].flatMap(({ records }) => records[stepIndex]?.outcomes ?? [])
   return outcomes.flatMap((outcome) =>
-    outcome.kind === 'error' && outcome.errorClass !== 'not-sent'
+    outcome.kind === 'error' && !isNotSent(outcome)
       ? [buildMessageTemplate(outcome.message, NO_NAMES)]
       : [],
   )
