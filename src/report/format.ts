@@ -314,8 +314,10 @@ export function formatClientCounts({ clients }: Pick<CaseTables, 'clients'>): re
  * there are no findings.
  */
 export function formatVersionWarning(
-  run: Pick<RunSummary, 'reference' | 'subject'> &
-    Partial<Pick<RunSummary, 'incidents'>> & { readonly findings: readonly unknown[] },
+  run: Pick<RunSummary, 'reference' | 'subject'> & {
+    readonly incidents?: readonly { readonly unavailableDuckDB?: string }[]
+    readonly findings: readonly unknown[]
+  },
 ): string | undefined {
   const { findings, reference, subject } = run
   const [right, other] = [reference, subject].map(

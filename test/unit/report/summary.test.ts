@@ -348,6 +348,10 @@ test('warns about different DuckDB versions if there are findings', () => {
     formatVersionWarning({ findings, reference: facts(reference), subject: facts(subject) })
   expect(text('v1.5.6', 'v1.5.5')).toMatch(/reference runs DuckDB v1.5.6 and the subject v1.5.5/)
   expect(text('v1.5.6', 'Lake 7 (DuckDB v1.5.5)')).toMatch(/; --reference duckdb@1\.5\.5 compares/)
+  const run = { findings: [1], reference: facts('v1.5.6'), subject: facts('v1.5.7') }
+  expect(formatVersionWarning({ ...run, incidents: [{ unavailableDuckDB: '1.5.7' }] })).toMatch(
+    /these versions$/,
+  )
   expect(text('v1.5.6', 'v1.5.6')).toBeUndefined()
   expect(text('v1.5.6', 'PostgreSQL 15.0')).toBeUndefined()
   expect(text('v1.5.6', 'v1.5.5', [])).toBeUndefined()

@@ -77,8 +77,36 @@ test('falls back to the bundled DuckDB if that version cannot be installed', asy
   const { sides, said } = await opened(await labOf(OTHER_LIBRARY))
   expect(sides.reference.facts.duckdb).toBe(BUNDLED)
   expect(said.join('\n')).toMatch(
-    /the server runs DuckDB 1\.5\.5 but is compared with [\d.]+, because .*; --reference duckdb@1\.5\.5/,
+    /the server runs DuckDB 1\.5\.5 but is compared with [\d.]+, because .*; name the server's library/,
   )
+  expect(said.join('\n')).not.toContain('duckdb@1.5.5')
+})
+
+test('uses the nearest patch release if npm lacks the version', async () => {
+  installedBefore('1.5.5')
+  const name = findBindingsPackage()
+  const version = '1.5.5-r.1'
+  const listing = {
+    name,
+    'dist-tags': { latest: version },
+    versions: { [version]: { name, version } },
+  }
+  const registry = createServer((_, answer) => answer.end(JSON.stringify(listing)))
+  await new Promise<void>((listening) => registry.listen(0, '127.0.0.1', listening))
+  onTestFinished(() => void registry.close())
+  vi.stubEnv('npm_config_registry', `http://127.0.0.1:${(registry.address() as AddressInfo).port}/`)
+  const specs = resolveSides({ subject: await labOf(OTHER_LIBRARY) })
+  const subject = { ...specs.subject, server: { duckdb: '1.5.4' } }
+  const incidents: object[] = []
+  const { sides, close } = await openSides({ ...specs, subject, isRecording: true }, (one) =>
+    incidents.push(one),
+  )
+  onTestFinished(close)
+  expect(sides.reference.facts.duckdb).toBe('1.5.5')
+  expect(incidents.at(-1)).toMatchObject({
+    detail: expect.stringContaining('compared with 1.5.5, because npm has no DuckDB 1.5.4'),
+    unavailableDuckDB: '1.5.4',
+  })
 })
 
 test('the reference uses file storage if the server does, so both reject the same types', async () => {

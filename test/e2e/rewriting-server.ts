@@ -1,0 +1,52 @@
+import { once } from 'node:events'
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
+import { onTestFinished } from 'vitest'
+
+type Rewrite = (sql: string) => string
+
+const KEY_DATA = Buffer.from('K\0\0\0\x0c')
+
+/**
+ * Starts a compatibility layer in front of the server on `port`, and returns its URL. It rewrites
+ * simple queries, and its process ids are as large as a pooler's. It stops when the test ends.
+ */
+export async function startRewritingServer(port: number, rewrite: Rewrite): Promise<string> {
+  const proxy = createServer({ noDelay: true }, (client) => {
+    const server = connect({ port, host: '127.0.0.1', noDelay: true })
+    client.on('error', () => undefined).on('close', () => server.destroy())
+    server.on('error', () => undefined).on('close', () => client.end())
+    forwardRequests(client, server, rewrite)
+    server.on('data', (bytes) => {
+      const at = bytes.indexOf(KEY_DATA)
+      if (at >= 0) bytes[at + KEY_DATA.length] = 1
+      client.write(bytes)
+    })
+  })
+  await once(proxy.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void proxy.close())
+  return `postgres://u@127.0.0.1:${(proxy.address() as AddressInfo).port}/db?sslmode=disable`
+}
+
+function forwardRequests(client: Socket, server: Socket, rewrite: Rewrite): void {
+  let pending = Buffer.alloc(0)
+  // The startup message has no type byte.
+  let lengthAt = 0
+  client.on('data', (bytes) => {
+    pending = Buffer.concat([pending, bytes])
+    while (pending.length >= lengthAt + 4) {
+      const end = lengthAt + pending.readInt32BE(lengthAt)
+      if (pending.length < end) return
+      const message = pending.subarray(0, end)
+      const isQuery = message.toString('latin1', 0, 1) === 'Q'
+      server.write(isQuery ? buildQuery(rewrite(message.toString('utf8', 5, end - 1))) : message)
+      pending = pending.subarray(end)
+      lengthAt = 1
+    }
+  })
+}
+
+function buildQuery(sql: string): Buffer {
+  const message = Buffer.from(`Q\0\0\0\0${sql}\0`)
+  message.writeInt32BE(message.length - 1, 1)
+  return message
+}
