@@ -1,5 +1,6 @@
 import { DdlReader, UnknownDdl } from './ddl-reader.js'
 import {
+  DECOY_SCHEMA,
   type DeclaredColumn,
   EMPTY_TABLE,
   type ForeignKey,
@@ -9,11 +10,16 @@ import {
 
 type Schema = Map<string, Relation>
 
+const CREATES_DECOY = new RegExp(
+  `^CREATE (?:SCHEMA ${DECOY_SCHEMA}|(?:TABLE|VIEW) ${DECOY_SCHEMA}\\.[^;]+)$`,
+)
+
 /**
  * Returns the schema's contents after a statement has succeeded. Undefined if the statement is not
  * one of the forms that the `introspection` workload generates.
  */
 export function applyDdl(before: Relations, sql: string): Relations | undefined {
+  if (CREATES_DECOY.test(sql)) return before
   const reader = new DdlReader(sql)
   const schema = new Map(before)
   try {

@@ -28,81 +28,90 @@ function formatNames(names: readonly string[]): string {
   return names.length === 0 ? 'none' : `(${names.map(formatName).join(', ')})`
 }
 
-export function compareValues(what: string, expected: string, actual: string): Problem | undefined {
-  return expected === actual ? undefined : { what, expected, actual }
+export function compareValues(what: string, expected: string, actual: string): readonly Problem[] {
+  return expected === actual ? [] : [{ what, expected, actual }]
 }
 
 /** Compares two lists in any order. A duplicate counts as unexpected. */
-function compareItems(
+export function compareItems(
   noun: string,
   expected: readonly string[],
   actual: readonly string[],
-): Problem | undefined {
+): readonly Problem[] {
   const missing = expected.find((item) => !actual.includes(item))
   const extra = actual.find((item, at) => !expected.includes(item) || actual.indexOf(item) < at)
-  if (missing === undefined && extra === undefined) return undefined
+  if (missing === undefined && extra === undefined) return []
   const adjective = extra === undefined ? 'missing' : missing === undefined ? 'unexpected' : 'wrong'
-  return {
-    what: `${adjective} ${noun}`,
-    expected: expected.toSorted().join(', ') || 'none',
-    actual: actual.toSorted().join(', ') || 'none',
-  }
+  return [
+    {
+      what: `${adjective} ${noun}`,
+      expected: expected.toSorted().join(', ') || 'none',
+      actual: actual.toSorted().join(', ') || 'none',
+    },
+  ]
 }
 
 export function compareNames(
   noun: string,
   expected: readonly string[],
   actual: readonly string[],
-): Problem | undefined {
+): readonly Problem[] {
   return compareItems(noun, expected.map(formatName), actual.map(formatName))
 }
 
 export function compareColumns(
   { kind, columns }: Relation,
   listed: readonly ListedColumn[],
-): Problem | undefined {
+): readonly Problem[] {
   const expected = columns.map(({ name }) => name)
   const actual = listed.map(({ name }) => name)
-  return (
-    compareNames('column', expected, actual) ??
-    compareValues('wrong column order', formatNames(expected), formatNames(actual)) ??
-    columns
-      .map((column, at) => {
-        const problem = compareColumn(column, listed[at] as ListedColumn, kind)
-        return problem && { ...problem, about: `of column ${formatName(column.name)}` }
-      })
-      .find((problem) => problem !== undefined)
-  )
+  const formatShared = (names: readonly string[]): string =>
+    formatNames(
+      [...new Set(names)].filter((name) => expected.includes(name) && actual.includes(name)),
+    )
+  return [
+    ...compareNames('column', expected, actual),
+    ...compareValues('wrong column order', formatShared(expected), formatShared(actual)),
+    ...columns.flatMap((column) => {
+      const found = listed.find(({ name }) => name === column.name)
+      const about = `of column ${formatName(column.name)}`
+      return found ? compareColumn(column, found, kind).map((one) => ({ ...one, about })) : []
+    }),
+  ]
 }
 
 function compareColumn(
   column: DeclaredColumn,
   listed: ListedColumn,
   kind: Relation['kind'],
-): Problem | undefined {
-  if (!isSameType(column.type, listed.type))
-    return { what: 'wrong type', expected: column.type, actual: listed.type }
+): readonly Problem[] {
+  const ofType = isSameType(column.type, listed.type)
+    ? []
+    : [{ what: 'wrong type', expected: column.type, actual: listed.type }]
   // A server may or may not derive these for a view.
-  if (kind === 'view') return undefined
+  if (kind === 'view') return ofType
   const describe = ({ isNotNull }: { isNotNull: boolean }) => (isNotNull ? 'NOT NULL' : 'nullable')
-  return (
-    compareValues('wrong nullability', describe(column), describe(listed)) ??
-    compareDefault(column.defaultValue, listed.defaultSql)
-  )
+  return [
+    ...ofType,
+    ...compareValues('wrong nullability', describe(column), describe(listed)),
+    ...compareDefault(column.defaultValue, listed.defaultSql),
+  ]
 }
 
 /** Accepts the literal with any quotes and casts: `'x'::text`, `CAST(42 AS BIGINT)`. */
-function compareDefault(value: string | undefined, sql = 'NULL'): Problem | undefined {
+function compareDefault(value: string | undefined, sql = 'NULL'): readonly Problem[] {
   const [, text, number] = /^(?:CAST)?\(*(?:'([^']*)'|([\d.]+))/i.exec(sql) ?? []
   const isSame = value === undefined ? /^(?:NULL\b.*)?$/i.test(sql) : value === (text ?? number)
-  if (isSame) return undefined
-  return { what: 'wrong default', expected: value ?? 'none', actual: sql === 'NULL' ? 'none' : sql }
+  if (isSame) return []
+  return [
+    { what: 'wrong default', expected: value ?? 'none', actual: sql === 'NULL' ? 'none' : sql },
+  ]
 }
 
 export function comparePrimaryKey(
   { primaryKey }: Relation,
   listed: readonly string[],
-): Problem | undefined {
+): readonly Problem[] {
   const format = (key: readonly string[]) => (key.length === 0 ? [] : [formatNames(key)])
   return compareItems('primary key', format(primaryKey), format(listed))
 }
@@ -110,14 +119,14 @@ export function comparePrimaryKey(
 export function compareForeignKeys(
   { foreignKeys }: Relation,
   listed: readonly ForeignKey[],
-): Problem | undefined {
+): readonly Problem[] {
   const format = ({ columns, parent, parentColumns }: ForeignKey) =>
     `${formatNames(columns)} REFERENCES ${formatName(parent)} ${formatNames(parentColumns)}`
   return compareItems('foreign key', foreignKeys.map(format), listed.map(format))
 }
 
 /** A server may also list the indexes that it builds for keys, under names of its choice. */
-export function compareIndexes(table: Relation, listed: readonly Index[]): Problem | undefined {
+export function compareIndexes(table: Relation, listed: readonly Index[]): readonly Problem[] {
   const keys = [table.primaryKey, ...table.foreignKeys.map(({ columns }) => columns)]
   const isForKey = ({ name, columns }: Index) =>
     !table.indexes.some((index) => index.name === name) &&

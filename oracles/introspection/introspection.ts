@@ -15,7 +15,7 @@ import {
 import { applyDdl } from './apply-ddl.js'
 import { formatName, type Problem } from './compare.js'
 import { EMPTY_TABLE, type Relations } from './relations.js'
-import { type Expected, RULES } from './rules.js'
+import { type Expected, LOOKUP_RULES, RULES } from './rules.js'
 
 export const introspection = defineOracle({
   name: 'introspection',
@@ -26,8 +26,8 @@ export const introspection = defineOracle({
   appliesTo: (evidence) => checkQueries(evidence).length > 0,
   judge: (evidence) =>
     verdictOf(
-      checkQueries(evidence).flatMap(({ stepIndex, query, problem }) =>
-        problem ? buildMismatch(stepIndex, query, problem) : [],
+      checkQueries(evidence).flatMap(({ stepIndex, query, problems }) =>
+        problems.map((problem) => buildMismatch(stepIndex, query, problem)),
       ),
     ),
 })
@@ -35,7 +35,7 @@ export const introspection = defineOracle({
 interface CheckedQuery {
   readonly stepIndex: number
   readonly query: CatalogQuery
-  readonly problem: Problem | undefined
+  readonly problems: readonly Problem[]
 }
 
 /** Follows the DDL that succeeded on the subject. Stops at a statement whose effect is unknown. */
@@ -48,10 +48,11 @@ function checkQueries({ plan, subject }: Evidence): readonly CheckedQuery[] {
     const query = parseCatalogQuery(statement)
     const [outcome] = outcomes
     if (query) {
-      const rule = RULES.get(`${query.call} ${query.name}`)
+      const key = `${query.call} ${query.name}`
+      const rule = RULES.get(key) ?? LOOKUP_RULES.get(key)
       const rows = outcomes.length === 1 ? readRows(outcome) : undefined
       if (rule && rows)
-        checked.push({ stepIndex, query, problem: rule(rows, buildExpected(query, relations)) })
+        checked.push({ stepIndex, query, problems: rule(rows, buildExpected(query, relations)) })
     } else if (statement && outcome?.kind !== 'error')
       relations = isSuccess(outcome) ? applyDdl(relations, statement.sql) : undefined
     if (!relations) break

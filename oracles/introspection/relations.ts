@@ -41,3 +41,6 @@ export const EMPTY_TABLE: Relation = {
   foreignKeys: [],
   indexes: [],
 }
+
+/** A second schema of the case. No query may list its contents, so they are not modeled. */
+export const DECOY_SCHEMA = 'decoy'

@@ -10,6 +10,8 @@ import {
   type ListedColumn,
   type Problem,
 } from './compare.js'
+import { CONNECTION_QUERIES, CONNECTION_SETTINGS } from './lookups/connection.js'
+import { INFORMATION_SCHEMA_FILTERS, PG_CATALOG_FILTERS } from './lookups/filters.js'
 import type { Index, Relation, Relations } from './relations.js'
 import { formatTypeOid } from './type-names.js'
 
@@ -22,7 +24,7 @@ export interface Expected {
   readonly table: Relation
 }
 
-type Rule = (rows: readonly Row[], expected: Expected) => Problem | undefined
+type Rule = (rows: readonly Row[], expected: Expected) => readonly Problem[]
 
 /** The rule for each query of each call. Cells are read by their position in the recorded query. */
 export const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
@@ -94,10 +96,9 @@ export const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
     (rows, { table, names }) => {
       // The query's outer join gives a table without foreign keys one row of NULLs.
       const keys = rows.filter(([, name]) => name !== null)
-      return (
-        compareNames('table', names, [...new Set(pluck(rows, 0))]) ??
-        compareForeignKeys(table, pluck(keys, 2).map(readForeignKey))
-      )
+      const ofTable = compareNames('table', names, [...new Set(pluck(rows, 0))])
+      if (rows.length === 0) return ofTable
+      return [...ofTable, ...compareForeignKeys(table, pluck(keys, 2).map(readForeignKey))]
     },
   ],
   ['SQLAlchemy get_indexes oid', compareSqlAlchemyLookup],
@@ -110,6 +111,19 @@ export const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
       ),
   ],
 ])
+
+/** The rules for goldeneye's own lookups, with keys like those of `RULES`. */
+export const LOOKUP_RULES: ReadonlyMap<string, Rule> = new Map(
+  [CONNECTION_SETTINGS, CONNECTION_QUERIES, INFORMATION_SCHEMA_FILTERS, PG_CATALOG_FILTERS].flatMap(
+    ({ call, lookups }) =>
+      lookups.flatMap(({ name, check }): [string, Rule][] => {
+        if (!check) return []
+        const rule: Rule = (rows, { relations }) =>
+          check(rows, relations).map((problem) => ({ ...problem, about: `for ${name}` }))
+        return [[`${call} ${name}`, rule]]
+      }),
+  ),
+)
 
 function pluck(rows: readonly Row[], position: number): readonly string[] {
   return rows.map((row) => readText(row[position]))
@@ -139,33 +153,33 @@ function readIndex(name: Row[number] | undefined, isUnique: boolean, columns: In
 }
 
 /** psql asks for indexes only if `relhasindex` is true. PostgreSQL keeps it true after DROP INDEX. */
-function comparePsqlFlags(rows: readonly Row[], { table }: Expected): Problem | undefined {
+function comparePsqlFlags(rows: readonly Row[], { table }: Expected): readonly Problem[] {
   const isIndexed = table.indexes.length + table.primaryKey.length > 0
   const hasFlag = readBoolean(rows[0]?.[2])
-  return (
-    compareValues(
-      'wrong relkind',
-      table.kind === 'view' ? 'v' : 'r',
-      pluck(rows, 1).join() || 'no row',
-    ) ?? (isIndexed ? compareValues('wrong relhasindex', 'true', `${hasFlag}`) : undefined)
-  )
+  const relkind = table.kind === 'view' ? 'v' : 'r'
+  return [
+    ...compareValues('wrong relkind', relkind, pluck(rows, 1).join() || 'no row'),
+    ...(isIndexed && rows.length > 0
+      ? compareValues('wrong relhasindex', 'true', `${hasFlag}`)
+      : []),
+  ]
 }
 
-function comparePsqlIndexes(rows: readonly Row[], { table }: Expected): Problem | undefined {
+function comparePsqlIndexes(rows: readonly Row[], { table }: Expected): readonly Problem[] {
   const key = rows.filter((row) => readBoolean(row[1])).flatMap((row) => readIndexColumns(row[5]))
   const indexes = rows.map((row) =>
     readIndex(row[0], readBoolean(row[2]), readIndexColumns(row[5])),
   )
-  return comparePrimaryKey(table, key) ?? compareIndexes(table, indexes)
+  return [...comparePrimaryKey(table, key), ...compareIndexes(table, indexes)]
 }
 
-function compareJdbcRelations(rows: readonly Row[], { relations }: Expected): Problem | undefined {
+function compareJdbcRelations(rows: readonly Row[], { relations }: Expected): readonly Problem[] {
   const views = rows.filter((row) => row[3] === 'VIEW')
   const tables = rows.filter((row) => !views.includes(row))
-  return (
-    compareList('table', relations, pluck(tables, 2)) ??
-    compareList('view', relations, pluck(views, 2))
-  )
+  return [
+    ...compareList('table', relations, pluck(tables, 2)),
+    ...compareList('view', relations, pluck(views, 2)),
+  ]
 }
 
 function readJdbcColumn(row: Row): ListedColumn {
@@ -179,6 +193,6 @@ function readJdbcIndex(rows: readonly Row[]): Index {
   return readIndex(rows[0]?.[5], !readBoolean(rows[0]?.[3]), columns)
 }
 
-function compareSqlAlchemyLookup(rows: readonly Row[], { names }: Expected): Problem | undefined {
+function compareSqlAlchemyLookup(rows: readonly Row[], { names }: Expected): readonly Problem[] {
   return compareNames('table', names, pluck(rows, 1))
 }

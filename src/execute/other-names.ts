@@ -2,13 +2,14 @@ import { firstLine } from '../model/clip.js'
 import type { Outcome, Reply } from '../model/outcome.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 
-/** The words that a catalog uses to describe a case's tables: keywords, type names and parts of generated names. */
+/** The words that a catalog uses to describe a case's tables: keywords, type names, parts of generated names, and setting values. */
 const CATALOG_WORDS =
   `schema table view index base create unique primary foreign key pkey fkey references
   on using btree art heap not null true false cast as nan no action update delete asc desc
   bool boolean smallint integer int int2 int4 int8 bigint hugeint real float float4 float8 double precision
   numeric decimal text varchar character varying char bpchar bytea blob uuid date time timestamp timestamptz
-  timetz with without zone interval json jsonb list array unknown`.split(/\s+/)
+  timetz with without zone interval json jsonb list array unknown
+  off iso utf utf8 unicode read committed uncommitted repeatable serializable snapshot`.split(/\s+/)
 
 const WORD = /[\p{L}\p{N}]+/gu
 /** Numbers, and the single letters that the catalog uses as codes. */

@@ -26,10 +26,15 @@ export const STAND_IN = 'stand-in'
 const HEADER = /^-- catalog query ([\w-]+) of (\S+ \S+)(?: for (.+))?\n/
 
 /** Builds the stand-in for a catalog query, with a comment that `parseCatalogQuery` reads. */
-export function formatStandIn({ call, name, table }: CatalogQuery, parameterCount: number): string {
+export function formatStandIn(
+  { call, name, table }: CatalogQuery,
+  parameterCount: number,
+  kind: 'SELECT' | 'SET' = 'SELECT',
+): string {
   const parameters = Array.from({ length: parameterCount }, (_, at) => `, $${at + 1}`).join('')
   const about = table === undefined ? '' : ` for "${table}"`
-  return `-- catalog query ${name} of ${call}${about}\nSELECT 0, '${STAND_IN}'${parameters}`
+  const sql = kind === 'SET' ? 'SET VARIABLE stand_in = 0' : `SELECT 0, '${STAND_IN}'${parameters}`
+  return `-- catalog query ${name} of ${call}${about}\n${sql}`
 }
 
 /** Undefined for any other statement. */

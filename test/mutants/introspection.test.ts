@@ -12,7 +12,8 @@ import { isSuccess } from '../../src/model/outcome.js'
 import { type Plan, statementAt } from '../../src/model/plan.js'
 import { buildHeadline } from '../../src/report/headline/headline.js'
 import { findFirstMismatch, tryPlan } from '../../src/trial/trial.js'
-import { introspection } from '../../workloads/introspection/introspection.js'
+import { introspection, RECORDINGS } from '../../workloads/introspection/introspection.js'
+import { buildSuitePlans } from '../../workloads/introspection/suite-plans.js'
 
 let sides: MutantSides
 beforeAll(async () => {
@@ -47,6 +48,11 @@ test('the healthy lab passes the queries that it supports', async () => {
     'SQLAlchemy get_view_names views',
     'pgjdbc getColumns columns',
   ])
+})
+
+test('the healthy lab has no mismatch in the fixed plans', async () => {
+  for (const plan of buildSuitePlans(RECORDINGS))
+    expect(findFirstMismatch(await runPlan(plan))?.mismatch).toBeUndefined()
 })
 
 test('a finding is confirmed, reduced and replayed, and its headline names the call', async () => {

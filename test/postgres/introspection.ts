@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import { differential } from '../../oracles/differential/differential.js'
 import { introspection as oracle } from '../../oracles/introspection/introspection.js'
-import { RULES } from '../../oracles/introspection/rules.js'
+import { LOOKUP_RULES, RULES } from '../../oracles/introspection/rules.js'
 import { planOf } from '../../src/generate/sample.js'
 import { parseCatalogQuery } from '../../src/model/catalog-query.js'
 import type { Evidence } from '../../src/model/history.js'
@@ -16,6 +16,7 @@ import {
   getClientName,
   isAboutTable,
 } from '../../workloads/introspection/recording.js'
+import { buildSuitePlans } from '../../workloads/introspection/suite-plans.js'
 import type { Postgres } from './server.js'
 import { openWithDuckDB, settingsOf } from './workload.js'
 
@@ -70,6 +71,25 @@ export function catalogIntrospection(postgres: Postgres): void {
     })
     const wrong = { ...evidence, subject: { ...evidence.subject, records } }
     expect(mismatchesIn(oracle.judge(wrong, opened().profile))).toHaveLength(1)
+  })
+
+  test('every fixed plan passes, and an added row in any lookup is a mismatch', async () => {
+    const caught = new Set<string>()
+    for (const plan of buildSuitePlans(RECORDINGS)) {
+      const right = await expectAgreement(plan)
+      const records = right.subject.records.map((record) => ({
+        ...record,
+        outcomes: record.outcomes.map((one) =>
+          one.kind === 'rows' ? { ...one, rows: [...one.rows, ['1']] } : one,
+        ),
+      }))
+      const wrong = { ...right, subject: { ...right.subject, records } }
+      for (const { stepIndex = 0 } of mismatchesIn(oracle.judge(wrong, opened().profile))) {
+        const query = parseCatalogQuery(statementAt(plan, stepIndex))
+        caught.add(`${query?.call} ${query?.name}`)
+      }
+    }
+    expect([...LOOKUP_RULES.keys()].filter((rule) => !caught.has(rule))).toEqual([])
   })
 
   test.each([0, 1, 2, 3, 4, 5])('seed %i', async (seed) => {

@@ -17,6 +17,7 @@ import { DRIVERS, loadRecording } from './recordings.js'
 import { randomizeRecordedValues } from './values.js'
 import {
   addDriverStatement,
+  buildConnectionPlan,
   createDriverPlanState,
   type DriverPlanState,
   finishWithTableRead,
@@ -54,6 +55,7 @@ export const drivers = defineWorkload({
   summary: 'Recorded protocol messages of drivers and frameworks, starting with their first query.',
   requires: ['schemas', 'transactions'],
   features: listWorkloadFeatures('drivers'),
+  suitePlans: (context) => DRIVERS.map((name) => buildConnectionPlan(loadRecording(name), context)),
   plan: (context) =>
     story<DriverPlanState>({
       begin: (dice) => createDriverPlanState(context, loadRecording(dice.pick(DRIVERS)), dice),

@@ -120,3 +120,14 @@ export function buildRecordingPlan(
       send(script, SESSION, shortenCanceledQuery(one, supports))
   return planFrom(script)
 }
+
+/** Builds a plan that only connects as the driver does, and checks that the session works. */
+export function buildConnectionPlan(
+  { driver, greeting }: Recording,
+  { supports }: WorkloadContext,
+): Plan {
+  const script = newScript([{ name: SESSION, node: 'leader', driver }])
+  for (const one of [...greeting, statement('SELECT 1 AS one')])
+    if (isSupportedByEndpoint(one, supports)) send(script, SESSION, one)
+  return planFrom(script)
+}

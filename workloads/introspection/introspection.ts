@@ -31,6 +31,7 @@ import {
   type RecordedQuery,
   type Recording,
 } from './recording.js'
+import { buildSuitePlans } from './suite-plans.js'
 
 export const RECORDINGS: readonly Recording[] = [PSQL, PGJDBC, SQLALCHEMY]
 
@@ -99,6 +100,7 @@ export const introspection = defineWorkload({
     'The catalog queries of psql, pgjdbc and SQLAlchemy, while tables are created and changed.',
   requires: ['schemas', 'binary-parameters'],
   features: listWorkloadFeatures('introspection'),
+  suitePlans: () => buildSuitePlans(RECORDINGS),
   plan: (context) =>
     story<IntrospectionState>({
       begin: (dice) => begin(context, dice),

@@ -4,6 +4,7 @@ import { type Plan, statementsOf } from '../../model/plan.js'
 import { shortHash } from '../../model/short-hash.js'
 import type { Workload, WorkloadContext } from '../../model/workload.js'
 import { SMOKE_CHECK_WORKLOAD } from '../../report/case-tables.js'
+import { CLUSTER_WORKLOADS, MAIN_WORKLOADS } from '../../runner/time-shares.js'
 import { splitStatements } from '../../sql/split.js'
 import type { SuiteCase } from './suite-folder.js'
 
@@ -14,8 +15,17 @@ export interface GenerationOptions {
   readonly count?: number
 }
 
-/** By default, a workload gets cases until they have this many statements in total. */
-const STATEMENTS_PER_WORKLOAD = 300
+/** A workload gets cases until they have `min` statements, and then until `max` as long as they add features. */
+interface StatementBudget {
+  readonly min: number
+  readonly max: number
+}
+
+/** On a single server, this gives the three main workloads half of the generated statements. */
+const MAIN_BUDGET: StatementBudget = { min: 850, max: 850 }
+const CLUSTER_BUDGET: StatementBudget = { min: 300, max: 300 }
+const OTHER_BUDGET: StatementBudget = { min: 150, max: 300 }
+const NO_BUDGET: StatementBudget = { min: Infinity, max: Infinity }
 const SEQUENTIAL_CASES_MAX = 16
 /** Concurrent and large cases take seconds each. */
 const EXPENSIVE_CASES = 1
@@ -34,21 +44,36 @@ export function generateCases(
   workload: Workload,
   { seed, context, count }: GenerationOptions,
 ): SuiteCase[] {
-  const generate = (index: number): SuiteCase => ({
+  const nameCase = (plan: Plan, index: number): SuiteCase => ({
     name: formatCaseName(workload.name, index),
     id: { workload: workload.name, seed: seed.toString(), index },
-    plan: planOf(workload, context, caseSeed(seed, workload.name, index)),
+    plan,
   })
+  const generate = (index: number): SuiteCase =>
+    nameCase(planOf(workload, context, caseSeed(seed, workload.name, index)), index)
   const first = generate(0)
   if (workload.isShownOnce) return [first]
   const wanted =
     count ?? (first.plan.clients || workload.isLarge ? EXPENSIVE_CASES : SEQUENTIAL_CASES_MAX)
   const length = wanted * CANDIDATES_PER_CASE
-  return selectByFeatures(
-    Array.from({ length }, (_, index) => generate(index)),
-    wanted,
-    count === undefined ? STATEMENTS_PER_WORKLOAD : Infinity,
-  )
+  const candidates = Array.from({ length }, (_, index) => generate(index))
+  if (count !== undefined) return selectByFeatures(candidates, count, NO_BUDGET)
+  const budget = getBudget(workload)
+  const fitting = candidates.filter((one) => countStatements(one) <= budget.max)
+  const fixed = workload.suitePlans?.(context) ?? []
+  return [
+    ...selectByFeatures(fitting.length > 0 ? fitting : candidates, wanted, budget),
+    ...fixed.map((plan, at) => nameCase(plan, length + at)),
+  ]
+}
+
+function getBudget({ name }: Workload): StatementBudget {
+  if (MAIN_WORKLOADS.includes(name)) return MAIN_BUDGET
+  return CLUSTER_WORKLOADS.includes(name) ? CLUSTER_BUDGET : OTHER_BUDGET
+}
+
+export function countStatements({ plan }: SuiteCase): number {
+  return statementsOf(plan).flatMap(({ sql }) => splitStatements(sql)).length
 }
 
 /**
@@ -58,19 +83,20 @@ export function generateCases(
 function selectByFeatures(
   candidates: readonly SuiteCase[],
   count: number,
-  statementsMax: number,
+  { min, max }: StatementBudget,
 ): SuiteCase[] {
   const covered = new Set<string>()
   const remaining = new Set(candidates)
   const countNew = ({ plan }: SuiteCase): number =>
     plan.features.filter((name) => !covered.has(name)).length
   let statements = 0
-  for (let taken = 0; taken < count && statements < statementsMax; taken += 1) {
+  for (let taken = 0; taken < count && remaining.size > 0 && statements < max; taken += 1) {
     const best = [...remaining].reduce((one, other) =>
       countNew(other) > countNew(one) ? other : one,
     )
+    if (statements >= min && countNew(best) === 0) break
     remaining.delete(best)
-    statements += statementsOf(best.plan).flatMap(({ sql }) => splitStatements(sql)).length
+    statements += countStatements(best)
     for (const name of best.plan.features) covered.add(name)
   }
   return candidates.filter((candidate) => !remaining.has(candidate))

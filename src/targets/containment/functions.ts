@@ -33,7 +33,9 @@ const UNCATALOGED = new Set(
 /** Read-only functions of PostgreSQL that clients' catalog queries call. DuckDB lacks them, but a server may emulate them. */
 const INTROSPECTION = new Set(
   `_pg_expandarray array_upper json_build_object pg_get_indexdef pg_get_serial_sequence pg_get_statisticsobjdef_columns
-  pg_get_triggerdef pg_get_userbyid pg_partition_ancestors pg_relation_is_publishable`.split(/\s+/),
+  pg_get_triggerdef pg_get_userbyid pg_partition_ancestors pg_relation_is_publishable pg_backend_pid to_regclass`.split(
+    /\s+/,
+  ),
 )
 
 /** DuckDB's table functions that read its catalog or files. */

@@ -1,9 +1,11 @@
 import { beforeAll, expect, test } from 'vitest'
+import { statementsOf } from '../../../src/model/plan.js'
 import { Containment } from '../../../src/targets/containment/containment.js'
 import { FunctionCatalog } from '../../../src/targets/containment/functions.js'
 import { getSharedStatementReader } from '../../../src/targets/containment/reader.js'
 import { NEW_SESSION } from '../../../src/targets/containment/session-namespace.js'
 import { RECORDINGS } from '../../../workloads/introspection/introspection.js'
+import { buildSuitePlans } from '../../../workloads/introspection/suite-plans.js'
 
 let containment: Containment
 beforeAll(async () => {
@@ -23,7 +25,15 @@ test('a shared server gets every recorded catalog query unchanged', () => {
   expect(texts.map(contain)).toEqual(texts)
 })
 
+test('a shared server gets every lookup unchanged', () => {
+  const texts = buildSuitePlans([])
+    .flatMap(statementsOf)
+    .flatMap(({ postgres }) => postgres ?? [])
+  expect(texts.map(contain)).toEqual(texts)
+})
+
 test.each([
+  ["SELECT nextval(to_regclass('public.ids'))", 'not sent'],
   ["SELECT '16384'::regclass", "SELECT '16384'::regclass"],
   ["SELECT 'orders'::regclass", "SELECT '${schema}.orders'::regclass"],
   ["SELECT nextval('16384'::regclass)", "SELECT nextval('${schema}.16384'::regclass)"],

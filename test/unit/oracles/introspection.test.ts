@@ -11,6 +11,7 @@ import type { Evidence, History } from '../../../src/model/history.js'
 import type { Outcome, Row } from '../../../src/model/outcome.js'
 import { planOfStatements, statementsOf } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
+import { mismatchesIn } from '../../../src/model/verdict.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 import { introspection as workload } from '../../../workloads/introspection/introspection.js'
@@ -77,6 +78,17 @@ test.each([
     summary,
     stepIndex: 1,
   })
+})
+
+test('one problem in a result does not hide another', () => {
+  const evidence = buildEvidence([TABLE], buildRows([['a', 'text', '1', 'f']]))
+  expect(
+    mismatchesIn(introspection.judge(evidence, lab)).map(({ facts }) => facts?.variant),
+  ).toEqual(
+    ['missing column', 'wrong type', 'wrong nullability', 'wrong default'].map(
+      (what) => `${what} in psql \\d`,
+    ),
+  )
 })
 
 test('a stand-in, or a query after unknown DDL, is not evidence', () => {
