@@ -95,8 +95,12 @@ export const INTERMITTENT = {
   ),
   'row-lost-at-times': defineIntermittentMutant(
     'one result in fifty lacks its last row',
-    () => (right) =>
-      right.rows.length === 0 ? undefined : replaceResultRows(right, right.rows.slice(0, -1)),
+    () => dropLastRow,
+  ),
+  'row-lost-often': defineIntermittentMutant(
+    'one result in three lacks its last row',
+    () => dropLastRow,
+    3,
   ),
   'stale-at-times': defineIntermittentMutant(
     'one changed result in fifty is stale: the same query returned it earlier',
@@ -126,7 +130,11 @@ const CATALOG_QUERY = /\b(?:duckdb_|pg_|information_schema|current_|pragma_|vers
  * Picks the wrong results pseudo-randomly. With a counter, a reduced case would seem to need every
  * statement that advances it.
  */
-function defineIntermittentMutant(summary: string, fault: () => WrongAnswer): ProxyMutant {
+function defineIntermittentMutant(
+  summary: string,
+  fault: () => WrongAnswer,
+  wrongEvery = WRONG_EVERY,
+): ProxyMutant {
   return defineStatefulResultMutant(summary, () => {
     const wrong = fault()
     let random = 1
@@ -134,9 +142,13 @@ function defineIntermittentMutant(summary: string, fault: () => WrongAnswer): Pr
       const answer = CATALOG_QUERY.test(right.sql) ? undefined : wrong(right)
       if (!answer) return right
       random = (random * 48_271) % 2_147_483_647 // Park-Miller generator, so that runs are repeatable.
-      return random % WRONG_EVERY === 0 ? answer : right
+      return random % wrongEvery === 0 ? answer : right
     }
   })
+}
+
+function dropLastRow(right: StatementResult): StatementResult | undefined {
+  return right.rows.length === 0 ? undefined : replaceResultRows(right, right.rows.slice(0, -1))
 }
 
 const ROWS_MAX = 100
