@@ -3,7 +3,7 @@ import { type UpgradedMismatch, upgradeMismatch } from '../compat/older-facts.js
 import { firstLine } from '../model/clip.js'
 import { identifierName } from '../sql/identifiers.js'
 import { isKeyword } from '../sql/keywords.js'
-import { significantTokens } from '../sql/lexer.js'
+import { significantTokens, wordOf } from '../sql/lexer.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { anyDuckType, getBaseTypeName, isList } from '../types/duck-type.js'
@@ -58,23 +58,31 @@ function describeSymptom(
   { code, facts, summary }: UpgradedMismatch,
   sql: string,
 ): string | undefined {
-  const { type, expected, actual, detail } = facts
+  const { type, cell, expected, actual, detail } = facts
   switch (code) {
     // Only its summary describes the mismatch of a custom oracle.
     case undefined:
       return `${maskNamesAndValues(summary, sql)} ${statementKind(sql)}`
     case 'wrong-value':
-      return type && getTypeFamily(type)
+      return type && `${getTypeFamily(type)}${cell?.actual === null ? ' as NULL' : ''}`
     case 'wrong-column-type':
-      return actual?.replace(/ modifier .*/, '')
+      return TEXT_OIDS.test(actual ?? '') ? 'as text' : expected && getTypeFamily(expected)
+    case 'wrong-error-class':
+      return actual
     case 'wrong-tag':
       return actual?.replaceAll(/ \d+/g, '')
     case 'wrong-status':
       return actual && `${expected} ${actual}`
     case 'unexpected-error':
+    case 'missing-error':
     case 'protocol-violation':
       return detail && maskNamesAndValues(detail, sql)
     case 'missing-result-set':
+      return significantTokens(sql)
+        .map(wordOf)
+        .find((word) => word === 'RETURNING')
+    case 'missing-results':
+    case 'unexpected-internal-error':
     case 'unexpected-result-set':
     case 'wrong-type-modifier':
     case 'lost-precision':
@@ -90,6 +98,9 @@ function describeSymptom(
   }
 }
 
+/** text, varchar and their arrays, which servers use for every type that they do not know. */
+const TEXT_OIDS = /^oid (?:25|1043|1009|1015)\b/
+
 const TYPE_FAMILIES: readonly (readonly [family: string, names: RegExp])[] = [
   ['integer', /^U?(?:(?:TINY|SMALL|BIG|HUGE)INT|INTEGER)$/],
   ['float', /^(?:FLOAT|DOUBLE)$/],
@@ -104,12 +115,19 @@ function getTypeFamily(name: string): string {
   return TYPE_FAMILIES.find(([, names]) => names.test(base))?.[0] ?? base
 }
 
+const MESSAGE_LENGTH_MAX = 1_000
+
 /** Masks quoted text, numbers, generated names and the statement's own names in an error message. */
 function maskNamesAndValues(message: string, sql: string): string {
   const names = new Set(significantTokens(sql).map(({ text }) => identifierName(text)))
   const isName = (word: string) => /[\d_]/.test(word) || (names.has(word) && !isKeyword(word))
-  return firstLine(message)
-    .replaceAll(/"[^"]*"|'[^']*'|\$\{[^}]*\}/g, '_')
-    .replaceAll(/[\p{L}\p{N}_]+/gu, (word) => (isName(word) ? '_' : word))
-    .replaceAll(/-?_(?:[\s.,:-]*_)*/g, '_')
+  return (
+    firstLine(message)
+      .slice(0, MESSAGE_LENGTH_MAX)
+      .replaceAll(/"[^"]*"|'[^']*'|\$\{[^}]*\}/g, '_')
+      // What follows a whole clause and a colon is usually the offending value or type.
+      .replace(/((?: [^ :]+){4})(?<![Ee]rror): (?!.*Error).*/, '$1')
+      .replaceAll(/[\p{L}\p{N}_]+/gu, (word) => (isName(word) ? '_' : word))
+      .replaceAll(/-?_(?:[\s.,:-]*_)*/g, '_')
+  )
 }

@@ -329,7 +329,7 @@ const findingClosed = z.object({
   observed: z.string().optional(),
   case: z.string(),
   originalCase: z.string(),
-  /** For a regression: the check that regressed. Its statement may have older failures too. */
+  /** Only in older logs: the title of a regression. */
   headline: z.string().optional(),
   /** For a regression: the arguments of `check` that run its case again. */
   recheck: z.array(z.string()).readonly().optional(),
@@ -339,7 +339,9 @@ const findingClosed = z.object({
   /** Set if `mismatch.reference` holds an oracle's expectation or a second result of the subject. */
   subjectAlone: z.boolean().optional(),
   /** If a table has wrong rows: the step of the minimal case that wrote them, and how they differ. */
-  write: z.object({ stepIndex: z.number(), table: z.string(), summary: z.string() }).optional(),
+  write: z
+    .object({ stepIndex: z.number(), table: z.string(), ...anomalyFields, summary: z.string() })
+    .optional(),
   /** The match key: the properties by which a known difference recognizes the minimal case. */
   sighting: z
     .object({

@@ -80,10 +80,10 @@ function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
     ...((judge?.judgesSubjectAlone || mismatch.mismatch === 'nodes') && { subjectAlone: true }),
   }
   if (!write) return asJudged
-  const { stepIndex, table, summary, reference, subject } = write
+  const { stepIndex, table, code, facts, summary, reference, subject } = write
   const shown =
     mismatch.stepIndex === undefined ? { mismatch: { ...mismatch, reference, subject } } : asJudged
-  return { ...shown, write: { stepIndex, table, summary } }
+  return { ...shown, write: { stepIndex, table, code, facts, summary } }
 }
 
 /** The properties by which a known difference would match this finding, except for its oracle and kind. */

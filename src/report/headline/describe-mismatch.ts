@@ -144,6 +144,8 @@ function renderValue(facts: MismatchFacts): MismatchText | undefined {
     return { problem, detail: formatExpected(joinCells(expectedRow), joinCells(actualRow)) }
   }
   const marked = type ? parseMarked(cell.actual ?? '', type) : undefined
+  if (marked?.reads && marked.text === cell.expected)
+    return { problem, detail: `${marked.text} is not PostgreSQL's spelling (${marked.reads})` }
   const change = formatExpected(
     joinCells([formatCell(cell.expected)]),
     joinCells([formatCell(marked?.text ?? cell.actual)]),

@@ -1,7 +1,7 @@
 import { listCatalogRejections } from '../../model/catalog-query.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence } from '../../model/history.js'
-import { isSuccess } from '../../model/outcome.js'
+import { isNotSent, isSuccess } from '../../model/outcome.js'
 import { type CaseId, statementAt } from '../../model/plan.js'
 import { mergeReasons, UNSENT_STATEMENT } from '../../report/case-tables.js'
 import type { CountedReason, EventBody } from '../../report/events.js'
@@ -27,7 +27,7 @@ export function countStatements(evidence: Evidence, steps?: ReadonlySet<number>)
       const answer = subject?.outcomes[index]
       statements += 1
       if (isSuccess(outcome) && isSuccess(answer)) executedOnBoth += 1
-      if (outcome.kind === 'error' && answer?.kind === 'error' && answer.errorClass !== 'not-sent')
+      if (outcome.kind === 'error' && answer?.kind === 'error' && !isNotSent(answer))
         failedOnBoth += 1
     }
   }
@@ -162,7 +162,7 @@ export function countSharedFailures(
       if (outcome.kind !== 'error' || !NEVER_EXECUTED.has(outcome.errorClass)) continue
       const answer = subject.records[stepIndex]?.outcomes[index]
       if (answer?.kind !== 'error') continue
-      const what = answer.errorClass === 'not-sent' ? UNSENT_STATEMENT : 'statement'
+      const what = isNotSent(answer) ? UNSENT_STATEMENT : 'statement'
       failures.push({ what, because: maskNamesAndNumbers(outcome.message), count: 1 })
     }
   }

@@ -221,7 +221,8 @@ async function compareTableRows(
       stripColumnTypes(difference.reference),
       stripColumnTypes(difference.subject),
     ]
-    return { summary, reference, subject, table, stepIndex }
+    const { code, facts } = difference
+    return { code, facts, summary, reference, subject, table, stepIndex }
   }
   return isRight ? RIGHT_ROWS : undefined
 }
