@@ -42,7 +42,8 @@ export interface Finding extends Omit<ReproductionCounts, 'last'> {
 }
 
 /** The first step after which a table has wrong rows, and how they differ. */
-export interface WrongRows extends Pick<Mismatch, 'summary' | 'reference' | 'subject'> {
+export interface WrongRows
+  extends Pick<Mismatch, 'code' | 'facts' | 'summary' | 'reference' | 'subject'> {
   readonly stepIndex: number
   readonly table: string
 }
