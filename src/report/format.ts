@@ -317,8 +317,11 @@ export function formatVersionWarning(
   run: Pick<RunSummary, 'reference' | 'subject'> & {
     readonly incidents?: readonly { readonly unavailableDuckDB?: string }[]
     readonly findings: readonly unknown[]
+    readonly checks?: RunSummary['checks']
   },
 ): string | undefined {
+  // `check` has already judged its regressions with the server's version.
+  if (run.checks?.mode === 'check') return undefined
   const { findings, reference, subject } = run
   const [right, other] = [reference, subject].map(
     (facts) => facts?.duckdb ?? extractDuckDBVersion(facts?.version ?? ''),

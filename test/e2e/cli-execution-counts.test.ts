@@ -12,7 +12,7 @@ test.each([
   const place = newProject()
   const subject = `postgres://u@127.0.0.1:${(await startServer()).port}/db`
   await expectExit(place, [...command, '--subject', subject, '--log-level', 'debug'], 0)
-  const lines = readFileSync(join(place.folder, 'reports/latest/debug.log'), 'utf8')
+  const lines = readFileSync(join(place.folder, 'reports/latest/goldeneye.log'), 'utf8')
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line))
@@ -20,7 +20,7 @@ test.each([
   const countExecutions = (side: string) =>
     new Set(
       lines
-        .filter(({ target, msg }) => target === side && msg.startsWith('state'))
+        .filter(({ side: own, msg }) => own === side && msg.startsWith('state'))
         .map(({ schema }) => schema),
     ).size
   expect([countExecutions('reference'), countExecutions('subject')]).toEqual([cases, cases])
