@@ -1,4 +1,5 @@
 /** Completes the mismatches of older event logs and custom oracles, so that reports need only a code and facts. */
+import { firstLine } from '../model/clip.js'
 import type { MismatchCode, MismatchFacts } from '../model/mismatch-code.js'
 import { createLookupTable } from '../model/word-table.js'
 import { type AnyMismatch, type DecodedMismatch, decodeMismatch } from './mismatches.js'
@@ -52,6 +53,8 @@ function recoverFacts(
   // The sides of a comparison between protocol modes start with a label.
   if (facts.modes) return {}
   switch (code) {
+    case 'wrong-value':
+      return { type: readColumnType(reference, facts) }
     case 'wrong-tag':
     case 'wrong-column-name':
     case 'wrong-column-type':
@@ -70,6 +73,16 @@ function recoverFacts(
     default:
       return {}
   }
+}
+
+/** Reads the type of the first wrong cell from the heading of the reference's rows. */
+function readColumnType(
+  rows: string,
+  { expectedRow = [], actualRow = [] }: MismatchFacts,
+): string | undefined {
+  const at = expectedRow.findIndex((cell, index) => cell !== actualRow[index])
+  const column = firstLine(rows).split(' | ')[at] ?? ''
+  return /^(?:\w+|.*?\)) ([A-Z][A-Z_ ]*(?:\(.*\))?(?:\[\d*\])*)$/.exec(column)?.[1]
 }
 
 /** Reads an object's definition or row count from one side of a final state, without its digest. */

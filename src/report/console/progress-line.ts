@@ -1,18 +1,20 @@
 import { clip } from '../../model/clip.js'
-import { formatCount, formatDuration, pluralize } from '../numbers.js'
+import { formatCount, formatDuration, formatPercent, pluralize } from '../numbers.js'
+import { formatOnBothSuffix } from '../on-both.js'
 import { collapseToOneLine } from '../visible.js'
 import type { LiveState } from './state.js'
 
 const ACTIVITY_LENGTH_MAX = 120
 
-/** Example: `[30 s] 12 cases, 154 smoke checks, 1,200 statements, 3 findings; queries #4: running`. */
+/** Example: `[30 s] 12 cases, 1,200 statements (83% executed on both), 3 findings; queries #4: running`. */
 export function formatProgressLine(state: LiveState, elapsedMs: number): string {
   const { cases, smokeChecks, statements, clientStatements, findings, lastActivity } = state
   const unconfirmed = [...findings.values()].filter((one) => one === 'unconfirmed').length
+  const executed = `${formatPercent(state.executedOnBoth, statements)} executed${formatOnBothSuffix(state)}`
   const counts = [
     pluralize(cases, 'case'),
     smokeChecks > 0 && pluralize(smokeChecks, 'smoke check'),
-    pluralize(statements, 'statement'),
+    `${pluralize(statements, 'statement')}${statements > 0 ? ` (${executed})` : ''}`,
     clientStatements > 0 && pluralize(clientStatements, 'concurrent statement'),
     pluralize(findings.size - unconfirmed, 'finding'),
     unconfirmed > 0 && `${formatCount(unconfirmed)} not reproduced`,

@@ -5,7 +5,7 @@ import { formatClaim } from '../claims.js'
 import { formatCluster } from '../cluster/cluster-summary.js'
 import { VERDICT_STYLES } from '../conclusion.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED, rankFindingSeverity } from '../findings.js'
-import { formatNextStep } from '../format.js'
+import { formatNextStep, replayLines } from '../format.js'
 import { formatCount, formatDuration, pluralize } from '../numbers.js'
 import { isWorkloadRun, listIdleWorkloads, omitUnconfigured } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
@@ -24,7 +24,7 @@ export function formatSummaryRows(
   folder: string,
   paint: Paint,
 ): readonly string[] {
-  const next = formatNextStep(summary, folder) ?? suggestFallbackStep(summary)
+  const next = formatNextStep(summary, folder) ?? suggestFallbackStep(summary, folder)
   const all: readonly Row[] = [
     ['verdict', [summary.conclusion], VERDICT_STYLES[summary.verdict].tone],
     ['subject', [summary.subject?.name ?? 'not reached']],
@@ -177,11 +177,11 @@ function describeReproduced({ findings }: RunSummary): readonly string[] {
 }
 
 /** Suggests a next step if the conclusion has none. An unconfirmed finding cannot be marked as known. */
-function suggestFallbackStep(summary: RunSummary): string | undefined {
+function suggestFallbackStep(summary: RunSummary, folder: string): string | undefined {
   const first = summary.findings.find(isCounted)
   if (summary.verdict === 'findings' && first)
     return first.observed === NOT_TRIAGED
-      ? `reduce ${first.id} with the command above`
+      ? `reproduce ${first.id}: ${replayLines(summary.started, first, folder)[0]}`
       : `reproduce ${first.id} with its replay command above`
   return summary.verdict === 'agree' && isWorkloadRun(summary)
     ? 'test more cases with a longer --duration or a different --seed'

@@ -158,7 +158,7 @@ test('the terminal lists the first groups, and the page has the SQL of every unr
   })
   const summary = summarizeRun([...run, ...more])
   const terminal = formatFinalSummary(summary, { color: false, folder: 'reports/x' }).join('\n')
-  expect(terminal).toContain('and 40 more findings in the report\n60 findings not reduced yet')
+  expect(terminal).toContain('and 10 more findings in the report\n60 findings not reduced yet')
   const page = renderReportPage(summary, 'reports/x')
   expect(ids.filter((_, at) => !page.includes(`member_${at}_`))).toEqual([])
 })

@@ -90,7 +90,7 @@ describe('progress lines without a terminal', () => {
     state.lastActivity = '38 of 239'
     for (const event of syntheticRun()) state.add(event)
     expect(formatProgressLine(state, 30_000)).toBe(
-      '[30 s] 30 cases, 1,200 statements, 3 findings; 38 of 239',
+      '[30 s] 30 cases, 1,200 statements (83% executed on both), 3 findings; 38 of 239',
     )
   })
 

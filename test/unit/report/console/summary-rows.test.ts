@@ -85,5 +85,7 @@ test('a finding that was not rerun is not called reproduced, and still has a nex
   })
   const text = printSummary(started, finishedCase(1), ...once, end(1))
   expect(text).toContain('0 of 1 finding reproduced, 1 observed but not confirmed')
-  expect(text).toMatch(/next {2}reproduce GE-00000001 with its replay command above$/)
+  expect(text).toMatch(
+    /next {2}reproduce GE-00000001: npx .* replay reports\/a\/findings\/GE-00000001\/case.sql/,
+  )
 })
