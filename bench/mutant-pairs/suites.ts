@@ -75,15 +75,23 @@ export const SUITES: readonly PairSuite[] = [
     workload: 'replication',
     caseCount: 1,
     nodeCount: 2,
-    oldBugs: ['volatile-per-node', 'use-not-replicated'],
+    oldBugs: ['volatile-per-node'],
     newBugs: [
-      'volatile-per-node',
       'use-not-replicated',
       'entry-skipped',
       'entry-applied-twice',
       'forwarded-write-lost',
       'nothing-replicated',
     ],
+  },
+  // The only replication mutant that the lab combines with another is volatile-per-node.
+  {
+    name: 'lost-entries',
+    workload: 'replication',
+    caseCount: 1,
+    nodeCount: 2,
+    oldBugs: ['use-not-replicated', 'entry-skipped'],
+    newBugs: ['volatile-per-node', 'row-lost-often'],
   },
 ]
 

@@ -78,6 +78,12 @@ export function getClusterFault(name: MutantName): ClusterFault | undefined {
   return found && 'cluster' in found ? found.cluster : undefined
 }
 
+/** The cluster fault that the lab injects centrally, and only one at a time. Nodes inject `logs-volatile` themselves. */
+export function getCentralFault(name: MutantName): ClusterFault | undefined {
+  const fault = getClusterFault(name)
+  return fault?.kind === 'logs-volatile' ? undefined : fault
+}
+
 /** These leave lasting changes in the database or server process, so they are allowed only in the lab. */
 const ONLY_FOR_LAB: ReadonlySet<MutantName> = new Set([
   ...(['search-path-ignored', 'use-ignored', 'create-schema-ignored', 'rollback-ignored'] as const),

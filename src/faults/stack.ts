@@ -1,6 +1,6 @@
 import { UsageError } from '../model/errors.js'
 import { unknownNameError } from '../model/nearest.js'
-import { getClusterFault, MUTANTS, type MutantName } from './mutants.js'
+import { getCentralFault, MUTANTS, type MutantName } from './mutants.js'
 
 /** One mutant, or several joined by `+`. The first is closest to the client. */
 export type MutantStack = MutantName | `${MutantName}+${string}`
@@ -15,7 +15,7 @@ export function parseMutants(text: string): readonly MutantName[] {
   const names = text.split('+').map(findMutant)
   const repeated = names.find((name, index) => names.indexOf(name) !== index)
   if (repeated) throw new UsageError(`the mutant "${repeated}" is given twice`, 'name it once')
-  const [first, second] = names.filter((name) => getClusterFault(name))
+  const [first, second] = names.filter((name) => getCentralFault(name))
   if (second)
     throw new UsageError(
       `the mutants "${first}" and "${second}" cannot be combined, because a lab has at most one replication or recovery mutant`,

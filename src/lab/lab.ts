@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { ClusterFault, FaultyNode } from '../faults/cluster-fault.js'
-import { getClusterFault, type Mutations, NO_MUTATIONS } from '../faults/mutants.js'
+import { getCentralFault, type Mutations, NO_MUTATIONS } from '../faults/mutants.js'
 import type { Damage } from '../model/node-control.js'
 import { findFreePorts } from '../targets/processes/free-ports.js'
 import { createManagedFolder, type ManagedFolder } from '../targets/processes/managed-folder.js'
@@ -344,7 +344,7 @@ export class Lab implements LabOfNodes {
   }
 
   private get fault(): ClusterFault | undefined {
-    return [...this.mutations].flatMap((name) => getClusterFault(name) ?? [])[0]
+    return [...this.mutations].flatMap((name) => getCentralFault(name) ?? [])[0]
   }
 
   private hasFault(kind: ClusterFault['kind'], node: NodeProcess): boolean {
