@@ -10,6 +10,7 @@ export interface CheckFailure {
   readonly symptoms: readonly string[]
   /** The wrong result without names, addresses and other details that vary between runs. */
   readonly observed: string
+  readonly isSecondary?: boolean
   readonly missing?: readonly MissingValue[]
 }
 

@@ -29,6 +29,7 @@ export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): Che
         mismatch,
         all,
         missing,
+        isSecondary: assertion.isSecondary,
         observed: assertion.observed ?? mismatch.mismatch,
         symptoms: all.map((one) => nameSymptom(one, evidence, profile)),
       }

@@ -5,7 +5,7 @@ import type { Profile } from '../model/profile.js'
 import { type Mismatch, NODE_ORACLE } from '../model/verdict.js'
 import { getDisplayGroup } from '../report/display-group.js'
 import { getCulpritSql } from '../triage/identity/signature.js'
-import { formatCheckId, getAspect, isAnomaly, isFatal, parseStepIndex } from './check-result.js'
+import { formatCheckId, isAnomaly, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 
@@ -49,8 +49,8 @@ function dropConsequences(
   const ofSteps = failed
     .filter((one) => parseStepIndex(one) !== undefined)
     .sort((one, other) => (parseStepIndex(one) ?? 0) - (parseStepIndex(other) ?? 0))
-  const miscounted = new Set(
-    ofSteps.filter(({ name }) => name === 'row-count').map(({ section }) => section),
+  const explained = new Set(
+    ofSteps.filter(({ result }) => !result?.failure?.isSecondary).map(({ section }) => section),
   )
   const kept: Change[] = []
   for (const change of ofSteps) {
@@ -58,7 +58,7 @@ function dropConsequences(
     const follows =
       affected.isEverything ||
       affected.causeOf(stepIndex) !== undefined ||
-      (getAspect(change) === 'value' && miscounted.has(change.section))
+      (failure?.isSecondary && explained.has(change.section))
     if (!follows || isFatal(failure)) kept.push(change)
     if (failure && hasConsequences(failure.mismatch, evidence, profile))
       affected.add(evidence, stepIndex, stepIndex)

@@ -14,6 +14,7 @@ test('a regression can be rerun, fixed and accepted case by case', async () => {
   const recording = await expectExit(place, ['check', ...lab(OLD), ...SMALL], 0)
   expect(recording).toMatch(/^Accepted failures, most severe first:\n +1\. .*Wrong \w+ value/m)
   expect(recording).not.toContain('0 findings')
+  expect(recording).not.toContain('described as binary')
   const recorded = readSuite(place)
   const worse = [...lab(`${OLD}+plus-inf`), '--reduce-budget', '0']
 
@@ -58,6 +59,8 @@ test('a corpus file or statement that was never recorded is expected to pass', a
   await expectExit(place, [...check, 'corpus', '--update'], 0)
   expect(await expectExit(place, [...check, '--strict'], 0)).not.toContain('added or edited')
   writeFileSync(join(place.folder, 'corpus/skipped.sql'), 'GRANT ALL ON t TO somebody;\n')
+  await expectExit(place, check, 2)
+  writeFileSync(join(place.folder, 'corpus/skipped.sql'), 'SET GLOBAL threads = 1;\n')
   await expectExit(place, check, 3)
 })
 

@@ -7,7 +7,6 @@ import { type MatchedResults, matchResults } from './match-results.js'
 import { listMissingValues, printActualValue } from './missing-values.js'
 import { serializeRow } from './row-diff.js'
 import { buildMissingValue, buildWrongOrder, buildWrongValue } from './row-differences.js'
-import { matchRows } from './row-match.js'
 import { listWrongCells } from './wrong-cells.js'
 
 export interface Contents {
@@ -96,15 +95,21 @@ function assertWholeRows(
 }
 
 /** If every column has wrong values, the rows without one must still be in order. */
-function assertOrderOfRightRows(
-  all: MatchedResults,
-  { comparison }: RowRules,
-): Assertion<Difference>[] {
+function assertOrderOfRightRows(all: MatchedResults, rules: RowRules): Assertion<Difference>[] {
+  const { columns, canonical, left, right } = all
   let { diff } = all
-  if (diff.kind === 'content' && comparison.rows === 'ordered') {
+  if (diff.kind === 'content' && isOrdered(rules.comparison)) {
     const wrong = new Set([...diff.onlyReference, ...diff.onlySubject].map(serializeRow))
-    const isRight = (row: Row): boolean => !wrong.has(serializeRow(row))
-    diff = matchRows(all.left.filter(isRight), all.right.filter(isRight), true, all.tolerant)
+    const keepRight = (rows: readonly Row[], ruled: readonly Row[]): Rows => ({
+      kind: 'rows',
+      columns,
+      rows: rows.filter((_, at) => !wrong.has(serializeRow(ruled[at] ?? []))),
+    })
+    diff = matchResults(
+      keepRight(canonical.reference, left),
+      keepRight(canonical.subject, right),
+      rules,
+    ).diff
   }
   const order = buildWrongOrder({ ...all, diff })
   return order ? [buildAssertion('other:wrong-order', order)] : []

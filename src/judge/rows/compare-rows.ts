@@ -12,6 +12,7 @@ import {
 } from './compare-columns.js'
 import { assertContents } from './compare-contents.js'
 import { type MatchedResults, matchResults } from './match-results.js'
+import { listMissingValues } from './missing-values.js'
 import { retypeColumn } from './retyped.js'
 import { buildWrongRowCount, findWrongFormat } from './row-differences.js'
 import { inferSentFormats } from './sent-formats.js'
@@ -98,15 +99,18 @@ function compareValues(
   )
   const disallowed = isRight ? undefined : findDisallowed(typed, retyped)
   const formats = subject.columns.flatMap((column, at) => {
-    const wrong = findWrongFormat(column, sent.columns[at] as Column)
-    const isAsRequested =
-      column.type.kind === 'pg' && column.type.isUnasked && wrong?.subject === 'text'
-    const own = compared.includes(at)
-      ? [buildAssertion(`format:${at + 1}`, isAsRequested ? undefined : wrong)]
-      : []
-    return wrong && !own[0]?.failures.length
-      ? [...own, buildAssertion(`other:format-${at + 1}`, wrong)]
-      : own
+    const inferred = sent.columns[at] as Column
+    const countWrong = (results: MatchedResults): number =>
+      listMissingValues(results, at, comparison).length
+    // Beside wrong values, an inferred format that corrects none of them is only a guess.
+    const isSecondary =
+      inferred.type !== column.type &&
+      asSent.diff.kind !== 'same' &&
+      countWrong(asSent) >= countWrong(declared)
+    return assertFormat([column, inferred], at, compared.includes(at)).map((one) => ({
+      ...one,
+      isSecondary,
+    }))
   })
   const assertions = [
     assertRowCount(reference, subject, retyped),
@@ -116,6 +120,22 @@ function compareValues(
     ...formats,
   ]
   return { assertions, ignored: asSent.canonical.ignored }
+}
+
+/** `format:N` says whether compared values arrive as requested. Any other wrong format is listed apart. */
+function assertFormat(
+  [column, sent]: readonly [Column, Column],
+  at: number,
+  isCompared: boolean,
+): Assertion<Difference>[] {
+  const wrong = findWrongFormat(column, sent)
+  const other = wrong ? [buildAssertion(`other:format-${at + 1}`, wrong)] : []
+  if (!isCompared) return other
+  const isAsRequested =
+    column.type.kind === 'pg' && column.type.isUnasked && wrong?.subject === 'text'
+  return isAsRequested
+    ? [buildAssertion(`format:${at + 1}`, undefined), ...other]
+    : [buildAssertion(`format:${at + 1}`, wrong)]
 }
 
 function assertRowCount(

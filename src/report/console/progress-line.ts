@@ -16,7 +16,8 @@ export function formatProgressLine(state: LiveState, elapsedMs: number): string 
     smokeChecks > 0 && pluralize(smokeChecks, 'smoke check'),
     `${pluralize(statements, 'statement')}${statements > 0 ? ` (${executed})` : ''}`,
     clientStatements > 0 && pluralize(clientStatements, 'concurrent statement'),
-    pluralize(findings.size - unconfirmed, 'finding'),
+    // A check has findings only after its last case.
+    !state.checkMode && pluralize(findings.size - unconfirmed, 'finding'),
     unconfirmed > 0 && `${formatCount(unconfirmed)} not reproduced`,
   ].filter(Boolean)
   const activity = lastActivity && `; ${clip(collapseToOneLine(lastActivity), ACTIVITY_LENGTH_MAX)}`
