@@ -40,12 +40,14 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
   ]
   const wanted = Math.min(all.length, pageRows)
   if (wanted !== other.length) {
-    return buildRowDifference(
+    const { firstDifference } = buildRowDifference(
       'row-count',
       `${wanted} row${wanted === 1 ? '' : 's'} became ${other.length}`,
       [all, other],
       ignored,
     )
+    const facts = { expected: `${wanted}`, actual: `${other.length}` }
+    return { firstDifference: { ...firstDifference, facts }, ignored }
   }
   if (rows === 'count') return { ignored }
   const ordered = rows === 'ordered'
@@ -68,7 +70,10 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
     [diff.onlyReference, diff.onlySubject],
     ignored,
   )
-  return { firstDifference: { ...found.firstDifference, facts: rowFacts([one, another]) }, ignored }
+  const at = one.findIndex((cell, index) => cell !== another[index])
+  const cell = { expected: one[at] ?? null, actual: another[at] ?? null }
+  const facts = { ...rowFacts([one, another]), cell }
+  return { firstDifference: { ...found.firstDifference, facts }, ignored }
 }
 
 const SKIPPED: CellReader = () => '(not compared)'

@@ -15,7 +15,7 @@ export interface UpgradedMismatch extends DecodedMismatch {
 export function upgradeMismatch(mismatch: AnyMismatch): UpgradedMismatch {
   const { code = inferCode(mismatch), facts } = decodeMismatch(mismatch)
   const summary = facts.divergence?.summary ?? mismatch.summary
-  const isChange = CHANGE_KINDS.includes(mismatch.mismatch ?? '')
+  const isChange = code !== undefined && CHANGE_CODES.includes(code)
   return {
     code,
     facts: { ...recoverFacts(mismatch, { code, facts }), ...facts },
@@ -23,8 +23,12 @@ export function upgradeMismatch(mismatch: AnyMismatch): UpgradedMismatch {
   }
 }
 
-/** The kinds whose summary was `X became Y`. */
-const CHANGE_KINDS = ['value', 'row-count', 'affected-rows']
+/** The codes whose summary was `X became Y`. */
+const CHANGE_CODES: readonly MismatchCode[] = [
+  'wrong-value',
+  'wrong-row-count',
+  'wrong-affected-rows',
+]
 
 const CODES_BY_KIND = createLookupTable<MismatchCode>({
   value: 'wrong-value',

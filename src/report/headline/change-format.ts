@@ -3,6 +3,7 @@ import type { Cell } from '../../model/outcome.js'
 import { findTypeNameByOid } from '../../types/sql-types.js'
 
 const CHANGED_LENGTH_MAX = 30
+const CELL_LENGTH_MAX = 60
 
 export const NULL_TEXT = "the string 'NULL'"
 
@@ -18,6 +19,16 @@ export function formatCell(cell: Cell): string {
   return text === 'NULL' ? NULL_TEXT : text || 'an empty string'
 }
 
+/** Formats two cells that differ, short enough that both fit into a headline. */
+export function formatCellPair(expected: Cell, actual: Cell): readonly [string, string] {
+  const [one, other] = clipAroundDifference(
+    formatCell(expected),
+    formatCell(actual),
+    CELL_LENGTH_MAX,
+  )
+  return [joinCells([one]), joinCells([other])]
+}
+
 /** Parentheses delimit a row of several cells, and a value whose ends would otherwise be invisible. */
 export function joinCells(cells: readonly string[]): string {
   const text = cells.join(' | ')
@@ -25,9 +36,13 @@ export function joinCells(cells: readonly string[]): string {
 }
 
 /** Clips two long texts to the region around their first difference. */
-export function clipAroundDifference(one: string, other: string): readonly [string, string] {
-  if (Math.max(one.length, other.length) <= CHANGED_LENGTH_MAX) return [one, other]
-  const { left, right } = excerptFirstDifference(one, other, CHANGED_LENGTH_MAX)
+export function clipAroundDifference(
+  one: string,
+  other: string,
+  lengthMax = CHANGED_LENGTH_MAX,
+): readonly [string, string] {
+  if (Math.max(one.length, other.length) <= lengthMax) return [one, other]
+  const { left, right } = excerptFirstDifference(one, other, lengthMax)
   return [left, right]
 }
 

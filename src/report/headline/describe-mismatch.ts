@@ -10,7 +10,7 @@ import { formatCount } from '../numbers.js'
 import { collapseToOneLine } from '../visible.js'
 import {
   clipAroundDifference,
-  formatCell,
+  formatCellPair,
   formatExpected,
   joinCells,
   resolvePgTypeName,
@@ -146,10 +146,7 @@ function renderValue(facts: MismatchFacts): MismatchText | undefined {
   const marked = type ? parseMarked(cell.actual ?? '', type) : undefined
   if (marked?.reads && marked.text === cell.expected)
     return { problem, detail: `${marked.text} is not PostgreSQL's spelling (${marked.reads})` }
-  const change = formatExpected(
-    joinCells([formatCell(cell.expected)]),
-    joinCells([formatCell(marked?.text ?? cell.actual)]),
-  )
+  const change = formatExpected(...formatCellPair(cell.expected, marked?.text ?? cell.actual))
   return { problem, detail: marked ? `${change} (${marked.reads ?? 'unparsable'})` : change }
 }
 

@@ -266,7 +266,7 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
       return `wrong command tag: expected ROLLBACK, got ${said}, so clients treat a failed transaction as committed`
     // The tag may be wrong only for some statements of this kind, so show the statement.
     const only = kinds.length === 1 && clip(getMismatchSql(finding), STATEMENT_LENGTH_MAX)
-    const change = formatExpected(formatNameList(kinds.map(stripTagCounts)), said)
+    const change = formatExpected(formatNameList(kinds), said)
     return `wrong command tag: ${change}${only ? `, at ${only}` : ''}`
   },
   type: (finding) => {
@@ -307,21 +307,25 @@ function describeMovedNulls(finding: HeadlineInput): string | undefined {
 
 /** Returns the wrong tag or type that the subject reports, and the distinct expected ones. */
 function getActualAndExpected({
+  mismatch,
   sighting,
   shows = [],
 }: HeadlineInput): readonly [string, readonly string[]] {
-  const first = parseReplacement(sighting?.shows ?? '')
-  if (!first) return ['', []]
+  const { expected, actual } = mismatch.facts ?? {}
+  const first = expected && actual ? { expected, actual } : parseReplacement(sighting?.shows ?? '')
+  const isCount = mismatch.code === 'wrong-column-count'
+  if (!first || isCount || stripTagCounts(first.expected) === stripTagCounts(first.actual))
+    return ['', []]
   const all = [first, ...shows.flatMap((one) => parseReplacement(one) ?? [])]
   const names = all.flatMap(({ actual }) => resolvePgTypeName(actual) ?? [])
   const name = [...new Set(names)].join(' or ') || stripTagCounts(first.actual)
   // The same finding may also have symptoms of other kinds.
   const wordOf = (text: string) => text.split(' ', 1)[0]
   const alike = all.filter(({ actual }) => wordOf(actual) === wordOf(first.actual))
-  return [name, [...new Set(alike.map(({ expected }) => expected))]]
+  return [name, [...new Set(alike.map((one) => stripTagCounts(one.expected)))]]
 }
 
-/** Turns `INSERT n n` into `INSERT`. */
+/** Turns `INSERT 0 1` or `INSERT n n` into `INSERT`. */
 function stripTagCounts(tag: string): string {
-  return tag.replaceAll(/ n\b/g, '')
+  return tag.replace(/^([A-Z ]+?)(?: (?:n|\d+))+$/, '$1')
 }

@@ -14,6 +14,7 @@ import { findTypeNameByOid } from '../../types/sql-types.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
 import {
   formatCell,
+  formatCellPair,
   formatExpected,
   joinCells,
   NULL_TEXT,
@@ -86,9 +87,11 @@ export function describeWrongValue(finding: HeadlineInput): string {
 
 /** Names both protocol modes, because either result may be the wrong one. */
 function describeModeDifference(finding: HeadlineInput): string | undefined {
-  const { modes = [], expectedRow, actualRow } = decodeMismatch(finding.mismatch).facts
-  if (!expectedRow || !actualRow || modes[0] === modes[1]) return undefined
-  const values = [expectedRow, actualRow].map(joinCells)
+  const { modes = [], cell, expectedRow, actualRow } = decodeMismatch(finding.mismatch).facts
+  const values = cell
+    ? formatCellPair(cell.expected, cell.actual)
+    : expectedRow && actualRow && [expectedRow, actualRow].map(joinCells)
+  if (!values || modes[0] === modes[1]) return undefined
   const both = modes.map(
     (delivery, at) => values[at] + (describeProtocolMode({ delivery }) || ' in a simple query'),
   )
@@ -164,7 +167,10 @@ function describeUnreadable(
     ? formatAtStatement(finding)
     : describeProtocolMode(getMismatchStep(finding))
   const sent = appendContext(
-    formatExpected(right ?? '', clip(text, SENT_LENGTH_MAX) || 'an empty string'),
+    formatExpected(
+      clip(right ?? '', 2 * SENT_LENGTH_MAX),
+      clip(text, SENT_LENGTH_MAX) || 'an empty string',
+    ),
     needs,
   )
   const types = formatNameList(names, TYPES_LENGTH_MAX)
