@@ -70,13 +70,19 @@ function recoverFacts(
       return { detail: parseError(reference)?.message }
     case 'wrong-error-class':
     case 'unexpected-internal-error':
-      return { detail: parseError(subject)?.text }
+      return { detail: readWrongError(subject, facts) }
     case 'wrong-final-state':
     case 'nodes-diverge':
       return { expected: readObject(reference, facts), actual: readObject(subject, facts) }
     default:
       return {}
   }
+}
+
+/** If the message has the expected class, only the SQLSTATE is wrong, so the class that it stands for is shown. */
+function readWrongError(outcome: string, { expected, actual }: MismatchFacts): string | undefined {
+  const { errorClass, text } = parseError(outcome) ?? {}
+  return actual && expected && errorClass === expected ? text?.replace(expected, actual) : text
 }
 
 /** Reads the type of the first wrong cell from the heading of the reference's rows. */

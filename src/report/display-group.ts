@@ -22,13 +22,18 @@ export function getDisplayGroup(
   sql: string,
   { isRegression = false }: DisplayGroupOptions = {},
 ): string {
-  const upgraded = upgradeMismatch(mismatch)
+  const upgraded = upgradeMismatch(
+    mismatch.code === 'failed-commit-acknowledged' ? COMMIT_TAG : mismatch,
+  )
   const { code = mismatch.mismatch, facts } = upgraded
   const symptom = describeSymptom(upgraded, sql)
   const kinds = [...new Set(splitStatements(sql).map(({ text }) => statementKind(text)))]
   const kind = isRegression ? kinds.join('; ') : symptom === undefined && classifyBatch(kinds)
   return [code, facts.variant, symptom, kind].filter(Boolean).join(' | ')
 }
+
+/** Two oracles report that a failed transaction's COMMIT is tagged COMMIT, each with its own code. */
+const COMMIT_TAG: AnyMismatch = { code: 'wrong-tag', facts: { actual: 'COMMIT' }, summary: '' }
 
 /** What `getFindingGroup` reads of a `finding-closed` event. */
 export interface GroupedFinding {
@@ -126,7 +131,7 @@ function maskNamesAndValues(message: string, sql: string): string {
       .slice(0, MESSAGE_LENGTH_MAX)
       .replaceAll(/"[^"]*"|'[^']*'|\$\{[^}]*\}/g, '_')
       // What follows a whole clause and a colon is usually the offending value or type.
-      .replace(/((?: [^ :]+){4})(?<![Ee]rror): (?!.*Error).*/, '$1')
+      .replace(/((?: [^ :]+){3})(?<![Ee]rror): (?!.*Error).*/, '$1')
       .replaceAll(/[\p{L}\p{N}_]+/gu, (word) => (isName(word) ? '_' : word))
       .replaceAll(/-?_(?:[\s.,:-]*_)*/g, '_')
   )

@@ -169,12 +169,13 @@ function assignGroups(
   })
 }
 
-/** The best confirmed finding comes first, then the smallest. The id makes the choice independent of the order of events. */
+/** The best confirmed finding comes first, then the most severe, then the smallest. The id makes the choice independent of the order of events. */
 function compareAsExamples(one: FindingSummary, other: FindingSummary): number {
   const measure = ({ steps }: FindingSummary) =>
     steps.reduce((sum, { text }) => sum + text.length, 0)
   return (
     rankFindingConfidence(other) - rankFindingConfidence(one) ||
+    rankFindingSeverity(one) - rankFindingSeverity(other) ||
     one.steps.length - other.steps.length ||
     measure(one) - measure(other) ||
     one.id.localeCompare(other.id)
