@@ -27,9 +27,12 @@ export const catalogInvariants = defineOracle({
     'A DuckLake catalog is consistent on every node after commits (snapshots, ids, versions, references, files and rows), and old snapshots do not change.',
   judgesSubjectAlone: true,
   checks: buildCatalogChecks,
-  askInPlan: (evidence) => {
+  askInPlan: (evidence, mismatch) => {
     const violations = listSubjectOnlyViolations(evidence, readChecksOfBothSides(evidence))
-    const [shown] = listSubjectFailures(evidence, violations)
+    const own = violations.filter(
+      ({ invariant }) => !mismatch || invariant === mismatch.facts?.variant,
+    )
+    const [shown] = listSubjectFailures(evidence, own)
     return shown ? askInPlan(evidence, shown) : []
   },
   appliesTo: ({ plan, reference, subject }) =>

@@ -58,7 +58,7 @@ export interface Mismatch {
   readonly subject: string
   readonly ignored: readonly Ignored[]
   readonly [LOCATION]?: MismatchLocation
-  /** Further mismatches that are independent of this one, in step order. */
+  /** Further mismatches that are independent of this one. */
   readonly others?: readonly Mismatch[]
 }
 
@@ -128,9 +128,9 @@ export interface Oracle {
   readonly needsRepetition?: boolean
   /**
    * Returns plans that end with one of the checks as an ordinary statement, so that the case file
-   * shows it. The simplest plan comes first.
+   * shows it. The simplest plan comes first. `mismatch` is the one to show, by default the first.
    */
-  askInPlan?(evidence: Evidence): readonly Plan[]
+  askInPlan?(evidence: Evidence, mismatch?: Mismatch): readonly Plan[]
   /** Whether there is anything to judge. If not, the case counts neither as agreement nor as inconclusive. */
   appliesTo?(evidence: Evidence, profile: Profile): boolean
   judge(evidence: Evidence, profile: Profile): Verdict

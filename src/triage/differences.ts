@@ -158,8 +158,20 @@ function describeMismatches(
     times.set(symptom, count)
     if (count <= REPEATS_MAX || !isReportingDifference(key)) all.set(place, difference)
   }
-  const listed = [...all.values()]
+  const listed = dropFurtherRules([...all.values()], context)
   return { all: listed, blockedAt: listed.find(mayHideOthers)?.mismatch.stepIndex ?? end }
+}
+
+/**
+ * Damaged data breaks many of an oracle's rules at once, and each would be reduced to the same bug.
+ * So the list ends with the first rule that no known difference can excuse.
+ */
+function dropFurtherRules(
+  all: readonly CaseDifference[],
+  { oracle, known }: OracleContext,
+): readonly CaseDifference[] {
+  const first = all.findIndex((one) => !one.known && !known.mayBecomeKnown(one.key))
+  return oracle.askInPlan && first >= 0 ? all.slice(0, first + 1) : all
 }
 
 /**

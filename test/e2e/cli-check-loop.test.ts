@@ -20,7 +20,7 @@ test('a regression can be rerun, fixed and accepted case by case', async () => {
 
   const first = await goldeneye(place, ['check', 'corpus', '--bail', ...worse])
   expect(first.code).toBe(1)
-  expect(first.stderr).toMatch(/regression in corpus\/corpus-a-sql-\w+: Wrong DOUBLE value/)
+  expect(first.stderr).toMatch(/regression in corpus\/corpus-a-sql-\w+: .*DOUBLE value.*got \+Inf/)
   expect(first.stdout).toContain('1 of 2 cases')
   const [, name = ''] = /goldeneye check (corpus\/\S+) --subject/.exec(first.stdout) ?? []
   await expectExit(place, ['check', 'corpus/b.sql', ...worse], 1)

@@ -26,7 +26,7 @@ test('check passes with old bugs and fixes, and fails for a new bug in the same 
   const red = await expectExit(place, ['check', ...worse, '--reduce-budget', '10m'], 1, {
     GITHUB_ACTIONS: 'true',
   })
-  expect(red).toMatch(/^::error file=.*Wrong DOUBLE value: expected .*\+Inf/m)
+  expect(red).toMatch(/^::error file=.*DOUBLE.* value.*: expected inf, got \+Inf/m)
   expect(read(place, 'reports/latest/junit.xml')).toMatch(
     /name="corpus\/corpus-a-sql-\w+">\s*<failure/,
   )
@@ -108,7 +108,9 @@ test('a new address changes nothing, and a new crash fails the job', async () =>
       '--reduce-budget',
       '0',
     ]
-    expect(await expectExit(place, ['check', ...flags], 1)).toContain('Lost connection')
+    expect(await expectExit(place, ['check', ...flags], 1)).toContain(
+      "Connection closed at SELECT 'last statement'",
+    )
   }
 })
 
@@ -142,5 +144,7 @@ test('run --baseline fails only for a check that passes on the baseline', async 
   )
   await expectExit(place, [...run, '--subject', 'lab:nodes=1'], 0)
   const red = await expectExit(place, [...run, ...lab('every-oid-text+tag-count-off')], 1)
-  expect(/^✗.*/m.exec(red)?.[0]).toMatch(/Protocol violation: .* counts \d+ rows? where/)
+  expect(/^✗.*/m.exec(red)?.[0]).toMatch(
+    /Protocol violation .*: the message CommandComplete has the wrong row count/,
+  )
 })

@@ -4,9 +4,6 @@ import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectExit, newProject } from './check-project.js'
 
-/** Before any case, the capability probe reads the state this many times on each side. */
-const PROBES = 2
-
 test.each([
   [['run', 'typed-mutations', '--seed', '1', '--cases', '3', '--duration', '1h'], 3],
   [['run', 'queries', '--seed', '1', '--cases', '2'], 2],
@@ -23,11 +20,8 @@ test.each([
   const countExecutions = (side: string) =>
     new Set(
       lines
-        .filter(({ side: own, msg }) => own === side && msg.startsWith('state'))
+        .filter(({ side: own, msg }) => own === side && /^state\b/.test(msg))
         .map(({ schema }) => schema),
     ).size
-  expect([countExecutions('reference'), countExecutions('subject')]).toEqual([
-    PROBES + cases,
-    PROBES + cases,
-  ])
+  expect([countExecutions('reference'), countExecutions('subject')]).toEqual([cases, cases])
 })

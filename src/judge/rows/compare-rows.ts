@@ -90,9 +90,12 @@ function compareValues(
   const isRight = declared.diff.kind === 'same' && !findDisallowed(subject, declared)
   const sent = isRight ? subject : inferSentFormats(subject, reference)
   const asSent = sent === subject ? declared : matchResults(reference, sent, rules)
-  const typed = isRight
-    ? sent
-    : mistyped.reduce((rows, at) => retypeColumn(reference, rows, at), sent)
+  // The format of a column with the wrong type cannot be inferred.
+  const retype = (rows: Rows, at: number): Rows => retypeColumn(reference, rows, at)
+  const typed =
+    isRight || mistyped.length === 0
+      ? sent
+      : inferSentFormats(mistyped.reduce(retype, subject), reference)
   const retyped = typed === sent ? asSent : matchResults(reference, typed, rules)
   const compared = [...reference.columns.keys()].filter(
     (at) => !comparison.columns?.some(({ index, rule }) => index === at && rule === 'any'),
@@ -105,8 +108,8 @@ function compareValues(
     // Beside wrong values, an inferred format that corrects none of them is only a guess.
     const isSecondary =
       inferred.type !== column.type &&
-      asSent.diff.kind !== 'same' &&
-      countWrong(asSent) >= countWrong(declared)
+      (mistyped.includes(at) ||
+        (asSent.diff.kind !== 'same' && countWrong(asSent) >= countWrong(declared)))
     return assertFormat([column, inferred], at, compared.includes(at)).map((one) => ({
       ...one,
       isSecondary,

@@ -18,7 +18,7 @@ export async function embedOracleQuery(
   sides: Sides,
   { oracles, settings, signal }: Investigation,
 ): Promise<FoundMismatch> {
-  const plans = found.oracle.askInPlan?.(found.trial.evidence) ?? []
+  const plans = found.oracle.askInPlan?.(found.trial.evidence, found.mismatch) ?? []
   const judges = oracles.slice(0, oracles.indexOf(found.oracle) + 1)
   const tries = Array.from({ length: TRIES_MAX }, () => plans).flat()
   for (const plan of tries) {

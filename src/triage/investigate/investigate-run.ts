@@ -71,7 +71,7 @@ async function repeatConcurrentRun(
  * Returns the run's plan. If a check query found the mismatch, the plan also sends that query after
  * its clients finish.
  */
-function appendOracleQuery({ oracle, trial }: FoundMismatch, { plan }: Concurrent): Plan {
+function appendOracleQuery({ oracle, trial, mismatch }: FoundMismatch, { plan }: Concurrent): Plan {
   const { evidence } = trial
   const serialEnd = evidence.plan.steps.length
   const checks = evidence.subject.checks?.map(({ check, outcome }) => {
@@ -80,5 +80,5 @@ function appendOracleQuery({ oracle, trial }: FoundMismatch, { plan }: Concurren
   })
   const asRun = { ...evidence, plan, subject: { ...evidence.subject, checks } }
   // The candidate plans are not tried here, so use the last one, which has the most general query.
-  return oracle.askInPlan?.(asRun).at(-1) ?? plan
+  return oracle.askInPlan?.(asRun, mismatch).at(-1) ?? plan
 }

@@ -5,7 +5,7 @@ import { wire } from '../../../oracles/wire/wire.js'
 import type { Evidence } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { type Statement, statement } from '../../../src/model/statement.js'
-import { mismatchesIn, type Oracle } from '../../../src/model/verdict.js'
+import { mismatchesIn, type Oracle, verdictOf } from '../../../src/model/verdict.js'
 import { skeleton } from '../../../src/sql/skeleton.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
@@ -315,4 +315,33 @@ test('the symptom of a wrong value does not include earlier wrong values', () =>
   const { all } = listCaseDifferences(trial, duckdb, new KnownDifferences([]))
   const patterns = all.map(({ mismatch }) => buildDifferencePattern(evidence, mismatch).type)
   expect(patterns).toEqual(['BOOLEAN', 'INTEGER'])
+})
+
+test('a known broken rule does not hide the next one, and a new one stands for the rest', () => {
+  const broken = ['A', 'B', 'C'].map(
+    (summary) =>
+      ({
+        kind: 'mismatch',
+        mismatch: 'invariant',
+        stepIndex: undefined,
+        summary,
+        reference: '',
+        subject: '',
+        ignored: [],
+      }) as const,
+  )
+  const oracle = { name: 'rules', summary: '', askInPlan: () => [], judge: () => verdictOf(broken) }
+  const trial = {
+    evidence: twoSteps(READ, DONE, DONE),
+    verdicts: [{ oracle, verdict: oracle.judge() }],
+  }
+  const { all } = listCaseDifferences(
+    trial,
+    duckdb,
+    new KnownDifferences([accepted('kind=invariant skeleton=any shows="A"')]),
+  )
+  expect(all.map(({ key, known }) => [key.shows, known !== undefined])).toEqual([
+    ['A', true],
+    ['B', false],
+  ])
 })
