@@ -147,7 +147,7 @@ test('elements that are lost, split or NULL because of missing quotes are each f
   expect((await lookedInto(text, joined)).cases).toHaveLength(4)
 })
 
-test("unquoted ARRAY elements in DuckDB's text format are one cause, and empty ones are valid", async () => {
+test("unquoted ARRAY elements in DuckDB's text format are one group, and empty ones are valid", async () => {
   const read = getTextReader(parseDuckType('VARCHAR[2]'))
   const cast = wrongCells('VARCHAR[2]', (cell) => {
     const text = cell.replaceAll('"', '')
@@ -155,7 +155,7 @@ test("unquoted ARRAY elements in DuckDB's text format are one cause, and empty o
   })
   const of = (...all: string[]) => all.map((one) => `SELECT ['${one}', '']::VARCHAR[2];`).join('\n')
   expect((await lookedInto(of(''), cast)).cases).toEqual([])
-  expect((await lookedInto(of('a,b', 'NULL', '{'), cast)).causes).toBe(1)
+  expect((await lookedInto(of('a,b', 'NULL', '{'), cast)).groups).toBe(1)
 })
 
 test('a rejected binary parameter is also found on a server that treats all parameters as text', async () => {

@@ -3,9 +3,11 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { statementsOf } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
 import type { Oracle } from '../../../src/model/verdict.js'
+import { getFindingGroup } from '../../../src/report/display-group.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
+import { describeStepsForReport } from '../../../src/triage/steps-shown.js'
 import { triageCase } from '../../../src/triage/whole-case.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { type Lie, lyingTarget } from '../runner/lying-target.js'
@@ -40,6 +42,11 @@ export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
       cases: cases.map((texts) => texts.join('; ')),
       deliveries: record.findings.map((one) => statementsOf(one.case.plan).at(-1)?.delivery),
       causes: new Set(record.findings.map(({ id }) => id)).size,
+      groups: new Set(
+        record.findings.map(({ mismatch, write, trial }) =>
+          getFindingGroup({ mismatch, write, steps: describeStepsForReport(trial.evidence) }),
+        ),
+      ).size,
       diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
       rewritten: record.findings.map(({ attribution }) => attribution?.rewritten),
       seen: record.unfollowed,
