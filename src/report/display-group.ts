@@ -7,6 +7,7 @@ import { significantTokens, wordOf } from '../sql/lexer.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { anyDuckType, getBaseTypeName, isList } from '../types/duck-type.js'
+import { parseMarked } from '../values/postgres/column-reader.js'
 
 export interface DisplayGroupOptions {
   /** Regressions of different statement kinds never share a group. */
@@ -69,8 +70,10 @@ function describeSymptom(
     case undefined:
       return `${maskNamesAndValues(summary, sql)} ${statementKind(sql)}`
     case 'wrong-value':
+      if (type && parseMarked(cell?.actual ?? '', type)?.text.startsWith('\\x')) return 'as bytes'
       return type && `${getTypeFamily(type)}${cell?.actual === null ? ' as NULL' : ''}`
     case 'wrong-column-type':
+      if (BYTEA_OID.test(actual ?? '')) return 'as bytes'
       return TEXT_OIDS.test(actual ?? '') ? 'as text' : expected && getTypeFamily(expected)
     case 'wrong-error-class':
       return actual
@@ -105,6 +108,7 @@ function describeSymptom(
 
 /** text, varchar and their arrays, which servers use for every type that they do not know. */
 const TEXT_OIDS = /^oid (?:25|1043|1009|1015)\b/
+const BYTEA_OID = /^oid 17\b/
 
 const TYPE_FAMILIES: readonly (readonly [family: string, names: RegExp])[] = [
   ['integer', /^U?(?:(?:TINY|SMALL|BIG|HUGE)INT|INTEGER)$/],

@@ -129,11 +129,16 @@ export function groupFindings(events: readonly RunEvent[]) {
     const at = step?.driver ? undefined : getSingleStatementKind(step?.text)
     byId.set(first.id, addSymptom(first, { shows: formatFindingSymptom(sighting), at }))
   }
-  // A group is as severe as its most severe member. Among equals, reduced findings come first.
+  // A group is as severe as its most severe member. Among equals, wrong data comes before a wrong
+  // format, and reduced findings before the others.
+  const isFormat = ({ mismatch }: FindingSummary) =>
+    Number(mismatch.facts?.postgresRule === 'value-format')
   const isWaiting = ({ observed }: FindingSummary) => Number(observed === NOT_TRIAGED)
   const bySeverity = [...byId.values()].toSorted(
     (one, other) =>
-      rankFindingSeverity(one) - rankFindingSeverity(other) || isWaiting(one) - isWaiting(other),
+      rankFindingSeverity(one) - rankFindingSeverity(other) ||
+      isFormat(one) - isFormat(other) ||
+      isWaiting(one) - isWaiting(other),
   )
   const all = [...new Set(bySeverity.flatMap((one) => [byId.get(one.cause ?? '') ?? one, one]))]
   // Findings that fail the run come first, in order of severity.
@@ -177,9 +182,15 @@ function compareAsExamples(one: FindingSummary, other: FindingSummary): number {
     rankFindingConfidence(other) - rankFindingConfidence(one) ||
     rankFindingSeverity(one) - rankFindingSeverity(other) ||
     one.steps.length - other.steps.length ||
+    Number(hasEdgeValue(one)) - Number(hasEdgeValue(other)) ||
     measure(one) - measure(other) ||
     one.id.localeCompare(other.id)
   )
+}
+
+/** An example with an empty string or a boundary value would suggest that ordinary values work. */
+function hasEdgeValue({ sighting, mismatch }: FindingSummary): boolean {
+  return sighting?.edge !== undefined || mismatch.facts?.cell?.expected === ''
 }
 
 function addSymptom(

@@ -20,6 +20,8 @@ import {
 } from './change-format.js'
 
 export const HEADLINE_LENGTH_MAX = 200
+/** The server's message comes last, and a statement with its protocol mode must not crowd it out. */
+const ERROR_LENGTH_MAX = 280
 
 /** The two halves of `wrong row count: expected 1 row, got 0`. A headline may put the statement between them. */
 export interface MismatchText {
@@ -48,9 +50,10 @@ export function joinText({ problem, detail }: MismatchText, where = ''): string 
   return `${problem}${where}${detail === undefined ? '' : `: ${detail}`}`
 }
 
-export function fitToLine(sentence: string, { mismatch }: AnyMismatch): string {
+export function fitToLine(sentence: string, { mismatch, code }: AnyMismatch): string {
   const text = mismatch === 'protocol' ? expandMessageTypeBytes(sentence) : sentence
-  return clip(collapseToOneLine(simplifyPlaceholders(text)), HEADLINE_LENGTH_MAX)
+  const lengthMax = code === 'unexpected-error' ? ERROR_LENGTH_MAX : HEADLINE_LENGTH_MAX
+  return clip(collapseToOneLine(simplifyPlaceholders(text)), lengthMax)
 }
 
 /** Only a plain word is capitalized, so that a name such as `n1` or `sum(c0)` keeps its spelling. */
