@@ -100,8 +100,16 @@ function describeWrongOutcome(
       code: 'unexpected-error',
       summary: 'the statement succeeds on the reference but fails on the subject',
     }
+  if (reference?.kind === 'error' && subject)
+    return {
+      code: 'missing-error',
+      summary: 'the statement fails on the reference but succeeds on the subject',
+    }
   const code = reference?.kind === 'error' ? 'missing-error' : 'wrong-outcome'
-  return { code, summary: 'the statement fails on the reference but succeeds on the subject' }
+  return {
+    code,
+    summary: subject ? 'the server sends more results than expected' : 'a statement gets no result',
+  }
 }
 
 /** DuckDB's errors for a BEGIN in a transaction, and for a COMMIT or ROLLBACK outside of one. */

@@ -40,6 +40,7 @@ export function buildSmokeChecks(
     planOfStatements(
       VALID_TESTS.map((name) => statement('SELECT 1', { protocolTest: { kind: 'valid', name } })),
     ),
+    planOfStatements(TEXT_PARAMETERS),
   ]
   if (!has('schemas') || !hasReference)
     return [planOfStatements(PROTOCOL_CHECKS), ...reads, ...last]
@@ -67,6 +68,15 @@ const COMMENTS: readonly Statement[] = [
   statement('SELECT 8 AS i; -- last'),
   statement("SELECT 9 AS i /* route='a;b' */", { delivery: 'extended' }),
 ]
+
+/** Strings that change their meaning if a server pastes parameters into the SQL text. */
+const TEXT_PARAMETERS: readonly Statement[] = ['NULL', '007', 'true', "it's", '$1', 'a\\b'].map(
+  (text) =>
+    statement('SELECT $1::VARCHAR AS v', {
+      delivery: 'extended',
+      params: [{ type: 'VARCHAR', text }],
+    }),
+)
 
 const PROTOCOL_CHECKS: readonly Statement[] = [
   statement("SELECT 42 AS i, 'duck' AS v"),

@@ -27,6 +27,9 @@ const POSTPONED_MAX = 8
 /** This many cases of each workload are generated ahead, so that the small ones can run first. */
 const SORTED_ROUNDS: Readonly<Record<WorkloadTrack, number>> = { main: 4, other: 1, cluster: 1 }
 
+/** The fourth main workload has concurrent clients. It is slow and may crash the server, so triage need not wait for it. */
+const OPENING_CASES = 3
+
 type MeasureCase = (one: ScheduledCase) => number
 
 /** The smallest case of every workload comes first, then the other cases by size. */
@@ -83,7 +86,7 @@ export class Agenda {
       cluster: schedule('cluster'),
     }
     this.countWorkloads = (track) => workloads.filter(isIn(track)).length
-    this.openingCount = this.countWorkloads('main')
+    this.openingCount = Math.min(this.countWorkloads('main'), OPENING_CASES)
   }
 
   /** Whether smoke checks, or the first case of a main workload, go before everything else. */
@@ -91,7 +94,7 @@ export class Agenda {
     return this.isSmokeDue || this.openingCount > 0
   }
 
-  private get isSmokeDue(): boolean {
+  get isSmokeDue(): boolean {
     return this.smokeChecks.length > 0 && this.shares?.hasSmokeTime !== false
   }
 

@@ -11,7 +11,7 @@ import { KnownDifferences } from '../triage/accepted/known-differences.js'
 import { describeKnownSkips } from '../triage/accepted/known-events.js'
 import { Findings } from '../triage/findings.js'
 import { FindingsLog } from '../triage/findings-log.js'
-import { type CaseInParts, runCaseInParts } from '../triage/rest-of-case.js'
+import { buildNextPart, type CaseInParts, runCaseInParts } from '../triage/rest-of-case.js'
 import { unanswered } from '../triage/unanswered.js'
 import { ignoreLossOrInterrupt, isCutShort } from '../trial/cut-short.js'
 import { ReconnectingTarget } from '../trial/reconnecting-target.js'
@@ -137,11 +137,13 @@ class Campaign {
     this.reruns = {
       charge: (work) => clock.charge(work),
       hasTime: () =>
-        this.shares?.mayRerun(
-          options.nowMs() - this.startedMs,
-          clock.spentMs,
-          this.findings.hasNewGroup,
-        ) ?? true,
+        this.shares === undefined ||
+        (!this.agenda.isSmokeDue &&
+          this.shares.mayRerun(
+            options.nowMs() - this.startedMs,
+            clock.spentMs,
+            this.findings.hasNewGroup,
+          )),
     }
     const waits = new WaitRecorder(emit, sides.subject.facts.name)
     const onClients = (group: ClientGroup) => {
@@ -247,7 +249,7 @@ class Campaign {
 
   private reportMaskedSteps(): void {
     const count = this.masked.untestedCount
-    const detail = `skipping the steps that a mismatch masks in ${pluralize(count, 'case')}: no time was left to rerun them`
+    const detail = `skipping the steps that a failure masks in ${pluralize(count, 'case')}: no time was left to rerun them`
     if (count > 0)
       this.emit({ type: 'incident', kind: 'other', target: this.sides.subject.facts.name, detail })
   }
@@ -357,7 +359,7 @@ class Campaign {
     const parts = [first]
     const seen = await consider(first)
     if (this.findings.defersReruns) {
-      this.masked.add(id, seen)
+      if (!first.postponed) this.masked.add(id, buildNextPart(seen)?.plan)
       return { trial: seen.trial, parts, done: [] }
     }
     const startedMs = this.options.nowMs()
@@ -377,6 +379,7 @@ class Campaign {
 
   private report(planned: PlannedCase, { elapsedMs, part }: CaseRun, judged: JudgedCase): void {
     const { trial, parts, done } = judged
+    this.masked.add(planned.id, parts.at(-1)?.postponed)
     this.tried.add(planned.id.workload)
     this.reportEarlierMismatches(planned.id, trial)
     this.options.learned?.see(planned.id.workload, part.trial.evidence)

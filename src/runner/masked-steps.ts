@@ -1,6 +1,6 @@
 import type { CaseId, Plan } from '../model/plan.js'
 import type { Findings } from '../triage/findings.js'
-import { buildNextPart, type JudgedPart } from '../triage/rest-of-case.js'
+import { buildNextPart } from '../triage/rest-of-case.js'
 import type { SupportedTrials } from './refusals/supported-trials.js'
 
 /** The maximum number of parts per case. Each further part resumes after a mismatch that masks the later steps. */
@@ -14,7 +14,7 @@ interface WaitingPart {
   readonly parts: number
 }
 
-/** The cases whose later steps a mismatch masks. Triage reruns them, smallest first, if it has time. */
+/** The cases whose later steps a mismatch or a rejection masks. Triage reruns them, smallest first, if it has time. */
 export class MaskedSteps {
   private readonly waiting: WaitingPart[] = []
   private dropped = 0
@@ -33,8 +33,7 @@ export class MaskedSteps {
     return this.waiting.length + this.dropped
   }
 
-  add(id: CaseId, part: JudgedPart, parts = 1): void {
-    const plan = buildNextPart(part)?.plan
+  add(id: CaseId, plan: Plan | undefined, parts = 1): void {
     if (!plan) return
     if (parts >= PARTS_MAX) this.dropped += 1
     else this.waiting.push({ id, plan, parts })
@@ -49,11 +48,11 @@ export class MaskedSteps {
     if (!next) return false
     await findings.clock.charge(async () => {
       findings.begin(next.id)
-      const { trial, hung } = await trials.run(next.plan)
+      const { trial, hung, postponed } = await trials.run(next.plan)
       for (const one of hung) await findings.consider(one, next.id, true)
       const judged = await findings.consider(trial, next.id, true)
       waiting.shift()
-      this.add(next.id, judged, next.parts + 1)
+      this.add(next.id, postponed ?? buildNextPart(judged)?.plan, next.parts + 1)
     })
     return true
   }

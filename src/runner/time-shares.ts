@@ -20,6 +20,8 @@ const MAIN_SHARE = 0.55
 const CLUSTER_SHARE = 0.2
 
 const TRIAGE_SHARE = 0.25
+/** Triage is due this long before the end of a round, which leaves room for a slow case to finish first. */
+const TRIAGE_LEAD = 0.35
 /** The part of a round's triage time that cases may use for reruns while mismatches wait. */
 const RERUN_SHARE = 0.25
 
@@ -66,7 +68,7 @@ export class TimeShares {
 
   isTriageDue(elapsedMs: number, triagedMs: number): boolean {
     const { roundMs } = this
-    return triagedMs < Math.floor(elapsedMs / roundMs + TRIAGE_SHARE) * roundMs * TRIAGE_SHARE
+    return triagedMs < Math.floor(elapsedMs / roundMs + TRIAGE_LEAD) * roundMs * TRIAGE_SHARE
   }
 
   /** Whether a case may use triage time ahead of triage's turn, to run again without an unsupported feature. */

@@ -3,6 +3,7 @@ import { reportsTransactions } from '../judge/unreported-transactions.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import { formatValueSymptom } from '../model/value-format.js'
+import { isSmokeCheck } from '../report/case-tables.js'
 import { getFindingGroup } from '../report/display-group.js'
 import type { RunEvent } from '../report/events.js'
 import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../report/findings.js'
@@ -24,7 +25,7 @@ import type { Investigation, InvestigationResult } from './investigate/investiga
 import { type Cause, Investigator, type InvestigatorContext } from './investigator.js'
 import { confirmLaggingResponses, findFirstLagging } from './lagging-responses.js'
 import { isInternalStatement, Losses } from './losses.js'
-import { Queue, type WaitingDifference } from './queue.js'
+import { getWaitingGroup, Queue, type WaitingDifference } from './queue.js'
 import { buildSymptomKey, Repeats } from './repeats.js'
 import type { JudgedPart } from './rest-of-case.js'
 import { describeStepsForReport } from './steps-shown.js'
@@ -169,8 +170,10 @@ export class Findings {
     this.hasReportedTransaction ||= reportsTransactions(asRun.evidence.subject)
     this.losses.reached(asRun.evidence.subject)
     this.upstream.consider(asRun, from)
+    // Smoke checks are written to be deterministic.
+    const isFixed = this.options.isTimed && isSmokeCheck(from.workload)
     const trial =
-      this.defersReruns && !isFurther
+      isFixed || (this.defersReruns && !isFurther)
         ? asRun
         : await this.clock.charge(() => this.excludeNondeterministic(asRun, from))
     const { all, blockedAt } = this.differencesIn(trial)
@@ -346,12 +349,14 @@ export class Findings {
     this.upstream.end()
   }
 
-  /** Reports one finding for each symptom, with the smallest case. The other mismatches are logged as its occurrences. */
+  /** Reports one finding for each symptom of each group, with the smallest case. The other mismatches are logged as its occurrences. */
   private reportUntriaged(all: readonly WaitingDifference[], countMax = Infinity): void {
     const listed = new Set<string>()
     for (const waiting of all) {
       const { difference, from, alike = [] } = waiting
-      const symptom = difference.regressionGroup ?? buildSymptomKey(difference.key)
+      const symptom =
+        difference.regressionGroup ??
+        `${getWaitingGroup(waiting)} ${buildSymptomKey(difference.key)}`
       const id = this.repeats.find(difference) ?? this.untriaged.get(symptom)
       this.queue.takeLike(difference)
       if (id !== undefined) this.again(id, waiting)

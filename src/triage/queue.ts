@@ -49,7 +49,7 @@ export class Queue {
   }
 
   get hasNewGroup(): boolean {
-    return [...this.waiting.values()].some((one) => !this.taken.has(getGroup(one)))
+    return [...this.waiting.values()].some((one) => !this.taken.has(getWaitingGroup(one)))
   }
 
   has(difference: CaseDifference): boolean {
@@ -71,7 +71,7 @@ export class Queue {
   take(): WaitingDifference | undefined {
     const [next] = this.all
     if (!next) return undefined
-    this.taken.set(getGroup(next), (this.taken.get(getGroup(next)) ?? 0) + 1)
+    this.taken.set(getWaitingGroup(next), (this.taken.get(getWaitingGroup(next)) ?? 0) + 1)
     return this.takeLike(next.difference)
   }
 
@@ -92,7 +92,7 @@ export class Queue {
 
   /** Every group gets its turn before any gets another, because the summary prints one example of each. */
   private rank(one: WaitingDifference): number {
-    return rankDifferenceSeverity(one) + ROUND_RANK * (this.taken.get(getGroup(one)) ?? 0)
+    return rankDifferenceSeverity(one) + ROUND_RANK * (this.taken.get(getWaitingGroup(one)) ?? 0)
   }
 }
 
@@ -101,7 +101,7 @@ const ROUND_RANK = 10
 
 const groups = new WeakMap<CaseDifference, string>()
 
-function getGroup({ difference }: WaitingDifference): string {
+export function getWaitingGroup({ difference }: WaitingDifference): string {
   const { mismatch, evidence, regressionGroup } = difference
   const group =
     regressionGroup ??
@@ -117,6 +117,9 @@ function rankDifferenceSeverity({
   // Diverging nodes explain much of what else goes wrong, and a sequential case can be reduced.
   if (key.kind === 'nodes' && !evidence.concurrent)
     return severityRankForOracle(key.oracle, key.kind) - 1 / 4
+  // Reports list wrong data before wrong formats.
+  if (mismatch.facts?.postgresRule === 'value-format')
+    return severityRankForOracle(key.oracle, key.kind) + 1 / 2
   const [outcome] = evidence.subject.records[mismatch.stepIndex ?? -1]?.outcomes ?? []
   const isUnsent = outcome?.kind === 'unknown' && outcome.isSent === false
   // The wrong rows of a write say more than its count, and the statement that caused a crash says

@@ -18,6 +18,7 @@ export function formatProgressLine(state: LiveState, elapsedMs: number): string 
     clientStatements > 0 && pluralize(clientStatements, 'concurrent statement'),
     // A check has findings only after its last case.
     !state.checkMode && pluralize(findings.size - unconfirmed, 'finding'),
+    state.seen.size > findings.size && `${pluralize(state.seen.size, 'kind')} of mismatch seen`,
     unconfirmed > 0 && `${formatCount(unconfirmed)} not reproduced`,
   ].filter(Boolean)
   const activity = lastActivity && `; ${clip(collapseToOneLine(lastActivity), ACTIVITY_LENGTH_MAX)}`

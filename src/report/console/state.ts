@@ -1,5 +1,5 @@
 import { countClientStatements, isSmokeCheck } from '../case-tables.js'
-import type { DisplayGroupOptions } from '../display-group.js'
+import { type DisplayGroupOptions, getDisplayGroup } from '../display-group.js'
 import type { EventOf, RunEvent, TargetFactsOfRun } from '../events.js'
 import { getGroupKey } from '../findings.js'
 
@@ -24,6 +24,8 @@ export class LiveState {
   lastActivity = ''
   /** The best status in each display group. An `observed` finding counts even though it could not be rerun. */
   readonly findings = new Map<string, EventOf<'finding-closed'>['status'] | 'observed'>()
+  /** The display groups of the mismatches seen so far, triaged or not. */
+  readonly seen = new Set<string>()
   readonly known = new Set<string>()
   readonly open = new Map<string, EventOf<'finding-opened'>>()
   /** The index of each workload's last finished case. */
@@ -39,6 +41,8 @@ export class LiveState {
     if (event.type === 'target-described') this[event.role] = event.facts
     if (event.type === 'case-finished') this.addCase(event)
     if (event.type === 'finding-opened') this.open.set(event.finding, event)
+    if (event.type === 'mismatch-seen')
+      this.seen.add(getDisplayGroup(event.mismatch, event.statement ?? ''))
     if (event.type === 'known-matched') this.known.add(event.name)
     if ((event.type === 'incident' && !event.isOptional) || event.type === 'target-lost')
       this.incidents += 1

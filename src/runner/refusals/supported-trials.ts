@@ -6,7 +6,6 @@ import type { Oracle } from '../../model/verdict.js'
 import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
-import { truncateEvidenceAfterStep } from '../../triage/investigate/up-to-mismatch.js'
 import { unanswered } from '../../triage/unanswered.js'
 import { hasCrashed } from '../../trial/reference-crash.js'
 import {
@@ -18,9 +17,10 @@ import {
   type TrialSettings,
   tryPlan,
 } from '../../trial/trial.js'
+import { restrictEvidence } from '../windows/earlier-steps.js'
 import { Learner, type UnsupportedStep } from './learner.js'
 import type { Refusals } from './refusals.js'
-import { findRejection } from './rejection.js'
+import { findRejection, mayBreakLaterSteps } from './rejection.js'
 import { needsOfStep } from './statement-needs.js'
 import type { StoredTypes } from './stored-types.js'
 
@@ -59,6 +59,8 @@ export interface SupportedTrial {
   readonly simplified: readonly CountedReason[]
   /** Earlier attempts that timed out. A hang can be flaky, so the last attempt may not reproduce it. */
   readonly hung: readonly Trial[]
+  /** The whole plan, if there was no time to rerun it without its unsupported features. */
+  readonly postponed?: Plan
 }
 
 /**
@@ -112,7 +114,7 @@ export class SupportedTrials {
     }
   }
 
-  /** Without time to isolate a rejected feature, only the steps before it can be judged. */
+  /** Without time to isolate a rejected feature, a rejected read is left out, and the case ends before a rejected write. */
   private cutAtRejection(whole: SupportedTrial, refusals: Refusals): SupportedTrial {
     const { sides, oracles } = this.running
     const { evidence } = whole.trial
@@ -121,23 +123,31 @@ export class SupportedTrials {
     if (evidence.concurrent) return whole
     refusals.recordSuccesses(evidence)
     // The rejection of features that have worked before is a mismatch.
-    const at = steps.findIndex(
-      (_, index) =>
-        findRejection(evidence, index) &&
-        !findCatalogRejection(evidence, index) &&
-        refusals.filterUnproven(needsOfStep(evidence, index)).size > 0,
+    const rejected = [...steps.keys()].filter(
+      (at) =>
+        findRejection(evidence, at) &&
+        !findCatalogRejection(evidence, at) &&
+        refusals.filterUnproven(needsOfStep(evidence, at)).size > 0,
     )
-    if (at < 0) return whole
-    const because =
-      'the server rejected it or an earlier statement, and no time was left to rerun the case'
+    if (rejected.length === 0) return whole
+    const end = rejected.find((at) => mayBreakLaterSteps(evidence, at))
+    const kept = steps.slice(0, end).filter((_, at) => !rejected.includes(at))
+    const judges = oracles.filter(
+      ({ readsState, checks, predict }) => !readsState && !checks && !predict,
+    )
+    const because = 'the server rejected it or an earlier write as unsupported'
     return {
       ...whole,
       trial: judgeWithOracles(
-        truncateEvidenceAfterStep(evidence, at - 1),
+        restrictEvidence(evidence, { ...evidence.plan, steps: kept }),
         sides,
-        oracles.filter(({ readsState }) => !readsState),
+        judges,
       ),
-      refused: [...whole.refused, { what: 'statement', because, count: steps.length - at }],
+      postponed: evidence.plan,
+      refused: [
+        ...whole.refused,
+        { what: 'statement', because, count: steps.length - kept.length },
+      ],
       hung: [...whole.hung, ...judgeForHangs(whole.trial, sides)],
     }
   }
