@@ -207,18 +207,17 @@ export class PgLink {
   }
 
   /**
-   * Sets the statement that returns the session to its default database before the connection ends. Some
+   * Sets the statements that return the session to its default database before the connection ends. Some
    * servers give a closed session's DuckDB connection to the next client without resetting it. That
    * client's login would fail once the database is detached.
    */
-  setResetOnClose(sql: string | undefined): void {
-    this.started.connection.cleanupSql = sql === undefined ? [] : ['ROLLBACK', sql]
+  setResetOnClose(sql: readonly string[] | undefined): void {
+    this.started.connection.cleanupSql = sql === undefined ? [] : ['ROLLBACK', ...sql]
   }
 
   async close(): Promise<void> {
     const { connection } = this.started
-    const reset = connection.cleanupSql.at(-1)
-    if (reset !== undefined && connection.isIdle) await this.resetSearchPath(reset)
+    if (connection.isIdle) await this.resetSearchPath()
     // A pooler does not reuse a connection that is left in a statement or a transaction.
     if (this.discardsOnClose && connection.isIdle && !this.transaction.isOpen)
       await this.query('DISCARD ALL', CLOSING_LIMITS)
@@ -226,9 +225,11 @@ export class PgLink {
   }
 
   /** Rolls back only a failed transaction, so that a case can test what closing does to an open one. */
-  private async resetSearchPath(reset: string): Promise<void> {
-    if ((await this.query(reset, CLOSING_LIMITS)).kind !== 'error') return
-    for (const sql of this.started.connection.cleanupSql) await this.query(sql, CLOSING_LIMITS)
+  private async resetSearchPath(): Promise<void> {
+    const { cleanupSql } = this.started.connection
+    let last: Outcome | undefined
+    for (const sql of cleanupSql.slice(1)) last = await this.query(sql, CLOSING_LIMITS)
+    if (last?.kind === 'error') for (const sql of cleanupSql) await this.query(sql, CLOSING_LIMITS)
   }
 
   /** Resolves once the endpoint has processed the request, so that it cannot hit the next statement. */

@@ -38,7 +38,7 @@ export interface PgSessionHost {
   /** Each transaction may run on a different server connection, which other clients use too. */
   readonly isPooled?: boolean
   /** Set if other clients use this server: the statement that undoes a switch to a database of the case. */
-  readonly resetSql?: string
+  readonly resetSql?: readonly string[]
   readonly onClose: () => void
   /** Called with the final SQL of each statement, before it is sent. */
   readonly onSend?: (sql: string) => void

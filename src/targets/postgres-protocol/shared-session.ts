@@ -103,10 +103,13 @@ async function readSettings(ask: Ask): Promise<OriginalSettings> {
   return { path: isOwn(path) ? '' : path, zone }
 }
 
-/** The statement that returns a session to the search path that new clients had before the run. */
-export function buildSearchPathReset(node: Node): string {
+/**
+ * The statements that return a session to the search path that new clients had before the run. RESET
+ * comes first, because a server that ignores the SET would stay in a database that is then detached.
+ */
+export function buildSearchPathReset(node: Node): readonly string[] {
   const path = ORIGINAL_SETTINGS.get(node)?.path
-  return path ? `SET search_path = ${quoteString(path)}` : 'RESET search_path'
+  return ['RESET search_path', ...(path ? [`SET search_path = ${quoteString(path)}`] : [])]
 }
 
 export function forgetSettings(node: Node): void {
