@@ -11,6 +11,7 @@ import {
   type Outcome,
   type StepRecord,
   statementAt,
+  statementKind,
 } from '../../src/building-blocks.js'
 import type { ComparedStep } from './compare-step.js'
 
@@ -29,17 +30,24 @@ export function listStepAssertions(
   if (subject.outcomes.some(isNotSent) || followsLostConnection(evidence, subject)) return []
   const mismatches = mismatchesIn(step.verdict)
   const all = assertConnection(reference, subject, mismatches)
-  const isAnswered = all.every(({ failures }) => failures.length === 0)
+  // A response with a status was read to its end, even if a part of it was invalid.
+  const isAnswered = all.every(
+    ({ name, failures }) => failures.length === 0 || (name === 'protocol' && subject.status),
+  )
   // A cancel request races with its statement, so only the verdict says whether the result is wrong.
   if (isAnswered && statement.wire?.cancelAfterMs === undefined) {
     // Only the first missing result of a batch fails. The statements after it did not execute.
     const executed = subject.outcomes.length + (subject.outcomes.at(-1)?.kind === 'error' ? 0 : 1)
     const answers = step.answers.slice(0, Math.min(executed, reference.outcomes.length))
     all.push(
-      ...answers.flatMap(({ assertions }) => assertions),
+      ...answers
+        .flatMap(({ assertions }) => assertions)
+        .filter(({ failures }) => failures[0]?.code !== 'protocol-violation'),
       ...(step.status ? [step.status] : []),
     )
   }
+  if (statementKind(statement.sql) === 'COMMIT' || subject.lostOutcomes)
+    all.push(assertCommitResponse(reference, subject))
   const covered = new Set(all.flatMap(({ failures }) => failures.map(({ code }) => code)))
   const others = mismatches
     .filter(({ code }) => !covered.has(code))
@@ -62,6 +70,16 @@ function followsLostConnection(
     if (record && endsSession(record)) return true
   }
   return false
+}
+
+/** The other assertions see the result that a lost COMMIT turned out to have. The loss can still be a regression. */
+function assertCommitResponse(reference: StepRecord, subject: StepRecord): Assertion<Mismatch> {
+  const outcomes =
+    subject.lostOutcomes?.filter((one) => one.kind === 'unknown' && one.isSent !== false) ?? []
+  const failures = assertConnection(reference, { ...subject, outcomes }, []).flatMap(
+    (one) => one.failures,
+  )
+  return { name: 'commit-response', failures }
 }
 
 const CONNECTION_ASSERTIONS = [

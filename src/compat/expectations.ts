@@ -36,6 +36,13 @@ export function wasHiddenInFormat1(
   if (section === `oracle ${NODE_ORACLE}`)
     return recorded.some((one) => /^(?:oracle )?state$/.test(one.section))
   if (name.startsWith('other:')) return recorded.some((one) => getStep(one) === getStep(check))
+  if (
+    section.startsWith('step ') &&
+    recorded.some(
+      (one) => one.name === 'protocol' && getStep(one) === getStep(check) && isEarlier(one),
+    )
+  )
+    return true
   const own = recorded.filter((one) => one.section === section)
   // Nothing else was compared in a result with the wrong number of columns.
   if (!section.startsWith('oracle '))

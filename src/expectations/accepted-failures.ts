@@ -1,9 +1,9 @@
+import { getShownSql } from '../model/catalog-query.js'
 import { clipLine } from '../model/clip.js'
 import type { Profile } from '../model/profile.js'
 import { severityRankForOracle } from '../model/severity.js'
 import { getDisplayGroup } from '../report/display-group.js'
 import type { EventBody } from '../report/events.js'
-import { getCulpritSql } from '../triage/identity/signature.js'
 import { compareResults } from './compare.js'
 import { describeFailure } from './expectation.js'
 import { listRegressions } from './regressions.js'
@@ -26,7 +26,7 @@ export function listAcceptedMismatches(run: CheckedRun, profile: Profile): Accep
   const { plan } = run.trial.evidence
   return listRegressions({ run, changes: compareResults(new Map(), run.results) }, profile).map(
     ({ oracle, mismatch }) => {
-      const sql = getCulpritSql(mismatch, plan)
+      const sql = getShownSql(plan, mismatch.stepIndex)
       return {
         group: getDisplayGroup(mismatch, sql),
         severity: severityRankForOracle(oracle, mismatch.mismatch),

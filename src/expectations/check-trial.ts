@@ -31,7 +31,9 @@ export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): Che
         missing,
         isSecondary: assertion.isSecondary,
         observed: assertion.observed ?? mismatch.mismatch,
-        symptoms: all.map((one) => nameSymptom(one, evidence, profile)),
+        symptoms: all.map((one) =>
+          nameSymptom(one, judged.oracle.judgeEachStep && evidence, profile),
+        ),
       }
       const id = formatCheckId(assertion)
       if (!results.has(id))
@@ -78,8 +80,13 @@ const SUBDIVIDED_KINDS: ReadonlySet<string> = new Set([
   'tag',
 ])
 
-function nameSymptom(mismatch: Mismatch, evidence: Evidence, { types }: Profile): string {
-  const isSubdivided = !evidence.concurrent && SUBDIVIDED_KINDS.has(mismatch.mismatch)
+/** Without evidence, the type of anomaly is the whole symptom. */
+function nameSymptom(
+  mismatch: Mismatch,
+  evidence: Evidence | undefined,
+  { types }: Profile,
+): string {
+  const isSubdivided = evidence && !evidence.concurrent && SUBDIVIDED_KINDS.has(mismatch.mismatch)
   const how = isSubdivided ? [buildDifferencePattern(evidence, mismatch, types).how] : []
-  return [getAnomalyName(mismatch), ...how].map((part) => part.replaceAll(/\W+/g, '-')).join('/')
+  return [getAnomalyName(mismatch), ...how].map((part) => part.match(/\w+/g)?.join('-')).join('/')
 }

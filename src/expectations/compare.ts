@@ -48,7 +48,10 @@ export function compareResults(expectations: Expectations, results: CheckResults
     if (!result.failure) continue
     failed.add(id)
     if (expectations.has(id)) continue
-    if (wasHiddenInFormat1(result, older, (one) => failed.has(formatCheckId(one))))
+    // Format 1 recorded a COMMIT without this check.
+    const isNewCheck =
+      result.name === 'commit-response' && expectations.has(`${result.section} no-crash`)
+    if (isNewCheck || wasHiddenInFormat1(result, older, (one) => failed.has(formatCheckId(one))))
       changes.push(toChange('unrecorded', result))
     else changes.push(toChange(isExposedByFix(result, fixes) ? 'changed' : 'regression', result))
   }

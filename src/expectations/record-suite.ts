@@ -151,8 +151,8 @@ export function createSupportedTrials(context: CheckContext): SupportedTrials {
   })
 }
 
-export function getExecutedPlan({ concurrent, plan }: Evidence): Plan {
-  return concurrent?.plan ?? plan
+export function getExecutedPlan({ concurrent, sentPlan, plan }: Evidence): Plan {
+  return concurrent?.plan ?? sentPlan ?? plan
 }
 
 /** If a known bug kills the session, the steps after it become another case so that they are checked too. */

@@ -1,3 +1,4 @@
+import { getShownSql } from '../model/catalog-query.js'
 import { clipLine } from '../model/clip.js'
 import type { EventBody } from '../report/events.js'
 import { buildCaseFinishedEvent } from '../runner/events/case-events.js'
@@ -7,7 +8,6 @@ import { Findings } from '../triage/findings.js'
 import { FindingsLog } from '../triage/findings-log.js'
 import { focusOracle, includeConsequences } from '../triage/focus-oracle.js'
 import { buildDifferenceKey } from '../triage/identity/difference-key.js'
-import { getCulpritSql } from '../triage/identity/signature.js'
 import type { WaitingDifference } from '../triage/queue.js'
 import { unanswered } from '../triage/unanswered.js'
 import { ignoreLossOrInterrupt } from '../trial/cut-short.js'
@@ -92,7 +92,7 @@ export class RegressionLog {
       this.waiting.push({ difference, others: [], trial, from })
       if (this.groups.has(group)) continue
       this.groups.add(group)
-      const sql = clipLine(getCulpritSql(mismatch, evidence.plan), SQL_LENGTH_MAX)
+      const sql = clipLine(getShownSql(evidence.plan, mismatch.stepIndex), SQL_LENGTH_MAX)
       this.emit({ type: 'regression-confirmed', name, detail: describeFailure({ mismatch }), sql })
     }
   }

@@ -1,10 +1,10 @@
 import { AffectedObjects, findLastWriteKind } from '../judge/affected-objects.js'
 import { hasConsequences } from '../judge/consequences.js'
+import { getShownSql } from '../model/catalog-query.js'
 import type { Evidence } from '../model/history.js'
 import type { Profile } from '../model/profile.js'
 import { type Mismatch, NODE_ORACLE } from '../model/verdict.js'
 import { getDisplayGroup } from '../report/display-group.js'
-import { getCulpritSql } from '../triage/identity/signature.js'
 import { formatCheckId, isAnomaly, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
@@ -32,7 +32,7 @@ export function listRegressions(
     failed.length > 0 ? dropConsequences(failed, evidence, profile) : regressed.slice(0, 1)
   return shown.map((change) => {
     const mismatch = change.result?.failure?.mismatch ?? buildMissingCheck(change)
-    const group = getDisplayGroup(mismatch, getCulpritSql(mismatch, evidence.plan), {
+    const group = getDisplayGroup(mismatch, getShownSql(evidence.plan, mismatch.stepIndex), {
       isRegression: true,
     })
     const write = findLastWriteKind(evidence.plan, getObjectName(mismatch))

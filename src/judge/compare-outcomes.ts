@@ -1,6 +1,13 @@
 import { type Assertion, listPrimaryFailures } from '../model/assertion.js'
 import { firstLine } from '../model/clip.js'
-import { type Done, type Failure, isSuccess, type Outcome, type Rows } from '../model/outcome.js'
+import {
+  type Done,
+  type Failure,
+  isSuccess,
+  MISCOUNTED,
+  type Outcome,
+  type Rows,
+} from '../model/outcome.js'
 import { buildAssertion, buildDifference, type Difference, describeOutcome } from './describe.js'
 import {
   buildWrongErrorClass,
@@ -37,6 +44,22 @@ export function assertOutcomes(
 ): OutcomeComparison {
   const ofKinds = compareOutcomeKinds(reference, subject)
   const kinds = assertKinds(reference, subject, ofKinds)
+  const miscounted = subject?.kind === 'violation' && subject[MISCOUNTED]
+  if (miscounted && reference?.kind === 'rows') {
+    // If rows are missing, that is why the count is wrong.
+    const isSameBug = miscounted.rows.length !== reference.rows.length
+    const ofRows = [
+      ...compareRows(reference, miscounted, rules).assertions,
+      ...assertTag(reference, miscounted),
+    ]
+    return {
+      verdict: ofKinds,
+      assertions: [
+        ...kinds,
+        ...ofRows.map((one) => (isSameBug ? { ...one, isSecondary: true } : one)),
+      ],
+    }
+  }
   if (!isSuccess(reference) || !isSuccess(subject)) return { verdict: ofKinds, assertions: kinds }
   const body = compareBodies(reference, subject, rules)
   const assertions = [...kinds, ...body.assertions, ...assertTag(reference, subject)]

@@ -1,7 +1,7 @@
 import { firstLine } from './clip.js'
 import type { Evidence } from './history.js'
 import type { Failure } from './outcome.js'
-import { statementAt } from './plan.js'
+import { type Plan, statementAt } from './plan.js'
 import type { Statement } from './statement.js'
 
 /**
@@ -66,4 +66,10 @@ export function listCatalogRejections(evidence: Evidence) {
     const because = `the server rejects the ${query.name} query of ${query.call}: ${firstLine(error.message)}`
     return [{ what: 'statement', because, count: 1 }]
   })
+}
+
+/** Returns a step's SQL for display. For a catalog query, that is what the server got, not the stand-in. */
+export function getShownSql(plan: Plan, stepIndex: number | undefined): string {
+  const statement = statementAt(plan, stepIndex)
+  return (parseCatalogQuery(statement) ? statement?.postgres : statement?.sql) ?? ''
 }

@@ -21,6 +21,8 @@ export interface StepRecord extends Reply {
    * state to lose.
    */
   readonly isReopened?: boolean
+  /** Set if the response to a COMMIT was lost. `outcomes` then has the result that later reads imply. */
+  readonly lostOutcomes?: Reply['outcomes']
   /** Set on the reference only, if the statement has more than one valid result. */
   readonly allowed?: AllowedRows
   /** The result of the statement's protocol test. Only for a subject that speaks the protocol. */
@@ -49,6 +51,8 @@ export interface History {
 }
 
 export interface Evidence {
+  /** Set if `plan` may have a ROLLBACK in place of a lost COMMIT. */
+  readonly sentPlan?: Plan
   readonly plan: Plan
   readonly reference: History
   readonly subject: History

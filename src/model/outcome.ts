@@ -75,6 +75,17 @@ export interface Violation {
   readonly hex: string
   /** The client message whose response was expected instead, such as `Describe`. */
   readonly unanswered?: string
+  /** The complete result, if only the count in its command tag is wrong. */
+  readonly [MISCOUNTED]?: Rows
+}
+
+/** A symbol, because stored ids hash the other properties of an outcome. */
+export const MISCOUNTED = Symbol('miscounted rows')
+
+/** Converts the rows that a violation holds, if any. Other outcomes are returned unchanged. */
+export function mapMiscounted(outcome: Outcome, convert: (rows: Rows) => Outcome): Outcome {
+  const rows = outcome.kind === 'violation' && outcome[MISCOUNTED] && convert(outcome[MISCOUNTED])
+  return rows && rows.kind === 'rows' ? { ...outcome, [MISCOUNTED]: rows } : outcome
 }
 
 /** The statement may or may not have been executed. Code must not assume either. */

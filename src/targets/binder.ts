@@ -1,6 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { Outcome, Reply } from '../model/outcome.js'
+import { mapMiscounted } from '../model/outcome.js'
 import { isOrdinaryWord, wholeWordPattern } from '../model/secret.js'
 import { mayCreateMacro } from '../sql/macros.js'
 import {
@@ -159,7 +160,10 @@ export class Binder {
       return { ...outcome, message: this.redactMessage(outcome.message) }
     if (outcome.kind === 'unknown')
       return { ...outcome, detail: this.redactMessage(outcome.detail) }
-    if (outcome.kind === 'violation') return { ...outcome, hex: this.redactHex(outcome.hex) }
+    if (outcome.kind === 'violation') {
+      const redacted = { ...outcome, hex: this.redactHex(outcome.hex) }
+      return mapMiscounted(redacted, (rows) => this.redactOutcome(rows))
+    }
     if (outcome.kind !== 'rows') return outcome
     const isBinary = outcome.columns.map(
       ({ type }) => type.kind === 'pg' && type.format !== undefined,

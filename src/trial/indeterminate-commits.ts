@@ -62,7 +62,7 @@ export async function resolveLostCommits(
     commits.push(decidedAt < 0 ? { stepIndex, found: 'unread' } : { stepIndex, found, decidedAt })
   }
   const told = fillLostResponses(subject, branch.reference, lost)
-  return { evidence: { ...evidence, ...branch, subject: told }, commits }
+  return { evidence: { ...evidence, ...branch, subject: told, sentPlan: evidence.plan }, commits }
 }
 
 function findLostCommitSteps({ plan, subject: { records } }: Evidence): readonly number[] {
@@ -85,7 +85,9 @@ function replaceCommitWithRollback(plan: Plan, stepIndex: number): Plan {
 function fillLostResponses(subject: History, reference: History, lost: readonly number[]): History {
   const records = subject.records.map((record): StepRecord => {
     const said = lost.includes(record.stepIndex) ? reference.records[record.stepIndex] : undefined
-    return said ? { ...record, outcomes: said.outcomes, status: said.status } : record
+    return said
+      ? { ...record, outcomes: said.outcomes, status: said.status, lostOutcomes: record.outcomes }
+      : record
   })
   return {
     ...subject,

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { startLab } from '../../src/lab/lab.js'
 import { findBindingsPackage } from '../../src/targets/duckdb/installed.js'
 import { LIBRARY_NAME } from '../other-library.js'
-import { expectExit, lab, newProject, OLD, readSuite, SMALL } from './check-project.js'
+import { expectExit, lab, newProject, OLD, readSuite, SCRIPT, SMALL } from './check-project.js'
 import { goldeneye, NETWORK_SETTINGS, newPlace } from './cli.js'
 import { unrulyServer } from './unruly-server.js'
 
@@ -127,4 +127,22 @@ test("a change of the server's DuckDB is named and is no regression, unlike a bu
   const red = await expectExit(place, ['check', 'corpus', '--subject', url], 1, env)
   expect(red).toMatch(/regressed in 1 case.* 1 changed with the DuckDB version/)
   expect(red).not.toContain('--reference duckdb@2.0.0')
+})
+
+test('a wrong count in a tag does not hide the rows, and a lost COMMIT is a regression until it is recorded', async () => {
+  const place = newProject(`BEGIN;\n${SCRIPT}COMMIT;\nFROM t;\n`)
+  const check = (mutants: string) => ['check', 'corpus', ...lab(mutants), '--reduce-budget', '0']
+  await expectExit(place, ['check', ...lab('tag-count-off'), ...SMALL], 0)
+  await expectExit(place, check('tag-count-off+nan-as-null'), 1)
+  const { url } = await unrulyServer({ does: 'hangs up', at: /COMMIT \/\* last/ })
+  const other = newProject('CREATE TABLE t (i INT);\nBEGIN;\nINSERT INTO t VALUES (1);\nCOMMIT;\n')
+  await expectExit(other, ['check', '--subject', url, ...SMALL], 0)
+  writeFileSync(
+    join(other.folder, 'corpus/b.sql'),
+    'CREATE TABLE t (i INT);\nBEGIN;\nINSERT INTO t VALUES (1);\nCOMMIT /* last */ WORK;\nFROM t;\n',
+  )
+  const lost = ['check', 'corpus', '--subject', url, '--reduce-budget', '0']
+  await expectExit(other, lost, 1)
+  await expectExit(other, [...lost, '--update'], 0)
+  await expectExit(other, [...lost, '--strict'], 0)
 })

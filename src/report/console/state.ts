@@ -38,10 +38,12 @@ export class LiveState {
   add(event: RunEvent): void {
     if (event.type === 'checks-started') this.checkMode = event.mode
     if (event.type === 'run-started') this.started = event
+    // The probe may log a mismatch before the checks start.
+    if (event.type === 'run-started' && 'suite' in event.config) this.checkMode = 'check'
     if (event.type === 'target-described') this[event.role] = event.facts
     if (event.type === 'case-finished') this.addCase(event)
     if (event.type === 'finding-opened') this.open.set(event.finding, event)
-    if (event.type === 'mismatch-seen')
+    if (event.type === 'mismatch-seen' && !this.checkMode)
       this.seen.add(getDisplayGroup(event.mismatch, event.statement ?? ''))
     if (event.type === 'known-matched') this.known.add(event.name)
     if ((event.type === 'incident' && !event.isOptional) || event.type === 'target-lost')

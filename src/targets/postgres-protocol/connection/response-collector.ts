@@ -7,6 +7,7 @@ import type {
   Row,
   TransactionStatus,
 } from '../../../model/outcome.js'
+import { MISCOUNTED } from '../../../model/outcome.js'
 import { findPgTypeByOid } from '../../../types/sql-types.js'
 import { isByteEncodedType } from '../../../values/postgres/cell-encoding.js'
 import {
@@ -291,9 +292,10 @@ export class ResponseCollector {
     const { columns, rows } = result
     if (this.paging) return { kind: 'rows', columns, rows, tag: verb }
     const count = countOfTag(tag)
-    if (count !== undefined && count !== rows.length)
-      this.recordViolation(frame, `counts ${count} rows where ${rows.length} have come`)
-    return { kind: 'rows', columns, rows, tag: verb, count }
+    const whole = { kind: 'rows', columns, rows, tag: verb, count } as const
+    if (count === undefined || count === rows.length) return whole
+    const what = `a message of type ${formatMessageType(frame.type)} counts ${count} rows where ${rows.length} have come`
+    return { ...new WireViolation(what, getMessageBytes(frame)).asOutcome(), [MISCOUNTED]: whole }
   }
 
   /** Handles PortalSuspended. The page must be full; otherwise the endpoint has skipped rows. */
