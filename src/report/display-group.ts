@@ -71,7 +71,9 @@ function describeSymptom(
       return `${maskNamesAndValues(summary, sql)} ${statementKind(sql)}`
     case 'wrong-value':
       if (type && parseMarked(cell?.actual ?? '', type)?.text.startsWith('\\x')) return 'as bytes'
-      return type && `${getTypeFamily(type)}${cell?.actual === null ? ' as NULL' : ''}`
+      // Most functions return text, so a string that is lost would disappear among their results.
+      if (type === 'VARCHAR' && cell?.actual === null) return 'string as NULL'
+      return type && getTypeFamily(type)
     case 'wrong-column-type':
       if (BYTEA_OID.test(actual ?? '')) return 'as bytes'
       return TEXT_OIDS.test(actual ?? '') ? 'as text' : expected && getTypeFamily(expected)

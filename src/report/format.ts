@@ -90,32 +90,34 @@ export function groupText({ id, members }: FindingGroup): string {
 type WithFiles = Pick<RunSummary, 'findings' | 'started'>
 
 /**
- * Lists the other replayed files with the same bug. The finding itself is attached only to the
- * first file.
+ * Lists a group's member in each of the other replayed files. Its example is attached to only one
+ * file.
  */
 function listOtherAffectedFiles(
   first: FindingSummary,
   { findings, started }: WithFiles,
-): readonly Occurrence[] {
+): readonly FindingSummary[] {
   const { files } = started.config
   if (!Array.isArray(files) || !isCounted(first)) return []
   const seen = findings
     .filter(({ id, cause }) => (cause ?? id) === first.id)
-    .flatMap(({ seen }) => seen)
+    .flatMap((member) =>
+      member.seen.map((place) => ({
+        ...member,
+        cause: undefined,
+        line: undefined,
+        file: undefined,
+        ...place,
+      })),
+    )
+    .toSorted((one, other) => one.index - other.index)
   const others = seen.filter(({ workload }) => workload !== first.workload)
   return [...groupBy(others, ({ workload }) => workload).values()].flatMap((all) => all.slice(0, 1))
 }
 
 /** Repeats each finding for every file with the same bug, so that none of these files looks clean in CI. */
 export function repeatPerFile(summary: WithFiles): readonly FindingSummary[] {
-  const further = summary.findings.flatMap((one) =>
-    listOtherAffectedFiles(one, summary).map((place) => ({
-      ...one,
-      line: undefined,
-      file: undefined,
-      ...place,
-    })),
-  )
+  const further = summary.findings.flatMap((one) => listOtherAffectedFiles(one, summary))
   // Distinct findings go first, because GitHub shows only ten annotations.
   return [...summary.findings, ...further]
 }
@@ -125,7 +127,9 @@ export function formatOtherAffectedFiles(
   first: FindingSummary,
   summary: WithFiles,
 ): string | undefined {
-  const others = listOtherAffectedFiles(first, summary).map(formatOccurrence)
+  const others = listOtherAffectedFiles(first, summary).map(
+    (one) => formatOccurrence(one) + (one.id === first.id ? '' : ` (as ${one.id})`),
+  )
   return others.length > 0 ? `${first.id} is also in ${others.join(', ')}` : undefined
 }
 

@@ -75,7 +75,7 @@ test(
     }
     const first = await replay(INCREMENTS)
     const [id = ''] = suggestedIds(first.stdout)
-    const headline = 'Wrong rows in t after UPDATE t SET c = c + 1: expected (1), got (2)'
+    const headline = 'Wrong rows in t after UPDATE t SET c = c + 1: expected 1, got 2'
     expect([first.code, first.stdout]).toEqual([1, expect.stringContaining(headline)])
     const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')
     expect(page).toContain(`<h3>${headline}</h3>`)

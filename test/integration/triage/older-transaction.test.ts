@@ -48,8 +48,8 @@ test('a wrong value after such an error is still found', async () => {
 // This is a bug in DuckDB 1.5.6. Once it is fixed, the test needs a different example.
 test('an UPDATE that DuckDB loses because of the open transaction is a finding with that diagnosis', async () => {
   const text = `${TABLE}UPDATE t SET b = 2;\nALTER TABLE t ALTER b TYPE BIGINT;\nSELECT b FROM t;`
-  const { causes, diagnoses } = await lookedInto(text, HONEST)
-  expect([causes, ...new Set(diagnoses)]).toEqual([1, DIAGNOSES.olderTransaction])
+  const { groups, diagnoses } = await lookedInto(text, HONEST)
+  expect([groups, ...new Set(diagnoses)]).toEqual([1, DIAGNOSES.olderTransaction])
 })
 
 test('a wrong write before such an error is found in the end state', async () => {
