@@ -1,7 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { formatCheckId } from '../../../src/expectations/check-result.js'
-import { escapeWord } from '../../../src/expectations/check-result.js'
+import { escapeWord, formatCheckId } from '../../../src/expectations/check-result.js'
 import { recordExpectations } from '../../../src/expectations/expectation.js'
 import {
   parseExpectations,
