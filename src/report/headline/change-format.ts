@@ -1,3 +1,4 @@
+import type { AnyMismatch } from '../../compat/mismatches.js'
 import { excerptFirstDifference } from '../../model/clip.js'
 import type { Cell } from '../../model/outcome.js'
 import { findTypeNameByOid } from '../../types/sql-types.js'
@@ -64,4 +65,11 @@ export function shortenObjectName(name: string): string {
 /** Replaces schema and database placeholders with their names. The case's own schema is abbreviated, as its name varies by run. */
 export function simplifyPlaceholders(text: string): string {
   return text.replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1').replaceAll('${schema}', 'goldeneye_…')
+}
+
+/** Returns the expected and the actual result, or only the differing cells if the results print alike. */
+export function formatSides({ reference, subject, facts }: AnyMismatch): readonly [string, string] {
+  return reference === subject && facts?.cell
+    ? [formatCell(facts.cell.expected), formatCell(facts.cell.actual)]
+    : [reference, subject]
 }

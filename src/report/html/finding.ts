@@ -9,6 +9,7 @@ import {
   formatTargetAndVersion,
   replayLines,
 } from '../format.js'
+import { formatSides } from '../headline/change-format.js'
 import { describeExpectedSource } from '../headline/expected-source.js'
 import { buildHeadline } from '../headline/headline.js'
 import { pluralize } from '../numbers.js'
@@ -103,9 +104,10 @@ function renderResults(
   const isFromOracle = subjectAlone || isUpstream || hasNoReference(summary)
   const role = isUpstream ? 'reference' : 'subject'
   const tested = targets?.subject ? `${role}: ${targets.subject}` : nameTarget(role)
+  const [expected, actual] = formatSides(mismatch)
   return renderDiff(
-    { text: mismatch.reference, source: isFromOracle ? undefined : nameTarget('reference') },
-    { text: mismatch.subject, source: tested },
+    { text: expected, source: isFromOracle ? undefined : nameTarget('reference') },
+    { text: actual, source: tested },
   )
 }
 

@@ -8,6 +8,7 @@ import {
   formatSendComment,
   formatTargetAndVersion,
 } from '../format.js'
+import { formatSides } from '../headline/change-format.js'
 import { describeExpectedSource } from '../headline/expected-source.js'
 import { pluralize } from '../numbers.js'
 import { hasNoReference, type WithReference } from '../on-both.js'
@@ -41,7 +42,7 @@ export function formatBothResults(
   summary: RunSummary,
   linesMax?: number,
 ): readonly string[] {
-  const { reference, subject } = buildSideBySideDiff(mismatch.reference, mismatch.subject, linesMax)
+  const { reference, subject } = buildSideBySideDiff(...formatSides(mismatch), linesMax)
   // Neither node is known to be the correct one.
   if (mismatch.code === 'nodes-diverge')
     return [

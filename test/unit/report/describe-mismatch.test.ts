@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { MismatchCode, MismatchFacts } from '../../../src/model/mismatch-code.js'
+import { formatSides } from '../../../src/report/headline/change-format.js'
 import { describeMismatch } from '../../../src/report/headline/describe-mismatch.js'
 import { buildHeadline } from '../../../src/report/headline/headline.js'
 import { excerptSql } from '../../../src/report/headline/sql-excerpt.js'
@@ -69,4 +70,11 @@ test.each([
   [`SELECT 1, c, ${FILLER}0`, 'c', 'SELECT 1, c, 0, 0, 0, 0, 0, 0, 0, 0, 0,…'],
 ])('the excerpt of %s around %s', (sql, focus, shown) => {
   expect(excerptSql(sql, focus, 40)).toBe(shown)
+})
+
+test('results that print alike are shown as their differing cells', () => {
+  const facts = { cell: { expected: 'NULL', actual: null } }
+  const mismatch = { ...BARE, mismatch: 'value', reference: 'NULL', subject: 'NULL', facts }
+  expect(formatSides(mismatch)).toEqual(["the string 'NULL'", 'NULL'])
+  expect(formatSides({ ...mismatch, subject: 'v' })).toEqual(['NULL', 'v'])
 })
