@@ -66,3 +66,18 @@ test('check --update records nothing after a failed download', async () => {
   expect(code).toBe(2)
   expect(existsSync(join(place.folder, 'corpus/expected'))).toBe(false)
 })
+
+test('a server that accepts only DETACH DATABASE gets ATTACH cases, and they are cleaned up', async () => {
+  const place = newPlace()
+  const sent: string[] = []
+  const url = await startRewritingServer((await startServer()).port, (sql) => {
+    sent.push(sql)
+    return sql.replace(/^DETACH (?!DATABASE)/, 'DETACH AS ')
+  })
+  writeFileSync(
+    join(place.folder, 'a.sql'),
+    "ATTACH ':memory:' AS crm; CREATE TABLE crm.t (i INT);",
+  )
+  expect((await goldeneye(place, [...REPLAY, '--subject', url])).code).toBe(0)
+  expect(sent).toContainEqual(expect.stringMatching(/^DETACH DATABASE \S*crm/))
+})

@@ -49,10 +49,10 @@ export async function probeProfile(
   found.set('transactions', await can('BEGIN', 'ROLLBACK'))
   const hasSessions = !found.get('transactions') || (await allowsConcurrentSessions(session))
   found.set('multi-session', hasSessions)
-  const hasAttach = await can(`ATTACH ':memory:' AS ${name}`, `DETACH ${name}`)
-  found.set('attach-memory', hasAttach)
-  // Some servers attach a database, but understand only this form of DETACH.
-  if (!hasAttach) await can(`DETACH DATABASE ${name}`)
+  const hasAttach = await can(`ATTACH ':memory:' AS ${name}`)
+  // Some servers understand only one form of DETACH. Either is enough to clean up.
+  const hasDetach = (await can(`DETACH ${name}`)) || (await can(`DETACH DATABASE ${name}`))
+  found.set('attach-memory', hasAttach && hasDetach)
   found.set('attach-file', await sharesFiles(session))
   const hasSchemas = await can(`CREATE SCHEMA ${name}`)
   found.set('schemas', hasSchemas)
