@@ -13,29 +13,29 @@ ducklake-metadata add-column add-data-files add-field attach-existing attach-hid
   attached-catalog batch-fails-at-the-end change-type cleanup-by-time cleanup-files column-checks
   comment-column comment-table comment-view comment-view-column commit-batch commit-extended
   commit-split compaction-candidates conflict-before-commit count-from-metadata count-inlined
-  create-catalog create-macro create-nested-schema create-schema create-table create-table-as create-table-macro
-  create-view delete-conflict-check drop-column drop-field drop-macro drop-not-null drop-schema
-  drop-table drop-view encrypted-lake expire-by-time expire-files expire-snapshots expire-table
-  failed-then-commit failed-then-rollback file-stats flush-inlined flush-inlined-deletes
-  follower-session four-sessions hole-alter-after-insert hole-compaction-and-delete
-  hole-delete-and-compaction inlined-changes inlined-delete inlined-delete-table-created
-  inlined-deletes-absent inlined-deletes-probed inlined-deletes-read inlined-file-delete
-  inlined-insert inlined-nested inlined-scan inlined-some-columns inlined-table-deletions
-  inlined-table-on-old-table insert-files-again insert-files-first insert-option insert-partitioned
-  list-snapshots load-catalog load-old-catalog load-settings loser-gives-up loser-retries
-  map-partition-column merge-adjacent merge-apart merge-files migrated-from-0.1 migrated-from-0.3
-  migrated-from-1.0 name-mappings now-committed now-in-batch option-of-all option-of-schema
-  option-of-table orphaned-files overloaded-macro parameters partial-delete paths plan-delete
-  prune-by-partition pushed-down-filter race race-joined-late race-lost-again race-lost-at-commit
-  race-lost-at-insert race-lost-at-statement race-of-2 race-of-3 race-of-4 race-won-by-another
-  race-won-by-first read-between-batch-and-commit read-in-transaction read-snapshot
-  reader-holds-snapshot rename-column rename-field rename-table rename-view replace-delete-file
-  replace-macro replace-table replace-view reset-partition reset-sort retry-query rewrite-files
-  rollback rollback-after-failed-commit scan-files scan-files-pruned schema-version set-default
-  set-not-null set-partition set-sort spec-1.1 superseded-dropped table-deletions table-info
-  table-insertions table-stats three-sessions time-travel-time time-travel-version top-n-files
-  transaction-lives-after-probe truncate update-option update-rows upkeep-reads whole-file-delete
-  writer-waited
+  create-catalog create-macro create-nested-schema create-schema create-table create-table-as
+  create-table-macro create-view delete-conflict-check drop-column drop-field drop-macro
+  drop-not-null drop-schema drop-table drop-view encrypted-lake expire-by-time expire-files
+  expire-snapshots expire-table failed-then-commit failed-then-rollback file-stats flush-inlined
+  flush-inlined-deletes follower-session four-sessions hole-alter-after-insert
+  hole-compaction-and-delete hole-delete-and-compaction inlined-changes inlined-delete
+  inlined-delete-table-created inlined-deletes-absent inlined-deletes-probed inlined-deletes-read
+  inlined-file-delete inlined-insert inlined-nested inlined-scan inlined-some-columns
+  inlined-table-deletions inlined-table-on-old-table insert-files-again insert-files-first
+  insert-option insert-partitioned list-snapshots load-catalog load-old-catalog load-settings
+  loser-gives-up loser-retries map-partition-column merge-adjacent merge-apart merge-files
+  migrated-from-0.1 migrated-from-0.3 migrated-from-1.0 name-mappings now-committed now-in-batch
+  option-of-all option-of-schema option-of-table orphaned-files overloaded-macro parameters
+  partial-delete paths plan-delete prune-by-partition pushed-down-filter race race-joined-late
+  race-lost-again race-lost-at-commit race-lost-at-insert race-lost-at-statement race-of-2 race-of-3
+  race-of-4 race-won-by-another race-won-by-first read-between-batch-and-commit read-in-transaction
+  read-snapshot reader-holds-snapshot rename-column rename-field rename-table rename-view
+  replace-delete-file replace-macro replace-table replace-view reset-partition reset-sort
+  retry-query rewrite-files rollback rollback-after-failed-commit scan-files scan-files-pruned
+  schema-version set-default set-not-null set-partition set-sort spec-1.1 superseded-dropped
+  table-deletions table-info table-insertions table-stats three-sessions time-travel-time
+  time-travel-version top-n-files transaction-lives-after-probe truncate update-option update-rows
+  upkeep-reads whole-file-delete writer-waited
 ducklake-client add-column alter-field attach attach-again attach-inlining attach-read-only
   boundary-values checkpoint cleanup comment commit commit-message conflict conflict-alter count
   create-macro create-schema create-table create-table-as create-view defaults delete delete-all

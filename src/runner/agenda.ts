@@ -25,20 +25,20 @@ interface AgendaOptions extends CaseSelection {
 const POSTPONED_MAX = 8
 
 /** This many cases of each workload are generated ahead, so that the small ones can run first. */
-const SORTED_ROUNDS: Readonly<Record<WorkloadTrack, number>> = { main: 4, other: 1, cluster: 1 }
+const SORTED_ROUNDS: Readonly<Record<WorkloadTrack, number>> = { main: 2, other: 1, cluster: 1 }
 
 /** The fourth main workload has concurrent clients. It is slow and may crash the server, so triage need not wait for it. */
 const OPENING_CASES = 3
 
 type MeasureCase = (one: ScheduledCase) => number
 
-/** The smallest case of every workload comes first, then the other cases by size. */
+/** The opening cases are the smallest ones of different workloads. The other cases follow by size. */
 function sortSmallFirst(cases: readonly ScheduledCase[], measure: MeasureCase): ScheduledCase[] {
   const sorted = cases.toSorted((one, other) => measure(one) - measure(other))
   const smallest = sorted.filter(
     (one) => one === sorted.find(({ workload }) => workload === one.workload),
   )
-  return [...new Set([...smallest, ...sorted])]
+  return [...new Set([...smallest.slice(0, OPENING_CASES), ...sorted])]
 }
 
 export function trackOf(workload: string): Track {
@@ -116,7 +116,9 @@ export class Agenda {
   /** Takes another case from the track of a workload, for a worker that is idle. */
   takeAlong(workload: string, measure: MeasureCase): ScheduledCase | undefined {
     const track = this.findSchedule(workload)
-    if (this.isOpening || this.postponed[track].length >= POSTPONED_MAX) return undefined
+    // Among the first cases, a large one must not overtake a small one that has to run alone.
+    const postponedMax = this.first[track]?.length ? 1 : POSTPONED_MAX
+    if (this.isOpening || this.postponed[track].length >= postponedMax) return undefined
     return this.takeFrom(track, measure)
   }
 

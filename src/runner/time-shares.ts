@@ -53,13 +53,15 @@ export class TimeShares {
     return this.testedMs.smoke < SMOKE_SHARE * this.durationMs
   }
 
-  /** Orders the tracks by priority. Smoke checks that did not fit run only if nothing else is left. */
+  /** Orders the tracks by priority. Smoke checks that did not fit at the start use the share of `other`. */
   rankTracks(): readonly Track[] {
-    const { main, other, cluster } = this.testedMs
-    const total = main + other + cluster
+    const { main, smoke, other, cluster } = this.testedMs
+    const total = main + other + cluster + Math.max(0, smoke - SMOKE_SHARE * this.durationMs)
     const rest: readonly Track[] =
-      cluster < CLUSTER_SHARE * total ? ['cluster', 'other'] : ['other', 'cluster']
-    return main <= MAIN_SHARE * total ? ['main', ...rest, 'smoke'] : [...rest, 'main', 'smoke']
+      cluster < CLUSTER_SHARE * total
+        ? ['cluster', 'smoke', 'other']
+        : ['smoke', 'other', 'cluster']
+    return main <= MAIN_SHARE * total ? ['main', ...rest] : [...rest, 'main']
   }
 
   private get roundMs(): number {

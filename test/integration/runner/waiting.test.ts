@@ -102,7 +102,7 @@ test('smoke checks get the first third of the time, and the main workloads at le
   const workloads = ['a', 'b', 'c', 'd', 'e', ...MAIN_WORKLOADS].map((name) =>
     constantWorkload(name, 'SELECT 1;'),
   )
-  const questions = Array<string>(30).fill('SELECT 1;')
+  const questions = Array<string>(13).fill('SELECT 1;')
   const cases = (await summarizeRun({ questions, durationMs: 30_000 }, workloads)).filter((one) =>
     one.startsWith('case '),
   )
@@ -112,7 +112,10 @@ test('smoke checks get the first third of the time, and the main workloads at le
   expect(rest.slice(0, main.length)).toEqual(main)
   expect(rest.filter((one) => main.includes(one)).length).toBeGreaterThanOrEqual(rest.length / 2)
   expect(rest).toContain('case e')
-  expect(rest).not.toContain('case questions')
+  expect(rest.filter((one) => !main.includes(one)).slice(0, 4)).toEqual([
+    ...Array(3).fill('case questions'),
+    'case a',
+  ])
 })
 
 test('small cases run before large ones', async () => {
