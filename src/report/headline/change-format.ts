@@ -68,7 +68,11 @@ export function simplifyPlaceholders(text: string): string {
 }
 
 /** Returns the expected and the actual result, or only the differing cells if the results print alike. */
-export function formatSides({ reference, subject, facts }: AnyMismatch): readonly [string, string] {
+export function formatSides({
+  reference = '',
+  subject = '',
+  facts,
+}: AnyMismatch): readonly [string, string] {
   return reference === subject && facts?.cell
     ? [formatCell(facts.cell.expected), formatCell(facts.cell.actual)]
     : [reference, subject]
