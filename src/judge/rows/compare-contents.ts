@@ -6,7 +6,12 @@ import type { RowRules } from './compare-columns.js'
 import { type MatchedResults, matchResults } from './match-results.js'
 import { listMissingValues, printActualValue } from './missing-values.js'
 import { serializeRow } from './row-diff.js'
-import { buildMissingValue, buildWrongOrder, buildWrongValue } from './row-differences.js'
+import {
+  buildMissingValue,
+  buildWrongOrder,
+  buildWrongRowCount,
+  buildWrongValue,
+} from './row-differences.js'
 import { listWrongCells } from './wrong-cells.js'
 
 export interface Contents {
@@ -55,7 +60,12 @@ export function assertContents(
   const isFirst = ({ name }: Assertion<Difference>) =>
     Number(name === `value:${(cells[0]?.at ?? 0) + 1}`)
   values.sort((one, other) => isFirst(other) - isFirst(one))
-  if (!isSameCount) return values
+  if (!isSameCount)
+    return [
+      ...values,
+      ...assertNoExtraRows(asSent, comparison),
+      ...assertOrderOfRightRows(retyped, rules),
+    ]
   const whole =
     wrong.length < compared.length
       ? assertWholeRows(asSent, wrong, rules)
@@ -94,7 +104,19 @@ function assertWholeRows(
   return [rows, buildAssertion(`order${suffix}`, order, describeRows(columns, rest.right))]
 }
 
-/** If every column has wrong values, the rows without one must still be in order. */
+/** Restates a wrong row count by the rows that only the subject has, so that a recording notices different ones. */
+function assertNoExtraRows(all: MatchedResults, { ties }: Determined): Assertion<Difference>[] {
+  const { diff, left, right } = all
+  if (diff.kind !== 'content' || diff.onlySubject.length === 0) return []
+  // If LIMIT or OFFSET cuts through equal sort keys, only the keys are determined.
+  const keys = ties?.cut.first || ties?.cut.last ? ties.keys : undefined
+  const rows = keys ? right.map((row) => keys.map((at) => row[at] ?? null)) : diff.onlySubject
+  const wrong = buildWrongRowCount(left.length, right.length, all)
+  const observed = rows.map(serializeRow).sort().join()
+  return [{ ...buildAssertion('other:extra-rows', wrong, observed), isSecondary: true }]
+}
+
+/** If the row count or every column is wrong, the rows that both sides have must still be in order. */
 function assertOrderOfRightRows(all: MatchedResults, rules: RowRules): Assertion<Difference>[] {
   const { columns, canonical, left, right } = all
   let { diff } = all

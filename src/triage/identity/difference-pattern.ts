@@ -18,6 +18,7 @@ import { isLivenessCheck } from '../../model/liveness-check.js'
 import { isAboutSqlstate } from '../../model/mismatch-code.js'
 import { type DifferingCell, LOCATION } from '../../model/mismatch-location.js'
 import type { Outcome, Violation } from '../../model/outcome.js'
+import { MISCOUNTED } from '../../model/outcome.js'
 import { statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import { isProtocolTestCode } from '../../model/protocol-test.js'
@@ -427,6 +428,7 @@ function describeRowCount(evidence: Evidence, mismatch: Mismatch): DifferencePat
 
 function countReturnedOrAffectedRows(outcome: Outcome | undefined): number {
   if (outcome?.kind === 'rows') return outcome.rows.length
+  if (outcome?.kind === 'violation') return outcome[MISCOUNTED]?.rows.length ?? 0
   return outcome?.kind === 'done' ? (outcome.affected ?? 0) : 0
 }
 

@@ -65,7 +65,12 @@ test.each<[string, Outcome, Outcome, string[]]>([
     pairs(1, 12, 2, 20),
     ['regression value:2'],
   ],
-  ['even more rows', withRows([3, 30]), withRows([3, 30], [4, 40]), ['regression row-count']],
+  [
+    'even more rows',
+    withRows([3, 30]),
+    withRows([3, 30], [4, 40]),
+    ['regression row-count', 'regression other:extra-rows'],
+  ],
   ['a wrong value beside an extra column', widen(RIGHT), widen(ONE_WRONG), ['regression value:2']],
   [
     'an error that becomes a wrong type',
@@ -216,4 +221,23 @@ test('reduction rejects a candidate that only shows an old bug', () => {
   oldBugs.add(...sameValues)
   expect(stillRegresses(...sameValues, generic)).toBe(false)
   expect(stillRegresses(...original, generic)).toBe(true)
+})
+
+test.each<[number[], number[], string[]]>([
+  [[1, 2, 3, 4], [1, 2, 3, 4], []],
+  [[1, 2, 3, 4], [4, 3, 2, 1], ['regression other:wrong-order']],
+  [[1, 2], [2, 1], ['regression other:wrong-order']],
+  [[1, 2, 3, 4], [1, 2, 3, 9], ['regression other:extra-rows']],
+  [[1, 1, 2, 3], [1, 2, 3, 3], ['regression other:extra-rows']],
+])('a recorded wrong row count excuses nothing else: %j, then %j', (before, now, changes) => {
+  const column = (values: number[]) =>
+    table(
+      values.map((one) => [one]),
+      ['INTEGER'],
+    )
+  for (const limit of ['', ' LIMIT 3']) {
+    const check = (values: number[]) =>
+      checkStatement(column([1, 2, 3]), column(values), `SELECT c0 FROM t ORDER BY c0${limit}`)
+    expect(listChanges([check(before)], check(now))).toEqual(changes)
+  }
 })
