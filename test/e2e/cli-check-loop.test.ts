@@ -55,13 +55,18 @@ test('a corpus file or statement that was never recorded is expected to pass', a
   expect(await expectExit(place, check, 0)).toContain('no regressions; 3 cases')
   for (const file of ['corpus/new.sql', 'corpus/a.sql'])
     appendFileSync(join(place.folder, file), "SELECT '';\n")
-  expect(await expectExit(place, check, 1)).toContain('2 checks regressed in 2 cases')
+  const red = await expectExit(place, check, 1)
+  expect(red).toContain('2 checks regressed in 2 cases')
+  expect(red).toMatch(/^regressed: corpus\/corpus-a-sql-\w+, corpus\/corpus-new-sql/m)
   await expectExit(place, [...check, 'corpus', '--update'], 0)
   expect(await expectExit(place, [...check, '--strict'], 0)).not.toContain('added or edited')
   writeFileSync(join(place.folder, 'corpus/skipped.sql'), 'GRANT ALL ON t TO somebody;\n')
   await expectExit(place, check, 2)
   writeFileSync(join(place.folder, 'corpus/skipped.sql'), 'SET GLOBAL threads = 1;\n')
   await expectExit(place, check, 3)
+  expect(
+    await expectExit(place, [...check, '--update', '--runs', '1', '--corpus', 'corpus/a.sql'], 0),
+  ).toMatch(/removes recorded cases, because --corpus .*\): corpus\/corpus-new-sql-\w+$/m)
 })
 
 test('a worse anomaly fails the job, although it displaces a recorded one', async () => {

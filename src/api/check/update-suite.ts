@@ -61,6 +61,8 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
     const skipped = { ...generated.skipped, ...own.skipped }
     for (const [workload, because] of Object.entries(skipped))
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
+    const detail = describeRemovedFiles(request, corpus)
+    if (detail) emit({ type: 'incident', kind: 'other', target: flags.expected, detail })
     const recorded = await recordSuite([...generated.cases, ...own.cases], context, emit)
     // The run is inconclusive in that case, and a suite without a success could never detect a regression.
     if (!recorded.some(hasSuccess)) return
@@ -73,6 +75,23 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
       manifest,
     )
   }
+}
+
+function describeRemovedFiles(
+  { manifest, flags }: CheckRequest,
+  corpus: readonly CorpusCase[],
+): string | undefined {
+  const current = new Set(corpus.map(({ name }) => name))
+  const removed = Object.keys(manifest?.cases ?? {}).filter(
+    (name) =>
+      name.startsWith(CORPUS_PREFIX) &&
+      !current.has(name.replace(/(?:-volatile)?(?:-part\d+)?$/, '')),
+  )
+  if (removed.length === 0) return undefined
+  const reason = flags.corpus
+    ? '--corpus replaces the whole corpus (to record one file, use check FILE --update)'
+    : 'their files no longer exist'
+  return `this update removes recorded cases, because ${reason}: ${removed.join(', ')}`
 }
 
 function selectStored({ flags, kept }: CheckRequest): Selection | undefined {

@@ -103,6 +103,12 @@ const TITLES: Readonly<Record<CheckChange['kind'], string>> = {
   unstable: 'Unstable checks',
 }
 
+/** Cases with the same regression share one finding, which names only one of them. */
+function nameRegressedCases({ mode, cases }: CheckSummary): readonly string[] {
+  const names = cases.filter(({ counts }) => counts.regression > 0).map(({ name }) => name)
+  return mode === 'check' && names.length > 1 ? [escapeInvisible(names.join(', '))] : []
+}
+
 export function listCheckRemarks(checks: CheckSummary | undefined): readonly Remarks[] {
   if (!checks) return []
   const accepted = listAcceptedFailures(checks)
@@ -122,5 +128,9 @@ export function listCheckRemarks(checks: CheckSummary | undefined): readonly Rem
       ? [{ title: TITLES[kind], lines, mark: isPrinted ? `${kind}: ` : undefined }]
       : []
   })
-  return accepted.length > 0 ? [{ title: ACCEPTED_TITLE, lines: accepted }, ...changed] : changed
+  return [
+    { title: ACCEPTED_TITLE, lines: accepted },
+    { title: 'Regressed cases', lines: nameRegressedCases(checks), mark: 'regressed: ' },
+    ...changed,
+  ].filter(({ lines }) => lines.length > 0)
 }

@@ -31,7 +31,7 @@ export const CHECK: Subcommands = {
       },
       '--runs <n>': 'run each case this many times to detect unstable checks (default: 3)',
       '--corpus <path>': {
-        says: 'include these files or folders; may be repeated (default: corpus, if it exists)',
+        says: 'use these files or folders as the whole corpus; may be repeated (default: corpus, if it exists)',
         many: true,
       },
       '--regenerate': 'replace the stored cases with newly generated ones',
