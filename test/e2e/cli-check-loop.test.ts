@@ -1,4 +1,4 @@
-import { appendFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { startLab } from '../../src/lab/lab.js'
@@ -62,7 +62,11 @@ test('a corpus file or statement that was never recorded is expected to pass', a
   expect(await expectExit(place, [...check, '--strict'], 0)).not.toContain('added or edited')
   writeFileSync(join(place.folder, 'corpus/skipped.sql'), 'GRANT ALL ON t TO somebody;\n')
   await expectExit(place, check, 2)
-  writeFileSync(join(place.folder, 'corpus/skipped.sql'), 'SET GLOBAL threads = 1;\n')
+  rmSync(join(place.folder, 'corpus/skipped.sql'))
+  writeFileSync(
+    join(place.folder, 'corpus/skipped.test'),
+    'require spatial\n\nstatement ok\nSELECT 1\n',
+  )
   await expectExit(place, check, 3)
   expect(
     await expectExit(place, [...check, '--update', '--runs', '1', '--corpus', 'corpus/a.sql'], 0),

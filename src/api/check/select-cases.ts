@@ -30,7 +30,9 @@ export function selectCases<Case extends SuiteCase>(
 function isNamed({ name, id }: SuiteCase, given: string, folder: string): boolean {
   const path = toPortablePath(given)
   const stem = path.replace(/\.(?:case\.sql|expected)$/, '')
-  const names = [name, toPortablePath(join(folder, name))]
+  // `corpus` selects the corpus cases, although the whole suite is stored below that folder.
+  const isInSuite = `${path}/`.startsWith(`${toPortablePath(folder)}/`)
+  const names = isInSuite ? [name, toPortablePath(join(folder, name))] : [name]
   return (
     names.some((one) => `${one}/`.startsWith(`${stem}/`)) ||
     `${id.workload}/`.startsWith(`${path}/`)
