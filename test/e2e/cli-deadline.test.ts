@@ -25,12 +25,12 @@ test.each(IN_A_CASE)(
   TIMEOUT,
   async (does, expected) => {
     const server = await unrulyServer({ does, at: INSERT })
-    const { place, code, stderr } = await runUntil(
+    const { place, code, stdout, stderr } = await runUntil(
       server,
       (one) => expected !== 1 || hasMismatch(one),
     )
     expect(stderr).not.toMatch(/\n\s+at /)
-    expect(code).toBe(expected)
+    expect(code, stdout).toBe(expected)
     expect(eventsOf(place).at(-1)?.type).toBe('run-finished')
   },
 )
@@ -42,7 +42,17 @@ test.each(IN_A_CASE)(
 async function runUntil(server: UnrulyServer, isFarEnough: (place: Place) => boolean) {
   for (let seconds = 2; ; seconds *= 2) {
     const place = newPlace()
-    const args = ['run', 'typed-mutations', '--seed', '1', '--duration', `${seconds}s`]
+    // With more cases, a smaller one would finish before the server misbehaves.
+    const args = [
+      'run',
+      'typed-mutations',
+      '--seed',
+      '1',
+      '--cases',
+      '1',
+      '--duration',
+      `${seconds}s`,
+    ]
     const ended = await goldeneye(place, [...args, '--timeout', '10m', '--subject', server.url])
     if (server.times > 0 && isFarEnough(place)) return { place, ...ended }
   }
