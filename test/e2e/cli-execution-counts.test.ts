@@ -16,12 +16,15 @@ test.each([
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line))
-  // Every execution has its own schema, and ends by reading its final state.
-  const countExecutions = (side: string) =>
-    new Set(
-      lines
-        .filter(({ side: own, msg }) => own === side && /^state\b/.test(msg))
-        .map(({ schema }) => schema),
-    ).size
-  expect([countExecutions('reference'), countExecutions('subject')]).toEqual([cases, cases])
+  const count = (message: string, sql = /^/) =>
+    ['reference', 'subject'].map(
+      (side) =>
+        lines.filter((one) => one.side === side && one.msg === message && sql.test(one.sql)).length,
+    )
+  // An execution ends by reading its final state.
+  expect(count('state: started')).toEqual([cases, cases])
+  // Only the reference is asked which results a query allows, so queries are not counted.
+  const [onReference, onSubject] = count('statement: started', /^(?:CREATE|INSERT)/)
+  expect(onSubject).toBeGreaterThan(0)
+  expect(onReference).toBe(onSubject)
 })
