@@ -8,6 +8,7 @@ import { replayKnown } from '../../src/api/known/replay-known.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
 import { assert } from '../../src/model/errors.js'
+import { mismatchesIn, type Oracle, verdictOf } from '../../src/model/verdict.js'
 import { PROGRAMS } from '../../src/runner/registry.js'
 import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
 import { replayInterleaved } from '../../src/triage/investigate/lockstep.js'
@@ -22,7 +23,18 @@ import { retryUntilDetected } from './shown-by.js'
 
 const MUTANT = 'lost-race-answered-ok'
 const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }
-const oracles = [isolation, differential]
+/** In some runs the mutant also causes a non-repeatable read, which is a separate finding. */
+const lostCommits: Oracle = {
+  ...isolation,
+  judge: (evidence, profile) =>
+    verdictOf(
+      mismatchesIn(isolation.judge(evidence, profile)).filter(
+        ({ mismatch }) => mismatch === 'lost-commit',
+      ),
+      [],
+    ),
+}
+const oracles = [lostCommits, differential]
 const NONE = new KnownDifferences([])
 
 const two = twoDuckDBs('races')
