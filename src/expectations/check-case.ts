@@ -9,6 +9,7 @@ import type { Expectations } from './expectation.js'
 import { Instability } from './instability.js'
 import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
+import { markVaryingResults } from './varying-results.js'
 
 /** How often a case is run again to confirm a regression that chance or timing could explain. */
 const CONFIRMATION_RUNS = 2
@@ -51,7 +52,10 @@ export async function judgeCase(
   context: CheckContext,
 ): Promise<CaseVerdict> {
   const judge = async (run: CheckedRun): Promise<Attempt> => {
-    const asRecorded = await compareRun(run, expected.expectations, context)
+    const compared = await compareRun(run, expected.expectations, context)
+    const asRecorded = await markVaryingResults(compared, expected, () =>
+      runOnSubject(expected, context),
+    )
     const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())
     const verdict = moved
       ? await judgeOnNewVersion(asRecorded, expected.expectations, moved)

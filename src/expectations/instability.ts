@@ -1,6 +1,6 @@
 import { groupBy } from '../model/group-by.js'
 import { type CheckResult, getAspect, parseStepIndex } from './check-result.js'
-import type { Expectations } from './expectation.js'
+import type { Expectation, Expectations } from './expectation.js'
 
 /** A symptom that is unstable at this many steps of one case can strike any statement. */
 const RANDOM_STEPS_MIN = 3
@@ -9,6 +9,7 @@ const RANDOM_STEPS_MIN = 3
 export class Instability {
   private readonly symptoms = new Set<string>()
   private readonly random = new Set<string>()
+  private readonly varying = new Set<string>()
 
   static of(...cases: readonly Expectations[]): Instability {
     const instability = new Instability()
@@ -17,10 +18,12 @@ export class Instability {
   }
 
   add(expectations: Expectations): void {
+    for (const one of expectations.values())
+      if (one.status === 'fail' && one.digest === undefined)
+        for (const symptom of listSymptoms(one)) this.varying.add(symptom)
     const unstable = [...expectations.values()].filter(({ status }) => status === 'unstable')
-    // Format 1 has no symptoms, so the type of the check stands in for them.
     const occurrences = unstable.flatMap((one) =>
-      (one.symptoms ?? [getAspect(one)]).map((symptom) => ({ symptom, step: parseStepIndex(one) })),
+      listSymptoms(one).map((symptom) => ({ symptom, step: parseStepIndex(one) })),
     )
     for (const [symptom, same] of groupBy(occurrences, (one) => one.symptom)) {
       this.symptoms.add(symptom)
@@ -33,9 +36,19 @@ export class Instability {
     return hasSymptoms(this.symptoms, result)
   }
 
+  /** Whether some check always failed with these symptoms, but with different wrong results. */
+  varies(result: CheckResult): boolean {
+    return hasSymptoms(this.varying, result)
+  }
+
   strikesAtRandom(result: CheckResult): boolean {
     return hasSymptoms(this.random, result)
   }
+}
+
+/** Format 1 has no symptoms, so the type of the check stands in for them. */
+function listSymptoms(expectation: Expectation): readonly string[] {
+  return expectation.symptoms ?? [getAspect(expectation)]
 }
 
 function hasSymptoms(recorded: ReadonlySet<string>, result: CheckResult): boolean {

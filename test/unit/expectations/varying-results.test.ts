@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { compareResults } from '../../../src/expectations/compare.js'
+import { recordExpectations } from '../../../src/expectations/expectation.js'
+import { Instability } from '../../../src/expectations/instability.js'
+import { markVaryingResults } from '../../../src/expectations/varying-results.js'
+import { checkStatement, table } from './results.js'
+
+const column = (...values: number[]) =>
+  table(
+    values.map((one) => [one]),
+    ['INTEGER'],
+  )
+const run = (first: number, second = 2) => checkStatement(column(1, 2), column(first, second))
+const record = (...values: number[]) => recordExpectations(values.map((one) => run(one).results))
+
+test.each([
+  ['a result that varies', [57, 58], run(58), run(57), 'flaky'],
+  ['a different result in every run', [57, 58], run(58), run(58), 'regression'],
+  ['another wrong cell beside one that varies', [57, 58], run(58, 59), run(57), 'regression'],
+  ['a result that never varied in the recording', [57, 57], run(58), run(57), 'regression'],
+])('%s', async (_, elsewhere, now, later, kind) => {
+  const expectations = record(57, 57, 57)
+  const changes = compareResults(expectations, now.results)
+  const reruns = [now, now, now]
+  const verdict = await markVaryingResults(
+    { run: now, changes, unverified: 0, nondeterministic: 0 },
+    { expectations, instability: Instability.of(record(...elsewhere)) },
+    async () => reruns.pop() ?? later,
+  )
+  expect(verdict.changes).toMatchObject([{ name: 'value:1', kind }])
+})
