@@ -91,14 +91,19 @@ async function taken() {
   const queue = new Queue()
   for (const [at, one] of all.entries()) {
     const kind = (['outcome', 'type'] as const)[at] ?? one.key.kind
-    const difference = { ...one, key: { ...one.key, kind, skeleton: `${at}` } }
+    const code = (['unexpected-error', 'wrong-column-type'] as const)[at] ?? one.mismatch.code
+    const difference = {
+      ...one,
+      mismatch: { ...one.mismatch, code },
+      key: { ...one.key, kind, skeleton: `${at}` },
+    }
     queue.add({ difference, others: all, trial, from: FROM })
   }
   return all.map(() => queue.take()?.difference.key.kind).join(' ')
 }
 
 test('the most severe mismatch comes first, and a frequent symptom gives way to others', async () => {
-  expect(await taken()).toBe('crash outcome crash crash type crash crash')
+  expect(await taken()).toBe('crash outcome type crash crash crash crash')
 })
 
 test('a mismatch is an unreduced finding if the run ends during its triage', async () => {

@@ -338,8 +338,8 @@ UPDATE t SET c = c + 1 WHERE c > 2; SELECT max(c) FROM t;`
     [expect.stringContaining('UPDATE'), expect.stringMatching(/^(?!.*UPDATE).*max\(/s)],
     2,
   ])
-  // If the additional run logged it again, it would stay open in the log.
-  expect(seen.filter((text) => text.includes('max('))).toHaveLength(1)
+  // At first the read counts as a consequence. If the additional run logged it, it would stay open in the log.
+  expect(seen.filter((text) => text.includes('max('))).toEqual([])
 })
 
 test('wrong data from a different write is a separate cause', async () => {
