@@ -6,7 +6,7 @@ import { listTypeEdges, readType } from '../../corpus/features/type-names.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Plan, Step } from '../../model/plan.js'
 import { isKeyword } from '../../sql/keywords.js'
-import { significantTokens } from '../../sql/lexer.js'
+import { significantTokens, wordOf } from '../../sql/lexer.js'
 
 /**
  * Treats every called name as a function, including the case's own macros, but not keywords as in
@@ -47,10 +47,19 @@ export function needsOfSteps(
       ])
         for (const feature of features) if (!IRRELEVANT_FEATURE.test(feature)) needs.add(feature)
     }
-    for (const need of listBinaryFeatures(step, needs)) needs.add(need)
+    for (const need of [...listBinaryFeatures(step, needs), ...listSettings(step)]) needs.add(need)
     if (records[0]?.outcomes.at(-1)?.kind === 'error') needs.add(FAILS)
     return needs
   })
+}
+
+/** A server may lock one setting and accept others, so a successful SET proves only its own. */
+function listSettings(step: Step): readonly string[] {
+  if (step.kind !== 'statement') return []
+  const [verb, ...rest] = significantTokens(step.statement.sql).slice(0, 3).map(wordOf)
+  if (verb !== 'SET' && verb !== 'RESET') return []
+  const name = rest.find((word) => !/^(?:LOCAL|SESSION|GLOBAL)$/.test(word ?? ''))
+  return name ? [`setting:${name}`] : []
 }
 
 /** The features of one executed step. */
@@ -88,6 +97,7 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
   [/^operator:(.*)$/, 'the operator $1'],
   [/^clause:(\S+) (.*)$/, '$2 in $1'],
   [/^statement:(.*)$/, '$1'],
+  [/^setting:(.*)$/, 'the setting $1'],
   [/^delivery:(.*)$/, 'protocol mode $1'],
   [/^wire:(.*)$/, 'protocol mode $1'],
 ]
