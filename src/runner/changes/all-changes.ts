@@ -1,6 +1,8 @@
+import { AffectedObjects } from '../../judge/affected-objects.js'
 import { compareOutcomes } from '../../judge/compare-outcomes.js'
 import { hasConsequences } from '../../judge/consequences.js'
 import { comparisonAt } from '../../judge/unrepeated.js'
+import { groupBy } from '../../model/group-by.js'
 import type { Evidence } from '../../model/history.js'
 import type { KnownMatch } from '../../model/known.js'
 import type { Outcome, Rows } from '../../model/outcome.js'
@@ -51,7 +53,7 @@ export async function findAllChanges(plan: Plan, search: ChangesSearch) {
   const changes = new Map<number, string>()
   const first = await runAgain(plan, search)
   await rerunPastMismatches(first, search, ({ trial, indexOf }) => {
-    const found = listStepMismatches(trial)
+    const found = listStepMismatches(trial, search.sides.profile)
     for (const { oracle, mismatch } of found) {
       const index = indexOf(mismatch.stepIndex ?? -1)
       if (index === undefined || changes.has(index)) continue
@@ -83,7 +85,7 @@ export async function removeKnownDifferences(
 ): Promise<PlanWithoutKnown> {
   const seen = new Map<string, KnownOccurrence>()
   const last = await rerunPastMismatches(first, search, ({ trial }) =>
-    listStepMismatches(trial).flatMap(({ oracle, mismatch }) => {
+    listStepMismatches(trial, search.sides.profile).flatMap(({ oracle, mismatch }) => {
       if (!hasConsequences(mismatch, trial.evidence, search.sides.profile)) return []
       const matchKey = buildMismatchKey(oracle, mismatch, { trial, search })
       const known = search.known.find(matchKey)
@@ -104,14 +106,26 @@ interface StepMismatch {
 
 /**
  * Lists the mismatches of statements. Final-state mismatches are omitted because they have no
- * source line.
+ * source line, and so are those that may follow from a wrong affected-row count.
  */
-function listStepMismatches({ evidence, verdicts }: Trial): readonly StepMismatch[] {
-  const judged = verdicts.flatMap(({ oracle, verdict }) =>
-    mismatchesIn(verdict)
-      .filter(({ stepIndex }) => stepIndex !== undefined)
-      .map((mismatch) => ({ oracle: oracle.name, mismatch })),
+function listStepMismatches(
+  { evidence, verdicts }: Trial,
+  profile: Profile,
+): readonly StepMismatch[] {
+  const byStep = groupBy(
+    verdicts.flatMap(({ oracle, verdict }) =>
+      mismatchesIn(verdict).map((mismatch) => ({ oracle: oracle.name, mismatch })),
+    ),
+    ({ mismatch }) => mismatch.stepIndex,
   )
+  const affected = new AffectedObjects(evidence.plan, profile)
+  const judged: StepMismatch[] = []
+  for (const at of evidence.plan.steps.keys()) {
+    const [own = [], cause] = [byStep.get(at), affected.causeOf(at)]
+    if (cause === undefined) judged.push(...own)
+    if (cause !== undefined || own.some(({ mismatch }) => mismatch.mismatch === 'affected-rows'))
+      affected.add(evidence, at, cause ?? at)
+  }
   return [...judged, ...findSimilarErrors(judged, evidence)]
 }
 
