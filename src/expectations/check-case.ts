@@ -52,10 +52,9 @@ export async function judgeCase(
   context: CheckContext,
 ): Promise<CaseVerdict> {
   const judge = async (run: CheckedRun): Promise<Attempt> => {
-    const compared = await compareRun(run, expected.expectations, context)
-    const asRecorded = await markVaryingResults(compared, expected, () =>
-      runOnSubject(expected, context),
-    )
+    const compare = (one: CheckedRun) => compareRun(one, expected.expectations, context)
+    const rerun = async () => compare(await runOnSubject(expected, context))
+    const asRecorded = await markVaryingResults(await compare(run), expected, rerun)
     const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())
     const verdict = moved
       ? await judgeOnNewVersion(asRecorded, expected.expectations, moved)

@@ -1,9 +1,8 @@
-import { formatCheckId } from './check-result.js'
+import { formatCheckId, isFatal } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { digestFailure, type Expectations } from './expectation.js'
 import type { Instability } from './instability.js'
-import type { CheckedRun } from './run-checks.js'
 
 /** One variant can be far more likely than the others, so two reruns would often agree by chance. */
 const RERUNS_MAX = 16
@@ -16,17 +15,19 @@ interface Recording {
 /**
  * An old bug can give random wrong results, such as struct fields in hash order, and some of its checks
  * have the same result in every recorded run by chance. A different result of such a check is a
- * regression only if every rerun repeats it.
+ * regression only if every rerun repeats it. If a rerun has a new crash or hang, its verdict is returned instead.
  */
 export async function markVaryingResults(
   verdict: CaseVerdict,
   recording: Recording,
-  rerun: () => Promise<CheckedRun>,
+  rerun: () => Promise<CaseVerdict>,
 ): Promise<CaseVerdict> {
   const candidates = verdict.changes.filter((one) => mayBeVariant(one, recording))
   const varying = new Set<Change>()
   for (let count = 0; count < RERUNS_MAX && varying.size < candidates.length; count += 1) {
-    const { results } = await rerun()
+    const later = await rerun()
+    if (later.changes.some((one) => isRegression(one) && isFatal(one.result?.failure))) return later
+    const { results } = later.run
     for (const one of candidates) {
       const [first, again] = [one.result?.failure, results.get(formatCheckId(one))?.failure]
       if (first && again && digestFailure(first) !== digestFailure(again)) varying.add(one)
