@@ -306,3 +306,16 @@ test('without a reference, an expected failure is not a rejection', async () => 
   expect(refusals.all).toEqual([])
   expect((await trials.run(parseCase('SELEC 2;\n', 'y.sql').plan)).refused).toHaveLength(1)
 })
+
+test('a locked setting is skipped, but the rejection of one that has worked is a mismatch', async () => {
+  const message = 'the configuration has been locked'
+  const run = createRejectingRunner(/default_order|nulls_last/, {
+    kind: 'error',
+    errorClass: 'invalid-input',
+    message,
+  })
+  await run("SET default_null_order = 'nulls_first';")
+  const locked = await run("SET default_order = 'asc'; SELECT 1;")
+  expect(locked).toMatchObject({ found: undefined, reasons: [expect.stringContaining(message)] })
+  expect((await run("SET default_null_order = 'nulls_last';")).found).toBe('outcome')
+})
