@@ -64,6 +64,8 @@ export class PgNode {
   private readonly over: AbortSignal
   /** Set during fault injection, when missing responses are expected. */
   mayFail = false
+  /** Set by close() if the server no longer accepted a new client. */
+  hasFailedLastLogin = false
   /** Known after the first connection. */
   pooler: Pooler | undefined
   private detection: Promise<Pooler | undefined> | undefined
@@ -372,12 +374,20 @@ export class PgNode {
     return link.query(`SET search_path = ${quoteString(schema)}`, this.limits)
   }
 
+  /**
+   * Restores the settings through a new login, and closes the node. If there is room, the internal
+   * connection stays open until then: some servers close their database with the last connection,
+   * and a login at that moment races with the shutdown.
+   */
   async close(): Promise<void> {
+    const hasRoom = this.link !== undefined && this.link.death === undefined && !this.isNarrow_
+    if (hasRoom) await this.rollBackAbandoned()
+    const isRestored = hasRoom && (await restoreSettings(this, true))
     await this.link?.close()
     this.closing.abort()
     await this.opening?.catch(() => undefined)
     await this.rollBackAbandoned()
-    if (this.link) await restoreSettings(this, true)
+    if (this.link && !isRestored) this.hasFailedLastLogin = !(await restoreSettings(this, true))
     forgetSettings(this)
   }
 }

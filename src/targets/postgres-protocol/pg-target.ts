@@ -72,7 +72,7 @@ type PgSessionStart = Pick<PgSessionHost, 'link' | 'isNotLetIn' | 'isBare'> & {
 export class PgTarget implements Target {
   readonly facts: TargetFacts
   readonly control: NodeControl | undefined
-  /** Filled by close(): the checkpoints that still failed. */
+  /** Filled by close(): the problems that remain on the server. */
   readonly warnings: string[] = []
   private readonly checkpointers = new Map<PgNode, Checkpointer>()
   private readonly scopes = new Map<string, OpenScope>()
@@ -362,6 +362,10 @@ export class PgTarget implements Target {
       if (warning !== undefined) this.warnings.push(warning)
     }
     await Promise.all(this.nodes.all.map((node) => node.close()))
+    for (const { address } of this.nodes.all.filter((node) => node.hasFailedLastLogin))
+      this.warnings.push(
+        `warning: ${address} did not accept a login at the end of the run; check that the server still works`,
+      )
     await this.options.catchUp?.close()
   }
 

@@ -118,12 +118,12 @@ export function forgetSettings(node: Node): void {
 
 /**
  * Restores the original settings if a new client sees goldeneye's, which happens when clients share
- * a session. The time zone is restored only at the end.
+ * a session. The time zone is restored only at the end. Returns false if the login fails.
  */
-export async function restoreSettings(node: Node, isEnd: boolean): Promise<void> {
+export async function restoreSettings(node: Node, isEnd: boolean): Promise<boolean> {
   const { path, zone } = ORIGINAL_SETTINGS.get(node) ?? {}
-  if (path === undefined) return
-  await withNewLink(node.settings, async (link) => {
+  if (path === undefined) return true
+  const isRestored = await withNewLink(node.settings, async (link) => {
     const ask: Ask = (sql) => link.query(sql, LIMITS)
     const now = await queryCurrentSetting('search_path', ask)
     // DuckDB moves a session to `main` when its current schema is dropped.
@@ -131,7 +131,9 @@ export async function restoreSettings(node: Node, isEnd: boolean): Promise<void>
       await ask(`SET search_path = ${quoteString(path)}`)
     if (isEnd && zone && (await queryCurrentSetting('TimeZone', ask)) !== zone)
       await ask(`SET TimeZone = ${quoteString(zone)}`)
+    return true
   })
+  return isRestored ?? false
 }
 
 function isOwn(path = ''): boolean {
