@@ -28,7 +28,10 @@ const places = await MutantSides.open()
 const times: number[] = []
 console.log('  seconds  of processors  mutant')
 for (const { name, area } of MUTANTS) {
-  if (chosen.length > 0 ? !chosen.includes(name) : area === 'session' || area === 'tenant') continue
+  if (
+    chosen.length > 0 ? !chosen.includes(name) : ['session', 'tenant', 'fault-steps'].includes(area)
+  )
+    continue
   const opened = await places.opened(name)
   const [startedMs, startedCpu] = [performance.now(), cpuSeconds()]
   let seen = [Number.NaN, Number.NaN]

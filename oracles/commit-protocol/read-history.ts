@@ -1,6 +1,7 @@
 import {
   type History,
   isNotSent,
+  listResetSessions,
   type Notice,
   type Outcome,
   type Plan,
@@ -54,7 +55,7 @@ export function readHistory(plan: Plan, history: History, profile: Profile): Com
     const record = history.records[stepIndex]
     if (!record) break
     if (step.kind === 'statement') reader.step(step.statement, record)
-    else if (step.kind !== 'cancel') reader.leave(step.session, stepIndex)
+    for (const session of listResetSessions(step, record)) reader.leave(session, stepIndex)
   }
   return reader.finish(plan.steps.length)
 }

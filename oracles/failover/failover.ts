@@ -4,6 +4,7 @@ import {
   describeOutcome,
   distinctAnomalies,
   type FaultEvent,
+  type FaultRecord,
   isSuccess,
   type Mismatch,
   mismatchesIn,
@@ -36,8 +37,10 @@ export const failover = defineOracle({
   summary: 'Clients were writing when a node failed, and could write again afterward.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
-  appliesTo: ({ concurrent }) => listFaultEvents(concurrent?.clients.flat() ?? []).length > 0,
-  judge: ({ concurrent }) => {
+  appliesTo: ({ concurrent, subject }) =>
+    subject.faults !== undefined || listFaultEvents(concurrent?.clients.flat() ?? []).length > 0,
+  judge: ({ concurrent, subject }) => {
+    if (subject.faults) return judgeFaultSteps(subject.faults)
     const events = concurrent?.clients.flat() ?? []
     const faults = listFaultEvents(events)
     const writes = collectWrites(events)
@@ -61,10 +64,26 @@ export const failover = defineOracle({
   },
 })
 
+/** A step that repeats its fault counts as verified if the last attempt is. */
+function judgeFaultSteps(faults: readonly FaultRecord[]): Verdict {
+  const describe = ({ action, nodes }: FaultRecord): string =>
+    [action, ...nodes.map(({ name }) => name)].join(' ')
+  const found = faults.flatMap((one) =>
+    one.failure ? buildFailoverMismatch(one.failure.code, describe(one), one.failure.detail) : [],
+  )
+  const failed = faults.find(
+    ({ unverified, stepIndex }, at) =>
+      unverified !== undefined && faults[at + 1]?.stepIndex !== stepIndex,
+  )
+  return failed && found.length === 0
+    ? buildInconclusiveVerdict(`${describe(failed)}: ${failed.unverified}`)
+    : verdictOf(distinctAnomalies(found))
+}
+
 function judgeFailedCommand(fault: FaultEvent): Verdict {
   const outcome = describeFaultOutcome(fault.outcome)
   return fault.action === 'repair'
-    ? buildFailoverMismatch('no-recovery', fault, outcome)
+    ? buildFailoverMismatch('no-recovery', describeFault(fault), outcome)
     : buildInconclusiveVerdict(`${describeFault(fault)}: ${outcome}`)
 }
 
@@ -84,12 +103,14 @@ function judgeEpisode(episode: readonly FaultEvent[], writes: readonly Write[]):
     found.push(
       buildFailoverMismatch(
         'no-takeover',
-        silent,
+        describeFault(silent),
         'writes resumed only after the fault was undone',
       ),
     )
   if (!writes.some((one) => one.isAcknowledged && one.invokedNs > last.completedNs))
-    found.push(buildFailoverMismatch('writes-not-resumed', last, 'no write is acknowledged'))
+    found.push(
+      buildFailoverMismatch('writes-not-resumed', describeFault(last), 'no write is acknowledged'),
+    )
   return verdictOf(found)
 }
 
@@ -155,17 +176,17 @@ const SUMMARIES = {
 
 function buildFailoverMismatch(
   code: keyof typeof SUMMARIES,
-  fault: FaultEvent,
+  name: string,
   subject: string,
 ): Mismatch {
-  const summary = `${SUMMARIES[code]} after ${describeFault(fault)}`
+  const summary = `${SUMMARIES[code]} after ${name}`
   const sides = { reference: 'clients can write again', subject }
   return {
     kind: 'mismatch',
     mismatch: 'stall',
     stepIndex: undefined,
     code,
-    facts: { name: describeFault(fault) },
+    facts: { name },
     summary,
     ...sides,
     ignored: [],

@@ -5,6 +5,7 @@ import {
   distinctBy,
   type Evidence,
   isSuccess,
+  listResetSessions,
   type Mismatch,
   type Outcome,
   type Rows,
@@ -77,7 +78,9 @@ function listObservations({ plan, subject, concurrent }: Evidence): readonly Obs
       isDetached = false
     }
     if (status === 'T' || status === 'E') busy.add(session)
-    else if (plan.steps[stepIndex]?.kind !== 'cancel') busy.delete(session)
+    else if (plan.steps[stepIndex]?.kind === 'statement') busy.delete(session)
+    for (const name of listResetSessions(plan.steps[stepIndex], subject.records[stepIndex]))
+      busy.delete(name)
   }
   return observations
 }

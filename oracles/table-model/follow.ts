@@ -7,6 +7,7 @@ import {
   isNotSent,
   isSuccess,
   knownCopyFromStdin,
+  listResetSessions,
   type Outcome,
   type Plan,
   type Prediction,
@@ -37,7 +38,8 @@ export async function predictHistory(
     const record = records[stepIndex]
     if (!record) break
     if (step.kind !== 'statement') {
-      if (step.kind !== 'cancel') follower.tables.rollback(step.session)
+      if (record.effect?.commits !== undefined) follower.tables.lose(step.session, undefined)
+      for (const session of listResetSessions(step, record)) follower.tables.rollback(session)
       continue
     }
     const said = await follower.step(step.statement, record)

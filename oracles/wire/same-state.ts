@@ -2,6 +2,7 @@ import {
   type Evidence,
   hasAnswer,
   isSuccess,
+  listResetSessions,
   splitStatements,
   statementKind,
 } from '../../src/building-blocks.js'
@@ -37,7 +38,7 @@ function listWritesBefore(
   const committed: string[] = []
   const open = new Map<string, string[]>()
   for (const [at, step] of plan.steps.slice(0, sent.stepIndex).entries()) {
-    if (step.kind === 'close') open.delete(step.session)
+    for (const session of listResetSessions(step, subject.records[at])) open.delete(session)
     if (step.kind !== 'statement') continue
     const isDone = subject.records[at]?.outcomes.some(isSuccess)
     for (const { text } of splitStatements(step.statement.sql)) {

@@ -1,5 +1,6 @@
 import type { Case, CaseHeader } from '../model/case.js'
 import { assert } from '../model/errors.js'
+import { printFault } from '../model/fault-step.js'
 import type { Known } from '../model/known.js'
 import type { Plan, SessionSpec, Step } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
@@ -53,13 +54,14 @@ export function printCase({ header, plan }: Case): string {
   const clients = printClientLines(plan)
   for (const [index, step] of plan.steps.entries()) {
     lines.push(...(clients.get(index) ?? []))
-    if (step.kind !== 'statement') {
+    if (step.kind !== 'statement' && step.kind !== 'fault') {
       lines.push(`-- @${step.kind} ${step.session}`)
       continue
     }
     if (step.session !== current) lines.push(`-- @session ${step.session}`)
     current = step.session
-    lines.push(...printStatement(step.statement))
+    if (step.kind === 'fault') lines.push(`-- @fault ${printFault(step.fault)}`)
+    else lines.push(...printStatement(step.statement))
   }
   lines.push(...(clients.get(plan.steps.length) ?? []))
   return `${lines.join('\n')}\n`

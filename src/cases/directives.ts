@@ -56,6 +56,7 @@ export const DIRECTIVES = [
   'open',
   'close',
   'cancel',
+  'fault',
   'client',
   'delivery',
   'spelling',

@@ -1,4 +1,5 @@
 import { UsageError } from '../model/errors.js'
+import { ACTIONS_WITHOUT_NODE, type Fault, NODE_FAULTS, parseFault } from '../model/fault-step.js'
 import type { ClientSpec, Driver, NodeChoice, Plan, SessionSpec, Step } from '../model/plan.js'
 import type { CopyData, Statement } from '../model/statement.js'
 import { isSignificant, scanTokenAt, type Token } from '../sql/lexer.js'
@@ -171,6 +172,7 @@ export class PlanBuilder {
       open: () => this.sessionStep('open', read(readName, '`-- @open a`'), place),
       close: () => this.sessionStep('close', read(readName, '`-- @close a`'), place),
       cancel: () => this.cancel(read(readName, '`-- @cancel a`'), place),
+      fault: () => this.addFault(read(parseFault, FAULT_HINT), place),
       client: () => this.client(read(readClient, CLIENT_HINT)),
       delivery: () => this.addToNext(place, read(readDelivery, DELIVERY_HINT)),
       spelling: () =>
@@ -243,6 +245,12 @@ export class PlanBuilder {
     const isNew = !this.nodes.has(session)
     this.sessionStep('cancel', session, place)
     if (isNew) this.onlyCancelled.set(session, place)
+  }
+
+  private addFault(fault: Fault, place: Place): void {
+    this.assertNothingPending('@fault')
+    this.places.push(place)
+    this.steps.push({ kind: 'fault', session: this.session(), fault })
   }
 
   private client(client: ClientLine): void {
@@ -328,6 +336,7 @@ const POSTGRES_HINT =
   '`-- @postgres SELECT 1`: the PostgreSQL version of the statement, as JSON if it has several lines'
 const DATA_HINT =
   '`-- @data hex 00ff`, `-- @data "a text as JSON"` or `-- @data none` before COPY ... FROM STDIN'
+const FAULT_HINT = `\`-- @fault ${Object.keys(NODE_FAULTS).join('|')} leader|follower|NODE\` or \`-- @fault ${ACTIONS_WITHOUT_NODE.join('|')}\``
 const CANCEL_HINT = 'Name a session that a `-- @session` line declares.'
 const EXPECT_HINT = '`-- @expect ok` or an error class such as `catalog`, `binder`, `constraint`'
 const COMPARE_HINT =

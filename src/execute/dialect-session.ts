@@ -35,6 +35,10 @@ export class DialectSession {
     return this.status === 'I'
   }
 
+  get isAborted(): boolean {
+    return this.status === 'E'
+  }
+
   async send(one: Statement, how: PostgresEmulation & { readonly limits: Limits }): Promise<Reply> {
     const plainly = (part: Statement) => this.session.send(part, how.limits)
     const andFail = async (part: Statement) => this.abortAfterError(await plainly(part), plainly)

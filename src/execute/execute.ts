@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Check } from '../model/check.js'
 import type { ClientEvent, ClientGroup, OwnLoad } from '../model/client.js'
 import { Interrupted, unreachable } from '../model/errors.js'
+import type { FaultStep } from '../model/fault-step.js'
 import type { History, StepRecord } from '../model/history.js'
 import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../model/liveness-check.js'
 import type { Reply } from '../model/outcome.js'
@@ -17,6 +18,7 @@ import { Checks } from './checks.js'
 import { type ClientEnvironment, type ClientPrograms, runClients } from './clients.js'
 import type { PostgresEmulation } from './dialect-session.js'
 import { endsConnection, isLostCommit, isLostRead } from './ends-connection.js'
+import { FaultSteps } from './fault-steps/fault-steps.js'
 import { NodeFaults } from './node-faults.js'
 import { OpenSessions } from './open-sessions.js'
 import { OwnLoadMeter } from './own-load.js'
@@ -36,6 +38,8 @@ export interface Execution extends PostgresEmulation {
   readonly opensInOrder?: boolean
   /** Set for the subject only, so that a reference server never gets an invalid message. */
   readonly runsProtocolTests?: boolean
+  /** Set for the subject only. A reference loses the same sessions, but none of its nodes fails. */
+  readonly injectsFaults?: boolean
   readonly watch?: ExecutionObserver
   readonly programs?: ClientPrograms
   readonly checks?: readonly Check[]
@@ -127,6 +131,22 @@ async function executeSteps(plan: Plan, target: Target, execution: Execution) {
 
 /** Executes the steps of a plan in sessions that stay open afterwards. */
 export async function executeIn(sessions: OpenSessions, plan: Plan, execution: Execution) {
+  const faults = new FaultSteps(plan, { ...execution, sessions })
+  try {
+    const done = await executeEachStep(sessions, plan, execution, faults)
+    await faults.finish()
+    return { ...done, ...(faults.records.length > 0 && { faults: faults.records }) }
+  } finally {
+    await faults.abort()
+  }
+}
+
+async function executeEachStep(
+  sessions: OpenSessions,
+  plan: Plan,
+  execution: Execution,
+  faults: FaultSteps,
+) {
   const { target } = sessions
   const checks = new Checks(execution.checks ?? [], execution)
   const losses = new Losses(execution.onLost)
@@ -139,8 +159,10 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
   const send = async (index: number) =>
     // The absent reference answers nothing, so its USE never counts as a success.
     (isAbsent(target.facts) ? undefined : withholdOutsideScratch(plan, index, records)) ??
-    sendWithCatalogLookup({ plan, stepIndex: index, records }, (step) =>
-      executeStep(step, sessions, execution),
+    sendWithCatalogLookup({ plan, stepIndex: index, records }, async (step) =>
+      step?.kind === 'fault'
+        ? { ...EMPTY_REPLY, effect: await faults.execute(step, index) }
+        : executeStep(step, sessions, execution),
     )
   const ahead = new BlockedWriters(send, execution.nowNs)
   for (const [stepIndex, step] of plan.steps.entries()) {
@@ -204,7 +226,11 @@ async function notifyBetweenSteps(
   if (limits.signal?.aborted) throw new Interrupted()
 }
 
-async function executeStep(step: Step | undefined, sessions: OpenSessions, execution: Execution) {
+async function executeStep(
+  step: Exclude<Step, FaultStep> | undefined,
+  sessions: OpenSessions,
+  execution: Execution,
+) {
   switch (step?.kind) {
     case undefined:
       return EMPTY_REPLY

@@ -34,9 +34,11 @@ export type ActionResult = Pick<FaultEvent, 'outcome' | 'damage' | 'isRefused'>
 interface ActionOptions {
   readonly signal?: AbortSignal
   readonly damage?: Damage
+  /** Called right before the command starts. */
+  readonly onStart?: () => void
 }
 
-/** Injects the faults that one group of clients requests, and tracks what must be undone. */
+/** Injects the faults that a step or one group of clients requests, and tracks what must be undone. */
 export class NodeFaults {
   /** Whether any fault was injected, so that lost connections are expected. */
   hasAny = false
@@ -107,7 +109,7 @@ export class NodeFaults {
   async act(
     action: NodeAction,
     node: string,
-    { signal, damage }: ActionOptions = {},
+    { signal, damage, onStart }: ActionOptions = {},
   ): Promise<Outcome> {
     const { control } = this
     const before = this.hasAny ? undefined : await control?.whyUnhealthy()
@@ -135,6 +137,7 @@ export class NodeFaults {
     if (action === 'corrupt') undone.delete('start')
     const observer = await control.observe?.(action, node, damage)
     try {
+      onStart?.()
       await control.act(action, node, damage)
       const unverified = await observer?.verify(signal)
       return unverified === undefined ? DONE : buildErrorOutcome(unverified)

@@ -20,7 +20,7 @@ export class OpenSessions {
   constructor(
     readonly target: Target,
     private specs: readonly SessionSpec[],
-    private readonly scope: Scope,
+    readonly scope: Scope,
   ) {}
 
   get(name: string): DialectSession | undefined {
@@ -105,6 +105,17 @@ export class OpenSessions {
     return isRestored
   }
 
+  /** Closes a session. Returns a function that opens it again with nothing but its settings. */
+  async suspend(name: string): Promise<(limits: Limits) => Promise<void>> {
+    const state = this.states.get(name)
+    await this.close(name)
+    return async (limits) => {
+      if (state) this.states.set(name, state.keepOnlySettings())
+      await this.open(name)
+      for (const setting of state?.settings ?? []) await this.executes(name, setting, limits)
+    }
+  }
+
   async reopenAll(limits: Limits): Promise<void> {
     await Promise.all([...this.open_.keys()].map((name) => this.reopen(name, limits)))
   }
@@ -161,6 +172,11 @@ export class SessionState {
 
   get settings(): readonly Statement[] {
     return [...this.done.values()]
+  }
+
+  keepOnlySettings(): this {
+    this.isOpen = false
+    return this
   }
 
   answered(statement: Statement, reply: Reply): void {

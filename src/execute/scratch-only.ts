@@ -1,3 +1,4 @@
+import { FAULT_SESSION } from '../model/fault-step.js'
 import type { StepRecord } from '../model/history.js'
 import { isSuccess, type Reply } from '../model/outcome.js'
 import { type Plan, SCRATCH_DATABASE, statementAt } from '../model/plan.js'
@@ -18,6 +19,8 @@ export function withholdOutsideScratch(
   const getSql = (at: number) => statementAt(plan, at)?.sql ?? ''
   if (!plan.features.includes(SCRATCH_DATABASE) || !ADDS_INDEX.test(getSql(stepIndex)))
     return undefined
+  // This session indexes only a table that it has just created, and that has no rows yet.
+  if (plan.steps[stepIndex]?.session === FAULT_SESSION) return undefined
   const own = records.filter(({ session }) => session === plan.steps[stepIndex]?.session)
   const move = own.findLast(
     (one) => plan.steps[one.stepIndex]?.kind === 'open' || /^USE\b/i.test(getSql(one.stepIndex)),

@@ -1,3 +1,5 @@
+import { UsageError } from '../model/errors.js'
+import { hasFaultSteps } from '../model/fault-step.js'
 import type { StepRecord } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
 import type { NodeState } from '../model/state.js'
@@ -29,6 +31,11 @@ export class WindowExecution {
 
   /** Executes the next steps. Throws TargetLost and Interrupted. */
   async run(window: Plan, execution: Execution): Promise<readonly StepRecord[]> {
+    if (hasFaultSteps(window))
+      throw new UsageError(
+        'This file has a @fault step, but it is so large that it is replayed in parts.',
+        'Pass --faults too, which loads the whole file and keeps its own fault steps.',
+      )
     this.hasSecrets ||= usesSecrets(window)
     await this.sessions.openMore(window.sessions)
     const { records } = await executeIn(this.sessions, window, { ...execution, scope: this.scope })

@@ -36,9 +36,9 @@ export type ClusterFault =
     })
   /**
    * When a node is killed, the writes that only the leader has are lost, or its clients' last
-   * writes are repeated.
+   * writes are repeated, or a part of their last transaction is applied on its own.
    */
-  | { readonly kind: 'ends'; readonly writes: 'lost' | 'repeated' }
+  | { readonly kind: 'ends'; readonly writes: 'lost' | 'repeated' | 'split' }
   /** After the leader fails, writes are rejected for this long. */
   | { readonly kind: 'elects-slowly'; readonly ms: number }
   /** Writes are accepted although most nodes are down. */

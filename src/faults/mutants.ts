@@ -8,6 +8,7 @@ import { COPIES } from './copies.js'
 import { ENDPOINTS } from './endpoints.js'
 import { INTROSPECTION } from './introspection.js'
 import { ISOLATION } from './isolation.js'
+import { LOST_OBJECTS } from './lost-objects.js'
 import { MESSAGES } from './messages.js'
 import { PREPARED } from './prepared.js'
 import type { Fault, ProxyMutant } from './proxy/fault.js'
@@ -30,6 +31,7 @@ const AREAS = {
   transaction: TRANSACTIONS,
   replication: REPLICATION,
   recovery: RECOVERY,
+  'fault-steps': LOST_OBJECTS,
   attach: { ...ATTACHED, ...STORAGE },
   session: SESSIONS,
   tenant: TENANTS,

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { parseCatalogQuery } from '../model/catalog-query.js'
+import { FAULT_SESSION } from '../model/fault-step.js'
 import { mapStatements, type Plan, statementsOf } from '../model/plan.js'
 import type { Statement, WireForm } from '../model/statement.js'
 import { usesSecondLogin } from '../model/tenants.js'
@@ -61,7 +62,7 @@ export function varyProtocol(plan: Plan, supports: WorkloadContext['supports'], 
   return mapStatements(
     plan,
     (one, at) =>
-      plan.steps[at]?.session !== STORAGE_SESSION &&
+      ![STORAGE_SESSION, FAULT_SESSION].includes(plan.steps[at]?.session ?? '') &&
       isEligible(one) &&
       !dice.chance(1, 2) &&
       drawProtocolMode(one, supports, dice),

@@ -12,7 +12,12 @@ import { type LabOfNodes, NodeProcess } from './node-process.js'
 import { Replicator } from './replicator.js'
 import type { Snapshot } from './snapshot.js'
 import { StoredLog } from './stored-log.js'
-import { applyBackupFault, applyStartupFault, listWritesToRepeat } from './wrong-entries.js'
+import {
+  applyBackupFault,
+  applyStartupFault,
+  hidesLostObject,
+  listWritesToRepeat,
+} from './wrong-entries.js'
 
 const NODES = 3
 /** Small enough that a starting node quickly replays the log after the last snapshot. */
@@ -303,6 +308,7 @@ export class Lab implements LabOfNodes {
     if (this.nodes.some(({ isUp, processId }) => processId !== undefined && !isUp)) return
     // These mutants alter log entries. A recent snapshot would hide their effect.
     if (this.fault?.kind === 'trusts-storage' || this.fault?.kind === 'backs-up') return
+    if (hidesLostObject(this.fault, this.history.entries)) return
     this.history.beginAfter(snapshot)
   }
 

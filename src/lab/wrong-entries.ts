@@ -46,10 +46,34 @@ export function listWritesToRepeat(
   node: string,
   entries: readonly Entry[],
 ): readonly Entry[] {
-  if (fault?.kind !== 'ends' || fault.writes !== 'repeated') return []
+  if (fault?.kind !== 'ends' || fault.writes === 'lost') return []
+  if (fault.writes === 'split') return splitLastTransaction(node, entries)
   return filterExecutes(entries, /^\s*update\b/i)
     .filter(({ session }) => session.startsWith(`${node}.`))
     .slice(-REPEATED_COUNT)
+}
+
+/** Returns the entries that roll back a node's last transaction, if it is still open, and apply only its first INSERT. */
+function splitLastTransaction(node: string, entries: readonly Entry[]): readonly Entry[] {
+  const own = filterExecutes(entries, /^\s*(?:begin|insert)\b/i).filter(({ session }) =>
+    session.startsWith(`${node}.`),
+  )
+  const [begin, ...later] = own.slice(own.findLastIndex(({ sql }) => /^\s*begin/i.test(sql)))
+  const insert = later.find(({ session }) => session === begin?.session)
+  return begin && insert ? [{ ...begin, sql: 'ROLLBACK' }, insert] : []
+}
+
+/** Whether a snapshot would keep an object of the running case that the mutant is meant to lose. */
+export function hidesLostObject(
+  fault: ClusterFault | undefined,
+  entries: readonly Entry[],
+): boolean {
+  if (fault?.kind !== 'starts' || Number.isFinite(fault.last)) return false
+  const cleanup = filterExecutes(entries, /^DROP SCHEMA "goldeneye_\w+_c\d+" CASCADE$/).at(-1)
+  return (
+    filterExecutes(entries.slice(cleanup ? entries.indexOf(cleanup) : 0), fault.statements).length >
+    0
+  )
 }
 
 function filterExecutes(entries: readonly Entry[], statements: RegExp): readonly Execute[] {

@@ -1,6 +1,7 @@
 import type { AllowedRows } from './allowed-rows.js'
 import type { CheckRecord } from './check.js'
 import type { ClientEvent, OwnLoad } from './client.js'
+import type { FaultRecord, SessionEffect } from './fault-step.js'
 import type { Reply } from './outcome.js'
 import { isDiskFull, isNotSent } from './outcome.js'
 import type { Plan } from './plan.js'
@@ -23,6 +24,8 @@ export interface StepRecord extends Reply {
   readonly isReopened?: boolean
   /** Set if the response to a COMMIT was lost. `outcomes` then has the result that later reads imply. */
   readonly lostOutcomes?: Reply['outcomes']
+  /** Set for a fault step. */
+  readonly effect?: SessionEffect
   /** Set on the reference only, if the statement has more than one valid result. */
   readonly allowed?: AllowedRows
   /** The result of the statement's protocol test. Only for a subject that speaks the protocol. */
@@ -45,6 +48,8 @@ export interface History {
   readonly ownLoads?: readonly OwnLoad[]
   /** The number of acknowledged writes, by the address that they were sent to. */
   readonly writes?: ReadonlyMap<string, number>
+  /** The faults that the plan's steps injected. Set on the subject only. */
+  readonly faults?: readonly FaultRecord[]
   readonly checks?: readonly CheckRecord[]
   /** The results that oracles predicted from this history, by oracle name. */
   readonly predictions?: ReadonlyMap<string, readonly Prediction[]>
@@ -109,8 +114,10 @@ export function statusBefore(
   { records }: History,
   stepIndex: number,
 ): NonNullable<StepRecord['status']> {
-  const { session } = records[stepIndex] ?? {}
-  return records.slice(0, stepIndex).findLast((one) => one.session === session)?.status ?? 'I'
+  const { session = '' } = records[stepIndex] ?? {}
+  const isOwn = (one: StepRecord): boolean =>
+    one.effect ? one.effect.lost.includes(session) : one.session === session
+  return records.slice(0, stepIndex).findLast(isOwn)?.status ?? 'I'
 }
 
 /** False if the run has no reference, or if the reference's client library cannot read the result. */

@@ -1,3 +1,4 @@
+import type { FaultStep } from './fault-step.js'
 import { type Statement, statement } from './statement.js'
 
 /**
@@ -37,6 +38,7 @@ export type Step =
   | { readonly kind: 'open'; readonly session: string }
   | { readonly kind: 'close'; readonly session: string }
   | { readonly kind: 'cancel'; readonly session: string }
+  | FaultStep
 
 export interface ClientSpec {
   readonly session: string
@@ -116,7 +118,7 @@ export function statementsOf(plan: Plan): readonly Statement[] {
   return plan.steps.flatMap((step) => (step.kind === 'statement' ? [step.statement] : []))
 }
 
-/** Undefined if there is no such step, or if it only opens, closes or cancels. */
+/** Undefined if there is no such step, or if it sends no statement. */
 export function statementAt({ steps }: Plan, stepIndex = -1): Statement | undefined {
   const step = steps[stepIndex]
   return step?.kind === 'statement' ? step.statement : undefined

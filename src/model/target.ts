@@ -82,6 +82,20 @@ export interface NodeAddress {
   readonly address: string
 }
 
+/** Where a case may continue after a fault. Nodes are given by address. */
+export interface RelocationRequest {
+  readonly away: readonly string[]
+  /** Used if it is one of the nodes that accept writes. By default, the case stays where it is if it can. */
+  readonly preferred?: string
+}
+
+export interface Relocation {
+  /** The address that the case now writes through. */
+  readonly home: string
+  /** The addresses at which an open session can still write, and sees the writes of the others. */
+  readonly usable: readonly string[]
+}
+
 /** A new session, or the endpoint's response if connecting failed. */
 export type SessionAttempt =
   | { readonly kind: 'open'; readonly session: Session }
@@ -123,6 +137,11 @@ export interface Target {
   readonly usage?: () => ProcessUsage | undefined
   /** Set only if goldeneye owns the nodes, or the user configured them for fault injection. */
   readonly control?: NodeControl
+  /**
+   * Makes one attempt to find a node that accepts writes, and opens the scope's future sessions there.
+   * Returns undefined if there is none yet.
+   */
+  relocate?(scope: Scope, request: RelocationRequest): Promise<Relocation | undefined>
   /** Set only if the user configured the log's location. */
   readonly log?: ServerLog
   /** Each plan runs on this reference first, and is not sent to this target if it crashes there. */

@@ -12,6 +12,7 @@ import {
   cutToMismatch,
   reduceActions,
   reduceEnds,
+  reduceFaults,
   reduceSessions,
   removeUnneededSteps,
   simplifySchedule,
@@ -59,6 +60,7 @@ interface Phase {
 
 /** The phases in order. They repeat until none of them makes the case smaller. */
 const PHASES: readonly Phase[] = [
+  { run: reduceFaults },
   { run: (search, { hasOlderJournal, isCut }) => reduceEnds(search, hasOlderJournal, isCut) },
   { run: reduceSessions },
   { run: reduceActions },

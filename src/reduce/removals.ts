@@ -1,4 +1,5 @@
 import { clipLine } from '../model/clip.js'
+import { printFault } from '../model/fault-step.js'
 import type { Plan, Step } from '../model/plan.js'
 import type { Grammar } from '../sql/peg/grammar.js'
 import { listSimplerModePlans } from './delivery.js'
@@ -51,6 +52,7 @@ export function* listSessionMerges(plan: Plan) {
 }
 
 function formatStepLabel(step: Step): string {
+  if (step.kind === 'fault') return `@fault ${printFault(step.fault)}`
   if (step.kind !== 'statement') return `the ${step.kind} of session ${step.session}`
   return clipLine(step.statement.sql, TEXT_SHOWN_MAX)
 }

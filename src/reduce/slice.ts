@@ -1,3 +1,4 @@
+import { hasFaultSteps } from '../model/fault-step.js'
 import type { Step } from '../model/plan.js'
 import { statement } from '../model/statement.js'
 import { identifierName } from '../sql/identifiers.js'
@@ -16,7 +17,7 @@ interface StepInfo {
 }
 
 const TRANSACTION_KINDS = new Set(['BEGIN', 'COMMIT', 'ROLLBACK', 'SAVEPOINT'])
-const SURROUNDING_KINDS = new Set(['ATTACH', 'USE', 'SET', 'CREATE SCHEMA'])
+const SURROUNDING_KINDS = new Set(['ATTACH', 'USE', 'SET', 'CREATE SCHEMA', 'fault'])
 
 /**
  * Yields guesses at the steps that the last one depends on, smallest first. A correct guess saves
@@ -68,7 +69,9 @@ export function* generateStatementSlices(
   about?: string,
 ): Generator<readonly Step[]> {
   const batches = steps.map((step) => splitStepByStatement(step).map(analyzeStep))
-  if (!batches.some((batch) => collectCreatedNames(batch).size > 1)) return
+  const hasLargeBatch = batches.some((batch) => collectCreatedNames(batch).size > 1)
+  // With faults, each candidate is slow, so a good guess is worth as much.
+  if (!hasLargeBatch && !hasFaultSteps({ steps })) return
   const readings = batches.flat()
   const created = collectCreatedNames(readings)
   const used = ({ names }: Pick<StepInfo, 'names'>) => [...names].filter((one) => created.has(one))
@@ -162,7 +165,7 @@ function isSameStatement(one: Step, other: Step): boolean {
 
 /** Steps that open or close a session count too, because they end a transaction. */
 function isTransaction({ kind, step }: StepInfo): boolean {
-  return step.kind !== 'statement' || TRANSACTION_KINDS.has(kind)
+  return (step.kind !== 'statement' && step.kind !== 'fault') || TRANSACTION_KINDS.has(kind)
 }
 
 /**
@@ -195,7 +198,8 @@ function addDependencies(
 }
 
 function analyzeStep(step: Step): StepInfo {
-  if (step.kind !== 'statement') return { step, kind: '', names: new Set(), defines: undefined }
+  if (step.kind !== 'statement')
+    return { step, kind: step.kind, names: new Set(), defines: undefined }
   const tokens = significantTokens(step.statement.sql)
   const named = tokens.filter(
     ({ kind, text }) =>

@@ -1,9 +1,20 @@
+import { FAULT_SESSION, hasFaultSteps } from '../model/fault-step.js'
 import type { Plan, Step } from '../model/plan.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { extractPlans, listSessionMerges } from './removals.js'
 import type { ReduceOptions, Search } from './search.js'
 import { findSmallestSlice, generateDependencySlices, generateStatementSlices } from './slice.js'
 import { minimizeByChunks } from './sweep.js'
+
+/** Faults make every candidate slow, so the case is first tried without any, and then with only the steps that came with them. */
+export async function reduceFaults(search: Search): Promise<void> {
+  const { steps } = search.plan
+  if (!hasFaultSteps({ steps })) return
+  await tryStepLists(search, [
+    steps.filter(({ kind }) => kind !== 'fault'),
+    steps.filter(({ session }) => session === FAULT_SESSION),
+  ])
+}
 
 export async function reduceSessions(search: Search): Promise<void> {
   const { plan } = search

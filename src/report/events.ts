@@ -160,6 +160,10 @@ const caseFinished = z.object({
   lostWrites: z
     .object({ count, first: lostWriteSchema.optional(), last: lostWriteSchema.optional() })
     .optional(),
+  /** The faults that the case's steps injected. `because` says why one proves nothing. */
+  faultSteps: listOf(
+    z.object({ action: z.string(), nodes: listOf(z.string()), because: z.string().optional() }),
+  ).optional(),
   /** If a recorded case no longer reproduces its mismatch: the kind of that mismatch. */
   mended: z.string().optional(),
   nodes: listOf(caseNodeSchema).optional(),

@@ -22,6 +22,7 @@ export function listClaims(evidence: RunEvidence): readonly Claim[] {
     ...buildTenantClaims(evidence.finished),
     ...main,
     ...buildRobustnessClaims(evidence.finished),
+    ...evidence.finished.flatMap(buildFaultStepClaims),
     ...evidence.faults.flatMap((one) => buildFaultClaims(one, evidence)),
     ...evidence.faults.flatMap((one) => buildGuaranteeClaims(one, evidence.finished)),
   ])
@@ -35,6 +36,19 @@ function buildCaseClaims({ finished, notRun }: RunEvidence): readonly Claim[] {
   )
   const asked = cases.length + notRun.length
   return [{ what: 'the results are correct', unit: 'case', asked, verified: judged.length }]
+}
+
+const FAULT_ADVICE = 'see "How faults are verified" in docs/guides/failover.md'
+
+function buildFaultStepClaims({ faultSteps = [] }: EventOf<'case-finished'>): readonly Claim[] {
+  return faultSteps.map(({ action, because }) => ({
+    what: `rows and objects survive "${action}"`,
+    unit: 'fault',
+    asked: 1,
+    verified: because === undefined ? 1 : 0,
+    because,
+    next: FAULT_ADVICE,
+  }))
 }
 
 /** Each kind of fault is a claim of its own, so that a command that works cannot hide one that does nothing. */
@@ -55,7 +69,7 @@ function buildFaultClaims(one: CaseFaults, { finished }: RunEvidence): readonly 
       asked: 1,
       verified: because === undefined ? 1 : 0,
       because,
-      next: 'see "How faults are verified" in docs/guides/failover.md',
+      next: FAULT_ADVICE,
     }
   })
 }

@@ -43,6 +43,7 @@ export function summarizeRun(events: readonly RunEvent[]) {
     input: summarizeInput(eventsOfType(events, 'input-accounted')),
     waited,
     faults,
+    faultSteps: finished.flatMap(({ faultSteps = [] }) => faultSteps),
     ...groupFindings(events),
     /** Mismatches that did not become a finding and whose case did not finish. */
     unfollowed: listUntriaged(events),

@@ -2,6 +2,7 @@ import type { LostConnection } from '../execute/execute.js'
 import { hasNodeFault, outageIn } from '../judge/outage.js'
 import type { ClientGroup } from '../model/client.js'
 import { TargetLost } from '../model/errors.js'
+import { hasFaultSteps } from '../model/fault-step.js'
 import type { CaseId } from '../model/plan.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { isSmokeCheck, PROBE_WORKLOAD, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
@@ -329,6 +330,7 @@ class Campaign {
   private async runCase(planned: PlannedCase, ran?: CaseRun): Promise<void> {
     const { id, plan } = planned
     this.current = id
+    if (hasFaultSteps(plan)) this.faulted = id
     this.findings.begin(id)
     this.options.tell?.(`${id.workload} #${id.index}: running`)
     if (this.caseJudge) {

@@ -20,6 +20,7 @@ export function mustRunAlone(plan: Plan): boolean {
 }
 
 function findExclusiveReasonInStep(step: Step): string | undefined {
+  if (step.kind === 'fault') return 'it injects a fault'
   if (step.kind === 'cancel') return 'it cancels'
   if (step.kind !== 'statement') return undefined
   const { sql, wire, protocolTest } = step.statement

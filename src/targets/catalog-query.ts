@@ -16,6 +16,8 @@ export interface CatalogEntry {
 /** Separates the fields of a definition that is assembled on the client. */
 const SEPARATOR = '\u001f'
 
+const COMMENT = "'comment=' || comment::VARCHAR"
+
 /** A SQL condition that selects the catalog rows of a scope's schemas and databases. */
 function buildScopeCondition(schema: string): string {
   const prefix = quoteString(`${schema}_`)
@@ -29,8 +31,12 @@ function buildScopeCondition(schema: string): string {
  * lazily. A table gets one row per column and constraint: joining those on the client takes a third
  * of the time that DuckDB needs to plan the aggregation.
  */
-export function buildCatalogQuery(schema: string): string {
+export function buildCatalogQuery(schema: string, isAfterFault = false): string {
   const where = `WHERE ${buildScopeCondition(schema)}`
+  // DuckDB persists only a sequence's next value, which becomes its start value when it is reloaded.
+  const [start, value] = isAfterFault
+    ? ['', "'next ' || regexp_extract(sql, '.* START (-?[0-9]+)', 1)"]
+    : ['start_value, ', "coalesce(last_value::VARCHAR, 'unused')"]
   return `SELECT 'database', database_name, '', database_name, 'readonly=' || readonly::VARCHAR
 FROM duckdb_databases() WHERE starts_with(database_name, ${quoteString(`${schema}_`)})
 UNION ALL
@@ -38,7 +44,7 @@ SELECT 'schema', database_name, schema_name, schema_name, coalesce(comment::VARC
 FROM duckdb_schemas() ${where} AND NOT internal
 UNION ALL
 SELECT 'table', database_name, schema_name, table_name,
-  concat_ws(' ', 'temporary=' || temporary::VARCHAR, 'comment=' || comment::VARCHAR)
+  concat_ws(' ', 'temporary=' || temporary::VARCHAR, ${COMMENT})
 FROM duckdb_tables() ${where} AND NOT internal
 UNION ALL
 SELECT 'columns', database_name, schema_name, table_name,
@@ -52,21 +58,21 @@ SELECT 'constraints', database_name, schema_name, table_name,
     referenced_table, referenced_column_names::VARCHAR)
 FROM duckdb_constraints() ${where}
 UNION ALL
-SELECT 'view', database_name, schema_name, view_name, concat_ws(' ', sql, 'comment=' || comment::VARCHAR)
+SELECT 'view', database_name, schema_name, view_name, concat_ws(' ', sql, ${COMMENT})
 FROM duckdb_views() ${where} AND NOT internal
 UNION ALL
 SELECT 'index', database_name, schema_name, index_name,
-  concat_ws(' ', 'unique=' || is_unique::VARCHAR, table_name, expressions::VARCHAR, sql)
+  concat_ws(' ', 'unique=' || is_unique::VARCHAR, table_name, expressions::VARCHAR, sql, ${COMMENT})
 FROM duckdb_indexes() ${where}
 UNION ALL
 SELECT 'sequence', database_name, schema_name, sequence_name,
-  concat_ws(' ', start_value, min_value, max_value, increment_by, cycle::VARCHAR)
+  concat_ws(' ', ${start}min_value, max_value, increment_by, cycle::VARCHAR, ${COMMENT})
 FROM duckdb_sequences() ${where}
 UNION ALL
-SELECT 'sequence value', database_name, schema_name, sequence_name, coalesce(last_value::VARCHAR, 'unused')
+SELECT 'sequence value', database_name, schema_name, sequence_name, ${value}
 FROM duckdb_sequences() ${where}
 UNION ALL
-SELECT 'type', database_name, schema_name, type_name, concat_ws(' ', logical_type, labels::VARCHAR)
+SELECT 'type', database_name, schema_name, type_name, concat_ws(' ', logical_type, labels::VARCHAR, ${COMMENT})
 FROM duckdb_types() ${where} AND NOT internal`
 }
 
@@ -78,7 +84,7 @@ export function buildMacroQuery(schema: string): string {
   return `
 UNION ALL
 SELECT 'macro', database_name, schema_name, function_name,
-  concat(parameters::VARCHAR, chr(31), concat_ws(' ', function_type, parameters::VARCHAR, macro_definition))
+  concat(parameters::VARCHAR, chr(31), concat_ws(' ', function_type, parameters::VARCHAR, macro_definition, ${COMMENT}))
 FROM duckdb_functions() WHERE ${buildScopeCondition(schema)}
   AND NOT internal AND function_type IN ('macro', 'table_macro')`
 }

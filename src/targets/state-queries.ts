@@ -22,7 +22,7 @@ import {
   type StoredTable,
 } from './state/table-contents.js'
 
-export interface StateScope extends Pick<StateOptions, 'volatileColumns'> {
+export interface StateScope extends Pick<StateOptions, 'volatileColumns' | 'isAfterFault'> {
   readonly schema: string
   /** Whether the plan may have created a macro. Reference and subject get the same value. */
   readonly mayHaveMacros: boolean
@@ -53,7 +53,7 @@ export async function readDigests(
 ): Promise<StateReading> {
   const { schema, mayHaveMacros, isReplica, volatileColumns = [] } = scope
   const catalog = await run(
-    buildCatalogQuery(schema) + (mayHaveMacros ? buildMacroQuery(schema) : ''),
+    buildCatalogQuery(schema, scope.isAfterFault) + (mayHaveMacros ? buildMacroQuery(schema) : ''),
   )
   if (catalog.kind !== 'rows')
     return withoutRows(buildUnavailableState(node, 'the catalog could not be read', catalog))

@@ -2,7 +2,8 @@ import { printParams } from '../cases/directives.js'
 import { printProtocolTest } from '../cases/protocol-test-line.js'
 import { printDelivery } from '../cases/wire-form.js'
 import { describeOutcome } from '../judge/describe.js'
-import type { Evidence, StepRecord } from '../model/history.js'
+import { printFault } from '../model/fault-step.js'
+import type { Evidence, History, StepRecord } from '../model/history.js'
 import type { Step } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
 import { IN_PROCESS } from '../model/target.js'
@@ -20,7 +21,10 @@ export function describeStepsForReport(evidence: Evidence) {
     ...(step.kind === 'statement' && describeSending(step.statement, isOverWire)),
     ...extractSingleOid(evidence.subject.records[index]),
     reference: describeRecord(evidence.reference.records[index]),
-    subject: describeRecord(evidence.subject.records[index]),
+    subject:
+      step.kind === 'fault'
+        ? describeFaultResult(evidence.subject, index)
+        : describeRecord(evidence.subject.records[index]),
   }))
 }
 
@@ -36,6 +40,7 @@ function describeSending(sent: Statement, isOverWire: boolean) {
 
 /** Formats a step for a report. A PostgreSQL variant of the statement is shown after the main text. */
 export function formatStepText(step: Step): string {
+  if (step.kind === 'fault') return `-- @fault ${printFault(step.fault)}`
   if (step.kind !== 'statement') return `-- ${step.kind} session ${step.session}`
   const { sql, postgres, protocolTest } = applySpelling(step.statement)
   const text = protocolTest ? `${sql}\n-- after @protocol ${printProtocolTest(protocolTest)}` : sql
@@ -50,4 +55,15 @@ function extractSingleOid(record: StepRecord | undefined) {
 
 function describeRecord(record: StepRecord | undefined): string {
   return record?.outcomes.map(describeOutcome).join('; ') ?? 'not reached'
+}
+
+function describeFaultResult({ faults = [], records }: History, index: number): string {
+  const { nodes = [], unverified } = faults.findLast(({ stepIndex }) => stepIndex === index) ?? {}
+  const { lost = [], commits } = records[index]?.effect ?? {}
+  return [
+    ...nodes.map(({ name, address }) => `${name} at ${address}`),
+    ...(unverified === undefined ? [] : [`not verified: ${unverified}`]),
+    ...(commits === undefined ? [] : [`acknowledged commits: ${commits}`]),
+    ...(lost.length === 0 ? [] : [`reconnected: ${lost.join(', ')}`]),
+  ].join('; ')
 }

@@ -49,20 +49,31 @@ export async function resolveLostCommits(
   for (const stepIndex of lost) {
     const plan = replaceCommitWithRollback(branch.plan, stepIndex)
     const without = { plan, reference: await runReference(plan) }
-    const [kept, undone] = [branch, without].map((one) =>
-      measureStepDistances(
-        { ...one, subject: fillLostResponses(subject, one.reference, lost) },
-        profile,
-      ),
-    ) as [number[], number[]]
-    const decidedAt = kept.findIndex((distance, at) => distance !== undone[at])
-    const isUndone = (kept[decidedAt] ?? 0) > (undone[decidedAt] ?? 0)
+    const [kept, undone] = [branch, without].map((one) => ({
+      ...one,
+      subject: fillLostResponses(subject, one.reference, lost),
+    })) as [Evidence, Evidence]
+    const { decidedAt, isSecond: isUndone } = chooseCloserRun(kept, undone, profile)
     if (isUndone) branch = without
     const found = isUndone ? 'not applied' : 'applied'
     commits.push(decidedAt < 0 ? { stepIndex, found: 'unread' } : { stepIndex, found, decidedAt })
   }
   const told = fillLostResponses(subject, branch.reference, lost)
   return { evidence: { ...evidence, ...branch, subject: told, sentPlan: evidence.plan }, commits }
+}
+
+/** Finds the first step at which the subject is closer to one of two reference runs. `decidedAt` is -1 if there is none. */
+export function chooseCloserRun(
+  first: Evidence,
+  second: Evidence,
+  profile: Profile,
+): { readonly decidedAt: number; readonly isSecond: boolean } {
+  const [left, right] = [
+    measureStepDistances(first, profile),
+    measureStepDistances(second, profile),
+  ]
+  const decidedAt = left.findIndex((distance, at) => distance !== right[at])
+  return { decidedAt, isSecond: (left[decidedAt] ?? 0) > (right[decidedAt] ?? 0) }
 }
 
 function findLostCommitSteps({ plan, subject: { records } }: Evidence): readonly number[] {

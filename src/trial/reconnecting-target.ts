@@ -123,6 +123,10 @@ export class ReconnectingTarget implements AllMembers<Target> {
     return this.target.usage?.bind(this.target)
   }
 
+  get relocate(): Target['relocate'] {
+    return this.target.relocate?.bind(this.target)
+  }
+
   get keep(): Target['keep'] {
     return this.target.keep?.bind(this.target)
   }

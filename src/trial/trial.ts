@@ -6,6 +6,7 @@ import { serializeClients } from '../judge/serial/serialize.js'
 import { findNondeterministicResults } from '../judge/unrepeated.js'
 import type { Check, CheckRecord } from '../model/check.js'
 import type { ClientEvent } from '../model/client.js'
+import { hasFaultSteps } from '../model/fault-step.js'
 import type { Evidence, History } from '../model/history.js'
 import { UNDONE_BY } from '../model/node-control.js'
 import { isTimeout } from '../model/outcome.js'
@@ -23,6 +24,7 @@ import {
 } from '../model/verdict.js'
 import { isAbsent } from '../targets/absent.js'
 import { evaluateInDuckDB } from '../targets/duckdb/evaluate.js'
+import { followFaults } from './follow-faults.js'
 import {
   type DecidedCommit,
   type ResolvedEvidence,
@@ -137,7 +139,7 @@ export async function tryPlan(
     sides,
     oracles,
     askReference: () =>
-      executeWithRejections({ plan, rejected: evidence.rejected }, (accepted) =>
+      executeWithRejections(evidence, (accepted) =>
         executeOnTarget(accepted, sides.reference, {
           ...asReference,
           scope: undefined,
@@ -230,20 +232,20 @@ export async function markNondeterministicResults(
 }
 
 /**
- * Makes the reference follow the subject wherever more than one outcome is correct: in permitted
- * rejections, and (unless `keepsLostCommits` is set) in commits whose response was lost.
+ * Makes the reference follow the subject wherever more than one outcome is correct: in the sessions
+ * that faults took away, in permitted rejections, and (unless `keepsLostCommits` is set) in commits whose response was lost.
  */
 export async function followSubject(
-  asRun: Evidence,
+  executed: Evidence,
   { reference, profile }: Sides,
   { settings, oracles }: { readonly settings: TrialSettings; readonly oracles: readonly Oracle[] },
 ): Promise<ResolvedEvidence> {
+  const runReference = (plan: Plan) =>
+    executeOnTarget(plan, reference, { settings, oracles, profile })
+  const asRun = await followFaults(executed, profile, runReference)
   const found = listPermittedRejections(asRun)
   const rejected = found.length > 0 ? found : undefined
-  const execute = (plan: Plan) =>
-    executeWithRejections({ plan, rejected }, (accepted) =>
-      executeOnTarget(accepted, reference, { settings, oracles, profile }),
-    )
+  const execute = (plan: Plan) => executeWithRejections({ plan, rejected }, runReference)
   const evidence = rejected ? { ...asRun, rejected, reference: await execute(asRun.plan) } : asRun
   return settings.keepsLostCommits
     ? { evidence, commits: [] }
@@ -426,6 +428,7 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
     ),
     stateOptions: {
       volatileColumns: plan.volatileColumns,
+      ...(hasFaultSteps(plan) && { isAfterFault: true }),
       expected: side.isAlone ? [] : (side.screened?.state ?? 'unknown'),
       isLagWaitShort: settings.isLagWaitShort,
       signal: settings.signal,
@@ -438,6 +441,7 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
     // Without a profile, the target is the subject.
     ...(profile === undefined && {
       runsProtocolTests: true,
+      injectsFaults: true,
       onLost: settings.onLost,
       onStep: settings.onStep,
       onCut: settings.onCut,

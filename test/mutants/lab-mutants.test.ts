@@ -22,6 +22,7 @@ const OWN_TESTS: ReadonlySet<string> = new Set([
   'intermittent',
   'replication',
   'recovery',
+  'fault-steps',
   'robustness',
 ])
 const OTHERS = MUTANTS.filter(({ area }) => !OWN_TESTS.has(area))

@@ -23,6 +23,7 @@ import { anonymiseLoadedCase } from '../inputs/anonymised.js'
 import { describeBrokenFile, findInputs } from '../inputs/case-files.js'
 import { applyOriginalTargets, requireSecrets } from '../inputs/one-case.js'
 import type { InputOptions, RunOptions } from '../options.js'
+import { addFaultsToCases } from './add-faults.js'
 import { executeReplayRun, resolveReplaySettings } from './replay-run.js'
 
 export interface ReplayOptions extends RunOptions, InputOptions {}
@@ -50,8 +51,11 @@ export async function replayInputs(
     quiet: settings.output.isQuiet,
     environment: process.env,
   }
-  // Inspecting and anonymizing need the whole case in memory, so large files are not streamed.
-  const isWhole = prepareInspection !== undefined || options.anonymise !== undefined
+  // Inspecting, anonymizing and faults need the whole case in memory, so large files are not streamed.
+  const isWhole =
+    prepareInspection !== undefined ||
+    options.anonymise !== undefined ||
+    options.faults !== undefined
   const largeFiles: string[] = []
   for (const file of isWhole ? [] : files)
     if (await isLargeFile(file, reading)) largeFiles.push(file)
@@ -97,7 +101,11 @@ export async function replayInputs(
     const hasReplicas = run.investigation.oracles.some(({ name }) => name === NODE_ORACLE)
     const variants =
       hasReplicas && options.anonymise === undefined ? await loadVariants(entries, reading) : []
-    return replayFiles({ cases, large, variants }, run, { ...windows, inspect })
+    return replayFiles(
+      { cases: addFaultsToCases(cases, options.faults, run.opened.sides.subject), large, variants },
+      run,
+      { ...windows, inspect },
+    )
   })
 }
 

@@ -5,6 +5,8 @@ import { getConfigPathFromEnv } from '../../config/find-config.js'
 import { resolveSearch, type SearchSettings } from '../../config/search-settings.js'
 import { requireSecondLogin } from '../../config/second-login.js'
 import { resolveSides } from '../../config/settings.js'
+import { STEP_SCENARIOS } from '../../generate/faults/scenarios.js'
+import { acceptsFaultSteps, withFaults } from '../../generate/faults/with-faults.js'
 import { UsageError } from '../../model/errors.js'
 import type { Plan } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
@@ -42,8 +44,10 @@ export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
   rejectIneffectiveFlags(search, named)
   // A resumed run lists all its workloads, including those that it skipped.
   if (names.length > 0 && !resumed) requireSecondLogin(named, specs)
-  const workloads =
-    search.sessions === undefined ? named : named.map((workload) => workload.atOnce ?? workload)
+  const workloads = applyFaults(
+    search.sessions === undefined ? named : named.map((workload) => workload.atOnce ?? workload),
+    search.faults,
+  )
   return {
     flags,
     config,
@@ -71,12 +75,6 @@ const WORKLOAD_SPECIFIC_FLAGS: readonly (readonly [
   ['writers', '--writers', 'concurrent clients', hasClients],
   ['commits', '--commits', 'concurrent clients', hasClients],
   [
-    'faults',
-    '--faults',
-    'clients that write while nodes fail',
-    ({ name, isShownOnce }) => isShownOnce === true && name !== FIXED_STORM,
-  ],
-  [
     'ducklake',
     '--ducklake-version',
     'DuckLake catalogs that a workload creates itself',
@@ -97,6 +95,27 @@ function rejectIneffectiveFlags(search: SearchSettings, workloads: readonly Work
   }
 }
 
+/**
+ * Adds fault steps to the sequential workloads that the user named. In a default run, `--faults` only
+ * restricts the one case of `failover`. Throws UsageError if a fault would never be injected.
+ */
+function applyFaults(
+  workloads: readonly Workload[],
+  faults: readonly string[] | undefined,
+): readonly Workload[] {
+  if (!faults || isDefaultRun(workloads)) return workloads
+  const hasFailover = workloads.some(({ name, isShownOnce }) => isShownOnce && name !== FIXED_STORM)
+  if (!hasFailover && !workloads.some(acceptsFaultSteps))
+    throw new UsageError(
+      '--faults is for sequential workloads and for failover, but these workloads are neither',
+      'name failover or a workload such as typed-mutations, or omit --faults',
+    )
+  const names = hasFailover ? faults.filter((name) => STEP_SCENARIOS.has(name)) : faults
+  return workloads.map((one) =>
+    names.length > 0 && acceptsFaultSteps(one) ? withFaults(one, names) : one,
+  )
+}
+
 /** The file to pass to --guidance in the next run. */
 const LEARNED_GUIDANCE = 'guidance.json'
 
@@ -108,15 +127,19 @@ const NEWER_WORKLOADS: readonly string[] = [
   'introspection',
 ]
 
+function isDefaultRun(workloads: readonly Workload[]): boolean {
+  const count = (all: readonly Workload[]): number =>
+    all.filter((one) => !NEWER_WORKLOADS.includes(one.name) && !OPT_IN_WORKLOADS.includes(one))
+      .length
+  return count(workloads) >= count(listAllWorkloads())
+}
+
 /** The smoke checks of the run. There are none if the user has chosen workloads. */
 export function listSmokeChecks(
   { workloads, specs }: RunRequest,
   profile: Profile,
 ): readonly Plan[] {
-  const count = (all: readonly Workload[]) =>
-    all.filter((one) => !NEWER_WORKLOADS.includes(one.name) && !OPT_IN_WORKLOADS.includes(one))
-      .length
-  if (count(workloads) < count(listAllWorkloads())) return []
+  if (!isDefaultRun(workloads)) return []
   return buildSmokeChecks(createCapabilityChecker(profile).has, specs.reference.kind !== 'none')
 }
 

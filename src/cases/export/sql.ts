@@ -1,4 +1,5 @@
 import type { Case } from '../../model/case.js'
+import { printFault } from '../../model/fault-step.js'
 import { type Plan, type Step, statementAt, statementsOf } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { hasCopyFromStdin } from '../../sql/copy-from-stdin.js'
@@ -92,6 +93,7 @@ function printSchemaSetup(places: readonly Placeholder[]): readonly string[] {
 
 function printStepLines(step: Step): readonly string[] {
   if (step.kind === 'statement') return printStatementLines(step.statement)
+  if (step.kind === 'fault') return [`-- here: fault ${printFault(step.fault)}`]
   return [`-- here: ${step.kind} session ${step.session}`]
 }
 

@@ -1,3 +1,4 @@
+import { listResetSessions, printFault } from '../../model/fault-step.js'
 import type { Outcome, TransactionStatus } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
 import { identifierName } from '../../sql/identifiers.js'
@@ -175,8 +176,8 @@ function* listFaultFeatures({ steps }: Plan, { records }: Observation): Generato
       if (step.statement.wire?.cancelAfterMs !== undefined) yield `fault:cancel of a statement`
       continue
     }
-    yield `fault:${step.kind} when ${STATUS_WORDS[before]}`
-    if (step.kind !== 'cancel') status.set(step.session, 'I')
+    yield `fault:${step.kind === 'fault' ? printFault(step.fault) : step.kind} when ${STATUS_WORDS[before]}`
+    for (const name of listResetSessions(step, records[index])) status.set(name, 'I')
   }
   for (const left of status.values()) if (left !== 'I') yield `fault:left ${STATUS_WORDS[left]}`
 }

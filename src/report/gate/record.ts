@@ -155,10 +155,12 @@ export function summarizeGateRun(folder: string, name: string) {
     reference,
     subject,
     ...totals,
-    faults: sumBy(
-      summary.faults,
-      ({ faults }) => faults.filter((one) => !one.because && one.action !== 'repair').length,
-    ),
+    faults:
+      summary.faultSteps.filter(({ because }) => !because).length +
+      sumBy(
+        summary.faults,
+        ({ faults }) => faults.filter((one) => !one.because && one.action !== 'repair').length,
+      ),
     // Members are listed separately, or an old finding would hide a new one in its group.
     findings: listFailingWithDuplicates(findings).map((one) => ({
       id: one.id,

@@ -3,6 +3,7 @@ import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence } from '../../model/history.js'
 import { isNotSent, isSuccess } from '../../model/outcome.js'
 import { type CaseId, statementAt } from '../../model/plan.js'
+import { NODE_ORACLE } from '../../model/verdict.js'
 import { mergeReasons, UNSENT_STATEMENT } from '../../report/case-tables.js'
 import type { CountedReason, EventBody } from '../../report/events.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -71,6 +72,17 @@ function describeRejections({ rejected = [] }: Evidence): readonly CountedReason
   return rejected.length > 0 ? [{ what: 'statement', because, count: rejected.length }] : []
 }
 
+/** A fault counts only if it had its effect, and if the nodes were compared afterwards. */
+function describeFaultSteps({ evidence: { subject }, verdicts }: Trial) {
+  const nodes = verdicts.find(({ oracle }) => oracle.name === NODE_ORACLE)?.verdict
+  const unread = nodes?.kind === 'inconclusive' ? nodes.because : undefined
+  return subject.faults?.map(({ action, nodes, unverified }) => ({
+    action,
+    nodes: nodes.map(({ name }) => name),
+    because: unverified ?? unread,
+  }))
+}
+
 export function buildCaseFinishedEvent(
   id: CaseId,
   trial: Trial,
@@ -124,6 +136,7 @@ export function buildCaseFinishedEvent(
       lostWrites: countLostWrites(concurrent.clients),
     }),
     ...(nodes && { nodes }),
+    ...(subject.faults && { faultSteps: describeFaultSteps(trial) }),
     ...(more.mended !== undefined && { mended: more.mended }),
     ...((trial.runs ?? 1) > 1 && { runs: trial.runs }),
     ...(more.hashed && { hashes: computeCaseHashes(trial.evidence, more.hashed) }),

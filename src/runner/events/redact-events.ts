@@ -50,6 +50,7 @@ export class Redactor {
             ...one,
             because: redactQuotedText(one.because),
           })),
+          faultSteps: event.faultSteps?.map(redactVerdictReason),
           clients: event.clients?.map((one) => ({
             ...one,
             because: redactQuotedText(one.because),

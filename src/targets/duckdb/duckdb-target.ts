@@ -246,13 +246,13 @@ export class DuckDBTarget implements Target {
 
   async state(
     { schema }: Scope,
-    { volatileColumns }: StateOptions = {},
+    { volatileColumns, isAfterFault }: StateOptions = {},
   ): Promise<readonly (StateReport | StateUnavailable)[]> {
     const node = this.options.name
     try {
       const mayHaveMacros = this.scopes.get(schema)?.binder.mayHaveMacros ?? true
       return [
-        await readState(node, { schema, mayHaveMacros, volatileColumns }, (sql) =>
+        await readState(node, { schema, mayHaveMacros, volatileColumns, isAfterFault }, (sql) =>
           this.child.run(sql),
         ),
       ]

@@ -37,6 +37,8 @@ export class ClusterNodes {
   private readonly writable: readonly PgNode[]
   /** The scopes that run on the leader because their own node is unavailable. */
   private readonly moved = new Set<string>()
+  /** The nodes on which scopes continue after a fault step. */
+  private readonly pinned = new Map<string, PgNode>()
 
   /** `hosts` are those of the URL. */
   constructor(
@@ -80,7 +82,13 @@ export class ClusterNodes {
     this.leaders.invalidate()
   }
 
+  /** Opens all further sessions of a case on this node. */
+  pinHome({ schema }: Scope, node: PgNode): void {
+    this.pinned.set(schema, node)
+  }
+
   release({ schema }: Scope): void {
+    this.pinned.delete(schema)
     this.moved.delete(schema)
   }
 
@@ -104,7 +112,8 @@ export class ClusterNodes {
     if (typeof choice === 'object') return this.findNodeAt(choice.address)
     const { hosts } = this
     const { reads, followers } = this.behavior
-    if (this.hasLocalTables || hosts.length === 1) return this.homeOf(scope)
+    if (this.hasLocalTables || hosts.length === 1 || this.pinned.has(scope.schema))
+      return this.homeOf(scope)
     if (choice === 'writer' && mayLag) return pickInTurn(await this.listWriters(), opened)
     const isReader = choice === 'reader' || typeof choice === 'number'
     const needsHome =
@@ -133,7 +142,8 @@ export class ClusterNodes {
   }
 
   /** The node whose turn it is. Undefined if the case follows the leader. */
-  private findOwnNode({ schema, turn }: Scope): PgNode | undefined {
+  findOwnNode({ schema, turn }: Scope): PgNode | undefined {
+    if (this.pinned.has(schema)) return this.pinned.get(schema)
     if (this.hasLocalTables) return pickInTurn(this.writable, turn ?? 0)
     if (turn === undefined || this.moved.has(schema)) return undefined
     return rotatesCases(this.layout.topology) ? pickInTurn(this.writable, turn) : undefined

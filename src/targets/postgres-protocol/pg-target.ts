@@ -10,6 +10,8 @@ import type {
   Kept,
   NodeAddress,
   ProcessUsage,
+  Relocation,
+  RelocationRequest,
   Scope,
   SessionAttempt,
   Target,
@@ -22,6 +24,7 @@ import { Checkpointer, Checkpoints } from './checkpoints.js'
 import { DroppedScopes } from './cleanup/dropped-scopes.js'
 import { findLeftovers } from './cleanup/leftovers.js'
 import { buildPsqlRemovalCommand, buildPsqlShell } from './cleanup/psql.js'
+import { relocateScope } from './cluster/relocate.js'
 import { ReplicationSupport } from './cluster/replication-support.js'
 import { StateReader } from './cluster/state-reader.js'
 import { ClusterNodes } from './cluster-nodes.js'
@@ -278,6 +281,11 @@ export class PgTarget implements Target {
     })
     open.sessions.add(session)
     return session
+  }
+
+  relocate(scope: Scope, request: RelocationRequest): Promise<Relocation | undefined> {
+    const { nodes, replication, options } = this
+    return relocateScope(scope, request, { nodes, replication, options })
   }
 
   usage(): ProcessUsage | undefined {

@@ -102,10 +102,10 @@ export class QuackTarget implements Target {
 
   async state(
     given: Scope,
-    { volatileColumns }: StateOptions = {},
+    { volatileColumns, isAfterFault }: StateOptions = {},
   ): Promise<readonly (StateReport | StateUnavailable)[]> {
     const scope = toAlternateScope(given)
-    const from = { schema: scope.schema, mayHaveMacros: true, volatileColumns }
+    const from = { schema: scope.schema, mayHaveMacros: true, volatileColumns, isAfterFault }
     return [await readState(this.facts.address, from, (sql) => this.query(sql, scope))]
   }
 

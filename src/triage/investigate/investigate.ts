@@ -1,4 +1,5 @@
 import type { Case } from '../../model/case.js'
+import { hasFaultSteps } from '../../model/fault-step.js'
 import { type CaseId, type Plan, SCRATCH_DATABASE, statementsOf } from '../../model/plan.js'
 import { usesSecondLogin } from '../../model/tenants.js'
 import type { Oracle } from '../../model/verdict.js'
@@ -314,7 +315,11 @@ async function concludeInvestigation(
   investigation.tell?.('finding the component at fault')
   const isUnseen = !shrunk && isUnconfirmed(first)
   const attribution =
-    isUnseen || investigation.reduceBudgetMs === 0 || found.oracle.readsLog || usesSecondLogin(plan)
+    isUnseen ||
+    investigation.reduceBudgetMs === 0 ||
+    found.oracle.readsLog ||
+    usesSecondLogin(plan) ||
+    hasFaultSteps(plan)
       ? undefined
       : await attributeBlame({ ...shown, isFlaky: finding.status === 'flaky' }, sides, {
           ...investigation,

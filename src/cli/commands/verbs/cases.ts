@@ -47,7 +47,7 @@ export const RUN: Subcommands = {
       '--commits <n>':
         'make this many commits in total (ducklake-writers, write-bursts, transactions)',
       '--faults <names>':
-        'inject only these node faults, such as kill-leader,rolling-restart (failover)',
+        'inject one of these faults into each case of the named workloads, such as kill-leader,rebuild-follower',
       '--ducklake-version <version>':
         'create DuckLake catalogs of this version: 1.0 or 1.1 (default: chosen by the seed, or by the real client)',
       '--sessions <n>':
@@ -98,6 +98,8 @@ export const CASES: Subcommands = {
       ...EXECUTION,
       ...ANONYMISE,
       '--digest': 'keep data out of the reports: anonymize the cases, and store results as digests',
+      '--faults <names>':
+        'run each file through these faults in turn, such as kill-leader,rebuild-follower',
       '--step': 'pause before each step, show both results, and print how to inspect the databases',
       '--keep': 'keep the data on both sides, and print how to inspect and remove it',
       '--test-data <folder>':

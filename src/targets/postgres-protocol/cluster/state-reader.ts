@@ -24,7 +24,7 @@ type StateRequest = StateScope & StateOptions
 
 /** Reads the final state of a case on each node, after giving the nodes the declared time to agree. */
 export class StateReader {
-  private longestLagMs = 0
+  private readonly longestLagMs = { healthy: 0, recovering: 0 }
   /** The nodes that have had an object which was created through a different node. */
   private readonly receivers = new Set<string>()
   /** Set once the full wait has shown that some node receives nothing. Waiting again would only slow the run down. */
@@ -63,6 +63,7 @@ export class StateReader {
     const lagMs = reads === 'linearizable' ? 0 : maxLagMs
     const limitMs = isRecovering ? Math.max(maxLagMs, RECOVERY_MS_MIN) : lagMs
     const startedMs = performance.now()
+    const phase = isRecovering ? 'recovering' : 'healthy'
     let waitedMs = 0
     let previous: string | undefined
     const readAll = () => {
@@ -73,8 +74,8 @@ export class StateReader {
     const isDone = (readings: readonly StateReading[]): boolean => {
       const states = readings.map(({ state }) => state)
       const current = JSON.stringify(listReplicas(states).map(({ objects }) => [...objects]))
-      if (current !== previous && !isRecovering)
-        this.longestLagMs = Math.max(this.longestLagMs, waitedMs)
+      if (current !== previous)
+        this.longestLagMs[phase] = Math.max(this.longestLagMs[phase], waitedMs)
       previous = current
       const isDisconnected = this.trackReceivers(states)
       if (!mayStillChange(states)) return true
@@ -83,8 +84,8 @@ export class StateReader {
         return true
       }
       const isShort =
-        !isRecovering && (request.isLagWaitShort || (isDisconnected && this.hasDisconnectedNode))
-      return isShort && waitedMs >= SHORT_WAIT_MS + SHORT_WAIT_LAGS * this.longestLagMs
+        request.isLagWaitShort || (!isRecovering && isDisconnected && this.hasDisconnectedNode)
+      return isShort && waitedMs >= SHORT_WAIT_MS + SHORT_WAIT_LAGS * this.longestLagMs[phase]
     }
     // The delays outlast the limit, so that `isDone` sees the last reading too.
     return pollUntil(readAll, isDone, [...spreadWaits(limitMs), SHORT_WAIT_MS])

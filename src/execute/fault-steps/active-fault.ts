@@ -1,0 +1,82 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { Interrupted } from '../../model/errors.js'
+import type { FaultRecord } from '../../model/fault-step.js'
+import type { NodeAction } from '../../model/node-control.js'
+import type { Relocation, RelocationRequest } from '../../model/target.js'
+import { NodeFaults } from '../node-faults.js'
+import type { OpenSessions } from '../open-sessions.js'
+
+/** How long a case waits for a node that accepts writes, unless `resumeWithin` allows more. */
+const WRITES_WITHIN_MS = 120_000
+const POLL_INTERVAL_MS = 200
+
+/** One fault on the subject. The caller must call `repair`, however the case ends. */
+export class ActiveFault {
+  private readonly faults: NodeFaults
+
+  constructor(
+    public record: FaultRecord,
+    private readonly sessions: OpenSessions,
+    private readonly signal: AbortSignal | undefined,
+  ) {
+    this.faults = new NodeFaults(sessions.target.control)
+  }
+
+  get addresses(): readonly string[] {
+    return this.record.nodes.flatMap(({ address }) => address ?? [])
+  }
+
+  /** Returns whether every command had its effect. It stops at the first that did not, so a running node is never wiped. */
+  async inject(actions: readonly NodeAction[], onStart?: () => void): Promise<boolean> {
+    for (const { name } of this.record.nodes)
+      for (const action of actions) {
+        const outcome = await this.faults.act(action, name, { signal: this.signal, onStart })
+        if (outcome.kind !== 'error') continue
+        this.markUnverified(outcome.message)
+        return false
+      }
+    return true
+  }
+
+  markUnverified(reason: string): void {
+    this.record = { unverified: reason, ...this.record }
+  }
+
+  /** Waits until the other nodes accept writes. */
+  awaitTakeover(): Promise<Relocation | undefined> {
+    return this.awaitWrites({ away: this.addresses }, 'no-takeover')
+  }
+
+  /** Repairs the nodes, and waits until the cluster accepts writes. */
+  async recover(preferred?: string): Promise<Relocation | undefined> {
+    await this.repair()
+    const away = this.record.failure?.code === 'no-recovery' ? this.addresses : []
+    return this.awaitWrites({ away, preferred }, 'writes-not-resumed')
+  }
+
+  async repair(): Promise<void> {
+    const outcome = await this.faults.repair(this.signal)
+    if (outcome.kind === 'error') this.fail({ code: 'no-recovery', detail: outcome.message })
+  }
+
+  private async awaitWrites(
+    request: RelocationRequest,
+    code: 'no-takeover' | 'writes-not-resumed',
+  ): Promise<Relocation | undefined> {
+    const { target, scope } = this.sessions
+    const limitMs = Math.max(WRITES_WITHIN_MS, this.faults.resumeWithinMs ?? 0)
+    const untilMs = performance.now() + limitMs
+    while (performance.now() < untilMs) {
+      if (this.signal?.aborted) throw new Interrupted()
+      const found = await target.relocate?.(scope, request)
+      if (found) return found
+      await pause(POLL_INTERVAL_MS)
+    }
+    this.fail({ code, detail: `writes were rejected for ${limitMs / 1000} s` })
+    return undefined
+  }
+
+  private fail(failure: FaultRecord['failure']): void {
+    this.record = { ...this.record, failure }
+  }
+}

@@ -1,0 +1,200 @@
+import {
+  type Fault,
+  type FaultRecord,
+  type FaultStep,
+  listNeededActions,
+  type SessionEffect,
+} from '../../model/fault-step.js'
+import type { Plan } from '../../model/plan.js'
+import type { Limits, Relocation } from '../../model/target.js'
+import type { OpenSessions } from '../open-sessions.js'
+import { ActiveFault } from './active-fault.js'
+import { chooseNodes, countNodes, explainImpossibleFault } from './choose-nodes.js'
+import { LostSessions } from './lost-sessions.js'
+import { RepeatedTransaction } from './repeated-transaction.js'
+
+/** A kill that falls between two commits is repeated, up to this many kills in all. */
+const COMMIT_KILLS_MAX = 5
+
+interface FaultContext {
+  readonly sessions: OpenSessions
+  readonly limits: Limits
+  /** Otherwise the target is a reference, and only repeats the step's `effect`. */
+  readonly injectsFaults?: boolean
+}
+
+/** The step that is running. */
+interface Running {
+  readonly stepIndex: number
+  readonly fault: Fault
+  readonly lost: LostSessions
+}
+
+/**
+ * Executes the fault steps of one plan. At most one fault is active, so that no plan, however it is
+ * edited or reduced, can combine faults that a cluster need not survive.
+ */
+export class FaultSteps {
+  private readonly all: ActiveFault[] = []
+  private active: ActiveFault | undefined
+
+  constructor(
+    private readonly plan: Plan,
+    private readonly context: FaultContext,
+  ) {}
+
+  get records(): readonly FaultRecord[] {
+    return this.all.map(({ record }) => record)
+  }
+
+  async execute(step: FaultStep, stepIndex: number): Promise<SessionEffect> {
+    const { fault, session } = step
+    const lost = new LostSessions(this.context.sessions, this.context.limits)
+    const running = { stepIndex, fault, lost }
+    if (!this.context.injectsFaults) return this.repeatEffect(step, running)
+    await this.recover(lost)
+    if ('node' in fault) await this.inject(fault.node, running)
+    if (fault.action === 'use-recovered') await this.moveToRecovered(lost)
+    const commits = fault.action === 'kill-in-commit' && (await this.killInCommit(session, running))
+    return { lost: await lost.reconnect(), ...commits }
+  }
+
+  /** Ends the last fault, so that every node can be read. */
+  async finish(): Promise<void> {
+    await this.active?.recover()
+    this.active = undefined
+  }
+
+  /** Repairs the nodes of a case that was cut short. */
+  async abort(): Promise<void> {
+    await this.active?.repair()
+  }
+
+  private async repeatEffect(
+    { effect = { lost: [] } }: FaultStep,
+    { stepIndex, lost }: Running,
+  ): Promise<SessionEffect> {
+    const transaction = RepeatedTransaction.find(this.plan, stepIndex, this.context)
+    await transaction?.commitUntil(() => transaction.commits >= (effect.commits ?? 0))
+    await lost.drop((name) => effect.lost.includes(name))
+    await lost.dropUnresponsive()
+    await lost.reconnect()
+    return effect
+  }
+
+  private async inject(choice: string, running: Running): Promise<void> {
+    const { sessions } = this.context
+    const { control, facts } = sessions.target
+    const { fault, lost } = running
+    const leader = await control?.leader()
+    const nodes = chooseNodes(choice, control?.nodes ?? [], leader)
+    const active = this.begin(nodes, running)
+    if (!active) return
+    // Behind a load balancer, any session may be on the node.
+    const isIndirect =
+      facts.topology?.hasEntry || active.addresses.some((one) => !facts.nodes.includes(one))
+    const isAffected = (name: string, address: string): boolean =>
+      isIndirect ||
+      active.addresses.includes(address) ||
+      // A cluster may abort the transactions that other nodes forward to its leader.
+      (nodes.includes(leader ?? '') && !sessions.get(name)?.isIdle)
+    // Only a crash ends a transaction at a known time. Any other would keep its locks, or delay a shutdown.
+    const actions = listNeededActions(fault)
+    if (!actions.includes('kill')) await lost.drop(isAffected)
+    const isInjected = await active.inject(actions)
+    await lost.drop(isAffected)
+    // A load balancer may keep sending clients to a node that still accepts connections.
+    const mayBeReached = isIndirect && (fault.action === 'pause' || fault.action === 'isolate')
+    await (isInjected && !mayBeReached ? this.continueWithout(active, lost) : this.recover(lost))
+  }
+
+  private async killInCommit(session: string, running: Running): Promise<Partial<SessionEffect>> {
+    const { sessions } = this.context
+    const { lost, stepIndex } = running
+    const transaction = RepeatedTransaction.find(this.plan, stepIndex, this.context)
+    if (!transaction) {
+      this.begin([], running, 'its session has no open transaction')
+      return {}
+    }
+    for (let kills = 1; ; kills += 1) {
+      const node = sessions.nodeOf(session)
+      const nodes = sessions.target.control?.nodes.filter((one) => one === node) ?? []
+      const active = this.begin(nodes, running)
+      if (!active) break
+      const isInjected = await killWhileCommitting(active, transaction)
+      await lost.drop((name) => name === session || !sessions.get(name)?.isIdle)
+      // Until the node is back, the others may be unable to decide its transaction.
+      await this.recover(lost)
+      if (!isInjected || transaction.hasUnknownCommit) break
+      active.markUnverified('the node died between two commits')
+      await lost.reconnect()
+      if (kills === COMMIT_KILLS_MAX || !(await transaction.begin())) break
+    }
+    await lost.drop((name) => name === session)
+    return { commits: transaction.commits, hasUnknownCommit: transaction.hasUnknownCommit }
+  }
+
+  /** Records a fault. Returns undefined if it cannot be injected. */
+  private begin(
+    names: readonly string[],
+    { stepIndex, fault }: Running,
+    withoutNode = 'its node is not one of those in the target\'s "faults"',
+  ): ActiveFault | undefined {
+    const { sessions, limits } = this.context
+    const nodes = names.map((name) => ({ name, address: sessions.target.control?.addressOf(name) }))
+    const one = new ActiveFault({ stepIndex, action: fault.action, nodes }, sessions, limits.signal)
+    this.all.push(one)
+    const reason =
+      explainImpossibleFault(fault, sessions.target) ?? (names.length > 0 ? undefined : withoutNode)
+    if (reason === undefined) this.active = one
+    else one.markUnverified(reason)
+    return this.active
+  }
+
+  /** If the other nodes cannot serve the case, the fault ends at once. */
+  private async continueWithout(active: ActiveFault, lost: LostSessions): Promise<void> {
+    const { target } = this.context.sessions
+    const { tables, writes = 'all' } = target.facts.topology ?? {}
+    const mayContinue =
+      active.record.nodes.length * 2 < countNodes(target) &&
+      tables === 'replicated' &&
+      (typeof writes === 'string' || writes.some((one) => !active.addresses.includes(one)))
+    const relocation = mayContinue ? await active.awaitTakeover() : undefined
+    await (relocation ? dropUnusable(relocation, lost) : this.recover(lost))
+  }
+
+  private async recover(lost: LostSessions): Promise<void> {
+    if (!this.active) return
+    const relocation = await this.active.recover()
+    this.active = undefined
+    await dropUnusable(relocation, lost)
+  }
+
+  private async moveToRecovered(lost: LostSessions): Promise<void> {
+    const last = this.all.at(-1)
+    if (!last || last.record.unverified !== undefined) return
+    const relocation = await last.recover(last.addresses[0])
+    if (relocation) await lost.drop((_, address) => address !== relocation.home)
+  }
+}
+
+async function dropUnusable(relocation: Relocation | undefined, lost: LostSessions): Promise<void> {
+  await lost.drop((_, address) => !relocation?.usable.includes(address))
+  await lost.dropUnresponsive()
+}
+
+/** Returns whether the kill was verified. */
+async function killWhileCommitting(
+  active: ActiveFault,
+  transaction: RepeatedTransaction,
+): Promise<boolean> {
+  let committing: Promise<unknown> | undefined
+  let isOver = false
+  const isInjected = await active.inject(['kill'], () => {
+    committing = transaction.commitUntil(() => isOver)
+    committing.catch(() => undefined) // It is awaited below.
+  })
+  isOver = true
+  await committing
+  return isInjected
+}

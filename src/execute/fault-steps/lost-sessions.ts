@@ -1,0 +1,45 @@
+import { isSuccess } from '../../model/outcome.js'
+import { statement } from '../../model/statement.js'
+import type { Limits } from '../../model/target.js'
+import type { OpenSessions } from '../open-sessions.js'
+
+const PING = statement('SELECT 1')
+
+/** The sessions that one fault step takes away, until it reconnects them. */
+export class LostSessions {
+  private readonly names = new Set<string>()
+  private readonly suspended = new Map<string, (limits: Limits) => Promise<void>>()
+
+  constructor(
+    private readonly sessions: OpenSessions,
+    private readonly limits: Limits,
+  ) {}
+
+  /** Closes the open sessions that match. `address` is that of the session's node. */
+  async drop(isLost: (name: string, address: string) => boolean): Promise<void> {
+    for (const [name, { node = '' }] of this.sessions.plain()) {
+      if (!isLost(name, node)) continue
+      this.names.add(name)
+      this.suspended.set(name, await this.sessions.suspend(name))
+    }
+  }
+
+  /** A fault can also end sessions on other nodes, such as those of a follower that restarts to follow a new leader. */
+  async dropUnresponsive(): Promise<void> {
+    const failed = new Set<string>()
+    for (const [name, session] of this.sessions.plain()) {
+      const { outcomes, status } = await session.send(PING, this.limits)
+      const wasAborted = status === 'E' && this.sessions.get(name)?.isAborted
+      if (!outcomes.every(isSuccess) && !wasAborted) failed.add(name)
+    }
+    await this.drop((name) => failed.has(name))
+  }
+
+  /** Returns all sessions that the step has lost. They reconnect in the same order on both sides. */
+  async reconnect(): Promise<readonly string[]> {
+    const names = [...this.names].sort()
+    for (const name of names) await this.suspended.get(name)?.(this.limits)
+    this.suspended.clear()
+    return names
+  }
+}

@@ -1,0 +1,65 @@
+import { FAULT_SESSION, type Fault } from '../../model/fault-step.js'
+import type { Plan, Step } from '../../model/plan.js'
+import { type Statement, statement } from '../../model/statement.js'
+import type { AroundFault } from './persisted-objects.js'
+
+const COMMIT_TABLES = ['kept_debit', 'kept_credit', 'kept_audit']
+
+/** Where a scenario goes, as the number of the plan's steps that come before each part. */
+export interface FaultPositions {
+  /** One for each fault, in ascending order. */
+  readonly starts: readonly number[]
+  /** Where the case moves to the recovered node. */
+  readonly end: number
+}
+
+/** Adds a scenario's steps to a plan, in a session of their own. */
+export function insertFaults(
+  plan: Plan,
+  faults: readonly Fault[],
+  { starts, end }: FaultPositions,
+  { before = [], during = [], after = [] }: Partial<AroundFault> = {},
+): Plan {
+  const listAddedSteps = (position: number): readonly Step[] => [
+    ...(position === 0 ? before.map(toStep) : []),
+    ...faults.flatMap((fault, index) =>
+      starts[index] === position
+        ? [...buildFaultSteps(fault), ...(index === 0 ? during.map(toStep) : [])]
+        : [],
+    ),
+    ...(position === end
+      ? [...buildFaultSteps({ action: 'use-recovered' }), ...after.map(toStep)]
+      : []),
+  ]
+  return {
+    ...plan,
+    sessions: [
+      ...plan.sessions.filter(({ name }) => name !== FAULT_SESSION),
+      { name: FAULT_SESSION, node: 'any' },
+    ],
+    steps: [
+      ...plan.steps.flatMap((step, position) => [...listAddedSteps(position), step]),
+      ...listAddedSteps(plan.steps.length),
+    ],
+  }
+}
+
+function buildFaultSteps(fault: Fault): readonly Step[] {
+  const step: Step = { kind: 'fault', session: FAULT_SESSION, fault }
+  if (fault.action !== 'kill-in-commit') return [step]
+  const counts = COMMIT_TABLES.map((name) => `(SELECT count(*) FROM ${name}) AS ${name}`)
+  const setup = [
+    ...COMMIT_TABLES.map((name) => `CREATE TABLE ${name} (id INTEGER)`),
+    'BEGIN',
+    ...COMMIT_TABLES.map((name) => `INSERT INTO ${name} VALUES (1)`),
+  ]
+  return [
+    ...setup.map((sql) => toStep(statement(sql))),
+    step,
+    toStep(statement(`SELECT ${counts.join(', ')}`)),
+  ]
+}
+
+function toStep(one: Statement): Step {
+  return { kind: 'statement', session: FAULT_SESSION, statement: one }
+}

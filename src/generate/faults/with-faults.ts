@@ -1,0 +1,31 @@
+import fc from 'fast-check'
+import type { Workload } from '../../model/workload.js'
+import { diceOf } from '../dice.js'
+import { insertFaults } from './insert-faults.js'
+import { listPersistedObjects } from './persisted-objects.js'
+import { drawPositions } from './positions.js'
+import { resolveScenario } from './scenarios.js'
+
+/** Whether a workload's plans run one step at a time, with one login. */
+export function acceptsFaultSteps({ programs = [], requires }: Workload): boolean {
+  return programs.length === 0 && !requires.includes('second-login')
+}
+
+/** Returns the workload with one of these scenarios in each plan. */
+export function withFaults(workload: Workload, names: readonly string[]): Workload {
+  return {
+    ...workload,
+    requires: [...new Set([...workload.requires, 'multi-session', 'schemas'] as const)],
+    plan: (context) => {
+      const scenarios = names.map((name) => resolveScenario(name, context))
+      // In a DuckLake client, these objects would never reach the server.
+      const isClient = workload.requires.includes('ducklake-client')
+      const objects = isClient ? undefined : listPersistedObjects(context.supports)
+      return fc.tuple(workload.plan(context), fc.integer()).map(([plan, seed]) => {
+        const dice = diceOf(seed)
+        const faults = dice.pick(scenarios)
+        return insertFaults(plan, faults, drawPositions(plan, faults.length, dice), objects)
+      })
+    },
+  }
+}

@@ -1,0 +1,96 @@
+import type { StepRecord } from './history.js'
+import type { NodeAction } from './node-control.js'
+import type { Plan, Step } from './plan.js'
+
+/** The faults that a step can inject into nodes, with the commands that each one runs. */
+export const NODE_FAULTS = {
+  kill: ['kill'],
+  drain: ['drain'],
+  pause: ['pause'],
+  isolate: ['isolate'],
+  rebuild: ['kill', 'wipe'],
+} as const satisfies Readonly<Record<string, readonly NodeAction[]>>
+
+export type NodeFaultName = keyof typeof NODE_FAULTS
+
+/**
+ * - `kill-in-commit` commits the session's transaction, and kills its node meanwhile.
+ * - `recover` ends the current fault. So do the next fault and the end of the case.
+ * - `use-recovered` recovers, and moves all sessions to the recovered node if it accepts writes.
+ */
+export const ACTIONS_WITHOUT_NODE = ['kill-in-commit', 'recover', 'use-recovered'] as const
+
+export type Fault =
+  | {
+      readonly action: NodeFaultName
+      /** `leader`, `follower`, `majority`, `all`, a node's name or its zero-based index. */
+      readonly node: string
+    }
+  | { readonly action: (typeof ACTIONS_WITHOUT_NODE)[number] }
+
+/** What a fault did to the subject's sessions. The reference has no nodes, and only repeats this. */
+export interface SessionEffect {
+  /** The sessions that reconnected. They keep their settings, and lose everything else. */
+  readonly lost: readonly string[]
+  /** How often `kill-in-commit` committed its transaction. */
+  readonly commits?: number
+  /** Set if one more COMMIT got no answer, so that it may have been applied. */
+  readonly hasUnknownCommit?: boolean
+}
+
+export interface FaultStep {
+  readonly kind: 'fault'
+  readonly session: string
+  readonly fault: Fault
+  /** Taken from the subject's latest execution. Case files do not store it. */
+  readonly effect?: SessionEffect
+}
+
+/** One fault on the subject, from its injection to the recovery. */
+export interface FaultRecord {
+  readonly stepIndex: number
+  readonly action: Fault['action']
+  readonly nodes: readonly { readonly name: string; readonly address: string | undefined }[]
+  /** Why the fault proves nothing, such as a command that had no effect. */
+  readonly unverified?: string
+  /** How the cluster failed to cope with the fault. */
+  readonly failure?: {
+    readonly code: 'no-takeover' | 'no-recovery' | 'writes-not-resumed'
+    readonly detail: string
+  }
+}
+
+/** The session of the steps that `--faults` adds to a case. */
+export const FAULT_SESSION = 'faults'
+
+export function hasFaultSteps({ steps }: Pick<Plan, 'steps'>): boolean {
+  return steps.some(({ kind }) => kind === 'fault')
+}
+
+/** The node commands that a fault needs. Empty for a step that only ends one. */
+export function listNeededActions(fault: Fault): readonly NodeAction[] {
+  if ('node' in fault) return NODE_FAULTS[fault.action]
+  return fault.action === 'kill-in-commit' ? ['kill'] : []
+}
+
+/** The sessions that lose their transaction and temporary objects in this step. */
+export function listResetSessions(
+  step: Step | undefined,
+  record: StepRecord | undefined,
+): readonly string[] {
+  if (step?.kind === 'open' || step?.kind === 'close') return [step.session]
+  return record?.effect?.lost ?? []
+}
+
+export function printFault(fault: Fault): string {
+  return 'node' in fault ? `${fault.action} ${fault.node}` : fault.action
+}
+
+/** Parses the value of a `@fault` directive. Returns undefined if it is malformed. */
+export function parseFault(text: string): Fault | undefined {
+  const [word = '', node, ...rest] = text.split(/[ \t]+/)
+  const action = ACTIONS_WITHOUT_NODE.find((one) => one === word)
+  if (node === undefined) return action && { action }
+  const isValid = Object.hasOwn(NODE_FAULTS, word) && rest.length === 0
+  return isValid ? { action: word as NodeFaultName, node } : undefined
+}
